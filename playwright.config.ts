@@ -1,6 +1,6 @@
 /** Browser tests: the built server, real sockets and a real Chromium. `npm run e2e` runs them. */
 import { defineConfig } from "@playwright/test";
-import { FIREFOX } from "./e2e/find-firefox.ts";
+import { FIREFOX } from "./e2e/support/find-firefox.ts";
 
 /** Named by tools/with-chromium.mjs; without it Playwright looks for its own. */
 const chromium = process.env["RAFTGLASS_CHROMIUM"];
@@ -35,12 +35,9 @@ if (withoutFirefox && process.env["TEST_WORKER_INDEX"] === undefined) {
 export default defineConfig({
   testDir: "e2e",
   projects: [
-    // What most changes can break, and the main path of each everyday feature.
-    // `npm run test:more` runs the rest: the folder `more`, and tests with the tag `@more`.
-    { name: "page", testIgnore: "**/more/**", grepInvert: /@more/ },
+    // `npm test` runs only those with the tag `@smoke`: the main path of each everyday feature.
     {
-      name: "more",
-      grep: /@more|\bmore[\\/]/,
+      name: "page",
       testIgnore: [...WITH_WINDOWS, ...(withoutFirefox ? ["**/firefox.spec.ts"] : [])],
     },
     { name: "windows", testMatch: WITH_WINDOWS, use: launch(windowed) },

@@ -14,7 +14,9 @@ import { nodeOf } from "./fetch-node.mjs";
 
 const VERSIONS = [20, 22, 24];
 const PROGRAM = fileURLToPath(new URL("../dist/server/cli.js", import.meta.url));
-const WORLDS = JSON.parse(readFileSync(new URL("../e2e/worlds.json", import.meta.url), "utf8"));
+const WORLDS = JSON.parse(
+  readFileSync(new URL("../e2e/support/worlds.json", import.meta.url), "utf8"),
+);
 const RUN_MS = 600_000;
 /** The exit code of `raftglass sim` where a property fell, as it should with a broken rule. */
 const FELL = 4;

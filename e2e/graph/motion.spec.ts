@@ -1,0 +1,130 @@
+/** What moves, and when it stops: packets fly, floods fold, and the loop sleeps. */
+import { expect, test } from "../support/fixtures.ts";
+import { recordFlights, halfway, slowMessage } from "../support/flights.ts";
+import type { Probe } from "../support/raftglass.ts";
+import { UUIDS, event, node, nodechange, state } from "../support/wire.ts";
+import { nodesOf } from "../support/page-states.ts";
+import { later } from "../support/page-clock.ts";
+import { pageText } from "../../src/app/ui/page.text.ts";
+
+const [FIRST = "", SECOND = ""] = UUIDS;
+
+declare const window: { readonly raftglass: Probe };
+
+test("an arrow is there for a minute after its last message", async ({
+  clock,
+  raftglass,
+  exporter,
+}) => {
+  await raftglass.show(exporter.address);
+  await raftglass.idle();
+  const pixels = () => raftglass.canvas.evaluate((canvas: HTMLCanvasElement) => canvas.toDataURL());
+  const empty = await pixels();
+  await clock.stop();
+  exporter.send(event(FIRST, SECOND, "write-request"), later(1_000));
+  // With its text, without it, and grey.
+  const seen = new Set([empty]);
+  for (const ms of [3_000, 54_000, 3_000]) {
+    await expect.poll(async () => seen.has(await pixels())).toBe(false);
+    seen.add(await pixels());
+    await clock.pass(ms);
+  }
+  await expect.poll(async () => (await pixels()) === empty).toBe(true);
+});
+
+test("where motion is reduced a packet stands on its way, and fades", async ({
+  page,
+  raftglass,
+  exporter,
+}) => {
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  await raftglass.show(exporter.address);
+  await raftglass.idle();
+  const flights = await recordFlights(page);
+  exporter.send(event(FIRST, SECOND, "write-request"));
+  await expect.poll(flights).toEqual([{ together: 1, places: 1, lastOpacity: "0" }]);
+  await raftglass.idle();
+});
+
+test("when more comes than can be read, it folds, and says so", async ({
+  page,
+  raftglass,
+  exporter,
+}) => {
+  await raftglass.show(exporter.address);
+  exporter.beat(20, () => Array.from({ length: 20 }, () => event(FIRST, SECOND, "append-entries")));
+  await expect(page.getByText(/^1 of [1-9]\d* messages shown$/)).toBeVisible();
+  exporter.quiet();
+  await expect(page.getByText(/messages shown/)).toHaveCount(0);
+  // It is the picture that folds: the data has them all.
+  const count = await raftglass.records();
+  await raftglass.tab(pageText.panels.titles.protocol);
+  await expect(raftglass.fact("event")).toHaveText((count - 6).toLocaleString("en"));
+});
+
+test("a new leader sweeps a ring, and a node that left fades", async ({
+  clock,
+  raftglass,
+  exporter,
+}) => {
+  await raftglass.show(exporter.address);
+  await raftglass.idle();
+  // Neither ends while the clock stands, however few frames this machine draws in a second.
+  await clock.stop();
+  const handover = [node(1, "current|follower"), node(2, "leader")];
+  for (const changes of [
+    handover.map((one) => nodechange("update", one)),
+    [nodechange("delete", node(5))],
+  ]) {
+    const before = await raftglass.frames();
+    exporter.send(...changes, later(100));
+    await expect.poll(() => raftglass.frames()).toBeGreaterThan(before + 10);
+    await clock.pass(2_000);
+    await raftglass.idle();
+  }
+});
+
+test("a packet passes under the names", async ({ page, raftglass, exporter }) => {
+  exporter.greeting = [state(...nodesOf(25))];
+  await raftglass.open(exporter.address);
+  await raftglass.complete();
+  await raftglass.idle();
+  exporter.send(slowMessage("node-1", "node-18"));
+  await expect.poll(() => halfway(page)).toBeDefined();
+  const [graph, name] = await Promise.all([
+    raftglass.graph.boundingBox(),
+    page.evaluate(() => window.raftglass.names.find((box) => box.name === "node-5")),
+  ]);
+  if (graph === null || name === undefined) throw new Error("node-5 has no name in the picture");
+  const { left, top, right, bottom } = name;
+  // The letters' beginning: beside them a wire may fade meanwhile, and fonts differ in width.
+  const clip = {
+    x: graph.x + left + 2,
+    y: graph.y + top,
+    width: (right - left) / 2,
+    height: bottom - top,
+  };
+  const packet = page.locator("#graph > div > canvas").first();
+  /** Moves the packet to that part of its path; true when its middle is on the name. */
+  const fly = (progress: number): Promise<boolean> =>
+    packet.evaluate(
+      (element, { at, box }) => {
+        const [flight] = element.getAnimations();
+        if (flight === undefined) throw new Error("the packet has landed");
+        flight.currentTime = Number(flight.effect?.getTiming().duration) * at;
+        const { x, y, width, height } = element.getBoundingClientRect();
+        const [dx, dy] = [x + width / 2 - box.x, y + height / 2 - box.y];
+        return dx > 0 && dy > 0 && dx < box.width && dy < box.height;
+      },
+      { at: progress, box: clip },
+    );
+  await fly(0);
+  const before = await page.screenshot({ clip });
+  let covered = 0;
+  for (let progress = 0; progress < 1; progress += 0.04) {
+    if (!(await fly(progress))) continue;
+    covered += 1;
+    expect((await page.screenshot({ clip })).equals(before)).toBe(true);
+  }
+  expect(covered).toBeGreaterThan(1);
+});

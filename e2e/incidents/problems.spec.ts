@@ -1,0 +1,118 @@
+/** A source that reports problems: the header, the first card, and what is read aloud. */
+import type { Page } from "@playwright/test";
+import { expectAccessible } from "../support/axe.ts";
+import { expect, test } from "../support/fixtures.ts";
+import { UUIDS, cluster, node, state } from "../support/wire.ts";
+import { problemsText } from "../../src/app/incidents/problems/problems.text.ts";
+import { logsText } from "../../src/app/logs/logs.text.ts";
+import { startText } from "../../src/app/start/start.text.ts";
+
+const [FIRST = "", , THIRD = ""] = UUIDS;
+const TS = Date.UTC(2026, 0, 1, 12);
+
+function report(...problems: readonly object[]): string {
+  const data = { action: "update", node: { uuid: FIRST } };
+  return JSON.stringify({ type: "nodechange", data, ts: TS, problems });
+}
+
+const DISK = {
+  id: "disk",
+  kind: "disk-full",
+  effect: "no-vote",
+  members: [THIRD],
+  from: TS,
+  title: "node-3's disk is full",
+  label: "disk full",
+  sentence: "node-3 can't write.",
+  next: { check: "See how much is left.", command: "df -h /data", url: "https://etcd.io/docs/" },
+  evidence: [{ text: "errors: no space left on device", note: "status of node-3" }],
+};
+const QUOTA = {
+  id: "quota",
+  kind: "quota",
+  effect: "no-writes",
+  from: TS,
+  title: "Over <b>quota</b>",
+  sentence: "Writes are refused.",
+  next: { check: "Run this.", command: "df -h /data; rm -r /data", url: "javascript:alert(1)" },
+};
+
+const firstCard = (page: Page) => page.getByRole("article");
+
+test("problems begin and end: the header and one card follow, and text stays text", async ({
+  page,
+  context,
+  raftglass,
+  exporter,
+}) => {
+  await context.grantPermissions(["clipboard-read", "clipboard-write"]);
+  exporter.greeting = [state(...cluster(3))];
+  await raftglass.open(exporter.address);
+  await raftglass.complete();
+  const [card, spoken] = [firstCard(page), raftglass.health.locator("[aria-live]")];
+
+  exporter.send(report(DISK));
+  await expect(raftglass.summary).toContainText("node-3's disk is full.");
+  await expect(raftglass.health).toContainText("2 of 3 voters · tolerates no more failures");
+  await expect(spoken).toHaveText("node-1 leads. node-3's disk is full");
+  await expect(card).toContainText(/node-3 disk full.*From the API.*no space left on device/);
+  await expect(page.getByText(/^No problems/)).toHaveCount(0);
+  await card.getByRole("button", { name: problemsText.copy }).click();
+  expect(await page.evaluate(() => navigator.clipboard.readText())).toBe("df -h /data");
+
+  exporter.send(report(QUOTA));
+  await expect(spoken).toHaveText("node-1 leads, but writes fail. Over <b>quota</b>.");
+  await expect(card.getByRole("heading", { level: 3 })).toHaveText("Over <b>quota</b>");
+  await card.getByRole("button", { name: problemsText.moreSteps(1) }).click();
+  await expect(card).toContainText("Run this.");
+  await expect(card.getByRole("code")).toHaveText(["df -h /data"]);
+  await expect(card.getByRole("link")).toHaveAttribute("href", DISK.next.url);
+  await expectAccessible(page, 100, "the first card");
+
+  exporter.send(report({ ...DISK, until: TS }, { id: QUOTA.id }));
+  await expect(spoken).toHaveText("node-1 leads. No problems.");
+  await expect(card).toHaveCount(0);
+  await expect(page.getByRole("heading", { name: "node-3 · disk full" })).toBeVisible();
+
+  exporter.send(state(node(1, "follower"), node(2, "current|leader"), node(3)));
+  await expect(raftglass.health).toContainText("node-2 leads");
+  await expect(spoken).toHaveText("");
+});
+
+test("on a phone the card comes before the graph, with its lines folded away", async ({
+  page,
+  raftglass,
+  exporter,
+}) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  exporter.greeting = [state(...cluster(7)), report(DISK)];
+  await raftglass.open(exporter.address);
+  const card = firstCard(page);
+  await expect(card).toContainText(problemsText.othersUp(6));
+  await expect(card).toBeInViewport({ ratio: 1 });
+  const [above, below] = [await card.boundingBox(), await raftglass.graph.boundingBox()];
+  expect(below?.y).toBeGreaterThan((above?.y ?? 0) + (above?.height ?? Infinity));
+  await expect(card).not.toContainText("no space left");
+  await card.getByRole("button", { name: problemsText.unfold(0, "API fields") }).click();
+  await expect(card).toContainText("no space left");
+  await expectAccessible(page, 200, "the first card on a phone");
+});
+
+test("opened logs end in the problem, and its quoted line opens in the log", async ({
+  page,
+  plain,
+}) => {
+  await plain.open();
+  const line = (second: number, level: string, msg: string, more = {}): string =>
+    `${JSON.stringify({ level, ts: `2026-01-05T10:00:${second}.000Z`, msg, ...more })}\n`;
+  const log = [
+    line(10, "info", "a1000000000000a1 became leader at term 2"),
+    line(20, "warn", "alarm raised", { alarm: "NOSPACE", from: "a1000000000000a1" }),
+  ];
+  const file = { name: "a.log", mimeType: "text/plain", buffer: Buffer.from(log.join("")) };
+  await page.getByLabel(startText.recording.input).setInputFiles(file);
+  await expect(plain.health).toContainText("a leads, but writes fail");
+  await firstCard(page).getByRole("button", { name: "a.log:2" }).click();
+  const shown = page.getByRole("region", { name: logsText.around }).locator("[aria-current=true]");
+  await expect(shown).toContainText("NOSPACE");
+});

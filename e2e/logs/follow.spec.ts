@@ -1,0 +1,185 @@
+/** Real logs, written into files at their own pace, and watched with `--follow`. */
+import { appendFileSync, mkdirSync, readFileSync, readdirSync, writeFileSync } from "node:fs";
+import { dirname } from "node:path";
+import { fileURLToPath } from "node:url";
+import { gunzipSync } from "node:zlib";
+import type { Page, TestInfo } from "@playwright/test";
+import { incidentsText } from "../../src/app/incidents/incidents.text.ts";
+import { logsText } from "../../src/app/logs/logs.text.ts";
+import { startText } from "../../src/app/start/start.text.ts";
+import { Command } from "../support/command.ts";
+import { expect, test } from "../support/fixtures.ts";
+
+const OUTAGES = fileURLToPath(new URL("../../tests/fixtures/logs/outages/", import.meta.url));
+const TIME = /\d{4}([-/])\d\d[-/]\d\d([T ])\d\d:\d\d:\d\d/;
+
+interface TimedLine {
+  readonly file: string;
+  readonly text: string;
+  readonly at: number;
+}
+
+function linesOf(name: string): readonly TimedLine[] {
+  const files = readdirSync(OUTAGES + name, { recursive: true, encoding: "utf8" });
+  return files
+    .filter((file) => file.includes(".log"))
+    .flatMap((file) => {
+      const bytes = readFileSync(`${OUTAGES}${name}/${file}`);
+      const texts = (file.endsWith(".gz") ? gunzipSync(bytes) : bytes)
+        .toString()
+        .trimEnd()
+        .split("\n");
+      return texts.map((text) => {
+        const time = TIME.exec(text);
+        const fraction = /^\.\d+/.exec(text.slice((time?.index ?? 0) + 19))?.[0] ?? "0";
+        return { file, text, at: parsed(time?.[0] ?? "") + 1_000 * Number(fraction) };
+      });
+    });
+}
+
+const parsed = (time: string): number =>
+  Date.parse(`${time.replaceAll("/", "-").replace(" ", "T")}Z`);
+
+/** Writes the lines of a real outage as if it happened now. */
+class Replay {
+  readonly files: readonly string[];
+  readonly #info: TestInfo;
+  readonly #shiftMs: number;
+  #lines: readonly TimedLine[];
+
+  /** What came before `present` is written at once. */
+  constructor(name: string, present: string, info: TestInfo, day?: string) {
+    this.#lines = linesOf(name);
+    this.#info = info;
+    this.#shiftMs = Math.floor(Date.now() / 1_000) * 1_000 - timeOf(present, day);
+    this.files = [...new Set(this.#lines.map(({ file }) => this.#pathOf(file)))];
+    for (const file of this.files) {
+      mkdirSync(dirname(file), { recursive: true });
+      writeFileSync(file, "");
+    }
+    this.#writeDue();
+  }
+
+  /** Goes on at the lines' own pace. */
+  async until(time: string): Promise<void> {
+    const isThere = (): boolean => this.#writeDue() >= timeOf(time);
+    await expect.poll(isThere, { intervals: [20], timeout: 120_000 }).toBe(true);
+  }
+
+  #writeDue(): number {
+    const now = Date.now() - this.#shiftMs;
+    for (const { file, text } of this.#lines.filter(({ at }) => at <= now))
+      appendFileSync(this.#pathOf(file), `${this.#moved(text)}\n`);
+    this.#lines = this.#lines.filter(({ at }) => at > now);
+    return now;
+  }
+
+  #moved(text: string): string {
+    return text.replace(TIME, (time, dash: string, gap: string) => {
+      const moved = new Date(parsed(time) + this.#shiftMs).toISOString();
+      return moved.slice(0, 19).replaceAll("-", dash).replace("T", gap);
+    });
+  }
+
+  #pathOf(file: string): string {
+    return this.#info.outputPath(file.replace(/\.gz$/, ""));
+  }
+}
+
+const timeOf = (time: string, day = "2026-12-26"): number => Date.parse(`${day}T${time}Z`);
+const cardsOf = (page: Page) =>
+  page.getByRole("list", { name: incidentsText.list }).getByRole("listitem");
+
+test("the card of a followed log leads to the line that says why", async ({
+  page,
+  context,
+}, info) => {
+  const replay = new Replay("pfsd-no-majority", "02:11:03", info);
+  const command = await Command.start("--follow", ...replay.files, "--port=0", "--export-port=0");
+  await page.goto(command.page);
+  await expect(cardsOf(page).filter({ hasText: "No leader for 9.0 s" })).toHaveCount(1);
+  const card = cardsOf(page).filter({ hasText: "birch was shut down" });
+  await card.getByRole("button").first().click();
+  const opening = context.waitForEvent("page");
+  await card.getByRole("link").first().click();
+  const around = (await opening).getByRole("region", { name: logsText.around });
+  await expect(around.locator("[aria-current=true]")).toContainText("SIGTERM received");
+  await command.stop();
+});
+
+test("an outage of etcd is as long as it was", async ({ page, plain }, info) => {
+  const replay = new Replay("live-outage-told-as-a-second", "02:22:58", info);
+  const command = await Command.start("-f", info.outputPath(), "--port=0", "--export-port=0");
+  await page.goto(command.page);
+  await expect(plain.health).toContainText(/No leader for (5\d s|\d min)/);
+  await replay.until("02:23:04");
+  await expect(plain.health).toContainText("leads");
+  const outage = cardsOf(page).filter({ hasText: /No (majority|leader) for 5[5-9]\.\d s(?! or)/ });
+  await expect(outage).toHaveCount(1);
+  await command.stop();
+});
+
+test("a quiet log is no warning, and after a while no proof", async ({
+  page,
+  plain,
+  clock,
+}, info) => {
+  const replay = new Replay("pfsd-healthy-three", "02:10:03", info);
+  const command = await Command.start("-f", ...replay.files, "--port=0", "--export-port=0");
+  await page.goto(command.page);
+  await expect(plain.health).toContainText("ash leads");
+  await clock.pass(55_000);
+  await expect(page.getByRole("banner")).toContainText(/Quiet \d.*ash leads.*3 of 3 voters up/);
+  await clock.pass(600_000);
+  await expect(plain.health).toContainText("Last known: ash led");
+  await expect(plain.summary).toContainText("No new lines");
+  await expect(page.getByText("No problems")).toHaveCount(0);
+
+  // A paused picture grows older though no line comes.
+  await page.getByRole("button", { name: "Pause" }).click();
+  await expect(plain.badge).toHaveText("paused");
+  await clock.pass(10_000);
+  await expect(page.getByRole("banner")).toContainText(/\d\d\ss ago/);
+  await command.stop();
+});
+
+test("the header cuts off neither its pill nor a warning", async ({ page, plain }, info) => {
+  const replay = new Replay("pfsd-healthy-three", "02:10:03", info);
+  const ssh = '#!/bin/sh\necho "ssh: connect to host: Connection timed out" >&2\nexit 255\n';
+  writeFileSync(info.outputPath("ssh"), ssh, { mode: 0o755 });
+  const hosts = [1, 2, 3].map((host) => `pfsd-${host}.storage.eu-west.invalid:/pfsd.log`);
+  const { PATH } = process.env;
+  process.env["PATH"] = `${info.outputPath()}:${PATH}`;
+  const starting = Command.start("-f", ...replay.files, ...hosts, "--port=0", "--export-port=0");
+  process.env["PATH"] = PATH;
+  const command = await starting;
+  await page.goto(command.page);
+  await expect(plain.summary).toContainText(/pfsd-1.*pfsd-2.*pfsd-3.*: Connection timed out/);
+  await expect(page.locator(".source-warning")).toContainText(/pfsd-3.*: Connection timed out/);
+  for (const width of [390, 800, 1_280]) {
+    await page.setViewportSize({ width, height: 664 });
+    for (const part of [".summary p", ".pill"])
+      await expect(page.locator(part)).toBeInViewport({ ratio: 1 });
+  }
+  await command.stop();
+});
+
+test("followed logs answer for all streams, as the same files do", async ({
+  page,
+  plain,
+}, info) => {
+  const replay = new Replay("nats-two-replicas", "11:04:10", info, "2026-12-26");
+  const command = await Command.start("-f", ...replay.files, "--port=0", "--export-port=0");
+  const expectAnswer = async (): Promise<void> => {
+    await expect(plain.health).toContainText(/\d of \d+ streams.* have no leader/);
+    await expect(page.locator(".first-card.now:visible")).toContainText("metadata leader");
+  };
+  await page.goto(command.page);
+  await expectAnswer();
+  const said = await plain.summary.locator("p").innerText();
+  await command.stop();
+  await plain.open();
+  await page.getByLabel(startText.recording.input).setInputFiles(replay.files);
+  await expectAnswer();
+  await expect(plain.summary).toContainText(said);
+});

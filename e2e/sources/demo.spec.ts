@@ -1,0 +1,86 @@
+/** A simulated cluster in the page: seen at once, labelled as one, and its leader fails. */
+import { readFileSync } from "node:fs";
+import { axeFinds } from "../support/axe.ts";
+import { Command } from "../support/command.ts";
+import { expect, test } from "../support/fixtures.ts";
+import { Raftglass } from "../support/raftglass.ts";
+import { sourceMenu } from "../support/find.ts";
+import { FIVE } from "../support/wire.ts";
+import { demoText } from "../../src/app/demo/demo.text.ts";
+import { pageText } from "../../src/app/ui/page.text.ts";
+import { eventsText } from "../../src/app/panels/events/events.text.ts";
+import { lessonListText } from "../../src/app/teach/lessons/lessons.text.ts";
+
+/** Few nodes, so that a slow page keeps up; the first leader fails after some seconds. */
+const QUICKLY = ["--speed", "3", "--nodes", "3"];
+
+test("`npm start` shows a simulation whose leader fails, and the lessons", async ({ page }) => {
+  const manifest: unknown = JSON.parse(readFileSync("package.json", "utf8"));
+  expect(manifest).toMatchObject({
+    scripts: { start: expect.stringMatching(/&& node dist\/server\/cli\.js demo$/) },
+  });
+  const command = await Command.start("demo", "--port", "0", "--export-port", "0", ...QUICKLY);
+  const raftglass = new Raftglass(page, command.page);
+  await raftglass.open();
+  await expect(sourceMenu(page)).toHaveAccessibleName(/simulation/i);
+  await raftglass.tab(pageText.panels.titles.events);
+  await page
+    .getByRole("combobox", { name: "Kind" })
+    .selectOption({ label: eventsText.filters.changesOnly });
+  await expect(raftglass.sentences.filter({ hasText: "went down, it was leader" })).not.toHaveCount(
+    0,
+  );
+  await expect(
+    raftglass.sentences.filter({ hasText: /became leader, .* after node-\d went down/ }),
+  ).not.toHaveCount(0);
+
+  await page.getByRole("button", { name: "Learn Raft" }).click();
+  const list = page.getByRole("dialog", { name: lessonListText.title });
+  await expect(list.getByRole("button", { name: lessonListText.newcomer })).toBeFocused();
+  await expect(raftglass.badge).toHaveText("live");
+  await page.keyboard.press("Enter");
+  await expect(page).toHaveURL(/#lesson=introduction/);
+  await command.stop();
+});
+
+test("only a simulated exporter offers to crash its leader, and hears nothing of it", async ({
+  page,
+  raftglass,
+  exporter,
+}) => {
+  const crash = page.getByRole("button", { name: demoText.crash });
+  const sent: unknown[] = [];
+  page.on("websocket", (socket) => socket.on("framesent", (frame) => sent.push(frame)));
+  await raftglass.open(exporter.address);
+  await expect(raftglass.health).toContainText("node-1 leads");
+  await expect(crash).toHaveCount(0);
+  const nodes = FIVE.map((node, at) => ({ ...node, state: at === 3 ? "leader" : "follower" }));
+  const origin = { kind: "simulation" };
+  exporter.greeting = [JSON.stringify({ type: "state", data: { nodes, origin } })];
+  await page.reload();
+  await expect(crash).toBeVisible();
+  expect(await axeFinds(page)).toEqual([]);
+  await crash.press("Enter");
+  await expect(page.getByRole("main")).toContainText(/S4 crashed.+live one keeps running/);
+  await page.goBack();
+  await expect(raftglass.health).toContainText("node-4 leads");
+
+  await page.setViewportSize({ width: 390, height: 664 });
+  const [button, graph] = [await crash.boundingBox(), await page.locator("#graph").boundingBox()];
+  expect(button?.y).toBeGreaterThanOrEqual((graph?.y ?? NaN) + (graph?.height ?? NaN));
+  expect(sent).toEqual([]);
+});
+
+test("the simulation offers the exporter that has its port", async ({ page, exporter }) => {
+  const port = exporter.address.replace(/.*:|\/$/g, "");
+  const meta = JSON.stringify({ name: "raftglass-offered-port", content: port });
+  const insert = `document.head.append(Object.assign(document.createElement("meta"), ${meta}))`;
+  await page.addInitScript(`addEventListener("readystatechange", () => ${insert}, true)`);
+  const command = await Command.start("demo", "--port", "0", "--export-port", "0");
+  await new Raftglass(page, command.page).open();
+  await page.getByRole("button", { name: demoText.watch(port) }).click();
+  await expect(sourceMenu(page)).toHaveAccessibleName(new RegExp(port));
+  await page.goBack();
+  await expect(sourceMenu(page)).toHaveAccessibleName(/simulation/i);
+  await command.stop();
+});

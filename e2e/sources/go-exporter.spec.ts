@@ -1,0 +1,37 @@
+/** The page that a member of a real hashicorp/raft cluster serves. Time passes for real here. */
+import { expect, test } from "@playwright/test";
+import { slowMotionText } from "../../src/app/slow-motion/slow-motion.text.ts";
+import { ExportedRaft } from "../../tests/support/exporter/exported-raft.ts";
+import { wrongsOf } from "../support/fixtures.ts";
+import { Raftglass } from "../support/raftglass.ts";
+
+for (const signal of ["SIGKILL", "SIGSTOP"] as const) {
+  test(`the leader's page shows the election after its ${signal}`, async ({ page, context }) => {
+    const wrongs = await wrongsOf(context);
+    const cluster = new ExportedRaft();
+    try {
+      const first = await cluster.start();
+      const heard = new Set<string>();
+      page.on("websocket", (socket) => socket.once("framereceived", () => heard.add(socket.url())));
+      const raftglass = new Raftglass(page, `http://${first.exporter}/`);
+      await raftglass.open();
+      await expect(raftglass.health).toContainText(`${first.id} leads`);
+      await expect.poll(() => heard.size).toBe(3);
+
+      first.process.kill(signal);
+      const next = await cluster.leader(first);
+      await expect(raftglass.health).toContainText(`${next.id} leads`);
+      await expect(raftglass.banner).toHaveCount(0);
+      await page.getByRole("button", { name: slowMotionText.watch }).first().click();
+      const steps = page.getByRole("region", { name: slowMotionText.steps });
+      await expect(steps).toContainText(`${next.id} leads`);
+      await expect(steps).toContainText("votes yes");
+      // This part of the page is first needed after its server has gone.
+      await page.getByRole("button", { name: "Share…" }).first().click();
+      await expect(page.locator(".share-part").first()).toBeVisible();
+      expect(wrongs).toEqual([]);
+    } finally {
+      cluster.remove();
+    }
+  });
+}

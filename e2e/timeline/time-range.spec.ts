@@ -1,0 +1,130 @@
+/** A time range of time as a link: copied by one viewer, opened by another. */
+import { randomBytes } from "node:crypto";
+import { expect, test } from "../support/fixtures.ts";
+import { saved, share, sharePanel } from "../support/saving.ts";
+import { UUIDS, event, takeover, heartbeats } from "../support/wire.ts";
+import { changeSource, source } from "../support/find.ts";
+import { later, PageClock } from "../support/page-clock.ts";
+import { captureText } from "../../src/app/capture/capture.text.ts";
+import { shareText } from "../../src/app/share/export.text.ts";
+import { pageText } from "../../src/app/ui/page.text.ts";
+import { timelineText, timeText } from "../../src/app/timeline/time.text.ts";
+
+test.use({ hasTimeline: true });
+
+const { link } = shareText;
+
+/** Two seconds of a calm cluster. */
+const calm = (): readonly string[] =>
+  Array.from({ length: 4 }, () => [later(500), ...heartbeats()]).flat();
+
+test("a link carries title and stretch, and plays it again and again elsewhere", async ({
+  page,
+  context,
+  raftglass,
+  another,
+  exporter,
+}) => {
+  await context.grantPermissions(["clipboard-read", "clipboard-write"]);
+  await raftglass.open(exporter.address);
+  await expect(page.getByRole("button", { name: captureText.record, exact: true })).toBeVisible();
+  // A while of it, so that it can be seen again.
+  exporter.send(...calm(), ...takeover(), later(2_000), ...takeover().slice(-1));
+  await expect(raftglass.health).toContainText("node-2 leads");
+  const panel = await share(page);
+  await panel.getByRole("textbox", { name: shareText.name }).fill("node-2 took <over> 🎉");
+  await panel.getByRole("button", { name: link.copy }).click();
+  await expect(page.getByRole("status").filter({ hasText: link.copied })).toBeVisible();
+  const copied = await page.evaluate(() => navigator.clipboard.readText());
+  expect(copied).toContain("#recording=");
+  expect(copied).not.toContain("exporter");
+  const { attempts } = exporter;
+
+  await another.page.goto(copied);
+  await expect(another.hosts).toHaveValue("node-2 took <over> 🎉");
+  await another.tab(pageText.panels.titles.nodes);
+  await expect(another.names).toHaveCount(5);
+  // It begins anew after its end.
+  const clock = new PageClock(another.page);
+  await clock.stop();
+  for (const leads of ["node-2 leads", "node-1 leads"]) {
+    await expect(async () => {
+      await clock.pass(1_000);
+      await expect(another.health).toContainText(leads, { timeout: 200 });
+    }).toPass({ intervals: [0] });
+  }
+  expect(exporter.attempts).toBe(attempts);
+});
+
+test("a marked stretch has its own title, whatever happened since", async ({
+  page,
+  raftglass,
+  exporter,
+}) => {
+  await raftglass.open(exporter.address);
+  await raftglass.complete();
+  exporter.send(...calm());
+  exporter.beat(500);
+  await expect.poll(() => raftglass.records()).toBeGreaterThan(32);
+  const timeline = page.getByRole("slider", { name: timelineText.label });
+  await timeline.press("b");
+  for (let step = 0; step < 3; step++) await timeline.press("ArrowLeft");
+  await timeline.press("b");
+  exporter.send(...takeover());
+  await page.getByRole("button", { name: timeText.goLive }).first().click();
+  await expect(raftglass.health).toContainText("node-2 leads");
+  const panel = await share(page);
+  await expect(panel.getByRole("textbox", { name: shareText.name })).toHaveValue("node-1 leads");
+});
+
+test("a stretch that is too long for a link says so at once, and offers the file", async ({
+  page,
+  raftglass,
+  exporter,
+}) => {
+  await raftglass.open(exporter.address);
+  await expect(page.getByRole("button", { name: captureText.record, exact: true })).toBeVisible();
+  // Chance does not pack.
+  const noise = Array.from({ length: 200 }, () => randomBytes(100).toString("hex"));
+  exporter.send(...noise.map((kind) => event(UUIDS[0] ?? "", UUIDS[1] ?? "", kind)));
+  await expect.poll(() => raftglass.records()).toBeGreaterThan(200);
+  const panel = await share(page);
+  await expect(panel.getByText(/too long for a link .* a link holds 8\.0 kB/)).toBeVisible();
+  await expect(panel.getByRole("button", { name: link.copy })).toBeHidden();
+  const coming = page.waitForEvent("download");
+  await panel.getByRole("button", { name: shareText.replay.save }).click();
+  expect((await coming).suggestedFilename()).toBe("raftglass-replay.html");
+
+  const { download } = await saved(page, "data", shareText.data.recording);
+  await changeSource(page);
+  await page.getByLabel("Recording").setInputFiles(await download.path());
+  await expect(source(page)).toContainText("recording");
+});
+
+test("the last seconds go on with the live view, until they have a title", async ({
+  page,
+  raftglass,
+  exporter,
+}) => {
+  await raftglass.open(exporter.address);
+  exporter.beat(500);
+  const panel = await share(page);
+  await expect(panel).toBeFocused();
+  const { titles } = shareText.timeRange;
+  const range = panel.getByText(/^\d\d:\d\d:\d\d to /);
+  const chosen = panel.getByRole("button", { pressed: true });
+  await expect(chosen).toHaveText(titles.recent);
+  await expect(range).not.toHaveText((await range.textContent()) ?? "");
+  await panel.getByRole("textbox", { name: shareText.name }).fill("What I have seen");
+  await expect(chosen).toHaveText(titles.marked);
+  const held = (await range.textContent()) ?? "";
+  const records = await raftglass.records();
+  exporter.send(...calm());
+  await expect.poll(() => raftglass.records()).toBeGreaterThan(records + 40);
+  await expect(range).toHaveText(held);
+
+  // Esc closes the panel, and the focus goes back to the button that opened it.
+  await page.keyboard.press("Escape");
+  await expect(sharePanel(page)).toBeHidden();
+  await expect(page.getByRole("button", { name: /^Share/ }).first()).toBeFocused();
+});
