@@ -1,4 +1,4 @@
-/** What commands print with --json, beside what docs/reference/commands.md says that they print. */
+/** Compares the commands, their options and their JSON output with the reference in docs/. */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it, test } from "vitest";
@@ -9,11 +9,13 @@ import { createProgram } from "./program.ts";
 import { folderOf } from "../../tests/support/server/temporary.ts";
 import { addressIn, runCommand, startCommand } from "../../tests/support/server/run-command.ts";
 
-const DOCUMENT = readFileSync(new URL("../../docs/reference/commands.md", import.meta.url), "utf8");
+const REFERENCE = new URL("../../docs/reference/", import.meta.url);
+const COMMANDS_PAGE = readFileSync(new URL("commands.md", REFERENCE), "utf8");
+const JSON_PAGE = readFileSync(new URL("json.md", REFERENCE), "utf8");
 
 /** The example of that name in the document. */
 function documented(name: string): unknown {
-  const block = new RegExp(`\`\`\`json ${name}\n([^\`]*)\`\`\``).exec(DOCUMENT)?.[1];
+  const block = new RegExp(`\`\`\`json ${name}\n([^\`]*)\`\`\``).exec(JSON_PAGE)?.[1];
   return JSON.parse(requireValue(block, "the document has an example"));
 }
 
@@ -122,7 +124,7 @@ describe("the document on the command line names", () => {
       command.commands.forEach(collect);
     };
     commands.forEach(collect);
-    const section = /\n## Options([^]*?)\n## /.exec(DOCUMENT)?.[1] ?? "";
+    const section = /\n## Options([^]*?)\n## /.exec(COMMANDS_PAGE)?.[1] ?? "";
     const named = new Set(section.match(/--[a-z]+(-[a-z]+)*/g));
     expect([...named].toSorted()).toEqual([...options].toSorted());
   });
@@ -130,7 +132,7 @@ describe("the document on the command line names", () => {
   it("every command", () => {
     for (const command of commands) {
       if (!command.name().startsWith("record --bridge")) {
-        expect(DOCUMENT).toMatch(new RegExp(`^\\| \\[?\`${command.name()}[\` ]`, "m"));
+        expect(COMMANDS_PAGE).toMatch(new RegExp(`^\\| \\[?\`${command.name()}[\` ]`, "m"));
       }
     }
   });

@@ -1,4 +1,4 @@
-/** The members, leaders and elections that `history --json` prints. Documented in docs/reference/log-formats.md. */
+/** The members, leaders and elections that `history --json` prints. Documented in docs/reference/json.md. */
 import {
   type Report,
   type RecordingHistory,

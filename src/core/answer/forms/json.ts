@@ -1,4 +1,4 @@
-/** The status and the problems of an answer, as `history --json` prints them: docs/reference/log-formats.md. */
+/** The status and the problems of an answer, as `history --json` prints them: docs/reference/json.md. */
 import type { Place } from "../report.ts";
 import type { AnswerClock } from "../answer-clock.ts";
 import type { Answer } from "../answer.ts";

@@ -1,4 +1,4 @@
-/** Writes incidents and figures as CSV and JSON. Fields: docs/guides/sharing.md. */
+/** Writes incidents and figures as CSV and JSON. Fields: docs/reference/json.md. */
 import { type Instant, displayText } from "../../base/index.ts";
 import {
   type GroupContext,

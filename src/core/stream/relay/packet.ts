@@ -1,7 +1,7 @@
 /**
  * The packets between a relay and a viewer that chose the sub-protocol. Each WebSocket text frame
  * is a line of JSON, the header, followed by the texts whose lengths it lists. Source:
- * docs/guides/hosting.md.
+ * docs/reference/relay.md.
  */
 import { type Result, fail, isObject, ok, parseJson } from "../../base/index.ts";
 import { type StreamPosition, parsePosition, positionText } from "./position.ts";
