@@ -63,7 +63,7 @@ test("the table is equal to the picture, and sorts as a person counts @smoke", a
   await sortBy("In").click();
   await expect(raftglass.names.first()).toHaveText("node-2");
   await expect(raftglass.row("node-3").getByRole("cell").last()).toHaveText("1");
-  await sortBy(inspectorText.facts.address).click();
+  await sortBy(inspectorText.fields.addr).click();
   await expect(raftglass.names).toHaveText(names);
 
   await page.getByRole("searchbox", { name: nodesText.search(11) }).fill("node-1");
@@ -138,7 +138,7 @@ test("the inspector: all that is known, observed or reported, and a uuid to copy
   await raftglass.inspect();
   const panel = page.getByRole("tabpanel");
   await expect(panel.getByText("down, was leader")).toBeVisible();
-  await expect(raftglass.fact(inspectorText.facts.address)).toHaveText("10.0.0.1:67890");
+  await expect(raftglass.fact(inspectorText.fields.addr)).toHaveText("10.0.0.1:67890");
   await expect(raftglass.fact(inspectorText.facts.uuid)).toContainText(FIRST);
   await expect(raftglass.fact(inspectorText.facts.otherWords)).toHaveText("learner");
   await expect(raftglass.fact("Term")).toHaveText("7");

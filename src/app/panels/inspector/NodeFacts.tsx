@@ -1,7 +1,7 @@
 /** The facts about a node, reported by the exporter or observed by Raftglass. */
 import { displayText, since } from "../../../core/base/index.ts";
 import type { Cluster, ClusterNode } from "../../../core/stream/cluster/index.ts";
-import { RAFT_NUMBERS, type RaftFacts } from "../../../core/stream/protocol/index.ts";
+import { RAFT_NUMBERS, type RaftFacts, NODE_FIELDS } from "../../../core/stream/protocol/index.ts";
 import type { EventLog } from "../../../core/stream/event-log/index.ts";
 import { DataSourceMark, Fact, NodeName } from "../../ui/controls/index.ts";
 import { CopyButton } from "../../ui/CopyButton.tsx";
@@ -22,11 +22,9 @@ export function NodeFacts(props: { node: ClusterNode; eventLog: EventLog | undef
     formatNumber((number === undefined ? 0 : counts?.[number]) ?? 0);
   return (
     <dl className="facts">
-      <Fact title={facts.address}>
-        <bdi className="mono wrap">
-          {node.addr === "" ? facts.noAddress : displayText(node.addr, TEXT_LENGTH)}
-        </bdi>
-      </Fact>
+      {NODE_FIELDS.filter((name) => name !== "commonName").map((name) => (
+        <Field key={name} title={inspectorText.fields[name]} value={node[name]} />
+      ))}
       <Fact title={facts.uuid} wide>
         <span className="with-copy">
           <bdi className="mono wrap">{displayText(node.uuid, TEXT_LENGTH)}</bdi>
@@ -60,6 +58,16 @@ export function NodeFacts(props: { node: ClusterNode; eventLog: EventLog | undef
         {countOf(eventLog?.traffic.sent)}
       </Fact>
     </dl>
+  );
+}
+
+function Field({ title, value }: { title: string; value: string | number | boolean | undefined }) {
+  if (value === undefined) return null;
+  const text = typeof value === "boolean" ? facts[value ? "yes" : "no"] : String(value);
+  return (
+    <Fact title={title}>
+      <bdi className="mono wrap">{text === "" ? facts.empty : displayText(text, TEXT_LENGTH)}</bdi>
+    </Fact>
   );
 }
 

@@ -1,5 +1,5 @@
 /** Texts of the inspector, which describes the selected node. */
-import type { RaftFacts } from "../../../core/stream/protocol/index.ts";
+import type { RaftFacts, NodeField } from "../../../core/stream/protocol/index.ts";
 import { formatNumber } from "../../store/format.text.ts";
 
 export const inspectorText = {
@@ -28,9 +28,14 @@ export const inspectorText = {
     unreachable: "Whether it takes part in the cluster is not known.",
     severalRoles: "Its state names more than one role. The most powerful one is shown.",
   },
+  /** Labels of the node's plain fields. Its name needs none: it is the heading. */
+  fields: {
+    addr: "Address",
+  } satisfies Record<Exclude<NodeField, "commonName">, string>,
   facts: {
-    address: "Address",
-    noAddress: "not reported",
+    yes: "yes",
+    no: "no",
+    empty: "not reported",
     uuid: "Uuid",
     copyUuid: "Copy the uuid",
     exporter: "Current",

@@ -1,6 +1,12 @@
 /** A node as an observer knows it, which may differ from the truth. */
 import type { Instant } from "../../base/index.ts";
-import type { NodeFlag, NodeRole, RaftFacts } from "../protocol/index.ts";
+import {
+  type NodeFlag,
+  type NodeRole,
+  type RaftFacts,
+  NODE_FIELDS,
+  type NodeFields,
+} from "../protocol/index.ts";
 
 /** The members report themselves, and nothing comes from this one. See `absences.ts`. */
 export interface Absence {
@@ -11,7 +17,7 @@ export interface Absence {
   readonly isLeftBehind: boolean;
 }
 
-export interface ClusterNode {
+export interface ClusterNode extends NodeFields {
   readonly uuid: string;
   /** As the exporter wrote it; may be empty or hostile. Display it with `nameOf`. */
   readonly commonName: string;
@@ -51,8 +57,12 @@ export interface ClusterNode {
 const NODE_BYTES = 250;
 
 export function bytesOfNode(node: ClusterNode): number {
-  const { uuid, commonName, addr, otherWords, raft } = node;
-  let letters = uuid.length + commonName.length + addr.length + (raft?.votedFor?.length ?? 0);
+  const { uuid, otherWords, raft } = node;
+  let letters = uuid.length + (raft?.votedFor?.length ?? 0);
+  for (const name of NODE_FIELDS) {
+    const value = node[name];
+    if (typeof value === "string") letters += value.length;
+  }
   for (const word of otherWords) letters += word.length;
   return NODE_BYTES + 2 * letters;
 }

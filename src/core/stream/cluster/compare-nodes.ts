@@ -10,6 +10,7 @@ import {
   isUnreachable,
   saysLeaderless,
 } from "./voter-counts.ts";
+import { NODE_FIELDS } from "../protocol/index.ts";
 
 /** Compares what the picture and the sentences show: the role, and whether the node takes part. */
 export function hasSameStatus(a: ClusterNode, b: ClusterNode): boolean {
@@ -46,8 +47,6 @@ export function isConfirmation({ before, after }: ClusterChange): boolean {
 export function sameNode(a: ClusterNode, b: ClusterNode): boolean {
   return (
     hasSameStatus(a, b) &&
-    a.commonName === b.commonName &&
-    a.addr === b.addr &&
     a.isExporter === b.isExporter &&
     a.isDescribed === b.isDescribed &&
     a.isListed === b.isListed &&
@@ -57,7 +56,8 @@ export function sameNode(a: ClusterNode, b: ClusterNode): boolean {
     a.raft === b.raft &&
     a.absence === b.absence &&
     sameWords(a.flags, b.flags) &&
-    sameWords(a.otherWords, b.otherWords)
+    sameWords(a.otherWords, b.otherWords) &&
+    NODE_FIELDS.every((name) => a[name] === b[name])
   );
 }
 

@@ -36,7 +36,7 @@ function statesOf(cluster: Cluster): Record<string, string> {
   return Object.fromEntries([...cluster.nodes].map(([uuid, node]) => [uuid, words(node)]));
 }
 
-describe("rule 1: state replaces the membership", () => {
+describe("state replaces the membership", () => {
   it("drops the nodes that are absent from it, ghosts too", () => {
     const cluster = after([
       state({ uuid: "a" }, { uuid: "b" }),
@@ -85,7 +85,7 @@ describe("rule 1: state replaces the membership", () => {
   );
 });
 
-describe("rule 1: a state in mid-stream that says unknown for everyone", () => {
+describe("a state in mid-stream that says unknown for everyone", () => {
   const roles = state(
     { uuid: "a", state: "current|leader" },
     { uuid: "b" },
@@ -130,7 +130,7 @@ describe("rule 1: a state in mid-stream that says unknown for everyone", () => {
   });
 });
 
-describe("rule 2: nodechange", () => {
+describe("nodechange", () => {
   test.each(["add", "update"] as const)(
     "%s adds a node that is new and changes one that is not",
     (action) => {
@@ -182,7 +182,7 @@ describe("rule 2: nodechange", () => {
   });
 });
 
-describe("rule 3: event", () => {
+describe("event", () => {
   it("makes ghosts of unknown ends, one of a loop, none of empty ones", () => {
     expect(
       statesOf(after([event("a", "b"), event("c", "c"), event("", "d"), event("", "")])),
@@ -201,7 +201,7 @@ describe("rule 3: event", () => {
   });
 });
 
-describe("rule 4: roles", () => {
+describe("roles", () => {
   it.each([
     ["inactive alone keeps the role underneath", ["leader", "inactive"], "leader inactive"],
     ["inactive with a role takes it", ["leader", "inactive|follower"], "follower inactive"],
@@ -224,7 +224,7 @@ describe("rule 4: roles", () => {
   });
 });
 
-describe("rule 6: uuids that are traps", () => {
+describe("uuids that are traps", () => {
   test.each(["__proto__", "constructor", "toString", "valueOf"])(
     "%s is a node like any other",
     (uuid) => {

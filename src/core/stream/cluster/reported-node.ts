@@ -10,6 +10,9 @@ import {
   isGathered,
   originTraits,
   parseNodeState,
+  NODE_FIELDS,
+  type NodeField,
+  type NodeFields,
 } from "../protocol/index.ts";
 import { absenceAfter } from "./absences.ts";
 import type { ClusterNode } from "./cluster-node.ts";
@@ -40,11 +43,10 @@ export function applyReport(
   const known = fields && base.isDoubted === true ? withoutDoubt(base) : base;
   // Not a spread, for the reason that `extended` gives.
   let after: ClusterNode = Object.assign({}, known, fields, {
-    commonName: cut(report.commonName, NAME_LIMIT) ?? base.commonName,
-    addr: cut(report.addr, NAME_LIMIT) ?? base.addr,
     isDescribed: true,
     isListed: isListed || (base.isListed && !base.isStale),
   });
+  copyFields(report, after);
   if (raft !== undefined) Object.assign(after, { raft });
   if (raft === undefined && base.raft !== undefined) {
     const { raft: _, ...others } = after;
@@ -80,11 +82,20 @@ function leadsOn(before: ClusterNode, after: ClusterNode): boolean {
 }
 
 /** The longest name or address, and the longest word. */
-const NAME_LIMIT = 4_096;
+const FIELD_LIMIT = 4_096;
 const WORD_LIMIT = 256;
 
-function cut<T extends string | undefined>(text: T, most: number): T | string {
-  return text === undefined || text.length <= most ? text : copyString(text.slice(0, most));
+function truncate(text: string, limit: number): string {
+  return text.length <= limit ? text : copyString(text.slice(0, limit));
+}
+
+/** Copies the plain fields that `from` has, and truncates long text. */
+export function copyFields(from: NodeFields, to: Partial<Record<NodeField, unknown>>): void {
+  for (const name of NODE_FIELDS) {
+    const value = from[name];
+    if (value !== undefined)
+      to[name] = typeof value === "string" ? truncate(value, FIELD_LIMIT) : value;
+  }
 }
 
 /** pfsd's unfinished exporter says `unknown` for “no news”, so by default the last role stays. */

@@ -11,6 +11,7 @@ import {
 } from "../protocol/index.ts";
 import type { Cluster } from "./cluster.ts";
 import type { ClusterNode } from "./cluster-node.ts";
+import { copyFields } from "./reported-node.ts";
 
 type KnownCluster = Pick<Cluster, "nodes" | "counts"> & { readonly origin?: Origin | undefined };
 
@@ -36,16 +37,17 @@ export function snapshotOf(cluster: KnownCluster, origin?: Origin): StateMessage
   };
 }
 
-function reportOf({ uuid, commonName, addr, raft, ...node }: ClusterNode): NodeReport {
+function reportOf(node: ClusterNode): NodeReport {
+  const { uuid, raft } = node;
+  const report: NodeReport = { uuid };
+  copyFields(node, report);
   // After a lost connection only the members are known, not their states.
-  if (node.isStale) return { uuid, commonName, addr, state: "unknown" };
-  return { uuid, commonName, addr, state: stateText(node), ...(raft && { raft }) };
+  if (node.isStale) return Object.assign(report, { state: "unknown" });
+  return Object.assign(report, { state: stateText(node) }, raft && { raft });
 }
 
 /** The text that `parseNodeState` reads as the same role and flags. */
-export function stateText(
-  node: Omit<ClusterNode, "uuid" | "commonName" | "addr" | "raft">,
-): string {
+export function stateText(node: ClusterNode): string {
   const words: string[] = [];
   if (node.isExporter) words.push("current");
   if (node.isInactive) words.push("inactive");

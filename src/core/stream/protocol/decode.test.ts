@@ -17,7 +17,7 @@ function refusalsOf(json: unknown): readonly DecodeError[] {
   return decode(JSON.stringify(json)).flatMap((item) => (item.ok ? [] : [item.error]));
 }
 
-describe("rule 1: state", () => {
+describe("state", () => {
   const node = { uuid: "1234", commonName: "node-1", addr: "10.0.0.1:67890", state: "leader" };
 
   test.each([
@@ -90,7 +90,7 @@ describe("rule 1: state", () => {
   });
 });
 
-describe("rule 2: nodechange", () => {
+describe("nodechange", () => {
   const node = { uuid: "a", state: "follower" };
 
   test.each([
@@ -116,7 +116,7 @@ describe("rule 2: nodechange", () => {
   });
 });
 
-describe("rule 3: event", () => {
+describe("event", () => {
   const { type, ...flat } = HEARTBEAT;
 
   test.each<[string, object]>([
@@ -158,7 +158,7 @@ describe("rule 3: event", () => {
   });
 });
 
-describe("rule 5: what is not understood becomes a refusal with its reason and raw text", () => {
+describe("what is not understood becomes a refusal with its reason and raw text", () => {
   test.each<[string, string, string]>([
     ["", "not-json", "The frame is not JSON: "],
     ["{", "not-json", "The frame is not JSON: "],
@@ -200,7 +200,7 @@ describe("rule 5: what is not understood becomes a refusal with its reason and r
   });
 });
 
-describe("rule 7: unknown fields are ignored, optional ones of the right shape are read", () => {
+describe("unknown fields are ignored, optional ones of the right shape are read", () => {
   it("ignores what it does not know, anywhere", () => {
     const data = { ...HEARTBEAT, type: undefined, color: "red", extra: { deep: [1] } };
     expect(messagesOf({ type: "event", data, version: 9 })).toEqual([HEARTBEAT]);
@@ -233,7 +233,7 @@ describe("rule 7: unknown fields are ignored, optional ones of the right shape a
   });
 });
 
-describe("rule 8: a frame may hold an array of messages", () => {
+describe("a frame may hold an array of messages", () => {
   const event = { type: "event", data: { source: "a", target: "b", details: "heartbeat" } };
 
   it("reads each in its order", () => {

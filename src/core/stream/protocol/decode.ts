@@ -4,16 +4,17 @@
  * Nothing here throws: each message becomes a `Message` or a `Refusal`.
  */
 import { type JsonObject, type Result, displayText, isObject, ok } from "../../base/index.ts";
-import type {
-  EventMessage,
-  Message,
-  NodeChangeAction,
-  NodeChangeMessage,
-  NodeReport,
-  DeliveryOutcome,
-  DecodeError,
-  RefusalReason,
-  StateMessage,
+import {
+  type EventMessage,
+  type Message,
+  type NodeChangeAction,
+  type NodeChangeMessage,
+  type NodeReport,
+  type DeliveryOutcome,
+  type DecodeError,
+  type RefusalReason,
+  type StateMessage,
+  NODE_FIELD_TYPES,
 } from "./message.ts";
 import { originOf } from "./origin.ts";
 import { raftFacts } from "./raft-facts.ts";
@@ -252,7 +253,8 @@ interface Problems {
   unlisted: number;
 }
 
-const NODE_TEXTS = ["commonName", "addr", "state"] as const;
+const CHECKED_FIELDS = Object.entries({ ...NODE_FIELD_TYPES, state: "string" } as const);
+const TYPE_NAMES = { string: "text", number: "a finite number", boolean: "true or false" };
 
 function decodeNode(
   json: unknown,
@@ -279,12 +281,16 @@ function decodeNode(
     problem("wrong-shape", () => tooLong(`${where}.uuid`, uuid));
     return undefined;
   }
-  const node: Writable<NodeReport> = { uuid };
-  for (const name of NODE_TEXTS) {
+  const node: Writable<NodeReport> & Record<string, unknown> = { uuid };
+  for (const [name, type] of CHECKED_FIELDS) {
     const value = own(json, name) ?? undefined;
-    if (typeof value === "string") node[name] = value;
+    // JSON.parse reads 1e999 as Infinity, which could not be encoded again.
+    if (typeof value === type && value !== Infinity && value !== -Infinity) node[name] = value;
     else if (value !== undefined) {
-      problem("wrong-shape", () => `${where}.${name} must be text; it is ${kindOf(value)}.`);
+      problem(
+        "wrong-shape",
+        () => `${where}.${name} must be ${TYPE_NAMES[type]}; it is ${kindOf(value)}.`,
+      );
     }
   }
   const raft = raftFacts(own(json, "raft"));

@@ -1,9 +1,9 @@
-/** Rule 6: strings are untrusted. Nothing that arrives may throw, hang or reach a prototype. */
+/** Strings are untrusted. Nothing that arrives may throw, hang or reach a prototype. */
 import { describe, expect, it, test } from "vitest";
 import { FRAME_LIMIT, UUID_LIMIT, decode } from "./decode.ts";
 import { EXCERPT_LENGTH } from "./refusal.ts";
 
-describe("rule 6: names that are traps", () => {
+describe("names that are traps", () => {
   const TRAPS = ["__proto__", "constructor", "toString", "hasOwnProperty", "prototype", "length"];
 
   test.each(TRAPS)("%s is a legal uuid", (uuid) => {
@@ -43,7 +43,7 @@ describe("rule 6: names that are traps", () => {
   });
 });
 
-describe("rule 6: sizes", () => {
+describe("sizes", () => {
   const MEGABYTE = "n".repeat(1_048_576);
 
   it("reads a name of a megabyte", () => {
@@ -99,7 +99,7 @@ describe("rule 6: sizes", () => {
   });
 });
 
-describe("rule 6: depth", () => {
+describe("depth", () => {
   const DEPTH = 100_000;
   const arrays = "[".repeat(DEPTH) + "]".repeat(DEPTH);
   const objects = '{"a":'.repeat(DEPTH) + "1" + "}".repeat(DEPTH);
@@ -129,7 +129,7 @@ describe("rule 6: depth", () => {
   });
 });
 
-describe("rule 6: text", () => {
+describe("text", () => {
   test.each([
     "\ud800",
     "\udc00x",

@@ -15,17 +15,20 @@ export {
   shiftProblem,
 } from "./problem.ts";
 export { type Frame, FrameDecoder, RecentTexts } from "./frame-decoder.ts";
-export type {
-  EventMessage,
-  Message,
-  NodeChangeAction,
-  NodeChangeMessage,
-  NodeReport,
-  Origin,
-  DeliveryOutcome,
-  DecodeError,
-  RefusalReason,
-  StateMessage,
+export {
+  NODE_FIELDS,
+  type EventMessage,
+  type NodeField,
+  type NodeFields,
+  type Message,
+  type NodeChangeAction,
+  type NodeChangeMessage,
+  type NodeReport,
+  type Origin,
+  type DeliveryOutcome,
+  type DecodeError,
+  type RefusalReason,
+  type StateMessage,
 } from "./message.ts";
 export { type DecodeResult, FRAME_LIMIT, NODES_LIMIT, decode } from "./decode.ts";
 export { EXCERPT_LENGTH } from "./refusal.ts";

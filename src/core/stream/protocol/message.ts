@@ -8,7 +8,12 @@ import type { Problem } from "./problem.ts";
 import type { RaftFacts } from "./raft-facts.ts";
 import type { SourceStatus } from "./source-status.ts";
 
-/** One node as an exporter describes it. An absent field changes nothing. */
+/**
+ * One node as an exporter describes it. An absent field keeps its previous value.
+ *
+ * To show a new field in the inspector, add it here. The compiler then asks for its row in
+ * `NODE_FIELD_TYPES` and for its label in `inspector.text.ts`.
+ */
 export interface NodeReport {
   /** Identifies the node. Any text of 1 to 1,024 characters; `__proto__` is legal. */
   readonly uuid: string;
@@ -21,6 +26,23 @@ export interface NodeReport {
   /** *Optional*: facts that the node itself reports. */
   readonly raft?: RaftFacts;
 }
+
+/** The plain fields of a node, which are stored and passed on without being interpreted. */
+export type NodeFields = Omit<NodeReport, "uuid" | "state" | "raft">;
+export type NodeField = keyof NodeFields;
+
+/** Decoding, the reducer, snapshots and the inspector all follow this table. */
+export const NODE_FIELD_TYPES: { readonly [Name in NodeField]: FieldType<NodeFields[Name]> } = {
+  commonName: "string",
+  addr: "string",
+};
+
+export const NODE_FIELDS = Object.keys(NODE_FIELD_TYPES) as readonly NodeField[];
+
+type FieldType<Value> =
+  | (Value extends string ? "string" : never)
+  | (Value extends number ? "number" : never)
+  | (Value extends boolean ? "boolean" : never);
 
 /** *Optional*: the system that the data comes from; a badge shows it. */
 export interface Origin {

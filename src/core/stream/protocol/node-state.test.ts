@@ -10,7 +10,7 @@ const PLAIN: NodeState = {
   hasSeveralRoles: false,
 };
 
-describe("rule 4: node.state is split at |, trimmed, and read in any case", () => {
+describe("node.state is split at |, trimmed, and read in any case", () => {
   test.each<[string, Partial<NodeState>]>([
     ["leader", { role: "leader" }],
     ["candidate", { role: "candidate" }],
