@@ -35,7 +35,7 @@ const layout: Layout = {
   dividers: [],
   orbits: [],
   hasNamesBeside: true,
-  room: { ...SIZE, tools: [] },
+  bounds: { ...SIZE, tools: [] },
   pins: new Set(),
   get version() {
     return version;

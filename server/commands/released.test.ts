@@ -1,5 +1,5 @@
 /** Opens the files and links of earlier versions (tests/fixtures/released), and compares their output. */
-import { EventLogHistory, countLosses } from "../../src/core/history/fold/index.ts";
+import { EventLogHistory, eventLogHistory } from "../../src/core/history/fold/index.ts";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -282,7 +282,7 @@ function reportOf(file: string): Report {
     incidents,
     leaderships,
     nameOf: (uuid) => cluster.nodes.get(uuid)?.commonName ?? uuid,
-    lossesOf: (uuid, since, end) => countLosses(eventLog, uuid, since, end),
+    lossesOf: eventLogHistory(eventLog).losses.count,
     dateAt: () => undefined,
   };
 }

@@ -22,7 +22,7 @@ export interface FrameList {
 }
 
 export interface OpenRecording {
-  /** With times from 0. A recording may count from any instant, even from 1970. */
+  /** Frames, with timestamps rebased to zero. A recording may count from any instant. */
   readonly frames: FrameList;
   /** One sentence for each skipped line, and for what was converted. */
   readonly complaints: readonly string[];

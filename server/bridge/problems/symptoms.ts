@@ -2,7 +2,7 @@
 import type { Evidence, FailingLink } from "../../../src/core/stream/protocol/index.ts";
 import { type ClusterFacts, type MemberFacts, type Symptom, isLeader } from "../cluster-facts.ts";
 
-/** Shorter trouble is an election, or a request that was slow. */
+/** Wait this long before reporting, to ignore normal elections and slow requests. */
 export const HOLD_MS = 3_000;
 /** A member that was added needs this long to start. */
 const JOIN_MS = 5_000;

@@ -13,7 +13,7 @@ export interface StripStop {
 
 export interface StripScale {
   readonly width: number;
-  /** Of each stop, in their order. */
+  /** Left edge of each stop, in input order. */
   readonly lefts: readonly number[];
   readonly xOf: (at: number) => number;
   readonly timeOf: (x: number) => number;

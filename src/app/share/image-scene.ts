@@ -41,7 +41,7 @@ export function createImageComposer(pageLayout: () => Layout | undefined): Image
       }
       const page = pageLayout() ?? fallback;
       const size = view.slowMotion === undefined ? SIZE : STEP_SIZE;
-      if (copied?.layout.room.width !== size.width) copied = undefined;
+      if (copied?.layout.bounds.width !== size.width) copied = undefined;
       // A video keeps its copy. While nothing moves, only the messages are drawn again.
       if (copied?.page !== page || (copied.version !== page.version && elapsedMs === Infinity)) {
         copied = { page, version: page.version, layout: page.copyTo(size) };

@@ -1,7 +1,7 @@
 /** Collects the incidents and leaders of a session for CSV and JSON. */
 import { type Instant, instant, displayText } from "../../core/base/index.ts";
 import { nameOf } from "../../core/stream/cluster/index.ts";
-import { countLosses } from "../../core/history/fold/index.ts";
+import { eventLogHistory } from "../../core/history/fold/index.ts";
 import { wasSplitOff } from "../../core/stream/splits/index.ts";
 import type { Report } from "../../core/history/report/report.ts";
 import { sessionHistory } from "../ui/session-history.ts";
@@ -29,7 +29,7 @@ export function reportOf(session: Session, timeRange: TimeRange): Report {
     },
     wasSplitOff: (uuid, at) =>
       wasSplitOff(fullEventLog, session.journal.observer.cluster, uuid, at),
-    lossesOf: (uuid, since, end) => countLosses(fullEventLog, uuid, since, end),
+    lossesOf: eventLogHistory(fullEventLog).losses.count,
     dateAt(at) {
       const unixTime = session.unixTimeAt?.(at);
       return unixTime === undefined ? undefined : new Date(unixTime).toISOString();

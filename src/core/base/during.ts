@@ -1,5 +1,5 @@
 /** Finds what went on at some time, among many things that last a while. */
-import { entryOf } from "./lists.ts";
+import { memoizeWeak } from "./memoize-weak.ts";
 
 interface Span {
   readonly from: number;
@@ -8,8 +8,15 @@ interface Span {
 }
 
 const BRANCHES = 16;
-/** For each list, a span around each `BRANCHES` of its items. */
-const outlines = new WeakMap<readonly Span[], readonly (Span & { readonly first: number })[]>();
+/** Returns one enclosing span for every `BRANCHES` items of the list. */
+const buildOutline = memoizeWeak((all: readonly Span[]) =>
+  Array.from({ length: Math.ceil(all.length / BRANCHES) }, (_, branch) => {
+    const first = branch * BRANCHES;
+    const spans = all.slice(first, first + BRANCHES);
+    const ends = spans.map(({ until = Infinity }) => until);
+    return { first, from: Math.min(...spans.map((span) => span.from)), until: Math.max(...ends) };
+  }),
+);
 
 /**
  * Those that touch this time, in their order. It is quick if neighbours in the list are mostly
@@ -18,16 +25,8 @@ const outlines = new WeakMap<readonly Span[], readonly (Span & { readonly first:
 export function during<Item extends Span>(all: readonly Item[], from: number, to = from): Item[] {
   const touches = (span: Span): boolean => span.from <= to && from <= (span.until ?? Infinity);
   if (all.length <= BRANCHES) return all.filter(touches);
-  const outline = entryOf(outlines, all, () =>
-    Array.from({ length: Math.ceil(all.length / BRANCHES) }, (_, branch) => {
-      const first = branch * BRANCHES;
-      const spans = all.slice(first, first + BRANCHES);
-      const ends = spans.map(({ until = Infinity }) => until);
-      return { first, from: Math.min(...spans.map((span) => span.from)), until: Math.max(...ends) };
-    }),
-  );
   const found: Item[] = [];
-  for (const { first } of during(outline, from, to))
+  for (const { first } of during(buildOutline(all), from, to))
     found.push(...all.slice(first, first + BRANCHES).filter(touches));
   return found;
 }

@@ -29,7 +29,7 @@ const FINGER = { pointerType: "touch" };
 const SECOND = { pointerType: "touch", pointerId: 2 };
 
 describe("one pointer", () => {
-  it("that trembles clicks", () => {
+  it("treats a small movement as a click", () => {
     const { host, calls } = stage();
     host.act("pointerdown", 10, 20);
     host.act("pointermove", 12, 22);
@@ -65,7 +65,7 @@ describe("one pointer", () => {
     expect(calls).toEqual(["grab 500,20", "pan 10,0", "pan 5,7"]);
   });
 
-  it("may tremble more as a finger, and then pans all the way from where it was pressed", () => {
+  it("allows a finger more movement, then pans from where it was pressed", () => {
     const { host, calls } = stage();
     host.act("pointerdown", 500, 20, FINGER);
     host.act("pointermove", 508, 20, FINGER);

@@ -1,4 +1,4 @@
-/** Since when there was no problem, where that is known. */
+/** Finds when the current problem-free period began. */
 import { type Instant, instant } from "../../../core/base/index.ts";
 import type { EventLogHistory } from "../../../core/history/fold/index.ts";
 import { isHandover, kindOf } from "../../../core/history/incidents/index.ts";

@@ -1,6 +1,6 @@
 /** The groups of a history as cards: their words depend on how fresh the source is. */
 import { type Instant, instant } from "../../../core/base/index.ts";
-import { countLosses } from "../../../core/history/fold/index.ts";
+import { eventLogHistory } from "../../../core/history/fold/index.ts";
 import { wasSplitOff } from "../../../core/stream/splits/index.ts";
 import {
   type GroupContext,
@@ -91,7 +91,7 @@ function contextOf(session: Session, nameOf: NameOfUuid): GroupContext {
     nameOf,
     wasSplitOff: (uuid, at) =>
       wasSplitOff(session.fullEventLog, session.journal.observer.cluster, uuid, at),
-    lossesOf: (uuid, since, until) => countLosses(session.fullEventLog, uuid, since, until),
+    lossesOf: eventLogHistory(session.fullEventLog).losses.count,
   };
 }
 

@@ -1,5 +1,5 @@
 /** The history of an event log, read as it grows. Everything on the page reads this one. */
-import { type Instant, START, instant } from "../../base/index.ts";
+import { type Instant, START, instant, memoizeWeak } from "../../base/index.ts";
 import type { Cluster } from "../../stream/cluster/index.ts";
 import {
   type Explanation,
@@ -27,6 +27,7 @@ import { HistoryFold } from "./history-fold.ts";
 import type { NodeTracks } from "./node-tracks.ts";
 import type { Series } from "./series.ts";
 import type { Leadership } from "./leaderships.ts";
+import { LossCounters } from "./message-losses.ts";
 
 /** What a source has said beside its messages. The lists are in the order of time. */
 export interface Reported {
@@ -35,20 +36,15 @@ export interface Reported {
   readonly brokenRules?: readonly Violation[];
 }
 
-const histories = new WeakMap<EventLog, EventLogHistory>();
-
-/** There is one for each event log. */
-export function eventLogHistory(eventLog: EventLog): EventLogHistory {
-  const history = histories.get(eventLog) ?? new EventLogHistory(eventLog);
-  histories.set(eventLog, history);
-  return history;
-}
+/** Returns the event log's shared history, so that each record is folded only once. */
+export const eventLogHistory = memoizeWeak((eventLog: EventLog) => new EventLogHistory(eventLog));
 
 export class EventLogHistory implements EventLogListener {
   reported: Reported = {};
   /** Where the tracks begin: the event log forgets changes sooner than messages. */
   tracksFrom: Instant = START;
   readonly eventLog: EventLog;
+  readonly losses: LossCounters;
   readonly #cursor: EventLogCursor;
   #fold = new HistoryFold();
   #cluster: Cluster | undefined;
@@ -60,10 +56,11 @@ export class EventLogHistory implements EventLogListener {
   #first = -1;
   /** The incidents, and what they were made of. */
   #made: { readonly of: readonly unknown[]; readonly incidents: readonly Incident[] } | undefined;
-  readonly #groups = new WeakMap<readonly Incident[], readonly IncidentGroup[]>();
+  readonly #group = memoizeWeak((incidents: readonly Incident[]) => groupIncidents(incidents));
 
   constructor(eventLog: EventLog) {
     this.eventLog = eventLog;
+    this.losses = new LossCounters(eventLog);
     this.#cursor = new EventLogCursor(eventLog, this);
   }
 
@@ -110,10 +107,7 @@ export class EventLogHistory implements EventLogListener {
   }
 
   get groups(): readonly IncidentGroup[] {
-    const { incidents } = this;
-    const groups = this.#groups.get(incidents) ?? groupIncidents(incidents);
-    this.#groups.set(incidents, groups);
-    return groups;
+    return this.#group(this.incidents);
   }
 
   /**

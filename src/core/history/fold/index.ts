@@ -1,7 +1,6 @@
 export { type Election, electionsOf } from "./elections.ts";
 export { INCIDENTS_LIMIT } from "./history-fold.ts";
 export { MessageHistory } from "./message-history.ts";
-export { countLosses } from "./message-losses.ts";
 export {
   ABSENT,
   CUT_OFF,

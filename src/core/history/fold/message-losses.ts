@@ -1,30 +1,29 @@
 /** Counts the messages to and from a node while it was cut off, and how many of them were lost. */
-import type { Instant } from "../../base/index.ts";
+import { type Instant, entryOf } from "../../base/index.ts";
 import { isIsolated } from "../../stream/cluster/index.ts";
 import { OUTCOME, RECORD, type EventLog } from "../../stream/event-log/index.ts";
 import type { MessageLosses } from "../incidents/index.ts";
 
-const counted = new WeakMap<
-  EventLog,
-  { readonly cuts: number; readonly counters: Map<string, LossCounter> }
->();
+export class LossCounters {
+  readonly #eventLog: EventLog;
+  readonly #counters = new Map<string, LossCounter>();
+  #cuts = 0;
 
-/** Each message is counted once. Both are 0 if the messages are no longer in memory. */
-export function countLosses(
-  eventLog: EventLog,
-  uuid: string,
-  since: Instant,
-  until: Instant,
-): MessageLosses {
-  const { cuts } = eventLog;
-  let known = counted.get(eventLog);
-  if (known?.cuts !== cuts) counted.set(eventLog, (known = { cuts, counters: new Map() }));
-  const key = `${since} ${uuid}`;
-  if (!known.counters.has(key) && since < eventLog.from) return { total: 0, lost: 0 };
-  const counter = known.counters.get(key) ?? new LossCounter(eventLog, uuid, since);
-  known.counters.set(key, counter);
-  counter.catchUp(until);
-  return { total: counter.total, lost: counter.lost };
+  constructor(eventLog: EventLog) {
+    this.#eventLog = eventLog;
+  }
+
+  /** Reads each message only once. Both counts are 0 if the messages are no longer in memory. */
+  readonly count = (uuid: string, since: Instant, until: Instant): MessageLosses => {
+    const eventLog = this.#eventLog;
+    if (this.#cuts !== eventLog.cuts) this.#counters.clear();
+    this.#cuts = eventLog.cuts;
+    const key = `${since} ${uuid}`;
+    if (!this.#counters.has(key) && since < eventLog.from) return { total: 0, lost: 0 };
+    const counter = entryOf(this.#counters, key, () => new LossCounter(eventLog, uuid, since));
+    counter.catchUp(until);
+    return { total: counter.total, lost: counter.lost };
+  };
 }
 
 class LossCounter implements MessageLosses {

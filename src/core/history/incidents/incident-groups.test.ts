@@ -1,11 +1,11 @@
 /** What the cards say of known streams: each sentence is compared with what is true of it. */
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
-import { type Instant, instant } from "../../base/index.ts";
+import { instant } from "../../base/index.ts";
 import { decode } from "../../stream/protocol/index.ts";
 import { parseRecording } from "../../stream/recording/index.ts";
 import { captureFrames, createClusterFixture } from "../../../../tests/support/core/index.ts";
-import { countLosses } from "../fold/index.ts";
+import { eventLogHistory } from "../fold/index.ts";
 import { groupIncidents, groupSentence, groupSteps, groupTitle } from "./index.ts";
 
 type Fixture = ReturnType<typeof createClusterFixture>;
@@ -14,8 +14,7 @@ function cardsOf(cluster: Fixture, until: number) {
   const now = instant(until);
   const { eventLog } = cluster;
   const nameOf = (uuid: string): string => cluster.nameOf(uuid) || uuid;
-  const lossesOf = (uuid: string, from: Instant, end: Instant) =>
-    countLosses(eventLog, uuid, from, end);
+  const lossesOf = eventLogHistory(eventLog).losses.count;
   return groupIncidents(cluster.incidentsUntil(until)).map((group) => ({
     title: groupTitle(group, { now, nameOf }),
     sentence: groupSentence(group, { now, nameOf, lossesOf }),

@@ -1,5 +1,5 @@
 /** Finds the elections of a history, and the time range that each one is replayed from. */
-import { type Instant, firstIndexWhere, instant } from "../../base/index.ts";
+import { type Instant, firstIndexWhere, instant, memoizeWeak } from "../../base/index.ts";
 import { type EventLogHistory, electionsOf } from "../fold/index.ts";
 import type { Incident, IncidentGroup } from "../incidents/index.ts";
 
@@ -15,18 +15,13 @@ export interface ElectionSpan {
   readonly incident: Incident | undefined;
 }
 
-/** A history keeps the same list of incidents until something changes. */
-const known = new WeakMap<readonly Incident[], readonly ElectionSpan[]>();
-
-/** Oldest first. */
+/** Returns the elections, oldest first. */
 export function findElections(history: EventLogHistory): readonly ElectionSpan[] {
-  const spans = known.get(history.incidents) ?? listElections(history);
-  known.set(history.incidents, spans);
-  return spans;
+  return listElections(history.incidents, history);
 }
 
-function listElections(history: EventLogHistory): readonly ElectionSpan[] {
-  const { incidents } = history;
+/** The incidents are the cache key: a history keeps the same list until something changes. */
+const listElections = memoizeWeak((incidents: readonly Incident[], history: EventLogHistory) => {
   const leaderships = history.leaderships.toSorted((a, b) => a.begin - b.begin);
   const predecessors = new Map(
     leaderships.map((leadership, index) => [leadership, leaderships[index - 1]]),
@@ -52,7 +47,7 @@ function listElections(history: EventLogHistory): readonly ElectionSpan[] {
     .toSorted((a, b) => (a.to ?? Infinity) - (b.to ?? Infinity))
     .filter(({ to, winner }, index, all) => index === 0 || winner || to !== all[index - 1]?.to)
     .map((span, index, all) => ({ ...span, after: all[index - 1]?.to ?? -Infinity }));
-}
+});
 
 /** The elections that a card tells of. */
 export function electionsIn(

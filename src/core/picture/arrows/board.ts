@@ -64,7 +64,7 @@ export class Board {
   readonly ground: Ground;
   /** The font size of names. */
   readonly size: number;
-  readonly #room: Parameters<typeof isFree>[1];
+  readonly #surroundings: Parameters<typeof isFree>[1];
   readonly #taken: { readonly box: Box }[];
   #nodes: readonly number[] | undefined;
 
@@ -73,7 +73,7 @@ export class Board {
     const { nodes, arrows, theme, greyed } = ground;
     this.ground = ground;
     this.size = nameSizeFor(nodes.radius);
-    this.#room = { x: nodes.x, y: nodes.y, reach: nodes.reach, free };
+    this.#surroundings = { x: nodes.x, y: nodes.y, reach: nodes.reach, free };
     this.#taken = [...taken];
     const reach = clamp(Math.round(nodes.radius / 6), 4, 7);
     const mark = cross(reach, PALETTES[theme][greyed ? "muted" : "alarm"]);
@@ -97,7 +97,7 @@ export class Board {
     );
     const box = boxAround(plate, at, MARGIN);
     return (
-      isFree(box, this.#room, this.#nodes, this.#taken) &&
+      isFree(box, this.#surroundings, this.#nodes, this.#taken) &&
       !curves.some((curve) => touches(curve, box, clear - MARGIN))
     );
   }

@@ -1,4 +1,4 @@
-/** The part of time that the timeline or the diagram shows, and how it zooms and pans. */
+/** The part of time that the timeline or the sequence view shows, and how it zooms and pans. */
 import { type Instant, clamp, instant } from "../../base/index.ts";
 
 export interface TimeWindow {

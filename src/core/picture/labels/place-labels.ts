@@ -38,7 +38,7 @@ export interface LabelRequest extends LabelTexts {
   readonly mayStepAside?: boolean;
 }
 
-export interface LabelRoom {
+export interface LabelArea {
   readonly size: Size;
   readonly free: Bounds;
   /** The nodes: middle, and how far each reaches, its ring included. */
@@ -75,19 +75,19 @@ interface Neighbours {
   readonly placed: readonly SceneLabel[];
 }
 
-export function placeLabels(requests: readonly LabelRequest[], room: LabelRoom): SceneLabel[] {
+export function placeLabels(requests: readonly LabelRequest[], area: LabelArea): SceneLabel[] {
   const placed: SceneLabel[] = [];
-  const near = nodesInView(room);
+  const near = nodesInView(area);
   const required = new Set(requests.filter(({ isRequired }) => isRequired).map(({ node }) => node));
   for (const request of requests) {
-    const sides = sidesFor(request, room);
+    const sides = sidesFor(request, area);
     const place = (on: readonly Side[], variants: readonly Variant[]) =>
-      placeLabel(request, room, { near, required, placed }, on, variants);
+      placeLabel(request, area, { near, required, placed }, on, variants);
     // A name would rather shrink or be cut than leave its side for one that arrows pass.
     const label =
       (request.side && place([request.side], ON_KEPT_SIDE)) ??
       place(sides, VARIANTS) ??
-      (request.isPicked ? labelAt(request, room, sides[0] ?? "below") : undefined);
+      (request.isPicked ? labelAt(request, area, sides[0] ?? "below") : undefined);
     if (label !== undefined) placed.push(label);
   }
   return placed;
@@ -95,7 +95,7 @@ export function placeLabels(requests: readonly LabelRequest[], room: LabelRoom):
 
 function placeLabel(
   request: LabelRequest,
-  room: LabelRoom,
+  area: LabelArea,
   { near, required, placed }: Neighbours,
   sides: readonly Side[],
   variants: readonly Variant[],
@@ -119,11 +119,11 @@ function placeLabel(
     if (hasDetail === true && font === undefined && problem + detail === "") continue;
     if (isRequired === true && !request.isRequired) continue;
     const isObstacle = (node: number): boolean =>
-      required.has(node) || (covers === "small" && (room.reach[node] ?? 0) > SMALL_REACH);
+      required.has(node) || (covers === "small" && (area.reach[node] ?? 0) > SMALL_REACH);
     const obstacles = covers === undefined ? near : near.filter(isObstacle);
     // Between the rings are the wires.
     for (const side of isWhole === true || !request.isRequired ? sides.slice(0, 2) : sides) {
-      const name = cutToFit(request, size, room, side, width);
+      const name = cutToFit(request, size, area, side, width);
       if (name === undefined || (isWhole === true && name !== request.name)) continue;
       const isBeside = side === "left" || side === "right";
       for (const below of hasDetail ? (isWhole || font ? details : withoutTerm) : least) {
@@ -131,8 +131,8 @@ function placeLabel(
           // Spreads are slow, and a moving picture places every name in each frame.
           const { problem, detail, term } = below;
           const texts = { node, size, name, problem, detail, term, isTermBeside };
-          const label = labelAt(texts, room, side, lines, aside);
-          if (isFree(label.box, room, obstacles, placed, node)) return label;
+          const label = labelAt(texts, area, side, lines, aside);
+          if (isFree(label.box, area, obstacles, placed, node)) return label;
         }
       }
     }
@@ -143,7 +143,7 @@ function placeLabel(
 /** The best first: outwards. */
 function sidesFor(
   { node, side: kept }: LabelRequest,
-  { x, y, middle, hasNamesBeside }: LabelRoom,
+  { x, y, middle, hasNamesBeside }: LabelArea,
 ): readonly Side[] {
   const dx = (x[node] ?? 0) - middle.x;
   const dy = (y[node] ?? 0) - middle.y;
@@ -162,7 +162,7 @@ function sidesFor(
 function cutToFit(
   { node, name }: LabelRequest,
   size: number,
-  { size: { width }, x, reach, cutName }: LabelRoom,
+  { size: { width }, x, reach, cutName }: LabelArea,
   side: Side,
   most: number,
 ): string | undefined {
@@ -191,7 +191,7 @@ const ANCHORS: Readonly<Record<Side, LabelAnchor>> = {
 
 function labelAt(
   request: Omit<LabelRequest, "isPicked" | "isRequired">,
-  { x: xs, y: ys, reach, size: picture, middle: center }: LabelRoom,
+  { x: xs, y: ys, reach, size: picture, middle: center }: LabelArea,
   side: Side,
   lines = 0,
   aside = 0,
@@ -232,7 +232,7 @@ function labelAt(
 /** The box lies in the room, and on no tool, nothing placed, and no `near` node but its own. */
 export function isFree(
   box: Box,
-  { free, x, y, reach }: Pick<LabelRoom, "free" | "x" | "y" | "reach">,
+  { free, x, y, reach }: Pick<LabelArea, "free" | "x" | "y" | "reach">,
   near: readonly number[],
   placed: readonly { readonly box: Box }[],
   node?: number,
@@ -254,7 +254,7 @@ function overlap(a: Box, b: Box): boolean {
   return a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;
 }
 
-function nodesInView({ x, y, reach, count, size }: LabelRoom): readonly number[] {
+function nodesInView({ x, y, reach, count, size }: LabelArea): readonly number[] {
   const near: number[] = [];
   for (let i = 0; i < count; i++) {
     const [atX, atY, away] = [x[i] ?? 0, y[i] ?? 0, reach[i] ?? 0];

@@ -22,8 +22,8 @@ const INNER = { few: 0.56, many: 0.5, voters: 0.55 };
 const SECOND_OUTER = 0.8;
 const MOST_RINGS = 80;
 
-export function arrangeRings(voters: number, learners: number, room: Size): Arrangement {
-  const outermost = ellipseIn(room, learners === 0);
+export function arrangeRings(voters: number, learners: number, bounds: Size): Arrangement {
+  const outermost = ellipseIn(bounds, learners === 0);
   const { x, y } = outermost;
   const isMany = learners > FEW_LEARNERS;
   const least = Math.min(0.9, MIDDLE_REACH / Math.min(outermost.radiusX, outermost.radiusY));
@@ -40,7 +40,7 @@ export function arrangeRings(voters: number, learners: number, room: Size): Arra
     middle,
     places: rings.flatMap(({ places }) => places),
     orbits: rings.length > 4 ? [] : rings.map(({ ellipse }) => ellipse),
-    hasNamesBeside: room.width >= NARROW_WIDTH,
+    hasNamesBeside: bounds.width >= NARROW_WIDTH,
   };
 }
 
@@ -72,7 +72,7 @@ function ringsFor(
   if (count === 0) return [];
   const perimeter = perimeterOf(outermost);
   const height = Math.min(outermost.radiusX, outermost.radiusY);
-  let best: { shares: readonly number[]; room: number } = { shares: [to], room: 0 };
+  let best: { shares: readonly number[]; gap: number } = { shares: [to], gap: 0 };
   for (let rings = fewest; rings <= MOST_RINGS; rings++) {
     const first = rings === 2 && fewest === 1 ? Math.max(from, INNER.voters) : from;
     const shares = Array.from({ length: rings }, (_, ring) =>
@@ -80,11 +80,11 @@ function ringsFor(
     );
     const along = (perimeter * sumOf(shares)) / count;
     const between = rings === 1 ? Infinity : (height * (to - first)) / (rings - 1);
-    const room = Math.min(along, between);
-    if (room > best.room) best = { shares, room };
-    if (room >= spacing || from === to || between < along) break;
+    const gap = Math.min(along, between);
+    if (gap > best.gap) best = { shares, gap };
+    if (gap >= spacing || from === to || between < along) break;
   }
-  const radius = clamp(best.room * SHARE, RADIUS.least, largest);
+  const radius = clamp(best.gap * SHARE, RADIUS.least, largest);
   const total = sumOf(best.shares);
   let placed = 0;
   let share = 0;
@@ -102,14 +102,14 @@ function ringsFor(
 }
 
 /** The largest ellipse in the room. */
-function ellipseIn(room: Size, hasNames: boolean): Orbit {
-  const margin = room.width < NARROW_WIDTH ? MARGIN.narrow : MARGIN.wide;
+function ellipseIn(bounds: Size, hasNames: boolean): Orbit {
+  const margin = bounds.width < NARROW_WIDTH ? MARGIN.narrow : MARGIN.wide;
   const extra = hasNames ? margin.name : 0;
-  const bottom = room.height - margin.bottom - extra / 2;
-  const radiusX = Math.max(40, room.width / 2 - margin.side - extra);
+  const bottom = bounds.height - margin.bottom - extra / 2;
+  const radiusX = Math.max(40, bounds.width / 2 - margin.side - extra);
   const top = margin.top + extra / 2;
   const radiusY = Math.max(40, (bottom - top) / 2);
-  return { x: room.width / 2, y: top + radiusY, radiusX, radiusY };
+  return { x: bounds.width / 2, y: top + radiusY, radiusX, radiusY };
 }
 
 function scaled({ x, y, radiusX, radiusY }: Orbit, share: number): Orbit {

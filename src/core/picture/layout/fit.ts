@@ -14,7 +14,7 @@ const REACH = 1.3;
 /** A node's largest radius, relative to the distance to the next one. */
 const SHARE = 0.3;
 const SMALLEST_RADIUS = 4;
-const MOST_STRETCH = 1.5;
+const MAX_DISTORTION = 1.5;
 /** Up to so many nodes leave room between them. */
 const FEW = 7;
 const MARGIN = 10;
@@ -60,8 +60,8 @@ function largestFit(shape: Shape, size: Size, hasNamesBeside: boolean): Fit {
     const [wide, high] = [largestScale(across, size.width), largestScale(down, size.height)];
     if (radius > SHARE * closest * Math.min(wide, high) && radius > SMALLEST_RADIUS) continue;
     const scale = {
-      x: Math.min(wide, MOST_STRETCH * high),
-      y: Math.min(high, MOST_STRETCH * wide),
+      x: Math.min(wide, MAX_DISTORTION * high),
+      y: Math.min(high, MAX_DISTORTION * wide),
     };
     const shift = { x: -middleOf(across, scale.x), y: -middleOf(down, scale.y) };
     return { scale, shift, radius, hasNamesBeside, nameSides };

@@ -26,7 +26,7 @@ export interface Layout {
   /** Names stand beside their nodes; above or below them in a narrow room. */
   readonly hasNamesBeside: boolean;
   /** Where nodes and names may lie, in pixels of the stage. */
-  readonly room: Bounds;
+  readonly bounds: Bounds;
   /** Nodes that the viewer has put somewhere. */
   readonly pins: ReadonlySet<string>;
   /** Grows whenever a node moves, joins or leaves. */
@@ -49,7 +49,7 @@ export interface Layout {
   positions(): ReadonlyMap<string, NodePosition>;
   /** Restores the pinned nodes' positions from an earlier visit. */
   restore(places: ReadonlyMap<string, NodePosition>): void;
-  /** A copy with the same seats, pins and links, in another size. Call `sync` to add the nodes. */
+  /** A copy with the same slots, pins and links, in another size. Call `sync` to add the nodes. */
   copyTo(size: Size): Layout;
 }
 
@@ -84,7 +84,7 @@ class GlidingLayout implements Layout {
   dividers: readonly number[] = [];
   orbits: readonly Orbit[] = [];
   hasNamesBeside = true;
-  room: Bounds = { ...USUAL_SIZE, tools: [] };
+  bounds: Bounds = { ...USUAL_SIZE, tools: [] };
   pins: ReadonlySet<string> = new Set();
   version = 0;
   #planner = new Planner();
@@ -111,16 +111,16 @@ class GlidingLayout implements Layout {
     if (nodes === this.#nodes && sides === this.#sides) return;
     [this.#nodes, this.#sides] = [nodes, sides];
     const hasNewPlan = this.#planner.update(nodes, sides) || this.#plan === undefined;
-    if (hasNewPlan) this.#plan = this.#planner.planIn(this.room);
+    if (hasNewPlan) this.#plan = this.#planner.planIn(this.bounds);
     const isSame = nodes.size === this.count && this.uuids.every((uuid) => nodes.has(uuid));
     if (!isSame) this.#setMembers(hasNewPlan);
     if (hasNewPlan || !isSame) this.#aim();
   }
 
   resize({ width, height }: Size): void {
-    if (width === this.room.width && height === this.room.height) return;
-    this.room = { width, height, tools: [] };
-    this.#plan &&= this.#planner.planIn(this.room);
+    if (width === this.bounds.width && height === this.bounds.height) return;
+    this.bounds = { width, height, tools: [] };
+    this.#plan &&= this.#planner.planIn(this.bounds);
     this.#aim();
     this.tick(Infinity);
   }
@@ -158,8 +158,8 @@ class GlidingLayout implements Layout {
 
   closeUp(): void {
     if (this.count <= CIRCLE_LIMIT || this.#plan?.places.size === this.count) return;
-    this.#planner.seats.assign(this.#nodes);
-    this.#plan = this.#planner.planIn(this.room);
+    this.#planner.slots.assign(this.#nodes);
+    this.#plan = this.#planner.planIn(this.bounds);
     this.#aim();
   }
 
@@ -183,7 +183,7 @@ class GlidingLayout implements Layout {
 
   copyTo(size: Size): Layout {
     const copy = new GlidingLayout();
-    copy.room = { ...size, tools: [] };
+    copy.bounds = { ...size, tools: [] };
     copy.#planner = this.#planner.copy();
     const plan = this.#planner.planIn(size);
     for (const [uuid, at] of this.#pins) {
@@ -205,8 +205,8 @@ class GlidingLayout implements Layout {
     }
     this.uuids = [...this.#nodes.keys()];
     this.#indexes = new Map(this.uuids.map((uuid, index) => [uuid, index]));
-    const room = (): Float32Array<ArrayBuffer> => new Float32Array(this.count);
-    [this.x, this.y, this.radius, this.spacing] = [room(), room(), room(), room()];
+    const allocate = (): Float32Array<ArrayBuffer> => new Float32Array(this.count);
+    [this.x, this.y, this.radius, this.spacing] = [allocate(), allocate(), allocate(), allocate()];
   }
 
   /** Sends every node to where it belongs. The `dragged` one is there at once. */

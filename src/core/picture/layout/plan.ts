@@ -76,15 +76,15 @@ export function planShape(uuids: readonly string[], shape: Shape, size: Size): P
   return { places, orbits: [], hasNamesBeside, dividers, placesWith, toUnits, toPixels };
 }
 
-/** Many nodes keep their seats on the ellipses, and only make way for pinned ones. */
-export function planRings(seats: RingSlots, size: Size): Plan {
-  const { places: seated, orbits, hasNamesBeside } = seats.arrange(size);
+/** Many nodes keep their slots on the ellipses, and only make way for pinned ones. */
+export function planRings(slots: RingSlots, size: Size): Plan {
+  const { places: assigned, orbits, hasNamesBeside } = slots.arrange(size);
   const centred = <T extends Point>(at: T): T => ({
     ...at,
     x: at.x - size.width / 2,
     y: at.y - size.height / 2,
   });
-  const places = new Map([...seated].map(([uuid, place]) => [uuid, centred(place)]));
+  const places = new Map([...assigned].map(([uuid, place]) => [uuid, centred(place)]));
   const placesWith = (pins: Pins): Places => {
     const moved = new Map(places);
     const held = [...pins].flatMap(([uuid, at]) => {

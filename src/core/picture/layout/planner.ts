@@ -9,7 +9,7 @@ import { CIRCLE_LIMIT, type Shape, shapeOf } from "./shape.ts";
 export type Sides = readonly { readonly members: readonly string[] }[];
 
 export class Planner {
-  seats = new RingSlots();
+  slots = new RingSlots();
   /** A small cluster's nodes in the order of their names, and whether each had a name by then. */
   #order: ReadonlyMap<string, boolean> = new Map();
   /** Undefined for a large cluster. */
@@ -17,7 +17,7 @@ export class Planner {
 
   copy(): Planner {
     const copy = new Planner();
-    [copy.seats, copy.#order, copy.#small] = [this.seats.copy(), this.#order, this.#small];
+    [copy.slots, copy.#order, copy.#small] = [this.slots.copy(), this.#order, this.#small];
     return copy;
   }
 
@@ -26,7 +26,7 @@ export class Planner {
     if (nodes.size > CIRCLE_LIMIT) {
       const wasSmall = this.#small !== undefined;
       this.#small = undefined;
-      return this.seats.update(nodes) || wasSmall;
+      return this.slots.update(nodes) || wasSmall;
     }
     const order = [...nodes.values()]
       .toSorted(byName)
@@ -49,7 +49,7 @@ export class Planner {
 
   planIn(size: Size): Plan {
     return this.#small === undefined
-      ? planRings(this.seats, size)
+      ? planRings(this.slots, size)
       : planShape([...this.#order.keys()], this.#small.shape, size);
   }
 }

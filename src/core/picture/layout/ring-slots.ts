@@ -17,12 +17,12 @@ type Nodes = ReadonlyMap<string, ClusterNode>;
 /** A name can be a megabyte long: only its beginning is compared. */
 const NAME_COMPARED = 64;
 
-interface SeatPlan extends Omit<Arrangement, "places" | "middle"> {
+interface SlotPlan extends Omit<Arrangement, "places" | "middle"> {
   readonly places: ReadonlyMap<string, Place>;
 }
 
 export class RingSlots {
-  /** The seat of the current or the last leader. */
+  /** The slot of the current or the last leader. */
   #middle: string | undefined;
   /** In the order of their places. A place is free if its node became the first leader. */
   #voters: (string | undefined)[] = [];
@@ -59,8 +59,8 @@ export class RingSlots {
     this.#learners = others.filter(isLearner).map(({ uuid }) => uuid);
   }
 
-  arrange(room: Size): SeatPlan {
-    const arrangement = arrangeRings(this.#voters.length, this.#learners.length, room);
+  arrange(bounds: Size): SlotPlan {
+    const arrangement = arrangeRings(this.#voters.length, this.#learners.length, bounds);
     const places = new Map<string, Place>();
     for (const [index, uuid] of [...this.#voters, ...this.#learners].entries()) {
       const place = arrangement.places[index];

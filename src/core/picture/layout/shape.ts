@@ -22,34 +22,34 @@ export interface Shape {
   readonly sideCount: number;
 }
 
-type Seat = Pick<RestingNode, "anchor" | "side" | "outwards">;
+type Slot = Pick<RestingNode, "anchor" | "side" | "outwards">;
 
 /** Nodes are numbered in the order of their names. Those on none of the `sides` form a last one. */
 export function shapeOf(count: number, sides: readonly (readonly number[])[]): Shape {
-  const seats =
+  const slots =
     sides.length > 1
-      ? seatsOfSides(count, sides)
-      : Array.from({ length: count }, (_, node) => seatAt(onRing(node, count), RING, 0, 0));
+      ? slotsOfSides(count, sides)
+      : Array.from({ length: count }, (_, node) => slotAt(onRing(node, count), RING, 0, 0));
   const radius = Math.min(40, 120 * Math.sin(Math.PI / Math.max(2, count)));
   const charge = TOTAL_CHARGE / count;
   // A single ring starts where anchors and charge balance, which speeds up the first picture.
   const push = (-charge * (count - 1)) / (2 * STRENGTH.anchor * RING ** 2);
   const out = sides.length > 1 ? 1 : 0.5 + Math.sqrt(0.25 + push);
-  const bodies = seats.map(({ anchor, side, outwards }) => {
+  const bodies = slots.map(({ anchor, side, outwards }) => {
     return { anchor, side, outwards, radius, x: anchor.x * out, y: anchor.y * out };
   });
   const rest = settle(bodies, charge);
   const nodes = bodies.map((body, node) => ({ ...body, ...rest[node] }));
-  return { nodes, charge, sideCount: Math.max(0, ...seats.map(({ side }) => side)) + 1 };
+  return { nodes, charge, sideCount: Math.max(0, ...slots.map(({ side }) => side)) + 1 };
 }
 
 /** The sides stand in a row. Each goes where its nodes were, turned so that they travel least. */
-function seatsOfSides(count: number, sides: readonly (readonly number[])[]): readonly Seat[] {
+function slotsOfSides(count: number, sides: readonly (readonly number[])[]): readonly Slot[] {
   const meanX = (side: readonly number[]): number => mean(side.map((i) => onRing(i, count).x));
   const row = sides.toSorted((a, b) => meanX(a) - meanX(b) || Math.min(...a) - Math.min(...b));
   const rest = [...Array(count).keys()].filter((node) => !sides.flat().includes(node));
   if (rest.length > 0) row.push(rest);
-  const seats: Seat[] = [];
+  const slots: Slot[] = [];
   let left = 0;
   for (const [index, side] of row.entries()) {
     const ring = Math.max(SIDE.ring, SIDE.perNode * side.length);
@@ -58,14 +58,14 @@ function seatsOfSides(count: number, sides: readonly (readonly number[])[]): rea
     );
     const turn = travel.indexOf(Math.min(...travel));
     for (const [k, node] of side.entries()) {
-      seats[node] = seatAt(onRing(k + turn, side.length), ring, left + ring, index);
+      slots[node] = slotAt(onRing(k + turn, side.length), ring, left + ring, index);
     }
     left += 2 * ring + SIDE.gap / (row.length - 1);
   }
-  return seats;
+  return slots;
 }
 
-function seatAt(outwards: Point, ring: number, middle: number, side: number): Seat {
+function slotAt(outwards: Point, ring: number, middle: number, side: number): Slot {
   return { anchor: { x: middle + ring * outwards.x, y: ring * outwards.y }, outwards, side };
 }
 

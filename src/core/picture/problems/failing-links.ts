@@ -54,7 +54,7 @@ export function composeFailingLinks(
   const { alarm, muted } = PALETTES[scene.theme];
   const stroke = scene.greyed ? muted : alarm;
   const crosses = links.map(({ ends: [, , x, y] }) => crossAt(x, y, cross, stroke));
-  const tags = placeTags(links, scene, { free: layout.room, crosses, cross, isPicked });
+  const tags = placeTags(links, scene, { free: layout.bounds, crosses, cross, isPicked });
   const look = { name: "failing-link", stroke, width: 1.75, dash: [6, 4] } as const;
   return {
     links,

@@ -10,7 +10,7 @@ import type { LinkTag, Scene, SceneLink, SceneStamp } from "../scene/index.ts";
 import { PALETTES } from "../theme/index.ts";
 import { PROBLEM_COLORS } from "./problem-look.ts";
 
-export interface TagRoom {
+export interface TagSurroundings {
   readonly free: Bounds;
   readonly crosses: readonly SceneStamp[];
   /** How far a cross reaches from its middle. */
@@ -53,11 +53,15 @@ interface TagPlate extends Point {
   readonly height: number;
 }
 
-export function placeTags(links: readonly SceneLink[], scene: Scene, room: TagRoom): LinkTag[] {
+export function placeTags(
+  links: readonly SceneLink[],
+  scene: Scene,
+  surroundings: TagSurroundings,
+): LinkTag[] {
   const { nodes, labels } = scene;
-  const around = { ...nodes, free: room.free };
+  const around = { ...nodes, free: surroundings.free };
   const allNodes = Array.from({ length: nodes.count }, (_, node) => node);
-  const taken: { readonly box: Box }[] = [...labels, ...room.crosses];
+  const taken: { readonly box: Box }[] = [...labels, ...surroundings.crosses];
   const tags: LinkTag[] = [];
   const tagged = new Set<SceneLink | undefined>();
 
@@ -65,7 +69,7 @@ export function placeTags(links: readonly SceneLink[], scene: Scene, room: TagRo
     const back = links.find(({ from, to }) => from === link.to && to === link.from);
     const others = clear === undefined ? [] : links.filter((each) => ![link, back].includes(each));
     // Beside the link, it just clears the cross.
-    for (const plate of platesOf(link, back, isBeside ? room.cross + 2 * MARGIN : 0)) {
+    for (const plate of platesOf(link, back, isBeside ? surroundings.cross + 2 * MARGIN : 0)) {
       const reach = boxOf(plate, clear);
       if (others.some(({ ends }) => passesThrough(ends, reach))) continue;
       if (!isFree(boxOf(plate, MARGIN), around, allNodes, taken)) continue;
@@ -83,7 +87,7 @@ export function placeTags(links: readonly SceneLink[], scene: Scene, room: TagRo
   // These come first, so that they stay where they are when a member is selected.
   for (const fault of new Set(links.map((link) => link.fault)))
     tagOneOf(links.filter((link) => link.fault === fault).slice(0, MOST_TRIED));
-  const rest = links.length > ALL_TAGGED ? links.filter(room.isPicked) : links;
+  const rest = links.length > ALL_TAGGED ? links.filter(surroundings.isPicked) : links;
   for (const link of rest.slice(0, MOST_TRIED)) tagOneOf([link]);
   return tags;
 }

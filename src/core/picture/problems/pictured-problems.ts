@@ -1,21 +1,16 @@
 /** What the graph shows of the problems that last: a line under names, and failing links. */
+import { memoizeWeak } from "../../base/index.ts";
 import { worstFirst } from "../../stream/analysis/index.ts";
 import type { Problem } from "../../stream/protocol/index.ts";
 import type { PicturedProblems } from "../scene/index.ts";
 import { composeFailingLinks } from "./failing-links.ts";
 import { isCause, problemLabel } from "./problem-look.ts";
 
-const pictured = new WeakMap<readonly Problem[], PicturedProblems>();
-
 /** The same object for the same list; undefined for an empty one. */
-export function picturedProblems(lasting: readonly Problem[]): PicturedProblems | undefined {
-  if (lasting.length === 0) return undefined;
-  const known = pictured.get(lasting) ?? pictureOf(lasting);
-  pictured.set(lasting, known);
-  return known;
-}
+export const picturedProblems = memoizeWeak(pictureProblems);
 
-function pictureOf(lasting: readonly Problem[]): PicturedProblems {
+function pictureProblems(lasting: readonly Problem[]): PicturedProblems | undefined {
+  if (lasting.length === 0) return undefined;
   const problems = worstFirst(lasting);
   // The line between two sides stands for the many links that would cross it.
   const links = problems.flatMap((each) =>

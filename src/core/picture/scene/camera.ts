@@ -64,8 +64,8 @@ export function fitCamera(
     bottom = Math.max(bottom, (y[i] ?? 0) + margin);
   }
   // Rings and names shrink less than distances do, so zooming out leaves a border for them.
-  const scaleFor = (room: number, needed: number): number =>
-    (room - Math.min(2 * largest, 2 * (needed - room))) / needed;
+  const scaleFor = (extent: number, needed: number): number =>
+    (extent - Math.min(2 * largest, 2 * (needed - extent))) / needed;
   const scale = Math.min(scaleFor(width, right - left), scaleFor(height, bottom - top));
   return {
     x: (left + right) / 2,

@@ -66,11 +66,11 @@ function flowWidth(fold: number): number {
 
 function resize(edges: SceneEdges, count: number): void {
   if (edges.from.length >= count) return;
-  const room = Math.max(64, count * 2);
-  edges.from = new Uint32Array(room);
-  edges.to = new Uint32Array(room);
-  edges.level = new Uint8Array(room);
-  edges.flow = new Uint8Array(room);
+  const capacity = Math.max(64, count * 2);
+  edges.from = new Uint32Array(capacity);
+  edges.to = new Uint32Array(capacity);
+  edges.level = new Uint8Array(capacity);
+  edges.flow = new Uint8Array(capacity);
 }
 
 /** Joins the two directed edges between two nodes into a pair, which is drawn as one line. */

@@ -148,7 +148,7 @@ export function composeLabels(
   const byRank = requests.toSorted((a, b) => a.rank - b.rank);
   scene.labels = placeLabels(byRank.slice(0, MOST), {
     size,
-    free: { ...layout.room, tools: scene.divide?.boxes ?? [] },
+    free: { ...layout.bounds, tools: scene.divide?.boxes ?? [] },
     x: nodes.x,
     y: nodes.y,
     reach: nodes.reach,

@@ -1,5 +1,5 @@
 /** Composes the nodes: position on the screen, size, status, short name and flags. */
-import { clamp } from "../../base/index.ts";
+import { clamp, memoizeWeak } from "../../base/index.ts";
 import {
   type Cluster,
   type ShortNames,
@@ -71,13 +71,11 @@ function usualNode({ count, radius, spacing }: Layout): number {
   return usual;
 }
 
-const names = new WeakMap<Cluster["nodes"], ShortNames>();
+const shortenNames = memoizeWeak((nodes: Cluster["nodes"]) => shortNames(nodes.values()));
 
 /** Computed once for each state of the cluster. */
 export function shortNamesOf({ nodes }: Cluster): ShortNames {
-  const known = names.get(nodes) ?? shortNames(nodes.values());
-  names.set(nodes, known);
-  return known;
+  return shortenNames(nodes);
 }
 
 /** More nodes than a circle has lie on rings, with the learners outside. */
@@ -103,11 +101,11 @@ function resize(nodes: SceneNodes, count: number): void {
   nodes.count = count;
   nodes.name.length = count;
   if (nodes.x.length >= count) return;
-  const room = Math.max(16, count * 2);
-  nodes.x = new Float32Array(room);
-  nodes.y = new Float32Array(room);
-  nodes.radii = new Float32Array(room);
-  nodes.reach = new Float32Array(room);
-  nodes.status = new Uint8Array(room);
-  nodes.flags = new Uint8Array(room);
+  const capacity = Math.max(16, count * 2);
+  nodes.x = new Float32Array(capacity);
+  nodes.y = new Float32Array(capacity);
+  nodes.radii = new Float32Array(capacity);
+  nodes.reach = new Float32Array(capacity);
+  nodes.status = new Uint8Array(capacity);
+  nodes.flags = new Uint8Array(capacity);
 }

@@ -75,9 +75,9 @@ function place(
   const { thinning, drawnCount } = flights;
   const mask = columns.at.length - 1;
   // Every edge shows at least its first packet, so many edges can need more room than there is.
-  const room = Math.min(packets.x.length, MAX_PACKETS);
+  const capacity = Math.min(packets.x.length, MAX_PACKETS);
   let n = packets.count;
-  for (let i = 0; i < candidates.length && n < room; i++) {
+  for (let i = 0; i < candidates.length && n < capacity; i++) {
     const index = (candidates[i] ?? 0) & mask;
     const edge = columns.edge[index] ?? NO_EDGE;
     if (isThinnedOut(columns.ordinal[index] ?? 0, thinning[edge] ?? 0) !== areLeftOut) continue;
@@ -101,9 +101,9 @@ function place(
   packets.count = n;
 }
 
-function ensure(packets: ScenePackets, room: number): void {
-  if (packets.x.length >= room) return;
-  const length = Math.max(256, room * 2);
+function ensure(packets: ScenePackets, capacity: number): void {
+  if (packets.x.length >= capacity) return;
+  const length = Math.max(256, capacity * 2);
   packets.x = new Float32Array(length);
   packets.y = new Float32Array(length);
   packets.kind = new Uint16Array(length);

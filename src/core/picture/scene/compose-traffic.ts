@@ -134,9 +134,9 @@ export class TrafficComposer {
     this.nextChangeAt = Infinity;
   }
 
-  #newBoard({ room }: Layout): Board {
+  #newBoard({ bounds }: Layout): Board {
     const scene = this.#scene;
-    const board = new Board(scene, room, [...scene.labels, ...(scene.failing?.stamps ?? [])]);
+    const board = new Board(scene, bounds, [...scene.labels, ...(scene.failing?.stamps ?? [])]);
     for (const caption of scene.divide?.captions ?? []) board.put(caption, caption);
     scene.plates = board.plates;
     return board;

@@ -1,4 +1,4 @@
-/** Each room and number of nodes, with long names and troubles: nothing may cover anything. */
+/** Each stage size and number of nodes, with long names and troubles: nothing may cover anything. */
 import { expect, test } from "vitest";
 import { instant } from "../../base/index.ts";
 import { EMPTY_CLUSTER, reduce } from "../../stream/cluster/index.ts";
@@ -8,7 +8,7 @@ import { INITIAL_CAMERA } from "./camera.ts";
 import { createSceneComposer } from "./compose-scene.ts";
 
 /** The stage on a phone, and in windows of 1280x720 and 1920x1080. */
-const ROOMS = [
+const STAGE_SIZES = [
   { width: 390, height: 440 },
   { width: 920, height: 472 },
   { width: 1_560, height: 832 },
@@ -25,7 +25,7 @@ const longName = (n: number): string =>
 function composed(
   count: number,
   learners: number,
-  size: (typeof ROOMS)[number],
+  size: (typeof STAGE_SIZES)[number],
   nameOf = longName,
 ) {
   const nodes = Array.from({ length: count }, (_, n) => ({
@@ -58,7 +58,7 @@ function composed(
     hiddenKinds: new Set(),
     reducedMotion: false,
   });
-  const { tools, height } = layout.room;
+  const { tools, height } = layout.bounds;
   const legend = { left: 0, top: height, right: size.width, bottom: size.height };
   return { scene, obstacles: [legend, ...tools] };
 }
@@ -67,7 +67,7 @@ function overlap(a: Box, b: Box): boolean {
   return a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;
 }
 
-for (const size of ROOMS) {
+for (const size of STAGE_SIZES) {
   for (const count of COUNTS) {
     for (const learners of count < 16 ? [0] : [0, count - 15]) {
       test(`${count} nodes, ${learners} of them learners, at ${size.width}x${size.height}`, () => {
@@ -114,7 +114,7 @@ for (const size of ROOMS) {
   }
 }
 
-test.each(ROOMS)("of 25 nodes each voter has its name at $width x $height", (size) => {
+test.each(STAGE_SIZES)("of 25 nodes each voter has its name at $width x $height", (size) => {
   const { labels } = composed(25, 10, size, (n) => `node-${n + 1}`).scene;
   const names = labels.map(({ name }) => name);
   for (let n = 1; n <= 15; n++) expect(names).toContain(`node-${n}`);

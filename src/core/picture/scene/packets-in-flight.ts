@@ -132,15 +132,15 @@ export class PacketsInFlight {
 
   #ensure(lanes: number): void {
     if (this.#count.length >= lanes) return;
-    const room = Math.max(64, lanes * 2);
+    const capacity = Math.max(64, lanes * 2);
     const [count, thinning, candidateThinning] = [
       this.#count,
       this.thinning,
       this.#candidateThinning,
     ];
-    this.#count = new Uint32Array(room);
-    this.thinning = new Uint8Array(room);
-    this.#candidateThinning = new Uint8Array(room);
+    this.#count = new Uint32Array(capacity);
+    this.thinning = new Uint8Array(capacity);
+    this.#candidateThinning = new Uint8Array(capacity);
     this.#count.set(count);
     this.thinning.set(thinning);
     this.#candidateThinning.set(candidateThinning);

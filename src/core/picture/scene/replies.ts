@@ -31,7 +31,7 @@ export function replyDelayMs(eventLog: EventLog, seq: number): number {
   return Infinity;
 }
 
-/** How long a record waits in the diagram for its request to land. */
+/** How long a record waits in the sequence view for its request to land. */
 export function replyWaitMs(eventLog: EventLog, seq: number): number {
   return Math.max(0, DEFAULT_FLIGHT_MS - replyDelayMs(eventLog, seq));
 }

@@ -34,12 +34,12 @@ export class ArrowFolds {
     this.#groups = 0;
     this.#keys.fill(-1);
     if (this.count.length >= records) return;
-    const room = records * 2;
-    this.count = new Uint32Array(room);
-    this.first = new Float64Array(room);
-    this.last = new Float64Array(room);
-    this.latency = new Float64Array(room);
-    this.begin = new Uint32Array(room);
+    const capacity = records * 2;
+    this.count = new Uint32Array(capacity);
+    this.first = new Float64Array(capacity);
+    this.last = new Float64Array(capacity);
+    this.latency = new Float64Array(capacity);
+    this.begin = new Uint32Array(capacity);
   }
 
   /** Adds an event and returns its slot. Events come in order. */
@@ -83,10 +83,10 @@ export class ArrowFolds {
 
   #widen(): void {
     const [keys, divisions, slotOf] = [this.#keys, this.#divisions, this.#slotOf];
-    const room = keys.length * 2;
-    this.#keys = new Float64Array(room).fill(-1);
-    this.#divisions = new Float64Array(room);
-    this.#slotOf = new Uint32Array(room);
+    const capacity = keys.length * 2;
+    this.#keys = new Float64Array(capacity).fill(-1);
+    this.#divisions = new Float64Array(capacity);
+    this.#slotOf = new Uint32Array(capacity);
     for (const [i, key] of keys.entries()) {
       if (key === -1) continue;
       const place = this.#placeOf(key);

@@ -30,7 +30,7 @@ import {
 /** The most arrows that are drawn at once; the page says how many events are left out. */
 export const MAX_ARROWS = 20_000;
 
-/** Positions of instants (“along” time) and of lanes (“across” it) in the diagram. */
+/** Positions of instants (“along” time) and of lanes (“across” it) in the sequence view. */
 export interface SequenceAxes {
   readonly orientation: SequenceOrientation;
   /** The instant at the position `origin` along time. */

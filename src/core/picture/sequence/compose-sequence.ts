@@ -1,4 +1,4 @@
-/** Composes the diagram from event log, window, nodes and search. It keeps only caches. */
+/** Composes the sequence view from event log, window, nodes and search. It keeps only caches. */
 import { type CutName, nameCutter } from "../../stream/cluster/index.ts";
 import { type DayShift, clockOf, ticksOf } from "../axis/ticks.ts";
 import { type Instant, type Size, instant } from "../../base/index.ts";
@@ -85,9 +85,9 @@ export function axesOf(
 }
 
 export interface SequenceComposer {
-  /** The whole diagram. The scene's arrays are reused. */
+  /** The whole sequence view. The scene's arrays are reused. */
   compose(input: SequenceInput): SequenceScene;
-  /** The diagram without arrows. */
+  /** The sequence view without arrows. */
   composeGround(input: SequenceInput): SequenceScene;
   /** The arrows of `range`, which may be outside of the window. */
   composeArrows(arrows: Arrows, input: SequenceInput, axes: SequenceAxes, range: TimeWindow): void;
@@ -147,7 +147,7 @@ export function createSequenceComposer(eventLog: EventLog): SequenceComposer {
   };
 }
 
-/** The diagram without words and messages in flight. */
+/** The sequence view without words and messages in flight. */
 export function groundOf(input: SequenceInput, arrows: Arrows = createArrows()): SequenceScene {
   const { window, size, orientation, order, history, eventLog, selectedNode } = input;
   const { liveTime, playheadTime, dayShift, shortNames } = input;

@@ -91,9 +91,9 @@ function emptyCondition(condition: SearchCondition): CompiledCondition {
 }
 
 function grown(array: Uint8Array, length: number): Uint8Array<ArrayBuffer> {
-  const room = new Uint8Array(array.length >= length ? array.length : length * 2);
-  room.set(array);
-  return room;
+  const copy = new Uint8Array(array.length >= length ? array.length : length * 2);
+  copy.set(array);
+  return copy;
 }
 
 function evaluateNames(

@@ -82,9 +82,9 @@ function silenceOf(
   heartbeatAt: number,
 ): SilenceLine | undefined {
   const isAcross = orientation === "across";
-  const [low, room] = isAcross ? [plot.x, plot.width] : [plot.y, plot.height];
+  const [low, extent] = isAcross ? [plot.x, plot.width] : [plot.y, plot.height];
   const share = (heartbeatAt - window.from) / (window.to - window.from);
-  const from = Math.max(low, low + share * room) + 2;
+  const from = Math.max(low, low + share * extent) + 2;
   const to = begin - (isAcross ? 4 : ROOM_FOR_WORD);
   if (to - from < LEAST_SILENCE[orientation]) return undefined;
   const beside = position + SILENCE_AT;

@@ -1,4 +1,4 @@
-/** Finds the arrow or node under a point of the diagram. */
+/** Finds the arrow or node under a point of the sequence view. */
 import type { Point } from "../../base/index.ts";
 import { ARROW_FLAG, type Arrows, type SequenceScene, type Rect } from "./sequence-scene.ts";
 
@@ -20,8 +20,8 @@ export function laneUnder(
 ): string | undefined {
   const position = orientation === "across" ? at.y : at.x;
   const low = orientation === "across" ? plot.y : plot.x;
-  const room = orientation === "across" ? plot.height : plot.width;
-  if (position < low || position > low + room) return undefined;
+  const extent = orientation === "across" ? plot.height : plot.width;
+  if (position < low || position > low + extent) return undefined;
   // Beside the plot the whole row belongs to the name.
   const reach = isIn(plot, at) ? Math.min(spacing / 2, REACH_PX) : spacing / 2;
   const near = lanes.find((lane) => Math.abs(lane.position - position) <= reach);

@@ -17,21 +17,25 @@ const WIDEST: Readonly<Record<"across" | "down", number>> = { across: 150, down:
 /** Where all lanes fit at this distance, none has to be scrolled to. */
 const ALL_FIT = 56;
 
-export function laneSpacing(count: number, room: number, orientation: "across" | "down"): number {
-  const even = room / Math.max(1, count);
+export function laneSpacing(count: number, extent: number, orientation: "across" | "down"): number {
+  const even = extent / Math.max(1, count);
   if (orientation === "down" && even >= ALL_FIT) return Math.min(WIDEST.down, even);
   return Math.min(WIDEST[orientation], Math.max(NARROWEST[orientation], even));
 }
 
 /** How many of so many lanes are in view at once, each as a whole. */
-export function lanesThatFit(count: number, room: number, orientation: "across" | "down"): number {
-  const spacing = laneSpacing(count, room, orientation);
-  return Math.min(count, Math.max(1, Math.floor(room / spacing + 0.01)));
+export function lanesThatFit(
+  count: number,
+  extent: number,
+  orientation: "across" | "down",
+): number {
+  const spacing = laneSpacing(count, extent, orientation);
+  return Math.min(count, Math.max(1, Math.floor(extent / spacing + 0.01)));
 }
 
 /** The furthest that lanes can be scrolled: until the last one is visible. */
-export function furthestScroll(count: number, room: number, spacing: number): number {
-  return Math.max(0, count * spacing - room);
+export function furthestScroll(count: number, extent: number, spacing: number): number {
+  return Math.max(0, count * spacing - extent);
 }
 
 export interface LaneInput {

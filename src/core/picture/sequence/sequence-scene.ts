@@ -1,5 +1,5 @@
 /**
- * The diagram as data, in CSS pixels: a lane for each node, an arrow for each event. The composer
+ * The sequence view as data, in CSS pixels: a lane for each node, an arrow for each event. The composer
  * decides what is drawn; canvas, SVG and hit test only read it.
  */
 import type { CutName, NodeStatus } from "../../stream/cluster/index.ts";
@@ -167,9 +167,9 @@ export function createArrows(): Arrows {
 }
 
 /** Makes room for so many arrows; the arrays' contents are lost. */
-export function ensureCapacity(arrows: Arrows, room: number): void {
-  if (arrows.x1.length >= room) return;
-  const length = Math.max(256, room * 2);
+export function ensureCapacity(arrows: Arrows, capacity: number): void {
+  if (arrows.x1.length >= capacity) return;
+  const length = Math.max(256, capacity * 2);
   for (const name of ["x1", "y1", "x2", "y2", "latency"] as const) {
     arrows[name] = new Float32Array(length);
   }

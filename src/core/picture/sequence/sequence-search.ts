@@ -1,5 +1,5 @@
 /**
- * Parses the diagram's search, such as `kind:append-entries from:node-2` or plain words. A minus in
+ * Parses the sequence view's search, such as `kind:append-entries from:node-2` or plain words. A minus in
  * front excludes what matches.
  */
 import { type Result, fail, ok, displayText } from "../../base/index.ts";

@@ -1,6 +1,6 @@
 /**
  * The one table of how each status of a node looks and is called: graph, legend, tables, timeline,
- * diagram and SVG files derive from it. A new role gets its name in `ROLE_PRIORITY`
+ * sequence view and SVG files derive from it. A new role gets its name in `ROLE_PRIORITY`
  * (core/stream/protocol/node-state.ts) and a row here, which the compiler asks for.
  */
 import type { NodeStatus } from "../../stream/cluster/index.ts";
@@ -188,7 +188,7 @@ export function statusText(status: NodeStatus, isOld = false): string {
   return isOld && status !== "unknown" ? `${text}, last known` : text;
 }
 
-/** A node's line in the diagram. `blind`: there was no connection. */
+/** A node's line in the sequence view. `blind`: there was no connection. */
 export function lineStyleOf(status: NodeStatus | "blind"): LineStyle {
   return status === "blind" ? { width: 1, dash: [1, 7] } : STATUS_STYLES[status].line;
 }

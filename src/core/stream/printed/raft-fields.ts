@@ -198,7 +198,10 @@ export class RaftFields {
     return terms.every((term) => term !== undefined) ? terms : undefined;
   }
 
-  /** The entry before the new ones, and those that can be read. Empty if one has no real term. */
+  /**
+   * The entry at prevLogIndex, followed by the appended entries that can be parsed. Empty if one of
+   * them has no valid term.
+   */
   get entries(): readonly LogPosition[] {
     this.#entries ??= this.#readEntries();
     return this.#entries;

@@ -1,13 +1,13 @@
 /** Tells whether a split explains what happened to a member at an earlier instant. */
-import { type Instant, instant } from "../../base/index.ts";
+import { type Instant, instant, memoizeWeak } from "../../base/index.ts";
 import { type Cluster, isLearner, majorityOf } from "../cluster/index.ts";
 import type { EventLog } from "../event-log/index.ts";
 import { FRESH_MS, canSplit, groupsApart } from "./split.ts";
 
 const STEP_MS = 1_000;
 
-/** By question: the next instant to look at, or true once the split is found. */
-const searches = new WeakMap<EventLog, Map<string, number | true>>();
+/** Caches how far each search got: the next instant to check, or true once it found the split. */
+const searchCache = memoizeWeak((_: EventLog) => new Map<string, number | true>());
 
 /** The member was on a side without a majority at `at`. The evidence may have come later. */
 export function wasSplitOff(
@@ -17,8 +17,7 @@ export function wasSplitOff(
   at: Instant,
 ): boolean {
   if (!canSplit(cluster)) return false;
-  const known = searches.get(eventLog) ?? new Map<string, number | true>();
-  searches.set(eventLog, known);
+  const known = searchCache(eventLog);
   const key = `${eventLog.cuts} ${at} ${uuid}`;
   // Who is down by now says nothing about that time.
   const members = [...cluster.nodes.values()].flatMap((node) =>

@@ -32,8 +32,8 @@ export class RowWindow {
   update(input: SequenceInput, focus: RowsFocus): Omit<RowsInput, "measure" | "exporter"> {
     const { slowMotion } = focus;
     this.#rowHeight = rowSizes(input.size, this.#zoom).rowHeight;
-    const room = input.size.height - plotOf(input.size, "down").y - 1;
-    const fit = Math.max(1, Math.floor(room / this.#rowHeight));
+    const extent = input.size.height - plotOf(input.size, "down").y - 1;
+    const fit = Math.max(1, Math.floor(extent / this.#rowHeight));
     const isResized = fit !== this.#fit;
     this.#fit = fit;
     const outlined = slowMotion ? this.#showStep(input, slowMotion) : this.#read(input, focus);
