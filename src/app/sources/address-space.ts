@@ -1,10 +1,10 @@
 /**
- * How near an address is: on this machine, in the local network, or anywhere. Browsers keep pages
- * from going nearer than they came from (https://wicg.github.io/local-network-access/), and from
- * leaving https for `ws://` (https://w3c.github.io/webappsec-mixed-content/).
+ * Classifies an address as loopback, local or public. Browsers restrict requests from a page to a
+ * more private address space (https://wicg.github.io/local-network-access/), and from https to
+ * `ws://` (https://w3c.github.io/webappsec-mixed-content/).
  */
 
-/** `unknown`: a name that only a resolver could place. */
+/** `unknown`: a host name that can't be classified without a DNS lookup. */
 export type AddressSpace = "loopback" | "local" | "public" | "unknown";
 
 /** The parts of `location` that matter here: where the page itself came from. */
@@ -15,9 +15,9 @@ export interface PageLocation {
 
 export interface ConnectionLimits {
   readonly target: AddressSpace;
-  /** An https page and a `ws://` address: refused, but for exceptions that differ by browser. */
+  /** An https page opens a `ws://` address. Browsers block this, with varying exceptions. */
   readonly isMixedContent: boolean;
-  /** The browser may ask the user before it lets the page reach an address that near. */
+  /** The browser may prompt the user for local network access. */
   readonly mayNeedPermission: boolean;
   /** The page is a file: its origin is `null`, which pfsd refuses. */
   readonly isFilePage: boolean;
@@ -43,7 +43,7 @@ function mayNeedPermission(page: PageLocation, from: AddressSpace, target: Addre
   if (from === "loopback" || target === "public") return false;
   if (target === "loopback") return true;
   if (target === "local") return from !== "local";
-  // A name may lead into the local network; only an https page can have been allowed or denied it.
+  // A name may resolve to a local address, and only https pages can get the permission.
   return page.protocol === "https:";
 }
 

@@ -19,9 +19,9 @@ const SCHEME = /^([a-z][a-z0-9+.-]*):\/\//i;
 const SPACE = /[\s\u0000-\u001f\u007f]/;
 
 /**
- * `host`, `host:port`, an IPv6 address with or without brackets, or a `ws://` or `wss://` URL, as
- * a normal URL; else one sentence that says what to change. A bare host gets the exporter's usual
- * port; a URL is taken as written, so one without a port means 80 or 443.
+ * Normalises `host`, `host:port`, an IPv6 address or a WebSocket URL. On failure, returns a
+ * sentence that says what to change. A bare host gets the exporter's default port; a URL is taken
+ * as written, so one without a port means 80 or 443.
  */
 export function parseExporter(text: string): Result<string, string> {
   if (text.length > ADDRESS_LIMIT) {
@@ -34,17 +34,17 @@ export function parseExporter(text: string): Result<string, string> {
   return scheme === undefined ? parseHostAndPort(typed) : parseUrl(typed, scheme);
 }
 
-/** One address, or several with commas between them, as a list of normal URLs. */
+/** Normalises a comma-separated list of addresses. */
 export function parseExporters(text: string): Result<string, string> {
   return parseAddresses(text, parseExporter);
 }
 
-/** The URLs of those addresses that are valid, each once. */
+/** Returns the URLs of the valid addresses, without duplicates. */
 export function validExporters(addresses: readonly string[]): readonly string[] {
   return [...new Set(addresses.map(parseExporter).flatMap((url) => (url.ok ? url.value : [])))];
 }
 
-/** The same for a list from the page's server or its storage: one bad address spoils no other. */
+/** Parses a list from the page's server or from storage, skipping invalid addresses. */
 export function exportersIn(list = ""): readonly string[] {
   return validExporters(splitAddresses(list));
 }
@@ -64,7 +64,7 @@ function parseUrl(typed: string, scheme: string): Result<string, string> {
   const url = new URL(typed);
   if (url.username !== "" || url.password !== "") return fail(CREDENTIALS);
   if (url.port === "0") return fail(badPort("0"));
-  // A WebSocket has no place for a fragment, and older browsers throw at one.
+  // WebSocket URLs can't have a fragment, and older browsers throw if there is one.
   url.hash = "";
   return ok(url.href);
 }
@@ -108,7 +108,7 @@ function split(typed: string): { host: string; port: string } {
   }
   const colon = typed.indexOf(":");
   if (colon === -1) return { host: typed, port: `${DEFAULT_PORT}` };
-  // More than one colon and no brackets: an IPv6 address, which then has no room for a port.
+  // Several colons without brackets mean an IPv6 address without a port.
   if (typed.includes(":", colon + 1)) return { host: `[${typed}]`, port: `${DEFAULT_PORT}` };
   return { host: typed.slice(0, colon), port: typed.slice(colon + 1) };
 }
@@ -128,7 +128,7 @@ export function withoutToken(list: string): string {
 function removeToken(url: string): string {
   if (!URL.canParse(url)) return url;
   const address = new URL(url);
-  // Deleting what is not there would still rewrite the rest of the query.
+  // `delete` re-encodes the query even when the parameter is absent.
   if (!address.searchParams.has("token")) return url;
   address.searchParams.delete("token");
   return address.href;

@@ -11,7 +11,7 @@ import {
 } from "./environment.ts";
 import type { Close } from "./source.ts";
 
-/** `mayRest`: whether the page has nothing to do while nobody looks at it. */
+/** `mayRest` returns whether the page may stop working while it is hidden. */
 export function browserEnvironment(mayRest = (): boolean => true): BrowserEnvironment {
   const page: PageLocation = { protocol: location.protocol, hostname: location.hostname };
   return {
@@ -41,7 +41,7 @@ function on(change: EnvironmentChange, listener: () => void): Close {
   return () => target.removeEventListener(type, handle);
 }
 
-/** Longer ones overflow 32 bits and would fire at once. */
+/** Longer delays overflow 32 bits and would fire immediately. */
 const LONGEST_TIMER_MS = 2 ** 31 - 1;
 
 function timer(milliseconds: number, fire: () => void): Close {
@@ -54,7 +54,7 @@ const RELAY_GREETING = '{"relay":';
 /** This many failures mean that something on the way blocks the relay's sub-protocol. */
 const RELAY_FAILURES_LIMIT = 2;
 
-/** Changes to the relay's own sub-protocol, loaded then, once a relay has answered. */
+/** Opens a socket. If a relay answers, loads the relay's sub-protocol and switches to it. */
 function openSocket(url: string, handlers: SocketHandlers, memory: RelayMemory): Close {
   let isOver = false;
   let end: Close = () => {};
@@ -90,7 +90,7 @@ function openSocket(url: string, handlers: SocketHandlers, memory: RelayMemory):
   };
 }
 
-/** Throws where the browser refuses to try. */
+/** Throws if the browser blocks the URL. */
 function openWebSocket(url: string, handlers: SocketHandlers, protocols: string[] = []): Close {
   const socket = new WebSocket(url, protocols);
   socket.binaryType = "arraybuffer";
@@ -152,12 +152,12 @@ function probe(url: string, answer: (answered: boolean) => void): Close {
  * and one for the local network. A browser rejects a name that it does not know.
  */
 async function permissionFor(target: AddressSpace): Promise<LocalNetworkPermission> {
-  // Here every permission reads "denied", and no user has said so.
+  // In an insecure context every permission reads "denied", although the user was never asked.
   if (!isSecureContext) return "insecure";
   const today = target === "loopback" ? "loopback-network" : "local-network";
   for (const name of [today, "local-network-access"]) {
     try {
-      // TypeScript's list of permission names is older.
+      // TypeScript's DOM types don't have these permission names yet.
       const descriptor = { name } as unknown as PermissionDescriptor;
       return (await navigator.permissions.query(descriptor)).state;
     } catch {

@@ -14,10 +14,10 @@ import type { Close, ClusterExporters, OpenSource, Sink, SourceStatus } from "./
 export interface ClusterSourceOptions {
   /** The exporters that were named; the first is tried first. */
   readonly urls: readonly string[];
-  /** Those named by a daemon that served the page. The peers that they list need no click. */
+  /** Exporters named by the daemon that served the page. Their peers need no confirmation. */
   readonly served: readonly string[];
   readonly onWatch: (url: string) => void;
-  /** The viewer has named one more. */
+  /** Called when the user adds an exporter. */
   readonly onNamed: (urls: readonly string[]) => void;
 }
 
@@ -34,7 +34,7 @@ export class ClusterConnection implements OpenSource, ClusterExporters {
   #named: readonly string[];
   #peers: readonly string[] = [];
   #compared: readonly string[] = [];
-  /** The last status and the newest instant that the sink has got. */
+  /** The last status and the latest instant passed to the sink. */
   #status: SourceStatus | undefined;
   #lastAt = START;
   /** The exporter that sent the last frame. */

@@ -16,7 +16,7 @@ export interface SocketHandlers {
   /** `link`: the state of a relay's connection to its exporter, if it reports that. */
   onOpen(link?: ExporterLink): void;
   onText(wire: string): void;
-  /** Something arrived that can't be understood, or was left out. `bytes`: its length. */
+  /** Reports data that could not be decoded or was skipped. `bytes` is its length. */
   onRefusal(refusal: DecodeError, bytes: number, data?: ArrayBuffer): void;
   /** The state of a relay's connection to its exporter: after each `state`, and on a change. */
   onExporterLink?(link: ExporterLink): void;
@@ -33,7 +33,7 @@ export interface RelayMemory {
   position?: StreamPosition | undefined;
 }
 
-/** `insecure`: the page came over http://, where browsers ask nobody and allow nothing. */
+/** `insecure`: the page was loaded over http://, where browsers neither prompt nor grant. */
 export type LocalNetworkPermission = "granted" | "denied" | "prompt" | "unknown" | "insecure";
 
 /** Changes of the network and of the page's visibility. */
@@ -42,8 +42,8 @@ export type EnvironmentChange = "online" | "offline" | "visible" | "hidden";
 export interface BrowserEnvironment {
   readonly page: PageLocation;
   /**
-   * Milliseconds of a clock that never goes back. Some systems stop it while they sleep, so that
-   * ages are too small afterwards; but then the browser has closed its sockets, too.
+   * Monotonic time in milliseconds. Some systems pause this clock during sleep, which makes ages
+   * too small, but the browser closes its sockets then too.
    */
   now(): number;
   /** Milliseconds since 1970, by the machine's own clock, which can be corrected. */
@@ -51,15 +51,15 @@ export interface BrowserEnvironment {
   /** A number in [0, 1). */
   random(): number;
   timer(milliseconds: number, fire: () => void): Close;
-  /** Throws where the browser refuses to try. */
+  /** Throws if the browser blocks the URL. */
   openSocket(url: string, handlers: SocketHandlers, memory: RelayMemory): Close;
   isOnline(): boolean;
-  /** Nobody looks at the page, and it has nothing else to do. */
+  /** The page is hidden and has no background work. */
   isHidden(): boolean;
   on(change: EnvironmentChange, listener: () => void): Close;
   /** Whether anything answers HTTP at the WebSocket's address. Answers within `PROBE_MS`. */
   probe(url: string, answer: (answered: boolean) => void): Close;
-  /** Whether the user lets this page reach addresses that near. */
+  /** Queries the page's permission to reach this address space. */
   localNetworkPermission(
     target: AddressSpace,
     answer: (state: LocalNetworkPermission) => void,

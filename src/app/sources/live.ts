@@ -28,7 +28,7 @@ export function liveSource(url: string, environment: BrowserEnvironment, start?:
 
 const nothing: Close = () => undefined;
 
-/** Has at most one socket, one timer and one inquiry: those that the current phase names. */
+/** Holds at most one socket, one timer and one diagnosis, as the current phase requires. */
 class LiveConnection {
   readonly #url: string;
   readonly #limits: ConnectionLimits;
@@ -86,7 +86,7 @@ class LiveConnection {
     };
   }
 
-  /** `status` is reported in place of that of the next phase. */
+  /** If `status` is given, it is reported instead of the next phase's status. */
   #handle(event: ConnectionEvent, status?: SourceStatus): void {
     if (this.#isClosed) return;
     const before = this.#phase;
@@ -101,7 +101,7 @@ class LiveConnection {
   ): void {
     const keepsOpen = before !== undefined && keepsSocket(before, phase);
     this.#release(keepsOpen);
-    // Otherwise nothing is new, and it may be reported as offline: a relay without its exporter.
+    // Don't repeat "open": a relay that lost its exporter must stay reported as offline.
     if (!isStillOpen(before, phase)) this.#report(status);
     // The sink may have closed the source or asked for a retry.
     if (this.#isClosed || this.#phase !== phase) return;
@@ -128,22 +128,22 @@ class LiveConnection {
   }
 
   #opened(link: ExporterLink | undefined): void {
-    // Finding the relay again without its exporter ends no outage.
+    // Reconnecting to a relay that still has no exporter does not end the outage.
     const isStillLost = this.#hasOpened && link?.connected === false;
     this.#hasOpened = true;
     this.#handle({ type: "opened" }, isStillLost ? exporterLost(this.now()) : undefined);
-    // Nothing has come from the exporter yet: the relay's greeting is its own.
+    // The greeting comes from the relay, so the exporter has not been heard from yet.
     if (this.#memory.isRelay === true && !isStillLost) this.#reportRelayed({});
   }
 
-  /** Behind a relay the connection is as good as the relay's own to its exporter. */
+  /** Reports the state of the relay's connection to its exporter as our own status. */
   #reportLink(link: ExporterLink): void {
     const { connected, quietMs: _, ...pace } = link;
     const at = this.now();
     if (this.#lastStatus?.type === "offline") {
       if (!connected) return;
       this.#report({ type: "open", at });
-      // Its last frame came on an earlier connection, as did all that is known.
+      // The exporter's last frame, and all known state, date from an earlier connection.
       this.#reportRelayed(pace);
       return;
     }
@@ -211,7 +211,7 @@ function exporterLost(at: Instant): SourceStatus {
   return { type: "offline", at, reason: "exporter-lost", attempt: 1 };
 }
 
-/** The socket of an attempt becomes that of the open connection. */
+/** Whether the next phase reuses the socket, as when a connection attempt succeeds. */
 function keepsSocket(before: ConnectionPhase, after: ConnectionPhase): boolean {
   return (
     (before.type === "connecting" && (after.type === "connecting" || after.type === "open")) ||

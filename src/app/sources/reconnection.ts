@@ -5,18 +5,18 @@ import type { LocalNetworkPermission, SocketClosed } from "./environment.ts";
 import type { BlockedReason, OfflineReason, SourceStatus } from "./source.ts";
 
 export const CONNECT_MS = duration(10_000);
-/** While the browser asks the user for permission. */
+/** How long to wait while the browser asks the user for permission. */
 export const PERMISSION_MS = duration(60_000);
 /** Longer than a probe takes, so that only a browser that never answers reaches it. */
 export const DIAGNOSIS_MS = duration(4_000);
-/** A connection that ends sooner counts as one more failure, so that the waits keep growing. */
+/** A connection that closes sooner counts as a failure, so that the backoff keeps growing. */
 export const STABLE_MS = duration(5_000);
 /** With a frame this recent, an open connection needs no retry. */
 export const FRESH_MS = duration(2_000);
 
 interface PhaseBase {
   readonly since: Instant;
-  /** Attempts in a row, this one included, from 1. */
+  /** The number of consecutive attempts, including this one. */
   readonly attempt: number;
   /** A probe was answered after the last failure, perhaps by an exporter that had just started. */
   readonly isSecondTry?: true;
@@ -64,7 +64,7 @@ export type ConnectionEvent =
 
 export interface ConnectionContext {
   readonly now: Instant;
-  /** Nobody looks, and nobody is to be called. */
+  /** The page is hidden and has no alarms to announce. */
   readonly hidden: boolean;
   readonly online: boolean;
   readonly lastFrameAt: Instant | undefined;
@@ -82,7 +82,7 @@ type Next<Phase> = (
   context: ConnectionContext,
 ) => ConnectionPhase;
 
-/** The phase after an event: the same object where nothing changes. */
+/** Returns the phase after an event, or the same object if nothing changes. */
 export const nextPhase: Next<ConnectionPhase> = (phase, event, context) => {
   if (event.type === "retry") return afterRetry(phase, context);
   // A page that announces alarms goes on while it is hidden.
@@ -90,7 +90,7 @@ export const nextPhase: Next<ConnectionPhase> = (phase, event, context) => {
   return (AFTER[phase.type] as Next<ConnectionPhase>)(phase, event, context);
 };
 
-/** For each phase, what follows on an event other than a retry. */
+/** The transitions of each phase, for all events except a retry. */
 const AFTER: { readonly [T in ConnectionPhase["type"]]: Next<ConnectionPhase & { type: T }> } = {
   connecting(phase, event, context) {
     const { attempt, isCheckingPermission, asking } = phase;
@@ -202,7 +202,7 @@ function blocked(reason: BlockedReason, attempt: number, { now: since }: Connect
 function afterRetry(phase: ConnectionPhase, context: ConnectionContext): ConnectionPhase {
   if (phase.type === "connecting") return phase;
   if (phase.type === "open") {
-    // A silent connection may have lost its stream to another viewer; a fresh one has not.
+    // Reconnect only if the connection is silent: another viewer may have taken its stream.
     const lastFrameAt = Math.max(phase.since, context.lastFrameAt ?? phase.since);
     if (context.hidden || context.now - lastFrameAt < FRESH_MS) return phase;
   }
@@ -210,7 +210,7 @@ function afterRetry(phase: ConnectionPhase, context: ConnectionContext): Connect
   return connecting(1, context);
 }
 
-/** After a failed handshake. Browsers hide the reason, so that pages can't scan a network. */
+/** Handles a failed handshake. Browsers hide the reason, so that pages can't scan a network. */
 function afterFailure(phase: PhaseBase, context: ConnectionContext): ConnectionPhase {
   const { attempt } = phase;
   const { now, online, limits } = context;
@@ -224,8 +224,8 @@ function afterFailure(phase: PhaseBase, context: ConnectionContext): ConnectionP
 }
 
 /**
- * With a reason, the exporter says goodbye. Without one it means nothing: Go's WebSocket packages
- * send it for any program that closes a connection, also for one that restarts.
+ * This close code ends the stream only if it comes with a reason. Go's WebSocket packages send it
+ * without one whenever a program closes a connection, even to restart.
  */
 const CLOSED_NORMALLY = 1_000;
 const NO_CODE = 1_005;
@@ -282,7 +282,7 @@ export function sourceStatusOf(phase: ConnectionPhase): SourceStatus | undefined
   return undefined;
 }
 
-/** Sinks take every reported `open` for another connection, so that it must not be repeated. */
+/** Detects a repeated status, because sinks treat every `open` as a new connection. */
 export function isSameStatus(one: SourceStatus, other: SourceStatus): boolean {
   if (one.type === "connecting" && other.type === "connecting") {
     return one.attempt === other.attempt && one.asking === other.asking;

@@ -57,7 +57,7 @@ export class RelayedSocket {
       },
       [RELAY_PROTOCOL],
     );
-    // For the source the plain connection counts as open: its own timeout no longer runs.
+    // The source already considers the connection open, so the handshake needs its own timeout.
     this.#cancelTimer = sockets.timer(HANDSHAKE_MS, () => this.#breakOff());
   }
 
@@ -114,7 +114,7 @@ export class RelayedSocket {
       if (!this.#isOver) this.#breakOff();
       return;
     }
-    // The position follows the frames: if a handler closes us, the rest is requested again.
+    // Advance the position only after delivery, so that undelivered frames are requested again.
     if (this.#deliver(read.value, wire)) this.#memory.position = this.#reader.position;
   }
 
@@ -128,7 +128,7 @@ export class RelayedSocket {
       if (this.#isOver) return false;
       this.#handlers.onText(text);
     }
-    // The state is the relay's own: it is no sign of life of the exporter.
+    // The relay generates this state, so it does not show that the exporter is alive.
     if (packet.type === "state" && link !== undefined && !this.#isOver) this.#reportLink(link);
     return true;
   }
@@ -160,7 +160,8 @@ function linkIn(packet: RelayPacket): ExporterLink | undefined {
 
 function textsIn(packet: FramesPacket | StatePacket): readonly string[] {
   if (packet.type === "frames") return packet.texts;
-  // Before an epoch's first frame all roles are `unknown`: a returning viewer keeps the last known.
+  // Before an epoch's first frame all roles are `unknown`. Skip that state after a reconnect, to
+  // keep the last known roles.
   return packet.seq === 0 && packet.why !== "joined" ? [] : [packet.text];
 }
 

@@ -1,4 +1,4 @@
-/** A live source that first receives what came before: the page's history begins there. */
+/** A live source that first receives earlier frames, so that the page's history includes them. */
 import { type Instant, instant } from "../../core/base/index.ts";
 import { PAST_PARAMETER, type Past, readPast } from "../../core/stream/relay/index.ts";
 import type { Source, SourceStatus } from "./source.ts";
@@ -8,7 +8,7 @@ export function hasPast(url: string): boolean {
   return new URL(url).searchParams.has(PAST_PARAMETER);
 }
 
-/** `reopen`: the past is no longer the one that the sink has got. */
+/** Calls `reopen` when the past that the sink has received is no longer valid. */
 export function sourceWithPast(
   live: Source,
   unixTime: () => number,
@@ -21,7 +21,7 @@ export function sourceWithPast(
       /** How much earlier than the connection the history begins. */
       let before = 0;
       const moved = (at: Instant): Instant => instant(at + before);
-      /** The newest instant that the sink has got: none may be earlier. */
+      /** The latest instant passed to the sink. Later calls must not go back in time. */
       let last = 0;
       const inOrder = (at: number): Instant => instant((last = Math.max(last, at)));
       const opened = live.open({
@@ -32,9 +32,9 @@ export function sourceWithPast(
             return;
           }
           if (found.revises === "all" && past !== undefined) return reopen();
-          // After a reconnection the present is enough: the page was there before.
+          // Skip the past after a reconnect: the page already has it.
           if (past !== undefined && found.continues !== true) return;
-          // The first lines of all may have waited in a buffer since before the page opened.
+          // The very first lines may have been buffered since before the page opened.
           if (past?.frames.length === 0)
             past = { ...found, start: Math.min(past.start, found.start - last) };
           past ??= found;

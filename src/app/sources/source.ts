@@ -3,7 +3,7 @@ import type { Duration, Instant } from "../../core/base/index.ts";
 import type { ExporterState } from "../../core/stream/failover/index.ts";
 import type { DecodeResult, Frame, DecodeError } from "../../core/stream/protocol/index.ts";
 
-/** Ends what the call that returned it began. Calling it twice is harmless. */
+/** Stops whatever returned this function. It is safe to call twice. */
 export type Close = () => void;
 
 export interface Source {
@@ -17,7 +17,7 @@ export interface OpenSource {
   now(): Instant;
   /** The Unix time of instant 0, in milliseconds, where the source itself says it. */
   readonly startedAt?: (() => number | undefined) | undefined;
-  /** The clock is stopped until somebody acts. Absent where it always runs. */
+  /** Whether the source's clock is paused. Absent for sources that can't pause. */
   isPaused?(): boolean;
   /** Connects at once, or plays a recording again. */
   retry(): void;
@@ -27,24 +27,24 @@ export interface OpenSource {
 /** The exporters of a live cluster. Their URLs may contain tokens: never display them. */
 export interface ClusterExporters {
   now(): Instant;
-  /** Those that the viewer has named, with their secret tokens. */
+  /** The URLs that the user entered, including their tokens. */
   named(): readonly string[];
   /** The last move from one exporter to another, whose frames begin at `resumedAt`. */
   lastMove():
     | { readonly from: string; readonly at: Instant; readonly resumedAt: Instant }
     | undefined;
-  /** Those that are not watched. */
+  /** The exporters other than the one being watched. */
   others(): ReadonlyMap<string, ExporterState>;
-  /** Adds one, which takes over if it lists a known member. */
+  /** Adds an exporter, and switches to it if it lists a known member. */
   moveTo(url: string): void;
-  /** Those that the viewer compares with. They stand by, too. */
+  /** Sets the exporters to compare with. They also serve as standbys. */
   setCompared(urls: readonly string[]): void;
   /** Shares the connection to a standby, because an exporter may serve only one viewer. */
   listen(url: string, sink: Sink): Close;
 }
 
 export interface Sink {
-  /** A text arrived. `messages`: what it says, if the source has decoded it. */
+  /** Receives a text frame, with its `messages` if the source has already decoded them. */
   onFrame(frame: Frame, messages?: readonly DecodeResult[]): void;
   /** From this instant on, and without a gap, the frames are those of another exporter. */
   onSwitch?(at: Instant): void;
@@ -52,8 +52,8 @@ export interface Sink {
   onRefusal(at: Instant, refusal: DecodeError, bytes: number, data?: ArrayBuffer): void;
   onStatus(status: SourceStatus): void;
   /**
-   * Everything after this instant is void: a simulation went back, or later lines of a log have
-   * shown that it was otherwise. A complete state follows.
+   * Discards everything after this instant, because a simulation was rewound or later log lines
+   * changed the history. A complete state follows.
    */
   onCut(at: Instant): void;
 }
@@ -67,7 +67,7 @@ export type OfflineReason =
   | "refused"
   /** Something answered HTTP there, but not the WebSocket handshake. */
   | "no-websocket"
-  /** As before, but this page is a file: pfsd refuses its origin, `null`, with 403. */
+  /** Like `no-websocket`, but the page is a file: pfsd refuses its `null` origin with 403. */
   | "file-page"
   | "timeout"
   /** The relay is there, but has lost its exporter. */
@@ -75,7 +75,7 @@ export type OfflineReason =
   | "lost"
   | "closed"
   | "no-network"
-  /** Nothing answered this page from http://, which the browser may keep from the local network. */
+  /** No response, and the browser may be blocking this http:// page from the local network. */
   | "http-page"
   /** Not tried yet: the page is hidden, and no attempt is made until someone looks. */
   | "hidden";
@@ -92,16 +92,16 @@ export type SourceStatus =
   | {
       readonly type: "connecting";
       readonly at: Instant;
-      /** Attempts in a row, from 1. */
+      /** The number of consecutive attempts, including this one. */
       readonly attempt: number;
-      /** It takes long, and the browser may be asking the user whether the page may connect. */
+      /** The attempt is slow, possibly because the browser is asking the user for permission. */
       readonly asking?: true;
     }
   /** Connected. The age of the last message decides whether it is live, quiet or silent. */
   | {
       readonly type: "open";
       readonly at: Instant;
-      /** Behind a relay: when its exporter sent last, if ever, and its pace. Corrects ours. */
+      /** The relay's record of its exporter's last message and pace, which overrides ours. */
       readonly relayed?: {
         readonly lastMessageAt?: Instant;
         readonly usualPause?: Duration;

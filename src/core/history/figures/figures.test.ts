@@ -11,7 +11,7 @@ import { UUIDS, moves, naive, written } from "../../../../tests/support/core/wri
 import { shortOrLong } from "../../../../tests/support/core/long.ts";
 
 describe("messages and active nodes over time", () => {
-  it("equals a plain count, for any timeline, however it is cut and read", () => {
+  it("equals a plain count, for any event log, however it is cut and read", () => {
     fc.assert(
       fc.property(moves, (steps) => {
         const film = written();
@@ -42,7 +42,7 @@ describe("messages and active nodes over time", () => {
     );
   });
 
-  it("keeps counts of records that the timeline has dropped", () => {
+  it("keeps counts of records that the event log has dropped", () => {
     const film = written(1_024);
     const nodes = UUIDS.map((uuid, place) => ({
       uuid,
@@ -73,7 +73,7 @@ describe("messages and active nodes over time", () => {
 });
 
 describe("tenures", () => {
-  it("are the stretches in which a node claims to lead, for any timeline", () => {
+  it("are the time ranges in which a node claims to lead, for any event log", () => {
     fc.assert(
       fc.property(moves, (steps) => {
         const film = written();

@@ -51,7 +51,7 @@ export class MessageHistory {
   }
 }
 
-/** What the page keeps in its timeline: not a commit index that has moved. */
+/** What the page keeps in its event log: not a commit index that has moved. */
 function isNews(change: ClusterChange): boolean {
   const { before, after } = change;
   if (before === undefined || after === undefined) return true;

@@ -5,7 +5,7 @@ import type { Explanation } from "../../stream/protocol/index.ts";
 import type { IncidentDetector } from "./incident-detector.ts";
 
 export interface IncidentBase {
-  /** The sequence number of its first record in the timeline, if it was found there. */
+  /** The sequence number of its first record in the event log, if it was found there. */
   readonly seq?: number;
   readonly begin: Instant;
   /** Absent while it is ongoing. */

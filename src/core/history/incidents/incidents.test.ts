@@ -247,7 +247,7 @@ describe("incidents", () => {
     ]);
   });
 
-  it("are the same however the timeline is read in pieces", () => {
+  it("are the same however the event log is read in pieces", () => {
     const moves = fc.array(
       fc.record({
         wait: fc.integer({ min: 0, max: 30_000 }),

@@ -79,5 +79,5 @@ export function createPastEventLog(whole: EventLog): PastEventLog {
 }
 
 function readOnly(): never {
-  assert(false, "a past timeline is read-only");
+  assert(false, "a past event log is read-only");
 }

@@ -7,7 +7,7 @@ export type Vote = "granted" | "refused";
 
 /** One event of the stream. Nodes are given by uuid. */
 export interface StepMessage {
-  /** The number of its record in the timeline. */
+  /** The number of its record in the event log. */
   readonly record: number;
   readonly source: string;
   readonly target: string;

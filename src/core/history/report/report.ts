@@ -90,7 +90,7 @@ export function reportJson(report: Report): string {
     figures: { ...figures, tenures: leadershipFigures(leaderships, until, figures.watched) },
     episodes: incidents.map((incident) => ({
       ...incident,
-      // The timeline's own number means nothing to a reader, and `cause` says the rest.
+      // The sequence number means nothing to a reader, and `cause` says the rest.
       seq: undefined,
       explanations: undefined,
       violation: undefined,

@@ -4,7 +4,7 @@ import { type Curve, headingOn, lengthOf, pointOn } from "./curve.ts";
 import { LOST_AT } from "./timetable.ts";
 
 export interface ArrowLook {
-  /** The text of the message that gives it its colour. */
+  /** The message kind that determines the arrow's colour. */
   readonly kind: string;
   readonly width: number;
   /** Dashed, with an open head. */
@@ -26,7 +26,7 @@ const PIECE = { curve: 20, loop: 4 };
 /** From the end of a lost arrow to the middle of its cross. */
 const BEFORE_CROSS = 14;
 
-/** `scale`: 1 beside large nodes. Beside small ones an arrow is finer. */
+/** Returns the arrow's polygons. `scale` is 1 for large nodes, and less for small ones. */
 export function outlineOf(arrow: Omit<Arrow, "kind" | "from" | "to">, scale: number): Point[][] {
   const { curve, isReply, state } = arrow;
   const width = arrow.width * Math.min(1, 0.3 + scale);

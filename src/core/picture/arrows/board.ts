@@ -10,7 +10,7 @@ import { LOST_AT } from "./timetable.ts";
 
 export interface PlacedPlate extends Plate, Point {
   readonly box: Box;
-  /** There was no room at its arrow, so a dotted line leads there. */
+  /** The target of a dotted line, if the plate did not fit next to its arrow. */
   readonly pointsAt?: (Point & { readonly color: string }) | undefined;
 }
 
@@ -27,18 +27,18 @@ interface Wish {
   readonly size: number;
   /** Gives the colour; by default the arrow's. */
   readonly kind?: string;
-  /** Rather on the arrow than beside it. */
+  /** Prefer a position on the arrow to one beside it. */
   readonly isOn?: boolean;
-  /** If it must, it stands further away or covers other arrows. */
+  /** Place the plate even if it must move further away or cover other arrows. */
   readonly isNeeded?: boolean;
 }
 
-/** Places along an arrow, the best first. */
+/** Candidate positions as fractions of an arrow's length, best first. */
 const SHARES = [0.5, 0.4, 0.6, 0.3, 0.7, 0.2, 0.8, 0.1, 0.9];
 const SMALLEST_FONT = 12;
-/** Distances of a plate from what it speaks of, in pixels. */
+/** The step and the maximum distance of the search for a free position, in pixels. */
 const [SEARCH_STEP, FURTHEST] = [10, 600];
-/** The same in font sizes. */
+/** The distance that still counts as near an arrow, in font sizes. */
 const NEARBY = 4;
 /** Kept free around a plate. */
 const MARGIN = 3;
@@ -89,7 +89,7 @@ export class Board {
     this.#taken.push(placed);
   }
 
-  /** It covers nothing there, and stays `clear` pixels away from the curves. */
+  /** Whether the plate covers nothing at this point and stays `clear` pixels from the curves. */
   isFree(plate: Plate, at: Point, curves: readonly Curve[], clear = MARGIN): boolean {
     const { count, reach } = this.ground.nodes;
     this.#nodes ??= [...reach.subarray(0, count).keys()].filter(
@@ -116,7 +116,7 @@ export class Board {
     return undefined;
   }
 
-  /** That font size, and smaller ones for where it has no room. */
+  /** Returns inks in decreasing font sizes, to try until one fits. */
   inks(color: string, largest: number): readonly Ink[] {
     const sizes = [1, 0.82, 0.64].map((by) => Math.max(SMALLEST_FONT, Math.round(largest * by)));
     return [...new Set(sizes)].map((size) => ({ theme: this.ground.theme, color, size }));

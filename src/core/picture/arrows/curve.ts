@@ -29,12 +29,12 @@ export function headingOn(curve: Curve, share: number): Point {
   return { x: x / length, y: y / length };
 }
 
-/** Roughly, and never 0. */
+/** Returns the approximate length, which is never 0. */
 export function lengthOf({ spanX, spanY, isLoop }: Curve): number {
   return (isLoop ? 2 * Math.PI * spanX : Math.sqrt(spanX * spanX + spanY * spanY)) || 1;
 }
 
-/** Less than the height of any text. */
+/** The sampling step, which is smaller than the height of any text. */
 const STEP = 12;
 
 /** The curve passes through the box, or within `margin` of it. */

@@ -1,4 +1,4 @@
-/** The latest messages on one directed edge, and what they make of its arrow. */
+/** Tracks the latest messages on one directed edge, which determine how its arrow looks. */
 import { OUTCOME, type EventLog } from "../../stream/event-log/index.ts";
 
 /** Traffic is measured over this time, and an edge that is unused for as long turns grey. */
@@ -8,7 +8,7 @@ export const GONE_MS = 60_000;
 export const EVENT_MS = 3_000;
 export const THINNEST = 1.5;
 const WIDEST = 7;
-/** So many messages within `RECENT_MS` make the widest arrow. */
+/** This many messages within `RECENT_MS` give an arrow its maximum width. */
 const KEPT = 400;
 /** An edge counts as broken after this many losses in a row, or if nothing else was sent. */
 const LOSSES = 3;
@@ -17,14 +17,14 @@ const NEARLY = 0.8;
 
 export interface EdgeUse {
   readonly lastAt: number;
-  /** The commonest one, except that recent requests go before replies. */
+  /** The most common kind. Recent requests take precedence over replies. */
   readonly kind: number;
   readonly width: number;
   readonly hasOnlyReplies: boolean;
   readonly isLost: boolean;
 }
 
-/** By kind; all zero between two measurements. */
+/** Scratch counters by kind, reset after each measurement. */
 const counts = new Uint16Array(2 ** 16);
 
 export class EdgeLog {
@@ -67,7 +67,7 @@ export class EdgeLog {
     return {
       lastAt,
       kind,
-      // In half pixels: steady heartbeats must not change it.
+      // Round to half pixels, so that steady heartbeats don't change the width.
       width: Math.min(WIDEST, Math.round(width * 2) / 2),
       hasOnlyReplies: isReply(kind),
       isLost: losses >= Math.min(LOSSES, count),

@@ -9,7 +9,7 @@ import { PALETTES, type ThemeName, crossPath } from "../theme/index.ts";
 /** A small drawing that has no place yet. */
 export interface Plate extends Size {
   readonly text: string;
-  /** Those that look the same have the same key. */
+  /** A cache key: plates that look the same share it. */
   readonly key: string;
   /** Paints it around (0, 0). */
   readonly paint: (pen: Pen) => void;
@@ -73,7 +73,7 @@ export function cross(reach: number, color: string): Plate {
   return { text: "", width: 3 * reach, height: 3 * reach, key: `cross ${color} ${reach}`, paint };
 }
 
-/** More ballots than `most` can't be counted at a glance, and the text says it all. */
+/** Above `most` ballots only the text is shown: the marks could not be counted at a glance. */
 const BALLOTS = { inRow: 8, inBareRow: 3, most: 24 };
 
 /** A bold text, if any, with a mark for each ballot under it. */

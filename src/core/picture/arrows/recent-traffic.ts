@@ -12,7 +12,7 @@ import { Timetable } from "./timetable.ts";
 const RARE_COUNT = 3;
 /** The most records that are read in one call. */
 const READ_AT_ONCE = 50_000;
-/** In a flood nothing waits, so it needs no timetable. */
+/** Above this rate packets leave immediately, so the timetable is skipped. */
 const FLOOD = { records: 1_000, ms: 1_000 };
 /** The most events in each list; the oldest are dropped. */
 const MOST = { rare: 32, votes: 32, lost: 200 };
@@ -29,20 +29,20 @@ interface KindLog {
   readonly isReply: boolean;
   readonly isVote: boolean;
   readonly canBeRare: boolean;
-  /** When it last appeared, as a ring. */
+  /** A ring buffer of the kind's latest instants. */
   readonly times: number[];
   count: number;
   isRare: boolean;
 }
 
-/** Whose edges are logged: the number of a node's uuid, or -1 for nobody's. */
+/** The id of the node whose edges are tracked, or -1 for none. */
 export type Focus = number | "all";
 
 export class RecentTraffic {
   readonly eventLog: EventLog;
   timetable = new Timetable();
   edges = new Map<number, EdgeLog>();
-  /** Each of these has the oldest first. */
+  /** These three lists are ordered oldest first. */
   rare: SentEvent[] = [];
   votes: SentEvent[] = [];
   lost: SentEvent[] = [];
@@ -68,7 +68,7 @@ export class RecentTraffic {
       [this.#kinds, this.rare, this.votes, this.lost] = [[], [], [], []];
       this.timetable = new Timetable();
       this.edges = new Map();
-      // From a round instant before the last record, so that nearby instants get one timetable.
+      // Start at a rounded instant, so that seeking to nearby instants gives the same timetable.
       const lastAt = eventLog.columns.at[eventLog.indexOf(end - 1)] ?? 0;
       const since = Math.floor((lastAt - GONE_MS) / RECENT_MS - 1) * RECENT_MS;
       this.#end = Math.max(first, eventLog.seqAt(instant(since)));

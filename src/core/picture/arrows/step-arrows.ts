@@ -11,7 +11,7 @@ import { type Plate, edgeText, pill, tally, word } from "./plates.ts";
 
 export interface StepArrow extends Arrow {
   readonly message: StepMessage;
-  /** It is sent in this step; otherwise it is the request that the step answers. */
+  /** True if the message is sent in this step; false for the request that the step answers. */
   readonly isNew: boolean;
 }
 
@@ -49,7 +49,7 @@ export function labelStep(
 ): void {
   for (const count of step.tallies) placeTally(board, count, step, places);
   const said = new Set<string>();
-  // The step's own messages choose first, and a shared label goes on the longest arrow.
+  // Label this step's messages first, and put a shared label on the longest arrow.
   const sorted = arrows.toSorted(
     (a, b) => Number(b.isNew) - Number(a.isNew) || lengthOf(b.curve) - lengthOf(a.curve),
   );
@@ -86,7 +86,7 @@ function placeTally(board: Board, count: VoteTally, step: ElectionStep, places: 
     .map(({ uuid, isInactive }) => ({ index: places.indexOf(uuid) ?? node, isInactive }))
     .filter(({ index }) => index !== node);
   const drawn = arrows.map(({ curve }) => curve);
-  // It keeps clear of the arrows of other steps too, so that it stays in its place.
+  // Avoid the arrows of other steps too, so that the tally doesn't jump between steps.
   const possible = peers
     .filter(({ isInactive }) => !isInactive)
     .flatMap(({ index }) => [places.curveBetween(node, index), places.curveBetween(index, node)]);
@@ -94,7 +94,7 @@ function placeTally(board: Board, count: VoteTally, step: ElectionStep, places: 
     peers.every(({ index }) => distance(at, middleOf(index)) > distance(at, middle));
   const inks = board.inks(palette.text.candidate, board.size);
   const plates = inks.map((ink) => tally(count.text, count.ballots, ink));
-  // Where the node has the fraction, the ballots alone will do.
+  // If the node already shows the fraction, the tally can omit its text.
   const brief =
     hasFraction && peers.length > 0 ? inks.map((ink) => tally("", count.ballots, ink)) : [];
   const attempts = [
@@ -109,7 +109,8 @@ function placeTally(board: Board, count: VoteTally, step: ElectionStep, places: 
       if (spot !== undefined) return board.put(plate, spot);
     }
   }
-  // Away from its node, it must say whose it is. It gives up its ballots, then covers arrows.
+  // Further away, the tally needs the candidate's name. If it still doesn't fit, drop the ballots,
+  // then allow it to cover arrows.
   for (const [ballots, curves] of [
     [count.ballots, drawn],
     [[], drawn],
@@ -123,7 +124,7 @@ function placeTally(board: Board, count: VoteTally, step: ElectionStep, places: 
   }
 }
 
-/** The nearest first, and among those above before beside and below. */
+/** Lists positions around a node, nearest first; at each distance: above, beside, below. */
 function spotsAround({ x, y }: Point, reach: number, { width, height }: Plate): Point[] {
   return [0.1, 0.35, 0.7, 1.1, 1.5].flatMap((gap) => {
     const [across, down] = [reach * (1 + gap) + width / 2, reach * (1 + gap) + height / 2];

@@ -9,15 +9,15 @@ import { OUTCOME, type EventLogColumns } from "../../stream/event-log/index.ts";
 export const DEFAULT_FLIGHT_MS = 600;
 /** A packet that had to wait catches up, but takes at least this long. */
 const HURRIED_MS = 200;
-/** For routine packets that others wait for: the reply then takes `HURRIED_MS`. */
+/** The flight time of a routine packet whose reply is waiting for it. */
 const AWAITED_MS = 250;
 /** Two frames, so that every packet can be seen. */
 const SHORTEST_MS = 34;
 /** Longer flights are drawn as if they took this long. */
 const LONGEST_MS = 10_000;
-/** An exchange that would begin later than this is not flown. */
+/** Skip an exchange that would be delayed by more than this. */
 const LATE_MS = 1_500;
-/** The same for votes and rare events: only an endless storm of them gets this far behind. */
+/** The delay limit for votes and rare events, which only a continuous storm reaches. */
 const HOPELESS_MS = 10_000;
 /** A dropped packet disappears at this share of its flight. */
 export const LOST_AT = 0.5;
@@ -45,10 +45,10 @@ function pace(waitMs: number, isAwaited: boolean, mustFly: boolean): number {
 
 /** One direction between two nodes. */
 interface Lane {
-  /** When its packets have landed in the picture, and when the last one really arrived. */
+  /** When the lane's last packet lands on screen, and when it really arrived. */
   landsAt: number;
   arrivesAt: number;
-  /** Its last request was too late to fly. */
+  /** The lane's last request was skipped because it was too late. */
   isSkipping: boolean;
   /** Its last packet kept another waiting, so the next one probably will. */
   isAwaited: boolean;
@@ -63,7 +63,7 @@ export class Timetable {
   readonly #byEdge: (Lane | undefined)[] = [];
   readonly #byEnds = new Map<number, Lane>();
 
-  /** Infinity for a record that is not flown. */
+  /** Returns the delay before a packet leaves, or Infinity if it is skipped. */
   waitMs(seq: number): number {
     const slot = seq & (TIMED_RECORDS - 1);
     return this.#records[slot] === seq ? (this.#waits[slot] ?? 0) : 0;
@@ -82,7 +82,7 @@ export class Timetable {
     const latency = columns.latency[index] ?? 0;
     const lane = (this.#byEdge[columns.edge[index] ?? 0] ??= this.#open(columns, index));
     const { back } = lane;
-    // Where the source times its messages, those that really crossed cross in the picture, too.
+    // If the source reports latencies, messages that really crossed also cross on screen.
     const follows = back !== undefined && (latency === 0 || (isReply && back.arrivesAt <= at));
     let wait = follows ? Math.max(0, back.landsAt - at) : 0;
     const flightMs = latency > 0 ? flightMsOf(latency) : pace(wait, lane.isAwaited, mustFly);

@@ -16,7 +16,7 @@ const RARE_WIDTH = 2.5;
 const MOST_RARE_LABELS = 3;
 /** The most arrows that are tried for a label while pausing or pointing. */
 const MOST_LABELS = 30;
-/** Every direction between fifteen nodes, and their loops. More can't be told apart. */
+/** Enough for all directed edges and loops of 15 nodes. More would be indistinguishable. */
 const MOST_ARROWS = 225;
 
 export interface EdgeLook extends ArrowLook {
@@ -27,7 +27,7 @@ export interface EdgeLook extends ArrowLook {
 
 interface EdgeFacts {
   readonly isVisible: (edge: number) => boolean;
-  /** By the number of a node's uuid; -Infinity if it runs. */
+  /** Returns when the node with this id went down, or -Infinity if it is running. */
   readonly downSince: (node: number) => number;
   readonly waitMs: (seq: number) => number;
 }

@@ -6,11 +6,11 @@ const NARROW_WIDTH = 600;
 const RADIUS = { middle: 28, voter: 14, learner: 7, manyLearners: 4, least: 1.5 };
 /** More learners than this have a second ring. */
 const FEW_LEARNERS = 60;
-/** Names are shown from this distance on, along the ring. */
+/** The spacing along a ring that nodes need to show their names. */
 const NAME_SPACING = 56;
 /** A node's largest radius, relative to the distance to the next node. */
 const SHARE = 0.34;
-/** Between the outermost ring and the end of the room; names of voters need more. */
+/** The margin around the outermost ring. `name` is added if that ring has labels. */
 const MARGIN = {
   wide: { side: 72, top: 36, bottom: 24, name: 32 },
   narrow: { side: 22, top: 24, bottom: 20, name: 22 },
@@ -57,8 +57,8 @@ function learnerRings(count: number, outermost: Orbit, inner: number): readonly 
 }
 
 /**
- * As few rings as give each node `spacing`, or those that give the most. They lie between two
- * shares of the outermost ellipse.
+ * Picks the fewest rings that give each node `spacing`, or else the most spacious arrangement.
+ * `from` and `to` limit the rings' sizes, as fractions of the outermost ellipse.
  */
 function ringsFor(
   count: number,
@@ -95,13 +95,13 @@ function ringsFor(
     const here = until - placed;
     placed = until;
     const distance = perimeterOf(ellipse) / Math.max(1, here);
-    // Half a step from ring to ring, so that no two names lie above each other.
+    // Offset alternate rings by half a step, so that names don't line up.
     const points = pointsOn(ellipse, here, index % 2 === 0 ? 0.5 : 0);
     return { ellipse, places: points.map((point) => ({ ...point, radius, spacing: distance })) };
   });
 }
 
-/** The largest ellipse in the room. */
+/** Returns the largest ellipse that fits the bounds. */
 function ellipseIn(bounds: Size, hasNames: boolean): Orbit {
   const margin = bounds.width < NARROW_WIDTH ? MARGIN.narrow : MARGIN.wide;
   const extra = hasNames ? margin.name : 0;

@@ -1,4 +1,4 @@
-/** The room for the cluster and the places in it, in pixels. */
+/** The geometry of a layout, in pixels. */
 import type { Point, Size } from "../../base/index.ts";
 
 export interface Box {
@@ -8,7 +8,7 @@ export interface Box {
   readonly bottom: number;
 }
 
-/** Where nodes and names may lie: from the upper left corner on, without the boxes in `tools`. */
+/** The area for nodes and labels, from the top left corner, excluding the boxes in `tools`. */
 export interface Bounds extends Size {
   readonly tools: readonly Box[];
 }
@@ -20,7 +20,7 @@ export interface Place extends Point {
   readonly radius: number;
   /** The distance to the next place. */
   readonly spacing: number;
-  /** Where room is kept for its label; only in a small cluster. */
+  /** The side reserved for the node's label. Set only in small clusters. */
   readonly nameSide?: NameSide | undefined;
 }
 
@@ -33,9 +33,9 @@ export interface Orbit extends Point {
 export interface Arrangement {
   /** The leader's place, if the arrangement has it in the middle. */
   readonly middle?: Place;
-  /** In the order of the names: first those of voters, then those of learners. */
+  /** The voters' places followed by the learners', each sorted by name. */
   readonly places: readonly Place[];
   readonly orbits: readonly Orbit[];
-  /** Names stand beside their nodes; above or below them in a narrow room. */
+  /** Whether labels go beside their nodes. On a narrow stage they go above or below. */
   readonly hasNamesBeside: boolean;
 }

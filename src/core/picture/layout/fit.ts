@@ -5,17 +5,17 @@ import type { RestingNode, Shape } from "./shape.ts";
 
 /** Five nodes have this radius on a stage of this size. The other measures are for that radius. */
 const USUAL = { radius: 42, width: 700, height: 512 };
-/** Name, role and term, with their distance from the node. */
+/** The space for a label (name, role and term), including its gap to the node. */
 const LABEL = { beside: { width: 190, height: 50 }, stacked: { width: 176, height: 84 } };
 /** The captions of a split: above the sides, and below the line. */
 const CAPTIONS = { top: 56, bottom: 30 };
-/** The ring of a leader and the corners of a candidate, in radii. */
+/** How far a leader's ring or a candidate's corners extend, in node radii. */
 const REACH = 1.3;
 /** A node's largest radius, relative to the distance to the next one. */
 const SHARE = 0.3;
 const SMALLEST_RADIUS = 4;
 const MAX_DISTORTION = 1.5;
-/** Up to so many nodes leave room between them. */
+/** A ring of up to this many nodes has space for labels between them. */
 const FEW = 7;
 const MARGIN = 10;
 
@@ -72,7 +72,9 @@ function ringSize({ nodes }: Shape, node: RestingNode): number {
   return nodes.filter(({ side }) => side === node.side).length;
 }
 
-/** Outside the ring. A node at the tip of a small ring has room beside it, which saves height. */
+/**
+ * Puts the label outside the ring, or beside the top or bottom node of a small ring to save height.
+ */
 function nameSideOf(shape: Shape, node: RestingNode, isBeside: boolean): NameSide {
   const { x, y } = node.outwards;
   const count = ringSize(shape, node);

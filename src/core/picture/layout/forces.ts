@@ -10,7 +10,7 @@ import {
 } from "d3-force";
 import type { Point } from "../../base/index.ts";
 
-/** A node where it starts. */
+/** A node at its starting position. */
 export interface Body extends Point {
   readonly anchor: Point;
   readonly radius: number;
@@ -27,7 +27,7 @@ export interface Spring {
 /** The space that a node keeps free, in radii. */
 export const COLLISION = 1.4;
 const TICKS = 300;
-/** From this speed on, the remaining ticks would move a node by less than one unit. */
+/** Stop below this speed: the remaining ticks would move a node by less than one unit. */
 const AT_REST = 0.01;
 const VELOCITY_DECAY = 0.6;
 export const STRENGTH = { anchor: 0.1, link: 0.05 };
@@ -38,7 +38,7 @@ type Datum = Body & SimulationNodeDatum;
 const simulation = forceSimulation<Datum>()
   .stop()
   .velocityDecay(VELOCITY_DECAY)
-  // d3 draws a number only to separate two nodes at the same point.
+  // d3 uses randomness only to separate nodes at the same point.
   .randomSource(() => 0.75);
 
 export function settle(

@@ -1,6 +1,6 @@
 /**
- * Keeps the positions of the nodes: in pixels of the stage at zoom 1, from its middle. The plan
- * says where they belong; when members, sides or pins change it, they glide there.
+ * Holds the nodes' positions, in pixels from the centre of the stage at zoom 1. A `Plan` gives
+ * their targets, and they glide there when members, sides or pins change.
  */
 import { type NodePosition, type Point, type Size, assert } from "../../base/index.ts";
 import type { Cluster } from "../../stream/cluster/index.ts";
@@ -17,17 +17,17 @@ export interface Layout {
   readonly y: Float32Array;
   readonly radius: Float32Array;
   readonly spacing: Float32Array;
-  /** Where room is kept for each node's label, in a small cluster. */
+  /** The side reserved for each node's label, in a small cluster. */
   readonly nameSides: readonly (NameSide | undefined)[];
   /** The x of each line between the sides of a split, from the left. */
   readonly dividers: readonly number[];
   /** The rings on which the nodes of a large cluster lie. */
   readonly orbits: readonly Orbit[];
-  /** Names stand beside their nodes; above or below them in a narrow room. */
+  /** Whether labels go beside their nodes. On a narrow stage they go above or below. */
   readonly hasNamesBeside: boolean;
   /** Where nodes and names may lie, in pixels of the stage. */
   readonly bounds: Bounds;
-  /** Nodes that the viewer has put somewhere. */
+  /** The nodes that the user has pinned. */
   readonly pins: ReadonlySet<string>;
   /** Grows whenever a node moves, joins or leaves. */
   readonly version: number;
@@ -38,7 +38,7 @@ export interface Layout {
   resize(size: Size): void;
   /** Advances by that many milliseconds; false when the layout is at rest. */
   tick(elapsedMs?: number): boolean;
-  /** Keeps a node there. The `links` of the first pin stay in force until no node is pinned. */
+  /** Pins a node at a point. The first pin's `links` apply until no node is pinned. */
   pin(uuid: string, at: Point, links?: readonly Link[]): void;
   unpin(uuid: string): void;
   unpinAll(): void;
@@ -59,15 +59,15 @@ interface Glider {
   to: Place;
 }
 
-/** Before the size of the stage is known. */
+/** The size to assume until the stage has been measured. */
 const USUAL_SIZE: Size = { width: 1_280, height: 512 };
 const NO_SIDES: Sides = [];
 /** The limit for saved pins, and for the last positions of nodes that left. */
 const REMEMBERED = 5_000;
-/** `quick`: behind a dragged node, and in a large cluster. */
+/** `quick` applies while a node is dragged, and in large clusters. */
 const GLIDE_MS = { usual: 1_200, quick: 300 };
 const FRAME_MS = 17;
-/** A new node appears this much further outside, and comes in. */
+/** A new node starts at this multiple of its distance from the centre, and glides in. */
 const ENTRANCE = 1.2;
 
 export function createLayout(): Layout {
@@ -88,7 +88,7 @@ class GlidingLayout implements Layout {
   pins: ReadonlySet<string> = new Set();
   version = 0;
   #planner = new Planner();
-  /** Also those of nodes that are not in the cluster now; the newest comes last. */
+  /** All pins, oldest first, including those of nodes that are not in the cluster now. */
   readonly #pins = new Map<string, Point>();
   #links: readonly Link[] = [];
   readonly #departed = new Map<string, Point>();
@@ -209,7 +209,7 @@ class GlidingLayout implements Layout {
     [this.x, this.y, this.radius, this.spacing] = [allocate(), allocate(), allocate(), allocate()];
   }
 
-  /** Sends every node to where it belongs. The `dragged` one is there at once. */
+  /** Starts moving every node to its target. The `dragged` node jumps there. */
   #aim(dragged?: string): void {
     const plan = this.#plan;
     if (plan === undefined) return;

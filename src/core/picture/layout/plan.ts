@@ -1,4 +1,4 @@
-/** Where the nodes belong, in pixels from the middle of the stage: a function of one moment. */
+/** Computes the nodes' target positions, in pixels from the centre of the stage. */
 import { type Point, type Size, clamp, distance } from "../../base/index.ts";
 import { fitShape } from "./fit.ts";
 import { type Body, COLLISION, settle } from "./forces.ts";
@@ -8,26 +8,26 @@ import type { Shape } from "./shape.ts";
 
 /** Two nodes that have exchanged messages lately, by uuid. */
 export type Link = readonly [string, string];
-/** The newest comes last. */
+/** Pinned positions by uuid, oldest first. */
 type Pins = ReadonlyMap<string, Point>;
 type Places = ReadonlyMap<string, Place>;
 
 export interface Plan {
-  /** While no node is pinned. Links have the length that they find, so they move nothing. */
+  /** The positions without pins. Links are at their rest length here, so they exert no force. */
   readonly places: Places;
   readonly orbits: readonly Orbit[];
   readonly hasNamesBeside: boolean;
   /** The x of each line between two sides, from the left. */
   readonly dividers: readonly number[];
   placesWith(pins: Pins, links: readonly Link[]): Places;
-  /** Units are the same on a stage of any size. */
+  /** Converts to units that are independent of the stage's size. */
   toUnits(pixels: Point): Point;
   toPixels(units: Point): Point;
 }
 
 /** Smaller shifts are ignored. */
 const LEAST_SHIFT = 2;
-/** More nodes than this are dots, and don't collide. */
+/** Skip collisions above this many nodes, which are drawn as dots. */
 const COLLISION_LIMIT = 500;
 
 /** `uuids`: in the order of the shape's nodes. */
@@ -114,7 +114,7 @@ export function planRings(slots: RingSlots, size: Size): Plan {
   };
 }
 
-/** Fixes the pinned nodes. One that a newer pin covers is only anchored there, and gives way. */
+/** Fixes pinned nodes in place. A node that overlaps a newer pin is only anchored, so it yields. */
 function pinned(nodes: readonly (Body & { readonly uuid: string })[], pins: Pins): readonly Body[] {
   const bodies = new Map<string, Body>(nodes.map((node) => [node.uuid, node]));
   const newer: Body[] = [];

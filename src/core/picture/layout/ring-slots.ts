@@ -24,7 +24,7 @@ interface SlotPlan extends Omit<Arrangement, "places" | "middle"> {
 export class RingSlots {
   /** The slot of the current or the last leader. */
   #middle: string | undefined;
-  /** In the order of their places. A place is free if its node became the first leader. */
+  /** Uuids in slot order. The first leader leaves an empty slot when it moves to the middle. */
   #voters: (string | undefined)[] = [];
   #learners: (string | undefined)[] = [];
   readonly #all = new Set<string>();
@@ -38,7 +38,7 @@ export class RingSlots {
     return copy;
   }
 
-  /** True when the places must be read again. */
+  /** Returns true if any slot has changed. */
   update(nodes: Nodes): boolean {
     if (this.#isOutdated(nodes)) {
       this.assign(nodes);

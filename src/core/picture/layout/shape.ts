@@ -1,4 +1,6 @@
-/** Where up to `CIRCLE_LIMIT` nodes rest, in the forces' units: on a ring, or one per side. */
+/**
+ * Lays out up to `CIRCLE_LIMIT` nodes in simulation units: on one ring, or one per side of a split.
+ */
 import { type Point, distance } from "../../base/index.ts";
 import { type Body, STRENGTH, settle } from "./forces.ts";
 
@@ -6,7 +8,7 @@ export const CIRCLE_LIMIT = 15;
 
 const RING = 150;
 const TOTAL_CHARGE = -2_500;
-/** The ring of a side grows beyond seven nodes. `gap` is shared among the cuts. */
+/** A side's ring grows once it has more than seven nodes. `gap` is divided among the dividers. */
 const SIDE = { ring: 70, perNode: 10, gap: 280 };
 
 export interface RestingNode extends Body {
@@ -24,7 +26,7 @@ export interface Shape {
 
 type Slot = Pick<RestingNode, "anchor" | "side" | "outwards">;
 
-/** Nodes are numbered in the order of their names. Those on none of the `sides` form a last one. */
+/** Nodes are indexed in name order. Nodes on none of the `sides` form an extra, last side. */
 export function shapeOf(count: number, sides: readonly (readonly number[])[]): Shape {
   const slots =
     sides.length > 1
@@ -43,7 +45,7 @@ export function shapeOf(count: number, sides: readonly (readonly number[])[]): S
   return { nodes, charge, sideCount: Math.max(0, ...slots.map(({ side }) => side)) + 1 };
 }
 
-/** The sides stand in a row. Each goes where its nodes were, turned so that they travel least. */
+/** Puts the sides in a row, ordered and rotated so that their nodes move as little as possible. */
 function slotsOfSides(count: number, sides: readonly (readonly number[])[]): readonly Slot[] {
   const meanX = (side: readonly number[]): number => mean(side.map((i) => onRing(i, count).x));
   const row = sides.toSorted((a, b) => meanX(a) - meanX(b) || Math.min(...a) - Math.min(...b));

@@ -74,7 +74,7 @@ export function fitCamera(
   };
 }
 
-/** A camera between two others; `share` from 0 to 1. The scale changes by factors. */
+/** Interpolates between two cameras, with `share` from 0 to 1. The scale changes geometrically. */
 export function interpolateCamera(from: Camera, to: Camera, share: number): Camera {
   return {
     x: from.x + (to.x - from.x) * share,

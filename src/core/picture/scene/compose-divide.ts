@@ -23,13 +23,13 @@ interface DivideInput {
 
 type TextLine = readonly [text: string, look: TextLook];
 
-/** On a narrower side, a label crosses the line rather than lose its role. */
+/** On a side narrower than this, labels may cross the divider instead of omitting the role. */
 const ROOMY_SIDE = 250;
 const MARGIN = 8;
 /** In font sizes. */
 const LINE_HEIGHT = 1.25;
 
-/** Undefined until the nodes have crossed to their sides. The scene has its nodes. */
+/** Call after `composeNodes`. Returns undefined until all nodes have reached their sides. */
 export function composeDivide(scene: Scene, picture: DivideInput): Divide | undefined {
   const { split, layout, camera, size, at, cluster } = picture;
   if (split === undefined || layout.dividers.length === 0) return undefined;

@@ -25,13 +25,13 @@ import { NODE_STATUSES, statusText } from "../theme/index.ts";
 import { hasLearnerRing, setFlag, shortNamesOf } from "./compose-nodes.ts";
 import { NODE_FLAG, type Scene } from "./scene.ts";
 
-/** From this distance on every node has a second line. */
+/** With at least this spacing, every label gets a second line. */
 const DETAIL_SPACING = 64;
 /** Nodes of this radius have larger names, and second lines in a crowd too. */
 const LARGE_RADIUS = 20;
 /** Nodes that are closer together than this get a name only if they matter. */
 const LEAST_SPACING = 32;
-/** More names can't be read, and take long to place. */
+/** The most labels to place. More would be unreadable and slow. */
 const MOST = 150;
 /** The share of the picture's width that a name may have before it gets smaller. */
 const NAME_SHARE = 0.22;
@@ -40,9 +40,9 @@ const LEADER = NODE_STATUSES.indexOf("leader");
 /** What is wrong with a member, under its name. */
 export interface ProblemLine {
   readonly text: string;
-  /** It says more than “down” would. */
+  /** The text is more specific than “down”. */
   readonly explainsDown: boolean;
-  /** It says more than that the member doesn't answer. */
+  /** The text gives a cause, not just that the member doesn't answer. */
   readonly hasCause: boolean;
 }
 
@@ -51,7 +51,7 @@ function isInTrouble(node: ClusterNode): boolean {
   return node.isInactive || isCandidate(node) || isUnreachable(node) || isIsolated(node);
 }
 
-/** After leaders and picked nodes: who chooses a place first. */
+/** Ranks the labels that are placed after those of leaders and picked nodes. Lowest goes first. */
 function rankOf(node: ClusterNode, isSingled: boolean): number {
   if (isSingled) return isCandidate(node) ? 2 : 3;
   return isLearner(node) ? 5 : 4;
@@ -61,10 +61,10 @@ function replacesRole(problem: ProblemLine, node: ClusterNode): boolean {
   return statusOf(node) === "unknown" || (node.isInactive && problem.explainsDown);
 }
 
-/** The word for the node that reports what the page shows. */
+/** Marks the node whose view the page shows. */
 export const CURRENT = "current";
 
-/** The word fits under the eye; otherwise it follows the role. */
+/** Whether “current” fits inside the node, under the eye icon. If not, it follows the role. */
 export function saysCurrentInside(status: NodeStatus, radius: number): boolean {
   return Math.round(radius) >= 32 && (status === "follower" || status === "leader");
 }
@@ -78,7 +78,7 @@ interface LabelInput {
   readonly problems?: { readonly lines: ReadonlyMap<string, ProblemLine> } | undefined;
 }
 
-/** The word “current”, if the label must say it. A tally's fraction takes the place of the eye. */
+/** Returns “current” if it can't be shown inside the node, for example during a vote tally. */
 function currentWord({ nodes }: Scene, i: number, node: ClusterNode, { step }: LabelInput): string {
   if (!node.isExporter) return "";
   const radius = nodes.radii[i] ?? 0;

@@ -59,7 +59,7 @@ export function setFlag(nodes: SceneNodes, index: number | undefined, bit: numbe
   if (index !== undefined) nodes.flags[index] = (nodes.flags[index] ?? 0) | bit;
 }
 
-/** The largest node on a ring: the leader in the middle has no next one. */
+/** Finds the largest node on a ring. The leader in the middle is skipped: it has no spacing. */
 function usualNode({ count, radius, spacing }: Layout): number {
   let usual = 0;
   for (let i = 0; i < count; i++) {
@@ -78,7 +78,7 @@ export function shortNamesOf({ nodes }: Cluster): ShortNames {
   return shortenNames(nodes);
 }
 
-/** More nodes than a circle has lie on rings, with the learners outside. */
+/** Whether learners get their own outer ring, as they do above `CIRCLE_LIMIT` nodes. */
 export function hasLearnerRing({ nodes, counts }: Cluster): boolean {
   return nodes.size > CIRCLE_LIMIT && counts.members > counts.voters;
 }

@@ -21,7 +21,7 @@ export interface PacketInput extends FlightInput {
   readonly areFixed: boolean;
 }
 
-/** A vote has its own look. No kind in an event log has this number, or a higher one. */
+/** Granted and refused votes get kind ids from here on, above any id that an event log uses. */
 const VOTE_KINDS = 8_000;
 
 /** The name of a kind in `ScenePackets`. */
@@ -30,10 +30,10 @@ export function packetKindName({ kinds }: EventLog, kind: number): string {
   return kind - VOTE_KINDS === VOTE.granted ? GRANTED_VOTE : REFUSED_VOTE;
 }
 
-/** More packets than this are specks, which have no direction. */
+/** Above this count, packets are drawn as dots without a direction. */
 export const MANY_PACKETS = 2_500;
 
-/** Where such a packet stays, as a share of its path. */
+/** Where a packet stays when motion is reduced, as a fraction of its path. */
 export const FIXED_AT = 0.5;
 
 export function composePackets(scene: Scene, flights: PacketsInFlight, input: PacketInput): void {
@@ -74,7 +74,7 @@ function place(
   const { columns } = eventLog;
   const { thinning, drawnCount } = flights;
   const mask = columns.at.length - 1;
-  // Every edge shows at least its first packet, so many edges can need more room than there is.
+  // Every edge shows at least one packet, so with many edges the total must be capped.
   const capacity = Math.min(packets.x.length, MAX_PACKETS);
   let n = packets.count;
   for (let i = 0; i < candidates.length && n < capacity; i++) {

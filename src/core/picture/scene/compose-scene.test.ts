@@ -122,7 +122,7 @@ describe("the picture", () => {
   });
 
   it(
-    "is a function of timeline, instant, positions and selection: however one came there",
+    "is a function of event log, instant, positions and selection: however one came there",
     { tags: "long" },
     () => {
       const sent = fc.record({
@@ -173,7 +173,7 @@ describe("the picture", () => {
     );
   });
 
-  it("hides kinds without touching the timeline", () => {
+  it("hides kinds without touching the event log", () => {
     const fixture = createPictureFixture(FIVE);
     fixture.send(0, "a", "b", { details: "write" });
     fixture.send(0, "a", "b", { details: "heartbeat" });

@@ -25,9 +25,9 @@ export interface PictureInput extends TrafficInput {
   readonly greyed: boolean;
   /** No message confirms the roles any more: their labels say so before the picture is greyed. */
   readonly isLastKnown?: boolean;
-  /** Those that last at this instant; the same object until they change. */
+  /** The problems ongoing at this instant. The object is reused until they change. */
   readonly problems?: PicturedProblems | undefined;
-  /** The layout has its sides; the same object until it changes. */
+  /** The split that the layout was synced with. The object is reused until it changes. */
   readonly split?: Split | undefined;
 }
 
@@ -35,7 +35,7 @@ export interface PictureInput extends TrafficInput {
 export interface PicturedProblems {
   /** By uuid. */
   readonly lines: ReadonlyMap<string, ProblemLine>;
-  /** The scene has its nodes and their names. */
+  /** Call after the scene's nodes and labels have been composed. */
   composeLinks(scene: Scene, picture: PictureInput): FailingLinks | undefined;
 }
 
@@ -46,9 +46,9 @@ export interface ComposedScene {
   /** Packets are in flight or effects are running: the next frame will differ. */
   readonly isMoving: boolean;
   readonly hasEffects: boolean;
-  /** It shows a step of an election, whose flights are in no scene and follow no playhead. */
+  /** The scene shows an election step, whose packets are animated independently of the playhead. */
   readonly isStep: boolean;
-  /** The packets as flights, for whoever moves them without composing a scene for each frame. */
+  /** Returns the packets as flights, which can be animated without composing each frame. */
   flights(): readonly Flight[];
   /** If nothing moves: the next instant at which the scene changes as time passes. */
   readonly nextChangeAt: Instant;
@@ -71,7 +71,7 @@ class SceneComposer {
   #lastLayout = -1;
   #lastUuids: readonly string[] = [];
   #lastEdges = -1;
-  /** When a label counts on. */
+  /** The next instant at which a duration in a label changes. */
   #labelsAt = 0;
   /** The number of effects in the last frame. */
   #lastEffectCount = 0;

@@ -1,4 +1,6 @@
-/** Composes all that messages leave in the scene: packets, arrows, wires, texts and crosses. */
+/**
+ * Composes the traffic in the scene: packets, arrows, wires, their labels, and crosses for losses.
+ */
 import type { Instant } from "../../base/index.ts";
 import type { ElectionStep } from "../../history/replay/index.ts";
 import type { Cluster } from "../../stream/cluster/index.ts";
@@ -44,7 +46,7 @@ export interface TrafficInput {
   readonly step?: ElectionStep | undefined;
 }
 
-/** Flows are measured this often: they would flicker with every packet. */
+/** The interval between measurements of flows. Measuring on every packet would flicker. */
 const FLOW_MS = 250;
 
 export class TrafficComposer {
@@ -72,7 +74,7 @@ export class TrafficComposer {
     this.#packets = new PacketsInFlight(new RecentTraffic(eventLog));
   }
 
-  /** `isNew`: nodes or names have changed. Returns true if anything under the packets has. */
+  /** Set `isNew` if nodes or labels changed. Returns true if the backdrop needs repainting. */
   compose(input: TrafficInput, nodeIndexOf: Int32Array, isNew: boolean): boolean {
     const { at, step, hiddenKinds, layout, selected } = input;
     if (step !== undefined) {

@@ -4,7 +4,7 @@ import { type Curve, LOST_AT, pointOn } from "../arrows/index.ts";
 import { type PacketPaths, curveOf, updatePacketPaths } from "./packet-paths.ts";
 import type { Divide, SceneNodes } from "./scene.ts";
 
-/** From a cross or an arrowhead to the line. */
+/** The gap between a cross or an arrowhead and the divider. */
 const BEFORE_LINE = 20;
 
 /** A node on no side has no paths: they would run through the sides in between. */

@@ -1,6 +1,6 @@
 /**
- * The packets of a scene as flights, each with start, end and duration. Whoever has them can move
- * the packets without composing a scene for each frame.
+ * Describes packets as flights with a start, an end and a duration, so that they can be animated
+ * without composing a scene for each frame.
  */
 import { type Instant, instant } from "../../base/index.ts";
 import { OUTCOME, type EventLog } from "../../stream/event-log/index.ts";
@@ -16,10 +16,10 @@ export interface Flight {
   readonly seq: number;
   /** The name of its kind. */
   readonly kind: string;
-  /** As in `ScenePackets`; for a message to oneself, that at the start of its loop. */
+  /** Encoded as in `ScenePackets`. For a loop, this is the initial direction. */
   readonly direction: number;
   readonly startsAt: Instant;
-  /** Until it has landed or is lost. */
+  /** The time until the packet lands or is lost. */
   readonly durationMs: number;
   readonly curve: Curve;
   /** Where it starts and ends, as shares of the curve. */

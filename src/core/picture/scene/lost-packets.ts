@@ -7,7 +7,10 @@ import type { Cross } from "./scene.ts";
 
 const LOST_MS = 500;
 
-/** The crosses at the instant, and when there will be others. `broken` edges have a lasting one. */
+/**
+ * Returns the crosses that mark recently lost packets, and when they next change. Skips `broken`
+ * edges, which have a permanent cross.
+ */
 export function crossesAt(
   at: Instant,
   packets: PacketsInFlight,

@@ -60,7 +60,7 @@ function lengthOf(from: Point, to: Point): number {
   return Math.hypot(to.x - from.x, to.y - from.y);
 }
 
-/** The end of the line, if it went on for a while. */
+/** Extends the line by `more` beyond `to`, and returns its new end. */
 function longer(from: Point, to: Point, more: number): Point {
   return between(from, to, 1 + more / (lengthOf(from, to) || 1));
 }

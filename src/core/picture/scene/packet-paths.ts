@@ -9,7 +9,7 @@ import { DIRECTIONS, NODE_FLAG, type SceneNodes } from "./scene.ts";
 
 /** Paths keep to the right, so that replies pass requests. */
 interface PathStyle {
-  /** In radii: how far their ends lie to the right, and away from the node. */
+  /** The sideways offset of a path's ends, and their gap to the node, in node radii. */
   readonly aside: number;
   readonly gap: number;
   readonly bow: number;
@@ -37,7 +37,7 @@ export interface PacketPaths {
   direction: Uint8Array;
   loop: Uint8Array;
   bow: number;
-  /** Grows when other paths are visible. */
+  /** Incremented when the set of visible paths changes. */
   version: number;
 }
 
@@ -140,7 +140,7 @@ function setPath(
   paths.direction[edge] = NO_DIRECTION;
 }
 
-/** A message from a node to itself flies round a circle on the node's rim. */
+/** Places the loop on the node's rim for messages that it sends to itself. */
 function setLoopPath(paths: PacketPaths, edge: number, nodes: SceneNodes, at: number): void {
   const { x, y, radius } = loopOf(nodes, at);
   paths.loop[edge] = 1;
@@ -151,7 +151,7 @@ function setLoopPath(paths: PacketPaths, edge: number, nodes: SceneNodes, at: nu
   paths.direction[edge] = 0;
 }
 
-/** Above the node, or below it if its label or the edge of the picture is in the way. */
+/** Puts the loop above the node, or below if its label or the stage's edge is in the way. */
 export function loopOf(nodes: SceneNodes, at: number): { x: number; y: number; radius: number } {
   const radius = Math.max(LOOP.least, (nodes.radii[at] ?? 0) * LOOP.share);
   const away = (nodes.reach[at] ?? 0) + radius;
@@ -160,7 +160,7 @@ export function loopOf(nodes: SceneNodes, at: number): { x: number; y: number; r
   return { x: nodes.x[at] ?? 0, y: (nodes.y[at] ?? 0) + (isBelow ? away : -away), radius };
 }
 
-/** The ends of the line between two nodes: x and y of both. It touches neither. */
+/** Returns x1, y1, x2, y2 of the line between two nodes, with a gap at each end. */
 export function wireBetween(
   { x, y, reach }: SceneNodes,
   from: number,

@@ -21,7 +21,7 @@ import {
 } from "../arrows/index.ts";
 import type { PacketPaths } from "./packet-paths.ts";
 
-/** With more recent records than this nobody can follow one call, and replies leave at once. */
+/** Above this many recent records, replies no longer wait for their requests to land. */
 const ORDERED_RECORDS = 1_024;
 
 /** More packets than this on one edge can't be read: every second, fourth, … is drawn. */
@@ -50,7 +50,7 @@ export class PacketsInFlight {
   readonly traffic: RecentTraffic;
   /** Packets in flight by edge, drawn or not. */
   #count = new Uint32Array(0);
-  /** Records from `#first` to `#last` may be drawn: those left by `#candidateThinning`. */
+  /** The records that survive `#candidateThinning`, stored from `#first` to `#last`. */
   #candidates = new Float64Array(SMALLEST);
   #first = 0;
   #last = 0;
@@ -72,7 +72,7 @@ export class PacketsInFlight {
     return this.#candidates.subarray(this.#first, this.#last);
   }
 
-  /** Infinity for a record that is too late to fly. */
+  /** Returns the delay before a packet leaves, or Infinity if it is skipped. */
   waitMs(seq: number): number {
     return this.#isOrdered ? this.traffic.timetable.waitMs(seq) : 0;
   }
@@ -83,7 +83,7 @@ export class PacketsInFlight {
     return planned ?? flightMsOf(eventLog.columns.latency[eventLog.indexOf(seq)] ?? 0);
   }
 
-  /** As `flightProgress`, by the timetable; negative while it waits. */
+  /** Like `flightProgress`, but follows the timetable. Negative while the packet waits. */
   progress(columns: EventLogColumns, seq: number, index: number, at: number): number {
     if (!this.#isOrdered) return flightProgress(columns, index, at);
     return flightProgress(columns, index, at - this.waitMs(seq), this.flightMs(seq));
@@ -224,8 +224,7 @@ export class PacketsInFlight {
   }
 
   #collect(input: FlightInput, begin: number, end: number, lanes: number): void {
-    // One step more than needed, so that a count that goes up and down does not read everything
-    // again.
+    // Keep twice the candidates needed, so that a fluctuating count doesn't force a full rescan.
     for (let edge = 0; edge < lanes; edge++) {
       this.#candidateThinning[edge] = Math.max(0, (this.thinning[edge] ?? 0) - 1);
     }

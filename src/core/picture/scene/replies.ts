@@ -6,10 +6,12 @@ import { electionKindOf, isReply, requestKindOf } from "../../stream/protocol/in
 import { OUTCOME, RECORD, type EventLog, VOTE } from "../../stream/event-log/index.ts";
 import { DEFAULT_FLIGHT_MS } from "../arrows/index.ts";
 
-/** A request is looked for among so many records before its reply. */
+/** How many records to search backwards for a reply's request. */
 const RECORDS_READ = 64;
 
-/** How long after its request a record was reported; Infinity if it has none, or has a latency. */
+/**
+ * Returns the time from request to reply; Infinity if there is no request or latency is reported.
+ */
 export function replyDelayMs(eventLog: EventLog, seq: number): number {
   const { columns, kinds } = eventLog;
   const { at, source, target, kind, latency, record, outcome, vote } = columns;

@@ -17,7 +17,7 @@ export const NODE_FLAG = {
   selected: 4,
   hovered: 8,
   pinned: 16,
-  /** It runs, but is cut off, or leads without a majority. */
+  /** The node is running, but is cut off or leads without a majority. */
   hindered: 32,
   /** The label is above the node. */
   labelAbove: 64,
@@ -37,7 +37,7 @@ export interface SceneNodes {
   radii: Float32Array;
   /** How far each node reaches, with the ring of a leader and the corners of a candidate. */
   reach: Float32Array;
-  /** The usual radius: that of voters beside the leader. */
+  /** The radius of an ordinary voter. The leader may be larger. */
   radius: number;
   /** The usual distance from a node to the next one. */
   spacing: number;
@@ -55,18 +55,18 @@ export interface SceneEdges {
   flow: Uint8Array;
 }
 
-/** `quiet`: to a small node. */
+/** `quiet` edges touch a small node and are drawn fainter. */
 export const EDGE_LEVEL = { usual: 0, quiet: 1 } as const;
 
 export interface ScenePackets {
   count: number;
   x: Float32Array;
   y: Float32Array;
-  /** The number of its kind in the timeline's `kinds`. */
+  /** The packet's kind, as an id in the event log's `kinds`. */
   kind: Uint16Array;
   /** The direction of its flight in steps of 1/DIRECTIONS of a circle, clockwise from the right. */
   direction: Uint8Array;
-  /** The number of its record in the timeline. */
+  /** The packet's sequence number in the event log. */
   seq: Float64Array;
 }
 
@@ -111,7 +111,7 @@ export interface SceneLink {
 /** A small drawing around a point, on top of wires and packets. */
 export interface SceneStamp extends Point {
   readonly box: Box;
-  /** Those that look the same have the same key. */
+  /** A cache key: stamps that look the same share it. */
   readonly key: string;
   /** Paints it around (0, 0). */
   readonly paint: (pen: Pen) => void;
@@ -122,7 +122,7 @@ export interface LinkTag extends SceneStamp {
   readonly lines: readonly string[];
 }
 
-/** They bring their painters with them, so that a page without problems loads none of it. */
+/** Failing links carry their own painters, so that this code loads only if there are problems. */
 export interface FailingLinks {
   readonly links: readonly SceneLink[];
   readonly tags: readonly LinkTag[];
@@ -137,7 +137,7 @@ export interface Divide {
   readonly captions: readonly PlacedPlate[];
   /** Names keep clear of these: the captions, and the lines if there is room between them. */
   readonly boxes: readonly Box[];
-  /** When the age of the cut counts on. */
+  /** The next instant at which the split's displayed age changes. */
   readonly nextAt: number;
   isOnASide(node: number): boolean;
   /** The x of the first line on the way between two nodes, if they are on different sides. */

@@ -67,7 +67,7 @@ export interface Arrows {
   y1: Float32Array;
   x2: Float32Array;
   y2: Float32Array;
-  /** The number of its kind in the timeline's `kinds`. */
+  /** The number of its kind in the event log's `kinds`. */
   kind: Uint16Array;
   flags: Uint8Array;
   /** The number of events that it stands for. */
@@ -115,7 +115,7 @@ export interface LaneRemarks {
 export interface FlyingMessage {
   readonly x: number;
   readonly y: number;
-  /** The number of its kind in the timeline's `kinds`. */
+  /** The number of its kind in the event log's `kinds`. */
   readonly kind: number;
 }
 

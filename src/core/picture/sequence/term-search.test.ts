@@ -73,7 +73,7 @@ describe("the term of a node", () => {
     expect(STATUS_BY_PRIORITY[track?.codeOf(track.indexAt(10)) ?? -1]).toBe("unknown");
   });
 
-  it("is known as far back as the timeline goes", () => {
+  it("is known as far back as the event log goes", () => {
     const all = received(1_024);
     for (let n = 0; n < 5_000; n += 1) {
       all.node(n, "a", n);

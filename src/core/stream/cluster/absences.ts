@@ -42,7 +42,7 @@ export function lastLeaderOf({ nodes, counts }: CountedNodes): ClusterNode | und
   return [...nodes.values()].find(({ absence, isStale }) => !isStale && absence?.isLastLeader);
 }
 
-/** The nodes whose absence means something else now, as they are after that. */
+/** Re-evaluates the absent nodes, and returns updated copies of those that changed. */
 export function reviewAbsences(cluster: CountedNodes, at: Instant): readonly ClusterNode[] {
   const { nodes, counts } = cluster;
   const { absent, leftBehind, lastLeaders, leaders, doubted } = counts;
@@ -83,7 +83,7 @@ function isLeaderFollowed({ nodes }: CountedNodes): boolean {
   return present.every(({ role, raft }) => role !== "follower" || (raft?.term ?? 0) <= term);
 }
 
-/** So many voters are candidates, or in a candidate's new term, that no leader has a majority. */
+/** Whether enough voters are candidates, or in a candidate's term, to rule out any leader. */
 function isMajorityElecting({ nodes, counts }: CountedNodes): boolean {
   const voters = [...nodes.values()].filter((node) => node.isDescribed && !isLearner(node));
   const isAway = (node: ClusterNode | undefined): boolean =>

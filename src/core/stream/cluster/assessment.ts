@@ -1,6 +1,6 @@
 /**
- * Says what is known of a cluster: who leads, is there a majority, how many more may fail. Header,
- * graph, tables, exports, the history and the checks of their truth all ask here.
+ * Assesses a cluster: who leads, whether there is a majority, and how many more voters may fail.
+ * The header, graph, tables, exports and history all use this one assessment.
  */
 import type { ClusterNode } from "./cluster-node.ts";
 import type { Cluster } from "./cluster.ts";
@@ -18,7 +18,7 @@ import {
 export interface Assessment {
   /** `none`: it is known that nobody leads. */
   readonly leadership: "one" | "several" | "none" | "unknown";
-  /** The nodes that claim to lead, also where that does not make them leaders. */
+  /** All nodes that claim to lead, including those that can't act as leader. */
   readonly claimants: readonly ClusterNode[];
   /** Whether nobody leads; nodes that are cut off may still claim to. */
   readonly leaderless: Answer;
@@ -52,11 +52,11 @@ function leadershipOf(
 ): Assessment["leadership"] {
   if (claimants > 1) return "several";
   if (leaderless === "yes") return "none";
-  // Without a majority a leader only claims to lead, or is one of the past.
+  // Without a majority, a claim to lead is unconfirmed or out of date.
   return leaderless === "no" && majority !== "no" ? "one" : "unknown";
 }
 
-/** The reason why a node that runs can't do the work of its role. */
+/** Why a running node can't perform its role. */
 export type Obstacle = "cut off" | "no majority";
 
 export function obstacleOf(node: ClusterNode, { counts }: Cluster): Obstacle | undefined {

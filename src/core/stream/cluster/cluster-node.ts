@@ -8,10 +8,10 @@ import {
   type NodeFields,
 } from "../protocol/index.ts";
 
-/** The members report themselves, and nothing comes from this one. See `absences.ts`. */
+/** A member that normally reports its own state has gone silent. See `absences.ts`. */
 export interface Absence {
   readonly since: Instant;
-  /** It led until then, and no successor was seen, or could have been elected out of sight. */
+  /** The node led until `since`. No successor was seen, and none can have been elected unseen. */
   readonly isLastLeader: boolean;
   /** The majority has gone on without it, so it doesn't lead. */
   readonly isLeftBehind: boolean;
@@ -27,25 +27,27 @@ export interface ClusterNode extends NodeFields {
   readonly isInactive: boolean;
   readonly isExporter: boolean;
   readonly flags: readonly NodeFlag[];
-  /** Words of its state that the protocol does not know, as written. They are only shown. */
+  /**
+   * The words of its state that are neither roles nor flags. The inspector shows them as remarks.
+   */
   readonly otherWords: readonly string[];
   /** Its state claimed several roles at once. */
   readonly hasSeveralRoles: boolean;
-  /** False for a ghost: only events have named it. */
+  /** False for a ghost: a node that appears in events but was never described. */
   readonly isDescribed: boolean;
   /** When an event first named a ghost. */
   readonly namedAt?: Instant;
   /** A ghost that takes part in replication: it counts as a voter of which nothing is known. */
   readonly isPeer?: true;
-  /** A leader that was reported `unknown` since: it keeps its role until another seems to lead. */
+  /** A leader later reported as `unknown`. It keeps its role until another node seems to lead. */
   readonly isDoubted?: true;
-  /** A `state` named it on the connection that described it last, or it was added to those. */
+  /** The node is in a complete member list: a `state` listed it, or it was added after one. */
   readonly isListed: boolean;
   /** Reported before the connection was lost, and not again since. */
   readonly isStale: boolean;
   /** When its role or activity last changed while we watched; absent if it never did. */
   readonly changedAt?: Instant;
-  /** Its role was not known before `changedAt`, so it may be older than that. */
+  /** The role was unknown before `changedAt`, so the node may have taken it earlier. */
   readonly isFirstSight?: boolean;
   readonly absence?: Absence | undefined;
   /** Its number in order of appearance: decides where it is first drawn, and never changes. */
@@ -53,7 +55,7 @@ export interface ClusterNode extends NodeFields {
   readonly raft?: RaftFacts;
 }
 
-/** The object with its facts, without its texts. */
+/** The estimated size of a node, excluding its strings. */
 const NODE_BYTES = 250;
 
 export function bytesOfNode(node: ClusterNode): number {

@@ -11,9 +11,9 @@ export interface Cluster {
   /** A `state` or `nodechange` arrived on this connection. */
   readonly isDescribed: boolean;
   readonly counts: VoterCounts;
-  /** Since when it is known that nobody leads; absent if somebody does, or may. */
+  /** When the current leaderless period began. Absent if there is, or may be, a leader. */
   readonly leaderlessSince?: Instant;
-  /** Since when it is known that no majority is up. */
+  /** When the cluster was first known to have lost its majority. */
   readonly noMajoritySince?: Instant;
   readonly nextOrder: number;
   /** The last members that were removed. They may never learn of it, and go on asking for votes. */
@@ -39,7 +39,7 @@ export const CLUSTER_LIMIT = 20_000;
 export const GHOST_LIMIT = 2_000;
 export const REMOVED_LIMIT = 16;
 
-/** The source tells of many Raft groups, and names none as the one whose roles it reports. */
+/** Whether the source covers many Raft groups without naming the one whose roles it reports. */
 export function showsMetadata({ origin }: Cluster): boolean {
   return origin?.status?.headline !== undefined && origin.name === undefined;
 }

@@ -23,9 +23,8 @@ export function hasSameStatus(a: ClusterNode, b: ClusterNode): boolean {
 }
 
 /**
- * Nobody would notice the change, but what is known of the cluster follows from it: a node is as it
- * was before the connection was lost, a `state` names it, it has another term, or it counts
- * otherwise, as a ghost that replicates or a learner that gets a vote does.
+ * Whether a change leaves the visible status alone but affects the assessment of the cluster.
+ * Examples: a node is confirmed after a reconnect, enters a new term, or becomes a voter.
  */
 export function isConfirmation({ before, after }: ClusterChange): boolean {
   if (before?.isPeer !== after?.isPeer) return true;

@@ -1,14 +1,14 @@
-/** The one way to cut a name: it keeps the parts where it differs from the other names. */
+/** Abbreviates names, keeping the parts that distinguish them from each other. */
 
 /** The result is longer than `letters` if the parts that differ need more. */
 export type CutName = (name: string, letters: number) => string;
 
-/** Names by their parts: they differ where the tree branches. */
+/** A trie of name parts. Names differ where it branches. */
 type NameTree = Map<string, NameTree>;
 
-/** A letter with its marks, or a number: half of one would read as another number. */
+/** A part is a letter with its marks, or a number, which would be misread if it were split. */
 const PART = /\d{1,5}|\P{Mark}\p{Mark}*|\p{Mark}+/gu;
-/** How many parts of its beginning a name keeps before the part that differs. */
+/** The number of leading parts to keep before the part that differs. */
 const HEAD = 4;
 /** The most letters for the parts that differ. */
 const MOST_NEEDED = 20;
@@ -50,7 +50,7 @@ function createCutter(names: readonly string[]): CutName {
     const parts = name.match(PART) ?? [];
     const needed = branchesOf(parts, tree);
     let short = cutAround(parts, needed, letters);
-    // No part tells “aaaa…a” from one with another “a”: a number has to.
+    // Names such as “aaaa” and “aaaaa” can abbreviate alike, so number them.
     for (let n = names.indexOf(name) + 1; (owners.get(short) ?? name) !== name; n++) {
       short = `${cutAround(parts, needed, letters - `#${n}`.length)}#${n}`;
     }
@@ -77,7 +77,7 @@ function treeOf(names: readonly string[]): NameTree {
   return root;
 }
 
-/** The indexes of the parts at which another name goes on differently, the last one first. */
+/** Returns the indexes of the parts where another name diverges, last index first. */
 function branchesOf(parts: readonly string[], root: NameTree): readonly number[] {
   const branches: number[] = [];
   let tree: NameTree | undefined = root;
@@ -88,7 +88,7 @@ function branchesOf(parts: readonly string[], root: NameTree): readonly number[]
   return branches;
 }
 
-/** Leaves out the middle, else the end, else whatever is far from the needed parts. */
+/** Drops the middle if possible, then the end, then whatever is far from the needed parts. */
 function cutAround(parts: readonly string[], needed: readonly number[], letters: number): string {
   const all = [...parts.keys()];
   const lengths = parts.map((part) => (/^\d+$/.test(part) ? part.length : 1));
@@ -105,7 +105,7 @@ function cutAround(parts: readonly string[], needed: readonly number[], letters:
   return text.replaceAll(/[.:]?…[.…]*/g, "…");
 }
 
-/** The needed parts, and the others in their order until one doesn't fit. A gap takes a letter. */
+/** Keeps the needed parts, then adds others while they fit. Each gap costs one letter. */
 function keptParts(
   lengths: readonly number[],
   needed: readonly number[],

@@ -6,7 +6,7 @@ import { isCandidate } from "./cluster-status.ts";
 
 const NAME_LIMIT = 256;
 
-/** `reported`: undefined if the report says nothing of it. */
+/** Returns a node's Raft facts after a report. Drops a term that the new role has outdated. */
 export function raftAfter(
   before: ClusterNode,
   role: ClusterNode["role"],
@@ -18,7 +18,7 @@ export function raftAfter(
   return Object.keys(others).length === 0 ? undefined : others;
 }
 
-/** A node stands for election, and wins, in a term that is newer than the one it followed in. */
+/** Whether the role change implies a new term, as when a follower becomes candidate or leader. */
 function beginsTerm(before: ClusterNode, role: ClusterNode["role"]): boolean {
   if (before.role === role) return false;
   return isCandidate({ role }) || (role === "leader" && !isCandidate(before));

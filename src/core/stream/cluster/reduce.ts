@@ -1,7 +1,7 @@
 /**
- * Applies messages to the cluster's current state. Source: docs/reference/export-api.md.
- * `reduce` is the pure form. A `ClusterDraft` is the same for a burst: it copies the map of nodes
- * once, not for each message, so that 20,000 changes a second stay cheap.
+ * The reducer: applies messages to the cluster's state, as docs/reference/export-api.md specifies.
+ * `reduce` is the pure form. For a burst, a `ClusterDraft` copies the map of nodes once instead of
+ * once per message, so that 20,000 changes a second stay cheap.
  */
 import type { Instant } from "../../base/index.ts";
 import {
@@ -98,8 +98,8 @@ export function lastKnownCluster(cluster: Cluster): Cluster {
 }
 
 /**
- * True if the message says something of the members. A cluster that exports has at least the
- * exporting node: a `state` without nodes, which pfsd sends to each new viewer, says nothing.
+ * Whether the message describes any member. An empty `state`, which pfsd sends to each new viewer,
+ * does not: a cluster always contains at least the exporting node.
  */
 export function describesNodes(message: Message): boolean {
   return message.type === "nodechange" || (message.type === "state" && message.nodes.length > 0);
@@ -136,7 +136,7 @@ export function apply(
     if (describesNodes(message)) replaceNodes(draft, message, at, onChange);
   } else if (message.action === "delete") remove(draft, message.node.uuid, onChange);
   else {
-    // The list stays complete, also when all of its first members have left.
+    // A node added to a complete member list is listed too, so the list survives full turnover.
     const isListed = draft.counts.listed > 0 && !draft.nodes.has(message.node.uuid);
     const { quietMs } = message;
     upsert(draft, message.node, { at, isListed, quietMs }, onChange);
@@ -146,7 +146,7 @@ export function apply(
   }
   if (message.type !== "event" && isFromMembers(draft.origin))
     revise(draft, reviewAbsences(draft, at), onChange);
-  // Only now: a `state` lists its nodes one after the other, and nothing in between was ever true.
+  // Assess only after the whole message: a half-applied `state` never existed in the cluster.
   if (isLeaderless(draft.counts) !== "yes") draft.leaderlessSince = undefined;
   else draft.leaderlessSince ??= (lastLeader ?? lastLeaderOf(draft))?.absence?.since ?? at;
   if (hasMajority(draft.counts) !== "no") draft.noMajoritySince = undefined;
@@ -159,7 +159,7 @@ function replaceNodes(
   at: Instant,
   onChange: OnNodeChange,
 ): void {
-  // Nodes that left go first: a full cluster needs their places.
+  // Remove nodes first, to make room in a cluster that is at `CLUSTER_LIMIT`.
   const present = new Set(reports.map((report) => report.uuid));
   for (const uuid of draft.nodes.keys()) {
     if (partial !== true && !present.has(uuid)) remove(draft, uuid, onChange);

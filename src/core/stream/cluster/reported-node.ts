@@ -1,4 +1,4 @@
-/** Works out a node from what was known of it and a new report. */
+/** Merges a new report into what is already known about a node. */
 import { type Instant, copyString, instant } from "../../base/index.ts";
 import {
   type NodeFlag,
@@ -41,7 +41,7 @@ export function applyReport(
   const fields = state && stateFields(base, state, isForgotten);
   const raft = raftAfter(base, fields?.role ?? base.role, report.raft);
   const known = fields && base.isDoubted === true ? withoutDoubt(base) : base;
-  // Not a spread, for the reason that `extended` gives.
+  // `Object.assign` is faster than a spread here; see `extended` in core/base.
   let after: ClusterNode = Object.assign({}, known, fields, {
     isDescribed: true,
     isListed: isListed || (base.isListed && !base.isStale),
@@ -70,18 +70,18 @@ export function applyReport(
 function impliesRunning(state: NodeState, node: ClusterNode, origin: Origin | undefined): boolean {
   if (isTakingPart(node) !== "unknown" || isUnreachable(node)) return false;
   const words = state.flags.length + state.otherWords.length;
-  // Our logs, and recordings of our older bridges, remark only on members that run.
+  // Our log analysis and older bridges attach extra words only to running members.
   if (isFromBridge(origin) || originTraits(origin).isLogs) return words > 0;
   return words === 1 && state.flags.includes("learner") && !state.isUnknown;
 }
 
-/** It led before and does now, even if the source could not reach it in between. */
+/** Whether the node stayed leader, even if the source could not reach it in between. */
 function leadsOn(before: ClusterNode, after: ClusterNode): boolean {
   const isLeader = ({ role, isInactive }: ClusterNode): boolean => role === "leader" && !isInactive;
   return isLeader(before) && isLeader(after) && isIsolated(before) === isIsolated(after);
 }
 
-/** The longest name or address, and the longest word. */
+/** The maximum lengths of a text field and of a single word. */
 const FIELD_LIMIT = 4_096;
 const WORD_LIMIT = 256;
 

@@ -7,7 +7,7 @@ import { type CutName, nameCutter } from "./cut-names.ts";
 export interface ShortNames {
   /** By uuid; safe to display. */
   readonly names: ReadonlyMap<string, string>;
-  /** What every name begins and ends with, if the short names leave it out. */
+  /** The common prefix and suffix that were removed from all names. */
   readonly prefix: string;
   readonly suffix: string;
   /** Cuts one of the short names further. */
@@ -38,7 +38,7 @@ export function shortNames(
   }
   const all = [...new Set(named.map(([, name]) => name))];
   const isLong = all.some((name) => name.length > SHORT_ENOUGH);
-  // The end first: of etcd-0.etcd.local and etcd-1.etcd.local, etcd-0 and etcd-1 are the names.
+  // Strip the suffix first, so that etcd-0.etcd.local becomes etcd-0.
   const suffix = isLong ? sharedSuffix(all) : "";
   const prefix = isLong
     ? sharedPrefix(all.map((name) => name.slice(0, name.length - suffix.length)))
@@ -52,13 +52,13 @@ export function shortNames(
     names.set(uuid, short);
     if (short !== rest) uncut.set(short, rest);
   }
-  // From the whole name: two cut names may first differ in where they were cut.
+  // Abbreviate the full name: two shortened names may differ only in where they were cut.
   const cutFurther: CutName = (name, letters) =>
     name.length <= letters ? name : cut(uncut.get(name) ?? name, letters);
   return { names, prefix, suffix, cut: cutFurther };
 }
 
-/** Up to a separator, and leaving a letter of each name: a mere number is no name. */
+/** Finds the common prefix up to a separator, without reducing any name to a bare number. */
 function sharedPrefix(names: readonly string[]): string {
   const shared = commonStart(names);
   for (let end = shared.length; end > 0; end--) {
@@ -94,7 +94,7 @@ function commonStart([first = "", ...others]: readonly string[]): string {
   return first.slice(0, length);
 }
 
-/** By UTF-16 units: only separators and whole names are told apart in it. */
+/** Reverses by UTF-16 unit, which is enough to compare separators and whole names. */
 function reversed(text: string): string {
   return text.split("").toReversed().join("");
 }

@@ -1,6 +1,5 @@
 /**
- * Writes a cluster as one frame, from which a viewer who joins late, or a recording that starts in
- * mid-stream, learns what the others know.
+ * Encodes a cluster as one frame, for viewers who join late and recordings that start mid-stream.
  */
 import {
   type NodeReport,
@@ -15,7 +14,7 @@ import { copyFields } from "./reported-node.ts";
 
 type KnownCluster = Pick<Cluster, "nodes" | "counts"> & { readonly origin?: Origin | undefined };
 
-/** `origin` is used if the stream itself had none. `carried`: the problems that last. */
+/** `origin` is the fallback for a stream without one. `carried` holds the ongoing problems. */
 export function snapshotFrame(
   cluster: KnownCluster,
   origin?: Origin,
@@ -52,11 +51,11 @@ export function stateText(node: ClusterNode): string {
   if (node.isExporter) words.push("current");
   if (node.isInactive) words.push("inactive");
   if (node.role !== "unknown") words.push(roleText(node.role));
-  // Only the strongest of several claimed roles is known. Any weaker one repeats the contradiction.
+  // Only the highest claimed role is stored. Adding a lower one preserves the contradiction.
   if (node.hasSeveralRoles) words.push("follower");
   if (node.isDoubted === true) words.push("unknown");
   words.push(...node.flags, ...node.otherWords);
-  // An empty text would mean follower, and `learner` alone one that runs.
+  // Add `unknown`, because an empty text means follower and `learner` alone implies running.
   const isBlank = node.otherWords.length === 0 && node.flags.every((flag) => flag === "learner");
   if (node.role === "unknown" && !node.isInactive && isBlank) words.push("unknown");
   return words.join("|");

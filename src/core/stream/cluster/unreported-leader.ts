@@ -1,16 +1,16 @@
-/** Finds leaders and members that nobody reported: their own messages give them away. */
+/** Infers unreported leaders and members from the messages that they send. */
 import { type Instant, since } from "../../base/index.ts";
 import { type EventMessage, originTraits, requestKindOf, isLeaderKind } from "../protocol/index.ts";
 import type { ClusterNode } from "./cluster-node.ts";
 import type { Cluster } from "./cluster.ts";
 
-/** What an event says about the cluster depends on it. */
+/** The parts of a cluster that are needed to interpret an event. */
 type EventContext = Pick<Cluster, "nodes" | "counts"> & {
   readonly origin?: Cluster["origin"] | undefined;
   readonly leaderlessSince?: Instant | undefined;
 };
 
-/** Messages of an old leader, or of a node that was removed, arrive sooner. */
+/** Wait this long before inferring, to ignore late messages of an old leader or removed node. */
 const UNREPORTED_MS = 2_000;
 const NONE: readonly ClusterNode[] = [];
 
@@ -25,7 +25,7 @@ export function saysNothingNew(cluster: EventContext, event: EventMessage, at: I
   );
 }
 
-/** The nodes that the event changes, as they are after it. */
+/** Returns updated copies of the nodes that the event changes. */
 export function revisedBy(
   cluster: EventContext,
   event: EventMessage,
@@ -45,7 +45,7 @@ export function revisedBy(
   return isHidden ? [...deposed, withoutRole(node, at)] : deposed;
 }
 
-/** The source knows no role of this node, but others hear it lead. */
+/** Handles a node that has no reported role but sends a leader's messages. */
 function withHiddenLeader({ nodes }: EventContext, leader: ClusterNode): readonly ClusterNode[] {
   return [...nodes.values()].flatMap((node): ClusterNode | [] => {
     const { absence } = node;
@@ -55,7 +55,7 @@ function withHiddenLeader({ nodes }: EventContext, leader: ClusterNode): readonl
   });
 }
 
-/** The doubted leaders as they are once another node seems to lead. */
+/** Returns updated copies of the doubted leaders, once another node seems to lead. */
 export function deposedLeaders(
   { nodes, counts }: EventContext,
   at: Instant,
@@ -74,7 +74,7 @@ export function withoutRole(node: ClusterNode, at: Instant): ClusterNode {
   return { ...withoutDoubt(node), role: "unknown", hasSeveralRoles: false, changedAt: at };
 }
 
-/** Clients only write and removed nodes only ask for votes: neither goes on with heartbeats. */
+/** Whether a ghost is a member. Clients and removed nodes don't keep exchanging heartbeats. */
 function isNewPeer(
   { counts, origin }: EventContext,
   { namedAt, isPeer }: ClusterNode,
@@ -95,7 +95,7 @@ function isUnreportedLeader(
   node: ClusterNode,
   at: Instant,
 ): boolean {
-  // It never said more than that it exists: all begin as followers in term 0.
+  // Every node starts as a follower in term 0, so this one has never reported a real role.
   if (node.raft?.term === 0) return true;
   return leaderlessSince !== undefined && since(leaderlessSince, at) >= UNREPORTED_MS;
 }

@@ -12,7 +12,7 @@ export interface VoterCounts {
   /** Members that are known to take part, and those known to be down or cut off. */
   readonly membersUp: number;
   readonly membersDown: number;
-  /** The same for members with a vote: all but learners. */
+  /** The corresponding counts for voters, which are all members except learners. */
   readonly voters: number;
   readonly up: number;
   readonly down: number;
@@ -20,7 +20,7 @@ export interface VoterCounts {
   readonly leaders: number;
   /** Leaders that were reported `unknown` since. */
   readonly doubted: number;
-  /** Leaders of which it is not known whose replies they get. */
+  /** Leaders for which the source doesn't know which followers reply. */
   readonly unasked: number;
   /** Voters whose role is unknown: one of them may lead. */
   readonly mayLead: number;
@@ -28,18 +28,15 @@ export interface VoterCounts {
   readonly absent: number;
   readonly leftBehind: number;
   readonly lastLeaders: number;
-  /** Nodes that run, and of which the source knows that they have no leader, nor has any other. */
+  /** Running nodes for which the source reports that the whole cluster has no leader. */
   readonly leaderless: number;
-  /** Only events named them. */
+  /** Nodes that appear in events but were never described. */
   readonly ghosts: number;
-  /**
-   * Nodes of a `state` on this connection, which names all members. Without one, ghosts and nodes
-   * that nobody named yet may be members.
-   */
+  /** Nodes in a complete `state` on this connection. If 0, the cluster may have unknown members. */
   readonly listed: number;
   /**
-   * 1 if a single node reports what it sees: then "down" means that this node can't reach it, and
-   * "no leader" that it knows none. An exporter that has Raft's facts of its nodes sees more.
+   * 1 if the stream is a single node's view. Then "down" means unreachable from that node, and "no
+   * leader" means that it knows of none. An exporter that reports Raft facts is not counted.
    */
   readonly exporters: number;
 }
@@ -139,12 +136,12 @@ export function isUnreachable(node: Pick<ClusterNode, "flags">): boolean {
   return node.flags.includes("unreachable");
 }
 
-/** The source does not learn from this node whom it hears. */
+/** Whether the source lacks this node's view of which peers it can reach. */
 export function isUnasked(node: Pick<ClusterNode, "flags">): boolean {
   return isUnreachable(node) || node.flags.includes("unasked");
 }
 
-/** The source is logs, and has none of this node. */
+/** Whether this node's own log is missing from the analysed logs. */
 export function lacksLog(node: Pick<ClusterNode, "flags">): boolean {
   return node.flags.includes("no log of its own");
 }
@@ -174,7 +171,7 @@ export function tolerableFailures(counts: VoterCounts): number | undefined {
   const { voters, up, down, listed } = counts;
   if (listed === 0 || up + down < voters) return undefined;
   const spare = up - majorityOf(counts);
-  // A follower can't tell whether its replies arrive. With none to spare, the leader would know.
+  // Only the leader knows whose replies arrive, so a positive margin needs its view.
   return spare > 0 && counts.unasked > 0 ? undefined : spare;
 }
 

@@ -17,16 +17,16 @@ export interface EventLogColumns {
   readonly source: Uint16Array;
   readonly target: Uint16Array;
   readonly edge: Uint32Array;
-  /** Number of earlier events on this edge: a stable choice of every n-th. */
+  /** The number of earlier events on this edge, so that sampling picks the same ones each frame. */
   readonly ordinal: Uint32Array;
   /** Milliseconds in flight; 0 if unknown. */
   readonly latency: Float32Array;
 }
 
-/** A record in all arrays together, rounded up. */
+/** The size of one record across all arrays, rounded up. */
 export const RECORD_BYTES = 32;
 
-/** A confirmation is a note that no list shows: `isConfirmation` says of which changes. */
+/** A confirmation is a note that is hidden from lists; see `isConfirmation`. */
 export const RECORD = { event: 0, note: 1, confirmation: 2 } as const;
 export const OUTCOME = { delivered: 0, dropped: 1, refused: 2 } as const;
 export const VOTE = { none: 0, granted: 1, refused: 2 } as const;

@@ -1,4 +1,4 @@
-/** Reads an event log as it grows, and starts again when what was read no longer holds. */
+/** Reads an event log incrementally, and restarts when earlier records become invalid. */
 import { type Instant, START, instant } from "../../base/index.ts";
 import type { Cluster, ClusterNode } from "../cluster/index.ts";
 import { RECORD } from "./columns.ts";
@@ -9,14 +9,14 @@ export interface EventLogListener {
   /** Forget everything: reading starts with these members, at the oldest record in memory. */
   onRestart(members: InitialMembers): void;
   onNote(note: Note, seq: number): void;
-  /** Nothing is known of this time, though the connection was open. */
+  /** Reports a period without information, during which the connection stayed open. */
   onSilence?(begin: Instant, end: Instant, seq: number): void;
   /** `index`: the event's place in the event log's columns. */
   onEvent?(index: number, seq: number): void;
 }
 
 export class EventLogCursor {
-  /** Nothing is known of the time before. */
+  /** The earliest instant that the cursor knows about. */
   from: Instant = START;
   readonly #eventLog: EventLog;
   readonly #listener: EventLogListener;
@@ -124,7 +124,7 @@ function textOf({ seq, from, nodes }: InitialMembers): string {
   return JSON.stringify([seq, from, ...nodes.values()]);
 }
 
-/** The instant of a record; of the next one, the instant of the last. */
+/** Returns a record's instant, clamped to the range that is in memory. */
 export function instantOf(eventLog: EventLog, seq: number): Instant {
   if (seq <= eventLog.first) return eventLog.from;
   if (seq >= eventLog.next) return eventLog.lastAt;

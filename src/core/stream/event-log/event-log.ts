@@ -34,7 +34,7 @@ export interface EventLog {
   readonly capacity: number;
   /** Rounds up to a power of two, and drops the oldest records if it is smaller. */
   readonly setCapacity: (capacity: number) => void;
-  /** How much of `MEMORY_PER_RECORD` for each record is left for others. */
+  /** The part of the memory budget that records and notes leave for the journal. */
   readonly spareBytes: number;
   /** Everything after this instant is in memory; `begin` if nothing was forgotten. */
   readonly from: Instant;
@@ -44,7 +44,7 @@ export interface EventLog {
   /** The sequence number of the next record; also the number of records ever received. */
   readonly next: number;
   readonly lastAt: Instant;
-  /** Nothing is known of the time before. 0, unless a source starts in its middle. */
+  /** When observation began: 0, unless the source starts mid-stream. */
   begin: Instant;
   /** The longest reported time in flight, in milliseconds; 0 if none was reported. */
   readonly longestLatency: number;
@@ -55,12 +55,12 @@ export interface EventLog {
   /** Flat arrays for fast loops; `indexOf` gives a record's index. */
   readonly columns: EventLogColumns;
   indexOf(seq: number): number;
-  /** False if there was no room for the event's names: then it is not stored. */
+  /** Returns false, and stores nothing, if the table of uuids is full. */
   appendEvent(at: Instant, event: EventMessage): boolean;
   appendNote(at: Instant, note: Note): void;
   /** Drops all records after the instant. Their sequence numbers are used again. */
   cut(at: Instant): void;
-  /** Counts the cuts. After a cut, whoever stored sequence numbers must read again. */
+  /** The number of cuts so far. A cut invalidates stored sequence numbers. */
   readonly cuts: number;
   eventAt(seq: number): EventLogEvent | undefined;
   /** For a vote request, its reply or a handover; meaningless for other records. */
@@ -71,15 +71,15 @@ export interface EventLog {
 }
 
 /**
- * The memory of a session, in bytes, for each record that its event log may have. Records need half
- * of it; the rest is for notes and for whoever rebuilds earlier states of the cluster.
+ * A session's memory budget per record of capacity, in bytes. Records use half of it; the rest is
+ * for notes and the journal.
  */
 export const MEMORY_PER_RECORD = 2 * RECORD_BYTES;
 /** 128 MB. */
 export const DEFAULT_CAPACITY = 2_097_152;
 /** Kinds and uuids have 16-bit numbers. */
 const KINDS_LIMIT = { count: 4_096, characters: 1_048_576 };
-/** The kind of events beyond `KINDS_LIMIT`: every event may have `details` of its own. */
+/** The catch-all kind once `KINDS_LIMIT` is reached, since `details` is free text. */
 export const OTHER_WORDS = "other words";
 /** There is always room for these kinds. */
 export const RESERVED_KINDS: ReadonlySet<string> = new Set([
@@ -186,7 +186,7 @@ function writeEvent(columns: EventLogColumns, index: number, event: EventValues)
   columns.latency[index] = event.latency;
 }
 
-/** Notes may fill the memory alone: then the oldest records go. */
+/** Appends a note, and evicts the oldest records if the notes exceed the memory budget. */
 function appendNote(at: Instant, note: Note, ring: RecordRing, notes: Notes): void {
   ring.append(at, note.sentence === "" ? RECORD.confirmation : RECORD.note);
   notes.set(ring.next - 1, note);

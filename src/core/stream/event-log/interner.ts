@@ -11,7 +11,7 @@ export interface Interner {
 interface Limit {
   readonly count: number;
   readonly characters: number;
-  /** There is always room for these. */
+  /** Texts that are accepted even when the table is full. */
   readonly reserved?: ReadonlySet<string>;
 }
 

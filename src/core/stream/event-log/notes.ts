@@ -1,8 +1,8 @@
-/** Stores an event log's records that are no events: objects, which need more memory. */
+/** Stores the records that are not events. They are objects, so their memory is tracked. */
 import type { Instant } from "../../base/index.ts";
 import { type ClusterChange, bytesOfNode } from "../cluster/index.ts";
 
-/** A record that is no event: the cluster changed, or the connection did. */
+/** A record of a change to the cluster or to the connection. */
 export type Note =
   | {
       readonly type: "change";
@@ -12,12 +12,12 @@ export type Note =
       /** Empty for a confirmation. */
       readonly sentence: string;
     }
-  /** Open from this instant on, lost, or ended with the stream. */
+  /** The connection opened, was lost, or ended with the stream. */
   | {
       readonly type: "connection";
       readonly at: Instant;
       readonly state: "open" | "lost" | "ended";
-      /** It was open before, too, but nothing came since then. */
+      /** Set if the connection was already open but had been silent since this instant. */
       readonly silentSince?: Instant;
       /** The source had fallen quiet at this instant, before its connection was lost. */
       readonly knownUntil?: Instant;
@@ -35,7 +35,7 @@ export interface Notes {
   readonly bytes: number;
 }
 
-/** A note and its place, without its texts and nodes. */
+/** The estimated size of a note and its map entry, excluding strings and nodes. */
 const NOTE_BYTES = 200;
 
 export function createNotes(): Notes {
@@ -70,7 +70,7 @@ export function createNotes(): Notes {
 function bytesOf(note: Note): number {
   const { sentence } = note;
   if (note.type === "connection") return NOTE_BYTES + 2 * sentence.length;
-  // The node before is mostly that after an earlier change.
+  // Count only one node: `before` is usually shared with an earlier note.
   const node = note.change.after ?? note.change.before;
   return NOTE_BYTES + 2 * sentence.length + (node ? bytesOfNode(node) : 0);
 }

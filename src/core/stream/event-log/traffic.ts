@@ -4,7 +4,7 @@ import type { Instant } from "../../base/index.ts";
 /** The most directed edges that are counted; events on further ones are listed, not drawn. */
 export const EDGE_LIMIT = 65_536;
 export const NO_EDGE = 0xffff_ffff;
-/** For an edge on which nothing has arrived. */
+/** The `lastAt` of an edge on which nothing has arrived. */
 export const NEVER = -Infinity as Instant;
 
 export interface TrafficCounts {
@@ -21,7 +21,7 @@ export interface Edges {
   readonly source: readonly number[];
   readonly target: readonly number[];
   readonly count: readonly number[];
-  /** The last message that was not lost on its way; -Infinity if all were. */
+  /** When the edge last carried a message that was not dropped, or `NEVER`. */
   readonly lastAt: readonly Instant[];
 }
 
@@ -57,7 +57,7 @@ export function createTrafficCounter(): TrafficCounter {
       received[to] = (received[to] ?? 0) + 1;
     },
     countEdge(from, to, at) {
-      // Both have 16 bits. A small integer is the fastest key.
+      // Both ids have 16 bits, and an integer is the fastest map key.
       const key = (from << 16) | to;
       let edge = edgeOf.get(key);
       if (edge === undefined) {

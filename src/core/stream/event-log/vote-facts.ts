@@ -1,4 +1,4 @@
-/** Keeps what the messages of elections say beyond the columns: slow motion explains them by it. */
+/** Stores the details of election messages that don't fit the columns, for slow motion. */
 import { hashOf } from "../../base/index.ts";
 import { type LogPosition, RaftFields } from "../printed/index.ts";
 import {
@@ -29,10 +29,10 @@ export class VoteFactStore {
   #newer = new Map<number, VoteFacts>();
   #older = new Map<number, VoteFacts>();
 
-  /** By the number of a kind. */
+  /** Whether each kind belongs to an election, indexed by kind id. */
   readonly #isOfElection: boolean[] = [];
 
-  /** Takes any event, and returns whether it grants a vote, if it says so. */
+  /** Stores the facts of an election message. Returns whether it grants a vote, if known. */
   add(seq: number, kind: number, event: EventMessage): boolean | undefined {
     const { details, ts, payload } = event;
     this.#isOfElection[kind] ??= (electionKindOf(details) ?? preVoteKindOf(details)) !== undefined;

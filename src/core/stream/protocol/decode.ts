@@ -1,7 +1,7 @@
 /**
  * Decodes frames from an exporter, in both dialects: the specification's flat events, and the Go
- * exporter's nested ones with empty siblings. Source: docs/reference/export-api.md.
- * Nothing here throws: each message becomes a `Message` or a `Refusal`.
+ * exporter's nested ones with empty siblings. See docs/reference/export-api.md. Nothing here
+ * throws: each message becomes a `Message` or a `DecodeError`.
  */
 import { type JsonObject, type Result, displayText, isObject, ok } from "../../base/index.ts";
 import {
@@ -29,7 +29,7 @@ export const BATCH_LIMIT = 100_000;
 export const NODES_LIMIT = 20_000;
 /** The longest uuid, in UTF-16 units: many tables hold it as a key. */
 export const UUID_LIMIT = 1_024;
-/** The most refusals listed for one `state`; one more counts the rest. */
+/** The most errors listed for one `state`. A final error says how many were omitted. */
 const REFUSALS_LIMIT = 20;
 
 export type DecodeResult = Result<Message, DecodeError>;
@@ -68,7 +68,7 @@ function decodeMessage(json: unknown, into: DecodeResult[], refuse: Refuse): voi
     into.push(refuse("not-a-message", sentence, json));
     return;
   }
-  // No object inherits the names of an event's fields, and `own` is slow in a flood.
+  // Skip `own`, which is slow under load: `Object.prototype` has none of these names.
   const { type, data } = json;
   if (type !== "event" && type !== "nodechange" && type !== "state") {
     const sentence = (): string =>
@@ -163,7 +163,7 @@ function stamp<M extends Message>(message: M, json: JsonObject): M {
   return message;
 }
 
-/** They stay as they are until somebody shows them. */
+/** Attaches explanations and problems unparsed. They are validated when they are needed. */
 function explain<M extends NodeChangeMessage | StateMessage>(message: M, json: JsonObject): M {
   for (const key of ["explanations", "problems"] as const) {
     const list = own(json, key);
@@ -247,7 +247,7 @@ function decodeState(
   into.push(...problems.refusals);
 }
 
-/** Refusals of single nodes in one message, and how many more there were. */
+/** The errors in the nodes of one message, and the number of errors that were not listed. */
 interface Problems {
   readonly refusals: DecodeResult[];
   unlisted: number;

@@ -1,6 +1,6 @@
 /**
- * What a source says about an election or a member, beside its messages: log files tell why a
- * leader changed. Messages carry these texts as they are; who shows them reads them here.
+ * Parses the explanations that a source attaches to its messages, such as why a leader changed
+ * according to the logs.
  */
 import { type JsonObject, isObject } from "../../base/index.ts";
 import { finite, own, textOf } from "./read-field.ts";
@@ -18,24 +18,24 @@ export interface ExplainedPlace {
 }
 
 export interface Explanation {
-  /** A later explanation with the same id replaces it; one without a type takes it back. */
+  /** A later explanation with the same id replaces this one, or retracts it if it has no type. */
   readonly id: string;
   readonly type: (typeof TYPES)[number];
   /** Unix time in milliseconds, as `ts` of the message. */
   readonly at: number;
-  /** When somebody led again, or the member was back. */
+  /** When the cluster had a leader again, or the member returned. */
   readonly until?: number;
-  /** Whom it happened to; the winner of an election, if there is one. */
+  /** The affected member, or the winner of an election. */
   readonly node?: string;
   readonly term?: number;
-  /** Who led before. */
+  /** The previous leader. */
   readonly before?: string;
   readonly candidates: readonly string[];
   /** Who voted for the winner. */
   readonly voters: readonly string[];
   /** The attempts without a winner, up to the next election that is explained. */
   readonly tries?: { readonly all: number; readonly failed: number };
-  /** Why it happened, in a sentence; absent for what happened to a member. */
+  /** The cause, as a sentence. Absent in explanations about a member. */
   readonly reason?: string;
   readonly confidence: (typeof CONFIDENCES)[number];
   readonly evidence: readonly ExplainedPlace[];
@@ -48,7 +48,7 @@ interface ExplainedWarning extends ExplainedPlace {
   readonly count: number;
 }
 
-/** Undefined if it lacks what nothing can be shown without. */
+/** Returns undefined if a required field is missing. */
 export function readExplanation(json: JsonObject): Explanation | undefined {
   const [id, said] = [textOf(own(json, "id")), own(json, "type")];
   const type = TYPES.find((known) => known === said);

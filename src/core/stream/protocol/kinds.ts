@@ -39,7 +39,7 @@ export function isLeaderKind(details: string): boolean {
 
 const HEARTBEAT = /heart.?beat|append.?entries|keep.?alive|\bping\b/i;
 
-/** The kind is also sent while nothing changes. `details` is free text, so spellings vary. */
+/** Whether an idle cluster sends this kind too. `details` is free text, so spellings vary. */
 export function isHeartbeat(details: string): boolean {
   return HEARTBEAT.test(details);
 }

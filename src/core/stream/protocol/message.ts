@@ -49,14 +49,14 @@ export interface Origin {
   readonly kind: string;
   readonly name?: string;
   readonly version?: string;
-  /** What the source itself lacks at present, such as a host that it can't reach. */
+  /** A current limitation of the source, such as a host that it can't reach. */
   readonly warning?: string;
-  /** Its times had no zone, and were taken as UTC. */
+  /** The source's timestamps had no time zone and were read as UTC. */
   readonly zoneAssumed?: true;
-  /** The lines can't show the state, and `warning` says why. */
+  /** The logs are not enough to determine the state; `warning` says why. */
   readonly inconclusive?: true;
   readonly status?: SourceStatus | undefined;
-  /** A clause that says why a short look could not show that the cluster is healthy. */
+  /** A clause that says why a brief check could not confirm that the cluster is healthy. */
   readonly doubt?: string;
   /** What else was assumed of the logs, such as a year, and what could not be read. */
   readonly notes?: readonly string[];

@@ -22,12 +22,12 @@ const NODE_FLAGS = [
 
 export type NodeFlag = (typeof NODE_FLAGS)[number];
 
-/** As other programs and older recordings write it, beside `candidate`. */
+/** An alias of `pre-candidate`, used by other programs and older recordings. */
 const PRE_VOTE = "pre-vote";
 
 /**
- * The text for a role. A pre-candidate is also called a candidate, for readers that know only that:
- * here the two are one role.
+ * Encodes a role. A pre-candidate is also marked `candidate`, for readers that don't know
+ * pre-votes. The parser reads the pair as one role.
  */
 export function roleText(role: NodeRole): string {
   return role === "pre-candidate" ? "candidate|pre-candidate" : role;
@@ -39,11 +39,11 @@ export interface NodeState {
   /** The node is down. It still has its last role. */
   readonly isInactive: boolean;
   readonly isExporter: boolean;
-  /** The text says `unknown`: nothing is cached, so nothing changes. */
+  /** The text contains `unknown`: the exporter has no current information about the node. */
   readonly isUnknown: boolean;
   /** In the order of `NODE_FLAGS`. */
   readonly flags: readonly NodeFlag[];
-  /** Words that the protocol does not know, as written. */
+  /** The words that are neither roles nor flags, as written. */
   readonly otherWords: readonly string[];
   /** The text claims several roles; the most powerful wins. */
   readonly hasSeveralRoles: boolean;

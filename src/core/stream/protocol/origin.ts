@@ -4,17 +4,17 @@ import type { Origin } from "./message.ts";
 import { own, textOf } from "./read-field.ts";
 import { readStatus } from "./source-status.ts";
 
-/** The kind of origin of the lines that a Raft program printed: it prints each change. */
+/** The origin kind of a Raft program's printed output, which reports every change. */
 export const PRINTED_LINES = "printed lines";
 
 export interface OriginTraits {
   /** The stream was made of log files. */
   readonly isLogs: boolean;
-  /** Its silence says that nothing has changed. */
+  /** The source reports every change, so silence means that nothing has changed. */
   readonly reportsEachChange: boolean;
   /** The nodes report themselves, in order. Bridges and logs work messages out afterwards. */
   readonly isDirect: boolean;
-  /** It may be somebody's own Raft, which has yet to show that it can elect a leader. */
+  /** The source may be a Raft under development, which might never elect a leader. */
   readonly isProgram: boolean;
   /** The stream was made of the lines that a program printed. */
   readonly isPrinted: boolean;
@@ -22,7 +22,7 @@ export interface OriginTraits {
   readonly maySkipRoles: boolean;
   /** A node that sends Raft's messages may be missing from its list of members. */
   readonly mayOmitMembers: boolean;
-  /** Its viewers operate this Raft and don't write it, so its harmless habits are no incidents. */
+  /** The source is a production system, so its harmless quirks are not reported as incidents. */
   readonly isEstablished?: boolean;
 }
 
@@ -36,7 +36,7 @@ const BRIDGE: OriginTraits = {
   mayOmitMembers: false,
 };
 const EXPORTER = { ...BRIDGE, isDirect: true, maySkipRoles: false, mayOmitMembers: true };
-/** It sees each message, but polls the roles. */
+/** A source that sees every message but polls for roles. */
 const POLLING = { ...EXPORTER, maySkipRoles: true, isEstablished: true };
 const PRINTED = { isDirect: true, isProgram: true, isPrinted: true, reportsEachChange: true };
 const LOGS = { ...BRIDGE, isLogs: true, reportsEachChange: true };
@@ -50,12 +50,12 @@ const TRAITS: ReadonlyMap<string | undefined, OriginTraits> = new Map([
   ["simulation", { ...BRIDGE, isDirect: true, maySkipRoles: false, reportsEachChange: true }],
 ]);
 
-/** Whoever makes a stream of logs names them as its origin: “etcd logs”. */
+/** Looks up what an origin implies. Logs are recognised by their kind, such as “etcd logs”. */
 export function originTraits(origin: Origin | undefined): OriginTraits {
   return TRAITS.get(origin?.kind) ?? (origin?.kind.endsWith(" logs") === true ? LOGS : BRIDGE);
 }
 
-/** The page keeps it for as long as the source is open. */
+/** Limits the origin's texts, which stay in memory while the source is open. */
 const LENGTH_LIMIT = 256;
 const NOTES_LIMIT = 20;
 

@@ -11,7 +11,7 @@ import {
   rewriteJson,
 } from "../../base/index.ts";
 
-/** Stands for the middle of a long text. */
+/** Marks where the middle of a long text was removed. */
 const CUT = " … ";
 const DATE = String.raw`\d{4}[-/]\d\d[-/]\d\d[T ]`;
 const TIME = String.raw`\[?(?:${DATE})?\d\d:\d\d:\d\d[\d.,]*(?:Z| ?[+-][\d:]{4,5})?\]?`;
@@ -39,7 +39,7 @@ export function ownLine(record: string, message: string): string {
   const [begin = "", ...rest] = said.split(CUT);
   const search = (value: unknown, depth: number): string | undefined => {
     if (typeof value === "string") {
-      // A cut may have joined two fields.
+      // Truncation may have joined two fields.
       const start = value.includes(CUT) ? -1 : value.indexOf('{"');
       const inner = start < 0 ? undefined : search(parseJson(value.slice(start)), depth + 1);
       return inner ?? lineEndingIn(maskSecrets(value.trimEnd()), begin, rest.at(-1));
@@ -76,7 +76,7 @@ export function ownEvidence(evidence: JsonObject): JsonObject {
   if (file === undefined || typeof text !== "string" || typeof quote !== "string") return evidence;
   const record = text.slice(0, TEXT_LIMIT);
   let said = maskSecrets(quote.slice(0, TEXT_LIMIT));
-  // The cut may have parted a secret from its name.
+  // Truncation may have separated a secret from its field name.
   if (maskSecrets(record) !== record) said = said.replace(AROUND_CUT, CUT);
   const own = ownLine(record, said);
   return own === text && said === quote ? evidence : { ...evidence, text: own, quote: said };

@@ -1,6 +1,6 @@
 /**
- * What a source says is wrong with a cluster. Problems travel with their words, so a page shows
- * kinds that it has never heard of. `core/diagnosis` writes them; docs/reference/export-api.md has the form.
+ * Parses the problems that a source reports. Each carries its own text, so the page can show kinds
+ * that it doesn't know. `core/diagnosis` writes them; docs/reference/export-api.md has the format.
  */
 import { type JsonObject, isObject } from "../../base/index.ts";
 import { type ExplainedPlace, listIn, readPlace, textsIn } from "./explanation.ts";
@@ -25,7 +25,7 @@ export const LINK_FAULTS = [
 ] as const;
 export type LinkFault = (typeof LINK_FAULTS)[number];
 
-/** `from` runs and can't get through to `to`, which refuses it or doesn't answer. By uuid. */
+/** `from` is running but can't reach `to`, which refuses or doesn't answer. Both are uuids. */
 export interface FailingLink {
   readonly from: string;
   readonly to: string;
@@ -33,17 +33,20 @@ export interface FailingLink {
   readonly fault?: LinkFault;
 }
 
-/** The members on each side of a partition, by uuid. The side that the problem spares is last. */
+/** The uuids on each side of a partition. The unaffected side comes last. */
 export type Sides = readonly (readonly string[])[];
 
 /** A line of a log. A bridge quotes a field of the API instead, and has no file or line. */
 export interface Evidence extends Partial<ExplainedPlace> {
   /** The program's own line, without its wrapper and with secrets masked. */
   readonly text: string;
-  /** The message and its deciding field, exactly; “…” marks a cut. Absent if `text` is as short. */
+  /**
+   * The message and its key field, verbatim, with “…” for omissions. Absent unless it is shorter
+   * than `text`.
+   */
   readonly quote?: string;
   readonly at?: number;
-  /** “its last line”, “150 times in 2 logs”; for a bridge, whom it asked. */
+  /** Context such as “its last line” or “150 times in 2 logs”, or the member a bridge queried. */
   readonly note?: string;
 }
 
@@ -64,11 +67,11 @@ export interface LastSign {
 }
 
 export interface Problem {
-  /** A later problem with the same id replaces it; one without a kind takes it back. */
+  /** A later problem with the same id replaces this one, or retracts it if it has no kind. */
   readonly id: string;
   readonly kind: string;
   readonly effect: Effect;
-  /** The uuids of those it happened to, not of those who noticed. Empty for the whole cluster. */
+  /** The uuids of the affected members, not the witnesses. Empty for the whole cluster. */
   readonly members: readonly string[];
   /** Unix time in milliseconds, as `ts` of the message. */
   readonly from: number;
@@ -78,11 +81,11 @@ export interface Problem {
   readonly until?: number;
   readonly count: number;
   readonly confidence: "proven" | "probable";
-  /** Of its card: “No majority”, “etcd-3 can't join”. */
+  /** The heading of the problem's card: “No majority”, “etcd-3 can't join”. */
   readonly title: string;
   /** A clause for the header: “etcd-1's disk is full”. */
   readonly brief: string;
-  /** Under a member's name, and on its band: “crashed: disk full”. */
+  /** Shown under a member's name and in the timeline: “crashed: disk full”. */
   readonly label: string;
   readonly sentence: string;
   readonly next: NextStep;
@@ -90,11 +93,11 @@ export interface Problem {
   readonly evidence: readonly Evidence[];
   readonly links: readonly FailingLink[];
   readonly sides?: Sides;
-  /** Of its members that have fallen silent. */
+  /** The last sign of life of each affected member that has gone silent. */
   readonly lastSigns: readonly LastSign[];
 }
 
-/** As an observer keeps it: its times are instants. */
+/** A problem whose times have been converted from Unix time to instants. */
 export interface ReportedProblem extends Problem {
   /** It still lasted at `until`, when the connection was lost. Its real end is unknown. */
   readonly cutOff?: true;
@@ -102,7 +105,7 @@ export interface ReportedProblem extends Problem {
 
 const TEXT_LIMIT = 4_000;
 
-/** Undefined if it lacks what nothing can be shown without. */
+/** Returns undefined if a required field is missing. */
 export function readProblem(json: JsonObject): Problem | undefined {
   const { id, kind, sentence, title, brief, label } = textsOf(json, TEXTS);
   const [from, until] = [finite(own(json, "from")), finite(own(json, "until"))];

@@ -5,17 +5,17 @@
 import { isObject } from "../../base/index.ts";
 import { finite, own, textOf } from "./read-field.ts";
 
-/** Named as in the Raft paper, Figure 2, and in the order of the page. */
+/** Named as in Figure 2 of the Raft paper, and listed in display order. */
 export const RAFT_NUMBERS = [
   "term",
   "commitIndex",
   "lastApplied",
   "lastLogIndex",
   "lastLogTerm",
-  // Up to here the leader knows that this node's log matches its own.
+  // The highest index that the leader knows to be replicated on this node.
   "matchIndex",
   "electionTimeoutMs",
-  // The rest counts since the node's process started, and says why a leader changed.
+  // The remaining fields are counters since process start, which help explain leader changes.
   "leaderChanges",
   "lateHeartbeats",
   "slowApplies",
@@ -29,7 +29,7 @@ export interface RaftFacts extends Partial<Readonly<Record<RaftNumber, number>>>
   readonly votedFor?: string;
 }
 
-/** Leaves out what has the wrong type. */
+/** Parses a node's Raft facts, ignoring fields of the wrong type. */
 export function raftFacts(json: unknown): RaftFacts | undefined {
   if (!isObject(json)) return undefined;
   const facts: { -readonly [K in keyof RaftFacts]: RaftFacts[K] } = {};

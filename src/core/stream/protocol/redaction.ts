@@ -1,4 +1,4 @@
-/** Takes out of frames and their parts what must not be passed on. */
+/** Redacts frames before they are stored or shared. */
 import {
   type JsonObject,
   type JsonRewrite,
@@ -11,11 +11,11 @@ import {
 import { ownEvidence } from "./own-line.ts";
 
 export interface Redaction extends JsonRewrite {
-  /** False if this JSON text, escaped or not, certainly has nothing to take out. */
+  /** A quick check: false if this JSON text, escaped or not, has nothing to redact. */
   readonly mayApply: (json: string) => boolean;
 }
 
-/** For all that Raftglass writes or sends. */
+/** The redaction applied to everything that Raftglass writes or sends. */
 export const SECRETS: Redaction = {
   mayApply: (json) => json.includes("quote") || mayHoldSecret(json),
   // An exporter's past is a list of whole frames.
@@ -23,11 +23,11 @@ export const SECRETS: Redaction = {
   object: (key, object) => (key === "evidence" ? ownEvidence(object) : maskTogether(object)),
 };
 
-/** Masks what can't be judged one text at a time. */
+/** Masks secrets that can only be recognised from the surrounding object. */
 function maskTogether(object: JsonObject): JsonObject {
   const { name, value, command } = object;
   const masked: Record<string, unknown> = {};
-  // As in the environment of a container.
+  // Container environments list variables as name/value pairs.
   if (typeof name === "string" && typeof value === "string")
     masked["value"] = maskField(name, value);
   for (const [key, field] of Object.entries(object))
@@ -45,12 +45,12 @@ function maskTogether(object: JsonObject): JsonObject {
 function maskCommand(command: unknown): unknown {
   const masked = rewriteJson(command, { text: SECRETS.text });
   if (masked === command) return command;
-  // This copy is cut at a depth that can be written out.
+  // `rewriteJson` limits the depth, so `JSON.stringify` can't overflow the stack.
   const whole = JSON.stringify(rewriteJson(command, { text: (_, text) => text }));
   return { masked, hash: hashOf(whole) & 0xff };
 }
 
-/** The very same text, unless something had to be taken out. */
+/** Returns the original string if nothing needs redacting. */
 export function redactFrame(wire: string, redaction = SECRETS): string {
   if (!redaction.mayApply(wire)) return wire;
   const json = parseJson(wire);

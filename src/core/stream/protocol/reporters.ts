@@ -9,13 +9,13 @@ export function isFromBridge(origin: Origin | undefined): boolean {
   return BRIDGES.has(origin?.kind.toLowerCase());
 }
 
-/** The members report themselves, so a frozen one reports nothing. A simulation knows better. */
+/** Whether members report their own state, so a frozen one goes silent. False for simulations. */
 export function isFromMembers(origin: Origin | undefined): boolean {
   const { isDirect, isPrinted, reportsEachChange } = originTraits(origin);
   return isDirect && (isPrinted || !reportsEachChange);
 }
 
-/** The exporter gathers its peers' reports, as ours does. It always says all that it knows. */
+/** Whether the exporter collects its peers' reports, as ours does, and sends all it knows. */
 export function isGathered(origin: Origin | undefined): boolean {
   return origin?.exporters !== undefined;
 }

@@ -1,4 +1,4 @@
-/** The status that a source has worked out from more than its messages show: from log lines. */
+/** Parses the status that a source derived from log lines, beyond what its messages show. */
 import { displayText, isObject } from "../../base/index.ts";
 import type { LastSign } from "./problem.ts";
 import { finite, own, textOf } from "./read-field.ts";
@@ -14,16 +14,16 @@ export const STATES = [
 ] as const;
 export type ClusterState = (typeof STATES)[number];
 
-/** It holds until a node changes. Its times are Unix times. */
+/** The status is valid until a node changes. Its times are Unix times. */
 export interface SourceStatus {
   readonly state: ClusterState;
   readonly sentence: string;
-  /** Older recordings lack them. */
+  /** Absent in older recordings. */
   readonly leaders?: readonly string[] | undefined;
   readonly since?: number | undefined;
   readonly at?: number | undefined;
   readonly lastSigns: readonly LastSign[];
-  /** Present if it is about many Raft groups, of which the nodes' roles show only one. */
+  /** Present if the status covers many Raft groups. The nodes' roles show only one of them. */
   readonly headline?: string | undefined;
   /** What else is wrong with such a cluster. */
   readonly trouble?: string | undefined;

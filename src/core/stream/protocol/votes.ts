@@ -15,13 +15,13 @@ export function electionKindOf(details: string): ElectionKind | undefined {
   return [REPLY, GRANTED, REFUSED].some((words) => words.test(details)) ? "reply" : undefined;
 }
 
-/** The same for PreVote, with which a node asks whether it could win. */
+/** Classifies PreVote messages, with which a node asks whether it could win. */
 export function preVoteKindOf(details: string): "request" | "reply" | undefined {
   const match = /^(?:request.?)?pre.?vote(?:.?request|(.?(?:reply|response)))?$/i.exec(details);
   return match === null ? undefined : match[1] === undefined ? "request" : "reply";
 }
 
-/** Undefined unless the event is the reply to a vote request, and says its answer. */
+/** Returns the answer in a vote reply, or undefined if the event contains none. */
 export function isVoteGranted({
   details,
   payload,
