@@ -68,12 +68,12 @@ test("a recording that is pasted opens, unless it goes into a field", async ({
       mimeType: "application/gzip",
       buffer,
     });
-    const packed = gzipSync(capture);
-    await page.getByLabel("Recording").setInputFiles(file("run.ndjson.gz", packed));
+    const compressed = gzipSync(capture);
+    await page.getByLabel("Recording").setInputFiles(file("run.ndjson.gz", compressed));
     await plain.tab(pageText.panels.titles.nodes);
     await expect(plain.names).toHaveCount(5);
     await changeSource(page);
-    const half = packed.subarray(0, packed.length / 2);
+    const half = compressed.subarray(0, compressed.length / 2);
     await page.getByLabel("Recording").setInputFiles(file("half.ndjson.gz", half));
     await expect(source(page)).toContainText(/half/);
     await expect(page.getByRole("alert")).toContainText("half.ndjson.gz: It ");
@@ -115,18 +115,18 @@ test("a link that holds a recording shows it, and connects to nothing @smoke", a
   raftglass,
   exporter,
 }) => {
-  const packed = deflateRawSync(TWO).toString("base64url");
+  const compressed = deflateRawSync(TWO).toString("base64url");
   await raftglass.open(exporter.address);
   await expect(raftglass.badge).toHaveText("live");
   const { attempts } = exporter;
   // Into a page that is open, and into a new one.
-  await page.evaluate((hash) => (window.location.hash = hash), `#recording=${packed}`);
+  await page.evaluate((hash) => (window.location.hash = hash), `#recording=${compressed}`);
   await expect(source(page)).toContainText("two nodes");
   await page.reload();
   await raftglass.tab(pageText.panels.titles.nodes);
   await expect(raftglass.names).toHaveText(["node-1", "node-2"]);
   await expect(raftglass.badge).toContainText("recording");
   expect(exporter.attempts).toBe(attempts);
-  await page.evaluate((hash) => (window.location.hash = hash), `#recording=${packed.slice(9)}`);
+  await page.evaluate((hash) => (window.location.hash = hash), `#recording=${compressed.slice(9)}`);
   await expect(page.getByRole("alert")).toContainText("The recording in the link is not whole");
 });

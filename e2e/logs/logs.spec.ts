@@ -190,7 +190,7 @@ test.describe(() => {
   // The broken link.
   test.use({ expected: /status of 404/ });
 
-  test("xz and zstd are unpacked on demand, and skipped files are named", async ({ page }) => {
+  test("xz and zstd are decompressed on demand, and skipped files are named", async ({ page }) => {
     const folder = test.info().outputPath("logs");
     await cp(`${LOGS}etcd-3.5-json`, folder, { recursive: true });
     await cp(`${LOGS}../core/files/support.tar.xz`, `${folder}/support.tar.xz`);

@@ -7,7 +7,7 @@ import { startText } from "../../src/app/start/start.text.ts";
 
 test.use({ hasTimeline: true });
 
-test("a live cluster continues in the sandbox, with its names and its leader", async ({
+test("a live cluster continues in the playground, with its names and its leader", async ({
   raftglass,
   exporter,
   plain,

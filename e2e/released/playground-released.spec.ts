@@ -47,7 +47,7 @@ test("the keys of graph and timeline work from the playground", async ({ page, p
   await expect(page.getByRole("slider", { name: timelineText.label })).toBeFocused();
   await toPlayground(page);
   await moreButton(page).press("d");
-  await expect(page.locator("#diagram")).toBeVisible();
+  await expect(page.locator("#sequence")).toBeVisible();
   await toPlayground(page);
   await expect(page).not.toHaveURL(/view=/);
 });
@@ -57,14 +57,14 @@ test("a link opens an exercise, a run or a lecture in the view that it names", a
   plain,
 }) => {
   await plain.visit("?view=both#exercise=two-leaders");
-  await expect(page.locator("#diagram")).toBeVisible();
+  await expect(page.locator("#sequence")).toBeVisible();
   await expect(plain.graph).toBeVisible();
   await expect(page.getByRole("region", { name: exerciseText.label })).toContainText("Not yet");
   await plain.visit(`?find=node-2#run=${RUN}`);
-  await expect(page.locator("#diagram")).toBeVisible();
+  await expect(page.locator("#sequence")).toBeVisible();
   await expect(page.locator("input[value=node-2]")).toBeVisible();
   await plain.visit(`?view=diagram&lecture=run/1,election/votes&run=${RUN}`);
-  await expect(page.locator("#diagram")).toBeVisible();
+  await expect(page.locator("#sequence")).toBeVisible();
   await button(page, "Next").click();
   await expect(page.locator(".lesson")).toBeVisible();
 });
@@ -82,7 +82,7 @@ test("a frame has the timeline and the sequence for all that it loads", async ({
   for (const [id, load] of [undefined, ...loads].entries()) {
     await embedding.say(load ? { type: "load", id, ...load } : { type: "ping", id });
     expect((await embedding.answer(id)).type).not.toBe("error");
-    await expect(frame.locator("#diagram")).toBeAttached();
+    await expect(frame.locator("#sequence")).toBeAttached();
     await expect(frame.getByRole("region", { name: "Time", exact: true })).toBeVisible();
   }
   await server.close();

@@ -14,24 +14,24 @@ test("its legend says what colours and lines mean, beside it, and switches kinds
   exporter,
 }) => {
   const beat = [event(LEADER, SECOND, "heartbeat"), event(SECOND, LEADER, "heartbeat-reply")];
-  const diagram = await sequenceWith(raftglass, exporter, ...beat);
+  const sequence = await sequenceWith(raftglass, exporter, ...beat);
   const legend = raftglass.page.getByRole("region", { name: sequenceKeyText.label });
   await expect(legend).toBeHidden();
-  await diagram.part.getByRole("button", { name: sequenceKeyText.open }).click();
+  await sequence.part.getByRole("button", { name: sequenceKeyText.open }).click();
   await expect(legend.getByRole("list", { name: sequenceKeyText.lines })).toContainText(
     "candidate",
   );
-  await diagram.fold.uncheck();
+  await sequence.fold.uncheck();
   await expect(legend.getByRole("list", { name: sequenceKeyText.arrows })).toContainText("refused");
-  await diagram.expectCaption("2 messages");
+  await sequence.expectCaption("2 messages");
   await legend.getByRole("button", { name: "heartbeat-reply" }).click();
-  await diagram.expectCaption("1 message in");
-  await diagram.expectCaption("1 kind hidden");
-  const [under, over] = [await diagram.canvas.boundingBox(), await legend.boundingBox()];
+  await sequence.expectCaption("1 message in");
+  await sequence.expectCaption("1 kind hidden");
+  const [under, over] = [await sequence.canvas.boundingBox(), await legend.boundingBox()];
   expect(over?.x).toBeGreaterThanOrEqual((under?.x ?? 0) + (under?.width ?? 0));
   await raftglass.page.keyboard.press("Escape");
   await expect(legend).toBeHidden();
-  await expect(diagram.part.getByRole("button", { name: sequenceKeyText.open })).toBeFocused();
+  await expect(sequence.part.getByRole("button", { name: sequenceKeyText.open })).toBeFocused();
 });
 
 test("a click on a name selects the node, a click on an arrow the message", async ({
@@ -40,28 +40,28 @@ test("a click on a name selects the node, a click on an arrow the message", asyn
   exporter,
 }) => {
   const message = event(LEADER, UUIDS[4] ?? "", "append-entries");
-  const diagram = await sequenceWith(raftglass, exporter, message);
-  await diagram.expectCaption("1 message in");
-  await diagram.canvas.focus();
+  const sequence = await sequenceWith(raftglass, exporter, message);
+  await sequence.expectCaption("1 message in");
+  await sequence.canvas.focus();
   await page.keyboard.press("ArrowLeft");
-  await diagram.fold.uncheck();
-  await expect(diagram.card, "the selection outlasts the rows").toContainText("append-entries");
+  await sequence.fold.uncheck();
+  await expect(sequence.card, "the selection outlasts the rows").toContainText("append-entries");
   await expect(page).toHaveURL(/fold=off/);
-  await diagram.canvas.press("End");
+  await sequence.canvas.press("End");
   // Found and held, so that it stands still.
-  await diagram.canvas.focus();
+  await sequence.canvas.focus();
   await page.keyboard.press("ArrowRight");
   await page.keyboard.press("Alt+ArrowLeft");
   await page.keyboard.press("Escape");
-  await expect(diagram.card).toBeHidden();
-  const box = (await diagram.canvas.boundingBox()) ?? { x: 0, y: 0, width: 0, height: 0 };
+  await expect(sequence.card).toBeHidden();
+  const box = (await sequence.canvas.boundingBox()) ?? { x: 0, y: 0, width: 0, height: 0 };
   // Time runs down: the arrow crosses the whole width at some height.
   const column = (box.width - 100) / 5;
   const places = (box.height - 60) / 4;
-  for (let n = 0; n < places && !(await diagram.card.isVisible()); n += 1) {
+  for (let n = 0; n < places && !(await sequence.card.isVisible()); n += 1) {
     await page.mouse.click(box.x + 92 + column * 2, box.y + box.height - 8 - n * 4);
   }
-  await expect(diagram.card).toContainText("append-entries from node-1 to node-5");
+  await expect(sequence.card).toContainText("append-entries from node-1 to node-5");
   await page.mouse.click(box.x + 92 + column * 2.5, box.y + 12);
   await expect(raftglass.selected).toContainText("node-3 selected");
 });
@@ -74,27 +74,27 @@ test("a link holds a search, and a search that can't be understood is answered",
 }) => {
   const find = encodeURIComponent("kind:append-entries from:node-2");
   await raftglass.visit(`?exporter=${exporter.address}&find=${find}`);
-  const diagram = sequenceOf(page);
-  await expect(diagram.search).toHaveValue("kind:append-entries from:node-2");
+  const sequence = sequenceOf(page);
+  await expect(sequence.search).toHaveValue("kind:append-entries from:node-2");
   await raftglass.tab(pageText.panels.titles.nodes);
   await expect(raftglass.names).toHaveCount(5);
   await clock.stop();
   exporter.send(later(300), event(SECOND, THIRD, "append-entries"), ...heartbeats());
   exporter.send(event(LEADER, THIRD, "append-entries"), later(300));
   await expect.poll(() => raftglass.records()).toBeGreaterThanOrEqual(16);
-  await diagram.expectCaption("1 message in");
-  await diagram.search.fill("host:node-2");
-  await expect(diagram.part.getByText("Unknown filter “host:”")).toBeVisible();
-  await diagram.expectCaption("1 message in");
-  await diagram.search.fill("-kind:heartbeat-reply");
-  await diagram.expectCaption("6 messages in");
+  await sequence.expectCaption("1 message in");
+  await sequence.search.fill("host:node-2");
+  await expect(sequence.part.getByText("Unknown filter “host:”")).toBeVisible();
+  await sequence.expectCaption("1 message in");
+  await sequence.search.fill("-kind:heartbeat-reply");
+  await sequence.expectCaption("6 messages in");
   await expect(page).toHaveURL(/find=-kind%3Aheartbeat-reply/);
 
   await test.step("messages are found by their sender's term, where it is reported", async () => {
-    await diagram.search.fill("term:2..3");
+    await sequence.search.fill("term:2..3");
     await expect(page).toHaveURL(/find=term%3A2\.\.3/);
-    await expect(diagram.part).toContainText(sequenceText.noTerms);
-    await diagram.expectCaption("0 messages in");
+    await expect(sequence.part).toContainText(sequenceText.noTerms);
+    await sequence.expectCaption("0 messages in");
     const inTerm = nodechange("update", {
       uuid: LEADER,
       state: "current|leader",
@@ -102,13 +102,13 @@ test("a link holds a search, and a search that can't be understood is answered",
     });
     exporter.send(later(300), inTerm, later(300));
     exporter.send(event(LEADER, SECOND, "heartbeat"), event(SECOND, LEADER, "heartbeat-reply"));
-    await diagram.expectCaption("1 message in");
-    await expect(diagram.part).not.toContainText(sequenceText.noTerms);
-    await diagram.search.fill("-term:3");
-    await diagram.expectCaption("11 messages in");
+    await sequence.expectCaption("1 message in");
+    await expect(sequence.part).not.toContainText(sequenceText.noTerms);
+    await sequence.search.fill("-term:3");
+    await sequence.expectCaption("11 messages in");
     await expect(page).toHaveURL(/find=-term%3A3/);
     await page.reload();
-    await expect(diagram.search).toHaveValue("-term:3");
+    await expect(sequence.search).toHaveValue("-term:3");
   });
 });
 
@@ -121,16 +121,16 @@ test("what is in view is saved as an SVG, whatever the names hold", async ({
   const nodes = names.map((commonName, n) => ({ ...(FIVE[n] ?? node(1)), commonName }));
   exporter.greeting = [state(...nodes)];
   const message = event(LEADER, SECOND, `"><img src=x onerror=alert(1)>`);
-  const diagram = await sequenceWith(raftglass, exporter, message);
-  await diagram.expectCaption("1 message in");
-  await diagram.part.getByRole("button", { name: sequenceText.menu }).click();
+  const sequence = await sequenceWith(raftglass, exporter, message);
+  await sequence.expectCaption("1 message in");
+  await sequence.part.getByRole("button", { name: sequenceText.menu }).click();
   const [download] = await Promise.all([
     page.waitForEvent("download"),
     page.getByRole("menuitem", { name: sequenceText.save("SVG") }).click(),
   ]);
   expect(download.suggestedFilename()).toBe("raftglass-diagram.svg");
   // As whoever gets the file opens it.
-  const path = info.outputPath("diagram.svg");
+  const path = info.outputPath("sequence.svg");
   await download.saveAs(path);
   const opened = await page.context().newPage();
   await opened.goto(pathToFileURL(path).href);

@@ -9,33 +9,33 @@ import { timeText } from "../../src/app/timeline/time.text.ts";
 
 const [LEADER = "", SECOND = "", THIRD = ""] = UUIDS;
 
-test("the diagram stands instead of the graph or beside it, and a link keeps which @smoke", async ({
+test("the sequence stands instead of the graph or beside it, and a link keeps which @smoke", async ({
   page,
   raftglass,
   exporter,
 }) => {
   await raftglass.show(exporter.address);
-  const diagram = sequenceOf(page);
-  await expect(diagram.part).toBeHidden();
-  await diagram.choose(sequenceText.viewModes.diagram);
-  await expect(diagram.canvas).toBeVisible();
+  const sequence = sequenceOf(page);
+  await expect(sequence.part).toBeHidden();
+  await sequence.choose(sequenceText.viewModes.diagram);
+  await expect(sequence.canvas).toBeVisible();
   await expect(raftglass.graph).toBeHidden();
   await expect(page).toHaveURL(/view=diagram/);
   const skip = page.getByRole("link", { name: pageText.skipToPicture });
   await skip.press("Enter");
-  await expect(diagram.canvas).toBeFocused();
+  await expect(sequence.canvas).toBeFocused();
   await page.keyboard.press("d");
   await expect(raftglass.graph).toBeVisible();
-  await expect(diagram.canvas).toBeVisible();
+  await expect(sequence.canvas).toBeVisible();
   await expect(page).toHaveURL(/view=both/);
   // Beside each other, the graph is still the first of them.
   await skip.press("Enter");
   await expect(raftglass.graph).toBeFocused();
   await page.reload();
   await expect(raftglass.graph).toBeVisible();
-  await expect(diagram.canvas).toBeVisible();
+  await expect(sequence.canvas).toBeVisible();
   await page.keyboard.press("D");
-  await expect(diagram.part).toBeHidden();
+  await expect(sequence.part).toBeHidden();
   await expect(page).not.toHaveURL(/view=/);
 });
 
@@ -62,25 +62,25 @@ test("arrow keys walk the messages and the nodes, and each is said", async ({
   raftglass,
   exporter,
 }) => {
-  const diagram = await sequenceWith(
+  const sequence = await sequenceWith(
     raftglass,
     exporter,
     event(LEADER, SECOND, "heartbeat"),
     event(SECOND, LEADER, "heartbeat-reply"),
     event(THIRD, THIRD, "write"),
   );
-  await diagram.expectCaption("3 messages in");
-  await diagram.canvas.focus();
+  await sequence.expectCaption("3 messages in");
+  await sequence.canvas.focus();
   await page.keyboard.press("ArrowRight");
-  await expect(diagram.said).toHaveText(
+  await expect(sequence.said).toHaveText(
     /^heartbeat from node-1 to node-2, at [\d:.]+, latency unknown$/,
   );
   await page.keyboard.press("ArrowRight");
-  await expect(diagram.said).toHaveText(/^heartbeat-reply from node-2 to node-1/);
+  await expect(sequence.said).toHaveText(/^heartbeat-reply from node-2 to node-1/);
   await page.keyboard.press("ArrowRight");
-  await expect(diagram.said).toHaveText(/^write from node-3 to itself/);
+  await expect(sequence.said).toHaveText(/^write from node-3 to itself/);
   await page.keyboard.press("Escape");
-  await expect(diagram.said).toHaveText("");
+  await expect(sequence.said).toHaveText("");
   await page.keyboard.press("ArrowDown");
   await page.keyboard.press("ArrowDown");
   await expect(raftglass.selected).toContainText("node-2 selected");
@@ -88,10 +88,10 @@ test("arrow keys walk the messages and the nodes, and each is said", async ({
   await expect(page.getByRole("heading", { name: "node-2" })).toBeVisible();
   // Now the messages of that node alone: node-3 wrote last.
   await page.keyboard.press("ArrowLeft");
-  await expect(diagram.said).toHaveText("");
-  await diagram.canvas.focus();
+  await expect(sequence.said).toHaveText("");
+  await sequence.canvas.focus();
   await page.keyboard.press("ArrowLeft");
-  await expect(diagram.said).toHaveText(/^heartbeat-reply from node-2 to node-1/);
+  await expect(sequence.said).toHaveText(/^heartbeat-reply from node-2 to node-1/);
 
   await test.step("the cluster is shown as it was at a message", async () => {
     exporter.send(
@@ -102,9 +102,9 @@ test("arrow keys walk the messages and the nodes, and each is said", async ({
     );
     await raftglass.tab(pageText.panels.titles.nodes);
     await expect(raftglass.row("node-1")).toContainText("down");
-    await diagram.card.getByRole("button", { name: sequenceText.seek }).click();
+    await sequence.card.getByRole("button", { name: sequenceText.seek }).click();
     await expect(raftglass.row("node-1")).toContainText("leader");
-    await expect(diagram.card).toContainText("heartbeat-reply from node-2 to node-1");
+    await expect(sequence.card).toContainText("heartbeat-reply from node-2 to node-1");
     await page.getByRole("button", { name: timeText.goLive }).click();
     await expect(raftglass.row("node-1")).toContainText("down");
   });

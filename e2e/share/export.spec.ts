@@ -77,7 +77,7 @@ test("an image shows the cluster with title, time of day and source below", asyn
   });
 });
 
-test("the incidents and figures as CSV and JSON, of all or of a stretch", async ({
+test("the incidents and figures as CSV and JSON, of all or of a time range", async ({
   page,
   plain,
 }) => {
@@ -99,7 +99,7 @@ test("the incidents and figures as CSV and JSON, of all or of a stretch", async 
   const part = (await saved(page, "data", data.csv)).bytes.toString().trimEnd().split("\r\n");
   expect(part.length).toBeLessThan(rows.length);
 
-  await test.step("a stretch as a recording opens again", async () => {
+  await test.step("a time range as a recording opens again", async () => {
     const { download } = await saved(page, "data", data.recording);
     await plain.open();
     await page.getByLabel("Recording").setInputFiles(await download.path());
@@ -131,7 +131,7 @@ test("the sequence diagram as PNG and SVG, while it is shown", async ({ page, pl
   expect(seen.written).toBeGreaterThan(0.01);
 });
 
-test("a file replays a stretch from the disk, without a server, again and again", async ({
+test("a file replays a time range from the disk, without a server, again and again", async ({
   page,
   plain,
   context,

@@ -35,15 +35,15 @@ async function copied(page: Page, name: string): Promise<string> {
   return read();
 }
 
-/** Unpacked. The CSV comes first. */
+/** Decompressed. The CSV comes first. */
 async function outputsOf(page: Page): Promise<readonly string[]> {
   const { csv, json, recording } = shareText.data;
   const outputs: Buffer[] = [];
   for (const format of [csv, json, recording])
     outputs.push((await saved(page, "data", format)).bytes);
   outputs.push((await saved(page, "replay")).bytes);
-  const [packed = ""] = /[\w-]+$/.exec(await copied(page, shareText.link.copy)) ?? [];
-  outputs.push(inflateRawSync(Buffer.from(packed, "base64url")));
+  const [compressed = ""] = /[\w-]+$/.exec(await copied(page, shareText.link.copy)) ?? [];
+  outputs.push(inflateRawSync(Buffer.from(compressed, "base64url")));
   return [...outputs.map(String), await copied(page, shareText.report.title)];
 }
 

@@ -54,7 +54,7 @@ for (const { viewport, colorScheme, text } of LOOKS) {
       await look(plain, "help");
       await plain.open("two words");
       await expect(page.getByRole("alert")).toBeVisible();
-      await look(plain, "a complaint");
+      await look(plain, "an error message");
       await plain.open("exporter.invalid:1");
       await expect(page.getByText("A link wants to connect")).toBeVisible();
       await look(plain, "a question");
@@ -99,31 +99,31 @@ for (const { viewport, colorScheme, text } of LOOKS) {
       await isUncovered(raftglass.pill);
     });
 
-    test("the diagram", async ({ page, raftglass, exporter }) => {
+    test("the sequence", async ({ page, raftglass, exporter }) => {
       busy(exporter);
-      // Neither an alarm nor the notice of a silent stream comes over the diagram meanwhile.
+      // Neither an alarm nor the notice of a silent stream comes over the sequence meanwhile.
       exporter.greeting = exporter.greeting.filter((text) => !text.includes("nodechange"));
       await raftglass.show(exporter.address, 6);
       const views = page.getByRole("group", { name: sequenceText.view });
       await views.getByRole("button", { name: sequenceText.viewModes.diagram }).click();
-      const diagram = page.getByRole("region", { name: sequenceText.label, exact: true });
-      await expect(diagram).toContainText("9 messages in");
+      const sequence = page.getByRole("region", { name: sequenceText.label, exact: true });
+      await expect(sequence).toContainText("9 messages in");
       await playButton(page).click();
-      await look(raftglass, "diagram");
+      await look(raftglass, "sequence");
       await isUncovered(views.getByRole("button", { name: sequenceText.viewModes.both }));
-      await isUncovered(diagram.getByRole("button", { name: sequenceText.menu }));
-      await diagram.getByRole("searchbox").fill("no:such");
-      await expect(diagram.getByText("Unknown filter “no:”")).toBeVisible();
+      await isUncovered(sequence.getByRole("button", { name: sequenceText.menu }));
+      await sequence.getByRole("searchbox").fill("no:such");
+      await expect(sequence.getByText("Unknown filter “no:”")).toBeVisible();
       await look(raftglass, "a search that is not understood");
-      await diagram.getByRole("searchbox").fill("");
+      await sequence.getByRole("searchbox").fill("");
       await page.getByRole("application", { name: sequenceText.canvas }).focus();
       await page.keyboard.press("ArrowRight");
-      await expect(diagram.getByRole("region", { name: sequenceText.selected })).toBeVisible();
+      await expect(sequence.getByRole("region", { name: sequenceText.selected })).toBeVisible();
       await look(raftglass, "a selected message");
-      await isUncovered(diagram.getByRole("button", { name: sequenceText.findSimilar }));
+      await isUncovered(sequence.getByRole("button", { name: sequenceText.findSimilar }));
       await views.getByRole("button", { name: sequenceText.viewModes.both }).click();
-      await look(raftglass, "graph and diagram");
-      await isUncovered(diagram.getByRole("button", { name: sequenceText.menu }));
+      await look(raftglass, "graph and sequence");
+      await isUncovered(sequence.getByRole("button", { name: sequenceText.menu }));
     });
 
     test("the workbench when the stream is gone", async ({ raftglass, exporter }) => {

@@ -32,7 +32,7 @@ export function sequenceOf(page: Page) {
   };
 }
 
-/** Shows the diagram instead of the graph, with these messages. The clock stands: they stay. */
+/** Shows the sequence instead of the graph, with these messages. The clock stands: they stay. */
 export async function sequenceWith(
   raftglass: Raftglass,
   exporter: Exporter,
@@ -46,7 +46,7 @@ export async function sequenceWith(
   exporter.send(...messages.flatMap((message) => [later(100), message]), later(200));
   await expect.poll(() => raftglass.records()).toBeGreaterThanOrEqual(before + messages.length);
   await raftglass.tab(pageText.panels.titles.nodes);
-  const diagram = sequenceOf(page);
-  await diagram.choose(sequenceText.viewModes.diagram);
-  return diagram;
+  const sequence = sequenceOf(page);
+  await sequence.choose(sequenceText.viewModes.diagram);
+  return sequence;
 }

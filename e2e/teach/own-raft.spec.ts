@@ -92,9 +92,9 @@ test("an address that names a view, and the key of the sequence, open that view"
 }) => {
   const { page } = plain;
   await plain.visit(`?view=diagram${LINK}`);
-  await expect(page.locator("#diagram")).toBeVisible();
+  await expect(page.locator("#sequence")).toBeVisible();
   await button(page, "Back to the test").click();
   await expect(sentence(page)).toHaveText("S1 voted for S2 in term 1.");
   await page.keyboard.press("d");
-  await expect(page.locator("#diagram")).toBeVisible();
+  await expect(page.locator("#sequence")).toBeVisible();
 });

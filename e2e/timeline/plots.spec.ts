@@ -6,7 +6,7 @@ import { timelineText, timeText } from "../../src/app/timeline/time.text.ts";
 
 test.use({ hasTimeline: true, sinceStart: true });
 
-test("a stretch that is dragged over can be repeated, or shown alone", async ({
+test("a time range that is dragged over can be repeated, or shown alone", async ({
   page,
   raftglass,
   exporter,
@@ -31,7 +31,7 @@ test("a stretch that is dragged over can be repeated, or shown alone", async ({
   expect(seen.some((at, n) => n > 0 && at < (seen[n - 1] ?? 0))).toBe(true);
 });
 
-test("both ends of a marked stretch can be dragged, and moved by keys", async ({
+test("both ends of a marked time range can be dragged, and moved by keys", async ({
   page,
   raftglass,
   exporter,

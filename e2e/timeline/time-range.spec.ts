@@ -18,7 +18,7 @@ const { link } = shareText;
 const calm = (): readonly string[] =>
   Array.from({ length: 4 }, () => [later(500), ...heartbeats()]).flat();
 
-test("a link carries title and stretch, and plays it again and again elsewhere", async ({
+test("a link carries title and time range, and plays it again and again elsewhere", async ({
   page,
   context,
   raftglass,
@@ -56,7 +56,7 @@ test("a link carries title and stretch, and plays it again and again elsewhere",
   expect(exporter.attempts).toBe(attempts);
 });
 
-test("a marked stretch has its own title, whatever happened since", async ({
+test("a marked time range has its own title, whatever happened since", async ({
   page,
   raftglass,
   exporter,
@@ -77,14 +77,14 @@ test("a marked stretch has its own title, whatever happened since", async ({
   await expect(panel.getByRole("textbox", { name: shareText.name })).toHaveValue("node-1 leads");
 });
 
-test("a stretch that is too long for a link says so at once, and offers the file", async ({
+test("a time range that is too long for a link says so at once, and offers the file", async ({
   page,
   raftglass,
   exporter,
 }) => {
   await raftglass.open(exporter.address);
   await expect(page.getByRole("button", { name: captureText.record, exact: true })).toBeVisible();
-  // Chance does not pack.
+  // Random data does not compress.
   const noise = Array.from({ length: 200 }, () => randomBytes(100).toString("hex"));
   exporter.send(...noise.map((kind) => event(UUIDS[0] ?? "", UUIDS[1] ?? "", kind)));
   await expect.poll(() => raftglass.records()).toBeGreaterThan(200);

@@ -58,7 +58,7 @@ test("a click shows that instant, and one behind the present is live again @smok
   await expect(page.getByRole("button", { name: timeText.goLive })).toBeHidden();
 });
 
-test("it can be used by keys alone: instants, incidents, markers, a stretch", async ({
+test("it can be used by keys alone: instants, incidents, markers, a time range", async ({
   page,
   raftglass,
   exporter,

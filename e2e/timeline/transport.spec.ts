@@ -108,7 +108,7 @@ test("the time is that of day, or since the start, and its zone can be chosen", 
   });
 });
 
-test("a complaint has one line above the timeline, and all of it at a click", async ({
+test("an error message has one line above the timeline, and all of it at a click", async ({
   page,
   raftglass,
   exporter,
@@ -132,7 +132,7 @@ test("a complaint has one line above the timeline, and all of it at a click", as
   await expect(playButton(page)).toBeFocused();
 });
 
-test("a stretch without a connection is greyed in the past too", async ({
+test("a time range without a connection is greyed in the past too", async ({
   page,
   raftglass,
   exporter,

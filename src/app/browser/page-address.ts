@@ -60,7 +60,7 @@ export function readAddress(href = window.location.href) {
     hasTime: parameter("time") !== undefined,
     theme: parameter("theme"),
     offline: parameter("offline"),
-    packedRecording: inHash("recording") || undefined,
+    compressedRecording: inHash("recording") || undefined,
     run: inHash("run"),
     lesson: lesson && placeOf(lesson),
     exercise: exercise === undefined ? undefined : { id: exercise, run: exerciseRun },
@@ -79,8 +79,8 @@ function placeOf([id = "", step = "", part]: readonly string[]): LessonPlace {
   return part === "question" || part === "end" ? { id, step, part } : { id, step };
 }
 
-export function asksForRecording({ recordings, packedRecording }: PageAddress): boolean {
-  return recordings.length > 0 || packedRecording !== undefined;
+export function asksForRecording({ recordings, compressedRecording }: PageAddress): boolean {
+  return recordings.length > 0 || compressedRecording !== undefined;
 }
 
 /** The sequence, its search and a frame's timeline are parts of a simulation's operator's view. */
@@ -165,10 +165,10 @@ export function addressOfRecording(href: string, recording: string): string {
 }
 
 /** A link that holds the whole recording. Whoever opens it connects to nothing. */
-export function withRecording(href: string, packed: string): string {
+export function withRecording(href: string, compressed: string): string {
   const address = new URL(href);
   address.search = "";
-  address.hash = `#recording=${packed}`;
+  address.hash = `#recording=${compressed}`;
   return address.href;
 }
 

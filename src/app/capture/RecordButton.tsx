@@ -52,7 +52,7 @@ function StopText({ recorder }: { recorder: LiveRecorder }) {
   return <span className="record-time">{text}</span>;
 }
 
-/** Says what has been saved; a failure is a complaint of the page. */
+/** Says what has been saved; a failure shows as the page's error message. */
 function useResultNotice(): void {
   const { view } = usePage();
   const capture = useCapture();

@@ -157,7 +157,7 @@ describe("a session that can't be saved for the next visit", () => {
       say(FIVE);
       environment.pass(2_000);
     };
-    // Packing is the browser's own, and takes its time.
+    // Compression is the browser's own, and takes its time.
     await vi.waitFor(() => {
       round();
       expect(view.getState().errorMessage).toMatch(/storage is full, or refuses: .*Record/);

@@ -30,7 +30,7 @@ function listening(app: ReturnType<typeof startApp>) {
   });
 }
 
-describe("a stretch of a live stream", () => {
+describe("a time range of a live stream", () => {
   it("has the frames in it, after the state where it begins", async () => {
     const page = startLiveApp();
     const capture = listening(page);
@@ -85,7 +85,7 @@ describe("a stretch of a live stream", () => {
   });
 });
 
-describe("a stretch of a recording", () => {
+describe("a time range of a recording", () => {
   it("is a part of its text, and fits into a link that brings it back", async () => {
     const page = startApp({ visit: { servedExporter: undefined } });
     await page.app.actions.openRecording("crashes.ndjson", CAPTURE);
@@ -106,7 +106,7 @@ describe("a stretch of a recording", () => {
     const back = await inflateLink(new URL(linked.href).hash.slice("#recording=".length));
     expect(back).toEqual({ ok: true, value: timeRange.text });
 
-    // What does not repeat itself does not pack.
+    // What does not repeat itself does not compress.
     const noise = Array.from({ length: 2_000 }, (_, n) => Math.sin(n)).join("");
     const tooLong = await createExcerptLink({ ...timeRange, text: noise }, "http://h/");
     expect(tooLong).toMatchObject({ fits: false, limit: 8_000 });

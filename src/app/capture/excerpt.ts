@@ -117,8 +117,8 @@ export type ExcerptLink =
 
 /** `page`: the page's address, of which only the location is used. */
 export async function createExcerptLink({ text }: Excerpt, page: string): Promise<ExcerptLink> {
-  const packed = await deflateText(text);
-  const bytes = packed.length;
+  const compressed = await deflateText(text);
+  const bytes = compressed.length;
   if (bytes > LINK_BYTES) return { fits: false, bytes, limit: LINK_BYTES };
-  return { fits: true, href: withRecording(page, toBase64Url(packed)), bytes };
+  return { fits: true, href: withRecording(page, toBase64Url(compressed)), bytes };
 }

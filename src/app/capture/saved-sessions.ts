@@ -68,7 +68,7 @@ export class SavedSessions {
       keyframe: () => liveKeyframe(session),
       now: () => session.liveTime(),
       wall: () => this.#clock.wall(),
-      pack: (text) => deflateText(text, "gzip"),
+      compress: (text) => deflateText(text, "gzip"),
       onFailure: () => this.#onFailure(),
     });
     this.#watch();
@@ -86,7 +86,7 @@ export class SavedSessions {
   /** As a recording; undefined if it is gone. */
   async read(session: SavedSession): Promise<{ title: string; text: string } | undefined> {
     try {
-      const text = await readSession(this.#storage, session, unpack);
+      const text = await readSession(this.#storage, session, decompress);
       return { title: `last session of ${hostOf(session.source)}`, text };
     } catch {
       return undefined;
@@ -126,8 +126,8 @@ export class SavedSessions {
   }
 }
 
-async function unpack(packed: SessionChunk["packed"]): Promise<string | undefined> {
-  const read = await inflateText(packed, "gzip", CHUNK_BYTES);
+async function decompress(compressed: SessionChunk["packed"]): Promise<string | undefined> {
+  const read = await inflateText(compressed, "gzip", CHUNK_BYTES);
   return read.ok ? read.value : undefined;
 }
 
@@ -156,19 +156,19 @@ export async function findLastSession(
   return last;
 }
 
-/** The text of a recording, up to the first chunk that can't be unpacked. */
+/** The text of a recording, up to the first chunk that can't be decompressed. */
 export async function readSession(
   storage: SessionStorage,
   { id, source, from }: SavedSession,
-  unpack: (packed: SessionChunk["packed"]) => Promise<string | undefined>,
+  decompress: (compressed: SessionChunk["packed"]) => Promise<string | undefined>,
 ): Promise<string> {
   let text = headerLine({
     source,
     start: Math.round(from),
     title: `last session of ${hostOf(source)}`,
   });
-  for (const { packed } of await storage.chunks(id)) {
-    const part = await unpack(packed);
+  for (const { packed: compressed } of await storage.chunks(id)) {
+    const part = await decompress(compressed);
     if (part === undefined) break;
     text += part;
   }

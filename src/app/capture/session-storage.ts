@@ -12,6 +12,7 @@ export interface SavedSession {
 /** A part of a session: lines of a recording, gzipped. */
 export interface SessionChunk {
   readonly number: number;
+  // Browsers have stored the compressed text under this name, so it must stay.
   readonly packed: Uint8Array<ArrayBuffer>;
 }
 

@@ -21,7 +21,7 @@ function writing(storage: FakeSessionStorage, limits = { bytes: 1e6, letters: 1e
     keyframe: () => JSON.stringify({ type: "state", received }),
     now: () => instant(now),
     wall: () => 1_000_000 + now,
-    pack: (text) => Promise.resolve(new Uint8Array(gzipSync(text))),
+    compress: (text) => Promise.resolve(new Uint8Array(gzipSync(text))),
     limits,
     onFailure: () => void (gaveUp += 1),
   });
@@ -36,9 +36,9 @@ function writing(storage: FakeSessionStorage, limits = { bytes: 1e6, letters: 1e
 async function framesOf(shelf: FakeSessionStorage): Promise<readonly string[]> {
   const last = await findLastSession(shelf, new Set());
   if (last === undefined) return [];
-  const unpack = (packed: Uint8Array): Promise<string> =>
-    Promise.resolve(gunzipSync(packed).toString());
-  const read = parseRecording(await readSession(shelf, last, unpack));
+  const decompress = (compressed: Uint8Array): Promise<string> =>
+    Promise.resolve(gunzipSync(compressed).toString());
+  const read = parseRecording(await readSession(shelf, last, decompress));
   if (!read.ok) throw new Error(read.error);
   expect(read.value.complaints).toEqual([]);
   expect(read.value.header.source).toBe(SOURCE);

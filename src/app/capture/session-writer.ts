@@ -26,7 +26,7 @@ export interface SessionWriterDeps {
   readonly keyframe: () => string | undefined;
   readonly now: () => Instant;
   readonly wall: () => number;
-  readonly pack: (text: string) => Promise<Uint8Array<ArrayBuffer>>;
+  readonly compress: (text: string) => Promise<Uint8Array<ArrayBuffer>>;
   /** Called once, when the storage has failed `FAILURES` times in a row and saving ends. */
   readonly onFailure: () => void;
   readonly limits?: { readonly [key in keyof typeof SESSION_LIMITS]: number };
@@ -90,25 +90,25 @@ export class SessionWriter {
     }
     if (this.#sinceLines === 0) return;
     this.#writing = true;
-    const { storage, id, source, wall, pack } = this.#deps;
+    const { storage, id, source, wall, compress } = this.#deps;
     const text = this.#lines.map((line) => this.#textOf(line)).join("");
     const [letters, hasKeyframe, began] = [text.length, this.#hasKeyframe, this.#wall];
     const startsOver = this.#chunks.length > 0 && this.#hadGap;
     this.#hadGap = false;
     this.#startChunk();
     try {
-      const packed = await pack(text);
+      const compressed = await compress(text);
       const number = this.#next;
       this.#next += 1;
       const old = startsOver ? this.#chunks : [];
       const chunks = startsOver ? [] : [...this.#chunks];
-      chunks.push({ number, bytes: packed.length, letters, hasKeyframe, wall: began });
+      chunks.push({ number, bytes: compressed.length, letters, hasKeyframe, wall: began });
       const dropped = [...old, ...this.#dropOldest(chunks)];
       const from = chunks[0]?.wall ?? began;
       const session = { id, source, from, until: wall() };
       await storage.add(
         session,
-        { number, packed },
+        { number, packed: compressed },
         dropped.map((chunk) => chunk.number),
       );
       this.#chunks = chunks;

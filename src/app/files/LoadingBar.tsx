@@ -11,7 +11,7 @@ const TITLE_LENGTH = 80;
 export function OpeningNotice() {
   const loading = useAppStore((view) => view.loading);
   if (loading === undefined || loading.hasFirstPart) return null;
-  return <Opening className="complaint loading-bar" loading={loading} />;
+  return <Opening className="error-message loading-bar" loading={loading} />;
 }
 
 /** Names the recording that is being opened, above its progress. */

@@ -21,7 +21,7 @@ type KeyList = readonly [title: string, keys: KeyTable];
 
 const TABLES = {
   graph: GRAPH_KEYS,
-  diagram: SEQUENCE_KEYS,
+  sequence: SEQUENCE_KEYS,
   time: TIME_KEYS,
   seek: SEEK_KEYS,
   timeline: TIMELINE_KEYS,

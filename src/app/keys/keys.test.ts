@@ -12,7 +12,7 @@ const keysOf = (table: KeyTable): string[] =>
 test.each([
   // Space inspects the selected node, else it plays and pauses.
   ["graph", GRAPH_KEYS, ["Escape", " "]],
-  ["diagram", SEQUENCE_KEYS, ["Escape"]],
+  ["sequence", SEQUENCE_KEYS, ["Escape"]],
 ] as const)("no key does two things at once on the %s", (_, table, allowed) => {
   const all = [PAGE_KEYS, table, TIME_KEYS].flatMap(keysOf);
   const twice = all.filter((key, index) => all.indexOf(key) !== index);

@@ -1,7 +1,7 @@
-/** The keys of parts that are loaded on first use: time, timeline, diagram, simulation, comparison. */
+/** The keys of parts that are loaded on first use: time, timeline, sequence, simulation, comparison. */
 import { type KeyTable, arrows } from "./key-table.ts";
 
-/** With the focus on the graph, the diagram, the transport or the timeline. */
+/** With the focus on the graph, the sequence, the transport or the timeline. */
 export const TIME_KEYS = [
   [["Space"], "Pause or play", { " ": "toggle" }],
   [[",", "."], "One message back or forward", { ",": "previousMessage", ".": "nextMessage" }],

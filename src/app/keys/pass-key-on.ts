@@ -5,7 +5,8 @@ import { GRAPH_KEYS, PAGE_KEYS } from "./keys.ts";
 const DRAWN = ":has(canvas[width])";
 /** Each matches once its part listens to keys and has been drawn. */
 const PARTS = {
-  picture: ":is([data-view=diagram] #diagram, [data-view]:not([data-view=diagram]) #graph)" + DRAWN,
+  picture:
+    ":is([data-view=diagram] #sequence, [data-view]:not([data-view=diagram]) #graph)" + DRAWN,
   timeline: ".timeline-host[aria-valuetext]",
 };
 const MOST_FRAMES = 600;

@@ -11,25 +11,25 @@ import type { MountedSequence } from "./sequence-controller.ts";
 import { setSearchText } from "./sequence-settings.ts";
 
 interface SequenceFootProps {
-  readonly diagram: MountedSequence;
+  readonly sequence: MountedSequence;
   readonly problem: { readonly id: string; readonly text: string } | undefined;
   /** Only the picture and the selected message are shown. */
   readonly isBare: boolean;
 }
 
 export function SequenceFoot(props: SequenceFootProps) {
-  const { diagram, isBare } = props;
-  const isSelected = useStore(diagram.viewState, ({ selected }) => selected !== undefined);
+  const { sequence, isBare } = props;
+  const isSelected = useStore(sequence.viewState, ({ selected }) => selected !== undefined);
   if (isBare && !isSelected) return null;
   return (
     <div className="sequence-foot line muted small">
-      {isSelected ? <SelectedMessage diagram={diagram} /> : <Caption {...props} />}
+      {isSelected ? <SelectedMessage sequence={sequence} /> : <Caption {...props} />}
     </div>
   );
 }
 
-function Caption({ diagram, problem }: SequenceFootProps) {
-  const { events, leftOut, span, laneCount, lanesInView } = useStore(diagram.viewState);
+function Caption({ sequence, problem }: SequenceFootProps) {
+  const { events, leftOut, span, laneCount, lanesInView } = useStore(sequence.viewState);
   const hidden = useAppStore((view) => view.hiddenKinds.size);
   const isPast = useAppStore((view) => view.time !== undefined);
   const isReplay = useAppStore((view) => view.slowMotion !== undefined);
@@ -55,9 +55,9 @@ function Caption({ diagram, problem }: SequenceFootProps) {
   );
 }
 
-function SelectedMessage({ diagram }: { diagram: MountedSequence }) {
+function SelectedMessage({ sequence }: { sequence: MountedSequence }) {
   const { actions } = usePage();
-  const selected = useStore(diagram.viewState, (state) => state.selected);
+  const selected = useStore(sequence.viewState, (state) => state.selected);
   const showLine = useLogLine();
   if (selected === undefined) return null;
   const { at, source, target, kind, from, repeats, text } = selected;
@@ -74,7 +74,7 @@ function SelectedMessage({ diagram }: { diagram: MountedSequence }) {
       )}
       <Button onClick={() => void actions.seek(at)}>{sequenceText.seek}</Button>
       {repeats > 1 && (
-        <Button onClick={() => diagram.zoomTo(selected)}>
+        <Button onClick={() => sequence.zoomTo(selected)}>
           {sequenceText.showRepeats(repeats)}
         </Button>
       )}
@@ -84,7 +84,7 @@ function SelectedMessage({ diagram }: { diagram: MountedSequence }) {
       <IconButton
         icon="close"
         label={sequenceText.deselect}
-        onClick={() => diagram.select(undefined)}
+        onClick={() => sequence.select(undefined)}
       />
     </section>
   );

@@ -1,4 +1,4 @@
-/** The key and the full legend below the diagram: what colours, lines and arrows mean. */
+/** The key and the full legend below the sequence: what colours, lines and arrows mean. */
 import type { CSSProperties, ReactNode } from "react";
 import { type LaneSegment, REPLY_DASH } from "../../core/picture/sequence/index.ts";
 import {
@@ -83,7 +83,7 @@ export function SequenceKey({ id, onClose }: { id: string; onClose: () => void }
   );
 }
 
-/** The kinds of message; a click hides one in the graph and in the diagram. */
+/** The kinds of message; a click hides one in the graph and in the sequence. */
 function Kinds() {
   const actions = useActions();
   const eventLog = useAppStore((view) => view.session?.eventLog);

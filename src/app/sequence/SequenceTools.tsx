@@ -1,4 +1,4 @@
-/** The tools below the diagram: key, search, folding, and a menu with everything else. */
+/** The tools below the sequence: key, search, folding, and a menu with everything else. */
 import { useStore } from "zustand";
 import { MAX_SEARCH_LENGTH } from "../../core/picture/sequence/index.ts";
 import { download } from "../capture/file-output.ts";
@@ -23,14 +23,14 @@ const FORMATS: readonly SequenceFormat[] = ["png", "svg"];
 const ZOOM_STEP = 1.4;
 
 interface SequenceToolsProps {
-  readonly diagram: MountedSequence;
+  readonly sequence: MountedSequence;
   /** The element that says what is wrong with the search. */
   readonly problemId: string | undefined;
   /** The element of the full legend. */
   readonly legend: { readonly id: string; readonly isOpen: boolean; readonly toggle: () => void };
 }
 
-export function SequenceTools({ diagram, problemId, legend }: SequenceToolsProps) {
+export function SequenceTools({ sequence, problemId, legend }: SequenceToolsProps) {
   const { id, isOpen, toggle } = legend;
   // A narrow line has no room for the legend's button.
   const item = { id: "legend", label: sequenceKeyText.open, isChecked: isOpen, onChoose: toggle };
@@ -55,7 +55,7 @@ export function SequenceTools({ diagram, problemId, legend }: SequenceToolsProps
         name={sequenceText.menu}
         title={sequenceText.menu}
         className="icon-button"
-        groups={[...useMenu(diagram), { items: [item] }]}
+        groups={[...useMenu(sequence), { items: [item] }]}
       >
         <Icon name="more" />
       </MenuButton>
@@ -63,10 +63,10 @@ export function SequenceTools({ diagram, problemId, legend }: SequenceToolsProps
   );
 }
 
-function useMenu(diagram: MountedSequence): readonly MenuGroup[] {
+function useMenu(sequence: MountedSequence): readonly MenuGroup[] {
   const { view } = usePage();
-  const isFollowing = useStore(diagram.viewState, (state) => state.isFollowing);
-  const isAcross = useStore(diagram.viewState, ({ orientation }) => orientation === "across");
+  const isFollowing = useStore(sequence.viewState, (state) => state.isFollowing);
+  const isAcross = useStore(sequence.viewState, ({ orientation }) => orientation === "across");
   const save = async (format: SequenceFormat): Promise<void> => {
     try {
       const saved = await sequenceSaver.getState().save?.(format);
@@ -87,25 +87,25 @@ function useMenu(diagram: MountedSequence): readonly MenuGroup[] {
           label: sequenceText.follow,
           keys: keysOf("follow"),
           isChecked: isFollowing,
-          onChoose: () => diagram.follow(),
+          onChoose: () => sequence.follow(),
         },
         {
           id: "in",
           label: sequenceText.zoomIn,
           keys: keysOf("zoomIn"),
-          onChoose: () => diagram.zoomBy(ZOOM_STEP),
+          onChoose: () => sequence.zoomBy(ZOOM_STEP),
         },
         {
           id: "out",
           label: sequenceText.zoomOut,
           keys: keysOf("zoomOut"),
-          onChoose: () => diagram.zoomBy(1 / ZOOM_STEP),
+          onChoose: () => sequence.zoomBy(1 / ZOOM_STEP),
         },
         {
           id: "all",
           label: sequenceText.showAll,
           keys: keysOf("showAll"),
-          onChoose: () => diagram.showAll(),
+          onChoose: () => sequence.showAll(),
         },
       ],
     },

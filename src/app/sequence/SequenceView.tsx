@@ -31,76 +31,76 @@ const ASKS_FOR_TERM = /(?:^|\s)-?term:/iu;
 
 export function SequenceView() {
   const { view, actions } = usePage();
-  const [diagram, setSequence] = useState<MountedSequence | undefined>(undefined);
+  const [sequence, setSequence] = useState<MountedSequence | undefined>(undefined);
   const stageOnly = useAppStore((state) => state.stageOnly);
   const mount = useCallback(
     (host: HTMLElement) => new MountedSequence(host, view, actions),
     [view, actions],
   );
   useEffect(() => {
-    if (diagram === undefined) return undefined;
-    const save: SequenceSaver = (format) => sequenceFile(diagram, view.getState().session, format);
+    if (sequence === undefined) return undefined;
+    const save: SequenceSaver = (format) => sequenceFile(sequence, view.getState().session, format);
     sequenceSaver.setState({ save });
     return () => sequenceSaver.setState({ save: undefined });
-  }, [diagram, view]);
+  }, [sequence, view]);
   return (
-    <section className="diagram" aria-label={sequenceText.label}>
+    <section className="sequence" aria-label={sequenceText.label}>
       <div className="sequence-place">
         <Canvas
-          id="diagram"
+          id="sequence"
           className="sequence-host"
           aria-roledescription={sequenceText.canvasRole}
           aria-label={sequenceText.canvas}
           mount={mount}
           onMounted={setSequence}
           onFocus={({ target }) => {
-            if (target.matches(":focus-visible")) setPointed(view, "diagram", sequenceText.keys);
+            if (target.matches(":focus-visible")) setPointed(view, "sequence", sequenceText.keys);
           }}
-          onBlur={() => setPointed(view, "diagram", undefined)}
+          onBlur={() => setPointed(view, "sequence", undefined)}
         >
           {sequenceText.keys}
         </Canvas>
       </div>
-      {diagram !== undefined && <Surroundings diagram={diagram} isBare={stageOnly} />}
+      {sequence !== undefined && <Surroundings sequence={sequence} isBare={stageOnly} />}
     </section>
   );
 }
 
 /** `isBare`: only the picture is shown. */
-function Surroundings({ diagram, isBare }: { diagram: MountedSequence; isBare: boolean }) {
+function Surroundings({ sequence, isBare }: { sequence: MountedSequence; isBare: boolean }) {
   const [isLegendOpen, setLegendOpen] = useState(false);
   useReturnFocus(isLegendOpen, passFocusOn);
   const legend = { id: useId(), isOpen: isLegendOpen, toggle: () => setLegendOpen(!isLegendOpen) };
   const problemId = useId();
-  const text = useProblem(diagram);
+  const text = useProblem(sequence);
   const problem = text === undefined ? undefined : { id: problemId, text };
   return (
     <>
-      {!isBare && <SequenceTools diagram={diagram} problemId={problem?.id} legend={legend} />}
+      {!isBare && <SequenceTools sequence={sequence} problemId={problem?.id} legend={legend} />}
       {!isBare && isLegendOpen && <SequenceKey id={legend.id} onClose={legend.toggle} />}
-      <SequenceFoot diagram={diagram} problem={problem} isBare={isBare} />
-      <SelectedMessageAnnouncement diagram={diagram} />
+      <SequenceFoot sequence={sequence} problem={problem} isBare={isBare} />
+      <SelectedMessageAnnouncement sequence={sequence} />
     </>
   );
 }
 
-/** Passes a valid search on to the diagram, and returns the error of an invalid one. */
-function useProblem(diagram: MountedSequence): string | undefined {
+/** Passes a valid search on to the sequence, and returns the error of an invalid one. */
+function useProblem(sequence: MountedSequence): string | undefined {
   const text = useSequenceSettings((settings) => settings.searchText);
-  const hasTerms = useStore(diagram.viewState, (state) => state.hasTerms);
+  const hasTerms = useStore(sequence.viewState, (state) => state.hasTerms);
   const parsed = text.trim() === "" ? undefined : parseSearch(text);
   useEffect(() => {
     const search = parseSearch(text);
-    if (text.trim() === "") diagram.setSearch(EMPTY_SEARCH);
-    else if (search.ok) diagram.setSearch(search.value);
-  }, [diagram, text]);
+    if (text.trim() === "") sequence.setSearch(EMPTY_SEARCH);
+    else if (search.ok) sequence.setSearch(search.value);
+  }, [sequence, text]);
   if (parsed?.ok === false) return parsed.error;
   return ASKS_FOR_TERM.test(text) && !hasTerms ? sequenceText.noTerms : undefined;
 }
 
 /** Reads the selected message aloud, which a canvas can't. */
-function SelectedMessageAnnouncement({ diagram }: { diagram: MountedSequence }) {
-  const text = useStore(diagram.viewState, ({ selected }) => selected?.text ?? "");
+function SelectedMessageAnnouncement({ sequence }: { sequence: MountedSequence }) {
+  const text = useStore(sequence.viewState, ({ selected }) => selected?.text ?? "");
   return (
     <p className="hidden" role="status">
       {text}
@@ -111,13 +111,13 @@ function SelectedMessageAnnouncement({ diagram }: { diagram: MountedSequence }) 
 /** Pixels of the PNG per CSS pixel. */
 const PIXEL_RATIO = 2;
 
-/** Draws the diagram as a file. Undefined while no source is open; rejects if memory runs out. */
+/** Draws the sequence as a file. Undefined while no source is open; rejects if memory runs out. */
 async function sequenceFile(
-  diagram: MountedSequence,
+  sequence: MountedSequence,
   session: Session | undefined,
   format: SequenceFormat,
 ): Promise<SequenceFile | undefined> {
-  const picture = diagram.picture();
+  const picture = sequence.picture();
   if (session === undefined || picture === undefined) return undefined;
   const { composer, input, rows, style } = picture;
   if (format === "svg") {

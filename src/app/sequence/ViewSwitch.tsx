@@ -1,4 +1,4 @@
-/** The switch between graph, sequence and both; the diagram is loaded on first use. */
+/** The switch between graph, sequence and both; the sequence is loaded on first use. */
 import { useEffect, useRef } from "react";
 import { shortcutOf } from "../keys/key-table.ts";
 import { PAGE_KEYS } from "../keys/keys.ts";
@@ -24,7 +24,7 @@ export function ViewSwitch() {
     setViewMode(VIEW_MODES[(index + 1) % VIEW_MODES.length] ?? "graph");
   });
   useEffect(() => {
-    // The style sheet divides the room between graph and diagram.
+    // The style sheet divides the room between graph and sequence.
     const main = group.current?.parentElement;
     if (main === null || main === undefined) return undefined;
     main.dataset["view"] = viewMode;

@@ -1,5 +1,5 @@
 /**
- * Orders the diagram's lanes by name. If not all of them fit, the ones that the timeline would show
+ * Orders the sequence's lanes by name. If not all of them fit, the ones that the timeline would show
  * come first, and the viewer can scroll to the others.
  */
 import { type TimeWindow } from "../../core/picture/sequence/index.ts";

@@ -1,4 +1,4 @@
-/** Draws the diagram on its canvas; the loop sleeps while nothing moves and nothing arrives. */
+/** Draws the sequence on its canvas; the loop sleeps while nothing moves and nothing arrives. */
 import type { Point } from "../../core/base/index.ts";
 import {
   type TimeBounds,
@@ -46,7 +46,7 @@ interface SessionSequence {
   readonly folded: FoldedView;
 }
 
-/** The diagram on the page, as the parts around its canvas see it. */
+/** The sequence on the page, as the parts around its canvas see it. */
 export class MountedSequence implements SequenceControls {
   readonly viewState = createSequenceViewStore();
   readonly #updateViewState = viewStateUpdater(this.viewState);

@@ -1,4 +1,4 @@
-/** What the pointer and the keys do in the diagram. */
+/** What the pointer and the keys do in the sequence. */
 import { type Point, clamp } from "../../core/base/index.ts";
 import { type PointerIntents, listenToPointer } from "../graph/stage/index.ts";
 import { bindKeys } from "../keys/key-table.ts";
@@ -34,51 +34,52 @@ interface SequencePage {
 
 const DOUBLE_CLICK_ZOOM = 1.6;
 const KEY_ZOOM = 1.4;
-/** A key moves the diagram by this part of the view. */
+/** A key moves the sequence by this part of the view. */
 const KEY_PAN = 0.1;
 
 /** Returns the functions that stop listening. */
-export function listenToInput(diagram: SequenceControls, page: SequencePage): (() => void)[] {
+export function listenToInput(sequence: SequenceControls, page: SequencePage): (() => void)[] {
   return [
-    listenToPointer(page.host, pointerIntents(diagram, page), page.scale),
-    bindKeys(page.host, SEQUENCE_KEYS, keyActions(diagram, page)),
+    listenToPointer(page.host, pointerIntents(sequence, page), page.scale),
+    bindKeys(page.host, SEQUENCE_KEYS, keyActions(sequence, page)),
   ];
 }
 
 function pointerIntents(
-  diagram: SequenceControls,
+  sequence: SequenceControls,
   { host, view, actions }: SequencePage,
 ): PointerIntents {
-  const { window } = diagram;
+  const { window } = sequence;
   return {
-    pan: (byX, byY) => diagram.pan(byX, byY),
-    scroll: (by) => (window.isFolded || window.isAcross ? diagram.pan(by, 0) : diagram.pan(0, by)),
+    pan: (byX, byY) => sequence.pan(byX, byY),
+    scroll: (by) =>
+      window.isFolded || window.isAcross ? sequence.pan(by, 0) : sequence.pan(0, by),
     isList: () => window.isFolded,
-    zoom: (factor, at) => diagram.zoomBy(factor, window.shareOf(at)),
+    zoom: (factor, at) => sequence.zoomBy(factor, window.shareOf(at)),
     doubleClick(at) {
-      if (!window.isFolded) diagram.zoomBy(DOUBLE_CLICK_ZOOM, window.shareOf(at));
+      if (!window.isFolded) sequence.zoomBy(DOUBLE_CLICK_ZOOM, window.shareOf(at));
     },
     click(at) {
-      const hit = diagram.under(at);
+      const hit = sequence.under(at);
       const steps = view.getState().slowMotion?.replay.steps ?? [];
       if (hit?.type === "step") actions.showStep(steps.indexOf(hit.step));
       else if (hit?.type !== "arrow") actions.select(hit?.uuid);
-      diagram.select(hit?.type === "arrow" ? hit.seq : undefined);
+      sequence.select(hit?.type === "arrow" ? hit.seq : undefined);
     },
     hover(at) {
-      const hit = at && diagram.under(at);
+      const hit = at && sequence.under(at);
       host.style.cursor = hit === undefined ? "" : "pointer";
-      setPointed(view, "diagram", hit?.text);
+      setPointed(view, "sequence", hit?.text);
     },
   };
 }
 
 function keyActions(
-  diagram: SequenceControls,
+  sequence: SequenceControls,
   { view, actions }: SequencePage,
 ): Parameters<typeof bindKeys<typeof SEQUENCE_KEYS>>[2] {
   const selectNextNode = (by: number): void => {
-    const { order } = diagram;
+    const { order } = sequence;
     const at = order.indexOf(view.getState().selected ?? "");
     const start = by > 0 ? 0 : order.length - 1;
     const next = at < 0 ? start : clamp(at + by, 0, order.length - 1);
@@ -87,26 +88,26 @@ function keyActions(
   return {
     selectNext(time, lines) {
       if (time === 0) selectNextNode(lines);
-      else diagram.selectNext(time > 0 ? 1 : -1);
+      else sequence.selectNext(time > 0 ? 1 : -1);
     },
     pan(time, lines) {
-      const { along, across } = diagram.window.room;
+      const { along, across } = sequence.window.room;
       const [byTime, byLanes] = [-time * KEY_PAN * along, -lines * KEY_PAN * across];
-      if (diagram.window.isAcross) diagram.pan(byTime, byLanes);
-      else diagram.pan(byLanes, byTime);
+      if (sequence.window.isAcross) sequence.pan(byTime, byLanes);
+      else sequence.pan(byLanes, byTime);
     },
-    zoomIn: () => diagram.zoomBy(KEY_ZOOM),
-    zoomOut: () => diagram.zoomBy(1 / KEY_ZOOM),
-    showAll: () => diagram.showAll(),
-    showBeginning: () => diagram.showBeginning(),
-    follow: () => diagram.follow(),
+    zoomIn: () => sequence.zoomBy(KEY_ZOOM),
+    zoomOut: () => sequence.zoomBy(1 / KEY_ZOOM),
+    showAll: () => sequence.showAll(),
+    showBeginning: () => sequence.showBeginning(),
+    follow: () => sequence.follow(),
     seek() {
-      const { selected } = diagram.viewState.getState();
+      const { selected } = sequence.viewState.getState();
       if (selected !== undefined) void actions.seek(selected.at);
     },
     deselect() {
-      if (diagram.viewState.getState().selected === undefined) actions.select(undefined);
-      diagram.select(undefined);
+      if (sequence.viewState.getState().selected === undefined) actions.select(undefined);
+      sequence.select(undefined);
     },
   };
 }

@@ -1,5 +1,5 @@
 /**
- * The diagram's lines, in order, and its search. Both keep their identity until they change,
+ * The sequence's lines, in order, and its search. Both keep their identity until they change,
  * because a new one draws everything again.
  */
 import { type Instant, displayText, instant } from "../../core/base/index.ts";

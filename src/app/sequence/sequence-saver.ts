@@ -1,4 +1,4 @@
-/** Lets the export dialog save the diagram that is on the page. */
+/** Lets the export dialog save the sequence that is on the page. */
 import { createStore } from "zustand/vanilla";
 
 export type SequenceFormat = "png" | "svg";
@@ -11,7 +11,7 @@ export interface SequenceFile {
 /** Gives undefined while no source is open; rejects if the PNG is too large for the memory. */
 export type SequenceSaver = (format: SequenceFormat) => Promise<SequenceFile | undefined>;
 
-/** `save` is undefined while no diagram is on the page. */
+/** `save` is undefined while no sequence is on the page. */
 export const sequenceSaver = createStore<{ readonly save: SequenceSaver | undefined }>()(() => ({
   save: undefined,
 }));

@@ -26,7 +26,7 @@ async function loaded(href: string, stored?: Record<string, string>) {
 beforeEach(() => void vi.resetModules());
 afterEach(() => void vi.unstubAllGlobals());
 
-describe("the settings of the diagram", () => {
+describe("the settings of the sequence", () => {
   it("keep the proportional axis in the address; time runs across only there", async () => {
     const { sequenceSettings, setFolded, setOrientation } = await loaded(
       "http://page.test/?fold=off",
@@ -51,7 +51,7 @@ describe("the settings of the diagram", () => {
     expect(window.location.href).toBe(PAGE);
   });
 
-  it("prefers a link to the stored view; a search alone opens the diagram", async () => {
+  it("prefers a link to the stored view; a search alone opens the sequence", async () => {
     const linked = await loaded("https://x.test/?view=both", { "raftglass.diagram": "diagram" });
     expect(linked.sequenceSettings.getState().viewMode).toBe("both");
     vi.resetModules();

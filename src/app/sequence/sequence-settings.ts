@@ -1,11 +1,12 @@
 /**
- * The viewer's choices: graph, sequence or both, the search, folding, and the diagram's
+ * The viewer's choices: graph, sequence or both, the search, folding, and the sequence's
  * orientation. The browser remembers the first, and the page's address has the first three.
  */
 import { useStore } from "zustand";
 import { createStore } from "zustand/vanilla";
 import { readAddress, readStored, updateAddress, writeStored } from "../browser/index.ts";
 
+/** Links and stored settings call the sequence "diagram". */
 export type ViewMode = "graph" | "diagram" | "both";
 
 export interface SequenceSettings {

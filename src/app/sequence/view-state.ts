@@ -1,4 +1,4 @@
-/** The state of the diagram that the parts around its canvas show. */
+/** The state of the sequence that the parts around its canvas show. */
 import type { Instant } from "../../core/base/index.ts";
 import {
   type SequenceInput,

@@ -12,7 +12,7 @@ function windowOf(width = 1_000, height = 500) {
   return { window, plot: plotOf(size, "across") };
 }
 
-describe("the window of the diagram", () => {
+describe("the window of the sequence", () => {
   it("follows the present until somebody moves it, and while it is zoomed", () => {
     const { window } = windowOf();
     window.follow(instant(50_000), true, true, false);

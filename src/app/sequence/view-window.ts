@@ -1,4 +1,4 @@
-/** The part of the diagram in view: its time, its orientation, and how far it is scrolled. */
+/** The part of the sequence in view: its time, its orientation, and how far it is scrolled. */
 import { type Instant, type Point, type Size, clamp } from "../../core/base/index.ts";
 import {
   type TimeBounds,

@@ -13,8 +13,8 @@ import type { Jobs } from "./use-job.ts";
 
 const { image, video, replay, data } = shareText;
 const IMAGES = [
-  { id: "diagramPng", kind: "diagram", format: "png" },
-  { id: "diagramSvg", kind: "diagram", format: "svg" },
+  { id: "sequencePng", kind: "sequence", format: "png" },
+  { id: "sequenceSvg", kind: "sequence", format: "svg" },
   { id: "graphPng", kind: "graph", format: "png" },
   { id: "graphSvg", kind: "graph", format: "svg" },
 ] as const satisfies readonly { id: string; kind: ImageKind; format: SequenceFormat }[];

@@ -25,7 +25,7 @@ export function Preview({ shared }: { shared: Shared }) {
   useEffect(() => {
     let drawnAt: unknown;
     const draw = (): void => {
-      const kind = hasSequence ? "diagram" : "graph";
+      const kind = hasSequence ? "sequence" : "graph";
       const image = { view, pictured, composer, title, theme };
       const { session, slowMotion } = viewOfImage(image, kind);
       const at = slowMotion ?? session?.playheadTime();

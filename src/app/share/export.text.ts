@@ -22,7 +22,7 @@ export const shareText = {
     refused: "Your browser refused to copy the link. Copy it from here:",
     field: "Link",
     tooLong: (bytes: number | undefined, limit: number) =>
-      `This stretch is too long for a link${
+      `This time range is too long for a link${
         bytes === undefined ? "" : ` (${formatBytes(bytes)}; a link holds ${formatBytes(limit)})`
       }. Mark a shorter one, or share the replay file.`,
     impossible: "This page is a file on your disk. Share the file itself.",

@@ -137,7 +137,8 @@ async function record(timeRange: TimeRange, deps: FilmDeps, over: AbortSignal): 
   recorder.stop();
   await stopped;
   const whole = new Blob(parts, { type: "video/webm" });
-  if (whole.size === 0) throw new Error("The browser recorded nothing. Choose a longer stretch.");
+  if (whole.size === 0)
+    throw new Error("The browser recorded nothing. Choose a longer time range.");
   return withDuration(whole);
 }
 

@@ -1,4 +1,4 @@
-/** Images with a caption: the graph, or the diagram of messages, as canvas, PNG and SVG. */
+/** Images with a caption: the graph, or the sequence of messages, as canvas, PNG and SVG. */
 import { extendedSvg, sizeOfSvg } from "../../core/picture/pen/svg-pen.ts";
 import type { Scene } from "../../core/picture/scene/index.ts";
 import type { ThemeName } from "../../core/picture/theme/index.ts";
@@ -41,7 +41,7 @@ export function drawCaptioned(
   paintCaption(canvasPen(context), layout, image, theme);
 }
 
-/** Puts a caption below an SVG image of the graph or the diagram. */
+/** Puts a caption below an SVG image of the graph or the sequence. */
 export function withCaption(svg: string, caption: Caption, theme: ThemeName): string {
   const image = sizeOfSvg(svg);
   const layout = captionLayout(caption);

@@ -8,7 +8,7 @@ import { type SequenceFormat, sequenceSaver } from "../sequence/index.ts";
 import { saveFile } from "./saving.ts";
 import type { Shared } from "./save-files.ts";
 
-export type ImageKind = "graph" | "diagram";
+export type ImageKind = "graph" | "sequence";
 type ImageDeps = Pick<Shared, "view" | "pictured" | "composer" | "title" | "theme">;
 
 export async function saveImage(
@@ -16,16 +16,16 @@ export async function saveImage(
   kind: ImageKind,
   format: SequenceFormat,
 ): Promise<string> {
-  const name = `raftglass${kind === "diagram" ? "-diagram" : ""}.${format}`;
+  const name = `raftglass${kind === "sequence" ? "-diagram" : ""}.${format}`;
   if (format === "svg") return saveFile(name, await imageSvg(shared, kind), "image/svg+xml");
   const canvas = document.createElement("canvas");
   await drawImage(canvas, kind, shared, PNG_RATIO);
   return saveFile(name, await canvasAsPng(canvas), "image/png");
 }
 
-/** The diagram is saved as the page shows it, so its caption is of the instant in view. */
+/** The sequence is saved as the page shows it, so its caption is of the instant in view. */
 export function viewOfImage({ view, pictured }: ImageDeps, kind: ImageKind): AppState {
-  return kind === "diagram" ? view.getState() : pictured();
+  return kind === "sequence" ? view.getState() : pictured();
 }
 
 /** Rejects with a sentence where there is nothing to draw. */
@@ -37,7 +37,7 @@ export async function drawImage(
 ): Promise<void> {
   const { composer, title, theme } = shared;
   const state = viewOfImage(shared, kind);
-  if (kind === "diagram") {
+  if (kind === "sequence") {
     const image = await createImageBitmap(await sequenceFile("png"));
     drawCaptioned(canvas, image, captionOf(state, title), theme);
     return;
@@ -60,7 +60,7 @@ async function imageSvg(shared: ImageDeps, kind: ImageKind): Promise<string> {
 }
 
 async function sequenceFile(format: SequenceFormat): Promise<Blob> {
-  const diagram = await sequenceSaver.getState().save?.(format);
-  if (diagram === undefined) throw new Error(shareText.nothing);
-  return diagram.file;
+  const sequence = await sequenceSaver.getState().save?.(format);
+  if (sequence === undefined) throw new Error(shareText.nothing);
+  return sequence.file;
 }

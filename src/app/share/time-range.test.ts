@@ -14,7 +14,7 @@ const MINUTE = {
 const outage = { begin: instant(20_000), end: instant(23_700) };
 
 describe("what is shared", () => {
-  test("is the marked stretch, whatever incident is open", () => {
+  test("is the marked time range, whatever incident is open", () => {
     const timeRanges = timeRangesOf({ ...MINUTE, loop: span(5_000, 9_000), incident: outage });
     expect(proposedTimeRange(timeRanges)).toBe("marked");
     expect(timeRanges.marked).toEqual(span(5_000, 9_000));

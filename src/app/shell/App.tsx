@@ -122,7 +122,7 @@ function useOperatorScreen(): HelpScreen {
   return useAppStore(({ session, slowMotion, simulation }) => {
     if (session === undefined) return "page";
     if (slowMotion !== undefined) return "slowMotion";
-    return isSequence ? "diagram" : simulation === undefined ? "graph" : "simulation";
+    return isSequence ? "sequence" : simulation === undefined ? "graph" : "simulation";
   });
 }
 

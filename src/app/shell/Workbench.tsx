@@ -145,6 +145,6 @@ function Tabs({ stage }: { stage: Stage | undefined }) {
 /** Follows the link without a change of the page's address, which holds the page's options. */
 function focusPicture(event: { preventDefault(): void }): void {
   event.preventDefault();
-  // The diagram may take the graph's place: a hidden element ignores the focus.
-  for (const id of ["diagram", "groups", "graph"]) document.getElementById(id)?.focus();
+  // The sequence may take the graph's place: a hidden element ignores the focus.
+  for (const id of ["sequence", "groups", "graph"]) document.getElementById(id)?.focus();
 }

@@ -164,10 +164,10 @@ export class ScreenNavigator {
   /** Opens the lesson, run or recording that the address holds; undefined if it has none. */
   #openLink(): Promise<void> | undefined {
     const { actions } = this.#app;
-    const { run, lesson, lecture, exercise, packedRecording } = readAddress();
+    const { run, lesson, lecture, exercise, compressedRecording } = readAddress();
     if (exercise !== undefined) return actions.openExercise(exercise.id, exercise.run);
     if (run !== undefined) return actions.openRun(run);
-    if (packedRecording !== undefined) return actions.openAddress(window.location.href);
+    if (compressedRecording !== undefined) return actions.openAddress(window.location.href);
     const place = window.location.hash === "" ? lecture[0] : lesson;
     if (place === undefined) return undefined;
     actions.setLesson(place);

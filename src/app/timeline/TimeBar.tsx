@@ -17,7 +17,7 @@ export function TimeBar() {
   const { controls, enqueue } = useTimeControls();
   const isFolded = useIsFolded();
   const focus = useCallback((target: HTMLElement) => {
-    if (["graph", "diagram", "groups"].includes(target.id)) return "picture";
+    if (["graph", "sequence", "groups"].includes(target.id)) return "picture";
     return bar.current?.contains(target) === true ? "controls" : undefined;
   }, []);
   useTimeKeys(focus, controls);

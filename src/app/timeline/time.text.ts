@@ -30,7 +30,7 @@ export const timeText = {
   stepSimulation: "Next event",
   rewind: "Play backwards",
   loop: "Loop",
-  loopHint: "Repeat the marked stretch, or else the last 5 s",
+  loopHint: "Repeat the marked time range, or else the last 5 s",
   mark: "Add marker",
   restart: "Restart from the beginning",
   more: "More about time",
@@ -85,16 +85,16 @@ export const timelineText = {
   zoomIn: "Zoom in on time",
   zoomOut: "Zoom out in time",
   showAll: "Fit all",
-  hint: "Hover to read a moment. Drag to mark a stretch.",
+  hint: "Hover to read a moment. Drag to mark a time range.",
   fingerHint: "Tap the timeline to show a moment. Drag to move it.",
   plots: "Plots",
-  selection: "Marked stretch",
+  selection: "Marked time range",
   /** “14:31:46.2 to 14:31:52.0 · 5.8 s”. */
   timeRange: (from: string, to: string, length: Duration) =>
     `${from} to ${to} · ${formatDuration(length)}`,
   /** While the panel that shares it is open. */
   toShare: (timeRange: string) => `To share: ${timeRange}`,
-  ends: { begin: "Beginning of the stretch", end: "End of the stretch" },
+  ends: { begin: "Beginning of the time range", end: "End of the time range" },
   zoomToSelection: "Zoom to selection",
   loopSelection: "Loop",
   clearSelection: "Clear selection",

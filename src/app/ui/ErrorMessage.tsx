@@ -9,7 +9,7 @@ export function ErrorMessage(props: { className?: string; returnFocus: () => voi
   const errorMessage = useAppStore((view) => view.errorMessage);
   if (errorMessage === undefined) return null;
   return (
-    <div className={`complaint ${props.className ?? ""}`} role="alert">
+    <div className={`error-message ${props.className ?? ""}`} role="alert">
       <p>{errorMessage}</p>
       <IconButton
         icon="close"

@@ -24,7 +24,7 @@ export function ReadingLine(props: {
       <p className="notice ellipsis" role="status">
         {notice}
       </p>
-      {errorMessage !== undefined && <ComplaintText key={errorMessage} text={errorMessage} />}
+      {errorMessage !== undefined && <ErrorText key={errorMessage} text={errorMessage} />}
       {notice === undefined && errorMessage === undefined && (
         <p className="reading-text ellipsis" aria-hidden={pointed !== undefined}>
           {pointed ?? props.text}
@@ -37,7 +37,7 @@ export function ReadingLine(props: {
 }
 
 /** Why something could not be done, in one line; what does not fit there opens in a dialog. */
-function ComplaintText({ text }: { text: string }) {
+function ErrorText({ text }: { text: string }) {
   const actions = useActions();
   const all = useRef<HTMLDivElement>(null);
   const line = useRef<HTMLParagraphElement>(null);
@@ -53,7 +53,7 @@ function ComplaintText({ text }: { text: string }) {
     return () => observer.disconnect();
   }, []);
   return (
-    <div ref={all} className="complaint-line line">
+    <div ref={all} className="error-line line">
       <p ref={line} className="ellipsis" role="alert">
         {text}
       </p>

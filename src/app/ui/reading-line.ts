@@ -5,7 +5,7 @@
 import { type StoreApi, createStore } from "zustand/vanilla";
 import type { AppStore } from "../store/index.ts";
 
-type Picture = "graph" | "diagram" | "timeline";
+type Picture = "graph" | "sequence" | "timeline";
 
 export interface ReadingLineState {
   /** What the pointer is on, in one sentence. */

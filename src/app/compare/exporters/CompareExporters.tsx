@@ -71,11 +71,11 @@ function LinkRequest({ urls, ownUrl }: { urls: readonly string[]; ownUrl: string
 function AddForm({ ownUrl }: { ownUrl: string }) {
   const field = useId();
   const [text, setText] = useState("");
-  const [errorMessage, setComplaint] = useState("");
+  const [errorMessage, setErrorMessage] = useState("");
   const submit = (event: SubmitEvent<HTMLFormElement>): void => {
     event.preventDefault();
     const added = addExporter(text, ownUrl);
-    setComplaint(added.ok ? "" : added.error);
+    setErrorMessage(added.ok ? "" : added.error);
     if (added.ok) setText("");
   };
   return (
@@ -93,7 +93,7 @@ function AddForm({ ownUrl }: { ownUrl: string }) {
         onChange={(event) => setText(event.target.value)}
       />
       <Button type="submit">{form.add}</Button>
-      <p id={`${field}-why`} className="complaint" role="status">
+      <p id={`${field}-why`} className="error-message" role="status">
         {errorMessage}
       </p>
     </form>

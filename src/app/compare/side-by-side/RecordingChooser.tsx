@@ -7,7 +7,7 @@ import { Opening } from "../../files/LoadingBar.tsx";
 import { PageProvider, usePage } from "../../ui/page/index.ts";
 import { ChoiceButton } from "../../ui/controls/index.ts";
 import { LinkQuestion, RecordingPicker } from "../../start/index.ts";
-import { PaneComplaint } from "./RecordingPane.tsx";
+import { PaneError } from "./RecordingPane.tsx";
 
 /** The pane stays as it is: it shows the recording by itself. */
 const ignore = (): void => undefined;
@@ -22,7 +22,7 @@ export function RecordingChooser({ pane }: { pane: PaneApp }) {
       <PageProvider value={page}>
         {url === undefined ? <Choices pane={pane} /> : <LinkQuestion url={url} />}
       </PageProvider>
-      <PaneComplaint pane={pane} />
+      <PaneError pane={pane} />
     </section>
   );
 }

@@ -64,7 +64,7 @@ export function RecordingPane(props: { letter: "A" | "B"; pane: PaneApp; pair: R
         <PaneNodes letter={letter} pane={pane} />
         {outOfRange !== "" && <p className="side-note">{outOfRange}</p>}
       </div>
-      <PaneComplaint pane={pane} />
+      <PaneError pane={pane} />
     </section>
   );
 }
@@ -165,11 +165,11 @@ function firstOf({ nodes }: Cluster) {
 }
 
 /** Explains why an action on a pane failed, until the viewer dismisses it. */
-export function PaneComplaint({ pane }: { pane: PaneApp }) {
+export function PaneError({ pane }: { pane: PaneApp }) {
   const errorMessage = useStore(pane.view, (view) => view.errorMessage);
   if (errorMessage === undefined) return null;
   return (
-    <div className="side-complaint" role="alert">
+    <div className="side-error" role="alert">
       <p>{errorMessage}</p>
       <IconButton
         icon="close"

@@ -9,32 +9,32 @@ describe("a text in a link", () => {
   it("comes out as it went in, and needs no escape in an address", async () => {
     await fc.assert(
       fc.asyncProperty(fc.string({ unit: "grapheme" }), async (text) => {
-        const packed = await linked(text);
-        expect(new URL(`http://h/#recording=${packed}`).hash).toBe(`#recording=${packed}`);
-        expect(await inflateLink(packed)).toEqual({ ok: true, value: text });
+        const compressed = await linked(text);
+        expect(new URL(`http://h/#recording=${compressed}`).hash).toBe(`#recording=${compressed}`);
+        expect(await inflateLink(compressed)).toEqual({ ok: true, value: text });
       }),
       { numRuns: 50 },
     );
   });
 
   it("that is cut anywhere is reported as cut, not shown in part", async () => {
-    const packed = await linked(Array.from({ length: 90 }, (_, n) => `[${n},{}]`).join("\n"));
-    for (const length of [1, 2, packed.length / 2, packed.length - 2]) {
-      const read = await inflateLink(packed.slice(0, length));
+    const compressed = await linked(Array.from({ length: 90 }, (_, n) => `[${n},{}]`).join("\n"));
+    for (const length of [1, 2, compressed.length / 2, compressed.length - 2]) {
+      const read = await inflateLink(compressed.slice(0, length));
       expect(!read.ok && read.error).toMatch(/^is not whole/);
     }
   });
 });
 
 test.each(["", "*", "a b", "%41", "ä", "AAAA", "_____"])(
-  "refuses what was never packed: %j",
+  "refuses what was never compressed: %j",
   async (text) => {
     const read = await inflateLink(text);
     expect(!read.ok && read.error).toMatch(/^is not whole/);
   },
 );
 
-test("a few bytes that stand for gigabytes are not unpacked", async () => {
+test("a few bytes that stand for gigabytes are not decompressed", async () => {
   const bomb = deflateRawSync(Buffer.alloc(30_000_000));
   expect(bomb.length).toBeLessThan(40_000);
   const read = await inflateLink(toBase64Url(bomb));

@@ -2,25 +2,25 @@
 import { type Result, fail, ok } from "../../../core/base/index.ts";
 
 export const LINK_BYTES = 8_000;
-/** The most that we accept from others' links, in characters and unpacked. */
-const PACKED_LIMIT = 64_000;
+/** The most that we accept from others' links, in characters and decompressed. */
+const COMPRESSED_LIMIT = 64_000;
 const TEXT_LIMIT = 8_000_000;
 
 export async function deflateText(
   text: string,
   format: CompressionFormat = "deflate-raw",
 ): Promise<Uint8Array<ArrayBuffer>> {
-  const packed = new Blob([text]).stream().pipeThrough(new CompressionStream(format));
-  return new Uint8Array(await new Response(packed).arrayBuffer());
+  const compressed = new Blob([text]).stream().pipeThrough(new CompressionStream(format));
+  return new Uint8Array(await new Response(compressed).arrayBuffer());
 }
 
-/** `limit`: in bytes, because a few bytes can unpack to gigabytes. */
+/** `limit`: in bytes, because a few bytes can decompress to gigabytes. */
 export async function inflateText(
-  packed: Uint8Array<ArrayBuffer>,
+  compressed: Uint8Array<ArrayBuffer>,
   format: CompressionFormat,
   limit: number,
 ): Promise<Result<string, "damaged" | "too-long">> {
-  const bytes = new Blob([packed]).stream().pipeThrough(new DecompressionStream(format));
+  const bytes = new Blob([compressed]).stream().pipeThrough(new DecompressionStream(format));
   const reader = bytes.getReader();
   const decoder = new TextDecoder("utf-8", { ignoreBOM: true });
   let text = "";
@@ -45,9 +45,9 @@ export function toBase64Url(bytes: Uint8Array): string {
 }
 
 /** An error completes the sentence “The recording in the link …”. */
-export async function inflateLink(packed: string): Promise<Result<string, string>> {
-  if (packed.length > PACKED_LIMIT) return fail("is too long for a link.");
-  const bytes = fromBase64Url(packed);
+export async function inflateLink(compressed: string): Promise<Result<string, string>> {
+  if (compressed.length > COMPRESSED_LIMIT) return fail("is too long for a link.");
+  const bytes = fromBase64Url(compressed);
   if (bytes === undefined) return fail(NOT_WHOLE);
   const read = await inflateText(bytes, "deflate-raw", TEXT_LIMIT);
   if (read.ok) return read;

@@ -21,7 +21,7 @@ export interface FileOpenerDeps extends Pick<RecordingPlayerDeps, "view" | "envi
   readonly isWanted: () => boolean;
 }
 
-/** The files belong together. If they can't be opened, `View.complaint` says why. */
+/** The files belong together. If they can't be opened, `AppState.errorMessage` says why. */
 export async function openFiles(
   { view, environment, play, isWanted }: FileOpenerDeps,
   title: string,

@@ -35,8 +35,8 @@ describe("a recording", () => {
 
   it("that a link holds connects to nothing, even where the page has an exporter", async () => {
     const text = headerLine({ title: "one second" }) + '[0,"f","{}"]\n';
-    const packed = deflateRawSync(text).toString("base64url");
-    const recording = `http://127.0.0.1:10101/?exporter=10.0.0.1#recording=${packed}`;
+    const compressed = deflateRawSync(text).toString("base64url");
+    const recording = `http://127.0.0.1:10101/?exporter=10.0.0.1#recording=${compressed}`;
     const { environment, view, addresses } = startApp({ recording });
     await expect
       .poll(() => view().session?.name)

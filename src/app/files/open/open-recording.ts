@@ -30,7 +30,7 @@ export interface RecordingOpenerDeps extends RecordingPlayerDeps {
 /** The files that somebody chose, or a text. */
 export type OpenedData = string | Blob | readonly OpenedFile[];
 
-/** After a failure the current source stays open, and `View.complaint` says why. */
+/** After a failure the current source stays open, and `AppState.errorMessage` says why. */
 export interface RecordingOpener {
   /** Files of any kind; several are opened together. */
   openFile(title: string, data: OpenedData): Promise<void>;
@@ -71,10 +71,10 @@ export function createRecordingOpener(deps: RecordingOpenerDeps): RecordingOpene
       await playFrom(SAMPLE.title, inputFromText(text, isWanted), SAMPLE.start);
     },
     async openAddress(href) {
-      const { packedRecording, recordings } = readAddress(href);
+      const { compressedRecording, recordings } = readAddress(href);
       const isWanted = wantedCheck(view);
-      if (packedRecording !== undefined) {
-        const read = await inflateLink(packedRecording);
+      if (compressedRecording !== undefined) {
+        const read = await inflateLink(compressedRecording);
         if (!isWanted()) return;
         if (!read.ok) return complain(`The recording in the link ${read.error}`);
         return openData(addressDeps(), titleIn(read.value) ?? "a recording in a link", read.value);

@@ -37,7 +37,7 @@ export function inputFromText(text: string, isWanted: () => boolean): RecordingI
 const TOO_LARGE =
   "It needs more memory than this page uses for a recording: its beginning is not shown.";
 
-/** With a `start` it loops from there. False after a failure: `View.complaint` says why. */
+/** With a `start` it loops from there. False after a failure: `AppState.errorMessage` says why. */
 export type PlayRecording = (
   title: string,
   input: RecordingInput,

@@ -33,7 +33,7 @@ export class StoredRecording {
   readonly #convert: (() => AsyncIterable<RecordingPart>) | undefined;
   readonly #resumePoints: ResumePoint[] = [];
 
-  /** `convert`: reads it from the start, if `blob` may be packed or in another format. */
+  /** `convert`: reads it from the start, if `blob` may be compressed or in another format. */
   constructor(blob: () => Blob, convert?: () => AsyncIterable<RecordingPart>) {
     this.#blob = blob;
     this.#convert = convert;

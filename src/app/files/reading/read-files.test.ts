@@ -59,11 +59,11 @@ const TEXTS = fc.array(
 
 describe("a file that a worker reads", () => {
   it("is the same entries, words and places as where it is read here", async () => {
-    const file = (text: string, isPacked: boolean): Blob =>
-      new Blob([isPacked ? gzipSync(text) : text]);
+    const file = (text: string, isCompressed: boolean): Blob =>
+      new Blob([isCompressed ? gzipSync(text) : text]);
     await fc.assert(
-      fc.asyncProperty(TEXTS, fc.boolean(), async (lines, isPacked) => {
-        const blob = file(lines.join("\n"), isPacked);
+      fc.asyncProperty(TEXTS, fc.boolean(), async (lines, isCompressed) => {
+        const blob = file(lines.join("\n"), isCompressed);
         const here = new StoredRecording(() => blob);
         const entries = new EntryReader(lines.join("\n"), here);
         const begun = await entries.begin();

@@ -124,7 +124,7 @@ function cssFont({ size, weight = 400 }: TextFont): string {
   return `${weight} ${size}px ${FONT}`;
 }
 
-/** The diagram paints the same icons in every frame, so each is parsed only once. */
+/** The sequence paints the same icons in every frame, so each is parsed only once. */
 const paths = new Map<string, Path2D>();
 const MOST_PATHS = 500;
 

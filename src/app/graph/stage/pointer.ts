@@ -1,5 +1,5 @@
 /**
- * Turns mouse, pen, touch and wheel events into intents, for the graph, the diagram and the timeline.
+ * Turns mouse, pen, touch and wheel events into intents, for the graph, the sequence and the timeline.
  * Positions are in units of the picture.
  */
 import { type Point, distance } from "../../../core/base/index.ts";

@@ -60,7 +60,7 @@ function shown(steps: readonly Step[], name?: SourceName) {
   timeline.catchUp({ cluster: view.cluster, until: eventLog.next }, undefined, at);
   return {
     timeline,
-    diagram: timeline.history,
+    sequence: timeline.history,
     header: `${headline}; ${sentence}`,
     isGrey: connection.isStale,
     lastNote: Array.from(
@@ -121,11 +121,11 @@ describe("a long silence", () => {
     expect(shown([...CALM, 600_000, ...sends("a")]).leadership.longest).toBe(5_000);
   });
 
-  it("has no leader on the timeline and in the diagram", () => {
-    const { timeline, diagram } = shown([...CALM, 600_000, ...sends("a")]);
+  it("has no leader on the timeline and in the sequence", () => {
+    const { timeline, sequence } = shown([...CALM, 600_000, ...sends("a")]);
     const leaderAt = (at: number) => timeline.leadership.factOf(timeline.leadership.indexAt(at));
     expect([4_000, 300_000, 607_000].map(leaderAt)).toEqual(["a", undefined, "a"]);
-    expect(statusesOf(diagram, "a")).toEqual(["leader", "unknown", "leader"]);
+    expect(statusesOf(sequence, "a")).toEqual(["leader", "unknown", "leader"]);
   });
 
   it("greys a recording, which says that nothing came", () => {

@@ -4,7 +4,7 @@ import { createEventLog } from "../../../core/stream/event-log/index.ts";
 import { FIRST_CHOICE } from "./feed-choice.ts";
 import { feedViewOf } from "./feed-view.ts";
 
-it("the filter, a pause and a stretch outlast the panel, and belong to one timeline", () => {
+it("the filter, a pause and a time range outlast the panel, and belong to one event log", () => {
   const [one, other] = [createEventLog(), createEventLog()];
   const choice = { show: "notes", node: undefined } as const;
   feedViewOf(one).change({ pausedAt: 7 });

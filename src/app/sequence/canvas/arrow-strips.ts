@@ -1,5 +1,5 @@
 /**
- * Draws the diagram's arrows once, on strips: canvases side by side, each with a part of the time.
+ * Draws the sequence's arrows once, on strips: canvases side by side, each with a part of the time.
  * While the window moves, the strips move, and only new ones are drawn.
  */
 import { type Point, instant } from "../../../core/base/index.ts";

@@ -1,4 +1,4 @@
-/** Paints the diagram around its arrows: time labels, lanes, names, words and the playhead. */
+/** Paints the sequence around its arrows: time labels, lanes, names, words and the playhead. */
 import {
   type ArrowLabel,
   type CutName,

@@ -1,4 +1,4 @@
-/** Paints the diagram: lanes and labels in every frame, arrows once on strips. */
+/** Paints the sequence: lanes and labels in every frame, arrows once on strips. */
 import { type Point, instant } from "../../../core/base/index.ts";
 import type { ElectionStep } from "../../../core/history/replay/index.ts";
 import {

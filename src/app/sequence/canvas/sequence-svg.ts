@@ -1,4 +1,4 @@
-/** Writes the diagram as an SVG file, with the painters of the canvas. Each arrow has a title. */
+/** Writes the sequence as an SVG file, with the painters of the canvas. Each arrow has a title. */
 import {
   ARROW_FLAG,
   ArrowLabels,

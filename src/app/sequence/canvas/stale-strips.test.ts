@@ -8,7 +8,7 @@ const piece = (from: number, to: number): StripImage => ({
   firstLane: 0,
 });
 
-it("has pieces of one scale that hold all of a stretch, the newest scale first", () => {
+it("has pieces of one scale that hold all of a time range, the newest scale first", () => {
   const stale = new StaleStrips();
   expect([stale.isEmpty, stale.covering(0, 1)]).toEqual([true, undefined]);
   const wide = piece(0, 1_000);

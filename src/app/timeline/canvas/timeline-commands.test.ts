@@ -87,7 +87,7 @@ describe("the keys", () => {
     expect(seeks).toEqual([160_000, 150_000, 160_000]);
   });
 
-  it("mark a stretch, that is repeated, shown or let go", () => {
+  it("mark a time range, that is repeated, shown or let go", () => {
     const { press, state, loops, window } = opened();
     press("b");
     press("ArrowRight", true);
