@@ -1,6 +1,6 @@
 /** The header's address bar: the connection, the hosts to watch, and a menu of other sources. */
 import { useId, useState } from "react";
-import { Icon } from "../ui/controls/index.ts";
+import { Icon, AddressField } from "../ui/controls/index.ts";
 import { MenuButton } from "../ui/MenuButton.tsx";
 import { usePage, useSampled, useAppStore } from "../ui/page/index.ts";
 import type { StatusLine } from "../store/index.ts";
@@ -49,14 +49,9 @@ function HostInput({ shown, isLive }: { shown: string; isLive: boolean }) {
   };
   return (
     <>
-      <input
+      <AddressField
         className={isLive || draft !== undefined ? "mono" : undefined}
-        type="text"
-        inputMode="url"
         enterKeyHint="go"
-        autoComplete="off"
-        autoCapitalize="off"
-        spellCheck={false}
         placeholder={text.example}
         title={`${shown}\n${text.hint}`}
         aria-label={text.hosts}

@@ -3,7 +3,7 @@ import { useId, useRef, useState } from "react";
 import { displayText } from "../../core/base/index.ts";
 import { startText } from "./start.text.ts";
 import { useActions, useAppStore } from "../ui/page/index.ts";
-import { Button, IconButton, MarkedText } from "../ui/controls/index.ts";
+import { Button, IconButton, MarkedText, AddressField } from "../ui/controls/index.ts";
 
 const text = startText.connect;
 const URL_LENGTH = 80;
@@ -32,14 +32,9 @@ export function ConnectForm({ onConnected }: { onConnected: () => void }) {
           <label htmlFor={field}>{text.label}</label>
         </h3>
         <div className="connect-row">
-          <input
+          <AddressField
             id={field}
             className="field mono"
-            type="text"
-            inputMode="url"
-            autoComplete="off"
-            autoCapitalize="off"
-            spellCheck={false}
             placeholder={text.example}
             aria-invalid={problem !== undefined}
             aria-describedby={hint}

@@ -16,14 +16,14 @@ import { fillPolygon } from "./fill-polygon.ts";
 import { type Raster, blit, pixelOf } from "./raster.ts";
 import type { SpriteCache } from "./sprite-cache.ts";
 
-/** With more edges than this all are hairlines. */
+/** Above this many edges, all are drawn as hairlines, which is faster. */
 const MANY_EDGES = 1_200;
 const MANY_IN_MOTION = 60;
-/** By EDGE_LEVEL. */
+/** Line width of an edge, indexed by EDGE_LEVEL. */
 const EDGE_WIDTHS = [1.25, 1] as const;
 const ARROW_ALPHA = { used: 1, lost: 0.8, unused: 0.3 } as const;
 
-/** `isRough`: everything moves, and speed matters more than detail. */
+/** Pass `isRough` while the layout or the camera moves, to trade detail for speed. */
 export function drawBackdrop(
   raster: Raster,
   scene: Scene,

@@ -29,7 +29,7 @@ import {
   unmarkAll,
 } from "./tiles.ts";
 
-/** A copy to the screen costs as much as this many more tiles. */
+/** The overhead of one `putImageData` call, as the number of tiles it could copy instead. */
 const CALL_COST_TILES = 40;
 /** Above this share of changed tiles one large copy is faster. */
 const FULL_REDRAW_SHARE = 0.85;
@@ -58,7 +58,7 @@ export class ScenePainter {
 
   constructor(canvas: HTMLCanvasElement) {
     this.#canvas = canvas;
-    // Pixels written by script belong in memory, not on a graphics card.
+    // Ask for a software canvas, because the pixels are written by script, not by the GPU.
     this.#context = canvas.getContext("2d", { alpha: false, willReadFrequently: true });
   }
 
@@ -99,7 +99,7 @@ export class ScenePainter {
     this.#wasBackdropChanged = false;
   }
 
-  /** `withoutPackets`: something else shows them. */
+  /** Paints the scene. Pass `withoutPackets` when the flight layer displays the packets. */
   paint(scene: Scene, backdropChanged: boolean, withoutPackets = false): void {
     const frame = this.#frame;
     const cache = this.#cacheFor(scene);
@@ -190,7 +190,7 @@ export class ScenePainter {
   }
 }
 
-/** With more sprites restoring whole tiles is as fast. */
+/** Above this many sprites, restoring whole tiles is just as fast. */
 const MOST_LOGGED = 6_000;
 
 /**
@@ -210,7 +210,7 @@ class BlitLog implements BlitListener {
     this.isComplete = true;
   }
 
-  /** Something other than a sprite was drawn. */
+  /** Invalidates the log, because something other than a sprite is being drawn. */
   giveUp(): void {
     this.isComplete = false;
   }
@@ -241,7 +241,7 @@ function putBack(raster: Raster, sprite: Sprite, x: number, y: number, under: Ui
   const { count, left, right, top, bottom, dx, dy } = sprite;
   const isInside = x + left >= 0 && y + top >= 0 && x + right < width && y + bottom < height;
   if (isInside) {
-    // Whole rows, with gaps: only sprites are drawn above the backdrop.
+    // Restoring the gaps within a row is safe, because only sprites lie above the backdrop.
     const { rows } = layoutFor(sprite, width);
     const middle = y * width + x;
     for (let i = 0; i < rows.length; i += 2) {

@@ -36,18 +36,18 @@ interface FlyingPacket extends PacketElement {
   readonly path: string;
 }
 
-/** More packets than this cost less on the canvas: heartbeats and replies of five nodes are 8. */
+/** Above this many packets the canvas is cheaper. A five-node heartbeat round has 8. */
 const MOST = 12;
 /** A lower limit for switching to elements, so that a steady stream does not switch often. */
 const MOST_AT_ONCE = 8;
-/** A curve is flown as straight pieces between these shares of it. */
+/** A curve is approximated by straight segments between these fractions of its length. */
 const WAYPOINTS = [0, 0.25, 0.5, 0.75, 1];
-/** Outside the stage, which clips it. */
+/** Parks an element outside the stage, where it is clipped. */
 const AWAY = "translate(-99rem)";
 
 /**
- * Whether the packets of a scene can be elements: there are few, and none is left out. `areFlying`:
- * they are already.
+ * Whether the scene has few enough packets to animate all of them as elements. `areFlying` says
+ * whether the previous frame did so.
  */
 export function canFly({ packets, inFlight }: Scene, areFlying: boolean): boolean {
   return inFlight <= (areFlying ? MOST : MOST_AT_ONCE) && packets.count === inFlight;
@@ -67,7 +67,7 @@ export class FlightLayer {
     canvas.after(this.#layer);
   }
 
-  /** Shows these flights and no others. The clock runs as the wall clock does. */
+  /** Replaces the displayed flights. Their animations run in real time, starting from `at`. */
   show(flights: readonly Flight[], at: Instant, look: FlightLook): void {
     const before = this.#flying;
     if (before.size === 0 && flights.length === 0) return;
@@ -76,12 +76,12 @@ export class FlightLayer {
     const lookKey = JSON.stringify(look);
     for (const flight of flights) {
       const key = [flight.kind, flight.direction, lookKey].join(" ");
-      const keyframes = keyframesOf(flight, look);
+      const keyframes = createKeyframes(flight, look);
       const path = JSON.stringify(keyframes);
       let packet = before.get(flight.seq);
       if (packet?.key === key) {
         before.delete(flight.seq);
-        // A node is dragged, or the camera moves.
+        // The path changes when a node is dragged or the camera moves.
         if (packet.path !== path) {
           (packet.animation.effect as KeyframeEffect).setKeyframes(keyframes);
           packet = { ...packet, path };
@@ -116,7 +116,7 @@ export class FlightLayer {
     drawPacketOn(canvas, { kind, direction, ...look });
     const width = (canvas.width / look.pixelRatio) * look.scale;
     Object.assign(canvas.style, {
-      // The middle of the packet is at the corner of the stage.
+      // Centre the packet on the stage's origin, so that `translate` positions its centre.
       inset: `${-width / 2}px auto auto ${-width / 2}px`,
       width: `${width}px`,
       height: `${width}px`,
@@ -128,7 +128,7 @@ export class FlightLayer {
 }
 
 /** A packet's path as CSS keyframes: the browser computes the positions between them. */
-function keyframesOf(
+function createKeyframes(
   { from, to, curve }: Flight,
   { scale, areFixed }: FlightLook,
 ): PropertyIndexedKeyframes {
@@ -136,7 +136,7 @@ function keyframesOf(
     const share = from + (to - from) * done;
     const { x, y } = curve.isLoop ? curve : pointOn(curve, share);
     const place = `translate(${x * scale}px, ${y * scale}px)`;
-    // A loop begins below its middle.
+    // A message from a node to itself starts at the bottom of its loop.
     return curve.isLoop
       ? `${place} rotate(${share}turn) translateY(${curve.spanX * scale}px)`
       : place;
@@ -151,19 +151,19 @@ export function textsInTheWay(scene: Scene): readonly Pick<SceneLabel, "box">[] 
   return texts.filter(({ box }) => scene.arrows.some(({ curve }) => touches(curve, box, 4)));
 }
 
-/** Copies of the names above the flying packets, which pass under them. */
+/** Copies labels onto a layer above the animated packets, so that they stay readable. */
 export class NameCovers {
   readonly #layer = document.createElement("div");
   readonly #covers: HTMLCanvasElement[] = [];
 
-  /** `canvas`: the one with the names; both layers fill its parent. */
+  /** `canvas` is the graph's canvas; the new layer fills the same parent. */
   constructor(canvas: HTMLCanvasElement) {
     this.#layer.setAttribute("aria-hidden", "true");
     this.#layer.style.pointerEvents = "none";
     canvas.parentElement?.append(this.#layer);
   }
 
-  /** Covers these names, as they were last painted, and no others. */
+  /** Replaces the copies with these labels, as they were last painted. */
   show(labels: readonly Pick<SceneLabel, "box">[], painter: ScenePainter): void {
     for (const cover of this.#covers.splice(labels.length)) cover.remove();
     for (const [index, { box }] of labels.entries()) {

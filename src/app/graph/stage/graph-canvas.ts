@@ -1,6 +1,6 @@
 /**
- * Draws the graph on its canvas. Live, the browser moves a few packets by itself, as elements above
- * the canvas; the names lie above both.
+ * Puts a scene on the screen. Nodes and edges are painted on the canvas. Packets are too, except in
+ * slow motion and light live traffic, where they are elements that the browser animates.
  */
 import type { Instant } from "../../../core/base/index.ts";
 import { packetSize } from "../../../core/picture/scene/index.ts";
@@ -11,21 +11,24 @@ import type { StagedFrame } from "./staged-session.ts";
 
 export interface DrawnInstant {
   readonly at: Instant;
-  /** Time runs as the wall clock does: elsewhere it has its own speed, jumps, or stands still. */
+  /** False during playback, where time can change speed, jump or stop. */
   readonly isLive: boolean;
 }
 
 export class GraphCanvas {
   /** The number of painted frames. */
   frames = 0;
-  /** The browser moves the packets. */
+  /** True while packets are animated elements instead of being painted on the canvas. */
   isFlying = false;
   readonly #canvas = document.createElement("canvas");
   readonly #painter: ScenePainter;
   readonly #flights: FlightLayer;
   readonly #names: NameCovers;
   #hadPackets = false;
-  /** Nodes or wires changed in the last frame: while they move, elements would cost more. */
+  /**
+   * Whether nodes or edges changed in the last frame. If they keep moving, painting packets is
+   * cheaper.
+   */
   #hasMoved = false;
 
   constructor(host: HTMLElement) {
@@ -36,12 +39,12 @@ export class GraphCanvas {
     this.#flights = new FlightLayer(this.#canvas);
   }
 
-  /** When the last packet lands that the browser moves. */
+  /** The instant at which the last browser-animated packet arrives. */
   get landsAt(): number {
     return this.#flights.landsAt;
   }
 
-  /** Returns true if the next frame is needed to show all details. */
+  /** Returns true if the frame was painted with reduced detail and needs repainting. */
   draw(frame: StagedFrame, { at, isLive }: DrawnInstant, environment: PageEnvironment): boolean {
     const { scene, backdropChanged } = frame;
     const { size, pixelRatio, scale, reducedMotion } = environment;
@@ -69,7 +72,7 @@ export class GraphCanvas {
     return painter.isRough;
   }
 
-  /** Nothing moves any more. */
+  /** Called when motion has stopped, so that the next change is painted in full detail. */
   rest(): void {
     this.#hasMoved = false;
     this.#painter.rest();

@@ -1,4 +1,4 @@
-/** What the graph shows of a view: the instant in view, or a step of slow motion. */
+/** Feeds the layout with the cluster at the playhead, or at the current slow-motion step. */
 import { START } from "../../../core/base/index.ts";
 import type { Layout, Link } from "../../../core/picture/layout/index.ts";
 import type { PictureInput } from "../../../core/picture/scene/index.ts";
@@ -18,11 +18,12 @@ function momentOf({ session, slowMotion, cluster, greyed, isLastKnown }: AppStat
     : { at, cluster: step.cluster, step, greyed: false, isLastKnown: false };
 }
 
-/** Brings the layout to the moment in view, and returns that moment. */
+/** Updates the layout's nodes and partition sides, and returns the moment to draw. */
 export function layOutMoment(layout: Layout, view: AppState) {
   const moment = momentOf(view);
   const split = splitInView(view);
-  // A large cluster has its leader in the middle: the winner stands there through all steps.
+  // A large cluster is centred on its leader. Use the election's outcome, so that the winner stays
+  // in the centre during all steps.
   const outcome = view.slowMotion?.replay.steps.at(-1)?.cluster;
   layout.sync(
     outcome && hasSameMembers(outcome, moment.cluster) ? outcome : moment.cluster,
@@ -31,8 +32,8 @@ export function layOutMoment(layout: Layout, view: AppState) {
   return { ...moment, split };
 }
 
-/** The pairs of nodes that have exchanged messages lately, each once. */
-export function linksOf(session: Session): readonly Link[] {
+/** Finds the links for d3-force: each pair of nodes that recently exchanged messages. */
+export function findRecentLinks(session: Session): readonly Link[] {
   const { traffic, uuids } = session.eventLog;
   const since = session.playheadTime() - LINK_MS;
   const links = new Map<string, Link>();

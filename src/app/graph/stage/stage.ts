@@ -1,7 +1,8 @@
 /**
- * The stage: the graph's canvas and the loop that draws its frames. Each frame publishes new
- * messages, moves the layout, composes the scene and paints it. The loop sleeps when nothing moves,
- * and while the browser moves a few packets by itself.
+ * The stage is the graph's render loop. Each frame reads the store, advances the d3-force layout
+ * and composes a scene (staged-session.ts), then paints its nodes, edges and packets
+ * (graph-canvas.ts). The loop sleeps while nothing moves, or while the browser animates the
+ * packets.
  */
 import { type Instant, type NodePosition, clamp } from "../../../core/base/index.ts";
 import { type Layout, createLayout } from "../../../core/picture/layout/index.ts";
@@ -18,7 +19,7 @@ import { createViewport } from "./viewport.ts";
 export interface StageDeps {
   readonly view: AppStore;
   readonly actions: Actions;
-  /** Publishes new messages in the store. */
+  /** Flushes the messages received since the last frame from the inbox to the store. */
   publishArrivals(): void;
   onArrival(listener: () => void): () => void;
   loadPositions(name: SourceName): ReadonlyMap<string, NodePosition>;
@@ -28,15 +29,15 @@ export interface StageDeps {
 export interface Stage extends MountedStage {
   /** The number of painted frames: an idle stage paints none. */
   readonly frames: number;
-  /** Where the nodes are; undefined before the first frame. */
+  /** The node positions; undefined before the first frame. */
   readonly layout: Layout | undefined;
-  /** Nothing moves or waits to be drawn. */
+  /** True when nothing is moving and no frame is pending. */
   readonly isIdle: boolean;
-  /** Moves everything to another element, without drawing it again. */
+  /** Moves the canvas and its overlays to another host element without repainting. */
   moveTo(host: HTMLElement): void;
 }
 
-/** Limits the first step after a pause, so that nothing jumps. */
+/** Caps the first animation step after the loop has slept, so that nodes don't jump. */
 const LONGEST_STEP_MS = 50;
 /** How often the picture polls for new messages during playback. */
 const PLAYED_MS = 50;
@@ -45,7 +46,7 @@ export function mountStage(host: HTMLElement, deps: StageDeps): Stage {
   return new CanvasStage(host, deps);
 }
 
-/** Time runs as the wall clock does. */
+/** Whether the session shows a live source at the present moment. */
 function isLive({ name, playhead }: Session): boolean {
   return name.type === "live" && playhead === undefined;
 }
@@ -113,7 +114,7 @@ class CanvasStage implements Stage {
   }
 
   get scene(): Scene | undefined {
-    // The browser has moved packets since.
+    // The browser may have moved packets since the last frame, so compose a fresh scene.
     if (!this.isIdle) this.#frame(performance.now());
     return this.#scene;
   }
@@ -126,7 +127,7 @@ class CanvasStage implements Stage {
     this.layout?.unpinAll();
     this.fit();
     this.#onPositionsChanged();
-    // The button that had the focus disappears.
+    // The reset button is about to disappear, so move the focus to the graph.
     this.#host.focus({ preventScroll: true });
   }
 
@@ -195,7 +196,7 @@ class CanvasStage implements Stage {
     return listenToHost(this.#host, this.#intents, () => this.#environment.scale);
   }
 
-  /** Returns true if the next frame is needed at once. */
+  /** Draws one frame. Returns true if another must follow immediately. */
   #frame(now: number): boolean {
     this.#deps.publishArrivals();
     const state = this.#deps.view.getState();
@@ -252,7 +253,7 @@ class CanvasStage implements Stage {
     if (last?.session === session) return last;
     const redraw = (): void => this.#ticker.request();
     if (last?.session.name === session.name) {
-      // Another instant of the same source: nodes keep their positions.
+      // Seeking replaces the session but not the source, so keep the layout and the camera.
       this.#staged = stageSession(session, last, redraw);
       return this.#staged;
     }

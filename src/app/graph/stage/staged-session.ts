@@ -1,4 +1,7 @@
-/** A session on the stage: its layout, camera and composer, and the nodes under the pointer. */
+/**
+ * Turns the store's state into a scene for each frame, and finds nodes in that scene. Positions
+ * come from core/picture/layout (d3-force); edges and packets from core/picture/scene.
+ */
 import { type Instant, type Point, type Size, compareNames } from "../../../core/base/index.ts";
 import { CIRCLE_LIMIT, type Layout } from "../../../core/picture/layout/index.ts";
 import type { picturedProblems } from "../../../core/picture/problems/pictured-problems.ts";
@@ -12,7 +15,7 @@ import {
   toWorld,
 } from "../../../core/picture/scene/index.ts";
 import { type Session, type AppState, allProblems, lastingProblems } from "../../store/index.ts";
-import { layOutMoment, linksOf } from "./moment.ts";
+import { layOutMoment, findRecentLinks } from "./moment.ts";
 import type { Viewport } from "./viewport.ts";
 
 export type StageSurroundings = Pick<PictureInput, "size" | "theme" | "reducedMotion" | "hovered">;
@@ -21,13 +24,13 @@ export interface StagedSession {
   readonly session: Session;
   readonly layout: Layout;
   readonly viewport: Viewport;
-  /** Composes the current frame. `isSettling`: the layout or the camera is moving. */
+  /** Advances the layout and the camera by `elapsedMs`, then composes the scene. */
   compose(view: AppState, surroundings: StageSurroundings, elapsedMs: number): StagedFrame;
-  /** Other problems last than in the last frame. */
+  /** Whether the ongoing problems have changed since the last frame. */
   hasOtherProblems(view: AppState): boolean;
-  /** Shows all nodes, without gaps between them. */
+  /** Fits the camera to the cluster and closes gaps in the layout. */
   fit(): void;
-  /** Keeps a node there; it pulls those with which it has exchanged messages. */
+  /** Pins a node. In a small cluster it pulls along the nodes it recently talked to. */
   pin(uuid: string, at: Point): void;
   isRearranged(): boolean;
   nodeUnder(at: Point): string | undefined;
@@ -39,10 +42,11 @@ export interface StagedSession {
 }
 
 export interface StagedFrame extends ComposedScene {
+  /** True while the layout or the camera is still moving. */
   readonly isSettling: boolean;
 }
 
-/** Loaded when a source first reports a problem. Until then, header and cards tell of it. */
+/** Loaded when a source first reports a problem; the graph omits problems until then. */
 let pictureOf: typeof picturedProblems | undefined;
 
 async function loadProblems(): Promise<void> {
@@ -50,7 +54,7 @@ async function loadProblems(): Promise<void> {
   pictureOf = loaded.picturedProblems;
 }
 
-/** `redraw`: called when a part has arrived that the last frame lacked. */
+/** Calls `redraw` once the code that draws problems has loaded. */
 export function stageSession(
   session: Session,
   { layout, viewport }: Pick<StagedSession, "layout" | "viewport">,
@@ -94,7 +98,8 @@ export function stageSession(
       viewport.fit();
       layout.closeUp();
     },
-    pin: (uuid, at) => layout.pin(uuid, at, layout.count > CIRCLE_LIMIT ? [] : linksOf(session)),
+    pin: (uuid, at) =>
+      layout.pin(uuid, at, layout.count > CIRCLE_LIMIT ? [] : findRecentLinks(session)),
     isRearranged: () => layout.pins.size > 0 || viewport.isMoved,
     nodeUnder(at) {
       const index = nodes && nodeUnder(nodes, at);
@@ -116,7 +121,7 @@ export function stageSession(
   };
 }
 
-/** The few fields of the view that affect the picture. */
+/** The fields of the store that affect the graph. */
 const PICTURED = [
   "session",
   "cluster",
@@ -130,7 +135,7 @@ const PICTURED = [
   "stageOnly",
 ] as const satisfies readonly (keyof AppState)[];
 
-/** `drawnAt`: the instant that the picture shows. */
+/** Whether a store update needs a new frame. `drawnAt` is the instant that was last drawn. */
 export function looksDifferent(
   view: AppState,
   before: AppState,

@@ -1,8 +1,8 @@
-/** The only place that calls `requestAnimationFrame`. It sleeps until a frame is requested. */
+/** A `requestAnimationFrame` loop that sleeps until a frame is requested. */
 export interface Ticker {
-  /** Requests the next frame; repeated calls give one. */
+  /** Requests a frame. Several calls before it runs result in a single frame. */
   request(): void;
-  /** Runs the frame now, for what should not wait for the browser's next one. */
+  /** Runs a frame synchronously instead of waiting for the browser. */
   runNow(): void;
   /** Requests a frame after a delay; the next call replaces it. */
   requestIn(ms: number): void;
@@ -10,7 +10,7 @@ export interface Ticker {
   close(): void;
 }
 
-/** Longer timers overflow: this one wakes early and is set again. */
+/** `setTimeout` overflows at 2^31 ms, so longer delays are capped. */
 const LONGEST_MS = 2_000_000_000;
 
 /** `frame` returns true if the next frame is needed at once. */
@@ -64,8 +64,8 @@ const FLOOD_PER_FRAME = 80;
 const FRAMES_PER_PICTURE = 3;
 
 /**
- * While a flood lasts, only every third frame is drawn, which leaves more time for receiving. The
- * function takes the number of records so far, and says whether to skip this frame.
+ * Draws only every third frame under heavy traffic, to leave more time for receiving. The returned
+ * function takes the total number of records and returns true to skip the frame.
  */
 export function createFloodFilter(): (records: number) => boolean {
   let [before, flooded] = [0, 0];

@@ -1,4 +1,4 @@
-/** The stage's camera. It shows the whole cluster until the viewer moves it, and glides there. */
+/** The graph's camera. It keeps the whole cluster in view until the user pans or zooms. */
 import type { Point, Size } from "../../../core/base/index.ts";
 import type { Layout } from "../../../core/picture/layout/index.ts";
 import {
@@ -13,7 +13,9 @@ import {
 
 export type Viewport = ReturnType<typeof createViewport>;
 
-/** The time constant of the glide: after it two thirds of the way are done. */
+/**
+ * Time constant of the camera's easing: it covers about two thirds of the distance in this time.
+ */
 const GLIDE_MS = 120;
 
 export function createViewport(reducedMotion: () => boolean) {
@@ -34,7 +36,7 @@ export function createViewport(reducedMotion: () => boolean) {
     get isMoved(): boolean {
       return !isFitting;
     },
-    /** Moves one step; true while there is more to go. */
+    /** Eases the camera towards its target. Returns true while it is still moving. */
     advance(layout: Layout, size: Size, elapsedMs: number): boolean {
       if (layout.count === 0) return false;
       const resized = size !== lastSize;

@@ -38,3 +38,17 @@ export function Select({ options, onChoice, ...more }: SelectProps) {
     </select>
   );
 }
+
+/** A field for exporter addresses, which the browser must not complete or correct. */
+export function AddressField(props: ComponentProps<"input">) {
+  return (
+    <input
+      type="text"
+      inputMode="url"
+      autoComplete="off"
+      autoCapitalize="off"
+      spellCheck={false}
+      {...props}
+    />
+  );
+}

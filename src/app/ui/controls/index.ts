@@ -4,7 +4,7 @@ export { Fact, Observed, Tile } from "./Fact.tsx";
 export { Icon, Logo } from "./Icon.tsx";
 export { MarkedText } from "./MarkedText.tsx";
 export { NodeName, nodeLabel } from "./NodeName.tsx";
-export { SearchField, Select } from "./Fields.tsx";
+export { AddressField, SearchField, Select } from "./Fields.tsx";
 export { shortLabel, withShortNames } from "./short-names.ts";
 export { DataSourceMark, StatusGlyph } from "./StatusGlyph.tsx";
 export { VoteMark } from "./VoteMark.tsx";
