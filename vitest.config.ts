@@ -26,7 +26,7 @@ export default defineConfig(({ mode }) => ({
   plugins: [boundImports],
   test: {
     include: testFiles(mode),
-    exclude: ["tests/clusters/**"],
+    exclude: ["tests/clusters/**", "tests/docs/**"],
     tags: [{ name: "long", description: "Large inputs, or many runs", skip: mode === "quick" }],
     environment: "node",
     setupFiles: ["tests/support/core/unit-setup.ts"],

@@ -1,59 +1,28 @@
-/**
- * Films the README's picture: the real page, stepping through the recorded election of three
- * pfsd daemons. Writes an animated PNG. Run it after the build:
- * `node tools/with-chromium.mjs node tools/readme-picture.mjs`.
- */
-import { spawn } from "node:child_process";
-import { writeFileSync } from "node:fs";
-import { createInterface } from "node:readline";
+/** Turns screenshots into one PNG of 255 colours, which is animated if there are several. */
 import { crc32, deflateSync } from "node:zlib";
-import { chromium } from "@playwright/test";
 
-const OUTPUT = "docs/raftglass.png";
-const CLI = "dist/server/cli.js";
-const SIZE = { width: 1280, height: 720 };
 const FRAME_MS = 2_200;
 /** The last frame stays, so that the result can be read. */
 const LAST_FRAME_MS = 4_000;
 /** A colour with more pixels than this is kept exactly. */
 const FLAT_AREA = 5_000;
 
-const servers = [];
-
-/** Starts a command that listens, and returns its addresses. */
-function serve(what) {
-  const server = spawn("node", [CLI, what, "--port", "0", "--export-port", "0", "--json"]);
-  servers.push(server);
-  return new Promise((resolve, reject) => {
-    createInterface(server.stdout).once("line", (line) => resolve(JSON.parse(line)));
-    server.once("exit", () => reject(new Error(`raftglass ${what} ended.`)));
-  });
-}
-
-/** One screenshot for each step. */
-async function film(page, address) {
-  await page.goto(`${address}?election=pfsd`);
-  const steps = page.locator(".step-rows button");
-  await steps.first().waitFor();
-  const screenshots = [];
-  for (const step of await steps.all()) {
-    await step.click();
-    await page.waitForTimeout(500);
-    screenshots.push(await page.screenshot());
-  }
-  return screenshots;
-}
-
-/** Runs in the browser. The pixels that differ from the last call's: [index, colour], as JSON. */
+/** Runs in the browser. Lists what changed since the last call, as [index, colour, length] in JSON. */
 async function changesIn(base64) {
   const bytes = Uint8Array.from(atob(base64), (letter) => letter.codePointAt(0));
   const image = await createImageBitmap(new Blob([bytes]));
-  const context = new OffscreenCanvas(image.width, image.height).getContext("2d");
+  const { width, height } = image;
+  const context = new OffscreenCanvas(width, height).getContext("2d");
   context.drawImage(image, 0, 0);
-  const pixels = new Uint32Array(context.getImageData(0, 0, image.width, image.height).data.buffer);
+  const pixels = new Uint32Array(context.getImageData(0, 0, width, height).data.buffer);
   const changes = [];
-  for (const [index, colour] of pixels.entries())
-    if (colour !== globalThis.lastPixels?.[index]) changes.push([index, colour & 0xff_ff_ff]);
+  for (const [index, colour] of pixels.entries()) {
+    if (colour === globalThis.lastPixels?.[index]) continue;
+    const run = changes.at(-1);
+    const isAdjacent = run !== undefined && run[0] + run[2] === index && index % width !== 0;
+    if (isAdjacent && colour === pixels[index - 1]) run[2] += 1;
+    else changes.push([index, colour & 0xff_ff_ff, 1]);
+  }
   globalThis.lastPixels = pixels;
   return JSON.stringify(changes);
 }
@@ -68,7 +37,8 @@ function distance(one, other) {
 /** The 255 most frequent distinct colours, and the index of the nearest one for each colour. */
 function paletteOf(frames) {
   const counts = new Map();
-  for (const [, colour] of frames.flat()) counts.set(colour, (counts.get(colour) ?? 0) + 1);
+  for (const [, colour, length] of frames.flat())
+    counts.set(colour, (counts.get(colour) ?? 0) + length);
   const colours = [];
   for (const [colour, count] of [...counts].toSorted((a, b) => b[1] - a[1])) {
     const isDistinct = count > FLAT_AREA || colours.every((other) => distance(colour, other) > 12);
@@ -93,8 +63,7 @@ function chunk(name, ...parts) {
 }
 
 /** Each frame is drawn over the one before; entry 0 of the palette is transparent. */
-function animatedPng(frames) {
-  const { width, height } = SIZE;
+function encodeFrames(frames, width, height) {
   const { colours, indexes } = paletteOf(frames);
   const chunks = [
     Buffer.from("89504e470d0a1a0a", "hex"),
@@ -107,8 +76,10 @@ function animatedPng(frames) {
   for (const [number, changes] of frames.entries()) {
     // Each row begins with the number of its filter, which stays 0.
     const rows = Buffer.alloc((width + 1) * height);
-    for (const [at, colour] of changes)
-      rows[at + Math.floor(at / width) + 1] = indexes.get(colour) + 1;
+    for (const [at, colour, length] of changes) {
+      const start = at + Math.floor(at / width) + 1;
+      rows.fill(indexes.get(colour) + 1, start, start + length);
+    }
     const data = deflateSync(rows, { level: 9 });
     const delay = bigEndian(2, number === frames.length - 1 ? LAST_FRAME_MS : FRAME_MS, 1_000);
     chunks.push(
@@ -119,27 +90,13 @@ function animatedPng(frames) {
   return Buffer.concat([...chunks, chunk("IEND")]);
 }
 
-let browser;
-try {
-  const { page: address } = await serve("demo");
-  browser = await chromium.launch({
-    executablePath: process.env.RAFTGLASS_CHROMIUM,
-    args: ["--no-sandbox", "--disable-gpu", "--disable-background-networking"],
-  });
-  const page = await browser.newPage({
-    viewport: SIZE,
-    colorScheme: "dark",
-    reducedMotion: "reduce",
-  });
-  const screenshots = await film(page, address);
+/** The browser decodes the screenshots, which must all have the same size. */
+export async function encodeSmallPng(browser, screenshots) {
   const decoder = await browser.newPage();
   const frames = [];
   for (const screenshot of screenshots)
     frames.push(JSON.parse(await decoder.evaluate(changesIn, screenshot.toString("base64"))));
-  const picture = animatedPng(frames);
-  writeFileSync(OUTPUT, picture);
-  console.log(`${OUTPUT}: ${frames.length} frames, ${Math.round(picture.length / 1_000)} kB`);
-} finally {
-  await browser?.close();
-  for (const server of servers) server.kill("SIGINT");
+  await decoder.close();
+  const [width, height] = [16, 20].map((offset) => screenshots[0].readUInt32BE(offset));
+  return encodeFrames(frames, width, height);
 }
