@@ -1,7 +1,8 @@
 /** Measures processor time per frame, beside force-graph: the same scene, frames not capped. */
 import { setTimeout as sleep } from "node:timers/promises";
 import { type MeasuredBrowser, openChromium } from "./chromium.ts";
-import { median, table, verdict } from "./table.ts";
+import { median, table } from "./table.ts";
+import { judgeRatio } from "./targets.ts";
 import { sized } from "./form.ts";
 
 interface Case {
@@ -33,7 +34,7 @@ async function measure(chromium: MeasuredBrowser, url: string, seconds: number):
   await page.goto(url);
   await page.until(() => window.bench.frames > 5);
   // Long enough for the flights to fill and for the engine to have compiled what is hot.
-  await sleep(Math.min(2_000, seconds * 750));
+  await sleep(sized({ tiny: 150, short: 1_500, full: 2_000 }));
   const look = () => page.evaluate(() => ({ ...window.bench }));
   const before = await look();
   const cpuBefore = chromium.cpuMs();
@@ -45,11 +46,10 @@ async function measure(chromium: MeasuredBrowser, url: string, seconds: number):
   return { cpuMs: cpu / frames, drawn: (after.drawn - before.drawn) / frames };
 }
 
-export async function benchDrawing(pages: string): Promise<boolean> {
+export async function benchDrawing(pages: string): Promise<void> {
   const runs = sized({ tiny: 1, short: 1, full: 5 });
-  const seconds = sized({ tiny: 0.2, short: 2, full: 3 });
+  const seconds = sized({ tiny: 0.2, short: 1, full: 3 });
   const rows: string[][] = [];
-  let areMet = true;
   for (const { nodes, packets, moving, factor } of sized({
     tiny: CASES.filter((each) => each.nodes === 50),
     full: CASES,
@@ -57,7 +57,7 @@ export async function benchDrawing(pages: string): Promise<boolean> {
     const query = `?nodes=${nodes}&packets=${packets}&moving=${moving ? 1 : 0}`;
     const ours: Measured[] = [];
     const peer: Measured[] = [];
-    // Side by side and compared pair by pair: a noisy minute of the machine falls on both.
+    // They take turns, so a noisy minute of the machine falls on both.
     for (let run = 0; run < runs; run++) {
       const chromium = await openChromium({ uncapped: true });
       ours.push(await measure(chromium, `${pages}/ours.html${query}`, seconds));
@@ -66,34 +66,21 @@ export async function benchDrawing(pages: string): Promise<boolean> {
     }
     const a = median(ours.map(({ cpuMs }) => cpuMs));
     const b = median(peer.map(({ cpuMs }) => cpuMs));
-    const ratio = median(ours.map(({ cpuMs }, run) => (peer[run]?.cpuMs ?? 0) / cpuMs));
-    areMet &&= ratio >= factor;
+    const what = `${nodes} nodes, ${packets} packets, ${moving ? "moving" : "still"}`;
+    judgeRatio(what, [a, "ms"], [b, "force-graph"], ["≤", 1 / factor]);
     rows.push([
       `${nodes} / ${packets}`,
       moving ? "moving" : "still",
       a.toFixed(2),
       b.toFixed(2),
-      `1/${ratio.toFixed(2)}`,
-      `1/${factor}`,
-      verdict(ratio >= factor),
       median(ours.map(({ drawn }) => drawn)).toFixed(0),
     ]);
   }
-  const head = [
-    "nodes / packets",
-    "layout",
-    "ours ms",
-    "force-graph ms",
-    "ratio",
-    "target",
-    "",
-    "drawn",
-  ];
+  const head = ["nodes / packets", "layout", "ours ms", "force-graph ms", "drawn"];
   console.log(table("Drawing: processor milliseconds per frame, all processes", head, rows));
   const chromium = await openChromium({ uncapped: true });
   const bare = await measure(chromium, `${pages}/blank.html`, seconds);
   await chromium.close();
   const least = bare.cpuMs.toFixed(2);
   console.log(`\nAn empty canvas with a change in two corners: ${least} ms a frame.`);
-  return areMet;
 }

@@ -9,7 +9,8 @@ import { encodeRun } from "../src/core/teach/simulation/index.ts";
 import type { BenchPage } from "./bench-page.ts";
 import { type MeasuredBrowser, openChromium } from "./chromium.ts";
 import { type Exporter, startExporter } from "./processes.ts";
-import { median, table, verdict } from "./table.ts";
+import { median } from "./table.ts";
+import { judgeAmount, judgeRatio } from "./targets.ts";
 import { type Sites, type Who, openViewer } from "./viewer.ts";
 import { sized } from "./form.ts";
 
@@ -26,7 +27,7 @@ const PHASES: Readonly<Record<Phase, string>> = {
 const WARM_UP_S = sized({ tiny: 0, full: 3 });
 /** From the last message until its packet has landed and all figures are at rest. */
 const REST_MS = sized({ tiny: 100, full: 2_500 });
-const WATCHED_MS = sized({ tiny: 200, full: 5_000 });
+const WATCHED_MS = sized({ tiny: 200, short: 3_000, full: 5_000 });
 
 /** Processor milliseconds of all of the browser's processes, for each second of that. */
 async function costOf(chromium: MeasuredBrowser, watched: Promise<unknown>): Promise<number> {
@@ -102,37 +103,31 @@ async function playgroundCost(chromium: MeasuredBrowser, sites: Sites, seconds: 
   return cost;
 }
 
-export async function benchEveryday(sites: Sites): Promise<boolean> {
+export async function benchEveryday(sites: Sites): Promise<void> {
   const ours: (Ours & { readonly playground: number })[] = [];
   const peer: number[] = [];
   const empty: number[] = [];
   const seconds = sized({ tiny: 1, short: 4, full: 10 });
-  for (let run = 0; run < sized({ tiny: 1, short: 2, full: 5 }); run++) {
+  for (let run = 0; run < sized({ tiny: 1, short: 1, full: 5 }); run++) {
     const chromium = await openChromium({ uncapped: false });
     // A new browser has much to do: the page that is measured last must not gain by it.
     await otherCost(chromium, sites, "bare", sized({ tiny: 0, full: 1 }));
     peer.push(await otherCost(chromium, sites, "events", seconds));
     const watching = await ourCosts(chromium, sites, seconds);
     ours.push({ ...watching, playground: await playgroundCost(chromium, sites, seconds) });
-    empty.push(await otherCost(chromium, sites, "bare", seconds));
+    empty.push(
+      await otherCost(chromium, sites, "bare", sized({ tiny: 1, short: 1, full: seconds })),
+    );
     await chromium.close();
   }
-  const ms = (values: readonly number[]): string => median(values).toFixed(0);
-  let areMet = true;
-  const rows = (["live", "paused", "quiet", "playground"] as const).map((phase) => {
-    const shares = ours.map((each, run) => each[phase] / (peer[run] ?? Number.NaN));
-    const share = median(shares);
-    const isMet = share <= TARGETS[phase];
-    areMet &&= isMet;
-    const cost = ms(ours.map((each) => each[phase]));
-    const target = `≤ ${TARGETS[phase]}`;
-    return [PHASES[phase], cost, ms(peer), ms(empty), share.toFixed(2), target, verdict(isMet)];
-  });
-  const head = ["five nodes", "ours ms", "force-graph ms", "empty page ms", "share", "target", ""];
-  console.log(table("Everyday: processor milliseconds a second, all processes", head, rows));
-  const frames = median(ours.map((each) => each.frames));
-  console.log(
-    `\nFrames painted in ${WATCHED_MS / 1_000} s without a message: ${frames}; target 0.`,
+  for (const phase of ["live", "paused", "quiet", "playground"] as const) {
+    const cost = median(ours.map((each) => each[phase]));
+    judgeRatio(PHASES[phase], [cost, "ms/s"], [median(peer), "force-graph"], ["≤", TARGETS[phase]]);
+  }
+  judgeAmount(
+    "painted while quiet",
+    [median(ours.map(({ frames }) => frames)), "frames"],
+    ["≤", 0],
   );
-  return areMet && frames === 0;
+  console.log(`\nA page that only receives the heartbeats: ${median(empty).toFixed(0)} ms/s.`);
 }

@@ -5,13 +5,14 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { statusText } from "../src/core/picture/theme/index.ts";
 import type { NodeStatus } from "../src/core/stream/cluster/index.ts";
 import type { BenchPage } from "./bench-page.ts";
-import { openChromium } from "./chromium.ts";
+import { measureEmptyFrame, openChromium } from "./chromium.ts";
 import { inputs } from "./inputs.ts";
 import { meterInput } from "./meters.ts";
 import type { Sent } from "./exporter-requests.ts";
 import { startExporter } from "./processes.ts";
 import type { AnnouncedNode } from "./stream.ts";
-import { percentile, table, verdict, whole } from "./table.ts";
+import { percentile, table, whole } from "./table.ts";
+import { judgeAmount, judgeFact, judgeRatio } from "./targets.ts";
 import { type Sites, openViewer } from "./viewer.ts";
 import { sized } from "./form.ts";
 
@@ -20,8 +21,9 @@ const CASES = [
   { name: "200,000 messages/s, 100 in a frame", perSecond: 200_000, batch: 100 },
 ];
 const INPUT_EVERY_MS = 200;
-const ANSWER_MS = 100;
-/** The records of a full timeline take 8 MB, its notes and the page itself the rest. */
+/** A response within six frames feels immediate. */
+const ANSWER_FRAMES = 6;
+/** The records of a full event log take 8 MB, its notes and the page itself the rest. */
 const HEAP_LIMIT_MB = 96;
 /** An exporter that had to wait for the page has sent less than it was asked to. */
 const LEAST_PACE = 0.95;
@@ -63,6 +65,7 @@ function rowsOfNodes(): AnnouncedNode[] {
 
 async function flood(sites: Sites, each: (typeof CASES)[number], seconds: number) {
   const chromium = await openChromium({ uncapped: false });
+  const frame = await measureEmptyFrame(chromium);
   const exporter = await startExporter();
   const page = await openViewer(chromium, sites, "ours", exporter.url, meterInput, rememberLittle);
   const hands = await inputs(page);
@@ -90,7 +93,7 @@ async function flood(sites: Sites, each: (typeof CASES)[number], seconds: number
   await page.close();
   exporter.close();
   await chromium.close();
-  return outcome;
+  return { ...outcome, frame };
 }
 
 /** How long after its last byte the page has counted every message; NaN when it never has. */
@@ -151,26 +154,27 @@ async function heapOf(page: BenchPage, isCollected: boolean): Promise<number> {
   return (usedSize + backingStorageSize) / 1_000_000;
 }
 
-export async function benchFlood(sites: Sites): Promise<boolean> {
+export async function benchFlood(sites: Sites): Promise<void> {
   const seconds = sized({ tiny: 0.5, short: 3, full: 10 });
   const rows: string[][] = [];
-  let areMet = true;
   for (const each of sized({ tiny: CASES.slice(1), full: CASES })) {
-    const { sent, lagMs, counted, areNodesRight, delays, heapMb, capShown } = await flood(
+    const { sent, lagMs, counted, areNodesRight, delays, heapMb, capShown, frame } = await flood(
       sites,
       each,
       seconds,
     );
     const pace = (sent.messages * 1_000) / (sent.ended - sent.began);
     const slowest = Math.max(...delays);
-    const isMet =
+    const what = `${whole(each.perSecond)}/s`;
+    judgeRatio(`${what}: slowest input`, [slowest, "ms"], frame, ["≤", ANSWER_FRAMES]);
+    judgeAmount(`${what}: heap`, [Math.max(...heapMb), "MB"], ["≤", HEAP_LIMIT_MB]);
+    judgeFact(
+      `${what}: keeps up, loses nothing`,
       pace >= each.perSecond * LEAST_PACE &&
-      counted === sent.changes &&
-      areNodesRight &&
-      slowest <= ANSWER_MS &&
-      Math.max(...heapMb) <= HEAP_LIMIT_MB &&
-      /of 262,144 messages stored/.test(capShown);
-    areMet &&= isMet;
+        counted === sent.changes &&
+        areNodesRight &&
+        /of 262,144 messages stored/.test(capShown),
+    );
     rows.push([
       each.name,
       whole(pace),
@@ -180,7 +184,6 @@ export async function benchFlood(sites: Sites): Promise<boolean> {
       `${percentile(delays, 0.5).toFixed(0)} / ${slowest.toFixed(0)} of ${delays.length}`,
       `${Math.max(...heapMb).toFixed(0)} / ${(heapMb.at(-1) ?? 0).toFixed(0)}`,
       capShown,
-      verdict(isMet),
     ]);
   }
   const head = [
@@ -189,11 +192,9 @@ export async function benchFlood(sites: Sites): Promise<boolean> {
     "behind at the end, ms",
     "changes of role counted",
     "nodes at the end",
-    `input answered in ms, median / slowest (≤ ${ANSWER_MS})`,
+    "input answered in ms, median / slowest",
     `heap in MB, most / settled (≤ ${HEAP_LIMIT_MB})`,
     "the page says",
-    "",
   ];
   console.log(table(`Flood of ${seconds} s`, head, rows));
-  return areMet;
 }

@@ -3,13 +3,15 @@ import { appendFileSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
-import { openChromium } from "./chromium.ts";
+import { measureEmptyFrame, openChromium } from "./chromium.ts";
 import { MEMBERS, electionLines, pfsdElectionLines, quietPfsdLines } from "./log-files.ts";
 import { startCommand } from "./processes.ts";
-import { median, percentile, table, verdict, whole } from "./table.ts";
+import { median, percentile, table, whole } from "./table.ts";
+import { judgeRatio } from "./targets.ts";
 import { sized } from "./form.ts";
 
-const LIMIT_MS = 300;
+/** About the time that it takes to look from a terminal to the page. */
+const MOST_FRAMES = 18;
 /** Between the elections that were there before, and between those that are measured. */
 const APART_MS = { before: 60_000, measured: 700 };
 /** The last member's lines come so much later, and so revise what the page has. */
@@ -57,6 +59,7 @@ async function follow(logs: Logs, measured: number): Promise<Followed> {
   const until = Date.now() - 1_000;
   for (const member of members.keys()) write(member, logs.before(member, until));
   const chromium = await openChromium({ uncapped: false });
+  const frame = await measureEmptyFrame(chromium);
   const began = Date.now();
   const command = await startCommand("show", "--export-port", "0", "--follow", folder);
   try {
@@ -77,6 +80,8 @@ async function follow(logs: Logs, measured: number): Promise<Followed> {
       }
       delays.push((await shown) - at);
     }
+    const slow = Math.max(delays[0] ?? 0, percentile(delays, 0.9));
+    judgeRatio(`after ${name}`, [slow, "ms"], frame, ["≤", MOST_FRAMES]);
     return { name, openedMs, delays };
   } finally {
     command.close();
@@ -96,14 +101,12 @@ function whenShown(text: string): Promise<number> {
   });
 }
 
-export async function benchFollow(): Promise<boolean> {
+export async function benchFollow(): Promise<void> {
   const all: Followed[] = [];
   const busy = sized({ tiny: [5], short: [5, 5_000], full: [5, 500, 5_000, 50_000] }).map(busyEtcd);
   for (const logs of [...busy, QUIET_PFSD])
-    all.push(await follow(logs, sized({ tiny: 1, short: 6, full: 20 })));
+    all.push(await follow(logs, sized({ tiny: 1, short: 4, full: 20 })));
   const shortest = median(all[0]?.delays ?? []);
-  const isMet = ({ delays }: Followed): boolean =>
-    Math.max(delays[0] ?? 0, percentile(delays, 0.9)) <= LIMIT_MS;
   const rows = all.map((each) => [
     each.name,
     `${(each.openedMs / 1_000).toFixed(1)} s`,
@@ -111,10 +114,7 @@ export async function benchFollow(): Promise<boolean> {
     `${whole(median(each.delays))} ms`,
     (median(each.delays) / shortest).toFixed(1),
     `${whole(percentile(each.delays, 0.9))} ms`,
-    `≤ ${LIMIT_MS} ms`,
-    verdict(isMet(each)),
   ]);
-  const head = ["before", "opening", "first", "median", "times row 1", "p90", "target", ""];
+  const head = ["before", "opening", "first", "median", "times row 1", "p90"];
   console.log(table("Following: from a new line to the header", head, rows));
-  return all.every(isMet);
 }

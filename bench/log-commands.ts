@@ -5,13 +5,14 @@ import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { sized } from "./form.ts";
 import { MEMBERS, bundleFiles, electionLines, logOf } from "./log-files.ts";
-import { median, seconds, table, verdict, whole } from "./table.ts";
+import { median, seconds, whole } from "./table.ts";
+import { type Target, judgeAmount, judgeRatio, results } from "./targets.ts";
 
 export const FILE_BYTES = sized({ tiny: 1e6, full: 100e6 });
 export const RUNS = sized({ tiny: 1, short: 1, full: 3 });
 const ELECTIONS = sized({ tiny: 100, full: 50_000 });
 const PODS = sized({ tiny: 10, full: 1_300 });
-const LIMITS = { timesGrep: 5, electionsMs: 5_000, electionsMb: 300 };
+const TARGETS = { lnav: ["<", 1], grep: ["≤", 5], electionsMb: ["<", 300] } as const;
 /** What a person would search for. */
 const WORDS =
   "leader|election|candidate|vote|term|quorum|heartbeat|fdatasync|inactive|lost|panic|fatal";
@@ -91,17 +92,17 @@ function viewer(files: readonly string[]): readonly Words[] {
   return isThere ? [["lnav", "-n", "-c", `:filter-in ${WORDS}`, ...files]] : [];
 }
 
-type Row = readonly [what: string, ours: string, target: string, isMet?: boolean];
-
-function ratioRows(name: string, ours: Cost, lnav: Cost | undefined): readonly Row[] {
-  if (lnav === undefined) return [];
-  const times = (key: keyof Cost): string => (ours[key] / Math.max(TICK_MS, lnav[key])).toFixed(2);
-  return [
-    [`${name}: ratio to lnav`, `wall ${times("wallMs")}, processor ${times("cpuMs")}`, "< 1"],
-  ];
+function compareWithLnav(name: string, ours: Cost, lnav: Cost | undefined, target?: Target): void {
+  if (lnav === undefined) {
+    const figure = `${whole(ours.wallMs)} ms`;
+    results.push({ what: name, figure, ratio: "lnav is not installed", target: "" });
+    return;
+  }
+  judgeRatio(name, [ours.wallMs, "ms"], [lnav.wallMs, "lnav"], target);
+  console.log(`${name}: ${seconds(ours.cpuMs)} of processor time, lnav ${seconds(lnav.cpuMs)}.`);
 }
 
-function bundleRow(folder: string): Row {
+function benchBundle(folder: string): void {
   for (const [name, text] of bundleFiles(PODS)) {
     const path = join(folder, "bundle", name);
     mkdirSync(dirname(path), { recursive: true });
@@ -111,73 +112,58 @@ function bundleRow(folder: string): Row {
   run(["tar", "-I", "xz -1", "-cvf", archive, "-C", folder, "bundle"], folder);
   const pipe: Words = ["sh", "-c", 'tar -xOf "$0" | grep -cE "$1"', archive, WORDS];
   const [ours = 0, peer = 0] = costsOf([history(archive), pipe], folder).map(({ cpuMs }) => cpuMs);
-  const times = ours / Math.max(TICK_MS, peer);
-  return [
-    `a support bundle of ${whole(PODS)} pods: processor time`,
-    `${seconds(ours)}, ${times.toFixed(1)} times`,
-    `≤ ${LIMITS.timesGrep} times the ${seconds(peer)} of tar and grep`,
-    times <= LIMITS.timesGrep,
-  ];
+  judgeRatio(
+    `bundle of ${whole(PODS)} pods: processor`,
+    [ours, "ms"],
+    [Math.max(TICK_MS, peer), "tar and grep"],
+    TARGETS.grep,
+  );
 }
 
-function besidePeers(name: string, files: readonly string[], home: string): [Cost, Row[]] {
+function compareWithPeers(
+  name: string,
+  files: readonly string[],
+  home: string,
+  targets?: typeof TARGETS,
+): Cost {
   const commands: Words[] = [history(...files), ["grep", "-cE", WORDS, ...files]];
   const [ours, grep, lnav] = costsOf([...commands, ...viewer(files)], home);
   if (ours === undefined || grep === undefined) throw new Error("A command did not run.");
-  const [wall, times] = [`${name}: wall time`, ours.cpuMs / Math.max(TICK_MS, grep.cpuMs)];
-  const rows: Row[] = [
-    lnav === undefined
-      ? [wall, seconds(ours.wallMs), "not compared: lnav is not installed"]
-      : [wall, seconds(ours.wallMs), `< lnav's ${seconds(lnav.wallMs)}`, ours.wallMs < lnav.wallMs],
-    [
-      `${name}: processor time`,
-      `${seconds(ours.cpuMs)}, ${times.toFixed(1)} times`,
-      `≤ ${LIMITS.timesGrep} times grep's ${seconds(grep.cpuMs)}`,
-      times <= LIMITS.timesGrep,
-    ],
-    ...ratioRows(name, ours, lnav),
-  ];
-  return [ours, rows];
+  compareWithLnav(name, ours, lnav, targets?.lnav);
+  judgeRatio(
+    `${name}: processor`,
+    [ours.cpuMs, "ms"],
+    [Math.max(TICK_MS, grep.cpuMs), "grep"],
+    targets?.grep,
+  );
+  return ours;
 }
 
-function electionRows(folder: string): readonly Row[] {
+function benchElections(folder: string): void {
   const files = writeElections(folder);
-  const { electionsMs: ms, electionsMb: mb } = LIMITS;
   const costs = costsOf([history(...files), history("--json", ...files), ...viewer(files)], folder);
   const [lnav] = costs.slice(2);
-  return costs.slice(0, 2).flatMap((cost, at): readonly Row[] => {
-    const { wallMs, memoryMb } = cost;
+  for (const [at, cost] of costs.slice(0, 2).entries()) {
     const name = `${whole(ELECTIONS)} elections${at === 0 ? "" : ", --json"}`;
-    return [
-      [`${name}: wall time`, seconds(wallMs), `≤ ${seconds(ms)}`, wallMs <= ms],
-      [`${name}: peak memory`, `${whole(memoryMb)} MB`, `< ${mb} MB`, memoryMb < mb],
-      ...ratioRows(name, cost, lnav),
-    ];
-  });
+    compareWithLnav(name, cost, lnav, TARGETS.lnav);
+    judgeAmount(`${name}: memory`, [cost.memoryMb, "MB"], TARGETS.electionsMb);
+  }
 }
 
 /** `files`: the logs that it leaves in the folder. `wallMs`: what the command took for them. */
 export function benchLogCommands(folder: string): {
-  readonly isMet: boolean;
   readonly files: readonly string[];
   readonly wallMs: number;
 } {
-  const elections = electionRows(folder);
-  const [, warned] = besidePeers("slow requests as warnings", writeLogs(folder, "warn"), folder);
+  benchElections(folder);
+  benchBundle(folder);
+  compareWithPeers("slow-request warnings", writeLogs(folder, "warn"), folder);
   const files = writeLogs(folder, "info");
-  const [{ wallMs }, plain] = besidePeers(`three logs of ${FILE_BYTES / 1e6} MB`, files, folder);
-  const rows: readonly Row[] = [
-    ...plain,
-    ...warned.map(([what, ours, peer]): Row => [what, ours, `none (${peer})`]),
-    ...elections,
-    bundleRow(folder),
-  ];
-  const cells = rows.map(([what, ours, target, isMet]) => [
-    what,
-    ours,
-    target,
-    isMet === undefined ? "" : verdict(isMet),
-  ]);
-  console.log(table("Logs: raftglass history", ["what", "ours", "target", ""], cells));
-  return { isMet: rows.every(([, , , isMet]) => isMet !== false), files, wallMs };
+  const { wallMs } = compareWithPeers(
+    `three logs of ${FILE_BYTES / 1e6} MB`,
+    files,
+    folder,
+    TARGETS,
+  );
+  return { files, wallMs };
 }

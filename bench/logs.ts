@@ -9,7 +9,8 @@ import { openChromium } from "./chromium.ts";
 import { FILE_BYTES, RUNS, benchLogCommands } from "./log-commands.ts";
 import { MEMBERS } from "./log-files.ts";
 import { servePages } from "./pages-server.ts";
-import { median, seconds, table, verdict } from "./table.ts";
+import { median, seconds } from "./table.ts";
+import { judgeAmount, judgeRatio } from "./targets.ts";
 import { sized } from "./form.ts";
 
 const LIMITS = { timesCommand: 2, memoryMb: (0.5 * MEMBERS.length * FILE_BYTES) / 1e6 };
@@ -55,41 +56,30 @@ async function open(site: string, files: readonly string[]): Promise<Opened> {
   return { ...opened, memoryMb: most - memory, stillMs };
 }
 
-export async function benchLogs(): Promise<boolean> {
+export async function benchLogs(): Promise<void> {
   const folder = mkdtempSync(join(tmpdir(), "raftglass-bench-"));
   const site = await servePages(PAGE);
   try {
-    const { isMet, files, wallMs } = benchLogCommands(folder);
+    const { files, wallMs } = benchLogCommands(folder);
     const all: Opened[] = [];
     for (let run = 0; run < RUNS; run++) all.push(await open(site.url, files));
-    return print(all, wallMs) && isMet;
+    judgePage(all, wallMs);
   } finally {
     site.close();
     rmSync(folder, { recursive: true });
   }
 }
 
-function print(all: readonly Opened[], commandMs: number): boolean {
+function judgePage(all: readonly Opened[], commandMs: number): void {
   const of = (value: (opened: Opened) => number): number => median(all.map(value));
   const [wallMs, memoryMb] = [of((opened) => opened.wallMs), of((opened) => opened.memoryMb)];
-  const is = {
-    soon: wallMs <= LIMITS.timesCommand * commandMs,
-    memory: memoryMb <= LIMITS.memoryMb,
-  };
-  const latest = `≤ ${LIMITS.timesCommand} times the command's ${seconds(commandMs)}`;
-  const most = `≤ ${LIMITS.memoryMb.toFixed(0)} MB`;
-  const rows = [
-    ["from choosing them to the answer", seconds(wallMs), latest, verdict(is.soon)],
-    ["processor time", seconds(of(({ cpuMs }) => cpuMs)), "", ""],
-    ["more memory than before", `${memoryMb.toFixed(0)} MB`, most, verdict(is.memory)],
-    ["longest time without a frame", seconds(of(({ stillMs }) => stillMs)), "", ""],
-  ];
-  console.log(
-    table(
-      `Logs: three of ${FILE_BYTES / 1e6} MB in the page`,
-      ["what", "ours", "target", ""],
-      rows,
-    ),
+  judgeRatio(
+    "three logs in the page",
+    [wallMs, "ms"],
+    [commandMs, "the command"],
+    ["≤", LIMITS.timesCommand],
   );
-  return is.soon && is.memory;
+  judgeAmount("three logs in the page: added memory", [memoryMb, "MB"], ["≤", LIMITS.memoryMb]);
+  const [cpu, still] = [seconds(of(({ cpuMs }) => cpuMs)), seconds(of(({ stillMs }) => stillMs))];
+  console.log(`\nLogs in the page: ${cpu} of processor time, at most ${still} without a frame.`);
 }

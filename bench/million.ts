@@ -5,6 +5,8 @@ import { sized } from "./form.ts";
 
 export const MESSAGES = sized({ tiny: 20_000, full: 1_000_000 });
 export const HOUR_MS = 3_600_000;
+/** Opening the recording may take this many times as long as only parsing it. */
+export const OPEN_RATIO = 1.5;
 /** One message in so many changes a role. */
 const CHANGE_EVERY = 1_000;
 const uuidOf = (n: number): string => `00000000-0000-4000-8000-00000000000${n % 5}`;
@@ -43,4 +45,19 @@ function nodeChange(n: number): object {
   const state = ["candidate", "leader", "follower"][(n / CHANGE_EVERY) % 3];
   const node = { uuid: uuidOf(n / CHANGE_EVERY), state };
   return { type: "nodechange", data: { action: "update", node } };
+}
+
+/** The bare limit: the milliseconds to parse each line and the message in it. */
+export function measureParsing(text: string, messages = MESSAGES): number {
+  const before = performance.now();
+  let count = 0;
+  for (const line of text.split("\n")) {
+    const value: unknown = line === "" ? undefined : JSON.parse(line);
+    if (Array.isArray(value) && typeof value[2] === "string") {
+      JSON.parse(value[2]);
+      count += 1;
+    }
+  }
+  if (count !== messages) throw new Error(`${count} lines were read.`);
+  return performance.now() - before;
 }

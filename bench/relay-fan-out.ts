@@ -4,7 +4,8 @@ import { SETTLE_MS, type Serving, cpuMs, startBare, startRelay, until } from "./
 import { RelayUpstream } from "./relay-upstream.ts";
 import { type Counting, type Reading, countingViewer, readingViewer } from "./relay-viewers.ts";
 import { eventText, frameOf } from "./stream.ts";
-import { median, table, verdict, whole } from "./table.ts";
+import { median, table, whole } from "./table.ts";
+import { judgeRatio } from "./targets.ts";
 import { sized } from "./form.ts";
 
 const VIEWERS = 50;
@@ -63,39 +64,41 @@ async function fanOut(start: Start, protocols: string[], bursts: number): Promis
   return { perCpuSecond, perSecond };
 }
 
-export async function benchFanOut(): Promise<boolean> {
+export async function benchFanOut(): Promise<void> {
   const bursts = sized({ tiny: 3, short: 40, full: 120 });
   const bare: Fanned[] = [];
   const plain: Fanned[] = [];
   const batched: Fanned[] = [];
-  for (let run = 0; run < sized({ tiny: 1, short: 2, full: 3 }); run += 1) {
+  for (let run = 0; run < sized({ tiny: 1, short: 1, full: 3 }); run += 1) {
     bare.push(await fanOut(startBare, [], bursts));
     plain.push(await fanOut(startRelay, [], bursts));
     batched.push(await fanOut(startRelay, ["raftglass.v1"], bursts));
   }
   const rate = (runs: readonly Fanned[]): number =>
     median(runs.map(({ perCpuSecond }) => perCpuSecond));
-  const isMet = rate(plain) >= LEAST_SHARE * rate(bare);
+  judgeRatio(
+    "frames per processor second",
+    [rate(plain), "/s"],
+    [rate(bare), "a bare loop"],
+    ["≥", LEAST_SHARE],
+  );
   const rows = (
     [
-      ["a bare ws loop", bare, ""],
-      ["the relay, plain", plain, verdict(isMet)],
-      ["the relay, raftglass.v1", batched, ""],
+      ["a bare ws loop", bare],
+      ["the relay, plain", plain],
+      ["the relay, raftglass.v1", batched],
     ] as const
-  ).map(([name, runs, isMet]) => [
+  ).map(([name, runs]) => [
     name,
     whole(rate(runs)),
     (rate(runs) / rate(bare)).toFixed(2),
     whole(median(runs.map(({ perSecond }) => perSecond))),
-    isMet,
   ]);
   const head = [
     `one exporter to ${VIEWERS} viewers`,
     "frames delivered for a second of the processor",
     `of the bare loop (≥ ${LEAST_SHARE})`,
     "frames/s",
-    "",
   ];
   console.log(table("Relay: fan-out, the same frames and sockets", head, rows));
-  return isMet;
 }

@@ -1,10 +1,11 @@
 /** Measures how the exporter and other viewers fare when nine in ten viewers read nothing. */
 import { setTimeout as sleep } from "node:timers/promises";
-import { SETTLE_MS, cpuMs, mostMb, startRelay, until } from "./relay-process.ts";
+import { SETTLE_MS, mostMb, startRelay, until } from "./relay-process.ts";
 import { RelayUpstream } from "./relay-upstream.ts";
 import { readingViewer, stalledViewer } from "./relay-viewers.ts";
 import { eventText, frameOf } from "./stream.ts";
-import { percentile, table, verdict, whole } from "./table.ts";
+import { percentile } from "./table.ts";
+import { judgeAmount, judgeFact, judgeRatio } from "./targets.ts";
 import { sized } from "./form.ts";
 
 const STALLED = 90;
@@ -13,8 +14,8 @@ const PER_SECOND = 1_000;
 /** As an append-entries with entries in it. */
 const FRAME_BYTES = 2_000;
 const SLICE_MS = 5;
-const WRITE_MS = 5;
-const LAG_MS = 50;
+/** Stalled viewers must not hold up anybody. A p99 is noisy, so it may double. */
+const MOST_RATIO = 2;
 const MEMORY_MB = 150;
 
 /** Stamped frames at a pace, with what the system took for each write. */
@@ -41,70 +42,52 @@ async function figure(port: number, name: string): Promise<number> {
   return Number(new RegExp(`^raftglass_relay_${name} (.+)$`, "m").exec(text)?.[1]);
 }
 
-export async function benchSlowViewers(): Promise<boolean> {
-  const seconds = sized({ tiny: 0.5, short: 10, full: 20 });
+export async function benchSlowViewers(): Promise<void> {
+  const seconds = sized({ tiny: 0.2, short: 4, full: 20 });
   const upstream = await RelayUpstream.open();
   const serving = await startRelay(upstream.url);
   await until(() => upstream.isConnected);
   await sleep(SETTLE_MS);
-  const stalled = await Promise.all(
-    Array.from({ length: STALLED }, () => stalledViewer(serving.port)),
-  );
   const quick = await Promise.all(
     Array.from({ length: QUICK }, (_, index) =>
       readingViewer(serving.port, index % 2 === 0 ? [] : ["raftglass.v1"]),
     ),
+  );
+  const measure = async () => {
+    await sleep(sized({ tiny: 100, full: SETTLE_MS }));
+    for (const viewer of quick) {
+      viewer.frames = 0;
+      viewer.lags.length = 0;
+    }
+    const writes = await stream(upstream, seconds);
+    await sleep(sized({ tiny: 100, full: SETTLE_MS }));
+    const lags = quick.flatMap((viewer) => viewer.lags);
+    return { write: percentile(writes, 0.99), lag: percentile(lags, 0.99) };
+  };
+  // A cold relay would be too easy to match.
+  await stream(upstream, seconds / 2);
+  const alone = await measure();
+  const stalled = await Promise.all(
+    Array.from({ length: STALLED }, () => stalledViewer(serving.port)),
   );
   // First the systems' own buffers swallow megabytes for each: until then nobody is stalled.
   for (let waited = 0; waited < sized({ tiny: 1, full: 15 }); waited += 1) {
     await stream(upstream, 1);
     if ((await figure(serving.port, "viewers_slow_total")) >= STALLED) break;
   }
-  await sleep(SETTLE_MS);
-  for (const viewer of quick) {
-    viewer.frames = 0;
-    viewer.lags.length = 0;
-  }
-  const cpuBefore = cpuMs(serving);
-  const writes = await stream(upstream, seconds);
-  const cpu = (cpuMs(serving) - cpuBefore) / seconds;
-  await sleep(SETTLE_MS);
+  const { write, lag } = await measure();
   const slow = await figure(serving.port, "viewers_slow_total");
-  const cut = await figure(serving.port, "viewers_cut_total");
-  const frames = quick.map((viewer) => viewer.frames);
-  const write = percentile(writes, 0.99);
-  const lag = percentile(
-    quick.flatMap(({ lags }) => lags),
-    0.99,
+  judgeRatio(
+    "the exporter's write, p99",
+    [write, "ms"],
+    [alone.write, "none stalled"],
+    ["≤", MOST_RATIO],
   );
-  const memory = mostMb(serving);
-  // It is no feat where nobody was slow, or where the quick received less than all.
-  const areServed = frames.every((count) => count >= PER_SECOND * seconds * 0.95);
-  const isMet =
-    write < WRITE_MS && lag < LAG_MS && memory < MEMORY_MB && slow >= STALLED && areServed;
-  const head = [
-    `${whole(PER_SECOND)} frames/s of 2 kB, ${seconds} s`,
-    `write to the relay, p99 ms (< ${WRITE_MS})`,
-    `lag of the ${QUICK} others, p99 ms (< ${LAG_MS})`,
-    `most memory, MB (< ${MEMORY_MB})`,
-    "its processor, ms/s",
-    "too slow / cut",
-    "frames received by the others, least",
-    "",
-  ];
-  const row = [
-    `${STALLED} of ${STALLED + QUICK} viewers read nothing`,
-    write.toFixed(2),
-    lag.toFixed(1),
-    memory.toFixed(0),
-    cpu.toFixed(0),
-    `${slow} / ${cut}`,
-    `${whole(Math.min(...frames))} of ${whole(PER_SECOND * seconds)}`,
-    verdict(isMet),
-  ];
-  console.log(table("Relay: slow viewers", head, [row]));
+  judgeRatio("the readers' lag, p99", [lag, "ms"], [alone.lag, "none stalled"], ["≤", MOST_RATIO]);
+  judgeAmount("peak memory", [mostMb(serving), "MB"], ["<", MEMORY_MB]);
+  const areServed = quick.every(({ frames }) => frames >= PER_SECOND * seconds * 0.95);
+  judgeFact(`${STALLED} stalled, ${QUICK} served`, slow >= STALLED && areServed);
   for (const viewer of [...stalled, ...quick]) viewer.close();
   serving.child.kill();
   upstream.close();
-  return isMet;
 }

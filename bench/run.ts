@@ -4,7 +4,8 @@
  */
 import { fork } from "node:child_process";
 import { once } from "node:events";
-import { cpus, loadavg } from "node:os";
+import { writeFileSync } from "node:fs";
+import { availableParallelism, cpus, loadavg, totalmem } from "node:os";
 import { fileURLToPath } from "node:url";
 import { benchSequence } from "./sequence.ts";
 import { benchDrawing } from "./drawing.ts";
@@ -25,59 +26,98 @@ import { benchTimePage } from "./time-page.ts";
 import { benchTakingIn } from "./taking-in.ts";
 import { benchToPicture } from "./to-picture.ts";
 import { benchWeight } from "./weight.ts";
+import { openChromium } from "./chromium.ts";
+import { type Result, formatResults, results } from "./targets.ts";
 import { FORM } from "./form.ts";
 import type { Sites } from "./viewer.ts";
 
-/** Each answers whether its targets are met. */
-const BENCHES: Readonly<Record<string, (sites: Sites) => Promise<boolean> | boolean>> = {
-  everyday: benchEveryday,
-  drawing: ({ pages }) => benchDrawing(pages),
-  "taking-in": benchTakingIn,
-  flood: benchFlood,
-  "to-picture": benchToPicture,
-  weight: benchWeight,
+const BENCHES: Readonly<Record<string, () => Promise<void> | void>> = {
+  everyday: () => startSites().then(benchEveryday),
+  drawing: () => startPages().then(benchDrawing),
+  "taking-in": () => startSites().then(benchTakingIn),
+  flood: () => startSites().then(benchFlood),
+  "to-picture": () => startSites().then(benchToPicture),
+  weight: () => startSites().then(benchWeight),
   simulation: benchSimulation,
   "fan-out": benchFanOut,
   "slow-viewers": benchSlowViewers,
-  "simulated-picture": benchSimulatedPicture,
-  timeline: ({ pages }) => benchTimeline(pages),
-  sequence: ({ pages }) => benchSequence(pages),
+  "simulated-picture": () => startSites().then(benchSimulatedPicture),
+  timeline: () => startPages().then(benchTimeline),
+  sequence: () => startPages().then(benchSequence),
   time: benchTime,
   "time-page": benchTimePage,
   logs: benchLogs,
   follow: benchFollow,
   "exporter-cost": benchExporterCost,
 };
-/** The exit code of a benchmark's process that ran to its end and missed a target. */
-const MISSED = 20;
+const ALIASES = new Map([
+  ["tape", "timeline"],
+  ["diagram", "sequence"],
+]);
+const REPORT = fileURLToPath(new URL(`../../bench-${FORM}.md`, import.meta.url));
 
-async function runOne(name: string): Promise<number> {
-  const pages = await servePages(fileURLToPath(new URL("../pages", import.meta.url)));
+async function startPages(): Promise<string> {
+  return (await servePages(fileURLToPath(new URL("../pages", import.meta.url)))).url;
+}
+
+async function startSites(): Promise<Sites> {
   // A page that is measured has its own exporter in its address; this one stays silent.
   const silent = await startExporter();
   const app = await startCommand("serve", "--exporter", silent.url);
-  return (await BENCHES[name]?.({ app: app.url, pages: pages.url })) === true ? 0 : MISSED;
+  return { app: app.url, pages: await startPages() };
+}
+
+async function runOne(name: string): Promise<number> {
+  await BENCHES[name]?.();
+  await new Promise((sent) => process.send?.(results, sent));
+  return 0;
+}
+
+async function runInChild(name: string): Promise<readonly Result[] | "crashed"> {
+  const child = fork(fileURLToPath(import.meta.url), [name, `--${FORM}`]);
+  closeWithUs(child);
+  const received: Result[] = [];
+  child.on("message", (all: Result[]) => received.push(...all));
+  const [code] = (await once(child, "close")) as [number | null];
+  return code === 0 && received.length > 0 ? received : "crashed";
+}
+
+async function describeMachine(): Promise<string> {
+  const load = loadavg()[0]?.toFixed(2);
+  const chromium = await openChromium({ uncapped: false });
+  await chromium.close();
+  return (
+    `${cpus()[0]?.model}, ${availableParallelism()} cores, ` +
+    `${(totalmem() / 2 ** 30).toFixed(0)} GB of memory, Node ${process.versions.node}, ` +
+    `Chromium ${chromium.version.split("/").at(-1)}.\n` +
+    `The ${FORM} form, with a load of ${load} at the start.`
+  );
 }
 
 async function runAll(names: readonly string[]): Promise<number> {
   const began = performance.now();
-  const load = loadavg()[0]?.toFixed(2);
-  console.log(`# Raftglass bench, ${FORM} form\n`);
-  console.log(`${cpus().length} cores, load ${load} before it began, Node ${process.version}`);
+  const machine = await describeMachine();
+  const byBench = new Map<string, readonly Result[] | "crashed">();
+  const report = (): string => `${machine}\n\n${formatResults(byBench)}\n`;
   const missed: string[] = [];
   const crashed: string[] = [];
   for (const name of names) {
-    const child = fork(fileURLToPath(import.meta.url), [name, `--${FORM}`]);
-    closeWithUs(child);
-    const [code] = (await once(child, "exit")) as [number | null];
-    if (code !== 0) (code === MISSED ? missed : crashed).push(name);
+    const before = performance.now();
+    const outcome = await runInChild(name);
+    if (outcome === "crashed") crashed.push(name);
+    else if (outcome.some(({ isMet }) => isMet === false)) missed.push(name);
+    byBench.set(name, outcome);
+    // A run that is interrupted keeps what it has measured.
+    writeFileSync(REPORT, report());
+    console.log(`\n${name} took ${((performance.now() - before) / 1_000).toFixed(0)} s.`);
   }
+  console.log(`\n## Results\n\n${report()}\nSaved in ${REPORT}.`);
   const minutes = ((performance.now() - began) / 60_000).toFixed(1);
   console.log(`\n${names.length - crashed.length} of ${names.length} ran, in ${minutes} minutes.`);
   if (crashed.length > 0) console.log(`CRASHED: ${crashed.join(", ")}.`);
   if (FORM === "tiny") console.log("At this size the figures mean nothing.");
   else if (missed.length > 0) console.log(`A target is MISSED in ${missed.join(", ")}.`);
-  else if (crashed.length === 0) console.log("Every target is kept.");
+  else if (crashed.length === 0) console.log("Every target is met.");
   // The short form has too few runs to fail by its figures.
   return crashed.length > 0 || (FORM === "full" && missed.length > 0) ? 1 : 0;
 }
@@ -88,7 +128,10 @@ process.once("SIGTERM", () => process.exit(143));
 process.once("SIGHUP", () => process.exit(129));
 
 const known = Object.keys(BENCHES);
-const named = process.argv.slice(2).filter((word) => word !== `--${FORM}`);
+const named = process.argv
+  .slice(2)
+  .filter((word) => word !== `--${FORM}`)
+  .map((name) => ALIASES.get(name) ?? name);
 const unknown = named.find((name) => !known.includes(name));
 if (unknown !== undefined) {
   console.error(`There is no bench ${unknown}. There are ${known.join(", ")}.`);

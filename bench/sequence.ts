@@ -1,12 +1,11 @@
 /** Measures the diagram's time on the main thread per frame, beside a diagram of SVG elements. */
 import { setTimeout as sleep } from "node:timers/promises";
 import type { BenchPage } from "./bench-page.ts";
-import { type MeasuredBrowser, openChromium } from "./chromium.ts";
-import { median, table, verdict, whole } from "./table.ts";
+import { type MeasuredBrowser, measureEmptyFrame, openChromium } from "./chromium.ts";
+import { median, table, whole } from "./table.ts";
+import { judgeRatio } from "./targets.ts";
 import { sized } from "./form.ts";
 
-/** A frame of 60 a second. */
-const MOST_MS = 16;
 const CASES = [
   { arrows: 1_000, motion: "pan" },
   { arrows: 10_000, motion: "pan" },
@@ -48,25 +47,30 @@ async function measure(chromium: MeasuredBrowser, url: string, ms: number): Prom
   };
 }
 
-export async function benchSequence(pages: string): Promise<boolean> {
+export async function benchSequence(pages: string): Promise<void> {
   const runs = sized({ tiny: 1, short: 1, full: 5 });
-  const ms = sized({ tiny: 200, short: 3_000, full: 5_000 });
+  const ms = sized({ tiny: 200, short: 1_500, full: 5_000 });
   const rows: string[][] = [];
-  let areMet = true;
   for (const { arrows, motion } of CASES.slice(0, sized({ tiny: 1, full: CASES.length }))) {
     const query = `?arrows=${arrows}&motion=${motion}`;
     const ours: Measured[] = [];
     const peer: Measured[] = [];
+    const frames: number[] = [];
     for (let run = 0; run < runs; run++) {
       const chromium = await openChromium({ uncapped: false });
+      frames.push((await measureEmptyFrame(chromium))[0]);
       ours.push(await measure(chromium, `${pages}/sequence.html${query}`, ms));
       peer.push(await measure(chromium, `${pages}/sequence-elements.html${query}`, ms));
       await chromium.close();
     }
     const of = (list: readonly Measured[], what: keyof Measured): number =>
       median(list.map((one) => one[what]));
-    const isMet = of(ours, "mainMs") < MOST_MS;
-    areMet &&= isMet;
+    judgeRatio(
+      `${whole(arrows)} arrows, ${motion}`,
+      [of(ours, "mainMs"), "ms"],
+      [median(frames), "an empty frame"],
+      ["<", 1],
+    );
     rows.push([
       whole(arrows),
       motion,
@@ -74,8 +78,6 @@ export async function benchSequence(pages: string): Promise<boolean> {
       of(ours, "framesPerSecond").toFixed(1),
       of(peer, "mainMs").toFixed(2),
       of(peer, "framesPerSecond").toFixed(1),
-      `under ${MOST_MS}`,
-      verdict(isMet),
       whole(of(ours, "drawn")),
     ]);
   }
@@ -86,10 +88,7 @@ export async function benchSequence(pages: string): Promise<boolean> {
     "frames/s",
     "SVG elements ms",
     "frames/s",
-    "target",
-    "",
     "in view",
   ];
-  console.log(table("Diagram: main thread per frame, window moving in each", head, rows));
-  return areMet;
+  console.log(table("Sequence diagram: main thread per frame, window moving in each", head, rows));
 }

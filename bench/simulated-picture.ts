@@ -11,7 +11,8 @@ import {
   setupOf,
 } from "../src/core/teach/simulation/index.ts";
 import { openChromium } from "./chromium.ts";
-import { median, table, verdict } from "./table.ts";
+import { median, table } from "./table.ts";
+import { judgeRatio } from "./targets.ts";
 import type { Sites } from "./viewer.ts";
 import { sized } from "./form.ts";
 
@@ -19,7 +20,11 @@ const SIZES = [
   { voters: 5, learners: 0 },
   { voters: 15, learners: 86 },
 ] as const;
-const PACES: readonly PaceName[] = sized({ tiny: ["paper"], full: ["paper", "classroom"] });
+const PACES: readonly PaceName[] = sized({
+  tiny: ["paper"],
+  short: ["paper"],
+  full: ["paper", "classroom"],
+});
 /** Of what time has passed, and of the frames that five nodes have. */
 const TARGET = 0.98;
 /** Longer than the first election takes at any of these paces. */
@@ -102,9 +107,8 @@ async function measure(sites: Sites, run: string, lengthMs: number): Promise<Mea
   };
 }
 
-export async function benchSimulatedPicture(sites: Sites): Promise<boolean> {
+export async function benchSimulatedPicture(sites: Sites): Promise<void> {
   const rows: string[][] = [];
-  let areMet = true;
   for (const pace of PACES) {
     let usual: number | undefined;
     for (const size of SIZES) {
@@ -115,9 +119,10 @@ export async function benchSimulatedPicture(sites: Sites): Promise<boolean> {
       }
       const middle = (figure: keyof Measured): number => median(all.map((each) => each[figure]));
       const [frames, times] = [middle("framesASecond"), middle("timesRealTime")];
-      usual ??= frames;
-      const isMet = times >= TARGET && frames >= TARGET * usual;
-      areMet &&= isMet;
+      const what = `${size.voters + size.learners} nodes, ${pace} pace`;
+      judgeRatio(what, [times * 1_000, "ms/s"], [1_000, "real time"], ["≥", TARGET]);
+      if (usual === undefined) usual = frames;
+      else judgeRatio(what, [frames, "frames/s"], [usual, "5 nodes"], ["≥", TARGET]);
       rows.push([
         `${size.voters + size.learners}`,
         pace,
@@ -125,11 +130,9 @@ export async function benchSimulatedPicture(sites: Sites): Promise<boolean> {
         frames.toFixed(1),
         middle("mainMs").toFixed(0),
         middle("workerMs").toFixed(0),
-        verdict(isMet),
       ]);
     }
   }
-  const head = ["nodes", "pace", "times real time", "frames/s", "main ms/s", "worker ms/s", ""];
+  const head = ["nodes", "pace", "times real time", "frames/s", "main ms/s", "worker ms/s"];
   console.log(table("Simulation in the page: in trouble, at real time", head, rows));
-  return areMet;
 }

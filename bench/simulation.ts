@@ -7,12 +7,15 @@ import {
   seconds,
   setupOf,
 } from "../src/core/teach/simulation/index.ts";
-import { median, table, verdict, whole } from "./table.ts";
+import { median, table, whole } from "./table.ts";
+import { judgeRatio } from "./targets.ts";
+import { MESSAGES, measureParsing, recordingOf } from "./million.ts";
 import { sized } from "./form.ts";
 
+/** A simulated second may cost as much as parsing this many messages of a recording. */
 const CASES = [
-  { voters: 5, learners: 0, factor: 1_000, seconds: sized({ tiny: 10, full: 500 }) },
-  { voters: 15, learners: 86, factor: 1, seconds: sized({ tiny: 2, full: 10 }) },
+  { voters: 5, learners: 0, messages: 1_000, seconds: sized({ tiny: 10, full: 500 }) },
+  { voters: 15, learners: 86, messages: 1_000_000, seconds: sized({ tiny: 2, full: 10 }) },
 ];
 const RUNS = sized({ tiny: 1, short: 2, full: 5 });
 
@@ -27,9 +30,10 @@ function pace(world: World, length: number): number {
   return (length * 1_000_000) / (user + system);
 }
 
-export function benchSimulation(): boolean {
-  let areMet = true;
-  const rows = CASES.map(({ voters, learners, factor, seconds: length }) => {
+export function benchSimulation(): void {
+  const sample = MESSAGES / 5;
+  const messageMs = measureParsing(recordingOf(sample), sample) / sample;
+  const rows = CASES.map(({ voters, learners, messages, seconds: length }) => {
     const paces: number[] = [];
     let events = 0;
     for (let run = 0; run < RUNS; run++) {
@@ -40,16 +44,18 @@ export function benchSimulation(): boolean {
       events = (warm.steps * 5) / length;
     }
     const ratio = median(paces);
-    areMet &&= ratio >= factor;
+    judgeRatio(
+      `a second of ${voters + learners} nodes`,
+      [1_000 / ratio, "ms"],
+      [messages * messageMs, `parsing ${whole(messages)} messages`],
+      ["≤", 1],
+    );
     return [
       `${voters} voters, ${learners} learners`,
       whole(events),
       `${whole(ratio)} (${whole(Math.min(...paces))}–${whole(Math.max(...paces))})`,
-      `≥ ${whole(factor)}`,
-      verdict(ratio >= factor),
     ];
   });
-  const head = ["cluster", "events a simulated second", "times real time", "target", ""];
+  const head = ["cluster", "events a simulated second", "times real time"];
   console.log(table("Simulation: one core", head, rows));
-  return areMet;
 }

@@ -1,5 +1,4 @@
 /** Tables for people, and the figures in them. */
-import { FORM } from "./form.ts";
 
 export function median(values: readonly number[]): number {
   const sorted = values.toSorted((a, b) => a - b);
@@ -12,11 +11,6 @@ export function median(values: readonly number[]): number {
 export function percentile(values: readonly number[], share: number): number {
   const sorted = values.toSorted((a, b) => a - b);
   return sorted[Math.max(0, Math.ceil(sorted.length * share) - 1)] ?? Number.NaN;
-}
-
-export function verdict(isMet: boolean): string {
-  if (FORM === "tiny") return "";
-  return isMet ? "kept" : "MISSED";
 }
 
 export function seconds(ms: number): string {

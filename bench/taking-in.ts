@@ -4,7 +4,8 @@
  */
 import { type MeasuredBrowser, openChromium } from "./chromium.ts";
 import { type Exporter, startExporter } from "./processes.ts";
-import { median, table, verdict, whole } from "./table.ts";
+import { median, table, whole } from "./table.ts";
+import { judgeRatio } from "./targets.ts";
 import { type Sites, type Who, openViewer } from "./viewer.ts";
 import { sized } from "./form.ts";
 
@@ -58,36 +59,27 @@ async function rate(
   return (messages * 1_000) / elapsedMs;
 }
 
-export async function benchTakingIn(sites: Sites): Promise<boolean> {
+export async function benchTakingIn(sites: Sites): Promise<void> {
   const rows: string[][] = [];
-  let areMet = true;
   const exporter = await startExporter();
   for (const each of CASES) {
     const scale = sized({ tiny: 100, short: 4, full: 1 });
     const work = { ...each, messages: each.messages / scale, warmUp: each.warmUp / scale };
     const ours: number[] = [];
     const bare: number[] = [];
-    for (let run = 0; run < sized({ tiny: 1, short: 3, full: 5 }); run++) {
+    for (let run = 0; run < sized({ tiny: 1, short: 2, full: 5 }); run++) {
       const chromium = await openChromium({ uncapped: false });
       ours.push(await rate(chromium, sites, exporter, "ours", work));
       bare.push(await rate(chromium, sites, exporter, "bare", work));
       await chromium.close();
     }
-    const share = median(ours) / median(bare);
-    areMet &&= share >= each.share;
-    rows.push([
-      `${each.batch}`,
-      perSecond(ours),
-      perSecond(bare),
-      share.toFixed(2),
-      `≥ ${each.share.toFixed(2)}`,
-      verdict(share >= each.share),
-    ]);
+    const what = each.batch === 1 ? "single messages" : `batches of ${each.batch}`;
+    judgeRatio(what, [median(ours), "/s"], [median(bare), "a bare page"], ["≥", each.share]);
+    rows.push([`${each.batch}`, perSecond(ours), perSecond(bare)]);
   }
   exporter.close();
-  const head = ["messages a frame", "ours /s", "bare /s", "share", "target", ""];
+  const head = ["messages a frame", "ours /s", "bare /s"];
   console.log(table("Taking in: messages per second, beside a bare page", head, rows));
-  return areMet;
 }
 
 /** The median, with the slowest and the fastest run behind it. */

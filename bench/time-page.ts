@@ -8,24 +8,24 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
 import type { BenchPage } from "./bench-page.ts";
 import { chooseFiles } from "./choose-files.ts";
-import { openChromium } from "./chromium.ts";
+import { measureEmptyFrame, openChromium } from "./chromium.ts";
 import { meterInput, meterOpening } from "./meters.ts";
-import { MESSAGES, recordingOf } from "./million.ts";
+import { MESSAGES, OPEN_RATIO, measureParsing, recordingOf } from "./million.ts";
 import { servePages } from "./pages-server.ts";
-import { median, percentile, table, verdict, whole } from "./table.ts";
+import { median, percentile, whole } from "./table.ts";
+import { judgeRatio } from "./targets.ts";
 // Names `window.raftglass` to the compiler.
 import type { PageProbe } from "../src/app/shell/probe.ts";
 import { sized } from "./form.ts";
 
 export type { PageProbe };
 
-const LIMITS = { openMs: 1_500, seekMs: 50 };
+const SEEK_FRAMES = 3;
 const FOLDER = fileURLToPath(new URL("../../page/", import.meta.url));
 
 interface Measured {
   readonly firstMs: number;
   readonly openMs: number;
-  readonly seeks: readonly number[];
 }
 
 /** The page as it starts without a cluster, in a browser that has never seen it. */
@@ -41,8 +41,12 @@ async function measure(site: string, path: string, count: number): Promise<Measu
   const [firstMs = Number.NaN, openMs = Number.NaN] = await page.evaluate(() => window.delays);
   const seeks = count === 0 ? [] : await seek(page, count);
   await page.close();
+  if (count > 0) {
+    const frame = await measureEmptyFrame(chromium);
+    judgeRatio("seek by a click, p99", [percentile(seeks, 0.99), "ms"], frame, ["≤", SEEK_FRAMES]);
+  }
   await chromium.close();
-  return { firstMs, openMs, seeks };
+  return { firstMs, openMs };
 }
 
 /** Clicks on the timeline at places of chance; milliseconds to the frame that shows the instant. */
@@ -69,41 +73,24 @@ async function seek(page: BenchPage, count: number): Promise<readonly number[]> 
   return page.evaluate(() => window.delays);
 }
 
-export async function benchTimePage(): Promise<boolean> {
+export async function benchTimePage(): Promise<void> {
   const folder = mkdtempSync(join(tmpdir(), "raftglass-bench-"));
   const site = await servePages(FOLDER);
   try {
     const path = join(folder, "recording.ndjson");
-    writeFileSync(path, recordingOf(MESSAGES));
+    const text = recordingOf(MESSAGES);
+    writeFileSync(path, text);
+    const bare: number[] = [];
     const all: Measured[] = [];
-    for (let run = 0; run < sized({ tiny: 1, short: 3, full: 5 }); run++) {
+    for (let run = 0; run < sized({ tiny: 1, short: 1, full: 5 }); run++) {
+      bare.push(measureParsing(text));
       all.push(await measure(site.url, path, run === 0 ? sized({ tiny: 3, full: 100 }) : 0));
     }
-    return printRow(all);
+    const of = (key: keyof Measured): number => median(all.map((each) => each[key]));
+    judgeRatio("open", [of("openMs"), "ms"], [median(bare), "parsing"], ["≤", OPEN_RATIO]);
+    console.log(`\nThe page drew the recording's first frame after ${whole(of("firstMs"))} ms.`);
   } finally {
     site.close();
     rmSync(folder, { recursive: true });
   }
-}
-
-function printRow(all: readonly Measured[]): boolean {
-  const open = all.map(({ openMs }) => openMs);
-  const first = median(all.map(({ firstMs }) => firstMs));
-  const seeks = all.flatMap(({ seeks: some }) => some);
-  const p99 = percentile(seeks, 0.99);
-  const is = { open: median(open) <= LIMITS.openMs, seek: p99 <= LIMITS.seekMs };
-  const spread = `${whole(Math.min(...open))}–${whole(Math.max(...open))}`;
-  const figure = `p99 ${p99.toFixed(0)} ms, median ${median(seeks).toFixed(0)} ms`;
-  const rows = [
-    [
-      `open, all of it shown (${spread})`,
-      `${whole(median(open))} ms`,
-      `≤ ${whole(LIMITS.openMs)} ms`,
-      verdict(is.open),
-    ],
-    ["its first frame in the picture", `${whole(first)} ms`, "", ""],
-    [`${seeks.length} seeks by click`, figure, `p99 ≤ ${LIMITS.seekMs} ms`, verdict(is.seek)],
-  ];
-  console.log(table("Time: the same recording in the page", ["what", "ours", "target", ""], rows));
-  return is.open && is.seek;
 }

@@ -14,11 +14,13 @@ import { createEventLog } from "../src/core/stream/event-log/index.ts";
 import { EntryReader, blobBytes, recordingSource } from "../src/app/files/open/index.ts";
 import { type Session, Inbox, createAppStore } from "../src/app/store/index.ts";
 import { openPlayhead } from "../src/app/playback/index.ts";
-import { HOUR_MS, MESSAGES, recordingOf } from "./million.ts";
-import { median, percentile, table, verdict, whole } from "./table.ts";
+import { HOUR_MS, MESSAGES, OPEN_RATIO, measureParsing, recordingOf } from "./million.ts";
+import { median, percentile, whole } from "./table.ts";
+import { judgeAmount, judgeRatio } from "./targets.ts";
 import { sized } from "./form.ts";
 
-const LIMITS = { openMs: 1_500, seekMs: 50, bytes: 100 };
+/** A seek must cost a small share of parsing the recording again. */
+const LIMITS = { seekRatio: 0.05, bytes: 100 };
 const SEEKS = sized({ tiny: 20, full: 500 });
 const SIZE = { width: 920, height: 600 };
 
@@ -115,21 +117,6 @@ function seeks({ view, clock }: Awaited<ReturnType<typeof opened>>, count: numbe
   });
 }
 
-/** The bare limit: each line parsed, and the message in it. */
-function parsed(text: string): number {
-  const before = performance.now();
-  let count = 0;
-  for (const line of text.split("\n")) {
-    const value: unknown = line === "" ? undefined : JSON.parse(line);
-    if (Array.isArray(value) && typeof value[2] === "string") {
-      JSON.parse(value[2]);
-      count += 1;
-    }
-  }
-  if (count !== MESSAGES) throw new Error(`${count} lines were read.`);
-  return performance.now() - before;
-}
-
 /** The text in a file, as a viewer has it. */
 async function fileOf(folder: string, text: string): Promise<Blob> {
   const path = join(folder, "recording.ndjson");
@@ -143,7 +130,7 @@ async function measured(file: Blob, text: string, runs: number) {
   const whole: number[] = [];
   const first: number[] = [];
   for (let run = 0; run < runs; run++) {
-    bare.push(parsed(text));
+    bare.push(measureParsing(text));
     const began = performance.now();
     const { firstMs } = await opened(file);
     whole.push(performance.now() - began);
@@ -152,10 +139,10 @@ async function measured(file: Blob, text: string, runs: number) {
   return { open: median(whole), first: median(first), bare: median(bare) };
 }
 
-export async function benchTime(): Promise<boolean> {
+export async function benchTime(): Promise<void> {
   const folder = mkdtempSync(join(tmpdir(), "raftglass-bench-"));
   try {
-    return await benchIn(folder, sized({ tiny: 1, short: 3, full: 5 }));
+    await benchIn(folder, sized({ tiny: 1, short: 1, full: 5 }));
   } finally {
     rmSync(folder, { recursive: true });
   }
@@ -167,12 +154,7 @@ async function numbered(folder: string, runs: number) {
   return measured(await fileOf(folder, text), text, runs);
 }
 
-function openRow(what: string, { open, bare }: { open: number; bare: number }): string[] {
-  const ratio = `${(open / bare).toFixed(2)} of parsing alone (${whole(bare)} ms)`;
-  return [what, `${whole(open)} ms`, ratio];
-}
-
-async function benchIn(folder: string, runs: number): Promise<boolean> {
+async function benchIn(folder: string, runs: number): Promise<void> {
   // As everywhere: what is measured is what the engine has compiled.
   await opened(new Blob([recordingOf(MESSAGES / 20, true)]));
   const own = await numbered(folder, runs);
@@ -186,30 +168,9 @@ async function benchIn(folder: string, runs: number): Promise<boolean> {
   seeks(all, 50);
   const seeking = seeks(all, SEEKS);
   const p99 = percentile(seeking, 0.99);
-  const is = {
-    open: plain.open <= LIMITS.openMs,
-    seek: p99 <= LIMITS.seekMs,
-    bytes: bytes <= LIMITS.bytes,
-  };
-  console.log(
-    table(
-      `Time: a recording of ${whole(MESSAGES)} messages, ${(text.length / 1e6).toFixed(0)} MB`,
-      ["what", "ours", "beside", "target", ""],
-      [
-        [...openRow("open", plain), `≤ ${whole(LIMITS.openMs)} ms`, verdict(is.open)],
-        // What an exporter tells that numbers its messages.
-        [...openRow("open, no text twice", own), "", ""],
-        ["first frame", `${whole(plain.first)} ms`, "", "", ""],
-        [
-          "seek",
-          `p99 ${p99.toFixed(1)} ms, median ${median(seeking).toFixed(1)} ms`,
-          "",
-          `p99 ≤ ${LIMITS.seekMs} ms`,
-          verdict(is.seek),
-        ],
-        ["memory", `${bytes.toFixed(0)} B a message`, "", `≤ ${LIMITS.bytes} B`, verdict(is.bytes)],
-      ],
-    ),
-  );
-  return is.open && is.seek && is.bytes;
+  judgeRatio("open", [plain.open, "ms"], [plain.bare, "parsing"], ["≤", OPEN_RATIO]);
+  judgeRatio("open, if no text repeats", [own.open, "ms"], [own.bare, "parsing"]);
+  judgeRatio("seek, p99", [p99, "ms"], [plain.bare, "parsing"], ["≤", LIMITS.seekRatio]);
+  judgeAmount("memory per message", [bytes, "bytes"], ["≤", LIMITS.bytes]);
+  console.log(`\nThe recording's first frame was read after ${whole(plain.first)} ms.`);
 }

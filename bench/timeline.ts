@@ -1,10 +1,11 @@
 /** Measures the time per frame of the timeline while it is zoomed, from an hour to milliseconds. */
 import { openChromium } from "./chromium.ts";
-import { median, percentile, table, verdict, whole } from "./table.ts";
+import { median, percentile, table, whole } from "./table.ts";
+import { judgeRatio } from "./targets.ts";
 import { sized } from "./form.ts";
 
-/** A quarter of a frame: the picture above it wants the rest. */
-const MOST_MS = 4;
+/** Drawing every change takes about three frames; the timeline may take a quarter of one. */
+const MOST_RATIO = 1 / 12;
 const SPANS: readonly (readonly [words: string, ms: number])[] = [
   ["an hour", 3_600_000],
   ["ten minutes", 600_000],
@@ -13,7 +14,7 @@ const SPANS: readonly (readonly [words: string, ms: number])[] = [
   ["5 ms", 5],
 ];
 
-export async function benchTimeline(pages: string): Promise<boolean> {
+export async function benchTimeline(pages: string): Promise<void> {
   const chromium = await openChromium({ uncapped: true });
   const page = await chromium.newPage();
   await page.goto(`${pages}/timeline.html`);
@@ -32,28 +33,23 @@ export async function benchTimeline(pages: string): Promise<boolean> {
   for (const [, span] of SPANS) await measure(span, sized({ tiny: 1, full: 100 }), true);
   await measure(60_000, 5, false);
   const rows: string[][] = [];
-  let areMet = true;
   for (const [words, span] of SPANS) {
     const ours = await measure(span, sized({ tiny: 5, short: 200, full: 1_000 }), true);
     const plain = await measure(span, sized({ tiny: 1, short: 5, full: 20 }), false);
     const [a, b] = [median(ours), median(plain)];
-    areMet &&= a < MOST_MS;
-    rows.push([
-      words,
-      a.toFixed(2),
-      percentile(ours, 0.99).toFixed(2),
-      b.toFixed(1),
-      `1/${(b / a).toFixed(0)}`,
-      `< ${MOST_MS}`,
-      verdict(a < MOST_MS),
-    ]);
+    judgeRatio(
+      `a frame that spans ${words}`,
+      [a, "ms"],
+      [b, "drawing every change"],
+      ["≤", MOST_RATIO],
+    );
+    rows.push([words, a.toFixed(2), percentile(ours, 0.99).toFixed(2), b.toFixed(1)]);
   }
   await page.close();
   await chromium.close();
-  const head = ["window", "ours ms", "p99 ms", "each change ms", "ratio", "target", ""];
+  const head = ["window", "ours ms", "p99 ms", "each change ms"];
   const title =
     `Timeline: composed and painted, 50 nodes, ${whole(records)} records over an hour, ` +
     `${whole(changes)} changes of standing; first read in ${readMs.toFixed(0)} ms`;
   console.log(table(title, head, rows));
-  return areMet;
 }

@@ -3,7 +3,8 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { openChromium } from "./chromium.ts";
 import { meterPicture } from "./meters.ts";
 import { startExporter } from "./processes.ts";
-import { median, percentile, table, verdict, whole } from "./table.ts";
+import { median, percentile, table, whole } from "./table.ts";
+import { judgeRatio } from "./targets.ts";
 import { type Sites, type Who, openViewer } from "./viewer.ts";
 import { sized } from "./form.ts";
 
@@ -42,33 +43,25 @@ async function delaysOf(
   return [...delays, ...Array.from({ length: sent.messages - delays.length }, () => Infinity)];
 }
 
-export async function benchToPicture(sites: Sites): Promise<boolean> {
+export async function benchToPicture(sites: Sites): Promise<void> {
   const rates = [TARGET_RATE, ...sized({ tiny: [], short: [], full: [5_000, 20_000] })];
   const rows: string[][] = [];
-  let areMet = true;
   for (const rate of rates) {
     const slowest = new Map<Who, number[]>(WHO.map((who) => [who, []]));
     const isTarget = rate === TARGET_RATE;
     for (let run = 0; run < (isTarget ? sized({ tiny: 1, short: 1, full: 3 }) : 1); run++) {
       for (const who of WHO) {
         if (who === "events" && rate > PEER_MOST) continue;
-        const delays = await delaysOf(sites, who, rate, sized({ tiny: 0.2, short: 3, full: 5 }));
+        const delays = await delaysOf(sites, who, rate, sized({ tiny: 0.2, short: 2, full: 5 }));
         slowest.get(who)?.push(percentile(delays, 0.99));
       }
     }
     const [ours = 0, bare = 0, peer = 0] = WHO.map((who) => median(slowest.get(who) ?? []));
-    if (isTarget) areMet = ours <= SHARE * bare;
+    if (isTarget)
+      judgeRatio("socket to frame, p99", [ours, "ms"], [bare, "an empty page"], ["≤", SHARE]);
     const ms = (value: number): string => (value === Infinity ? "> 500" : value.toFixed(1));
-    rows.push([
-      whole(rate),
-      ms(ours),
-      ms(bare),
-      rate > PEER_MOST ? "–" : ms(peer),
-      isTarget ? `≤ ${ms(SHARE * bare)}` : "",
-      isTarget ? verdict(areMet) : "",
-    ]);
+    rows.push([whole(rate), ms(ours), ms(bare), rate > PEER_MOST ? "–" : ms(peer)]);
   }
-  const head = ["messages/s", "ours", "empty page", "force-graph", "target", ""];
+  const head = ["messages/s", "ours", "empty page", "force-graph"];
   console.log(table("From socket to picture: p99 in milliseconds", head, rows));
-  return areMet;
 }

@@ -4,14 +4,14 @@ import { openChromium } from "./chromium.ts";
 import { meterFirstNode } from "./meters.ts";
 import { startExporter } from "./processes.ts";
 import { NODES } from "./stream.ts";
-import { median, table, verdict, whole } from "./table.ts";
+import { median } from "./table.ts";
+import { judgeAmount, judgeRatio } from "./targets.ts";
 import type { Sites } from "./viewer.ts";
 import { sized } from "./form.ts";
 
-const FIRST_NODE_MS = 500;
 /** The most that ours may take, as a share of an empty React page with the same socket. */
 const SHARE = 1.5;
-const RUNS = sized({ tiny: 1, full: 5 });
+const RUNS = sized({ tiny: 1, short: 3, full: 5 });
 
 /** Asks tools/size.mjs, which `npm run size` runs. */
 function firstPicture(): { readonly bytes: number; readonly limit: number } {
@@ -37,7 +37,7 @@ async function firstNodeMs(address: string): Promise<number> {
   return time;
 }
 
-export async function benchWeight(sites: Sites): Promise<boolean> {
+export async function benchWeight(sites: Sites): Promise<void> {
   const { bytes, limit } = firstPicture();
   const ours: number[] = [];
   const react: number[] = [];
@@ -45,20 +45,11 @@ export async function benchWeight(sites: Sites): Promise<boolean> {
     ours.push(await firstNodeMs(sites.app));
     react.push(await firstNodeMs(`${sites.pages}/react.html`));
   }
-  const [time, other] = [median(ours), median(react)];
-  const spread = `${Math.min(...ours).toFixed(0)}–${Math.max(...ours).toFixed(0)}`;
-  const most = Math.min(FIRST_NODE_MS, SHARE * other);
-  const rows = [
-    ["scripts and styles, gzipped, bytes", whole(bytes), "", whole(limit), verdict(bytes <= limit)],
-    [
-      `navigation to first node, ms (${spread})`,
-      time.toFixed(0),
-      other.toFixed(0),
-      most.toFixed(0),
-      verdict(time <= most),
-    ],
-  ];
-  const head = ["first picture", "ours", "empty React page", "at most", ""];
-  console.log(table("Weight", head, rows));
-  return bytes <= limit && time <= most;
+  judgeAmount("first picture, gzipped", [bytes, "bytes"], ["≤", limit]);
+  judgeRatio(
+    "navigation to first node",
+    [median(ours), "ms"],
+    [median(react), "an empty React page"],
+    ["≤", SHARE],
+  );
 }
