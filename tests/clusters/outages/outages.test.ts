@@ -1,8 +1,8 @@
 /**
  * Real clusters are put into outages; logs and bridges must say what is wrong, during and after.
- * `npm run history:check` runs all of them, `npm run clusters` a share. bench/README.md has the
- * method. `RAFTGLASS_OUTAGES` picks outages by a pattern, and with `RAFTGLASS_REJUDGE=1` the saved
- * runs are judged again, without servers.
+ * `npm run history:check` runs all of them, `npm run clusters` a share. The method is in
+ * tests/verification/README.md. `RAFTGLASS_OUTAGES` picks outages by a pattern, and with
+ * `RAFTGLASS_REJUDGE=1` the saved runs are judged again, without servers.
  */
 import { existsSync } from "node:fs";
 import { join } from "node:path";

@@ -12,7 +12,7 @@ import { type Stanza, parseStanzas } from "./stanzas.ts";
 const USAGE =
   "npm run raft:script -- FILE\n" +
   `Runs a script of these commands: ${COMMAND_NAMES.join(" ")}.\n` +
-  "tests/verification/README.md describes the format and what is printed.";
+  "tests/verification/etcd-oracle/README.md describes the format and what is printed.";
 
 /** Returns false when the script cannot be run, and prints the reason to standard error. */
 function run(file: string): boolean {
