@@ -12,7 +12,7 @@ import { createLayout } from "../src/core/picture/layout/index.ts";
 import { INITIAL_CAMERA, createSceneComposer } from "../src/core/picture/scene/index.ts";
 import { createEventLog } from "../src/core/stream/event-log/index.ts";
 import { EntryReader, blobBytes, recordingSource } from "../src/app/files/open/index.ts";
-import { type Session, Inbox, createAppStore } from "../src/app/store/index.ts";
+import { type Session, Inbox, createAppStore, Attachments } from "../src/app/store/index.ts";
 import { openPlayhead } from "../src/app/playback/index.ts";
 import { HOUR_MS, MESSAGES, OPEN_RATIO, measureParsing, recordingOf } from "./million.ts";
 import { median, percentile, whole } from "./table.ts";
@@ -40,8 +40,8 @@ function usedBytes(): number {
  */
 async function opened(file: Blob) {
   const eventLog = createEventLog(MESSAGES * 2);
-  const view = createAppStore();
-  const inbox = new Inbox({ eventLog, view, onArrival: () => undefined });
+  const store = createAppStore();
+  const inbox = new Inbox({ eventLog, store, onArrival: () => undefined });
   const clock = {
     now: () => performance.now(),
     timer: (ms: number, fire: () => void) => {
@@ -77,17 +77,18 @@ async function opened(file: Blob) {
     playheadTime: () => open.now(),
     liveTime: () => open.now(),
     showLive: () => undefined,
+    attachments: new Attachments(),
     setTap: () => undefined,
     retry: () => undefined,
   };
-  view.setState({ session });
-  return { view, clock, firstMs };
+  store.getState().showSession(session);
+  return { store, clock, firstMs };
 }
 
 /** Each to an instant of chance: what the store, the panels and the picture read of it. */
-function seeks({ view, clock }: Awaited<ReturnType<typeof opened>>, count: number): number[] {
-  const playhead = openPlayhead(view, clock);
-  const { session } = view.getState();
+function seeks({ store, clock }: Awaited<ReturnType<typeof opened>>, count: number): number[] {
+  const playhead = openPlayhead(store, clock);
+  const { session } = store.getState();
   if (playhead === undefined || session === undefined) throw new Error("Nothing is open.");
   const compose = createSceneComposer(session.eventLog);
   const layout = createLayout();
@@ -97,7 +98,7 @@ function seeks({ view, clock }: Awaited<ReturnType<typeof opened>>, count: numbe
     const at = instant(((n * 0.618_033_988_75) % 1) * HOUR_MS);
     const before = performance.now();
     playhead.seek(at);
-    const { cluster, greyed } = view.getState();
+    const { cluster, greyed } = store.getState();
     layout.sync(cluster);
     compose({
       cluster,

@@ -56,7 +56,7 @@ const app = createApp({
   lesson: address.lesson ?? address.lecture[0],
   exercise: address.exercise,
   setRunInAddress(text) {
-    const { lesson, exercise } = app.view.getState();
+    const { lesson, exercise } = app.store.getState();
     // The address of a lesson's step says which run it is.
     if (lesson === undefined) setHash({ run: text, exercise });
   },
@@ -76,7 +76,7 @@ publishProbe(app);
 
 const root = document.querySelector("#app") ?? document.body;
 /** A page that is embedded first learns what to leave out. */
-const hasFirstPicture = !address.isEmbedded && app.view.getState().session !== undefined;
+const hasFirstPicture = !address.isEmbedded && app.store.getState().session !== undefined;
 const mountStage = hasFirstPicture ? drawFirstPicture(root, app) : app.mountStage;
 const mayLoad = hasFirstPicture ? firstNodesDrawn(app) : Promise.resolve();
 async function draw(): Promise<void> {

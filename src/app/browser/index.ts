@@ -23,10 +23,5 @@ export {
 } from "./page-address.ts";
 export { keepHistory, showAddress } from "./screen-history.ts";
 export { addressOfFrame, localBeginningOf, placeInLink } from "./shared-address.ts";
-export {
-  type Preferences,
-  RECENT_LIMIT,
-  announcesAlarms,
-  createPreferences,
-} from "./preferences.ts";
+export { type Preferences, announcesAlarms, createPreferences } from "./preferences.ts";
 export { type Storages, readStored, readStoredJson, writeStored } from "./storage.ts";

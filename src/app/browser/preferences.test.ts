@@ -2,8 +2,8 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import type { NodePosition } from "../../core/base/index.ts";
 import { parseExporter } from "../sources/index.ts";
-import type { SourceName } from "../store/index.ts";
-import { RECENT_LIMIT, createPreferences } from "./index.ts";
+import { type SourceName, RECENT_LIMIT } from "../store/index.ts";
+import { createPreferences } from "./index.ts";
 
 const LIVE: SourceName = { type: "live", url: "ws://host:10100/" };
 const POSITIONS = new Map<string, NodePosition>([

@@ -1,29 +1,18 @@
 /** The theme, the last exporters and the nodes' positions, as the browser remembers them. */
 import type { NodePosition } from "../../core/base/index.ts";
 import { parseExporters, withoutToken } from "../sources/index.ts";
-import type { SourceName, Theme, TimeFormat } from "../store/index.ts";
-import { type Storages, readStoredJson, writeStored } from "./storage.ts";
+import { type SourceName, type PreferenceStorage, RECENT_LIMIT } from "../store/index.ts";
+import { type Storages, readStored, readStoredJson, writeStored } from "./storage.ts";
 
 type Positions = ReadonlyMap<string, NodePosition>;
-type PanelKind = "live" | "files";
 
-export interface Preferences {
-  loadTheme(): Theme;
-  saveTheme(theme: Theme): void;
-  loadTimeFormat(): TimeFormat;
-  saveTimeFormat(format: TimeFormat): void;
-  /** Undefined until the viewer has folded or unfolded it for this kind of source. */
-  loadPanelOpen(kind: PanelKind): boolean | undefined;
-  savePanelOpen(kind: PanelKind, isOpen: boolean): void;
-  loadRecent(): readonly string[];
-  saveRecent(recent: readonly string[]): void;
+export interface Preferences extends PreferenceStorage {
   loadPositions(name: SourceName): Positions;
   savePositions(name: SourceName, positions: Positions): void;
 }
 
-type PreferenceKey = "theme" | "clock" | "recent" | "places" | `panel.${PanelKind}`;
+type PreferenceKey = "theme" | "clock" | "recent" | "places" | `panel.${"live" | "files"}`;
 
-export const RECENT_LIMIT = 8;
 /** Clusters whose positions are stored, and nodes of each. */
 const CLUSTERS = 6;
 const NODES = 5_000;
@@ -50,6 +39,14 @@ export function createPreferences(storages?: Storages): Preferences {
       return typeof isOpen === "boolean" ? isOpen : undefined;
     },
     savePanelOpen: (kind, isOpen) => write(`panel.${kind}`, isOpen),
+    loadTimelineFolded() {
+      const stored = readStored("timeline", storages);
+      return stored === "folded" || stored === "unfolded" ? stored === "folded" : undefined;
+    },
+    saveTimelineFolded: (isFolded) =>
+      writeStored("timeline", isFolded ? "folded" : "unfolded", storages),
+    loadPlotsShown: () => readStored("plots", storages) === "shown",
+    savePlotsShown: (areShown) => writeStored("plots", areShown ? "shown" : "hidden", storages),
     loadRecent() {
       const urls = new Set<string>();
       for (const item of listOf(read("recent"))) {

@@ -14,8 +14,8 @@ const text = captureText.lastSession;
 const HOST_LENGTH = 80;
 
 export function useCapture(): Capture {
-  const { view } = usePage();
-  return useMemo(() => captureOf(view), [view]);
+  const { store } = usePage();
+  return useMemo(() => captureOf(store), [store]);
 }
 
 /** For the start page, with the choice whether sessions are saved. */

@@ -6,7 +6,6 @@ import type { LiveRecorder } from "./recorder.ts";
 import { captureText } from "./capture.text.ts";
 import { usePage, useSampled, useAppStore } from "../ui/page/index.ts";
 import { Button } from "../ui/controls/index.ts";
-import { showNotice } from "../ui/reading-line.ts";
 import { useCapture } from "./LastSession.tsx";
 
 const FILE_NAME_LENGTH = 80;
@@ -54,16 +53,18 @@ function StopText({ recorder }: { recorder: LiveRecorder }) {
 
 /** Says what has been saved; a failure shows as the page's error message. */
 function useResultNotice(): void {
-  const { view } = usePage();
+  const { store } = usePage();
   const capture = useCapture();
   useEffect(
     () =>
       capture.state.subscribe(({ lastRecording }, before) => {
         if (lastRecording === undefined || lastRecording === before.lastRecording) return;
         const { frames, bytes, name } = lastRecording;
-        showNotice(view, captureText.saved(frames, bytes, displayText(name, FILE_NAME_LENGTH)));
+        store
+          .getState()
+          .showNotice(captureText.saved(frames, bytes, displayText(name, FILE_NAME_LENGTH)));
       }),
-    [view, capture],
+    [store, capture],
   );
 }
 

@@ -5,7 +5,7 @@ import { instant } from "../../core/base/index.ts";
 import { Observer, ObserverJournal } from "../../core/stream/observer/index.ts";
 import { FakeEnvironment } from "../../../tests/support/app/fake-environment.ts";
 import { fakeSession } from "../../../tests/support/app/fake-session.ts";
-import { type Session, type SourceName, createAppStore } from "../store/index.ts";
+import { type Session, type SourceName, createAppStore, Attachments } from "../store/index.ts";
 import type { SourceStatus, Tap } from "../sources/index.ts";
 import { FakeOutput } from "../../../tests/support/app/fake-output.ts";
 import { FakeSessionStorage } from "../../../tests/support/app/fake-session-storage.ts";
@@ -26,12 +26,13 @@ function watched(
   shelf?: FakeSessionStorage,
 ) {
   const environment = new FakeEnvironment();
-  const view = createAppStore();
+  const store = createAppStore();
   const belief = new Observer<SourceStatus>();
   let tap: Tap | undefined;
   const session: Session = {
     ...fakeSession(() => instant(environment.now()), name),
     journal: new ObserverJournal(belief),
+    attachments: new Attachments(),
     setTap: (listener) => void (tap = listener),
   };
   const say = (wire: string): void => {
@@ -47,13 +48,13 @@ function watched(
     belief.setStatus(status);
     tap?.onStatus(status);
   };
-  view.setState({ session });
+  store.getState().showSession(session);
   const clock = {
     now: () => environment.now(),
     timer: (milliseconds: number, fire: () => void) => environment.timer(milliseconds, fire),
     wall: () => 1_764_060_000_000 + environment.now(),
   };
-  const capture = new Capture(view, clock, shelf);
+  const capture = new Capture(store, clock, shelf);
   const output = new FakeOutput();
   const record = (): Promise<void> => capture.record(() => Promise.resolve(output));
   const read = () => {
@@ -61,7 +62,7 @@ function watched(
     if (!recording.ok) throw new Error(recording.error);
     return recording.value;
   };
-  return { environment, view, capture, output, record, read, say, stand };
+  return { environment, store, capture, output, record, read, say, stand };
 }
 
 describe("a recording of a live stream", () => {
@@ -104,22 +105,22 @@ describe("a recording of a live stream", () => {
   });
 
   it("holds the markers that are set while it is written", async () => {
-    const { environment, view, capture, record, read, say } = watched();
-    view.setState({ markers: [{ at: instant(0), name: "before" }] });
+    const { environment, store, capture, record, read, say } = watched();
+    store.getState().setMarkers([{ at: instant(0), name: "before" }]);
     say(FIVE);
     await record();
     environment.pass(400);
-    view.setState(({ markers }) => ({ markers: [...markers, { at: instant(400), name: "here" }] }));
+    store.getState().addMarker({ at: instant(400), name: "here" });
     await capture.stop();
     expect(read().markers).toEqual([{ at: 400, text: "here" }]);
   });
 
   it.each(["the source is left", "the stream ends"])("is finished when %s", async (how) => {
-    const { view, output, capture, record, say, stand } = watched();
+    const { store, output, capture, record, say, stand } = watched();
     say(FIVE);
     await record();
     if (how === "the stream ends") stand("ended");
-    else view.setState({ session: undefined });
+    else store.getState().clearSession();
     await expect.poll(() => output.isClosed).toBe(true);
     expect(capture.state.getState()).toMatchObject({
       recorder: undefined,
@@ -152,7 +153,7 @@ describe("a session that can't be saved for the next visit", () => {
       asked += 1;
       return Promise.reject(new Error("QuotaExceededError"));
     };
-    const { environment, view, say } = watched(undefined, shelf);
+    const { environment, store, say } = watched(undefined, shelf);
     const round = (): void => {
       say(FIVE);
       environment.pass(2_000);
@@ -160,11 +161,11 @@ describe("a session that can't be saved for the next visit", () => {
     // Compression is the browser's own, and takes its time.
     await vi.waitFor(() => {
       round();
-      expect(view.getState().errorMessage).toMatch(/storage is full, or refuses: .*Record/);
+      expect(store.getState().errorMessage).toMatch(/storage is full, or refuses: .*Record/);
     }, 60_000);
-    view.setState({ errorMessage: undefined });
+    store.getState().dismissError();
     for (let n = 0; n < 12; n += 1) round();
-    expect([asked, view.getState().errorMessage]).toEqual([3, undefined]);
+    expect([asked, store.getState().errorMessage]).toEqual([3, undefined]);
     vi.unstubAllGlobals();
   });
 });

@@ -39,7 +39,7 @@ export class Capture {
     savesSessions: false,
   }));
   readonly #savedSessions: SavedSessions | undefined;
-  readonly #view: AppStore;
+  readonly #store: AppStore;
   readonly #clock: CaptureClock;
   #session: Session | undefined;
   #markers: readonly TimeMarker[] = [];
@@ -47,14 +47,14 @@ export class Capture {
   #hasWarned = false;
 
   /** `storage`: for sessions between visits; without it none is saved. */
-  constructor(view: AppStore, clock: CaptureClock, storage?: SessionStorage) {
-    this.#view = view;
+  constructor(store: AppStore, clock: CaptureClock, storage?: SessionStorage) {
+    this.#store = store;
     this.#clock = clock;
     this.#savedSessions = storage && new SavedSessions(storage, clock, () => this.#warnNotSaved());
     this.state.setState({ savesSessions: this.#savedSessions?.isOn ?? false });
     void this.#savedSessions?.last().then((lastSession) => this.state.setState({ lastSession }));
-    this.#listenTo(view.getState().session);
-    view.subscribe(({ session, markers }) => {
+    this.#listenTo(store.getState().session);
+    store.subscribe(({ session, markers }) => {
       if (session?.name !== this.#session?.name) this.#listenTo(session);
       if (markers !== this.#markers) this.#addMarkers(markers);
     });
@@ -87,7 +87,7 @@ export class Capture {
 
   /** A time range of the open source as a recording. `run`: that of a simulation. */
   excerpt(options: ExcerptOptions, run?: StoredRecording): Promise<Excerpt | undefined> {
-    return excerptOf(this.#view.getState(), this.#recent, options, run);
+    return excerptOf(this.#store.getState(), this.#recent, options, run);
   }
 
   /** The last session as a recording; it is no longer offered. */
@@ -113,7 +113,7 @@ export class Capture {
     void this.stop();
     // Recordings exist already, and simulations can be repeated.
     this.#session = session?.name.type === "live" ? session : undefined;
-    this.#markers = this.#view.getState().markers;
+    this.#markers = this.#store.getState().markers;
     this.#savedSessions?.begin(this.#session);
     this.#recent = new RecentFrames((this.#session?.fullEventLog.next ?? 0) > 0);
     this.#session?.setTap({
@@ -152,14 +152,14 @@ export class Capture {
 
   /** Once a visit: the next session would fail, too. */
   #warnNotSaved(): void {
-    if (!this.#hasWarned) this.#view.setState({ errorMessage: NOT_SAVED });
+    if (!this.#hasWarned) this.#store.getState().showError(NOT_SAVED);
     this.#hasWarned = true;
   }
 
   #ended(lastRecording: FinishedRecording): void {
     this.state.setState({ recorder: undefined, lastRecording });
     if (lastRecording.failure !== undefined)
-      this.#view.setState({ errorMessage: lastRecording.failure });
+      this.#store.getState().showError(lastRecording.failure);
   }
 }
 
@@ -174,15 +174,12 @@ function fileName({ name }: Session, wall: number): string {
   return `raftglass-${host}-${day}-${time.slice(0, 8).replaceAll(":", "")}.ndjson`;
 }
 
-const captures = new WeakMap<AppStore, Capture>();
-
 /** The capture of this page, which starts with the first call. */
-export function captureOf(view: AppStore): Capture {
-  let capture = captures.get(view);
-  if (capture === undefined) {
-    const clock = { ...browserEnvironment(), wall: () => Date.now() };
-    capture = new Capture(view, clock, createIndexedDbStorage());
-    captures.set(view, capture);
-  }
-  return capture;
+export function captureOf(store: AppStore): Capture {
+  return store.attachments.getOrCreate(startCapture, store);
+}
+
+function startCapture(store: AppStore): Capture {
+  const clock = { ...browserEnvironment(), wall: () => Date.now() };
+  return new Capture(store, clock, createIndexedDbStorage());
 }

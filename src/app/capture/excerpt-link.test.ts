@@ -23,7 +23,7 @@ function read(text: string | undefined) {
 
 function listening(app: ReturnType<typeof startApp>) {
   const { environment } = app;
-  return new Capture(app.app.view, {
+  return new Capture(app.app.store, {
     now: () => environment.now(),
     timer: (milliseconds, fire) => environment.timer(milliseconds, fire),
     wall: () => 1_000_000 + environment.now(),
@@ -41,7 +41,7 @@ describe("a time range of a live stream", () => {
     environment.pass(9_500);
     environment.socket.send(EVENT);
     environment.pass(500);
-    const to = page.view().session?.liveTime() ?? instant(0);
+    const to = page.state().session?.liveTime() ?? instant(0);
     const timeRange = await capture.excerpt({ from: instant(to - 10_000), to });
     const { header, frames } = read(timeRange?.text);
     expect(header.title).toBe("10.0 s of 127.0.0.1:10100");
@@ -60,7 +60,7 @@ describe("a time range of a live stream", () => {
       environment.socket.send(EVENT);
       environment.pass(100);
     }
-    const { session } = page.view();
+    const { session } = page.state();
     const now = session?.playheadTime() ?? 0;
     const [from, to] = [instant(now - 1_000), instant(now - 500)];
     const timeRange = await capture.excerpt({ from, to, title: "node-4 went down", loops: true });
@@ -77,7 +77,7 @@ describe("a time range of a live stream", () => {
     const capture = listening(page);
     page.environment.socket.send(LEADS);
     page.environment.pass(500);
-    const to = page.view().session?.liveTime() ?? instant(0);
+    const to = page.state().session?.liveTime() ?? instant(0);
     const timeRange = await capture.excerpt({ from: instant(0), to });
     expect((timeRange?.to ?? 0) - (timeRange?.from ?? 0)).toBe(500);
     // The frame at the very beginning is in what is believed there.

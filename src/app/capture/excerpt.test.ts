@@ -14,12 +14,12 @@ import { RecentFrames, liveKeyframe } from "./recorded-line.ts";
 const UP = "leader follower follower";
 
 it("an excerpt and a capture keep problems that were reported outside of them", async () => {
-  const { view, live, advance } = fakePage();
+  const { store, live, advance } = fakePage();
   const [quota, behind] = [problem("quota", "", 500), problem("behind", "c", 2_500, 4_500)];
   advance(1_000, stateWith(1_000, UP, problem("crash", "b", 0, 900), quota));
   advance(5_000, stateWith(5_000, UP, behind));
   const timeRange = { from: instant(2_000), to: instant(3_000) };
-  const excerpt = await excerptOf(view.getState(), new RecentFrames(false), timeRange);
+  const excerpt = await excerptOf(store.getState(), new RecentFrames(false), timeRange);
   const read = parseRecording(excerpt?.text ?? "");
   expect(read.ok && carriedBy(read.value.frames[0]?.wire)).toEqual({
     ts: NOON + 2_000,

@@ -15,7 +15,6 @@ import {
   type StoredEntry,
   type StoredRecording,
   deflateText,
-  storedRecordingOf,
   toBase64Url,
 } from "../files/open/index.ts";
 import { type SourceStatus, hostOf } from "../sources/index.ts";
@@ -42,12 +41,12 @@ export interface Excerpt {
 
 /** `run`: the recording of a simulation, which is not stored anywhere. */
 export async function excerptOf(
-  view: AppState,
+  state: AppState,
   recent: RecentFrames,
   options: ExcerptOptions,
   run?: StoredRecording,
 ): Promise<Excerpt | undefined> {
-  const { session } = view;
+  const { session } = state;
   if (session === undefined) return undefined;
   const { name } = session;
   const liveTime = session.liveTime();
@@ -59,10 +58,10 @@ export async function excerptOf(
   const pastObserver = new PastObserver<SourceStatus>(session.journal);
   const from = instant(Math.min(to, Math.max(wanted, oldest, pastObserver.from)));
   const past = pastObserver.at(from);
-  const stored = run ?? storedRecordingOf(name);
+  const stored = run ?? session.recording;
   const all = recentLines ?? (await stored?.between(from, to))?.map(recordedLineOf) ?? [];
   // The page's own markers, which include those of a recording.
-  const markers = view.markers.map(({ at, name: text }): RecordedLine => ({
+  const markers = state.markers.map(({ at, name: text }): RecordedLine => ({
     at,
     kind: LINE.marker,
     text,

@@ -13,10 +13,10 @@ function leaderOf({ cluster }: AppState) {
 
 /** Opens the playground as a copy, with the leader crashed: nothing is sent to the exporter. */
 export function CrashLeader() {
-  const { view, actions } = usePage();
+  const { store, actions } = usePage();
   if (!useAppStore((state) => isDemo(state) && !state.stageOnly)) return null;
   const crash = (): void => {
-    const leader = Number(/\d+$/.exec(leaderOf(view.getState())?.commonName ?? "")?.[0] ?? 1);
+    const leader = Number(/\d+$/.exec(leaderOf(store.getState())?.commonName ?? "")?.[0] ?? 1);
     void actions.openPlayground({ leader, crashLeader: true });
   };
   return (

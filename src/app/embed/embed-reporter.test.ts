@@ -11,7 +11,7 @@ const ALIVE = encode(keepAlive("a"));
 test("the level is unknown while the exporter is silent or lost, and that is sent once", () => {
   const page = fakePage();
   const sent: string[] = [];
-  const reporter = new EmbedReporter(page.view, (update) => {
+  const reporter = new EmbedReporter(page.store, (update) => {
     if (update.type === "state") sent.push(`${update.level}: ${update.sentence}`);
   });
   const steps = [
@@ -37,7 +37,7 @@ test("the level is unknown while the exporter is silent or lost, and that is sen
 test("a node has a remark where its role is not the whole truth", () => {
   const page = fakePage();
   const sent: unknown[] = [];
-  const reporter = new EmbedReporter(page.view, (update) => {
+  const reporter = new EmbedReporter(page.store, (update) => {
     if (update.type === "state") sent.push(update.nodes.map(({ remark }) => remark));
   });
   const nodes = ["leader", "follower|isolated", "inactive"].map((state) => ({

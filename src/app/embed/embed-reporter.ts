@@ -63,7 +63,7 @@ const TEXT = 200;
 const SENTENCE = 600;
 
 export class EmbedReporter {
-  readonly #view: AppStore;
+  readonly #store: AppStore;
   readonly #send: (update: EmbedUpdate) => void;
   #last: Pick<AppState, "session" | "cluster"> | undefined;
   #time: Extract<EmbedUpdate, { type: "time" }> | undefined;
@@ -72,23 +72,23 @@ export class EmbedReporter {
   /** Level, confirmation and problems as last reported: time alone changes them. */
   #health = "";
 
-  constructor(view: AppStore, send: (update: EmbedUpdate) => void) {
-    this.#view = view;
+  constructor(store: AppStore, send: (update: EmbedUpdate) => void) {
+    this.#store = store;
     this.#send = send;
   }
 
   reportChanges(): void {
-    const view = this.#view.getState();
-    const { session } = view;
+    const state = this.#store.getState();
+    const { session } = state;
     if (session === undefined) {
       this.#last = this.#time = undefined;
       return;
     }
     const at = session.playheadTime();
     this.#sendChanges(session.eventLog);
-    this.#sendState(view, at);
-    this.#sendTime(view, at);
-    this.#last = view;
+    this.#sendState(state, at);
+    this.#sendTime(state, at);
+    this.#last = state;
   }
 
   #sendChanges(eventLog: EventLog): void {
@@ -113,12 +113,12 @@ export class EmbedReporter {
     for (const change of updates.toReversed()) this.#send(change);
   }
 
-  #sendState(view: AppState, at: Instant): void {
-    const { session, cluster } = view;
+  #sendState(state: AppState, at: Instant): void {
+    const { session, cluster } = state;
     const last = this.#last;
     if (session === undefined) return;
-    const health = viewHealth(view, at);
-    const problems = problemsOf(health.age === "" ? lastingProblems(view, at) : []);
+    const health = viewHealth(state, at);
+    const problems = problemsOf(health.age === "" ? lastingProblems(state, at) : []);
     const key = JSON.stringify([health.level, health.age === "", problems]);
     const isSame = last?.cluster === cluster && last.session?.name === session.name;
     if (isSame && key === this.#health) return;

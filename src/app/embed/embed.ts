@@ -12,7 +12,7 @@ import {
 } from "./trusted-origins.ts";
 
 export interface EmbedDeps {
-  readonly view: AppStore;
+  readonly store: AppStore;
   readonly actions: Actions;
   /** `raftglass-embed-from`, as the server wrote it. */
   readonly allowedOrigins: string | undefined;
@@ -20,24 +20,24 @@ export interface EmbedDeps {
 
 const LOOK_MS = 200;
 
-export function embed({ view, actions, allowedOrigins }: EmbedDeps, page: Window = window): void {
+export function embed({ store, actions, allowedOrigins }: EmbedDeps, page: Window = window): void {
   const { theme, hasTime } = readAddress(page.location.href);
   const root = page.document.documentElement;
   root.classList.add("embedded");
   if (hasTime) root.classList.add("embedded-time");
   // Only for this frame: the viewer's stored theme stays.
-  if (theme === "dark" || theme === "light") view.setState({ theme });
-  view.setState({ stageOnly: true });
-  view.subscribe(({ stageOnly }) => stageOnly || view.setState({ stageOnly: true }));
+  if (theme === "dark" || theme === "light") store.getState().inheritTheme(theme);
+  store.getState().setStageOnly(true);
+  store.subscribe(({ stageOnly }) => stageOnly || store.getState().setStageOnly(true));
   if (page.parent === page) return;
 
   const isOwn = isFramedBySameOrigin(page);
-  if (isOwn && view.getState().urlToConfirm !== undefined) actions.confirmUrl(true);
-  listen({ view, actions, allowedOrigins }, page, isOwn);
+  if (isOwn && store.getState().urlToConfirm !== undefined) actions.confirmUrl(true);
+  listen({ store, actions, allowedOrigins }, page, isOwn);
 }
 
 function listen(
-  { view, actions, allowedOrigins }: EmbedDeps,
+  { store, actions, allowedOrigins }: EmbedDeps,
   page: Window,
   isSameOrigin: boolean,
 ): void {
@@ -53,8 +53,8 @@ function listen(
   const send = (message: object): void => {
     if (origin !== undefined) parent.postMessage({ raftglass: PROTOCOL, ...message }, origin);
   };
-  const reporter = new EmbedReporter(view, (update) => {
-    const isLive = view.getState().session?.name.type === "live";
+  const reporter = new EmbedReporter(store, (update) => {
+    const isLive = store.getState().session?.name.type === "live";
     if (isLive && (origin === undefined || !mayGetLiveData(embeddingPage(origin)))) return;
     send(update);
   });
@@ -71,7 +71,7 @@ function listen(
     const isFirst = origin === undefined;
     origin = from;
     const result = request.ok
-      ? performRequest(request.value, { view, actions, isSameOrigin })
+      ? performRequest(request.value, { store, actions, isSameOrigin })
       : Promise.resolve<string>(request.error);
     void respond(id, about, result);
     // Before that there was nobody to report to.

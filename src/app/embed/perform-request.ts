@@ -5,7 +5,7 @@ import type { Actions, LessonPlace, AppStore } from "../store/index.ts";
 import type { EmbedRequest, LoadTarget } from "./embed-request.ts";
 
 export interface RequestDeps {
-  readonly view: AppStore;
+  readonly store: AppStore;
   readonly actions: Actions;
   /** A page of our own origin may connect without asking the viewer. */
   readonly isSameOrigin: boolean;
@@ -17,8 +17,8 @@ export async function performRequest(
 ): Promise<string | undefined> {
   if (request.type === "ping") return undefined;
   if (request.type === "load") return open(request.load, deps);
-  const { view, actions } = deps;
-  const { session } = view.getState();
+  const { store, actions } = deps;
+  const { session } = store.getState();
   if (session === undefined) return "Nothing is open yet: send a load first.";
   if (request.type === "seek") {
     await actions.seek(instant(request.at));
@@ -38,15 +38,15 @@ export async function performRequest(
 
 async function open(
   load: LoadTarget,
-  { view, actions, isSameOrigin }: RequestDeps,
+  { store, actions, isSameOrigin }: RequestDeps,
 ): Promise<string | undefined> {
-  actions.dismissComplaint();
+  actions.dismissError();
   if (load.type === "exporter") {
     const parsed = parseExporters(load.value);
     if (!parsed.ok) return parsed.error;
     if (isSameOrigin) return actions.connect(load.value);
     // The viewer is asked, in the frame: docs/reference/security.md says why.
-    view.setState({ urlToConfirm: parsed.value });
+    store.getState().askToConfirm(parsed.value);
     return undefined;
   }
   if (load.type === "recording") await actions.openRecording(load.title, load.value);
@@ -54,7 +54,7 @@ async function open(
   else if (load.type === "run") await actions.openRun(load.value);
   else if (load.type === "lesson") {
     const [id = "", step = ""] = load.value.split("/");
-    return openLesson({ id, step, isSteered: true }, view, actions);
+    return openLesson({ id, step, isSteered: true }, store, actions);
   } else {
     const { voters, seed } = load.value;
     await actions.openSimulation({
@@ -62,7 +62,7 @@ async function open(
       ...(seed !== undefined && { seed }),
     });
   }
-  return view.getState().errorMessage;
+  return store.getState().errorMessage;
 }
 
 /** On a slow network, loading and preparing a lesson takes seconds. */
@@ -71,7 +71,7 @@ const LESSON_MS = 30_000;
 /** Resolves once the page has opened the step, or has found that it does not exist. */
 function openLesson(
   place: LessonPlace,
-  view: AppStore,
+  store: AppStore,
   actions: Actions,
 ): Promise<string | undefined> {
   return new Promise((resolve) => {
@@ -80,7 +80,7 @@ function openLesson(
       clearTimeout(timer);
       resolve(sentence);
     };
-    const stop = view.subscribe(({ lesson, openedStep, errorMessage }) => {
+    const stop = store.subscribe(({ lesson, openedStep, errorMessage }) => {
       if (openedStep === place) end(undefined);
       else if (lesson !== place) end(errorMessage ?? "Something else was opened meanwhile.");
     });

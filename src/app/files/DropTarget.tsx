@@ -7,15 +7,15 @@ import { type PageContextValue, usePage } from "../ui/page/index.ts";
 
 /** In a comparison it becomes the second recording, if that is still missing. */
 function open(
-  { view, actions }: PageContextValue,
+  { store, actions }: PageContextValue,
   title: string,
   data: string | readonly OpenedFile[],
 ): void {
-  const [, second] = view.getState().sideBySide?.panes ?? [];
+  const [, second] = store.getState().sideBySide?.panes ?? [];
   if (second === undefined) void actions.openRecording(title, data);
-  else if (second.view.getState().session === undefined) {
+  else if (second.store.getState().session === undefined) {
     void second.actions.openRecording(title, data);
-  } else second.view.setState({ errorMessage: openFileText.noThird });
+  } else second.store.getState().showError(openFileText.noThird);
 }
 
 export function DropTarget() {
@@ -37,7 +37,7 @@ export function DropTarget() {
     const openFiles = (files: readonly OpenedFile[]): void => {
       const [first] = files;
       if (first !== undefined) open(page, openFileText.titleOf(first.name, files.length), files);
-      else page.view.setState({ errorMessage: openFileText.emptyFolder });
+      else page.store.getState().showError(openFileText.emptyFolder);
     };
     const drop = (event: DragEvent): void => {
       allowDrop(event);
@@ -46,7 +46,7 @@ export function DropTarget() {
       const { dataTransfer } = event;
       if (dataTransfer?.types.includes("Files") !== true) return;
       droppedFiles(dataTransfer).then(openFiles, () =>
-        page.view.setState({ errorMessage: openFileText.unreadableFolder }),
+        page.store.getState().showError(openFileText.unreadableFolder),
       );
     };
     const paste = ({ target, clipboardData }: ClipboardEvent): void => {

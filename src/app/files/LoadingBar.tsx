@@ -9,7 +9,7 @@ const TITLE_LENGTH = 80;
 
 /** Until the first messages of the recording are shown. */
 export function OpeningNotice() {
-  const loading = useAppStore((view) => view.loading);
+  const loading = useAppStore((state) => state.loading);
   if (loading === undefined || loading.hasFirstPart) return null;
   return <Opening className="error-message loading-bar" loading={loading} />;
 }

@@ -5,7 +5,6 @@ import { fullName, nodeStatusText } from "../../core/picture/scene/index.ts";
 import { nameOf } from "../../core/stream/cluster/index.ts";
 import type { MountedStage, AppState, StageControls } from "../store/index.ts";
 import { pictureText } from "./picture.text.ts";
-import { setPointed } from "../ui/reading-line.ts";
 import { usePage, useAppStore, useConnection } from "../ui/page/index.ts";
 import { useFailure } from "../ui/use-status-line.ts";
 import { Canvas, MarkedText } from "../ui/controls/index.ts";
@@ -21,7 +20,7 @@ export function StageView<Mounted extends MountedStage>(props: {
   children?: ReactNode;
 }) {
   const { mountStage, onStage, stage } = props;
-  const stageOnly = useAppStore((view) => view.stageOnly);
+  const stageOnly = useAppStore((state) => state.stageOnly);
   return (
     <div className="stage">
       <Canvas
@@ -48,9 +47,9 @@ export function StageView<Mounted extends MountedStage>(props: {
  * selection: changes of the cluster are announced elsewhere.
  */
 function SelectionAnnouncement() {
-  const { view } = usePage();
+  const { store } = usePage();
   const uuid = useAppStore(({ selected }) => selected);
-  const text = useMemo(() => selectionText(view.getState(), uuid), [view, uuid]);
+  const text = useMemo(() => selectionText(store.getState(), uuid), [store, uuid]);
   return (
     <p className="hidden" role="status" aria-label={pictureText.selection}>
       {text}
@@ -60,7 +59,7 @@ function SelectionAnnouncement() {
 
 /** Names the node under the pointer in full, in the line above the timeline. */
 function PointedNode({ stage }: { stage: StageControls }) {
-  const { view } = usePage();
+  const { store } = usePage();
   const uuid = useSyncExternalStore(
     (listener) => stage.subscribe(listener),
     () => stage.hovered,
@@ -72,9 +71,9 @@ function PointedNode({ stage }: { stage: StageControls }) {
     return [fullName(node), status, displayText(node.addr)].filter(Boolean).join(" · ");
   });
   useEffect(() => {
-    setPointed(view, "graph", text);
-    return () => setPointed(view, "graph", undefined);
-  }, [view, text]);
+    store.getState().setHint("graph", text);
+    return () => store.getState().setHint("graph", undefined);
+  }, [store, text]);
   return null;
 }
 
@@ -86,8 +85,8 @@ function selectionText({ cluster, isLastKnown }: AppState, uuid: string | undefi
 
 /** A note in place of the picture while there is no node to draw. */
 function EmptyNote({ connectionAdvice }: { connectionAdvice: ReactNode }) {
-  const isEmpty = useAppStore((view) => view.cluster.nodes.size === 0);
-  const isDescribed = useAppStore((view) => view.cluster.isDescribed);
+  const isEmpty = useAppStore((appState) => appState.cluster.nodes.size === 0);
+  const isDescribed = useAppStore((appState) => appState.cluster.isDescribed);
   const { state, sentence, advice } = useConnection();
   const isRetrying = useFailure() !== undefined;
   if (!isEmpty) return null;

@@ -11,7 +11,7 @@ const SLIP = 10;
 
 /** Selects the node, and calls `open` with its place in the window. Returns a function to stop. */
 export function listenToNodeMenu(
-  view: AppStore,
+  store: AppStore,
   stage: StageControls,
   open: (at: Point) => void,
 ): () => void {
@@ -28,12 +28,12 @@ export function listenToNodeMenu(
   const openFor = (selected: string | undefined): void => {
     const at = selected === undefined ? undefined : placeOf(selected);
     if (at === undefined) return;
-    view.setState({ selected });
+    store.getState().select(selected);
     open(at);
   };
   const openNear = (press: Point): void => {
     const away = (uuid: string): number => distance(press, placeOf(uuid) ?? { x: Infinity, y: 0 });
-    const near = [...view.getState().cluster.nodes.keys()].filter((uuid) => away(uuid) <= REACH);
+    const near = [...store.getState().cluster.nodes.keys()].filter((uuid) => away(uuid) <= REACH);
     openFor(near.toSorted((a, b) => away(a) - away(b))[0]);
   };
   on("contextmenu", (event) => {
@@ -44,7 +44,7 @@ export function listenToNodeMenu(
   on("keydown", (event) => {
     if (actionOf(SIMULATION_KEYS, event) !== "openNodeMenu") return;
     event.preventDefault();
-    openFor(view.getState().selected);
+    openFor(store.getState().selected);
   });
   // Safari on a phone fires no `contextmenu`.
   let held: { readonly at: Point; readonly timer: number } | undefined;

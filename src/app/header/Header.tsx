@@ -23,9 +23,9 @@ export function Header(props: {
   onHelp: () => void;
 }) {
   const actions = useActions();
-  const stageOnly = useAppStore((view) => view.stageOnly);
-  const isSharing = useAppStore((view) => view.isSharing);
-  const isPrinted = useAppStore((view) => view.session?.name.isPrinted);
+  const stageOnly = useAppStore((state) => state.stageOnly);
+  const isSharing = useAppStore((state) => state.isSharing);
+  const isPrinted = useAppStore((state) => state.session?.name.isPrinted);
   const isSimulated = useAppStore(isDemo);
   const [dialog, setDialog] = useState<"alarms" | undefined>(undefined);
   const close = (): void => setDialog(undefined);
@@ -80,7 +80,7 @@ export function Header(props: {
 function SourceName() {
   const title = useAppStore(sourceTitle);
   const kind = useAppStore(originKind);
-  const isAddress = useAppStore((view) => view.session?.name.type === "live");
+  const isAddress = useAppStore((state) => state.session?.name.type === "live");
   return (
     <>
       <bdi className={isAddress ? "mono ellipsis" : "header-title"}>{title}</bdi>{" "}

@@ -13,7 +13,7 @@ import { Pill } from "./Status.tsx";
 const text = headerText.source;
 
 export function HostField({ line, onSource }: { line: StatusLine; onSource: () => void }) {
-  const { view, actions } = usePage();
+  const { store, actions } = usePage();
   const title = useAppStore(sourceTitle);
   const kind = useAppStore(originKind);
   const hosts = useSampled(listHosts, Object.is, undefined, ({ status }) => status);
@@ -25,9 +25,9 @@ export function HostField({ line, onSource }: { line: StatusLine; onSource: () =
       {isLive && kind !== "" && <bdi className="host-kind muted small ellipsis">{kind}</bdi>}
       <MenuButton
         name={text.menu(`${title} ${kind}`.trim())}
-        title={originTitle(view.getState())}
+        title={originTitle(store.getState())}
         className="icon-button"
-        groups={() => sourceGroups(view.getState(), actions, onSource)}
+        groups={() => sourceGroups(store.getState(), actions, onSource)}
       >
         <Icon name="down" />
       </MenuButton>
@@ -37,14 +37,15 @@ export function HostField({ line, onSource }: { line: StatusLine; onSource: () =
 
 /** `shown`: the hosts, or the title of a source that has none. */
 function HostInput({ shown, isLive }: { shown: string; isLive: boolean }) {
-  const { view, actions } = usePage();
+  const { store, actions } = usePage();
   const [draft, setDraft] = useState<{ readonly typed: string; readonly error?: string }>();
   const errorId = useId();
   const { typed = shown, error } = draft ?? {};
   const connect = (): void => {
     // Opening the same hosts again would discard their history.
-    if (typed === shown) return isLive && view.getState().isLastKnown ? actions.retry() : undefined;
-    const refusal = actions.connect(restoreTokens(view.getState(), typed));
+    if (typed === shown)
+      return isLive && store.getState().isLastKnown ? actions.retry() : undefined;
+    const refusal = actions.connect(restoreTokens(store.getState(), typed));
     setDraft(refusal === undefined ? undefined : { typed, error: refusal });
   };
   return (

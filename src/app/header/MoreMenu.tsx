@@ -20,10 +20,10 @@ interface MoreMenuProps {
 }
 
 export function MoreMenu(props: MoreMenuProps) {
-  const { view, actions } = usePage();
+  const { store, actions } = usePage();
   const place = useRef<HTMLSpanElement>(null);
   const groups = (): readonly MenuGroup[] => {
-    const state = view.getState();
+    const state = store.getState();
     const hidden = hiddenButtons(place.current?.closest("header"));
     return [...groupOf(hidden), ...zoomGroups(props.stage), ...pageGroups(state, actions, props)];
   };
@@ -65,8 +65,8 @@ function zoomGroups(stage: StageControls | undefined): readonly MenuGroup[] {
   return [{ items }];
 }
 
-function pageGroups(view: AppState, actions: Actions, props: MoreMenuProps): readonly MenuGroup[] {
-  const { theme, panelOpen, session } = view;
+function pageGroups(state: AppState, actions: Actions, props: MoreMenuProps): readonly MenuGroup[] {
+  const { theme, panelOpen, session } = state;
   return [
     {
       items: [

@@ -9,7 +9,7 @@ import { SourceForm } from "../start/index.ts";
 const { change } = startText;
 
 export function SourceDialog({ onClose }: { onClose: () => void }) {
-  const { view, actions } = usePage();
+  const { store, actions } = usePage();
   const isRecording = useAppStore(({ session }) => session?.name.type === "recording");
   const canSimulate = useAppStore(
     ({ session, cluster }) => session?.name.type !== "simulation" && cluster.nodes.size > 0,
@@ -26,7 +26,7 @@ export function SourceDialog({ onClose }: { onClose: () => void }) {
         <ChoiceButton
           icon="panel"
           choice={change.compare}
-          onClick={closeAnd(() => view.setState({ sideBySide: {} }))}
+          onClick={closeAnd(() => store.getState().openSideBySide())}
         />
       )}
       <div className="dialog-foot">

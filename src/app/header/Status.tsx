@@ -50,10 +50,12 @@ export function Status({ line, isAlone }: { line: StatusLine; isAlone: boolean }
 }
 
 /** In slow motion the picture shows another moment than the header. */
-function nameMoment(view: AppState, now: Instant): string {
-  if (view.slowMotion === undefined) return "";
-  const isPresent = view.time === undefined && view.session?.name.type !== "recording";
-  return isPresent ? statusLineText.health.now : statusLineText.health.at(instantFormat(view)(now));
+function nameMoment(state: AppState, now: Instant): string {
+  if (state.slowMotion === undefined) return "";
+  const isPresent = state.time === undefined && state.session?.name.type !== "recording";
+  return isPresent
+    ? statusLineText.health.now
+    : statusLineText.health.at(instantFormat(state)(now));
 }
 
 const DOT = " · ";
@@ -70,8 +72,8 @@ function Facts({ line: { age, facts, risk } }: { line: StatusLine }) {
 
 /** What the pill says in the fewest words, screen readers hear exactly: “recording paused”. */
 export function Pill({ line: { pill, tone } }: { line: StatusLine }) {
-  const isRecording = useAppStore((view) => view.session?.name.type === "recording");
-  const badge = useSampled((view, now) => badgeOf(connectionOf(view, now), isRecording));
+  const isRecording = useAppStore((state) => state.session?.name.type === "recording");
+  const badge = useSampled((state, now) => badgeOf(connectionOf(state, now), isRecording));
   const title = useAppStore(sourceTitle);
   return (
     <div className={`pill pill-${tone}`} role="group" aria-label={headerText.source.name}>

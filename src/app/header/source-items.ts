@@ -18,20 +18,20 @@ export function originKind({ session, cluster }: AppState): string {
   return kind === undefined ? "" : displayText(kind, ORIGIN_LENGTH);
 }
 
-export function originTitle(view: AppState): string {
-  const { name, version } = view.cluster.origin ?? {};
-  return [sourceTitle(view), originKind(view), name, version]
+export function originTitle(state: AppState): string {
+  const { name, version } = state.cluster.origin ?? {};
+  return [sourceTitle(state), originKind(state), name, version]
     .filter((part) => part !== undefined && part !== "")
     .map((part) => displayText(part ?? "", TITLE_LENGTH))
     .join(" · ");
 }
 
 export function sourceGroups(
-  view: AppState,
+  state: AppState,
   actions: Actions,
   onSource: () => void,
 ): readonly MenuGroup[] {
-  const { recent, session } = view;
+  const { recent, session } = state;
   const open =
     session?.name.type === "live" ? hostOf(session.name.firstUrl ?? session.name.url) : undefined;
   const hostsIn = (list: string): string[] => splitAddresses(list).map(hostOf);
@@ -43,7 +43,7 @@ export function sourceGroups(
   }));
   return [
     {
-      title: originTitle(view),
+      title: originTitle(state),
       items: [
         { id: "change", label: text.change, onChoose: onSource },
         { id: "disconnect", label: text.disconnect, onChoose: () => actions.closeSource() },

@@ -3,7 +3,6 @@ import type { ReactNode } from "react";
 import { pageText } from "../ui/page.text.ts";
 import { Button } from "../ui/controls/index.ts";
 import type { Instant } from "../../core/base/index.ts";
-import { openedLogsOf } from "../store/opened-logs.ts";
 import { useActions, useAppStore } from "../ui/page/index.ts";
 
 export interface LogTimeProps extends LoggedFact {
@@ -33,7 +32,7 @@ interface LoggedFact {
 /** Opens the log line behind a fact. Undefined if the source was not made of logs. */
 export function useLogLine(): ((fact: LoggedFact) => void) | undefined {
   const actions = useActions();
-  const logs = useAppStore((view) => openedLogsOf(view.session?.name));
+  const logs = useAppStore((state) => state.session?.logs);
   if (logs === undefined) return undefined;
   const show = async (fact: LoggedFact): Promise<void> => {
     const { showLineOf } = await import("./panel/index.ts");

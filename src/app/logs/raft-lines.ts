@@ -1,5 +1,5 @@
 /** Log lines with their corrected times: those about Raft in one list, and any other. */
-import { type Instant, firstIndexWhere } from "../../core/base/index.ts";
+import { type Instant, firstIndexWhere, memoizeWeak } from "../../core/base/index.ts";
 import {
   type LinePlace,
   type LogHistory,
@@ -16,11 +16,7 @@ export interface TimedLine extends LinePlace {
   readonly member: string;
 }
 
-const lists = new WeakMap<LogHistory, readonly TimedLine[]>();
-
-export function raftLinesOf(history: LogHistory): readonly TimedLine[] {
-  const known = lists.get(history);
-  if (known !== undefined) return known;
+export const raftLinesOf = memoizeWeak((history: LogHistory): readonly TimedLine[] => {
   // A line may say several things.
   const lines = new Map<string, TimedLine>();
   for (const { file, line, at, owner } of history.facts) {
@@ -32,10 +28,8 @@ export function raftLinesOf(history: LogHistory): readonly TimedLine[] {
     const key = `${line} ${file}`;
     if (!lines.has(key)) lines.set(key, { file, line, at: instantIn(history, at), member });
   }
-  const list = [...lines.values()].toSorted((a, b) => a.at - b.at);
-  lists.set(history, list);
-  return list;
-}
+  return [...lines.values()].toSorted((a, b) => a.at - b.at);
+});
 
 /** Finds the writer and time of any log line from the lines about Raft around it. */
 export class LineTimes {

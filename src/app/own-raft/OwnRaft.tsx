@@ -1,6 +1,5 @@
 /** The picture of a test of somebody's own Raft: a sentence, ring and logs, findings, steps. */
 import { useEffect, useLayoutEffect, useRef, useState } from "react";
-import { useStore } from "zustand";
 import { type Instant, START } from "../../core/base/index.ts";
 import {
   type CheckedRuns,
@@ -11,32 +10,31 @@ import {
 import { Button, Icon } from "../ui/controls/index.ts";
 import { addStyles } from "../ui/lazy-styles.ts";
 import { useActions, useAppStore } from "../ui/page/index.ts";
-import type { SourceName } from "../store/index.ts";
 import { playgroundText } from "../teach/playground/playground.text.ts";
 import { OwnRaftBar } from "./OwnRaftBar.tsx";
 import { RunScene } from "./RunScene.tsx";
 import { EarlierNews, RunSentence } from "./RunSentence.tsx";
 import { RunStrip } from "./RunStrip.tsx";
 import { type CheckedRules, RunVerdict } from "./RunVerdict.tsx";
-import { runsOf } from "../files/open/own-raft-runs.ts";
 import { ownRaftText as text } from "./own-raft.text.ts";
 import { useRunControls } from "./use-run-controls.ts";
 import css from "./own-raft.css?inline";
 
 addStyles(css);
 
-export function OwnRaft({ name }: { name: SourceName }) {
+export function OwnRaft() {
   const actions = useActions();
-  const store = runsOf(name);
-  const { checked, isOpened } = useStore(store);
-  const isStageOnly = useAppStore((view) => view.stageOnly);
+  const name = useAppStore((state) => state.session?.name);
+  const checked = useAppStore((state) => state.checkedRuns);
+  const isOpened = useAppStore((state) => state.hasShownFirstFinding);
+  const isStageOnly = useAppStore((state) => state.stageOnly);
   useLayoutEffect(() => {
     if (isOpened) return;
     const first = firstToShow(checked?.runs ?? []);
     void actions
       .seek(first === undefined ? START : openingOf(first))
-      .then(() => first && store.setState({ isOpened: true }));
-  }, [actions, store, checked, isOpened]);
+      .then(() => first && actions.markFirstFindingShown());
+  }, [actions, name, checked, isOpened]);
   return (
     <div className={`playground with-side own-raft${isStageOnly ? " stage-only" : ""}`}>
       {checked !== undefined && isOpened ? (

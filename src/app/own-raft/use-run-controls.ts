@@ -11,12 +11,12 @@ import { runTimeKey } from "../timeline/transport/time-keys.ts";
 
 /** Returns the function that plays or pauses. */
 export function useRunControls(run: TestRun, toFinding: (by: number) => void): () => void {
-  const { view, actions } = usePage();
+  const { store, actions } = usePage();
   const { controls } = useTimeControls();
-  const now = (): number => view.getState().session?.playheadTime() ?? 0;
-  const seek = (at: Instant): void => view.getState().session?.playhead?.seek(at);
+  const now = (): number => store.getState().session?.playheadTime() ?? 0;
+  const seek = (at: Instant): void => store.getState().session?.playhead?.seek(at);
   const toggle = (): void => {
-    if (now() >= run.until && view.getState().time?.playing !== true) seek(run.from);
+    if (now() >= run.until && store.getState().time?.playing !== true) seek(run.from);
     controls.toggle();
   };
   const stops = (): readonly Instant[] =>

@@ -2,7 +2,6 @@
 import { type KeyboardEvent, type ReactNode, useId, useRef } from "react";
 import { flushSync } from "react-dom";
 import { ErrorBoundary } from "../ui/lazy-part.tsx";
-import { openedLogsOf } from "../store/opened-logs.ts";
 import type { PanelTab } from "../store/index.ts";
 import { pageText } from "../ui/page.text.ts";
 import { useActions, useAppStore } from "../ui/page/index.ts";
@@ -17,7 +16,7 @@ const TABS_OF_LOGS = ["incidents", "nodes", "events", "logs"] as const;
 export function Panel(props: { tab: PanelTab; children: ReactNode }) {
   // The inspector belongs to the nodes.
   const tab = props.tab === "inspector" ? "nodes" : props.tab;
-  const hasLogs = useAppStore((view) => openedLogsOf(view.session?.name) !== undefined);
+  const hasLogs = useAppStore((state) => state.session?.logs !== undefined);
   const tabs = hasLogs ? TABS_OF_LOGS : TABS;
   const actions = useActions();
   const prefix = useId();

@@ -26,16 +26,16 @@ const ANNOUNCED_RECORDS = 1_000;
 
 /** The playhead of the open session; undefined where nothing is open. */
 export function openPlayhead(
-  view: AppStore,
+  store: AppStore,
   clock: Pick<BrowserEnvironment, "now">,
 ): Playhead | undefined {
-  const { session } = view.getState();
+  const { session } = store.getState();
   if (session === undefined) return undefined;
-  return session.playhead ?? new PastPlayhead(view, session, () => clock.now());
+  return session.playhead ?? new PastPlayhead(store, session, () => clock.now());
 }
 
 class PastPlayhead extends ClockPlayhead {
-  readonly #view: AppStore;
+  readonly #store: AppStore;
   readonly #live: Session;
   readonly #past: PlayheadState;
   readonly #announcer = createAnnouncer();
@@ -47,21 +47,19 @@ class PastPlayhead extends ClockPlayhead {
   readonly #simulation: PausedSimulation;
 
   /** `live`: the live session, which a session of the past replaces in the store. */
-  constructor(view: AppStore, live: Session, wall: () => number) {
+  constructor(store: AppStore, live: Session, wall: () => number) {
     super(live.liveTime(), wall);
-    this.#view = view;
+    this.#store = store;
     this.#live = live;
     this.#past = new PlayheadState(live);
     this.#simulation = new PausedSimulation(live);
-    view.setState({
-      session: {
-        ...live,
-        eventLog: this.#past.eventLog,
-        playheadTime: () => this.clock.at,
-        isPaused: () => !this.clock.isPlaying,
-        retry: () => this.#replay(),
-        playhead: this,
-      },
+    store.getState().showSession({
+      ...live,
+      eventLog: this.#past.eventLog,
+      playheadTime: () => this.clock.at,
+      isPaused: () => !this.clock.isPlaying,
+      retry: () => this.#replay(),
+      playhead: this,
     });
     this.show();
   }
@@ -106,8 +104,8 @@ class PastPlayhead extends ClockPlayhead {
     if (!this.#isOpen) return 0;
     this.#update(wall, wall - this.#tablesUpdatedAt >= TABLE_UPDATE_MS);
     const announced = this.#announcer.due(wall);
-    if (announced.text !== undefined) this.#view.setState({ announcement: announced.text });
-    const isCountOld = this.#past.newMessages !== this.#view.getState().time?.newMessages;
+    if (announced.text !== undefined) this.#store.getState().announce(announced.text);
+    const isCountOld = this.#past.newMessages !== this.#store.getState().time?.newMessages;
     const list =
       this.#isDirty || isCountOld ? TABLE_UPDATE_MS - (wall - this.#tablesUpdatedAt) : Infinity;
     const age = this.clock.isPlaying ? AGE_MS : Infinity;
@@ -123,13 +121,13 @@ class PastPlayhead extends ClockPlayhead {
   #return(goesOn: boolean): void {
     this.clock.pause();
     if (!this.#isOpen) return;
-    this.#view.setState({ session: this.#live, time: undefined });
+    this.#store.getState().leavePast(this.#live);
     this.#live.controls?.viewPast(undefined, goesOn);
     this.#live.showLive();
   }
 
   get #isOpen(): boolean {
-    return this.#view.getState().session?.playhead === this;
+    return this.#store.getState().session?.playhead === this;
   }
 
   /** False for a recording, which has an end instead. */
@@ -182,42 +180,42 @@ class PastPlayhead extends ClockPlayhead {
     const { at } = this.clock;
     const past = this.#past;
     past.moveTo(at);
-    const view = this.#view.getState();
+    const state = this.#store.getState();
     const { observed } = past;
-    const hasChanged = hasDifference(observed, view);
+    const hasChanged = hasDifference(observed, state);
     // While a recording is being read, the instant in view may get more messages.
-    if (at !== this.#at || hasChanged || past.eventLog.next !== view.version) this.#isDirty = true;
+    if (at !== this.#at || hasChanged || past.eventLog.next !== state.version) this.#isDirty = true;
     if (at !== this.#at) this.#announceLeaders();
     this.#at = at;
-    const time = this.#timeNow(view, isDue);
-    const outdated = outdatedAt({ ...view, ...observed, time }, at);
-    const update: Partial<AppState> = {
+    const time = this.#timeNow(state, isDue);
+    const outdated = outdatedAt({ ...state, ...observed, time }, at);
+    const update = {
       ...(hasChanged && observed),
       ...(isDue && this.#isDirty && past.tables),
-      ...(hasDifference(time, view.time) && { time }),
-      ...(hasDifference(outdated, view) && outdated),
+      ...(hasDifference(time, state.time) && { time }),
+      ...(hasDifference(outdated, state) && outdated),
     };
     if (isDue) {
       this.#tablesUpdatedAt = wall;
       this.#isDirty = false;
     }
-    if (Object.keys(update).length > 0) this.#view.setState(update);
+    if (Object.keys(update).length > 0) this.#store.getState().publishPast(update);
     this.#simulation.showPast(at, time.playing);
   }
 
-  #timeNow(view: AppState, isDue: boolean): TimeView {
+  #timeNow(state: AppState, isDue: boolean): TimeView {
     const { isPlaying, speed, loop, at } = this.clock;
     const { from, to } = this.range;
-    const then = this.#past.connection(view);
+    const then = this.#past.connection(state);
     const isPlain = !this.#hasLive && ((isPlaying && speed === 1) || at >= to);
     const next = isPlain ? then : pastConnection(then, isPlaying, speed);
-    const last = view.time?.connection;
+    const last = state.time?.connection;
     return {
       playing: isPlaying,
       speed,
       loop,
       newMessages:
-        isDue || view.time === undefined ? this.#past.newMessages : view.time.newMessages,
+        isDue || state.time === undefined ? this.#past.newMessages : state.time.newMessages,
       from,
       connection: hasDifference(next, last) ? next : (last ?? next),
     };

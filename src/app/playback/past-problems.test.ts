@@ -8,13 +8,13 @@ import { allProblems, lastingProblems } from "../store/index.ts";
 const UP = "leader follower follower";
 
 function page() {
-  const { view, ...rest } = fakePage();
+  const { store, ...rest } = fakePage();
   const kinds = (at?: number): string[] => {
-    const state = view.getState();
+    const state = store.getState();
     const shown = at === undefined ? state : viewAt(state, instant(at));
     return lastingProblems(shown).map(({ kind }) => kind);
   };
-  return { ...rest, view, kinds };
+  return { ...rest, store, kinds };
 }
 
 it("a problem lasts from its beginning to its end, however late they are reported", () => {
@@ -27,15 +27,15 @@ it("a problem lasts from its beginning to its end, however late they are reporte
 });
 
 it("a repeated problem keeps its beginning, and the same problems are the same list", () => {
-  const { advance, view } = page();
+  const { advance, store } = page();
   advance(1_003, stateWith(1_000, UP, problem("quota", "", 500)));
   advance(2_040, stateWith(2_000, UP, problem("quota", "", 500)));
-  expect(allProblems(view.getState())).toMatchObject([{ from: 503 }]);
-  expect(lastingProblems(view.getState())).toBe(lastingProblems(view.getState()));
+  expect(allProblems(store.getState())).toMatchObject([{ from: 503 }]);
+  expect(lastingProblems(store.getState())).toBe(lastingProblems(store.getState()));
 });
 
 it("without a connection problems are last known, and a new one must repeat them", () => {
-  const { advance, view, kinds, inbox } = page();
+  const { advance, store, kinds, inbox } = page();
   const [quota, behind] = [problem("quota", "", 0), problem("behind", "c", 500)];
   advance(1_000, stateWith(1_000, UP, quota, behind));
   advance(2_000, "lost");
@@ -44,7 +44,7 @@ it("without a connection problems are last known, and a new one must repeat them
   inbox.onStatus({ type: "open", at: instant(9_000) });
   advance(9_100, stateWith(9_100, UP, behind));
   expect([kinds(), kinds(5_000)]).toEqual([["behind"], ["quota", "behind"]]);
-  expect(allProblems(view.getState())[0]).toMatchObject({ until: 2_000, cutOff: true });
+  expect(allProblems(store.getState())[0]).toMatchObject({ until: 2_000, cutOff: true });
 });
 
 it("a recording that is played in a loop does not begin with the problems of its end", () => {

@@ -68,8 +68,8 @@ export class PlayheadState {
   }
 
   /** Described as if this instant were live. */
-  connection(view: AppState): ReturnType<typeof describeConnection> {
-    return describeConnection({ ...view, ...this.observed }, this.#at);
+  connection(state: AppState): ReturnType<typeof describeConnection> {
+    return describeConnection({ ...state, ...this.observed }, this.#at);
   }
 
   /** Valid until the next move: copy it to keep it. */
@@ -79,20 +79,20 @@ export class PlayheadState {
 }
 
 /** The view as it was at an instant, without moving the playhead there. */
-export function viewAt(view: AppState, at: Instant): AppState {
-  const { session } = view;
-  if (session === undefined) return view;
+export function viewAt(state: AppState, at: Instant): AppState {
+  const { session } = state;
+  if (session === undefined) return state;
   const past = new PlayheadState(session);
   past.moveTo(at);
   const then: AppState = {
-    ...view,
+    ...state,
     ...past.observed,
     ...past.tables,
-    greyed: past.connection(view).isStale,
+    greyed: past.connection(state).isStale,
     time: undefined,
     session: { ...session, eventLog: past.eventLog, playheadTime: () => at },
   };
   const { greyed } = then;
-  const time = view.time && { ...view.time, connection: past.connection(view) };
+  const time = state.time && { ...state.time, connection: past.connection(state) };
   return { ...then, isLastKnown: greyed || lastConfirmation({ ...then, time }, at) !== undefined };
 }

@@ -25,8 +25,8 @@ function fresh(script: readonly ReceivedText[], at: number, capacity?: number) {
   other.pass(at);
   other.publish();
   return {
-    figures: summarizeFigures(other.view, other.eventLog, instant(at)),
-    picture: createPictureSummary(other.eventLog)(other.view, instant(at)),
+    figures: summarizeFigures(other.store, other.eventLog, instant(at)),
+    picture: createPictureSummary(other.eventLog)(other.store, instant(at)),
   };
 }
 
@@ -107,10 +107,10 @@ function walked(
 ) {
   const clock = { time: 0 };
   const end = script.at(-1)?.at ?? 0;
-  openPlayhead(source.view, { now: () => clock.time });
+  openPlayhead(source.store, { now: () => clock.time });
   let look: { of: Session; at: ReturnType<typeof createPictureSummary> } | undefined;
   for (const [move, part] of moves) {
-    const playhead = openPlayhead(source.view, { now: () => clock.time });
+    const playhead = openPlayhead(source.store, { now: () => clock.time });
     if (playhead === undefined) throw new Error("nothing is open");
     const to = Math.round(part * end);
     MOVES[move]?.(playhead, clock, to);
@@ -118,15 +118,15 @@ function walked(
     clock.time += 1e-9;
     playhead.publish(clock.time);
     playhead.pause();
-    const { session } = source.view.getState();
+    const { session } = source.store.getState();
     // It may have caught up with the present, which is another session.
     if (session?.playhead === undefined) continue;
     const at = session.playheadTime();
     // As the stage does: one for a session, and another one for another.
     if (look?.of !== session) look = { of: session, at: createPictureSummary(session.eventLog) };
     const seen = {
-      figures: summarizeFigures(source.view, session.eventLog, at),
-      picture: look.at(source.view, at),
+      figures: summarizeFigures(source.store, session.eventLog, at),
+      picture: look.at(source.store, at),
     };
     expect(of(seen)).toEqual(of(fresh(script, at, capacity)));
   }
@@ -213,9 +213,9 @@ describe("what is seen after any walk through time", () => {
       source.receive({ at: n, wire });
     }
     source.publish();
-    const playhead = openPlayhead(source.view, { now: () => 0 });
+    const playhead = openPlayhead(source.store, { now: () => 0 });
     playhead?.seek(instant(3));
-    const { session, time } = source.view.getState();
+    const { session, time } = source.store.getState();
     // Whole time ranges are forgotten, a quarter of the memory each.
     expect(time?.from).toBeGreaterThanOrEqual(20_000 - 1_024);
     expect(time?.from).toBeLessThanOrEqual(20_000 - 768);

@@ -30,9 +30,9 @@ export function SequenceFoot(props: SequenceFootProps) {
 
 function Caption({ sequence, problem }: SequenceFootProps) {
   const { events, leftOut, span, laneCount, lanesInView } = useStore(sequence.viewState);
-  const hidden = useAppStore((view) => view.hiddenKinds.size);
-  const isPast = useAppStore((view) => view.time !== undefined);
-  const isReplay = useAppStore((view) => view.slowMotion !== undefined);
+  const hidden = useAppStore((state) => state.hiddenKinds.size);
+  const isPast = useAppStore((state) => state.time !== undefined);
+  const isReplay = useAppStore((state) => state.slowMotion !== undefined);
   const caption = <p className="ellipsis">{sequenceText.caption(events, span, leftOut, hidden)}</p>;
   if (problem !== undefined) {
     return (

@@ -13,7 +13,7 @@ import { KindName, kindLabel } from "../ui/KindName.tsx";
 import { pictureText } from "../graph/picture.text.ts";
 import { PanelCover } from "../ui/PanelCover.tsx";
 import { addStyles } from "../ui/lazy-styles.ts";
-import { useActions, useAppStore } from "../ui/page/index.ts";
+import { useActions, useAppStore, useEventLogVersion } from "../ui/page/index.ts";
 import { Button } from "../ui/controls/index.ts";
 import { useSequenceSettings } from "./sequence-settings.ts";
 import css from "./key.css?inline";
@@ -86,10 +86,9 @@ export function SequenceKey({ id, onClose }: { id: string; onClose: () => void }
 /** The kinds of message; a click hides one in the graph and in the sequence. */
 function Kinds() {
   const actions = useActions();
-  const eventLog = useAppStore((view) => view.session?.eventLog);
-  const hidden = useAppStore((view) => view.hiddenKinds);
-  // The event log grows in place: only its version says so.
-  useAppStore((view) => view.version);
+  const eventLog = useAppStore((state) => state.session?.eventLog);
+  const hidden = useAppStore((state) => state.hiddenKinds);
+  useEventLogVersion();
   if (eventLog === undefined || eventLog.kinds.size === 0) return null;
   const { kinds } = eventLog;
   const listed = Array.from({ length: Math.min(kinds.size, KIND_LIMIT) }, (_, id) =>

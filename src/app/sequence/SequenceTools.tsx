@@ -64,7 +64,7 @@ export function SequenceTools({ sequence, problemId, legend }: SequenceToolsProp
 }
 
 function useMenu(sequence: MountedSequence): readonly MenuGroup[] {
-  const { view } = usePage();
+  const { store } = usePage();
   const isFollowing = useStore(sequence.viewState, (state) => state.isFollowing);
   const isAcross = useStore(sequence.viewState, ({ orientation }) => orientation === "across");
   const save = async (format: SequenceFormat): Promise<void> => {
@@ -74,7 +74,7 @@ function useMenu(sequence: MountedSequence): readonly MenuGroup[] {
     } catch (reason) {
       // A large PNG may need more memory than the browser has.
       const errorMessage = reason instanceof Error ? reason.message : sequenceText.notSaved;
-      view.setState({ errorMessage });
+      store.getState().showError(errorMessage);
     }
   };
   const keysOf = (action: Parameters<typeof shortcutOf<typeof SEQUENCE_KEYS>>[1]): string =>

@@ -5,7 +5,6 @@ import { EMPTY_SEARCH, parseSearch } from "../../core/picture/sequence/index.ts"
 import { sequenceText } from "./sequence.text.ts";
 import { usePage, useReturnFocus, useAppStore } from "../ui/page/index.ts";
 import { Canvas } from "../ui/controls/index.ts";
-import { setPointed } from "../ui/reading-line.ts";
 import { useSequenceSettings } from "./sequence-settings.ts";
 import { SequenceFoot } from "./SequenceFoot.tsx";
 import { passFocusOn } from "../ui/pass-focus-on.ts";
@@ -16,7 +15,7 @@ import {
   type SequenceSaver,
   type SequenceFile,
   type SequenceFormat,
-  sequenceSaver,
+  offerSequenceSaver,
 } from "./sequence-saver.ts";
 import { SequencePainter, sequenceSvg, rowsSvg } from "./canvas/index.ts";
 import { canvasAsPng } from "../graph/paint/index.ts";
@@ -30,19 +29,19 @@ addStyles(css);
 const ASKS_FOR_TERM = /(?:^|\s)-?term:/iu;
 
 export function SequenceView() {
-  const { view, actions } = usePage();
+  const { store, actions } = usePage();
   const [sequence, setSequence] = useState<MountedSequence | undefined>(undefined);
   const stageOnly = useAppStore((state) => state.stageOnly);
   const mount = useCallback(
-    (host: HTMLElement) => new MountedSequence(host, view, actions),
-    [view, actions],
+    (host: HTMLElement) => new MountedSequence(host, store, actions),
+    [store, actions],
   );
   useEffect(() => {
     if (sequence === undefined) return undefined;
-    const save: SequenceSaver = (format) => sequenceFile(sequence, view.getState().session, format);
-    sequenceSaver.setState({ save });
-    return () => sequenceSaver.setState({ save: undefined });
-  }, [sequence, view]);
+    const save: SequenceSaver = (format) =>
+      sequenceFile(sequence, store.getState().session, format);
+    return offerSequenceSaver(save);
+  }, [sequence, store]);
   return (
     <section className="sequence" aria-label={sequenceText.label}>
       <div className="sequence-place">
@@ -54,9 +53,10 @@ export function SequenceView() {
           mount={mount}
           onMounted={setSequence}
           onFocus={({ target }) => {
-            if (target.matches(":focus-visible")) setPointed(view, "sequence", sequenceText.keys);
+            if (target.matches(":focus-visible"))
+              store.getState().setHint("sequence", sequenceText.keys);
           }}
-          onBlur={() => setPointed(view, "sequence", undefined)}
+          onBlur={() => store.getState().setHint("sequence", undefined)}
         >
           {sequenceText.keys}
         </Canvas>

@@ -17,7 +17,7 @@ const SequenceView = lazyPart(async () => (await import("./SequenceView.tsx")).S
 
 export function ViewSwitch() {
   const viewMode = useSequenceSettings((state) => state.viewMode);
-  const stageOnly = useAppStore((view) => view.stageOnly);
+  const stageOnly = useAppStore((state) => state.stageOnly);
   const group = useRef<HTMLDivElement>(null);
   usePageKey("nextViewMode", () => {
     const index = VIEW_MODES.indexOf(sequenceSettings.getState().viewMode);

@@ -50,7 +50,7 @@ interface SessionSequence {
 export class MountedSequence implements SequenceControls {
   readonly viewState = createSequenceViewStore();
   readonly #updateViewState = viewStateUpdater(this.viewState);
-  readonly #view: AppStore;
+  readonly #store: AppStore;
   readonly #canvas = document.createElement("canvas");
   readonly #page: ReturnType<typeof watchPage>;
   readonly #ticker = createTicker(() => {
@@ -67,15 +67,16 @@ export class MountedSequence implements SequenceControls {
   /** A frame of live rows comes by itself at that time. */
   #rowsDue = 0;
 
-  constructor(host: HTMLElement, view: AppStore, actions: Actions) {
-    this.#view = view;
+  constructor(host: HTMLElement, store: AppStore, actions: Actions) {
+    this.#store = store;
     this.#canvas.setAttribute("aria-hidden", "true");
     host.prepend(this.#canvas);
     const request = (): void => this.#ticker.request();
     this.#page = watchPage(host, request);
     this.#closers = [
-      ...listenToInput(this, { host, view, actions, scale: () => this.#page.scale }),
-      view.subscribe((now, before) => {
+      ...listenToInput(this, { host, store, actions, scale: () => this.#page.scale }),
+      store.subscribe((now, before) => {
+        if (now.hint !== before.hint) return;
         if (showsPresent(now) && !showsPresent(before)) this.follow();
         if (now.version === before.version || performance.now() >= this.#rowsDue) request();
       }),
@@ -102,7 +103,7 @@ export class MountedSequence implements SequenceControls {
     this.#moveWindow((bounds) => this.window.pan(byX, byY, bounds));
     if (byY === 0 || this.#folded === undefined) return;
     const isAtEnd = this.#folded.window.scroll(-byY);
-    const { time, slowMotion } = this.#view.getState();
+    const { time, slowMotion } = this.#store.getState();
     if (slowMotion === undefined) this.window.isFollowing = isAtEnd && time === undefined;
   }
 
@@ -160,7 +161,7 @@ export class MountedSequence implements SequenceControls {
 
   /** All that draws the part in view again, for example into a file. */
   picture() {
-    const state = this.#view.getState();
+    const state = this.#store.getState();
     const { width, height } = this.#page.size;
     if (state.session === undefined || width === 0 || height === 0) return undefined;
     const input = this.#input(state, state.session);
@@ -248,7 +249,7 @@ export class MountedSequence implements SequenceControls {
   }
 
   #frame(): void {
-    const state = this.#view.getState();
+    const state = this.#store.getState();
     const { session } = state;
     const { size, pixelRatio, reducedMotion } = this.#page;
     if (session === undefined || size.width === 0 || size.height === 0) return;
@@ -276,7 +277,7 @@ export class MountedSequence implements SequenceControls {
   }
 
   #moveWindow(move: (bounds: TimeBounds) => void): void {
-    const { session } = this.#view.getState();
+    const { session } = this.#store.getState();
     if (session === undefined) return;
     const { beginning: from } = this.#sequenceOf(session).lines;
     move({ from, to: Math.max(from, session.liveTime()) });

@@ -3,7 +3,6 @@ import { type Point, clamp } from "../../core/base/index.ts";
 import { type PointerIntents, listenToPointer } from "../graph/stage/index.ts";
 import { bindKeys } from "../keys/key-table.ts";
 import { SEQUENCE_KEYS } from "../keys/lazy-keys.ts";
-import { setPointed } from "../ui/reading-line.ts";
 import type { Actions, AppStore } from "../store/index.ts";
 import type { SequenceTarget } from "./canvas/index.ts";
 import type { createSequenceViewStore } from "./view-state.ts";
@@ -27,7 +26,7 @@ export interface SequenceControls {
 
 interface SequencePage {
   readonly host: HTMLElement;
-  readonly view: AppStore;
+  readonly store: AppStore;
   readonly actions: Actions;
   readonly scale: () => number;
 }
@@ -47,7 +46,7 @@ export function listenToInput(sequence: SequenceControls, page: SequencePage): (
 
 function pointerIntents(
   sequence: SequenceControls,
-  { host, view, actions }: SequencePage,
+  { host, store, actions }: SequencePage,
 ): PointerIntents {
   const { window } = sequence;
   return {
@@ -61,7 +60,7 @@ function pointerIntents(
     },
     click(at) {
       const hit = sequence.under(at);
-      const steps = view.getState().slowMotion?.replay.steps ?? [];
+      const steps = store.getState().slowMotion?.replay.steps ?? [];
       if (hit?.type === "step") actions.showStep(steps.indexOf(hit.step));
       else if (hit?.type !== "arrow") actions.select(hit?.uuid);
       sequence.select(hit?.type === "arrow" ? hit.seq : undefined);
@@ -69,18 +68,18 @@ function pointerIntents(
     hover(at) {
       const hit = at && sequence.under(at);
       host.style.cursor = hit === undefined ? "" : "pointer";
-      setPointed(view, "sequence", hit?.text);
+      store.getState().setHint("sequence", hit?.text);
     },
   };
 }
 
 function keyActions(
   sequence: SequenceControls,
-  { view, actions }: SequencePage,
+  { store, actions }: SequencePage,
 ): Parameters<typeof bindKeys<typeof SEQUENCE_KEYS>>[2] {
   const selectNextNode = (by: number): void => {
     const { order } = sequence;
-    const at = order.indexOf(view.getState().selected ?? "");
+    const at = order.indexOf(store.getState().selected ?? "");
     const start = by > 0 ? 0 : order.length - 1;
     const next = at < 0 ? start : clamp(at + by, 0, order.length - 1);
     if (order[next] !== undefined) actions.select(order[next]);

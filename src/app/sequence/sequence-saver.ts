@@ -15,3 +15,9 @@ export type SequenceSaver = (format: SequenceFormat) => Promise<SequenceFile | u
 export const sequenceSaver = createStore<{ readonly save: SequenceSaver | undefined }>()(() => ({
   save: undefined,
 }));
+
+/** Returns a function that withdraws the offer. */
+export function offerSequenceSaver(save: SequenceSaver | undefined): () => void {
+  sequenceSaver.setState({ save });
+  return () => sequenceSaver.setState({ save: undefined });
+}

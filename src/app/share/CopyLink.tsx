@@ -5,7 +5,6 @@ import { shareText } from "./export.text.ts";
 import { copyText } from "../ui/copy-text.ts";
 import { usePage, useAppStore } from "../ui/page/index.ts";
 import { Button } from "../ui/controls/index.ts";
-import { showNotice } from "../ui/reading-line.ts";
 import { withEachRun, withParameters, withRun } from "../browser/index.ts";
 import { type ExcerptLink, createExcerptLink } from "../capture/excerpt.ts";
 import { captureOf } from "../capture/capture.ts";
@@ -17,7 +16,7 @@ const text = shareText.link;
 
 export function CopyLink(props: { link: SharedLink; isRun: boolean; onReplay: () => void }) {
   const { link, isRun } = props;
-  const { view } = usePage();
+  const { store } = usePage();
   const [refused, setRefused] = useState<string | undefined>(undefined);
   /** Pressed before the link was ready. */
   const isWaiting = useRef(false);
@@ -25,10 +24,10 @@ export function CopyLink(props: { link: SharedLink; isRun: boolean; onReplay: ()
   const copy = useCallback(
     async (ready: string): Promise<void> => {
       const isCopied = await copyText(ready);
-      if (isCopied) showNotice(view, text.copied);
+      if (isCopied) store.getState().showNotice(text.copied);
       setRefused(isCopied ? undefined : ready);
     },
-    [view],
+    [store],
   );
   useEffect(() => {
     if (!isWaiting.current || href === undefined) return;
@@ -105,7 +104,7 @@ export function useLink(
   shared: Pick<Shared, "session" | "timeRange" | "title" | "goesOn" | "hasLines">,
 ): SharedLink {
   const { session, timeRange, title, goesOn, hasLines } = shared;
-  const { view } = usePage();
+  const { store } = usePage();
   const runText = useAppStore(({ simulation }) => simulation?.runText);
   // The link opens at the step in view.
   useAppStore(({ slowMotion }) => slowMotion);
@@ -118,7 +117,7 @@ export function useLink(
     if (fullEventLog.seqAt(to) - fullEventLog.seqAt(from) > MESSAGES_LIMIT) {
       return { type: "too-long" };
     }
-    const excerpt = await captureOf(view).excerpt({ from, to, title, loops: true });
+    const excerpt = await captureOf(store).excerpt({ from, to, title, loops: true });
     if (excerpt === undefined) return PENDING;
     const link = await createExcerptLink(asChosen(excerpt, hasLines), window.location.href);
     return sharedLink(link, excerpt.from);
@@ -149,7 +148,7 @@ export function useLink(
   if (link.type !== "ready") return link;
   return {
     ...link,
-    href: withParameters(link.href, electionParameters(view.getState(), link.from)),
+    href: withParameters(link.href, electionParameters(store.getState(), link.from)),
   };
 }
 

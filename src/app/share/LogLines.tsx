@@ -17,12 +17,12 @@ interface LogLinesProps {
   readonly onChange: (areIncluded: boolean) => void;
 }
 
-export function LogLines({ session: { name }, areIncluded, onChange }: LogLinesProps) {
-  const problems = useAppStore((view) => view.session?.problems?.list);
-  const explanations = useAppStore((view) => view.session?.explanations?.list);
+export function LogLines({ session: { logs }, areIncluded, onChange }: LogLinesProps) {
+  const problems = useAppStore((state) => state.session?.problems?.list);
+  const explanations = useAppStore((state) => state.session?.explanations?.list);
   const lines = useMemo(
-    () => quotedLines(name, problems, explanations),
-    [name, problems, explanations],
+    () => quotedLines(logs, problems, explanations),
+    [logs, problems, explanations],
   );
   const [shown, setShown] = useState(AT_ONCE);
   if (lines.length === 0) return null;

@@ -20,13 +20,13 @@ const RATIO = 0.5;
 
 export function Preview({ shared }: { shared: Shared }) {
   const canvas = useRef<HTMLCanvasElement>(null);
-  const { view, pictured, composer, title, theme } = shared;
+  const { store, pictured, composer, title, theme } = shared;
   const hasSequence = useStore(sequenceSaver, ({ save }) => save !== undefined);
   useEffect(() => {
     let drawnAt: unknown;
     const draw = (): void => {
       const kind = hasSequence ? "sequence" : "graph";
-      const image = { view, pictured, composer, title, theme };
+      const image = { store, pictured, composer, title, theme };
       const { session, slowMotion } = viewOfImage(image, kind);
       const at = slowMotion ?? session?.playheadTime();
       if (canvas.current === null || at === drawnAt) return;
@@ -39,7 +39,7 @@ export function Preview({ shared }: { shared: Shared }) {
       window.clearTimeout(first);
       window.clearInterval(next);
     };
-  }, [view, pictured, composer, title, theme, hasSequence]);
+  }, [store, pictured, composer, title, theme, hasSequence]);
   return (
     <div className="share-preview" role="img" aria-label={shareText.preview}>
       <canvas ref={canvas} />
@@ -52,23 +52,23 @@ export function Preview({ shared }: { shared: Shared }) {
  * image of an incident is of the incident itself, not of the seconds around it.
  */
 export function usePictured({ name, timeRange, goesOn }: SharedTimeRange): () => AppState {
-  const { view } = usePage();
+  const { store } = usePage();
   const { from, to } = timeRange;
   return useMemo(
-    () => createPictured(view, name, { from, to }, goesOn),
-    [view, name, from, to, goesOn],
+    () => createPictured(store, name, { from, to }, goesOn),
+    [store, name, from, to, goesOn],
   );
 }
 
 function createPictured(
-  view: AppStore,
+  store: AppStore,
   name: TimeRangeName,
   { from, to }: TimeRange,
   goesOn: boolean,
 ): () => AppState {
-  let past: { readonly at: Instant; readonly view: AppState } | undefined;
+  let past: { readonly at: Instant; readonly state: AppState } | undefined;
   return () => {
-    const state = view.getState();
+    const state = store.getState();
     const { session } = state;
     if (session === undefined || state.slowMotion !== undefined) return state;
     const inView = session.playheadTime();
@@ -76,7 +76,7 @@ function createPictured(
     const inTimeRange = goesOn || (from <= inView && inView <= to) ? inView : to;
     const at = card === undefined ? inTimeRange : instantInIncident(card, inView, to);
     if (at === inView) return state;
-    if (past?.at !== at) past = { at, view: viewAt(state, at) };
-    return past.view;
+    if (past?.at !== at) past = { at, state: viewAt(state, at) };
+    return past.state;
   };
 }

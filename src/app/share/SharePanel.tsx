@@ -28,7 +28,7 @@ const TITLE_LENGTH = 200;
 
 export function SharePanel({ stage }: { stage: Stage | undefined }) {
   const { actions } = usePage();
-  const session = useAppStore((view) => view.session);
+  const session = useAppStore((state) => state.session);
   const panel = useRef<HTMLElement>(null);
   useEffect(() => {
     const element = panel.current;
@@ -56,7 +56,7 @@ export function SharePanel({ stage }: { stage: Stage | undefined }) {
 }
 
 function ShareForm({ session, stage }: { session: Session; stage: Stage | undefined }) {
-  const { view, actions } = usePage();
+  const { store, actions } = usePage();
   const timeRange = useTimeRange(session);
   const { name } = timeRange;
   const range = timeRange.timeRange;
@@ -76,7 +76,7 @@ function ShareForm({ session, stage }: { session: Session; stage: Stage | undefi
   const pageLayout = useCallback(() => stage?.layout, [stage]);
   const composer = useMemo(() => createImageComposer(pageLayout), [pageLayout]);
   const shared = {
-    view,
+    store,
     actions,
     pictured,
     pageLayout,
@@ -123,7 +123,7 @@ const DARK = "(prefers-color-scheme: dark)";
 
 /** The theme that the page shows: that of the system, unless the viewer has chosen one. */
 function useTheme(): ThemeName {
-  const chosen = useAppStore((view) => view.theme);
+  const chosen = useAppStore((state) => state.theme);
   const isDark = useMatches(DARK);
   if (chosen !== "system") return chosen;
   return isDark ? "dark" : "light";
@@ -139,7 +139,7 @@ function TimeRangeSwitch(props: { shared: SharedTimeRange; begins: number | unde
   const { names, name: chosen, timeRange } = shared;
   const format = useAppStore(instantFormat);
   const { from, to } = timeRange;
-  const hasEventLog = useAppStore((view) => view.slowMotion === undefined);
+  const hasEventLog = useAppStore((state) => state.slowMotion === undefined);
   const isTruncated = begins > from + LATER_MS;
   return (
     <div className="share-part">

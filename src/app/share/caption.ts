@@ -10,29 +10,29 @@ import { sessionTitle } from "../store/session-title.ts";
 const RECORDS_SEARCHED = 2_000;
 
 /** Adds who leads or what is wrong, unless the title has it. The title may be of another time. */
-export function captionOf(view: AppState, title: string, scene?: Scene): Caption {
-  const step = view.slowMotion?.replay.steps[view.slowMotion.step];
+export function captionOf(appState: AppState, title: string, scene?: Scene): Caption {
+  const step = appState.slowMotion?.replay.steps[appState.slowMotion.step];
   if (step !== undefined) {
-    const details = joined([timeText(view, 1, step.at), "slow motion", sourceText(view)]);
+    const details = joined([timeText(appState, 1, step.at), "slow motion", sourceText(appState)]);
     const state = `${step.headline} ${step.explanation}`.trim();
-    return { title, details, state, legend: legendOf(view, scene) };
+    return { title, details, state, legend: legendOf(appState, scene) };
   }
-  const state = stateText(view);
-  const isInTitle = title.toLowerCase().includes(stateGist(view).toLowerCase());
-  const details = joined([timeText(view, 0), sourceText(view)]);
-  return { title, details, ...(!isInTitle && { state }), legend: legendOf(view, scene) };
+  const state = stateText(appState);
+  const isInTitle = title.toLowerCase().includes(stateGist(appState).toLowerCase());
+  const details = joined([timeText(appState, 0), sourceText(appState)]);
+  return { title, details, ...(!isInTitle && { state }), legend: legendOf(appState, scene) };
 }
 
 /** All frames have the same lines. */
-export function filmCaptionOf(view: AppState, title: string, scene: Scene): Caption {
-  const details = joined([timeText(view, 1), sourceText(view)]);
-  const state = joined([stateText(view), lastChangeText(view)]);
-  return { title, details, state, legend: legendOf(view, scene), isFilm: true };
+export function filmCaptionOf(appState: AppState, title: string, scene: Scene): Caption {
+  const details = joined([timeText(appState, 1), sourceText(appState)]);
+  const state = joined([stateText(appState), lastChangeText(appState)]);
+  return { title, details, state, legend: legendOf(appState, scene), isFilm: true };
 }
 
 /** The page's legend, and the roles that no label names: an image has no full legend to open. */
-function legendOf(view: AppState, scene: Scene | undefined): Caption["legend"] {
-  if (scene === undefined || view.session === undefined) return [];
+function legendOf(state: AppState, scene: Scene | undefined): Caption["legend"] {
+  if (scene === undefined || state.session === undefined) return [];
   const { nodes, labels, failing } = scene;
   const named = new Set(labels.map(({ node, detail }) => detail !== "" && node));
   const unnamed = new Set(
@@ -40,7 +40,7 @@ function legendOf(view: AppState, scene: Scene | undefined): Caption["legend"] {
   );
   const roles = NODE_STATUSES.filter((_, status) => unnamed.has(status));
   return [
-    ...legendEntries(view, view.session.playheadTime(), failing !== undefined),
+    ...legendEntries(state, state.session.playheadTime(), failing !== undefined),
     ...roles.map((role) => ({ type: "role", role, text: statusText(role) }) as const),
   ];
 }
@@ -49,8 +49,8 @@ function joined(parts: readonly string[]): string {
   return parts.filter((part) => part !== "").join(" · ");
 }
 
-function timeText(view: AppState, decimals: 0 | 1, at = view.session?.playheadTime()): string {
-  const format = instantFormat(view);
+function timeText(state: AppState, decimals: 0 | 1, at = state.session?.playheadTime()): string {
+  const format = instantFormat(state);
   return at === undefined ? "" : `${format(at, decimals)} ${format.zone}`;
 }
 
@@ -58,17 +58,17 @@ function sourceText({ session }: AppState): string {
   return session === undefined ? "" : sessionTitle(session);
 }
 
-function stateText(view: AppState): string {
-  const { session } = view;
-  return session === undefined ? "" : leadershipSentence(viewHealth(view, session.playheadTime()));
+function stateText(state: AppState): string {
+  const { session } = state;
+  return session === undefined ? "" : leadershipSentence(viewHealth(state, session.playheadTime()));
 }
 
 /** The state without its duration: “No leader”. A state that is only last known stays whole. */
-function stateGist(view: AppState): string {
-  const { session } = view;
+function stateGist(state: AppState): string {
+  const { session } = state;
   if (session === undefined) return "";
-  const { age, headline } = viewHealth(view, session.playheadTime(), () => "");
-  return age === "" ? headline : stateText(view);
+  const { age, headline } = viewHealth(state, session.playheadTime(), () => "");
+  return age === "" ? headline : stateText(state);
 }
 
 function lastChangeText({ session }: AppState): string {

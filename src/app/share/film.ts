@@ -17,7 +17,7 @@ export interface Film {
 }
 
 export interface FilmDeps {
-  readonly view: AppStore;
+  readonly store: AppStore;
   readonly actions: Actions;
   readonly composer: ImageComposer;
   readonly theme: ThemeName;
@@ -56,14 +56,14 @@ export function startFilm(timeRange: TimeRange, deps: FilmDeps): Film {
 
 /** Filming changes speed and loop, which are restored afterwards. */
 async function restorePlayheadAfter(
-  { view, actions }: FilmDeps,
+  { store, actions }: FilmDeps,
   make: () => Promise<Blob>,
 ): Promise<Blob> {
-  const { session, time } = view.getState();
+  const { session, time } = store.getState();
   try {
     return await make();
   } finally {
-    if (view.getState().session?.name === session?.name) {
+    if (store.getState().session?.name === session?.name) {
       const playhead = await actions.openPlayhead();
       playhead?.pause();
       playhead?.setSpeed(time?.speed ?? 1);
@@ -73,7 +73,7 @@ async function restorePlayheadAfter(
 }
 
 async function record(timeRange: TimeRange, deps: FilmDeps, over: AbortSignal): Promise<Blob> {
-  const { view, actions, onProgress } = deps;
+  const { store, actions, onProgress } = deps;
   const { from, to } = filmedTimeRange(timeRange);
   const type = filmType();
   if (type === undefined) throw new Error("This browser can't record WebM videos.");
@@ -116,10 +116,10 @@ async function record(timeRange: TimeRange, deps: FilmDeps, over: AbortSignal): 
   // At the newest instant, playing would start the source itself.
   let isAtEnd = from >= to;
   if (!isAtEnd) playhead.play();
-  const name = view.getState().session?.name;
+  const name = store.getState().session?.name;
   while (!over.aborted) {
     await nextFrame();
-    const { session } = view.getState();
+    const { session } = store.getState();
     const at = session?.playheadTime() ?? Infinity;
     const isElsewhere = session?.name !== name;
     if (!isElsewhere && !isAtEnd && at >= to) {
@@ -144,7 +144,7 @@ async function record(timeRange: TimeRange, deps: FilmDeps, over: AbortSignal): 
 
 /** Each call draws the instant in view. */
 function createFrameDrawer(canvas: HTMLCanvasElement, deps: FilmDeps): () => void {
-  const { view, composer, theme, title } = deps;
+  const { store, composer, theme, title } = deps;
   const graph = document.createElement("canvas");
   const painter = new ScenePainter(graph);
   const context = canvas.getContext("2d");
@@ -153,7 +153,7 @@ function createFrameDrawer(canvas: HTMLCanvasElement, deps: FilmDeps): () => voi
   let drawnAt = -Infinity;
   return () => {
     const now = performance.now();
-    const state = { ...view.getState(), slowMotion: undefined };
+    const state = { ...store.getState(), slowMotion: undefined };
     const composed = composer.compose(state, theme, now - drawnAt);
     drawnAt = now;
     if (composed === undefined) return;

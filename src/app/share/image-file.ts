@@ -49,11 +49,11 @@ export function withCaption(svg: string, caption: Caption, theme: ThemeName): st
   return extendedSvg(svg, size, (pen) => paintCaption(pen, layout, image, theme));
 }
 
-export function graphSvg(scene: Scene, view: AppState, title: string): string {
-  const { session } = view;
-  const status = session && viewHealth(view, session.playheadTime());
+export function graphSvg(scene: Scene, state: AppState, title: string): string {
+  const { session } = state;
+  const status = session && viewHealth(state, session.playheadTime());
   const description = status === undefined ? "" : `${leadershipSentence(status)}. ${status.quorum}`;
   const name = session === undefined ? "Raftglass" : sessionTitle(session);
   const svg = pictureSvg(scene, name, description);
-  return withCaption(svg, captionOf(view, title, scene), scene.theme);
+  return withCaption(svg, captionOf(state, title, scene), scene.theme);
 }

@@ -22,7 +22,7 @@ const STEP_SIZE: Size = { width: 920, height: 516 };
 
 export interface ImageComposer {
   /** Composes the moment in view. With `elapsedMs` since the last frame, nodes glide. */
-  compose(view: AppState, theme: ThemeName, elapsedMs?: number): ComposedScene | undefined;
+  compose(state: AppState, theme: ThemeName, elapsedMs?: number): ComposedScene | undefined;
 }
 
 /** `pageLayout` returns the layout of the picture on the page; undefined before its first frame. */
@@ -33,14 +33,14 @@ export function createImageComposer(pageLayout: () => Layout | undefined): Image
   let cameraVersion: number | undefined;
   let composer: { session: Session; compose: ReturnType<typeof createSceneComposer> } | undefined;
   return {
-    compose(view, theme, elapsedMs = Infinity) {
-      const { session } = view;
+    compose(state, theme, elapsedMs = Infinity) {
+      const { session } = state;
       if (session === undefined) return undefined;
       if (composer?.session !== session) {
         composer = { session, compose: createSceneComposer(session.eventLog) };
       }
       const page = pageLayout() ?? fallback;
-      const size = view.slowMotion === undefined ? SIZE : STEP_SIZE;
+      const size = state.slowMotion === undefined ? SIZE : STEP_SIZE;
       if (copied?.layout.bounds.width !== size.width) copied = undefined;
       // A video keeps its copy. While nothing moves, only the messages are drawn again.
       if (copied?.page !== page || (copied.version !== page.version && elapsedMs === Infinity)) {
@@ -48,7 +48,7 @@ export function createImageComposer(pageLayout: () => Layout | undefined): Image
         cameraVersion = undefined;
       }
       const { layout } = copied;
-      const moment = layOutMoment(layout, view);
+      const moment = layOutMoment(layout, state);
       if (layout.count === 0) return undefined;
       layout.tick(elapsedMs);
       if (layout.version !== cameraVersion)
@@ -59,11 +59,11 @@ export function createImageComposer(pageLayout: () => Layout | undefined): Image
         layout,
         size,
         camera,
-        problems: moment.step ? undefined : picturedProblems(lastingProblems(view)),
+        problems: moment.step ? undefined : picturedProblems(lastingProblems(state)),
         theme,
         selected: undefined,
         hovered: undefined,
-        hiddenKinds: view.hiddenKinds,
+        hiddenKinds: state.hiddenKinds,
         reducedMotion: false,
         isPaused: true,
       });

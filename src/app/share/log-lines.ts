@@ -1,17 +1,15 @@
 /** Which log lines would be shared, and how to leave them out. */
 import type { Explanation, Problem, Redaction } from "../../core/stream/protocol/index.ts";
-import { openedLogsOf } from "../store/opened-logs.ts";
-import type { SourceName } from "../store/index.ts";
+import type { OpenedLogs } from "../store/opened-logs.ts";
 
 const LEFT_OUT = "(log line left out)";
 
 /** Each different line that the source quotes: the report covers it all, whatever the time range. */
 export function quotedLines(
-  name: SourceName,
+  logs: OpenedLogs | undefined,
   problems: readonly Problem[] = [],
   explanations: readonly Explanation[] = [],
 ): readonly string[] {
-  const logs = openedLogsOf(name);
   const evidence = problems.flatMap((problem) => problem.evidence);
   const all = [
     ...evidence.filter(({ file }) => file !== undefined),

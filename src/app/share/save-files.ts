@@ -11,9 +11,8 @@ import type { TimeRange, TimeRangeName } from "./time-range.ts";
 import { reportOf } from "./session-report.ts";
 import { startFilm } from "./film.ts";
 import { LOG_LINES } from "./log-lines.ts";
-import { StoredRecording, storedRecordingOf } from "../files/open/index.ts";
+import { StoredRecording } from "../files/open/index.ts";
 import type { Actions, Session, PlaybackControls, AppState, AppStore } from "../store/index.ts";
-import { openedLogsOf } from "../store/opened-logs.ts";
 import { copyText } from "../ui/copy-text.ts";
 import { shareText } from "./export.text.ts";
 import { type ReplayRecording, createReplayPage } from "./page-file.ts";
@@ -22,7 +21,7 @@ import type { JobControl } from "./use-job.ts";
 
 /** Everything that a file is made of. */
 export interface Shared {
-  readonly view: AppStore;
+  readonly store: AppStore;
   readonly actions: Actions;
   /** The view that an image shows. */
   readonly pictured: () => AppState;
@@ -61,11 +60,11 @@ export function saveReport(shared: Shared, format: "csv" | "json"): string {
 }
 
 export async function saveVideo(shared: Shared, control: JobControl): Promise<string> {
-  const { view, actions, title, theme, timeRange } = shared;
+  const { store, actions, title, theme, timeRange } = shared;
   const { onProgress, signal } = control;
   // The film needs its own composer, to see every change while the preview runs too.
   const composer = createImageComposer(shared.pageLayout);
-  const film = startFilm(timeRange, { view, actions, title, theme, composer, onProgress });
+  const film = startFilm(timeRange, { store, actions, title, theme, composer, onProgress });
   signal.addEventListener("abort", () => film.stop());
   return saveFile("raftglass.webm", await film.done, "video/webm");
 }
@@ -89,7 +88,7 @@ export async function saveRecording(
 /** The report covers all that is open, whatever time range is chosen. */
 export async function copyReport(shared: Shared, control: JobControl): Promise<string | undefined> {
   const { markdownOfLogs, markdownOfRecording } = await import("./markdown-report.ts");
-  const logs = openedLogsOf(shared.session.name);
+  const { logs } = shared.session;
   const timeRange = { from: START, to: shared.session.liveTime() };
   const recording = logs
     ? undefined
@@ -109,14 +108,14 @@ async function recordingOf(
   control: JobControl,
   loops: boolean,
 ): Promise<ReplayRecording | undefined> {
-  const { view, session, title, name, hasLines } = shared;
+  const { store, session, title, name, hasLines } = shared;
   const timeRange = timeRangeOf(shared);
   const run = session.controls && (await storedRun(session.controls, control));
   if (control.signal.aborted) return undefined;
-  const stored = run ?? storedRecordingOf(session.name);
+  const stored = run ?? session.recording;
   if (name === "all" && stored !== undefined)
     return asChosen({ title, text: redactRecording(await stored.text()) }, hasLines);
-  const excerpt = await captureOf(view).excerpt({ ...timeRange, title, loops }, run);
+  const excerpt = await captureOf(store).excerpt({ ...timeRange, title, loops }, run);
   if (excerpt === undefined) throw new Error(shareText.nothing);
   return asChosen(excerpt, hasLines);
 }

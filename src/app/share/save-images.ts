@@ -9,7 +9,7 @@ import { saveFile } from "./saving.ts";
 import type { Shared } from "./save-files.ts";
 
 export type ImageKind = "graph" | "sequence";
-type ImageDeps = Pick<Shared, "view" | "pictured" | "composer" | "title" | "theme">;
+type ImageDeps = Pick<Shared, "store" | "pictured" | "composer" | "title" | "theme">;
 
 export async function saveImage(
   shared: ImageDeps,
@@ -24,8 +24,8 @@ export async function saveImage(
 }
 
 /** The sequence is saved as the page shows it, so its caption is of the instant in view. */
-export function viewOfImage({ view, pictured }: ImageDeps, kind: ImageKind): AppState {
-  return kind === "sequence" ? view.getState() : pictured();
+export function viewOfImage({ store, pictured }: ImageDeps, kind: ImageKind): AppState {
+  return kind === "sequence" ? store.getState() : pictured();
 }
 
 /** Rejects with a sentence where there is nothing to draw. */

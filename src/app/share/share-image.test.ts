@@ -21,12 +21,12 @@ function liveView() {
   page.environment.socket.send(encode(request));
   page.environment.pass(50);
   page.app.actions.setTimeFormat("utc");
-  return page.view();
+  return page.state();
 }
 
 it("an image is filled by the cluster, and names all nodes", () => {
-  const view = liveView();
-  const scene = createImageComposer(() => undefined).compose(view, "light")?.scene;
+  const state = liveView();
+  const scene = createImageComposer(() => undefined).compose(state, "light")?.scene;
   if (scene === undefined) throw new Error("nothing is composed");
   const { nodes } = scene;
   const ys = nodes.y.subarray(0, nodes.count);
@@ -34,17 +34,17 @@ it("an image is filled by the cluster, and names all nodes", () => {
   expect(Math.min(...ys)).toBeGreaterThan(0);
   expect(Math.max(...ys)).toBeLessThan(height);
   expect(Math.max(...ys) - Math.min(...ys)).toBeGreaterThan(height * 0.45);
-  const svg = graphSvg(scene, view, "A title");
+  const svg = graphSvg(scene, state, "A title");
   for (const { commonName } of NODES) expect(svg).toContain(`>${commonName}</text>`);
 });
 
 it("shows nodes where the viewer has put them on the page", () => {
-  const view = liveView();
+  const state = liveView();
   const layout = createLayout();
-  layout.sync(view.cluster);
+  layout.sync(state.cluster);
   const composer = createImageComposer(() => layout);
   const placeOf = (uuid: string) => {
-    const nodes = composer.compose(view, "light")?.scene.nodes;
+    const nodes = composer.compose(state, "light")?.scene.nodes;
     const index = nodes?.name.indexOf(`node-${uuid}`) ?? -1;
     return { x: nodes?.x[index] ?? Number.NaN, y: nodes?.y[index] ?? Number.NaN };
   };
@@ -56,9 +56,9 @@ it("shows nodes where the viewer has put them on the page", () => {
 });
 
 it("its caption says when and where it was, what it shows, and the kinds in view", () => {
-  const view = liveView();
-  const scene = createImageComposer(() => undefined).compose(view, "light")?.scene;
-  expect(captionOf(view, "A title", scene)).toEqual({
+  const state = liveView();
+  const scene = createImageComposer(() => undefined).compose(state, "light")?.scene;
+  expect(captionOf(state, "A title", scene)).toEqual({
     title: "A title",
     state: "node-a leads",
     details: expect.stringMatching(/^\d\d:\d\d:\d\d UTC · 127\.0\.0\.1:10100$/) as string,
@@ -67,10 +67,10 @@ it("its caption says when and where it was, what it shows, and the kinds in view
       { type: "sign", sign: "traffic", text: "more traffic" },
     ],
   });
-  const unlabelled = captionOf(view, "", scene && { ...scene, labels: [] });
+  const unlabelled = captionOf(state, "", scene && { ...scene, labels: [] });
   expect(unlabelled.legend.slice(2)).toMatchObject([{ role: "leader" }, { role: "unknown" }]);
   // Not twice.
-  expect(captionOf(view, "At last node-a leads", scene).state).toBeUndefined();
+  expect(captionOf(state, "At last node-a leads", scene).state).toBeUndefined();
 });
 
 function splitPage() {
@@ -86,15 +86,15 @@ function splitPage() {
   return page;
 }
 
-function sceneOf(view: AppState) {
-  const scene = createImageComposer(() => undefined).compose(view, "light")?.scene;
+function sceneOf(state: AppState) {
+  const scene = createImageComposer(() => undefined).compose(state, "light")?.scene;
   if (scene === undefined) throw new Error("nothing is composed");
   return scene;
 }
 
 it("shows a split with its captions, and messages that are lost at the line", () => {
-  const view = splitPage().view.getState();
-  const scene = sceneOf(view);
+  const appState = splitPage().store.getState();
+  const scene = sceneOf(appState);
   const captions = scene.divide?.captions.map(({ text }) => text);
   expect(captions).toEqual(["2 of 5 minority", "3 of 5 majority", "cut for 14 s"]);
   const crossing = scene.arrows.flatMap(({ from, to, state, curve }) => {
@@ -102,25 +102,25 @@ it("shows a split with its captions, and messages that are lost at the line", ()
     return line === undefined ? [] : `${state} ${Math.round(pointOn(curve, 0.5).x - line)}`;
   });
   expect(new Set(crossing)).toEqual(new Set(["lost -20", "lost 20"]));
-  expect(captionOf(view, "", scene).legend[0]?.text).toBe("lost");
-  expect(graphSvg(scene, view, "")).toMatch(/class="cut".*>minority<.*>cut for 14 s</s);
+  expect(captionOf(appState, "", scene).legend[0]?.text).toBe("lost");
+  expect(graphSvg(scene, appState, "")).toMatch(/class="cut".*>minority<.*>cut for 14 s</s);
 });
 
 it("shows the step in slow motion, in colour, with the sides of that time", () => {
   const page = splitPage();
   page.act({ type: "heal" });
   page.pass(5_000);
-  expect(sceneOf(page.view.getState()).divide).toBeUndefined();
-  const present = page.view.getState();
+  expect(sceneOf(page.store.getState()).divide).toBeUndefined();
+  const present = page.store.getState();
   const election = sessionElections(page.live).at(-1);
   const replay = election && replayOf(page.live, election);
   if (replay === undefined) throw new Error("there was no election");
   const places = replay.steps.map(({ headline }, step) => {
-    const view = { ...present, slowMotion: { replay, step, isPlaying: false }, greyed: true };
-    const scene = sceneOf(view);
+    const state = { ...present, slowMotion: { replay, step, isPlaying: false }, greyed: true };
+    const scene = sceneOf(state);
     expect([scene.greyed, scene.divide?.captions.at(-1)?.text]).toEqual([false, "cut"]);
-    expect(captionOf(view, "", scene).state).toContain(headline);
-    expect(graphSvg(scene, view, "")).toMatch(/class="caption".*>granted<.*>refused</s);
+    expect(captionOf(state, "", scene).state).toContain(headline);
+    expect(graphSvg(scene, state, "")).toMatch(/class="caption".*>granted<.*>refused</s);
     return scene.nodes.x.join();
   });
   expect(new Set(places).size).toBe(1);

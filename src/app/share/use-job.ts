@@ -2,7 +2,6 @@
 import { useEffect, useState } from "react";
 import { shareText } from "./export.text.ts";
 import { usePage } from "../ui/page/index.ts";
-import { showNotice } from "../ui/reading-line.ts";
 
 export interface JobControl {
   /** Aborted when the viewer stops it, or closes the panel. */
@@ -31,10 +30,10 @@ export interface Jobs {
 
 /** `onDone` gets the sentence about a success; without it, the line above the timeline does. */
 export function useJobs(onDone?: (sentence: string) => void): Jobs {
-  const { view } = usePage();
+  const { store } = usePage();
   const [running, setRunning] = useState<RunningJob | undefined>(undefined);
   const [failure, setFailure] = useState<string | undefined>(undefined);
-  const report = onDone ?? ((sentence: string): void => showNotice(view, sentence));
+  const report = onDone ?? ((sentence: string): void => store.getState().showNotice(sentence));
   const stop = running?.stop;
   useEffect(() => stop, [stop]);
   return {

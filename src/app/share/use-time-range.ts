@@ -33,9 +33,9 @@ export interface SharedTimeRange {
 type ChosenTimeRange = Pick<SharedTimeRange, "names" | "name" | "timeRange" | "goesOn">;
 
 export function useTimeRange(session: Session): SharedTimeRange {
-  const { view } = usePage();
-  const [before] = useState(() => view.getState().timeRange);
-  const [choice, setChoice] = useState(() => firstChoice(view.getState(), session));
+  const { store } = usePage();
+  const [before] = useState(() => store.getState().timeRange);
+  const [choice, setChoice] = useState(() => firstChoice(store.getState(), session));
   const incidentAt = useAppStore((state) => state.incidentAt);
   const read = useCallback(
     (state: AppState) => chosenTimeRange({ ...state, incidentAt }, session, choice),
@@ -46,16 +46,16 @@ export function useTimeRange(session: Session): SharedTimeRange {
   const { name, timeRange, goesOn } = chosen;
   const mark = useCallback((marked: TimeRange) => setChoice({ name: "marked", marked }), []);
   useLayoutEffect(() => {
-    view.setState({ timeRange });
-    const unsubscribe = view.subscribe(({ timeRange: onStrip }) => {
+    store.getState().markTimeRange(timeRange);
+    const unsubscribe = store.subscribe(({ timeRange: onStrip }) => {
       if (onStrip !== undefined && !isSameTimeRange(onStrip, timeRange)) mark(onStrip);
     });
     return () => {
       unsubscribe();
       // What the viewer has marked stays marked when the panel closes.
-      if (name !== "marked") view.setState({ timeRange: before });
+      if (name !== "marked") store.getState().markTimeRange(before);
     };
-  }, [view, timeRange, name, before, mark]);
+  }, [store, timeRange, name, before, mark]);
   return {
     ...chosen,
     choose: (next) => setChoice({ ...choice, name: next }),

@@ -30,15 +30,15 @@ const SideBySide = lazyPart(
 );
 
 export interface AppProps {
-  readonly view: AppStore;
+  readonly store: AppStore;
   readonly actions: Actions;
   /** Puts the picture into its element. Must be the same function on every render. */
   readonly mountStage: (host: HTMLElement) => Stage;
   readonly now: () => number;
 }
 
-export function App({ view, actions, mountStage, now }: AppProps) {
-  const page = useMemo(() => ({ view, actions, now }), [view, actions, now]);
+export function App({ store, actions, mountStage, now }: AppProps) {
+  const page = useMemo(() => ({ store, actions, now }), [store, actions, now]);
   return (
     <PageProvider value={page}>
       <PageContent mountStage={mountStage} />
@@ -48,20 +48,20 @@ export function App({ view, actions, mountStage, now }: AppProps) {
 
 function PageContent({ mountStage }: Pick<AppProps, "mountStage">) {
   const actions = useActions();
-  const stageOnly = useAppStore((view) => view.stageOnly);
-  const announcement = useAppStore((view) => view.announcement);
-  const hasLesson = useAppStore((view) => view.lesson !== undefined);
-  const isRun = useAppStore((view) => view.lesson?.id === LECTURE_RUN);
-  const isOperatorView = useAppStore((view) => view.isOperatorView);
+  const stageOnly = useAppStore((state) => state.stageOnly);
+  const announcement = useAppStore((state) => state.announcement);
+  const hasLesson = useAppStore((state) => state.lesson !== undefined);
+  const isRun = useAppStore((state) => state.lesson?.id === LECTURE_RUN);
+  const isOperatorView = useAppStore((state) => state.isOperatorView);
   const isLearning =
     hasLesson && !isRun && (readAddress().isEmbedded ? !isOperatorView : !stageOnly);
-  const name = useAppStore((view) => view.session?.name);
+  const name = useAppStore((state) => state.session?.name);
   const isPlayground = name?.type === "simulation" && !isOperatorView;
   const isOwnRaft = name?.isPrinted === true && !isOperatorView;
   const isOpen = name !== undefined;
-  const isSharing = useAppStore((view) => view.isSharing);
-  const isListingLessons = useAppStore((view) => view.isListingLessons);
-  const panes = useAppStore((view) => view.sideBySide?.panes);
+  const isSharing = useAppStore((state) => state.isSharing);
+  const isListingLessons = useAppStore((state) => state.isListingLessons);
+  const panes = useAppStore((state) => state.sideBySide?.panes);
   const [isHelpOpen, setHelpOpen] = useState(false);
   const otherScreen = useOperatorScreen();
   useTheme();
@@ -81,7 +81,7 @@ function PageContent({ mountStage }: Pick<AppProps, "mountStage">) {
         ) : isPlayground ? (
           <Playground />
         ) : isOwnRaft ? (
-          <OwnRaft name={name} />
+          <OwnRaft />
         ) : isOpen ? (
           <Workbench mountStage={mountStage} onHelp={() => setHelpOpen(true)} />
         ) : (
@@ -127,7 +127,7 @@ function useOperatorScreen(): HelpScreen {
 }
 
 function useTheme(): void {
-  const theme = useAppStore((view) => view.theme);
+  const theme = useAppStore((state) => state.theme);
   useEffect(() => {
     if (theme === "system") delete document.documentElement.dataset["theme"];
     else document.documentElement.dataset["theme"] = theme;
@@ -136,8 +136,8 @@ function useTheme(): void {
 
 /** The start page and the time bar have a place of their own for it. */
 function PageError({ isLearning }: { isLearning: boolean }) {
-  const isStart = useAppStore((view) => view.session === undefined);
-  const isSlow = useAppStore((view) => view.slowMotion !== undefined);
+  const isStart = useAppStore((state) => state.session === undefined);
+  const isSlow = useAppStore((state) => state.slowMotion !== undefined);
   const hasTimeBar = !isSlow && !document.documentElement.matches(".embedded:not(.embedded-time)");
   return !isLearning && (isStart || hasTimeBar) ? null : <ErrorMessage returnFocus={passFocusOn} />;
 }

@@ -1,7 +1,7 @@
 /** The page with a source: header, summary, picture, panel, and the time bar below both. */
 import { Activity, useLayoutEffect, useState } from "react";
 import type { Stage } from "../graph/stage/index.ts";
-import { needsAnswer, openedLogsOf } from "../store/opened-logs.ts";
+import { needsAnswer } from "../store/opened-logs.ts";
 import { pageText } from "../ui/page.text.ts";
 import { StepSummary, Summary } from "../summary/Summary.tsx";
 import { useExplainedLine, ConnectionAdvice } from "../incidents/alarms/index.ts";
@@ -37,19 +37,19 @@ const SharePanel = lazyPart(async () => (await import("../share/SharePanel.tsx")
 const ExerciseBox = lazyPart(async () => (await import("../teach/exercises/index.ts")).ExerciseBox);
 
 export function Workbench(props: { mountStage: (host: HTMLElement) => Stage; onHelp: () => void }) {
-  const isPanelOpen = useAppStore((view) => view.panelOpen);
-  const stageOnly = useAppStore((view) => view.stageOnly);
-  const logs = useAppStore((view) => openedLogsOf(view.session?.name));
-  const urlToConfirm = useAppStore((view) => view.urlToConfirm);
-  const hasProblem = useAppStore((view) =>
-    allProblems(view).some(({ until }) => until === undefined),
+  const isPanelOpen = useAppStore((state) => state.panelOpen);
+  const stageOnly = useAppStore((state) => state.stageOnly);
+  const logs = useAppStore((state) => state.session?.logs);
+  const urlToConfirm = useAppStore((state) => state.urlToConfirm);
+  const hasProblem = useAppStore((state) =>
+    allProblems(state).some(({ until }) => until === undefined),
   );
-  const isSimulation = useAppStore((view) => view.simulation !== undefined);
+  const isSimulation = useAppStore((state) => state.simulation !== undefined);
   const { isStale } = useConnection();
   const [stage, setStage] = useState<Stage | undefined>(undefined);
   const [isChoosing, setChoosing] = useState(false);
-  const isSharing = useAppStore((view) => view.isSharing) && !stageOnly;
-  const isSlow = useAppStore((view) => view.slowMotion !== undefined);
+  const isSharing = useAppStore((state) => state.isSharing) && !stageOnly;
+  const isSlow = useAppStore((state) => state.slowMotion !== undefined);
   // The sequence has a row for each step, so it needs no list of them.
   const hasSequence = useSequenceSettings(({ viewMode }) => viewMode !== "graph");
   useReturnFocus(isSharing, passFocusOn);
@@ -106,9 +106,9 @@ export function Workbench(props: { mountStage: (host: HTMLElement) => Stage; onH
 /** Header and summary read one status, so that both count the same seconds. */
 function Top(props: { stage: Stage | undefined; onSource: () => void; onHelp: () => void }) {
   const line = useExplainedLine();
-  const isSimulation = useAppStore((view) => view.simulation !== undefined);
-  const isSlow = useAppStore((view) => view.slowMotion !== undefined);
-  const stageOnly = useAppStore((view) => view.stageOnly);
+  const isSimulation = useAppStore((state) => state.simulation !== undefined);
+  const isSlow = useAppStore((state) => state.slowMotion !== undefined);
+  const stageOnly = useAppStore((state) => state.stageOnly);
   return (
     <>
       <Header line={line} tools={isSimulation && <OperatorTools />} {...props} />
@@ -123,11 +123,11 @@ function Top(props: { stage: Stage | undefined; onSource: () => void; onHelp: ()
 }
 
 function Tabs({ stage }: { stage: Stage | undefined }) {
-  const tab = useAppStore((view) => {
-    const isMissing = view.tab === "logs" && openedLogsOf(view.session?.name) === undefined;
-    return isMissing ? "incidents" : view.tab;
+  const tab = useAppStore((state) => {
+    const isMissing = state.tab === "logs" && state.session?.logs === undefined;
+    return isMissing ? "incidents" : state.tab;
   });
-  const isExercise = useAppStore((view) => view.exercise !== undefined);
+  const isExercise = useAppStore((state) => state.exercise !== undefined);
   return (
     <Panel tab={tab}>
       {isExercise && <ExerciseBox isBrief />}

@@ -35,7 +35,7 @@ it("an exporter is connected to with its token, which is neither stored nor show
   app.actions.connect(`${FAR}?token=secret`);
   environment.pass(0);
   expect(environment.socket.url).toBe(`${FAR}?token=secret`);
-  const { recent, session } = app.view.getState();
+  const { recent, session } = app.store.getState();
   expect([recent, agreed, session?.name]).toEqual([[FAR], [FAR], { type: "live", url: FAR }]);
   expect(preferences.loadRecent()).toEqual([FAR]);
   expect([...items.values()].join(" ")).not.toContain("secret");

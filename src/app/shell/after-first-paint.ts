@@ -14,15 +14,15 @@ export interface PageSetupDeps {
 
 /** Resolves when the page looks as its address wants it. */
 export async function setUpPage({ app, metaOf }: PageSetupDeps): Promise<void> {
-  const { view, actions } = app;
+  const { store, actions } = app;
   const { isEmbedded, compare, line } = readAddress();
   const updateTitle = (): void => {
-    const title = pageTitle(view.getState().session?.name);
+    const title = pageTitle(store.getState().session?.name);
     // The browser does work for every assignment, even of the same text.
     if (document.title !== title) document.title = title;
   };
   updateTitle();
-  view.subscribe(updateTitle);
+  store.subscribe(updateTitle);
   if (!isEmbedded) followSideBySide(app);
   // The comparison that the address asks for is in that tab.
   if (compare !== undefined) actions.setTab("protocol");
@@ -36,16 +36,16 @@ export async function setUpPage({ app, metaOf }: PageSetupDeps): Promise<void> {
   }
   if (isEmbedded) {
     const { embed } = await import("../embed/embed.ts");
-    embed({ view, actions, allowedOrigins: metaOf("raftglass-embed-from") });
+    embed({ store, actions, allowedOrigins: metaOf("raftglass-embed-from") });
   }
   // Not awaited: it takes much longer than the rest.
   void setUpOffline(app);
 }
 
 /** Simulations and tests open in the view that the address asks for; a lesson only in a frame. */
-function followOperatorView({ view, actions }: RunningApp): void {
+function followOperatorView({ store, actions }: RunningApp): void {
   const follow = (): void => {
-    const { session, lesson } = view.getState();
+    const { session, lesson } = store.getState();
     const address = readAddress();
     const isStep = lesson !== undefined && lesson.id !== LECTURE_RUN && !address.isEmbedded;
     if (session?.name.type === "simulation" && !isStep && asksForOperatorView(address))
@@ -56,18 +56,18 @@ function followOperatorView({ view, actions }: RunningApp): void {
       actions.setOperatorView(true);
   };
   follow();
-  view.subscribe(({ session }, before) => session?.name !== before.session?.name && follow());
+  store.subscribe(({ session }, before) => session?.name !== before.session?.name && follow());
 }
 
 /** Caches the page for use without a network, and opens files that the installed app is given. */
-async function setUpOffline({ view, actions }: RunningApp): Promise<void> {
+async function setUpOffline({ store, actions }: RunningApp): Promise<void> {
   try {
     const { cacheForOffline, openLaunchedFiles } = await import("../offline/offline.ts");
     openLaunchedFiles(
       (file) => actions.openRecording(file.name, file),
-      (errorMessage) => view.setState({ errorMessage }),
+      (errorMessage) => store.getState().showError(errorMessage),
     );
-    await cacheForOffline(() => view.getState().loading?.hasFirstPart === false);
+    await cacheForOffline(() => store.getState().loading?.hasFirstPart === false);
   } catch {
     // The page works without.
   }

@@ -18,23 +18,23 @@ import { keepAlive } from "../../../tests/support/core/messages.ts";
 
 describe("the page, opened", () => {
   it("connects to what its server shows, and has the cluster without any stage", () => {
-    const { environment, view, addresses } = startLiveApp();
+    const { environment, state, addresses } = startLiveApp();
     expect(environment.sockets.map(({ url }) => url)).toEqual([SERVED_URL]);
-    expect(view().cluster.nodes.size).toBe(2);
-    expect([view().greyed, view().status?.type, view().version]).toEqual([false, "open", 3]);
-    expect([view().recent, addresses]).toEqual([[SERVED_URL], [SERVED_URL]]);
+    expect(state().cluster.nodes.size).toBe(2);
+    expect([state().greyed, state().status?.type, state().version]).toEqual([false, "open", 3]);
+    expect([state().recent, addresses]).toEqual([[SERVED_URL], [SERVED_URL]]);
   });
 
   it.each([
     [true, 1],
     [false, 0],
   ])("by a link from elsewhere asks, and connects only after a yes: %s", (answer, sockets) => {
-    const { app, environment, view, addresses, approved } = startApp({
+    const { app, environment, state, addresses, approved } = startApp({
       visit: { requestedExporter: "raft.example", fetchSite: "cross-site" },
     });
     environment.pass(60_000);
     expect([environment.sockets.length, environment.probes.length]).toEqual([0, 0]);
-    expect([view().urlToConfirm, view().session, view().recent]).toEqual([
+    expect([state().urlToConfirm, state().session, state().recent]).toEqual([
       REMOTE_URL,
       undefined,
       [],
@@ -44,7 +44,7 @@ describe("the page, opened", () => {
     expect([environment.sockets.length, ...approved]).toEqual(
       answer ? [sockets, REMOTE_URL] : [sockets],
     );
-    expect([view().urlToConfirm, addresses.at(-1)]).toEqual([undefined, approved[0]]);
+    expect([state().urlToConfirm, addresses.at(-1)]).toEqual([undefined, approved[0]]);
     // What was asked once is not asked again by a late second click.
     app.actions.confirmUrl(true);
     environment.pass(0);
@@ -52,11 +52,11 @@ describe("the page, opened", () => {
   });
 
   it("says a sentence when the address asks for what can't be used", () => {
-    const { environment, view } = startApp({
+    const { environment, state } = startApp({
       visit: { requestedExporter: "http://raft.example" },
     });
     environment.pass(1_000);
-    expect(view().errorMessage).toMatch(/^The address asks for an exporter\. .+\.$/);
+    expect(state().errorMessage).toMatch(/^The address asks for an exporter\. .+\.$/);
     expect(environment.sockets).toHaveLength(0);
   });
 
@@ -79,7 +79,7 @@ describe("the page, opened", () => {
 
 describe("another source", () => {
   it("closes the one before, and nothing of it is left in the picture", () => {
-    const { app, environment, view } = startLiveApp();
+    const { app, environment, state } = startLiveApp();
     const [first] = environment.sockets;
     app.actions.select("a");
     app.actions.toggleKind("heartbeat");
@@ -87,30 +87,30 @@ describe("another source", () => {
     expect(first?.state).toBe("closed");
     environment.pass(0);
     expect(environment.mostSocketsAtOnce).toBe(1);
-    expect(view()).toMatchObject({ selected: undefined, version: 0, counts: { frames: 0 } });
-    expect([view().cluster.nodes.size, view().hiddenKinds.size]).toEqual([0, 0]);
-    expect(view().recent).toEqual([REMOTE_URL, SERVED_URL]);
+    expect(state()).toMatchObject({ selected: undefined, version: 0, counts: { frames: 0 } });
+    expect([state().cluster.nodes.size, state().hiddenKinds.size]).toEqual([0, 0]);
+    expect(state().recent).toEqual([REMOTE_URL, SERVED_URL]);
     first?.send(STATE);
     environment.pass(300);
-    expect(view().cluster.nodes.size).toBe(0);
+    expect(state().cluster.nodes.size).toBe(0);
   });
 
   it("that can't be used changes nothing and is reported", async () => {
-    const { app, environment, view } = startLiveApp();
-    const { session } = view();
+    const { app, environment, state } = startLiveApp();
+    const { session } = state();
     expect(app.actions.connect("no host")).toMatch(/\.$/);
     await app.actions.openRecording("notes.txt", "once upon a time");
-    expect(view().errorMessage).toMatch(/^notes\.txt can't be opened\. /);
-    expect([view().session === session, environment.alive.length]).toEqual([true, 1]);
+    expect(state().errorMessage).toMatch(/^notes\.txt can't be opened\. /);
+    expect([state().session === session, environment.alive.length]).toEqual([true, 1]);
   });
 
   it("may be a recording: the socket is closed, and it plays", async () => {
-    const { app, environment, view, addresses } = startLiveApp();
+    const { app, environment, state, addresses } = startLiveApp();
     await app.actions.openRecording("crashes.ndjson", CAPTURE);
     expect([environment.alive.length, addresses.at(-1)]).toEqual([0, undefined]);
     environment.pass(5_000);
-    expect(view().cluster.nodes.size).toBe(5);
-    expect([view().greyed, pageTitle(view().session?.name)]).toEqual([
+    expect(state().cluster.nodes.size).toBe(5);
+    expect([state().greyed, pageTitle(state().session?.name)]).toEqual([
       false,
       "crashes.ndjson · Raftglass",
     ]);
@@ -119,7 +119,7 @@ describe("another source", () => {
   it("wins over a sample that was asked for before and comes late", async () => {
     let send: (text: string) => void = () => undefined;
     const sample = new Promise<string>((resolve) => (send = resolve));
-    const { app, environment, view } = startApp({
+    const { app, environment, state } = startApp({
       visit: { servedExporter: undefined },
       fetchSample: () => sample,
     });
@@ -128,19 +128,19 @@ describe("another source", () => {
     environment.pass(0);
     send(CAPTURE);
     await opening;
-    expect(view().session?.name).toEqual({ type: "live", url: REMOTE_URL });
+    expect(state().session?.name).toEqual({ type: "live", url: REMOTE_URL });
     expect(environment.alive).toHaveLength(1);
   });
 
   it("none, when the viewer leaves: as at the start", () => {
-    const { app, environment, view } = startLiveApp();
+    const { app, environment, state } = startLiveApp();
     environment.socket.close();
     environment.pass(300);
-    expect(view().greyed).toBe(true);
+    expect(state().greyed).toBe(true);
     app.actions.closeSource();
     environment.pass(60_000);
-    expect(view()).toMatchObject({ greyed: false, counts: { frames: 0 }, recent: [SERVED_URL] });
-    expect([view().session, view().status, view().cluster.nodes.size]).toEqual([
+    expect(state()).toMatchObject({ greyed: false, counts: { frames: 0 }, recent: [SERVED_URL] });
+    expect([state().session, state().status, state().cluster.nodes.size]).toEqual([
       undefined,
       undefined,
       0,
@@ -151,47 +151,47 @@ describe("another source", () => {
 
 describe("the sample", () => {
   it("begins where a leader leads", async () => {
-    const { app, environment, view } = startApp({
+    const { app, environment, state } = startApp({
       visit: { servedExporter: undefined },
       fetchSample: () => Promise.resolve(CAPTURE),
     });
     await app.actions.openSample();
     environment.pass(300);
-    const roles = [...view().cluster.nodes.values()].map(({ role }) => role);
+    const roles = [...state().cluster.nodes.values()].map(({ role }) => role);
     expect(roles.toSorted()).toEqual([...Array.from({ length: 4 }, () => "follower"), "leader"]);
   });
 
   it("that can't be loaded is reported", async () => {
-    const { app, view } = startApp({ visit: { servedExporter: undefined } });
+    const { app, state } = startApp({ visit: { servedExporter: undefined } });
     await app.actions.openSample();
-    expect(view().errorMessage).toContain("can't be loaded");
-    app.actions.dismissComplaint();
-    expect(view().errorMessage).toBeUndefined();
+    expect(state().errorMessage).toContain("can't be loaded");
+    app.actions.dismissError();
+    expect(state().errorMessage).toBeUndefined();
   });
 });
 
 describe("a connection that breaks", () => {
   it("greys the picture and keeps it, heals by itself, and what was pinned down stays", () => {
-    const { environment, view } = startLiveApp();
+    const { environment, state } = startLiveApp();
     environment.socket.close();
     environment.pass(300);
-    expect([view().greyed, view().cluster.nodes.size]).toEqual([true, 2]);
+    expect([state().greyed, state().cluster.nodes.size]).toEqual([true, 2]);
     environment.pass(30_000);
     environment.socket.accept();
     environment.pass(300);
     // Connected, but nothing received yet: still old.
-    expect(view().greyed).toBe(true);
+    expect(state().greyed).toBe(true);
     environment.socket.send(STATE);
     environment.pass(300);
-    expect([view().greyed, view().cluster.nodes.get("a")?.isStale]).toEqual([false, false]);
+    expect([state().greyed, state().cluster.nodes.get("a")?.isStale]).toEqual([false, false]);
     expect(environment.mostSocketsAtOnce).toBe(1);
   });
 
   it("by silence is greyed too, without a message to say so", () => {
-    const { environment, view } = startLiveApp();
+    const { environment, state } = startLiveApp();
     environment.socket.send(encode(keepAlive("a")));
     environment.pass(31_000);
-    expect([view().status?.type, view().greyed]).toEqual(["open", true]);
+    expect([state().status?.type, state().greyed]).toEqual(["open", true]);
   });
 
   it(
@@ -205,7 +205,7 @@ describe("a connection that breaks", () => {
       );
       fc.assert(
         fc.property(fc.array(step, { maxLength: 25 }), (steps) => {
-          const { app, environment, view } = startApp();
+          const { app, environment, state } = startApp();
           const start = environment.time;
           environment.pass(0);
           environment.socket.accept();
@@ -224,7 +224,7 @@ describe("a connection that breaks", () => {
             }
           }
           environment.pass(300);
-          expect(view().cluster).toEqual(plain);
+          expect(state().cluster).toEqual(plain);
           expect(environment.mostSocketsAtOnce).toBe(1);
           app.close();
         }),
@@ -240,29 +240,29 @@ describe("what the viewer chose", () => {
     const first = startApp({ storage });
     first.app.actions.setTheme("dark");
     for (let n = 0; n < 12; n++) first.app.actions.connect(`host-${n}`);
-    first.app.actions.forget("ws://host-11:10100/");
+    first.app.actions.forgetRecent("ws://host-11:10100/");
     first.app.close();
-    const { view } = startApp({ storage, visit: { servedExporter: undefined } });
-    expect(view().theme).toBe("dark");
-    expect(view().recent).toHaveLength(7);
-    expect(view().recent[0]).toBe("ws://host-10:10100/");
+    const { state } = startApp({ storage, visit: { servedExporter: undefined } });
+    expect(state().theme).toBe("dark");
+    expect(state().recent).toHaveLength(7);
+    expect(state().recent[0]).toBe("ws://host-10:10100/");
   });
 
   it("of kinds filters the view and never the data", () => {
-    const { app, environment, view } = startLiveApp();
+    const { app, environment, state } = startLiveApp();
     for (const details of ["heartbeat", "write", "odd"]) {
       environment.socket.send(encode({ type: "event", source: "a", target: "b", details }));
     }
     environment.pass(300);
-    const records = view().session?.eventLog.next;
+    const records = state().session?.eventLog.next;
     app.actions.onlyKind("write");
-    expect([...view().hiddenKinds].toSorted()).toEqual(["heartbeat", "odd"]);
+    expect([...state().hiddenKinds].toSorted()).toEqual(["heartbeat", "odd"]);
     app.actions.toggleKind("odd");
     app.actions.toggleKind("write");
-    expect([...view().hiddenKinds].toSorted()).toEqual(["heartbeat", "write"]);
+    expect([...state().hiddenKinds].toSorted()).toEqual(["heartbeat", "write"]);
     app.actions.onlyKind("write");
     app.actions.onlyKind("write");
-    expect(view().hiddenKinds.size).toBe(0);
-    expect(view().session?.eventLog.next).toBe(records);
+    expect(state().hiddenKinds.size).toBe(0);
+    expect(state().session?.eventLog.next).toBe(records);
   });
 });

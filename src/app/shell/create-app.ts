@@ -1,8 +1,7 @@
 /** Puts the app together without React, so that tests can run all of it; main.ts adds React. */
 import { joinAddresses, splitAddresses } from "../../core/base/index.ts";
-import { viewActionsOf } from "./view-actions.ts";
 import type { RecordingOpener } from "../files/open/index.ts";
-import { type Preferences, RECENT_LIMIT } from "../browser/index.ts";
+import type { Preferences } from "../browser/index.ts";
 import { SessionController } from "../store/session-controller.ts";
 import type * as simulation from "../teach/simulation/index.ts";
 import {
@@ -52,7 +51,7 @@ export interface AppDeps {
 }
 
 export interface RunningApp {
-  readonly view: AppStore;
+  readonly store: AppStore;
   readonly actions: Actions;
   readonly mountStage: (host: HTMLElement) => Stage;
   readonly stage: () => Stage | undefined;
@@ -60,33 +59,29 @@ export interface RunningApp {
 }
 
 interface AppContext extends AppDeps {
-  readonly view: AppStore;
+  readonly store: AppStore;
   readonly controller: SessionController;
 }
 
 export function createApp(deps: AppDeps): RunningApp {
   const { environment, preferences, capacity } = deps;
-  const view = createAppStore({
-    theme: preferences.loadTheme(),
-    timeFormat: preferences.loadTimeFormat(),
-    recent: preferences.loadRecent(),
-  });
-  const controller = new SessionController(view, environment, capacity);
-  const app: AppContext = { ...deps, view, controller };
+  const store = createAppStore(preferences);
+  const controller = new SessionController(store, environment, capacity);
+  const app: AppContext = { ...deps, store, controller };
   const actions: Actions = {
-    ...viewActionsOf(view, preferences),
-    ...sourceActionsOf(app),
-    ...simulationActionsOf(app),
-    ...playheadActionsOf(app),
+    ...store.getState(),
+    ...createSourceActions(app),
+    ...createSimulationActions(app),
+    ...createPlayheadActions(app),
   };
   let stage: Stage | undefined;
   if (deps.opensLater !== true) openFirstSource(app, actions);
   return {
-    view,
+    store,
     actions,
     mountStage(host) {
       stage = mountStage(host, {
-        view,
+        store,
         actions,
         publishArrivals: () => controller.publish(),
         onArrival: (listener) => controller.onArrival(listener),
@@ -111,12 +106,12 @@ function openFirstSource(app: AppContext, actions: Actions): void {
 
 /** Watches the exporter that the address or the page's server has named, or asks first. */
 function followVisit(app: AppContext): void {
-  const { view } = app;
-  const decision = decideVisit({ ...app.visit, recent: view.getState().recent });
+  const { store } = app;
+  const decision = decideVisit({ ...app.visit, recent: store.getState().recent });
   if (decision.type === "connect") openLive(decision.url, app);
-  else if (decision.type === "ask") view.setState({ urlToConfirm: decision.url });
+  else if (decision.type === "ask") store.getState().askToConfirm(decision.url);
   else if (decision.errorMessage !== undefined) {
-    view.setState({ errorMessage: `The address asks for an exporter. ${decision.errorMessage}` });
+    store.getState().showError(`The address asks for an exporter. ${decision.errorMessage}`);
   }
 }
 
@@ -127,7 +122,7 @@ function openLive(list: string, app: AppContext): void {
   const urls = splitAddresses(list);
   const [first = list] = urls;
   const url = withoutToken(first);
-  const keep = (named: string): void => app.view.setState({ reopen: () => openLive(named, app) });
+  const keep = (named: string): void => app.store.getState().setReopen(() => openLive(named, app));
   if (hasPast(first)) {
     const open = (): void => controller.open({ type: "live", url }, source);
     const source = sourceWithPast(
@@ -154,27 +149,23 @@ function openLive(list: string, app: AppContext): void {
 }
 
 function rememberExporters(list: string, app: AppContext): void {
-  const { view, preferences } = app;
   const safeList = withoutToken(list);
-  const others = view.getState().recent.filter((item) => item !== safeList);
-  const recent = [safeList, ...others].slice(0, RECENT_LIMIT);
-  view.setState({ recent });
-  preferences.saveRecent(recent);
+  app.store.getState().addRecent(safeList);
   app.showInAddress(list);
   app.rememberApproved(safeList);
 }
 
-function sourceActionsOf(app: AppContext) {
-  const { view, controller } = app;
+function createSourceActions(app: AppContext) {
+  const { store, controller } = app;
   const load = (open: (opener: RecordingOpener) => Promise<void>): Promise<void> =>
     whenLoaded(
-      view,
+      store,
       import("../files/open/index.ts"),
       async ({ createRecordingOpener }) => {
         await open(createRecordingOpener(app));
-        const { session, reopen } = view.getState();
+        const { session, reopen } = store.getState();
         if (session?.name.type === "recording" && reopen === undefined)
-          view.setState({ reopen: () => load(open) });
+          store.getState().setReopen(() => load(open));
       },
       "The recording can't be loaded",
     );
@@ -194,15 +185,15 @@ function sourceActionsOf(app: AppContext) {
     },
     leaveClassroom() {
       if (app.goHome?.() === true) return;
-      view.setState({ lesson: undefined });
+      store.getState().setLesson(undefined);
       app.showInAddress(undefined);
       controller.closeSource();
       followVisit(app);
     },
-    retry: () => view.getState().session?.retry(),
+    retry: () => store.getState().session?.retry(),
     confirmUrl(connect) {
-      const { urlToConfirm: url } = view.getState();
-      view.setState({ urlToConfirm: undefined });
+      const { urlToConfirm: url } = store.getState();
+      store.getState().closeConfirmation();
       if (url === undefined || !connect) app.showInAddress(undefined);
       else if (url.startsWith("http")) void load((opener) => opener.openApproved(url));
       else openLive(url, app);
@@ -211,11 +202,11 @@ function sourceActionsOf(app: AppContext) {
 }
 
 /** Each of these loads its code from `teach` on first use. */
-function simulationActionsOf(app: AppContext) {
-  const { view } = app;
+function createSimulationActions(app: AppContext) {
+  const { store } = app;
   const load = (open: (teach: typeof simulation) => void): Promise<void> =>
     whenLoaded(
-      view,
+      store,
       import("../teach/simulation/index.ts"),
       open,
       "The simulation can't be loaded",
@@ -225,19 +216,19 @@ function simulationActionsOf(app: AppContext) {
     openRun: (run) => load((teach) => teach.showSimulation(app, { run })),
     restartSimulation: () => load((teach) => teach.restartSimulation(app)),
     continueInPlayground() {
-      const { cluster } = view.getState();
+      const { cluster } = store.getState();
       return load((teach) => teach.showSimulation(app, { cluster }));
     },
     openPlayground: (start = {}) =>
       whenLoaded(
-        view,
+        store,
         import("../teach/playground/open-playground.ts"),
         ({ openPlayground }) => openPlayground(app, start),
         "The playground can't be loaded",
       ),
     openExercise: (id, run) =>
       whenLoaded(
-        view,
+        store,
         import("../teach/open-exercise.ts"),
         ({ openExercise }) => openExercise(app, id, run),
         "The exercise can't be loaded",
@@ -246,27 +237,27 @@ function simulationActionsOf(app: AppContext) {
 }
 
 /** The code that moves the playhead is loaded on first use. */
-function playheadActionsOf({ view, environment }: AppContext) {
+function createPlayheadActions({ store, environment }: AppContext) {
   const openPlayhead = async (): Promise<Playhead | undefined> =>
-    (await import("../playback/index.ts")).openPlayhead(view, environment);
+    (await import("../playback/index.ts")).openPlayhead(store, environment);
   return {
     openPlayhead,
     seek: async (at) => (await openPlayhead())?.seek(at),
-    goLive: () => view.getState().session?.playhead?.goLive(),
+    goLive: () => store.getState().session?.playhead?.goLive(),
   } satisfies Partial<Actions>;
 }
 
 /** Opens something when its code has been loaded, unless the viewer has opened something else. */
 async function whenLoaded<T>(
-  view: AppStore,
+  store: AppStore,
   load: Promise<T>,
   open: (loaded: T) => void | Promise<void>,
   errorMessage: string,
 ): Promise<void> {
-  const name = view.getState().session?.name;
-  const hadLesson = view.getState().lesson !== undefined;
+  const name = store.getState().session?.name;
+  const hadLesson = store.getState().lesson !== undefined;
   const isWanted = (): boolean => {
-    const { session, lesson } = view.getState();
+    const { session, lesson } = store.getState();
     return session?.name === name && (!hadLesson || lesson !== undefined);
   };
   try {
@@ -274,7 +265,7 @@ async function whenLoaded<T>(
     if (isWanted()) await open(loaded);
   } catch {
     if (isWanted()) {
-      view.setState({ errorMessage: `${errorMessage}: the page's server gives no answer.` });
+      store.getState().showError(`${errorMessage}: the page's server gives no answer.`);
     }
   }
 }

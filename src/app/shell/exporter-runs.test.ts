@@ -24,10 +24,13 @@ it.each([
   ["pfsd-five-host-4", "13:45:30", /host-1 leads . 5 of 5/],
   ["pfsd-five-host-4", "13:46:05", /host-4 leads . since . 3 of 5 reachable/],
 ])("the header of %s at %s says %s, also when looking back", (name, until, says) => {
-  const { header, live, view } = watchRun(name, until);
+  const { header, live, store } = watchRun(name, until);
   expect(header).toMatch(says);
   const { cluster, pace } = new PastObserver(live.journal).at(live.liveTime());
-  expect([cluster, pace.usualPause]).toEqual([view.getState().cluster, view.getState().usualPause]);
+  expect([cluster, pace.usualPause]).toEqual([
+    store.getState().cluster,
+    store.getState().usualPause,
+  ]);
 });
 
 it.each([
@@ -80,7 +83,7 @@ it.each([
   ["14:21:00", "host-3", "unreachable"],
   ["14:21:55", "host-1", "removed"],
 ])("at %s, %s keeps its name and is called %s", (until, name, word) => {
-  const { cluster } = watchRun("pfsd-thaws-host-1", until).view.getState();
+  const { cluster } = watchRun("pfsd-thaws-host-1", until).store.getState();
   const node = [...cluster.nodes.values()].find(({ commonName }) => commonName === name);
   expect(node && nodeStatusText(node, cluster, false)).toBe(word);
 });

@@ -36,9 +36,9 @@ const election = (id?: string): string[] => [
 function watch(hosts: readonly string[], options: AppOptions = {}) {
   const visit = { servedExporter: hosts.map(urlOf).join(), ownOrigin: "http://a:10100" };
   const all = startApp({ visit, ...options });
-  const { environment, view } = all;
+  const { environment, state } = all;
   const socket = (host: string) => environment.alive.find(({ url }) => url.startsWith(urlOf(host)));
-  const session = () => requireValue(view().session, "a session");
+  const session = () => requireValue(state().session, "a session");
   const send = (host: string, ...wires: readonly string[]): void => {
     socket(host)?.accept();
     for (const wire of wires) {
@@ -59,7 +59,7 @@ function watch(hosts: readonly string[], options: AppOptions = {}) {
     const leaders = changes.filter(({ after }) => after?.role === "leader");
     return {
       watched: name.type === "live" && new URL(name.url).hostname,
-      eyes: [...view().cluster.nodes.values()].flatMap((node) =>
+      eyes: [...state().cluster.nodes.values()].flatMap((node) =>
         node.isExporter ? node.uuid : [],
       ),
       leaders: leaders.map(({ after }) => after?.commonName || after?.uuid),
@@ -120,14 +120,14 @@ describe("several exporters", () => {
   });
 
   it("leave one whose regular messages stop, and don't call its node down", () => {
-    const { send, seen, pass, view } = watchThree([]);
+    const { send, seen, pass, state } = watchThree([]);
     send("a", ALIVE);
     for (let second = 0; second < 4; second++) {
       pass(1_000);
       send("c", ALIVE);
     }
     expect(seen()).toMatchObject({ watched: "c", eyes: ["c"], gaps: 0 });
-    expect(view().cluster.nodes.get("a")).toMatchObject({ role: "leader", isInactive: false });
+    expect(state().cluster.nodes.get("a")).toMatchObject({ role: "leader", isInactive: false });
   });
 
   it("stay with one that is cut off but answers, and through a stall of the page", () => {
@@ -149,21 +149,21 @@ describe("several exporters", () => {
   });
 
   it("claim nothing about the lost node if the next exporter doesn't know it", () => {
-    const { send, socket, seen, view } = watch(["a", "b"]);
+    const { send, socket, seen, state } = watch(["a", "b"]);
     send("a", stateOf("a"));
     send("b", stateOf("b").replace("leader", "unknown"));
     socket("a")?.close();
     expect(seen().eyes).toEqual(["b"]);
-    expect(view().cluster.nodes.get("a")).toMatchObject({ role: "unknown", isInactive: false });
+    expect(state().cluster.nodes.get("a")).toMatchObject({ role: "unknown", isInactive: false });
   });
 
   it("refuse another cluster, and mark the time that nobody covered", () => {
-    const { send, socket, seen, view } = watch(HOSTS);
+    const { send, socket, seen, state } = watch(HOSTS);
     send("a", stateOf("a"));
     send("b", encode({ type: "state", nodes: [{ uuid: "x" }] }));
     socket("a")?.close();
     expect(seen().watched).toBe("a");
-    expect(describeOtherExporters(view())[0]).toBe("b:10100 lists no member of this cluster.");
+    expect(describeOtherExporters(state())[0]).toBe("b:10100 lists no member of this cluster.");
     send("c", stateOf("c"));
     expect(seen()).toMatchObject({ watched: "c", eyes: ["c"], gaps: 1 });
   });
@@ -201,18 +201,18 @@ describe("addresses", () => {
     [["x", "user:secret@y"], ["x"]],
     [undefined, ["b", "c"]],
   ])("from any other stream are only offered: %j", (listed, offered) => {
-    const { app, send, seen, view, environment } = watch([]);
+    const { app, send, seen, state, environment } = watch([]);
     app.actions.connect("ws://a:10100/?token=secret");
     send("a", stateOf("a", listed));
     seen();
     expect(environment.sockets).toHaveLength(1);
-    expect(offerExporters(view())).toEqual(offered.map(urlOf));
+    expect(offerExporters(state())).toEqual(offered.map(urlOf));
   });
 
   it("in a link must all be approved", () => {
     const visit = { requestedExporter: "127.0.0.1,a,b", approvedUrl: urlOf("a") };
-    const { view, environment } = watch([], { visit });
-    expect(view().urlToConfirm).toBe(["127.0.0.1", "a", "b"].map(urlOf).join());
+    const { state, environment } = watch([], { visit });
+    expect(state().urlToConfirm).toBe(["127.0.0.1", "a", "b"].map(urlOf).join());
     expect(environment.sockets).toEqual([]);
   });
 

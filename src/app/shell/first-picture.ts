@@ -7,7 +7,7 @@ const PATIENCE_MS = 150;
 
 /** Returns the function that moves this picture into the page, or mounts another one. */
 export function drawFirstPicture(root: Element, app: RunningApp): RunningApp["mountStage"] {
-  const { theme, panelOpen } = app.view.getState();
+  const { theme, panelOpen } = app.store.getState();
   if (theme !== "system") document.documentElement.dataset["theme"] = theme;
   const add = (place: Element, name: string): HTMLElement => {
     const part = document.createElement("div");
@@ -34,11 +34,11 @@ export function drawFirstPicture(root: Element, app: RunningApp): RunningApp["mo
 }
 
 /** Resolves when the first nodes are drawn: what is loaded and run before that holds them up. */
-export function firstNodesDrawn({ view }: RunningApp): Promise<void> {
+export function firstNodesDrawn({ store }: RunningApp): Promise<void> {
   return new Promise((resolve) => {
     // Also in a hidden page, which has no frames.
     setTimeout(resolve, PATIENCE_MS);
-    const stop = view.subscribe(({ cluster }) => {
+    const stop = store.subscribe(({ cluster }) => {
       if (cluster.nodes.size === 0) return;
       stop();
       // They are on the screen when the frame is over.

@@ -29,19 +29,19 @@ declare global {
   }
 }
 
-export function publishProbe({ view, stage }: RunningApp): void {
+export function publishProbe({ store, stage }: RunningApp): void {
   window.raftglass = {
     get frames() {
       return stage()?.frames ?? 0;
     },
     get records() {
-      return view.getState().session?.eventLog.next ?? 0;
+      return store.getState().session?.eventLog.next ?? 0;
     },
     get state() {
-      return view.getState().status?.type ?? "none";
+      return store.getState().status?.type ?? "none";
     },
     get isPaused() {
-      return view.getState().session?.isPaused?.() ?? false;
+      return store.getState().session?.isPaused?.() ?? false;
     },
     get names() {
       return (stage()?.scene?.labels ?? []).map(({ name, box }) => ({ name, ...box }));

@@ -6,12 +6,12 @@ import { App } from "./App.tsx";
 
 export function renderPage(
   root: Element,
-  { view, actions }: RunningApp,
+  { store, actions }: RunningApp,
   mountStage: RunningApp["mountStage"],
 ): void {
   createRoot(root).render(
     <StrictMode>
-      <App view={view} actions={actions} mountStage={mountStage} now={() => Date.now()} />
+      <App store={store} actions={actions} mountStage={mountStage} now={() => Date.now()} />
     </StrictMode>,
   );
 }

@@ -1,19 +1,18 @@
 /** Says what counts as a screen for the browser's Back and Forward, and brings one back. */
 import type { RunningApp } from "./create-app.ts";
 import { keepHistory, readAddress, setHash, showAddress, updateAddress } from "../browser/index.ts";
-import { openedLogsOf } from "../store/opened-logs.ts";
-import type { SourceName, AppState } from "../store/index.ts";
+import type { SourceName, AppState, Session } from "../store/index.ts";
 
 /** So many sources can be reopened from memory, with their files or tokens. */
 const REMEMBERED_SOURCES = 12;
 
 /** What makes different screens of one source. */
-const layersOf = (view: AppState) => ({
-  exercise: view.exercise,
-  isListingLessons: view.isListingLessons,
-  isOperatorView: view.isOperatorView,
-  isSideBySide: view.sideBySide !== undefined,
-  isSlowMotion: view.slowMotion !== undefined,
+const layersOf = (state: AppState) => ({
+  exercise: state.exercise,
+  isListingLessons: state.isListingLessons,
+  isOperatorView: state.isOperatorView,
+  isSideBySide: state.sideBySide !== undefined,
+  isSlowMotion: state.slowMotion !== undefined,
 });
 
 interface ScreenPlace {
@@ -54,7 +53,7 @@ export class ScreenNavigator {
       // A frame shares its history with the page around it.
       !readAddress().isEmbedded && window.top === window,
     );
-    app.view.subscribe(({ lesson }, before) => {
+    app.store.subscribe(({ lesson }, before) => {
       if (lesson !== before.lesson) setHash({ lesson });
       onChange();
     });
@@ -74,10 +73,14 @@ export class ScreenNavigator {
   }
 
   #current(): Screen {
-    const view = this.#app.view.getState();
-    const { session, lesson, reopen } = view;
-    const source = session && { type: session.name.type, id: this.#idOf(session.name) };
-    const place = { source, step: lesson && `${lesson.id}/${lesson.step}`, layers: layersOf(view) };
+    const state = this.#app.store.getState();
+    const { session, lesson, reopen } = state;
+    const source = session && { type: session.name.type, id: this.#idOf(session) };
+    const place = {
+      source,
+      step: lesson && `${lesson.id}/${lesson.step}`,
+      layers: layersOf(state),
+    };
     if (source !== undefined && reopen !== undefined) this.#remember(source.id, reopen);
     const { href, hash } = window.location;
     // While the simulation in a link is loading, nothing is open yet.
@@ -87,10 +90,10 @@ export class ScreenNavigator {
     return { ...place, home: this.#home };
   }
 
-  #idOf(name: SourceName): string {
+  #idOf({ name, logs }: Session): string {
     if (name.type === "live") return name.firstUrl ?? name.url;
     // The same logs are opened again for another group or clock.
-    const opened = openedLogsOf(name)?.lines ?? name;
+    const opened = logs?.lines ?? name;
     const known = this.#ids.get(opened);
     if (known !== undefined) return known;
     const id = this.#expected?.type === name.type ? this.#expected.id : `${Math.random()}`;
@@ -109,26 +112,21 @@ export class ScreenNavigator {
 
   /** The address is already that of the screen. */
   async #show({ source, step, layers, home }: Screen): Promise<void> {
-    const { view, actions } = this.#app;
-    const { exercise, isListingLessons, isOperatorView, isSideBySide, isSlowMotion } = layers;
+    const { store, actions } = this.#app;
+    const { exercise, isListingLessons } = layers;
     const { href } = window.location;
     const openId = (): string | undefined => {
-      const name = view.getState().session?.name;
-      return name && this.#idOf(name);
+      const { session } = store.getState();
+      return session && this.#idOf(session);
     };
     this.#home = home;
-    view.setState({ isListingLessons });
+    store.getState().setListingLessons(isListingLessons);
     if (step !== undefined) return this.#openLink();
     actions.setLesson(undefined);
     showAddress(href);
     if (source?.id !== openId()) await this.#open(source, exercise);
     if (source?.id !== openId()) return;
-    view.setState(({ sideBySide, slowMotion }) => ({
-      exercise,
-      isOperatorView,
-      sideBySide: isSideBySide ? (sideBySide ?? {}) : undefined,
-      slowMotion: isSlowMotion ? slowMotion : undefined,
-    }));
+    store.getState().restoreScreen(layers);
   }
 
   async #open(source: ScreenPlace["source"], exercise: string | undefined): Promise<unknown> {
@@ -153,10 +151,10 @@ export class ScreenNavigator {
 
   /** A link within the page, or an edit of what follows `#`. */
   #followLink(): void {
-    const { view } = this.#app;
+    const { store } = this.#app;
     this.#expected = undefined;
-    view.setState({ isListingLessons: false });
-    const { lesson, simulation } = view.getState();
+    store.getState().setListingLessons(false);
+    const { lesson, simulation } = store.getState();
     if (this.#openLink() !== undefined || window.location.hash !== "") return;
     if ((lesson ?? simulation) !== undefined) this.#app.actions.leaveClassroom();
   }

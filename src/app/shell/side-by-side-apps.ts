@@ -18,29 +18,29 @@ const TOO_MANY_RECORDINGS =
   "The link names more than two recordings, and no more than two can be side by side: " +
   "the others are left out.";
 
-export function followSideBySide({ view }: RunningApp): void {
+export function followSideBySide({ store }: RunningApp): void {
   let close: (() => void) | undefined;
-  view.subscribe(({ sideBySide, session, theme, markers }, before) => {
+  store.subscribe(({ sideBySide, session, theme, markers }, before) => {
     // Another source ends the comparison.
     if (sideBySide !== undefined && session?.name !== before.session?.name) {
-      view.setState({ sideBySide: undefined });
+      store.getState().closeSideBySide();
       return;
     }
     if (sideBySide !== undefined && before.sideBySide === undefined) {
       const [second, third] = readAddress().beside;
       const apps = [createPaneApp(undefined), createPaneApp(second)] as const;
       const [left, right] = apps;
-      left.view.setState({ markers });
+      left.store.getState().setMarkers(markers);
       if (second && third !== undefined) warnAboutThird(right);
       close = () => apps.forEach(closePaneApp);
       session?.playhead?.pause();
-      view.setState({ sideBySide: { panes: apps } });
-      for (const app of apps) app.view.setState({ theme });
+      store.getState().showPanes(apps);
+      for (const app of apps) app.store.getState().inheritTheme(theme);
     }
     // While a recording is being read, its markers keep arriving.
-    if (markers !== before.markers) sideBySide?.panes?.[0].view.setState({ markers });
+    if (markers !== before.markers) sideBySide?.panes?.[0].store.getState().setMarkers(markers);
     for (const pane of sideBySide?.panes ?? []) {
-      if (theme !== before.theme) pane.view.setState({ theme });
+      if (theme !== before.theme) pane.store.getState().inheritTheme(theme);
     }
     if (sideBySide === undefined && before.sideBySide !== undefined) {
       close?.();
@@ -48,31 +48,31 @@ export function followSideBySide({ view }: RunningApp): void {
       updateAddress({ beside: undefined });
     }
   });
-  followAddress({ view });
+  followAddress({ store });
 }
 
-function followAddress({ view }: Pick<RunningApp, "view">): void {
+function followAddress({ store }: Pick<RunningApp, "store">): void {
   if (!readAddress().beside[0]) return;
   let isDone = false;
   const check = (): void => {
-    const { session } = view.getState();
+    const { session } = store.getState();
     if (isDone || session === undefined) return;
     isDone = true;
     stop();
     if (session.name.type === "recording" && asksForRecording(readAddress())) {
-      view.setState({ sideBySide: {} });
+      store.getState().openSideBySide();
     } else updateAddress({ beside: undefined });
   };
   // A recording is in the store before the code that opens it has finished: so after that.
-  const stop = view.subscribe(() => queueMicrotask(check));
+  const stop = store.subscribe(() => queueMicrotask(check));
   check();
 }
 
 /** Warns at once, while the viewer is asked about the link, and again after opening cleared it. */
-function warnAboutThird({ view }: RunningApp): void {
-  const warn = (): void => view.setState({ errorMessage: TOO_MANY_RECORDINGS });
+function warnAboutThird({ store }: RunningApp): void {
+  const warn = (): void => store.getState().showError(TOO_MANY_RECORDINGS);
   warn();
-  const stop = view.subscribe(({ session }) => {
+  const stop = store.subscribe(({ session }) => {
     if (session === undefined) return;
     stop();
     queueMicrotask(warn);
@@ -97,15 +97,15 @@ function createPaneApp(recording: string | undefined): RunningApp {
     rememberApproved: (url) => writeStored("agreed.beside", url),
     recording: recording ? addressOfRecording(window.location.href, recording) : undefined,
   });
-  app.view.setState({ stageOnly: true });
+  app.store.getState().setStageOnly(true);
   return app;
 }
 
 /** Closes whatever the app is still opening, too. */
-function closePaneApp({ view, actions }: RunningApp): void {
-  view.getState().loading?.stop();
+function closePaneApp({ store, actions }: RunningApp): void {
+  store.getState().loading?.stop();
   actions.closeSource();
-  view.subscribe(({ session }) => {
+  store.subscribe(({ session }) => {
     if (session !== undefined) queueMicrotask(() => actions.closeSource());
   });
 }

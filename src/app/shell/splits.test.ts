@@ -39,7 +39,7 @@ describe("a simulated partition", () => {
     expect(page.pass(3_500)).toBe("1 5: 2 minority | 2 3 4: 3 majority");
     page.pass(44_000);
     expect(cutText(page.split(), page.live.liveTime())).toBe("cut for 50 s");
-    expect(splitSentence(page.split(), page.view.getState().cluster).rest).toBe(
+    expect(splitSentence(page.split(), page.store.getState().cluster).rest).toBe(
       "node-1 reaches only node-5, and a majority takes 3.",
     );
     page.act({ type: "heal" });
@@ -56,7 +56,7 @@ describe("a simulated partition", () => {
 
   it("belongs to the election that it caused, and to no earlier one", () => {
     const page = simulatedPage();
-    const moment = () => [page.view.getState().cluster, page.live.liveTime()] as const;
+    const moment = () => [page.store.getState().cluster, page.live.liveTime()] as const;
     const before = moment();
     page.pass(500);
     page.act(partition([1, 5], [2, 3, 4]));
@@ -164,7 +164,7 @@ describe("an exporter that follows only the Export API", () => {
     page.repeat(1, "heartbeat", "13 14 15");
     page.repeat(4, "heartbeat", "12! 13! 14! 15");
     expect(page.repeat(1, "request-vote", "21! 25!")).toBe("1 5: 2 | 2: 1");
-    expect(splitSentence(page.split(), page.view.getState().cluster).rest).toBe(
+    expect(splitSentence(page.split(), page.store.getState().cluster).rest).toBe(
       "node-2 is cut off from node-1 and node-5.",
     );
   });

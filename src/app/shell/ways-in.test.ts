@@ -8,7 +8,6 @@ import { zipOf } from "../../../tests/support/core/index.ts";
 import { playedLines } from "../../../tests/support/server/played-lines.ts";
 import { folderOf } from "../../../tests/support/server/temporary.ts";
 import { headerLine } from "../../core/stream/recording/index.ts";
-import { storedRecordingOf } from "../files/open/index.ts";
 import type { Actions } from "../store/index.ts";
 
 /** The history of a log names its file, so every way uses the name that stdin has. */
@@ -26,10 +25,10 @@ afterEach(() => void vi.unstubAllGlobals());
 
 /** The lines of the recording that the page plays, or the sentence that refuses it. */
 async function inPage(open: (actions: Actions) => Promise<void>): Promise<string> {
-  const { app, view } = startApp({ visit: { servedExporter: undefined } });
+  const { app, state } = startApp({ visit: { servedExporter: undefined } });
   await open(app.actions);
-  const { session, errorMessage = "" } = view();
-  const stored = session && storedRecordingOf(session.name);
+  const { session, errorMessage = "" } = state();
+  const stored = session?.recording;
   if (stored === undefined) return errorMessage;
   const text = await stored.text();
   expect(stored.loops).toBe(text === RECORDING);

@@ -8,24 +8,24 @@ import { usePage, useStepKeys, useAppStore } from "../ui/page/index.ts";
 import type { SlowMotion } from "../store/index.ts";
 import { StepList } from "./StepList.tsx";
 import { slowMotionText as text } from "./slow-motion.text.ts";
-import { leaveSlowMotion, playNextStep, togglePlaying, updateReplay } from "./slow-motion.ts";
+import { leaveSlowMotion, updateReplay } from "./slow-motion.ts";
 
 const STEP_MS = 2_500;
 
 export function StepDock() {
-  const { view, actions } = usePage();
+  const { store, actions } = usePage();
   const slowMotion = useAppStore((state) => state.slowMotion);
   const isLive = useAppStore(({ session }) => session?.name.type === "live");
   const isSharing = useAppStore((state) => state.isSharing);
-  const move = (by: number) => actions.showStep((view.getState().slowMotion?.step ?? 0) + by);
+  const move = (by: number) => actions.showStep((store.getState().slowMotion?.step ?? 0) + by);
   const last = (slowMotion?.replay.steps.length ?? 0) - 1;
   useStepKeys(SLOW_MOTION_KEYS, {
     next: () => move(1),
     previous: () => move(-1),
     first: () => actions.showStep(0),
     last: () => actions.showStep(last),
-    toggle: () => togglePlaying(view),
-    leave: isSharing ? undefined : () => leaveSlowMotion(view),
+    toggle: () => store.getState().toggleSlowMotion(),
+    leave: isSharing ? undefined : () => leaveSlowMotion(store),
   });
   // The link that is being shared names the step in view.
   usePlaying(slowMotion?.isPlaying === true && !isSharing);
@@ -43,7 +43,7 @@ export function StepDock() {
         ref={takeFocus}
         className="button primary"
         aria-keyshortcuts="Space"
-        onClick={() => togglePlaying(view)}
+        onClick={() => store.getState().toggleSlowMotion()}
       >
         <Icon name={isPlaying ? "pause" : "play"} />
         {isPlaying ? text.pause : step === last ? text.again : text.play}
@@ -58,7 +58,7 @@ export function StepDock() {
       <Button
         className={`button step-leave${isLive ? " to-live" : ""}`}
         aria-keyshortcuts="Escape"
-        onClick={() => leaveSlowMotion(view)}
+        onClick={() => leaveSlowMotion(store)}
       >
         {isLive ? text.backToLive : text.close}
       </Button>
@@ -67,15 +67,16 @@ export function StepDock() {
 }
 
 function usePlaying(isPlaying: boolean): void {
-  const { view } = usePage();
+  const { store } = usePage();
   useEffect(() => {
     if (!isPlaying) return undefined;
-    const timer = window.setInterval(() => playNextStep(view), STEP_MS);
+    const timer = window.setInterval(() => store.getState().playNextStep(), STEP_MS);
     return () => window.clearInterval(timer);
-  }, [view, isPlaying]);
+  }, [store, isPlaying]);
   useEffect(
-    () => view.subscribe(({ version }, before) => version !== before.version && updateReplay(view)),
-    [view],
+    () =>
+      store.subscribe(({ version }, before) => version !== before.version && updateReplay(store)),
+    [store],
   );
 }
 

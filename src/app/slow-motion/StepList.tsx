@@ -8,7 +8,7 @@ import { slowMotionText as text } from "./slow-motion.text.ts";
 
 export function StepList({ onChoose }: { onChoose?: () => void }) {
   const actions = useActions();
-  const slowMotion = useAppStore((view) => view.slowMotion);
+  const slowMotion = useAppStore((state) => state.slowMotion);
   const when = useSampled(describeTime);
   if (slowMotion === undefined) return null;
   const { title, steps, sections, notes } = slowMotion.replay;
@@ -62,13 +62,13 @@ function keepInView(row: HTMLElement | null): void {
 }
 
 /** "12:09:29 · 15 s ago · 7.7 s in all" */
-function describeTime(view: AppState): string {
-  const { steps = [], isTimedAsReceived } = view.slowMotion?.replay ?? {};
-  const [first, last, { session }] = [steps[0], steps.at(-1), view];
+function describeTime(state: AppState): string {
+  const { steps = [], isTimedAsReceived } = state.slowMotion?.replay ?? {};
+  const [first, last, { session }] = [steps[0], steps.at(-1), state];
   if (first === undefined || last === undefined) return "";
   const type = session?.name.type;
   return [
-    instantFormat(view)(first.at),
+    instantFormat(state)(first.at),
     type === "live" && text.ago((session?.liveTime() ?? 0) - last.at),
     isTimedAsReceived === true && type !== "simulation"
       ? text.timesAsReceived

@@ -17,18 +17,18 @@ function latestElection({ session }: AppState): ElectionSpan | undefined {
   );
 }
 
-const hasElection = (view: AppState): boolean => latestElection(view) !== undefined;
-const clusterOf = (view: AppState): unknown => view.tableCluster;
+const hasElection = (state: AppState): boolean => latestElection(state) !== undefined;
+const clusterOf = (state: AppState): unknown => state.tableCluster;
 
 /** Replays the latest election, if there is one. */
 export function WatchButton({ label = text.watch }: { label?: string | undefined }) {
-  const { view } = usePage();
+  const { store } = usePage();
   const isShown = useSampled(hasElection, Object.is, undefined, clusterOf);
   return (
     isShown && (
       <SlowMotionButton
         label={label}
-        onClick={() => watchElection(view, latestElection(view.getState()))}
+        onClick={() => watchElection(store, latestElection(store.getState()))}
       />
     )
   );

@@ -8,7 +8,7 @@ import { sessionElections, watchElection } from "./slow-motion.ts";
 import { slowMotionText } from "./slow-motion.text.ts";
 
 interface LinkedPage {
-  readonly view: AppStore;
+  readonly store: AppStore;
   readonly actions: Actions;
 }
 
@@ -28,18 +28,18 @@ export function electionParameters({ session, slowMotion }: AppState, start = 0)
 }
 
 export function followElectionLinks(page: LinkedPage): void {
-  const { view } = page;
+  const { store } = page;
   let stopWaiting: (() => void) | undefined;
   const openLinked = (): void => {
     stopWaiting?.();
     const { election, step } = readAddress();
-    const { slowMotion, session } = view.getState();
+    const { slowMotion, session } = store.getState();
     if (election === undefined || slowMotion !== undefined) return;
     if (election !== SAMPLE_ELECTION) stopWaiting = watchWhenRead(page, Number(election), step);
     else if (isSample(session)) stopWaiting = watchWhenRead(page, undefined, step);
     else void openSampleElection(page, step);
   };
-  view.subscribe((state, before) => {
+  store.subscribe((state, before) => {
     if (state.slowMotion === before.slowMotion) return;
     const parameters = electionParameters(state);
     const isOwn = state.slowMotion !== undefined && isSample(state.session);
@@ -55,18 +55,18 @@ function isSample(session: Session | undefined): boolean {
 
 /** The recording is a script of the page, so that a saved classroom has it too. */
 export async function openSampleElection(page: LinkedPage, step?: number): Promise<void> {
-  const { view, actions } = page;
+  const { store, actions } = page;
   const sample = await import("./pfsd-election.ndjson?raw").catch(() => undefined);
-  if (sample === undefined) return view.setState({ errorMessage: pageText.partMissing });
+  if (sample === undefined) return store.getState().showError(pageText.partMissing);
   await actions.openRecording(slowMotionText.sample.source, sample.default);
-  if (isSample(view.getState().session)) watchWhenRead(page, undefined, step);
+  if (isSample(store.getState().session)) watchWhenRead(page, undefined, step);
 }
 
 /** Waits until the source has been read. `time`: undefined for its first election. */
-function watchWhenRead({ view }: LinkedPage, time: number | undefined, step: number | undefined) {
-  let name = view.getState().session?.name;
+function watchWhenRead({ store }: LinkedPage, time: number | undefined, step: number | undefined) {
+  let name = store.getState().session?.name;
   const look = (): void => {
-    const { session } = view.getState();
+    const { session } = store.getState();
     name ??= session?.name;
     if (session?.name !== name) return stop();
     if (session === undefined) return;
@@ -79,7 +79,7 @@ function watchWhenRead({ view }: LinkedPage, time: number | undefined, step: num
     stop();
     if (span === undefined) updateAddress({ election: undefined, step: undefined });
     else if (type === "recording") session.playhead?.seek(span.to ?? span.from);
-    watchElection(view, span, step);
+    watchElection(store, span, step);
   };
   // A recording is read ahead of its playhead, which the store does not notice.
   const timer = window.setInterval(look, 50);

@@ -19,56 +19,35 @@ export function replayOf(session: Session, span: ElectionSpan): ElectionReplay |
 }
 
 /** With `step` it waits there, as it does for a viewer who wants reduced motion. */
-export function watchElection(view: AppStore, span: ElectionSpan | undefined, step?: number): void {
-  const { session } = view.getState();
+export function watchElection(
+  store: AppStore,
+  span: ElectionSpan | undefined,
+  step?: number,
+): void {
+  const { session } = store.getState();
   const replay = session && span && replayOf(session, span);
-  if (replay === undefined) return view.setState({ errorMessage: slowMotionText.gone });
+  if (replay === undefined) return store.getState().showError(slowMotionText.gone);
   session?.playhead?.pause();
   const isPlaying = step === undefined && !matchMedia("(prefers-reduced-motion: reduce)").matches;
-  const last = replay.steps.length - 1;
-  view.setState({
-    slowMotion: { replay, step: Math.min(step ?? 0, last), isPlaying: isPlaying && last > 0 },
-    isSharing: false,
-  });
+  store.getState().startSlowMotion(replay, step ?? 0, isPlaying);
 }
 
 /** Adds what has arrived since: the election may go on, and votes may be reported after the win. */
-export function updateReplay(view: AppStore): void {
-  const { session, slowMotion } = view.getState();
+export function updateReplay(store: AppStore): void {
+  const { session, slowMotion } = store.getState();
   if (session === undefined || slowMotion === undefined || slowMotion.replay.isComplete) return;
   const { span, steps } = slowMotion.replay;
   const newer = sessionElections(session).find(({ after }) => after === span.after);
   const replay = newer && replayOf(session, newer);
   // Once steps are left out, a new one would move the step in view.
   if (replay !== undefined && replay.steps.length > steps.length)
-    view.setState({ slowMotion: { ...slowMotion, replay } });
+    store.getState().replaceReplay(replay);
   else if (replay?.isComplete !== false)
-    view.setState({
-      slowMotion: { ...slowMotion, replay: { ...slowMotion.replay, isComplete: true } },
-    });
+    store.getState().replaceReplay({ ...slowMotion.replay, isComplete: true });
 }
 
-/** At the end, it begins again. */
-export function togglePlaying(view: AppStore): void {
-  const { slowMotion } = view.getState();
-  if (slowMotion === undefined) return;
-  const { replay, step, isPlaying } = slowMotion;
-  const last = replay.steps.length - 1;
-  view.setState({
-    slowMotion: { replay, step: step === last ? 0 : step, isPlaying: !isPlaying && last > 0 },
-  });
-}
-
-export function playNextStep(view: AppStore): void {
-  const { slowMotion } = view.getState();
-  if (slowMotion?.isPlaying !== true) return;
-  const { replay } = slowMotion;
-  const step = slowMotion.step + 1;
-  view.setState({ slowMotion: { replay, step, isPlaying: step < replay.steps.length - 1 } });
-}
-
-export function leaveSlowMotion(view: AppStore): void {
-  const { session } = view.getState();
-  view.setState({ slowMotion: undefined });
+export function leaveSlowMotion(store: AppStore): void {
+  const { session } = store.getState();
+  store.getState().endSlowMotion();
   if (session?.name.type === "live") session.playhead?.goLive();
 }

@@ -59,7 +59,7 @@ export function ConnectForm({ onConnected }: { onConnected: () => void }) {
 }
 
 function RecentHosts({ onConnect }: { onConnect: (url: string) => void }) {
-  const recent = useAppStore((view) => view.recent);
+  const recent = useAppStore((state) => state.recent);
   const actions = useActions();
   const title = useId();
   const list = useRef<HTMLUListElement>(null);
@@ -81,7 +81,7 @@ function RecentHosts({ onConnect }: { onConnect: (url: string) => void }) {
               onClick={() => {
                 // This button is about to disappear, so the field above gets the focus.
                 list.current?.closest(".connect")?.querySelector("input")?.focus();
-                actions.forget(url);
+                actions.forgetRecent(url);
               }}
             />
           </li>

@@ -18,7 +18,7 @@ import { ClusterPreview } from "./ClusterPreview.tsx";
 const doNothing = (): void => {};
 
 export function StartPage({ onHelp }: { onHelp: () => void }) {
-  const urlToConfirm = useAppStore((view) => view.urlToConfirm);
+  const urlToConfirm = useAppStore((state) => state.urlToConfirm);
   const start = useRef<HTMLDivElement>(null);
   usePassFocusOn(start);
   return (

@@ -7,7 +7,7 @@ import { startText } from "./start.text.ts";
 const NEXT: Readonly<Record<Theme, Theme>> = { system: "light", light: "dark", dark: "system" };
 
 export function ThemeButton() {
-  const theme = useAppStore((view) => view.theme);
+  const theme = useAppStore((state) => state.theme);
   const actions = useActions();
   const next = NEXT[theme];
   return (

@@ -1,15 +1,15 @@
-/** Everything that the page can do: panels and stage call these actions and nothing else. */
+/** What components can do: the store's actions, plus those that open sources or load code. */
 import type { Instant } from "../../core/base/index.ts";
 import type { Scene } from "../../core/picture/scene/index.ts";
 import type { Playhead } from "./time-view.ts";
-import type { LessonPlace, PanelTab, Theme, TimeFormat } from "./view-choices.ts";
+import type { StoreActions } from "./app-store.ts";
 
 /** A file that somebody chose or dropped. */
 export interface OpenedFile {
-  /** With its folders, if it came in one. */
+  /** The file's path, if it came in a folder. */
   readonly name: string;
   readonly data: Blob;
-  /** It is in the folder, but could not be fetched. */
+  /** The folder lists the file, but it could not be fetched. */
   readonly isUnreadable?: boolean;
 }
 
@@ -24,18 +24,18 @@ export interface PlaygroundStart {
   readonly at?: Instant | undefined;
 }
 
-export interface Actions {
+export interface Actions extends StoreActions {
   /** Connects to the exporter that the viewer typed; returns a sentence if it can't be used. */
   connect(text: string): string | undefined;
   /** Opens a recording, messages or logs. Several files are opened together. */
   openRecording(title: string, data: string | Blob | readonly OpenedFile[]): Promise<void>;
   openAddress(href: string): Promise<void>;
   openSample(): Promise<void>;
-  /** Opens a simulated cluster; what the setup leaves out is as in a classroom. */
+  /** Opens a simulated cluster; the classroom's defaults fill in the rest of the setup. */
   openSimulation(setup?: { readonly voters?: number; readonly seed?: number }): Promise<void>;
   /** Opens the playground, playing; leaves a lesson. */
   openPlayground(start?: PlaygroundStart): Promise<void>;
-  /** Opens the end of a run from its text; complains about an invalid one. */
+  /** Opens the end of a run from its text; shows an error if it is invalid. */
   openRun(text: string): Promise<void>;
   /** Opens an exercise at its beginning, or the run that was handed in for it. */
   openExercise(id: string, run?: string): Promise<void>;
@@ -47,38 +47,13 @@ export interface Actions {
   /** Closes a lesson or the playground, and returns to what was watched before. */
   leaveClassroom(): void;
   retry(): void;
-  /** The answer to `View.asked`. */
+  /** Answers the question about `AppState.urlToConfirm`. */
   confirmUrl(connect: boolean): void;
   /** Pauses at the instant in view, and returns what moves it; undefined if nothing is open. */
   openPlayhead(): Promise<Playhead | undefined>;
   /** Shows an instant and pauses there. A simulation can also go to a future one. */
   seek(at: Instant): Promise<void>;
   goLive(): void;
-  forget(recent: string): void;
-  select(uuid: string | undefined): void;
-  toggleKind(kind: string): void;
-  /** Hides every other kind; shows all again if they are hidden already. */
-  onlyKind(kind: string): void;
-  /** Goes to a step of a lesson; `undefined` leaves the lesson and keeps its cluster. */
-  setLesson(place: LessonPlace | undefined): void;
-  /** Opens or closes “Learn Raft”. */
-  setListingLessons(isOpen: boolean): void;
-  setTheme(theme: Theme): void;
-  setTimeFormat(format: TimeFormat): void;
-  /** Also unfolds the side panel. */
-  setTab(tab: PanelTab): void;
-  /** The viewer's own choice, which is remembered. */
-  setPanelOpen(open: boolean): void;
-  /** Unfolds the side panel, unless the viewer has folded it. */
-  suggestPanel(): void;
-  /** Opens the card of the incident at that instant, with its panel; `undefined` closes it. */
-  openIncident(at: Instant | undefined): void;
-  /** Stops slow motion at the step with this index. */
-  showStep(step: number): void;
-  setSharing(isSharing: boolean): void;
-  setStageOnly(only: boolean): void;
-  setOperatorView(isOn: boolean): void;
-  dismissComplaint(): void;
 }
 
 /** What the graph's canvas offers the controls that lie on it. */
@@ -91,7 +66,7 @@ export interface StageControls {
   readonly isRearranged: boolean;
   resetLayout(): void;
   positionOf(uuid: string): { readonly x: number; readonly y: number } | undefined;
-  /** Folded flows: one of how many packets is drawn; 1 when every one is. */
+  /** How many packets one drawn symbol stands for; 1 unless traffic is heavy. */
   readonly packetsPerSymbol: number;
   readonly hasFailingLinks: boolean;
   /** The node under the pointer. */

@@ -3,15 +3,16 @@ import { type Instant, since } from "../../core/base/index.ts";
 import { isFromLogs, mayBeIdle, sourceFreshness } from "../../core/stream/analysis/index.ts";
 import type { Cluster } from "../../core/stream/cluster/index.ts";
 import { connectionOf } from "./connection.ts";
-import type { Session, SourceName, AppState } from "./app-state.ts";
+import type { AppState } from "./app-store.ts";
+import type { Session, SourceName } from "./session.ts";
 
-/** While it says nothing, nothing has changed. */
+/** Logs and simulations report only changes, so their silence leaves the state valid. */
 function needsNoConfirmation(name: SourceName | undefined, cluster: Cluster): boolean {
   if (name?.type !== "recording") return name?.type === "simulation";
   return name.isLogged === true || isFromLogs(cluster);
 }
 
-/** Up to when messages confirm the newest state: `now` while they come as usual. */
+/** The last instant at which the newest state was confirmed; `now` while messages keep coming. */
 export function confirmedTime(session: Session, now = session.liveTime()): Instant {
   const { name, journal } = session;
   const { lastMessageAt, lastFrameAt, pace } = journal.observer;
@@ -24,26 +25,30 @@ export function confirmedTime(session: Session, now = session.liveTime()): Insta
 }
 
 /** How much of the state in view is out of date at that instant. */
-export function outdatedAt(view: AppState, now: Instant): Pick<AppState, "greyed" | "isLastKnown"> {
-  const greyed = connectionOf(view, now).isStale;
-  return { greyed, isLastKnown: greyed || lastConfirmation(view, now) !== undefined };
+export function outdatedAt(
+  state: AppState,
+  now: Instant,
+): Pick<AppState, "greyed" | "isLastKnown"> {
+  const greyed = connectionOf(state, now).isStale;
+  return { greyed, isLastKnown: greyed || lastConfirmation(state, now) !== undefined };
 }
 
 /** When the last message confirmed the state in view; undefined while messages still do. */
-export function lastConfirmation(view: AppState, now: Instant): Instant | undefined {
-  const { session, usualPause, lastFrameAt, lastMessageAt } = view;
+export function lastConfirmation(state: AppState, now: Instant): Instant | undefined {
+  const { session, usualPause, lastFrameAt, lastMessageAt } = state;
   const arrivedAt = lastMessageAt ?? lastFrameAt;
-  if (needsNoConfirmation(session?.name, view.cluster) || arrivedAt === undefined) return undefined;
-  const isConfirmed = sourceFreshness(since(arrivedAt, now), usualPause, view.cluster) === "live";
-  return isConfirmed && !connectionOf(view, now).isStale ? undefined : arrivedAt;
+  if (needsNoConfirmation(session?.name, state.cluster) || arrivedAt === undefined)
+    return undefined;
+  const isConfirmed = sourceFreshness(since(arrivedAt, now), usualPause, state.cluster) === "live";
+  return isConfirmed && !connectionOf(state, now).isStale ? undefined : arrivedAt;
 }
 
-/** An election can pass in this time, unseen by an exporter that hangs. */
+/** Mention silence after this long, since a hanging exporter could have missed an election. */
 const IDLE_MS = 4_000;
 
 /** The last message of an exporter without heartbeats, once it is old enough to mention. */
-export function idleSince(view: AppState, now: Instant): Instant | undefined {
-  const { session, usualPause, cluster, lastMessageAt = now } = view;
+export function idleSince(state: AppState, now: Instant): Instant | undefined {
+  const { session, usualPause, cluster, lastMessageAt = now } = state;
   if (session?.name.type !== "live" || !mayBeIdle(usualPause, cluster)) return undefined;
   return since(lastMessageAt, now) < IDLE_MS ? undefined : lastMessageAt;
 }

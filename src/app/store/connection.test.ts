@@ -1,21 +1,16 @@
 import { describe, expect, test } from "vitest";
+import { INITIAL_STATE } from "../../../tests/support/app/fake-store.ts";
 import { duration, instant } from "../../core/base/index.ts";
 import type { BlockedReason, OfflineReason, SourceStatus } from "../sources/index.ts";
-import {
-  type Connection,
-  type SourceName,
-  type AppState,
-  INITIAL_STATE,
-  connectionOf,
-} from "./index.ts";
+import { type Connection, type SourceName, type AppState, connectionOf } from "./index.ts";
 import { NO_COUNTS } from "../../core/stream/observer/index.ts";
 import { LIVE, fakeSession } from "../../../tests/support/app/fake-session.ts";
 
 const RECORDING: SourceName = { type: "recording", title: "Three crashes" };
 
-function at(now: number, view: Partial<AppState>, name: SourceName = LIVE): Connection {
+function at(now: number, state: Partial<AppState>, name: SourceName = LIVE): Connection {
   const session = fakeSession(() => instant(now), name);
-  return connectionOf({ ...INITIAL_STATE, session, ...view }, instant(now));
+  return connectionOf({ ...INITIAL_STATE, session, ...state }, instant(now));
 }
 
 const OPEN: SourceStatus = { type: "open", at: instant(1_000) };
@@ -108,8 +103,8 @@ describe("an open connection", () => {
       "waiting",
       true,
     ],
-  ] as const)("is %s", (_, now, view, state, badge, isStale) => {
-    expect(at(now, view)).toMatchObject({ state, badge, isStale });
+  ] as const)("is %s", (_, now, appState, state, badge, isStale) => {
+    expect(at(now, appState)).toMatchObject({ state, badge, isStale });
   });
 
   test("is silent for possible reasons", () => {
@@ -128,10 +123,10 @@ describe("an open connection", () => {
   });
 
   test("is measured by its own pace", () => {
-    const view = { ...RECEIVED, usualPause: duration(60_000) };
-    expect(at(60_000, view).state).toBe("live");
-    expect(at(5_000 + 150_000, view).state).toBe("quiet");
-    expect(at(5_000 + 600_000, view).state).toBe("silent");
+    const state = { ...RECEIVED, usualPause: duration(60_000) };
+    expect(at(60_000, state).state).toBe("live");
+    expect(at(5_000 + 150_000, state).state).toBe("quiet");
+    expect(at(5_000 + 600_000, state).state).toBe("silent");
   });
 });
 

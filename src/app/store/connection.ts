@@ -8,14 +8,19 @@ import {
 } from "../../core/stream/analysis/index.ts";
 import { type Duration, type Instant, duration, since } from "../../core/base/index.ts";
 import { type SourceStatus, hostOf } from "../sources/index.ts";
-import { connectionText as text } from "./connection.text.ts";
-import type { Connection } from "./connection-state.ts";
-import { blockedText, endedText, offlineText } from "./connection-text.ts";
-import type { Session, AppState } from "./app-state.ts";
+import {
+  connectionText as text,
+  type Connection,
+  blockedText,
+  endedText,
+  offlineText,
+} from "./connection.text.ts";
+import type { AppState } from "./app-store.ts";
+import type { Session } from "./session.ts";
 
 /** The connection as the page shows it; at an earlier instant, as it was then. */
-export function connectionOf(view: AppState, now: Instant): Connection {
-  return view.time?.connection ?? describeConnection(view, now);
+export function connectionOf(state: AppState, now: Instant): Connection {
+  return state.time?.connection ?? describeConnection(state, now);
 }
 
 export type ConnectionFacts = Pick<
@@ -25,10 +30,10 @@ export type ConnectionFacts = Pick<
   Partial<Pick<AppState, "cluster">> & { readonly session: Pick<Session, "name"> | undefined };
 
 /** Describes these facts as if `now` were live. */
-export function describeConnection(view: ConnectionFacts, now: Instant): Connection {
-  const { session, status } = view;
+export function describeConnection(state: ConnectionFacts, now: Instant): Connection {
+  const { session, status } = state;
   if (session === undefined) return NOTHING_OPEN;
-  if (session.name.type === "recording") return ofRecording(view, now);
+  if (session.name.type === "recording") return ofRecording(state, now);
   if (session.name.type === "simulation") return SIMULATED;
   const { url } = session.name;
   const host = hostOf(url);
@@ -37,14 +42,14 @@ export function describeConnection(view: ConnectionFacts, now: Instant): Connect
     case "connecting":
       return connecting(host, status.asking);
     case "open":
-      return connected(view, view.openedAt ?? status.at, host, now);
+      return connected(state, state.openedAt ?? status.at, host, now);
     case "offline": {
       const { retryAt } = status;
       const left = retryAt === undefined ? {} : { countdownMs: remaining(now, retryAt) };
       return {
         ...CLOSED,
         ...left,
-        ...offlineText(status, host, url, view.lastFrameAt !== undefined),
+        ...offlineText(status, host, url, state.lastFrameAt !== undefined),
       };
     }
     case "blocked":
@@ -83,7 +88,7 @@ const SIMULATED: Connection = {
   retryLabel: "",
 };
 
-/** Greyed only where the recorded connection was lost or silent: the badge says the rest. */
+/** A recording is greyed out only where the recorded connection was lost or silent. */
 function ofRecording(facts: ConnectionFacts, now: Instant): Connection {
   const { status, cluster, usualPause, lastMessageAt = now } = facts;
   const type = status?.type;

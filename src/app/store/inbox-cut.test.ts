@@ -6,11 +6,11 @@ import { Inbox, createAppStore } from "./index.ts";
 
 function opened() {
   const eventLog = createEventLog();
-  const view = createAppStore();
-  const inbox = new Inbox({ eventLog, view, onArrival: () => undefined });
+  const store = createAppStore();
+  const inbox = new Inbox({ eventLog, store, onArrival: () => undefined });
   return {
     eventLog,
-    view,
+    store,
     inbox,
     say: (at: number, message: Message): void =>
       inbox.onFrame({ at: instant(at), wire: encode(message) }),
@@ -31,7 +31,7 @@ function leads(uuid: string): Message {
 const BEAT: Message = { type: "event", source: "a", target: "b", details: "heartbeat" };
 
 it("a cut rebuilds the cluster from the next state, without events", () => {
-  const { inbox, say, view, notes, eventLog } = opened();
+  const { inbox, say, store, notes, eventLog } = opened();
   say(0, state("a", "b"));
   say(10, leads("a"));
   const before = notes();
@@ -41,7 +41,7 @@ it("a cut rebuilds the cluster from the next state, without events", () => {
   inbox.onCut(instant(15));
   say(15, state("a", "c"));
   inbox.publish(instant(50));
-  const { nodes } = view.getState().cluster;
+  const { nodes } = store.getState().cluster;
   expect([...nodes.keys()]).toEqual(["a", "c"]);
   expect(nodes.get("a")?.role).toBe("follower");
   expect(notes()).toEqual(before);

@@ -2,12 +2,12 @@ import { expect, it } from "vitest";
 import { instant } from "../../core/base/index.ts";
 import { createEventLog } from "../../core/stream/event-log/index.ts";
 import { Inbox } from "./inbox.ts";
-import { createAppStore } from "./app-state.ts";
+import { createAppStore } from "./app-store.ts";
 
 it("a later explanation replaces the one with its id, and the oldest are dropped", () => {
   const inbox = new Inbox({
     eventLog: createEventLog(),
-    view: createAppStore(),
+    store: createAppStore(),
     onArrival: () => undefined,
   });
   const say = (at: number, ...explanations: readonly object[]): void =>

@@ -50,7 +50,7 @@ it.each<[string, (n: number) => string]>([
   ["states of 1,000 nodes", stateOf],
 ])("long frames do not pile up: %s", (_what, frame) => {
   const eventLog = createEventLog(CAPACITY);
-  const inbox = new Inbox({ eventLog, view: createAppStore(), onArrival: () => undefined });
+  const inbox = new Inbox({ eventLog, store: createAppStore(), onArrival: () => undefined });
   inbox.onStatus({ type: "open", at: instant(0) });
   const before = usedBytes();
   for (let n = 1; n <= FRAMES; n += 1) inbox.onFrame({ at: instant(n * 100), wire: frame(n) });

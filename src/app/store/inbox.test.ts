@@ -10,11 +10,11 @@ import { REFUSALS_LIMIT, Inbox, createAppStore } from "./index.ts";
 
 function opened(capacity?: number) {
   const eventLog = createEventLog(capacity);
-  const view = createAppStore();
+  const store = createAppStore();
   let arrivals = 0;
-  const inbox = new Inbox({ eventLog, view, onArrival: () => void (arrivals += 1), isLive: true });
+  const inbox = new Inbox({ eventLog, store, onArrival: () => void (arrivals += 1), isLive: true });
   let updates = 0;
-  view.subscribe(() => void (updates += 1));
+  store.subscribe(() => void (updates += 1));
   const status = (type: "open" | "connecting" | "ended", at: number): void => {
     const attempt = { type: "connecting", at: instant(at), attempt: 1 } as const;
     inbox.onStatus(type === "connecting" ? attempt : { type, at: instant(at) });
@@ -31,7 +31,7 @@ function opened(capacity?: number) {
       inbox.onFrame({ at: instant(at), wire: encode(message, "go") }),
     wire: (at: number, wire: string): void => inbox.onFrame({ at: instant(at), wire }),
     publish: (now: number): number => inbox.publish(instant(now)),
-    view: () => view.getState(),
+    state: () => store.getState(),
     /** How many changes the store published since the last call. */
     updates: (): number => {
       const before = updates;
@@ -66,30 +66,32 @@ const BEAT: Message = { type: "event", source: "a", target: "b", details: "heart
 
 describe("publishing", () => {
   it("says that something arrived, and changes nothing until it is asked to", () => {
-    const { say, updates, view, arrivals, publish } = opened();
+    const { say, updates, state: appState, arrivals, publish } = opened();
     say(10, state("a", "b"));
     say(11, BEAT);
-    expect([arrivals(), updates(), view().cluster.nodes.size]).toEqual([2, 0, 0]);
+    expect([arrivals(), updates(), appState().cluster.nodes.size]).toEqual([2, 0, 0]);
     publish(20);
-    expect([updates(), view().cluster.nodes.size, view().version]).toEqual([1, 2, 3]);
+    expect([updates(), appState().cluster.nodes.size, appState().version]).toEqual([1, 2, 3]);
   });
 
   it("updates the cluster in every frame, and the tables a few times a second", () => {
-    const { say, updates, view, publish } = opened();
+    const { say, updates, state: appState, publish } = opened();
     say(0, state("a"));
     publish(1);
-    const { version, tableCluster } = view();
+    const { version, tableCluster } = appState();
     updates();
     for (let at = 16; at < 190; at += 16) {
       say(at, update("a", at % 32 === 0 ? "follower" : "candidate"));
       publish(at);
-      expect(view().cluster.nodes.get("a")?.role).toBe(at % 32 === 0 ? "follower" : "candidate");
-      expect([updates(), view().version]).toEqual([1, version]);
-      expect(view().tableCluster).toBe(tableCluster);
+      expect(appState().cluster.nodes.get("a")?.role).toBe(
+        at % 32 === 0 ? "follower" : "candidate",
+      );
+      expect([updates(), appState().version]).toEqual([1, version]);
+      expect(appState().tableCluster).toBe(tableCluster);
     }
     publish(201);
-    expect(view().version).toBeGreaterThan(version);
-    expect(view().tableCluster).toBe(view().cluster);
+    expect(appState().version).toBeGreaterThan(version);
+    expect(appState().tableCluster).toBe(appState().cluster);
     expect(updates()).toBe(1);
   });
 
@@ -108,7 +110,7 @@ describe("publishing", () => {
   });
 
   it("asks for updates until all is published and the rate is 0, then rests", () => {
-    const { say, view, publish } = opened();
+    const { say, state: appState, publish } = opened();
     for (let at = 0; at < 1_000; at += 10) say(at, BEAT);
     let now = 1_000;
     let rounds = 0;
@@ -118,7 +120,7 @@ describe("publishing", () => {
       rounds += 1;
       if (rounds > 1_000) throw new Error("it never rests");
     }
-    expect([view().counts.rate, view().version]).toEqual([0, 102]);
+    expect([appState().counts.rate, appState().version]).toEqual([0, 102]);
     // Once a second, for as long as it takes.
     expect(rounds).toBeLessThanOrEqual(Math.ceil((now - 1_000) / 1_000) + 1);
     expect(publish(now + 60_000)).toBe(Infinity);
@@ -127,13 +129,13 @@ describe("publishing", () => {
 
 describe("what arrives", () => {
   it("is counted by type, and the refused by reason, newest first and bounded", () => {
-    const { say, wire, view, publish, inbox } = opened();
+    const { say, wire, state: appState, publish, inbox } = opened();
     say(0, state("a", "b"));
     wire(1, `[${encode(BEAT, "spec")},${encode(BEAT, "go")},{"type":"odd"}]`);
     for (let n = 0; n < 70; n++) wire(2 + n, `not JSON ${n}`);
     inbox.onRefusal(instant(90), { reason: "not-text", sentence: "Bytes.", excerpt: "00" }, 7);
     publish(300);
-    const { counts, lastFrameAt, lastMessageAt } = view();
+    const { counts, lastFrameAt, lastMessageAt } = appState();
     expect(counts).toMatchObject({ frames: 73, refused: 72, contradictions: 0 });
     expect(counts.messages).toEqual({ state: 1, nodechange: 0, event: 2 });
     expect(counts.refusedBy.get("not-json")).toBe(70);
@@ -146,53 +148,53 @@ describe("what arrives", () => {
   });
 
   it("is refused after too many names, and the cluster goes on", { tags: "long" }, () => {
-    const { say, view, publish, eventLog } = opened();
+    const { say, state: appState, publish, eventLog } = opened();
     say(0, state("a", "b"));
     for (let n = 0; n < 65_540; n++) say(1, { ...BEAT, target: `node ${n}` });
     say(2, update("a", "leader"));
     publish(300);
     expect(eventLog.uuids.size).toBe(65_536);
-    expect(view().counts.refusedBy.get("too-many-names")).toBe(5);
-    expect(view().cluster.nodes.get("a")?.role).toBe("leader");
+    expect(appState().counts.refusedBy.get("too-many-names")).toBe(5);
+    expect(appState().cluster.nodes.get("a")?.role).toBe("leader");
   });
 
   it("is measured in bytes as they came over the wire", () => {
-    const { wire, view, publish, inbox } = opened();
+    const { wire, state: appState, publish, inbox } = opened();
     wire(0, "abc");
     wire(1, "é€😀");
     inbox.onRefusal(instant(2), { reason: "not-text", sentence: "Bytes.", excerpt: "" }, 16);
     publish(300);
-    expect(view().counts).toMatchObject({ frames: 3, bytes: 3 + 9 + 16 });
+    expect(appState().counts).toMatchObject({ frames: 3, bytes: 3 + 9 + 16 });
   });
 
   it("names a node that begins to claim two roles, once", () => {
-    const { say, view, publish } = opened();
+    const { say, state: appState, publish } = opened();
     say(0, state("a", "b"));
     for (let n = 1; n < 4; n++) say(n, update("a", "leader|follower"));
     publish(300);
-    const [refusal] = view().counts.refusals;
-    expect([view().counts.contradictions, view().counts.refused]).toEqual([1, 1]);
+    const [refusal] = appState().counts.refusals;
+    expect([appState().counts.contradictions, appState().counts.refused]).toEqual([1, 1]);
     expect(refusal).toMatchObject({ at: 1, reason: "two-roles", excerpt: "a" });
     expect(refusal?.sentence).toContain("state of a claims more than one role");
   });
 
   it("becomes sentences, and a new leader is announced", () => {
-    const { say, view, publish, notes } = opened();
+    const { say, state: appState, publish, notes } = opened();
     say(0, state("a", "b"));
     say(1_000, update("a", "leader"));
     publish(1_000);
-    expect(view().announcement).toBe("a became leader");
+    expect(appState().announcement).toBe("a became leader");
     say(1_100, update("a", "inactive"));
     say(1_200, update("b", "leader"));
     expect(publish(1_200)).toBeLessThanOrEqual(1_800);
-    expect(view().announcement).toBe("a became leader");
+    expect(appState().announcement).toBe("a became leader");
     publish(3_000);
-    expect(view().announcement).toMatch(/^b became leader/);
+    expect(appState().announcement).toMatch(/^b became leader/);
     expect(notes()).toContain("a went down, it was leader");
   });
 
   it("as a flood keeps to its bounds and loses no change of state", { tags: "long" }, () => {
-    const { wire, say, view, publish, eventLog, inbox } = opened(4_096);
+    const { wire, say, state: appState, publish, eventLog, inbox } = opened(4_096);
     say(0, state("a", "b"));
     const beat = encode(BEAT, "go");
     for (let n = 1; n <= 100_000; n++) {
@@ -203,41 +205,45 @@ describe("what arrives", () => {
     publish(6_000);
     expect(eventLog.next - eventLog.first).toBeGreaterThan(3_000);
     expect(inbox.journal.byteSize).toBeLessThan(eventLog.spareBytes);
-    expect(view().cluster.nodes.get("a")).toMatchObject({ role: "leader", changedAt: 5_000 });
-    expect(view().counts).toMatchObject({ frames: 100_101, refused: 10_000 });
-    expect(view().counts.messages).toEqual({ state: 1, nodechange: 100, event: 90_000 });
-    expect(view().counts.refusals).toHaveLength(REFUSALS_LIMIT);
+    expect(appState().cluster.nodes.get("a")).toMatchObject({ role: "leader", changedAt: 5_000 });
+    expect(appState().counts).toMatchObject({ frames: 100_101, refused: 10_000 });
+    expect(appState().counts.messages).toEqual({ state: 1, nodechange: 100, event: 90_000 });
+    expect(appState().counts.refusals).toHaveLength(REFUSALS_LIMIT);
   });
 });
 
 describe("a connection", () => {
   it("that comes back keeps the picture, stale, and takes the new state as a difference", () => {
-    const { say, status, lost, view, publish } = opened();
+    const { say, status, lost, state: appState, publish } = opened();
     status("connecting", 0);
     status("open", 10);
     say(20, state("a", "b", { uuid: "c", state: "leader" }));
     lost(1_000);
     publish(1_000);
-    expect(view().cluster.nodes.get("c")).toMatchObject({ role: "leader", isStale: false });
+    expect(appState().cluster.nodes.get("c")).toMatchObject({ role: "leader", isStale: false });
     status("connecting", 1_500);
     status("open", 2_000);
     publish(2_000);
-    const nodes = [...view().cluster.nodes.values()];
+    const nodes = [...appState().cluster.nodes.values()];
     expect(nodes.map(({ uuid, isStale }) => [uuid, isStale])).toEqual([
       ["a", true],
       ["b", true],
       ["c", true],
     ]);
-    expect(view()).toMatchObject({ lastMessageAt: undefined, openedAt: 2_000, lastFrameAt: 20 });
+    expect(appState()).toMatchObject({
+      lastMessageAt: undefined,
+      openedAt: 2_000,
+      lastFrameAt: 20,
+    });
     say(2_100, state("c", "a", "d"));
     publish(2_300);
-    const after = [...view().cluster.nodes.values()];
+    const after = [...appState().cluster.nodes.values()];
     expect(after.map(({ uuid, isStale, order }) => [uuid, isStale, order])).toEqual([
       ["a", false, 0],
       ["c", false, 2],
       ["d", false, 3],
     ]);
-    expect(view().counts.connections).toBe(2);
+    expect(appState().counts.connections).toBe(2);
   });
 
   it("becomes sentences: opened, lost, found again, ended", () => {
@@ -262,7 +268,7 @@ it("has the same cluster as a plain fold, for any bursts and connections", { tag
   );
   fc.assert(
     fc.property(fc.array(step, { maxLength: 40 }), (steps) => {
-      const { say, wire, status, lost, view, publish } = opened();
+      const { say, wire, status, lost, state: appState, publish } = opened();
       status("open", 0);
       let plain = EMPTY_CLUSTER;
       for (const [at, what] of steps.entries()) {
@@ -278,7 +284,7 @@ it("has the same cluster as a plain fold, for any bursts and connections", { tag
         }
       }
       publish(1_000);
-      expect(view().cluster).toEqual(plain);
+      expect(appState().cluster).toEqual(plain);
     }),
     { numRuns: 300 },
   );

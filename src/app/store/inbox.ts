@@ -24,7 +24,8 @@ import type { Sink, SourceStatus, Tap } from "../sources/index.ts";
 import { connectionText } from "./connection.text.ts";
 import { createAnnouncer } from "./announcer.ts";
 import type { SourceClock } from "./source-clock.ts";
-import type { AppState, AppStore } from "./app-state.ts";
+import type { AppStore } from "./app-store.ts";
+import type { Observation, Tables } from "./slices/cluster.ts";
 
 /** Receives each message that was understood. */
 export interface MessageListener {
@@ -37,25 +38,25 @@ export interface MessageListener {
 
 export interface InboxDeps {
   readonly eventLog: EventLog;
-  readonly view: AppStore;
+  readonly store: AppStore;
   readonly onArrival: () => void;
   readonly listener?: MessageListener;
-  /** Watched for hours: lists and figures are updated seldom. */
+  /** A live source is watched for hours, so its tables are updated less often. */
   readonly isLive?: boolean;
-  /** Dates frames that waited for the page; absent where the source has dated them. */
+  /** Corrects the times of frames that arrive late. Absent if the source dates its frames. */
   readonly clock?: SourceClock | undefined;
 }
 
-/** Lists and figures are updated so often: people can't read faster. */
+/** The interval between updates of tables; people can't read faster. */
 const TABLE_UPDATE_MS = 200;
-/** The same while live messages change nothing else: each update costs a frame, all day long. */
+/** The interval while a live cluster is unchanged, since each update costs a frame. */
 const LIVE_UPDATE_MS = 1_000;
 const BEYOND_ASCII = /[\u0080-\uffff]/;
 const encoder = new TextEncoder();
 
 export class Inbox implements Sink {
   readonly #eventLog: EventLog;
-  readonly #view: AppStore;
+  readonly #store: AppStore;
   readonly #onArrival: () => void;
   readonly #listener: MessageListener | undefined;
   readonly #clock: SourceClock | undefined;
@@ -63,7 +64,7 @@ export class Inbox implements Sink {
   readonly #observer = new Observer<SourceStatus>();
   /** The log from which the cluster's state at an earlier instant can be rebuilt. */
   readonly journal: ObserverJournal<SourceStatus>;
-  /** Called after the inbox: whoever records the texts, which the inbox drops. */
+  /** Gets every frame afterwards, to record the raw text that the inbox doesn't keep. */
   tap: Tap | undefined;
   readonly explanations = new Explanations();
   readonly problems = new Problems();
@@ -71,7 +72,7 @@ export class Inbox implements Sink {
   readonly #narrator = createNarrator();
   readonly #announcer = createAnnouncer();
   readonly #onChange = (change: ClusterChange): void => this.#addChange(change);
-  /** Between a cut and the state that follows it, in which no difference is an event. */
+  /** True from a cut until the next full state, whose differences are not real events. */
   #isRestoring = false;
   /** The `ts` of the message that is being applied. */
   #ts: number | undefined;
@@ -81,9 +82,9 @@ export class Inbox implements Sink {
   #hasChange = false;
   #publishedAt = -Infinity;
 
-  constructor({ eventLog, view, onArrival, listener, isLive = false, clock }: InboxDeps) {
+  constructor({ eventLog, store, onArrival, listener, isLive = false, clock }: InboxDeps) {
     this.#eventLog = eventLog;
-    this.#view = view;
+    this.#store = store;
     this.#onArrival = onArrival;
     this.#listener = listener;
     this.#clock = clock;
@@ -91,7 +92,7 @@ export class Inbox implements Sink {
     this.journal = new ObserverJournal(this.#observer, eventLog);
   }
 
-  /** `known`: what the frame says, if the caller has decoded it. */
+  /** Pass `known` if the frame has already been decoded. */
   onFrame(arrived: Frame, known = this.#decoder.decode(arrived.wire)): void {
     const frame = this.#clock?.date(arrived, known) ?? arrived;
     const { at, wire } = frame;
@@ -198,14 +199,14 @@ export class Inbox implements Sink {
    * where the source's clock runs slower or faster; `isPaused`: the source's clock is stopped.
    */
   publish(now: Instant, wall: number = now, isPaused = false): number {
-    const hasChanged = this.#isDirty && this.#differsFromView();
+    const hasChanged = this.#isDirty && this.#differsFromStore();
     this.#hasChange ||= hasChanged;
     const everyMs = this.#hasChange ? TABLE_UPDATE_MS : this.#usualUpdateMs;
     const isDue = wall - this.#publishedAt >= everyMs;
     const announcement = this.#announcer.due(wall);
-    if (announcement.text !== undefined) this.#view.setState({ announcement: announcement.text });
+    if (announcement.text !== undefined) this.#store.getState().announce(announcement.text);
     if (hasChanged || (this.#isDirty && isDue)) {
-      this.#view.setState(this.#snapshot(now, isDue));
+      this.#store.getState().publishObservation(this.#snapshot(now, isDue));
       if (isDue) {
         this.#isDirty = this.#hasChange = false;
         this.#publishedAt = wall;
@@ -214,23 +215,23 @@ export class Inbox implements Sink {
       // Updates go on after the last message until the rate is 0.
       this.#publishedAt = wall;
       const { tally, cluster } = this.#observer;
-      this.#view.setState({ counts: tally.counts(now, cluster.nodes.values()) });
+      this.#store.getState().publishCounts(tally.counts(now, cluster.nodes.values()));
     }
     const left = everyMs - (wall - this.#publishedAt);
     const isWaiting = this.#isDirty || (!isPaused && this.#isCounting());
     return Math.min(isWaiting ? left : Infinity, announcement.nextMs);
   }
 
-  /** What the picture and the header show at once. */
-  #differsFromView(): boolean {
+  /** Whether something has changed that the graph or the header must show at once. */
+  #differsFromStore(): boolean {
     const { cluster, status, lastMessageAt } = this.#observer;
-    const view = this.#view.getState();
-    const isFirst = lastMessageAt !== undefined && view.lastMessageAt === undefined;
-    return isFirst || cluster !== view.cluster || status !== view.status;
+    const state = this.#store.getState();
+    const isFirst = lastMessageAt !== undefined && state.lastMessageAt === undefined;
+    return isFirst || cluster !== state.cluster || status !== state.status;
   }
 
   #isCounting(): boolean {
-    return this.#view.getState().counts.rate > 0;
+    return this.#store.getState().counts.rate > 0;
   }
 
   #noteSilence(at: Instant): void {
@@ -254,7 +255,7 @@ export class Inbox implements Sink {
     if (sentence?.isAboutLeadership === true) this.#announcer.say(sentence.text);
   }
 
-  #snapshot(now: Instant, isDue: boolean): Partial<AppState> {
+  #snapshot(now: Instant, isDue: boolean): Observation & Partial<Tables> {
     const { cluster, tally, status, lastFrameAt, openedAt, lastMessageAt, pace } = this.#observer;
     return {
       ...(isDue && {

@@ -5,9 +5,8 @@ export type {
   PlaygroundStart,
   StageControls,
 } from "./actions.ts";
-export type { LessonPlace, PanelTab, Theme, TimeFormat } from "./view-choices.ts";
 export { connectionOf, describeConnection } from "./connection.ts";
-export type { Connection, ConnectionState } from "./connection-state.ts";
+export type { Connection, ConnectionState } from "./connection.text.ts";
 export { confirmedTime, idleSince, lastConfirmation, outdatedAt } from "./confirmation.ts";
 export { type ViewHealth, leadershipSentence, viewHealth } from "./view-health.ts";
 export { allProblems, lastingProblems } from "./view-problems.ts";
@@ -32,18 +31,24 @@ export type {
   SimulationPlayback,
 } from "./simulation-view.ts";
 export type { TimeMarker, Playhead, TimeView } from "./time-view.ts";
+export { type AppState, type AppStore, createAppStore } from "./app-store.ts";
+export { Attachments } from "./attachments.ts";
 export {
-  type SideBySide,
-  INITIAL_STATE,
-  type LoadingState,
   type Session,
+  type SourceExtras,
+  type SourceName,
   type TestFault,
   testFaultAt,
-  type PaneApp,
-  type SlowMotion,
-  type SourceName,
-  type AppState,
-  type AppStore,
-  createAppStore,
-} from "./app-state.ts";
+} from "./session.ts";
+export { type FeedChoice, SELECTED_NODE } from "./slices/feed.ts";
+export type { PanelTab } from "./slices/panel.ts";
+export type { SlowMotion } from "./slices/playback.ts";
+export {
+  type PreferenceStorage,
+  RECENT_LIMIT,
+  type Theme,
+  type TimeFormat,
+} from "./slices/preferences.ts";
+export type { LessonPlace, PaneApp, SideBySide } from "./slices/screen.ts";
+export type { LoadingState } from "./slices/source.ts";
 export { SourceClock } from "./source-clock.ts";

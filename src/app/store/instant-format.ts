@@ -1,8 +1,7 @@
 /** Writes instants as the viewer wants them: as time of day, or since the source began. */
-import type { Instant } from "../../core/base/index.ts";
+import { type Instant, memoizeWeak } from "../../core/base/index.ts";
 import { formatElapsed, formatTimeOfDay, zoneName } from "./format.text.ts";
-import type { TimeFormat } from "./view-choices.ts";
-import type { AppState } from "./app-state.ts";
+import type { AppState } from "./app-store.ts";
 
 export interface FormatInstant {
   /** “14:31:49.8” with one decimal. None by default. */
@@ -13,20 +12,18 @@ export interface FormatInstant {
   dayShiftAt(at: Instant): number | undefined;
 }
 
-/** The same function as before while nothing about it has changed. */
+/** Returns the same function for the same session and format, so it can serve as a selector. */
 export function instantFormat({ session, timeFormat }: FormatChoice): FormatInstant {
-  const key = session ?? NO_SESSION;
-  const last = lastFormats.get(key);
-  if (last?.timeFormat === timeFormat) return last.format;
-  const format = createFormat({ session, timeFormat });
-  lastFormats.set(key, { timeFormat, format });
-  return format;
+  return formatsOf(session ?? NO_SESSION, session)[timeFormat];
 }
 
 type FormatChoice = Pick<AppState, "session" | "timeFormat">;
 const NO_SESSION = {};
-/** By session: side by side, the page shows several at once. */
-const lastFormats = new WeakMap<object, { timeFormat: TimeFormat; format: FormatInstant }>();
+const formatsOf = memoizeWeak((_key: object, session: AppState["session"]) => ({
+  local: createFormat({ session, timeFormat: "local" }),
+  utc: createFormat({ session, timeFormat: "utc" }),
+  elapsed: createFormat({ session, timeFormat: "elapsed" }),
+}));
 
 function createFormat({ session, timeFormat }: FormatChoice): FormatInstant {
   const unixTimeOf = (at: Instant): number | undefined => {

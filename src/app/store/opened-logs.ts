@@ -3,8 +3,8 @@ import type { Answer } from "../../core/answer/index.ts";
 import type { Instant } from "../../core/base/index.ts";
 import type { LogHistory, ReadLogs } from "../../core/logs/index.ts";
 import type { TimelineGroups } from "../../core/picture/timeline/index.ts";
-import type { SourceName, AppState } from "./app-state.ts";
 import type { StatusLine } from "./status-line.ts";
+import type { AppState } from "./app-store.ts";
 
 export interface LogLine {
   /** From 1 on, as `LinePlace` counts. */
@@ -32,7 +32,7 @@ export interface ReadHistory extends Pick<ReadLogs, "unread" | "unreadCount" | "
 
 /** For a history of all Raft groups. `logs/groups` makes it, and is loaded only then. */
 export interface GroupsOverview {
-  readonly statusLine: (line: StatusLine, view: AppState, now: Instant) => StatusLine;
+  readonly statusLine: (line: StatusLine, state: AppState, now: Instant) => StatusLine;
   readonly timeline: TimelineGroups;
 }
 
@@ -44,17 +44,6 @@ export interface OpenedLogs extends ReadHistory {
   readonly choice: HistoryChoice;
   /** Shows the same logs again, with another choice. */
   readonly reopen: (choice: HistoryChoice) => Promise<void>;
-}
-
-const opened = new WeakMap<SourceName, OpenedLogs>();
-
-export function setOpenedLogs(name: SourceName, logs: OpenedLogs): void {
-  opened.set(name, logs);
-}
-
-/** Undefined if the source was not made of logs. */
-export function openedLogsOf(name: SourceName | undefined): OpenedLogs | undefined {
-  return name && opened.get(name);
 }
 
 /** Logs that don't show a healthy cluster get the first card, even without a known problem. */

@@ -6,9 +6,9 @@ import { createEventLog } from "../../core/stream/event-log/index.ts";
 import { FakeEnvironment } from "../../../tests/support/app/fake-environment.ts";
 import { liveSource } from "../sources/index.ts";
 import { describeConnection } from "./connection.ts";
-import type { Connection } from "./connection-state.ts";
 import { LIVE } from "../../../tests/support/app/fake-session.ts";
 import { Inbox, createAppStore } from "./index.ts";
+import type { Connection } from "./connection.text.ts";
 
 const statusesOf = (history: EventLogHistory, uuid: string) => {
   const { track } = history.tracks.nodes.get(uuid)!;
@@ -23,9 +23,9 @@ const HEARTBEAT = '{"type":"event","data":{"source":"a","target":"b","details":"
 
 /** A page that has just been opened at a relay, and got its state. */
 function openAtRelay() {
-  const view = createAppStore();
+  const store = createAppStore();
   const eventLog = createEventLog();
-  const inbox = new Inbox({ eventLog, view, onArrival: () => {} });
+  const inbox = new Inbox({ eventLog, store, onArrival: () => {} });
   const environment = new FakeEnvironment();
   const source = liveSource("ws://relay.example:10100/", environment).open(inbox);
   environment.pass(0);
@@ -35,9 +35,9 @@ function openAtRelay() {
   const connection = (): Connection => {
     const now = source.now();
     inbox.publish(now);
-    return describeConnection({ ...view.getState(), session: { name: LIVE } }, now);
+    return describeConnection({ ...store.getState(), session: { name: LIVE } }, now);
   };
-  return { environment, socket, connection, view, eventLog };
+  return { environment, socket, connection, store, eventLog };
 }
 
 test("behind a relay, the stream is as old as the exporter's last frame", () => {
@@ -73,7 +73,7 @@ test.each([
 ] as const)(
   "a late page keeps a silence as not known if there were events: %j",
   (events, leader, statuses, atRiskMs) => {
-    const { environment, socket, connection, view, eventLog } = openAtRelay();
+    const { environment, socket, connection, store, eventLog } = openAtRelay();
     const link = { connected: true, quietMs: 30_000, usualPauseMs: 1_000, ...events };
     const nodes = ["leader", "follower", "inactive"].map((state, at) => ({
       uuid: "abc"[at],
@@ -85,7 +85,7 @@ test.each([
     environment.pass(30_000);
     socket.send(HEARTBEAT);
     expect(connection().state).toBe("live");
-    const snapshot = { cluster: view.getState().cluster, until: eventLog.next };
+    const snapshot = { cluster: store.getState().cluster, until: eventLog.next };
     const timeline = new Timeline(new EventLogHistory(eventLog));
     timeline.catchUp(snapshot, undefined, instant(30_001));
     expect(timeline.leadership.factOf(timeline.leadership.indexAt(15_000))).toBe(leader);
@@ -120,7 +120,7 @@ test("behind a relay, an exporter that never sent anything is not live", () => {
 });
 
 test("a relay without its exporter is no live connection, until the exporter is back", () => {
-  const { environment, socket, connection, view } = openAtRelay();
+  const { environment, socket, connection, store } = openAtRelay();
   socket.reportLink({ connected: false, quietMs: 3_000 });
   const lost = { state: "offline", isStale: true };
   expect(connection()).toMatchObject(lost);
@@ -130,7 +130,7 @@ test("a relay without its exporter is no live connection, until the exporter is 
   expect(connection()).toMatchObject(lost);
   socket.reportLink({ connected: true, quietMs: 9_000 });
   expect(connection()).toMatchObject({ badge: "waiting", isStale: true });
-  expect([...view.getState().cluster.nodes.values()].every(({ isStale }) => isStale)).toBe(true);
+  expect([...store.getState().cluster.nodes.values()].every(({ isStale }) => isStale)).toBe(true);
   socket.send(STATE);
   expect(connection()).toMatchObject({ state: "live", isStale: false });
 });

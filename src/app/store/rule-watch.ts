@@ -6,8 +6,8 @@ import type { Instant } from "../../core/base/index.ts";
 import type { Violation } from "../../core/history/violations/violation.ts";
 import type { Message } from "../../core/stream/protocol/index.ts";
 import type { MessageListener } from "./inbox.ts";
-import type { TestFault } from "./app-state.ts";
 import type { RuleFinder } from "./rule-finder.ts";
+import type { TestFault } from "./session.ts";
 
 interface Received {
   readonly message: Message;

@@ -9,14 +9,15 @@ import {
   hasPast,
 } from "../sources/index.ts";
 import { RuleWatch } from "./rule-watch.ts";
-import type { Session, SourceName, AppStore } from "./app-state.ts";
-import type { PlaybackControls } from "./simulation-view.ts";
 import { outdatedAt } from "./confirmation.ts";
 import { Inbox } from "./inbox.ts";
 import { SourceClock } from "./source-clock.ts";
+import type { AppStore } from "./app-store.ts";
+import { Attachments } from "./attachments.ts";
+import type { Session, SourceExtras, SourceName } from "./session.ts";
 
 const FRESHNESS_MS = 1_000;
-/** Without animation frames (paused, hidden page, no stage) the store is updated after so long. */
+/** Publish after this long if no animation frame comes (paused, hidden page, no graph). */
 const PUBLISH_WITHOUT_FRAME_MS = 250;
 
 /** The most that a viewer can choose: 256 MB. A recording may need more, and is kept whole. */
@@ -24,7 +25,7 @@ const MAX_CAPACITY = 4_194_304;
 const RECORDING_CAPACITY = 16_777_216;
 
 export class SessionController {
-  readonly #view: AppStore;
+  readonly #store: AppStore;
   readonly #timer: BrowserEnvironment["timer"];
   readonly #now: BrowserEnvironment["now"];
   readonly #unixTime: BrowserEnvironment["unixTime"];
@@ -38,20 +39,20 @@ export class SessionController {
   #hasArrival = false;
   #cancelFreshnessCheck: Close | undefined;
 
-  constructor(view: AppStore, environment: BrowserEnvironment, capacity: number | undefined) {
-    this.#view = view;
+  constructor(store: AppStore, environment: BrowserEnvironment, capacity: number | undefined) {
+    this.#store = store;
     this.#now = () => environment.now();
     this.#unixTime = () => environment.unixTime();
     this.#timer = (milliseconds, fire) => environment.timer(milliseconds, fire);
     this.#capacity = Math.min(MAX_CAPACITY, capacity || DEFAULT_CAPACITY);
     // Without a stage, no animation frame moves the playhead.
-    view.subscribe(({ time }, before) => {
+    store.subscribe(({ time }, before) => {
       if (time?.playing === true && before.time?.playing !== true) this.#publishIn(0);
     });
   }
 
   /** Replaces the open source. */
-  open(name: SourceName, source: Source, controls?: PlaybackControls): void {
+  open(name: SourceName, source: Source, extras?: SourceExtras): void {
     this.closeSource();
     const isRecording = name.type === "recording";
     const eventLog = createEventLog(isRecording ? RECORDING_CAPACITY : this.#capacity);
@@ -59,7 +60,7 @@ export class SessionController {
     const rules = name.type === "simulation" ? undefined : new RuleWatch(name.isPrinted);
     const inbox = new Inbox({
       eventLog,
-      view: this.#view,
+      store: this.#store,
       onArrival: () => this.#handleArrival(),
       isLive: name.type === "live",
       clock: name.type === "live" && !hasPast(name.url) ? new SourceClock(Date.now) : undefined,
@@ -89,15 +90,16 @@ export class SessionController {
         inbox.forceFullUpdate();
         this.publish();
       },
+      attachments: new Attachments(),
       setTap: (tap: Tap) => void (inbox.tap = tap),
       // The time of a simulated cluster is its own.
       ...(name.type !== "simulation" && { unixTimeAt }),
       isPaused: () => opened.isPaused?.() ?? false,
       retry: () => opened.retry(),
       ...(opened.exporters && { exporters: opened.exporters }),
-      ...(controls && { controls }),
+      ...extras,
     };
-    this.#view.setState({ session });
+    this.#store.getState().showSession(session);
     this.publish();
     this.#checkFreshness();
   }
@@ -105,11 +107,7 @@ export class SessionController {
   /** Closes the source, and resets the store except for choices that hold for every source. */
   closeSource(): void {
     this.close();
-    // The lesson stays, because it opens its own simulation; it notices any other source.
-    const { theme, timeFormat, recent, tab, panelOpen, stageOnly, lesson } = this.#view.getState();
-    const chosen = { theme, timeFormat, recent, tab, panelOpen, stageOnly, lesson };
-    const { isListingLessons } = this.#view.getState();
-    this.#view.setState({ ...this.#view.getInitialState(), ...chosen, isListingLessons });
+    this.#store.getState().clearSession();
   }
 
   close(): void {
@@ -122,18 +120,18 @@ export class SessionController {
     this.#cancelFreshnessCheck = undefined;
   }
 
-  /** Updates the store, and again by itself when that is needed. */
+  /** Updates the store, and schedules the next update if one is needed. */
   publish(): void {
     this.#cancelPublish?.();
     this.#cancelPublish = undefined;
     this.#hasArrival = false;
-    const { session } = this.#view.getState();
+    const { session } = this.#store.getState();
     if (session === undefined || this.#inbox === undefined) return;
     const wall = this.#now();
     const again =
       session.playhead?.publish(wall) ??
       this.#inbox.publish(session.playheadTime(), wall, session.isPaused?.());
-    this.#updateGreyed();
+    this.#updateStaleness();
     if (Number.isFinite(again)) this.#publishIn(again);
   }
 
@@ -154,18 +152,16 @@ export class SessionController {
     this.#cancelPublish = this.#timer(milliseconds, () => this.publish());
   }
 
-  #updateGreyed(): void {
-    const view = this.#view.getState();
-    if (view.session === undefined) return;
-    const outdated = outdatedAt(view, view.session.playheadTime());
-    if (outdated.greyed !== view.greyed || outdated.isLastKnown !== view.isLastKnown)
-      this.#view.setState(outdated);
+  #updateStaleness(): void {
+    const state = this.#store.getState();
+    if (state.session === undefined) return;
+    state.setStaleness(outdatedAt(state, state.session.playheadTime()));
   }
 
   #checkFreshness(): void {
-    const { session } = this.#view.getState();
+    const { session } = this.#store.getState();
     if (session?.name.type === "live") this.#clock.set(session.liveTime(), this.#unixTime());
-    this.#updateGreyed();
+    this.#updateStaleness();
     this.#cancelFreshnessCheck = this.#timer(FRESHNESS_MS, () => this.#checkFreshness());
   }
 }

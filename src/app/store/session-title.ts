@@ -1,7 +1,8 @@
 /** What the open source is called, in a form that is safe to display. */
 import { displayText } from "../../core/base/index.ts";
 import { hostOf } from "../sources/index.ts";
-import type { Session, AppState } from "./app-state.ts";
+import type { AppState } from "./app-store.ts";
+import type { Session } from "./session.ts";
 
 /** “pfsd-1:10100”, “Three crashes”. */
 export function sessionTitle({ name }: Session): string {

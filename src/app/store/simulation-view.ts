@@ -10,7 +10,7 @@ export interface SimulationPlayback {
   readonly end: Instant;
   /** The run so far as text for the address, `#run=…`; undefined if it is too long. */
   readonly runText: string | undefined;
-  /** From here on the timeline is complete; earlier messages were skipped, in part or all. */
+  /** From here on the event log is complete; earlier messages were skipped, in part or all. */
   readonly completeFrom: Instant;
   /** Runs that were replaced by another one, newest first; at most 10. */
   readonly savedRuns: readonly SavedRun[];

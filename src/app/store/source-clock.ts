@@ -1,21 +1,21 @@
 /**
  * Dates late frames by their `ts`: a busy tab or a stalled network delivers at once what happened
- * over many seconds. A recording that is played slowly has times of no use for that, so a source's
+ * over many seconds. A recording that is played slowly has timestamps that would mislead, so a source's
  * clock counts only while it is known to run like ours.
  */
 import { type Instant, instant } from "../../core/base/index.ts";
 import type { DecodeResult, Frame } from "../../core/stream/protocol/index.ts";
 
-/** Frames that come later by less are on time. */
+/** A frame that is delayed by less than this counts as on time. */
 const LATE_MS = 250;
-/** A clock that keeps so near to ours for so long runs like it. */
+/** Trust the source's clock once it has stayed this close to ours for this long. */
 const STEADY = { withinMs: 100, forMs: 2_000 };
-/** A first frame whose time is so near to ours was sent just now. */
+/** A first frame whose timestamp is this close to our clock was sent just now. */
 const NOW_MS = 2_000;
 
 export class SourceClock {
   readonly #unixTime: () => number;
-  /** The instant of a frame that is on time, less its `ts`. */
+  /** Arrival time minus `ts`, for a frame that is on time. */
   #offset: number | undefined;
   /** Since when frames have had about this offset. */
   #steady: { readonly offset: number; readonly since: number } | undefined;

@@ -1,4 +1,5 @@
 import { describe, expect, test } from "vitest";
+import { INITIAL_STATE } from "../../../tests/support/app/fake-store.ts";
 import { duration, instant } from "../../core/base/index.ts";
 import { type Cluster, EMPTY_CLUSTER, markStale, reduce } from "../../core/stream/cluster/index.ts";
 import type { SourceStatus } from "../sources/index.ts";
@@ -6,7 +7,8 @@ import { connectionOf } from "./connection.ts";
 import { LIVE, fakeSession } from "../../../tests/support/app/fake-session.ts";
 import { type StatusLine, statusLineOf } from "./status-line.ts";
 import type { TimeView } from "./time-view.ts";
-import { INITIAL_STATE, type SourceName, type AppState } from "./app-state.ts";
+import type { AppState } from "./app-store.ts";
+import type { SourceName } from "./session.ts";
 
 const DOWN = "inactive";
 const OPEN: SourceStatus = { type: "open", at: instant(500) };
@@ -24,7 +26,7 @@ function clusterOf(...states: readonly string[]): Cluster {
   return states.length === 0 ? first : after(first, states, 2_000);
 }
 
-function lineAt(now: number, view: Partial<AppState>, name: SourceName = LIVE): StatusLine {
+function lineAt(now: number, appState: Partial<AppState>, name: SourceName = LIVE): StatusLine {
   const session = { ...fakeSession(() => instant(now), name), liveTime: () => instant(now) };
   const state: AppState = {
     ...INITIAL_STATE,
@@ -35,7 +37,7 @@ function lineAt(now: number, view: Partial<AppState>, name: SourceName = LIVE): 
     lastFrameAt: instant(now),
     lastMessageAt: instant(now),
     usualPause: duration(1_000),
-    ...view,
+    ...appState,
   };
   return statusLineOf(state, instant(now), connectionOf(state, instant(now)));
 }

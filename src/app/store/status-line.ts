@@ -1,4 +1,4 @@
-/** The page's header in words: when, what, why. As true for the present as for the past. */
+/** Builds the header's text for the instant in view: when it is, what the state is, and why. */
 import { type Duration, type Instant, capital, since } from "../../core/base/index.ts";
 import {
   type ClusterState,
@@ -9,15 +9,15 @@ import {
   isFromLogs,
   isOutageState,
 } from "../../core/stream/analysis/index.ts";
-import { connectionText } from "./connection.text.ts";
+import { connectionText, type Connection, type ConnectionState } from "./connection.text.ts";
 import { formatColumnAge } from "./format.text.ts";
 import { idleSince, lastConfirmation } from "./confirmation.ts";
-import type { Connection, ConnectionState } from "./connection-state.ts";
 import { instantFormat } from "./instant-format.ts";
 import { type ViewHealth, viewHealth } from "./view-health.ts";
 import { lastingProblems } from "./view-problems.ts";
-import { type AppState, testFaultAt } from "./app-state.ts";
 import { statusLineText } from "./status-line.text.ts";
+import type { AppState } from "./app-store.ts";
+import { testFaultAt } from "./session.ts";
 
 export interface StatusLine {
   readonly state: ClusterState;
@@ -61,36 +61,36 @@ export interface StatusLine {
 const { health: text, pill } = statusLineText;
 
 /** `connection`: as the page shows it; the last failure, while it tries again. */
-export function statusLineOf(view: AppState, now: Instant, connection: Connection): StatusLine {
-  const health = viewHealth(view, now, isStill(view) ? formatDuration : formatWholeSeconds);
-  const isBroken = isNow(view) && connection.isStale && connection.state !== "playing";
+export function statusLineOf(state: AppState, now: Instant, connection: Connection): StatusLine {
+  const health = viewHealth(state, now, isStill(state) ? formatDuration : formatWholeSeconds);
+  const isBroken = isNow(state) && connection.isStale && connection.state !== "playing";
   const isUnconfirmed = health.age !== "";
-  const byTest = testFaultAt(view.session, now)?.cause;
+  const byTest = testFaultAt(state.session, now)?.cause;
   const isBad = !isUnconfirmed && !byTest && health.level !== "good" && isTrouble(health);
   const why = isBroken
     ? connection.sentence
     : isUnconfirmed
-      ? unconfirmedText(view, now)
+      ? unconfirmedText(state, now)
       : undefined;
   const isTight = health.trouble === "quorum-at-risk" && why === undefined && !byTest;
   return {
-    ...pillOf(view, now, connection),
+    ...pillOf(state, now, connection),
     state: health.state,
-    headline: headlineOf(view, health, isBroken),
+    headline: headlineOf(state, health, isBroken),
     remark: health.viewer === undefined ? "" : text.asSeenBy(health.viewer),
     isBad,
-    isAlarm: isBad && health.level === "bad" && isLastWord(view, now, health),
-    since: why === undefined ? sinceText(view, health) : "",
+    isAlarm: isBad && health.level === "bad" && isLastWord(state, now, health),
+    since: why === undefined ? sinceText(state, health) : "",
     cause: why === undefined ? byTest || (health.cause && `${health.cause}.`) : "",
     problem: why === undefined ? health.problem : "",
     sentence:
-      why ?? (byTest ? "" : withIdleTime(isTight ? health.voters : sentenceOf(health), view, now)),
+      why ?? (byTest ? "" : withIdleTime(isTight ? health.voters : sentenceOf(health), state, now)),
     facts: why === undefined ? factsOf(health, isTight) : "",
     outlook: why === undefined && !byTest ? health.outlook : "",
     risk: isTight ? health.tolerance : "",
-    age: ageText(view, now, health),
+    age: ageText(state, now, health),
     isUnconfirmed: why !== undefined,
-    warning: [isTight && health.tolerance, !isBroken && view.cluster.origin?.warning]
+    warning: [isTight && health.tolerance, !isBroken && state.cluster.origin?.warning]
       .filter(Boolean)
       .join(" · "),
     advice: isBroken ? connection.advice : "",
@@ -106,9 +106,9 @@ function isTrouble({ trouble, state }: ViewHealth): boolean {
 }
 
 /** The state in view is the present one, or that in which a diagnosed recording ends. */
-function isLastWord(view: AppState, now: Instant, { trouble }: ViewHealth): boolean {
-  const { session, cluster } = view;
-  if (session?.name.type !== "recording") return isNow(view) && session?.name.type === "live";
+function isLastWord(state: AppState, now: Instant, { trouble }: ViewHealth): boolean {
+  const { session, cluster } = state;
+  if (session?.name.type !== "recording") return isNow(state) && session?.name.type === "live";
   const isRead = session.journal.observer.status?.type === "ended";
   // The time of the last line and that of its message are rounded differently.
   const isAtEnd = isRead && session.liveTime() - now < 1;
@@ -119,15 +119,15 @@ function isNow({ time }: AppState): boolean {
   return time === undefined;
 }
 
-/** Nothing moves: then tenths of a second can be read. */
+/** Whether time stands still, so that tenths of a second are readable. */
 function isStill({ time, session }: AppState): boolean {
   return time === undefined ? session?.isPaused?.() === true : !time.playing;
 }
 
-function headlineOf(view: AppState, health: ViewHealth, isBroken: boolean): string {
-  if (view.cluster.counts.members === 0) {
-    const isTrying = view.status === undefined || view.status.type === "connecting";
-    return isBroken && !isTrying && view.status.type !== "open"
+function headlineOf(state: AppState, health: ViewHealth, isBroken: boolean): string {
+  if (state.cluster.counts.members === 0) {
+    const isTrying = state.status === undefined || state.status.type === "connecting";
+    return isBroken && !isTrying && state.status.type !== "open"
       ? text.notConnected
       : health.headline;
   }
@@ -137,19 +137,19 @@ function headlineOf(view: AppState, health: ViewHealth, isBroken: boolean): stri
 }
 
 /** No message confirms the state in view, though the page is, or was, connected. */
-function unconfirmedText(view: AppState, now: Instant): string {
-  const { session, status, usualPause } = view;
+function unconfirmedText(state: AppState, now: Instant): string {
+  const { session, status, usualPause } = state;
   const isLost = status !== undefined && status.type !== "open";
   if (isLost && session?.name.type !== "simulation") return text.notConnectedThen;
   // Silence is no sign of health while a problem lasts, or some logs can't be read.
-  if (isFromLogs(view.cluster))
+  if (isFromLogs(state.cluster))
     return (
-      lastingProblems(view, now)[0]?.title ??
-      (view.cluster.origin?.warning ? "" : connectionText.quietLogs)
+      lastingProblems(state, now)[0]?.title ??
+      (state.cluster.origin?.warning ? "" : connectionText.quietLogs)
     );
-  if (!isNow(view) || session?.name.type === "recording") {
+  if (!isNow(state) || session?.name.type === "recording") {
     // Here the pill does not say that nothing came.
-    const age = since(lastConfirmation(view, now) ?? now, now);
+    const age = since(lastConfirmation(state, now) ?? now, now);
     const nothing = `${connectionText.nothingCame(age)}.`;
     return freshnessOf(age, usualPause) === "quiet" ? `${nothing} ${text.mayElect}` : nothing;
   }
@@ -163,11 +163,11 @@ function factsOf(health: ViewHealth, isTight: boolean): string {
   return isTight || isTrouble(health) ? voters : quorum;
 }
 
-function ageText(view: AppState, now: Instant, { lastKnown }: ViewHealth): string {
-  const isLive = isNow(view) && view.session?.name.type === "live";
+function ageText(state: AppState, now: Instant, { lastKnown }: ViewHealth): string {
+  const isLive = isNow(state) && state.session?.name.type === "live";
   // The pill says how long logs have been quiet.
-  const isQuietLog = view.status?.type === "open" && isFromLogs(view.cluster);
-  const age = isLive && !isQuietLog ? wholeAge(lastConfirmation(view, now) ?? now, now) : "";
+  const isQuietLog = state.status?.type === "open" && isFromLogs(state.cluster);
+  const age = isLive && !isQuietLog ? wholeAge(lastConfirmation(state, now) ?? now, now) : "";
   // Two lengths of time side by side would read as one.
   return age && (/ for .*\d/.test(lastKnown) ? text.asOf(age) : pill.ago(age));
 }
@@ -181,8 +181,8 @@ function sentenceOf(health: ViewHealth): string {
 }
 
 /** An exporter without heartbeats may also be frozen, so the header says how old its word is. */
-function withIdleTime(sentence: string, view: AppState, now: Instant): string {
-  const lastMessageAt = idleSince(view, now);
+function withIdleTime(sentence: string, state: AppState, now: Instant): string {
+  const lastMessageAt = idleSince(state, now);
   if (lastMessageAt === undefined) return sentence;
   const idle = connectionText.noChange(wholeAge(lastMessageAt, now));
   return sentence === "" || sentence.endsWith(".")
@@ -191,29 +191,30 @@ function withIdleTime(sentence: string, view: AppState, now: Instant): string {
 }
 
 /** Omits “since” after a reconnect: the leader may have changed meanwhile. */
-function sinceText(view: AppState, health: ViewHealth): string {
+function sinceText(state: AppState, health: ViewHealth): string {
   const { trouble, ledSince } = health;
   if (ledSince === undefined || isTrouble(health) || trouble === "problem") return "";
-  if (view.openedAt !== undefined && ledSince < view.openedAt) return "";
-  return text.since(instantFormat(view)(ledSince));
+  if (state.openedAt !== undefined && ledSince < state.openedAt) return "";
+  return text.since(instantFormat(state)(ledSince));
 }
 
 function pillOf(
-  view: AppState,
+  state: AppState,
   now: Instant,
   connection: Connection,
 ): Pick<StatusLine, "pill" | "tone"> {
-  const { session, lastFrameAt, lastMessageAt } = view;
+  const { session, lastFrameAt, lastMessageAt } = state;
   if (session?.name.type === "recording") return { pill: pill.recording, tone: "plain" };
-  if (!isNow(view) && session !== undefined) {
+  if (!isNow(state) && session !== undefined) {
     return { pill: pill.ago(wholeAge(now, session.liveTime())), tone: "past" };
   }
   if (session?.name.type === "simulation") return { pill: pill.simulation, tone: "plain" };
-  const isOpen = view.status?.type === "open";
+  const isOpen = state.status?.type === "open";
   if (connection.state === "connecting") {
     return { pill: isOpen ? pill.waiting : pill.connecting, tone: "plain" };
   }
-  const isQuietLog = isOpen && isFromLogs(view.cluster) && now - (lastMessageAt ?? now) >= QUIET_MS;
+  const isQuietLog =
+    isOpen && isFromLogs(state.cluster) && now - (lastMessageAt ?? now) >= QUIET_MS;
   if (isQuietLog) return { pill: pill.quiet(wholeAge(lastMessageAt ?? now, now)), tone: "plain" };
   const named = PILLS[connection.state];
   if (named !== undefined) return named;
@@ -225,7 +226,7 @@ function pillOf(
 /** After this time the pill says how old the newest line of the logs is. */
 const QUIET_MS = 15_000;
 
-/** All others say that nothing comes. */
+/** The states that are not listed here show “No data” or “Not connected”. */
 const PILLS: Readonly<Partial<Record<ConnectionState, Pick<StatusLine, "pill" | "tone">>>> = {
   live: { pill: pill.live, tone: "live" },
   blocked: { pill: pill.blocked, tone: "broken" },

@@ -5,7 +5,7 @@ import { problem, stateWith } from "../../../tests/support/core/problem-fixture.
 import { instant } from "../../core/base/index.ts";
 import { connectionOf } from "./connection.ts";
 import { statusLineOf } from "./status-line.ts";
-import type { SourceName } from "./app-state.ts";
+import type { SourceName } from "./session.ts";
 
 const UP = "leader follower follower";
 const ALONE = "inactive pre-candidate|leaderless unknown|unreachable";
@@ -17,9 +17,9 @@ const BLIND = {
 } as const;
 
 function page(name: SourceName = LIVE) {
-  const { view, ...rest } = fakePage(name);
+  const { store, ...rest } = fakePage(name);
   const header = (at: number): string => {
-    const [state, now] = [view.getState(), instant(at)];
+    const [state, now] = [store.getState(), instant(at)];
     const line = statusLineOf(state, now, connectionOf(state, now));
     const bold = line.problem && `*${line.problem}*`;
     const parts = [line.headline, bold, line.cause, line.sentence, line.warning];

@@ -10,8 +10,8 @@ import { lastKnownCluster } from "../../core/stream/cluster/index.ts";
 import { lastConfirmation } from "./confirmation.ts";
 import { connectionOf } from "./connection.ts";
 import { lastingProblems } from "./view-problems.ts";
-import type { AppState } from "./app-state.ts";
 import { statusLineText } from "./status-line.text.ts";
+import type { AppState } from "./app-store.ts";
 
 export interface ViewHealth extends Health {
   /** How long ago this was true: “14.0 s”. Empty while messages confirm it. */
@@ -27,17 +27,17 @@ export function leadershipSentence({ age, headline, lastKnown, viewer }: ViewHea
 
 /** When nothing came for longer than usual, only the last known leader is still said. */
 export function viewHealth(
-  view: AppState,
+  state: AppState,
   now: Instant,
   write: (span: Duration) => string = formatDuration,
 ): ViewHealth {
-  const { cluster, usualPause } = view;
+  const { cluster, usualPause } = state;
   const grace = silenceLimits(usualPause).quiet;
-  const confirmedAt = lastConfirmation(view, now);
-  const lasting = lastingProblems(view, now);
+  const confirmedAt = lastConfirmation(state, now);
+  const lasting = lastingProblems(state, now);
   if (confirmedAt === undefined)
     return { ...healthOf(cluster, now, grace, write, lasting), age: "" };
-  const known = connectionOf(view, now).isStale ? lastKnownCluster(cluster) : cluster;
+  const known = connectionOf(state, now).isStale ? lastKnownCluster(cluster) : cluster;
   const age = formatDuration(since(confirmedAt, now));
   return { ...healthOf(known, confirmedAt, grace, write, lasting), ...UNCONFIRMED, age };
 }

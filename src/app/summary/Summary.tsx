@@ -23,19 +23,19 @@ import { hasLastingProblem, summarize } from "./summarize.ts";
 import { summaryText } from "./summary.text.ts";
 
 /** The history is read each second and when the cluster changes, not for every message. */
-function useHistory<T>(read: (view: AppState, now: Instant) => T): T {
-  return useSampled(read, shallow, undefined, (view) => view.time ?? view.tableCluster);
+function useHistory<T>(read: (state: AppState, now: Instant) => T): T {
+  return useSampled(read, shallow, undefined, (state) => state.time ?? state.tableCluster);
 }
 
 export function Summary({ line }: { line: ExplainedLine }) {
   const present = useConnection();
   const connection = useFailure() ?? present;
   const { lead, rest, isAboutElection } = useHistory(
-    useCallback((view, now) => summarize(view, now, line, connection), [line, connection]),
+    useCallback((state, now) => summarize(state, now, line, connection), [line, connection]),
   );
-  const isFolded = useAppStore((view) => !view.panelOpen && !view.isSharing);
+  const isFolded = useAppStore((state) => !state.panelOpen && !state.isSharing);
   const isLive = useAppStore(
-    (view) => view.session?.name.type === "live" && view.time === undefined,
+    (state) => state.session?.name.type === "live" && state.time === undefined,
   );
   const mayRetry = isLive && line.isUnconfirmed && connection.canRetry;
   // Present trouble needs the room, and the attention.
@@ -58,7 +58,7 @@ export function Summary({ line }: { line: ExplainedLine }) {
 
 /** The same row in slow motion. Its longest sentence sets the size of the text for all steps. */
 export function StepSummary() {
-  const steps = useAppStore((view) => view.slowMotion?.replay.steps) ?? [];
+  const steps = useAppStore((state) => state.slowMotion?.replay.steps) ?? [];
   const [longest = ""] = steps
     .map(({ headline, explanation }) => `${headline} ${explanation}`)
     .toSorted((a, b) => b.length - a.length);
@@ -80,9 +80,9 @@ function sizeFor(sentence: string): CSSProperties {
 /** Offers another exporter once the watched one is gone: the page retries that one by itself. */
 function Remedy({ retryLabel }: { retryLabel: string }) {
   const actions = useActions();
-  const offer = useSampled((view) =>
-    view.status?.type === "offline" || view.status?.type === "connecting"
-      ? offerExporters(view)[0]
+  const offer = useSampled((state) =>
+    state.status?.type === "offline" || state.status?.type === "connecting"
+      ? offerExporters(state)[0]
       : undefined,
   );
   if (offer !== undefined) return <ExporterOffer url={offer} className="button primary" />;
@@ -102,7 +102,7 @@ function IncidentsButton() {
   const count = useHistory(countIncidents);
   const isLasting = useHistory(hasLastingProblem);
   // The task of an exercise is in the panel.
-  const isExercise = useAppStore((view) => view.exercise !== undefined);
+  const isExercise = useAppStore((state) => state.exercise !== undefined);
   useEffect(() => {
     if (isLasting || isExercise) queueMicrotask(() => unfold(() => actions.suggestPanel()));
   }, [isLasting, isExercise, actions]);

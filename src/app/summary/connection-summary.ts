@@ -15,12 +15,12 @@ const MOVE_NEWS_MS = 15_000;
 
 /** Undefined where the connection's own sentence says it better. */
 export function describeSilence(
-  view: AppState,
+  state: AppState,
   now: Instant,
   connection: Connection,
 ): SummarySentence | undefined {
-  const { session, cluster, usualPause, lastMessageAt, lastFrameAt } = view;
-  if (session?.name.type !== "live" || view.time !== undefined || isFromLogs(cluster))
+  const { session, cluster, usualPause, lastMessageAt, lastFrameAt } = state;
+  if (session?.name.type !== "live" || state.time !== undefined || isFromLogs(cluster))
     return undefined;
   if (connection.state === "unreachable") {
     const member = findMemberAt(cluster, session.name.url);

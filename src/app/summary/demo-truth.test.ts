@@ -14,7 +14,7 @@ it.each([
   [3, 2],
   [7, 3],
 ])("is true for ten minutes with %i nodes and seed %i", { tags: "long" }, (nodes, seed) => {
-  const { environment, view, world } = watchDemo(nodes, seed);
+  const { environment, state, world } = watchDemo(nodes, seed);
   const ids = world().hosts.map(({ id }) => id);
   const sideOf = (id = 0) => ids.filter((other) => !isCut(world().network, id, other));
   const wrong: string[] = [];
@@ -25,14 +25,16 @@ it.each([
     // The view may be a moment behind the world.
     const leaderBefore = leaderOf(world())?.id;
     environment.pass(500);
-    const now = requireValue(view().session, "the demo is open").liveTime();
-    const connection = connectionOf(view(), now);
-    const line = { ...statusLineOf(view(), now, connection), alarm: undefined };
-    const { lead, rest } = summarize(view(), now, line, connection);
+    const now = requireValue(state().session, "the demo is open").liveTime();
+    const connection = connectionOf(state(), now);
+    const line = { ...statusLineOf(state(), now, connection), alarm: undefined };
+    const { lead, rest } = summarize(state(), now, line, connection);
     const hold = (isTrue: boolean) => isTrue || wrong.push(`${second} s: ${lead} ${rest}`);
     hold(line.pill === "Live" && !line.isUnconfirmed && !lead.includes("reported as leader"));
-    for (const { members } of splitInView(view())?.sides ?? []) {
-      const side = members.flatMap((uuid) => numbersIn(view().cluster.nodes.get(uuid)?.commonName));
+    for (const { members } of splitInView(state())?.sides ?? []) {
+      const side = members.flatMap((uuid) =>
+        numbersIn(state().cluster.nodes.get(uuid)?.commonName),
+      );
       hold(side.toSorted((a, b) => a - b).join() === sideOf(side[0]).join());
     }
     if (lead.includes("has split")) {

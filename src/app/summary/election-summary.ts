@@ -12,8 +12,8 @@ export interface ElectionSentence extends SummarySentence {
   readonly lost?: string;
 }
 
-export function describeElection(view: AppState, now: Instant): ElectionSentence | undefined {
-  const { session, cluster, time } = view;
+export function describeElection(state: AppState, now: Instant): ElectionSentence | undefined {
+  const { session, cluster, time } = state;
   if (session === undefined) return undefined;
   const { incidents } = sessionHistory(session);
   const last = incidents.findLast(
@@ -31,7 +31,7 @@ export function describeElection(view: AppState, now: Instant): ElectionSentence
         : last.begin;
   const ago = now - at < 1_000 ? text.justNow : `${formatColumnAge(at, now)} ago`;
   const isPresent = time === undefined && session.name.type !== "recording";
-  const when = isPresent ? ago : `at ${instantFormat(view)(at)}`;
+  const when = isPresent ? ago : `at ${instantFormat(state)(at)}`;
   const isLogged = last.explanations?.some(
     ({ type, node }) => type === "election" && node === winner,
   );

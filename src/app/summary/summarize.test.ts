@@ -9,11 +9,11 @@ import { hasLastingProblem, summarize } from "./summarize.ts";
 
 const nowIn = ({ session }: AppState) => session?.liveTime() ?? START;
 
-function read(view: AppState, alarm?: string): string {
-  const now = nowIn(view);
-  const connection = connectionOf(view, now);
-  const line = { ...statusLineOf(view, now, connection), alarm };
-  const { lead, rest } = summarize(view, now, line, connection);
+function read(state: AppState, alarm?: string): string {
+  const now = nowIn(state);
+  const connection = connectionOf(state, now);
+  const line = { ...statusLineOf(state, now, connection), alarm };
+  const { lead, rest } = summarize(state, now, line, connection);
   return `${lead} ${rest}`.trim();
 }
 
@@ -26,13 +26,13 @@ it.each([
   [4, "45:30", /^host-1 was reported as leader \d s ago, while host-4 still claimed to lead/],
   [2, "46:25", /^host-4 was reported as leader 12 s ago, after host-1 lost contact/],
 ])("summarizes what pfsd's host-%i reported until 13:%s", (host, until, says) => {
-  expect(read(watchRun(`pfsd-five-host-${host}`, `13:${until}`).view.getState())).toMatch(says);
+  expect(read(watchRun(`pfsd-five-host-${host}`, `13:${until}`).store.getState())).toMatch(says);
 });
 
 it("stays calm about an idle exporter", () => {
-  const view = watchRun("idle", "08:40:40").view.getState();
-  expect(read(view)).toBe("Connected. No change for 40 s.");
-  expect(hasLastingProblem(view, nowIn(view))).toBe(false);
+  const state = watchRun("idle", "08:40:40").store.getState();
+  expect(read(state)).toBe("Connected. No change for 40 s.");
+  expect(hasLastingProblem(state, nowIn(state))).toBe(false);
 });
 
 const stateOf = (states: readonly string[], kind?: string): string =>
@@ -61,12 +61,12 @@ function watch(hosts: string) {
 }
 
 it("puts a member that is down before an alarm, and an alarm before calm", () => {
-  const { view, send } = watch("host0");
+  const { state, send } = watch("host0");
   send(0, stateOf(["leader", "follower", "follower"]));
-  expect(read(view())).toBe("Connected. No election has been seen so far.");
-  expect(read(view(), "9 elections")).toBe("9 elections.");
+  expect(read(state())).toBe("Connected. No election has been seen so far.");
+  expect(read(state(), "9 elections")).toBe("9 elections.");
   send(0, stateOf(["leader", "follower", "inactive"]));
-  expect(read(view(), "9 elections")).toBe(
+  expect(read(state(), "9 elections")).toBe(
     "n2 is down. The cluster tolerates no more failures. 9 elections.",
   );
 });
@@ -75,29 +75,29 @@ it.each([
   ["etcd", "n2 is unreachable."],
   ["etcd logs", /^(?!.*unreachable)/],
 ])("of %s, a member that only the source can't see is not called missing", (kind, says) => {
-  const { view, send } = watch("host0");
+  const { state, send } = watch("host0");
   send(0, stateOf(["leader|unreachable", "follower", "unknown|unreachable"], kind));
-  expect(read(view())).toMatch(says);
+  expect(read(state())).toMatch(says);
 });
 
 it("says for a while that another exporter took over, and how long the gap was", () => {
-  const { view, send, socket, environment } = watch("host0, host1");
+  const { state, send, socket, environment } = watch("host0, host1");
   send(0, stateOf(["current|leader", "follower", "follower"]));
   socket(0).close();
   environment.pass(1_200);
   send(1, stateOf(["leader", "current|follower", "follower"]));
-  expect(read(view())).toBe(
+  expect(read(state())).toBe(
     "Now watching through n1: n0’s exporter stopped answering. There is a gap of 1.2 s.",
   );
-  expect(listHosts(view())).toBe("host1:10100, host0:10100");
+  expect(listHosts(state())).toBe("host1:10100, host0:10100");
   environment.pass(15_000);
-  expect(read(view())).toMatch(/^Connected/);
+  expect(read(state())).toMatch(/^Connected/);
 });
 
 it("keeps a token out of the host field, and with its own host only", () => {
-  const { view } = watch("ws://host0:1/?token=secret, wss://host1/raft");
-  expect(listHosts(view())).toBe("host0:1, wss://host1/raft");
-  expect(restoreTokens(view(), "host2:1,host0:1")).toBe(
+  const { state } = watch("ws://host0:1/?token=secret, wss://host1/raft");
+  expect(listHosts(state())).toBe("host0:1, wss://host1/raft");
+  expect(restoreTokens(state(), "host2:1,host0:1")).toBe(
     "ws://host2:1/, ws://host0:1/?token=secret",
   );
 });
@@ -107,25 +107,25 @@ it.each([
   ["pfsd", 11, true],
   ["simulation", 11, false],
 ])("no leader in a %s for %i s is a lasting problem: %s", (kind, seconds, isLasting) => {
-  const { view, send } = watch("host0");
+  const { state, send } = watch("host0");
   send(0, stateOf(["leader", "follower", "follower"], kind));
   for (let i = 0; i < 2 * seconds; i++)
     send(0, stateOf(["follower", "follower", "follower"], kind));
-  expect(hasLastingProblem(view(), nowIn(view()))).toBe(isLasting);
+  expect(hasLastingProblem(state(), nowIn(state()))).toBe(isLasting);
 });
 
 it("remembers only the viewer's own folding of the panel, which wins", () => {
   const storage = fakeStorage();
   const first = startLiveApp({ storage });
   first.app.actions.suggestPanel();
-  expect([first.view().panelOpen, startLiveApp({ storage }).view().panelOpen]).toEqual([
+  expect([first.state().panelOpen, startLiveApp({ storage }).state().panelOpen]).toEqual([
     true,
     false,
   ]);
   first.app.actions.setPanelOpen(false);
   const second = startLiveApp({ storage });
   second.app.actions.suggestPanel();
-  expect(second.view().panelOpen).toBe(false);
+  expect(second.state().panelOpen).toBe(false);
   second.app.actions.setPanelOpen(true);
-  expect(startLiveApp({ storage }).view().panelOpen).toBe(true);
+  expect(startLiveApp({ storage }).state().panelOpen).toBe(true);
 });

@@ -8,7 +8,6 @@ import { splitInView } from "../graph/stage/index.ts";
 import { isDemo, sourceTitle } from "../store/session-title.ts";
 import type { ExplainedLine } from "../incidents/alarms/index.ts";
 import { sessionHistory } from "../ui/session-history.ts";
-import { openedLogsOf } from "../store/opened-logs.ts";
 import { shortLabel } from "../ui/controls/index.ts";
 import { formatColumnAge } from "../store/format.text.ts";
 import { type Connection, type AppState, confirmedTime, idleSince } from "../store/index.ts";
@@ -18,37 +17,37 @@ import { type SummarySentence, summaryText as text } from "./summary.text.ts";
 
 /** `connection`: as the page shows it; the last failure, while it tries again. */
 export function summarize(
-  view: AppState,
+  state: AppState,
   now: Instant,
   line: ExplainedLine,
   connection: Connection,
 ): SummarySentence {
-  const warning = connection.isStale ? undefined : view.cluster.origin?.warning;
+  const warning = connection.isStale ? undefined : state.cluster.origin?.warning;
   if (line.isUnconfirmed) {
-    const { lead, rest } = describeSilence(view, now, connection) ?? { lead: line.sentence };
+    const { lead, rest } = describeSilence(state, now, connection) ?? { lead: line.sentence };
     return { lead: sentences(lead), rest: sentences(rest, warning) };
   }
-  const lastMessageAt = idleSince(view, now);
+  const lastMessageAt = idleSince(state, now);
   const idle =
     lastMessageAt === undefined ? "" : text.noChange(formatColumnAge(lastMessageAt, now));
   const main =
-    describeMove(view, now) ??
-    describeSplit(view, line) ??
-    describeTrouble(view, line) ??
-    describeWorking(view, now, line) ??
-    describeCalm(view, line, Boolean(idle || warning));
+    describeMove(state, now) ??
+    describeSplit(state, line) ??
+    describeTrouble(state, line) ??
+    describeWorking(state, now, line) ??
+    describeCalm(state, line, Boolean(idle || warning));
   return { ...main, rest: sentences(main.rest, warning, idle) };
 }
 
 /** A reported problem says more: it names the cause. */
-function describeSplit(view: AppState, { problem }: ExplainedLine): SummarySentence | undefined {
-  const split = problem === "" ? splitInView({ ...view, slowMotion: undefined }) : undefined;
-  return split && splitSentence(split, view.cluster);
+function describeSplit(state: AppState, { problem }: ExplainedLine): SummarySentence | undefined {
+  const split = problem === "" ? splitInView({ ...state, slowMotion: undefined }) : undefined;
+  return split && splitSentence(split, state.cluster);
 }
 
-function describeTrouble(view: AppState, line: ExplainedLine): SummarySentence | undefined {
+function describeTrouble(state: AppState, line: ExplainedLine): SummarySentence | undefined {
   const { headline, remark, cause, problem, outlook, trouble } = line;
-  const told = view.cluster.origin?.status;
+  const told = state.cluster.origin?.status;
   if (problem === headline) {
     // The header has all that is wrong, so this adds what is not known.
     const [lead, whole] = [sentences(problem), told?.sentence ?? text.leaderNotKnown];
@@ -57,7 +56,7 @@ function describeTrouble(view: AppState, line: ExplainedLine): SummarySentence |
   if (problem !== "") return { lead: sentences(problem), rest: "" };
   const isWorking = !line.isBad && (trouble === "quorum-at-risk" || outlook === "") && cause === "";
   // Many Raft groups have no single last election.
-  const groups = told?.headline ?? openedLogsOf(view.session?.name)?.overview;
+  const groups = told?.headline ?? state.session?.logs?.overview;
   if (isWorking && groups === undefined) return undefined;
   return {
     lead: sentences(remark ? `${headline}, ${remark}` : headline),
@@ -67,12 +66,12 @@ function describeTrouble(view: AppState, line: ExplainedLine): SummarySentence |
 
 /** Members that are missing now come first, then an alarm about the last minutes. */
 function describeWorking(
-  view: AppState,
+  state: AppState,
   now: Instant,
   { risk, alarm }: ExplainedLine,
 ): SummarySentence | undefined {
-  const { cluster } = view;
-  const election = describeElection(view, now);
+  const { cluster } = state;
+  const election = describeElection(state, now);
   // A log that ends proves nothing. What logs do show of a member comes as a reported problem.
   const members = isFromLogs(cluster) ? [] : [...cluster.nodes.values()];
   const missing = members.filter((node) => absenceOf(node) !== undefined);
@@ -100,12 +99,16 @@ function absenceOf(node: ClusterNode): string | undefined {
 }
 
 /** `hasRemark`: another sentence follows. */
-function describeCalm(view: AppState, line: ExplainedLine, hasRemark: boolean): SummarySentence {
-  const { session, time } = view;
+function describeCalm(
+  appState: AppState,
+  line: ExplainedLine,
+  hasRemark: boolean,
+): SummarySentence {
+  const { session, time } = appState;
   const state = line.headline;
   const isHealthy = line.state === "healthy";
   if (session?.name.type === "recording" && isHealthy)
-    return { lead: `${sourceTitle(view)}:`, rest: state };
+    return { lead: `${sourceTitle(appState)}:`, rest: state };
   if (session?.name.type !== "live" || time !== undefined || !isHealthy)
     return { lead: sentences(state), rest: "" };
   const { incidents, from } = sessionHistory(session);
@@ -120,14 +123,14 @@ function sentences(...parts: readonly (string | undefined)[]): string {
 const LASTING_MS = 10_000;
 
 /** Whether a live problem has lasted long enough to unfold the panel. A demo stages its own. */
-export function hasLastingProblem(view: AppState, now: Instant): boolean {
-  const { session, time, slowMotion, cluster } = view;
+export function hasLastingProblem(state: AppState, now: Instant): boolean {
+  const { session, time, slowMotion, cluster } = state;
   if (session?.name.type !== "live" || time !== undefined || slowMotion !== undefined) return false;
-  if (cluster.nodes.size === 0 || isDemo(view)) return false;
+  if (cluster.nodes.size === 0 || isDemo(state)) return false;
   const confirmedAt = confirmedTime(session, now);
   // An idle exporter's last message may be much older than the loss of its connection.
-  const isSilent = view.greyed && view.status?.type === "open";
-  if (isSilent && now - (view.lastMessageAt ?? now) >= LASTING_MS) return true;
+  const isSilent = state.greyed && state.status?.type === "open";
+  if (isSilent && now - (state.lastMessageAt ?? now) >= LASTING_MS) return true;
   return sessionHistory(session).incidents.some((incident) => {
     const { severity } = kindOf(incident);
     const lasted = (severity === "blind" ? now : confirmedAt) - incident.begin;

@@ -31,13 +31,13 @@ const SOON_MS = 300;
 
 function opened(begun: SimulationStart) {
   const environment = new FakeEnvironment();
-  const view = createAppStore();
-  const keeper = new SessionController(view, environment, undefined);
+  const store = createAppStore();
+  const keeper = new SessionController(store, environment, undefined);
   const openPort = fakePort((ms, fire) => environment.timer(ms, fire));
-  const simulated = openSimulation(begun, { environment, view, openPort });
+  const simulated = openSimulation(begun, { environment, store, openPort });
   if (!simulated.ok) throw new Error(simulated.error);
   const { name, source, controls } = simulated.value;
-  keeper.open(name, source, controls);
+  keeper.open(name, source, { controls });
   const settle = (): void => {
     environment.pass(SOON_MS);
     keeper.publish();
@@ -51,17 +51,17 @@ function opened(begun: SimulationStart) {
   };
   settle();
   const session = () => {
-    const { session: open } = view.getState();
+    const { session: open } = store.getState();
     const controls = controlsOf(open);
     if (open === undefined || controls === undefined) throw new Error("nothing is open");
     return { ...open, controls };
   };
   const playhead = () => {
-    const found = openPlayhead(view, environment);
+    const found = openPlayhead(store, environment);
     if (found === undefined) throw new Error("nothing is open");
     return found;
   };
-  return { view, session, playhead, settle, pass };
+  return { store, session, playhead, settle, pass };
 }
 
 type Page = ReturnType<typeof opened>;
@@ -82,25 +82,25 @@ function withoutLogs({ nodes, ...cluster }: Cluster) {
 }
 
 /** How often the whole cluster was said again, when it paused or forked, is no matter. */
-function seen({ view, session }: Page) {
+function seen({ store, session }: Page) {
   const open = session();
   const { eventLog } = open;
   const at = open.playheadTime();
-  const simulation = simulationOf(view.getState());
+  const simulation = simulationOf(store.getState());
   const {
     observed,
     version: _,
     records: __,
     lastAt: ___,
     ...counted
-  } = summarizeFigures(view, eventLog, at);
+  } = summarizeFigures(store, eventLog, at);
   const { cluster, listed, status } = observed;
   return {
     counted,
     cluster: withoutLogs(cluster),
     listed: withoutLogs(listed),
     status: status?.type,
-    picture: createPictureSummary(eventLog)(view, at),
+    picture: createPictureSummary(eventLog)(store, at),
     truth: simulation?.state,
     explained: simulation?.explanations,
     fallen: simulation?.violation,
@@ -114,8 +114,8 @@ function stand({ session }: Page): void {
   session().playhead?.seek(instant(Math.floor(now * 1_000) / 1_000));
 }
 
-function runOf({ view }: Page): Run {
-  const run = decodeRun(view.getState().simulation?.runText ?? "");
+function runOf({ store }: Page): Run {
+  const run = decodeRun(store.getState().simulation?.runText ?? "");
   if (!run.ok) throw new Error(run.error);
   return run.value;
 }
@@ -149,12 +149,12 @@ const seek: Move = ({ session, playhead }, part) => {
 
 /** A step may stand between two events of one instant; a run says only up to which instant. */
 const step: Move = (page, part) => {
-  const { session, view, settle } = page;
+  const { session, store, settle } = page;
   session().controls.step();
   settle();
   if (part > 0.5) act(page, (part - 0.5) * 2);
   settle();
-  if (view.getState().time === undefined) session().controls.seek(session().liveTime());
+  if (store.getState().time === undefined) session().controls.seek(session().liveTime());
 };
 
 const MOVES: readonly Move[] = [
@@ -197,8 +197,8 @@ const MOVES: readonly Move[] = [
     pass(part * 600);
   },
   step,
-  ({ view, session }) => {
-    const [saved] = view.getState().simulation?.savedRuns ?? [];
+  ({ store, session }) => {
+    const [saved] = store.getState().simulation?.savedRuns ?? [];
     if (saved !== undefined) session().controls.openSavedRun(saved.id);
   },
 ];
@@ -253,9 +253,9 @@ describe("a run that is opened far from its beginning", () => {
     until: 300_000_000,
   };
   /** What the picture says of each node, and what is true of it. */
-  const both = ({ view }: Page) => {
-    const { cluster } = view.getState();
-    const simulation = simulationOf(view.getState());
+  const both = ({ store }: Page) => {
+    const { cluster } = store.getState();
+    const simulation = simulationOf(store.getState());
     const pictured = [...cluster.nodes.values()].map(({ role }) => role);
     const truth = simulation?.state.nodes.map(({ role, status }) =>
       status === "running" ? role : "unknown",
@@ -266,11 +266,11 @@ describe("a run that is opened far from its beginning", () => {
   it("can't be shown before its first message, nor continue from there", () => {
     const page = opened({ run: encodeRun(NODE_3_LEADS) });
     page.pass(5_000);
-    const { completeFrom } = page.view.getState().simulation ?? { completeFrom: 0 };
+    const { completeFrom } = page.store.getState().simulation ?? { completeFrom: 0 };
     expect(completeFrom).toBeGreaterThan(200_000);
     page.playhead().seek(instant(10_000));
     page.pass(500);
-    expect([page.session().playheadTime(), page.view.getState().time?.from]).toEqual([
+    expect([page.session().playheadTime(), page.store.getState().time?.from]).toEqual([
       completeFrom,
       completeFrom,
     ]);
@@ -278,7 +278,7 @@ describe("a run that is opened far from its beginning", () => {
     expect(both(page).pictured).toContain("leader");
     // Timeline and incidents say nothing of the time before.
     const { fullEventLog } = page.session();
-    const known = { cluster: page.view.getState().cluster, until: fullEventLog.next };
+    const known = { cluster: page.store.getState().cluster, until: fullEventLog.next };
     const timeline = new Timeline(new EventLogHistory(fullEventLog));
     timeline.catchUp(known);
     expect([timeline.from, timeline.lanes[0]?.track.beginOf(0)]).toEqual([

@@ -12,7 +12,6 @@ import { ReadingLine } from "../ui/ReadingLine.tsx";
 import { TimeRangeGrips, TimeRangeTools } from "./TimeRangeTools.tsx";
 import { TimelinePlots } from "./timeline-plots.ts";
 import { timelineSourceOf } from "./timeline-source.ts";
-import { usePlots } from "./use-plots.ts";
 import { type MountedTimelineProps, useTimelineStage } from "./use-timeline-stage.ts";
 import { LoadingBar } from "../files/LoadingBar.tsx";
 
@@ -21,12 +20,12 @@ interface SessionTimelineProps extends Pick<MountedTimelineProps, "enqueue" | "o
 }
 
 export function SessionTimeline(props: SessionTimelineProps) {
-  const { view } = usePage();
+  const { store } = usePage();
   const session = useAppStore((state) => state.session);
   const format = useAppStore(instantFormat);
   const source = useMemo(
-    () => (session === undefined ? undefined : timelineSourceOf(view, session, format)),
-    [view, session, format],
+    () => (session === undefined ? undefined : timelineSourceOf(store, session, format)),
+    [store, session, format],
   );
   if (session === undefined || source === undefined) return null;
   return <MountedTimeline {...props} session={session} source={source} format={format} />;
@@ -40,7 +39,7 @@ function MountedTimeline(
 ) {
   const { format, isFolded } = props;
   const { host, plots, stage, description, grips } = useTimelineStage(props);
-  const hasPlots = usePlots() && !isFolded;
+  const hasPlots = useAppStore((state) => state.showsPlots) && !isFolded;
   const timeRange = useAppStore((state) => state.timeRange);
   const isSharing = useAppStore((state) => state.isSharing);
   const marked = timeRange && timeRangeText(timeRange, format);
@@ -114,6 +113,6 @@ function ZoomButtons({ stage }: { stage: TimelineStage }) {
 
 /** How much of a recording is loaded, once its beginning is shown. */
 function LoadingProgress() {
-  const loading = useAppStore((view) => view.loading);
+  const loading = useAppStore((state) => state.loading);
   return loading?.hasFirstPart === true ? <LoadingBar loading={loading} /> : null;
 }

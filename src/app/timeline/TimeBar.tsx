@@ -2,7 +2,7 @@
 import { useCallback, useRef, useState } from "react";
 import { CrashLeader } from "../demo/DemoButtons.tsx";
 import { Button, Icon } from "../ui/controls/index.ts";
-import { setFolded, useIsFolded } from "./folding.ts";
+import { useActions, useAppStore } from "../ui/page/index.ts";
 import { timelineText, timeText } from "./time.text.ts";
 import type { TimelineStage } from "./canvas/index.ts";
 import { useReceiveFocus } from "../ui/pass-focus-on.ts";
@@ -15,7 +15,11 @@ export function TimeBar() {
   const bar = useRef<HTMLElement>(null);
   const [timeline, setTimeline] = useState<TimelineStage | undefined>(undefined);
   const { controls, enqueue } = useTimeControls();
-  const isFolded = useIsFolded();
+  const { setTimelineFolded } = useActions();
+  // Only a live source starts folded, unless the viewer chose otherwise.
+  const isFolded = useAppStore(
+    (state) => state.isTimelineFolded ?? state.session?.name.type === "live",
+  );
   const focus = useCallback((target: HTMLElement) => {
     if (["graph", "sequence", "groups"].includes(target.id)) return "picture";
     return bar.current?.contains(target) === true ? "controls" : undefined;
@@ -30,7 +34,7 @@ export function TimeBar() {
         className="button quiet time-fold"
         title={timelineText.foldHint}
         aria-expanded={!isFolded}
-        onClick={() => setFolded(!isFolded)}
+        onClick={() => setTimelineFolded(!isFolded)}
       >
         {timelineText.label}
         <Icon name="down" />

@@ -10,13 +10,12 @@ import {
   allProblems,
   confirmedTime,
 } from "../store/index.ts";
-import { openedLogsOf } from "../store/opened-logs.ts";
 import { cardAt } from "../incidents/cards/incident-cards.ts";
 import { sessionHistory, timeRangeAround } from "../ui/session-history.ts";
 import { isExpectedInTest } from "./expected-in-test.ts";
 
 export function timelineSourceOf(
-  view: AppStore,
+  store: AppStore,
   session: Session,
   format: FormatInstant,
 ): TimelineSource {
@@ -24,30 +23,31 @@ export function timelineSourceOf(
   return {
     marks: {
       get markers() {
-        return view.getState().markers;
+        return store.getState().markers;
       },
       set markers(markers) {
-        view.setState({ markers: markers.map((each) => ({ ...each, at: instant(each.at) })) });
+        store.getState().setMarkers(markers.map((each) => ({ ...each, at: instant(each.at) })));
       },
       get timeRange() {
-        const { timeRange } = view.getState();
+        const { timeRange } = store.getState();
         return timeRange && { begin: timeRange.from, end: timeRange.to };
       },
       set timeRange(range) {
-        view.setState({ timeRange: range && loopOf(range) });
+        store.getState().markTimeRange(range && loopOf(range));
       },
     },
+    owner: session.attachments,
     eventLog: session.fullEventLog,
     cluster: () => session.journal.observer.cluster,
     problems: () => allProblems({ session }),
     isExpected: (incident) =>
       isExpectedInTest(incident, session.testFaults ?? [], session.liveTime()),
-    groups: openedLogsOf(session.name)?.overview?.timeline,
+    groups: session.logs?.overview?.timeline,
     playheadTime: () => (isPast ? session.playheadTime() : undefined),
     from: () => session.journal.segments[0]?.at ?? START,
     liveTime: () => session.liveTime(),
     confirmedTime: () => confirmedTime(session),
-    end: () => view.getState().simulation?.end ?? session.liveTime(),
+    end: () => store.getState().simulation?.end ?? session.liveTime(),
     hasNow: session.name.type !== "recording",
     dayShiftAt: (at) => format.dayShiftAt(at),
   };

@@ -9,10 +9,15 @@ import {
   mountTimeline,
 } from "./canvas/index.ts";
 import { logGapsOf } from "../logs/log-times.ts";
-import { type OpenedLogs, openedLogsOf } from "../store/opened-logs.ts";
+import type { OpenedLogs } from "../store/opened-logs.ts";
 import type { Session } from "../store/index.ts";
-import { useActions, usePage, useSampled, useAppStore } from "../ui/page/index.ts";
-import { setPointed } from "../ui/reading-line.ts";
+import {
+  useActions,
+  usePage,
+  useSampled,
+  useAppStore,
+  useEventLogVersion,
+} from "../ui/page/index.ts";
 import type { DrawPlots } from "./plots/Plots.tsx";
 import type { Enqueue } from "./transport/command-queue.ts";
 import { drawPlots } from "./timeline-plots.ts";
@@ -29,7 +34,7 @@ export interface MountedTimelineProps {
 }
 
 export function useTimelineStage({ session, source, enqueue, onStage }: MountedTimelineProps) {
-  const { view } = usePage();
+  const { store } = usePage();
   const actions = useActions();
   const host = useRef<HTMLDivElement>(null);
   const plots = useRef<DrawPlots>(null);
@@ -51,7 +56,7 @@ export function useTimelineStage({ session, source, enqueue, onStage }: MountedT
       setLoop: (range) => enqueue(() => setLoop(actions, range)),
       openProblem: ({ from }) => actions.openIncident(instant(from)),
       onChange: render,
-      onHint: (text) => setPointed(view, "timeline", text),
+      onHint: (text) => store.getState().setHint("timeline", text),
       onDescribe: setDescription,
       onDraw: (drawn) => {
         drawPlots(plots.current, drawn);
@@ -63,10 +68,10 @@ export function useTimelineStage({ session, source, enqueue, onStage }: MountedT
     return () => {
       setStage(undefined);
       onStage?.(undefined);
-      setPointed(view, "timeline", undefined);
+      store.getState().setHint("timeline", undefined);
       mounted.close();
     };
-  }, [view, actions, enqueue, onStage]);
+  }, [store, actions, enqueue, onStage]);
   useEffect(() => stage?.update(props), [stage, props]);
   useFollow(stage);
   return { host, plots, stage, description, grips };
@@ -83,7 +88,7 @@ function useTimelineProps(session: Session, source: TimelineSource) {
   const incidentAt = useAppStore((state) => state.incidentAt);
   const markers = useAppStore((state) => state.markers);
   const timeRange = useAppStore((state) => state.timeRange);
-  const logs = openedLogsOf(session.name);
+  const { logs } = session;
   const gaps = useMemo(() => logs && laneGapsOf(logs), [logs]);
   const incident = useMemo(() => incidentRange(session, incidentAt), [session, incidentAt]);
   return useMemo(
@@ -110,7 +115,7 @@ function laneGapsOf(logs: OpenedLogs): readonly NodeGap[] {
 
 /** Tells the timeline what time it is, and that messages arrived. */
 function useFollow(stage: TimelineStage | undefined): void {
-  const version = useAppStore((state) => state.version);
+  const version = useEventLogVersion();
   const isPast = useAppStore((state) => state.time !== undefined);
   const playheadTime = useSampled<Instant | undefined>(
     ({ session }, now) => (session?.playhead === undefined ? undefined : now),

@@ -6,7 +6,7 @@ import { IconButton } from "./controls/index.ts";
 /** `returnFocus`: the button goes away, and something else must get the focus. */
 export function ErrorMessage(props: { className?: string; returnFocus: () => void }) {
   const actions = useActions();
-  const errorMessage = useAppStore((view) => view.errorMessage);
+  const errorMessage = useAppStore((state) => state.errorMessage);
   if (errorMessage === undefined) return null;
   return (
     <div className={`error-message ${props.className ?? ""}`} role="alert">
@@ -16,7 +16,7 @@ export function ErrorMessage(props: { className?: string; returnFocus: () => voi
         label={pageText.dismiss}
         onClick={() => {
           props.returnFocus();
-          actions.dismissComplaint();
+          actions.dismissError();
         }}
       />
     </div>

@@ -11,7 +11,7 @@ export function PanelCover(props: {
   onClose: () => void;
   children: ReactNode;
 }) {
-  const { view } = usePage();
+  const { store } = usePage();
   const section = useRef<HTMLElement>(null);
   const close = useEffectEvent(props.onClose);
   useEffect(() => {
@@ -23,7 +23,7 @@ export function PanelCover(props: {
     };
     // Before all other listeners: Esc also clears the selection, and leaves slow motion.
     window.addEventListener("keydown", onKey, { capture: true });
-    const unsubscribe = view.subscribe((now, before) => {
+    const unsubscribe = store.subscribe((now, before) => {
       const wantsPanel =
         now.isSharing !== before.isSharing ||
         now.tab !== before.tab ||
@@ -34,7 +34,7 @@ export function PanelCover(props: {
       window.removeEventListener("keydown", onKey, { capture: true });
       unsubscribe();
     };
-  }, [view]);
+  }, [store]);
   return createPortal(
     <section ref={section} id={props.id} className="panel panel-cover" aria-label={props.title}>
       <div className="panel-head line">

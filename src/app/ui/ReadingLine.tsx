@@ -1,12 +1,10 @@
 /** The line above the timeline. Whatever the page has to say is there, and covers nothing. */
 import { type ReactNode, useLayoutEffect, useRef, useState } from "react";
-import { useStore } from "zustand";
 import { Dialog } from "./Dialog.tsx";
 import { Button, IconButton } from "./controls/index.ts";
 import { usePassFocusOn } from "./pass-focus-on.ts";
 import { pageText } from "./page.text.ts";
-import { useActions, usePage, useAppStore } from "./page/index.ts";
-import { readingLineOf } from "./reading-line.ts";
+import { useActions, useAppStore } from "./page/index.ts";
 
 export function ReadingLine(props: {
   /** What it says while there is nothing else. */
@@ -16,8 +14,8 @@ export function ReadingLine(props: {
   /** At its right end. */
   tools?: ReactNode;
 }) {
-  const { view } = usePage();
-  const { pointed, notice } = useStore(readingLineOf(view));
+  const pointed = useAppStore((state) => state.hint?.text);
+  const notice = useAppStore((state) => state.notice);
   const errorMessage = useAppStore((state) => state.errorMessage);
   return (
     <div className="reading-line small">
@@ -58,11 +56,7 @@ function ErrorText({ text }: { text: string }) {
         {text}
       </p>
       {isCut && <Button onClick={() => setOpen(true)}>{pageText.more}</Button>}
-      <IconButton
-        icon="close"
-        label={pageText.dismiss}
-        onClick={() => actions.dismissComplaint()}
-      />
+      <IconButton icon="close" label={pageText.dismiss} onClick={() => actions.dismissError()} />
       {isOpen && (
         <Dialog title={pageText.errorMessage} onClose={() => setOpen(false)}>
           <p className="wrap">{text}</p>

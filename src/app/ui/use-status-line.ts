@@ -9,7 +9,6 @@ import {
   connectionOf,
   statusLineOf,
 } from "../store/index.ts";
-import { openedLogsOf } from "../store/opened-logs.ts";
 import { withShortNames } from "./controls/index.ts";
 import { useConnection, useSampled, useAppStore } from "./page/index.ts";
 
@@ -17,13 +16,13 @@ import { useConnection, useSampled, useAppStore } from "./page/index.ts";
 export function useStatusLine(): StatusLine {
   const failure = useFailure();
   const read = useCallback(
-    (view: AppState, now: Instant) => {
+    (state: AppState, now: Instant) => {
       const line = statusLineOf(
-        { ...view, cluster: withShortNames(view.cluster) },
+        { ...state, cluster: withShortNames(state.cluster) },
         now,
-        failure ?? connectionOf(view, now),
+        failure ?? connectionOf(state, now),
       );
-      return openedLogsOf(view.session?.name)?.overview?.statusLine(line, view, now) ?? line;
+      return state.session?.logs?.overview?.statusLine(line, state, now) ?? line;
     },
     [failure],
   );

@@ -49,7 +49,7 @@ export function startApp(options: AppOptions = {}) {
     rememberApproved: (url) => void approved.push(url),
     recording: options.recording,
   });
-  return { app, environment, addresses, approved, view: () => app.view.getState() };
+  return { app, environment, addresses, approved, state: () => app.store.getState() };
 }
 
 /** Starts it, connects, and sends a state. */

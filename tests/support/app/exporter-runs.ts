@@ -30,13 +30,13 @@ export function replaysIn(session: Session) {
   return sessionElections(session).map((span) => ({ span, replay: replayOf(session, span) }));
 }
 
-export function shownIn({ view: store, live }: ReturnType<typeof fakePage>) {
-  const [view, now] = [store.getState(), live.liveTime()];
-  const nameOf = (uuid: string): string => view.cluster.nodes.get(uuid)?.commonName || uuid;
+export function shownIn({ store, live }: ReturnType<typeof fakePage>) {
+  const [state, now] = [store.getState(), live.liveTime()];
+  const nameOf = (uuid: string): string => state.cluster.nodes.get(uuid)?.commonName || uuid;
   const { pill, age, headline, since, cause, sentence } = statusLineOf(
-    view,
+    state,
     now,
-    connectionOf(view, now),
+    connectionOf(state, now),
   );
   return {
     header: [pill, age, headline, since && "since", cause, sentence].filter(Boolean).join(" | "),

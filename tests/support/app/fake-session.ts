@@ -3,7 +3,12 @@ import { type Instant, instant } from "../../../src/core/base/index.ts";
 import { Observer, ObserverJournal } from "../../../src/core/stream/observer/index.ts";
 import { type EventLog, createEventLog } from "../../../src/core/stream/event-log/index.ts";
 import { Inbox } from "../../../src/app/store/inbox.ts";
-import { type Session, type SourceName, createAppStore } from "../../../src/app/store/app-state.ts";
+import {
+  Attachments,
+  type Session,
+  type SourceName,
+  createAppStore,
+} from "../../../src/app/store/index.ts";
 
 export const LIVE: SourceName = { type: "live", url: "ws://host:10100/" };
 
@@ -20,6 +25,7 @@ export function fakeSession(
     playheadTime,
     liveTime: playheadTime,
     showLive: () => undefined,
+    attachments: new Attachments(),
     setTap: () => undefined,
     retry: () => undefined,
   };
@@ -27,8 +33,8 @@ export function fakeSession(
 
 /** A store with an open session, into which the test feeds frames. */
 export function fakePage(name: SourceName = LIVE, capacity = 1_024) {
-  const [view, eventLog] = [createAppStore(), createEventLog(capacity)];
-  const inbox = new Inbox({ eventLog, view, onArrival: () => undefined });
+  const [store, eventLog] = [createAppStore(), createEventLog(capacity)];
+  const inbox = new Inbox({ eventLog, store, onArrival: () => undefined });
   let at = instant(0);
   const live: Session = {
     ...fakeSession(() => at, name, eventLog),
@@ -36,7 +42,7 @@ export function fakePage(name: SourceName = LIVE, capacity = 1_024) {
     explanations: inbox.explanations,
     problems: inbox.problems,
   };
-  view.setState({ session: live });
+  store.getState().showSession(live);
   inbox.onStatus({ type: "open", at });
   /** `wire`: the frame that comes then, or "lost" for the connection. */
   const advance = (to: number, wire?: string): void => {
@@ -46,5 +52,5 @@ export function fakePage(name: SourceName = LIVE, capacity = 1_024) {
     inbox.forceFullUpdate();
     inbox.publish(at);
   };
-  return { view, eventLog, live, inbox, advance };
+  return { store, eventLog, live, inbox, advance };
 }

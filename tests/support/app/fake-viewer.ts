@@ -10,8 +10,8 @@ import { type AppStore, connectionOf } from "../../../src/app/store/index.ts";
 /** Summarises the picture; one composer for all calls, as in the page, must not change it. */
 export function createPictureSummary(eventLog: EventLog) {
   const compose = createSceneComposer(eventLog);
-  return (view: AppStore, at: Instant, reducedMotion = false) => {
-    const state = view.getState();
+  return (store: AppStore, at: Instant, reducedMotion = false) => {
+    const state = store.getState();
     const { cluster } = state;
     // As the session controller does.
     const greyed = connectionOf(state, at).isStale;
@@ -56,7 +56,7 @@ export function createPictureSummary(eventLog: EventLog) {
 const KINDS_PLOTTED = 20;
 
 /** Every figure that the page shows at an instant, except the rate, which is an average. */
-export function summarizeFigures(view: AppStore, eventLog: EventLog, at: Instant) {
+export function summarizeFigures(store: AppStore, eventLog: EventLog, at: Instant) {
   const { traffic, uuids, kinds } = eventLog;
   const named = (counts: readonly number[], textOf: (id: number) => string) =>
     counts.flatMap((count, id) => (count > 0 ? [[textOf(id), count]] : [])).toSorted(byText);
@@ -71,7 +71,7 @@ export function summarizeFigures(view: AppStore, eventLog: EventLog, at: Instant
     usualPause,
     tableCluster,
     version,
-  } = view.getState();
+  } = store.getState();
   const { rate: _, ...counted } = counts;
   // Cached for each event log, as in the page: read on, or again after a cut.
   const { incidents, from, leaderships, series } = eventLogHistory(eventLog).read(

@@ -2,11 +2,7 @@
 import { instant } from "../../../src/core/base/index.ts";
 import { createLineWriter, headerLine } from "../../../src/core/stream/recording/index.ts";
 import { createEventLog } from "../../../src/core/stream/event-log/index.ts";
-import {
-  StoredRecording,
-  setStoredRecording,
-  createRecordingOpener,
-} from "../../../src/app/files/open/index.ts";
+import { StoredRecording, createRecordingOpener } from "../../../src/app/files/open/index.ts";
 import { FakeEnvironment } from "./fake-environment.ts";
 import {
   type Actions,
@@ -16,6 +12,7 @@ import {
   type AppStore,
   Inbox,
   createAppStore,
+  Attachments,
 } from "../../../src/app/store/index.ts";
 import { RecordingPair } from "../../../src/app/compare/side-by-side/pair.ts";
 
@@ -43,15 +40,15 @@ export function recording(
 
 /** A pane that opens recordings as the page does. */
 export function createPaneFixture() {
-  const view = createAppStore();
+  const store = createAppStore();
   const environment = new FakeEnvironment();
   const openings = createRecordingOpener({
-    view,
+    store,
     environment,
     controller: {
-      open(name, source) {
+      open(name, source, extras) {
         const eventLog = createEventLog();
-        const inbox = new Inbox({ eventLog, view, onArrival: () => undefined });
+        const inbox = new Inbox({ eventLog, store, onArrival: () => undefined });
         const opened = source.open(inbox);
         const session: Session = {
           name,
@@ -60,11 +57,13 @@ export function createPaneFixture() {
           journal: inbox.journal,
           playheadTime: () => opened.now(),
           liveTime: () => opened.now(),
+          ...extras,
           showLive: () => undefined,
+          attachments: new Attachments(),
           setTap: () => undefined,
           retry: () => undefined,
         };
-        view.setState({ session });
+        store.getState().showSession(session);
       },
     },
     visit: { approvedUrl: undefined },
@@ -73,7 +72,7 @@ export function createPaneFixture() {
   });
   const actions = {} as Actions;
   const side: PaneApp = {
-    view,
+    store,
     actions,
     mountStage: () => {
       throw new Error("nothing is painted here");
@@ -81,15 +80,15 @@ export function createPaneFixture() {
   };
   return {
     side,
-    view,
+    store,
     async open(text: string) {
       await openings.openFile("a recording", text);
       environment.pass(1_000);
-      const { session } = view.getState();
+      const { session } = store.getState();
       if (session === undefined) throw new Error("it was not opened");
       return session;
     },
-    leave: () => view.setState({ session: undefined }),
+    leave: () => store.getState().clearSession(),
   };
 }
 
@@ -157,14 +156,13 @@ export class FakeScheduler {
 }
 
 /** A recording that grows only when the test sends something. */
-export function createSlowRecording(view: AppStore, start?: number) {
+export function createSlowRecording(store: AppStore, start?: number) {
   const eventLog = createEventLog();
-  const inbox = new Inbox({ eventLog, view, onArrival: () => undefined });
+  const inbox = new Inbox({ eventLog, store, onArrival: () => undefined });
   let present = instant(0);
   const name: SourceName = { type: "recording", title: "slow" };
   const stored = new StoredRecording(() => new Blob());
   stored.start = start;
-  setStoredRecording(name, stored);
   inbox.onStatus({ type: "open", at: present });
   const session: Session = {
     name,
@@ -173,7 +171,9 @@ export function createSlowRecording(view: AppStore, start?: number) {
     journal: inbox.journal,
     playheadTime: () => instant(0),
     liveTime: () => present,
+    recording: stored,
     showLive: () => undefined,
+    attachments: new Attachments(),
     setTap: () => undefined,
     retry: () => undefined,
   };
@@ -190,7 +190,7 @@ export function createSlowRecording(view: AppStore, start?: number) {
 
 /** What is shown of both recordings, and what the transport shows. */
 export function stateOf(pair: RecordingPair) {
-  const { time, markers } = pair.view.getState();
+  const { time, markers } = pair.store.getState();
   return { ...time, markers, ...pair.state.getState() };
 }
 
@@ -204,7 +204,7 @@ export async function openPair(a: string, b?: string, slices = new FakeScheduler
   if (b !== undefined) await other.open(b);
   ticker.pass(16);
   const pictureOf = (side: typeof one) => {
-    const { session: now, greyed, cluster, time } = side.view.getState();
+    const { session: now, greyed, cluster, time } = side.store.getState();
     return { at: now?.playheadTime() ?? NaN, isPaused: now?.isPaused?.(), greyed, cluster, time };
   };
   return {

@@ -7,6 +7,7 @@ import {
   type AppStore,
   Inbox,
   createAppStore,
+  Attachments,
 } from "../../../src/app/store/index.ts";
 
 export interface ReceivedText {
@@ -16,7 +17,7 @@ export interface ReceivedText {
 }
 
 export interface SessionFixture {
-  readonly view: AppStore;
+  readonly store: AppStore;
   readonly eventLog: EventLog;
   readonly live: Session;
   /** Receives it; its instant is the newest from then on. */
@@ -31,8 +32,8 @@ export function createSessionFixture(
   name: Session["name"] = LIVE,
 ): SessionFixture {
   const eventLog = createEventLog(capacity);
-  const view = createAppStore();
-  const inbox = new Inbox({ eventLog, view, onArrival: () => undefined });
+  const store = createAppStore();
+  const inbox = new Inbox({ eventLog, store, onArrival: () => undefined });
   let now = instant(0);
   const publish = (): void => void inbox.publish(now, Infinity);
   const live: Session = {
@@ -42,6 +43,7 @@ export function createSessionFixture(
     journal: inbox.journal,
     playheadTime: () => now,
     liveTime: () => now,
+    attachments: new Attachments(),
     setTap: () => undefined,
     showLive: () => {
       inbox.forceFullUpdate();
@@ -49,10 +51,10 @@ export function createSessionFixture(
     },
     retry: () => undefined,
   };
-  view.setState({ session: live });
+  store.getState().showSession(live);
   inbox.onStatus({ type: "open", at: now });
   return {
-    view,
+    store,
     eventLog,
     live,
     receive({ at, wire }) {

@@ -17,9 +17,9 @@ import { fakePage } from "./fake-session.ts";
 function watchingPage() {
   const page = fakePage(undefined, 16_384);
   const numberOf = (uuid: string): number =>
-    Number(page.view.getState().cluster.nodes.get(uuid)?.commonName.replace("node-", ""));
+    Number(page.store.getState().cluster.nodes.get(uuid)?.commonName.replace("node-", ""));
   const sides = () =>
-    (splitInView(page.view.getState())?.sides ?? [])
+    (splitInView(page.store.getState())?.sides ?? [])
       .map(({ members, voters, standing = "" }) => {
         const numbers = members.map(numberOf).toSorted((a, b) => a - b);
         return { numbers, text: `${numbers.join(" ")}: ${voters} ${standing}`.trim() };
@@ -33,7 +33,7 @@ function watchingPage() {
         .map(({ text }) => text)
         .join(" | "),
     split() {
-      const split = splitInView(page.view.getState());
+      const split = splitInView(page.store.getState());
       if (split === undefined) throw new Error("there is no split");
       return split;
     },

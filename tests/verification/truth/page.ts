@@ -22,10 +22,12 @@ import {
   type Session,
   type AppStore,
   confirmedTime,
-  createAppStore,
   idleSince,
   lastConfirmation,
+  Attachments,
 } from "../../../src/app/store/index.ts";
+import { combineSlices } from "../../../src/app/store/app-store.ts";
+import { createFakeStore } from "../../support/app/fake-store.ts";
 
 /** What the page says at an instant; undefined while it dates that to an earlier message. */
 export interface Claims extends Pick<Assessment, "leadership" | "majority" | "spare"> {
@@ -58,15 +60,15 @@ function saysWon(incident: Incident, now: Instant): boolean {
   ].some((text) => / won |was elected|became leader/.test(text));
 }
 
-/** Nobody subscribes here, so the view changes in place: copying it took a sixth of the time. */
+/** Nobody subscribes here, so the state changes in place: copying it took a sixth of the time. */
 function unwatchedStore(): AppStore {
-  const store = createAppStore();
-  const view = store.getState();
-  return {
-    ...store,
-    setState: (change) =>
-      void Object.assign(view, typeof change === "function" ? change(view) : change),
-  };
+  const store = createFakeStore();
+  const state: ReturnType<AppStore["getState"]> = combineSlices()(
+    (change) => void Object.assign(state, typeof change === "function" ? change(state) : change),
+    () => state,
+    store,
+  );
+  return { ...store, getState: () => state };
 }
 
 export class Page {
@@ -78,13 +80,13 @@ export class Page {
   #ledSinceMs = 0;
   /** The nodes at the last reading of the incidents, if no time without a leader went on then. */
   #calm: ReadonlyMap<string, ClusterNode> | undefined;
-  readonly #view = unwatchedStore();
+  readonly #store = unwatchedStore();
   readonly #inbox: Inbox;
   #now: Instant = instant(0);
 
   constructor() {
     const eventLog = createEventLog(4_096);
-    this.#inbox = new Inbox({ eventLog, view: this.#view, onArrival: () => undefined });
+    this.#inbox = new Inbox({ eventLog, store: this.#store, onArrival: () => undefined });
     const now = (): Instant => this.#now;
     const session: Session = {
       // An address would be parsed at every instant, only for a sentence.
@@ -95,10 +97,11 @@ export class Page {
       playheadTime: now,
       liveTime: now,
       showLive: () => undefined,
+      attachments: new Attachments(),
       setTap: () => undefined,
       retry: () => undefined,
     };
-    this.#view.setState({ session });
+    this.#store.getState().showSession(session);
     this.#session = session;
     this.#incidents = new EventLogHistory(eventLog);
   }
@@ -139,7 +142,7 @@ export class Page {
       if (this.#ended.has(incident)) continue;
       if (incident.end !== undefined) this.#ended.add(incident);
       else this.#calm = undefined;
-      const saidAt = idleSince(this.#view.getState(), this.#now) ?? confirmedTime(this.#session);
+      const saidAt = idleSince(this.#store.getState(), this.#now) ?? confirmedTime(this.#session);
       const countsTo = saidAt + silenceLimits(pace.usualPause).quiet;
       const { begin, end = Math.min(this.#now, countsTo), lost } = incident;
       const winner = saysWon(incident, this.#now) ? incident.winner : undefined;
@@ -167,16 +170,16 @@ export class Page {
 
   claims(): Claims | undefined {
     this.#inbox.publish(this.#now);
-    const view = this.#view.getState();
-    const datedTo = lastConfirmation(view, this.#now) ?? idleSince(view, this.#now);
-    if (view.lastFrameAt === undefined || datedTo !== undefined) {
+    const state = this.#store.getState();
+    const datedTo = lastConfirmation(state, this.#now) ?? idleSince(state, this.#now);
+    if (state.lastFrameAt === undefined || datedTo !== undefined) {
       this.#leader = undefined;
       return undefined;
     }
-    const { leadership, claimants, majority, spare } = assess(view.cluster);
+    const { leadership, claimants, majority, spare } = assess(state.cluster);
     const up: string[] = [];
     const down: string[] = [];
-    for (const node of view.cluster.nodes.values()) {
+    for (const node of state.cluster.nodes.values()) {
       const answer = isTakingPart(node);
       if (answer !== "unknown") (answer === "yes" ? up : down).push(node.uuid);
     }

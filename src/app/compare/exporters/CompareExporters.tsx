@@ -17,7 +17,7 @@ export function CompareExporters() {
   const url = useAppStore(({ session }) =>
     session?.name.type === "live" ? session.name.url : undefined,
   );
-  const isPast = useAppStore((view) => view.time !== undefined);
+  const isPast = useAppStore((state) => state.time !== undefined);
   if (url === undefined) return null;
   return <ComparisonSection key={url} url={url} isPast={isPast} />;
 }

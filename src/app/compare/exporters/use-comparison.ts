@@ -35,7 +35,7 @@ export interface ExporterComparison {
 }
 
 export function useComparison(urls: readonly string[]): ExporterComparison {
-  const { view } = usePage();
+  const { store } = usePage();
   const shared = useAppStore(({ session }) => session?.exporters);
   const exporters = useMemo(() => new OtherExporters(shared), [shared]);
   const [comparison, setComparison] = useState<ExporterComparison>(() => ({
@@ -46,23 +46,23 @@ export function useComparison(urls: readonly string[]): ExporterComparison {
   }));
   const { differences } = comparison;
   useEffect(() => {
-    const compare = (): void => setComparison(compareNow(view.getState(), exporters, differences));
+    const compare = (): void => setComparison(compareNow(store.getState(), exporters, differences));
     exporters.connectTo(urls);
     compare();
     const timer = window.setInterval(() => document.hidden || compare(), COMPARE_EVERY_MS);
     return () => window.clearInterval(timer);
-  }, [view, exporters, differences, urls]);
+  }, [store, exporters, differences, urls]);
   useEffect(() => () => exporters.close(), [exporters]);
   return comparison;
 }
 
 function compareNow(
-  view: AppState,
+  state: AppState,
   { list }: OtherExporters,
   differences: OngoingDifferences,
 ): ExporterComparison {
-  const { cluster, session } = view;
-  const own = connectionOf(view, session?.playheadTime() ?? START);
+  const { cluster, session } = state;
+  const own = connectionOf(state, session?.playheadTime() ?? START);
   const columns = [
     columnOf("", undefined, own, false),
     ...list.map((exporter) => {

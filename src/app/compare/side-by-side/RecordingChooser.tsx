@@ -14,9 +14,9 @@ const ignore = (): void => undefined;
 
 export function RecordingChooser({ pane }: { pane: PaneApp }) {
   const { now } = usePage();
-  const { view, actions } = pane;
-  const url = useStore(view, (state) => state.urlToConfirm);
-  const page = useMemo(() => ({ view, actions, now }), [view, actions, now]);
+  const { store, actions } = pane;
+  const url = useStore(store, (state) => state.urlToConfirm);
+  const page = useMemo(() => ({ store, actions, now }), [store, actions, now]);
   return (
     <section className="side-pane side-choose" aria-label={sideBySideText.recording("B")}>
       <PageProvider value={page}>
@@ -28,7 +28,7 @@ export function RecordingChooser({ pane }: { pane: PaneApp }) {
 }
 
 function Choices({ pane }: { pane: PaneApp }) {
-  const loading = useStore(pane.view, (state) => state.loading);
+  const loading = useStore(pane.store, (state) => state.loading);
   if (loading !== undefined) return <Opening loading={loading} />;
   return (
     <>

@@ -24,8 +24,8 @@ const ignore = (): void => undefined;
 
 export function RecordingPane(props: { letter: "A" | "B"; pane: PaneApp; pair: RecordingPair }) {
   const { letter, pane, pair } = props;
-  const name = useStore(pane.view, ({ session }) => session?.name);
-  const loading = useStore(pane.view, (view) => view.loading);
+  const name = useStore(pane.store, ({ session }) => session?.name);
+  const loading = useStore(pane.store, (state) => state.loading);
   const outOfRange = useStore(pair.state, ({ spots }) =>
     outOfRangeText(spots[letter === "A" ? 0 : 1]),
   );
@@ -73,8 +73,8 @@ export function RecordingPane(props: { letter: "A" | "B"; pane: PaneApp; pair: R
 function TimeOfDay(props: { letter: "A" | "B"; pair: RecordingPair; pane: PaneApp }) {
   const { letter, pair, pane } = props;
   const at = useStore(pair.state, ({ spots }) => spots[letter === "A" ? 0 : 1].at);
-  const session = useStore(pane.view, (view) => view.session);
-  const timeFormat = useAppStore((view) => view.timeFormat);
+  const session = useStore(pane.store, (state) => state.session);
+  const timeFormat = useAppStore((state) => state.timeFormat);
   const format = instantFormat({ session, timeFormat });
   if (format.dayShiftAt(at) === undefined) return null;
   return (
@@ -99,8 +99,8 @@ function OwnClock({ letter, pair }: { letter: "A" | "B"; pair: RecordingPair }) 
 }
 
 function PaneHealth({ pane, isOutOfRange }: { pane: PaneApp; isOutOfRange: boolean }) {
-  const greyed = useStore(pane.view, (view) => view.greyed);
-  const { level, text, lastKnown } = useStore(pane.view, useShallow(healthIn));
+  const greyed = useStore(pane.store, (state) => state.greyed);
+  const { level, text, lastKnown } = useStore(pane.store, useShallow(healthIn));
   return (
     <p className={`health line side-leads health-${greyed ? "past" : level}`}>
       <Icon name={greyed ? "clock" : level} />
@@ -109,16 +109,16 @@ function PaneHealth({ pane, isOutOfRange }: { pane: PaneApp; isOutOfRange: boole
   );
 }
 
-function healthIn(view: AppState): {
+function healthIn(state: AppState): {
   readonly level: Health["level"];
   readonly text: string;
   readonly lastKnown?: string;
 } {
-  if (view.session === undefined) return { level: "unknown", text: "" };
-  const health = viewHealth(view, view.session.playheadTime());
+  if (state.session === undefined) return { level: "unknown", text: "" };
+  const health = viewHealth(state, state.session.playheadTime());
   const parts = [health.headline, health.quorum].filter((part) => part !== "");
   const line = { level: health.level, text: parts.join(", ") };
-  if (view.status?.type === "offline")
+  if (state.status?.type === "offline")
     return { ...line, lastKnown: sideBySideText.notConnected + line.text };
   return health.age === "" ? line : { ...line, lastKnown: leadershipSentence(health) };
 }
@@ -127,12 +127,12 @@ function healthIn(view: AppState): {
 const NODE_LIMIT = 200;
 
 /** The nodes and their statuses as a list, for screen readers. */
-function PaneNodes({ letter, pane: { view } }: { letter: "A" | "B"; pane: PaneApp }) {
-  const cluster = useStore(view, (state) => state.cluster);
-  const isLastKnown = useStore(view, (state) => state.isLastKnown);
-  const uuid = useStore(view, ({ selected }) => selected);
+function PaneNodes({ letter, pane: { store } }: { letter: "A" | "B"; pane: PaneApp }) {
+  const cluster = useStore(store, (state) => state.cluster);
+  const isLastKnown = useStore(store, (state) => state.isLastKnown);
+  const uuid = useStore(store, ({ selected }) => selected);
   // Announced once for each selection: later changes are in the list.
-  const selected = useMemo(() => selectionText(view.getState(), uuid), [view, uuid]);
+  const selected = useMemo(() => selectionText(store.getState(), uuid), [store, uuid]);
   const nodes = useMemo(() => firstOf(cluster), [cluster]);
   const more = cluster.nodes.size - nodes.length;
   return (
@@ -166,7 +166,7 @@ function firstOf({ nodes }: Cluster) {
 
 /** Explains why an action on a pane failed, until the viewer dismisses it. */
 export function PaneError({ pane }: { pane: PaneApp }) {
-  const errorMessage = useStore(pane.view, (view) => view.errorMessage);
+  const errorMessage = useStore(pane.store, (state) => state.errorMessage);
   if (errorMessage === undefined) return null;
   return (
     <div className="side-error" role="alert">
@@ -174,7 +174,7 @@ export function PaneError({ pane }: { pane: PaneApp }) {
       <IconButton
         icon="close"
         label={sideBySideText.dismiss}
-        onClick={() => pane.actions.dismissComplaint()}
+        onClick={() => pane.actions.dismissError()}
       />
     </div>
   );

@@ -61,7 +61,7 @@ export function SharedTime({ pair, a }: { pair: RecordingPair; a: PaneApp }) {
 
 /** Steps from marker to marker, and names those at the playhead. */
 function MarkerRow({ pair, controls }: { pair: RecordingPair; controls: TimeControls }) {
-  const { view } = usePage();
+  const { store } = usePage();
   const markers = useAppStore((state) => state.markers);
   const at = useStore(pair.state, (state) => state.at);
   if (markers.length === 0) return null;
@@ -69,7 +69,7 @@ function MarkerRow({ pair, controls }: { pair: RecordingPair; controls: TimeCont
   const own = here.find(({ recording }) => recording === undefined);
   const rename = (name: string | undefined): void => {
     const renamed = name === undefined ? [] : [{ at, name }];
-    view.setState({ markers: markers.flatMap((each) => (each === own ? renamed : [each])) });
+    store.getState().setMarkers(markers.flatMap((each) => (each === own ? renamed : [each])));
   };
   // Markers with the same name at the same instant are listed once.
   const distinct = new Map(here.map((marker) => [`${letterOf(marker)} ${marker.name}`, marker]));
@@ -103,20 +103,20 @@ function SharedTimeline({
   a: PaneApp;
   enqueue: Enqueue;
 }) {
-  const { view } = usePage();
-  const session = useStore(a.view, (state) => requireValue(state.session, "A is open"));
+  const { store } = usePage();
+  const session = useStore(a.store, (state) => requireValue(state.session, "A is open"));
   const format = useAppStore(instantFormat);
   const from = useStore(pair.state, (state) => state.from);
   const to = useStore(pair.state, (state) => state.to);
   const source = useMemo(
     () => ({
-      ...timelineSourceOf(view, session, format),
-      owner: pair,
+      ...timelineSourceOf(store, session, format),
+      owner: store.attachments,
       playheadTime: () => pair.state.getState().at,
       begin: from,
       end: () => to,
     }),
-    [view, session, format, pair, from, to],
+    [store, session, format, pair, from, to],
   );
   const { host, stage } = useTimelineStage({ session, source, enqueue });
   // The timeline's own keys are for a selection. Without one, Esc closes the dialog.

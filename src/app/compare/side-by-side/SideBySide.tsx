@@ -35,10 +35,10 @@ import { HelpDialog } from "../../help/HelpDialog.tsx";
 addStyles(css);
 
 export function SideBySide({ panes }: { panes: readonly [PaneApp, PaneApp] }) {
-  const { view, actions } = usePage();
+  const { store, actions } = usePage();
   const all = useRef<HTMLDivElement>(null);
   const [pair] = useState(
-    () => new RecordingPair(panes, requireValue(view.getState().session, "a recording is shown")),
+    () => new RecordingPair(panes, requireValue(store.getState().session, "a recording is shown")),
   );
   useEffect(() => {
     pair.open();
@@ -52,7 +52,7 @@ export function SideBySide({ panes }: { panes: readonly [PaneApp, PaneApp] }) {
   useHelpKey(all, setHelp);
   const leave = (): void => {
     const [{ at }] = pair.state.getState().spots;
-    view.setState({ sideBySide: undefined });
+    store.getState().closeSideBySide();
     void actions.seek(at);
   };
   return (
@@ -83,9 +83,12 @@ function ComparedRecordings(props: { pair: RecordingPair; panes: readonly [PaneA
   const { pair, panes } = props;
   const page = usePage();
   const sharedPage = useMemo(() => pageOf(pair, page), [page, pair]);
-  const timeFormat = useAppStore((view) => view.timeFormat);
-  const theme = useAppStore((view) => view.theme);
-  useLayoutEffect(() => pair.view.setState({ timeFormat, theme }), [pair, timeFormat, theme]);
+  const timeFormat = useAppStore((state) => state.timeFormat);
+  const theme = useAppStore((state) => state.theme);
+  useLayoutEffect(() => {
+    pair.store.getState().setTimeFormat(timeFormat);
+    pair.store.getState().inheritTheme(theme);
+  }, [pair, timeFormat, theme]);
   const hasBoth = useStore(pair.state, (view) => view.hasBoth);
   const [a, b] = panes;
   return (
@@ -120,13 +123,13 @@ function pageOf(pair: RecordingPair, page: PageContextValue): PageContextValue {
     // The dialog has no cards.
     openIncident: () => undefined,
   };
-  return { ...page, view: pair.view, actions };
+  return { ...page, store: pair.store, actions };
 }
 
 function DifferenceSummary({ pair }: { pair: RecordingPair }) {
   const differences = useStore(pair.state, (view) => view.differences);
   const located = useStore(pair.state, (view) => view.spots);
-  const playing = useAppStore((view) => view.time?.playing === true);
+  const playing = useAppStore((state) => state.time?.playing === true);
   const differs = differences.type === "differ";
   return (
     <p

@@ -137,12 +137,12 @@ describe("the next difference", () => {
   it("waits for both to be read", async () => {
     const [one, other] = [createPaneFixture(), createPaneFixture()];
     const a = await one.open(recording(NOON, A));
-    const slow = createSlowRecording(other.view, NOON);
+    const slow = createSlowRecording(other.store, NOON);
     const [ticker, slices] = [new FakeTicker(), new FakeScheduler()];
     const pair = new RecordingPair([one.side, other.side], a, ticker.timers(slices));
     pair.open();
     slow.receive(0);
-    other.view.setState({ session: slow.session });
+    other.store.getState().showSession(slow.session);
     await Promise.resolve();
     pair.goToDivergence(1);
     expect(pair.state.getState().divergence).toEqual({ type: "unready" });
@@ -162,12 +162,12 @@ describe("the next difference", () => {
   it("is not looked for once both are read where who wanted it has gone elsewhere", async () => {
     const [one, other] = [createPaneFixture(), createPaneFixture()];
     const a = await one.open(recording(NOON, A));
-    const slow = createSlowRecording(other.view, NOON);
+    const slow = createSlowRecording(other.store, NOON);
     const [ticker, slices] = [new FakeTicker(), new FakeScheduler()];
     const pair = new RecordingPair([one.side, other.side], a, ticker.timers(slices));
     pair.open();
     slow.receive(4_000);
-    other.view.setState({ session: slow.session });
+    other.store.getState().showSession(slow.session);
     await Promise.resolve();
     pair.goToDivergence(1);
     pair.seek(instant(1_000));
@@ -212,10 +212,10 @@ describe("the transport of both", () => {
 
   it("has the markers of both, where the shift puts them, and one's own", async () => {
     const { pair, state, one, other } = await openPair(recording(NOON, A), recording(NOON, B));
-    const controls = createTimeControls(pair.view, one.side.actions, (run) => void run());
+    const controls = createTimeControls(pair.store, one.side.actions, (run) => void run());
     const mark = (at: number, name: string) => ({ at: instant(at), name });
-    one.view.setState({ markers: [mark(1_000, "cut"), mark(4_000, "healed")] });
-    other.view.setState({ markers: [mark(1_000, "cut"), mark(2_000, "killed")] });
+    one.store.getState().setMarkers([mark(1_000, "cut"), mark(4_000, "healed")]);
+    other.store.getState().setMarkers([mark(1_000, "cut"), mark(2_000, "killed")]);
     pair.shiftBy(500);
     pair.seek(instant(3_000));
     controls.mark();

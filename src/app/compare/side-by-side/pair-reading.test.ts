@@ -23,7 +23,7 @@ const STEADY: readonly RolesAt[] = [
 describe("two recordings under one clock, while one is read", () => {
   it("do not run ahead of what is still being read", async () => {
     const one = createPaneFixture();
-    const { session, receive, end } = createSlowRecording(one.view);
+    const { session, receive, end } = createSlowRecording(one.store);
     receive(0);
     receive(500);
     const other = createPaneFixture();
@@ -52,9 +52,9 @@ describe("two recordings under one clock, while one is read", () => {
       [10_000, F, L, F],
     ];
     const { pair, ticker, other, state, a, b } = await openPair(recording(NOON, changing));
-    const { session, receive, end } = createSlowRecording(other.view, NOON - 20_000);
+    const { session, receive, end } = createSlowRecording(other.store, NOON - 20_000);
     receive(0);
-    other.view.setState({ session });
+    other.store.getState().showSession(session);
     await Promise.resolve();
     pair.seek(instant(1_500));
     const read = (until: number): void => {
@@ -94,7 +94,7 @@ describe("two recordings under one clock, while one is read", () => {
 
   it("are aligned by their beginnings once the earlier one ends too early", async () => {
     const [one, other] = [createPaneFixture(), createPaneFixture()];
-    const { session, receive, end } = createSlowRecording(one.view, NOON);
+    const { session, receive, end } = createSlowRecording(one.store, NOON);
     receive(0);
     await other.open(recording(NOON + 60_000, STEADY));
     const ticker = new FakeTicker();

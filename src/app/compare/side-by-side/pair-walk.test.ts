@@ -42,8 +42,8 @@ it(
             text(NOON, x),
             text(NOON + by, y),
           );
-          const past = [one, other].map(({ view }) => {
-            const journal = view.getState().session?.journal;
+          const past = [one, other].map(({ store }) => {
+            const journal = store.getState().session?.journal;
             if (journal === undefined) throw new Error("nothing is open");
             return new PastObserver(journal);
           });

@@ -172,8 +172,8 @@ describe("two recordings under one clock", () => {
       ...a.slice(1).map(([at]) => at - 0.1),
       ...b.slice(1).map(([at]) => at - 0.7 + shiftMs),
     ].toSorted((x, y) => x - y);
-    const leadersIn = ({ view }: typeof one) =>
-      [...view.getState().cluster.nodes.values()].find(({ role }) => role === "leader")?.uuid;
+    const leadersIn = ({ store }: typeof one) =>
+      [...store.getState().cluster.nodes.values()].find(({ role }) => role === "leader")?.uuid;
     pair.seek(state().from);
     const there: number[] = [];
     const led: (string | undefined)[][] = [];
@@ -196,13 +196,13 @@ describe("two recordings under one clock", () => {
 
   it("mark in both the node that is chosen in one", async () => {
     const { one, other, pair } = await openPair(recording(NOON, STEADY), recording(NOON, STEADY));
-    one.view.setState({ selected: "n2" });
-    expect(other.view.getState().selected).toBe("n2");
-    other.view.setState({ selected: undefined });
-    expect(one.view.getState().selected).toBeUndefined();
+    one.store.getState().select("n2");
+    expect(other.store.getState().selected).toBe("n2");
+    other.store.getState().select(undefined);
+    expect(one.store.getState().selected).toBeUndefined();
     pair.close();
-    one.view.setState({ selected: "n3" });
-    expect(other.view.getState().selected).toBeUndefined();
+    one.store.getState().select("n3");
+    expect(other.store.getState().selected).toBeUndefined();
   });
 
   it("rest when they are closed, whatever comes", async () => {

@@ -43,7 +43,7 @@ const PAGE_TIMERS: PairTimers = {
 export class RecordingPair extends ClockPlayhead {
   readonly state;
   /** What the page's transport needs: a session that spans both recordings, and their markers. */
-  readonly view: AppStore;
+  readonly store: AppStore;
   readonly #panes: readonly [PaneApp, PaneApp];
   readonly #makeTicker: PairTimers["makeTicker"];
   readonly #divergences: DivergenceNavigator;
@@ -67,7 +67,7 @@ export class RecordingPair extends ClockPlayhead {
     super(session.playheadTime(), now);
     this.#panes = panes;
     this.#makeTicker = makeTicker;
-    this.#a = new Pane(panes[0].view, session);
+    this.#a = new Pane(panes[0].store, session);
     this.#divergences = new DivergenceNavigator(this.#divergenceDeps(), slices);
     const { from, to } = this.#a;
     this.state = createStore<PairView>()(() => ({
@@ -77,14 +77,15 @@ export class RecordingPair extends ClockPlayhead {
       to,
     }));
     const times = { playheadTime: () => this.clock.at, liveTime: () => this.range.to };
-    this.view = createAppStore({ session: { ...session, ...times, playhead: this } });
+    this.store = createAppStore();
+    this.store.getState().showSession({ ...session, ...times, playhead: this });
   }
 
   open(): void {
-    const { view } = this.#panes[1];
+    const { store } = this.#panes[1];
     this.#ticker = this.#makeTicker(() => this.#frame());
     // The code that opens B starts to play it: the pair takes over after that.
-    const listen = view.subscribe(({ session }, before) => {
+    const listen = store.subscribe(({ session }, before) => {
       if (session?.name !== before.session?.name) queueMicrotask(() => this.#attachSecond());
     });
     this.#closers = [listen, ...this.#shareSelection()];
@@ -135,23 +136,23 @@ export class RecordingPair extends ClockPlayhead {
   }
 
   #shareSelection(): readonly (() => void)[] {
-    const [{ view: a }, { view: b }] = this.#panes;
+    const [{ store: a }, { store: b }] = this.#panes;
     const follow = (from: typeof a, to: typeof a) =>
       from.subscribe(({ selected }, before) => {
         if (selected !== before.selected && selected !== to.getState().selected) {
-          to.setState({ selected });
+          to.getState().select(selected);
         }
       });
     return [follow(a, b), follow(b, a)];
   }
 
   #attachSecond(): void {
-    const { view } = this.#panes[1];
-    const { session } = view.getState();
+    const { store } = this.#panes[1];
+    const { session } = store.getState();
     if (this.#ticker === undefined || session?.name === this.#b?.name) return;
     this.#chosenShift = undefined;
     this.#divergences.reset();
-    this.#b = session === undefined ? undefined : new Pane(view, session);
+    this.#b = session === undefined ? undefined : new Pane(store, session);
     this.#b?.enter(this);
     this.pause();
   }
@@ -236,12 +237,12 @@ export class RecordingPair extends ClockPlayhead {
   #updateTransport(): void {
     const { at, isPlaying: playing, speed, loop } = this.clock;
     const controlled = { playing, speed, loop, from: this.range.from };
-    const ofA = this.#panes[0].view.getState().time;
+    const ofA = this.#panes[0].store.getState().time;
     // While playing, the transport's clock ticks by itself; while paused, it has to be woken.
     const shown = this.state.getState();
     const hasMoved = !playing && (at !== shown.at || this.range.to !== shown.to);
-    if (ofA !== undefined && (hasMoved || hasDifference(controlled, this.view.getState().time))) {
-      this.view.setState({ time: { ...ofA, ...controlled } });
+    if (ofA !== undefined && (hasMoved || hasDifference(controlled, this.store.getState().time))) {
+      this.store.getState().publishPast({ time: { ...ofA, ...controlled } });
     }
   }
 
@@ -252,10 +253,10 @@ export class RecordingPair extends ClockPlayhead {
     this.#markerSources = sources;
     const markers = [
       ...shiftedMarkers(this.#a, "A", 0),
-      ...this.view.getState().markers.filter(({ recording }) => recording === undefined),
+      ...this.store.getState().markers.filter(({ recording }) => recording === undefined),
       ...(this.#b === undefined || shift === undefined ? [] : shiftedMarkers(this.#b, "B", shift)),
     ];
-    this.view.setState({ markers: markers.toSorted((one, other) => one.at - other.at) });
+    this.store.getState().setMarkers(markers.toSorted((one, other) => one.at - other.at));
   }
 }
 

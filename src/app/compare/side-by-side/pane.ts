@@ -12,7 +12,6 @@ import {
   type SeekableRange,
   stepFrom,
 } from "../../../core/history/playhead/index.ts";
-import { storedRecordingOf } from "../../files/open/index.ts";
 import type { SourceStatus } from "../../sources/index.ts";
 import {
   type Playhead,
@@ -27,29 +26,27 @@ import { PlayheadState } from "../../playback/index.ts";
 const GRAIN_MS = 0.000_5;
 
 export class Pane {
-  readonly #view: AppStore;
+  readonly #store: AppStore;
   readonly #live: Session;
   readonly #past: PlayheadState;
   #spot: LocatedInstant = locateInstant(0, 0, 0);
   #isMoving = false;
 
-  constructor(view: AppStore, session: Session) {
+  constructor(store: AppStore, session: Session) {
     const { playhead: _, ...live } = session;
-    this.#view = view;
+    this.#store = store;
     this.#live = { ...live, eventLog: live.fullEventLog, playheadTime: () => live.liveTime() };
     this.#past = new PlayheadState(this.#live);
   }
 
   /** Puts the session into the pane's store. `both`: the playhead that moves both panes. */
   enter(both: Playhead): void {
-    this.#view.setState({
-      session: {
-        ...this.#live,
-        eventLog: this.#past.eventLog,
-        playheadTime: () => this.#spot.at,
-        isPaused: () => !this.#isMoving,
-        playhead: both,
-      },
+    this.#store.getState().showSession({
+      ...this.#live,
+      eventLog: this.#past.eventLog,
+      playheadTime: () => this.#spot.at,
+      isPaused: () => !this.#isMoving,
+      playhead: both,
     });
   }
 
@@ -71,7 +68,7 @@ export class Pane {
 
   get span(): RecordingSpan {
     return {
-      start: storedRecordingOf(this.name)?.startedAt,
+      start: this.#live.recording?.startedAt,
       lengthMs: this.to,
       isRead: this.isRead,
     };
@@ -83,12 +80,12 @@ export class Pane {
   }
 
   get markers(): AppState["markers"] {
-    return this.#view.getState().markers;
+    return this.#store.getState().markers;
   }
 
   /** The cluster at the playhead; undefined where the recording has none. */
   get clusterInView(): Cluster | undefined {
-    const { cluster, greyed } = this.#view.getState();
+    const { cluster, greyed } = this.#store.getState();
     return greyed ? undefined : cluster;
   }
 
@@ -101,7 +98,7 @@ export class Pane {
     this.#spot = spot;
     this.#isMoving = isPlaying && spot.where === "within";
     this.#past.moveTo(spot.at);
-    const then = this.#past.connection(this.#view.getState());
+    const then = this.#past.connection(this.#store.getState());
     const isStale = then.isStale || spot.where !== "within";
     const update = {
       ...this.#past.observed,
@@ -114,8 +111,8 @@ export class Pane {
         connection: { ...then, isStale },
       },
     };
-    const outdated = outdatedAt({ ...this.#view.getState(), ...update }, instant(spot.at));
-    this.#view.setState({ ...update, ...outdated });
+    const outdated = outdatedAt({ ...this.#store.getState(), ...update }, instant(spot.at));
+    this.#store.getState().publishPast({ ...update, ...outdated });
     return spot;
   }
 

@@ -17,11 +17,11 @@ export interface LoadingTask {
 
 /** Stops an earlier recording of which nothing is on the page yet. */
 export function startLoading(
-  view: AppStore,
+  store: AppStore,
   clock: Pick<BrowserEnvironment, "timer">,
   title: string,
 ): LoadingTask {
-  const before = view.getState().loading;
+  const before = store.getState().loading;
   if (before?.hasFirstPart === false) before.stop();
   const control = new AbortController();
   let loadedBytes = 0;
@@ -31,11 +31,11 @@ export function startLoading(
   let isOver = false;
   let hasFirstPart = false;
   const show = (): void => {
-    const now = view.getState().loading;
+    const now = store.getState().loading;
     // A newer recording replaces this one.
     if (isOver || (published !== undefined && now !== undefined && now !== published)) return;
     published = { title, loadedBytes, totalBytes, hasFirstPart, stop };
-    view.setState({ loading: published });
+    store.getState().showLoading(published);
   };
   const showSoon = (): void => {
     if (!isDue) return;
@@ -52,7 +52,7 @@ export function startLoading(
   const end = (): void => {
     if (isOver) return;
     isOver = true;
-    if (view.getState().loading === published) view.setState({ loading: undefined });
+    if (store.getState().loading === published) store.getState().endLoading();
   };
   const stop = (): void => {
     end();
@@ -74,7 +74,7 @@ export function startLoading(
     },
     end,
   };
-  view.setState({ errorMessage: undefined });
+  store.getState().dismissError();
   show();
   return task;
 }

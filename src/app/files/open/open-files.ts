@@ -7,15 +7,10 @@ import { type OpenLogs, readFiles } from "../reading/read-files.ts";
 import { historyEnd } from "../../../core/logs/index.ts";
 import { readerOf } from "../../logs/line-file.ts";
 import { instantIn } from "../../logs/log-times.ts";
-import {
-  type HistoryChoice,
-  type OpenedLogs,
-  type ReadHistory,
-  openedLogsOf,
-} from "../../store/opened-logs.ts";
+import type { HistoryChoice, OpenedLogs, ReadHistory } from "../../store/opened-logs.ts";
 import { openPlayhead } from "../../playback/index.ts";
 
-export interface FileOpenerDeps extends Pick<RecordingPlayerDeps, "view" | "environment"> {
+export interface FileOpenerDeps extends Pick<RecordingPlayerDeps, "store" | "environment"> {
   readonly play: (title: string, input: RecordingInput) => Promise<void>;
   /** False once the viewer has opened something else. */
   readonly isWanted: () => boolean;
@@ -23,12 +18,12 @@ export interface FileOpenerDeps extends Pick<RecordingPlayerDeps, "view" | "envi
 
 /** The files belong together. If they can't be opened, `AppState.errorMessage` says why. */
 export async function openFiles(
-  { view, environment, play, isWanted }: FileOpenerDeps,
+  { store, environment, play, isWanted }: FileOpenerDeps,
   title: string,
   given: readonly OpenedFile[],
 ): Promise<void> {
   const files = withOwnNames(given);
-  const loading = startLoading(view, environment, title);
+  const loading = startLoading(store, environment, title);
   loading.totalBytes = files.reduce((sum, { data }) => sum + data.size, 0);
   const read = await readFiles(files, loading);
   if (read?.type === "recording") return play(title, { ...read, loading, isWanted });
@@ -36,11 +31,10 @@ export async function openFiles(
   loading.end();
   if (read?.type === "logs" && (isStopped || !isWanted())) read.reading.close();
   if (read === undefined || isStopped || !isWanted()) return;
-  if (read.type === "refused") return view.setState({ errorMessage: read.sentence });
+  if (read.type === "refused") return store.getState().showError(read.sentence);
   const { notes } = read;
-  await playLogs({ view, environment, play, isWanted }, title, read);
-  if (notes.length > 0)
-    view.setState({ errorMessage: `${displayText(title, 80)}: ${notes.join(" ")}` });
+  await playLogs({ store, environment, play, isWanted }, title, read);
+  if (notes.length > 0) store.getState().showError(`${displayText(title, 80)}: ${notes.join(" ")}`);
 }
 
 /** Files with the same name would be mistaken for one member's log. */
@@ -58,7 +52,7 @@ function withOwnNames(files: readonly OpenedFile[]): readonly OpenedFile[] {
  * at the end, with the last leader; after a change of clocks it stays at the time in view.
  */
 async function playLogs(
-  { view, environment, play, isWanted }: FileOpenerDeps,
+  { store, environment, play, isWanted }: FileOpenerDeps,
   title: string,
   { reading, files, ...first }: OpenLogs,
 ): Promise<void> {
@@ -68,9 +62,9 @@ async function playLogs(
     choice: HistoryChoice,
     isStillWanted: () => boolean,
   ): Promise<void> => {
-    const { session } = view.getState();
+    const { session } = store.getState();
     const { history, answer, unread, unreadCount, assumed } = read;
-    const before = openedLogsOf(session?.name);
+    const before = session?.logs;
     const isSameGroup = before?.lines === lines && before.history.group === history.group;
     const shown = isSameGroup ? session?.unixTimeAt?.(session.playheadTime()) : undefined;
     const { allGroups } = history;
@@ -90,22 +84,20 @@ async function playLogs(
     };
     await play(title, { ...inputFromText(recording, isStillWanted), logs });
     const at = instantIn(history, shown ?? historyEnd(history));
-    openPlayhead(view, environment)?.seek(instant(Math.max(0, at)));
+    openPlayhead(store, environment)?.seek(instant(Math.max(0, at)));
   };
   const reopen = async (choice: HistoryChoice): Promise<void> => {
-    const name = view.getState().session?.name;
-    const isStillWanted = (): boolean => view.getState().session?.name === name;
+    const name = store.getState().session?.name;
+    const isStillWanted = (): boolean => store.getState().session?.name === name;
     const read = await reading.ask({ type: "choose", choice });
     if (!isStillWanted()) return;
     if (read !== undefined) return show(read, choice, isStillWanted);
-    view.setState({
-      errorMessage: `${displayText(title, 80)} must be opened again to change that.`,
-    });
+    store.getState().showError(`${displayText(title, 80)} must be opened again to change that.`);
   };
   await show(first, {}, isWanted);
-  const isShown = (): boolean => openedLogsOf(view.getState().session?.name)?.lines === lines;
+  const isShown = (): boolean => store.getState().session?.logs?.lines === lines;
   if (!isShown()) return reading.close();
-  const stop = view.subscribe(() => {
+  const stop = store.subscribe(() => {
     if (isShown()) return;
     // Between two sources there is none for a moment.
     queueMicrotask(() => {

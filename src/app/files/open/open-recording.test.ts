@@ -13,22 +13,22 @@ describe("a recording", () => {
     ["[0,{}]\nx\ny\n", "2 lines were skipped. Line 2 is no frame: x. Line 3 is no frame: y"],
     ["[0,{}]\n[1,{", "It is cut off in its last line; it plays up to there."],
   ])("tells which lines of %j were skipped", async (text, sentence) => {
-    const { app, environment, view } = startApp({ visit: { servedExporter: undefined } });
+    const { app, environment, state } = startApp({ visit: { servedExporter: undefined } });
     await app.actions.openRecording("a.ndjson", text);
     environment.pass(300);
-    expect([view().session?.name.type, view().errorMessage]).toEqual([
+    expect([state().session?.name.type, state().errorMessage]).toEqual([
       "recording",
       `a.ndjson: ${sentence}`,
     ]);
   });
 
   it("may be a gzipped file", async () => {
-    const { app, environment, view } = startApp({ visit: { servedExporter: undefined } });
+    const { app, environment, state } = startApp({ visit: { servedExporter: undefined } });
     await app.actions.openRecording("a.ndjson.gz", new Blob([gzipSync(CAPTURE)]));
     await expect
       .poll(() => {
         environment.pass(100);
-        return [view().cluster.nodes.size, view().errorMessage];
+        return [state().cluster.nodes.size, state().errorMessage];
       })
       .toEqual([5, undefined]);
   });
@@ -37,9 +37,9 @@ describe("a recording", () => {
     const text = headerLine({ title: "one second" }) + '[0,"f","{}"]\n';
     const compressed = deflateRawSync(text).toString("base64url");
     const recording = `http://127.0.0.1:10101/?exporter=10.0.0.1#recording=${compressed}`;
-    const { environment, view, addresses } = startApp({ recording });
+    const { environment, state, addresses } = startApp({ recording });
     await expect
-      .poll(() => view().session?.name)
+      .poll(() => state().session?.name)
       .toEqual({
         type: "recording",
         title: "one second",
@@ -73,17 +73,17 @@ describe("a recording", () => {
           lines.push(write(instant(second * 1_000), "f", message));
         }
       }
-      const { app, environment, view } = startApp({ visit: { servedExporter: undefined } });
+      const { app, environment, state } = startApp({ visit: { servedExporter: undefined } });
       await app.actions.openRecording("a.ndjson", lines.join(""));
       environment.pass(300);
-      expect([view().errorMessage, view().time?.from]).toEqual([undefined, 0]);
+      expect([state().errorMessage, state().time?.from]).toEqual([undefined, 0]);
       for (const [second, leader] of [
         [599, "a"],
         [601, "b"],
         [20_000, "b"],
       ] as const) {
         await app.actions.seek(instant(second * 1_000));
-        expect(view().cluster.nodes.get(leader)).toMatchObject({
+        expect(state().cluster.nodes.get(leader)).toMatchObject({
           role: "leader",
           raft: { commitIndex: second },
         });

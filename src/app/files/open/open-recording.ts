@@ -41,8 +41,8 @@ export interface RecordingOpener {
 }
 
 export function createRecordingOpener(deps: RecordingOpenerDeps): RecordingOpener {
-  const { view, environment } = deps;
-  const complain = (errorMessage: string): void => view.setState({ errorMessage });
+  const { store, environment } = deps;
+  const { showError } = store.getState();
   const play = createRecordingPlayer(deps);
 
   /** For recordings that are not named in the page's address. */
@@ -51,40 +51,40 @@ export function createRecordingOpener(deps: RecordingOpenerDeps): RecordingOpene
   };
 
   const addressDeps = (): FileOpenerDeps => ({
-    view,
+    store,
     environment,
     play: async (title, input) => void (await play(title, input)),
-    isWanted: wantedCheck(view),
+    isWanted: wantedCheck(store),
   });
 
   return {
     async openFile(title, opened) {
       await openData(
-        { view, environment, play: playFrom, isWanted: wantedCheck(view) },
+        { store, environment, play: playFrom, isWanted: wantedCheck(store) },
         title,
         opened,
       );
     },
     async openSample() {
-      const isWanted = wantedCheck(view);
+      const isWanted = wantedCheck(store);
       const text = await (deps.fetchSample ?? fetchSample)();
       await playFrom(SAMPLE.title, inputFromText(text, isWanted), SAMPLE.start);
     },
     async openAddress(href) {
       const { compressedRecording, recordings } = readAddress(href);
-      const isWanted = wantedCheck(view);
+      const isWanted = wantedCheck(store);
       if (compressedRecording !== undefined) {
         const read = await inflateLink(compressedRecording);
         if (!isWanted()) return;
-        if (!read.ok) return complain(`The recording in the link ${read.error}`);
+        if (!read.ok) return showError(`The recording in the link ${read.error}`);
         return openData(addressDeps(), titleIn(read.value) ?? "a recording in a link", read.value);
       }
       const parsed = recordings.map((text) => parseRecordingUrl(text, document.baseURI));
       const wrong = parsed.find((url) => !url.ok);
-      if (wrong !== undefined) return complain(`The address asks for a recording. ${wrong.error}`);
+      if (wrong !== undefined) return showError(`The address asks for a recording. ${wrong.error}`);
       const urls = parsed.flatMap((url) => (url.ok ? [url.value] : []));
       if (mayFetchUnasked(urls, deps.visit.approvedUrl)) await openUrls(addressDeps(), urls);
-      else view.setState({ urlToConfirm: textOf(urls) });
+      else store.getState().askToConfirm(textOf(urls));
     },
     openApproved(text) {
       deps.rememberApproved(text);
@@ -111,9 +111,9 @@ async function openData(deps: FileOpenerDeps, title: string, data: OpenedData): 
 }
 
 /** Returns a check that fails once the viewer has opened something else. */
-function wantedCheck(view: AppStore): () => boolean {
-  const name = view.getState().session?.name;
-  return () => view.getState().session?.name === name;
+function wantedCheck(store: AppStore): () => boolean {
+  const name = store.getState().session?.name;
+  return () => store.getState().session?.name === name;
 }
 
 async function fetchSample(): Promise<string> {
@@ -135,11 +135,11 @@ function titleIn(text: string): string | undefined {
 
 /** A single plain recording plays while it arrives; anything else opens once it is downloaded. */
 async function openUrls(deps: FileOpenerDeps, urls: readonly URL[]): Promise<void> {
-  const { view, environment, play, isWanted } = deps;
+  const { store, environment, play, isWanted } = deps;
   const titles = urls.map(titleOfUrl);
   const [first = ""] = titles;
   const title = urls.length > 1 ? `${first} and ${urls.length - 1} more` : first;
-  const loading = startLoading(view, environment, title);
+  const loading = startLoading(store, environment, title);
   const files: OpenedFile[] = [];
   for (const [at, url] of urls.entries()) {
     const read = await fetchRecording(
@@ -162,7 +162,7 @@ async function openUrls(deps: FileOpenerDeps, urls: readonly URL[]): Promise<voi
       const isUnwanted = loading.signal.aborted || !isWanted();
       loading.end();
       if (read.ok) read.value.cancel();
-      else if (!isUnwanted) view.setState({ errorMessage: read.error });
+      else if (!isUnwanted) store.getState().showError(read.error);
       return;
     }
     const download = read.value;
@@ -175,7 +175,7 @@ async function openUrls(deps: FileOpenerDeps, urls: readonly URL[]): Promise<voi
     }
     const isWhole = await readToEnd(bytes);
     if (!isWhole && !loading.signal.aborted)
-      view.setState({ errorMessage: `${titles[at] ?? ""} was not fully downloaded. Try again.` });
+      store.getState().showError(`${titles[at] ?? ""} was not fully downloaded. Try again.`);
     if (!isWhole || !isWanted()) return loading.end();
     files.push({ name: titles[at] ?? "", data: download.blob });
   }

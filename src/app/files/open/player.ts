@@ -1,19 +1,19 @@
 /** Plays a recording as the page's source, as soon as its first frame has been read. */
 import { type Instant, displayText, instant } from "../../../core/base/index.ts";
-import { type OpenedLogs, setOpenedLogs } from "../../store/opened-logs.ts";
+import type { OpenedLogs } from "../../store/opened-logs.ts";
 import type { BrowserEnvironment, Source } from "../../sources/index.ts";
-import type { SourceName, AppStore } from "../../store/index.ts";
+import type { SourceName, AppStore, SourceExtras } from "../../store/index.ts";
 import { openPlayhead } from "../../playback/index.ts";
 import type { LoadingTask } from "./loading-progress.ts";
 import { EntryReader, type EntrySource } from "../reading/entry-reader.ts";
 import { recordingSource } from "./recording-source.ts";
-import { StoredRecording, setStoredRecording } from "./stored-recordings.ts";
+import { StoredRecording } from "./stored-recordings.ts";
 
 export interface RecordingPlayerDeps {
-  readonly view: AppStore;
+  readonly store: AppStore;
   readonly environment: BrowserEnvironment;
   readonly controller: {
-    open(name: SourceName, source: Source): void;
+    open(name: SourceName, source: Source, extras: SourceExtras): void;
   };
 }
 
@@ -53,11 +53,11 @@ function runsReader() {
 }
 
 export function createRecordingPlayer({
-  view,
+  store,
   environment,
   controller,
 }: RecordingPlayerDeps): PlayRecording {
-  const complain = (errorMessage: string): void => view.setState({ errorMessage });
+  const { showError } = store.getState();
   return async (title, input, start) => {
     const { entries, stored, loading, isWanted } = input;
     const safeTitle = displayText(title, 80);
@@ -69,7 +69,7 @@ export function createRecordingPlayer({
       entries.close();
       loading?.end();
       if (!firstFrame.ok && isWanted() && loading?.signal.aborted !== true) {
-        complain(`${safeTitle} ${firstFrame.error}`);
+        showError(`${safeTitle} ${firstFrame.error}`);
       }
       return false;
     }
@@ -83,25 +83,23 @@ export function createRecordingPlayer({
     const source = recordingSource(() => entries, environment, {
       startedAt: () => stored.startedAt,
       onFrame: runs?.addFrame,
-      onMarker: (marker) => view.setState(({ markers }) => ({ markers: [...markers, marker] })),
+      onMarker: (marker) => store.getState().addMarker(marker),
       onEnd(ended) {
         loading?.end();
         const { skippedText } = entries;
-        const { session } = view.getState();
+        const { session } = store.getState();
         if (!ended || session?.name !== name) return;
-        runs?.finish(view, session);
+        runs?.finish(store);
         const { fullEventLog } = session;
         const lostText = fullEventLog.from > fullEventLog.begin ? TOO_LARGE : "";
         const text = [skippedText, lostText].filter((sentence) => sentence !== "").join(" ");
-        if (text !== "") complain(`${safeTitle}: ${text}`);
+        if (text !== "") showError(`${safeTitle}: ${text}`);
       },
     });
-    setStoredRecording(name, stored);
-    if (input.logs !== undefined) setOpenedLogs(name, input.logs);
-    controller.open(name, source);
+    controller.open(name, source, { recording: stored, logs: input.logs });
     loading?.markFirstPart();
     // The source is read ahead, so that playback starts at `start` and not at the newest instant.
-    const playhead = openPlayhead(view, environment);
+    const playhead = openPlayhead(store, environment);
     if (start !== undefined || stored.loops) {
       playhead?.setLoop({ from: instant(start ?? 0), to: Infinity as Instant });
     }

@@ -6,7 +6,6 @@ import {
   type RecordingPosition,
   RecordingReader,
 } from "../../../core/stream/recording/index.ts";
-import type { SourceName } from "../../store/index.ts";
 import { blobBytes } from "../reading/blob-bytes.ts";
 
 /** The longest text that the page holds in one piece. */
@@ -86,13 +85,3 @@ export class StoredRecording {
 }
 
 export type StoredEntry = Extract<RecordingEntry, { readonly at: Instant }>;
-
-const stored = new WeakMap<SourceName, StoredRecording>();
-
-export function setStoredRecording(name: SourceName, recording: StoredRecording): void {
-  stored.set(name, recording);
-}
-
-export function storedRecordingOf(name: SourceName): StoredRecording | undefined {
-  return stored.get(name);
-}

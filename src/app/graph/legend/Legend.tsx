@@ -2,7 +2,7 @@
 import { PanelCover } from "../../ui/PanelCover.tsx";
 import { NODE_STATUSES, graphKind, statusText } from "../../../core/picture/theme/index.ts";
 import { pictureText } from "../picture.text.ts";
-import { useActions, useAppStore, formatNumber } from "../../ui/page/index.ts";
+import { useActions, useAppStore, formatNumber, useEventLogVersion } from "../../ui/page/index.ts";
 import { KindName, kindLabel } from "../../ui/KindName.tsx";
 import { KindSwatch } from "../../ui/KindSwatch.tsx";
 import { Button, DataSourceMark, StatusGlyph } from "../../ui/controls/index.ts";
@@ -27,10 +27,9 @@ export function Legend({ id, onClose }: { id: string; onClose: () => void }) {
 }
 
 function Kinds() {
-  const eventLog = useAppStore((view) => view.session?.eventLog);
-  const hidden = useAppStore((view) => view.hiddenKinds);
-  // The event log grows in place: only its version changes.
-  useAppStore((view) => view.version);
+  const eventLog = useAppStore((state) => state.session?.eventLog);
+  const hidden = useAppStore((state) => state.hiddenKinds);
+  useEventLogVersion();
   if (eventLog === undefined || eventLog.kinds.size === 0) {
     return <p className="legend-none muted">{text.noMessage}</p>;
   }

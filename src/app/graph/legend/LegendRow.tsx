@@ -17,7 +17,7 @@ export function LegendRow({ stage }: { stage: StageControls }) {
   const [isOpen, setOpen] = useState(false);
   const button = useRef<HTMLButtonElement>(null);
   const id = useId();
-  const isSlow = useAppStore((view) => view.slowMotion !== undefined);
+  const isSlow = useAppStore((state) => state.slowMotion !== undefined);
   const close = (): void => {
     setOpen(false);
     button.current?.focus();
@@ -53,7 +53,7 @@ function Entries({ stage }: { stage: StageControls }) {
     () => stage.hasFailingLinks,
   );
   const entries = useSampled(
-    useCallback((view, now) => legendEntries(view, now, hasFailingLinks), [hasFailingLinks]),
+    useCallback((state, now) => legendEntries(state, now, hasFailingLinks), [hasFailingLinks]),
     isSame,
     1_000,
   );
@@ -82,7 +82,7 @@ function PacketsNote({ stage }: { stage: StageControls }) {
 }
 
 function SharedNames() {
-  const cluster = useAppStore((view) => view.cluster);
+  const cluster = useAppStore((state) => state.cluster);
   const { prefix, suffix } = shortNamesOf(cluster);
   const sentence = text.names(prefix, suffix);
   if (sentence === undefined) return null;

@@ -6,7 +6,7 @@ import { useAppStore } from "../../ui/page/index.ts";
 import { type LegendEntry, SIGNS } from "./legend-entries.ts";
 
 export function LegendSigns({ entries }: { entries: readonly LegendEntry[] }) {
-  const hidden = useAppStore((view) => view.hiddenKinds);
+  const hidden = useAppStore((state) => state.hiddenKinds);
   return entries.map((entry) => {
     const { type, text } = entry;
     return (

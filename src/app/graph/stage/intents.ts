@@ -7,7 +7,7 @@ import { type PointerIntents, listenToPointer } from "./pointer.ts";
 import type { StagedSession } from "./staged-session.ts";
 
 export interface IntentDeps {
-  readonly view: AppStore;
+  readonly store: AppStore;
   readonly actions: Actions;
   readonly staged: () => StagedSession | undefined;
   readonly size: () => Size;
@@ -37,7 +37,7 @@ type MoveIntents = Pick<
 >;
 
 function createMoveIntents(deps: IntentDeps): MoveIntents {
-  const { view, staged, size, onChange, onPositionsChanged } = deps;
+  const { store, staged, size, onChange, onPositionsChanged } = deps;
   let held: { readonly uuid: string; readonly offX: number; readonly offY: number } | undefined;
   const placeOf = (uuid: string | undefined): Point | undefined =>
     uuid === undefined ? undefined : staged()?.layout.positionOf(uuid);
@@ -88,14 +88,14 @@ function createMoveIntents(deps: IntentDeps): MoveIntents {
       else free(uuid);
     },
     nudge(dx, dy) {
-      const { selected } = view.getState();
+      const { selected } = store.getState();
       const place = placeOf(selected);
       if (selected === undefined || place === undefined) return;
       pinAt(selected, { x: place.x + dx * NUDGE, y: place.y + dy * NUDGE });
       onPositionsChanged();
     },
     togglePin() {
-      const { selected } = view.getState();
+      const { selected } = store.getState();
       const place = placeOf(selected);
       if (selected === undefined || place === undefined) return;
       if (staged()?.layout.pins.has(selected) === true) free(selected);
@@ -109,17 +109,17 @@ function createMoveIntents(deps: IntentDeps): MoveIntents {
 
 type SelectIntents = Omit<StageIntents, keyof MoveIntents>;
 
-function createSelectIntents({ view, actions, staged, hover }: IntentDeps): SelectIntents {
-  const atEnd = (last: boolean): string | undefined => staged()?.nodeAtEnd(view.getState(), last);
+function createSelectIntents({ store, actions, staged, hover }: IntentDeps): SelectIntents {
+  const atEnd = (last: boolean): string | undefined => staged()?.nodeAtEnd(store.getState(), last);
   return {
     click: (at) => actions.select(staged()?.nodeUnder(at)),
     hover: (at) => hover(at === undefined ? undefined : staged()?.nodeUnder(at)),
     selectTowards(dx, dy) {
-      const { selected } = view.getState();
+      const { selected } = store.getState();
       actions.select(staged()?.nodeTowards(selected, dx, dy));
     },
     inspect() {
-      if (view.getState().selected === undefined) actions.select(atEnd(false));
+      if (store.getState().selected === undefined) actions.select(atEnd(false));
       actions.setTab("inspector");
     },
     deselect: () => actions.select(undefined),

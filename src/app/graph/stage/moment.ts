@@ -19,12 +19,12 @@ function momentOf({ session, slowMotion, cluster, greyed, isLastKnown }: AppStat
 }
 
 /** Updates the layout's nodes and partition sides, and returns the moment to draw. */
-export function layOutMoment(layout: Layout, view: AppState) {
-  const moment = momentOf(view);
-  const split = splitInView(view);
+export function layOutMoment(layout: Layout, state: AppState) {
+  const moment = momentOf(state);
+  const split = splitInView(state);
   // A large cluster is centred on its leader. Use the election's outcome, so that the winner stays
   // in the centre during all steps.
-  const outcome = view.slowMotion?.replay.steps.at(-1)?.cluster;
+  const outcome = state.slowMotion?.replay.steps.at(-1)?.cluster;
   layout.sync(
     outcome && hasSameMembers(outcome, moment.cluster) ? outcome : moment.cluster,
     split?.sides,

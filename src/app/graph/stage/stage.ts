@@ -17,7 +17,7 @@ import { nextSplitAt } from "./view-split.ts";
 import { createViewport } from "./viewport.ts";
 
 export interface StageDeps {
-  readonly view: AppStore;
+  readonly store: AppStore;
   readonly actions: Actions;
   /** Flushes the messages received since the last frame from the inbox to the store. */
   publishArrivals(): void;
@@ -81,7 +81,7 @@ class CanvasStage implements Stage {
     const request = (): void => this.#ticker.request();
     this.#environment = watchPage(host, request);
     this.#intents = createIntents({
-      view: deps.view,
+      store: deps.store,
       actions: deps.actions,
       staged: () => this.#staged,
       size: () => this.#environment.size,
@@ -92,8 +92,8 @@ class CanvasStage implements Stage {
     this.#leaveHost = this.#listen();
     this.#closers = [
       deps.onArrival(() => this.#onArrival()),
-      deps.view.subscribe((view, before) => {
-        if (looksDifferent(view, before, this.#drawnAt) || this.#staged?.hasOtherProblems(view))
+      deps.store.subscribe((state, before) => {
+        if (looksDifferent(state, before, this.#drawnAt) || this.#staged?.hasOtherProblems(state))
           request();
       }),
     ];
@@ -109,7 +109,7 @@ class CanvasStage implements Stage {
   }
 
   get isIdle(): boolean {
-    const now = this.#deps.view.getState().session?.playheadTime() ?? 0;
+    const now = this.#deps.store.getState().session?.playheadTime() ?? 0;
     return this.#ticker.isAsleep && now >= this.#canvas.landsAt;
   }
 
@@ -188,7 +188,7 @@ class CanvasStage implements Stage {
   }
 
   get #hasNodes(): boolean {
-    const { session } = this.#deps.view.getState();
+    const { session } = this.#deps.store.getState();
     return (session?.journal.observer.cluster.nodes.size ?? 0) > 0;
   }
 
@@ -199,7 +199,7 @@ class CanvasStage implements Stage {
   /** Draws one frame. Returns true if another must follow immediately. */
   #frame(now: number): boolean {
     this.#deps.publishArrivals();
-    const state = this.#deps.view.getState();
+    const state = this.#deps.store.getState();
     const { session } = state;
     const { size, reducedMotion, systemTheme } = this.#environment;
     if (session === undefined || size.width === 0 || size.height === 0) return false;
@@ -232,7 +232,7 @@ class CanvasStage implements Stage {
   }
 
   get #isPaused(): boolean {
-    return this.#deps.view.getState().session?.isPaused?.() ?? false;
+    return this.#deps.store.getState().session?.isPaused?.() ?? false;
   }
 
   #setScene(scene: Scene): void {

@@ -25,9 +25,9 @@ export interface StagedSession {
   readonly layout: Layout;
   readonly viewport: Viewport;
   /** Advances the layout and the camera by `elapsedMs`, then composes the scene. */
-  compose(view: AppState, surroundings: StageSurroundings, elapsedMs: number): StagedFrame;
+  compose(state: AppState, surroundings: StageSurroundings, elapsedMs: number): StagedFrame;
   /** Whether the ongoing problems have changed since the last frame. */
-  hasOtherProblems(view: AppState): boolean;
+  hasOtherProblems(state: AppState): boolean;
   /** Fits the camera to the cluster and closes gaps in the layout. */
   fit(): void;
   /** Pins a node. In a small cluster it pulls along the nodes it recently talked to. */
@@ -37,7 +37,7 @@ export interface StagedSession {
   /** The next node in a direction; the first one if none is selected. */
   nodeTowards(uuid: string | undefined, dx: number, dy: number): string | undefined;
   /** The first or the last node by name. */
-  nodeAtEnd(view: AppState, last: boolean): string | undefined;
+  nodeAtEnd(state: AppState, last: boolean): string | undefined;
   worldOf(at: Point, size: Size): Point;
 }
 
@@ -69,15 +69,15 @@ export function stageSession(
     session,
     layout,
     viewport,
-    compose(view, surroundings, elapsedMs) {
+    compose(state, surroundings, elapsedMs) {
       const { size, reducedMotion } = surroundings;
       const isPaused = session.isPaused?.() ?? false;
       layout.resize(size);
-      const moment = layOutMoment(layout, view);
+      const moment = layOutMoment(layout, state);
       const isSpreading = layout.tick(reducedMotion ? Infinity : elapsedMs);
       const isGliding = viewport.advance(layout, size, elapsedMs);
-      lasting = lastingProblems(view, moment.at);
-      if (pictureOf === undefined && allProblems(view).length > 0)
+      lasting = lastingProblems(state, moment.at);
+      if (pictureOf === undefined && allProblems(state).length > 0)
         loading ??= loadProblems().then(redraw, () => {});
       const composed = compose({
         ...surroundings,
@@ -85,15 +85,15 @@ export function stageSession(
         layout,
         problems: moment.step ? undefined : pictureOf?.(lasting),
         camera: viewport.camera,
-        selected: view.selected,
-        hiddenKinds: view.hiddenKinds,
+        selected: state.selected,
+        hiddenKinds: state.hiddenKinds,
         isPaused,
         standsStill: isPaused || moment.step !== undefined,
       });
       ({ nodes } = composed.scene);
       return { ...composed, isSettling: isSpreading || isGliding };
     },
-    hasOtherProblems: (view) => lastingProblems(view) !== lasting,
+    hasOtherProblems: (state) => lastingProblems(state) !== lasting,
     fit() {
       viewport.fit();
       layout.closeUp();
@@ -111,8 +111,8 @@ export function stageSession(
       const next = nodeTowards(nodes, from, dx, dy);
       return next === undefined ? uuid : layout.uuids[next];
     },
-    nodeAtEnd(view, last) {
-      const sorted = [...view.cluster.nodes.values()].toSorted((a, b) =>
+    nodeAtEnd(state, last) {
+      const sorted = [...state.cluster.nodes.values()].toSorted((a, b) =>
         compareNames(a.commonName, b.commonName),
       );
       return sorted.at(last ? -1 : 0)?.uuid;
@@ -137,14 +137,14 @@ const PICTURED = [
 
 /** Whether a store update needs a new frame. `drawnAt` is the instant that was last drawn. */
 export function looksDifferent(
-  view: AppState,
+  state: AppState,
   before: AppState,
   drawnAt: Instant | undefined,
 ): boolean {
   return (
-    PICTURED.some((key) => view[key] !== before[key]) ||
-    view.time?.playing !== before.time?.playing ||
+    PICTURED.some((key) => state[key] !== before[key]) ||
+    state.time?.playing !== before.time?.playing ||
     // The playhead was moved.
-    (view.time !== undefined && view.session?.playheadTime() !== drawnAt)
+    (state.time !== undefined && state.session?.playheadTime() !== drawnAt)
   );
 }

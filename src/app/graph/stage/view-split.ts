@@ -1,5 +1,5 @@
 /** The split in view, worked out once for graph, sentence and images. */
-import { type Instant, instant } from "../../../core/base/index.ts";
+import { type Instant, instant, memoizeWeak } from "../../../core/base/index.ts";
 import type { ElectionReplay } from "../../../core/history/replay/index.ts";
 import { type Cluster, hasSameStatus, isCutOff } from "../../../core/stream/cluster/index.ts";
 import {
@@ -23,26 +23,31 @@ interface SplitReading {
   readonly next: number;
 }
 
-const readings = new WeakMap<EventLog, SplitReading>();
-const ofElections = new WeakMap<ElectionReplay, Split | undefined>();
+const cacheOf = memoizeWeak((_: EventLog): { last?: SplitReading } => ({}));
+
+const splitOfElection = memoizeWeak(({ steps }: ElectionReplay, eventLog: EventLog) => {
+  const end = steps.at(-1);
+  return end && splitDuring(eventLog, end.cluster, end.at);
+});
 
 /** The same object until it changes. Slow motion has that of its election, through all steps. */
-export function splitInView(view: AppState): Split | undefined {
-  const { session, cluster, slowMotion } = view;
+export function splitInView(state: AppState): Split | undefined {
+  const { session, cluster, slowMotion } = state;
   if (session === undefined || !canSplit(cluster)) return undefined;
   if (slowMotion !== undefined) return splitOfElection(slowMotion.replay, session.fullEventLog);
   const { eventLog } = session;
   // A source that has gone quiet neither ends a split nor prolongs it.
-  const at = view.greyed || view.isLastKnown ? eventLog.lastAt : session.playheadTime();
-  const last = readings.get(eventLog);
-  const problems = lastingProblems(view);
+  const at = state.greyed || state.isLastKnown ? eventLog.lastAt : session.playheadTime();
+  const cache = cacheOf(eventLog);
+  const { last } = cache;
+  const problems = lastingProblems(state);
   if (last?.problems === problems && hasSameStatuses(last.cluster, cluster)) {
     const isRecent = session.isPaused?.() !== true && at > last.at && at < last.at + READ_MS;
     if (isRecent || (at === last.at && eventLog.next === last.next)) return last.split;
   }
   const found = splitAmong(problems, cluster) ?? splitAt(eventLog, cluster, at);
   const split = JSON.stringify(found) === JSON.stringify(last?.split) ? last?.split : found;
-  readings.set(eventLog, { split, cluster, problems, at, next: eventLog.next });
+  cache.last = { split, cluster, problems, at, next: eventLog.next };
   return split;
 }
 
@@ -54,18 +59,11 @@ export function nextSplitAt({
   isLastKnown,
   cluster,
 }: AppState): Instant {
-  const last = session && readings.get(session.eventLog);
+  const last = session && cacheOf(session.eventLog).last;
   if (last === undefined || slowMotion || greyed || isLastKnown) return instant(Infinity);
   const isOpen = last.split !== undefined || last.next !== session?.eventLog.next;
   const mayChange = canSplit(cluster) && (isOpen || [...cluster.nodes.values()].some(isCutOff));
   return instant(mayChange ? last.at + READ_MS : Infinity);
-}
-
-function splitOfElection(replay: ElectionReplay, eventLog: EventLog): Split | undefined {
-  const end = replay.steps.at(-1);
-  if (end && !ofElections.has(replay))
-    ofElections.set(replay, splitDuring(eventLog, end.cluster, end.at));
-  return ofElections.get(replay);
 }
 
 function hasSameStatuses({ nodes }: Cluster, { nodes: others }: Cluster): boolean {

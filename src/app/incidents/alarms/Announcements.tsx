@@ -10,7 +10,7 @@ import { isWarning, useAttention } from "./use-explained-line.ts";
 export function Announcements({ line }: { line: StatusLine }) {
   const alarms = useAlarms();
   const [first] = useAttention();
-  const hasProblems = useAppStore((view) => allProblems(view).length > 0);
+  const hasProblems = useAppStore((state) => allProblems(state).length > 0);
   return (
     <>
       <StateAnnouncement line={line} isOn={hasProblems} />

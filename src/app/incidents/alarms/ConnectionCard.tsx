@@ -18,9 +18,11 @@ const WITHOUT_ADVICE: ReadonlySet<ConnectionState> = new Set([
 
 /** Nothing while there is nothing to say; or no node, for then it stands in the empty picture. */
 export function ConnectionCard() {
-  const isEmpty = useAppStore((view) => view.cluster.nodes.size === 0);
+  const isEmpty = useAppStore((state) => state.cluster.nodes.size === 0);
   // It can be longer than the summary has room for.
-  const warning = useAppStore((view) => (view.greyed ? undefined : view.cluster.origin?.warning));
+  const warning = useAppStore((state) =>
+    state.greyed ? undefined : state.cluster.origin?.warning,
+  );
   return (
     <>
       {!isEmpty && <ConnectionAdvice className="connection-card" />}
@@ -64,8 +66,8 @@ function NextAttempt(props: { connection: Connection; isRetrying: boolean }) {
 
 /** Apart from the card, because it alone changes every second. */
 function Countdown() {
-  const seconds = useSampled((view, now) => {
-    const { countdownMs } = connectionOf(view, now);
+  const seconds = useSampled((state, now) => {
+    const { countdownMs } = connectionOf(state, now);
     return countdownMs === undefined ? undefined : Math.max(0, Math.ceil(countdownMs / 1_000));
   });
   if (seconds === undefined) return null;

@@ -8,12 +8,12 @@ import { otherExportersText } from "./alarms.text.ts";
 const SENTENCES_LIMIT = 4;
 
 export function ExporterOffers() {
-  const exporters = useAppStore((view) => (view.time ? undefined : view.session?.exporters));
+  const exporters = useAppStore((state) => (state.time ? undefined : state.session?.exporters));
   // As texts, so that nothing is rendered again while they stay the same.
-  const others = useSampled((view) =>
-    describeOtherExporters(view).slice(-SENTENCES_LIMIT).join(" "),
+  const others = useSampled((state) =>
+    describeOtherExporters(state).slice(-SENTENCES_LIMIT).join(" "),
   );
-  const offers = useSampled((view) => offerExporters(view).join(" "));
+  const offers = useSampled((state) => offerExporters(state).join(" "));
   if (exporters === undefined) return null;
   return (
     <>
@@ -30,8 +30,8 @@ export function ExporterOffers() {
 }
 
 export function ExporterOffer({ url, className }: { url: string; className: string }) {
-  const exporters = useAppStore((view) => view.session?.exporters);
-  const member = useAppStore((view) => findMemberAt(view.cluster, url));
+  const exporters = useAppStore((state) => state.session?.exporters);
+  const member = useAppStore((state) => findMemberAt(state.cluster, url));
   const label = otherExportersText.offer(hostOf(url), member);
   return (
     <Button className={className} title={label} onClick={() => exporters?.moveTo(url)}>

@@ -8,7 +8,7 @@ import { type LiveTrouble, useAlarms } from "./alarm-monitor.ts";
 
 export function NowChip() {
   const { trouble } = useAlarms();
-  const isPast = useAppStore((view) => view.time !== undefined);
+  const isPast = useAppStore((state) => state.time !== undefined);
   return isPast && trouble !== undefined ? <Chip trouble={trouble} /> : null;
 }
 

@@ -16,7 +16,6 @@ import {
 } from "../../../core/history/incidents/index.ts";
 import { healthOf, isOutageState, silenceLimits } from "../../../core/stream/analysis/index.ts";
 import type { EventLogHistory } from "../../../core/history/fold/index.ts";
-import type { EventLog } from "../../../core/stream/event-log/index.ts";
 import {
   type ConnectionState,
   type Session,
@@ -53,23 +52,17 @@ export interface AlarmState {
 
 const CHECK_EVERY_MS = 1_000;
 
-const monitors = new WeakMap<AppStore, AlarmMonitor>();
-
-export function alarmMonitorOf(view: AppStore): AlarmMonitor {
-  const monitor = monitors.get(view) ?? new AlarmMonitor(view);
-  monitors.set(view, monitor);
-  return monitor;
-}
+const createMonitor = (store: AppStore) => new AlarmMonitor(store);
+const createFold = () => new AlarmFold(START);
 
 export class AlarmMonitor {
-  readonly #view: AppStore;
-  readonly #folds = new WeakMap<EventLog, AlarmFold>();
+  readonly #store: AppStore;
   readonly #listeners = new Set<() => void>();
   #stopChecks: (() => void) | undefined;
   #state: AlarmState;
 
-  constructor(view: AppStore) {
-    this.#view = view;
+  constructor(store: AppStore) {
+    this.#store = store;
     this.#state = {
       session: undefined,
       active: [],
@@ -104,15 +97,14 @@ export class AlarmMonitor {
   }
 
   check(): void {
-    const { session } = this.#view.getState();
+    const { session } = this.#store.getState();
     if (session?.name.type !== "live") {
       if (this.#state.session !== undefined) {
         this.#update({ session: undefined, active: [], ended: [], trouble: undefined });
       }
       return;
     }
-    const fold = this.#folds.get(session.fullEventLog) ?? new AlarmFold(START);
-    this.#folds.set(session.fullEventLog, fold);
+    const fold = session.attachments.getOrCreate(createFold);
     const { learnedThreshold, ...input } = this.#inputOf(session);
     const update = fold.update(input);
     const { active, ended } = fold;
@@ -145,9 +137,9 @@ export class AlarmMonitor {
     const incidents = alarmingIncidents(sessionHistory(session)).flatMap((incident) =>
       beyondTest(session, incident, now),
     );
-    // The view's own connection may be that of the past.
+    // The store's connection may be that of the past.
     const live = { session, status, lastFrameAt, openedAt, lastMessageAt, usualPause };
-    const { state, isStale } = describeConnection({ ...this.#view.getState(), ...live }, now);
+    const { state, isStale } = describeConnection({ ...this.#store.getState(), ...live }, now);
     const connection =
       lastFrameAt === undefined || state === "ended" ? "none" : connectionOf(state, isStale);
     const timeouts: number[] = [];
@@ -167,7 +159,7 @@ export class AlarmMonitor {
   }
 
   #notify({ journal }: Session, alarm: Alarm, now: Instant): void {
-    // The view's own cluster may be that of the past, or of when the page was last visible.
+    // The store's cluster may be that of the past, or of when the page was last visible.
     const { cluster } = journal.observer;
     const text = alarmText(alarm, now, (uuid) => nodeLabel(cluster, uuid));
     const { settings } = this.#state;
@@ -264,14 +256,14 @@ function checkSteadily(check: () => void): () => void {
 
 /** Gives components the current alarms, and the text of each. */
 export function useAlarms(): AlarmState & { readonly monitor: AlarmMonitor } {
-  const { view } = usePage();
-  const monitor = alarmMonitorOf(view);
+  const { store } = usePage();
+  const monitor = store.attachments.getOrCreate(createMonitor, store);
   return { ...useSyncExternalStore(monitor.subscribe, monitor.get), monitor };
 }
 
 /** An unconfirmed alarm has lasted until the last message: nothing is known since. */
 export function useAlarmText(): (alarm: Alarm, state: AlarmState) => AlarmText {
-  const cluster = useAppStore((view) => view.tableCluster);
+  const cluster = useAppStore((state) => state.tableCluster);
   return (alarm, { now, lastMessageAt }) =>
     alarmText(alarm, alarm.isUnconfirmed ? lastMessageAt : now, (uuid) =>
       shortLabel(cluster, uuid),

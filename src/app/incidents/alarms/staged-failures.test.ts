@@ -9,16 +9,16 @@ afterEach(() => vi.unstubAllGlobals());
 
 function watchFor(seconds: number, nodes: number, seed: number) {
   vi.stubGlobal("window", {});
-  const { app, environment, view, frames } = watchDemo(nodes, seed);
-  const monitor = new AlarmMonitor(app.view);
-  const session = requireValue(view().session, "the demo is open");
+  const { app, environment, state, frames } = watchDemo(nodes, seed);
+  const monitor = new AlarmMonitor(app.store);
+  const session = requireValue(state().session, "the demo is open");
   const troubles = new Set<string | undefined>();
   const pass = (count: number): void => {
     for (let second = 0; second < count; second += 1) {
       environment.pass(1_000);
       monitor.check();
       const now = session.liveTime();
-      troubles.add(statusLineOf(view(), now, connectionOf(view(), now)).trouble);
+      troubles.add(statusLineOf(state(), now, connectionOf(state(), now)).trouble);
     }
   };
   pass(seconds);

@@ -9,8 +9,8 @@ afterEach(() => vi.unstubAllGlobals());
 
 it("raises no alarm while a live test has crashed a majority, but does afterwards", async () => {
   vi.stubGlobal("window", {});
-  const { app, environment, view } = startLiveApp();
-  const monitor = new AlarmMonitor(app.view);
+  const { app, environment, state } = startLiveApp();
+  const monitor = new AlarmMonitor(app.store);
   const reader = new PrintedLineReader();
   const print = (...lines: readonly object[]): void => {
     for (const line of lines)
@@ -24,8 +24,8 @@ it("raises no alarm while a live test has crashed a majority, but does afterward
     }
     print({ step: "wait" });
     environment.pass(300);
-    const now = view().session?.liveTime();
-    const line = now && statusLineOf(view(), now, connectionOf(view(), now));
+    const now = state().session?.liveTime();
+    const line = now && statusLineOf(state(), now, connectionOf(state(), now));
     return { ...line, alarms: monitor.get().active.map(({ type }) => type) };
   };
   environment.socket.send(ORIGIN_FRAME);
@@ -49,7 +49,7 @@ it("raises no alarm while a live test has crashed a majority, but does afterward
     environment.pass(100);
   }
   expect(afterElections(42).alarms).toEqual(["leaderless"]);
-  const { session } = view();
+  const { session } = state();
   const sentences =
     session && incidentCards(session, String).map((card) => cardSentence(session, card, String));
   expect(sentences).toContainEqual(

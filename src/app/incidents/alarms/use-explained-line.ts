@@ -19,8 +19,8 @@ export function useExplainedLine(): ExplainedLine {
   const line = useStatusLine();
   const alarms = useAlarms();
   const textOf = useAlarmText();
-  const session = useAppStore((view) => view.session);
-  const cluster = useAppStore((view) => view.tableCluster);
+  const session = useAppStore((state) => state.session);
+  const cluster = useAppStore((state) => state.tableCluster);
   const attention = useAttention();
   const churn = line.trouble === undefined ? attention.find(isWarning) : undefined;
   const alarm = churn && textOf(churn, alarms).title;
@@ -36,7 +36,7 @@ export function useExplainedLine(): ExplainedLine {
 /** Confirmed alarms that need attention, the most urgent first; none while the past is in view. */
 export function useAttention(): readonly Alarm[] {
   const { active } = useAlarms();
-  const isNow = useAppStore((view) => view.time === undefined);
+  const isNow = useAppStore((state) => state.time === undefined);
   return active
     .filter((alarm) => isNow && alarm.type !== "gap" && alarm.isUnconfirmed !== true)
     .filter((alarm) => isUrgent(alarm) || isWarning(alarm))

@@ -1,10 +1,10 @@
 /** The cards of all incidents up to now, also while the past is shown: to go there. */
 import { type IncidentGroup, isOutage } from "../../../core/history/incidents/index.ts";
 import { type Session, type AppState, instantFormat, lastConfirmation } from "../../store/index.ts";
-import { needsAnswer, openedLogsOf } from "../../store/opened-logs.ts";
+import { needsAnswer } from "../../store/opened-logs.ts";
 import { incidentsText } from "../incidents.text.ts";
 import { jumpToStart, memberNames, sessionHistory } from "../../ui/session-history.ts";
-import { useActions, useSampled, useAppStore } from "../../ui/page/index.ts";
+import { useActions, useSampled, useAppStore, useEventLogVersion } from "../../ui/page/index.ts";
 import { Icon } from "../../ui/controls/index.ts";
 import { useStatusLine } from "../../ui/use-status-line.ts";
 import { electionsIn } from "../../../core/history/replay/index.ts";
@@ -21,14 +21,14 @@ const EVERY_MS = 1_000;
 
 export function CardList({ session }: { session: Session }) {
   // Renders when messages arrive, also while the past is shown.
-  useAppStore((view) => view.version);
-  useAppStore((view) => view.time?.newMessages);
-  const cluster = useAppStore((view) => view.tableCluster);
+  useEventLogVersion();
+  useAppStore((state) => state.time?.newMessages);
+  const cluster = useAppStore((state) => state.tableCluster);
   const format = useAppStore(instantFormat);
   const playheadTime = useSampled((_view, now) => now, Object.is, EVERY_MS, viewedSession);
-  const isLive = useAppStore((view) => view.time === undefined);
+  const isLive = useAppStore((state) => state.time === undefined);
   // While a source is silent, nobody knows whether the cluster is healthy.
-  const isConfirmed = useSampled((view, now) => lastConfirmation(view, now) === undefined);
+  const isConfirmed = useSampled((state, now) => lastConfirmation(state, now) === undefined);
   // Renders together with the header, so that both count the same seconds.
   useStatusLine();
   const { groups, from } = sessionHistory(session);
@@ -36,7 +36,7 @@ export function CardList({ session }: { session: Session }) {
   const elections = sessionElections(session);
   const { isOpen, toggle } = useOpenCard(session, groups);
   const hasProblem = groups.some(isFirstCard);
-  const hasFirst = hasProblem || needsAnswer(openedLogsOf(session.name));
+  const hasFirst = hasProblem || needsAnswer(session.logs);
   const newest = groups.filter((group) => !isFirstCard(group)).slice(-LISTED);
   const listed = incidentCards(session, nameOf, newest).toReversed();
   const buttonOf = useRovingTabIndex(listed.map(({ key }) => key));
@@ -84,7 +84,7 @@ const viewedSession = ({ session, time }: AppState): unknown => time ?? session;
 /** Opening a card shows how its incident began, unless that is going on live. */
 function useOpenCard(session: Session, groups: readonly IncidentGroup[]) {
   const actions = useActions();
-  const incidentAt = useAppStore((view) => view.incidentAt);
+  const incidentAt = useAppStore((state) => state.incidentAt);
   const chosen = incidentAt === undefined ? undefined : cardAt(groups, incidentAt);
   const isOpen = ({ begin }: IncidentGroup): boolean => begin === chosen?.begin;
   const toggle = (card: IncidentGroup): void => {

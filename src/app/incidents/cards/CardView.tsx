@@ -9,7 +9,6 @@ import {
 } from "../../../core/history/incidents/index.ts";
 import type { ElectionSpan } from "../../../core/history/replay/index.ts";
 import { SlowMotionButton, replayOf, watchElection } from "../../slow-motion/index.ts";
-import { openedLogsOf } from "../../store/opened-logs.ts";
 import { type Actions, type Session, instantFormat } from "../../store/index.ts";
 import { CardText } from "./CardText.tsx";
 import { formatOffset, incidentsText } from "../incidents.text.ts";
@@ -21,7 +20,6 @@ import { type IncidentCard, cardSteps } from "./incident-cards.ts";
 import { jumpToStart, timeRangeAround } from "../../ui/session-history.ts";
 import { LogEvidence } from "../../logs/lazy-panel.ts";
 import { ProblemDetails } from "../lazy-problems.ts";
-import { feedViewOf } from "../../panels/events/index.ts";
 
 export function CardView(props: {
   card: IncidentCard;
@@ -39,7 +37,7 @@ export function CardView(props: {
   const { begin, since, title } = card;
   const format = useAppStore(instantFormat);
   const id = useId();
-  const { view } = usePage();
+  const { store } = usePage();
   const election =
     props.elections.findLast(({ winner }) => winner !== undefined) ?? props.elections.at(-1);
   const at = since ?? begin;
@@ -71,7 +69,7 @@ export function CardView(props: {
           <SlowMotionButton
             className={`button small watch-button${isNow || isOpen ? " primary" : ""}`}
             tabIndex={props.button.tabIndex}
-            onClick={() => watchElection(view, election)}
+            onClick={() => watchElection(store, election)}
           />
           <Button tabIndex={-1} aria-expanded={isOpen} onClick={props.onToggle}>
             {incidentsText.details}
@@ -85,7 +83,7 @@ export function CardView(props: {
 
 function CardDetails({ card, session, nameOf, elections }: ComponentProps<typeof CardView>) {
   const actions = useActions();
-  const logs = openedLogsOf(session.name);
+  const { logs } = session;
   const { begin, end, incidents } = card;
   const [explanation] = groupExplanations(card);
   const [link] = incidents.flatMap((incident) => kindOf(incident).link?.(incident) ?? []);
@@ -148,7 +146,7 @@ const ELECTIONS = 50;
 /** How the terms of the card's election ended; of several elections, a way to each. */
 function Elections(props: { session: Session; elections: readonly ElectionSpan[] }) {
   const { session, elections } = props;
-  const { view } = usePage();
+  const { store } = usePage();
   const format = useAppStore(instantFormat);
   const span = elections.length === 1 ? elections[0] : undefined;
   // A replay reads the event log back from its end: too much for every render.
@@ -160,7 +158,7 @@ function Elections(props: { session: Session; elections: readonly ElectionSpan[]
     return (
       <div className="buttons">
         {elections.slice(-ELECTIONS).map((span) => (
-          <Button key={`${span.to} ${span.winner}`} onClick={() => watchElection(view, span)}>
+          <Button key={`${span.to} ${span.winner}`} onClick={() => watchElection(store, span)}>
             {incidentsText.election(format(span.to ?? span.from))}
           </Button>
         ))}
@@ -208,7 +206,7 @@ async function replay(session: Session, actions: Actions, card: IncidentCard) {
 }
 
 function showMessages(session: Session, actions: Actions, card: IncidentCard) {
-  feedViewOf(session.fullEventLog).showTimeRange({
+  actions.listTimeRange({
     ...timeRangeAround(session, card),
     opensAt: card.begin,
   });

@@ -1,5 +1,4 @@
 /** The first panel: what happened and why, newest first, and how often. */
-import { openedLogsOf } from "../../store/opened-logs.ts";
 import type { Session } from "../../store/index.ts";
 import { incidentsText } from "../incidents.text.ts";
 import { ConnectionCard } from "../alarms/index.ts";
@@ -9,12 +8,12 @@ import { LeaderFigures } from "./LeaderFigures.tsx";
 import { GapNotes, LogGroups } from "../../logs/lazy-panel.ts";
 
 export function IncidentsTab() {
-  const session = useAppStore((view) => view.session);
+  const session = useAppStore((state) => state.session);
   return session === undefined ? null : <Incidents session={session} />;
 }
 
 function Incidents({ session }: { session: Session }) {
-  const logs = openedLogsOf(session.name);
+  const { logs } = session;
   return (
     <>
       <div className="pane cards" role="region" aria-label={incidentsText.title} tabIndex={0}>

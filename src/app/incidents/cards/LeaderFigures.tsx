@@ -1,12 +1,12 @@
 /** Folded at the foot: how long there was a leader, who led, and what the messages were. */
 import { useEffect, useState } from "react";
-import type { Instant } from "../../../core/base/index.ts";
+import { type Instant, memoizeWeak } from "../../../core/base/index.ts";
 import { type SummaryFigures, summaryOf } from "../../../core/history/figures/index.ts";
 import { eventLogHistory } from "../../../core/history/fold/index.ts";
 import type { EventLog } from "../../../core/stream/event-log/index.ts";
 import { type Session, type AppState, lastConfirmation } from "../../store/index.ts";
 import { incidentsText } from "../incidents.text.ts";
-import { useSampled, useAppStore } from "../../ui/page/index.ts";
+import { useSampled, useAppStore, useEventLogVersion } from "../../ui/page/index.ts";
 import { Icon } from "../../ui/controls/index.ts";
 import { sessionHistory } from "../../ui/session-history.ts";
 import { IncidentSummary } from "./IncidentSummary.tsx";
@@ -14,19 +14,19 @@ import { IncidentSummary } from "./IncidentSummary.tsx";
 const { figures: text } = incidentsText;
 /** The figures run with the clock. */
 const EVERY_MS = 1_000;
-const lastFigures = new WeakMap<EventLog, SummaryFigures>();
+const cacheOf = memoizeWeak((_: EventLog): { figures?: SummaryFigures } => ({}));
 
 export function LeaderFigures({ session }: { session: Session }) {
   const [isOpen, setOpen] = useState(false);
-  const cluster = useAppStore((view) => view.tableCluster);
-  const until = useAppStore((view) => view.version);
+  const cluster = useAppStore((state) => state.tableCluster);
+  const until = useEventLogVersion();
   const watched = useSampled(lastWatched, Object.is, EVERY_MS);
   // Nobody knows who led while the source was silent.
   const confirmed = useSampled(lastConfirmation, Object.is, EVERY_MS);
   const now = confirmed !== undefined && confirmed < watched ? confirmed : watched;
   const isSettled = useSettled(session);
   const isPast = session.eventLog !== session.fullEventLog;
-  let figures = lastFigures.get(session.eventLog);
+  let figures = cacheOf(session.eventLog).figures;
   // Reading can take long: not while the playhead is dragged.
   if (figures === undefined || isSettled) {
     const history = isPast
@@ -34,7 +34,7 @@ export function LeaderFigures({ session }: { session: Session }) {
       : sessionHistory(session);
     history.reported = session;
     figures = summaryOf(history, now, watched);
-    lastFigures.set(session.eventLog, figures);
+    cacheOf(session.eventLog).figures = figures;
   }
   const { ledPart } = figures;
   return (

@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { instant } from "../../../core/base/index.ts";
 import { createEventLog } from "../../../core/stream/event-log/index.ts";
 import { captureFrames } from "../../../../tests/support/core/index.ts";
-import { Inbox, type Session, createAppStore } from "../../store/index.ts";
+import { Inbox, type Session, createAppStore, Attachments } from "../../store/index.ts";
 import { calmSince } from "./calm-since.ts";
 import { cardAt, cardSentence, cardSteps, incidentCards } from "./incident-cards.ts";
 import { keepAlive } from "../../../../tests/support/core/messages.ts";
@@ -11,7 +11,7 @@ import { encode } from "../../../core/stream/protocol/index.ts";
 /** A live session that the test feeds. */
 function openSession() {
   const eventLog = createEventLog();
-  const inbox = new Inbox({ eventLog, view: createAppStore(), onArrival: () => undefined });
+  const inbox = new Inbox({ eventLog, store: createAppStore(), onArrival: () => undefined });
   let now = instant(0);
   inbox.onStatus({ type: "open", at: now });
   const live: Session = {
@@ -21,6 +21,7 @@ function openSession() {
     journal: inbox.journal,
     playheadTime: () => now,
     liveTime: () => now,
+    attachments: new Attachments(),
     setTap: () => undefined,
     showLive: () => undefined,
     retry: () => undefined,

@@ -9,13 +9,13 @@ import { eventLogHistory } from "../../../core/history/fold/index.ts";
 const RUN = new URL("../../../../tests/support/app/hashicorp-observer.ndjson", import.meta.url);
 
 it("is not given at any playhead, since the times without a leader can't be measured", async () => {
-  const { app, environment, view } = startApp();
+  const { app, environment, state } = startApp();
   await app.actions.openRecording("run.ndjson", readFileSync(RUN, "utf8"));
   environment.pass(30_000);
   for (const at of [5_000, 9_000, 15_000, 27_000].map(instant)) {
     await app.actions.seek(at);
     environment.pass(500);
-    const { session, cluster, version: until } = view();
+    const { session, cluster, version: until } = state();
     const { eventLog } = requireValue(session, "the run is open");
     const figures = summaryOf(eventLogHistory(eventLog).read({ cluster, until }, at), at);
     expect(figures).toMatchObject({ isUnknown: false, ledPart: undefined });

@@ -50,14 +50,14 @@ function shown(steps: readonly Step[], name?: SourceName) {
     else page.advance(at, step === "lost" ? step : encode(step));
   }
   page.advance(at);
-  const view = page.view.getState();
+  const appState = page.store.getState();
   // Looking back shows the same.
-  expect(new PastObserver(live.journal).at(at).cluster).toEqual(view.cluster);
-  const connection = connectionOf(view, at);
-  const { headline, sentence } = statusLineOf(view, at, connection);
+  expect(new PastObserver(live.journal).at(at).cluster).toEqual(appState.cluster);
+  const connection = connectionOf(appState, at);
+  const { headline, sentence } = statusLineOf(appState, at, connection);
   const cards = incidentCards(live, String);
   const timeline = new Timeline(new EventLogHistory(eventLog));
-  timeline.catchUp({ cluster: view.cluster, until: eventLog.next }, undefined, at);
+  timeline.catchUp({ cluster: appState.cluster, until: eventLog.next }, undefined, at);
   return {
     timeline,
     sequence: timeline.history,

@@ -17,7 +17,7 @@ import {
 import type { Problem, SourceStatus } from "../../../core/stream/protocol/index.ts";
 import { type Session, confirmedTime, instantFormat } from "../../store/index.ts";
 import { CardText } from "../cards/CardText.tsx";
-import { type OpenedLogs, needsAnswer, openedLogsOf } from "../../store/opened-logs.ts";
+import { type OpenedLogs, needsAnswer } from "../../store/opened-logs.ts";
 import { addStyles } from "../../ui/lazy-styles.ts";
 import { dayOf, useActions, useSampled, useAppStore } from "../../ui/page/index.ts";
 import { Button, shortLabel } from "../../ui/controls/index.ts";
@@ -38,7 +38,7 @@ const LINKS_LIMIT = 40;
 
 /** `isAbovePicture`: the copy that only a phone shows, in place of the one in the panel. */
 export function FirstCard({ isAbovePicture = false }: { isAbovePicture?: boolean }) {
-  const session = useAppStore((view) => view.session);
+  const session = useAppStore((state) => state.session);
   if (session === undefined) return null;
   const card = <Card session={session} isFolded={isAbovePicture} />;
   return isAbovePicture ? (
@@ -52,11 +52,11 @@ export function FirstCard({ isAbovePicture = false }: { isAbovePicture?: boolean
 
 function Card({ session, isFolded }: { session: Session; isFolded: boolean }) {
   // It tells of the newest instant, also while the past is shown.
-  useSampled((view) => view.session?.problems?.list);
-  useSampled((view) => Math.floor((view.session?.liveTime() ?? 0) / 1_000));
-  useAppStore((view) => view.tableCluster);
+  useSampled((appState) => appState.session?.problems?.list);
+  useSampled((appState) => Math.floor((appState.session?.liveTime() ?? 0) / 1_000));
+  useAppStore((appState) => appState.tableCluster);
   const format = useAppStore(instantFormat);
-  const incidentAt = useAppStore((view) => view.incidentAt);
+  const incidentAt = useAppStore((appState) => appState.incidentAt);
   const id = useId();
   const element = useRef<HTMLElement>(null);
   const { cluster } = session.journal.observer;
@@ -67,7 +67,7 @@ function Card({ session, isFolded }: { session: Session; isFolded: boolean }) {
   useEffect(() => {
     if (isChosen) element.current?.scrollIntoView({ block: "nearest" });
   }, [isChosen]);
-  const logs = openedLogsOf(session.name);
+  const { logs } = session;
   if (card === undefined) return needsAnswer(logs) && <LogAnswer session={session} logs={logs} />;
   const now = session.liveTime();
   const reported = card.incidents.filter(isProblem);

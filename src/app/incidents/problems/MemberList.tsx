@@ -4,7 +4,6 @@ import { historyEnd, isUndated } from "../../../core/logs/index.ts";
 import { isFromLogs } from "../../../core/stream/analysis/index.ts";
 import { showsMetadata } from "../../../core/stream/cluster/index.ts";
 import type { Problem } from "../../../core/stream/protocol/index.ts";
-import { openedLogsOf } from "../../store/opened-logs.ts";
 import { type Session, instantFormat } from "../../store/index.ts";
 import { dayOf, useAppStore } from "../../ui/page/index.ts";
 import { StatusGlyph, shortLabel } from "../../ui/controls/index.ts";
@@ -15,7 +14,7 @@ export function MemberList(props: { session: Session; problems: readonly Problem
   const { session, problems } = props;
   const format = useAppStore(instantFormat);
   const { cluster, lastMessageAt } = session.journal.observer;
-  const { history, answer } = openedLogsOf(session.name) ?? {};
+  const { history, answer } = session.logs ?? {};
   const start = session.problems?.clockStart ?? 0;
   const told = cluster.origin?.status?.lastSigns ?? [];
   const signs = told.map((sign) => ({ ...sign, at: sign.at - start }));

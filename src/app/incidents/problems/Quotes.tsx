@@ -2,7 +2,7 @@
 import { displayText, instant } from "../../../core/base/index.ts";
 import type { Evidence, Problem } from "../../../core/stream/protocol/index.ts";
 import { addressOfLogLine } from "../../browser/index.ts";
-import { type OpenedLogs, openedLogsOf } from "../../store/opened-logs.ts";
+import type { OpenedLogs } from "../../store/opened-logs.ts";
 import type { Actions } from "../../store/index.ts";
 import { useActions, useAppStore } from "../../ui/page/index.ts";
 import { Button } from "../../ui/controls/index.ts";
@@ -24,7 +24,7 @@ function keyOf({ file, line, text: whole, note }: Evidence): string {
 
 export function Quotes({ quotes, title }: { quotes: readonly Evidence[]; title?: string }) {
   const actions = useActions();
-  const logs = useAppStore((view) => openedLogsOf(view.session?.name));
+  const logs = useAppStore((state) => state.session?.logs);
   return (
     <>
       <div className="card-part">

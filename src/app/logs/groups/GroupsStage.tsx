@@ -39,7 +39,7 @@ export function GroupsStage({ logs, groups }: GroupsProps) {
   const id = useId();
   const part = useRef<HTMLDivElement>(null);
   usePassFocusOn(part);
-  const session = useAppStore((view) => view.session);
+  const session = useAppStore((state) => state.session);
   const format = useAppStore(instantFormat);
   const now = useSampled((_view, at) => at, Object.is, EVERY_MS);
   const write = (at: Instant): string => `${dayOf(format, at, session)}${format(at)}`;
@@ -91,7 +91,7 @@ function LeaderTable(
   props: GroupsProps & { columns: readonly Column[]; states: readonly ("none" | "unknown")[] },
 ) {
   const { logs, groups, columns, states } = props;
-  const cluster = useAppStore((view) => view.tableCluster);
+  const cluster = useAppStore((state) => state.tableCluster);
   const problems = problemsByMember(causesFirst(useSampled(lastingProblems, isSameList, EVERY_MS)));
   const most = Math.max(1, ...columns.flatMap(({ tally }) => sizesIn(tally)));
   const cells = (pick: (tally: GroupTally) => readonly GroupChange[] | undefined) =>

@@ -1,6 +1,6 @@
 /** What the header and the timeline say of all Raft groups, in place of one group's leader. */
 import { groupsStatusOf } from "../../../core/answer/index.ts";
-import { displayText } from "../../../core/base/index.ts";
+import { displayText, memoizeWeak } from "../../../core/base/index.ts";
 import {
   type AllGroups,
   type GroupTally,
@@ -18,12 +18,12 @@ import { timelineGroupsOf } from "./timeline-groups.ts";
 export function overviewOf(history: LogHistory, groups: AllGroups): GroupsOverview {
   return {
     timeline: timelineGroupsOf(history, groups),
-    statusLine(line, view, now) {
-      const lasting = causesFirst(lastingProblems(view, now));
+    statusLine(line, appState, now) {
+      const lasting = causesFirst(lastingProblems(appState, now));
       const tally = rememberedTally(groups, changesUpTo(groups, timeIn(history, now)));
-      const standing = groupsStandingOf(groups, tally, view.cluster, lasting);
-      const time = (at: number): string => instantFormat(view)(instantIn(history, at));
-      const { headline, trouble } = groupsStatusOf(standing, view.cluster, lasting, time);
+      const standing = groupsStandingOf(groups, tally, appState.cluster, lasting);
+      const time = (at: number): string => instantFormat(appState)(instantIn(history, at));
+      const { headline, trouble } = groupsStatusOf(standing, appState.cluster, lasting, time);
       const { state } = standing;
       const isBad = isOutageState(state);
       const why = displayText(trouble, 300);
@@ -32,7 +32,7 @@ export function overviewOf(history: LogHistory, groups: AllGroups): GroupsOvervi
         state,
         headline,
         isBad,
-        isAlarm: isBad && now >= (view.session?.liveTime() ?? Infinity),
+        isAlarm: isBad && now >= (appState.session?.liveTime() ?? Infinity),
         cause: isBad && why !== "" ? `${why}.` : "",
         problem: isBad ? "" : why,
         trouble: lasting.length > 0 ? "problem" : undefined,
@@ -49,13 +49,14 @@ export function overviewOf(history: LogHistory, groups: AllGroups): GroupsOvervi
 }
 
 const TALLIES_KEPT = 4;
-const tallies = new WeakMap<AllGroups, Map<number, GroupTally>>();
+const talliesOf = memoizeWeak((_: AllGroups) => new Map<number, GroupTally>());
 
 /** The header and the stage ask many times between two changes. */
 export function rememberedTally(groups: AllGroups, count: number): GroupTally {
-  const kept = tallies.get(groups) ?? new Map<number, GroupTally>();
+  const kept = talliesOf(groups);
   const tally = kept.get(count) ?? tallyAfter(groups, count);
   kept.delete(count);
-  tallies.set(groups, new Map([...kept].slice(1 - TALLIES_KEPT)).set(count, tally));
+  kept.set(count, tally);
+  for (const old of [...kept.keys()].slice(0, -TALLIES_KEPT)) kept.delete(old);
   return tally;
 }

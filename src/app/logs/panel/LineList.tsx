@@ -25,7 +25,7 @@ export function LineList(props: {
   const { logs, lines, chosen, isWhole } = props;
   const actions = useActions();
   const format = useAppStore(instantFormat);
-  const session = useAppStore((view) => view.session);
+  const session = useAppStore((state) => state.session);
   const scroller = useRef<HTMLDivElement>(null);
   const { from, to, rowPx, measure } = useRowWindow(scroller, lines.length, "--feed-row");
   const current = useCurrentLine(lines, chosen);

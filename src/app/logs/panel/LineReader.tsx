@@ -8,7 +8,7 @@ import { logsText } from "../logs.text.ts";
 import { CopyButton } from "../../ui/CopyButton.tsx";
 import { useActions } from "../../ui/page/index.ts";
 import { Button, IconButton } from "../../ui/controls/index.ts";
-import { chooseLine, lineChoice } from "./line-choice.ts";
+import { chooseLine } from "./line-choice.ts";
 
 const AROUND = 20;
 const MORE = 100;
@@ -38,7 +38,7 @@ export function LineReader({ logs, chosen }: { logs: OpenedLogs; chosen: LinePla
         <IconButton
           icon="close"
           label={logsText.close}
-          onClick={() => lineChoice.setState({ line: undefined })}
+          onClick={() => actions.showLogLine(undefined)}
         />
       </header>
       <div className="log-text" tabIndex={0} role="region" aria-label={logsText.around}>

@@ -1,10 +1,9 @@
 /** The panel of the original log lines: searched, filtered, and in step with the playhead. */
 import { useEffect, useMemo, useState } from "react";
-import { useStore } from "zustand";
 import { readAddress } from "../../browser/index.ts";
 import { type SearchProgress, searchLines } from "../search-lines.ts";
 import { type TimedLine, raftLinesOf } from "../raft-lines.ts";
-import { type OpenedLogs, openedLogsOf } from "../../store/opened-logs.ts";
+import type { OpenedLogs } from "../../store/opened-logs.ts";
 import { logsText } from "../logs.text.ts";
 import { addStyles } from "../../ui/lazy-styles.ts";
 import { useActions, useAppStore } from "../../ui/page/index.ts";
@@ -12,7 +11,7 @@ import { SearchField, Select } from "../../ui/controls/index.ts";
 import { LineList } from "./LineList.tsx";
 import { LineReader } from "./LineReader.tsx";
 import { MemberLogs } from "./MemberLogs.tsx";
-import { chooseLine, lineChoice } from "./line-choice.ts";
+import { chooseLine } from "./line-choice.ts";
 import css from "./logs.css?inline";
 
 addStyles(css);
@@ -21,7 +20,7 @@ addStyles(css);
 let isLinkFollowed = false;
 
 export function LogsTab() {
-  const logs = useAppStore((view) => openedLogsOf(view.session?.name));
+  const logs = useAppStore((state) => state.session?.logs);
   return logs === undefined ? null : <LogLines logs={logs} />;
 }
 
@@ -29,7 +28,7 @@ function LogLines({ logs }: { logs: OpenedLogs }) {
   const [text, setText] = useState("");
   const [member, setMember] = useState("");
   const { lines, search } = useLines(logs, text.trim(), member);
-  const chosen = useStore(lineChoice, ({ line }) => line);
+  const chosen = useAppStore((state) => state.logLine);
   const actions = useActions();
   useEffect(() => {
     if (isLinkFollowed) return;

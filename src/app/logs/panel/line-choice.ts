@@ -1,11 +1,8 @@
 /** The chosen log line, which cards and lists choose and the panel of log lines shows. */
-import { createStore } from "zustand";
 import type { LinePlace, LogHistory } from "../../../core/logs/index.ts";
 import { START, instant } from "../../../core/base/index.ts";
 import { type ShownFact, type TimedLine, lineOf } from "../raft-lines.ts";
 import type { Actions } from "../../store/index.ts";
-
-export const lineChoice = createStore<{ readonly line?: LinePlace | undefined }>()(() => ({}));
 
 /** Opens the panel with the line that says what is shown. */
 export function showLineOf(actions: Actions, history: LogHistory, fact: ShownFact): void {
@@ -21,7 +18,7 @@ export function openLine(actions: Actions, line: TimedLine | undefined): void {
 
 /** Shows a line, the lines around it, and its time. */
 export function chooseLine(actions: Actions, line: TimedLine): void {
-  lineChoice.setState({ line });
+  actions.showLogLine(line);
   void actions.seek(instant(Math.max(START, line.at)));
 }
 

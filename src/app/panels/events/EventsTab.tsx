@@ -1,41 +1,27 @@
 /** The panel of messages: filters, a list, and a way to pause it. */
-import { useMemo, useReducer } from "react";
+import { useMemo } from "react";
 import { compareNames } from "../../../core/base/index.ts";
 import { nameOf } from "../../../core/stream/cluster/index.ts";
 import type { EventLog } from "../../../core/stream/event-log/index.ts";
 import { Button, Icon, Select, nodeLabel } from "../../ui/controls/index.ts";
 import { kindLabel } from "../../ui/KindName.tsx";
-import { useAppStore } from "../../ui/page/index.ts";
-import { type Session, instantFormat } from "../../store/index.ts";
+import { useAppStore, useActions, useEventLogVersion } from "../../ui/page/index.ts";
+import { type Session, instantFormat, type FeedChoice, SELECTED_NODE } from "../../store/index.ts";
 import { FeedList } from "./FeedList.tsx";
 import { eventsText } from "./events.text.ts";
-import {
-  type FeedChoice,
-  SELECTED_NODE,
-  nodeFromOption,
-  nodeToOption,
-  showFromOption,
-  showToOption,
-} from "./feed-choice.ts";
+import { nodeFromOption, nodeToOption, showFromOption, showToOption } from "./feed-choice.ts";
 import { type FeedFilter, createFeedIndex } from "./feed-index.ts";
-import { type FeedViewState, feedViewOf } from "./feed-view.ts";
 
 export function EventsTab() {
-  const session = useAppStore((view) => view.session);
+  const session = useAppStore((state) => state.session);
   return session === undefined ? null : <Feed session={session} />;
 }
 
 function Feed({ session }: { session: Session }) {
-  // The same for the live event log and for that of the past.
-  const [viewState, change] = useFeedView(session.fullEventLog);
-  const isTimeRange = viewState.timeRange !== undefined;
+  const isTimeRange = useAppStore((state) => state.feed.timeRange !== undefined);
   return (
     <div className="feed">
-      <Messages
-        eventLog={isTimeRange ? session.fullEventLog : session.eventLog}
-        viewState={viewState}
-        change={change}
-      />
+      <Messages eventLog={isTimeRange ? session.fullEventLog : session.eventLog} />
       <SkippedNote />
     </div>
   );
@@ -43,16 +29,14 @@ function Feed({ session }: { session: Session }) {
 
 interface MessagesProps {
   readonly eventLog: EventLog;
-  readonly viewState: FeedViewState;
-  readonly change: (part: Partial<FeedViewState>) => void;
 }
 
 function Messages(props: MessagesProps) {
-  const { eventLog, viewState, change } = props;
-  // The event log grows in place: only its version changes.
-  useAppStore((view) => view.version);
-  const selected = useAppStore((view) => view.selected);
-  const { choice, pausedAt, timeRange } = viewState;
+  const { eventLog } = props;
+  const actions = useActions();
+  useEventLogVersion();
+  const selected = useAppStore((state) => state.selected);
+  const { choice, pausedAt, timeRange } = useAppStore((state) => state.feed);
   const { show } = choice;
   const node = choice.node === SELECTED_NODE ? selected : choice.node;
   const index = useMemo(() => {
@@ -63,11 +47,7 @@ function Messages(props: MessagesProps) {
   index.catchUp(pausedAt);
   return (
     <>
-      <FeedFilters
-        eventLog={eventLog}
-        choice={choice}
-        onChoice={(next) => change({ choice: next })}
-      />
+      <FeedFilters eventLog={eventLog} choice={choice} onChoice={actions.filterFeed} />
       <ListState {...props} listed={index.records} />
       {choice.node === SELECTED_NODE && selected === undefined && (
         <p className="hint feed-hint">{eventsText.noSelection}</p>
@@ -82,19 +62,20 @@ function Messages(props: MessagesProps) {
 
 /** How much is listed, with a button: to pause, or to list more than an incident. */
 function ListState(props: MessagesProps & { listed: number }) {
-  const { eventLog, viewState, change, listed } = props;
+  const { eventLog, listed } = props;
+  const actions = useActions();
   const format = useAppStore(instantFormat);
-  const { pausedAt, timeRange } = viewState;
+  const { pausedAt, timeRange } = useAppStore((state) => state.feed);
   const isPaused = pausedAt !== undefined;
   const isTimeRange = timeRange !== undefined;
-  const toggle = (): void => change({ pausedAt: isPaused ? undefined : eventLog.next });
+  const toggle = (): void => (isPaused ? actions.resumeFeed() : actions.pauseFeed(eventLog.next));
   const stored = eventLog.next - eventLog.first;
   return (
     <div className="feed-state row muted small">
       {/* One button for both: it keeps the focus. */}
       <Button
         aria-pressed={isTimeRange ? undefined : isPaused}
-        onClick={isTimeRange ? () => change({ timeRange: undefined }) : toggle}
+        onClick={isTimeRange ? actions.listAllTimes : toggle}
       >
         {!isTimeRange && <Icon name={isPaused ? "play" : "pause"} />}
         {isTimeRange ? eventsText.showAll : isPaused ? eventsText.resume : eventsText.pause}
@@ -110,21 +91,9 @@ function ListState(props: MessagesProps & { listed: number }) {
   );
 }
 
-function useFeedView(
-  eventLog: EventLog,
-): readonly [FeedViewState, (part: Partial<FeedViewState>) => void] {
-  const [, render] = useReducer((count: number) => count + 1, 0);
-  const feedView = feedViewOf(eventLog);
-  const change = (part: Partial<FeedViewState>): void => {
-    feedView.change(part);
-    render();
-  };
-  return [feedView.state, change];
-}
-
 /** For a simulation that was opened far from its beginning. */
 function SkippedNote() {
-  const from = useAppStore((view) => view.simulation?.completeFrom);
+  const from = useAppStore((state) => state.simulation?.completeFrom);
   const format = useAppStore(instantFormat);
   if (from === undefined || from === 0) return null;
   return <p className="hint feed-memory">{eventsText.skipped(format(from))}</p>;
@@ -174,7 +143,7 @@ function kindOptions({ kinds }: EventLog): readonly Option[] {
 }
 
 function useNodeOptions(chosen: FeedChoice["node"]): readonly Option[] {
-  const cluster = useAppStore((view) => view.cluster);
+  const cluster = useAppStore((state) => state.cluster);
   const options = useMemo(
     () =>
       [...cluster.nodes.values()]

@@ -21,7 +21,7 @@ export function FeedList(props: {
   opensAt: Instant | undefined;
 }) {
   const { index, eventLog, opensAt } = props;
-  const cluster = useAppStore((view) => view.cluster);
+  const cluster = useAppStore((state) => state.cluster);
   const format = useAppStore(instantFormat);
   const scroller = useRef<HTMLDivElement>(null);
   const [isScrolled, setScrolled] = useState(false);

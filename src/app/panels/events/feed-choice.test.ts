@@ -1,11 +1,6 @@
 import { expect, test } from "vitest";
-import {
-  SELECTED_NODE,
-  nodeFromOption,
-  nodeToOption,
-  showFromOption,
-  showToOption,
-} from "./feed-choice.ts";
+import { SELECTED_NODE } from "../../store/index.ts";
+import { nodeFromOption, nodeToOption, showFromOption, showToOption } from "./feed-choice.ts";
 
 test("every kind survives the way through its option, hostile ones too", () => {
   for (const kind of ["heartbeat", "", "a", "n", "k", "__proto__", "notes"]) {

@@ -1,15 +1,5 @@
 /** The filter of the events panel, and its values as options of a `select`. */
-import type { FeedFilter } from "./feed-index.ts";
-
-/** Follows the selection in the picture. */
-export const SELECTED_NODE = Symbol("the selected node");
-
-export interface FeedChoice {
-  readonly show: FeedFilter["show"];
-  readonly node: string | typeof SELECTED_NODE | undefined;
-}
-
-export const FIRST_CHOICE: FeedChoice = { show: "all", node: undefined };
+import { type FeedChoice, SELECTED_NODE } from "../../store/index.ts";
 
 /** Kinds and uuids can be any text: their first letter tells them from the other options. */
 export function showToOption(show: FeedChoice["show"]): string {

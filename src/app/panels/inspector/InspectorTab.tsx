@@ -14,9 +14,9 @@ import css from "./inspector.css?inline";
 addStyles(css);
 
 export function InspectorTab({ stage }: { stage: MountedStage | undefined }) {
-  const selected = useAppStore((view) => view.selected);
-  const cluster = useAppStore((view) => view.cluster);
-  const eventLog = useAppStore((view) => view.session?.eventLog);
+  const selected = useAppStore((state) => state.selected);
+  const cluster = useAppStore((state) => state.cluster);
+  const eventLog = useAppStore((state) => state.session?.eventLog);
   const node = selected === undefined ? undefined : cluster.nodes.get(selected);
   if (node === undefined) {
     const { title, text } = inspectorText[selected === undefined ? "noSelection" : "nodeLeft"];

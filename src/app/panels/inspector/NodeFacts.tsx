@@ -5,7 +5,13 @@ import { RAFT_NUMBERS, type RaftFacts, NODE_FIELDS } from "../../../core/stream/
 import type { EventLog } from "../../../core/stream/event-log/index.ts";
 import { DataSourceMark, Fact, NodeName } from "../../ui/controls/index.ts";
 import { CopyButton } from "../../ui/CopyButton.tsx";
-import { formatAge, formatNumber, useSampled, useAppStore } from "../../ui/page/index.ts";
+import {
+  formatAge,
+  formatNumber,
+  useSampled,
+  useAppStore,
+  useEventLogVersion,
+} from "../../ui/page/index.ts";
 import { instantFormat } from "../../store/index.ts";
 import { inspectorText } from "./inspector.text.ts";
 
@@ -15,8 +21,7 @@ const WORD_LENGTH = 60;
 
 export function NodeFacts(props: { node: ClusterNode; eventLog: EventLog | undefined }) {
   const { node, eventLog } = props;
-  // The event log grows in place: only its version changes.
-  useAppStore((view) => view.version);
+  useEventLogVersion();
   const number = eventLog?.uuids.find(node.uuid);
   const countOf = (counts: readonly number[] | undefined): string =>
     formatNumber((number === undefined ? 0 : counts?.[number]) ?? 0);

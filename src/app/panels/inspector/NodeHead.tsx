@@ -16,7 +16,7 @@ import { Button, Icon, StatusGlyph } from "../../ui/controls/index.ts";
 export function NodeHead(props: { node: ClusterNode; stage: MountedStage | undefined }) {
   const { node, stage } = props;
   const status = statusOf(node);
-  const isOld = useAppStore((view) => view.isLastKnown) || node.isStale;
+  const isOld = useAppStore((state) => state.isLastKnown) || node.isStale;
   const text = useAppStore(({ cluster }) => nodeStatusText(node, cluster, isOld));
   return (
     <header className={isOld ? "node-head row stale" : "node-head row"}>

@@ -2,14 +2,14 @@
 import type { Cluster } from "../../../core/stream/cluster/index.ts";
 import type { EventLog } from "../../../core/stream/event-log/index.ts";
 import { Button, NodeName, Observed } from "../../ui/controls/index.ts";
-import { formatNumber, useActions, useAppStore } from "../../ui/page/index.ts";
+import { formatNumber, useActions, useEventLogVersion } from "../../ui/page/index.ts";
 import { inspectorText } from "./inspector.text.ts";
 
 const text = inspectorText.peers;
 const LISTED = 8;
 
 export function Peers(props: { eventLog: EventLog; uuid: string; cluster: Cluster }) {
-  useAppStore((view) => view.version);
+  useEventLogVersion();
   const actions = useActions();
   const peers = peersOf(props.eventLog, props.uuid);
   if (peers.length === 0) return null;

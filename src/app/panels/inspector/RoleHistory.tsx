@@ -7,7 +7,7 @@ import { instantFormat } from "../../store/index.ts";
 import { inspectorText } from "./inspector.text.ts";
 import { createFeedIndex } from "../events/index.ts";
 import { LogTime } from "../../logs/LogTime.tsx";
-import { useAppStore } from "../../ui/page/index.ts";
+import { useAppStore, useEventLogVersion } from "../../ui/page/index.ts";
 import { Icon, Observed, StatusGlyph } from "../../ui/controls/index.ts";
 
 const text = inspectorText.history;
@@ -15,7 +15,7 @@ const LISTED = 12;
 const SENTENCE_LENGTH = 240;
 
 export function RoleHistory({ eventLog, uuid }: { eventLog: EventLog; uuid: string }) {
-  useAppStore((view) => view.version);
+  useEventLogVersion();
   const index = useMemo(
     () => createFeedIndex(eventLog, { show: "notes", node: uuid }),
     [eventLog, uuid],

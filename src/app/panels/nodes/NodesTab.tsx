@@ -3,7 +3,13 @@ import { type CSSProperties, useMemo, useRef, useState } from "react";
 import { type Instant, instant } from "../../../core/base/index.ts";
 import { Button, Icon, SearchField } from "../../ui/controls/index.ts";
 import { MenuButton } from "../../ui/MenuButton.tsx";
-import { formatColumnAge, useRowWindow, useSampled, useAppStore } from "../../ui/page/index.ts";
+import {
+  formatColumnAge,
+  useRowWindow,
+  useSampled,
+  useAppStore,
+  useEventLogVersion,
+} from "../../ui/page/index.ts";
 import { NodeRowView } from "./NodeRowView.tsx";
 import { COLUMN_NAMES, NODE_COLUMNS, type NodeColumn, cellClass, gridOf } from "./node-columns.tsx";
 import { type NodeOrder, captionOf, nextOrder, sortedLines } from "./node-order.ts";
@@ -46,9 +52,9 @@ export function NodesTab() {
 }
 
 function useNodeRows(now: Instant): readonly NodeRow[] {
-  const cluster = useAppStore((view) => view.tableCluster);
-  const eventLog = useAppStore((view) => view.session?.eventLog);
-  const version = useAppStore((view) => view.version);
+  const cluster = useAppStore((state) => state.tableCluster);
+  const eventLog = useAppStore((state) => state.session?.eventLog);
+  const version = useEventLogVersion();
   const nodes = useMemo(() => nodesByName(cluster), [cluster]);
   // The event log is filled in place: each version of it counts as another one.
   const seen = useMemo(() => ({ eventLog, version }), [eventLog, version]);
@@ -97,8 +103,8 @@ function NodeTable(props: {
   onOrder: (column: NodeColumn) => void;
 }) {
   const { lines, columns, order, now, caption, onOrder } = props;
-  const selected = useAppStore((view) => view.selected);
-  const isLastKnown = useAppStore((view) => view.isLastKnown);
+  const selected = useAppStore((state) => state.selected);
+  const isLastKnown = useAppStore((state) => state.isLastKnown);
   const scroller = useRef<HTMLDivElement>(null);
   const part = useRowWindow(scroller, lines.length, "--node-row");
   const fittedTexts = useFittedTexts(scroller, columns);

@@ -17,7 +17,7 @@ export function useFittedTexts(
   table: RefObject<HTMLElement | null>,
   columns: readonly NodeColumn[],
 ): (row: NodeRow) => Pick<NodeRowState, "fittedName" | "fittedAddress"> {
-  const cluster = useAppStore((view) => view.tableCluster);
+  const cluster = useAppStore((state) => state.tableCluster);
   const [room, setRoom] = useState({ name: 0, address: 0, em: 0, family: "" });
   useLayoutEffect(() => {
     const heads = table.current?.querySelectorAll("thead th");

@@ -7,6 +7,7 @@ import {
   usePage,
   useAppStore,
   formatNumber,
+  useEventLogVersion,
 } from "../../ui/page/index.ts";
 import { CopyButton } from "../../ui/CopyButton.tsx";
 import { Tile, Icon } from "../../ui/controls/index.ts";
@@ -19,8 +20,8 @@ import css from "./protocol.css?inline";
 addStyles(css);
 
 export function ProtocolTab({ comparison }: { comparison: ReactNode }) {
-  const counts = useAppStore((view) => view.counts);
-  const { view, now } = usePage();
+  const counts = useAppStore((state) => state.counts);
+  const { store, now } = usePage();
   return (
     <div className="pane protocol">
       <section className="section">
@@ -28,7 +29,7 @@ export function ProtocolTab({ comparison }: { comparison: ReactNode }) {
           <h2>{protocolText.received}</h2>
           <CopyButton
             label={protocolText.copy}
-            text={() => protocolReport(view.getState(), now())}
+            text={() => protocolReport(store.getState(), now())}
           />
         </div>
         <dl className="tiles">
@@ -57,8 +58,8 @@ export function ProtocolTab({ comparison }: { comparison: ReactNode }) {
 }
 
 function EventLogMeter() {
-  const eventLog = useAppStore((view) => view.session?.eventLog);
-  useAppStore((view) => view.version);
+  const eventLog = useAppStore((state) => state.session?.eventLog);
+  useEventLogVersion();
   if (eventLog === undefined) return null;
   const text = protocolText.eventLog;
   const stored = eventLog.next - eventLog.first;

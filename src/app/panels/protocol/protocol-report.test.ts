@@ -1,14 +1,15 @@
 import { expect, test } from "vitest";
+import { INITIAL_STATE } from "../../../../tests/support/app/fake-store.ts";
 import { instant } from "../../../core/base/index.ts";
 import { createEventLog } from "../../../core/stream/event-log/index.ts";
-import { INITIAL_STATE, NO_COUNTS, type AppState } from "../../store/index.ts";
+import { NO_COUNTS, type AppState } from "../../store/index.ts";
 import { fakeSession } from "../../../../tests/support/app/fake-session.ts";
 import { protocolReport } from "./protocol-report.ts";
 
 const eventLog = createEventLog();
 eventLog.appendEvent(instant(1), { type: "event", source: "a", target: "b", details: "x" });
 
-const view: AppState = {
+const state: AppState = {
   ...INITIAL_STATE,
   session: fakeSession(() => instant(5), { type: "live", url: "ws://h:10100/" }, eventLog),
   counts: {
@@ -24,7 +25,7 @@ const view: AppState = {
 };
 
 test("the report counts what was received and refused, and says when it was copied", () => {
-  const report: unknown = JSON.parse(protocolReport(view, Date.UTC(2030, 0, 1)));
+  const report: unknown = JSON.parse(protocolReport(state, Date.UTC(2030, 0, 1)));
   expect(report).toMatchObject({
     copiedAt: "2030-01-01T00:00:00.000Z",
     source: { type: "live", url: "ws://h:10100/" },
@@ -36,7 +37,7 @@ test("the report counts what was received and refused, and says when it was copi
 });
 
 test("a refused frame is copied unchanged, unlike on the page", () => {
-  const report = JSON.parse(protocolReport(view, 0)) as { lastRefusals: { excerpt: string }[] };
+  const report = JSON.parse(protocolReport(state, 0)) as { lastRefusals: { excerpt: string }[] };
   expect(report.lastRefusals[0]?.excerpt).toBe('"}{\u202e');
 });
 

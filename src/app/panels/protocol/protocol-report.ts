@@ -1,8 +1,8 @@
 /** The protocol panel as JSON, for bug reports of people who write an exporter. */
 import type { AppState } from "../../store/index.ts";
 
-export function protocolReport(view: AppState, copiedAt: number): string {
-  const { counts, session, cluster } = view;
+export function protocolReport(state: AppState, copiedAt: number): string {
+  const { counts, session, cluster } = state;
   const { frames, bytes, messages, connections, rate, contradictions, refused } = counts;
   const report = {
     raftglass: "protocol",

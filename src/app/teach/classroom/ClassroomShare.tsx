@@ -38,9 +38,9 @@ export function studentsLink(link: string): string {
 }
 
 function useLinkNow(given?: LinkNow): LinkNow {
-  const { view } = usePage();
+  const { store } = usePage();
   return () => {
-    const link = given === undefined ? classroomLink(view.getState()) : given();
+    const link = given === undefined ? classroomLink(store.getState()) : given();
     return link && studentsLink(link);
   };
 }
@@ -140,11 +140,11 @@ function SaveButton(props: {
 }
 
 export function ClassroomShare() {
-  const { view, actions } = usePage();
+  const { store, actions } = usePage();
   const controls = useAppStore(({ session }) => session?.controls);
   const hasLink = useAppStore((state) => classroomLink(state) !== undefined);
   const link = useLinkNow();
-  const ownLink = (): string => classroomLink(view.getState()) ?? "";
+  const ownLink = (): string => classroomLink(store.getState()) ?? "";
   const isAuthor = link() !== ownLink();
   const isLocal = localBeginningOf(window.location.href) !== undefined;
   return (

@@ -21,7 +21,7 @@ import css from "./exercises.css?inline";
 addStyles(css);
 
 function useExercise(): Exercise | undefined {
-  return useAppStore((view) => EXERCISES.find(({ id }) => id === view.exercise));
+  return useAppStore((state) => EXERCISES.find(({ id }) => id === state.exercise));
 }
 
 export function ExerciseTitle() {
@@ -42,7 +42,7 @@ function OpenExercise(props: { exercise: Exercise; isBrief: boolean; isBand: boo
   const { exercise, isBrief, isBand } = props;
   const { id, task, level, section, hints } = exercise;
   const [shownHints, setShownHints] = useState(0);
-  const { view, actions } = usePage();
+  const { store, actions } = usePage();
   const runText = useAppStore(({ simulation }) => simulation?.runText);
   const { judgement, conditions } = useJudgement(exercise, runText);
   const isPaused = useAppStore(({ simulation }) => simulation?.playing === false);
@@ -52,7 +52,7 @@ function OpenExercise(props: { exercise: Exercise; isBrief: boolean; isBand: boo
     withRun(window.location.href, runTextUntil(runText ?? "", at), id);
   /** Puts the task away and keeps its cluster. */
   const leave = (): void => {
-    view.setState({ exercise: undefined });
+    store.getState().setExercise(undefined);
     if (runText !== undefined) setHash({ run: runText });
   };
 

@@ -7,6 +7,6 @@ export type IsOffered = (type: Action["type"]) => boolean;
 
 /** Controls of the basic actions, which every exercise allows, need not ask. */
 export function useIsOffered(): IsOffered {
-  const exercise = useAppStore((view) => EXERCISES.find(({ id }) => id === view.exercise));
+  const exercise = useAppStore((state) => EXERCISES.find(({ id }) => id === state.exercise));
   return (type) => exercise === undefined || allows(exercise, type);
 }

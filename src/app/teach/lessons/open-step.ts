@@ -64,19 +64,19 @@ function forgetSession(): void {
 
 /** Returns false when the step could not be opened. */
 async function openStep(requested: LessonPlace, page: PageContextValue): Promise<boolean> {
-  const { view } = page;
+  const { store } = page;
   if (requested.id === LECTURE_RUN) return openLectureRun(requested, page);
   const found = findStep(requested);
   if (found === undefined) return complain(missingStepText(requested), page);
   const { session } = openStepState.getState();
-  const isOpen = session !== undefined && session.name === view.getState().session?.name;
+  const isOpen = session !== undefined && session.name === store.getState().session?.name;
   openStepState.setState({ requested, previousState: "unknown" });
   if (!isOpen && !(await openCluster(found.plan.lesson.setup, requested, page))) return false;
   // Leave the past first, or the live state that returns would be mistaken for the step's.
-  view.getState().session?.playhead?.pauseLive();
-  openStepState.setState({ previousState: simulationOf(view.getState())?.state });
+  store.getState().session?.playhead?.pauseLive();
+  openStepState.setState({ previousState: simulationOf(store.getState())?.state });
   const { run, step } = found.planned;
-  const controls = controlsOf(view.getState().session);
+  const controls = controlsOf(store.getState().session);
   controls?.setSpeed(step.speed ?? 1);
   controls?.openRun(encodeRun(run), instantOfPlace(found.planned, requested));
   // The lesson's page plays it.
@@ -86,7 +86,7 @@ async function openStep(requested: LessonPlace, page: PageContextValue): Promise
 
 /** Opens a run of a lecture at its end or its first caption; without one, plays all of it. */
 async function openLectureRun(requested: LessonPlace, page: PageContextValue): Promise<boolean> {
-  const { view } = page;
+  const { store } = page;
   const text = readAddress().lectureRuns[Number(requested.step) - 1];
   if (text === undefined) return complain(lessonText.lecture.noRun(requested.step), page);
   const run = decodeRun(text);
@@ -94,14 +94,14 @@ async function openLectureRun(requested: LessonPlace, page: PageContextValue): P
   openStepState.setState({ ...CLOSED, requested });
   const { setup, until, captions } = run.value;
   if (!(await openCluster(setup, requested, page))) return false;
-  const { session } = view.getState();
+  const { session } = store.getState();
   const controls = controlsOf(session);
   const from = requested.part === "end" ? until : captions?.[0]?.at;
   controls?.openRun(text, instant(inMilliseconds(from ?? 0)));
   controls?.pause();
-  const before = simulationOf(view.getState())?.state;
-  await waitUntil(view, (now) => now.session !== session || simulationOf(now)?.state !== before);
-  if (from === undefined && isWanted(requested) && view.getState().session === session)
+  const before = simulationOf(store.getState())?.state;
+  await waitUntil(store, (now) => now.session !== session || simulationOf(now)?.state !== before);
+  if (from === undefined && isWanted(requested) && store.getState().session === session)
     controls?.playFor(duration(inMilliseconds(until)));
   return true;
 }
@@ -110,32 +110,32 @@ async function openLectureRun(requested: LessonPlace, page: PageContextValue): P
 async function openCluster(
   setup: Setup,
   requested: LessonPlace,
-  { view, actions }: PageContextValue,
+  { store, actions }: PageContextValue,
 ): Promise<boolean> {
   openStepState.setState({ session: undefined });
   await actions.openRun(encodeRun({ setup, actions: [], until: 0 }));
-  const { session } = view.getState();
+  const { session } = store.getState();
   if (!isWanted(requested) || session?.controls === undefined) return false;
   openStepState.setState({ session });
-  await waitUntil(view, (state) => state.session !== session || state.simulation !== undefined);
-  return isWanted(requested) && view.getState().session === session;
+  await waitUntil(store, (state) => state.session !== session || state.simulation !== undefined);
+  return isWanted(requested) && store.getState().session === session;
 }
 
 /** The viewer may have gone on meanwhile. */
 const isWanted = (place: LessonPlace): boolean => openStepState.getState().requested === place;
 
-function complain(errorMessage: string, { view }: PageContextValue): false {
-  view.setState({ errorMessage });
+function complain(errorMessage: string, { store }: PageContextValue): false {
+  store.getState().showError(errorMessage);
   return false;
 }
 
 function waitUntil(
-  view: PageContextValue["view"],
+  store: PageContextValue["store"],
   condition: (state: AppState) => boolean,
 ): Promise<void> {
   return new Promise((resolve) => {
-    if (condition(view.getState())) return resolve();
-    const stop = view.subscribe((state) => {
+    if (condition(store.getState())) return resolve();
+    const stop = store.subscribe((state) => {
       if (!condition(state)) return;
       stop();
       resolve();
@@ -145,16 +145,16 @@ function waitUntil(
 
 export function LessonDriver() {
   const page = usePage();
-  const place = useAppStore((view) => view.lesson);
-  const session = useAppStore((view) => view.session);
+  const place = useAppStore((state) => state.lesson);
+  const session = useAppStore((state) => state.session);
   useEffect(() => {
     if (place === undefined) return;
     // The simulation of an earlier lesson may have been closed since.
-    if (wasReplaced(page.view.getState().session)) forgetSession();
-    if (isStill(place)) return page.view.setState({ openedStep: place });
+    if (wasReplaced(page.store.getState().session)) forgetSession();
+    if (isStill(place)) return page.store.getState().markStepOpened(place);
     void openStep(place, page).then((isOpen) => {
-      if (page.view.getState().lesson !== place) return;
-      if (isOpen) page.view.setState({ openedStep: place });
+      if (page.store.getState().lesson !== place) return;
+      if (isOpen) page.store.getState().markStepOpened(place);
       else page.actions.setLesson(undefined);
     });
   }, [place, page]);

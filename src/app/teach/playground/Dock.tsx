@@ -51,7 +51,7 @@ export function keepFocus(event: MouseEvent): void {
 }
 
 export function Dock({ isQuestionOpen }: { isQuestionOpen: boolean }) {
-  const { view } = usePage();
+  const { store } = usePage();
   const { controls } = useTimeControls();
   // Renders only when a name changes.
   useAppStore((state) =>
@@ -61,7 +61,7 @@ export function Dock({ isQuestionOpen }: { isQuestionOpen: boolean }) {
   );
   const isPlaying = useAppStore(({ simulation, time }) => (time ?? simulation)?.playing === true);
   const speed = useAppStore(({ simulation, time }) => (time ?? simulation)?.speed ?? 1);
-  const moves = movesOf(view.getState());
+  const moves = movesOf(store.getState());
   return (
     <div className={`playground-dock${isQuestionOpen ? " is-asked" : ""}`}>
       {BUTTONS.map(([name, icon]) => (
@@ -69,7 +69,7 @@ export function Dock({ isQuestionOpen }: { isQuestionOpen: boolean }) {
           key={name}
           className="button move"
           aria-keyshortcuts={shortcutOf(PLAYGROUND_KEYS, name)}
-          onClick={() => makeMove(view.getState(), name)}
+          onClick={() => makeMove(store.getState(), name)}
         >
           {icon}
           <span className="ellipsis">

@@ -37,12 +37,12 @@ export function Playground() {
   const projector = useProjector();
   const { isEmbedded } = readAddress();
   const opened = usePlayground((state) => state.side);
-  const isExercise = useAppStore((view) => view.exercise !== undefined);
+  const isExercise = useAppStore((state) => state.exercise !== undefined);
   const { isCaptioned, hasCaption, hasQuestion, isQuestionOpen } = useCaptions(projector);
   const hasSide = isExercise || opened !== undefined;
   const isTaskOnTop = projector.isOn && isExercise && opened === undefined && !hasQuestion;
   const isBand = useMatches(UPRIGHT) || isTaskOnTop;
-  const isStageOnly = useAppStore((view) => view.stageOnly);
+  const isStageOnly = useAppStore((state) => state.stageOnly);
   usePlaygroundKeys(projector, !isQuestionOpen);
   const shape = [
     projector.className,
@@ -116,8 +116,8 @@ function OpenOutside() {
 }
 
 function PlaygroundBar({ onProject }: { onProject: () => void }) {
-  const isLecture = useAppStore((view) => view.lesson !== undefined);
-  const isExercise = useAppStore((view) => view.exercise !== undefined);
+  const isLecture = useAppStore((state) => state.lesson !== undefined);
+  const isExercise = useAppStore((state) => state.exercise !== undefined);
   const title = useAppStore(lessonTitleOf);
   const untitled = useAppStore(isStudentsView) ? captionText.untitled : text.title;
   return (

@@ -14,7 +14,7 @@ import { playgroundText as text } from "./playground.text.ts";
 const LETTER = 9;
 
 export function TimeStrip({ hasFuture }: { hasFuture: boolean }) {
-  const { view, actions } = usePage();
+  const { store, actions } = usePage();
   const strip = useRef<HTMLDivElement>(null);
   const { width } = useSize(strip);
   // While it plays, once a simulated second is enough.
@@ -23,11 +23,11 @@ export function TimeStrip({ hasFuture }: { hasFuture: boolean }) {
     const at = playing ? Math.floor((now?.at ?? 0) / 1_000) : `${now?.at} ${end}`;
     return `${at} ${allExplanations?.length}`;
   });
-  const simulation = simulationOf(view.getState());
+  const simulation = simulationOf(store.getState());
   const at = simulation?.state.at ?? instant(0);
   const end = Math.max(1, at, hasFuture ? (simulation?.end ?? 0) : 0);
   const share = (time: number): string => `${(100 * time) / end}%`;
-  const { leads, marks } = partsOf(view.getState(), end, (LETTER * end) / Math.max(1, width));
+  const { leads, marks } = partsOf(store.getState(), end, (LETTER * end) / Math.max(1, width));
   return (
     <>
       <div ref={strip} className="play-strip">
@@ -53,7 +53,7 @@ export function TimeStrip({ hasFuture }: { hasFuture: boolean }) {
           max={Math.ceil(end / 100)}
           value={Math.ceil(at / 100)}
           onChange={({ target }) => {
-            const { session } = view.getState();
+            const { session } = store.getState();
             const to = Math.min(end, 100 * Number(target.value));
             if (to >= end && end <= (session?.liveTime() ?? 0) + 100) actions.goLive();
             else void actions.seek(instant(to));
@@ -66,17 +66,17 @@ export function TimeStrip({ hasFuture }: { hasFuture: boolean }) {
 }
 
 /** `letter`: the time that one letter covers. Labels appear only where they have room. */
-function partsOf(view: AppState, end: number, letter: number) {
-  const simulation = simulationOf(view);
+function partsOf(state: AppState, end: number, letter: number) {
+  const simulation = simulationOf(state);
   const all = (simulation?.allExplanations ?? []).filter(({ at }) => at <= end);
-  const played = Math.max(simulation?.state.at ?? 0, view.session?.liveTime() ?? 0);
+  const played = Math.max(simulation?.state.at ?? 0, state.session?.liveTime() ?? 0);
   const leads = leadsOf(all, Math.min(end, played)).map((lead) => {
     const { from, to, term, uuid } = lead;
     const name = simulation?.state.nodes.find((node) => node.uuid === uuid)?.name ?? "";
     const label = [text.led(name, term), name].find((each) => fits(each, to - from, letter)) ?? "";
     return { ...lead, label };
   });
-  const start = instantOf(setUpUntil(simulation?.runText, view.exercise));
+  const start = instantOf(setUpUntil(simulation?.runText, state.exercise));
   const done = all.filter(
     ({ at, mark }, n) => mark && at >= start && !(all[n + 1]?.mark && all[n + 1]?.at === at),
   );

@@ -8,9 +8,9 @@ import {
   controlsOf,
   simulationOf,
 } from "../simulation-view.ts";
-import { playground } from "./playground-state.ts";
 import { playgroundText as text } from "./playground.text.ts";
 import { newestLeader, targetOf, timeOutTarget } from "./targets.ts";
+import { showRefusal } from "./playground-state.ts";
 
 export type MoveName = keyof typeof text.impossible;
 
@@ -21,11 +21,11 @@ export interface Move {
   readonly action: ViewerAction | undefined;
 }
 
-export function movesOf(view: AppState): Readonly<Record<MoveName, Move>> | undefined {
-  const simulation = simulationOf(view);
+export function movesOf(appState: AppState): Readonly<Record<MoveName, Move>> | undefined {
+  const simulation = simulationOf(appState);
   if (simulation === undefined) return undefined;
   const { state, explanations } = simulation;
-  const { selected, session } = view;
+  const { selected, session } = appState;
   const on = (type: HostActionType & keyof typeof text.verbs, node?: SimulatedNode): Move => ({
     label: [text.verbs[type], node?.name ?? ""],
     action: node && { type, node: node.id },
@@ -61,12 +61,12 @@ export function hasCut({ groups, isolated, cuts = [] }: SimulationState): boolea
   return groups.length + isolated.length + cuts.length > 0;
 }
 
-export function makeMove(view: AppState, name: MoveName): void {
-  const action = movesOf(view)?.[name].action;
-  const at = simulationOf(view)?.state.at;
-  if (action !== undefined) controlsOf(view.session)?.act(action);
+export function makeMove(state: AppState, name: MoveName): void {
+  const action = movesOf(state)?.[name].action;
+  const at = simulationOf(state)?.state.at;
+  if (action !== undefined) controlsOf(state.session)?.act(action);
   else if (at !== undefined) {
     const [what, why] = text.impossible[name];
-    playground.setState({ refusal: { at, kind: "action", uuid: "", text: what, why } });
+    showRefusal({ at, kind: "action", uuid: "", text: what, why });
   }
 }

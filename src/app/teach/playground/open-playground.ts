@@ -19,7 +19,7 @@ import { forgetOperatorView, readAddress } from "../../browser/index.ts";
 import type { PlaygroundStart } from "../../store/index.ts";
 import { type SimulationHost, showSimulation, timeOf } from "../simulation/index.ts";
 import { isSameRun } from "./more/is-same-run.ts";
-import { playground } from "./playground-state.ts";
+import { continueStep, startPlayground } from "./playground-state.ts";
 
 /** By then every server knows that the first three entries are committed. */
 const READY_AT = milliseconds(3_000);
@@ -30,11 +30,11 @@ export function openPlayground(host: SimulationHost, start: PlaygroundStart): vo
   const run = at === undefined ? whole : runTextUntil(whole, timeOf(at));
   const step = readAddress().lesson;
   forgetOperatorView();
-  host.view.setState({ lesson: undefined });
-  playground.setState({ side: undefined, isCopyOfLive: start.leader !== undefined });
+  host.store.getState().setLesson(undefined);
+  startPlayground({ isCopyOfLive: start.leader !== undefined });
   showSimulation(host, { run, isPlaying: true });
-  const name = host.view.getState().session?.name;
-  playground.setState({ continues: step && name && { step, name } });
+  const name = host.store.getState().session?.name;
+  continueStep(step && name && { step, name });
 }
 
 /** Until then the open run acted by itself, to set up an exercise or the first leader. */

@@ -32,6 +32,22 @@ export function usePlayground<T>(selector: (state: PlaygroundState) => T): T {
   return useStore(playground, selector);
 }
 
+export function startPlayground({ isCopyOfLive }: { isCopyOfLive: boolean }): void {
+  playground.setState({ side: undefined, isCopyOfLive });
+}
+
+export function continueStep(continues: PlaygroundState["continues"]): void {
+  playground.setState({ continues });
+}
+
+export function showRefusal(refusal: TimedExplanation): void {
+  playground.setState({ refusal });
+}
+
+export function openSide(side: SideColumn | undefined): void {
+  playground.setState({ side });
+}
+
 export function toggleSide(side: SideColumn): void {
   playground.setState((state) => ({ side: state.side === side ? undefined : side }));
 }
@@ -48,9 +64,9 @@ export function closeSide(): void {
 export function useStateBy(
   keyOf: (state: SimulationState) => unknown,
 ): SimulationState | undefined {
-  useAppStore((view) => {
-    const state = simulationOf(view)?.state;
+  useAppStore((appState) => {
+    const state = simulationOf(appState)?.state;
     return state && JSON.stringify(keyOf(state));
   });
-  return simulationOf(usePage().view.getState())?.state;
+  return simulationOf(usePage().store.getState())?.state;
 }

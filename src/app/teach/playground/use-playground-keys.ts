@@ -21,11 +21,11 @@ const SCROLLED = ".playground-side *, .play-logs *, input";
 
 export function usePlaygroundKeys(projector: ProjectorView, canAct: boolean) {
   const page = usePage();
-  const { view, actions } = page;
+  const { store, actions } = page;
   const controls = { ...useTimeControls().controls, mark: captionControls(page).edit };
   const run = (event: KeyboardEvent, target: Element): boolean => {
-    const { selected } = view.getState();
-    const state = simulationOf(view.getState())?.state;
+    const { selected } = store.getState();
+    const state = simulationOf(store.getState())?.state;
     const name = actionOf(PLAYGROUND_KEYS, event);
     const isOnStrip = target.matches(".play-strip *");
     if (!event.altKey && runTimeKey(event, isOnStrip ? "controls" : "picture", controls))
@@ -46,8 +46,8 @@ export function usePlaygroundKeys(projector: ProjectorView, canAct: boolean) {
     } else if (!canAct || state === undefined) return false;
     else if (name === "more") toggleSide("more");
     else if (name === "inspect") toggleSide("state");
-    else if (name === "inspectMessage") inspectMessage(view.getState());
-    else if (name !== "choose") makeMove(view.getState(), name);
+    else if (name === "inspectMessage") inspectMessage(store.getState());
+    else if (name !== "choose") makeMove(store.getState(), name);
     else if (target.matches(SCROLLED)) return false;
     else actions.select(serverFor(event.key, state, selected));
     return true;
@@ -55,7 +55,7 @@ export function usePlaygroundKeys(projector: ProjectorView, canAct: boolean) {
   const onKeyDown = useEffectEvent((event: KeyboardEvent): void => {
     const { target, key } = event;
     // Alt and ← is the browser's Back, unless a server is chosen.
-    const isBack = event.altKey && key === "ArrowLeft" && view.getState().selected === undefined;
+    const isBack = event.altKey && key === "ArrowLeft" && store.getState().selected === undefined;
     if (event.ctrlKey || event.metaKey || isBack || event.defaultPrevented) return;
     if (!(target instanceof Element) || document.querySelector("dialog[open],[role=menu]")) return;
     if (key !== "Escape" && target.matches(TYPING)) return;

@@ -34,7 +34,7 @@ export type SimulationStart =
 
 interface OpenSimulationDeps {
   readonly environment: BrowserEnvironment;
-  readonly view: AppStore;
+  readonly store: AppStore;
   readonly openPort?: OpenPort;
   readonly setRunInAddress?: (text: string) => void;
 }
@@ -52,16 +52,16 @@ export function showSimulation(
   exercise?: string,
 ): void {
   const opened = openSimulation(start, host);
-  if (!opened.ok) return host.view.setState({ errorMessage: opened.error });
+  if (!opened.ok) return host.store.getState().showError(opened.error);
   const { name, source, controls } = opened.value;
   host.showInAddress(undefined);
-  host.controller.open(name, source, controls);
-  host.view.setState({ exercise });
+  host.controller.open(name, source, { controls });
+  host.store.getState().setExercise(exercise);
 }
 
-export function restartSimulation({ view }: SimulationHost): void {
-  const setup = simulationOf(view.getState())?.state.setup;
-  if (setup !== undefined) controlsOf(view.getState().session)?.restart(setup);
+export function restartSimulation({ store }: SimulationHost): void {
+  const setup = simulationOf(store.getState())?.state.setup;
+  if (setup !== undefined) controlsOf(store.getState().session)?.restart(setup);
 }
 
 /** Returns a sentence when the text is not a valid run. */
@@ -69,7 +69,7 @@ export function openSimulation(
   start: SimulationStart,
   deps: OpenSimulationDeps,
 ): Result<Simulation & { readonly name: SourceName }, string> {
-  const { environment, view, openPort = portToWorker } = deps;
+  const { environment, store, openPort = portToWorker } = deps;
   const first = runStartOf(start);
   if (!first.ok) return first;
   const address = runAddress(environment, (text) => deps.setRunInAddress?.(text));
@@ -79,31 +79,31 @@ export function openSimulation(
     openJob: jobInWorker,
     onClose: () => address.close(),
     onView(simulation: SimulationView) {
-      const both = [simulationOf(view.getState()), simulation];
+      const both = [simulationOf(store.getState()), simulation];
       const hasCaptions = both.some((each) => each?.script.captions[0] !== undefined);
-      view.setState({ simulation });
+      store.getState().publishSimulation(simulation);
       // The address keeps the live run, so that it survives reloading the page in the past.
       // With captions, the text is that of the whole run anyway.
-      const isLive = view.getState().session?.playhead === undefined;
+      const isLive = store.getState().session?.playhead === undefined;
       if (isLive || hasCaptions) address.update(simulation.runText, simulation.playing);
     },
   });
-  const name = nameOf(first.value, view);
+  const name = nameOf(first.value, store);
   const controls = forkOnAction(opened.controls, () => {
-    const { session } = view.getState();
+    const { session } = store.getState();
     return session?.name === name ? session : undefined;
   });
   return ok({ source: opened.source, controls, name });
 }
 
 /** The title has the current number of nodes each time it is read. */
-function nameOf({ run }: RunStart, view: AppStore): SourceName {
+function nameOf({ run }: RunStart, store: AppStore): SourceName {
   const { voters, learners } = run.setup;
   return {
     type: "simulation",
     get title() {
       // Nodes can be added and removed while it runs.
-      const nodes = simulationOf(view.getState())?.state.nodes;
+      const nodes = simulationOf(store.getState())?.state.nodes;
       const present = nodes?.filter(({ status }) => status !== "removed").length;
       return countOf(present ?? voters + learners, "node");
     },

@@ -2,12 +2,12 @@ import { expect, it } from "vitest";
 import { spanOf, windowWith } from "../../../core/picture/axis/time-window.ts";
 import { createEventLog } from "../../../core/stream/event-log/index.ts";
 import { type TimelineSituation, MovingWindow, RedrawInterval } from "./moving-window.ts";
-import { timelineStateOf } from "./timeline-state.ts";
+import { createTimelineState } from "./timeline-state.ts";
 
 const COLUMNS = 1_000;
 
 function opened(hasNow = true) {
-  const state = timelineStateOf(createEventLog());
+  const state = createTimelineState(createEventLog());
   const moving = new MovingWindow(() => state);
   const at = (liveTime: number, playheadTime?: number): TimelineSituation => ({
     bounds: { from: 0, to: liveTime },

@@ -2,11 +2,16 @@ import { describe, expect, it } from "vitest";
 import { spanOf, windowWith } from "../../../core/picture/axis/time-window.ts";
 import { createEventLog } from "../../../core/stream/event-log/index.ts";
 import { runCommand, commandOfKey } from "./timeline-commands.ts";
-import { MARKER_LIMIT, timelineStateOf, renameChosenMarker, withMarker } from "./timeline-state.ts";
+import {
+  MARKER_LIMIT,
+  createTimelineState,
+  renameChosenMarker,
+  withMarker,
+} from "./timeline-state.ts";
 
 /** A timeline over ten minutes, with the keys as its only input. */
 function opened() {
-  const state = timelineStateOf(createEventLog());
+  const state = createTimelineState(createEventLog());
   const seeks: (number | "newest")[] = [];
   const loops: unknown[] = [];
   let window = windowWith(100_000, 0, 100_000);

@@ -6,7 +6,7 @@ import { createTimelineScene } from "../../../core/picture/timeline/index.ts";
 import { createEventLog } from "../../../core/stream/event-log/index.ts";
 import { listenToPointer } from "../../graph/stage/index.ts";
 import { timelineIntents } from "./timeline-pointer.ts";
-import { timelineStateOf } from "./timeline-state.ts";
+import { createTimelineState } from "./timeline-state.ts";
 
 const AXIS_Y = 100;
 const CRASH = problem("crash", "a", 0);
@@ -14,7 +14,7 @@ const CRASH = problem("crash", "a", 0);
 /** Ten minutes, of which 100 s to 200 s are in view: from x = 100 on, a pixel is 100 ms. */
 function opened() {
   const host = new FakeHost();
-  const state = timelineStateOf(createEventLog());
+  const state = createTimelineState(createEventLog());
   const seen = {
     window: windowWith(100_000, 0, 100_000),
     seeks: [] as (number | "live")[],

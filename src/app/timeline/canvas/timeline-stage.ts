@@ -22,7 +22,7 @@ import { type TimelineSituation, MovingWindow, LIVE_MS, RedrawInterval } from ".
 import type { TimelineDeps, TimelineStage, TimelineProps } from "./timeline-interface.ts";
 import { isSameRange, timeRangeInView } from "./time-range.ts";
 import { createTimelinePainter } from "./timeline-painter.ts";
-import { type TimelineState, timelineStateOf, renameChosenMarker } from "./timeline-state.ts";
+import { type TimelineState, createTimelineState, renameChosenMarker } from "./timeline-state.ts";
 import { type Cluster, type CutName, shortNames } from "../../../core/stream/cluster/index.ts";
 
 /** A sleeping timeline wakes up this long after messages arrived. */
@@ -157,7 +157,7 @@ class MountedTimeline implements TimelineStage {
 
   get state(): TimelineState {
     const { eventLog, marks, owner } = this.#props.source;
-    return timelineStateOf(eventLog, marks, owner);
+    return owner.getOrCreate(createTimelineState, eventLog, marks);
   }
 
   #situation(): TimelineSituation {

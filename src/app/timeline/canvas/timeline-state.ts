@@ -1,6 +1,6 @@
 /**
- * The state of the timeline for one event log: its lanes, incidents, window and markers. It lives as
- * long as the event log, so that the timeline is the same when it opens again.
+ * The state of the timeline for one source: its lanes, incidents, window and markers. It changes
+ * with every frame, so it is attached to the session instead of being kept in the store.
  */
 import type { Instant } from "../../../core/base/index.ts";
 import type { Cluster } from "../../../core/stream/cluster/index.ts";
@@ -22,6 +22,7 @@ import {
 import type { TimeWindow } from "../../../core/picture/axis/time-window.ts";
 import type { Problem } from "../../../core/stream/protocol/index.ts";
 import type { EventLog } from "../../../core/stream/event-log/index.ts";
+import type { Attachments } from "../../store/index.ts";
 
 export interface TimelineSource {
   /** Everything received. */
@@ -51,8 +52,8 @@ export interface TimelineSource {
   dayShiftAt?(at: Instant): DayShift;
   /** What the viewer marked, shared with the page; without it the timeline has its own. */
   readonly marks?: TimelineMarks;
-  /** A second timeline of the same event log keeps its state under this key. */
-  readonly owner?: object;
+  /** Keeps the state, so that the timeline looks the same when it opens again. */
+  readonly owner: Attachments;
 }
 
 export interface TimelineMarks {
@@ -84,24 +85,13 @@ export interface TimelineState extends TimelineMarks {
   anchor: number | undefined;
 }
 
-const states = new WeakMap<object, TimelineState>();
-
-export function timelineStateOf(
-  eventLog: EventLog,
-  marks?: TimelineMarks,
-  owner: object = eventLog,
-): TimelineState {
-  const cached = states.get(owner);
-  if (cached !== undefined) return cached;
-  const state = createTimelineState(eventLog, marks ?? { markers: [], timeRange: undefined });
-  states.set(owner, state);
-  return state;
-}
-
 /** Lasting incidents grow with time: reading them this often is enough. */
 const READ_EVERY_MS = 200;
 
-function createTimelineState(eventLog: EventLog, marks: TimelineMarks): TimelineState {
+export function createTimelineState(
+  eventLog: EventLog,
+  marks: TimelineMarks = { markers: [], timeRange: undefined },
+): TimelineState {
   const timeline = new Timeline(eventLogHistory(eventLog));
   let incidents = NO_INCIDENTS;
   let problems = NO_PROBLEMS;

@@ -21,7 +21,7 @@ const HIDDEN = 2;
 export function Clock() {
   const actions = useActions();
   const format = useAppStore(instantFormat);
-  const timeFormat = useAppStore((view) => view.timeFormat);
+  const timeFormat = useAppStore((state) => state.timeFormat);
   const isLive = useAppStore(isLiveSource);
   const text = useSampled(
     (_, now) => clockText(format, now, isLive ? 0 : 3),
@@ -92,8 +92,8 @@ const isLiveSource = ({ session, time }: AppState): boolean =>
 
 /** “24 s behind”; for a recording, how much is left. */
 export function Distance() {
-  const type = useAppStore((view) => view.session?.name.type ?? "live");
-  const newMessages = useAppStore((view) => view.time?.newMessages ?? 0);
+  const type = useAppStore((state) => state.session?.name.type ?? "live");
+  const newMessages = useAppStore((state) => state.time?.newMessages ?? 0);
   const distance = useSampled(
     ({ session, time }, now) =>
       session === undefined || time === undefined ? "" : formatColumnAge(now, session.liveTime()),

@@ -9,14 +9,14 @@ import { usePassFocusOn } from "../../ui/pass-focus-on.ts";
 import { Button } from "../../ui/controls/index.ts";
 
 export function ForkButtons() {
-  const { view } = usePage();
+  const { store } = usePage();
   const isPast = useAppStore(({ time }) => time !== undefined);
   const last = useLastSavedRun();
   if (isPast) {
     return (
       <OneTimeButton
         title={timeText.continueHint}
-        onClick={() => view.getState().session?.playhead?.fork(true)}
+        onClick={() => store.getState().session?.playhead?.fork(true)}
       >
         {timeText.continueHere}
       </OneTimeButton>
@@ -26,7 +26,7 @@ export function ForkButtons() {
   return (
     <OneTimeButton
       title={timeText.reopenHint(replacedRun(last))}
-      onClick={() => view.getState().session?.controls?.openSavedRun(last.id)}
+      onClick={() => store.getState().session?.controls?.openSavedRun(last.id)}
     >
       {timeText.reopenRun}
     </OneTimeButton>

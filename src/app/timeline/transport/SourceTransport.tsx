@@ -10,7 +10,6 @@ import type { MenuItem } from "../../ui/MenuList.tsx";
 import { usePage, useAppStore } from "../../ui/page/index.ts";
 import type { Actions, AppStore, Session } from "../../store/index.ts";
 import type { TimelineStage } from "../canvas/index.ts";
-import { togglePlots, usePlots } from "../use-plots.ts";
 import { timelineText, timeText } from "../time.text.ts";
 import { Clock, Distance } from "./Clock.tsx";
 import { ForkButtons, ForkNotice, forkItems, OneTimeButton } from "./Forks.tsx";
@@ -26,16 +25,16 @@ export function SourceTransport(props: {
   isFolded: boolean;
 }) {
   const { controls, timeline, isFolded } = props;
-  const { view, actions } = usePage();
+  const { store, actions } = usePage();
   const row = useRef<HTMLDivElement>(null);
   const room = useRoom(row);
   const isPast = useAppStore(({ time }) => time !== undefined);
   const type = useAppStore(({ session }) => session?.name.type);
-  const hasPlots = usePlots();
+  const hasPlots = useAppStore((state) => state.showsPlots);
   // The timeline asks for a new marker's name.
   const mark = (): void => timeline?.run({ type: "mark" });
   const menu = (): SourceMenu => ({
-    overflow: room.record ? [] : [...forkItems(view.getState()), ...recordItems(view)],
+    overflow: room.record ? [] : [...forkItems(store.getState()), ...recordItems(store)],
     timeline: [
       {
         id: "all",
@@ -43,9 +42,14 @@ export function SourceTransport(props: {
         keys: shortcutOf(TIMELINE_KEYS, "showAll"),
         onChoose: () => timeline?.run({ type: "all" }),
       },
-      { id: "plots", label: timelineText.plots, isChecked: hasPlots, onChoose: togglePlots },
+      {
+        id: "plots",
+        label: timelineText.plots,
+        isChecked: hasPlots,
+        onChoose: actions.togglePlots,
+      },
     ],
-    source: sourceItems(view, actions),
+    source: sourceItems(store, actions),
   });
   return (
     <Transport
@@ -76,9 +80,9 @@ export function SourceTransport(props: {
   );
 }
 
-function recordItems(view: AppStore): readonly MenuItem[] {
-  if (view.getState().session?.name.type !== "live") return [];
-  const capture = captureOf(view);
+function recordItems(store: AppStore): readonly MenuItem[] {
+  if (store.getState().session?.name.type !== "live") return [];
+  const capture = captureOf(store);
   const isRecording = capture.state.getState().recorder !== undefined;
   const label = isRecording ? captureText.stopHint : captureText.record;
   return [
@@ -86,8 +90,8 @@ function recordItems(view: AppStore): readonly MenuItem[] {
   ];
 }
 
-function sourceItems(view: AppStore, actions: Actions): readonly MenuItem[] {
-  const { session, simulation } = view.getState();
+function sourceItems(store: AppStore, actions: Actions): readonly MenuItem[] {
+  const { session, simulation } = store.getState();
   if (session === undefined) return [];
   if (simulation === undefined) return [historyItem(session)];
   const onChoose = (): void => void actions.restartSimulation();

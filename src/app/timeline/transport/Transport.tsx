@@ -63,8 +63,8 @@ export function Transport(props: TransportProps) {
 }
 
 function Tools({ room, controls, tools, menu }: TransportProps) {
-  const time = useAppStore((view) => view.time);
-  const simulation = useAppStore((view) => view.simulation);
+  const time = useAppStore((state) => state.time);
+  const simulation = useAppStore((state) => state.simulation);
   const isLiveSimulation = time === undefined && simulation !== undefined;
   const speed = {
     time: controls,
@@ -72,7 +72,7 @@ function Tools({ room, controls, tools, menu }: TransportProps) {
     most: isLiveSimulation ? MOST_SIMULATED : undefined,
     title: isLiveSimulation ? timeText.simulationSpeed : undefined,
   };
-  const timeRange = useAppStore((view) => view.timeRange);
+  const timeRange = useAppStore((state) => state.timeRange);
   const loop = {
     isChecked: time?.loop !== undefined,
     onChoose: () => controls.toggleLoop(timeRange),

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
+import { createFakeStore } from "../../../../tests/support/app/fake-store.ts";
 import { instant } from "../../../core/base/index.ts";
 import { fakeSession } from "../../../../tests/support/app/fake-session.ts";
-import { createAppStore } from "../../store/index.ts";
 import { timeText } from "../time.text.ts";
 import { createCommandQueue } from "./command-queue.ts";
 import { flushPromises, createDeferred } from "../../../../tests/support/app/fake-promise.ts";
@@ -9,11 +9,11 @@ import { flushPromises, createDeferred } from "../../../../tests/support/app/fak
 const opened = () => fakeSession(() => instant(0));
 
 function begun() {
-  const view = createAppStore({ session: opened() });
+  const store = createFakeStore({ session: opened() });
   const done: string[] = [];
   const say = (word: string) => (): void => void done.push(word);
   const loading = createDeferred();
-  return { view, done, say, loading, enqueue: createCommandQueue(view) };
+  return { store, done, say, loading, enqueue: createCommandQueue(store) };
 }
 
 describe("the command queue", () => {
@@ -50,11 +50,11 @@ describe("the command queue", () => {
   });
 
   it("drops commands of a source that is no longer open", async () => {
-    const { enqueue, view, say, done, loading } = begun();
+    const { enqueue, store, say, done, loading } = begun();
     enqueue(() => loading.promise);
     enqueue(say("one"));
     const name = { type: "live", url: "ws://other:10100/" } as const;
-    view.setState({ session: fakeSession(() => instant(0), name) });
+    store.setState({ session: fakeSession(() => instant(0), name) });
     loading.resolve();
     await flushPromises();
     expect(done).toEqual([]);
@@ -65,12 +65,12 @@ describe("the command queue", () => {
   it.each(["succeeds", "fails"])(
     "runs commands of a new source when the loading of the first %s",
     async (outcome) => {
-      const { enqueue, view, say, done, loading } = begun();
+      const { enqueue, store, say, done, loading } = begun();
       enqueue(() => loading.promise);
       // More than the queue holds: they must not crowd out the new source's commands.
       for (let n = 0; n < 50; n += 1) enqueue(say("of the first"));
       const name = { type: "live", url: "ws://other:10100/" } as const;
-      view.setState({ session: fakeSession(() => instant(0), name) });
+      store.setState({ session: fakeSession(() => instant(0), name) });
       enqueue(say("one"));
       enqueue(say("other"));
       expect(done).toEqual([]);
@@ -79,20 +79,20 @@ describe("the command queue", () => {
       await flushPromises();
       expect(done).toEqual(["one", "other"]);
       // A failure for the first source is no longer worth a message.
-      expect(view.getState().errorMessage).toBeUndefined();
+      expect(store.getState().errorMessage).toBeUndefined();
       enqueue(say("later"));
       expect(done.at(-1)).toBe("later");
     },
   );
 
   it("drops the others, and says why, when loading fails", async () => {
-    const { enqueue, view, say, done, loading } = begun();
+    const { enqueue, store, say, done, loading } = begun();
     enqueue(() => loading.promise);
     enqueue(say("one"));
     loading.reject(new Error("no answer"));
     await flushPromises();
     expect(done).toEqual([]);
-    expect(view.getState().errorMessage).toBe(timeText.pastUnavailable);
+    expect(store.getState().errorMessage).toBe(timeText.pastUnavailable);
     enqueue(say("other"));
     expect(done).toEqual(["other"]);
   });

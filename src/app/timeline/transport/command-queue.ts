@@ -17,10 +17,10 @@ interface QueuedCommand {
   readonly run: () => unknown;
 }
 
-export function createCommandQueue(view: AppStore): Enqueue {
+export function createCommandQueue(store: AppStore): Enqueue {
   let waiting: QueuedCommand[] = [];
   let isRunning = false;
-  const openSource = () => view.getState().session?.name;
+  const openSource = () => store.getState().session?.name;
   const isCurrent = ({ source }: QueuedCommand): boolean => source === openSource();
   const runAll = async (first: QueuedCommand): Promise<void> => {
     isRunning = true;
@@ -30,7 +30,7 @@ export function createCommandQueue(view: AppStore): Enqueue {
       try {
         await next.run();
       } catch {
-        if (isCurrent(next)) view.setState({ errorMessage: timeText.pastUnavailable });
+        if (isCurrent(next)) store.getState().showError(timeText.pastUnavailable);
         // The commands after it were meant for the past, which did not load.
         waiting = waiting.filter((command) => command.source !== source);
       }

@@ -1,13 +1,13 @@
 import { expect, it } from "vitest";
+import { createFakeStore } from "../../../../tests/support/app/fake-store.ts";
 import { instant } from "../../../core/base/index.ts";
 import type { Loop } from "../../../core/history/playhead/index.ts";
-import {
-  type Playhead,
-  type Session,
-  type PlaybackControls,
-  type SimulationPlayback,
-  type TimeView,
-  createAppStore,
+import type {
+  Playhead,
+  Session,
+  PlaybackControls,
+  SimulationPlayback,
+  TimeView,
 } from "../../store/index.ts";
 import { fakeSession } from "../../../../tests/support/app/fake-session.ts";
 import { createCommandQueue } from "./command-queue.ts";
@@ -25,10 +25,10 @@ function liveSimulation() {
   } as unknown as PlaybackControls;
   const session: Session = { ...fakeSession(() => instant(9_000)), controls };
   const simulation = { playing: true, speed: 5 } as SimulationPlayback;
-  const view = createAppStore({ session, simulation });
+  const store = createFakeStore({ session, simulation });
   const time = (change: Partial<TimeView>): void => {
-    const before = view.getState().time ?? ({ playing: false, speed: 1, from: 0 } as TimeView);
-    view.setState({ time: { ...before, ...change } });
+    const before = store.getState().time ?? ({ playing: false, speed: 1, from: 0 } as TimeView);
+    store.setState({ time: { ...before, ...change } });
   };
   const playhead = {
     play: () => (calls.push("play"), time({ playing: true })),
@@ -38,17 +38,17 @@ function liveSimulation() {
     step: (by: number, to: string) => (calls.push(`${to} ${by}`), true),
     goLive: () => {
       calls.push("live");
-      view.setState({ session, time: undefined });
+      store.setState({ session, time: undefined });
     },
   } as unknown as Playhead;
   const loading = createDeferred();
   const openPlayhead = async (): Promise<Playhead> => {
     await loading.promise;
-    view.setState({ session: { ...session, playhead } });
+    store.setState({ session: { ...session, playhead } });
     time({});
     return playhead;
   };
-  const timeControls = createTimeControls(view, { openPlayhead }, createCommandQueue(view));
+  const timeControls = createTimeControls(store, { openPlayhead }, createCommandQueue(store));
   return { controls: timeControls, calls, arrive: () => (loading.resolve(), flushPromises()) };
 }
 
@@ -88,9 +88,9 @@ function looped(at: number, from: number, to: number): unknown[] {
     play: () => void calls.push("play"),
   } as Playhead;
   const session = { ...fakeSession(() => instant(to)), playheadTime: () => instant(at), playhead };
-  const view = createAppStore({ session, time: { playing: false, speed: 1, from } as TimeView });
+  const store = createFakeStore({ session, time: { playing: false, speed: 1, from } as TimeView });
   const actions = { openPlayhead: () => Promise.resolve(playhead) };
-  createTimeControls(view, actions, createCommandQueue(view)).toggleLoop();
+  createTimeControls(store, actions, createCommandQueue(store)).toggleLoop();
   return calls;
 }
 

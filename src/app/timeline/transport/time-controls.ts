@@ -37,27 +37,27 @@ const LOOP_MS = 5_000;
 const OWN_MARKERS_LIMIT = 100;
 
 export function useTimeControls(): { readonly controls: TimeControls; readonly enqueue: Enqueue } {
-  const { view, actions } = usePage();
+  const { store, actions } = usePage();
   return useMemo(() => {
-    const enqueue = createCommandQueue(view);
-    return { controls: createTimeControls(view, actions, enqueue), enqueue };
-  }, [view, actions]);
+    const enqueue = createCommandQueue(store);
+    return { controls: createTimeControls(store, actions, enqueue), enqueue };
+  }, [store, actions]);
 }
 
 /** Every command goes through `enqueue`. */
 export function createTimeControls(
-  view: AppStore,
+  store: AppStore,
   actions: Pick<Actions, "openPlayhead">,
   enqueue: Enqueue,
 ): TimeControls {
   const move: MovePlayhead = (action) => {
-    const playhead = view.getState().session?.playhead;
+    const playhead = store.getState().session?.playhead;
     if (playhead === undefined)
       return actions.openPlayhead().then((opened) => opened && action(opened));
     action(playhead);
     return undefined;
   };
-  const commands: Commands = { ...playCommands(view, move), ...seekCommands(view, move) };
+  const commands: Commands = { ...playCommands(store, move), ...seekCommands(store, move) };
   const queued = Object.entries<(...args: never[]) => unknown>(commands).map(([name, run]) => [
     name,
     (...args: never[]) => enqueue(() => run(...args)),
@@ -65,36 +65,36 @@ export function createTimeControls(
   return Object.fromEntries(queued) as TimeControls;
 }
 
-function playCommands(view: AppStore, move: MovePlayhead) {
+function playCommands(store: AppStore, move: MovePlayhead) {
   const replay = (speed: number) =>
     move((playhead) => {
       playhead.setSpeed(speed);
       playhead.play();
     });
   const setSpeed = (speed: number) => {
-    const simulator = liveControls(view.getState());
+    const simulator = liveControls(store.getState());
     return simulator === undefined ? replay(speed) : simulator.setSpeed(speed);
   };
   return {
     setSpeed,
     toggle: () => {
-      const state = view.getState();
+      const state = store.getState();
       const simulator = liveControls(state);
       const isPlaying = (state.time ?? state.simulation)?.playing ?? true;
       if (simulator !== undefined) return isPlaying ? simulator.pause() : simulator.play();
       return move((playhead) => (isPlaying ? playhead.pause() : playhead.play()));
     },
     rewind: () => {
-      const { playing = true, speed = 1 } = view.getState().time ?? {};
+      const { playing = true, speed = 1 } = store.getState().time ?? {};
       return replay(playing ? -speed : -Math.abs(speed));
     },
     changeSpeed: (steps: number) => {
-      const { time, simulation } = view.getState();
+      const { time, simulation } = store.getState();
       const speed = (time ?? simulation)?.speed ?? 1;
       return setSpeed(Math.sign(speed) * speedAfter(Math.abs(speed), steps));
     },
     toggleLoop: (timeRange?: Loop) => {
-      const state = view.getState();
+      const state = store.getState();
       if (state.time?.loop !== undefined) return move((playhead) => playhead.setLoop(undefined));
       const at = playheadTime(state);
       const from = timeRange?.from ?? within(state, at - LOOP_MS);
@@ -108,42 +108,42 @@ function playCommands(view: AppStore, move: MovePlayhead) {
   };
 }
 
-function seekCommands(view: AppStore, move: MovePlayhead) {
+function seekCommands(store: AppStore, move: MovePlayhead) {
   const seek = (at: number) => {
-    const target = within(view.getState(), at);
+    const target = within(store.getState(), at);
     return move((playhead) => playhead.seek(target));
   };
   return {
     step: (by: 1 | -1, to: StepUnit) => {
-      const simulator = by > 0 && to === "message" ? liveControls(view.getState()) : undefined;
+      const simulator = by > 0 && to === "message" ? liveControls(store.getState()) : undefined;
       if (simulator !== undefined) return simulator.step();
       return move((playhead) => void playhead.step(by, to));
     },
-    skip: (milliseconds: number) => seek(playheadTime(view.getState()) + milliseconds),
+    skip: (milliseconds: number) => seek(playheadTime(store.getState()) + milliseconds),
     seekFraction: (part: number) => {
-      const { from, to } = rangeOf(view.getState());
+      const { from, to } = rangeOf(store.getState());
       return seek(from + (to - from) * part);
     },
-    goLive: () => view.getState().session?.playhead?.goLive(),
+    goLive: () => store.getState().session?.playhead?.goLive(),
     toMarker: (by: 1 | -1) => {
-      const now = playheadTime(view.getState());
-      const { markers } = view.getState();
+      const now = playheadTime(store.getState());
+      const { markers } = store.getState();
       const marker =
         by > 0 ? markers.find(({ at }) => at > now) : markers.findLast(({ at }) => at < now);
       return marker && move((playhead) => playhead.seek(marker.at));
     },
-    mark: () => addMarker(view),
+    mark: () => addMarker(store),
   };
 }
 
 /** A marker is named by its number, and an instant has only one of the viewer's own. */
-export function addMarker(view: AppStore, at?: Instant): void {
-  const { session, markers } = view.getState();
+export function addMarker(store: AppStore, at?: Instant): void {
+  const { session, markers } = store.getState();
   const own = markers.filter(({ recording }) => recording === undefined);
   if (session === undefined || own.length >= OWN_MARKERS_LIMIT) return;
   const marker = { at: at ?? session.playheadTime(), name: `${own.length + 1}` };
   if (own.some(({ at }) => at === marker.at)) return;
-  view.setState({ markers: [...markers, marker].toSorted((a, b) => a.at - b.at) });
+  store.getState().addMarker(marker);
 }
 
 /** While a simulation is live, the transport controls its own clock instead of a playhead. */

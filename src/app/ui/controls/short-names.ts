@@ -1,6 +1,7 @@
 /** Short names of nodes, without the part that all names share. The table has the full ones. */
 import { shortNamesOf } from "../../../core/picture/scene/index.ts";
 import { type Cluster, type ClusterNode, shortNames } from "../../../core/stream/cluster/index.ts";
+import { memoizeWeak } from "../../../core/base/index.ts";
 import { nodeLabel } from "./NodeName.tsx";
 
 export function shortLabel(cluster: Cluster, uuid: string): string {
@@ -9,19 +10,17 @@ export function shortLabel(cluster: Cluster, uuid: string): string {
 
 /** The header has room for two of these, also on a phone. */
 const LONGEST_IN_HEADER = 12;
-const renamed = new WeakMap<Cluster["nodes"], Cluster["nodes"]>();
+
+const shortenNames = memoizeWeak((nodes: Cluster["nodes"]): Cluster["nodes"] => {
+  const { names } = shortNames(nodes.values(), LONGEST_IN_HEADER);
+  const rename = (node: ClusterNode): ClusterNode => ({
+    ...node,
+    commonName: names.get(node.uuid) ?? node.commonName,
+  });
+  return new Map([...nodes].map(([uuid, node]) => [uuid, rename(node)]));
+});
 
 /** The same cluster, for the header's sentences about its nodes. */
 export function withShortNames(cluster: Cluster): Cluster {
-  let nodes = renamed.get(cluster.nodes);
-  if (nodes === undefined) {
-    const { names } = shortNames(cluster.nodes.values(), LONGEST_IN_HEADER);
-    const rename = (node: ClusterNode): ClusterNode => ({
-      ...node,
-      commonName: names.get(node.uuid) ?? node.commonName,
-    });
-    nodes = new Map([...cluster.nodes].map(([uuid, node]) => [uuid, rename(node)]));
-    renamed.set(cluster.nodes, nodes);
-  }
-  return { ...cluster, nodes };
+  return { ...cluster, nodes: shortenNames(cluster.nodes) };
 }

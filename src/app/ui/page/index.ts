@@ -14,6 +14,7 @@ export {
   useActions,
   usePage,
   useAppStore,
+  useEventLogVersion,
 } from "./page-context.ts";
 export { dayOf } from "./day-of.ts";
 export { useConnection, useSampled } from "./use-sampled.ts";

@@ -5,7 +5,7 @@ import { requireValue } from "../../../core/base/index.ts";
 import type { Actions, AppState, AppStore } from "../../store/index.ts";
 
 export interface PageContextValue {
-  readonly view: AppStore;
+  readonly store: AppStore;
   readonly actions: Actions;
   /** The wall clock, in milliseconds, for dates in files. */
   readonly now: () => number;
@@ -23,6 +23,11 @@ export function useActions(): Actions {
 }
 
 /** `selector` must return the same object for the same state. */
-export function useAppStore<T>(selector: (view: AppState) => T): T {
-  return useStore(usePage().view, selector);
+export function useAppStore<T>(selector: (state: AppState) => T): T {
+  return useStore(usePage().store, selector);
+}
+
+/** Renders the component again when the event log has grown, which happens in place. */
+export function useEventLogVersion(): number {
+  return useAppStore((state) => state.version);
 }

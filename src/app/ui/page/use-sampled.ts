@@ -1,5 +1,5 @@
 /**
- * Computes a value from the view and the source's clock: again when the view changes, and every
+ * Computes a value from the state and the source's clock: again when the state changes, and every
  * second while the clock runs and the page is visible. Renders only when the value changes.
  */
 import { useCallback, useRef, useSyncExternalStore } from "react";
@@ -10,14 +10,14 @@ import { usePage } from "./page-context.ts";
 /** Each tick wakes the page, all day long. */
 const SAMPLE_EVERY_MS = 1_000;
 
-function playheadTime(view: AppState): Instant {
-  return view.session?.playheadTime() ?? START;
+function playheadTime(state: AppState): Instant {
+  return state.session?.playheadTime() ?? START;
 }
 
 /** By interval. All components tick together, so that their changes are drawn in one frame. */
 const waiting = new Map<number, Set<() => void>>();
 
-function requestTick(tick: () => void, view: AppState, everyMs: number): void {
+function requestTick(tick: () => void, state: AppState, everyMs: number): void {
   const ticks = waiting.get(everyMs) ?? new Set();
   ticks.add(tick);
   if (waiting.has(everyMs)) return;
@@ -26,32 +26,32 @@ function requestTick(tick: () => void, view: AppState, everyMs: number): void {
     waiting.delete(everyMs);
     for (const due of ticks) due();
   };
-  window.setTimeout(tickAll, nextTickIn(view, everyMs));
+  window.setTimeout(tickAll, nextTickIn(state, everyMs));
 }
 
 /** During a live outage, ticks follow its seconds: the picture counts the same ones. */
-function nextTickIn(view: AppState, everyMs: number): number {
-  const since = view.cluster.leaderlessSince;
-  const isLive = view.session?.name.type === "live" && view.time === undefined;
-  const elapsed = isLive && since !== undefined ? playheadTime(view) - since : performance.now();
+function nextTickIn(state: AppState, everyMs: number): number {
+  const since = state.cluster.leaderlessSince;
+  const isLive = state.session?.name.type === "live" && state.time === undefined;
+  const elapsed = isLive && since !== undefined ? playheadTime(state) - since : performance.now();
   return Math.ceil(everyMs - (elapsed % everyMs)) + 1;
 }
 
-/** `dependsOn`: a part of the view, if other changes of the view do not matter. */
+/** `dependsOn`: a part of the state, if other changes do not matter. */
 export function useSampled<T>(
-  read: (view: AppState, now: Instant) => T,
+  read: (state: AppState, now: Instant) => T,
   isSame: (a: T, b: T) => boolean = Object.is,
   everyMs: number = SAMPLE_EVERY_MS,
-  dependsOn: (view: AppState) => unknown = (view) => view,
+  dependsOn: (state: AppState) => unknown = (state) => state,
 ): T {
-  const { view } = usePage();
+  const { store } = usePage();
   const last = useRef<Sample<T> | undefined>(undefined);
   const subscribe = useCallback(
     (onChange: () => void) => {
       let clocks: string | undefined;
       const tick = (): void => {
         const before = clocks;
-        const state = view.getState();
+        const state = store.getState();
         // The present moves on while the playhead is paused, even if the source sends nothing.
         clocks = `${playheadTime(state)} ${state.session?.liveTime()}`;
         if (clocks !== before) start();
@@ -59,9 +59,9 @@ export function useSampled<T>(
         onChange();
       };
       const start = (): void => {
-        if (!document.hidden) requestTick(tick, view.getState(), everyMs);
+        if (!document.hidden) requestTick(tick, store.getState(), everyMs);
       };
-      const unsubscribe = view.subscribe(() => {
+      const unsubscribe = store.subscribe(() => {
         onChange();
         start();
       });
@@ -73,10 +73,10 @@ export function useSampled<T>(
         document.removeEventListener("visibilitychange", start);
       };
     },
-    [view, everyMs],
+    [store, everyMs],
   );
   return useSyncExternalStore(subscribe, () => {
-    const state = view.getState();
+    const state = store.getState();
     const source = dependsOn(state);
     const before = last.current;
     // The value must not change between ticks: React would render a fast simulation without end.

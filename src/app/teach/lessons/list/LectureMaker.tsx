@@ -82,9 +82,9 @@ function LectureRuns(props: {
   choiceOf: (item: LectureItem, title: string) => ReactNode;
   onToggle: (item: LectureItem) => void;
 }) {
-  const { view } = usePage();
+  const { store } = usePage();
   const [runs, setRuns] = useState<readonly OfferedRun[]>(() => {
-    const open = offer(view.getState().simulation?.runText ?? "");
+    const open = offer(store.getState().simulation?.runText ?? "");
     return typeof open === "string" ? [] : [open];
   });
   const [refusal, setRefusal] = useState("");

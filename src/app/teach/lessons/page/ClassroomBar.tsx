@@ -27,7 +27,7 @@ export function ClassroomBar(props: {
   onProject: () => void;
 }) {
   const actions = useActions();
-  const isSharing = useAppStore((view) => view.isSharing);
+  const isSharing = useAppStore((state) => state.isSharing);
   const list = (): void => actions.setListingLessons(true);
   return (
     <header className="lesson-bar">
@@ -128,7 +128,7 @@ function StepChoice({ found }: { found: StepInLesson }) {
 /** Back, next and leave, in the playground's bar. */
 export function LectureRun() {
   const actions = useActions();
-  const { number, count, before, next } = placeInLecture(useAppStore((view) => view.lesson));
+  const { number, count, before, next } = placeInLecture(useAppStore((state) => state.lesson));
   const leave = (): void => {
     actions.setLesson(undefined);
     updateAddress({ lecture: undefined, run: undefined });

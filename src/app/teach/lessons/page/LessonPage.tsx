@@ -22,7 +22,7 @@ import { LessonSheet } from "../LessonSheet.tsx";
 addStyles(css);
 
 export function LessonPage() {
-  const place = useAppStore((view) => view.lesson);
+  const place = useAppStore((state) => state.lesson);
   const projector = useProjector();
   if (place === undefined) return null;
   const isIntroduction = place.id === INTRODUCTION.id;

@@ -25,11 +25,11 @@ export function PlayButton({ open }: { open: OpenStep }) {
 /** Continues the step by hand in the playground; the browser's Back returns to the lesson. */
 export function TryButton(props: { found: StepInLesson; open: OpenStep; isShort?: boolean }) {
   const { found, open } = props;
-  const { view, actions } = usePage();
+  const { store, actions } = usePage();
   const tryIt = (): void => {
     if (open.isOpening) return;
     if (open.state === "asking") setHash({ lesson: { ...found.place, part: "question" } });
-    void actions.openPlayground({ run: view.getState().simulation?.runText });
+    void actions.openPlayground({ run: store.getState().simulation?.runText });
   };
   return (
     <Button className="button lesson-try" onClick={tryIt}>

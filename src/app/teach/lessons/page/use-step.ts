@@ -44,9 +44,9 @@ export interface OpenStep {
 
 export function useStep(place: StopPlace, found: StepInLesson, screen: StepScreen): OpenStep {
   const { planned } = found;
-  const { view } = usePage();
+  const { store } = usePage();
   const actions = useActions();
-  const simulation = useAppStore((view) => simulationOf(view)?.state);
+  const simulation = useAppStore((appState) => simulationOf(appState)?.state);
   const isOpen = useIsStepOpen(place, simulation);
   const [answered, setAnswered] = useState<LessonPlace | undefined>(undefined);
   const isAnswered = place.part === "end" || answered === place;
@@ -63,7 +63,7 @@ export function useStep(place: StopPlace, found: StepInLesson, screen: StepScree
   const key = `${place.id}/${planned.step.id}`;
 
   const playOn = useEffectEvent((end: Instant): void => {
-    if (place.part === undefined && place.isSteered !== true) playTo(view.getState(), end);
+    if (place.part === undefined && place.isSteered !== true) playTo(store.getState(), end);
   });
   useEffect(() => {
     if (isOpen) playOn(stopsAt);
@@ -83,7 +83,7 @@ export function useStep(place: StopPlace, found: StepInLesson, screen: StepScree
     setAnswered(place);
     // A reload shows the answer again.
     setHash({ lesson: { ...found.place, part: "end" } });
-    playTo(view.getState(), endsAt);
+    playTo(store.getState(), endsAt);
   };
   const pause = usePause(place, isOpen ? state : undefined, isAnswered ? endsAt : stopsAt);
   return {
@@ -112,10 +112,10 @@ export function useStep(place: StopPlace, found: StepInLesson, screen: StepScree
   };
 }
 
-function playTo(view: AppState, end: Instant): void {
-  const now = simulationOf(view);
+function playTo(state: AppState, end: Instant): void {
+  const now = simulationOf(state);
   const left = now === undefined ? 0 : since(now.state.at, end);
-  if (left > 0) controlsOf(view.session)?.playFor(duration(left));
+  if (left > 0) controlsOf(state.session)?.playFor(duration(left));
 }
 
 /** The stop that the step plays to. */
@@ -128,15 +128,15 @@ function useStop(place: StopPlace, earliest: number, last: number) {
 
 /** The viewer's pause. It ends when another place is opened. */
 function usePause(place: StopPlace, state: StepState | undefined, end: Instant) {
-  const { view } = usePage();
+  const { store } = usePage();
   const [pausedIn, setPausedIn] = useState<StopPlace | undefined>(undefined);
   if (state !== "playing" && state !== "answered")
     return { isPaused: false, togglePause: undefined };
   const isPaused = pausedIn === place;
   const togglePause = (): void => {
     setPausedIn(isPaused ? undefined : place);
-    if (isPaused) playTo(view.getState(), end);
-    else controlsOf(view.getState().session)?.pause();
+    if (isPaused) playTo(store.getState(), end);
+    else controlsOf(store.getState().session)?.pause();
   };
   return { isPaused, togglePause };
 }

@@ -123,7 +123,7 @@ const HIDDEN = "translate(-999em)";
 function Message(props: MovingPartsProps & ReturnType<typeof flightsOf>[number]) {
   const { start, end, fixedAt, onMessage } = props;
   const { id, kind, body, sentAt, arrivesAt } = props.message;
-  const { view } = usePage();
+  const { store } = usePage();
   const element = useRef<HTMLSpanElement>(null);
   const speed = useAppStore(({ simulation, time }) => (time ?? simulation)?.speed ?? 1);
   const at = useAppStore(
@@ -139,11 +139,11 @@ function Message(props: MovingPartsProps & ReturnType<typeof flightsOf>[number])
       2 * duration,
     );
     if (animation === undefined) return undefined;
-    const passed = Math.max(0, (view.getState().session?.playheadTime() ?? 0) - sentAt);
+    const passed = Math.max(0, (store.getState().session?.playheadTime() ?? 0) - sentAt);
     animation.playbackRate = speed;
     animation.startTime = Number(document.timeline.currentTime) - passed / speed;
     return () => animation.cancel();
-  }, [at, speed, sentAt, duration, first, last, view]);
+  }, [at, speed, sentAt, duration, first, last, store]);
   const transform =
     at === undefined ? HIDDEN : placeAt(between(start, end, clamp((at - sentAt) / duration, 0, 1)));
   const style = { transform, "--sign": em(props.layout.radius < 28 ? 23 : 30) };

@@ -17,6 +17,7 @@ import {
   isStudentsView,
   stopOf,
   useCaptionStop,
+  putQuestionAside,
 } from "./caption-state.ts";
 import { moveOn } from "./caption-stops.ts";
 import { captionText } from "./captions.text.ts";
@@ -30,7 +31,7 @@ const SHORT = 70;
 export function CaptionButton({ className }: { className: string }) {
   const { edit } = captionControls(usePage());
   const state = useCaptionState();
-  const hasCaption = useAppStore((view) => editableOf(view, state) !== undefined);
+  const hasCaption = useAppStore((appState) => editableOf(appState, state) !== undefined);
   useReturnFocus(
     usePlayground(({ side }) => side === "caption"),
     passFocusOn,
@@ -45,9 +46,9 @@ export function CaptionButton({ className }: { className: string }) {
 
 /** The caption reached, among all. A lecture counts its own items, so there it is shorter. */
 export function CaptionCount({ isLecture }: { isLecture: boolean }) {
-  const count = useAppStore((view) => simulationOf(view)?.script.captions.length ?? 0);
-  const number = useAppStore((view) => {
-    const now = simulationOf(view);
+  const count = useAppStore((state) => simulationOf(state)?.script.captions.length ?? 0);
+  const number = useAppStore((state) => {
+    const now = simulationOf(state);
     return now?.script.captions.filter(({ at }) => at <= timeOf(now.state.at)).length || 1;
   });
   if (count === 0) return null;
@@ -90,10 +91,7 @@ export function CaptionQuestion() {
         onChoose={choose}
       />
       <footer className="buttons">
-        <Button
-          className="button quiet lesson-try"
-          onClick={() => useCaptionState.setState({ triedAt: caption.at })}
-        >
+        <Button className="button quiet lesson-try" onClick={() => putQuestionAside(caption.at)}>
           {lessonText.tryItShort}
         </Button>
         {mustChoose ? (
@@ -111,11 +109,11 @@ export function CaptionQuestion() {
 /** Absent where nothing follows. */
 function Onward({ label }: { label: string }) {
   const { goOn } = captionControls(usePage());
-  const leadsOn = useAppStore((view) => {
-    const simulation = simulationOf(view);
+  const leadsOn = useAppStore((state) => {
+    const simulation = simulationOf(state);
     if (simulation === undefined) return false;
-    const move = moveOn(simulation.script, timeOf(simulation.state.at), stopOf(view), false);
-    return (move ?? placeInLecture(view.lesson).next) !== undefined;
+    const move = moveOn(simulation.script, timeOf(simulation.state.at), stopOf(state), false);
+    return (move ?? placeInLecture(state.lesson).next) !== undefined;
   });
   return (
     leadsOn && (

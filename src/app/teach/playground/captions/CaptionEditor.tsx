@@ -14,7 +14,7 @@ import { controlsOf, simulationOf } from "../../simulation-view.ts";
 import { instantOf } from "../../simulation/index.ts";
 import { closeSide } from "../playground-state.ts";
 import { type Draft, draftOf, questionOf, withDraft } from "./caption-draft.ts";
-import { lessonTitleOf, useCaptionState } from "./caption-state.ts";
+import { lessonTitleOf, useCaptionState, markAnswered } from "./caption-state.ts";
 import { stepText } from "./caption-stops.ts";
 import { captionText as text } from "./captions.text.ts";
 
@@ -24,8 +24,8 @@ export function CaptionEditor() {
 }
 
 function CaptionForm({ at }: { at: Microseconds }) {
-  const { view } = usePage();
-  const script = () => simulationOf(view.getState())?.script;
+  const { store } = usePage();
+  const script = () => simulationOf(store.getState())?.script;
   const [draft, setDraft] = useState(() => draftOf(script()?.captions.find((c) => c.at === at)));
   const [refusal, setRefusal] = useState<string | undefined>(undefined);
   const runText = useAppStore(({ simulation }) => simulation?.runText);
@@ -34,13 +34,13 @@ function CaptionForm({ at }: { at: Microseconds }) {
     if (captions.length > CAPTION_LIMITS.captions) return setRefusal(text.tooMany);
     setRefusal(undefined);
     setDraft({ ...draft, ...changes });
-    controlsOf(view.getState().session)?.setCaptions(captions);
+    controlsOf(store.getState().session)?.setCaptions(captions);
   };
   const finish = (): void => {
     const question = questionOf(draft);
     if (!question.ok) return setRefusal(question.error);
     // Its author knows the answer, and needs the actions to go on.
-    useCaptionState.setState({ answered: { at, lastActionAt: script()?.lastActionAt } });
+    markAnswered({ at, lastActionAt: script()?.lastActionAt });
     closeSide();
   };
   const onKeyDown = (event: KeyboardEvent): void => {
@@ -63,7 +63,7 @@ function CaptionForm({ at }: { at: Microseconds }) {
         {text.caption(at)}
         <textarea ref={focus} {...field("text", CAPTION_LIMITS.text)} />
       </label>
-      <Button className="caption-remove" onClick={() => remove(view, at)}>
+      <Button className="caption-remove" onClick={() => remove(store, at)}>
         {text.remove}
       </Button>
       <label>
@@ -90,7 +90,7 @@ function CaptionForm({ at }: { at: Microseconds }) {
 }
 
 function TitleField({ onKeyDown }: { onKeyDown: (event: KeyboardEvent) => void }) {
-  const now = usePage().view.getState();
+  const now = usePage().store.getState();
   return (
     <label className="caption-title line">
       {text.title}
@@ -106,16 +106,16 @@ function TitleField({ onKeyDown }: { onKeyDown: (event: KeyboardEvent) => void }
   );
 }
 
-function remove(view: AppStore, at: Microseconds): void {
-  const all = () => simulationOf(view.getState())?.script.captions ?? [];
+function remove(store: AppStore, at: Microseconds): void {
+  const all = () => simulationOf(store.getState())?.script.captions ?? [];
   // A lecture's address takes the run as it is when the editor closes.
-  const stop = view.subscribe(() => {
+  const stop = store.subscribe(() => {
     if (all().some((caption) => caption.at === at)) return;
     stop();
     closeSide();
   });
-  controlsOf(view.getState().session)?.setCaptions(withDraft(all(), at, draftOf()));
-  view.setState(({ markers }) => ({ markers: markers.filter((m) => m.at !== instantOf(at)) }));
+  controlsOf(store.getState().session)?.setCaptions(withDraft(all(), at, draftOf()));
+  store.getState().removeMarker(instantOf(at));
 }
 
 /** One empty field follows the last answer, up to the limit. */

@@ -20,14 +20,14 @@ interface Loss {
 }
 
 export function LostCaptions() {
-  const { view } = usePage();
+  const { store } = usePage();
   const name = useAppStore(({ session }) => session?.name);
   const [loss, setLoss] = useState<Loss | undefined>(undefined);
-  useEffect(() => name && watchCaptions(view, setLoss), [view, name]);
+  useEffect(() => name && watchCaptions(store, setLoss), [store, name]);
   if (loss === undefined) return null;
   const undo = (): void => {
     setLoss(undefined);
-    restore(view.getState(), loss.before);
+    restore(store.getState(), loss.before);
   };
   return (
     <div className="lost-captions">
@@ -39,12 +39,12 @@ export function LostCaptions() {
 }
 
 /** Returns a function that ends it. */
-function watchCaptions(view: AppStore, onLoss: (loss: Loss | undefined) => void): () => void {
-  let before = simulationOf(view.getState());
+function watchCaptions(store: AppStore, onLoss: (loss: Loss | undefined) => void): () => void {
+  let before = simulationOf(store.getState());
   const compare = (): void => {
     // An edit counts as a whole when the editor closes. Undoing an earlier loss would discard it.
     if (playground.getState().side === "caption") return onLoss(undefined);
-    const now = simulationOf(view.getState());
+    const now = simulationOf(store.getState());
     if (now !== undefined && before !== undefined) {
       const kept = new Set(now.script.captions.map(({ at }) => at));
       const count = before.script.captions.filter(({ at }) => !kept.has(at)).length;
@@ -52,7 +52,7 @@ function watchCaptions(view: AppStore, onLoss: (loss: Loss | undefined) => void)
     }
     before = now;
   };
-  const stops = [view.subscribe(compare), playground.subscribe(compare)];
+  const stops = [store.subscribe(compare), playground.subscribe(compare)];
   return () => {
     for (const stop of stops) stop();
     onLoss(undefined);

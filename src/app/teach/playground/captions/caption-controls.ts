@@ -7,16 +7,24 @@ import { addMarker } from "../../../timeline/transport/time-controls.ts";
 import { finishedStep, placeInLecture } from "../../lessons/index.ts";
 import { controlsOf, simulationOf } from "../../simulation-view.ts";
 import { instantOf, timeOf } from "../../simulation/index.ts";
-import { playground } from "../playground-state.ts";
-import { useCaptionState, editableOf, isStudentsView, stopOf } from "./caption-state.ts";
+import { openSide } from "../playground-state.ts";
+import {
+  editableOf,
+  isStudentsView,
+  stopOf,
+  markAnswered,
+  reopenQuestion,
+  saveChoice,
+  startEditing,
+} from "./caption-state.ts";
 import { type Move, moveBack, moveOn } from "./caption-stops.ts";
 
-export function captionControls({ view, actions }: PageContextValue) {
-  const controls = () => controlsOf(view.getState().session);
+export function captionControls({ store, actions }: PageContextValue) {
+  const controls = () => controlsOf(store.getState().session);
   const perform = ({ type, to }: NonNullable<Move>): void => {
-    const { session } = view.getState();
-    if (type === "answer") showAnswer(view);
-    else useCaptionState.setState({ answered: undefined, triedAt: undefined });
+    const { session } = store.getState();
+    if (type === "answer") showAnswer(store);
+    else reopenQuestion();
     if (type === "seek") controls()?.seek(instantOf(to));
     else if (session?.playhead !== undefined) controls()?.play();
     else if (session !== undefined && to > timeOf(session.liveTime())) {
@@ -24,7 +32,7 @@ export function captionControls({ view, actions }: PageContextValue) {
     }
   };
   const go = (moveOf: typeof moveOn, item: "next" | "before"): void => {
-    const now = view.getState();
+    const now = store.getState();
     const simulation = simulationOf(now);
     const isOpening = now.lesson !== undefined && now.openedStep !== now.lesson;
     // A press must not skip captions that are about to appear.
@@ -42,34 +50,32 @@ export function captionControls({ view, actions }: PageContextValue) {
     goOn: () => go(moveOn, "next"),
     goBack: () => go(moveBack, "before"),
     choose: (choice: number): void => {
-      const stop = stopOf(view.getState());
+      const stop = stopOf(store.getState());
       if (stop?.state !== "asking" || stop.caption.question?.choices[choice] === undefined) return;
-      useCaptionState.setState(({ chosen }) => ({
-        chosen: { ...chosen, [stop.caption.at]: choice },
-      }));
+      saveChoice(stop.caption.at, choice);
     },
     /** Opens the editor for the caption at this instant, or for a new marker. */
     edit: (): void => {
-      if (isStudentsView(view.getState())) return;
-      const caption = editableOf(view.getState());
+      if (isStudentsView(store.getState())) return;
+      const caption = editableOf(store.getState());
       controls()?.pause();
-      const now = view.getState().session?.playheadTime();
+      const now = store.getState().session?.playheadTime();
       if (now === undefined) return;
       const editedAt = caption?.at ?? timeOf(now);
-      if (caption === undefined) addMarker(view, instantOf(editedAt));
+      if (caption === undefined) addMarker(store, instantOf(editedAt));
       else if (editedAt !== timeOf(now)) controls()?.seek(instantOf(editedAt));
-      useCaptionState.setState({ editedAt });
+      startEditing(editedAt);
       actions.setSharing(false);
-      playground.setState({ side: "caption" });
+      openSide("caption");
     },
   };
 }
 
-export function showAnswer(view: PageContextValue["view"]): void {
-  const stop = stopOf(view.getState());
-  const lastActionAt = simulationOf(view.getState())?.script.lastActionAt;
+export function showAnswer(store: PageContextValue["store"]): void {
+  const stop = stopOf(store.getState());
+  const lastActionAt = simulationOf(store.getState())?.script.lastActionAt;
   if (stop?.state !== "asking") return;
-  useCaptionState.setState({ answered: { at: stop.caption.at, lastActionAt } });
+  markAnswered({ at: stop.caption.at, lastActionAt });
 }
 
 function hasCaptions(runText = ""): boolean {

@@ -25,32 +25,56 @@ export const useCaptionState = create<CaptionState>()(() => ({
   triedAt: undefined,
 }));
 
+export function startEditing(editedAt: Microseconds): void {
+  useCaptionState.setState({ editedAt });
+}
+
+export function saveChoice(at: Microseconds, choice: number): void {
+  useCaptionState.setState(({ chosen }) => ({ chosen: { ...chosen, [at]: choice } }));
+}
+
+export function markAnswered(answered: Answered): void {
+  useCaptionState.setState({ answered });
+}
+
+export function putQuestionAside(triedAt: Microseconds): void {
+  useCaptionState.setState({ triedAt });
+}
+
+export function reopenQuestion(): void {
+  useCaptionState.setState({ answered: undefined, triedAt: undefined });
+}
+
+export function resetCaptions(): void {
+  useCaptionState.setState(useCaptionState.getInitialState());
+}
+
 export function stopOf(
-  view: AppState,
+  appState: AppState,
   state = useCaptionState.getState(),
 ): CaptionStop | undefined {
-  const simulation = simulationOf(view);
+  const simulation = simulationOf(appState);
   const stop = simulation && stopAt(simulation.script, timeOf(simulation.state.at), state.answered);
   return stop && stop.caption.at === state.triedAt ? { ...stop, state: "reading" } : stop;
 }
 
-export function isStudentsView(view: AppState): boolean {
-  return simulationOf(view)?.script.cover?.isForStudents === true;
+export function isStudentsView(state: AppState): boolean {
+  return simulationOf(state)?.script.cover?.isForStudents === true;
 }
 
 /** Empty if the teacher gave none. */
-export function lessonTitleOf(view: AppState): string {
-  return simulationOf(view)?.script.cover?.title ?? "";
+export function lessonTitleOf(state: AppState): string {
+  return simulationOf(state)?.script.cover?.title ?? "";
 }
 
 /** The caption that the editor would open; undefined where it would add one. */
 export function editableOf(
-  view: AppState,
+  appState: AppState,
   state = useCaptionState.getState(),
 ): Caption | undefined {
-  const simulation = simulationOf(view);
+  const simulation = simulationOf(appState);
   if (simulation === undefined) return undefined;
-  return captionToEdit(simulation.script, timeOf(simulation.state.at), stopOf(view, state));
+  return captionToEdit(simulation.script, timeOf(simulation.state.at), stopOf(appState, state));
 }
 
 /** Renders again only when what `select` returns has changed. Nobody is asked while editing. */
@@ -58,5 +82,5 @@ export function useCaptionStop<T>(select: (stop: CaptionStop | undefined) => T):
   const state = useCaptionState();
   const isEditing = usePlayground(({ side }) => side === "caption");
   const shown = isEditing ? { ...state, triedAt: state.editedAt } : state;
-  return useAppStore((view) => select(stopOf(view, shown)));
+  return useAppStore((appState) => select(stopOf(appState, shown)));
 }

@@ -7,14 +7,14 @@ import type { AppState, AppStore } from "../../../store/index.ts";
 import { type ProjectorView, finishedStep } from "../../lessons/index.ts";
 import { simulationOf } from "../../simulation-view.ts";
 import { instantOf } from "../../simulation/index.ts";
-import { playground, usePlayground } from "../playground-state.ts";
+import { playground, usePlayground, closeSide } from "../playground-state.ts";
 import { captionControls, showAnswer } from "./caption-controls.ts";
-import { useCaptionState, useCaptionStop } from "./caption-state.ts";
+import { useCaptionStop, resetCaptions } from "./caption-state.ts";
 
 /** An open question hides the actions, the ≠ marks and the future of the time strip. */
 export function useCaptions(projector: ProjectorView) {
   const page = usePage();
-  const { view, actions } = page;
+  const { store, actions } = page;
   const controls = captionControls(page);
   const place = useAppStore(({ lesson }) => lesson);
   const name = useAppStore(({ session }) => session?.name);
@@ -32,23 +32,23 @@ export function useCaptions(projector: ProjectorView) {
     replay: place && (() => actions.setLesson({ id: place.id, step: place.step })),
   });
   useEffect(() => {
-    useCaptionState.setState(useCaptionState.getInitialState());
-    if (playground.getState().side === "caption") playground.setState({ side: undefined });
-    showAsMarkers(view, []);
-    return view.subscribe((now, before) => {
+    resetCaptions();
+    if (playground.getState().side === "caption") closeSide();
+    showAsMarkers(store, []);
+    return store.subscribe((now, before) => {
       if (now.session?.name === name && now.simulation !== before.simulation)
-        follow(view, now, before);
+        follow(store, now, before);
     });
-  }, [view, name]);
+  }, [store, name]);
   // The address of a lecture holds its runs itself.
   useEffect(
     () =>
       playground.subscribe(({ side }, before) => {
-        const { lesson, simulation } = view.getState();
+        const { lesson, simulation } = store.getState();
         if (before.side !== "caption" || side === "caption" || lesson === undefined) return;
         if (simulation?.runText !== undefined) setLectureRun(lesson.step, simulation.runText);
       }),
-    [view],
+    [store],
   );
   const state = useCaptionStop((stop) => stop?.state);
   const hasSide = usePlayground(({ side }) => side !== undefined);
@@ -57,19 +57,19 @@ export function useCaptions(projector: ProjectorView) {
   return { isCaptioned, hasCaption: state !== undefined, hasQuestion, isQuestionOpen };
 }
 
-function captionsOf(view: AppState) {
-  return simulationOf(view)?.script.captions ?? [];
+function captionsOf(state: AppState) {
+  return simulationOf(state)?.script.captions ?? [];
 }
 
-function follow(view: AppStore, now: AppState, before: AppState): void {
+function follow(store: AppStore, now: AppState, before: AppState): void {
   const [simulation, earlier] = [simulationOf(now), simulationOf(before)];
   showAsMarkers(
-    view,
+    store,
     captionsOf(before).map(({ at }) => instantOf(at)),
   );
   if (simulation?.playing !== true || earlier === undefined) return;
   // Playing on from a question gives its answer away.
-  if (!earlier.playing) return showAnswer(view);
+  if (!earlier.playing) return showAnswer(store);
   // The live simulation stops at captions by itself; a replay of its past does not.
   const passed = captionsOf(now)
     .map(({ at }) => instantOf(at))
@@ -80,14 +80,14 @@ function follow(view: AppStore, now: AppState, before: AppState): void {
 }
 
 /** A caption is a marker with words. `outdated`: the instants of the captions so far. */
-function showAsMarkers(view: AppStore, outdated: readonly number[]): void {
-  const { markers } = view.getState();
-  const own = captionsOf(view.getState()).map(({ at, text, question }) => {
+function showAsMarkers(store: AppStore, outdated: readonly number[]): void {
+  const { markers } = store.getState();
+  const own = captionsOf(store.getState()).map(({ at, text, question }) => {
     return { at: instantOf(at), name: text || (question?.question ?? "") };
   });
   const others = markers.filter(
     ({ at }) => !outdated.includes(at) && !own.some((m) => m.at === at),
   );
   const next = [...others, ...own].toSorted((a, b) => a.at - b.at);
-  if (JSON.stringify(next) !== JSON.stringify(markers)) view.setState({ markers: next });
+  if (JSON.stringify(next) !== JSON.stringify(markers)) store.getState().setMarkers(next);
 }

@@ -15,7 +15,7 @@ import { type OpenSimulation, nameOf, useSimulation } from "./use-simulation.ts"
 
 /** Alone in the side column, or at the top of More. */
 export function ChosenMessage() {
-  const { view } = usePage();
+  const { store } = usePage();
   const open = useSimulation();
   const isAlone = usePlayground(({ side }) => side === "message");
   const [chosen, controls] = [open?.simulation.chosenMessage, open?.controls];
@@ -52,7 +52,7 @@ export function ChosenMessage() {
       <div className="line">
         <h2 aria-live="polite">{message ? messageTitle(message.body, name) : text.title}</h2>
         {state.inFlight.some(({ id }) => id !== chosen) && (
-          <Button className="button quiet" onClick={() => inspectMessage(view.getState())}>
+          <Button className="button quiet" onClick={() => inspectMessage(store.getState())}>
             {text.next}
           </Button>
         )}

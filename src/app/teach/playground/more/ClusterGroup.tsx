@@ -19,7 +19,7 @@ import type { OpenSimulation } from "./use-simulation.ts";
 export function ClusterGroup(open: OpenSimulation) {
   const { autopilot, setup } = open.simulation.state;
   const isOffered = useIsOffered();
-  const isExercise = useAppStore((view) => view.exercise !== undefined);
+  const isExercise = useAppStore((state) => state.exercise !== undefined);
   const switches = [
     [text.preVote, "pre-vote", setup.preVote],
     [text.checkQuorum, "check-quorum", setup.checkQuorum],

@@ -9,7 +9,7 @@ import css from "./more.css?inline";
 addStyles(css);
 
 export function ModifiedMark() {
-  const broken = useAppStore((view) => simulationOf(view)?.state.brokenRules);
+  const broken = useAppStore((state) => simulationOf(state)?.state.brokenRules);
   if (broken === undefined || broken.length === 0) return null;
   return (
     <span className="modified-mark small problem" title={brokenRulesText.switchedOff(broken)}>

@@ -15,8 +15,8 @@ const GROUPS = ["server", "cluster", "network", "run"] as const;
 
 export function More() {
   const open = useSimulation();
-  const selected = useAppStore((view) => view.selected);
-  const isExercise = useAppStore((view) => view.exercise !== undefined);
+  const selected = useAppStore((appState) => appState.selected);
+  const isExercise = useAppStore((appState) => appState.exercise !== undefined);
   const isOffered = useIsOffered();
   // Choosing a server opens its group.
   const [chosen, choose] = useState<{ group?: string; selected?: string | undefined }>();

@@ -16,22 +16,21 @@ import { moreText as text } from "../../simulation.text.ts";
 import { LostCaptions } from "../captions/LostCaptions.tsx";
 import { captionControls } from "../captions/caption-controls.ts";
 import { movesOf } from "../moves.ts";
-import { type SideColumn, playground } from "../playground-state.ts";
+import { type SideColumn, openSide } from "../playground-state.ts";
 import { ModifiedMark } from "./ModifiedMark.tsx";
 import { serverChoices } from "./ServerGroup.tsx";
 import { useSimulation } from "./use-simulation.ts";
 
 export function OperatorTools() {
-  const { view, actions } = usePage();
+  const { store, actions } = usePage();
   const isLecture = useAppStore(({ lesson, stageOnly }) => lesson !== undefined && !stageOnly);
   const errorMessage = useAppStore((now) => simulationOf(now)?.refusal);
   useEffect(() => {
-    if (errorMessage !== undefined) view.setState({ errorMessage });
-    return () =>
-      view.setState((now) =>
-        now.errorMessage === errorMessage ? { errorMessage: undefined } : now,
-      );
-  }, [view, errorMessage]);
+    if (errorMessage !== undefined) store.getState().showError(errorMessage);
+    return () => {
+      if (store.getState().errorMessage === errorMessage) store.getState().dismissError();
+    };
+  }, [store, errorMessage]);
   useClicker();
   return (
     <>
@@ -57,18 +56,18 @@ function useClicker(): void {
 }
 
 function leave(actions: Actions, side?: SideColumn): void {
-  playground.setState({ side });
+  openSide(side);
   forgetOperatorView();
   actions.setOperatorView(false);
 }
 
 export function NodeMenu({ stage }: { stage: StageControls }) {
-  const { view, actions } = usePage();
+  const { store, actions } = usePage();
   const [at, setAt] = useState<Point | undefined>(undefined);
-  useEffect(() => listenToNodeMenu(view, stage, setAt), [view, stage]);
+  useEffect(() => listenToNodeMenu(store, stage, setAt), [store, stage]);
   const open = useSimulation();
   const isOffered = useIsOffered();
-  const now = view.getState();
+  const now = store.getState();
   const server = open?.simulation.state.nodes.find(({ uuid }) => uuid === now.selected);
   if (at === undefined || open === undefined || server === undefined) return null;
   const moves = Object.entries(movesOf(now) ?? {}).filter(([id]) => !/restart|drop/.test(id));

@@ -23,7 +23,7 @@ function factsOf(server: SimulatedNode, state: SimulationState): readonly (reado
 }
 
 export function ServerState() {
-  const state = useAppStore((view) => simulationOf(view)?.state);
+  const state = useAppStore((appState) => simulationOf(appState)?.state);
   const server = useAppStore(({ selected }) => state && targetOf(state, selected));
   if (state === undefined || server === undefined) return null;
   const { ballot, snapshotIndex, keys, followers, log } = server;

@@ -17,7 +17,7 @@ export interface OpenSimulation {
 /** Undefined while another source is open, or until the first state has arrived. */
 export function useSimulation(): OpenSimulation | undefined {
   const simulation = useAppStore(simulationOf);
-  const controls = useAppStore((view) => controlsOf(view.session));
+  const controls = useAppStore((state) => controlsOf(state.session));
   return simulation === undefined || controls === undefined ? undefined : { simulation, controls };
 }
 

@@ -12,13 +12,13 @@ import {
 } from "../../simulation-view.ts";
 import { MoveKey } from "../Dock.tsx";
 import { networkText } from "../../simulation.text.ts";
+import { openSide } from "../playground-state.ts";
 import { AimedLink, CutLink } from "./CutLink.tsx";
 import { lostMessages } from "./cuts.ts";
 import { inspectMessage } from "./inspect-message.ts";
 import { cutWays, isWayCut } from "./links.ts";
 import { useCutting } from "./use-cutting.ts";
 import { hasCut, movesOf } from "../moves.ts";
-import { playground } from "../playground-state.ts";
 import { playgroundText as text } from "../playground.text.ts";
 import { hasMajority } from "../sentence/situation.ts";
 import { isLeading } from "../targets.ts";
@@ -33,7 +33,7 @@ interface PlayProps {
 }
 
 export function Ring({ state, target, canAct }: PlayProps) {
-  const controls = useAppStore((view) => controlsOf(view.session));
+  const controls = useAppStore((appState) => controlsOf(appState.session));
   const host = useRef<HTMLDivElement>(null);
   const layout = picture.ringLayout(state.nodes, picture.useSize(host));
   const { line, aimed, handlers } = useCutting(state, layout);
@@ -93,15 +93,15 @@ export function withoutHeartbeats({ inFlight }: SimulationState): SimulationStat
 /** Renders with each state, while the rest of the ring does not. */
 function Live({ layout, canAct }: { layout: picture.RingLayout; canAct: boolean }) {
   const page = usePage();
-  const chosen = useAppStore((view) => simulationOf(view)?.chosenMessage);
-  const whole = useAppStore((view) => simulationOf(view)?.state);
+  const chosen = useAppStore((appState) => simulationOf(appState)?.chosenMessage);
+  const whole = useAppStore((appState) => simulationOf(appState)?.state);
   if (whole === undefined) return null;
   const state = { ...picture.shownState(whole), inFlight: whole.inFlight.slice(0, MOST_MESSAGES) };
   const onMessage = (id: number, event: MouseEvent): void => {
     event.stopPropagation();
     // The browser would take the focus away from the fields again.
     event.preventDefault();
-    inspectMessage(page.view.getState(), id);
+    inspectMessage(page.store.getState(), id);
   };
   return (
     <picture.MovingParts
@@ -128,7 +128,7 @@ function Server(
       onClick={() => actions.select(node.uuid)}
       onContextMenu={() => {
         actions.select(node.uuid);
-        if (canAct) playground.setState({ side: "more" });
+        if (canAct) openSide("more");
       }}
     />
   );
@@ -144,8 +144,8 @@ function Server(
 }
 
 function Restart({ node: { id, name } }: { node: SimulatedNode }) {
-  const controls = useAppStore((view) => controlsOf(view.session));
-  const isLatest = useAppStore((view) => movesOf(view)?.restart.label[1] === name);
+  const controls = useAppStore((state) => controlsOf(state.session));
+  const isLatest = useAppStore((state) => movesOf(state)?.restart.label[1] === name);
   return (
     <Button className="button" onClick={() => controls?.act({ type: "restart", node: id })}>
       {text.verbs.restart} <span className="hidden">{name}</span>

@@ -34,7 +34,7 @@ export function Scene({ isQuestionOpen }: { isQuestionOpen: boolean }) {
     keyOf(state),
     isMarked && state.nodes.map(({ followers }) => followers),
   ]);
-  const selected = useAppStore((view) => view.selected);
+  const selected = useAppStore((appState) => appState.selected);
   if (whole === undefined) return null;
   const state = picture.shownState(whole);
   const target = isQuestionOpen ? undefined : targetOf(state, selected);
@@ -77,7 +77,7 @@ export function ProgressButton(props: { className?: string; leader?: string | un
 function Logs(props: LogsProps & Record<"target" | "leader", SimulatedNode | undefined>) {
   const { state, target, leader, hasConflicts } = props;
   const actions = useActions();
-  const isExercise = useAppStore((view) => view.exercise !== undefined);
+  const isExercise = useAppStore((appState) => appState.exercise !== undefined);
   const scroller = useRef<HTMLDivElement>(null);
   const rows = picture.logRows(state, undefined, []);
   const newest = Math.max(

@@ -13,7 +13,7 @@ import { type DrawnWay, linksAcross, toggleOf, wayAt } from "./links.ts";
 const SHORTEST_STROKE = 20;
 
 export function useCutting(state: SimulationState, layout: RingLayout) {
-  const controls = useAppStore((view) => controlsOf(view.session));
+  const controls = useAppStore((appState) => controlsOf(appState.session));
   const isOffered = useIsOffered();
   const from = useRef<Point | undefined>(undefined);
   const [line, setLine] = useState<CutLine | undefined>(undefined);

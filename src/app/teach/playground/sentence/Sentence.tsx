@@ -10,9 +10,9 @@ import { playgroundText as text } from "../playground.text.ts";
 import { type Shown, type Words, invitationOf, nextShown, wordsOf } from "./sentences.ts";
 
 export function Sentence() {
-  const { view } = usePage();
+  const { store } = usePage();
   const [[what, why], setWords] = useState<Words>(["", ""]);
-  useEffect(() => followWords(view, setWords), [view]);
+  useEffect(() => followWords(store, setWords), [store]);
   return (
     <>
       <p role="status">
@@ -24,13 +24,13 @@ export function Sentence() {
 }
 
 /** Calls back whenever the words change. Returns a function that ends that. */
-function followWords(view: AppStore, onWords: (words: Words) => void): () => void {
+function followWords(store: AppStore, onWords: (words: Words) => void): () => void {
   let shown: Shown | undefined;
   let refused: string | undefined;
   let last = "";
   const update = (impossible?: TimedExplanation): void => {
-    const { time, exercise } = view.getState();
-    const simulation = simulationOf(view.getState());
+    const { time, exercise } = store.getState();
+    const simulation = simulationOf(store.getState());
     if (simulation === undefined) return void (shown = undefined);
     const { state, refusal, explanations } = simulation;
     const now = performance.now();
@@ -55,7 +55,7 @@ function followWords(view: AppStore, onWords: (words: Words) => void): () => voi
   };
   update();
   const stops = [
-    view.subscribe(({ simulation }, before) => simulation !== before.simulation && update()),
+    store.subscribe(({ simulation }, before) => simulation !== before.simulation && update()),
     playground.subscribe(({ refusal }, before) => refusal !== before.refusal && update(refusal)),
   ];
   return () => stops.forEach((stop) => stop());
@@ -66,8 +66,8 @@ const isStop = ({ kind }: TimedExplanation): boolean => kind === "stopped";
 /** Newest first; each leads to its instant. */
 export function Earlier() {
   const { actions } = usePage();
-  const all = useAppStore((view) => simulationOf(view)?.allExplanations) ?? [];
-  const dropped = useAppStore((view) => simulationOf(view)?.droppedUntil);
+  const all = useAppStore((state) => simulationOf(state)?.allExplanations) ?? [];
+  const dropped = useAppStore((state) => simulationOf(state)?.droppedUntil);
   const nodes = useStateBy((state) => state.nodes.length)?.nodes ?? [];
   const [kind, setKind] = useState("");
   const [uuid, setUuid] = useState("");

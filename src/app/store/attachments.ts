@@ -1,0 +1,16 @@
+/**
+ * Holds the objects that features create for an app or a session, for as long as that owner lives.
+ * The feature supplies the factory, so the store needn't import code that is loaded on demand.
+ */
+export class Attachments {
+  readonly #byFactory = new Map<unknown, unknown>();
+
+  /** Calls `create` the first time, and returns the same object from then on. */
+  getOrCreate<Args extends unknown[], Value>(
+    create: (...args: Args) => Value,
+    ...args: Args
+  ): Value {
+    if (!this.#byFactory.has(create)) this.#byFactory.set(create, create(...args));
+    return this.#byFactory.get(create) as Value;
+  }
+}

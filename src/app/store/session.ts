@@ -1,0 +1,102 @@
+/** A session is one open source, together with everything received from it. */
+import type { Instant } from "../../core/base/index.ts";
+import type { Violation } from "../../core/history/violations/violation.ts";
+import type { EventLog } from "../../core/stream/event-log/index.ts";
+import type { Explanations, ObserverJournal, Problems } from "../../core/stream/observer/index.ts";
+import type { RecordingEntry } from "../../core/stream/recording/index.ts";
+import type { ClusterExporters, SourceStatus, Tap } from "../sources/index.ts";
+import type { Attachments } from "./attachments.ts";
+import type { OpenedLogs } from "./opened-logs.ts";
+import type { PlaybackControls } from "./simulation-view.ts";
+import type { Playhead } from "./time-view.ts";
+
+/** What is open: an exporter, a recording, or a simulated cluster. */
+export type SourceName =
+  | {
+      readonly type: "live";
+      /** Changes when another exporter takes over; `firstUrl` then holds the original. */
+      readonly url: string;
+      readonly firstUrl?: string;
+      readonly isPrinted?: never;
+    }
+  | {
+      readonly type: "recording";
+      readonly title: string;
+      /** Made from logs, which report changes and have no regular heartbeat. */
+      readonly isLogged?: boolean;
+      /** Made from the lines that somebody's own Raft printed, which get their own screen. */
+      readonly isPrinted?: boolean;
+    }
+  | { readonly type: "simulation"; readonly title: string; readonly isPrinted?: never };
+
+/** The parts of a session that only some kinds of source have. */
+export interface SourceExtras {
+  /** Plays and pauses a simulation. */
+  readonly controls?: PlaybackControls | undefined;
+  readonly recording?: RecordingFile | undefined;
+  /** The log files that a recording was made from. */
+  readonly logs?: OpenedLogs | undefined;
+}
+
+/**
+ * The session object is replaced when the viewer looks at the past. To tell whether the same source
+ * is still open, compare `name` by identity.
+ */
+export interface Session extends SourceExtras {
+  readonly name: SourceName;
+  /** The events up to the instant in view. It grows in place, and `AppState.version` follows. */
+  readonly eventLog: EventLog;
+  /** All events received. While the picture is live, this is `eventLog`. */
+  readonly fullEventLog: EventLog;
+  /** The log from which the cluster's state at an earlier instant can be rebuilt. */
+  readonly journal: ObserverJournal<SourceStatus>;
+  /** Helpers that live as long as this source is open, such as the timeline's lanes and window. */
+  readonly attachments: Attachments;
+  playheadTime(): Instant;
+  /** The newest instant of the source, wherever the playhead is. */
+  liveTime(): Instant;
+  /** Publishes the newest state again after the past was shown. */
+  showLive(): void;
+  /** Sets the one listener that gets a copy of every frame, in order to record it. */
+  setTap(tap: Tap): void;
+  /** What the source reports about elections and members. It changes in place. */
+  readonly explanations?: Explanations;
+  /** The problems that the source reports. It changes in place; read it with `allProblems`. */
+  readonly problems?: Problems;
+  /** Violations of Raft's rules found in the messages, oldest first. It grows in place. */
+  readonly brokenRules?: readonly Violation[];
+  /** Faults that a test injected, oldest first. It grows in place. */
+  readonly testFaults?: readonly TestFault[];
+  /** Absent while the picture is live. */
+  readonly playhead?: Playhead;
+  /** The Unix time of an instant in milliseconds, if it is known. */
+  unixTimeAt?(at: Instant): number | undefined;
+  /** Whether the source's clock is stopped. */
+  isPaused?(): boolean;
+  retry(): void;
+  readonly exporters?: ClusterExporters;
+}
+
+/** The file behind an open recording, which is read again for excerpts and sharing. */
+export interface RecordingFile {
+  /** The Unix time of the first frame. */
+  readonly startedAt: number | undefined;
+  /** Whether its header asks for it to be repeated. */
+  readonly loops: boolean;
+  text(): Promise<string>;
+  between(
+    from: Instant,
+    to: Instant,
+  ): Promise<readonly Extract<RecordingEntry, { readonly at: Instant }>[]>;
+}
+
+/** What a test has done to its own cluster from `at` on. The resulting trouble raises no alarm. */
+export interface TestFault {
+  readonly at: Instant;
+  /** “The test has crashed S1.”; empty once all nodes run and reach each other. */
+  readonly cause: string;
+}
+
+export function testFaultAt(session: Session | undefined, at: Instant): TestFault | undefined {
+  return session?.testFaults?.findLast((fault) => fault.at <= at);
+}

@@ -1,0 +1,66 @@
+/** The cluster and its connection at the instant in view. The inbox publishes them here. */
+import type { Duration, Instant } from "../../../core/base/index.ts";
+import { type Cluster, EMPTY_CLUSTER } from "../../../core/stream/cluster/index.ts";
+import { NO_COUNTS, type ProtocolCounts } from "../../../core/stream/observer/index.ts";
+import type { SourceStatus } from "../../sources/index.ts";
+import type { Slice } from "../app-store.ts";
+
+/** What the graph and the header show, as soon as it changes. */
+export interface Observation {
+  readonly cluster: Cluster;
+  readonly status: SourceStatus | undefined;
+  /** When the last frame arrived, understood or not, on any connection of this session. */
+  readonly lastFrameAt: Instant | undefined;
+  readonly openedAt: Instant | undefined;
+  /** When the last message was understood on the current connection. */
+  readonly lastMessageAt: Instant | undefined;
+  /** The usual pause between messages of this source. */
+  readonly usualPause: Duration | undefined;
+}
+
+/** What lists and tables show. It is updated only a few times a second. */
+export interface Tables {
+  readonly tableCluster: Cluster;
+  /** The number of the event log's next event. The log grows in place, so watch this instead. */
+  readonly version: number;
+  readonly counts: ProtocolCounts;
+}
+
+export interface Staleness {
+  /** The picture is out of date, because the connection is gone or silent. */
+  readonly greyed: boolean;
+  /** No message confirms the state any more, so the header and the nodes say “Last known”. */
+  readonly isLastKnown: boolean;
+}
+
+export interface ObservedState extends Observation, Tables, Staleness {}
+
+export interface ObservedActions {
+  /** The tables are included when they are due. */
+  publishObservation: (observation: Observation & Partial<Tables>) => void;
+  publishCounts: (counts: ProtocolCounts) => void;
+  setStaleness: (staleness: Staleness) => void;
+}
+
+export const CLUSTER_RESET: ObservedState = {
+  cluster: EMPTY_CLUSTER,
+  status: undefined,
+  lastFrameAt: undefined,
+  openedAt: undefined,
+  lastMessageAt: undefined,
+  usualPause: undefined,
+  tableCluster: EMPTY_CLUSTER,
+  version: 0,
+  counts: NO_COUNTS,
+  greyed: false,
+  isLastKnown: false,
+};
+
+export const createClusterSlice: Slice<ObservedState & ObservedActions> = (set, get) => ({
+  ...CLUSTER_RESET,
+  publishObservation: (observation) => set(observation),
+  publishCounts: (counts) => set({ counts }),
+  setStaleness({ greyed, isLastKnown }) {
+    if (greyed !== get().greyed || isLastKnown !== get().isLastKnown) set({ greyed, isLastKnown });
+  },
+});

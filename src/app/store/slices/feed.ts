@@ -1,0 +1,48 @@
+/** Which messages the Messages tab lists. The choice outlasts a visit to another tab. */
+import type { Instant } from "../../../core/base/index.ts";
+import type { Loop } from "../../../core/history/playhead/index.ts";
+import type { Slice } from "../app-store.ts";
+
+/** Stands for whichever node is selected in the picture. */
+export const SELECTED_NODE = Symbol("the selected node");
+
+export interface FeedChoice {
+  readonly show: "all" | "notes" | { readonly kind: string };
+  readonly node: string | typeof SELECTED_NODE | undefined;
+}
+
+interface FeedTimeRange extends Loop {
+  /** The list is scrolled to this instant, where the incident began. */
+  readonly opensAt?: Instant;
+}
+
+export interface FeedState {
+  readonly feed: {
+    readonly choice: FeedChoice;
+    /** The first record that a paused list leaves out; undefined while it follows the stream. */
+    readonly pausedAt: number | undefined;
+    readonly timeRange: FeedTimeRange | undefined;
+  };
+}
+
+export interface FeedActions {
+  filterFeed: (choice: FeedChoice) => void;
+  pauseFeed: (nextRecord: number) => void;
+  resumeFeed: () => void;
+  /** Lists all messages of that time range, whatever was chosen before. */
+  listTimeRange: (timeRange: FeedTimeRange) => void;
+  listAllTimes: () => void;
+}
+
+export const FEED_RESET: FeedState = {
+  feed: { choice: { show: "all", node: undefined }, pausedAt: undefined, timeRange: undefined },
+};
+
+export const createFeedSlice: Slice<FeedState & FeedActions> = (set) => ({
+  ...FEED_RESET,
+  filterFeed: (choice) => set(({ feed }) => ({ feed: { ...feed, choice } })),
+  pauseFeed: (pausedAt) => set(({ feed }) => ({ feed: { ...feed, pausedAt } })),
+  resumeFeed: () => set(({ feed }) => ({ feed: { ...feed, pausedAt: undefined } })),
+  listTimeRange: (timeRange) => set({ feed: { ...FEED_RESET.feed, timeRange } }),
+  listAllTimes: () => set(({ feed }) => ({ feed: { ...feed, timeRange: undefined } })),
+});

@@ -1,0 +1,51 @@
+/** What the page tells the viewer, in the reading line above the timeline or by screen reader. */
+import type { Slice } from "../app-store.ts";
+
+type Picture = "graph" | "sequence" | "timeline";
+
+export interface NoticesState {
+  /** A sentence about something that failed, until the viewer dismisses it. */
+  readonly errorMessage: string | undefined;
+  /** A confirmation such as “Link copied”, which disappears by itself. */
+  readonly notice: string | undefined;
+  /** A sentence about what the pointer is on. */
+  readonly hint: { readonly picture: Picture; readonly text: string } | undefined;
+  /** The text of the live region for screen readers. */
+  readonly announcement: string;
+}
+
+export interface NoticesActions {
+  showError: (message: string) => void;
+  dismissError: () => void;
+  showNotice: (notice: string) => void;
+  /** Passing `undefined` clears the hint, unless another picture has set it since. */
+  setHint: (picture: Picture, text: string | undefined) => void;
+  announce: (sentence: string) => void;
+}
+
+const NOTICE_MS = 4_000;
+
+export const NOTICES_RESET = { errorMessage: undefined, announcement: "" };
+
+export const createNoticesSlice: Slice<NoticesState & NoticesActions> = (set, get) => {
+  let noticeTimer: ReturnType<typeof setTimeout> | undefined;
+  return {
+    ...NOTICES_RESET,
+    notice: undefined,
+    hint: undefined,
+    showError: (errorMessage) => set({ errorMessage }),
+    dismissError: () => set({ errorMessage: undefined }),
+    showNotice(notice) {
+      clearTimeout(noticeTimer);
+      noticeTimer = setTimeout(() => set({ notice: undefined }), NOTICE_MS);
+      set({ notice });
+    },
+    setHint(picture, text) {
+      const { hint } = get();
+      if (text === hint?.text) return;
+      if (text !== undefined) set({ hint: { picture, text } });
+      else if (hint?.picture === picture) set({ hint: undefined });
+    },
+    announce: (announcement) => set({ announcement }),
+  };
+};

@@ -1,0 +1,71 @@
+/** The side panel: whether it is unfolded, and what it shows. */
+import type { Instant } from "../../../core/base/index.ts";
+import type { LinePlace } from "../../../core/logs/index.ts";
+import type { Slice } from "../app-store.ts";
+import type { SourceName } from "../session.ts";
+import type { PreferenceStorage } from "./preferences.ts";
+
+export type PanelTab = "incidents" | "nodes" | "events" | "inspector" | "protocol" | "logs";
+
+export interface PanelState {
+  readonly tab: PanelTab;
+  readonly panelOpen: boolean;
+  /** An instant within the incident whose card is open. */
+  readonly incidentAt: Instant | undefined;
+  /** The log line that the Logs tab shows in its context. */
+  readonly logLine: LinePlace | undefined;
+  /** Whether the share panel has taken the side panel's place. */
+  readonly isSharing: boolean;
+}
+
+export interface PanelActions {
+  /** Switches to a tab and unfolds the panel. */
+  setTab: (tab: PanelTab) => void;
+  /** Folds or unfolds the panel, and remembers that for this kind of source. */
+  setPanelOpen: (isOpen: boolean) => void;
+  /** Unfolds the panel, unless the viewer has folded it. */
+  suggestPanel: () => void;
+  /** Unfolds the panel for files and folds it otherwise, unless the viewer chose differently. */
+  fitPanelTo: (source: SourceName) => void;
+  /** Opens the card of the incident at that instant; `undefined` closes it. */
+  openIncident: (at: Instant | undefined) => void;
+  showLogLine: (line: LinePlace | undefined) => void;
+  setSharing: (isSharing: boolean) => void;
+}
+
+export const PANEL_RESET = { incidentAt: undefined, isSharing: false };
+
+export function createPanelSlice(storage?: PreferenceStorage): Slice<PanelState & PanelActions> {
+  // The viewer's choices are kept here too, because the browser may refuse to store them.
+  const chosen = { live: storage?.loadPanelOpen("live"), files: storage?.loadPanelOpen("files") };
+  let kind: keyof typeof chosen | undefined;
+  return (set, get) => ({
+    ...PANEL_RESET,
+    tab: "incidents",
+    panelOpen: false,
+    logLine: undefined,
+    setTab: (tab) => set({ tab, panelOpen: true }),
+    setPanelOpen(panelOpen) {
+      chosen[kind ?? "live"] = panelOpen;
+      storage?.savePanelOpen(kind ?? "live", panelOpen);
+      set({ panelOpen });
+    },
+    suggestPanel() {
+      if (!get().panelOpen && chosen[kind ?? "live"] !== false) get().setTab("incidents");
+    },
+    fitPanelTo(source) {
+      const next = source.type === "recording" ? "files" : "live";
+      if (next === kind) return;
+      // A link can ask for a tab before its source is open.
+      const isRequested = kind === undefined && get().panelOpen;
+      kind = next;
+      set({ panelOpen: isRequested || (chosen[kind] ?? kind === "files") });
+    },
+    openIncident(incidentAt) {
+      if (incidentAt === undefined) set({ incidentAt });
+      else set({ incidentAt, tab: "incidents", panelOpen: true, isSharing: false });
+    },
+    showLogLine: (logLine) => set({ logLine }),
+    setSharing: (isSharing) => set({ isSharing }),
+  });
+}

@@ -1,0 +1,69 @@
+/** Where the viewer is in time: live, in the past, or stepping through an election. */
+import type { ElectionReplay } from "../../../core/history/replay/index.ts";
+import type { Slice } from "../app-store.ts";
+import type { Session } from "../session.ts";
+import type { TimeView } from "../time-view.ts";
+import type { ObservedState } from "./cluster.ts";
+
+/** An election that the picture shows step by step, while the header keeps showing the present. */
+export interface SlowMotion {
+  readonly replay: ElectionReplay;
+  /** The index of the step in view. */
+  readonly step: number;
+  readonly isPlaying: boolean;
+}
+
+export interface PlaybackState {
+  /** Undefined while the picture is live. */
+  readonly time: TimeView | undefined;
+  readonly slowMotion: SlowMotion | undefined;
+}
+
+export interface PlaybackActions {
+  /** Shows an earlier instant. The playhead passes only what has changed since the last one. */
+  publishPast: (past: Partial<ObservedState> & { readonly time?: TimeView }) => void;
+  leavePast: (live: Session) => void;
+  startSlowMotion: (replay: ElectionReplay, step: number, isPlaying: boolean) => void;
+  /** Swaps in a newer replay of the same election, and stays at the step in view. */
+  replaceReplay: (replay: ElectionReplay) => void;
+  /** Pauses slow motion at the step with this index. */
+  showStep: (step: number) => void;
+  playNextStep: () => void;
+  /** Plays or pauses. At the last step, it starts over. */
+  toggleSlowMotion: () => void;
+  endSlowMotion: () => void;
+}
+
+export const PLAYBACK_RESET: PlaybackState = { time: undefined, slowMotion: undefined };
+
+export const createPlaybackSlice: Slice<PlaybackState & PlaybackActions> = (set, get) => ({
+  ...PLAYBACK_RESET,
+  publishPast: (past) => set(past),
+  leavePast: (session) => set({ session, time: undefined }),
+  startSlowMotion: (replay, step, isPlaying) =>
+    set({ slowMotion: atStep(replay, step, isPlaying), isSharing: false }),
+  replaceReplay: (replay) =>
+    set(({ slowMotion }) => ({ slowMotion: slowMotion && { ...slowMotion, replay } })),
+  showStep(step) {
+    const replay = get().slowMotion?.replay;
+    if (replay?.steps[step] !== undefined) set({ slowMotion: atStep(replay, step, false) });
+  },
+  playNextStep() {
+    const { slowMotion } = get();
+    if (slowMotion?.isPlaying !== true) return;
+    set({ slowMotion: atStep(slowMotion.replay, slowMotion.step + 1, true) });
+  },
+  toggleSlowMotion() {
+    const { slowMotion } = get();
+    if (slowMotion === undefined) return;
+    const { replay, step, isPlaying } = slowMotion;
+    set({ slowMotion: atStep(replay, step === replay.steps.length - 1 ? 0 : step, !isPlaying) });
+  },
+  endSlowMotion: () => set({ slowMotion: undefined }),
+});
+
+/** Slow motion stops playing at its last step. */
+function atStep(replay: ElectionReplay, step: number, isPlaying: boolean): SlowMotion {
+  const last = replay.steps.length - 1;
+  return { replay, step: Math.min(step, last), isPlaying: isPlaying && step < last };
+}

@@ -1,0 +1,83 @@
+/** The viewer's choices that hold for every source and are remembered between visits. */
+import type { Slice } from "../app-store.ts";
+
+export type Theme = "system" | "light" | "dark";
+/** How instants are written: as local time, as UTC, or as time since the source began. */
+export type TimeFormat = "local" | "utc" | "elapsed";
+
+export const RECENT_LIMIT = 8;
+
+export interface PreferenceStorage {
+  loadTheme(): Theme;
+  saveTheme(theme: Theme): void;
+  loadTimeFormat(): TimeFormat;
+  saveTimeFormat(format: TimeFormat): void;
+  /** Undefined until the viewer has folded or unfolded the panel for this kind of source. */
+  loadPanelOpen(kind: "live" | "files"): boolean | undefined;
+  savePanelOpen(kind: "live" | "files", isOpen: boolean): void;
+  loadTimelineFolded(): boolean | undefined;
+  saveTimelineFolded(isFolded: boolean): void;
+  loadPlotsShown(): boolean;
+  savePlotsShown(areShown: boolean): void;
+  loadRecent(): readonly string[];
+  saveRecent(recent: readonly string[]): void;
+}
+
+export interface PreferencesState {
+  readonly theme: Theme;
+  readonly timeFormat: TimeFormat;
+  /** Undefined until the viewer has folded or unfolded the timeline. */
+  readonly isTimelineFolded: boolean | undefined;
+  readonly showsPlots: boolean;
+  /** Exporters opened before, newest first. */
+  readonly recent: readonly string[];
+}
+
+export interface PreferencesActions {
+  setTheme: (theme: Theme) => void;
+  /** Applies the theme of a surrounding page, without saving it. */
+  inheritTheme: (theme: Theme) => void;
+  setTimeFormat: (format: TimeFormat) => void;
+  setTimelineFolded: (isFolded: boolean) => void;
+  togglePlots: () => void;
+  addRecent: (url: string) => void;
+  forgetRecent: (url: string) => void;
+}
+
+export function createPreferencesSlice(
+  storage?: PreferenceStorage,
+): Slice<PreferencesState & PreferencesActions> {
+  return (set, get) => ({
+    theme: storage?.loadTheme() ?? "system",
+    timeFormat: storage?.loadTimeFormat() ?? "local",
+    isTimelineFolded: storage?.loadTimelineFolded(),
+    showsPlots: storage?.loadPlotsShown() ?? false,
+    recent: storage?.loadRecent() ?? [],
+    setTheme(theme) {
+      set({ theme });
+      storage?.saveTheme(theme);
+    },
+    inheritTheme: (theme) => set({ theme }),
+    setTimeFormat(timeFormat) {
+      set({ timeFormat });
+      storage?.saveTimeFormat(timeFormat);
+    },
+    setTimelineFolded(isTimelineFolded) {
+      set({ isTimelineFolded });
+      storage?.saveTimelineFolded(isTimelineFolded);
+    },
+    togglePlots() {
+      set({ showsPlots: !get().showsPlots });
+      storage?.savePlotsShown(get().showsPlots);
+    },
+    addRecent(url) {
+      const others = get().recent.filter((other) => other !== url);
+      set({ recent: [url, ...others].slice(0, RECENT_LIMIT) });
+      storage?.saveRecent(get().recent);
+    },
+    forgetRecent(url) {
+      set({ recent: get().recent.filter((other) => other !== url) });
+      storage?.saveRecent(get().recent);
+    },
+  });
+}

@@ -1,0 +1,91 @@
+/** Which screen the page shows: the operator's view, a lesson, an exercise or a comparison. */
+import type { Actions, MountedStage } from "../actions.ts";
+import type { AppStore, Slice } from "../app-store.ts";
+
+/** A place in the lessons. It may come from a link, and so may not exist. */
+export interface LessonPlace {
+  /** A run in a lecture has the id "run", and its number, counted from 1, as the step. */
+  readonly id: string;
+  /** Empty for the first step. */
+  readonly step: string;
+  /** Opens the step at its question, or answered at its end, instead of at its start. */
+  readonly part?: "question" | "end";
+  /** An embedding page has loaded the step, and decides when it plays. */
+  readonly isSteered?: true;
+}
+
+/** Each of two recordings side by side runs in an app of its own. */
+export interface PaneApp {
+  readonly store: AppStore;
+  readonly actions: Actions;
+  readonly mountStage: (host: HTMLElement) => MountedStage;
+}
+
+export interface SideBySide {
+  /** The left pane shows the page's recording. Absent until both have been created. */
+  readonly panes?: readonly [PaneApp, PaneApp];
+}
+
+export interface ScreenState {
+  /** Only the graph and the health line are shown. */
+  readonly stageOnly: boolean;
+  /** A simulation or a test is shown like a live cluster, instead of on its own screen. */
+  readonly isOperatorView: boolean;
+  /** “Learn Raft” covers the page. */
+  readonly isListingLessons: boolean;
+  readonly lesson: LessonPlace | undefined;
+  /** Becomes the same object as `lesson` once the step's simulation is ready. */
+  readonly openedStep: LessonPlace | undefined;
+  /** The id of the exercise that the open simulation belongs to. */
+  readonly exercise: string | undefined;
+  /** Present while the open recording is compared with another one. */
+  readonly sideBySide: SideBySide | undefined;
+}
+
+/** What an entry of the browser's history remembers about the screen. */
+interface SavedScreen extends Pick<ScreenState, "exercise" | "isOperatorView"> {
+  readonly isSideBySide: boolean;
+  readonly isSlowMotion: boolean;
+}
+
+export interface ScreenActions {
+  setStageOnly: (isOn: boolean) => void;
+  setOperatorView: (isOn: boolean) => void;
+  setListingLessons: (isOpen: boolean) => void;
+  /** Goes to a step of a lesson; `undefined` leaves the lesson and keeps its cluster. */
+  setLesson: (place: LessonPlace | undefined) => void;
+  markStepOpened: (place: LessonPlace) => void;
+  setExercise: (id: string | undefined) => void;
+  openSideBySide: () => void;
+  showPanes: (panes: readonly [PaneApp, PaneApp]) => void;
+  closeSideBySide: () => void;
+  restoreScreen: (saved: SavedScreen) => void;
+}
+
+/** A lesson outlasts its source, because each of its steps opens a simulation. */
+export const SCREEN_RESET = { isOperatorView: false, exercise: undefined };
+
+export const createScreenSlice: Slice<ScreenState & ScreenActions> = (set) => ({
+  ...SCREEN_RESET,
+  stageOnly: false,
+  isListingLessons: false,
+  lesson: undefined,
+  openedStep: undefined,
+  sideBySide: undefined,
+  setStageOnly: (stageOnly) => set({ stageOnly }),
+  setOperatorView: (isOperatorView) => set({ isOperatorView }),
+  setListingLessons: (isListingLessons) => set({ isListingLessons }),
+  setLesson: (lesson) => set({ lesson }),
+  markStepOpened: (openedStep) => set({ openedStep }),
+  setExercise: (exercise) => set({ exercise }),
+  openSideBySide: () => set({ sideBySide: {} }),
+  showPanes: (panes) => set({ sideBySide: { panes } }),
+  closeSideBySide: () => set({ sideBySide: undefined }),
+  restoreScreen: ({ exercise, isOperatorView, isSideBySide, isSlowMotion }) =>
+    set(({ sideBySide, slowMotion }) => ({
+      exercise,
+      isOperatorView,
+      sideBySide: isSideBySide ? (sideBySide ?? {}) : undefined,
+      slowMotion: isSlowMotion ? slowMotion : undefined,
+    })),
+});

@@ -1,0 +1,61 @@
+/** What the viewer has selected, hidden or marked in the open source. */
+import type { Instant } from "../../../core/base/index.ts";
+import type { Loop } from "../../../core/history/playhead/index.ts";
+import type { Slice } from "../app-store.ts";
+import type { TimeMarker } from "../time-view.ts";
+
+export interface SelectionState {
+  /** The selected node's uuid. */
+  readonly selected: string | undefined;
+  /** Kinds of message that the picture leaves out; they are still received. */
+  readonly hiddenKinds: ReadonlySet<string>;
+  /** The viewer's own markers and those of a recording, sorted by time. */
+  readonly markers: readonly TimeMarker[];
+  /** The time range that the viewer has marked on the timeline. */
+  readonly timeRange: Loop | undefined;
+}
+
+export interface SelectionActions {
+  select: (uuid: string | undefined) => void;
+  toggleKind: (kind: string) => void;
+  /** Hides every other kind; shows all again if they are hidden already. */
+  onlyKind: (kind: string) => void;
+  addMarker: (marker: TimeMarker) => void;
+  removeMarker: (at: Instant) => void;
+  setMarkers: (markers: readonly TimeMarker[]) => void;
+  markTimeRange: (timeRange: Loop | undefined) => void;
+}
+
+export const SELECTION_RESET: SelectionState = {
+  selected: undefined,
+  hiddenKinds: new Set(),
+  markers: [],
+  timeRange: undefined,
+};
+
+export const createSelectionSlice: Slice<SelectionState & SelectionActions> = (set, get) => ({
+  ...SELECTION_RESET,
+  select: (selected) => set({ selected }),
+  toggleKind(kind) {
+    const hiddenKinds = new Set(get().hiddenKinds);
+    if (!hiddenKinds.delete(kind)) hiddenKinds.add(kind);
+    set({ hiddenKinds });
+  },
+  onlyKind(kind) {
+    const { session, hiddenKinds } = get();
+    const kinds = session?.eventLog.kinds;
+    if (kinds === undefined) return;
+    const all = Array.from({ length: kinds.size }, (_, id) => kinds.textOf(id));
+    const others = all.filter((other) => other !== kind);
+    const isOnly = !hiddenKinds.has(kind) && others.every((other) => hiddenKinds.has(other));
+    set({ hiddenKinds: new Set(isOnly ? [] : others) });
+  },
+  addMarker(marker) {
+    const { markers } = get();
+    const index = markers.findLastIndex(({ at }) => at <= marker.at) + 1;
+    set({ markers: markers.toSpliced(index, 0, marker) });
+  },
+  removeMarker: (at) => set({ markers: get().markers.filter((marker) => marker.at !== at) }),
+  setMarkers: (markers) => set({ markers }),
+  markTimeRange: (timeRange) => set({ timeRange }),
+});

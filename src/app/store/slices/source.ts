@@ -1,0 +1,90 @@
+/** Which source is open, or about to be opened. */
+import type { Violation } from "../../../core/history/violations/violation.ts";
+import type { CheckedRuns } from "../../../core/own-raft/index.ts";
+import type { Slice } from "../app-store.ts";
+import type { Session } from "../session.ts";
+import type { SimulationPlayback } from "../simulation-view.ts";
+import { CLUSTER_RESET } from "./cluster.ts";
+import { FEED_RESET } from "./feed.ts";
+import { NOTICES_RESET } from "./notices.ts";
+import { PANEL_RESET } from "./panel.ts";
+import { PLAYBACK_RESET } from "./playback.ts";
+import { SCREEN_RESET } from "./screen.ts";
+import { SELECTION_RESET } from "./selection.ts";
+
+export interface LoadingState {
+  readonly title: string;
+  readonly loadedBytes: number;
+  readonly totalBytes: number | undefined;
+  /** Whether enough has arrived for the page to show it. */
+  readonly hasFirstPart: boolean;
+  /** Stops loading; what has arrived can be played. */
+  stop(): void;
+}
+
+export interface SourceState {
+  readonly session: Session | undefined;
+  /** Opens the same exporter or files again, for the browser's Back button. */
+  readonly reopen: (() => unknown) | undefined;
+  readonly simulation: SimulationPlayback | undefined;
+  /** The test runs of somebody's own Raft, once the whole file has been read. */
+  readonly checkedRuns: CheckedRuns | undefined;
+  /** The playhead jumps to the first finding once, and then keeps the viewer's place. */
+  readonly hasShownFirstFinding: boolean;
+  /** An exporter or recording that another site linked to, until the viewer approves it. */
+  readonly urlToConfirm: string | undefined;
+  readonly loading: LoadingState | undefined;
+}
+
+export interface SourceActions {
+  /** Shows a new source, or the open one with another playhead. */
+  showSession: (session: Session) => void;
+  /** Resets, in one update, the part of every slice that belongs to the open source. */
+  clearSession: () => void;
+  setReopen: (reopen: () => unknown) => void;
+  publishSimulation: (simulation: SimulationPlayback) => void;
+  showCheckedRuns: (runs: CheckedRuns, brokenRules: readonly Violation[]) => void;
+  markFirstFindingShown: () => void;
+  askToConfirm: (url: string) => void;
+  closeConfirmation: () => void;
+  showLoading: (loading: LoadingState) => void;
+  endLoading: () => void;
+}
+
+const SOURCE_RESET: Omit<SourceState, "loading"> = {
+  session: undefined,
+  reopen: undefined,
+  simulation: undefined,
+  checkedRuns: undefined,
+  hasShownFirstFinding: false,
+  urlToConfirm: undefined,
+};
+
+export const createSourceSlice: Slice<SourceState & SourceActions> = (set, get) => ({
+  ...SOURCE_RESET,
+  loading: undefined,
+  showSession(session) {
+    get().fitPanelTo(session.name);
+    set({ session });
+  },
+  clearSession: () =>
+    set({
+      ...SOURCE_RESET,
+      ...CLUSTER_RESET,
+      ...PLAYBACK_RESET,
+      ...SELECTION_RESET,
+      ...PANEL_RESET,
+      ...FEED_RESET,
+      ...SCREEN_RESET,
+      ...NOTICES_RESET,
+    }),
+  setReopen: (reopen) => set({ reopen }),
+  publishSimulation: (simulation) => set({ simulation }),
+  showCheckedRuns: (checkedRuns, brokenRules) =>
+    set(({ session }) => ({ checkedRuns, session: session && { ...session, brokenRules } })),
+  markFirstFindingShown: () => set({ hasShownFirstFinding: true }),
+  askToConfirm: (urlToConfirm) => set({ urlToConfirm }),
+  closeConfirmation: () => set({ urlToConfirm: undefined }),
+  showLoading: (loading) => set({ loading }),
+  endLoading: () => set({ loading: undefined }),
+});
