@@ -6,6 +6,8 @@ import { expect, it } from "vitest";
 const FOLDERS = [
   "",
   "docs/",
+  "docs/guides/",
+  "docs/reference/",
   "src/",
   "server/",
   "bench/",

@@ -1,4 +1,4 @@
-/** Reading rules 1 to 4 of docs/reference/export-api.md, as far as they change the cluster. */
+/** How the messages of docs/reference/export-api.md change the cluster. */
 import { describe, expect, it, test } from "vitest";
 import { instant } from "../../base/index.ts";
 import type { Message, NodeReport } from "../protocol/index.ts";
