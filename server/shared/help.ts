@@ -193,8 +193,8 @@ Examples:
 ${SERVING_EXIT_CODES}`;
 
 export const DEMO_EXAMPLES = `
-At normal speed the first leader fails after 8 s, and then something fails about every 12 s. The
-same seed gives the same run.
+At normal speed the leader fails 3 s after the first viewer arrives, and then something happens
+about every half minute. The same seed gives the same run.
 
 Examples:
   raftglass demo                        five nodes, of which some fail
