@@ -116,7 +116,7 @@ test("no function of a client is gone", () => {
   type Clients = Record<string, Record<"declared" | "names", string>>;
   const clients = JSON.parse(released("client-functions.json")) as Clients;
   for (const [file, { declared, names }] of Object.entries(clients)) {
-    const source = released(`../../../clients/${file.split(" ")[0]}`);
+    const source = released(`../../../../clients/${file.split(" ")[0]}`);
     const isGone = (name: string) => !new RegExp(declared.replace("NAME", name), "m").test(source);
     expect(names.split(" ").filter(isGone), file).toEqual([]);
   }
