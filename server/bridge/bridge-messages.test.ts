@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { duration, instant } from "../../src/core/base/index.ts";
-import { createMessagePace, freshnessOf } from "../../src/core/stream/analysis/index.ts";
+import { MessagePace, freshnessOf } from "../../src/core/stream/analysis/index.ts";
 import { EMPTY_CLUSTER, reduce } from "../../src/core/stream/cluster/index.ts";
 import type { ClusterFacts, MemberFacts } from "./cluster-facts.ts";
 import { createFactsReporter, nodeOf, stateMessageOf } from "./bridge-messages.ts";
@@ -43,7 +43,7 @@ describe("a voice", () => {
 
   it("gives a calm cluster's viewers a steady sign of life, which changes nothing", () => {
     const reporter = createFactsReporter(at(0, LEADER));
-    const pace = createMessagePace();
+    const pace = new MessagePace();
     let cluster = reduce(EMPTY_CLUSTER, stateMessageOf(at(0, LEADER), { kind: "x" }), instant(0));
     const described = cluster.nodes;
     for (let time = 100; time <= 60_000; time += 100) {

@@ -1,4 +1,5 @@
 /** Describes the differences between A and B: “node-2 leads in A, node-3 in B”. */
+import { listOf } from "../../base/index.ts";
 import type { NodeComparison, ClusterComparison, ReportedStatus } from "./compare-clusters.ts";
 
 /** Further differences are only counted. */
@@ -96,8 +97,5 @@ function listed(names: readonly string[]): string {
   if (names.length === 0) return "nobody";
   const named = names.length > NAMES ? names.slice(0, NAMES - 1) : names;
   const more = names.length - named.length;
-  const all = more > 0 ? [...named, `${more} more`] : named;
-  return [all.slice(0, -1).join(", "), ...all.slice(-1)]
-    .filter((part) => part !== "")
-    .join(" and ");
+  return listOf(more > 0 ? [...named, `${more} more`] : named);
 }

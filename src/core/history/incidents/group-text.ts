@@ -14,7 +14,7 @@ import { KINDS, WORST_FIRST, kindOf } from "./kinds.ts";
 import { electionSentence } from "./kinds/election.ts";
 import { isProblem } from "./kinds/problem.ts";
 import { isNoTime, lengthText } from "./phrases.ts";
-import { worstProblem } from "./problem-groups.ts";
+import { worstProblem } from "./incident-group.ts";
 
 const OUTAGES = WORST_FIRST.filter((type) => KINDS[type].severity === "outage");
 

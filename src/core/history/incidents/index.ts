@@ -16,7 +16,7 @@ export {
   type SeenVote,
   uuidOfChange,
 } from "./incident-detector.ts";
-export { groupIncidents } from "./incident-group.ts";
+export { groupIncidents, worstProblem } from "./incident-group.ts";
 export {
   groupExplanations,
   groupSentence,
@@ -35,5 +35,4 @@ export { LOSS_TEXTS, type LeaderLoss } from "./leader-loss.ts";
 export type { LeaderlessIncident } from "./leaderless-detector.ts";
 export { Members } from "./members.ts";
 export { CAUSE_UNKNOWN, namesText } from "./phrases.ts";
-export { worstProblem } from "./problem-groups.ts";
 export { withReported } from "./with-reported.ts";

@@ -121,6 +121,15 @@ export const LOSS_TEXTS: Readonly<Record<NodeLoss["how"], string>> = {
   left: "left the cluster",
 };
 
+const LOSS_STEPS = {
+  "went inactive": { status: "inactive", does: "goes down" },
+  "was cut off": { status: "leader", does: "is cut off" },
+  "stopped answering": { status: "unknown", does: "does not answer" },
+  "fell silent": { status: "unknown", does: "falls silent" },
+  "lost contact with the majority": { status: "leader", does: "loses contact with the majority" },
+  left: { status: "unknown", does: "leaves the cluster" },
+} as const;
+
 /** “a, the leader, went down.” */
 export function lossSummary({ uuid, how, transferredTo }: LeaderLoss, nameOf: NameOfUuid): string {
   if (how === "went out of sight") return `${nameOf(uuid)} ${LOSS_TEXTS[how]}.`;
@@ -159,26 +168,10 @@ export function lossSentence(lost: LeaderLoss, story: Story): string {
 export function lossSteps(lost: LeaderLoss, at: Instant, nameOf: NameOfUuid): RankedStep[] {
   const { uuid: node, how, transferredTo, askedAt, higherTerm } = lost;
   const name = nameOf(node);
-  if (how === "went inactive") {
-    return [{ at, status: "inactive", text: `${name}, the leader, goes down`, rank: 3, node }];
-  }
-  if (how === "was cut off") {
-    return [{ at, status: "leader", text: `${name}, the leader, is cut off`, rank: 3, node }];
-  }
-  if (how === "stopped answering") {
-    return [{ at, status: "unknown", text: `${name}, the leader, does not answer`, rank: 3, node }];
-  }
   if (how === "went out of sight") return [];
-  if (how === "fell silent") {
-    return [{ at, status: "unknown", text: `${name}, the leader, falls silent`, rank: 3, node }];
-  }
-  if (how === "lost contact with the majority") {
-    const text = `${name}, the leader, loses contact with the majority`;
-    return [{ at, status: "leader", text, rank: 3, node }];
-  }
-  if (how === "left") {
-    const text = `${name}, the leader, leaves the cluster`;
-    return [{ at, status: "unknown", text, rank: 3, node }];
+  if (how !== "stepped down") {
+    const { status, does } = LOSS_STEPS[how];
+    return [{ at, status, text: `${name}, the leader, ${does}`, rank: 3, node }];
   }
   const term = higherTerm === undefined ? "" : ` for term ${higherTerm}`;
   const steps: RankedStep[] = [

@@ -32,7 +32,7 @@ export class Members {
   /** All that claim to lead, and those of them that are not cut off. */
   readonly claimants = new Set<string>();
   readonly leaders = new Set<string>();
-  readonly #nodes = new Map<string, ClusterNode>();
+  readonly nodes = new Map<string, ClusterNode>();
   readonly #counts = { ...NO_VOTERS };
 
   get counts(): VoterCounts {
@@ -53,14 +53,14 @@ export class Members {
   /** The node that reports what it sees, if there is just one. */
   get exporter(): string | undefined {
     if (this.#counts.exporters !== 1) return undefined;
-    for (const [uuid, node] of this.#nodes) if (isSingleExporter(node)) return uuid;
+    for (const [uuid, node] of this.nodes) if (isSingleExporter(node)) return uuid;
     return undefined;
   }
 
   /** The first voters that are known to be down or cut off. */
   lostVoters(limit: number): readonly NodeLoss[] {
     const lost: NodeLoss[] = [];
-    for (const [uuid, node] of this.#nodes) {
+    for (const [uuid, node] of this.nodes) {
       if (lost.length === limit) break;
       if (isLearner(node) || isTakingPart(node) !== "no") continue;
       lost.push({ uuid, how: node.isInactive ? "went inactive" : "was cut off" });
@@ -71,7 +71,7 @@ export class Members {
   /** The first voters of which it is not known whether they take part. */
   unknownVoters(limit: number): readonly string[] {
     if (this.active !== undefined) return [];
-    return [...this.#nodes.values()]
+    return [...this.nodes.values()]
       .filter((node) => (node.isDescribed || node.isPeer === true) && !isLearner(node))
       .filter((node) => isTakingPart(node) === "unknown")
       .slice(0, limit)
@@ -79,16 +79,16 @@ export class Members {
   }
 
   get(uuid: string): ClusterNode | undefined {
-    return this.#nodes.get(uuid);
+    return this.nodes.get(uuid);
   }
 
   apply(uuid: string, { after }: Pick<ClusterChange, "after">): void {
-    const before = this.#nodes.get(uuid);
+    const before = this.nodes.get(uuid);
     if (before !== undefined) countNode(this.#counts, before, -1);
-    if (after === undefined) this.#nodes.delete(uuid);
+    if (after === undefined) this.nodes.delete(uuid);
     else {
       countNode(this.#counts, after, 1);
-      this.#nodes.set(uuid, after);
+      this.nodes.set(uuid, after);
     }
     const claims = after !== undefined && isLeading(after);
     mark(this.claimants, uuid, claims);
@@ -97,7 +97,7 @@ export class Members {
 
   /** After a new connection nothing is up to date. */
   markStale(): void {
-    for (const [uuid, node] of this.#nodes) {
+    for (const [uuid, node] of this.nodes) {
       this.apply(uuid, { after: { ...node, isStale: true } });
     }
   }

@@ -25,7 +25,7 @@ export function createPastEventLog(whole: EventLog): PastEventLog {
     get capacity() {
       return whole.capacity;
     },
-    setCapacity: whole.setCapacity,
+    setCapacity: (capacity) => whole.setCapacity(capacity),
     get spareBytes() {
       return whole.spareBytes;
     },

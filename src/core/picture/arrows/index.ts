@@ -1,8 +1,7 @@
 export { type Arrow, outlineOf } from "./arrow.ts";
 export { Board, type PlacedPlate, arrowColor, boxAround } from "./board.ts";
 export { type Curve, pointOn, touches } from "./curve.ts";
-export { RECENT_MS } from "./edge-log.ts";
-export { RecentTraffic } from "./recent-traffic.ts";
+export { RECENT_MS, RecentTraffic } from "./recent-traffic.ts";
 export { FRACTION_RADIUS, type StepArrow, labelStep, stepArrows } from "./step-arrows.ts";
 export {
   DEFAULT_FLIGHT_MS,

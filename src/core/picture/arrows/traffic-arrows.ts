@@ -6,9 +6,8 @@ import { detailSizeOf } from "../labels/index.ts";
 import { VOTE_MARKS, voteOfKind } from "../theme/index.ts";
 import type { Arrow, ArrowLook } from "./arrow.ts";
 import type { Board } from "./board.ts";
-import { EVENT_MS, GONE_MS, RECENT_MS, THINNEST } from "./edge-log.ts";
+import { EVENT_MS, GONE_MS, RECENT_MS, THINNEST, type RecentTraffic } from "./recent-traffic.ts";
 import { edgeText, pill, word } from "./plates.ts";
-import type { RecentTraffic } from "./recent-traffic.ts";
 
 /** For this long after a node went down, others still answer its last messages. */
 const ANSWERED_MS = 1_000;

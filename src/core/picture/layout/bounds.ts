@@ -31,8 +31,8 @@ export interface Orbit extends Point {
 }
 
 export interface Arrangement {
-  /** The leader's place, if the arrangement has it in the middle. */
-  readonly middle?: Place;
+  /** The leader's place. */
+  readonly middle: Place;
   /** The voters' places followed by the learners', each sorted by name. */
   readonly places: readonly Place[];
   readonly orbits: readonly Orbit[];

@@ -4,54 +4,11 @@
  */
 import { type NodePosition, type Point, type Size, assert } from "../../base/index.ts";
 import type { Cluster } from "../../stream/cluster/index.ts";
-import type { Link, Plan } from "./plan.ts";
+import { type Link, type Plan, Planner, type Sides } from "./plan.ts";
 import type { NameSide, Orbit, Place, Bounds } from "./bounds.ts";
-import { Planner, type Sides } from "./planner.ts";
 import { CIRCLE_LIMIT } from "./shape.ts";
 
-export interface Layout {
-  readonly count: number;
-  /** Parallel arrays: the node at an index, its position, its radius, and the gap to the next. */
-  readonly uuids: readonly string[];
-  readonly x: Float32Array;
-  readonly y: Float32Array;
-  readonly radius: Float32Array;
-  readonly spacing: Float32Array;
-  /** The side reserved for each node's label, in a small cluster. */
-  readonly nameSides: readonly (NameSide | undefined)[];
-  /** The x of each line between the sides of a split, from the left. */
-  readonly dividers: readonly number[];
-  /** The rings on which the nodes of a large cluster lie. */
-  readonly orbits: readonly Orbit[];
-  /** Whether labels go beside their nodes. On a narrow stage they go above or below. */
-  readonly hasNamesBeside: boolean;
-  /** Where nodes and names may lie, in pixels of the stage. */
-  readonly bounds: Bounds;
-  /** The nodes that the user has pinned. */
-  readonly pins: ReadonlySet<string>;
-  /** Grows whenever a node moves, joins or leaves. */
-  readonly version: number;
-  indexOf(uuid: string): number | undefined;
-  /** Follows the cluster's members, and the sides of its split; cheap when nothing changed. */
-  sync(cluster: Cluster, sides?: Sides): void;
-  /** The size of the stage, which the cluster fills. */
-  resize(size: Size): void;
-  /** Advances by that many milliseconds; false when the layout is at rest. */
-  tick(elapsedMs?: number): boolean;
-  /** Pins a node at a point. The first pin's `links` apply until no node is pinned. */
-  pin(uuid: string, at: Point, links?: readonly Link[]): void;
-  unpin(uuid: string): void;
-  unpinAll(): void;
-  /** Closes the gaps of nodes that left a large cluster. */
-  closeUp(): void;
-  positionOf(uuid: string): Point | undefined;
-  /** The positions of pinned nodes, to be saved. */
-  positions(): ReadonlyMap<string, NodePosition>;
-  /** Restores the pinned nodes' positions from an earlier visit. */
-  restore(places: ReadonlyMap<string, NodePosition>): void;
-  /** A copy with the same slots, pins and links, in another size. Call `sync` to add the nodes. */
-  copyTo(size: Size): Layout;
-}
+export type Layout = Readonly<GlidingLayout>;
 
 interface Glider {
   at: Place;
@@ -74,18 +31,26 @@ export function createLayout(): Layout {
   return new GlidingLayout();
 }
 
-class GlidingLayout implements Layout {
+class GlidingLayout {
+  /** Parallel arrays: the node at an index, its position, its radius, and the gap to the next. */
   uuids: readonly string[] = [];
   x = new Float32Array(0);
   y = new Float32Array(0);
   radius = new Float32Array(0);
   spacing = new Float32Array(0);
-  nameSides: Layout["nameSides"] = [];
+  /** The side reserved for each node's label, in a small cluster. */
+  nameSides: readonly (NameSide | undefined)[] = [];
+  /** The x of each line between the sides of a split, from the left. */
   dividers: readonly number[] = [];
+  /** The rings on which the nodes of a large cluster lie. */
   orbits: readonly Orbit[] = [];
+  /** Whether labels go beside their nodes. On a narrow stage they go above or below. */
   hasNamesBeside = true;
+  /** Where nodes and names may lie, in pixels of the stage. */
   bounds: Bounds = { ...USUAL_SIZE, tools: [] };
+  /** The nodes that the user has pinned. */
   pins: ReadonlySet<string> = new Set();
+  /** Grows whenever a node moves, joins or leaves. */
   version = 0;
   #planner = new Planner();
   /** All pins, oldest first, including those of nodes that are not in the cluster now. */
@@ -107,6 +72,7 @@ class GlidingLayout implements Layout {
     return this.#indexes.get(uuid);
   }
 
+  /** Follows the cluster's members, and the sides of its split; cheap when nothing changed. */
   sync({ nodes }: Cluster, sides = NO_SIDES): void {
     if (nodes === this.#nodes && sides === this.#sides) return;
     [this.#nodes, this.#sides] = [nodes, sides];
@@ -117,6 +83,7 @@ class GlidingLayout implements Layout {
     if (hasNewPlan || !isSame) this.#aim();
   }
 
+  /** The size of the stage, which the cluster fills. */
   resize({ width, height }: Size): void {
     if (width === this.bounds.width && height === this.bounds.height) return;
     this.bounds = { width, height, tools: [] };
@@ -125,6 +92,7 @@ class GlidingLayout implements Layout {
     this.tick(Infinity);
   }
 
+  /** Advances by that many milliseconds; false when the layout is at rest. */
   tick(elapsedMs = FRAME_MS): boolean {
     const glide = this.#glide;
     if (glide.leftMs === 0) return false;
@@ -140,6 +108,7 @@ class GlidingLayout implements Layout {
     return true;
   }
 
+  /** Pins a node at a point. The first pin's `links` apply until no node is pinned. */
   pin(uuid: string, { x, y }: Point, links: readonly Link[] = []): void {
     if (!this.#indexes.has(uuid)) return;
     if (this.pins.size === 0 || this.#links.length === 0) this.#links = links;
@@ -156,6 +125,7 @@ class GlidingLayout implements Layout {
     this.#aim();
   }
 
+  /** Closes the gaps of nodes that left a large cluster. */
   closeUp(): void {
     if (this.count <= CIRCLE_LIMIT || this.#plan?.places.size === this.count) return;
     this.#planner.slots.assign(this.#nodes);
@@ -167,6 +137,7 @@ class GlidingLayout implements Layout {
     return this.#gliders.get(uuid)?.at ?? this.#departed.get(uuid);
   }
 
+  /** The positions of pinned nodes, to be saved. */
   positions(): ReadonlyMap<string, NodePosition> {
     // Current nodes come last: where the list is cut, the oldest entries go first.
     const rank = (uuid: string): number => Number(this.pins.has(uuid));
@@ -174,6 +145,7 @@ class GlidingLayout implements Layout {
     return new Map(pins.map(([uuid, at]) => [uuid, { ...at, pinned: true }]));
   }
 
+  /** Restores the pinned nodes' positions from an earlier visit. */
   restore(places: ReadonlyMap<string, NodePosition>): void {
     for (const [uuid, { x, y, pinned }] of places) {
       assert(Number.isFinite(x) && Number.isFinite(y), "places are finite");
@@ -181,6 +153,7 @@ class GlidingLayout implements Layout {
     }
   }
 
+  /** A copy with the same slots, pins and links, in another size. Call `sync` to add the nodes. */
   copyTo(size: Size): Layout {
     const copy = new GlidingLayout();
     copy.bounds = { ...size, tools: [] };

@@ -3,8 +3,9 @@ import { type Point, type Size, clamp, distance } from "../../base/index.ts";
 import { fitShape } from "./fit.ts";
 import { type Body, COLLISION, settle } from "./forces.ts";
 import type { Orbit, Place } from "./bounds.ts";
-import type { RingSlots } from "./ring-slots.ts";
-import type { Shape } from "./shape.ts";
+import { RingSlots, byName } from "./ring-slots.ts";
+import { type Shape, CIRCLE_LIMIT, shapeOf } from "./shape.ts";
+import type { Cluster } from "../../stream/cluster/index.ts";
 
 /** Two nodes that have exchanged messages lately, by uuid. */
 export type Link = readonly [string, string];
@@ -31,7 +32,7 @@ const LEAST_SHIFT = 2;
 const COLLISION_LIMIT = 500;
 
 /** `uuids`: in the order of the shape's nodes. */
-export function planShape(uuids: readonly string[], shape: Shape, size: Size): Plan {
+function planShape(uuids: readonly string[], shape: Shape, size: Size): Plan {
   const { scale, shift, radius, hasNamesBeside, nameSides } = fitShape(shape, size);
   const toPixels = ({ x, y }: Point) => ({ x: x * scale.x + shift.x, y: y * scale.y + shift.y });
   const toUnits = ({ x, y }: Point) => ({ x: (x - shift.x) / scale.x, y: (y - shift.y) / scale.y });
@@ -77,7 +78,7 @@ export function planShape(uuids: readonly string[], shape: Shape, size: Size): P
 }
 
 /** Many nodes keep their slots on the ellipses, and only make way for pinned ones. */
-export function planRings(slots: RingSlots, size: Size): Plan {
+function planRings(slots: RingSlots, size: Size): Plan {
   const { places: assigned, orbits, hasNamesBeside } = slots.arrange(size);
   const centred = <T extends Point>(at: T): T => ({
     ...at,
@@ -131,4 +132,54 @@ function pinned(nodes: readonly (Body & { readonly uuid: string })[], pins: Pins
 
 function clearance(a: Pick<Body, "radius">, b: Pick<Body, "radius">): number {
   return COLLISION * (a.radius + b.radius);
+}
+
+/** Empty without a split. Nodes that are on no side stand apart, on the right. */
+export type Sides = readonly { readonly members: readonly string[] }[];
+
+/** Follows a cluster's members and sides, and plans it for a stage of any size. */
+export class Planner {
+  slots = new RingSlots();
+  /** A small cluster's nodes in the order of their names, and whether each had a name by then. */
+  #order: ReadonlyMap<string, boolean> = new Map();
+  /** Undefined for a large cluster. */
+  #small: { readonly key: string; readonly shape: Shape } | undefined;
+
+  copy(): Planner {
+    const copy = new Planner();
+    [copy.slots, copy.#order, copy.#small] = [this.slots.copy(), this.#order, this.#small];
+    return copy;
+  }
+
+  /** True when the plan has changed. */
+  update(nodes: Cluster["nodes"], sides: Sides): boolean {
+    if (nodes.size > CIRCLE_LIMIT) {
+      const wasSmall = this.#small !== undefined;
+      this.#small = undefined;
+      return this.slots.update(nodes) || wasSmall;
+    }
+    const order = [...nodes.values()]
+      .toSorted(byName)
+      .map(({ uuid, commonName }) => [uuid, commonName !== ""] as const);
+    // A node that is only renamed keeps its place.
+    if (
+      order.length !== this.#order.size ||
+      order.some(([uuid, isNamed]) => this.#order.get(uuid) !== isNamed)
+    )
+      this.#order = new Map(order);
+    const uuids = [...this.#order.keys()];
+    const groups = sides
+      .map(({ members }) => uuids.flatMap((uuid, index) => (members.includes(uuid) ? index : [])))
+      .filter((group) => group.length > 0);
+    const key = JSON.stringify([uuids, groups]);
+    if (key === this.#small?.key) return false;
+    this.#small = { key, shape: shapeOf(uuids.length, groups) };
+    return true;
+  }
+
+  planIn(size: Size): Plan {
+    return this.#small === undefined
+      ? planRings(this.slots, size)
+      : planShape([...this.#order.keys()], this.#small.shape, size);
+  }
 }

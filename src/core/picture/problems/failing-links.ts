@@ -1,8 +1,8 @@
 /** Chooses the failing links that the graph shows, lays them out and paints them. */
-import { clamp } from "../../base/index.ts";
+import { clamp, type Point } from "../../base/index.ts";
 import type { Cluster } from "../../stream/cluster/index.ts";
 import type { FailingLink, LinkFault } from "../../stream/protocol/index.ts";
-import type { LineEnds } from "../pen/pen.ts";
+import type { LineEnds, Pen } from "../pen/pen.ts";
 import {
   type FailingLinks,
   type PictureInput,
@@ -10,9 +10,12 @@ import {
   type SceneLink,
   type SceneStamp,
   wireBetween,
+  type LinkTag,
 } from "../scene/index.ts";
 import { PALETTES, crossPath } from "../theme/index.ts";
-import { placeTags } from "./link-tags.ts";
+import { DETAIL_SIZE, isFree, textWidth } from "../labels/index.ts";
+import type { Box, Bounds } from "../layout/index.ts";
+import { PROBLEM_COLORS } from "./problem-look.ts";
 
 /** All links between fifteen members. More can't be told apart, and take long to draw. */
 const MOST_LINKS = 210;
@@ -93,4 +96,156 @@ function crossAt(x: number, y: number, reach: number, stroke: string): SceneStam
     key: `${stroke} ${reach}`,
     paint: (pen) => pen.path(crossPath(reach), { stroke, width: 2 }),
   };
+}
+
+export interface TagSurroundings {
+  readonly free: Bounds;
+  readonly crosses: readonly SceneStamp[];
+  /** How far a cross reaches from its middle. */
+  readonly cross: number;
+  /** It begins or ends at the selected member. */
+  readonly isPicked: (link: SceneLink) => boolean;
+}
+
+/** With more links than this, one for each fault has a tag, and those of the selected member. */
+const ALL_TAGGED = 4;
+/** How many links of one fault, or of the selected member, are tried. */
+const MOST_TRIED = 16;
+const LINE = 14;
+const PAD = { x: 6, y: 3 };
+/** Kept free around a tag. */
+const MARGIN = 2;
+/** Places along a link: the good ones, and the others. */
+const MIDDLE_FIRST = [
+  [0.5, 0.46, 0.42, 0.58],
+  [0.38, 0.34, 0.66, 0.26, 0.74, 0.18, 0.82],
+];
+/** Where the two directions fail differently, each fault stands near its own cross. */
+const CROSS_FIRST = [
+  [0.74, 0.7, 0.78, 0.66, 0.82, 0.86],
+  [0.62, 0.58, 0.54],
+];
+/**
+ * What is tried, the best first. `clear`: how far other links must keep away. On a crossing it is
+ * hard to tell which link a tag means, and beside its link it could pass for a neighbour's.
+ */
+const WAYS: readonly { readonly isBeside: boolean; readonly clear?: number }[] = [
+  { isBeside: false, clear: MARGIN },
+  { isBeside: true, clear: 20 },
+  { isBeside: false },
+];
+
+interface TagPlate extends Point {
+  readonly lines: readonly string[];
+  readonly width: number;
+  readonly height: number;
+}
+
+/**
+ * Writes faults on the failing links, where they cover no name, node or cross. A fault that finds
+ * no room is left out: the card says it too.
+ */
+function placeTags(
+  links: readonly SceneLink[],
+  scene: Scene,
+  surroundings: TagSurroundings,
+): LinkTag[] {
+  const { nodes, labels } = scene;
+  const around = { ...nodes, free: surroundings.free };
+  const allNodes = Array.from({ length: nodes.count }, (_, node) => node);
+  const taken: { readonly box: Box }[] = [...labels, ...surroundings.crosses];
+  const tags: LinkTag[] = [];
+  const tagged = new Set<SceneLink | undefined>();
+
+  const tag = (link: SceneLink, { isBeside, clear }: (typeof WAYS)[number]): boolean => {
+    const back = links.find(({ from, to }) => from === link.to && to === link.from);
+    const others = clear === undefined ? [] : links.filter((each) => ![link, back].includes(each));
+    // Beside the link, it just clears the cross.
+    for (const plate of platesOf(link, back, isBeside ? surroundings.cross + 2 * MARGIN : 0)) {
+      const reach = boxOf(plate, clear);
+      if (others.some(({ ends }) => passesThrough(ends, reach))) continue;
+      if (!isFree(boxOf(plate, MARGIN), around, allNodes, taken)) continue;
+      tags.push(tagOf(plate, scene));
+      taken.push({ box: boxOf(plate) });
+      tagged.add(link);
+      if (back?.fault === link.fault) tagged.add(back);
+      return true;
+    }
+    return false;
+  };
+  const tagOneOf = (some: readonly SceneLink[]): boolean =>
+    WAYS.some((way) => some.some((link) => tagged.has(link) || tag(link, way)));
+
+  // These come first, so that they stay where they are when a member is selected.
+  for (const fault of new Set(links.map((link) => link.fault)))
+    tagOneOf(links.filter((link) => link.fault === fault).slice(0, MOST_TRIED));
+  const rest = links.length > ALL_TAGGED ? links.filter(surroundings.isPicked) : links;
+  for (const link of rest.slice(0, MOST_TRIED)) tagOneOf([link]);
+  return tags;
+}
+
+/** The best first. `back`: the other direction. `gap`: from the link to the plate; 0 for on it. */
+function* platesOf(link: SceneLink, back: SceneLink | undefined, gap: number): Generator<TagPlate> {
+  const { fault, ends } = link;
+  if (fault === undefined) return;
+  const isShared = back?.fault === fault;
+  const isOneOfTwo = back !== undefined && !isShared;
+  const [x1, y1, x2, y2] = isShared ? between(ends, back.ends) : ends;
+  const length = Math.hypot(x2 - x1, y2 - y1) || 1;
+  const [rightX, rightY] = [(y1 - y2) / length, (x2 - x1) / length];
+  const sides = gap === 0 ? [0] : isOneOfTwo ? [1] : [1, -1];
+  const space = fault.lastIndexOf(" ");
+  const wrapped = space < 0 ? [] : [[fault.slice(0, space), fault.slice(space + 1)]];
+  for (const shares of isOneOfTwo ? CROSS_FIRST : MIDDLE_FIRST) {
+    for (const lines of [[fault], ...wrapped]) {
+      const letters = Math.max(...lines.map((line) => textWidth(line, DETAIL_SIZE, true)));
+      const width = 2 * Math.ceil(letters / 2 + PAD.x);
+      const height = lines.length * LINE + 2 * PAD.y;
+      const half = (Math.abs(rightX) * width + Math.abs(rightY) * height) / 2;
+      const away = half + gap + (isShared ? gap / 2 : 0);
+      for (const share of shares) {
+        for (const side of sides) {
+          const x = Math.round(x1 + (x2 - x1) * share + rightX * away * side);
+          const y = Math.round(y1 + (y2 - y1) * share + rightY * away * side);
+          yield { x, y, lines, width, height };
+        }
+      }
+    }
+  }
+}
+
+/** The line between the two directions of a pair. */
+function between([x1, y1, x2, y2]: LineEnds, [x3, y3, x4, y4]: LineEnds): LineEnds {
+  return [(x1 + x4) / 2, (y1 + y4) / 2, (x2 + x3) / 2, (y2 + y3) / 2];
+}
+
+function boxOf({ x, y, width, height }: Omit<TagPlate, "lines">, margin = 0): Box {
+  const [across, down] = [width / 2 + margin, height / 2 + margin];
+  return { left: x - across, top: y - down, right: x + across, bottom: y + down };
+}
+
+function passesThrough([x1, y1, x2, y2]: LineEnds, { left, top, right, bottom }: Box): boolean {
+  if (Math.max(x1, x2) < left || Math.min(x1, x2) > right) return false;
+  if (Math.max(y1, y2) < top || Math.min(y1, y2) > bottom) return false;
+  const sides = [left, right].flatMap((x) =>
+    [top, bottom].map((y) => Math.sign((x2 - x1) * (y - y1) - (y2 - y1) * (x - x1))),
+  );
+  return new Set(sides).size > 1;
+}
+
+function tagOf(plate: TagPlate, { theme, greyed }: Scene): LinkTag {
+  const { x, y, lines, width, height } = plate;
+  const { alarm, muted, surface, border } = PALETTES[theme];
+  const { soft, line } = greyed ? { soft: surface, line: border } : PROBLEM_COLORS[theme];
+  const color = greyed ? muted : alarm;
+  const paint = (pen: Pen): void => {
+    // Half a pixel up and left: (0, 0) is the middle of a pixel, and the outline should be sharp.
+    const [left, top] = [-(width + 1) / 2, -(height + 1) / 2];
+    pen.rect({ x: left, y: top, width, height }, line, 1, 6);
+    pen.rect({ x: left + 1, y: top + 1, width: width - 2, height: height - 2 }, soft, 1, 5);
+    const look = { size: DETAIL_SIZE, weight: 600, color, maxWidth: width - PAD.x };
+    for (const [index, text] of lines.entries())
+      pen.text(text, -0.5, top + PAD.y + index * LINE + 11, { ...look, anchor: "middle" });
+  };
+  return { x, y, lines, box: boxOf(plate, 1), key: [color, ...lines].join("\n"), paint };
 }

@@ -2,7 +2,7 @@
 import type { Instant } from "../../base/index.ts";
 import type { Edges, EventLog } from "../../stream/event-log/index.ts";
 import type { PacketsInFlight } from "./packets-in-flight.ts";
-import { EDGE_LEVEL, type Scene, type SceneEdges } from "./scene.ts";
+import { EDGE_LEVEL, type Scene, createSceneEdges } from "./scene.ts";
 
 /** A wire is drawn only while messages fly along it, and shortly after. */
 const WIRE_MS = 2_000;
@@ -30,7 +30,7 @@ export function composeEdges(scene: Scene, input: EdgeInput): Instant {
   const { edges, nodes } = scene;
   const { lastAt } = eventLog.traffic.edges;
   const count = pairs.a.length;
-  resize(edges, count);
+  if (edges.from.length < count) Object.assign(edges, createSceneEdges(Math.max(64, count * 2)));
   const newest = new Float64Array(count).fill(-Infinity);
   const widest = new Uint8Array(count);
   for (let edge = 0; edge < pairs.pairOf.length; edge++) {
@@ -64,52 +64,33 @@ function flowWidth(fold: number): number {
   return fold === 0 ? 0 : Math.min(WIDEST_FLOW, THINNEST_FLOW + FLOW_STEP * (fold - 1));
 }
 
-function resize(edges: SceneEdges, count: number): void {
-  if (edges.from.length >= count) return;
-  const capacity = Math.max(64, count * 2);
-  edges.from = new Uint32Array(capacity);
-  edges.to = new Uint32Array(capacity);
-  edges.level = new Uint8Array(capacity);
-  edges.flow = new Uint8Array(capacity);
-}
-
 /** Joins the two directed edges between two nodes into a pair, which is drawn as one line. */
-interface NodePairs {
+export class NodePairs {
   /** The pair of each edge. */
-  readonly pairOf: readonly number[];
-  readonly a: readonly number[];
-  readonly b: readonly number[];
-  /** Adds the edges that are new; edges are never removed. */
-  update(edges: Edges): void;
-}
+  readonly pairOf: number[] = [];
+  readonly a: number[] = [];
+  readonly b: number[] = [];
+  readonly #pairs = new Map<number, number>();
 
-export function createNodePairs(): NodePairs {
-  const pairOf: number[] = [];
-  const a: number[] = [];
-  const b: number[] = [];
-  const pairs = new Map<number, number>();
-  return {
-    pairOf,
-    a,
-    b,
-    update(edges) {
-      for (let edge = pairOf.length; edge < edges.source.length; edge++) {
-        const source = edges.source[edge] ?? 0;
-        const target = edges.target[edge] ?? 0;
-        const low = Math.min(source, target);
-        const high = Math.max(source, target);
-        const key = low * 0x1_0000_0000 + high;
-        let pair = pairs.get(key);
-        if (pair === undefined) {
-          pair = a.length;
-          pairs.set(key, pair);
-          a.push(low);
-          b.push(high);
-        }
-        pairOf.push(pair);
+  /** Adds the edges that are new; edges are never removed. */
+  update(edges: Edges): void {
+    const { pairOf, a, b } = this;
+    for (let edge = pairOf.length; edge < edges.source.length; edge++) {
+      const source = edges.source[edge] ?? 0;
+      const target = edges.target[edge] ?? 0;
+      const low = Math.min(source, target);
+      const high = Math.max(source, target);
+      const key = low * 0x1_0000_0000 + high;
+      let pair = this.#pairs.get(key);
+      if (pair === undefined) {
+        pair = a.length;
+        this.#pairs.set(key, pair);
+        a.push(low);
+        b.push(high);
       }
-    },
-  };
+      pairOf.push(pair);
+    }
+  }
 }
 
 /** A hash of everything that is visible of the edges. */

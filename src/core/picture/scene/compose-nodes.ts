@@ -10,7 +10,7 @@ import {
 import { CIRCLE_LIMIT, type Layout } from "../layout/index.ts";
 import type { Camera } from "./camera.ts";
 import { NODE_STATUSES, STATUS_STYLES } from "../theme/index.ts";
-import { NODE_FLAG, type Scene, type SceneNodes } from "./scene.ts";
+import { NODE_FLAG, type Scene, type SceneNodes, createSceneNodes } from "./scene.ts";
 
 const SMALLEST_RADIUS = 1.5;
 const LARGEST_RADIUS = 63;
@@ -30,7 +30,9 @@ export function composeNodes(scene: Scene, input: NodeInput, renamed: boolean): 
   const { layout, camera, cluster } = input;
   const { nodes, size } = scene;
   const { count } = layout;
-  resize(nodes, count);
+  if (nodes.x.length < count) Object.assign(nodes, createSceneNodes(Math.max(16, count * 2)));
+  nodes.count = count;
+  nodes.name.length = count;
   const left = size.width / 2 - camera.x * camera.scale;
   const top = size.height / 2 - camera.y * camera.scale;
   if (renamed) setStatuses(nodes, cluster, layout);
@@ -95,17 +97,4 @@ function setStatuses(nodes: SceneNodes, cluster: Cluster, layout: Layout): void 
       (node.isStale ? NODE_FLAG.stale : 0) |
       (obstacleOf(node, cluster) === undefined ? 0 : NODE_FLAG.hindered);
   }
-}
-
-function resize(nodes: SceneNodes, count: number): void {
-  nodes.count = count;
-  nodes.name.length = count;
-  if (nodes.x.length >= count) return;
-  const capacity = Math.max(16, count * 2);
-  nodes.x = new Float32Array(capacity);
-  nodes.y = new Float32Array(capacity);
-  nodes.radii = new Float32Array(capacity);
-  nodes.reach = new Float32Array(capacity);
-  nodes.status = new Uint8Array(capacity);
-  nodes.flags = new Uint8Array(capacity);
 }

@@ -2,9 +2,9 @@
  * Places the packets in flight. Positions follow from the instants of the events alone, so any
  * instant can be drawn. Where an edge has too many to read, only some are drawn.
  */
-import { clamp } from "../../base/index.ts";
+import { clamp, type Instant, instant } from "../../base/index.ts";
 import { NO_EDGE, type EventLog, VOTE } from "../../stream/event-log/index.ts";
-import { pointOn } from "../arrows/index.ts";
+import { pointOn, LOST_AT } from "../arrows/index.ts";
 import { CIRCLE_LIMIT } from "../layout/index.ts";
 import { GRANTED_VOTE, REFUSED_VOTE } from "../theme/index.ts";
 import {
@@ -13,8 +13,14 @@ import {
   MAX_PACKETS,
   isThinnedOut,
 } from "./packets-in-flight.ts";
-import { curveOf, directionOn } from "./packet-paths.ts";
-import { DIRECTIONS, type Scene, type ScenePackets } from "./scene.ts";
+import { curveOf, directionOn, type PacketPaths } from "./packet-paths.ts";
+import {
+  DIRECTIONS,
+  type Scene,
+  type ScenePackets,
+  createScenePackets,
+  type Cross,
+} from "./scene.ts";
 
 export interface PacketInput extends FlightInput {
   /** Motion is reduced: each packet stays in the middle of its path while it flies. */
@@ -40,7 +46,9 @@ export function composePackets(scene: Scene, flights: PacketsInFlight, input: Pa
   flights.update(input);
   const { inFlight, drawnCount } = flights;
   const { rare, votes } = flights.traffic;
-  ensure(scene.packets, drawnCount + rare.length + votes.length);
+  const needed = drawnCount + rare.length + votes.length;
+  if (scene.packets.x.length < needed)
+    Object.assign(scene.packets, createScenePackets(Math.max(256, needed * 2)));
   scene.packets.count = 0;
   place(scene.packets, flights, input, flights.candidates, false);
   // Votes and rare events fly however busy their edge is.
@@ -101,18 +109,34 @@ function place(
   packets.count = n;
 }
 
-function ensure(packets: ScenePackets, capacity: number): void {
-  if (packets.x.length >= capacity) return;
-  const length = Math.max(256, capacity * 2);
-  packets.x = new Float32Array(length);
-  packets.y = new Float32Array(length);
-  packets.kind = new Uint16Array(length);
-  packets.direction = new Uint8Array(length);
-  packets.seq = new Float64Array(length);
-}
-
 /** Half the width of a packet, in quarters of a pixel, so that a zoom needs few images. */
 export function packetSize({ radius, count }: Scene["nodes"]): number {
   const size = count > CIRCLE_LIMIT ? clamp(radius * 0.175, 3, 5.2) : clamp(radius / 4, 3, 13);
   return Math.round(size * 4) / 4;
+}
+
+const LOST_MS = 500;
+
+/**
+ * Returns the crosses that mark recently lost packets, and when they next change. Skips `broken`
+ * edges, which have a permanent cross.
+ */
+export function crossesAt(
+  at: Instant,
+  packets: PacketsInFlight,
+  paths: PacketPaths,
+  broken: ReadonlySet<number>,
+): { readonly crosses: readonly Cross[]; readonly nextAt: number } {
+  const { lost } = packets.traffic;
+  const crosses: Cross[] = [];
+  let nextAt = Infinity;
+  for (const { seq, edge, kind, at: sentAt } of lost) {
+    const since = instant(sentAt + packets.waitMs(seq) + packets.flightMs(seq) * LOST_AT);
+    if (at >= since + LOST_MS || paths.visible[edge] !== 1 || broken.has(edge)) continue;
+    nextAt = Math.min(nextAt, at < since ? since : since + LOST_MS);
+    if (at < since) continue;
+    const { x, y } = pointOn(curveOf(paths, edge), LOST_AT);
+    crosses.push({ x, y, kind, direction: directionOn(paths, edge), since });
+  }
+  return { crosses, nextAt };
 }

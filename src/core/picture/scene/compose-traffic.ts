@@ -17,12 +17,17 @@ import {
   stepArrows,
 } from "../arrows/index.ts";
 import { CIRCLE_LIMIT, type Layout } from "../layout/index.ts";
-import { composeEdges, createNodePairs, edgeSignature } from "./compose-edges.ts";
-import { composePackets } from "./compose-packets.ts";
-import { layDividedPaths, stopAtLine } from "./divided-paths.ts";
+import { composeEdges, NodePairs, edgeSignature } from "./compose-edges.ts";
+import { composePackets, crossesAt } from "./compose-packets.ts";
+import {
+  layDividedPaths,
+  stopAtLine,
+  createPacketPaths,
+  curveOf,
+  stepCurve,
+  updatePacketPaths,
+} from "./packet-paths.ts";
 import { type Flight, flightsOf, stepFlights } from "./flights.ts";
-import { crossesAt } from "./lost-packets.ts";
-import { createPacketPaths, curveOf, stepCurve, updatePacketPaths } from "./packet-paths.ts";
 import { PacketsInFlight } from "./packets-in-flight.ts";
 import type { Scene } from "./scene.ts";
 
@@ -55,7 +60,7 @@ export class TrafficComposer {
   readonly #eventLog: EventLog;
   readonly #scene: Scene;
   readonly #packets: PacketsInFlight;
-  readonly #pairs = createNodePairs();
+  readonly #pairs = new NodePairs();
   #paths = createPacketPaths(0);
   #hidden = new Uint8Array(0);
   #last: TrafficInput | undefined;

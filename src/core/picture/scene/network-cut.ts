@@ -1,5 +1,5 @@
 /** Where a network is cut into groups: dashed lines between them, which no connection crosses. */
-import type { Point } from "../../base/index.ts";
+import { type Point, distance } from "../../base/index.ts";
 
 export interface GroupedNode extends Point {
   /** Nodes with the same number reach each other. */
@@ -56,11 +56,7 @@ function between(from: Point, to: Point, share: number): Point {
   return { x: from.x + (to.x - from.x) * share, y: from.y + (to.y - from.y) * share };
 }
 
-function lengthOf(from: Point, to: Point): number {
-  return Math.hypot(to.x - from.x, to.y - from.y);
-}
-
 /** Extends the line by `more` beyond `to`, and returns its new end. */
 function longer(from: Point, to: Point, more: number): Point {
-  return between(from, to, 1 + more / (lengthOf(from, to) || 1));
+  return between(from, to, 1 + more / (distance(from, to) || 1));
 }

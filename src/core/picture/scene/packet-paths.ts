@@ -3,9 +3,9 @@
  * moves, so that placing a packet takes a few multiplications.
  */
 import type { Edges } from "../../stream/event-log/index.ts";
-import type { Curve } from "../arrows/index.ts";
+import { type Curve, LOST_AT, pointOn } from "../arrows/index.ts";
 import { CIRCLE_LIMIT } from "../layout/index.ts";
-import { DIRECTIONS, NODE_FLAG, type SceneNodes } from "./scene.ts";
+import { DIRECTIONS, NODE_FLAG, type SceneNodes, type Divide } from "./scene.ts";
 
 /** Paths keep to the right, so that replies pass requests. */
 interface PathStyle {
@@ -26,31 +26,21 @@ const LOOP = { share: 0.4, least: 5 };
 /** A direction is worked out when a packet first needs it. */
 const NO_DIRECTION = 255;
 
-export interface PacketPaths {
-  /** Parallel arrays, by edge. `visible` is 0 where a node of the edge is not drawn. */
-  visible: Uint8Array;
-  startX: Float32Array;
-  startY: Float32Array;
-  /** From start to end; for a loop `spanX` is its radius. */
-  spanX: Float32Array;
-  spanY: Float32Array;
-  direction: Uint8Array;
-  loop: Uint8Array;
-  bow: number;
-  /** Incremented when the set of visible paths changes. */
-  version: number;
-}
+export type PacketPaths = ReturnType<typeof createPacketPaths>;
 
-export function createPacketPaths(length: number): PacketPaths {
+export function createPacketPaths(capacity = 0) {
   return {
-    visible: new Uint8Array(length),
-    startX: new Float32Array(length),
-    startY: new Float32Array(length),
-    spanX: new Float32Array(length),
-    spanY: new Float32Array(length),
-    direction: new Uint8Array(length),
-    loop: new Uint8Array(length),
+    /** Parallel arrays, by edge. `visible` is 0 where a node of the edge is not drawn. */
+    visible: new Uint8Array(capacity),
+    startX: new Float32Array(capacity),
+    startY: new Float32Array(capacity),
+    /** From start to end; for a loop `spanX` is its radius. */
+    spanX: new Float32Array(capacity),
+    spanY: new Float32Array(capacity),
+    direction: new Uint8Array(capacity),
+    loop: new Uint8Array(capacity),
     bow: 0,
+    /** Incremented when the set of visible paths changes. */
     version: 0,
   };
 }
@@ -178,4 +168,37 @@ export function wireBetween(
 export function directionOf(dx: number, dy: number): number {
   const angle = Math.atan2(dy, dx) / (2 * Math.PI);
   return Math.round((angle + 1) * DIRECTIONS) % DIRECTIONS;
+}
+
+/** The gap between a cross or an arrowhead and the divider. */
+const BEFORE_LINE = 20;
+
+/**
+ * Lays the paths during a split, so that none crosses a divider. A node on no side has no paths:
+ * they would run through the sides in between.
+ */
+export function layDividedPaths(
+  paths: PacketPaths,
+  edges: Edges,
+  nodes: SceneNodes,
+  nodeIndexOf: Int32Array,
+  divide: Divide,
+): void {
+  const placed = nodeIndexOf.map((node) => (divide.isOnASide(node) ? node : -1));
+  updatePacketPaths(paths, edges, nodes, placed);
+  for (const [edge, source] of edges.source.entries()) {
+    const line = divide.lineBetween(placed[source] ?? -1, placed[edges.target[edge] ?? 0] ?? -1);
+    const isLost = (edges.lastAt[edge] ?? 0) <= divide.since;
+    const { spanX, spanY } = stopAtLine(curveOf(paths, edge), line, isLost);
+    [paths.spanX[edge], paths.spanY[edge]] = [spanX, spanY];
+  }
+}
+
+/** Scales a curve so that its messages are lost, or end, before the vertical line at `x`. */
+export function stopAtLine(curve: Curve, x: number | undefined, isLost: boolean): Curve {
+  if (x === undefined) return curve;
+  const way = Math.abs(x - curve.x);
+  const reach = Math.abs(pointOn(curve, isLost ? LOST_AT : 1).x - curve.x) || 1;
+  const by = Math.max(way / 2, way - BEFORE_LINE) / reach;
+  return { ...curve, spanX: curve.spanX * by, spanY: curve.spanY * by };
 }

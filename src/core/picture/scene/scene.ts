@@ -25,57 +25,67 @@ export const NODE_FLAG = {
   explained: 128,
 } as const;
 
-export interface SceneNodes {
-  count: number;
-  x: Float32Array;
-  y: Float32Array;
-  /** Index into NODE_STATUSES. */
-  status: Uint8Array;
-  flags: Uint8Array;
-  /** Short, and safe to display. */
-  name: string[];
-  radii: Float32Array;
-  /** How far each node reaches, with the ring of a leader and the corners of a candidate. */
-  reach: Float32Array;
-  /** The radius of an ordinary voter. The leader may be larger. */
-  radius: number;
-  /** The usual distance from a node to the next one. */
-  spacing: number;
+export type SceneNodes = ReturnType<typeof createSceneNodes>;
+
+export function createSceneNodes(capacity = 0) {
+  return {
+    count: 0,
+    x: new Float32Array(capacity),
+    y: new Float32Array(capacity),
+    /** Index into NODE_STATUSES. */
+    status: new Uint8Array(capacity),
+    flags: new Uint8Array(capacity),
+    /** Short, and safe to display. */
+    name: [] as string[],
+    radii: new Float32Array(capacity),
+    /** How far each node reaches, with the ring of a leader and the corners of a candidate. */
+    reach: new Float32Array(capacity),
+    /** The radius of an ordinary voter. The leader may be larger. */
+    radius: 0,
+    /** The usual distance from a node to the next one. */
+    spacing: 0,
+  };
 }
 
 /** In a large cluster: one line for each pair of nodes that exchanged messages just now. */
-export interface SceneEdges {
-  count: number;
-  /** Indexes of nodes; equal for a loop. */
-  from: Uint32Array;
-  to: Uint32Array;
-  /** One of EDGE_LEVEL. */
-  level: Uint8Array;
-  /** The width of the flow that stands for packets left out; 0 where all are drawn. */
-  flow: Uint8Array;
+export type SceneEdges = ReturnType<typeof createSceneEdges>;
+
+export function createSceneEdges(capacity = 0) {
+  return {
+    count: 0,
+    /** Indexes of nodes; equal for a loop. */
+    from: new Uint32Array(capacity),
+    to: new Uint32Array(capacity),
+    /** One of EDGE_LEVEL. */
+    level: new Uint8Array(capacity),
+    /** The width of the flow that stands for packets left out; 0 where all are drawn. */
+    flow: new Uint8Array(capacity),
+  };
 }
 
 /** `quiet` edges touch a small node and are drawn fainter. */
 export const EDGE_LEVEL = { usual: 0, quiet: 1 } as const;
 
-export interface ScenePackets {
-  count: number;
-  x: Float32Array;
-  y: Float32Array;
-  /** The packet's kind, as an id in the event log's `kinds`. */
-  kind: Uint16Array;
-  /** The direction of its flight in steps of 1/DIRECTIONS of a circle, clockwise from the right. */
-  direction: Uint8Array;
-  /** The packet's sequence number in the event log. */
-  seq: Float64Array;
+export type ScenePackets = ReturnType<typeof createScenePackets>;
+
+export function createScenePackets(capacity = 0) {
+  return {
+    count: 0,
+    x: new Float32Array(capacity),
+    y: new Float32Array(capacity),
+    /** The packet's kind, as an id in the event log's `kinds`. */
+    kind: new Uint16Array(capacity),
+    /** The direction of its flight in steps of 1/DIRECTIONS of a circle, clockwise from the right. */
+    direction: new Uint8Array(capacity),
+    /** The packet's sequence number in the event log. */
+    seq: new Float64Array(capacity),
+  };
 }
 
 export const DIRECTIONS = 32;
 
 /** A message that was lost just now, where it was lost. */
-export interface Cross {
-  readonly x: number;
-  readonly y: number;
+export interface Cross extends Point {
   /** As in `ScenePackets`. */
   readonly kind: number;
   readonly direction: number;
@@ -83,17 +93,12 @@ export interface Cross {
 }
 
 /** A ring that spreads from a new leader; `age` from 0 to 1. */
-export interface Sweep {
-  readonly x: number;
-  readonly y: number;
+export interface Sweep extends Point {
   readonly age: number;
 }
 
 /** A node that left and fades out; `age` from 0 to 1. */
-export interface Departure {
-  readonly x: number;
-  readonly y: number;
-  readonly age: number;
+export interface Departure extends Sweep {
   readonly status: NodeStatus;
   readonly name: string;
 }
@@ -178,37 +183,13 @@ export function createScene(): Scene {
     size: { width: 0, height: 0 },
     theme: "light",
     greyed: false,
-    nodes: {
-      count: 0,
-      x: new Float32Array(0),
-      y: new Float32Array(0),
-      status: new Uint8Array(0),
-      flags: new Uint8Array(0),
-      name: [],
-      radii: new Float32Array(0),
-      reach: new Float32Array(0),
-      radius: 0,
-      spacing: 0,
-    },
+    nodes: createSceneNodes(),
     labels: [],
     orbits: [],
     arrows: [],
     plates: [],
-    edges: {
-      count: 0,
-      from: new Uint32Array(0),
-      to: new Uint32Array(0),
-      level: new Uint8Array(0),
-      flow: new Uint8Array(0),
-    },
-    packets: {
-      count: 0,
-      x: new Float32Array(0),
-      y: new Float32Array(0),
-      kind: new Uint16Array(0),
-      direction: new Uint8Array(0),
-      seq: new Float64Array(0),
-    },
+    edges: createSceneEdges(),
+    packets: createScenePackets(),
     crosses: [],
     sweeps: [],
     departures: [],

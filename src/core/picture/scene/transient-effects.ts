@@ -64,14 +64,14 @@ export function createTransientEffects() {
     sweeps: (at: Instant, positionOf: ScreenPositionOf): readonly Sweep[] =>
       newest(active("sweep", at, SWEEP_MS)).flatMap(({ at: begin, node }) => {
         const middle = positionOf(node.uuid);
-        return middle === undefined ? [] : [{ ...point(middle), age: (at - begin) / SWEEP_MS }];
+        return middle === undefined ? [] : [{ ...middle, age: (at - begin) / SWEEP_MS }];
       }),
     departures: (at: Instant, positionOf: ScreenPositionOf): readonly Departure[] =>
       active("departure", at, DEPARTURE_MS).flatMap(({ at: begin, node }) => {
         const middle = positionOf(node.uuid);
         if (middle === undefined) return [];
         const age = (at - begin) / DEPARTURE_MS;
-        return [{ ...point(middle), age, status: statusOf(node), name: nameOf(node) }];
+        return [{ ...middle, age, status: statusOf(node), name: nameOf(node) }];
       }),
   };
 }
@@ -79,8 +79,4 @@ export function createTransientEffects() {
 /** One ring for each node, the latest. */
 function newest(effects: readonly TransientEffect[]): readonly TransientEffect[] {
   return [...new Map(effects.map((effect) => [effect.node.uuid, effect])).values()];
-}
-
-function point({ x, y }: { x: number; y: number }): { x: number; y: number } {
-  return { x, y };
 }

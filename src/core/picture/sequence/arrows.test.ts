@@ -2,8 +2,7 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { instant, randomFrom } from "../../base/index.ts";
 import { NO_EDGE, RECORD } from "../../stream/event-log/index.ts";
-import { MAX_ARROWS } from "./compose-arrows.ts";
-import { divisionMs } from "./arrow-folds.ts";
+import { MAX_ARROWS, divisionMs } from "./compose-arrows.ts";
 import {
   arrowsOf,
   createSequenceFixture,

@@ -1,4 +1,4 @@
-export { type SequenceAxes } from "./compose-arrows.ts";
+export { type SequenceAxes, divisionMs } from "./compose-arrows.ts";
 export {
   type SequenceComposer,
   type SequenceInput,
@@ -6,7 +6,6 @@ export {
   createSequenceComposer,
   plotOf,
 } from "./compose-sequence.ts";
-export { divisionMs } from "./arrow-folds.ts";
 export { arrowUnder, laneUnder } from "./sequence-hit.ts";
 export { type ArrowLabel, ArrowLabels } from "./arrow-labels.ts";
 export { furthestScroll, laneSpacing, lanesThatFit } from "./sequence-lanes.ts";

@@ -61,31 +61,35 @@ export const ARROW_FLAG = {
 } as const;
 
 /** Parallel arrays; the first `count` entries of each are arrows, ordered by their instants. */
-export interface Arrows {
-  count: number;
-  x1: Float32Array;
-  y1: Float32Array;
-  x2: Float32Array;
-  y2: Float32Array;
-  /** The number of its kind in the event log's `kinds`. */
-  kind: Uint16Array;
-  flags: Uint8Array;
-  /** The number of events that it stands for. */
-  repeats: Uint32Array;
-  /** The sequence number of its first event. */
-  seq: Float64Array;
-  /** The instants of its first and last event. */
-  first: Float64Array;
-  last: Float64Array;
-  /** Milliseconds in flight, the mean of a fold; 0 if unknown. */
-  latency: Float32Array;
-  /** Indexes of lanes. */
-  source: Uint32Array;
-  target: Uint32Array;
-  /** All matching events, drawn or not. */
-  events: number;
-  /** The events that are not drawn, for lack of space. */
-  leftOut: number;
+export type Arrows = ReturnType<typeof createArrows>;
+
+export function createArrows(capacity = 0) {
+  return {
+    count: 0,
+    x1: new Float32Array(capacity),
+    y1: new Float32Array(capacity),
+    x2: new Float32Array(capacity),
+    y2: new Float32Array(capacity),
+    /** The number of its kind in the event log's `kinds`. */
+    kind: new Uint16Array(capacity),
+    flags: new Uint8Array(capacity),
+    /** The number of events that it stands for. */
+    repeats: new Uint32Array(capacity),
+    /** The sequence number of its first event. */
+    seq: new Float64Array(capacity),
+    /** The instants of its first and last event. */
+    first: new Float64Array(capacity),
+    last: new Float64Array(capacity),
+    /** Milliseconds in flight, the mean of a fold; 0 if unknown. */
+    latency: new Float32Array(capacity),
+    /** Indexes of lanes. */
+    source: new Uint32Array(capacity),
+    target: new Uint32Array(capacity),
+    /** All matching events, drawn or not. */
+    events: 0,
+    /** The events that are not drawn, for lack of space. */
+    leftOut: 0,
+  };
 }
 
 /** A text beside a lane. */
@@ -145,38 +149,8 @@ export interface SequenceScene {
   readonly nameOf: (lane: number) => string;
 }
 
-export function createArrows(): Arrows {
-  return {
-    count: 0,
-    x1: new Float32Array(0),
-    y1: new Float32Array(0),
-    x2: new Float32Array(0),
-    y2: new Float32Array(0),
-    kind: new Uint16Array(0),
-    flags: new Uint8Array(0),
-    repeats: new Uint32Array(0),
-    seq: new Float64Array(0),
-    first: new Float64Array(0),
-    last: new Float64Array(0),
-    latency: new Float32Array(0),
-    source: new Uint32Array(0),
-    target: new Uint32Array(0),
-    events: 0,
-    leftOut: 0,
-  };
-}
-
 /** Makes room for so many arrows; the arrays' contents are lost. */
 export function ensureCapacity(arrows: Arrows, capacity: number): void {
   if (arrows.x1.length >= capacity) return;
-  const length = Math.max(256, capacity * 2);
-  for (const name of ["x1", "y1", "x2", "y2", "latency"] as const) {
-    arrows[name] = new Float32Array(length);
-  }
-  for (const name of ["seq", "first", "last"] as const) arrows[name] = new Float64Array(length);
-  for (const name of ["repeats", "source", "target"] as const) {
-    arrows[name] = new Uint32Array(length);
-  }
-  arrows.kind = new Uint16Array(length);
-  arrows.flags = new Uint8Array(length);
+  Object.assign(arrows, createArrows(Math.max(256, capacity * 2)));
 }

@@ -3,8 +3,7 @@ import { type CutName, nameCutter } from "../../stream/cluster/index.ts";
 import { type DayShift, clockOf, ticksOf } from "../axis/ticks.ts";
 import { type TimeWindow, spanOf } from "../axis/time-window.ts";
 import type { Size } from "../../base/index.ts";
-import { composeBand } from "./compose-band.ts";
-import { type TimelineGroups, groupBars } from "./compose-groups.ts";
+import { composeBand, withoutOverlap } from "./compose-band.ts";
 import { composeProblemBands } from "./compose-problems.ts";
 import { NO_PROBLEMS, type TimelineProblems } from "./timeline-problems.ts";
 import { type Timeline, firstCodeIn } from "./read-timeline.ts";
@@ -12,7 +11,13 @@ import { STATUS_BY_PRIORITY } from "../../history/fold/index.ts";
 import { type TimelineColumns, columnsOf, forEachRun, xOf } from "./timeline-columns.ts";
 import type { TimelineIncidents } from "./timeline-incidents.ts";
 import { type ChosenRow, rowsOf } from "./timeline-rows.ts";
-import { type LaneRuns, type PixelRange, type TimelineScene, addRun } from "./timeline-scene.ts";
+import {
+  type LaneRuns,
+  type PixelRange,
+  type TimelineScene,
+  addRun,
+  type BandBar,
+} from "./timeline-scene.ts";
 
 /** An instant that the viewer named. */
 export interface TimelineMarker {
@@ -194,4 +199,42 @@ function pixelRangeOf(
   const inside = (place: number): number => Math.min(left + count, Math.max(left, place));
   const [x0, x1] = [inside(x(range.begin)), inside(x(range.end))];
   return x1 > x0 ? { x0, x1 } : undefined;
+}
+
+export interface TimelineGroups {
+  /** Beside the band: “streams”. */
+  readonly label: string;
+  /** Of a node's lane, or of the band, from left to right. */
+  barsOf(
+    uuid: string | undefined,
+    x: (at: number) => number,
+    range: PixelRange,
+  ): readonly BandBar[];
+  /** For the line that describes an instant. */
+  leadersAt(at: number): string;
+}
+
+const LANE_PX = 18;
+
+/** `usual`: the bars of the band without groups. Only its problems stay. */
+function groupBars(
+  groups: TimelineGroups,
+  usual: readonly BandBar[],
+  rows: readonly ChosenRow[],
+  x: (at: number) => number,
+  range: PixelRange,
+): readonly BandBar[] {
+  const problems = usual.filter(({ problem }) => problem !== undefined);
+  const counted = groups.barsOf(undefined, x, range).flatMap((bar) => {
+    if (bar.type === "leader") return withoutOverlap([bar], problems);
+    const { problem } = problems.find(({ x0, x1 }) => x0 < bar.x1 && bar.x0 < x1) ?? {};
+    return { ...bar, ...(problem && { problem }) };
+  });
+  const onLanes = rows.flatMap(({ row, lanes: [lane] }) => {
+    const height = Math.min(LANE_PX, row.height - 1);
+    const strip = { y: row.y + Math.floor((row.height - height) / 2), height };
+    const own = row.type === "node" && lane ? groups.barsOf(lane.uuid, x, range) : [];
+    return own.map((bar) => ({ ...bar, strip }));
+  });
+  return [...withoutOverlap(problems, counted), ...counted, ...onLanes];
 }

@@ -5,6 +5,7 @@ export {
   type TimeRange,
   composeTimeline,
   measureTimeline,
+  type TimelineGroups,
 } from "./compose-timeline.ts";
 export {
   type TimelineIncidents,
@@ -12,7 +13,6 @@ export {
   adjacentIncident,
   timelineIncidentsOf,
 } from "./timeline-incidents.ts";
-export type { TimelineGroups } from "./compose-groups.ts";
 export { labelStart, problemUnder } from "./compose-problems.ts";
 export { NO_PROBLEMS, type TimelineProblems, timelineProblemsOf } from "./timeline-problems.ts";
 export { chooseLanes } from "./lane-choice.ts";

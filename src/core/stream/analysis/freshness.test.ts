@@ -1,10 +1,10 @@
 import { describe, expect, it, test } from "vitest";
 import { duration, instant } from "../../base/index.ts";
 import { captureFrames } from "../../../../tests/support/core/index.ts";
-import { type MessagePace, createMessagePace, freshnessOf, silenceLimits } from "./freshness.ts";
+import { MessagePace, freshnessOf, silenceLimits } from "./freshness.ts";
 
 function paceOf(instants: readonly number[]): MessagePace {
-  const pace = createMessagePace();
+  const pace = new MessagePace();
   for (const at of instants) pace.record(instant(at));
   return pace;
 }

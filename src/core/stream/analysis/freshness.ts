@@ -6,25 +6,6 @@ import { type Duration, type Instant, clamp, duration } from "../../base/index.t
 import type { Cluster } from "../cluster/index.ts";
 import { type Origin, isFromBridge, isGathered, originTraits } from "../protocol/index.ts";
 
-export interface MessagePace {
-  record(at: Instant): void;
-  /** Call this for a new connection: the time without one is no pause of the source. */
-  reset(): void;
-  /** Takes the usual pause of an observer that has listened longer, until `ENOUGH` are recorded. */
-  adopt(usualPause: Duration): void;
-  /** The longest usual pause: the 90th percentile of the last `PAUSES`, or less of late. */
-  readonly usualPause: Duration | undefined;
-  copy(): MessagePace;
-}
-
-interface PauseHistory {
-  readonly pauses: number[];
-  place: number;
-  last: number | undefined;
-  noted: number;
-  usualPause: Duration | undefined;
-}
-
 export type Freshness = "live" | "quiet" | "silent";
 
 /** Messages closer than this are one burst. A pause is the time between bursts. */
@@ -36,48 +17,46 @@ const ENOUGH = 3;
 /** After so many shorter pauses the longer ones of before are usual no more. */
 const LATE_PAUSES = 8;
 
-const NOTHING = (): PauseHistory => ({
-  pauses: [],
-  place: 0,
-  last: undefined,
-  noted: 0,
-  usualPause: undefined,
-});
+export class MessagePace {
+  /** The longest usual pause: the 90th percentile of the last `PAUSES`, or less of late. */
+  usualPause: Duration | undefined;
+  /** Oldest first. */
+  #pauses: readonly number[] = [];
+  #last: number | undefined;
+  #noted = 0;
 
-function longestOfLate({ pauses, place }: PauseHistory): number {
-  const late = Array.from({ length: LATE_PAUSES }, (_, ago) => pauses.at(place - 1 - ago) ?? 0);
-  return Math.max(...late);
-}
+  record(at: Instant): void {
+    const last = this.#last;
+    this.#last = at;
+    if (last === undefined) this.#noted = at;
+    else if (at - last >= BURST_MS || at - this.#noted >= STEADY_MS) {
+      this.#noted = at;
+      this.#pauses = [...this.#pauses.slice(1 - PAUSES), at - last];
+      if (this.#pauses.length < ENOUGH) return;
+      const sorted = this.#pauses.toSorted((a, b) => a - b);
+      const usual = sorted[Math.floor((sorted.length - 1) * 0.9)] ?? 0;
+      this.usualPause = duration(Math.min(usual, Math.max(...this.#pauses.slice(-LATE_PAUSES))));
+    }
+  }
 
-export function createMessagePace(history: PauseHistory = NOTHING()): MessagePace {
-  const { pauses } = history;
-  return {
-    record(at) {
-      const { last } = history;
-      if (last === undefined) history.noted = at;
-      else if (at - last >= BURST_MS || at - history.noted >= STEADY_MS) {
-        history.noted = at;
-        pauses[history.place] = at - last;
-        history.place = (history.place + 1) % PAUSES;
-        if (pauses.length >= ENOUGH) {
-          const sorted = pauses.toSorted((a, b) => a - b);
-          const usual = sorted[Math.floor((sorted.length - 1) * 0.9)] ?? 0;
-          history.usualPause = duration(Math.min(usual, longestOfLate(history)));
-        }
-      }
-      history.last = at;
-    },
-    reset() {
-      history.last = undefined;
-    },
-    adopt(usualPause) {
-      history.usualPause = usualPause;
-    },
-    get usualPause() {
-      return history.usualPause;
-    },
-    copy: () => createMessagePace({ ...history, pauses: [...pauses] }),
-  };
+  /** Call this for a new connection: the time without one is no pause of the source. */
+  reset(): void {
+    this.#last = undefined;
+  }
+
+  /** Takes the usual pause of an observer that has listened longer, until `ENOUGH` are recorded. */
+  adopt(usualPause: Duration): void {
+    this.usualPause = usualPause;
+  }
+
+  copy(): MessagePace {
+    const copy = new MessagePace();
+    copy.usualPause = this.usualPause;
+    copy.#pauses = this.#pauses;
+    copy.#last = this.#last;
+    copy.#noted = this.#noted;
+    return copy;
+  }
 }
 
 const QUIET = { factor: 2.5, least: 2_500, most: 60_000, unknown: 6_000 };

@@ -4,7 +4,7 @@
  */
 import { type Duration, type Instant, duration } from "../../base/index.ts";
 import { type Message, isHeartbeat, originTraits } from "../protocol/index.ts";
-import { type MessagePace, createMessagePace, promisesMessages } from "./freshness.ts";
+import { MessagePace, promisesMessages } from "./freshness.ts";
 
 /** Heartbeats are regular after so long, and so many, without a pause that is unusual for them. */
 const REGULAR = { ms: 10_000, pauses: 3, unevenness: 5 };
@@ -14,11 +14,11 @@ const ROUND_MS = 500;
 const KEEP_ALIVE_MS = duration(1_000);
 
 /** A pace that has no usual pause until heartbeats have been regular. */
-export class HeartbeatPace implements MessagePace {
+export class HeartbeatPace {
   isRegular = false;
   /** A program that prints one heartbeat prints them all. */
   #isPrinted = false;
-  #pace = createMessagePace();
+  #pace = new MessagePace();
   #run: { from: Instant; last: Instant; pauses: number } | undefined;
 
   get usualPause(): Duration | undefined {

@@ -26,9 +26,8 @@ export {
 export { type Narrator, type Sentence, createNarrator } from "./narrate.ts";
 export {
   type Freshness,
-  type MessagePace,
+  MessagePace,
   QUIET_LOGS_MS,
-  createMessagePace,
   freshnessOf,
   isBlindPause,
   mayBeIdle,

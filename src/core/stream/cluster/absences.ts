@@ -3,8 +3,7 @@
  * leader needs a majority, so the reports of the others can rule it out.
  */
 import type { Instant } from "../../base/index.ts";
-import type { Absence, ClusterNode } from "./cluster-node.ts";
-import { isCandidate, isLeading } from "./cluster-status.ts";
+import { type Absence, type ClusterNode, isCandidate, isLeading } from "./cluster-node.ts";
 import type { Cluster } from "./cluster.ts";
 import { withoutRole } from "./unreported-leader.ts";
 import {

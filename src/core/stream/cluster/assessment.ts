@@ -2,9 +2,8 @@
  * Assesses a cluster: who leads, whether there is a majority, and how many more voters may fail.
  * The header, graph, tables, exports and history all use this one assessment.
  */
-import type { ClusterNode } from "./cluster-node.ts";
+import { type ClusterNode, isLeading, leadersOf } from "./cluster-node.ts";
 import type { Cluster } from "./cluster.ts";
-import { isLeading, leadersOf } from "./cluster-status.ts";
 import {
   type Answer,
   type VoterCounts,

@@ -1,4 +1,13 @@
-export { type ClusterNode, bytesOfNode } from "./cluster-node.ts";
+export {
+  type ClusterNode,
+  bytesOfNode,
+  type NodeStatus,
+  isCandidate,
+  isLeading,
+  leadersOf,
+  nameOf,
+  statusOf,
+} from "./cluster-node.ts";
 export {
   CLUSTER_LIMIT,
   type ClusterChange,
@@ -17,14 +26,6 @@ export {
   lastKnownCluster,
   reduce,
 } from "./reduce.ts";
-export {
-  type NodeStatus,
-  isCandidate,
-  isLeading,
-  leadersOf,
-  nameOf,
-  statusOf,
-} from "./cluster-status.ts";
 export {
   type Answer,
   type VoterCounts,

@@ -13,12 +13,11 @@ import {
   NODE_FIELDS,
   type NodeField,
   type NodeFields,
+  type RaftFacts,
 } from "../protocol/index.ts";
 import { absenceAfter } from "./absences.ts";
-import type { ClusterNode } from "./cluster-node.ts";
-import { isLeading } from "./cluster-status.ts";
+import { type ClusterNode, isLeading, isCandidate } from "./cluster-node.ts";
 import { hasSameStatus } from "./compare-nodes.ts";
-import { raftAfter } from "./raft-after.ts";
 import { withoutDoubt } from "./unreported-leader.ts";
 import { isIsolated, isTakingPart, isUnreachable } from "./voter-counts.ts";
 
@@ -125,4 +124,29 @@ function stateFields(
     isStale: false,
     ...(isUnknown && role === "leader" && !isInactive && { isDoubted: true }),
   };
+}
+
+/** Returns a node's Raft facts after a report. Drops a term that the new role has outdated. */
+function raftAfter(
+  before: ClusterNode,
+  role: ClusterNode["role"],
+  reported: RaftFacts | undefined,
+): RaftFacts | undefined {
+  if (reported !== undefined) return shortened(reported);
+  if (before.raft?.term === undefined || !beginsTerm(before, role)) return before.raft;
+  const { term: _, votedFor: _vote, ...others } = before.raft;
+  return Object.keys(others).length === 0 ? undefined : others;
+}
+
+/** Whether the role change implies a new term, as when a follower becomes candidate or leader. */
+function beginsTerm(before: ClusterNode, role: ClusterNode["role"]): boolean {
+  if (before.role === role) return false;
+  return isCandidate({ role }) || (role === "leader" && !isCandidate(before));
+}
+
+function shortened(raft: RaftFacts): RaftFacts {
+  const { votedFor } = raft;
+  return votedFor === undefined || votedFor.length <= WORD_LIMIT
+    ? raft
+    : { ...raft, votedFor: truncate(votedFor, WORD_LIMIT) };
 }

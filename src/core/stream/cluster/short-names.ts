@@ -1,7 +1,6 @@
 /** Short names for many nodes: without the part that all names share, and cut if still long. */
 import { displayText } from "../../base/index.ts";
-import type { ClusterNode } from "./cluster-node.ts";
-import { nameOf } from "./cluster-status.ts";
+import { type ClusterNode, nameOf } from "./cluster-node.ts";
 import { type CutName, nameCutter } from "./cut-names.ts";
 
 export interface ShortNames {

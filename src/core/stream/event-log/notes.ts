@@ -24,47 +24,38 @@ export type Note =
       readonly sentence: string;
     };
 
-export interface Notes {
-  set(seq: number, note: Note): void;
-  /** Another record replaces this one. */
-  delete(seq: number): void;
-  /** Forgets all notes before that number. */
-  deleteBefore(seq: number): void;
-  at(seq: number): Note | undefined;
-  /** An estimate of their memory. */
-  readonly bytes: number;
-}
-
 /** The estimated size of a note and its map entry, excluding strings and nodes. */
 const NOTE_BYTES = 200;
 
-export function createNotes(): Notes {
-  // A map keeps the order of insertion: by sequence number.
-  const notes = new Map<number, Note>();
-  let bytes = 0;
-  const forget = (seq: number): void => {
-    const note = notes.get(seq);
+export class Notes {
+  /** An estimate of their memory. */
+  bytes = 0;
+  /** In insertion order, which is by sequence number. */
+  readonly #notes = new Map<number, Note>();
+
+  set(seq: number, note: Note): void {
+    this.#notes.set(seq, note);
+    this.bytes += bytesOf(note);
+  }
+
+  delete(seq: number): void {
+    const note = this.#notes.get(seq);
     if (note === undefined) return;
-    notes.delete(seq);
-    bytes -= bytesOf(note);
-  };
-  return {
-    set(seq, note) {
-      notes.set(seq, note);
-      bytes += bytesOf(note);
-    },
-    delete: forget,
-    deleteBefore(seq) {
-      for (const oldest of notes.keys()) {
-        if (oldest >= seq) return;
-        forget(oldest);
-      }
-    },
-    at: (seq) => notes.get(seq),
-    get bytes() {
-      return bytes;
-    },
-  };
+    this.#notes.delete(seq);
+    this.bytes -= bytesOf(note);
+  }
+
+  /** Forgets all notes before that number. */
+  deleteBefore(seq: number): void {
+    for (const oldest of this.#notes.keys()) {
+      if (oldest >= seq) return;
+      this.delete(oldest);
+    }
+  }
+
+  at(seq: number): Note | undefined {
+    return this.#notes.get(seq);
+  }
 }
 
 function bytesOf(note: Note): number {

@@ -1,6 +1,7 @@
 /** Allocates records in a ring that doubles up to its capacity, then overwrites the oldest. */
 import { type Instant, instant, ringLength } from "../../base/index.ts";
 import { type EventLogColumns, RECORD, createColumns, resizeColumns } from "./columns.ts";
+import { Notes } from "./notes.ts";
 
 export class RecordRing {
   capacity: number;
@@ -13,12 +14,10 @@ export class RecordRing {
   cuts = 0;
   /** The oldest readable record: neither a cut nor a larger ring brings older ones back. */
   #oldest = 0;
-  readonly #onForget: (record: number, seq: number) => void;
+  protected readonly notes = new Notes();
 
-  /** Calls `onForget` with the type and number of each record that is overwritten. */
-  constructor(capacity: number, onForget: (record: number, seq: number) => void) {
+  constructor(capacity: number) {
     this.capacity = ringLength(capacity);
-    this.#onForget = onForget;
   }
 
   /** The sequence number of the oldest record. */
@@ -36,14 +35,14 @@ export class RecordRing {
   }
 
   /** Takes the next place and returns its index. */
-  append(at: Instant, record: number): number {
+  protected append(at: Instant, record: number): number {
     const { length } = this.columns.at;
     if (this.next >= length && length < this.capacity) this.#resize(length * 2);
     const { columns, next } = this;
     const index = this.indexOf(next);
     const overwritten = next - columns.at.length;
     if (overwritten >= this.#oldest) {
-      this.#onForget(columns.record[index] ?? 0, overwritten);
+      if (columns.record[index] !== RECORD.event) this.notes.delete(overwritten);
       this.forgottenAt = instant(columns.at[index] ?? 0);
     }
     // Instants never run backwards: records stay in order of arrival.
@@ -55,19 +54,21 @@ export class RecordRing {
   }
 
   /** Forgets the records before this sequence number, up to that instant. */
-  forgetBefore(seq: number, at: Instant): void {
+  protected dropBefore(seq: number, at: Instant): void {
+    this.notes.deleteBefore(seq);
     this.#oldest = Math.max(seq, this.first);
     this.forgottenAt = at;
   }
 
   /** Drops the records from this sequence number on, which are later than `at`. */
-  cut(seq: number, at: Instant): void {
+  protected dropFrom(seq: number, at: Instant): void {
     this.cuts += 1;
     if (this.forgottenAt !== undefined && this.forgottenAt > at) this.forgottenAt = at;
     this.#oldest = this.first;
     while (this.next > Math.max(seq, this.#oldest)) {
       this.next -= 1;
-      this.#onForget(this.columns.record[this.indexOf(this.next)] ?? 0, this.next);
+      if (this.columns.record[this.indexOf(this.next)] !== RECORD.event)
+        this.notes.delete(this.next);
     }
     const last = this.columns.at[this.indexOf(this.next - 1)] ?? 0;
     this.lastAt = instant(this.next === this.#oldest ? 0 : last);
@@ -81,6 +82,6 @@ export class RecordRing {
     }
     this.columns = resizeColumns(columns, length, first, next);
     this.#oldest = first;
-    for (let seq = first; seq < remaining; seq += 1) this.#onForget(RECORD.note, seq);
+    this.notes.deleteBefore(remaining);
   }
 }

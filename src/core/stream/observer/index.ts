@@ -1,7 +1,6 @@
 export { EXPLANATIONS_LIMIT, Explanations } from "./explanations.ts";
-export { Problems } from "./problems.ts";
+export { Problems, carriedProblems } from "./problems.ts";
 export type { ReportedProblem } from "../protocol/index.ts";
-export { carriedProblems } from "./carried-problems.ts";
 export { Observer, type ConnectionStatus } from "./observer.ts";
 export { ObserverJournal, type SharedMemory } from "./journal.ts";
 export {

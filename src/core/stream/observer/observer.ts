@@ -18,7 +18,7 @@ import {
   markStale,
 } from "../cluster/index.ts";
 import type { DecodeResult, EventMessage, Message, DecodeError } from "../protocol/index.ts";
-import { createTally } from "./tally.ts";
+import { Tally } from "./tally.ts";
 import { SilentMembers } from "./silent-members.ts";
 
 /** The connection's status: `open`, or another word of its source. */
@@ -48,7 +48,7 @@ export class Observer<Status extends ConnectionStatus = ConnectionStatus> {
   connections = 0;
   /** A relay says that its exporter sends events: a late viewer may have seen none. */
   hasRelayedEvents = false;
-  tally = createTally();
+  tally = new Tally();
   pace = new HeartbeatPace();
   /** Not copied: a journal has the changes that it inferred. */
   readonly #silent = new SilentMembers();

@@ -6,6 +6,7 @@ import {
   type ReportedProblem,
   readProblem,
   shiftProblem,
+  type StateMessage,
 } from "../protocol/index.ts";
 import { Reports } from "./explanations.ts";
 
@@ -65,4 +66,25 @@ export class Problems extends Reports<ReportedProblem> {
   protected beginOf({ from }: Problem): number {
     return from;
   }
+}
+
+/**
+ * Repeats problems for a reader that starts mid-stream: a late viewer, or the next file. What a
+ * `state` at the instant `at` has to carry: the problems from `since` to `to`. An end after `to` is
+ * left out. Empty without any.
+ */
+export function carriedProblems(
+  source: Problems | undefined,
+  at: Instant,
+  { since = at, to = at }: { readonly since?: number; readonly to?: number } = {},
+): Pick<StateMessage, "ts" | "problems"> {
+  if (source === undefined) return {};
+  const { list, clockStart } = source;
+  const problems = list
+    .filter(({ from, until = Infinity, cutOff }) => from <= to && until >= (cutOff ? at : since))
+    .map(({ cutOff, until, ...problem }) => {
+      const hasEnded = until !== undefined && until <= to && cutOff !== true;
+      return shiftProblem({ ...problem, ...(hasEnded && { until }) }, clockStart);
+    });
+  return problems.length === 0 ? {} : { ts: at + clockStart, problems };
 }

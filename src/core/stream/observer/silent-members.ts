@@ -3,7 +3,7 @@
  * and its last reported role, so only the messages that it no longer sends give it away.
  */
 import type { Instant } from "../../base/index.ts";
-import { type MessagePace, createMessagePace } from "../analysis/index.ts";
+import { MessagePace } from "../analysis/index.ts";
 import {
   type Cluster,
   type ClusterNode,
@@ -187,7 +187,7 @@ export class SilentMembers {
   #hear(uuid: string, at: Instant): MemberActivity {
     let member = this.#members.get(uuid);
     if (member === undefined) {
-      member = { heardAt: at, heardAtBusyMs: 0, pace: createMessagePace() };
+      member = { heardAt: at, heardAtBusyMs: 0, pace: new MessagePace() };
       this.#members.set(uuid, member);
     }
     member.heardAt = at;

@@ -1,10 +1,10 @@
 import { describe, expect, it } from "vitest";
 import { instant } from "../../base/index.ts";
-import { createTally } from "./tally.ts";
+import { Tally } from "./tally.ts";
 
 /** The rate after each 200 ms in which so many messages came. */
 function ratesOf(perRound: readonly number[]): number[] {
-  const tally = createTally();
+  const tally = new Tally();
   return perRound.map((count, round) => {
     for (let n = 0; n < count; n++) tally.message("event");
     return tally.counts(instant((round + 1) * 200), []).rate;
@@ -20,7 +20,7 @@ describe("the rate", () => {
   });
 
   it("is not torn by two looks in one moment", () => {
-    const tally = createTally();
+    const tally = new Tally();
     for (let n = 0; n < 100; n++) tally.message("event");
     const { rate } = tally.counts(instant(1_000), []);
     tally.message("event");
@@ -30,7 +30,7 @@ describe("the rate", () => {
 });
 
 it("earlier counts do not change later", () => {
-  const tally = createTally();
+  const tally = new Tally();
   tally.message("state");
   tally.refusal(instant(1), { reason: "not-json", sentence: "No JSON.", excerpt: "x" });
   const before = tally.counts(instant(200), []);

@@ -1,98 +1,70 @@
 /** Counts a session's frames, messages and refusals. Mutable: every message updates it. */
-import { type Instant, duration } from "../../base/index.ts";
+import { type Instant, duration, START } from "../../base/index.ts";
 import type { ClusterNode } from "../cluster/index.ts";
 import type { Message, DecodeError, RefusalReason } from "../protocol/index.ts";
-
-export interface Tally {
-  /** `bytes`: the frame's length as sent. */
-  frame(bytes: number): void;
-  message(type: Message["type"], count?: number): void;
-  refusal(at: Instant, refusal: DecodeError): void;
-  connected(): void;
-  /** All messages that were understood. */
-  readonly total: number;
-  readonly hasEvents: boolean;
-  /** The rate is measured from call to call. */
-  counts(now: Instant, nodes: Iterable<ClusterNode>): ProtocolCounts;
-  copy(): Tally;
-}
-
-/** The counts, without the rate. */
-interface TallyState {
-  frames: number;
-  bytes: number;
-  connections: number;
-  refused: number;
-  readonly refusedBy: Map<RefusalReason, number>;
-  /** A ring: the refusal numbered `n` is at `(n - 1) % REFUSALS_LIMIT`. */
-  readonly ring: NumberedRefusal[];
-  readonly messages: Record<Message["type"], number>;
-}
 
 /** The rate averages over about this time. */
 const RATE_WINDOW = duration(2_000);
 
-const NOTHING = (): TallyState => ({
-  frames: 0,
-  bytes: 0,
-  connections: 0,
-  refused: 0,
-  refusedBy: new Map(),
-  ring: [],
-  messages: { state: 0, nodechange: 0, event: 0 },
-});
+export class Tally {
+  #sums = { frames: 0, bytes: 0, connections: 0, refused: 0 };
+  #messages = { state: 0, nodechange: 0, event: 0 };
+  #refusedBy = new Map<RefusalReason, number>();
+  /** The refusal numbered `n` is at `(n - 1) % REFUSALS_LIMIT`. */
+  #ring: NumberedRefusal[] = [];
+  readonly #rate = createRate();
 
-export function createTally(counted: TallyState = NOTHING()): Tally {
-  const { refusedBy, ring, messages } = counted;
-  const rate = createRate();
-  const total = (): number => messages.state + messages.nodechange + messages.event;
+  /** All messages that were understood. */
+  get total(): number {
+    return this.#messages.state + this.#messages.nodechange + this.#messages.event;
+  }
 
-  return {
-    get total() {
-      return total();
-    },
-    get hasEvents() {
-      return messages.event > 0;
-    },
-    frame(length) {
-      counted.frames += 1;
-      counted.bytes += length;
-    },
-    message(type, count = 1) {
-      messages[type] += count;
-    },
-    refusal(at, refusal) {
-      ring[counted.refused % REFUSALS_LIMIT] = { ...refusal, at, number: counted.refused + 1 };
-      counted.refused += 1;
-      refusedBy.set(refusal.reason, (refusedBy.get(refusal.reason) ?? 0) + 1);
-    },
-    connected() {
-      counted.connections += 1;
-    },
-    counts(now, nodes) {
-      let contradictions = 0;
-      for (const node of nodes) if (node.hasSeveralRoles) contradictions += 1;
-      const { frames, bytes, connections, refused } = counted;
-      return {
-        frames,
-        bytes,
-        connections,
-        refused,
-        refusedBy: new Map(refusedBy),
-        refusals: ring.toSorted((a, b) => b.number - a.number),
-        contradictions,
-        messages: { ...messages },
-        rate: rate(total(), now),
-      };
-    },
-    copy: () =>
-      createTally({
-        ...counted,
-        refusedBy: new Map(refusedBy),
-        ring: [...ring],
-        messages: { ...messages },
-      }),
-  };
+  get hasEvents(): boolean {
+    return this.#messages.event > 0;
+  }
+
+  /** `bytes`: the frame's length as sent. */
+  frame(bytes: number): void {
+    this.#sums.frames += 1;
+    this.#sums.bytes += bytes;
+  }
+
+  message(type: Message["type"], count = 1): void {
+    this.#messages[type] += count;
+  }
+
+  refusal(at: Instant, refusal: DecodeError): void {
+    const number = ++this.#sums.refused;
+    this.#ring[(number - 1) % REFUSALS_LIMIT] = { ...refusal, at, number };
+    this.#refusedBy.set(refusal.reason, (this.#refusedBy.get(refusal.reason) ?? 0) + 1);
+  }
+
+  connected(): void {
+    this.#sums.connections += 1;
+  }
+
+  /** The rate is measured from call to call. */
+  counts(now: Instant, nodes: Iterable<ClusterNode>): ProtocolCounts {
+    let contradictions = 0;
+    for (const node of nodes) if (node.hasSeveralRoles) contradictions += 1;
+    return {
+      ...this.#sums,
+      refusedBy: new Map(this.#refusedBy),
+      refusals: this.#ring.toSorted((a, b) => b.number - a.number),
+      contradictions,
+      messages: { ...this.#messages },
+      rate: this.#rate(this.total, now),
+    };
+  }
+
+  copy(): Tally {
+    const copy = new Tally();
+    copy.#sums = { ...this.#sums };
+    copy.#messages = { ...this.#messages };
+    copy.#refusedBy = new Map(this.#refusedBy);
+    copy.#ring = [...this.#ring];
+    return copy;
+  }
 }
 
 /** Messages per second, smoothed: recent calls count more. */
@@ -139,14 +111,4 @@ export interface ProtocolCounts {
 }
 
 export const REFUSALS_LIMIT = 50;
-export const NO_COUNTS: ProtocolCounts = {
-  frames: 0,
-  bytes: 0,
-  messages: { state: 0, nodechange: 0, event: 0 },
-  refused: 0,
-  refusedBy: new Map(),
-  refusals: [],
-  connections: 0,
-  rate: 0,
-  contradictions: 0,
-};
+export const NO_COUNTS = new Tally().counts(START, []);

@@ -3,7 +3,15 @@
  * exporter's nested ones with empty siblings. See docs/reference/export-api.md. Nothing here
  * throws: each message becomes a `Message` or a `DecodeError`.
  */
-import { type JsonObject, type Result, displayText, isObject, ok } from "../../base/index.ts";
+import {
+  type JsonObject,
+  type Result,
+  displayText,
+  isObject,
+  ok,
+  copyString,
+  fail,
+} from "../../base/index.ts";
 import {
   type EventMessage,
   type Message,
@@ -18,13 +26,12 @@ import {
 } from "./message.ts";
 import { originOf } from "./origin.ts";
 import { raftFacts } from "./raft-facts.ts";
-import { type Refuse, refused, refuserOf } from "./refusal.ts";
 import { finite, kindOf, own, textOf } from "./read-field.ts";
 
 /** The longest frame, in UTF-16 units. A state of 20,000 nodes has about 4 million. */
 export const FRAME_LIMIT = 16_777_216;
 /** The most messages in one frame. */
-export const BATCH_LIMIT = 100_000;
+const BATCH_LIMIT = 100_000;
 /** The most nodes in one `state`. */
 export const NODES_LIMIT = 20_000;
 /** The longest uuid, in UTF-16 units: many tables hold it as a key. */
@@ -300,4 +307,56 @@ function decodeNode(
 
 function tooLong(where: string, uuid: string): string {
   return `${where} has ${uuid.length} characters; a uuid has at most ${UUID_LIMIT}.`;
+}
+
+export const EXCERPT_LENGTH = 2_000;
+
+interface Refused {
+  readonly ok: false;
+  readonly error: DecodeError;
+}
+
+/** `raw` is the original text or, inside a batch, the parsed message. */
+function refused(reason: RefusalReason, sentence: string, raw: unknown): Refused {
+  return fail({ reason, sentence: copyString(sentence), excerpt: excerptOf(raw) });
+}
+
+function excerptOf(raw: unknown): string {
+  if (typeof raw === "string") return copyString(raw.slice(0, EXCERPT_LENGTH));
+  try {
+    return copyString((JSON.stringify(raw) ?? "").slice(0, EXCERPT_LENGTH));
+  } catch {
+    // JSON.parse accepts any depth; JSON.stringify runs out of stack.
+    return "(nested too deep to be shown)";
+  }
+}
+
+/** Creates a refusal of one part of a frame; `raw` is that part. */
+export type Refuse = (reason: RefusalReason, sentence: () => string, raw: unknown) => Refused;
+
+/** The most refusals of one frame that have a sentence and an excerpt. */
+const DETAILED_LIMIT = 50;
+
+/**
+ * Creates refusals for one frame, which can hold 100,000 bad messages. All are counted by reason;
+ * only the first `DETAILED_LIMIT` have a sentence and an excerpt. `wire` is absent inside a batch:
+ * there each excerpt is the message's own text.
+ */
+function refuserOf(wire: string | undefined): Refuse {
+  let detailed = 0;
+  const shared = new Map<RefusalReason, Refused>();
+  return (reason, sentence, raw) => {
+    if (detailed < DETAILED_LIMIT) {
+      detailed += 1;
+      return refused(reason, sentence(), wire ?? raw);
+    }
+    const withoutDetail = shared.get(reason) ?? refusalWithoutDetail(reason);
+    shared.set(reason, withoutDetail);
+    return withoutDetail;
+  };
+}
+
+function refusalWithoutDetail(reason: RefusalReason): Refused {
+  const sentence = `Only the first ${DETAILED_LIMIT} refusals of a batch are listed.`;
+  return Object.freeze(fail(Object.freeze({ reason, sentence, excerpt: "" })));
 }

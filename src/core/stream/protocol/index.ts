@@ -30,8 +30,7 @@ export {
   type RefusalReason,
   type StateMessage,
 } from "./message.ts";
-export { type DecodeResult, FRAME_LIMIT, NODES_LIMIT, decode } from "./decode.ts";
-export { EXCERPT_LENGTH } from "./refusal.ts";
+export { type DecodeResult, FRAME_LIMIT, NODES_LIMIT, decode, EXCERPT_LENGTH } from "./decode.ts";
 export { type Dialect, encode } from "./encode.ts";
 export { RAFT_NUMBERS, type RaftFacts, raftFacts } from "./raft-facts.ts";
 export { finite, own, textOf } from "./read-field.ts";
@@ -50,8 +49,7 @@ export {
   isReply,
   requestKindOf,
 } from "./kinds.ts";
-export { PRINTED_LINES, originTraits } from "./origin.ts";
-export { isFromBridge, isFromMembers, isGathered } from "./reporters.ts";
+export { PRINTED_LINES, originTraits, isFromBridge, isFromMembers, isGathered } from "./origin.ts";
 export { electionKindOf, preVoteKindOf, isVoteGranted } from "./votes.ts";
 export { ownLine } from "./own-line.ts";
 export { type Redaction, SECRETS, redactFrame } from "./redaction.ts";

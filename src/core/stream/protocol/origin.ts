@@ -98,3 +98,21 @@ export function originOf(json: unknown): Origin | undefined {
 function isPlainUrl(url: unknown): url is string {
   return typeof url === "string" && url.length <= LENGTH_LIMIT && /^wss?:\/\/[^\s@?#,]+$/.test(url);
 }
+
+const BRIDGES: ReadonlySet<string | undefined> = new Set(["etcd", "nats", "rabbitmq"]);
+
+/** One of our own bridges polls the nodes from outside the cluster. */
+export function isFromBridge(origin: Origin | undefined): boolean {
+  return BRIDGES.has(origin?.kind.toLowerCase());
+}
+
+/** Whether members report their own state, so a frozen one goes silent. False for simulations. */
+export function isFromMembers(origin: Origin | undefined): boolean {
+  const { isDirect, isPrinted, reportsEachChange } = originTraits(origin);
+  return isDirect && (isPrinted || !reportsEachChange);
+}
+
+/** Whether the exporter collects its peers' reports, as ours does, and sends all it knows. */
+export function isGathered(origin: Origin | undefined): boolean {
+  return origin?.exporters !== undefined;
+}

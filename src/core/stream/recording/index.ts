@@ -6,6 +6,8 @@ export {
   createLineWriter,
   headerLine,
   keyframeOf,
+  type RecordingLine,
+  readRecordingLine,
 } from "./recording-line.ts";
 export {
   COMPLAINTS_LIMIT,
@@ -18,5 +20,4 @@ export {
   parseRecording,
   readRecording,
 } from "./recording.ts";
-export { type RecordingLine, readRecordingLine } from "./read-recording-line.ts";
 export { redactRecording } from "./redact-recording.ts";

@@ -1,14 +1,14 @@
 /**
- * Writes the lines of a recording. Each line is JSON by itself, so that `jq` reads it, and a file
- * that was cut off plays up to the cut. Format: docs/reference/recordings.md.
+ * Writes and parses the lines of a recording. Each line is JSON by itself, so that `jq` reads it,
+ * and a file that was cut off plays up to the cut. See docs/reference/recordings.md.
  */
-import type { Instant } from "../../base/index.ts";
+import { type Instant, parseJson, isObject } from "../../base/index.ts";
 import { type Cluster, snapshotFrame } from "../cluster/index.ts";
 import { type StateMessage, redactFrame } from "../protocol/index.ts";
 
 /** Files are written in this version; newer ones can't be read. */
 export const RECORDING_VERSION = 1;
-export const RECORDING_FORMAT = "raftglass-recording";
+const RECORDING_FORMAT = "raftglass-recording";
 
 /** The content of the first line. */
 export interface RecordingHeader {
@@ -84,3 +84,65 @@ export const RECORDING_LIMITS = {
   frames: 10_000_000,
   marks: 10_000,
 } as const;
+
+export type RecordingLine =
+  | { readonly type: "header"; readonly version: number; readonly header: RecordingHeader }
+  /** `since`: milliseconds after the previous line. */
+  | { readonly type: LineKind; readonly since: number; readonly text: string }
+  /** An unknown kind: readers skip it. */
+  | { readonly type: "other"; readonly since: number }
+  /** `at`: milliseconds after the start. */
+  | { readonly type: "old"; readonly at: number; readonly wire: string };
+
+const OLD = /^\s*\[\s*([0-9]+(?:\.[0-9]+)?(?:[eE][+-]?[0-9]+)?)\s*,/;
+const KINDS: ReadonlySet<unknown> = new Set(Object.values(LINE));
+
+const BEGINS = /^\s*[[{]/;
+const BRACKET = 0x5b;
+
+/**
+ * Parses one line, including the oldest format, `[milliseconds, message]`. Undefined if the line
+ * belongs to no recording, or was cut off.
+ */
+export function readRecordingLine(line: string): RecordingLine | undefined {
+  // A failing JSON.parse takes ten times as long as a successful one.
+  if (line.charCodeAt(0) !== BRACKET && !BEGINS.test(line)) return undefined;
+  const parsed = parseJson(line);
+  if (!isList(parsed)) return headerOf(parsed);
+  const [first, kind, text] = parsed;
+  if (typeof first !== "number" || !Number.isFinite(first) || first < 0) return undefined;
+  if (parsed.length === 2) return oldLine(line, first);
+  if (parsed.length !== 3 || typeof kind !== "string" || kind === "") return undefined;
+  if (!isKind(kind)) return { type: "other", since: first };
+  return typeof text === "string" ? { type: kind, since: first, text } : undefined;
+}
+
+function isList(value: unknown): value is readonly unknown[] {
+  return Array.isArray(value);
+}
+
+function isKind(kind: string): kind is LineKind {
+  return KINDS.has(kind);
+}
+
+/** Cuts the message out of the line instead of encoding it again: it must stay verbatim. */
+function oldLine(line: string, at: number): RecordingLine | undefined {
+  const head = OLD.exec(line);
+  if (head === null) return undefined;
+  const wire = line.slice(head[0].length, line.lastIndexOf("]")).trim();
+  return { type: "old", at, wire };
+}
+
+function headerOf(parsed: unknown): RecordingLine | undefined {
+  if (!isObject(parsed)) return undefined;
+  const { format, version, source, start, title, loop, status } = parsed;
+  if (format !== RECORDING_FORMAT || typeof version !== "number") return undefined;
+  const header = {
+    ...(typeof source === "string" && { source }),
+    ...(typeof start === "number" && Number.isFinite(start) && { start }),
+    ...(typeof title === "string" && { title }),
+    ...(loop === true && { loop: true as const }),
+    ...(status !== undefined && { status }),
+  };
+  return { type: "header", version, header };
+}

@@ -6,8 +6,9 @@ import {
   RECORDING_LIMITS,
   RECORDING_VERSION,
   type RecordingHeader,
+  type RecordingLine,
+  readRecordingLine,
 } from "./recording-line.ts";
-import { type RecordingLine, readRecordingLine } from "./read-recording-line.ts";
 
 /** A marker or a gap, between the frames. */
 export interface RecordingMark {

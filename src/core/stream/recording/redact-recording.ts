@@ -1,7 +1,6 @@
 /** Redacts a recording that is passed on. Lines with nothing to take out stay byte for byte. */
 import { type Redaction, SECRETS, redactFrame } from "../protocol/index.ts";
-import { readRecordingLine } from "./read-recording-line.ts";
-import { LINE } from "./recording-line.ts";
+import { readRecordingLine, LINE } from "./recording-line.ts";
 
 /** Takes any number of whole lines. */
 export function redactRecording(lines: string, redaction = SECRETS): string {

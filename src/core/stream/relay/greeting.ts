@@ -3,8 +3,7 @@
  * exporter's, with a leading field that offers the sub-protocol.
  */
 import { isObject, parseJson } from "../../base/index.ts";
-import { type StatePacket, RELAY_PROTOCOL, positionIn } from "./packet.ts";
-import type { StreamPosition } from "./position.ts";
+import { type StatePacket, RELAY_PROTOCOL, positionIn, type StreamPosition } from "./packet.ts";
 
 /** Only a relay's frame begins with this. */
 export const GREETING_START = '{"relay":';

@@ -1,5 +1,7 @@
-export { type StreamPosition, parsePosition, positionText } from "./position.ts";
 export {
+  type StreamPosition,
+  parsePosition,
+  positionText,
   type BookmarkPacket,
   type ExporterLink,
   type FramesPacket,
@@ -11,8 +13,9 @@ export {
   writeBookmark,
   writeFramesHeader,
   writeState,
+  type PacketReader,
+  createPacketReader,
 } from "./packet.ts";
 export { RELAY_PARAMETER } from "./parameter.ts";
 export { GREETING_START, positionOfGreeting, writeGreeting } from "./greeting.ts";
-export { type PacketReader, createPacketReader } from "./packet-reader.ts";
 export { PAST_PARAMETER, type Past, readPast, writePast } from "./past.ts";

@@ -1,8 +1,14 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { positionOfGreeting, writeGreeting } from "./greeting.ts";
-import { readPacket, writeBookmark, writeFramesHeader, writeState } from "./packet.ts";
-import { parsePosition, positionText } from "./position.ts";
+import {
+  readPacket,
+  writeBookmark,
+  writeFramesHeader,
+  writeState,
+  parsePosition,
+  positionText,
+} from "./packet.ts";
 
 const position = fc.record({
   epoch: fc.stringMatching(/^[a-z0-9.]{1,40}$/),

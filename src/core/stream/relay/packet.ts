@@ -4,7 +4,6 @@
  * docs/reference/relay.md.
  */
 import { type Result, fail, isObject, ok, parseJson } from "../../base/index.ts";
-import { type StreamPosition, parsePosition, positionText } from "./position.ts";
 
 export const RELAY_PROTOCOL = "raftglass.v1";
 
@@ -50,7 +49,7 @@ export interface BookmarkPacket extends StreamPosition {
 export type RelayPacket = FramesPacket | StatePacket | BookmarkPacket;
 
 /** The most frames in one packet. */
-export const FRAMES_LIMIT = 65_536;
+const FRAMES_LIMIT = 65_536;
 const HEADER_LIMIT = 1_048_576;
 
 /** `lengths` are the lengths of the texts that the sender appends, in UTF-16 units. */
@@ -102,7 +101,7 @@ function packetOf(
 }
 
 /** Undefined if the relay doesn't say it. */
-export function exporterLinkIn({ exporter }: Header): ExporterLink | undefined {
+function exporterLinkIn({ exporter }: Header): ExporterLink | undefined {
   if (typeof exporter !== "object" || exporter === null) return undefined;
   const { connected, quietMs, usualPauseMs, hasEvents } = exporter as Header;
   if (typeof connected !== "boolean") return undefined;
@@ -138,4 +137,74 @@ function textsBehind(wire: string, start: number, lengths: unknown): string[] | 
 
 function isWhy(why: unknown): why is StateReason {
   return why === "joined" || why === "resumed" || why === "lost" || why === "slow";
+}
+
+/** Frame `seq` of an epoch was the last one received; 0 is before the first frame. */
+export interface StreamPosition {
+  /** Numbers start again with a new epoch: when the relay restarts or loses its exporter. */
+  readonly epoch: string;
+  readonly seq: number;
+}
+
+/** The position as it stands in `?since=`. */
+export function positionText({ epoch, seq }: StreamPosition): string {
+  return `${epoch}:${seq}`;
+}
+
+const POSITION = /^([a-z0-9.]{1,40}):(0|[1-9][0-9]{0,14})$/;
+
+export function parsePosition(text: string): StreamPosition | undefined {
+  const [, epoch, seq] = POSITION.exec(text) ?? [];
+  return epoch === undefined ? undefined : { epoch, seq: Number(seq) };
+}
+
+/** Reads a relay's packets and checks that each one continues the last. */
+export interface PacketReader {
+  /** Everything up to here was received; undefined before the first packet. */
+  readonly position: StreamPosition | undefined;
+  /** Fails if packets are missing: then the viewer must reconnect from the position it had. */
+  read(wire: string): Result<RelayPacket, string>;
+}
+
+/** `since` is the position from which the viewer resumes. */
+export function createPacketReader(since?: StreamPosition): PacketReader {
+  let position = since;
+  let isFirst = true;
+  return {
+    get position() {
+      return position;
+    },
+    read(wire) {
+      const read = readPacket(wire);
+      if (!read.ok) return read;
+      const packet = read.value;
+      // A relay that knows no cluster yet answers a returning viewer with its first position.
+      const begins = isFirst && packet.type === "bookmark" && packet.epoch !== position?.epoch;
+      if (!begins && !continues(position, packet)) {
+        const here = position === undefined ? "the beginning" : positionText(position);
+        return fail(`After ${here} the relay goes on at ${positionText(packet)}.`);
+      }
+      isFirst = false;
+      const frames = packet.type === "frames" ? packet.texts.length - 1 : 0;
+      position = { epoch: packet.epoch, seq: packet.seq + frames };
+      return ok(packet);
+    },
+  };
+}
+
+function continues(at: StreamPosition | undefined, packet: RelayPacket): boolean {
+  const { epoch, seq } = packet;
+  switch (packet.type) {
+    case "frames":
+      return at?.epoch === epoch && seq === at.seq + 1;
+    case "bookmark":
+      return at?.epoch === epoch && at.seq === seq;
+    case "state":
+      break;
+  }
+  const { why } = packet;
+  if (why === "joined") return at === undefined || (at.epoch === epoch && at.seq === seq);
+  if (why === "lost") return true;
+  // Positions never go back.
+  return at?.epoch === epoch && (why === "resumed" ? at.seq === seq : at.seq <= seq);
 }

@@ -1,7 +1,11 @@
 /** Nobody leads: from the loss of a leader to the next election won. */
 import { type Instant, countOf, duration, plural, since } from "../../../base/index.ts";
 import { formatDuration } from "../../../stream/analysis/index.ts";
-import type { Candidacy } from "../election-rounds.ts";
+import {
+  type Candidacy,
+  type LeaderlessIncident,
+  createLeaderlessDetector,
+} from "../leaderless-detector.ts";
 import {
   type IncidentKind,
   type IncidentStep,
@@ -11,7 +15,6 @@ import {
   incidentDuration,
 } from "../incident.ts";
 import { lossSentence, lossSteps, lossSummary } from "../leader-loss.ts";
-import { type LeaderlessIncident, createLeaderlessDetector } from "../leaderless-detector.ts";
 import { isNoTime, lengthText, namesText, openEnd } from "../phrases.ts";
 
 declare module "../incident.ts" {

@@ -1,11 +1,11 @@
 /** Which rows are in view: the newest, those at the playhead or step, or where the viewer went. */
 import { clamp } from "../../../base/index.ts";
-import type { ElectionReplay } from "../../../history/replay/index.ts";
+import type { ElectionReplay, ElectionStep } from "../../../history/replay/index.ts";
 import { type SequenceInput, plotOf } from "../compose-sequence.ts";
 import { type RowsInput, rowSizes } from "./compose-rows.ts";
-import { replayRows } from "./replay-rows.ts";
-import type { SequenceRow } from "./row.ts";
+import { type SequenceRow, PAUSE_MS, type RowMessages } from "./row.ts";
 import { StreamRows, rowsUntil } from "./stream-rows.ts";
+import type { EventLog } from "../../../stream/event-log/index.ts";
 
 export interface RowsFocus {
   readonly isFollowing: boolean;
@@ -129,4 +129,34 @@ export class RowWindow {
     const rows = Math.floor(this.#fit * margin);
     this.#top = clamp(this.#top, index + 1 + rows - this.#fit, index - rows);
   }
+}
+
+/** Gives each step of an election in slow motion a row, with bands for the pauses between them. */
+function replayRows({ steps }: ElectionReplay, eventLog: EventLog): readonly SequenceRow[] {
+  const rows: SequenceRow[] = [];
+  let reached = -Infinity;
+  for (const [index, step] of steps.entries()) {
+    const { at, changes, messages, tallies } = step;
+    const before = steps[index - 1];
+    if (before !== undefined && at - reached > PAUSE_MS)
+      rows.push({ at: reached, last: at, isPause: true, step: before });
+    const last = Math.max(at, ...messages.map(({ record }) => eventLog.eventAt(record)?.at ?? at));
+    // The tally stands where it grows.
+    const tally = tallies.find(({ candidate }) =>
+      messages.some((one) => one.target === candidate && one.vote === "granted" && !one.isLost),
+    );
+    rows.push({ at, last, step, changes, tally, messages: messagesOf(step) });
+    reached = Math.max(reached, last);
+  }
+  return rows;
+}
+
+function messagesOf({ at, messages }: ElectionStep): RowMessages | undefined {
+  const [first] = messages;
+  if (first === undefined) return undefined;
+  const { record: seq, source, target, details, isReply, vote } = first;
+  const outcome = messages.every(({ isLost }) => isLost) ? "dropped" : "delivered";
+  const answer = vote && { isGranted: vote === "granted" };
+  const event = { at, source, target, details, outcome, ...answer } as const;
+  return { event, seq, isReply, links: [...messages], count: messages.length, latency: 0 };
 }
