@@ -30,8 +30,8 @@ async function open(page, words, link = "") {
 }
 
 /** Returns the buttons of the steps in the recorded election of three pfsd daemons. */
-async function openElection(page, parameters = "") {
-  await open(page, ["serve"], `?election=pfsd${parameters}`);
+async function openElection(page) {
+  await open(page, ["serve"], "?election=pfsd");
   const steps = page.locator(".step-rows button");
   await steps.first().waitFor();
   return steps;
@@ -65,7 +65,8 @@ const PICTURES = {
     await waitForText(page, "Watch it in slow motion");
   },
   async sequence(page) {
-    await (await openElection(page, "&view=diagram")).last().click();
+    await PICTURES.pfsd(page);
+    await page.keyboard.press("d");
   },
   async timeline(page) {
     await open(page, ["public/recordings/five-nodes-three-crashes.ndjson"]);
@@ -83,17 +84,22 @@ const PICTURES = {
   async following(page) {
     const logs = ["a", "b", "c"].map((id) => `tests/fixtures/logs/etcd-3.5-json/etcd-${id}.log`);
     await open(page, ["--follow", ...logs]);
-    await waitForText(page, /etcd-[bc]/);
+    await waitForText(page, "Last known");
+    await page.getByRole("button", { name: "Incidents" }).click();
   },
   async bridge(page) {
     await open(page, ["tests/support/bridge/recordings/split-then-leader-dies.ndjson.gz"]);
-    await page.locator(".card-button").first().waitFor();
+    await page.setViewportSize({ width: 1280, height: 860 });
+    await waitForText(page, "From the API");
+    await page.getByRole("button", { name: "Pause" }).click();
+    await page.locator(".timeline-host").click({ position: { x: 600, y: 90 } });
   },
   async "failed-lab-test"(page) {
     await open(page, ["tests/fixtures/lab-runs/failed-at-snapshot.ndjson.gz"]);
     await waitForText(page, "snapshot decode error");
   },
   async sharing(page) {
+    await page.setViewportSize({ width: 1280, height: 960 });
     await PICTURES["problem-card"](page);
     await page.getByRole("button", { name: "Share…" }).first().click();
     await waitForText(page, "Replay file");
