@@ -75,6 +75,11 @@ describe("under a member's name", () => {
     expect(after).toMatchObject({ problem: "slow disk", x: before?.x, y: before?.y });
   });
 
+  it("the line below a problem does not repeat it", () => {
+    const cutOff = { ...problem("unreachable", "c", 0), label: "cut off" };
+    expect(linesOf(sceneOf(`${THREE}|isolated`, [cutOff]).scene)[2]).toBe("cut off");
+  });
+
   it("a hostile label is short, harmless text", () => {
     const hostile = { ...problem("crash", "b", 0), label: `a\u202e${"b".repeat(4_000)}` };
     expect(linesOf(sceneOf(THREE, [hostile]).scene)[1]).toMatch(/^a\ufffdb{22}…/);

@@ -134,7 +134,9 @@ export function composeLabels(
       node: i,
       name: nodes.name[i] ?? "",
       problem: problem?.text ?? "",
-      detail: [role, currentWord(scene, i, node, input)].filter(Boolean).join(" · "),
+      detail: [role, currentWord(scene, i, node, input)]
+        .filter((text) => text !== "" && text !== problem?.text)
+        .join(" · "),
       leastDetail: isLeader ? statusText("leader", isOld) : "",
       term: hasDetail && hasTerm ? node.raft?.term : undefined,
       size: isCircle ? nameSize : isLarge ? 14 : 12,
