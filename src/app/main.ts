@@ -1,4 +1,7 @@
-/** The page starts here: it opens the source and draws the picture; React brings the rest. */
+/**
+ * The page's entry point. It opens the source and draws the graph first, then loads React. Live
+ * data flows from sources/live.ts through store/inbox.ts to graph/stage/stage.ts.
+ */
 import { createApp } from "./shell/create-app.ts";
 import { browserEnvironment } from "./sources/index.ts";
 import {
@@ -19,19 +22,19 @@ import { pageText } from "./ui/page.text.ts";
 import { publishProbe } from "./shell/probe.ts";
 import { ScreenNavigator } from "./shell/screens.ts";
 
-function metaOf(name: string): string | undefined {
+function readMetaTag(name: string): string | undefined {
   return document.querySelector<HTMLMetaElement>(`meta[name="${name}"]`)?.content;
 }
 
 function showInAddress(url: string | undefined): void {
-  showAddress(withSource(window.location.href, url, metaOf("raftglass-exporter")));
+  showAddress(withSource(window.location.href, url, readMetaTag("raftglass-exporter")));
 }
 
 // The server can't redirect to its files: it does not see a lesson or a run after `#`.
-const servedQuery = metaOf("raftglass-query");
+const servedQuery = readMetaTag("raftglass-query");
 if (servedQuery !== undefined && window.location.search + window.location.hash === "")
   showAddress(servedQuery);
-const savedPlace = metaOf("raftglass-classroom");
+const savedPlace = readMetaTag("raftglass-classroom");
 if (savedPlace !== undefined) showAddress(withSavedPlace(window.location.href, savedPlace));
 
 const address = readAddress();
@@ -40,8 +43,8 @@ const app = createApp({
   preferences: createPreferences(),
   visit: {
     requestedExporter: address.exporter,
-    servedExporter: metaOf("raftglass-exporter"),
-    fetchSite: metaOf("raftglass-opened"),
+    servedExporter: readMetaTag("raftglass-exporter"),
+    fetchSite: readMetaTag("raftglass-opened"),
     referrer: document.referrer,
     ownOrigin: window.location.origin,
     approvedUrl: readStored("agreed") ?? undefined,
@@ -75,7 +78,7 @@ if (savedPlace !== undefined && !hasPlace) void app.actions.openPlayground();
 publishProbe(app);
 
 const root = document.querySelector("#app") ?? document.body;
-/** A page that is embedded first learns what to leave out. */
+/** An embedded page skips the early graph, because its options decide which parts to show. */
 const hasFirstPicture = !address.isEmbedded && app.store.getState().session !== undefined;
 const mountStage = hasFirstPicture ? drawFirstPicture(root, app) : app.mountStage;
 const mayLoad = hasFirstPicture ? firstNodesDrawn(app) : Promise.resolve();
@@ -93,6 +96,6 @@ async function draw(): Promise<void> {
 
 const settled = mayLoad
   .then(() => import("./shell/after-first-paint.ts"))
-  .then(({ setUpPage }) => setUpPage({ app, metaOf }));
+  .then(({ setUpPage }) => setUpPage({ app, readMetaTag }));
 if (address.isEmbedded) settled.then(draw, draw);
 else void draw();

@@ -11,8 +11,9 @@ import { HostField } from "./HostField.tsx";
 import { isDemo, sourceTitle } from "../store/session-title.ts";
 import { originKind } from "./source-items.ts";
 import { AlarmSettingsDialog } from "../incidents/alarms/AlarmSettingsDialog.tsx";
-import { OwnRaftButton } from "./OwnRaftButton.tsx";
 import { ExporterOffer } from "../demo/DemoButtons.tsx";
+import { forgetOperatorView } from "../browser/index.ts";
+import { takeFocus } from "../ui/take-focus.ts";
 
 export function Header(props: {
   line: StatusLine;
@@ -86,5 +87,20 @@ function SourceName() {
       <bdi className={isAddress ? "mono ellipsis" : "header-title"}>{title}</bdi>{" "}
       {kind !== "" && <bdi className="muted small ellipsis">{kind}</bdi>}
     </>
+  );
+}
+
+/** In the operator's view of printed lines: the way back to the picture of the test. */
+function OwnRaftButton() {
+  const actions = useActions();
+  const leave = (): void => {
+    forgetOperatorView();
+    actions.setSharing(false);
+    actions.setOperatorView(false);
+  };
+  return (
+    <Button className="button to-playground" ref={takeFocus} onClick={leave}>
+      Back to the test
+    </Button>
   );
 }

@@ -10,7 +10,6 @@ import type { Instant } from "../../core/base/index.ts";
 import { headerText } from "./header.text.ts";
 import { useActions, useSampled, useAppStore } from "../ui/page/index.ts";
 import { Button } from "../ui/controls/index.ts";
-import { StatusSentence } from "../ui/StatusSentence.tsx";
 import { sourceTitle } from "../store/session-title.ts";
 import { Announcements } from "../incidents/alarms/index.ts";
 import { statusLineText } from "../store/status-line.text.ts";
@@ -92,4 +91,33 @@ function badgeOf({ state, badge }: Connection, isRecording: boolean): string {
   return state === "playing"
     ? headerText.source.recording
     : headerText.source.recordingState(badge);
+}
+
+/** The sentence of a header that stands alone, as in an embedded page. */
+function StatusSentence({ line }: { line: StatusLine }) {
+  const { age, since, cause, sentence, warning, advice } = line;
+  const problem = line.problem === line.headline ? "" : line.problem;
+  const parts = [since, problem, `${cause} ${sentence}`.trim(), warning].filter(
+    (part) => part !== "",
+  );
+  const whole = parts.join(" · ");
+  return (
+    <p className="status-sentence" title={advice === "" ? whole : `${whole}\n${advice}`}>
+      {age !== "" && `${age} · `}
+      {since !== "" && <span className="status-since">{since} · </span>}
+      {problem !== "" && (
+        <strong className="status-problem">
+          <bdi>{problem}</bdi>
+        </strong>
+      )}
+      {cause !== "" && <bdi>{cause} </bdi>}
+      <span className="status-facts">
+        {problem !== "" && sentence !== "" && " · "}
+        <bdi>{sentence}</bdi>
+        {problem === "" && sentence !== "" && warning !== "" && " · "}
+      </span>
+      {problem !== "" && warning !== "" && " · "}
+      {warning !== "" && <strong className="status-warning">{warning}</strong>}
+    </p>
+  );
 }

@@ -32,7 +32,7 @@ const SideBySide = lazyPart(
 export interface AppProps {
   readonly store: AppStore;
   readonly actions: Actions;
-  /** Puts the picture into its element. Must be the same function on every render. */
+  /** Mounts the graph in `host`. Must be the same function on every render. */
   readonly mountStage: (host: HTMLElement) => Stage;
   readonly now: () => number;
 }
@@ -116,7 +116,7 @@ function PageContent({ mountStage }: Pick<AppProps, "mountStage">) {
   );
 }
 
-/** The start page, or what the workbench shows. */
+/** Chooses the help topic for the start page or the workbench. */
 function useOperatorScreen(): HelpScreen {
   const isSequence = useSequenceSettings(({ viewMode }) => viewMode === "diagram");
   return useAppStore(({ session, slowMotion, simulation }) => {
@@ -134,7 +134,7 @@ function useTheme(): void {
   }, [theme]);
 }
 
-/** The start page and the time bar have a place of their own for it. */
+/** Shows the error message, unless the start page or the time bar already does. */
 function PageError({ isLearning }: { isLearning: boolean }) {
   const isStart = useAppStore((state) => state.session === undefined);
   const isSlow = useAppStore((state) => state.slowMotion !== undefined);

@@ -54,7 +54,7 @@ export function Workbench(props: { mountStage: (host: HTMLElement) => Stage; onH
   const hasSequence = useSequenceSettings(({ viewMode }) => viewMode !== "graph");
   useReturnFocus(isSharing, passFocusOn);
   useReturnFocus(isSlow, passFocusOn);
-  // On a phone, the button that opened this was further down.
+  // On a phone the start page may have been scrolled down.
   useLayoutEffect(() => {
     window.scrollTo(0, 0);
   }, []);
@@ -81,7 +81,7 @@ export function Workbench(props: { mountStage: (host: HTMLElement) => Stage; onH
         <ViewSwitch />
       </main>
       {!stageOnly && isPanelOpen && (
-        // Hidden, so that it is the same afterwards: the button that opened the other one, too.
+        // Hide the panel instead of unmounting it, to keep its state and the button to refocus.
         <Activity mode={isSharing || isSlow ? "hidden" : "visible"}>
           <Tabs stage={stage} />
         </Activity>

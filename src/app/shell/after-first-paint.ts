@@ -9,11 +9,11 @@ import type { SourceName } from "../store/index.ts";
 export interface PageSetupDeps {
   readonly app: RunningApp;
   /** What the server wrote into the head of the page. */
-  readonly metaOf: (name: string) => string | undefined;
+  readonly readMetaTag: (name: string) => string | undefined;
 }
 
 /** Resolves when the page looks as its address wants it. */
-export async function setUpPage({ app, metaOf }: PageSetupDeps): Promise<void> {
+export async function setUpPage({ app, readMetaTag }: PageSetupDeps): Promise<void> {
   const { store, actions } = app;
   const { isEmbedded, compare, line } = readAddress();
   const updateTitle = (): void => {
@@ -36,7 +36,7 @@ export async function setUpPage({ app, metaOf }: PageSetupDeps): Promise<void> {
   }
   if (isEmbedded) {
     const { embed } = await import("../embed/embed.ts");
-    embed({ store, actions, allowedOrigins: metaOf("raftglass-embed-from") });
+    embed({ store, actions, allowedOrigins: readMetaTag("raftglass-embed-from") });
   }
   // Not awaited: it takes much longer than the rest.
   void setUpOffline(app);

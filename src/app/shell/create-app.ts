@@ -1,4 +1,4 @@
-/** Puts the app together without React, so that tests can run all of it; main.ts adds React. */
+/** Connects sources, store and graph. It uses no React, so unit tests can run the whole app. */
 import { joinAddresses, splitAddresses } from "../../core/base/index.ts";
 import type { RecordingOpener } from "../files/open/index.ts";
 import type { Preferences } from "../browser/index.ts";
@@ -39,7 +39,7 @@ export interface AppDeps {
   readonly recording?: string | undefined;
   readonly run?: string | undefined;
   readonly lesson?: LessonPlace | undefined;
-  /** With the run that was handed in, if there is one. */
+  /** The exercise to open, with the student's submitted run if there is one. */
   readonly exercise?: { readonly id: string; readonly run: string | undefined } | undefined;
   /** Puts the open run into the address; not called for one that is too long. */
   readonly setRunInAddress?: (text: string) => void;
@@ -115,7 +115,7 @@ function followVisit(app: AppContext): void {
   }
 }
 
-/** `list`: the URLs of one or more exporters of one cluster. */
+/** Opens a live session. `list` holds the URLs of one or more exporters of the same cluster. */
 function openLive(list: string, app: AppContext): void {
   const { controller, environment, visit } = app;
   rememberExporters(list, app);
@@ -247,7 +247,7 @@ function createPlayheadActions({ store, environment }: AppContext) {
   } satisfies Partial<Actions>;
 }
 
-/** Opens something when its code has been loaded, unless the viewer has opened something else. */
+/** Calls `open` once its code has loaded, unless the user has opened something else meanwhile. */
 async function whenLoaded<T>(
   store: AppStore,
   load: Promise<T>,

@@ -1,11 +1,11 @@
-/** Draws the picture in its place before React and the rest of the page are loaded. */
+/** Draws the graph before React and the rest of the page have loaded. */
 import type { RunningApp } from "./create-app.ts";
 import { readStored } from "../browser/index.ts";
 
-/** The rest of the page waits so long for the exporter's first nodes. */
+/** How long to wait for the first nodes before loading the rest of the page anyway. */
 const PATIENCE_MS = 150;
 
-/** Returns the function that moves this picture into the page, or mounts another one. */
+/** Returns a `mountStage` whose first call adopts this graph instead of creating another. */
 export function drawFirstPicture(root: Element, app: RunningApp): RunningApp["mountStage"] {
   const { theme, panelOpen } = app.store.getState();
   if (theme !== "system") document.documentElement.dataset["theme"] = theme;
@@ -15,7 +15,7 @@ export function drawFirstPicture(root: Element, app: RunningApp): RunningApp["mo
     place.append(part);
     return part;
   };
-  // As the page will be, so that nothing moves when it comes.
+  // Build an empty copy of the workbench's layout, so that nothing shifts when React renders.
   const workbench = add(add(root, "page"), "workbench");
   const main = add(workbench, "main");
   add(workbench, readStored("timeline") === "unfolded" ? "time-bar will-unfold" : "time-bar");
@@ -33,15 +33,15 @@ export function drawFirstPicture(root: Element, app: RunningApp): RunningApp["mo
   };
 }
 
-/** Resolves when the first nodes are drawn: what is loaded and run before that holds them up. */
+/** Resolves once the first nodes are drawn. Loading more code earlier would delay them. */
 export function firstNodesDrawn({ store }: RunningApp): Promise<void> {
   return new Promise((resolve) => {
-    // Also in a hidden page, which has no frames.
+    // The timeout also covers hidden tabs, which get no animation frames.
     setTimeout(resolve, PATIENCE_MS);
     const stop = store.subscribe(({ cluster }) => {
       if (cluster.nodes.size === 0) return;
       stop();
-      // They are on the screen when the frame is over.
+      // A timer set during an animation frame fires after that frame has been painted.
       requestAnimationFrame(() => setTimeout(resolve));
     });
   });

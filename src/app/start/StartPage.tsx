@@ -4,15 +4,15 @@ import { shortcutOf } from "../keys/key-table.ts";
 import { PAGE_KEYS } from "../keys/keys.ts";
 import { pageText } from "../ui/page.text.ts";
 import { startText } from "./start.text.ts";
-import { ThemeButton } from "./ThemeButton.tsx";
 import { ErrorMessage } from "../ui/ErrorMessage.tsx";
 import { usePassFocusOn } from "../ui/pass-focus-on.ts";
-import { useAppStore } from "../ui/page/index.ts";
-import { Button, Logo } from "../ui/controls/index.ts";
+import { useAppStore, useActions } from "../ui/page/index.ts";
+import { Button, Logo, IconButton } from "../ui/controls/index.ts";
 import { RealElectionButton } from "../slow-motion/index.ts";
 import { LinkQuestion } from "./LinkQuestion.tsx";
 import { SourceForm } from "./SourceForm.tsx";
 import { ClusterPreview } from "./ClusterPreview.tsx";
+import type { Theme } from "../store/index.ts";
 
 /** The workbench replaces this page by itself once a source is open. */
 const doNothing = (): void => {};
@@ -57,5 +57,21 @@ export function StartPage({ onHelp }: { onHelp: () => void }) {
         </div>
       </main>
     </div>
+  );
+}
+
+const NEXT: Readonly<Record<Theme, Theme>> = { system: "light", light: "dark", dark: "system" };
+
+/** Switches the theme: as the system, light, dark. */
+function ThemeButton() {
+  const theme = useAppStore((state) => state.theme);
+  const actions = useActions();
+  const next = NEXT[theme];
+  return (
+    <IconButton
+      icon={theme}
+      label={startText.changeTheme(theme, next)}
+      onClick={() => actions.setTheme(next)}
+    />
   );
 }

@@ -1,5 +1,5 @@
 /** Gives the timeline the data and the marks of the open source. */
-import { type Instant, START, instant } from "../../core/base/index.ts";
+import { type Instant, START, instant, firstIndexWhere } from "../../core/base/index.ts";
 import type { TimeRange } from "../../core/picture/timeline/index.ts";
 import type { TimelineSource } from "./canvas/index.ts";
 import {
@@ -9,10 +9,11 @@ import {
   type AppStore,
   allProblems,
   confirmedTime,
+  type TestFault,
 } from "../store/index.ts";
 import { cardAt } from "../incidents/cards/incident-cards.ts";
-import { sessionHistory, timeRangeAround } from "../ui/session-history.ts";
-import { isExpectedInTest } from "./expected-in-test.ts";
+import { sessionHistory, timeRangeAround, mayBeByTest } from "../ui/session-history.ts";
+import type { Incident } from "../../core/history/incidents/index.ts";
 
 export function timelineSourceOf(
   store: AppStore,
@@ -67,4 +68,25 @@ export function incidentRange(session: Session, at: Instant | undefined): TimeRa
   if (group === undefined) return undefined;
   const { from: begin, to: end } = timeRangeAround(session, group);
   return { begin, end };
+}
+
+/** A cluster that was just started or healed may need this long to settle on one leader. */
+const SETTLING_MS = 2_000;
+
+/** Only the time in which all nodes run and reach each other counts against the cluster. */
+export function isExpectedInTest(
+  incident: Incident,
+  faults: readonly TestFault[],
+  now: Instant,
+): boolean {
+  if (faults.length === 0 || !mayBeByTest(incident)) return false;
+  const { begin, end = now } = incident;
+  let next = firstIndexWhere(0, faults.length, (index) => (faults[index]?.at ?? 0) > begin);
+  let undisturbed = 0;
+  for (let from: number = begin; from < end; next += 1) {
+    const until = Math.min(end, faults[next]?.at ?? end);
+    if (!faults[next - 1]?.cause) undisturbed += until - from;
+    from = until;
+  }
+  return undisturbed < SETTLING_MS;
 }

@@ -2,7 +2,6 @@
 import { useCallback, useId, useRef, useState, useSyncExternalStore } from "react";
 import { hasLearnerRing, shortNamesOf } from "../../../core/picture/scene/index.ts";
 import type { StageControls } from "../../store/index.ts";
-import { ResetLayout } from "../ResetLayout.tsx";
 import { pictureText } from "../picture.text.ts";
 import { useSampled, useAppStore } from "../../ui/page/index.ts";
 import { Button } from "../../ui/controls/index.ts";
@@ -90,5 +89,19 @@ function SharedNames() {
     <bdi className="legend-names ellipsis" dir="ltr" title={sentence}>
       {sentence}
     </bdi>
+  );
+}
+
+/** The button that undoes dragging and zooming. It shows only after either. */
+function ResetLayout({ stage }: { stage: StageControls }) {
+  const isRearranged = useSyncExternalStore(
+    (listener) => stage.subscribe(listener),
+    () => stage.isRearranged,
+  );
+  if (!isRearranged) return null;
+  return (
+    <Button className="legend-toggle reset-layout line" onClick={() => stage.resetLayout()}>
+      {pictureText.resetLayout}
+    </Button>
   );
 }

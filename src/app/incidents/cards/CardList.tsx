@@ -12,8 +12,8 @@ import { sessionElections } from "../../slow-motion/index.ts";
 import { CardView } from "./CardView.tsx";
 import { calmSince } from "./calm-since.ts";
 import { cardAt, cardSentence, incidentCards, isFirstCard } from "./incident-cards.ts";
-import { useRovingTabIndex } from "./use-roving-tab-index.ts";
 import { FirstCard } from "../lazy-problems.ts";
+import { type KeyboardEvent, useState } from "react";
 
 const LISTED = 200;
 /** Titles of what lasts count whole seconds. */
@@ -94,4 +94,32 @@ function useOpenCard(session: Session, groups: readonly IncidentGroup[]) {
     } else jumpToStart(actions, card.begin, session);
   };
   return { isOpen, toggle };
+}
+
+const STEPS: Readonly<Record<string, (index: number, count: number) => number>> = {
+  ArrowDown: (index) => index + 1,
+  ArrowUp: (index) => index - 1,
+  Home: () => 0,
+  End: (_, count) => count - 1,
+};
+
+/** `keys`: one for each button, which is in an `h3` of an `ol`, in the order of the list. */
+function useRovingTabIndex(keys: readonly string[]) {
+  const [focused, setFocused] = useState<string | undefined>(undefined);
+  const stop = focused !== undefined && keys.includes(focused) ? focused : keys[0];
+  return (key: string) => ({
+    tabIndex: key === stop ? 0 : -1,
+    onFocus: () => setFocused(key),
+    onKeyDown: moveFocus,
+  });
+}
+
+function moveFocus(event: KeyboardEvent<HTMLButtonElement>): void {
+  const step = Object.hasOwn(STEPS, event.key) ? STEPS[event.key] : undefined;
+  if (step === undefined) return;
+  const buttons = [
+    ...(event.currentTarget.closest("ol")?.querySelectorAll<HTMLElement>("h3 button") ?? []),
+  ];
+  event.preventDefault();
+  buttons[step(buttons.indexOf(event.currentTarget), buttons.length)]?.focus();
 }

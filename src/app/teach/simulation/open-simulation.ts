@@ -24,7 +24,7 @@ import { jobInWorker, portToWorker } from "./port-to-worker.ts";
 import { runAddress } from "./run-address.ts";
 import { classroomSetup, playgroundRun } from "./playground-run.ts";
 import { type Simulation, createSimulation, newCluster } from "./simulation-source.ts";
-import type { RunStart } from "./simulation-deps.ts";
+import type { RunStart } from "./simulation-player.ts";
 
 /** A setup, the text of a run, or a cluster to copy. */
 export type SimulationStart =

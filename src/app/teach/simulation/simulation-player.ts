@@ -16,17 +16,35 @@ import {
   type Run,
   inMilliseconds,
 } from "../../../core/teach/simulation/index.ts";
-import type { Close, Sink } from "../../sources/index.ts";
-import type { PastView } from "../../store/index.ts";
-import type { ViewerAction } from "../simulation-view.ts";
+import type { Close, Sink, BrowserEnvironment } from "../../sources/index.ts";
+import type { PastView, SavedRun } from "../../store/index.ts";
+import type { ViewerAction, SimulationView } from "../simulation-view.ts";
 import { SimulationClock } from "./simulation-clock.ts";
-import type { EngineResponse, EngineRequest } from "./engine-protocol.ts";
+import type {
+  EngineResponse,
+  EngineRequest,
+  OpenJob,
+  OpenPort,
+  EnginePort,
+} from "./engine-protocol.ts";
 import { PastState } from "./past-state.ts";
-import type { RunStart, SimulationDeps } from "./simulation-deps.ts";
-import { RequestQueue } from "./request-queue.ts";
-import { ReplacedRuns } from "./replaced-runs.ts";
 import { instantOf, timeOf } from "./simulation-time.ts";
 import { ScheduledDelivery } from "./scheduled-delivery.ts";
+
+export interface SimulationDeps {
+  readonly environment: Pick<BrowserEnvironment, "now" | "timer">;
+  readonly openPort: OpenPort;
+  readonly openJob: OpenJob;
+  /** Called a few times a second, and after each command. */
+  readonly onView: (view: SimulationView) => void;
+  readonly onClose?: () => void;
+}
+
+export interface RunStart {
+  readonly run: Run;
+  readonly at: Microseconds;
+  readonly isPlaying: boolean;
+}
 
 /** Interval between two deliveries. What moves has its own clock, and each wake-up costs. */
 const TICK_MS = 34;
@@ -293,5 +311,64 @@ export class SimulationPlayer {
       completeFrom: instantOf(completeFrom),
       savedRuns: this.replaced.list,
     });
+  }
+}
+
+/** Sends numbered requests to the engine, and passes each response to whoever asked. */
+class RequestQueue {
+  readonly #port: EnginePort;
+  /** By request number. */
+  readonly #waiting = new Map<number, (response: EngineResponse) => void>();
+  #last = 0;
+
+  constructor(openPort: OpenPort, onFailure: (sentence: string) => void) {
+    const onResponse = (response: EngineResponse): void => {
+      const listener = this.#waiting.get(response.number);
+      this.#waiting.delete(response.number);
+      listener?.(response);
+    };
+    this.#port = openPort({ onResponse, onFailure });
+  }
+
+  get isBusy(): boolean {
+    return this.#waiting.size > 0;
+  }
+
+  /** Returns the request's number, which is higher than all before. */
+  send(request: EngineRequest, onResponse: (response: EngineResponse) => void): number {
+    this.#waiting.set(++this.#last, onResponse);
+    this.#port.send({ number: this.#last, request });
+    return this.#last;
+  }
+
+  close(): void {
+    this.#waiting.clear();
+    this.#port.close();
+  }
+}
+
+const SAVED_RUN_LIMIT = 10;
+
+/** The last few runs that were replaced by others, and can be opened again. */
+class ReplacedRuns {
+  /** Newest first. */
+  list: readonly (SavedRun & { readonly run: Run })[] = [];
+  #ids = 0;
+
+  /** Removes the run from the list and returns it. */
+  take(id: number): Run | undefined {
+    const taken = this.list.find((saved) => saved.id === id);
+    this.list = this.list.filter((saved) => saved !== taken);
+    return taken?.run;
+  }
+
+  /** `forkedAt`: the run was replaced from there on; undefined when all of it was. */
+  save(run: Run, forkedAt: Instant | undefined): void {
+    // Nothing has happened in it.
+    if (run.until === 0) return;
+    const from = forkedAt === undefined ? -1 : timeOf(forkedAt);
+    const actionCount = run.actions.filter(({ at }) => at > from).length;
+    const saved = { id: ++this.#ids, run, forkedAt, until: instantOf(run.until), actionCount };
+    this.list = [saved, ...this.list].slice(0, SAVED_RUN_LIMIT);
   }
 }

@@ -11,8 +11,7 @@ import type { Close, Source } from "../../sources/index.ts";
 import type { SimulationControls } from "../simulation-view.ts";
 import type { OpenJob } from "./engine-protocol.ts";
 import { timeOf } from "./simulation-time.ts";
-import { SimulationPlayer } from "./simulation-player.ts";
-import type { RunStart, SimulationDeps } from "./simulation-deps.ts";
+import { SimulationPlayer, type RunStart, type SimulationDeps } from "./simulation-player.ts";
 
 export interface Simulation {
   readonly source: Source;

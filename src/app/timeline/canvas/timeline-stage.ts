@@ -1,5 +1,5 @@
 /** The timeline in the page: canvas, input and redraws. It sleeps while nothing moves by a pixel. */
-import { type Instant, type Point, instant } from "../../../core/base/index.ts";
+import { type Instant, type Point, instant, clamp } from "../../../core/base/index.ts";
 import { spanOf } from "../../../core/picture/axis/time-window.ts";
 import {
   type TimelineScene,
@@ -8,6 +8,7 @@ import {
   createTimelineScene,
   measureTimeline,
   problemUnder,
+  instantText,
 } from "../../../core/picture/timeline/index.ts";
 import { createTicker, listenToPointer, watchPage } from "../../graph/stage/index.ts";
 import {
@@ -16,14 +17,19 @@ import {
   runCommand,
   listenToTimelineKeys,
 } from "./timeline-commands.ts";
-import { describeInstant, updateSliderAria } from "./describe-instant.ts";
 import { timelineIntents } from "./timeline-pointer.ts";
 import { type TimelineSituation, MovingWindow, LIVE_MS, RedrawInterval } from "./moving-window.ts";
 import type { TimelineDeps, TimelineStage, TimelineProps } from "./timeline-interface.ts";
 import { isSameRange, timeRangeInView } from "./time-range.ts";
 import { createTimelinePainter } from "./timeline-painter.ts";
-import { type TimelineState, createTimelineState, renameChosenMarker } from "./timeline-state.ts";
+import {
+  type TimelineState,
+  createTimelineState,
+  renameChosenMarker,
+  type TimelineSource,
+} from "./timeline-state.ts";
 import { type Cluster, type CutName, shortNames } from "../../../core/stream/cluster/index.ts";
+import type { Problem } from "../../../core/stream/protocol/index.ts";
 
 /** A sleeping timeline wakes up this long after messages arrived. */
 const WAKE_MS = 250;
@@ -271,4 +277,37 @@ class NodeNames {
     this.#cluster = cluster;
     return { shortNames: this.#names.names, cutName: this.#names.cut };
   }
+}
+
+function describeInstant(
+  { timeline, incidents, problems }: TimelineState,
+  source: TimelineSource,
+  at: number,
+  liveTime: number,
+  pointed?: Problem,
+): string {
+  const confirmedTime = source.confirmedTime?.() ?? liveTime;
+  return instantText(
+    timeline,
+    incidents,
+    at,
+    { liveTime, confirmedTime, problems, pointed, groups: source.groups, hasNow: source.hasNow },
+    source.dayShiftAt?.(instant(at)),
+  );
+}
+
+/** The timeline is a slider whose value is the instant in view. Answers the description. */
+function updateSliderAria(
+  host: HTMLElement,
+  state: TimelineState,
+  source: TimelineSource,
+  { bounds, playheadTime, liveTime }: TimelineSituation,
+): string {
+  const at = clamp(playheadTime ?? liveTime, bounds.from, bounds.to);
+  const text = describeInstant(state, source, at, liveTime);
+  host.setAttribute("aria-valuemin", `${Math.floor(bounds.from)}`);
+  host.setAttribute("aria-valuemax", `${Math.ceil(bounds.to)}`);
+  host.setAttribute("aria-valuenow", `${Math.round(at)}`);
+  host.setAttribute("aria-valuetext", text);
+  return text;
 }

@@ -102,7 +102,7 @@ function Tabs({ isLogs, onSwap }: { isLogs: boolean; onSwap: () => void }) {
   );
 }
 
-// As in phone.css: picture and logs share a place; on a low phone, so do text and question.
+// As in narrow.css: picture and logs share a place; on a low phone, so do text and question.
 const PHONE = "(max-width: 599px)";
 const LOW_PHONE = `${PHONE} and (max-height: 839px)`;
 

@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { instant } from "../../core/base/index.ts";
 import { EMPTY_CLUSTER, reduce } from "../../core/stream/cluster/index.ts";
 import { createEventLog } from "../../core/stream/event-log/index.ts";
-import { laneOrder } from "./lane-order.ts";
+import { laneOrder } from "./sequence-lines.ts";
 
 /** Thirty nodes, of which n-03 leads; n-20 goes down and comes back. */
 function thirty() {

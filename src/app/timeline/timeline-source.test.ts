@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { instant } from "../../core/base/index.ts";
 import type { Incident } from "../../core/history/incidents/index.ts";
-import { isExpectedInTest } from "./expected-in-test.ts";
+import { isExpectedInTest } from "./timeline-source.ts";
 
 const NOW = instant(60_000);
 const FAULTS = [

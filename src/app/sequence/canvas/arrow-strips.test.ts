@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { type StripImage, StaleStrips } from "./stale-strips.ts";
+import { type StripImage, StaleStrips } from "./arrow-strips.ts";
 
 const piece = (from: number, to: number): StripImage => ({
   canvas: {} as HTMLCanvasElement,
