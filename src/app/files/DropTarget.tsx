@@ -15,7 +15,7 @@ function open(
   if (second === undefined) void actions.openRecording(title, data);
   else if (second.store.getState().session === undefined) {
     void second.actions.openRecording(title, data);
-  } else second.store.getState().showError(openFileText.noThird);
+  } else second.actions.showError(openFileText.noThird);
 }
 
 export function DropTarget() {
@@ -37,7 +37,7 @@ export function DropTarget() {
     const openFiles = (files: readonly OpenedFile[]): void => {
       const [first] = files;
       if (first !== undefined) open(page, openFileText.titleOf(first.name, files.length), files);
-      else page.store.getState().showError(openFileText.emptyFolder);
+      else page.actions.showError(openFileText.emptyFolder);
     };
     const drop = (event: DragEvent): void => {
       allowDrop(event);
@@ -46,7 +46,7 @@ export function DropTarget() {
       const { dataTransfer } = event;
       if (dataTransfer?.types.includes("Files") !== true) return;
       droppedFiles(dataTransfer).then(openFiles, () =>
-        page.store.getState().showError(openFileText.unreadableFolder),
+        page.actions.showError(openFileText.unreadableFolder),
       );
     };
     const paste = ({ target, clipboardData }: ClipboardEvent): void => {

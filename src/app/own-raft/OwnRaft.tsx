@@ -29,7 +29,7 @@ export function OwnRaft() {
   const isOpened = useAppStore((state) => state.hasShownFirstFinding);
   const isStageOnly = useAppStore((state) => state.stageOnly);
   useLayoutEffect(() => {
-    if (isOpened) return;
+    if (name === undefined || isOpened) return;
     const first = firstToShow(checked?.runs ?? []);
     void actions
       .seek(first === undefined ? START : openingOf(first))

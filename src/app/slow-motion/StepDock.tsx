@@ -24,7 +24,7 @@ export function StepDock() {
     previous: () => move(-1),
     first: () => actions.showStep(0),
     last: () => actions.showStep(last),
-    toggle: () => store.getState().toggleSlowMotion(),
+    toggle: actions.toggleSlowMotion,
     leave: isSharing ? undefined : () => leaveSlowMotion(store),
   });
   // The link that is being shared names the step in view.
@@ -43,7 +43,7 @@ export function StepDock() {
         ref={takeFocus}
         className="button primary"
         aria-keyshortcuts="Space"
-        onClick={() => store.getState().toggleSlowMotion()}
+        onClick={actions.toggleSlowMotion}
       >
         <Icon name={isPlaying ? "pause" : "play"} />
         {isPlaying ? text.pause : step === last ? text.again : text.play}

@@ -1,4 +1,4 @@
-/** Mounts the timeline in its element, and keeps it up to date with the page's view. */
+/** Mounts the timeline in its element, and keeps it up to date with the store. */
 import { useEffect, useLayoutEffect, useMemo, useReducer, useRef, useState } from "react";
 import { type Instant, instant } from "../../core/base/index.ts";
 import type { NodeGap } from "../../core/picture/timeline/index.ts";

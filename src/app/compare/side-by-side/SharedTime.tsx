@@ -22,7 +22,7 @@ const NAME_LENGTH = 80;
 
 const letterOf = ({ recording }: TimeMarker): string => recording ?? "•";
 
-/** The page's context must hold the pair's view and actions. */
+/** The page's context must hold the pair's store and actions. */
 export function SharedTime({ pair, a }: { pair: RecordingPair; a: PaneApp }) {
   const row = useRef<HTMLDivElement>(null);
   const room = useRoom(row);

@@ -52,7 +52,7 @@ export function SideBySide({ panes }: { panes: readonly [PaneApp, PaneApp] }) {
   useHelpKey(all, setHelp);
   const leave = (): void => {
     const [{ at }] = pair.state.getState().spots;
-    store.getState().closeSideBySide();
+    actions.closeSideBySide();
     void actions.seek(at);
   };
   return (
@@ -89,7 +89,7 @@ function ComparedRecordings(props: { pair: RecordingPair; panes: readonly [PaneA
     pair.store.getState().setTimeFormat(timeFormat);
     pair.store.getState().inheritTheme(theme);
   }, [pair, timeFormat, theme]);
-  const hasBoth = useStore(pair.state, (view) => view.hasBoth);
+  const hasBoth = useStore(pair.state, (state) => state.hasBoth);
   const [a, b] = panes;
   return (
     <>
@@ -127,8 +127,8 @@ function pageOf(pair: RecordingPair, page: PageContextValue): PageContextValue {
 }
 
 function DifferenceSummary({ pair }: { pair: RecordingPair }) {
-  const differences = useStore(pair.state, (view) => view.differences);
-  const located = useStore(pair.state, (view) => view.spots);
+  const differences = useStore(pair.state, (state) => state.differences);
+  const located = useStore(pair.state, (state) => state.spots);
   const playing = useAppStore((state) => state.time?.playing === true);
   const differs = differences.type === "differ";
   return (
@@ -147,7 +147,7 @@ function DifferenceSummary({ pair }: { pair: RecordingPair }) {
 
 /** Buttons to the instants where the two recordings begin to differ or to agree. */
 function DivergenceButtons({ pair }: { pair: RecordingPair }) {
-  const divergence = useStore(pair.state, (view) => view.divergence);
+  const divergence = useStore(pair.state, (state) => state.divergence);
   return (
     <div className="side-divergences" role="group" aria-label={sideBySideText.divergences}>
       <StepButton step="previousDivergence" onClick={() => pair.goToDivergence(-1)} />
@@ -164,7 +164,7 @@ const NUDGE_MS = 100;
 
 /** How far B is shifted against A, and a field to change that. */
 function AlignmentControl({ pair }: { pair: RecordingPair }) {
-  const alignment = useStore(pair.state, (view) => view.alignment);
+  const alignment = useStore(pair.state, (state) => state.alignment);
   const { by, shiftMs } = alignment;
   const field = useId();
   const [draft, setDraft] = useState<string | undefined>(undefined);

@@ -23,7 +23,7 @@ interface SplitReading {
   readonly next: number;
 }
 
-const cacheOf = memoizeWeak((_: EventLog): { last?: SplitReading } => ({}));
+const cacheOf = memoizeWeak((_eventLog: EventLog): { last?: SplitReading } => ({}));
 
 const splitOfElection = memoizeWeak(({ steps }: ElectionReplay, eventLog: EventLog) => {
   const end = steps.at(-1);

@@ -14,7 +14,7 @@ import { IncidentSummary } from "./IncidentSummary.tsx";
 const { figures: text } = incidentsText;
 /** The figures run with the clock. */
 const EVERY_MS = 1_000;
-const cacheOf = memoizeWeak((_: EventLog): { figures?: SummaryFigures } => ({}));
+const cacheOf = memoizeWeak((_eventLog: EventLog): { figures?: SummaryFigures } => ({}));
 
 export function LeaderFigures({ session }: { session: Session }) {
   const [isOpen, setOpen] = useState(false);

@@ -49,7 +49,7 @@ export function overviewOf(history: LogHistory, groups: AllGroups): GroupsOvervi
 }
 
 const TALLIES_KEPT = 4;
-const talliesOf = memoizeWeak((_: AllGroups) => new Map<number, GroupTally>());
+const talliesOf = memoizeWeak((_groups: AllGroups) => new Map<number, GroupTally>());
 
 /** The header and the stage ask many times between two changes. */
 export function rememberedTally(groups: AllGroups, count: number): GroupTally {
