@@ -21,12 +21,12 @@ import {
   openDraft,
 } from "../../src/core/stream/cluster/index.ts";
 import { decode } from "../../src/core/stream/protocol/index.ts";
-import { parseRecording } from "../../src/core/stream/recording/index.ts";
 import { createEventLog } from "../../src/core/stream/event-log/index.ts";
 import { addressIn, runCommand, startCommand } from "../../tests/support/server/run-command.ts";
 import { folderOf } from "../../tests/support/server/temporary.ts";
 import { checkText } from "./check.ts";
 import { takeOverSystemClock } from "../../tests/support/server/manual-clock.ts";
+import { parseRecording } from "../../tests/support/core/parse-recording.ts";
 
 const FOLDER = fileURLToPath(new URL("../../tests/fixtures/released/", import.meta.url));
 const released = (name: string): string => readFileSync(join(FOLDER, name), "utf8");

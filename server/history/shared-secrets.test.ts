@@ -7,7 +7,7 @@ import { describe, expect, it, onTestFinished } from "vitest";
 import { type WebSocket, WebSocketServer } from "ws";
 import { hashOf, randomFrom } from "../../src/core/base/index.ts";
 import { redactFrame } from "../../src/core/stream/protocol/index.ts";
-import { parseRecording, redactRecording } from "../../src/core/stream/recording/index.ts";
+import { redactRecording } from "../../src/core/stream/recording/index.ts";
 import { shortOrLong } from "../../tests/support/core/long.ts";
 import { PRINTED_SECRETS } from "../../tests/support/core/printed-secrets.ts";
 import { SEED } from "../../tests/support/core/seed.ts";
@@ -18,6 +18,7 @@ import { addressIn, runCommand, startCommand } from "../../tests/support/server/
 import { folderOf } from "../../tests/support/server/temporary.ts";
 import { watch } from "../../tests/support/server/test-viewer.ts";
 import { LiveLogs } from "../live/live-logs.ts";
+import { parseRecording } from "../../tests/support/core/parse-recording.ts";
 
 /** Any five of its letters give it away. */
 const SECRET = "zQzQzQzQzQzQzQzQzQ";

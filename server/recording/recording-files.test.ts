@@ -2,16 +2,12 @@ import { mkdirSync, readFileSync, readdirSync, writeFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { instant } from "../../src/core/base/index.ts";
-import {
-  LINE,
-  RECORDING_LIMITS,
-  type Recording,
-  parseRecording,
-} from "../../src/core/stream/recording/index.ts";
+import { LINE, RECORDING_LIMITS } from "../../src/core/stream/recording/index.ts";
 import { folderOf } from "../../tests/support/server/temporary.ts";
 import { NOON, carriedBy, problem, stateWith } from "../../tests/support/core/problem-fixture.ts";
 import { RecordingFiles } from "./recording-files.ts";
 import { openFileSink } from "./recording-writer.ts";
+import { type Recording, parseRecording } from "../../tests/support/core/parse-recording.ts";
 
 const nodesIn = (wire: string | undefined): unknown =>
   (JSON.parse(wire ?? "") as { data: { nodes: unknown } }).data.nodes;

@@ -6,8 +6,8 @@ import { connect } from "node:net";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { beforeAll, expect, it, onTestFinished } from "vitest";
-import { parseRecording } from "../../src/core/stream/recording/index.ts";
 import { eventually, freeFolder, sleep } from "./support/servers.ts";
+import { parseRecording } from "../support/core/parse-recording.ts";
 
 const CLI = fileURLToPath(new URL("../../dist/server/cli.js", import.meta.url));
 

@@ -10,11 +10,11 @@ import {
   openDraft,
 } from "../../src/core/stream/cluster/index.ts";
 import { decode } from "../../src/core/stream/protocol/index.ts";
-import { parseRecording } from "../../src/core/stream/recording/index.ts";
 import { requireValue } from "../../src/core/base/index.ts";
 import { addressIn, runCommand, startCommand } from "../support/server/run-command.ts";
 import { EtcdCluster } from "./support/etcd.ts";
 import { eventually, freeFolder } from "./support/servers.ts";
+import { parseRecording } from "../support/core/parse-recording.ts";
 
 /** What is believed at the end of a recording, as far as it was written. */
 function believed(file: string): Cluster {

@@ -1,6 +1,5 @@
 import { describe, expect, it, vi } from "vitest";
 import { decode, encode } from "../../core/stream/protocol/index.ts";
-import { parseRecording } from "../../core/stream/recording/index.ts";
 import { instant } from "../../core/base/index.ts";
 import { Observer, ObserverJournal } from "../../core/stream/observer/index.ts";
 import { FakeEnvironment } from "../../../tests/support/app/fake-environment.ts";
@@ -10,6 +9,7 @@ import type { SourceStatus, Tap } from "../sources/index.ts";
 import { FakeOutput } from "../../../tests/support/app/fake-output.ts";
 import { FakeSessionStorage } from "../../../tests/support/app/fake-session-storage.ts";
 import { Capture } from "./capture.ts";
+import { parseRecording } from "../../../tests/support/core/parse-recording.ts";
 
 const FIVE = encode({
   type: "state",

@@ -7,9 +7,9 @@ import {
   stateWith,
 } from "../../../tests/support/core/problem-fixture.ts";
 import { instant } from "../../core/base/index.ts";
-import { parseRecording } from "../../core/stream/recording/index.ts";
 import { excerptOf } from "./excerpt.ts";
 import { RecentFrames, liveKeyframe } from "./recorded-line.ts";
+import { parseRecording } from "../../../tests/support/core/parse-recording.ts";
 
 const UP = "leader follower follower";
 

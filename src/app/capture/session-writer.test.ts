@@ -2,10 +2,10 @@ import { gunzipSync, gzipSync } from "node:zlib";
 import fc from "fast-check";
 import { expect, it } from "vitest";
 import { instant } from "../../core/base/index.ts";
-import { parseRecording } from "../../core/stream/recording/index.ts";
 import { FakeSessionStorage } from "../../../tests/support/app/fake-session-storage.ts";
 import { findLastSession, readSession } from "./saved-sessions.ts";
 import { SessionWriter } from "./session-writer.ts";
+import { parseRecording } from "../../../tests/support/core/parse-recording.ts";
 
 const SOURCE = "ws://host:10100/";
 

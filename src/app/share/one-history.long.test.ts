@@ -12,11 +12,11 @@ import { groupExplanations } from "../../core/history/incidents/index.ts";
 import { reportCsv } from "../../core/history/report/report.ts";
 import { explanationsOf, historyOf, recordingText } from "../../core/logs/index.ts";
 import { decode } from "../../core/stream/protocol/index.ts";
-import { parseRecording } from "../../core/stream/recording/index.ts";
 import { reportOf } from "./session-report.ts";
 import { cardSentence, incidentCards } from "../incidents/cards/incident-cards.ts";
 import { sessionHistory } from "../ui/session-history.ts";
 import { shortOrLong } from "../../../tests/support/core/long.ts";
+import { parseRecording } from "../../../tests/support/core/parse-recording.ts";
 
 function opened(lines: LogLines) {
   const logs = readLines(lines);

@@ -3,9 +3,10 @@ import fc from "fast-check";
 import { packTar } from "modern-tar";
 import { describe, expect, it } from "vitest";
 import { instant } from "../base/index.ts";
-import { createLineWriter, headerLine, parseRecording } from "../stream/recording/index.ts";
+import { createLineWriter, headerLine } from "../stream/recording/index.ts";
 import { fileOf, readInputs, sampleFile, zipOf } from "../../../tests/support/core/index.ts";
 import { NO_TIMES } from "./convert/printed.ts";
+import { parseRecording } from "../../../tests/support/core/parse-recording.ts";
 
 const CLEAN = new TextDecoder().decode(gunzipSync(sampleFile("headed.ndjson.gz")));
 const PLAIN = sampleFile("plain.ndjson").toString();

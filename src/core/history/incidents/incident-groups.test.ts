@@ -3,10 +3,10 @@ import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { instant } from "../../base/index.ts";
 import { decode } from "../../stream/protocol/index.ts";
-import { parseRecording } from "../../stream/recording/index.ts";
 import { captureFrames, createClusterFixture } from "../../../../tests/support/core/index.ts";
 import { eventLogHistory } from "../fold/index.ts";
 import { groupIncidents, groupSentence, groupSteps, groupTitle } from "./index.ts";
+import { parseRecording } from "../../../../tests/support/core/parse-recording.ts";
 
 type Fixture = ReturnType<typeof createClusterFixture>;
 

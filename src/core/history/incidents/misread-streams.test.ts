@@ -5,9 +5,9 @@ import { instant } from "../../base/index.ts";
 import { healthOf } from "../../stream/analysis/index.ts";
 import { type Cluster, EMPTY_CLUSTER, reduce } from "../../stream/cluster/index.ts";
 import { decode } from "../../stream/protocol/index.ts";
-import { parseRecording } from "../../stream/recording/index.ts";
 import { createClusterFixture } from "../../../../tests/support/core/index.ts";
 import { type Incident, incidentRow } from "./index.ts";
+import { parseRecording } from "../../../../tests/support/core/parse-recording.ts";
 
 function messagesOf(name: string) {
   const text = readFileSync(

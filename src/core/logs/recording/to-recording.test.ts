@@ -3,7 +3,6 @@ import { expect, test } from "vitest";
 import { instant } from "../../base/index.ts";
 import { EMPTY_CLUSTER, apply, openDraft } from "../../stream/cluster/index.ts";
 import { decode, readExplanation } from "../../stream/protocol/index.ts";
-import { parseRecording } from "../../stream/recording/index.ts";
 import {
   LogReader,
   type ReadLogs,
@@ -12,6 +11,7 @@ import {
   messagesOf,
   recordingText,
 } from "../index.ts";
+import { parseRecording } from "../../../../tests/support/core/parse-recording.ts";
 
 const SAMPLES = new URL("../../../../tests/fixtures/logs/etcd-3.5-json/", import.meta.url);
 

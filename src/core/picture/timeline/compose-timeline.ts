@@ -201,6 +201,7 @@ function pixelRangeOf(
   return x1 > x0 ? { x0, x1 } : undefined;
 }
 
+/** For logs of many Raft groups, band and lanes count leaders instead of naming one. */
 export interface TimelineGroups {
   /** Beside the band: “streams”. */
   readonly label: string;

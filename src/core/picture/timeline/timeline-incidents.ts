@@ -19,13 +19,7 @@ export interface TimeRanges {
 
 export type TimelineIncidents = Readonly<Record<BandLook, TimeRanges>>;
 
-const NONE: TimeRanges = { begins: [], ends: [], includesEnd: [], texts: [], isExpected: [] };
-export const NO_INCIDENTS: TimelineIncidents = {
-  gap: NONE,
-  leaderless: NONE,
-  "two-leaders": NONE,
-  "quorum-lost": NONE,
-};
+export const NO_INCIDENTS = timelineIncidentsOf([]);
 
 /** The incidents come sorted by their beginning. `until`: where those that last are cut off. */
 export function timelineIncidentsOf(

@@ -1,5 +1,5 @@
 /** Sorts a source's problems into the rows of the timeline, one at a time in each. */
-import { firstIndexWhere } from "../../base/index.ts";
+import { firstIndexWhere, entryOf } from "../../base/index.ts";
 import { stopsWrites, worstFirst } from "../../stream/analysis/index.ts";
 import type { Problem } from "../../stream/protocol/index.ts";
 
@@ -27,11 +27,7 @@ const MOMENT_MS = 1;
 export function timelineProblemsOf(list: readonly Problem[]): TimelineProblems {
   const byMember = new Map<string, Problem[]>();
   for (const problem of list) {
-    for (const uuid of problem.members) {
-      const own = byMember.get(uuid) ?? [];
-      own.push(problem);
-      byMember.set(uuid, own);
-    }
+    for (const uuid of problem.members) entryOf(byMember, uuid, () => []).push(problem);
   }
   const ofCluster = list.filter(({ members }) => members.length === 0);
   return {

@@ -182,7 +182,7 @@ export class Conventions {
 
 const KEPT_LIMIT = 100;
 
-/** `prevLogIndex`, by which the other fields are measured. */
+/** Infers where `prevLogIndex` counts from. The other index fields are measured against it. */
 class AppendCounting {
   shift: Shift = 0;
   #isFinal = false;
@@ -236,7 +236,7 @@ class AppendCounting {
   }
 }
 
-/** `lastLogIndex`, in requests for votes or in states. */
+/** Infers where `lastLogIndex` counts from, in vote requests or in states. */
 class EndCounting {
   isShown = false;
   /** What the index of an empty log suggests. */

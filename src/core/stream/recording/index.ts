@@ -14,10 +14,8 @@ export {
   type RecordingEntry,
   type RecordingMark,
   type RecordingPosition,
-  type Recording,
   RecordingReader,
   linesOf,
-  parseRecording,
   readRecording,
 } from "./recording.ts";
 export { redactRecording } from "./redact-recording.ts";

@@ -3,7 +3,8 @@ import { describe, expect, it, test } from "vitest";
 import { instant } from "../../base/index.ts";
 import { CAPTURE } from "../../../../tests/support/core/index.ts";
 import { LINE, RECORDING_LIMITS, createLineWriter, headerLine } from "./recording-line.ts";
-import { COMPLAINTS_LIMIT, type Recording, parseRecording, readRecording } from "./recording.ts";
+import { COMPLAINTS_LIMIT, readRecording } from "./recording.ts";
+import { type Recording, parseRecording } from "../../../../tests/support/core/parse-recording.ts";
 
 function read(text: string): Recording {
   const result = parseRecording(text);

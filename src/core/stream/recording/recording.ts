@@ -1,6 +1,6 @@
 /** Reads recordings (docs/reference/recordings.md). Unreadable lines are reported and skipped. */
-import { type Instant, type Result, fail, instant, ok, displayText } from "../../base/index.ts";
-import { type Frame, RecentTexts } from "../protocol/index.ts";
+import { type Instant, instant, displayText } from "../../base/index.ts";
+import { RecentTexts } from "../protocol/index.ts";
 import {
   LINE,
   RECORDING_LIMITS,
@@ -14,18 +14,6 @@ import {
 export interface RecordingMark {
   readonly at: Instant;
   readonly text: string;
-}
-
-export interface Recording {
-  /** Empty if the file has none. */
-  readonly header: RecordingHeader;
-  /** As received. A keyframe can come first. */
-  readonly frames: readonly Frame[];
-  readonly markers: readonly RecordingMark[];
-  /** Alternates between "lost" and "open". */
-  readonly gaps: readonly RecordingMark[];
-  /** One sentence for each skipped line; at most `COMPLAINTS_LIMIT`. */
-  readonly complaints: readonly string[];
 }
 
 export const COMPLAINTS_LIMIT = 20;
@@ -52,23 +40,6 @@ export type RecordingEntry =
   | { readonly type: "complaint" | "end"; readonly sentence: string }
   /** The file is no recording. */
   | { readonly type: "unreadable"; readonly sentence: string };
-
-export function parseRecording(text: string): Result<Recording, string> {
-  const frames: Frame[] = [];
-  const markers: RecordingMark[] = [];
-  const gaps: RecordingMark[] = [];
-  const complaints: string[] = [];
-  let header: RecordingHeader = {};
-  for (const entry of readRecording(text)) {
-    if (entry.type === "unreadable") return fail(entry.sentence);
-    if (entry.type === "header") ({ header } = entry);
-    else if (entry.type === "frame") frames.push({ at: entry.at, wire: entry.text });
-    else if (entry.type === "marker") markers.push({ at: entry.at, text: entry.text });
-    else if (entry.type === "gap") gaps.push({ at: entry.at, text: entry.text });
-    else if (entry.type !== "idle") complaints.push(entry.sentence);
-  }
-  return ok({ header, frames, markers, gaps, complaints });
-}
 
 /** Reads all entries, then returns the number of skipped lines. */
 export function* readRecording(text: string): Generator<RecordingEntry, number> {

@@ -1,7 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { EMPTY_CLUSTER, leadersOf, nameOf, reduce } from "../../../../core/stream/cluster/index.ts";
 import { decode } from "../../../../core/stream/protocol/index.ts";
-import { type Recording, parseRecording } from "../../../../core/stream/recording/index.ts";
 import {
   type Run,
   autopilotFor,
@@ -12,6 +11,10 @@ import {
 } from "../../../../core/teach/simulation/index.ts";
 import type { RunRecording } from "../../../store/index.ts";
 import { FILE_LIMITS, recordRun } from "./recorded-run.ts";
+import {
+  type Recording,
+  parseRecording,
+} from "../../../../../tests/support/core/parse-recording.ts";
 
 const SETUP = setupOf({ seed: 7, voters: 3 });
 const CRASH: Run = {
