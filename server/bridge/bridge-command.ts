@@ -1,78 +1,64 @@
 /** `raftglass bridge KIND URL…`: the page, and an exporter that watches a real cluster. */
 import { Command, Option } from "commander";
-import { addListenOptions, addExportPortOption, addPageOptions } from "../shared/listen-options.ts";
 import type { Result } from "../../src/core/base/index.ts";
-import type { ExitCode, Installation, Io } from "../shared/io.ts";
-import * as read from "../shared/option-parsers.ts";
 import type { PageFlags } from "../commands/serve-page.ts";
-import type { Bridge, BridgeFlags, BridgeKind } from "./bridge.ts";
 import { systemClock } from "../shared/clock.ts";
+import type { CommandContext } from "../shared/io.ts";
+import { addExportPortOption, addListenOptions, addPageOptions } from "../shared/listen-options.ts";
+import * as read from "../shared/option-parsers.ts";
+import type { Bridge, BridgeFlags, BridgeKind } from "./bridge.ts";
 import { ETCD } from "./etcd/index.ts";
 import { NATS } from "./nats/index.ts";
 import { RABBITMQ } from "./rabbitmq/index.ts";
 
+/** The kinds of clusters that can be watched. */
+export const BRIDGE_KINDS: readonly BridgeKind[] = [ETCD, NATS, RABBITMQ];
+export const BRIDGE_NAMES = BRIDGE_KINDS.map(({ name }) => name);
+
 /** 10 requests a second to each member. */
 const POLL_MS = 100;
 
-export type RunBridge = (
-  run: (installed: Installation, io: Io) => Promise<ExitCode>,
-) => Promise<void>;
-
-export function addBridge(program: Command, action: RunBridge): void {
-  const command = program
+export function addBridge(program: Command, { io, installed, ended }: CommandContext): void {
+  const bridge = program
     .command("bridge")
     .description("serve the page, and watch an etcd, NATS or RabbitMQ cluster")
     .addHelpText("after", BRIDGE_EXAMPLES);
-  forEachKind((kind) => addBridgeKind(command, kind, action));
-}
-
-function addBridgeKind<Flags extends BridgeFlags>(
-  bridge: Command,
-  kind: BridgeKind<Flags>,
-  action: RunBridge,
-): void {
-  const command = bridge.command(kind.name).description(kind.description);
-  addClusterOptions(command, kind);
-  addPageOptions(command);
-  addExportPortOption(command);
-  addListenOptions(command);
-  command
-    .addHelpText("after", `${kind.help}\n${BRIDGE_EXIT_CODES}`)
-    .action((urls: readonly string[], flags: Flags & PageFlags) =>
-      action(async ({ pageFolder }, io) => {
-        const { servePage } = await import("../commands/serve-page.ts");
-        const { openBridgeExporter } = await import("./bridge-exporter.ts");
-        return servePage(flags, pageFolder, io, async (guard, listenOn) => {
-          const opened = await openBridge(kind, urls, flags);
-          if (!opened.ok) return opened;
-          return openBridgeExporter({ bridge: opened.value, guard, listenOn });
-        });
-      }),
-    );
+  for (const kind of BRIDGE_KINDS) {
+    const command = bridge.command(kind.name).description(kind.description);
+    addClusterOptions(command, kind);
+    addPageOptions(command);
+    addExportPortOption(command);
+    addListenOptions(command);
+    command.addHelpText("after", `${kind.help}\n${BRIDGE_EXIT_CODES}`);
+    command.action(async (urls: readonly string[], flags: BridgeFlags & PageFlags) => {
+      const { servePage } = await import("../commands/serve-page.ts");
+      const { openBridgeExporter } = await import("./bridge-exporter.ts");
+      const code = await servePage(flags, installed.pageFolder, io, async (guard, listenOn) => {
+        const opened = await openBridge(kind, urls, flags);
+        return opened.ok ? openBridgeExporter({ bridge: opened.value, guard, listenOn }) : opened;
+      });
+      ended(code);
+    });
+  }
 }
 
 /** Adds the URLs and the options that say how to reach the cluster. */
-export function addClusterOptions(
-  command: Command,
-  kind: Pick<BridgeKind, "urls" | "addOptions">,
-): void {
+export function addClusterOptions(command: Command, kind: BridgeKind): void {
   addPollOption(command.argument("<URL...>", kind.urls));
   kind.addOptions(command);
 }
 
 /** For a command that finds out the kind itself, so that none of the options is required. */
 export function addOptionsOfAllKinds(command: Command): void {
-  const names: string[] = [];
-  forEachKind((kind) => {
+  for (const kind of BRIDGE_KINDS) {
     const own = new Command();
     kind.addOptions(own);
-    names.push(kind.name);
     for (const option of own.options)
       if (!command.options.some(({ long }) => long === option.long))
         command.addOption(option.makeOptionMandatory(false));
-  });
+  }
   addPollOption(command);
-  command.addOption(new Option("--bridge <kind>", "the system at the URLs").choices(names));
+  command.addOption(new Option("--bridge <kind>", "the system at the URLs").choices(BRIDGE_NAMES));
 }
 
 function addPollOption(command: Command): void {
@@ -106,12 +92,3 @@ Examples:
   raftglass bridge rabbitmq http://10.0.0.1:15672 --queue orders
   raftglass bridge etcd --help                   all options for etcd
 ${BRIDGE_EXIT_CODES}`;
-
-/** The kinds of clusters that can be watched, one line each. */
-export function forEachKind(
-  call: <Flags extends BridgeFlags>(kind: BridgeKind<Flags>) => void,
-): void {
-  call(ETCD);
-  call(NATS);
-  call(RABBITMQ);
-}

@@ -2,8 +2,8 @@
 import type { Command } from "commander";
 import type { Result } from "../../src/core/base/index.ts";
 import type { Origin } from "../../src/core/stream/protocol/index.ts";
-import type { ClusterFacts } from "./cluster-facts.ts";
 import type { Clock } from "../shared/clock.ts";
+import type { ClusterFacts } from "./cluster-facts.ts";
 
 /** A cluster that was found and can be watched. */
 export interface Bridge {
@@ -59,11 +59,18 @@ export interface BridgeKind<Flags extends BridgeFlags = BridgeFlags> {
   /** The end of its help: peculiarities and examples. */
   readonly help: string;
   /** Finds the cluster, or says in one sentence why it can't and what to do. */
-  readonly open: (options: OpenBridgeOptions<Flags>) => Promise<Result<Bridge, string>>;
+  open(options: OpenBridgeOptions<Flags>): Promise<Result<Bridge, string>>;
 }
 
 /** Flags that every bridge has. */
 export interface BridgeFlags {
   /** Milliseconds from one request to a member to the next. */
   readonly every: number;
+}
+
+export function addTlsOptions(command: Command): Command {
+  return command
+    .option("--cacert <file>", "the CA certificate for verifying the servers")
+    .option("--cert <file>", "a client certificate, if the servers require one")
+    .option("--key <file>", "the private key of the client certificate");
 }

@@ -146,3 +146,14 @@ export function isLeader({ role, silent, isNamedLeader }: MemberFacts): boolean 
 export function byName(a: MemberFacts, b: MemberFacts): number {
   return compareNames(a.name, b.name) || (a.id < b.id ? -1 : 1);
 }
+
+type Authority = Pick<MemberFacts, "role" | "term" | "commitIndex">;
+
+/**
+ * Sorts leaders first, newest term first, then by commit index. Only a leader's term counts: an
+ * isolated member's term keeps rising.
+ */
+export function byAuthority(a: Authority = {}, b: Authority = {}): number {
+  const rank = ({ role, term = 0 }: Authority): number => (role === "leader" ? term : -1);
+  return rank(b) - rank(a) || (b.commitIndex ?? 0) - (a.commitIndex ?? 0);
+}

@@ -1,6 +1,7 @@
 import { afterEach, describe, expect, it, vi } from "vitest";
 import { runCommand } from "../../tests/support/server/run-command.ts";
-import { bridgeKinds, toBridgeCommand } from "./record-bridge-command.ts";
+import { BRIDGE_NAMES } from "./bridge-command.ts";
+import { toBridgeCommand } from "./record-bridge-command.ts";
 
 describe("record --bridge", () => {
   it.each([
@@ -23,7 +24,7 @@ describe("record --bridge", () => {
     expect(toBridgeCommand(["record", "http://a"], "nonsense")).toEqual(["record", "http://a"]);
   });
 
-  it.each(bridgeKinds())("%s has the options of that bridge, and of a recording", async (kind) => {
+  it.each(BRIDGE_NAMES)("%s has the options of that bridge, and of a recording", async (kind) => {
     const { code, out } = await runCommand(["record", "--bridge", kind, "--help"]);
     expect(code).toBe(0);
     expect(out).toContain(`Usage: raftglass record --bridge ${kind} [options] <URL...>`);

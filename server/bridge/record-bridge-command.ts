@@ -1,51 +1,37 @@
 /** `raftglass record --bridge KIND URL…`: records a real cluster, without an exporter. */
 import type { Command } from "commander";
 import { ok } from "../../src/core/base/index.ts";
-import { RECORD_EXIT_CODES } from "../shared/help.ts";
-import type { ExitCode, Io } from "../shared/io.ts";
 import type { RecordFlags } from "../commands/record.ts";
+import { RECORD_EXIT_CODES } from "../shared/help.ts";
+import type { CommandContext } from "../shared/io.ts";
+import * as read from "../shared/option-parsers.ts";
+import { BRIDGE_KINDS, BRIDGE_NAMES, addClusterOptions, openBridge } from "./bridge-command.ts";
 import type { BridgeFlags, BridgeKind } from "./bridge.ts";
-import { addClusterOptions, openBridge, forEachKind } from "./bridge-command.ts";
-
-export type RunRecord = (run: (io: Io) => Promise<ExitCode>) => Promise<void>;
 
 /** Each kind has a hidden command with its own options. `toBridgeCommand` selects it. */
-export function addRecordBridge(
-  program: Command,
-  addRecording: (command: Command) => void,
-  action: RunRecord,
-): void {
-  forEachKind((kind) => addRecordKind(program, kind, addRecording, action));
-}
-
-function addRecordKind<Flags extends BridgeFlags>(
-  program: Command,
-  kind: BridgeKind<Flags>,
-  addRecording: (command: Command) => void,
-  action: RunRecord,
-): void {
-  const command = program
-    .command("record-bridge", { hidden: true })
-    .name(nameOf(kind.name))
-    .description(`record a cluster to a file: ${kind.description}`);
-  addClusterOptions(command, kind);
-  addRecording(command);
-  command
-    .addHelpText("after", `${examplesOf(kind)}\n${RECORD_EXIT_CODES}`)
-    .action((urls: readonly string[], flags: Flags & RecordFlags) =>
-      action(async (io) => {
-        const { recordSource } = await import("../commands/record.ts");
-        const { connectToBridge } = await import("./bridge-source.ts");
-        return recordSource(flags, io, async () => {
-          io.err("Looking for the cluster.");
-          const opened = await openBridge(kind, urls, flags);
-          if (!opened.ok) return opened;
-          const { title: name, complaints } = opened.value;
-          for (const complaint of complaints) io.err(complaint);
-          return ok({ name, connect: (handlers) => connectToBridge(opened.value, handlers) });
-        });
-      }),
-    );
+export function addRecordBridge(program: Command, { io, ended }: CommandContext): void {
+  for (const kind of BRIDGE_KINDS) {
+    const command = program
+      .command("record-bridge", { hidden: true })
+      .name(nameOf(kind.name))
+      .description(`record a cluster to a file: ${kind.description}`);
+    addClusterOptions(command, kind);
+    addRecordingOptions(command);
+    command.addHelpText("after", `${examplesOf(kind)}\n${RECORD_EXIT_CODES}`);
+    command.action(async (urls: readonly string[], flags: BridgeFlags & RecordFlags) => {
+      const { recordSource } = await import("../commands/record.ts");
+      const { connectToBridge } = await import("./bridge-source.ts");
+      const code = await recordSource(flags, io, async () => {
+        io.err("Looking for the cluster.");
+        const opened = await openBridge(kind, urls, flags);
+        if (!opened.ok) return opened;
+        const { title: name, complaints } = opened.value;
+        for (const complaint of complaints) io.err(complaint);
+        return ok({ name, connect: (handlers) => connectToBridge(opened.value, handlers) });
+      });
+      ended(code);
+    });
+  }
 }
 
 function examplesOf({ name, example }: Pick<BridgeKind, "name" | "example">): string {
@@ -72,7 +58,7 @@ export function toBridgeCommand(
   const place = rest.indexOf(OPTION);
   const written = joined?.slice(JOINED.length) ?? (place < 0 ? undefined : rest[place + 1]);
   const kind = written ?? fromEnvironment;
-  if (kind === undefined || !bridgeKinds().includes(kind)) return words;
+  if (kind === undefined || !BRIDGE_NAMES.includes(kind)) return words;
   const isOfOption = (word: string, index: number): boolean =>
     word === joined || (place >= 0 && (index === place || index === place + 1));
   return [nameOf(kind), ...rest.filter((word, index) => !isOfOption(word, index))];
@@ -81,8 +67,11 @@ export function toBridgeCommand(
 const OPTION = "--bridge";
 const JOINED = `${OPTION}=`;
 
-export function bridgeKinds(): readonly string[] {
-  const names: string[] = [];
-  forEachKind(({ name }) => names.push(name));
-  return names;
+/** The options for the file and the duration of a recording. */
+export function addRecordingOptions(command: Command): void {
+  command
+    .option("-o, --output <file>", "the file, instead of stdout")
+    .option("--force", "overwrite the file")
+    .option("--for <seconds>", "stop after this time", read.span)
+    .option("--json", "print a report at the end, as one JSON object");
 }

@@ -1,7 +1,11 @@
 /** Declares `record`, `check`, `status`, `history` and `doctor`: their options and help. */
 import { type Command, InvalidArgumentError } from "commander";
-import { addOptionsOfAllKinds } from "../bridge/bridge-command.ts";
-import { bridgeKinds } from "../bridge/record-bridge-command.ts";
+import { BRIDGE_NAMES, addOptionsOfAllKinds } from "../bridge/bridge-command.ts";
+import { addRecordingOptions } from "../bridge/record-bridge-command.ts";
+import type { CheckFlags } from "../commands/check.ts";
+import type { DoctorFlags } from "../commands/doctor.ts";
+import type { HistoryFlags } from "../commands/history.ts";
+import type { RecordFlags } from "../commands/record.ts";
 import {
   CHECK_EXAMPLES,
   DOCTOR_EXAMPLES,
@@ -9,46 +13,31 @@ import {
   RECORD_EXAMPLES,
   STATUS_EXAMPLES,
 } from "../shared/help.ts";
-import type { CheckFlags } from "../commands/check.ts";
-import type { DoctorFlags } from "../commands/doctor.ts";
-import type { HistoryFlags } from "../commands/history.ts";
+import type { CommandContext } from "../shared/io.ts";
 import { addKubectlOptions } from "../shared/kubectl-options.ts";
 import * as read from "../shared/option-parsers.ts";
-import type { RecordFlags } from "../commands/record.ts";
 import type { StatusFlags } from "../status/status.ts";
 
-/** Runs a command with its argument and flags. */
-export type CommandAction<Flags> = (argument: string, flags: Flags) => Promise<void>;
-
-export function addRecord(program: Command, action: CommandAction<RecordFlags>): void {
+export function addRecord(program: Command, { io, ended }: CommandContext): void {
   const command = program
     .command("record")
     .description("record what an exporter sends")
     .argument("<URL>", "the exporter: host, host:port, ws://…", read.exporter)
     .option(
       "--bridge <kind>",
-      `a cluster without an exporter: ${bridgeKinds().join(", ")} (see --bridge KIND --help)`,
+      `a cluster without an exporter: ${BRIDGE_NAMES.join(", ")} (see --bridge KIND --help)`,
       refuseUnknownBridge,
     );
   addRecordingOptions(command);
-  command.addHelpText("after", RECORD_EXAMPLES).action(action);
-}
-
-/** The options for the file and the duration of a recording. */
-export function addRecordingOptions(command: Command): void {
-  command
-    .option("-o, --output <file>", "the file, instead of stdout")
-    .option("--force", "overwrite the file")
-    .option("--for <seconds>", "stop after this time", read.span)
-    .option("--json", "print a report at the end, as one JSON object");
+  command.addHelpText("after", RECORD_EXAMPLES).action(async (url: string, flags: RecordFlags) => {
+    const { record } = await import("../commands/record.ts");
+    ended(await record(url, flags, io));
+  });
 }
 
 const LISTEN_S = 10;
 
-export function addCheck(
-  program: Command,
-  action: (targets: readonly string[], flags: CheckFlags) => Promise<void>,
-): void {
+export function addCheck(program: Command, { io, ended }: CommandContext): void {
   program
     .command("check")
     .description("report what is wrong in a recording, or in an exporter's stream")
@@ -56,26 +45,28 @@ export function addCheck(
     .option("--for <seconds>", "how long to listen to an exporter", read.span, LISTEN_S)
     .option("--json", "print one JSON object")
     .addHelpText("after", CHECK_EXAMPLES)
-    .action(action);
+    .action(async (targets: readonly string[], flags: CheckFlags) => {
+      const { checkAll } = await import("../commands/check-files.ts");
+      ended(await checkAll(targets, flags, io));
+    });
 }
 
-export function addHistory(
-  program: Command,
-  action: (files: readonly string[], flags: HistoryFlags) => Promise<void>,
-): void {
+export function addHistory(program: Command, { io, ended }: CommandContext): void {
   const command = program
     .command("history")
     .description("say what is wrong, what to check next, and who led when")
     .argument("[WHAT...]", "logs, folders, archives, a recording, - for stdin, or an exporter")
     .option("--for <seconds>", "how long to listen to an exporter", read.span, LISTEN_S);
   addAnswerOptions(command);
-  command.addHelpText("after", HISTORY_EXAMPLES).action(action);
+  command
+    .addHelpText("after", HISTORY_EXAMPLES)
+    .action(async (files: readonly string[], flags: HistoryFlags) => {
+      const { history } = await import("../commands/history.ts");
+      ended(await history(files, flags, io));
+    });
 }
 
-export function addStatus(
-  program: Command,
-  action: (targets: readonly string[], flags: StatusFlags) => Promise<void>,
-): void {
+export function addStatus(program: Command, { io, ended }: CommandContext): void {
   const command = program
     .command("status")
     .description("say in a few lines what is wrong now, and what to check next")
@@ -83,7 +74,12 @@ export function addStatus(
     .option("--for <seconds>", "how long to watch a running cluster (default: 1 to 7)", read.span);
   addAnswerOptions(command);
   addOptionsOfAllKinds(command);
-  command.addHelpText("after", STATUS_EXAMPLES).action(action);
+  command
+    .addHelpText("after", STATUS_EXAMPLES)
+    .action(async (targets: readonly string[], flags: StatusFlags) => {
+      const { status } = await import("../status/status.ts");
+      ended(await status(targets, flags, io));
+    });
 }
 
 function addAnswerOptions(command: Command): void {
@@ -91,14 +87,14 @@ function addAnswerOptions(command: Command): void {
     .option("--json", "print one JSON object")
     .option("--markdown", "print a report for pasting into an issue")
     .option("--group <name>", "one Raft group of many: a stream, a queue")
-    .option("-o, --output <file>", "write it as a recording, too; a name with .gz packs it")
+    .option("-o, --output <file>", "write it as a recording, too; .gz compresses it")
     .option("--force", "overwrite the file");
   addKubectlOptions(command);
 }
 
 const DOCTOR_WAIT_S = 5;
 
-export function addDoctor(program: Command, action: CommandAction<DoctorFlags>): void {
+export function addDoctor(program: Command, { io, ended }: CommandContext): void {
   program
     .command("doctor")
     .description("test an exporter step by step, and say what to do")
@@ -108,10 +104,13 @@ export function addDoctor(program: Command, action: CommandAction<DoctorFlags>):
     .option("--second-client", "test if a second viewer takes the stream away")
     .option("--json", "print one JSON object")
     .addHelpText("after", DOCTOR_EXAMPLES)
-    .action(action);
+    .action(async (url: string, flags: DoctorFlags) => {
+      const { doctor } = await import("../commands/doctor.ts");
+      ended(await doctor(url, flags, io));
+    });
 }
 
 /** Runs only for an unknown kind, because known kinds have their own commands. */
 function refuseUnknownBridge(): never {
-  throw new InvalidArgumentError(`Known are: ${bridgeKinds().join(", ")}.`);
+  throw new InvalidArgumentError(`Known are: ${BRIDGE_NAMES.join(", ")}.`);
 }

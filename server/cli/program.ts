@@ -3,15 +3,10 @@ import { existsSync } from "node:fs";
 import { type Command, CommanderError, Option } from "commander";
 import { addBridge } from "../bridge/bridge-command.ts";
 import { addRecordBridge, toBridgeCommand } from "../bridge/record-bridge-command.ts";
-import { EnvironmentCommand } from "./environment-command.ts";
-import {
-  addListenOptions,
-  addExportPortOption,
-  addPageAndExporterOptions,
-  addPageOptions,
-  allowFreePorts,
-} from "../shared/listen-options.ts";
-import { addDemo, addPfsd, addSim, fromGoFlags } from "./simulation-commands.ts";
+import type { FollowFlags } from "../commands/follow.ts";
+import type { PlayFlags } from "../commands/play.ts";
+import type { PageFlags } from "../commands/serve-page.ts";
+import type { RelayFlags } from "../relay/relay.ts";
 import {
   EXAMPLES,
   PLAY_EXAMPLES,
@@ -20,22 +15,26 @@ import {
   SHOW_EXAMPLES,
   installHint,
 } from "../shared/help.ts";
-import { EXIT, type ExitCode, type Installation, type Io, eachLine } from "../shared/io.ts";
-import { addKubectlOptions } from "../shared/kubectl-options.ts";
-import * as read from "../shared/option-parsers.ts";
-import type { PlayFlags } from "../commands/play.ts";
 import {
-  type CommandAction,
-  addCheck,
-  addDoctor,
-  addHistory,
-  addRecord,
-  addRecordingOptions,
-  addStatus,
-} from "./inspection-commands.ts";
-import type { RelayFlags } from "../relay/index.ts";
-import type { PageFlags } from "../commands/serve-page.ts";
-import type { FollowFlags } from "../commands/follow.ts";
+  type CommandContext,
+  EXIT,
+  type ExitCode,
+  type Installation,
+  type Io,
+  eachLine,
+} from "../shared/io.ts";
+import { addKubectlOptions } from "../shared/kubectl-options.ts";
+import {
+  addExportPortOption,
+  addListenOptions,
+  addPageAndExporterOptions,
+  addPageOptions,
+  allowFreePorts,
+} from "../shared/listen-options.ts";
+import * as read from "../shared/option-parsers.ts";
+import { EnvironmentCommand } from "./environment-command.ts";
+import { addCheck, addDoctor, addHistory, addRecord, addStatus } from "./inspection-commands.ts";
+import { addDemo, addPfsd, addSim, fromGoFlags } from "./simulation-commands.ts";
 
 /** Runs the command that `words` name. Its code is loaded only then: help appears at once. */
 export async function runCommandLine(
@@ -63,63 +62,24 @@ export function createProgram(
   ended: (exitCode: ExitCode) => void,
 ): Command {
   const program = emptyProgram(io, installed);
+  const context = { io, installed, ended };
   program.hook("preAction", (_program, command) => {
     if (io.isTerminal === true && !REPORTS_ITS_START.test(command.name())) io.err("Starting…");
   });
-  addServe(program, async (flags) => {
-    const { serve } = await import("../commands/serve.ts");
-    ended(await serve(flags, installed.pageFolder, io));
-  });
-  addShow(program, async (targets, flags) => {
-    const { show } = await import("../commands/show.ts");
-    ended(await show(targets, flags, installed.pageFolder, io));
-  });
-  addPlay(program, async (file, flags) => {
-    const { play } = await import("../commands/play.ts");
-    ended(await play(file, flags, io));
-  });
-  addRecord(program, async (url, flags) => {
-    const { record } = await import("../commands/record.ts");
-    ended(await record(url, flags, io));
-  });
-  addRecordBridge(program, addRecordingOptions, async (run) => {
-    ended(await run(io));
-  });
-  addCheck(program, async (targets, flags) => {
-    const { checkAll } = await import("../commands/check-files.ts");
-    ended(await checkAll(targets, flags, io));
-  });
-  addDoctor(program, async (url, flags) => {
-    const { doctor } = await import("../commands/doctor.ts");
-    ended(await doctor(url, flags, io));
-  });
-  addStatus(program, async (targets, flags) => {
-    const { status } = await import("../status/status.ts");
-    ended(await status(targets, flags, io));
-  });
-  addHistory(program, async (files, flags) => {
-    const { history } = await import("../commands/history.ts");
-    ended(await history(files, flags, io));
-  });
-  addRelay(program, async (url, flags) => {
-    const { relay } = await import("../relay/index.ts");
-    ended(await relay(url, flags, installed.pageFolder, io));
-  });
-  addDemo(program, async (flags) => {
-    const { demo } = await import("../commands/demo.ts");
-    ended(await demo(flags, installed, io));
-  });
-  addPfsd(program, async (flags) => {
-    const { pfsd } = await import("../commands/pfsd.ts");
-    ended(await pfsd(flags, io));
-  });
-  addSim(program, async (flags) => {
-    const { sim } = await import("../commands/sim.ts");
-    ended(await sim(flags, io));
-  });
-  addBridge(program, async (run) => {
-    ended(await run(installed, io));
-  });
+  addServe(program, context);
+  addShow(program, context);
+  addPlay(program, context);
+  addRecord(program, context);
+  addRecordBridge(program, context);
+  addCheck(program, context);
+  addDoctor(program, context);
+  addStatus(program, context);
+  addHistory(program, context);
+  addRelay(program, context);
+  addDemo(program, context);
+  addPfsd(program, context);
+  addSim(program, context);
+  addBridge(program, context);
   return program;
 }
 
@@ -174,10 +134,7 @@ function isTarget(word: string): boolean {
   return word === "localhost" || /[:.,/\\]/.test(word) || existsSync(word);
 }
 
-function addShow(
-  program: Command,
-  action: (targets: readonly string[], flags: FollowFlags) => Promise<void>,
-): void {
+function addShow(program: Command, { io, installed, ended }: CommandContext): void {
   const command = program
     .command("show")
     .description("show files, what comes on stdin, or an exporter (the word show may be left out)")
@@ -189,10 +146,15 @@ function addShow(
   addExportPortOption(command);
   addListenOptions(command);
   allowFreePorts(command);
-  command.addHelpText("after", SHOW_EXAMPLES).action(action);
+  command
+    .addHelpText("after", SHOW_EXAMPLES)
+    .action(async (targets: readonly string[], flags: FollowFlags) => {
+      const { show } = await import("../commands/show.ts");
+      ended(await show(targets, flags, installed.pageFolder, io));
+    });
 }
 
-function addServe(program: Command, action: (flags: PageFlags) => Promise<void>): void {
+function addServe(program: Command, { io, installed, ended }: CommandContext): void {
   const command = program
     .command("serve")
     .description("serve the page, and an exporter that plays the bundled capture (the default)");
@@ -200,10 +162,13 @@ function addServe(program: Command, action: (flags: PageFlags) => Promise<void>)
   addExportPortOption(command);
   addListenOptions(command);
   allowFreePorts(command);
-  command.addHelpText("after", SERVE_EXAMPLES).action(action);
+  command.addHelpText("after", SERVE_EXAMPLES).action(async (flags: PageFlags) => {
+    const { serve } = await import("../commands/serve.ts");
+    ended(await serve(flags, installed.pageFolder, io));
+  });
 }
 
-function addPlay(program: Command, action: CommandAction<PlayFlags>): void {
+function addPlay(program: Command, { io, ended }: CommandContext): void {
   const command = program
     .command("play")
     .description("serve a recording as an exporter, to every viewer at the same time")
@@ -214,10 +179,13 @@ function addPlay(program: Command, action: CommandAction<PlayFlags>): void {
     .option("--loop", "begin again at the end, until it is stopped")
     .option("--start <seconds>", "where in the recording the first pass begins", read.seconds, 0);
   addListenOptions(command);
-  command.addHelpText("after", PLAY_EXAMPLES).action(action);
+  command.addHelpText("after", PLAY_EXAMPLES).action(async (file: string, flags: PlayFlags) => {
+    const { play } = await import("../commands/play.ts");
+    ended(await play(file, flags, io));
+  });
 }
 
-function addRelay(program: Command, action: CommandAction<RelayFlags>): void {
+function addRelay(program: Command, { io, installed, ended }: CommandContext): void {
   const command = program
     .command("relay")
     .description("connect to an exporter once, and serve the page and the stream to many viewers")
@@ -234,5 +202,8 @@ function addRelay(program: Command, action: CommandAction<RelayFlags>): void {
       .choices(["text", "json"])
       .default("text"),
   );
-  command.addHelpText("after", RELAY_EXAMPLES).action(action);
+  command.addHelpText("after", RELAY_EXAMPLES).action(async (url: string, flags: RelayFlags) => {
+    const { relay } = await import("../relay/relay.ts");
+    ended(await relay(url, flags, installed.pageFolder, io));
+  });
 }

@@ -1,22 +1,23 @@
 /** Declares the commands that simulate a cluster: `demo`, `pfsd` and `sim`. */
 import { type Command, Option } from "commander";
 import type { DemoFlags } from "../commands/demo.ts";
+import type { PfsdFlags } from "../commands/pfsd.ts";
+import type { SimFlags } from "../commands/sim.ts";
+import { DEMO_EXAMPLES, PFSD_EXAMPLES, SIM_EXAMPLES } from "../shared/help.ts";
+import type { CommandContext } from "../shared/io.ts";
 import {
-  addListenOptions,
   addExportPortOption,
+  addListenOptions,
   addPageAndExporterOptions,
   allowFreePorts,
 } from "../shared/listen-options.ts";
-import { DEMO_EXAMPLES, PFSD_EXAMPLES, SIM_EXAMPLES } from "../shared/help.ts";
 import * as read from "../shared/option-parsers.ts";
-import type { PfsdFlags } from "../commands/pfsd.ts";
-import type { SimFlags } from "../commands/sim.ts";
 
 const NODES = 5;
 const STEPS = 10_000;
 const OF_SIMULATION = ["exportPort", "nodes", "seed", "speed", "chaos"];
 
-export function addDemo(program: Command, action: (flags: DemoFlags) => Promise<void>): void {
+export function addDemo(program: Command, { io, installed, ended }: CommandContext): void {
   const command = program
     .command("demo")
     .description("serve the page, and a simulated cluster in which leaders fail")
@@ -27,6 +28,10 @@ export function addDemo(program: Command, action: (flags: DemoFlags) => Promise<
   addExportPortOption(command);
   addListenOptions(command);
   allowFreePorts(command);
+  const action = async (flags: DemoFlags): Promise<void> => {
+    const { demo } = await import("../commands/demo.ts");
+    ended(await demo(flags, installed, io));
+  };
   command.addHelpText("after", DEMO_EXAMPLES).action((exporter: string | [], flags: DemoFlags) => {
     if (typeof exporter !== "string") return action(flags);
     const typed = [...OF_SIMULATION, "exporter"].find(
@@ -38,7 +43,7 @@ export function addDemo(program: Command, action: (flags: DemoFlags) => Promise<
   });
 }
 
-export function addPfsd(program: Command, action: (flags: PfsdFlags) => Promise<void>): void {
+export function addPfsd(program: Command, { io, ended }: CommandContext): void {
   const command = program
     .command("pfsd")
     .description("behave like pfsd, the daemon that defined the Export API")
@@ -58,10 +63,13 @@ export function addPfsd(program: Command, action: (flags: PfsdFlags) => Promise<
     .option("--no-pong", "answer no ping");
   addClusterOptions(command);
   addListenOptions(command);
-  command.addHelpText("after", PFSD_EXAMPLES).action(action);
+  command.addHelpText("after", PFSD_EXAMPLES).action(async (flags: PfsdFlags) => {
+    const { pfsd } = await import("../commands/pfsd.ts");
+    ended(await pfsd(flags, io));
+  });
 }
 
-export function addSim(program: Command, action: (flags: SimFlags) => Promise<void>): void {
+export function addSim(program: Command, { io, ended }: CommandContext): void {
   const command = program
     .command("sim")
     .description("run a simulated cluster without a page, and check Raft's properties")
@@ -87,7 +95,10 @@ export function addSim(program: Command, action: (flags: SimFlags) => Promise<vo
     )
     .option("--json", "print one JSON object instead of the hash")
     .addHelpText("after", SIM_EXAMPLES)
-    .action(action);
+    .action(async (flags: SimFlags) => {
+      const { sim } = await import("../commands/sim.ts");
+      ended(await sim(flags, io));
+    });
 }
 
 function addClusterOptions(command: Command): void {

@@ -2,15 +2,15 @@
 import { type Result, fail, instant, ok } from "../../src/core/base/index.ts";
 import { type CheckReport, StreamCheck } from "../../src/core/check/index.ts";
 import type { Frame } from "../../src/core/stream/protocol/index.ts";
-import { type RecordingEntry, readRecording } from "../../src/core/stream/recording/index.ts";
-import { exporterUrl } from "../http/address.ts";
+import type { RecordingEntry } from "../../src/core/stream/recording/index.ts";
 import { NORMAL_CLOSURE } from "../exporter/close-codes.ts";
-import { connectToExporter, baseUrlOf } from "../exporter/exporter-client.ts";
-import { EXIT, type ExitCode, type Io, exitWith, untilStopped } from "../shared/io.ts";
+import { baseUrlOf, connectToExporter } from "../exporter/exporter-client.ts";
+import { exporterUrl } from "../http/address.ts";
 import { STDIN, recordingName } from "../recording/log-files.ts";
 import { type OpenFailure, openBytes } from "../recording/open-files.ts";
 import { readEntries } from "../recording/recording-reader.ts";
 import { systemClock } from "../shared/clock.ts";
+import { EXIT, type ExitCode, type Io, exitWith, untilStopped } from "../shared/io.ts";
 import { jsonOf, linesOf } from "./check-report.ts";
 
 export interface CheckFlags {
@@ -55,7 +55,7 @@ export async function checkFile(path: string, io: Io): Promise<Result<CheckRepor
 }
 
 /** Checks the entries of a recording in their order. */
-class RecordingCheck {
+export class RecordingCheck {
   readonly #check = new StreamCheck();
   #lastAt = instant(0);
 
@@ -73,16 +73,6 @@ class RecordingCheck {
   finish(): CheckReport {
     return this.#check.finish(this.#lastAt);
   }
-}
-
-/** Checks a recording that is not in a file. */
-export function checkText(text: string): Result<CheckReport, string> {
-  const check = new RecordingCheck();
-  for (const entry of readRecording(text)) {
-    if (entry.type === "unreadable") return fail(entry.sentence);
-    check.add(entry);
-  }
-  return ok(check.finish());
 }
 
 function checkLive(

@@ -1,16 +1,16 @@
 /** `raftglass --follow WHAT…` and `raftglass --kubectl SELECTOR`: shows logs live. */
 import { displayText, ok } from "../../src/core/base/index.ts";
-import { type FollowTarget, followFiles, followTargetOf } from "../follow/follow-files.ts";
-import { followPods } from "../follow/pods/follow-pods.ts";
-import { EXIT, type ExitCode, type Io, exitWith } from "../shared/io.ts";
-import type { KubectlFlags } from "../shared/kubectl-options.ts";
-import type { ShowFlags } from "./show-input.ts";
 import { PAST_PARAMETER } from "../../src/core/stream/relay/index.ts";
+import { type FollowTarget, followFiles, followTargetOf } from "../follow/follow-files.ts";
 import type { Follower, LogSink } from "../follow/follower.ts";
+import { followPods } from "../follow/pods/follow-pods.ts";
 import { openLiveExporter } from "../live/live-exporter.ts";
 import { LiveLogs } from "../live/live-logs.ts";
 import { COPIES_PATH, LogCopies } from "../live/log-copies.ts";
+import { EXIT, type ExitCode, type Io, exitWith } from "../shared/io.ts";
+import type { KubectlFlags } from "../shared/kubectl-options.ts";
 import { servePage } from "./serve-page.ts";
+import type { ShowFlags } from "./show-input.ts";
 
 export interface FollowFlags extends ShowFlags, KubectlFlags {
   readonly follow?: boolean;
@@ -26,13 +26,8 @@ export async function follow(
   const { kubectl: selector, namespace, context } = flags;
   if (selector !== undefined) {
     const title = `the logs of the pods with ${displayText(selector)}`;
-    return showFollowed(
-      followPods({ selector, namespace, context }, say),
-      title,
-      flags,
-      folder,
-      io,
-    );
+    const pods = followPods({ selector, namespace, context }, say);
+    return showFollowed(pods, title, flags, folder, io);
   }
   const [first, ...more] = words;
   if (first === undefined)

@@ -1,23 +1,24 @@
 /** `raftglass pfsd`: replaces pfsd, the daemon that defined the Export API, with its options. */
 import { countOf } from "../../src/core/base/index.ts";
 import { createWorld } from "../../src/core/teach/simulation/index.ts";
+import { GOING_AWAY, NORMAL_CLOSURE } from "../exporter/close-codes.ts";
+import { systemClock } from "../shared/clock.ts";
+import { EXIT, type ExitCode, type Io, exitWith, untilStopped } from "../shared/io.ts";
 import {
   type ListenFlags,
   announce,
   guardFromFlags,
   reportAccess,
 } from "../shared/listen-options.ts";
-import { EXIT, type ExitCode, type Io, exitWith, untilStopped } from "../shared/io.ts";
+import { type ClusterFlags, daemonIdentity, pfsdSetup } from "../simulation/cluster-setup.ts";
+import type { PfsdQuirks } from "../simulation/pfsd-quirks.ts";
+import { runInRealTime } from "../simulation/real-time-pace.ts";
 import {
   type SimulationExporterOptions,
   openSimulationExporter,
 } from "../simulation/simulation-exporter.ts";
-import { runInRealTime } from "../simulation/real-time-pace.ts";
-import { type ClusterFlags, daemonIdentity, pfsdSetup } from "../simulation/cluster-setup.ts";
-import { GOING_AWAY, NORMAL_CLOSURE } from "../exporter/close-codes.ts";
-import { systemClock } from "../shared/clock.ts";
 
-export interface PfsdFlags extends ClusterFlags, ListenFlags {
+export interface PfsdFlags extends ClusterFlags, ListenFlags, Omit<PfsdQuirks, "firstState"> {
   readonly enableExport?: boolean;
   readonly exportPort: number;
   /** Sends messages in the format of the Go exporter. */
@@ -26,11 +27,7 @@ export interface PfsdFlags extends ClusterFlags, ListenFlags {
   readonly firstState: boolean;
   readonly emptyFirstState?: boolean;
   readonly unknownStates?: boolean;
-  readonly silentAfterElection?: boolean;
-  readonly sendNothing?: boolean;
   readonly closeNormally?: boolean;
-  readonly oneViewer?: boolean;
-  readonly freezeOnStall?: boolean;
   readonly requireOrigin?: boolean;
   /** False: no ping is answered. */
   readonly pong: boolean;
@@ -40,20 +37,14 @@ export interface PfsdFlags extends ClusterFlags, ListenFlags {
 const NEVER_MS = 2 ** 31 - 1;
 
 function quirksOf(flags: PfsdFlags): Partial<SimulationExporterOptions> {
-  const { firstState, emptyFirstState, silentAfterElection, oneViewer, freezeOnStall } = flags;
+  const { firstState, emptyFirstState, ...quirks } = flags;
   const first = firstState ? emptyFirstState === true && "empty" : "none";
   return {
     answersPings: flags.pong,
     requiresOrigin: flags.requireOrigin ?? false,
     unknownStates: flags.unknownStates ?? false,
-    ...(freezeOnStall === true && { pingEveryMs: NEVER_MS }),
-    quirks: {
-      ...(first !== false && { firstState: first }),
-      silentAfterElection: silentAfterElection ?? false,
-      sendNothing: flags.sendNothing ?? false,
-      oneViewer: oneViewer ?? false,
-      freezeOnStall: freezeOnStall ?? false,
-    },
+    ...(flags.freezeOnStall === true && { pingEveryMs: NEVER_MS }),
+    quirks: { ...quirks, ...(first !== false && { firstState: first }) },
   };
 }
 
@@ -89,7 +80,7 @@ export async function pfsd(flags: PfsdFlags, io: Io): Promise<ExitCode> {
   const title = `${countOf(nodes, "node")}, simulated with seed ${seed}`;
   const exporter = guard.linkTo(address);
   const sentence = `pfsd exports ${title}, at ${exporter}`;
-  announce(io, flags.json === true, { exporter, title }, sentence);
+  announce(io, flags, { exporter, title }, sentence);
   await untilStopped(io.stop);
   if (flags.closeNormally === true) await opened.value.close(NORMAL_CLOSURE, "");
   else await opened.value.close(GOING_AWAY, "the exporter was stopped");

@@ -1,14 +1,14 @@
 /** `raftglass play`: serves a recording as an exporter, until it ends or the user stops it. */
+import { GOING_AWAY, NORMAL_CLOSURE } from "../exporter/close-codes.ts";
+import { STDIN } from "../recording/log-files.ts";
+import { openRecordingExporter } from "../recording/recording-exporter.ts";
+import { EXIT, type ExitCode, type Io, exitWith, untilStopped } from "../shared/io.ts";
 import {
   type ListenFlags,
   announce,
   guardFromFlags,
   reportAccess,
 } from "../shared/listen-options.ts";
-import { EXIT, type ExitCode, type Io, exitWith, untilStopped } from "../shared/io.ts";
-import { openRecordingExporter } from "../recording/recording-exporter.ts";
-import { STDIN } from "../recording/log-files.ts";
-import { GOING_AWAY, NORMAL_CLOSURE } from "../exporter/close-codes.ts";
 
 export interface PlayFlags extends ListenFlags {
   readonly exportPort: number;
@@ -41,7 +41,7 @@ export async function play(file: string, flags: PlayFlags, io: Io): Promise<Exit
   const { title } = exporter;
   const listening = { exporter: guard.linkTo(exporter.address), title };
   const sentence = `Raftglass plays ${title} at ${listening.exporter}`;
-  announce(io, flags.json === true, listening, sentence);
+  announce(io, flags, listening, sentence);
   const over = await Promise.race([exporter.ended.then(() => true), untilStopped(io.stop)]);
   if (over === true) await exporter.close(NORMAL_CLOSURE, "end of recording");
   else await exporter.close(GOING_AWAY, "the exporter was stopped");

@@ -24,7 +24,7 @@ import { decode } from "../../src/core/stream/protocol/index.ts";
 import { createEventLog } from "../../src/core/stream/event-log/index.ts";
 import { addressIn, runCommand, startCommand } from "../../tests/support/server/run-command.ts";
 import { folderOf } from "../../tests/support/server/temporary.ts";
-import { checkText } from "./check.ts";
+import { checkText } from "../../tests/support/core/check-fixture.ts";
 import { takeOverSystemClock } from "../../tests/support/server/manual-clock.ts";
 import { parseRecording } from "../../tests/support/core/parse-recording.ts";
 

@@ -4,8 +4,8 @@ import { basename, resolve, sep } from "node:path";
 import { displayText } from "../../src/core/base/index.ts";
 import { hostInUrl, reachableHost } from "../http/address.ts";
 import { findLogFiles } from "../recording/log-files.ts";
-import { announce, guardFromFlags, reportAccess } from "../shared/listen-options.ts";
 import { EXIT, type ExitCode, type Io, exitWith, untilStopped } from "../shared/io.ts";
+import { announce, guardFromFlags, reportAccess } from "../shared/listen-options.ts";
 import { type PageFlags, openPage } from "./serve-page.ts";
 
 /** A browser takes longer addresses, but nobody could read or copy them. */
@@ -48,7 +48,6 @@ export async function serveFiles(
     folder,
     files,
     query,
-    ...(flags.embedFrom && { embedFrom: flags.embedFrom }),
     exporterFor: (name) => flags.publicExporter ?? `ws://${hostInUrl(name)}:${flags.exportPort}`,
   });
   if (!page.ok) return exitWith(io, page.error);
@@ -57,12 +56,7 @@ export async function serveFiles(
   const address = guard.linkTo(url.href).replaceAll("%2F", "/");
   reportAccess(host, guard, url.href, io);
   const title = all.length === 1 ? displayText(basename(all[0] ?? ""), 80) : `${all.length} files`;
-  announce(
-    io,
-    flags.json === true,
-    { page: address, title },
-    `Raftglass shows ${title} at ${address}`,
-  );
+  announce(io, flags, { page: address, title }, `Raftglass shows ${title} at ${address}`);
   await untilStopped(io.stop);
   await page.value.close();
   return EXIT.done;

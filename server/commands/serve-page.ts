@@ -1,19 +1,19 @@
 /** Serves the page together with one exporter, until the user stops it. */
 import type { Result } from "../../src/core/base/index.ts";
+import { GOING_AWAY } from "../exporter/close-codes.ts";
+import type { RunningExporter } from "../exporter/exporter-server.ts";
+import type { AccessGuard } from "../http/access-guard.ts";
 import { hostInUrl, isLoopback, reachableHost } from "../http/address.ts";
+import type { ListenOptions } from "../http/listen.ts";
+import { type PageServerOptions, openPageServer } from "../http/page-server.ts";
+import { hideToken } from "../http/token.ts";
+import { EXIT, type ExitCode, type Io, exitWith, untilStopped } from "../shared/io.ts";
 import {
   type ListenFlags,
   announce,
   guardFromFlags,
   reportAccess,
 } from "../shared/listen-options.ts";
-import type { AccessGuard } from "../http/access-guard.ts";
-import { EXIT, type ExitCode, type Io, exitWith, untilStopped } from "../shared/io.ts";
-import type { ListenOptions } from "../http/listen.ts";
-import { type PageServerOptions, openPageServer } from "../http/page-server.ts";
-import { hideToken } from "../http/token.ts";
-import type { RunningExporter } from "../exporter/exporter-server.ts";
-import { GOING_AWAY } from "../exporter/close-codes.ts";
 
 export interface PageFlags extends ListenFlags {
   readonly port: number;
@@ -80,7 +80,6 @@ export async function servePage(
     ...(isTaken && { offeredPort: flags.exportPort }),
     guard,
     folder,
-    ...(flags.embedFrom && { embedFrom: flags.embedFrom }),
     ...(own?.log !== undefined && { log: own.log }),
     ...(own?.files && { files: own.files }),
     exporterFor: (name) => flags.publicExporter ?? exporterFor(name),
@@ -101,7 +100,7 @@ export async function servePage(
     ...(own?.title !== undefined && { title: own.title }),
   };
   const sentence = `Raftglass shows ${hideToken(address)}${title} at ${listening.page}`;
-  announce(io, flags.json === true, listening, sentence);
+  announce(io, flags, listening, sentence);
   await untilStopped(io.stop);
   await Promise.all([page.value.close(), close()]);
   return EXIT.done;
@@ -109,12 +108,12 @@ export async function servePage(
 
 /** Opens the page's port, and says so if it had to take another. */
 export async function openPage(
-  { host, port, movablePorts = [] }: PageFlags,
+  { host, port, embedFrom, movablePorts = [] }: PageFlags,
   io: Io,
   options: Omit<PageServerOptions, "listenOn">,
 ): ReturnType<typeof openPageServer> {
   const listenOn = { host, port, portOption: "--port", mayMove: movablePorts.includes("port") };
-  const page = await openPageServer({ ...options, listenOn });
+  const page = await openPageServer({ ...options, listenOn, ...(embedFrom && { embedFrom }) });
   if (page.ok && hasMoved(port, page.value.port))
     io.err(`Port ${port} is taken, so the page uses port ${page.value.port}.`);
   return page;

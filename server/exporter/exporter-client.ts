@@ -2,12 +2,12 @@
 import { isUtf8 } from "node:buffer";
 import { WebSocket } from "ws";
 import { assert, displayText } from "../../src/core/base/index.ts";
+import { NORMAL_CLOSURE } from "./close-codes.ts";
 import {
   type ConnectionProblem,
-  handshakeRefusal,
   connectionProblemOf,
+  handshakeRefusal,
 } from "./connection-error.ts";
-import { NORMAL_CLOSURE } from "./close-codes.ts";
 import { type FrameLimit, limitMessages } from "./frame-limit.ts";
 import { LINES_HEADER, LINES_VERSION } from "./raw-lines.ts";
 
@@ -38,8 +38,6 @@ export interface ConnectionEnd {
 export interface ExporterConnectionOptions {
   /** Requests the original lines from an exporter that plays a recording. */
   readonly rawLines?: boolean;
-  /** The origin to send; without it the exporter's own. */
-  readonly origin?: string;
 }
 
 const HANDSHAKE_MS = 10_000;
@@ -57,7 +55,7 @@ export function connectToExporter(
   const where = baseUrlOf(url);
   const socket = new WebSocket(url, {
     // The Go exporter refuses connections without an origin.
-    origin: options.origin ?? originOf(url),
+    origin: originOf(url),
     ...(options.rawLines === true && { headers: { [LINES_HEADER]: LINES_VERSION } }),
     handshakeTimeout: HANDSHAKE_MS,
     // One frame of invalid UTF-8 must not end the connection.

@@ -1,6 +1,6 @@
 /** Sends a recording's original lines to viewers who request them, to record an identical file. */
-import { NORMAL_CLOSURE } from "./close-codes.ts";
 import { LINE, readRecordingLine } from "../../src/core/stream/recording/index.ts";
+import { NORMAL_CLOSURE } from "./close-codes.ts";
 
 /** The header in both the request and the response. Its value is the version of the format. */
 export const LINES_HEADER = "raftglass-lines";
@@ -13,29 +13,22 @@ export interface RawLineViewer {
   close(code: number, reason: string): void;
 }
 
-export interface RawLineFeed {
-  /** Lines up to this number of frames may be sent. */
-  readonly setPlayedFrames: (frames: number) => void;
-  /** Adds a viewer, who gets all lines from the first on. Returns a function that removes it. */
-  readonly join: (viewer: RawLineViewer) => () => void;
-  /** No viewer is waiting for a line. */
-  readonly isIdle: () => boolean;
-}
-
 /** At most this many bytes wait for one viewer. Later lines follow when it has read them. */
 const BUFFER_LIMIT = 1_048_576;
 
 /** `lines` gives the lines of the recording, from the first on, to each viewer. */
-export function createRawLineFeed(lines: () => Iterable<string>): RawLineFeed {
+export function createRawLineFeed(lines: () => Iterable<string>) {
   const pumps = new Set<() => void>();
   let playedFrames = 0;
   return {
-    setPlayedFrames(frames) {
+    /** Lines up to this number of frames may be sent. */
+    setPlayedFrames(frames: number) {
       // A loop starts again at 0, but lines that were played stay available.
       playedFrames = Math.max(playedFrames, frames);
       for (const pump of pumps) pump();
     },
-    join(viewer) {
+    /** Adds a viewer, who gets all lines from the first on. Returns a function that removes it. */
+    join(viewer: RawLineViewer) {
       const numbered = numberLines(lines());
       let next = numbered.next();
       const pump = (): void => {
@@ -55,9 +48,12 @@ export function createRawLineFeed(lines: () => Iterable<string>): RawLineFeed {
       pump();
       return () => void pumps.delete(pump);
     },
+    /** No viewer is waiting for a line. */
     isIdle: () => pumps.size === 0,
   };
 }
+
+export type RawLineFeed = ReturnType<typeof createRawLineFeed>;
 
 interface NumberedLine {
   readonly line: string;

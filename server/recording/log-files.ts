@@ -3,7 +3,7 @@ import { realpathSync, statSync } from "node:fs";
 import { readdir, realpath, stat } from "node:fs/promises";
 import { basename, join, sep } from "node:path";
 import { getHeapStatistics } from "node:v8";
-import { type Result, displayText, fail, ok } from "../../src/core/base/index.ts";
+import { type Result, capital, displayText, fail, ok } from "../../src/core/base/index.ts";
 import type { InputError } from "../../src/core/inputs/index.ts";
 
 /** Stands for stdin in place of a file. */
@@ -77,12 +77,12 @@ async function filesIn(root: string): Promise<readonly FoundFile[] | undefined> 
   }
 }
 
-function codeOf(error: unknown): unknown {
+export function codeOf(error: unknown): unknown {
   return error instanceof Error && "code" in error ? error.code : undefined;
 }
 
 export function reasonSentence(error: unknown): string {
-  return reasonOf(error).replace(/^./, (first) => first.toUpperCase());
+  return capital(reasonOf(error));
 }
 
 export function reasonOf(error: unknown): string {

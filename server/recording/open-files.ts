@@ -1,8 +1,8 @@
 /** Opens files, folders and stdin as the page does: as logs, or as one recording of any size. */
-import { reportOfLogs, statusToKeep } from "../../src/core/answer/index.ts";
 import { createReadStream, statSync } from "node:fs";
 import { relative } from "node:path";
 import { type Readable, addAbortSignal } from "node:stream";
+import { reportOfLogs, statusToKeep } from "../../src/core/answer/index.ts";
 import { type Result, displayText, fail, ok } from "../../src/core/base/index.ts";
 import {
   InputError,
@@ -27,7 +27,7 @@ import {
   recordingName,
   roomForFacts,
 } from "./log-files.ts";
-import { progressOf } from "./reading-progress.ts";
+import { trackProgress } from "./reading-progress.ts";
 import { type ThreadRequest, readingThreads } from "./reading-threads.ts";
 import { type StoredBytes, createTemporary, openStored } from "./stored-bytes.ts";
 
@@ -61,7 +61,7 @@ export interface FileOptions {
 }
 
 /** A file, or the copy of a pipe: each is read twice, which a pipe does not allow. */
-interface InputSource extends Pick<FoundFile, "refusal"> {
+export interface InputSource extends Pick<FoundFile, "refusal"> {
   readonly file: string;
   readonly size?: number;
   readonly copy?: StoredBytes;
@@ -88,7 +88,7 @@ export async function openFiles(
       const known = refusal ? { file, refusal } : sources.find((source) => source.file === file);
       sources.push(known ?? (await sourceOf(file, input, stop)));
     }
-    const { onRead, onUnpacked } = progressOf(sources, options);
+    const { onRead, onUnpacked } = trackProgress(sources, options);
     const opened = await openInputs(
       sources.map((source) => {
         const name = nameOf(source.file);

@@ -1,11 +1,11 @@
 import { expect, it } from "vitest";
-import { progressOf } from "./reading-progress.ts";
+import { trackProgress } from "./reading-progress.ts";
 
 it("counts each byte once, shows what is unpacked, and stops there", async () => {
   const [shown, stopping] = [[] as string[], new AbortController()];
   const files = ["a.log", "b.log.gz"].map((file) => ({ file, size: 4e6 }));
   const progress = (text: string) => void shown.push(text);
-  const { onRead, onUnpacked } = progressOf(files, { progress, stop: stopping.signal });
+  const { onRead, onUnpacked } = trackProgress(files, { progress, stop: stopping.signal });
   for (const read of [1e6, 1e6, 4e6]) onRead("a.log", read);
   await onUnpacked(9e6);
   expect(shown.map((text) => text.replace("Reading 2 files: ", ""))).toEqual([

@@ -2,23 +2,9 @@
 import { setImmediate } from "node:timers/promises";
 import { countOf } from "../../src/core/base/index.ts";
 import { recordingName } from "./log-files.ts";
+import type { FileOptions, InputSource } from "./open-files.ts";
 
-interface ReadingProgress {
-  /** A file is read up to that byte. Its beginning is read more than once. */
-  readonly onRead: (name: string, read: number) => void;
-  readonly onUnpacked: (length: number) => Promise<void>;
-}
-
-export function progressOf(
-  files: readonly { readonly file: string; readonly size?: number }[],
-  {
-    progress,
-    stop,
-  }: {
-    readonly progress?: ((text: string) => void) | undefined;
-    readonly stop?: AbortSignal | undefined;
-  },
-): ReadingProgress {
+export function trackProgress(files: readonly InputSource[], { progress, stop }: FileOptions) {
   const furthest = new Map<string, number>();
   const all = megabytes(files.reduce((sum, { size = 0 }) => sum + size, 0));
   const what =
@@ -29,13 +15,14 @@ export function progressOf(
     progress?.(`Reading ${what}: ${megabytes(bytes)} of ${all} MB${more}`);
   };
   return {
-    onRead(name, read) {
+    /** A file is read up to that byte. Its beginning is read more than once. */
+    onRead: (name: string, read: number) => {
       const before = furthest.get(name) ?? 0;
       furthest.set(name, Math.max(before, read));
       bytes += Math.max(0, read - before);
       show();
     },
-    async onUnpacked(length) {
+    onUnpacked: async (length: number) => {
       unpacked += length;
       show();
       // Signals and the messages of other threads arrive only now.

@@ -1,6 +1,6 @@
 /**
  * Writes the lines of a recording at once, so that a crash loses only the last one. A file whose
- * name ends in `.gz` is packed, and loses its last second.
+ * name ends in `.gz` is compressed, and loses its last second.
  */
 import {
   closeSync,
@@ -12,8 +12,9 @@ import {
   writeSync,
 } from "node:fs";
 import { format, parse } from "node:path";
-import { type Result, fail, ok, displayText } from "../../src/core/base/index.ts";
 import { Deflate, Z_FINISH, Z_SYNC_FLUSH } from "pako";
+import { type Result, displayText, fail, ok } from "../../src/core/base/index.ts";
+import { codeOf } from "./log-files.ts";
 
 export interface RecordingSink {
   /** Bytes written so far, in all files. */
@@ -24,7 +25,7 @@ export interface RecordingSink {
   write(line: string): void;
   /** Further lines go to a new file. Returns its path; undefined for stdout, which goes on. */
   startNextFile(): string | undefined;
-  /** Throws like `write`: a packed file writes its end. */
+  /** Throws like `write`: a compressed file writes its end. */
   close(): void;
 }
 
@@ -51,7 +52,7 @@ class FileSink implements RecordingSink {
   /** Nothing is written to the current file yet. */
   #isUntouched = true;
   #number = 1;
-  #packed: GzipLines | undefined;
+  #compressed: GzipLines | undefined;
   #timer: NodeJS.Timeout | undefined;
   /** The error of a background flush; the next call throws it. */
   #failure: Error | undefined;
@@ -61,28 +62,28 @@ class FileSink implements RecordingSink {
     this.#overwrite = overwrite;
     this.#file = openFile(path, overwrite);
     this.files.push(path);
-    if (isPacked(path)) this.#pack();
+    if (isCompressed(path)) this.#startCompression();
   }
 
   write(line: string): void {
     if (this.#failure !== undefined) throw this.#failure;
     const data = Buffer.from(line);
-    if (this.#packed === undefined) {
+    if (this.#compressed === undefined) {
       this.#writeBytes(data);
       return;
     }
-    this.#packed.add(data);
+    this.#compressed.add(data);
     this.#timer ??= setTimeout(() => this.#flush(), FLUSH_MS);
   }
 
-  #pack(): void {
-    this.#packed = new GzipLines((packed) => this.#writeBytes(packed));
+  #startCompression(): void {
+    this.#compressed = new GzipLines((compressed) => this.#writeBytes(compressed));
   }
 
   #flush(): void {
     this.#timer = undefined;
     try {
-      this.#packed?.flush();
+      this.#compressed?.flush();
     } catch (error) {
       this.#failure = error instanceof Error ? error : new Error("the reason is unknown");
     }
@@ -101,18 +102,18 @@ class FileSink implements RecordingSink {
   }
 
   startNextFile(): string {
-    const packing = isPacked(this.#path) ? ".gz" : "";
-    const { dir, name, ext } = parse(this.#path.slice(0, this.#path.length - packing.length));
+    const suffix = isCompressed(this.#path) ? ".gz" : "";
+    const { dir, name, ext } = parse(this.#path.slice(0, this.#path.length - suffix.length));
     for (;;) {
       this.#number += 1;
-      const path = format({ dir, name: `${name}-${this.#number}`, ext: ext + packing });
+      const path = format({ dir, name: `${name}-${this.#number}`, ext: ext + suffix });
       try {
         const next = openFile(path, this.#overwrite);
         this.close();
         this.#file = next;
         this.#isUntouched = true;
         this.files.push(path);
-        if (packing !== "") this.#pack();
+        if (suffix !== "") this.#startCompression();
         return path;
       } catch (error) {
         if (codeOf(error) !== "EEXIST") throw error;
@@ -126,7 +127,7 @@ class FileSink implements RecordingSink {
     this.#timer = undefined;
     try {
       if (this.#failure !== undefined) throw this.#failure;
-      this.#packed?.end();
+      this.#compressed?.end();
     } finally {
       closeSync(descriptor);
       if (isNew && this.#isUntouched) unlinkSync(path);
@@ -134,7 +135,7 @@ class FileSink implements RecordingSink {
   }
 }
 
-function isPacked(path: string): boolean {
+function isCompressed(path: string): boolean {
   return path.toLowerCase().endsWith(".gz");
 }
 
@@ -169,10 +170,6 @@ export function createLineSink(out: (line: string) => void): RecordingSink {
   };
 }
 
-function codeOf(error: unknown): unknown {
-  return error instanceof Error && "code" in error ? error.code : undefined;
-}
-
 function reasonOf(error: unknown): string {
   const code = codeOf(error);
   if (code === "EEXIST") return "it exists. Choose another name, or overwrite it with --force.";
@@ -182,14 +179,14 @@ function reasonOf(error: unknown): string {
   return error instanceof Error ? error.message : "the reason is unknown.";
 }
 
-/** Packs lines with gzip so that a file which is never closed can be read up to its last flush. */
+/** Compresses lines with gzip so that a file which is never closed can be read up to its last flush. */
 class GzipLines {
   readonly #deflate: Deflate;
   #hasWaiting = false;
   #isEmpty = true;
 
   /** Like all methods, `write` may throw the system's error. */
-  constructor(write: (packed: Uint8Array) => void) {
+  constructor(write: (compressed: Uint8Array) => void) {
     this.#deflate = new Deflate({ gzip: true });
     this.#deflate.onData = write;
   }

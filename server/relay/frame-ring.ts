@@ -21,23 +21,6 @@ export interface RingTotals {
   readonly events: number;
 }
 
-export interface FrameRing {
-  /** The number of the newest frame; 0 before the first. */
-  readonly head: number;
-  /** The number of the oldest stored frame; `head + 1` if there is none. */
-  readonly tail: number;
-  /** The totals of all frames. */
-  readonly totals: RingTotals;
-  put(bytes: Buffer, length: number, events: number, at: number): void;
-  /** Gives a number to a frame that is not stored. It counts as one event. */
-  leaveOut(at: number): void;
-  /** The frame with that number, which must be stored. */
-  frame(seq: number): RingFrame;
-  holds(seq: number): boolean;
-  /** The totals up to `seq`, which must be stored or the last one dropped. */
-  totalsAt(seq: number): RingTotals;
-}
-
 export interface RingLimits {
   readonly bytes: number;
   readonly frames: number;
@@ -45,7 +28,7 @@ export interface RingLimits {
 
 const NO_BYTES = Buffer.alloc(0);
 
-export function createFrameRing(limits: RingLimits): FrameRing {
+export function createFrameRing(limits: RingLimits) {
   /** Frame `seq` is in slot `seq % frames`. */
   const slots: (RingFrame | undefined)[] = [];
   let head = 0;
@@ -72,19 +55,28 @@ export function createFrameRing(limits: RingLimits): FrameRing {
     while (isTooLong()) dropOldest();
   };
   return {
+    /** The number of the newest frame; 0 before the first. */
     get head() {
       return head;
     },
+    /** The number of the oldest stored frame; `head + 1` if there is none. */
     get tail() {
       return tail;
     },
+    /** The totals of all frames. */
     get totals() {
       return sums;
     },
-    put: (bytes, length, events, at) => add({ bytes, length, events, at, isLeftOut: false }),
-    leaveOut: (at) => add({ bytes: NO_BYTES, length: 0, events: 1, at, isLeftOut: true }),
+    put: (bytes: Buffer, length: number, events: number, at: number) =>
+      add({ bytes, length, events, at, isLeftOut: false }),
+    /** Gives a number to a frame that is not stored. It counts as one event. */
+    leaveOut: (at: number) => add({ bytes: NO_BYTES, length: 0, events: 1, at, isLeftOut: true }),
+    /** The frame with that number, which must be stored. */
     frame,
-    holds: (seq) => seq >= tail && seq <= head,
-    totalsAt: (seq) => (seq === head ? sums : before(seq + 1)),
+    holds: (seq: number) => seq >= tail && seq <= head,
+    /** The totals up to `seq`, which must be stored or the last one dropped. */
+    totalsAt: (seq: number) => (seq === head ? sums : before(seq + 1)),
   };
 }
+
+export type FrameRing = ReturnType<typeof createFrameRing>;

@@ -57,8 +57,8 @@ Without it write "node dist/server/cli.js" for "raftglass".
 }
 
 export const SHOW_EXAMPLES = `
-Files are logs of a cluster's members or recordings, packed or not; a folder stands for its files.
-What comes on stdin is shown live if it goes on, with all that came before.
+Files are logs of a cluster's members or recordings, compressed or not; folders are searched.
+Piped input is shown from its start, then followed live.
 --follow and --kubectl show logs live, through rotations and restarts: files from their beginning,
 pods from their last rotation.
 
@@ -88,7 +88,7 @@ Examples:
   raftglass play capture.ndjson                   once, at its true pace
   raftglass play capture.ndjson --speed 10 --loop again and again, ten times as fast
   raftglass play capture.ndjson --start 18        what was before is known, not played
-  raftglass play run.ndjson.gz                    packed, or an archive, or a folder
+  raftglass play run.ndjson.gz                    compressed, or an archive, or a folder
 ${EXIT_CODES}`;
 
 export const RECORD_EXIT_CODES = `
@@ -104,7 +104,7 @@ connects again and notes the gap.
 Examples:
   raftglass record pfsd-1 -o run.ndjson             until Ctrl-C
   raftglass record pfsd-1 -o run.ndjson --for 60    for a minute
-  raftglass record pfsd-1 -o run.ndjson.gz          packed; a crash loses the last second
+  raftglass record pfsd-1 -o run.ndjson.gz          compressed; a crash loses the last second
   raftglass record --bridge etcd http://10.0.0.1:2379 -o run.ndjson
   raftglass record --bridge nats n1:8222 n2:8222 n3:8222 -o run.ndjson
 ${RECORD_EXIT_CODES}`;
@@ -146,9 +146,9 @@ Exit codes:
   4    something is wrong${SIGNALS}`;
 
 export const HISTORY_EXAMPLES = `
-Supported logs: etcd 2.1 to 3.7, hashicorp/raft (Consul, Nomad, Vault, rqlite), NATS, RabbitMQ,
-TiKV, Kafka, Redpanda and OVSDB, as kubectl, container runtimes, Docker, compose, journald and k3s
-save them.
+Supported logs: pfsd, etcd 2.1 to 3.7, hashicorp/raft (Consul, Nomad, Vault, rqlite), NATS,
+RabbitMQ, TiKV, Kafka, Redpanda and OVSDB, as kubectl, container runtimes, Docker, compose,
+journald and k3s save them.
 
 Examples:
   raftglass history etcd-a.log etcd-b.log etcd-c.log

@@ -127,3 +127,10 @@ export interface Installation {
   /** The path of the script that was run; absent in tests. */
   readonly script?: string;
 }
+
+/** What a command's action needs from the program. */
+export interface CommandContext {
+  readonly io: Io;
+  readonly installed: Installation;
+  readonly ended: (exitCode: ExitCode) => void;
+}

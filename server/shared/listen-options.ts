@@ -2,11 +2,11 @@
 import { networkInterfaces } from "node:os";
 import { type Command, Option } from "commander";
 import { type Result, ok } from "../../src/core/base/index.ts";
-import { EXPORT_PORT, HOST, PAGE_PORT, isLoopback, isWildcard } from "../http/address.ts";
 import { type AccessGuard, createAccessGuard } from "../http/access-guard.ts";
+import { EXPORT_PORT, HOST, PAGE_PORT, isLoopback, isWildcard } from "../http/address.ts";
+import { TOKEN_VARIABLE, parseToken, randomToken } from "../http/token.ts";
 import type { Io } from "./io.ts";
 import * as read from "./option-parsers.ts";
-import { TOKEN_VARIABLE, parseToken, randomToken } from "../http/token.ts";
 
 /** The options that `addListenOptions` adds. */
 export interface ListenFlags {
@@ -21,7 +21,9 @@ export interface ListenFlags {
   readonly json?: boolean;
 }
 
-const NONE: readonly string[] = [];
+function repeatable(flags: string, about: string, parse: typeof read.hosts): Option {
+  return new Option(flags, `${about}; can be repeated`).argParser(parse).default([], "none");
+}
 
 export function addExportPortOption(command: Command): void {
   command.option(
@@ -41,12 +43,7 @@ export function addPageOptions(command: Command): void {
       read.exporter,
     )
     .addOption(
-      new Option(
-        "--embed-from <origin>",
-        "a site that may show the page in a frame; can be repeated",
-      )
-        .argParser(read.origins)
-        .default(NONE, "none"),
+      repeatable("--embed-from <origin>", "a site that may show the page in a frame", read.origins),
     );
 }
 
@@ -72,15 +69,9 @@ export function addPageAndExporterOptions(command: Command, conflicting: readonl
 export function addListenOptions(command: Command): void {
   command
     .option("--host <host>", "the address to listen on", read.host, HOST)
+    .addOption(repeatable("--allow-host <name>", "another host name to answer to", read.hosts))
     .addOption(
-      new Option("--allow-host <name>", "another host name to answer to; can be repeated")
-        .argParser(read.hosts)
-        .default(NONE, "none"),
-    )
-    .addOption(
-      new Option("--allow-origin <origin>", "another site whose pages may watch; can be repeated")
-        .argParser(read.origins)
-        .default(NONE, "none"),
+      repeatable("--allow-origin <origin>", "another site whose pages may watch", read.origins),
     )
     .option("--no-token", "admit everyone who reaches --host, without the printed link")
     .addOption(
@@ -139,7 +130,12 @@ interface ListenReport {
 }
 
 /** Prints to stdout where a command listens: `sentence`, or JSON for scripts. */
-export function announce(io: Io, json: boolean, listening: ListenReport, sentence: string): void {
+export function announce(
+  io: Io,
+  { json }: ListenFlags,
+  listening: ListenReport,
+  sentence: string,
+): void {
   const { page = null, exporter = null, title = null } = listening;
-  io.out(json ? JSON.stringify({ page, exporter, title }) : sentence);
+  io.out(json === true ? JSON.stringify({ page, exporter, title }) : sentence);
 }

@@ -6,10 +6,9 @@ import {
   encode,
 } from "../../src/core/stream/protocol/index.ts";
 import {
-  type FactListener,
+  ClusterReporter,
   type ReporterOptions,
   type World,
-  ClusterReporter,
   inMilliseconds,
 } from "../../src/core/teach/simulation/index.ts";
 
@@ -26,20 +25,9 @@ export interface SimulationMessageOptions extends Pick<
   readonly speed: number;
 }
 
-export interface SimulationMessages {
-  readonly onFact: FactListener;
-  /** The first message for a new viewer. */
-  readonly initialState: (world: World, wallMs: number) => string;
-  /** The messages since the last call. `wallMs`: Unix time of the world's current moment. */
-  readonly takeNew: (world: World, wallMs: number) => readonly string[];
-}
-
 const KEEP_ALIVE_MS = 1_000;
 
-export function createSimulationMessages(
-  world: World,
-  options: SimulationMessageOptions,
-): SimulationMessages {
+export function createSimulationMessages(world: World, options: SimulationMessageOptions) {
   const { dialect = "spec", speed, ...reporting } = options;
   const forReporter = { ...reporting, startedAt: 0 };
   const reporter = new ClusterReporter(forReporter);
@@ -53,12 +41,14 @@ export function createSimulationMessages(
   };
   return {
     onFact: reporter.onFact,
-    initialState(world, wallMs) {
+    /** The first message for a new viewer. */
+    initialState(world: World, wallMs: number) {
       // Uses its own reporter, so that other viewers miss nothing.
       const { seq: _seq, ...state } = new ClusterReporter(forReporter).state(world);
       return written(state, world, wallMs);
     },
-    takeNew(world, wallMs) {
+    /** The messages since the last call. `wallMs`: Unix time of the world's current moment. */
+    takeNew(world: World, wallMs: number) {
       const wires = reporter.takeMessages(world).map((message) => written(message, world, wallMs));
       sentAt ??= wallMs;
       const isQuiet = wires.length === 0 && Math.abs(wallMs - sentAt) >= KEEP_ALIVE_MS;

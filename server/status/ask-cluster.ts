@@ -1,7 +1,7 @@
 /** Finds out which system answers at some addresses, and records a short look at its cluster. */
 import { type Result, fail, listOf, ok } from "../../src/core/base/index.ts";
+import { BRIDGE_KINDS, openBridge } from "../bridge/bridge-command.ts";
 import type { BridgeKind } from "../bridge/bridge.ts";
-import { forEachKind, openBridge } from "../bridge/bridge-command.ts";
 import { type CredentialFlags, readTls } from "../bridge/client/credentials.ts";
 import { parseEndpoints } from "../bridge/client/endpoint.ts";
 import { NO_ANSWER, type RequestFailure, statusFailure } from "../bridge/client/failure.ts";
@@ -26,9 +26,6 @@ export interface ClusterFlags extends CredentialFlags {
 const PATIENCE_MS = 2_500;
 const SLOWEST_POLL_MS = 1_000;
 const ANY_SERVER = { server: "a member", port: "2379", hasPath: true } as const;
-const KINDS: BridgeKind[] = [];
-// `status` has the options of all kinds.
-forEachKind((kind) => KINDS.push(kind as unknown as BridgeKind));
 
 function patienceOf(flags: ClusterFlags): number {
   return Math.max(PATIENCE_MS, (flags.for ?? 0) * 1_000);
@@ -41,9 +38,9 @@ export async function kindAt(
 ): Promise<Result<BridgeKind, string>> {
   const ports = new Set(written.map((text) => Number(/:(\d+)(?:\/|$)/.exec(text)?.[1])));
   const known =
-    KINDS.find(({ name }) => name === flags.bridge) ??
-    KINDS.find(({ marks }) => ports.has(marks.port)) ??
-    KINDS.find(({ marks }) => marks.option !== undefined && marks.option in flags);
+    BRIDGE_KINDS.find(({ name }) => name === flags.bridge) ??
+    BRIDGE_KINDS.find(({ marks }) => ports.has(marks.port)) ??
+    BRIDGE_KINDS.find(({ marks }) => marks.option !== undefined && marks.option in flags);
   if (known !== undefined) return ok(known);
   const urls = parseEndpoints(written, flags, ANY_SERVER);
   if (!urls.ok) return urls;
@@ -62,7 +59,7 @@ async function askForKind(
   const found = new Promise<BridgeKind | undefined>((resolve) => {
     const asked = servers.map(async ({ url, client }) => {
       const base = new URL(url).pathname.replace(/\/$/, "");
-      for (const kind of KINDS) {
+      for (const kind of BRIDGE_KINDS) {
         const answer = await client.request({ path: `${base}${kind.marks.path}` });
         if (!answer.ok) return void failures.set(url, answer.error);
         const { status, text } = answer.value;
@@ -76,7 +73,7 @@ async function askForKind(
   const kind = await inTime(found, { clock, patienceMs });
   for (const { client } of servers) client.close();
   if (kind !== undefined) return ok(kind);
-  const usual = listOf(KINDS.map(({ name, marks }) => `${marks.port} (${name})`));
+  const usual = listOf(BRIDGE_KINDS.map(({ name, marks }) => `${marks.port} (${name})`));
   const checkAddress = `Check the address: the usual ports are ${usual}.`;
   const failed = urls.map((url) => ({ url, ...(failures.get(url) ?? NO_ANSWER) }));
   return fail(

@@ -1,5 +1,6 @@
 /** `raftglass bridge nats` where servers are lost: who runs, who is down, who is cut off? */
 import { describe, expect, it } from "vitest";
+import { peerOf } from "../../server/bridge/nats/nats-responses.ts";
 import { requireValue } from "../../src/core/base/index.ts";
 import {
   type Answer,
@@ -9,7 +10,6 @@ import {
   isLeading,
   isTakingPart,
 } from "../../src/core/stream/cluster/index.ts";
-import { peerOf } from "../../server/bridge/nats/index.ts";
 import { NatsCluster, type NatsNode } from "./support/nats.ts";
 import { expectSeenWithin, watchThroughBridge } from "./support/picture.ts";
 import { createRouteProxy } from "./support/route-proxy.ts";

@@ -1,9 +1,8 @@
 /** `raftglass bridge nats` beside a real cluster: is the picture right, and soon enough? */
 import { describe, expect, it } from "vitest";
+import { peerOf } from "../../server/bridge/nats/nats-responses.ts";
 import { requireValue } from "../../src/core/base/index.ts";
 import { type Cluster, assess } from "../../src/core/stream/cluster/index.ts";
-import { peerOf } from "../../server/bridge/nats/index.ts";
-import { NatsCluster, type NatsNode } from "./support/nats.ts";
 import {
   follows,
   isInactive,
@@ -14,7 +13,8 @@ import {
   untilLeaderShown,
 } from "./support/nats-picture.ts";
 import { type WatchedNats, expectTruthOfNats } from "./support/nats-truth.ts";
-import { WITHIN_MS, expectSeenWithin, watchThroughBridge, printDelays } from "./support/picture.ts";
+import { NatsCluster, type NatsNode } from "./support/nats.ts";
+import { WITHIN_MS, expectSeenWithin, printDelays, watchThroughBridge } from "./support/picture.ts";
 import { sleep } from "./support/servers.ts";
 import { IS_TIMED } from "./support/timed.ts";
 

@@ -5,15 +5,6 @@
 import * as v from "valibot";
 import { type JsonObject, isObject } from "../../../src/core/base/index.ts";
 
-/** Undefined for text that is not JSON. */
-export function parseJson(text: string): unknown {
-  try {
-    return JSON.parse(text);
-  } catch {
-    return undefined;
-  }
-}
-
 /** The same object without its undefined fields. */
 export function definedFields<Fields extends object>(fields: Fields): DefinedFields<Fields> {
   const defined: Partial<Fields> = {};

@@ -1,15 +1,20 @@
 /** Derives the events that must have happened between two polls. Each one names its evidence. */
 import type { EventMessage } from "../../../src/core/stream/protocol/index.ts";
-import { deriveVotes } from "./votes.ts";
 import type { ClusterFacts, MemberFacts, TrafficCounters } from "../cluster-facts.ts";
-import { membersById, derivedEvent, increaseOf } from "./derived-event.ts";
+import { derivedEvent, increaseOf, membersById } from "./derived-event.ts";
+import { deriveVotes } from "./votes.ts";
 
 /** In the order in which they must have happened. A vote request's sender may be unknown: empty. */
 export function deriveEvents(before: ClusterFacts, now: ClusterFacts): readonly EventMessage[] {
+  const leaders = findSteadyLeaders(before, now);
   const events = [
     ...deriveVotes(before, now),
-    ...deriveReplication(before, now),
-    ...deriveContact(before, now),
+    ...leaders.flatMap(({ leader, was }) => {
+      if (leader.progress !== undefined) return sentBy(leader, was, now.at);
+      // With `contact`, `deriveContact` reports the same entries.
+      return leader.contact === undefined ? receivedFrom(leader, before, now) : [];
+    }),
+    ...leaders.flatMap(({ leader, was }) => deriveContact(leader, was, now.at)),
     ...deriveTraffic(before, now),
   ];
   if (events.length === 0) return events;
@@ -20,17 +25,13 @@ export function deriveEvents(before: ClusterFacts, now: ClusterFacts): readonly 
   );
 }
 
-/** Derives received entries from the leader's progress or the member's log (Raft, section 5.3). */
-function deriveReplication(before: ClusterFacts, now: ClusterFacts): readonly EventMessage[] {
+/** Skips new leaders: they are still learning the others' logs, so a change is not a new entry. */
+function findSteadyLeaders(before: ClusterFacts, now: ClusterFacts) {
   const earlier = membersById(before.members);
   return now.members.flatMap((leader) => {
     const was = earlier.get(leader.id);
-    // A new leader is still learning the others' logs, so a change there is no new entry.
     const isSame = was?.role === "leader" && leader.role === "leader" && was.term === leader.term;
-    if (!isSame) return [];
-    if (leader.progress !== undefined) return sentBy(leader, was, now.at);
-    // With `contact`, `deriveContact` reports the same entries.
-    return leader.contact === undefined ? receivedFrom(leader, before, now) : [];
+    return isSame ? [{ leader, was }] : [];
   });
 }
 
@@ -71,23 +72,13 @@ function sentBy(leader: MemberFacts, was: MemberFacts, ts: number): readonly Eve
   });
 }
 
-// Derives a leader's exchange with each member from the times of their last contact.
-
-/** A heartbeat and its reply, or entries and theirs when something was written. */
-function deriveContact(before: ClusterFacts, now: ClusterFacts): readonly EventMessage[] {
-  const earlier = membersById(before.members);
-  return now.members.flatMap((leader) => {
-    const was = earlier.get(leader.id);
-    const isSame = was?.role === "leader" && leader.role === "leader" && was.term === leader.term;
-    return isSame && leader.silent === undefined ? contactEvents(leader, was, now.at) : [];
-  });
-}
-
-function contactEvents(leader: MemberFacts, was: MemberFacts, ts: number): readonly EventMessage[] {
+/** Each new contact means a heartbeat and its reply, or entries if something was written. */
+function deriveContact(leader: MemberFacts, was: MemberFacts, ts: number): readonly EventMessage[] {
+  if (leader.silent !== undefined) return [];
   return [...(leader.contact ?? [])].flatMap(([id, { at, writes }]) => {
     const last = was.contact?.get(id);
     if (increaseOf(last?.at, at) === 0) return [];
-    // `deriveReplication` reports these entries, with their number.
+    // `sentBy` reports these entries, with their number.
     if (increaseOf(was.progress?.get(id)?.match, leader.progress?.get(id)?.match) > 0) return [];
     const details = increaseOf(last?.writes, writes) > 0 ? "append-entries" : "heartbeat";
     const from = "when the leader last heard from the member";

@@ -1,4 +1,5 @@
 /** The shape of every derived event, and helpers to compare facts. */
+import { entryOf } from "../../../src/core/base/index.ts";
 import type { EventMessage } from "../../../src/core/stream/protocol/index.ts";
 import type { MemberFacts } from "../cluster-facts.ts";
 
@@ -30,11 +31,7 @@ const indexes = new WeakMap<readonly MemberFacts[], ReadonlyMap<string, MemberFa
 
 /** Built once for each poll, though every derivation asks. */
 export function membersById(members: readonly MemberFacts[]): ReadonlyMap<string, MemberFacts> {
-  const known = indexes.get(members);
-  if (known !== undefined) return known;
-  const index = new Map(members.map((member) => [member.id, member]));
-  indexes.set(members, index);
-  return index;
+  return entryOf(indexes, members, () => new Map(members.map((member) => [member.id, member])));
 }
 
 /** How much a counter rose. A lower value means that the process was restarted: 0. */

@@ -1,40 +1,25 @@
 /** One address of an etcd: its pages over HTTP, and its API. */
+import { type Result, fail, ok, parseJson } from "../../../src/core/base/index.ts";
 import type { EndpointKind } from "../client/endpoint.ts";
+import { createGrpcClient } from "../client/grpc-client.ts";
 import {
   type HttpClient,
+  REQUEST_TIMEOUT_MS,
   type TlsKeys,
   createHttpClient,
-  REQUEST_TIMEOUT_MS,
 } from "../client/http-client.ts";
-import { type Result, fail, ok } from "../../../src/core/base/index.ts";
-import { createGrpcClient } from "../client/grpc-client.ts";
-import { parseJson } from "../client/json.ts";
 import { type EtcdRefusal, gatewayRefusal, grpcRefusal } from "./etcd-refusal.ts";
 
 export const ETCD_ENDPOINT: EndpointKind = { server: "an etcd", port: "2379" };
 
 export interface EtcdClient extends HttpClient {
   readonly maySendPassword: boolean;
-  readonly call: EtcdApi["call"];
-}
-
-/** `written`: all URLs that the user wrote, for any member. */
-export function createEtcdClient(
-  url: string,
-  tls: TlsKeys,
-  written: readonly string[],
-): EtcdClient {
-  const http = createHttpClient(url, tls);
-  const api = createEtcdApi(url, tls, http);
-  return {
-    ...http,
-    maySendPassword: maySendPassword(url, written),
-    call: api.call,
-    close() {
-      http.close();
-      api.close();
-    },
-  };
+  /** Returns the response as unvalidated JSON. */
+  readonly call: (
+    method: EtcdMethod,
+    request: object,
+    token: string | undefined,
+  ) => Promise<Result<unknown, EtcdRefusal>>;
 }
 
 // Calls etcd's API at one address: over gRPC, or its HTTP gateway if gRPC is blocked.
@@ -48,25 +33,21 @@ const METHODS = {
 
 export type EtcdMethod = keyof typeof METHODS;
 
-interface EtcdApi {
-  /** The response as JSON; its fields are still to be checked. */
-  readonly call: (
-    method: EtcdMethod,
-    request: object,
-    token: string | undefined,
-  ) => Promise<Result<unknown, EtcdRefusal>>;
-  readonly close: () => void;
-}
-
 /** A short timeout until gRPC has worked once: a proxy may drop it, and the gateway is next. */
 const FIRST_REPLY_TIMEOUT_MS = 1_000;
 
-function createEtcdApi(url: string, tls: TlsKeys, http: HttpClient): EtcdApi {
+/** `written`: all URLs that the user wrote, for any member. */
+export function createEtcdClient(
+  url: string,
+  tls: TlsKeys,
+  written: readonly string[],
+): EtcdClient {
+  const http = createHttpClient(url, tls);
   const rpc = createGrpcClient(url, tls);
   /** The transport that worked last. A failure resets it, since the server may have changed. */
   let transport: "grpc" | "gateway" | undefined;
 
-  const callGrpc: EtcdApi["call"] = async (method, request, token) => {
+  const callGrpc: EtcdClient["call"] = async (method, request, token) => {
     const { encodeMessage, decodeMessage } = await import("./etcd-messages.ts");
     const reply = await rpc.call({
       path: `/etcdserverpb.${METHODS[method].service}/${method}`,
@@ -78,7 +59,7 @@ function createEtcdApi(url: string, tls: TlsKeys, http: HttpClient): EtcdApi {
       ? ok(decodeMessage(`${method}Response`, reply.message))
       : fail(grpcRefusal(reply));
   };
-  const callGateway: EtcdApi["call"] = async (method, request, token) => {
+  const callGateway: EtcdClient["call"] = async (method, request, token) => {
     const headers = token === undefined ? {} : { Authorization: token };
     const body = JSON.stringify(request);
     const answer = await http.request({ path: METHODS[method].gateway, body, headers });
@@ -90,6 +71,8 @@ function createEtcdApi(url: string, tls: TlsKeys, http: HttpClient): EtcdApi {
     answer.ok ? answer.value !== undefined : answer.error.isFromEtcd === true;
 
   return {
+    ...http,
+    maySendPassword: maySendPassword(url, written),
     async call(method, request, token) {
       if (transport !== "gateway") {
         const answer = await callGrpc(method, request, token);
@@ -101,7 +84,10 @@ function createEtcdApi(url: string, tls: TlsKeys, http: HttpClient): EtcdApi {
       transport = passes(answer) ? "gateway" : undefined;
       return answer;
     },
-    close: rpc.close,
+    close() {
+      http.close();
+      rpc.close();
+    },
   };
 }
 

@@ -1,7 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { parseJson } from "../client/json.ts";
-import { decodeMessage } from "./etcd-messages.ts";
-import { NOT_ETCD, readMembers, readStatus, readVars } from "./etcd-responses.ts";
+import { parseJson } from "../../../src/core/base/index.ts";
 import {
   LIST,
   NEWER_FIELDS,
@@ -9,6 +7,8 @@ import {
   STATUS_TWICE,
   VARS_OF,
 } from "../../../tests/support/bridge/etcd-recorded-fixture.ts";
+import { decodeMessage } from "./etcd-messages.ts";
+import { NOT_ETCD, readMembers, readStatus, readVars } from "./etcd-responses.ts";
 
 describe("/debug/vars", () => {
   it("gives a leader's role, term, vote, indexes and what it knows of the others", () => {

@@ -1,20 +1,19 @@
 /** Checks and reads etcd's responses. Ids have 64 bits and stay text. Checked with 3.4 to 3.6. */
 import * as v from "valibot";
-import { type Result, fail, ok } from "../../../src/core/base/index.ts";
-import type { MemberRole, LogProgress } from "../cluster-facts.ts";
+import { type Result, fail, ok, parseJson } from "../../../src/core/base/index.ts";
+import type { RequestFailure } from "../client/failure.ts";
 import {
   FLAG,
   TEXT,
   WHOLE_NUMBER,
   ifValid,
   objectWith,
-  parseJson,
   strictList,
   validEntries,
   validItems,
   validate,
 } from "../client/json.ts";
-import type { RequestFailure } from "../client/failure.ts";
+import type { LogProgress, MemberRole } from "../cluster-facts.ts";
 
 /** `raft.status` of `/debug/vars`: the member's own Raft state, correct without a quorum too. */
 export interface RaftStatus {
@@ -32,12 +31,7 @@ export interface RaftStatus {
 }
 
 /** The response of `Status`: short, with the term of the last applied entry. */
-export interface MaintenanceStatus {
-  readonly id: string;
-  readonly leader: string;
-  readonly term: number;
-  readonly commitIndex: number;
-  readonly lastApplied: number;
+export interface MaintenanceStatus extends Omit<RaftStatus, "role" | "votedFor" | "progress"> {
   readonly version: string;
 }
 

@@ -1,12 +1,6 @@
 /** `raftglass bridge etcd URL…`: etcd 3.4 and newer, over HTTP and gRPC, without changes to it. */
-import type { BridgeFlags, BridgeKind } from "../bridge.ts";
+import { type BridgeFlags, type BridgeKind, addTlsOptions } from "../bridge.ts";
 import type { CredentialFlags } from "../client/credentials.ts";
-
-export { lastRepliesIn } from "./etcd-metrics.ts";
-export { memberFactsOf } from "./member-facts.ts";
-export type { MemberReport } from "./member-report.ts";
-export { bestInformed } from "./member-listing.ts";
-export { areMetricsDue } from "./metrics-reader.ts";
 
 export const ETCD: BridgeKind<BridgeFlags & CredentialFlags> = {
   name: "etcd",
@@ -15,11 +9,10 @@ export const ETCD: BridgeKind<BridgeFlags & CredentialFlags> = {
   example: "http://10.0.0.1:2379",
   marks: { port: 2379, path: "/version", text: /"etcdserver"/ },
   addOptions(command) {
-    command
-      .option("--cacert <file>", "the CA certificate for verifying the servers")
-      .option("--cert <file>", "a client certificate, if the servers require one")
-      .option("--key <file>", "the private key of the client certificate")
-      .option("--password-file <file>", "a file whose first line is user:password");
+    addTlsOptions(command).option(
+      "--password-file <file>",
+      "a file whose first line is user:password",
+    );
   },
   help: `
 User and password come from --password-file, or from the environment: RAFTGLASS_ETCD_USER and

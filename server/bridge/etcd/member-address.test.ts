@@ -1,6 +1,6 @@
 import { expect, it, onTestFinished } from "vitest";
 import type { ListedMember } from "./etcd-responses.ts";
-import { type MemberAddress, createMemberAddress } from "./member-address.ts";
+import { createMemberAddress } from "./member-address.ts";
 import {
   CONNECTION_LOST,
   CONNECTION_REFUSED,
@@ -17,7 +17,7 @@ const LISTED: ListedMember = {
   learner: false,
 };
 
-function addressOf(known: readonly string[]): MemberAddress {
+function addressOf(known: readonly string[]): ReturnType<typeof createMemberAddress> {
   const address = createMemberAddress({ known, written: [KNOWN], tls: {} });
   onTestFinished(address.close);
   return address;

@@ -1,28 +1,9 @@
 /** Keeps a connection to one member, and tries its next address when one fails. */
-import type { TlsKeys } from "../client/http-client.ts";
-import type { ListedMember } from "./etcd-responses.ts";
 import { parseEndpoint } from "../client/endpoint.ts";
-import { type EtcdClient, ETCD_ENDPOINT, createEtcdClient } from "./etcd-client.ts";
 import type { RequestFailure } from "../client/failure.ts";
-
-export interface MemberAddress {
-  /** Undefined without an address. */
-  readonly client: (listed: ListedMember) => EtcdClient | undefined;
-  /**
-   * The current address failed for that reason: the next one will be used. Returns the reason of
-   * the first address, which does not change while they are tried in turn.
-   */
-  readonly fail: (reason: RequestFailure) => RequestFailure;
-  /** The member answered at the current address. */
-  readonly succeed: () => void;
-  /** Why the member has no address; undefined if it has one. */
-  readonly missingReason: (listed: ListedMember) => RequestFailure | undefined;
-  /** The address that was used last. */
-  readonly url: () => string | undefined;
-  /** Bytes over HTTP in both directions, over all addresses. */
-  readonly bytes: () => number;
-  readonly close: () => void;
-}
+import type { TlsKeys } from "../client/http-client.ts";
+import { ETCD_ENDPOINT, type EtcdClient, createEtcdClient } from "./etcd-client.ts";
+import type { ListedMember } from "./etcd-responses.ts";
 
 export interface MemberAddressOptions {
   /** URLs that the user wrote and where the member answered. They precede the advertised ones. */
@@ -32,7 +13,7 @@ export interface MemberAddressOptions {
   readonly tls: TlsKeys;
 }
 
-export function createMemberAddress({ known, written, tls }: MemberAddressOptions): MemberAddress {
+export function createMemberAddress({ known, written, tls }: MemberAddressOptions) {
   let urls: readonly string[] = [];
   let attempt = 0;
   let open: { readonly url: string; readonly client: EtcdClient } | undefined;
@@ -46,7 +27,8 @@ export function createMemberAddress({ known, written, tls }: MemberAddressOption
     open = undefined;
   };
   return {
-    client(listed) {
+    /** Undefined without an address. */
+    client(listed: ListedMember) {
       urls = urlsOf(listed, known);
       const url = urls[attempt % Math.max(1, urls.length)];
       if (url === undefined) return undefined;
@@ -56,17 +38,25 @@ export function createMemberAddress({ known, written, tls }: MemberAddressOption
       }
       return open.client;
     },
-    fail(reason) {
+    /**
+     * The current address failed for that reason: the next one will be used. Returns the reason of
+     * the first address, which does not change while they are tried in turn.
+     */
+    fail(reason: RequestFailure) {
       attempt += 1;
       if (open !== undefined) reasons.set(open.url, reason);
       return urls.map((url) => reasons.get(url)).find((known) => known !== undefined) ?? reason;
     },
+    /** The member answered at the current address. */
     succeed: () => reasons.clear(),
-    missingReason(listed) {
+    /** Why the member has no address; undefined if it has one. */
+    missingReason(listed: ListedMember) {
       if (urlsOf(listed, known).length > 0) return undefined;
       return { text: listed.name === "" ? "it has not joined yet" : "it advertises no client URL" };
     },
+    /** The address that was used last. */
     url: () => open?.url,
+    /** Bytes over HTTP in both directions, over all addresses. */
     bytes,
     close,
   };

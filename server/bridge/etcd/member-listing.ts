@@ -1,4 +1,5 @@
 /** Decides when the members of an etcd cluster are listed again, and which member is asked. */
+import { byAuthority } from "../cluster-facts.ts";
 import type { ListedMember } from "./etcd-responses.ts";
 import { type MemberReport, isAnswering } from "./member-report.ts";
 import type { MemberStatus } from "./member-status.ts";
@@ -34,18 +35,8 @@ export function isListingDue(
   return now - at >= ANYHOW_EVERY_MS;
 }
 
-/**
- * The leader, the newest of two; without one, the member with the highest commit index. A learner
- * does not list the members.
- */
+/** The member to ask for the member list. Learners can't list the members. */
 export function bestInformed(reports: readonly MemberReport[]): MemberReport | undefined {
   const answering = reports.filter((report) => isAnswering(report) && !report.listed.learner);
-  const rank = ({ status }: MemberReport): readonly [number, number, number] => {
-    const leads = status?.role === "leader";
-    return [leads ? 1 : 0, leads ? status.term : 0, status?.commitIndex ?? 0];
-  };
-  return answering.toSorted((a, b) => {
-    const [x, y] = [rank(a), rank(b)];
-    return y[0] - x[0] || y[1] - x[1] || y[2] - x[2];
-  })[0];
+  return answering.toSorted((a, b) => byAuthority(a.status, b.status))[0];
 }

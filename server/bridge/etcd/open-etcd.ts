@@ -1,21 +1,21 @@
 /** Finds an etcd cluster from the URLs that a user wrote. */
-import { type Result, fail, ok } from "../../../src/core/base/index.ts";
+import { type Result, fail, ok, parseJson } from "../../../src/core/base/index.ts";
 import type { Bridge, BridgeFlags, OpenBridgeOptions } from "../bridge.ts";
-import type { HttpClient, TlsKeys } from "../client/http-client.ts";
-import { TEXT, objectWith, parseJson, validate } from "../client/json.ts";
-import { createPollingBridge } from "../polled-cluster.ts";
-import { DIFFERENT_CLUSTERS, findCluster } from "../find-cluster.ts";
-import { type MemberList, readMembers } from "./etcd-responses.ts";
-import { readEtcdMetrics } from "./etcd-metrics.ts";
-import { createEtcdCluster } from "./etcd-cluster.ts";
 import { type CredentialFlags, readCredentials } from "../client/credentials.ts";
-import { NO_ANSWER, type RequestFailure } from "../client/failure.ts";
-import { type Patience, inTime } from "../client/in-time.ts";
-import { SILENT_AFTER_MS } from "../client/single-request.ts";
 import { parseEndpoints } from "../client/endpoint.ts";
-import { type EtcdSession, createEtcdSession } from "./session.ts";
+import { NO_ANSWER, type RequestFailure } from "../client/failure.ts";
+import type { HttpClient, TlsKeys } from "../client/http-client.ts";
+import { type Patience, inTime } from "../client/in-time.ts";
+import { TEXT, objectWith, validate } from "../client/json.ts";
+import { SILENT_AFTER_MS } from "../client/single-request.ts";
+import { DIFFERENT_CLUSTERS, findCluster } from "../find-cluster.ts";
+import { createPollingBridge } from "../polled-cluster.ts";
 import { ETCD_ENDPOINT, createEtcdClient } from "./etcd-client.ts";
+import { createEtcdCluster } from "./etcd-cluster.ts";
+import { readEtcdMetrics } from "./etcd-metrics.ts";
+import { type MemberList, readMembers } from "./etcd-responses.ts";
 import { requestFullStatus } from "./member-status.ts";
+import { type EtcdSession, createEtcdSession } from "./session.ts";
 
 export async function openEtcd(
   options: OpenBridgeOptions<BridgeFlags & CredentialFlags>,

@@ -1,10 +1,6 @@
 /** `raftglass bridge nats URL…`: JetStream's Raft groups, over the monitoring endpoints. */
-import type { BridgeFlags, BridgeKind } from "../bridge.ts";
+import { type BridgeFlags, type BridgeKind, addTlsOptions } from "../bridge.ts";
 import type { NatsFlags } from "./open-nats.ts";
-
-export { createNatsCluster } from "./nats-cluster.ts";
-export type { NatsServer } from "./server.ts";
-export { peerOf } from "./nats-responses.ts";
 
 export const NATS: BridgeKind<BridgeFlags & NatsFlags> = {
   name: "nats",
@@ -15,10 +11,8 @@ export const NATS: BridgeKind<BridgeFlags & NatsFlags> = {
   addOptions(command) {
     command
       .option("--stream <name>", "watch the group of this stream, not the meta group")
-      .option("--account <name>", "the stream's account, by name or public key")
-      .option("--cacert <file>", "the CA certificate for verifying the servers")
-      .option("--cert <file>", "a client certificate, if the servers require one")
-      .option("--key <file>", "the private key of the client certificate");
+      .option("--account <name>", "the stream's account, by name or public key");
+    addTlsOptions(command);
   },
   help: `
 A server does not know the others' monitoring URLs, so list them all. For a server that is not

@@ -1,14 +1,13 @@
 /** Combines what several NATS servers report about one Raft group. */
 import type { LinkFault } from "../../../src/core/stream/protocol/index.ts";
 import { faultOf } from "../client/failure.ts";
-import { byName, type MemberFacts } from "../cluster-facts.ts";
+import { type MemberFacts, byAuthority, byName } from "../cluster-facts.ts";
 import type { PolledCluster } from "../polled-cluster.ts";
 import { memberFacts } from "./member-facts.ts";
 import { natsSymptoms, switchedOff } from "./nats-symptoms.ts";
-import { assessReachability, FRESH_MS, type ServerReport } from "./reachability.ts";
-import type { NatsServerStatus } from "./server-status.ts";
-import type { NatsServer } from "./server.ts";
+import { FRESH_MS, type ServerReport, assessReachability } from "./reachability.ts";
 import { type AnsweredServer, haveOnlyRoutesTo, isAnswering, reportsOf } from "./server-report.ts";
+import type { NatsServer } from "./server.ts";
 import type { StreamWatch } from "./stream-watch.ts";
 
 /** Bounds the memory that hostile responses can take. No real group is this large. */
@@ -141,26 +140,13 @@ function membersOf(
   before: ReadonlySet<string>,
 ): ReadonlySet<string> {
   const answering = known.filter(isAnswering).filter(({ status }) => status.isMember);
-  const best = answering.filter(({ status }) => status.isWhole).toSorted(byAuthority)[0]?.status;
+  const whole = answering.map(({ status }) => status).filter(({ isWhole }) => isWhole);
+  const [best] = whole.toSorted((a, b) => byAuthority(a.own, b.own));
   if (best !== undefined)
     return new Set([best.id, ...best.others.map(({ id }) => id)].slice(0, MEMBERS_LIMIT));
   // No server knows all members: keep the earlier ones, and add those that answer or lead.
   const current = answering.flatMap(({ status: { id, leader } }) => [id, leader]);
   return new Set([...before, ...current.filter((id) => id !== "")].slice(0, MEMBERS_LIMIT));
-}
-
-/**
- * The leader, the newest of two, then the server with the highest commit index. The term of another
- * server says nothing: that of one which is cut off rises for ever.
- */
-function byAuthority({ status: a }: AnsweredServer, { status: b }: AnsweredServer): number {
-  const rank = ({ own }: NatsServerStatus): readonly [number, number, number] => [
-    own.role === "leader" ? 1 : 0,
-    own.role === "leader" ? (own.term ?? 0) : 0,
-    own.commitIndex ?? 0,
-  ];
-  const [x, y] = [rank(a), rank(b)];
-  return y[0] - x[0] || y[1] - x[1] || y[2] - x[2];
 }
 
 // Tells a member's replies from its requests for votes. A leader counts both as contact, but

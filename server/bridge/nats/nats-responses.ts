@@ -1,6 +1,7 @@
 /** Reads nats-server's monitoring endpoints. Checked against recorded responses of 2.9. */
 import * as v from "valibot";
-import { type Result, copyString, fail, ok } from "../../../src/core/base/index.ts";
+import { type Result, copyString, fail, ok, parseJson } from "../../../src/core/base/index.ts";
+import { natsPeerId } from "../../../src/core/logs/index.ts";
 import type { RequestFailure } from "../client/failure.ts";
 import {
   FLAG,
@@ -8,11 +9,9 @@ import {
   WHOLE_NUMBER,
   ifValid,
   objectWith,
-  parseJson,
   validItems,
   validate,
 } from "../client/json.ts";
-import { natsPeerId } from "../../../src/core/logs/index.ts";
 
 /** `/varz`: the server's identity. */
 export interface ServerIdentity {

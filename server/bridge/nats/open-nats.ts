@@ -1,17 +1,17 @@
 /** Finds a Raft group of NATS servers from the URLs that a user wrote. */
-import { type Result, fail, ok, displayText } from "../../../src/core/base/index.ts";
+import { type Result, displayText, fail, ok } from "../../../src/core/base/index.ts";
 import type { Bridge, BridgeFlags, OpenBridgeOptions } from "../bridge.ts";
-import { type EndpointKind, parseEndpoints } from "../client/endpoint.ts";
-import { type PollSettings, type PolledCluster, createPollingBridge } from "../polled-cluster.ts";
 import { type TlsFlags, readTls } from "../client/credentials.ts";
+import { type EndpointKind, parseEndpoints } from "../client/endpoint.ts";
+import { NO_ANSWER, type RequestFailure } from "../client/failure.ts";
 import { inTime } from "../client/in-time.ts";
 import { definedFields } from "../client/json.ts";
+import { DIFFERENT_CLUSTERS, findCluster } from "../find-cluster.ts";
+import { createPollingBridge } from "../polled-cluster.ts";
 import { createNatsCluster, isUnnamed } from "./nats-cluster.ts";
 import type { NatsServerStatus, WatchedGroup } from "./server-status.ts";
 import { BYTES_PER_SECOND, type NatsServer, createNatsServer } from "./server.ts";
 import { createStreamWatch } from "./stream-watch.ts";
-import { DIFFERENT_CLUSTERS, findCluster } from "../find-cluster.ts";
-import { NO_ANSWER, type RequestFailure } from "../client/failure.ts";
 
 export interface NatsFlags extends TlsFlags {
   readonly stream?: string;
@@ -61,7 +61,28 @@ export async function openNats(
   ];
   // From now on only this account's stream counts, even if another account adds one of that name.
   if (stream !== undefined) watched = { stream, accountId: first.account };
-  return ok(bridgeTo(cluster, { first, watched, complaints }, options));
+  const { identity, clusterName } = first;
+  const version = displayText(identity.version);
+  const shown = displayText(stream ?? "");
+  const of = displayText(clusterName);
+  const group = stream === undefined ? `meta group of ${of}` : `stream ${shown} of ${of}`;
+  const bridge = createPollingBridge(cluster, options, (size, members) => {
+    const known = cluster.facts().members.filter((member) => !isUnnamed(member)).length;
+    const advice = "Add the URLs of the others, or of the leader.";
+    return {
+      origin: {
+        kind: "nats",
+        name: stream === undefined ? of : `${of} > ${shown}`,
+        ...(version !== "" && { version }),
+      },
+      title: `${`NATS ${version}`.trim()}, ${group}, ${members}`,
+      complaints:
+        known < size
+          ? [...complaints, `Found only ${known} of ${size} members. ${advice}`]
+          : complaints,
+    };
+  });
+  return ok(bridge);
 }
 
 /** The monitoring endpoint, which may lie below a path (`http_base_path`). */
@@ -71,13 +92,6 @@ const NATS_ENDPOINT: EndpointKind = {
   hasPath: true,
   isOpen: true,
 };
-
-interface FoundGroup {
-  /** The server that knows most about the group. */
-  readonly first: NatsServerStatus;
-  readonly watched: WatchedGroup;
-  readonly complaints: readonly string[];
-}
 
 function firstAnswerOf(
   server: NatsServer,
@@ -113,32 +127,4 @@ function conflictOf(a: NatsServerStatus, b: NatsServerStatus): string | undefine
 /** True if `a` knows all members of its group, and `b` is none of them. */
 function isForeign(a: NatsServerStatus, b: NatsServerStatus): boolean {
   return a.isWhole && a.id !== b.id && a.others.every(({ id }) => id !== b.id);
-}
-
-function bridgeTo(
-  cluster: PolledCluster,
-  { first, watched, complaints }: FoundGroup,
-  settings: PollSettings,
-): Bridge {
-  const { identity, clusterName } = first;
-  const version = displayText(identity.version);
-  const stream = watched.stream === undefined ? undefined : displayText(watched.stream);
-  const of = displayText(clusterName);
-  const group = stream === undefined ? `meta group of ${of}` : `stream ${stream} of ${of}`;
-  return createPollingBridge(cluster, settings, (size, members) => {
-    const known = cluster.facts().members.filter((member) => !isUnnamed(member)).length;
-    const advice = "Add the URLs of the others, or of the leader.";
-    return {
-      origin: {
-        kind: "nats",
-        name: stream === undefined ? of : `${of} > ${stream}`,
-        ...(version !== "" && { version }),
-      },
-      title: `${`NATS ${version}`.trim()}, ${group}, ${members}`,
-      complaints:
-        known < size
-          ? [...complaints, `Found only ${known} of ${size} members. ${advice}`]
-          : complaints,
-    };
-  });
 }

@@ -3,8 +3,7 @@
  * Written from its source (`RaftzGroup` of monitor.go) and a response of 2.14.6.
  */
 import * as v from "valibot";
-import { type Result, fail, isObject, ok } from "../../../src/core/base/index.ts";
-import type { MemberRole, LogProgress } from "../cluster-facts.ts";
+import { type Result, fail, isObject, ok, parseJson } from "../../../src/core/base/index.ts";
 import type { RequestFailure } from "../client/failure.ts";
 import {
   ANY_OBJECT,
@@ -12,11 +11,11 @@ import {
   WHOLE_NUMBER,
   ifValid,
   objectWith,
-  parseJson,
   validEntries,
   validate,
 } from "../client/json.ts";
-import { NAME, NOT_NATS, type Replica, PEER_ID } from "./nats-responses.ts";
+import type { LogProgress, MemberRole } from "../cluster-facts.ts";
+import { NAME, NOT_NATS, PEER_ID, type Replica } from "./nats-responses.ts";
 
 export interface RaftzGroup {
   /** Its own id in the group. */

@@ -1,10 +1,6 @@
 /** `raftglass bridge rabbitmq URL… --queue NAME`: a quorum queue, over the management HTTP API. */
-import type { BridgeKind } from "../bridge.ts";
+import { type BridgeKind, addTlsOptions } from "../bridge.ts";
 import type { RabbitFlags } from "./open-rabbitmq.ts";
-
-export { compareViews } from "./cluster-view.ts";
-export { memberFacts as queueMemberFacts } from "./member-facts.ts";
-export type { QueueView } from "./queue-client.ts";
 
 export const RABBITMQ: BridgeKind<RabbitFlags> = {
   name: "rabbitmq",
@@ -15,11 +11,11 @@ export const RABBITMQ: BridgeKind<RabbitFlags> = {
   addOptions(command) {
     command
       .requiredOption("--queue <name>", "the quorum queue to watch")
-      .option("--vhost <name>", "the queue's virtual host", "/")
-      .option("--cacert <file>", "the CA certificate for verifying the servers")
-      .option("--cert <file>", "a client certificate, if the servers require one")
-      .option("--key <file>", "the private key of the client certificate")
-      .option("--password-file <file>", "a file whose first line is user:password");
+      .option("--vhost <name>", "the queue's virtual host", "/");
+    addTlsOptions(command).option(
+      "--password-file <file>",
+      "a file whose first line is user:password",
+    );
   },
   help: `
 The cluster is polled 10 times a second for the leader, the members and who is online. Terms and

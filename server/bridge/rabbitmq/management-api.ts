@@ -1,18 +1,18 @@
 /** One node's management API, which answers for the whole cluster. */
-import { type Result, fail, ok, displayText } from "../../../src/core/base/index.ts";
+import { type Result, displayText, fail, ok, parseJson } from "../../../src/core/base/index.ts";
 import type { User } from "../client/credentials.ts";
+import { MAX_TEXT_LENGTH, NEEDS_USER, type RequestFailure } from "../client/failure.ts";
 import { type HttpClient, type TlsKeys, createHttpClient } from "../client/http-client.ts";
+import { TEXT, objectWith, validate } from "../client/json.ts";
 import {
+  NOT_RABBITMQ,
   type Overview,
   type QueueResponse,
-  NOT_RABBITMQ,
   readOverview,
   readPartitions,
   readQueue,
   readStatisticsOff,
 } from "./rabbitmq-responses.ts";
-import { type RequestFailure, MAX_TEXT_LENGTH, NEEDS_USER } from "../client/failure.ts";
-import { TEXT, objectWith, parseJson, validate } from "../client/json.ts";
 
 export interface QueueName {
   readonly vhost: string;

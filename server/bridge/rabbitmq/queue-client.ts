@@ -1,10 +1,10 @@
 /** Reads the queue's status from whichever management API answers. */
 import { type Result, fail, ok } from "../../../src/core/base/index.ts";
-import { createSingleRequest } from "../client/single-request.ts";
-import { NO_ANSWER, type RequestFailure } from "../client/failure.ts";
-import type { QueueResponse } from "./rabbitmq-responses.ts";
-import type { QueueFailure, ManagementApi } from "./management-api.ts";
 import type { Clock } from "../../shared/clock.ts";
+import { NO_ANSWER, type RequestFailure } from "../client/failure.ts";
+import { createSingleRequest } from "../client/single-request.ts";
+import type { ManagementApi, QueueFailure } from "./management-api.ts";
+import type { QueueResponse } from "./rabbitmq-responses.ts";
 
 export interface QueueStatus extends QueueResponse {
   /** When the request was sent and answered, by the clock. */
@@ -18,23 +18,6 @@ export interface QueueView extends QueueStatus {
   readonly leaderSince: number;
   /** Members that it can't reach, with the time of its first answer without them. */
   readonly lostSince: ReadonlyMap<string, number>;
-}
-
-export interface QueueClient {
-  /**
-   * Polls the first API, and the next one while those before it are late or have failed. The others
-   * are asked less often, to compare their views.
-   */
-  readonly poll: () => readonly Promise<void>[];
-  /** The newest status. */
-  readonly status: () => QueueStatus;
-  /** The last view of every API that answers, in the order of the URLs; else the newest one. */
-  readonly views: () => readonly [QueueView, ...QueueView[]];
-  /** Why the status is unknown; undefined while it is known. */
-  readonly failure: () => RequestFailure | undefined;
-  /** The API that answered last, for other requests. */
-  readonly api: () => ManagementApi;
-  readonly close: () => void;
 }
 
 /** A frozen node delays responses by 2 to 4 s; the last status holds, unless every API failed. */
@@ -66,7 +49,7 @@ export function createQueueClient(
   apis: readonly [ManagementApi, ...ManagementApi[]],
   first: QueueStatus,
   clock: Clock,
-): QueueClient {
+) {
   let status = first;
   let [last] = apis;
   const sources = apis.map((api, index) => ({
@@ -104,6 +87,10 @@ export function createQueueClient(
     return ok(undefined);
   };
   return {
+    /**
+     * Polls the first API, and the next one while those before it are late or have failed. The others
+     * are asked less often, to compare their views.
+     */
     poll() {
       const now = clock.now();
       const asked: Promise<void>[] = [];
@@ -119,8 +106,11 @@ export function createQueueClient(
       }
       return asked;
     },
+    /** The newest status. */
     status: () => status,
+    /** The last view of every API that answers, in the order of the URLs; else the newest one. */
     views: () => viewsOf(sources, status, clock.now()),
+    /** Why the status is unknown; undefined while it is known. */
     failure() {
       const isHeld = clock.now() - status.answeredAt <= HOLDS_MS;
       if (isHeld && sources.some(({ hasFailed }) => !hasFailed)) return undefined;
@@ -129,12 +119,15 @@ export function createQueueClient(
         NO_ANSWER
       );
     },
+    /** The API that answered last, for other requests. */
     api: () => last,
     close() {
       for (const { api } of sources) api.close();
     },
   };
 }
+
+export type QueueClient = ReturnType<typeof createQueueClient>;
 
 interface ViewSource {
   readonly hasFailed: boolean;

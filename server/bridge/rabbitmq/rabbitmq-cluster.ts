@@ -1,28 +1,25 @@
 /** All members of one quorum queue, followed as they change. */
+import type { Clock } from "../../shared/clock.ts";
 import type { PolledCluster } from "../polled-cluster.ts";
-import type { TlsKeys } from "../client/http-client.ts";
-import type { NodeAddresses } from "./rabbitmq-responses.ts";
-import { createQueueLeadership } from "./leadership.ts";
 import { type ClusterView, compareViews } from "./cluster-view.ts";
+import { createQueueLeadership } from "./leadership.ts";
+import type { ManagementApi } from "./management-api.ts";
 import { memberFacts } from "./member-facts.ts";
 import {
-  type ReadFigures,
   type NodeMetricsClient,
+  type NodeMetricsOptions,
+  type ReadFigures,
   createNodeMetricsClient,
 } from "./node-metrics-client.ts";
 import { type QueueClient, type QueueStatus, createQueueClient } from "./queue-client.ts";
-import type { QueueName, ManagementApi } from "./management-api.ts";
-import type { Clock } from "../../shared/clock.ts";
+import type { NodeAddresses } from "./rabbitmq-responses.ts";
 
-export interface RabbitClusterOptions {
+export interface RabbitClusterOptions extends Omit<NodeMetricsOptions, "node"> {
   readonly apis: readonly [ManagementApi, ...ManagementApi[]];
   /** The first API's response. */
   readonly first: QueueStatus;
   readonly addresses: NodeAddresses;
   readonly hasStatisticsOff: boolean;
-  readonly name: QueueName;
-  readonly tls: TlsKeys;
-  readonly clock: Clock;
   readonly wallClock: () => number;
 }
 

@@ -4,14 +4,13 @@
  * collected every five seconds.
  */
 import * as v from "valibot";
-import { type Result, displayText, fail, ok } from "../../../src/core/base/index.ts";
+import { type Result, displayText, fail, ok, parseJson } from "../../../src/core/base/index.ts";
 import type { RequestFailure } from "../client/failure.ts";
 import {
   ANY_LIST,
   TEXT,
   ifValid,
   objectWith,
-  parseJson,
   strictList,
   validItems,
   validate,

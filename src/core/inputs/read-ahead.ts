@@ -42,10 +42,10 @@ const PACE = { spanMs: 200, worthMs: 1_500 } as const;
 const THREADS = { most: 3, worthBytes: 100_000_000 } as const;
 
 /** A compressed log holds about so many times its size. */
-const PACKED_TIMES = 15;
+const COMPRESSION_RATIO = 15;
 
 function textBytesOf({ name, size }: SizedFile): number {
-  return /\.(?:gz|xz|zst)$/.test(name) ? PACKED_TIMES * size : size;
+  return /\.(?:gz|xz|zst)$/.test(name) ? COMPRESSION_RATIO * size : size;
 }
 
 export class ReadAhead<File extends SizedFile> {

@@ -16,7 +16,7 @@ const PROGRAM = "This is a program. Open the log that it writes.";
 const OFFICE = "This is a document or a spreadsheet. Save the lines of the log as text (TXT).";
 const PICTURE = (kind: string): string =>
   `This is a picture (${kind}). Open the log or the recording itself.`;
-const PACKED = (program: string): FileRefusal => ({
+const COMPRESSED = (program: string): FileRefusal => ({
   sentence: `This is compressed with ${program}, which is not supported. Unpack it first.`,
   hidesLog: true,
 });
@@ -46,14 +46,14 @@ const BINARY: readonly KnownFile[] = [
     begins: /^(?:\xd4\xc3\xb2\xa1|\xa1\xb2\xc3\xd4|\x0a\x0d\x0d\x0a)/,
     sentence: "This is a capture of network packets. Open a recording, or the members' logs.",
   },
-  { begins: /^BZh/, ...PACKED("bzip2") },
-  { begins: /^7z\xbc\xaf/, ...PACKED("7-Zip") },
-  { begins: /^Rar!/, ...PACKED("RAR") },
-  { begins: /^\x04\x22\x4d\x18/, ...PACKED("LZ4") },
-  { begins: /^\x5d\0\0/, ...PACKED("lzma") },
-  { begins: /^LZIP\x01/, ...PACKED("lzip") },
-  { begins: /^\x89LZO/, ...PACKED("lzop") },
-  { begins: /^\x1f\x9d/, ...PACKED("compress") },
+  { begins: /^BZh/, ...COMPRESSED("bzip2") },
+  { begins: /^7z\xbc\xaf/, ...COMPRESSED("7-Zip") },
+  { begins: /^Rar!/, ...COMPRESSED("RAR") },
+  { begins: /^\x04\x22\x4d\x18/, ...COMPRESSED("LZ4") },
+  { begins: /^\x5d\0\0/, ...COMPRESSED("lzma") },
+  { begins: /^LZIP\x01/, ...COMPRESSED("lzip") },
+  { begins: /^\x89LZO/, ...COMPRESSED("lzop") },
+  { begins: /^\x1f\x9d/, ...COMPRESSED("compress") },
 ];
 
 const EMPTY = "This file is empty. Was it saved completely?";

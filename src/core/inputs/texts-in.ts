@@ -34,7 +34,7 @@ export async function* textsIn(
 }
 
 async function readBeginning(found: UnpackedFile): Promise<FoundText> {
-  const { name, isPacked, isInArchive } = found;
+  const { name, isExtracted, isInArchive } = found;
   const { bytes, start } = await toUtf8(found.content);
   const content = new ByteReader(bytes);
   const head = (await content.peek(BEGINNING.bytes)).subarray(0, BEGINNING.bytes);
@@ -50,7 +50,7 @@ async function readBeginning(found: UnpackedFile): Promise<FoundText> {
     name,
     kind,
     content,
-    start: isPacked ? undefined : start,
+    start: isExtracted ? undefined : start,
     isInArchive,
   };
 }

@@ -1,8 +1,13 @@
 /** For tests: checks a stream of frames that come at given instants. */
-import { instant } from "../../../src/core/base/index.ts";
-import { LINE, createLineWriter, headerLine } from "../../../src/core/stream/recording/index.ts";
-import { checkText } from "../../../server/commands/check.ts";
+import { RecordingCheck } from "../../../server/commands/check.ts";
+import { type Result, fail, instant, ok } from "../../../src/core/base/index.ts";
 import type { CheckReport } from "../../../src/core/check/index.ts";
+import {
+  LINE,
+  createLineWriter,
+  headerLine,
+  readRecording,
+} from "../../../src/core/stream/recording/index.ts";
 
 type Node = readonly [name: string, state: string, raft?: object];
 
@@ -36,3 +41,13 @@ export const findingsIn = (...frames: readonly At[]): readonly string[] =>
   checked(...frames).findings.map(({ level, kind, sentence }) => `${level} ${kind}: ${sentence}`);
 
 export const START_STATE = state(["a", "leader"], ["b", "follower"], ["c", "follower"]);
+
+/** Checks a recording that is not in a file. */
+export function checkText(text: string): Result<CheckReport, string> {
+  const check = new RecordingCheck();
+  for (const entry of readRecording(text)) {
+    if (entry.type === "unreadable") return fail(entry.sentence);
+    check.add(entry);
+  }
+  return ok(check.finish());
+}

@@ -1,13 +1,11 @@
 /** Shows the page what the etcd bridge makes of its members' answers, also slow or stale ones. */
-import { type NodeId } from "../../../src/core/teach/raft/index.ts";
+import { lastRepliesIn } from "../../../server/bridge/etcd/etcd-metrics.ts";
+import { memberFactsOf } from "../../../server/bridge/etcd/member-facts.ts";
+import { bestInformed } from "../../../server/bridge/etcd/member-listing.ts";
+import type { MemberReport } from "../../../server/bridge/etcd/member-report.ts";
+import { areMetricsDue } from "../../../server/bridge/etcd/metrics-reader.ts";
+import type { NodeId } from "../../../src/core/teach/raft/index.ts";
 import { type Host, type World, hostOf } from "../../../src/core/teach/simulation/index.ts";
-import {
-  type MemberReport,
-  areMetricsDue,
-  bestInformed,
-  lastRepliesIn,
-  memberFactsOf,
-} from "../../../server/bridge/etcd/index.ts";
 import { BridgeReporter } from "./bridge-reporter.ts";
 import type { ClusterObserver } from "./cluster-observer.ts";
 import { Contacts } from "./contacts.ts";

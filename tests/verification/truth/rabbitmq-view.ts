@@ -1,11 +1,9 @@
 /** Shows the page what the RabbitMQ bridge makes of the answers of some nodes. */
+import { compareViews } from "../../../server/bridge/rabbitmq/cluster-view.ts";
+import { memberFacts } from "../../../server/bridge/rabbitmq/member-facts.ts";
+import type { QueueView } from "../../../server/bridge/rabbitmq/queue-client.ts";
 import type { NodeId } from "../../../src/core/teach/raft/index.ts";
 import { type World, hostOf } from "../../../src/core/teach/simulation/index.ts";
-import {
-  type QueueView,
-  compareViews,
-  queueMemberFacts,
-} from "../../../server/bridge/rabbitmq/index.ts";
 import { BridgeReporter } from "./bridge-reporter.ts";
 import type { ClusterObserver } from "./cluster-observer.ts";
 import { Contacts } from "./contacts.ts";
@@ -42,7 +40,7 @@ export class RabbitmqView implements ClusterObserver {
     if (first === undefined) return;
     const cluster = compareViews([first, ...others], () => false);
     const members = cluster.view.members.map((node) =>
-      queueMemberFacts({
+      memberFacts({
         node,
         cluster,
         queueFailure: undefined,

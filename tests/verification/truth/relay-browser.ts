@@ -1,4 +1,6 @@
 /** Connects the page's real live source to a relay in memory. */
+import type { RelayHub } from "../../../server/relay/relay-hub.ts";
+import { PACKET_FORMAT } from "../../../server/relay/stream-format.ts";
 import {
   type Close,
   type SocketHandlers,
@@ -7,7 +9,6 @@ import {
   loadRelayedSocket,
 } from "../../../src/app/sources/index.ts";
 import { RELAY_PARAMETER, type StreamPosition } from "../../../src/core/stream/relay/index.ts";
-import { PACKET_FORMAT, type RelayHub } from "../../../server/relay/index.ts";
 import type { WorldClock } from "./world-clock.ts";
 
 const { RelayedSocket } = await loadRelayedSocket();

@@ -1,17 +1,14 @@
 /** An exporter that sees every node, behind the real relay: its stream ends, and may restart. */
-import { type World, ClusterReporter } from "../../../src/core/teach/simulation/index.ts";
+import { RelayFeed } from "../../../server/relay/feed.ts";
+import { RelayHub } from "../../../server/relay/relay-hub.ts";
+import { createRelayLog } from "../../../server/relay/relay-log.ts";
+import { Upstream, type UpstreamHandlers } from "../../../server/relay/upstream.ts";
 import { type Message, encode } from "../../../src/core/stream/protocol/index.ts";
-import {
-  RelayFeed,
-  RelayHub,
-  Upstream,
-  type UpstreamHandlers,
-  createRelayLog,
-} from "../../../server/relay/index.ts";
-import { WorldClock } from "./world-clock.ts";
+import { ClusterReporter, type World } from "../../../src/core/teach/simulation/index.ts";
 import type { ClusterObserver } from "./cluster-observer.ts";
 import type { Page } from "./page.ts";
 import { RelayBrowser } from "./relay-browser.ts";
+import { WorldClock } from "./world-clock.ts";
 
 export interface RelayFaults {
   readonly endsAtMs: number;

@@ -1,8 +1,8 @@
 /** Reads the cluster's alarms from a member's status. `alarm list` would need a majority. */
 import * as v from "valibot";
-import { displayText } from "../../../../src/core/base/index.ts";
+import { displayText, parseJson } from "../../../../src/core/base/index.ts";
 import type { Clock } from "../../../shared/clock.ts";
-import { TEXT, objectWith, parseJson, validItems, validate } from "../../client/json.ts";
+import { TEXT, objectWith, validItems, validate } from "../../client/json.ts";
 import type { Symptom } from "../../cluster-facts.ts";
 import type { EtcdClient } from "../etcd-client.ts";
 import { type MemberReport, nameOf } from "../member-report.ts";

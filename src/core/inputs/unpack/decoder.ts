@@ -19,29 +19,29 @@ const UNSUPPORTED =
 
 /** Leaves what follows the stream to be read. `name`: for error messages. */
 export async function* oneStream(
-  packed: ByteReader,
+  compressed: ByteReader,
   decode: Decoder,
   name: string,
 ): AsyncGenerator<Uint8Array> {
   for (;;) {
-    const { used, output, status } = decode(await packed.peek(1));
-    if (used > 0) await packed.read(used);
+    const { used, output, status } = decode(await compressed.peek(1));
+    if (used > 0) await compressed.read(used);
     if (output.length > 0) yield output;
     if (status === "end") return;
     if (status === "unsupported") throw new InputError(name, UNSUPPORTED);
     if (status === "damaged") throw new InputError(name, DAMAGED, "cut-off");
-    if (used === 0 && output.length === 0) packed.failCutOff(name);
+    if (used === 0 && output.length === 0) compressed.failCutOff(name);
   }
 }
 
 /** Streams may be concatenated, and padded with zeros. */
 export async function* allStreams(
-  packed: ByteReader,
+  compressed: ByteReader,
   decode: Decoder,
   name: string,
 ): AsyncGenerator<Uint8Array> {
   do {
-    yield* oneStream(packed, decode, name);
-    await packed.skipZeros();
-  } while ((await packed.peek(1)).length > 0);
+    yield* oneStream(compressed, decode, name);
+    await compressed.skipZeros();
+  } while ((await compressed.peek(1)).length > 0);
 }

@@ -52,7 +52,7 @@ export function isArchive(head: Uint8Array): boolean {
 export interface UnpackedFile {
   readonly name: string;
   readonly content: ByteReader;
-  readonly isPacked: boolean;
+  readonly isExtracted: boolean;
   readonly isInArchive: boolean;
 }
 
@@ -65,22 +65,22 @@ export function unpack(
   onSkip: OnSkip,
   limits: UnpackLimits = UNPACK_LIMITS,
 ): UnpackedFiles {
-  const total = { packed: 0, bytes: 0, files: 0 };
+  const total = { compressed: 0, bytes: 0, files: 0 };
   const count = (key: keyof typeof total, more: number): void => {
     total[key] += more;
     if (total.files > limits.files || total.bytes > limits.bytes)
       throw new InputError(name, tooMuchText(limits), "limit");
-    if (total.bytes > Math.max(limits.freeBytes, total.packed * limits.growth))
+    if (total.bytes > Math.max(limits.freeBytes, total.compressed * limits.growth))
       throw new InputError(name, growthText(limits), "limit");
   };
-  const file = { name, bytes: counted(bytes, count, "packed") };
+  const file = { name, bytes: counted(bytes, count, "compressed") };
   return filesIn(file, { limits, count, onSkip, archives: 0, compressions: 0 });
 }
 
 type UnpackLimits = Readonly<Record<keyof typeof UNPACK_LIMITS, number>>;
 type UnpackedFiles = AsyncGenerator<UnpackedFile>;
 /** Fails beyond the limits. */
-type Count = (key: "packed" | "bytes" | "files", more: number) => void;
+type Count = (key: "compressed" | "bytes" | "files", more: number) => void;
 
 interface Surroundings {
   readonly limits: UnpackLimits;
@@ -99,7 +99,7 @@ async function* filesIn({ name, bytes }: NamedBytes, around: Surroundings): Unpa
     const { archives, compressions } = around;
     const compression = compressionOf(head);
     if (!isArchive(head)) {
-      yield { name, content, isPacked: archives + compressions > 0, isInArchive: archives > 0 };
+      yield { name, content, isExtracted: archives + compressions > 0, isInArchive: archives > 0 };
       return;
     }
     const inner = within(around, compression ? "compressions" : "archives", name);
@@ -167,7 +167,7 @@ async function* filesOf(
 async function* counted(
   bytes: AsyncIterable<Uint8Array>,
   count: Count,
-  key: "packed" | "bytes",
+  key: "compressed" | "bytes",
 ): Bytes {
   for await (const piece of bytes) {
     count(key, piece.length);
