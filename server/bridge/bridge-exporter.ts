@@ -1,13 +1,14 @@
-/** An exporter of a real cluster that a bridge watches: one bridge serves all viewers. */
+/** Sends a bridge's messages to the viewers of an exporter, or to a recorder. */
 import { type Result, START, ok } from "../../src/core/base/index.ts";
 import { encode } from "../../src/core/stream/protocol/index.ts";
-import { type ExporterOptions, openExporter } from "../exporter/exporter-server.ts";
-import { createHub } from "../exporter/broadcast.ts";
 import type { LocalExporter } from "../commands/serve-page.ts";
-import type { Bridge } from "./bridge.ts";
+import { createHub } from "../exporter/broadcast.ts";
+import type { ExporterHandlers } from "../exporter/exporter-client.ts";
+import { type ExporterOptions, openExporter } from "../exporter/exporter-server.ts";
 import { createFactsReporter, stateMessageOf } from "./bridge-messages.ts";
+import type { Bridge } from "./bridge.ts";
 
-export interface BridgeExporterOptions extends Omit<ExporterOptions, "hub"> {
+interface BridgeExporterOptions extends Omit<ExporterOptions, "hub"> {
   readonly bridge: Bridge;
 }
 
@@ -32,4 +33,17 @@ export async function openBridgeExporter(
       hub.broadcast({ at: START, wire: encode(message) });
   });
   return ok({ ...opened.value, title, complaints });
+}
+
+// Records a bridge: gives a recorder the messages that the bridge's exporter would send.
+
+/** Never ends by itself: a member that fails is sent as silent. Returns a function that ends it. */
+export function connectToBridge(bridge: Bridge, handlers: ExporterHandlers): () => void {
+  const reporter = createFactsReporter(bridge.facts, bridge.origin);
+  handlers.onOpen(false);
+  handlers.onText(encode(stateMessageOf(bridge.facts, bridge.origin, reporter.problems())));
+  bridge.watch((now) => {
+    for (const message of reporter.messagesFor(now)) handlers.onText(encode(message));
+  });
+  return () => bridge.close();
 }

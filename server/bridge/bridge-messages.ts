@@ -10,9 +10,8 @@ import type {
   StateMessage,
 } from "../../src/core/stream/protocol/index.ts";
 import { definedFields } from "./client/json.ts";
-import { deriveEvents } from "./derive/derive.ts";
-import { membersById } from "./derive/derived-event.ts";
 import type { ClusterFacts, MemberCondition, MemberFacts } from "./cluster-facts.ts";
+import { deriveEvents, membersById } from "./derive.ts";
 import { createProblemTracker } from "./problems/problem-tracker.ts";
 
 /** The first message for a new viewer: the cluster as it is now. */

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { FAULTS } from "../../src/core/teach/raft/index.ts";
 import { MAX_NODES as MOST_SIMULATED } from "../../src/core/teach/simulation/index.ts";
-import { fromGoFlags } from "./simulation-commands.ts";
+import { fromGoFlags } from "./program.ts";
 import { MAX_NODES } from "../shared/option-parsers.ts";
 import { folderOf } from "../../tests/support/server/temporary.ts";
 import { addressIn, runCommand, startCommand } from "../../tests/support/server/run-command.ts";

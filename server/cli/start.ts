@@ -1,6 +1,7 @@
 /** Runs the program in this process: connects its output, signals and exit code. */
 import { fstatSync } from "node:fs";
 import { getHeapStatistics, setFlagsFromString } from "node:v8";
+import { terminalText } from "../../src/core/base/index.ts";
 import {
   EXIT,
   type Installation,
@@ -9,8 +10,6 @@ import {
   escapedPartsTo,
   writeProblem,
 } from "../shared/io.ts";
-import { progressLine } from "../shared/progress-line.ts";
-import { listenForSignals } from "../shared/signals.ts";
 import { runCommandLine } from "./program.ts";
 
 const LARGE_HEAP_BYTES = 40e6;
@@ -99,4 +98,68 @@ function goTogether(): boolean {
   } catch {
     return false;
   }
+}
+
+// Handles signals such as Ctrl-C: the first asks the program to stop, the second ends it.
+
+/** The part of the process that is used here, so that tests can replace it. */
+interface SignalSource {
+  on(signal: Signal, onSignal: (signal: Signal) => void): unknown;
+  off(signal: Signal, onSignal: (signal: Signal) => void): unknown;
+}
+
+type Signal = keyof typeof NUMBERS;
+
+const NUMBERS = { SIGHUP: 1, SIGINT: 2, SIGTERM: 15 } as const;
+
+/** npm forwards a Ctrl-C that we already got from the terminal: two signals this close are one. */
+const SAME_PRESS_MS = 400;
+
+interface SignalHandlers {
+  first(signal: Signal): void;
+  /** With the exit code that shells use for that signal. */
+  second(exitCode: number): void;
+}
+
+/** Returns a function that removes the listeners. */
+export function listenForSignals(
+  from: SignalSource,
+  now: () => number,
+  ending: SignalHandlers,
+): () => void {
+  let asked: number | undefined;
+  const onSignal = (signal: Signal): void => {
+    if (asked === undefined) {
+      asked = now();
+      ending.first(signal);
+    } else if (now() - asked > SAME_PRESS_MS) ending.second(128 + NUMBERS[signal]);
+  };
+  const signals = Object.keys(NUMBERS) as Signal[];
+  for (const signal of signals) from.on(signal, onSignal);
+  return () => {
+    for (const signal of signals) from.off(signal, onSignal);
+  };
+}
+
+// A line on a terminal that says how far a slow command is, and is erased before other output.
+
+const SHOWN_AFTER_MS = 1_000;
+const ERASE = "\r\u001b[K";
+
+interface Terminal {
+  readonly isTTY?: boolean;
+  readonly columns?: number;
+  write(text: string): unknown;
+}
+
+/** `elapsedMs`: since the command began. The result shows a text, or erases it if that is empty. */
+export function progressLine(stream: Terminal, elapsedMs: () => number): (text: string) => void {
+  let shown = "";
+  return (text) => {
+    if (text === shown || stream.isTTY !== true || elapsedMs() < SHOWN_AFTER_MS) return;
+    shown = text;
+    // A line that wraps can't be erased. Other scripts than ours may take two columns a letter.
+    const line = terminalText(text).replaceAll(/[^ -~]/gu, "?");
+    stream.write(ERASE + line.slice(0, (stream.columns || 80) - 1));
+  };
 }

@@ -2,9 +2,10 @@ import { createServer } from "node:http";
 import { createServer as createTcpServer } from "node:net";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { type WebSocket, WebSocketServer } from "ws";
-import { addressIn, runCommand, startCommand } from "../../tests/support/server/run-command.ts";
 import { takeOverSystemClock } from "../../tests/support/server/manual-clock.ts";
 import { startRefusingServer } from "../../tests/support/server/refusing-server.ts";
+import { addressIn, runCommand, startCommand } from "../../tests/support/server/run-command.ts";
+import { withLogAdvice } from "./doctor.ts";
 
 interface Exporter {
   /** What it does with each viewer. */
@@ -274,4 +275,14 @@ describe("raftglass doctor", () => {
     expect(await running.code).toBe(1);
     expect(JSON.parse(running.out.join(""))).toMatchObject({ url, good: false });
   });
+});
+
+it.each([
+  ["pfsd-1", "--follow pfsd-1:~/"],
+  ["::1", "--follow '[::1]:~/"],
+  ["a$(b);c", "--follow HOST:~/"],
+  ["-v", "--follow HOST:~/"],
+])("names %s so that the command can be pasted into a shell", (host, text) => {
+  const step = { step: "port", verdict: "bad", found: "Nothing listens." } as const;
+  expect(withLogAdvice(step, host).advice).toContain(text);
 });

@@ -3,18 +3,18 @@ import { createWriteStream, existsSync } from "node:fs";
 import { pipeline } from "node:stream/promises";
 import { createGzip } from "node:zlib";
 import {
-  type Report,
   RecordingHistory,
-  reportOfLogs,
-  reportOfRecording,
+  type Report,
   answerJson,
   answerLines,
   answerMarkdown,
   answerOf,
   checkLines,
+  reportOfLogs,
+  reportOfRecording,
+  statusToKeep,
   warningLines,
   warningsMarkdown,
-  statusToKeep,
   warningsOf,
 } from "../../src/core/answer/index.ts";
 import { type Result, displayText, fail, ok } from "../../src/core/base/index.ts";
@@ -26,8 +26,7 @@ import {
   recordingParts,
   wholeHistoryOf,
 } from "../../src/core/logs/index.ts";
-import { logsJson, recordingJson } from "../history/history-json.ts";
-import { jsonParts } from "../history/json-parts.ts";
+import { jsonParts, logsJson, recordingJson } from "../history/history-json.ts";
 import { exporterAmong, listen } from "../history/listen.ts";
 import { openPods } from "../history/open-pods.ts";
 import { reasonOf } from "../recording/log-files.ts";

@@ -2,11 +2,10 @@
 import type { Result } from "../../src/core/base/index.ts";
 import { GOING_AWAY } from "../exporter/close-codes.ts";
 import type { RunningExporter } from "../exporter/exporter-server.ts";
-import type { AccessGuard } from "../http/access-guard.ts";
+import { type AccessGuard, hideToken } from "../http/access-guard.ts";
 import { hostInUrl, isLoopback, reachableHost } from "../http/address.ts";
 import type { ListenOptions } from "../http/listen.ts";
 import { type PageServerOptions, openPageServer } from "../http/page-server.ts";
-import { hideToken } from "../http/token.ts";
 import { EXIT, type ExitCode, type Io, exitWith, untilStopped } from "../shared/io.ts";
 import {
   type ListenFlags,

@@ -1,12 +1,23 @@
 /** `raftglass sim`: simulates a cluster without a page, and checks Raft's properties. */
+import { setImmediate } from "node:timers/promises";
 import { countOf } from "../../src/core/base/index.ts";
-import { FAULTS } from "../../src/core/teach/raft/index.ts";
-import { encodeRun, inMilliseconds } from "../../src/core/teach/simulation/index.ts";
-import { judgeExercises } from "./judge-exercises.ts";
-import { EXIT, type ExitCode, type Io, exitWith } from "../shared/io.ts";
-import { type SimulationResult, runSimulation } from "../simulation/run-simulation.ts";
-import { type ClusterFlags, faultySetup } from "../simulation/cluster-setup.ts";
 import type { Violation } from "../../src/core/teach/invariants/index.ts";
+import { FAULTS } from "../../src/core/teach/raft/index.ts";
+import {
+  NEVER,
+  PropertyMonitor,
+  type Run,
+  type Setup,
+  type World,
+  advance,
+  createTrace,
+  createWorld,
+  encodeRun,
+  inMilliseconds,
+} from "../../src/core/teach/simulation/index.ts";
+import { EXIT, type ExitCode, type Io, exitWith } from "../shared/io.ts";
+import { type ClusterFlags, faultySetup } from "../simulation/cluster-setup.ts";
+import { judgeExercises } from "./judge-exercises.ts";
 
 /** By the words of `--rules`. Each keeps the hashes that it was released with. */
 const RULES = { etcd: "etcd", paper: "hybrid", "figure-2": "paper" } as const;
@@ -89,4 +100,57 @@ function faultLines(): readonly string[] {
   return FAULTS.map(
     ({ id, sentence, violates }) => `${id.padEnd(width)}  ${sentence} (${violates})`,
   );
+}
+
+// Simulates one world for a number of events, and checks every property of Raft.
+
+export interface SimulationResult {
+  /** The number of events, up to the violation if there was one. */
+  readonly steps: number;
+  /** SHA-256 of all events up to the end of the last moment. */
+  readonly hash: string;
+  readonly violation: Violation | undefined;
+  /** The run as data, to be replayed. */
+  readonly run: Run;
+  /** The final world. */
+  readonly world: World;
+}
+
+/** After this many events, signals and sockets are served. */
+const STEPS_AT_ONCE = 2_000;
+
+/** Undefined if it was stopped early. */
+export async function runSimulation(
+  setup: Setup,
+  mostSteps: number,
+  stop: AbortSignal,
+): Promise<SimulationResult | undefined> {
+  let world = createWorld(setup);
+  const monitor = new PropertyMonitor(world);
+  const trace = createTrace();
+  const violated: { at?: { readonly steps: number; readonly now: number } } = {};
+  const limits = {
+    onFact(...[fact, seen]: Parameters<PropertyMonitor["onFact"]>): void {
+      if (violated.at !== undefined && fact.at > violated.at.now) return;
+      trace.onFact(fact, seen);
+      if (violated.at !== undefined) return;
+      monitor.onFact(fact, seen);
+      if (monitor.violation === undefined) return;
+      violated.at = { steps: seen.steps, now: seen.now };
+    },
+  };
+  while (violated.at === undefined && world.steps < mostSteps) {
+    if (stop.aborted) return undefined;
+    const maxSteps = Math.min(STEPS_AT_ONCE, mostSteps - world.steps);
+    const advanced = advance(world, NEVER - 1, { ...limits, maxSteps });
+    ({ world } = advanced);
+    if (advanced.steps < maxSteps) break;
+    await setImmediate();
+  }
+  // Completes the current moment: a run ends at an instant, and its replay has the same hash.
+  ({ world } = advance(world, world.now, limits));
+  const run = { setup, actions: [], until: violated.at?.now ?? world.now };
+  const steps = violated.at?.steps ?? world.steps;
+  const violation = monitor.violationAtEnd(run, world);
+  return { steps, hash: trace.hash(), violation, run, world };
 }

@@ -2,19 +2,24 @@
 import type { IncomingMessage, RequestListener, ServerResponse } from "node:http";
 import { type WebSocket, WebSocketServer } from "ws";
 import { type Result, fail, ok } from "../../src/core/base/index.ts";
+import { type AccessGuard, type AccessRefusal, checkAccess } from "../http/access-guard.ts";
 import { reachableHost } from "../http/address.ts";
-import { type AccessRefusal, checkAccess, type AccessGuard } from "../http/access-guard.ts";
 import {
-  type PlainResponse,
-  CROSS_ORIGIN_READABLE,
-  sendPlainResponse,
-  refuseHandshake,
-} from "../http/plain-response.ts";
-import { SERVER_LIMITS, type ServerLimits, createLimitedServer } from "../http/limits.ts";
+  SERVER_LIMITS,
+  type ServerLimits,
+  createAddressRateLimiter,
+  createLimitedServer,
+  createRateLimiter,
+} from "../http/limits.ts";
 import { type ListenOptions, listen } from "../http/listen.ts";
+import {
+  CROSS_ORIGIN_READABLE,
+  type PlainResponse,
+  refuseHandshake,
+  sendPlainResponse,
+} from "../http/plain-response.ts";
 import { POLICY_VIOLATION } from "./close-codes.ts";
 import { LINES_HEADER, LINES_VERSION, type RawLineFeed } from "./raw-lines.ts";
-import { createRateLimiter, createAddressRateLimiter } from "../http/rate-limit.ts";
 
 export interface RunningExporter {
   /** Its address on this machine. */

@@ -1,14 +1,12 @@
 /** Follows files and folders, on this machine and through ssh on others. */
 import { setMaxListeners } from "node:events";
+import { existsSync } from "node:fs";
 import { type Result, displayText, fail, groupBy, ok } from "../../src/core/base/index.ts";
 import { ProgramError } from "./child-program.ts";
-import { FileWatch, type FileWatchOptions } from "./files/file-watch.ts";
-import { FolderChanges } from "./files/folder-changes.ts";
-import { type Follower, pauseAfterFailures } from "./follower.ts";
+import { FileWatch, type FileWatchOptions, FolderChanges } from "./files/file-watch.ts";
 import { localFiles } from "./files/local-files.ts";
-import { SHELL_SETUP, remoteFiles } from "./ssh/remote-files.ts";
-import { SshShell } from "./ssh/ssh-shell.ts";
-import { existsSync } from "node:fs";
+import { SHELL_SETUP, SshShell, remoteFiles } from "./files/remote-files.ts";
+import { type Follower, pauseAfterFailures } from "./follower.ts";
 
 type MachineOptions = Omit<FileWatchOptions, "files" | "changes" | "host">;
 /** Called once the existing lines have been added, or can't be. Only the first call counts. */

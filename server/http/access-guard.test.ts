@@ -2,11 +2,10 @@ import { describe, expect, it } from "vitest";
 import {
   ACCESS_ROWS,
   type AccessRow,
-  GUARDS,
   type AccessVerdict,
+  GUARDS,
 } from "../../tests/support/server/access-fixture.ts";
-import { createAccessGuard } from "./access-guard.ts";
-import { parseToken } from "./token.ts";
+import { createAccessGuard, parseToken } from "./access-guard.ts";
 
 /** As it is decided for a request. */
 function verdictOn({ guard, host, origin }: AccessRow): AccessVerdict {

@@ -1,14 +1,19 @@
 import { type Socket, connect } from "node:net";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { needsSecondLoopbackAddress } from "../../tests/support/server/platform.ts";
+import { handshake, head, sendRaw, statusIn } from "../../tests/support/server/raw-request.ts";
+import { folderOf, opened } from "../../tests/support/server/temporary.ts";
+import { tryToWatch, watch } from "../../tests/support/server/test-viewer.ts";
+import { createHub } from "../exporter/broadcast.ts";
 import { openExporter } from "../exporter/exporter-server.ts";
 import { createAccessGuard } from "./access-guard.ts";
-import { createHub } from "../exporter/broadcast.ts";
-import { SERVER_LIMITS, type ServerLimits } from "./limits.ts";
+import {
+  SERVER_LIMITS,
+  type ServerLimits,
+  createAddressRateLimiter,
+  createRateLimiter,
+} from "./limits.ts";
 import { openPageServer } from "./page-server.ts";
-import { folderOf, opened } from "../../tests/support/server/temporary.ts";
-import { handshake, head, sendRaw, statusIn } from "../../tests/support/server/raw-request.ts";
-import { tryToWatch, watch } from "../../tests/support/server/test-viewer.ts";
 
 const place = { host: "127.0.0.1", port: 0, portOption: "--port" };
 const guard = createAccessGuard({ host: "127.0.0.1", hosts: [], origins: [] });
@@ -275,5 +280,49 @@ describe("what a viewer sends", () => {
     expect(await gone).toBeLessThan(5_000);
     clearInterval(dripping);
     expect(sent).toBeLessThan(whole.length);
+  });
+});
+
+describe("a rate", () => {
+  it("lets so many through at once, and then so many a second", () => {
+    let now = 1_000;
+    const within = createRateLimiter({ perSecond: 2, burst: 3 }, () => now);
+    expect([within(), within(), within(), within()]).toEqual([true, true, true, false]);
+    now += 499;
+    expect(within()).toBe(false);
+    now += 1;
+    expect([within(), within()]).toEqual([true, false]);
+    now += 3_600_000;
+    expect([within(), within(), within(), within()]).toEqual([true, true, true, false]);
+  });
+});
+
+describe("the rates of addresses", () => {
+  const once = { perSecond: 1, burst: 1 };
+
+  it.each([
+    ["10.0.0.1", "10.0.0.2", false],
+    ["10.0.0.1", "::ffff:10.0.0.1", true],
+    ["2001:db8:1:2:3:4:5:6", "2001:db8:1:2:ffff::1", true],
+    ["2001:db8:1:2::1", "2001:db8:1:3::1", false],
+    ["fe80::1", "fe80::2:3", true],
+    ["fe80::1", "fe81::1", false],
+    ["::1", "::2", true],
+  ])("are counted by machine: %s and %s", (one, other, same) => {
+    const within = createAddressRateLimiter(once, () => 0);
+    expect(within(one)).toBe(true);
+    expect(within(one)).toBe(false);
+    expect(within(other)).toBe(!same);
+  });
+
+  it("forget the least recently seen address when there are too many", () => {
+    const within = createAddressRateLimiter(once, () => 0);
+    within("first");
+    for (let index = 0; index < 4_095; index += 1) within(`a${index}`);
+    expect(within("first")).toBe(false);
+    for (let index = 0; index < 4_095; index += 1) within(`b${index}`);
+    expect(within("first")).toBe(false);
+    for (let index = 0; index < 4_096; index += 1) within(`c${index}`);
+    expect(within("first")).toBe(true);
   });
 });

@@ -1,21 +1,27 @@
 /** Serves the built page, and nothing else. */
 import { createReadStream } from "node:fs";
-import { readFile, stat } from "node:fs/promises";
+import { readFile, readdir, stat } from "node:fs/promises";
 import type { IncomingMessage, ServerResponse } from "node:http";
-import { join } from "node:path";
+import { extname, join } from "node:path";
 import type { Readable } from "node:stream";
 import { pipeline } from "node:stream/promises";
+import { promisify } from "node:util";
+import { gzip } from "node:zlib";
 import sirv from "sirv";
 import { type Result, fail, ok } from "../../src/core/base/index.ts";
-import { checkAccess, type AccessGuard } from "./access-guard.ts";
-import { gzippedAssets } from "./gzipped-assets.ts";
-import { type PlainResponse, sendPlainResponse } from "./plain-response.ts";
+import {
+  type AccessGuard,
+  addressHasToken,
+  checkAccess,
+  tokenCookie,
+  withoutToken,
+} from "./access-guard.ts";
+import { READING_WORKER, contentSecurityPolicy } from "./content-security-policy.ts";
 import { SERVER_LIMITS, type ServerLimits, createLimitedServer } from "./limits.ts";
 import { type ListenOptions, listen } from "./listen.ts";
-import { READING_WORKER, contentSecurityPolicy } from "./content-security-policy.ts";
-import { addressHasToken, tokenCookie, withoutToken } from "./token.ts";
+import { type PlainResponse, sendPlainResponse } from "./plain-response.ts";
 
-export interface PageServer {
+interface PageServer {
   readonly port: number;
   readonly close: () => Promise<void>;
 }
@@ -232,4 +238,44 @@ function meta(name: string, content: string): string {
 
 function escaped(text: string): string {
   return text.replace(/[&<>"']/g, (character) => `&#${character.charCodeAt(0)};`);
+}
+
+// Compresses the page's scripts and styles when first asked for, so the package has them once.
+
+const TYPES = new Map([
+  [".js", "text/javascript"],
+  [".css", "text/css"],
+]);
+
+/** False if nothing was sent: the file is missing, or is to be sent as it is. */
+type SendGzipped = (
+  name: string,
+  request: IncomingMessage,
+  response: ServerResponse,
+) => Promise<boolean>;
+
+/** The names in `folder` hold a hash of the content, so what is kept never gets stale. */
+function gzippedAssets(folder: string): SendGzipped {
+  const kept = new Map<string, Buffer>();
+  const compress = async (name: string): Promise<Buffer | undefined> => {
+    // A file system that ignores case would let any number of spellings fill the memory.
+    if (!(await readdir(folder)).includes(name)) return undefined;
+    return promisify(gzip)(await readFile(join(folder, name)));
+  };
+  return async (name, request, response) => {
+    const type = TYPES.get(extname(name));
+    if (type === undefined) return false;
+    response.setHeader("Vary", "Accept-Encoding");
+    if (request.headers["accept-encoding"]?.includes("gzip") !== true) return false;
+    const bytes = kept.get(name) ?? (await compress(name).catch(() => undefined));
+    if (bytes === undefined) return false;
+    kept.set(name, bytes);
+    response.writeHead(200, {
+      "Content-Type": type,
+      "Content-Encoding": "gzip",
+      "Content-Length": bytes.length,
+    });
+    response.end(bytes);
+    return true;
+  };
 }

@@ -3,7 +3,7 @@ import { START, countOf } from "../../src/core/base/index.ts";
 import { ORIGIN_FRAME } from "../../src/core/stream/printed/index.ts";
 import type { Past } from "../../src/core/stream/relay/index.ts";
 import { LiveLogs } from "./live-logs.ts";
-import type { LiveLines } from "./live-lines.ts";
+import type { LiveLines } from "./live-exporter.ts";
 import { PrintedLines } from "./printed-lines.ts";
 
 export class AnyLines implements LiveLines {

@@ -1,9 +1,10 @@
 /** Serves lines that are still being written as an exporter. */
 import type { IncomingMessage } from "node:http";
 import type { WebSocket } from "ws";
-import { redactFrame } from "../../src/core/stream/protocol/index.ts";
 import { type Result, START } from "../../src/core/base/index.ts";
-import { PAST_PARAMETER, writePast } from "../../src/core/stream/relay/index.ts";
+import { redactFrame } from "../../src/core/stream/protocol/index.ts";
+import { PAST_PARAMETER, type Past, writePast } from "../../src/core/stream/relay/index.ts";
+import { type Hub, type HubViewer, createHub } from "../exporter/broadcast.ts";
 import { NORMAL_CLOSURE } from "../exporter/close-codes.ts";
 import {
   type ExporterOptions,
@@ -11,10 +12,8 @@ import {
   openExporter,
 } from "../exporter/exporter-server.ts";
 import { type Clock, systemClock } from "../shared/clock.ts";
-import { type LiveLines, paceUpdates } from "./live-lines.ts";
-import { type Hub, type HubViewer, createHub } from "../exporter/broadcast.ts";
 
-export interface LiveExporterOptions extends Pick<ExporterOptions, "listenOn" | "guard"> {
+interface LiveExporterOptions extends Pick<ExporterOptions, "listenOn" | "guard"> {
   readonly lines: LiveLines;
   /** Resolves when no more lines can come; viewers learn that. */
   readonly ended?: Promise<void>;
@@ -92,4 +91,48 @@ class LineHub {
     for (const wire of news.revises ? [wires.at(-1) ?? this.#lines.state()] : wires)
       this.#plain.broadcast({ at: START, wire });
   }
+}
+
+// Lines that are still being written, as an exporter's messages, and when to read them.
+
+export interface LiveLines {
+  /** How many have come. */
+  readonly lineCount: number;
+  /** What has happened since the last call, with its times; undefined if nothing has. */
+  news(): Past | undefined;
+  /** The cluster as the newest lines leave it, as a `state` message. */
+  state(): string;
+  /** All that came so far, and what the time is now. */
+  past(): Past;
+  /** The frame that follows the past, if that says nothing, or a viewer may skip it. */
+  greeting(): string | undefined;
+}
+
+const PAUSE_MS = { least: 20, most: 100 };
+/** More lines than this at once are a backlog, and were not written just now. */
+export const BACKLOG_LINES = 200;
+
+/**
+ * Calls `update` again and again. While a backlog comes in, that takes at most half of the time.
+ * Returns a function that ends it.
+ */
+export function paceUpdates(
+  lines: Pick<LiveLines, "lineCount">,
+  clock: Clock,
+  update: () => void,
+): () => void {
+  let cancel: () => void;
+  let [seen, restUntil] = [0, -Infinity];
+  const look = (): void => {
+    const began = clock.now();
+    if (began >= restUntil || lines.lineCount - seen <= BACKLOG_LINES) {
+      update();
+      restUntil = 2 * clock.now() - began;
+    }
+    seen = lines.lineCount;
+    const pause = Math.min(PAUSE_MS.most, restUntil - clock.now());
+    cancel = clock.after(Math.max(PAUSE_MS.least, pause), look);
+  };
+  look();
+  return () => cancel();
 }

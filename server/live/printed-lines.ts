@@ -10,7 +10,7 @@ import {
 import { ORIGIN_FRAME, PrintedLineReader } from "../../src/core/stream/printed/index.ts";
 import { decode, encode } from "../../src/core/stream/protocol/index.ts";
 import { type Past, writePast } from "../../src/core/stream/relay/index.ts";
-import type { LiveLines } from "./live-lines.ts";
+import type { LiveLines } from "./live-exporter.ts";
 
 const ORIGIN = { kind: "Raft program" };
 /** The unfinished lines of all sources together. Beyond it, the longest is skipped. */

@@ -2,7 +2,6 @@
 import { isUtf8 } from "node:buffer";
 import { decodeText, encodingOf } from "../../src/core/inputs/index.ts";
 import { cellsIn } from "../../src/core/logs/index.ts";
-import { readsLikeHeading, setOffLines } from "./headings.ts";
 import { type ExerciseLink, LINK, type LinkedLine, linkedLines } from "./links-in-text.ts";
 
 export interface HandIn {
@@ -14,7 +13,7 @@ export interface HandIn {
   readonly link: ExerciseLink | string;
 }
 
-export interface HandIns {
+interface HandIns {
   readonly handIns: readonly HandIn[];
   /** The numbers of the lines in which neither a student nor a link was recognised. */
   readonly skipped: readonly number[];
@@ -222,4 +221,60 @@ const HEADING = /^(?:subject|date|to|from|due|deadline|notes?|total|links?|exerc
 function isStudentsLine({ text }: LinkedLine, before: string): boolean {
   const isName = NAME.test(before) || /^[\p{L}\d._@-]+$/u.test(before);
   return (isName || text.includes("#run=")) && !HEADING.test(before);
+}
+
+// Tells the headings in a list from the names of students who handed in nothing.
+
+/** Nobody's name has these words, except some as a surname, or with a number as a login. */
+const PART = new RegExp(
+  String.raw`(?<!\p{L})(?:groupe?|gruppe|grupp?o|groep|team|section|^class|cohort|course|lab|` +
+    String.raw`tutorial|seminar|session|^room|^batch|(?:re)?submission|hand-in|student|exercise|` +
+    String.raw`assignment|homework|morning|afternoon|evening|retake|resit|^late)s?(?![\p{L}\d])`,
+  "iu",
+);
+/** These may be part of a name, so they count only alone, or with a number or letter. */
+const WHOLE = new RegExp(
+  String.raw`^(?:(?:mon|tues|wednes|thurs|fri)day|week|part|task|year|missing|others?|total)` +
+    String.raw`(?: (?:\d.*|\w|[ap]m|[ivx]+|one|two|three))?$`,
+  "i",
+);
+const FULL_NAME = /^\p{Lu}\S+ .*\p{Lu}\p{Ll}+$/u;
+const UNDERLINE = /^\s*(?:-{3,}|={3,})\s*$/;
+
+const firstWord = (text: string): string => /\p{L}+/u.exec(text)?.[0].toLowerCase() ?? "";
+const indentOf = (text: string): number => text.search(/[^\s*•-]/);
+
+/** `names`: of those who handed in a link. They may be teams, and then so are the others. */
+function readsLikeHeading(text: string, names: readonly string[]): boolean {
+  if (text.includes("@")) return false;
+  const word = (PART.exec(text) ?? WHOLE.exec(text))?.[0];
+  if (word === undefined) return false;
+  const same = new RegExp(String.raw`\b${firstWord(word)}(?![a-z])`, "i");
+  return 2 * names.filter((name) => same.test(name)).length <= names.length;
+}
+
+/** The numbers of the lines set off from the entries below them. `lines`: blank ones too. */
+function setOffLines(lines: readonly LinkedLine[]): ReadonlySet<number> {
+  const isBlank = (at: number): boolean => (lines[at]?.text ?? "").trim() === "";
+  const isLinked = (at: number): boolean => (lines[at]?.links.length ?? 0) > 0;
+  const isDense = lines.some((_, at) => isLinked(at) && isLinked(at + 1));
+  const first = lines.findIndex((_, at) => isLinked(at));
+  const hasNameAbove = lines[first]?.text.trim() === LINK;
+  const stemOf = (text: string): string | undefined => /^(.+) \w:?$/.exec(text.trim())?.[1];
+  const above = lines.slice(0, Math.max(0, first - Number(hasNameAbove)));
+  const isUntitled = above.every((_, at) => isBlank(at));
+  const titles = new Set(above.flatMap(({ text }) => stemOf(text) ?? []));
+  const headings = lines.filter(({ text }, at) => {
+    const next = lines[at + 1]?.text ?? "";
+    if (/:\s*\S/.test(text)) return false;
+    if (titles.has(stemOf(text) ?? "")) return true;
+    if (UNDERLINE.test(next) && !UNDERLINE.test(lines[at - 1]?.text ?? "")) return true;
+    if (isLinked(at + 1) && indentOf(next) > indentOf(text)) return true;
+    // With a colon it has the form of an entry.
+    if (text.includes(":") || !isBlank(at - 1)) return false;
+    // In a list that begins without a heading, a blank line is too little to drop a full name.
+    if (isUntitled && FULL_NAME.test(text.trim())) return false;
+    return isLinked(at + 1) || (isDense && isBlank(at + 1) && isLinked(at + 2));
+  });
+  return new Set(headings.map(({ number }) => number));
 }

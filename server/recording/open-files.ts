@@ -2,8 +2,9 @@
 import { createReadStream, statSync } from "node:fs";
 import { relative } from "node:path";
 import { type Readable, addAbortSignal } from "node:stream";
+import { setImmediate } from "node:timers/promises";
 import { reportOfLogs, statusToKeep } from "../../src/core/answer/index.ts";
-import { type Result, displayText, fail, ok } from "../../src/core/base/index.ts";
+import { type Result, countOf, displayText, fail, ok } from "../../src/core/base/index.ts";
 import {
   InputError,
   type OpenedRecording,
@@ -27,7 +28,6 @@ import {
   recordingName,
   roomForFacts,
 } from "./log-files.ts";
-import { trackProgress } from "./reading-progress.ts";
 import { type ThreadRequest, readingThreads } from "./reading-threads.ts";
 import { type StoredBytes, createTemporary, openStored } from "./stored-bytes.ts";
 
@@ -47,7 +47,7 @@ export interface OpenFailure {
   readonly logs?: ReadLogs;
 }
 
-export interface FileOptions {
+interface FileOptions {
   /** What `-` reads. */
   readonly input?: Readable | undefined;
   readonly stop?: AbortSignal | undefined;
@@ -61,7 +61,7 @@ export interface FileOptions {
 }
 
 /** A file, or the copy of a pipe: each is read twice, which a pipe does not allow. */
-export interface InputSource extends Pick<FoundFile, "refusal"> {
+interface InputSource extends Pick<FoundFile, "refusal"> {
   readonly file: string;
   readonly size?: number;
   readonly copy?: StoredBytes;
@@ -246,4 +246,38 @@ export function failureOf(title: string, error: unknown): OpenFailure {
     return { sentence: `${displayText(title, 200)} can't be read: ${reasonOf(error)}` };
   const name = error.file === STDIN ? "stdin" : displayText(error.file, 200);
   return { sentence: `${name} ${error.refusal}`, reason: error.message };
+}
+
+// Says how far the files are read, and lets the user stop between two parts of one.
+
+export function trackProgress(files: readonly InputSource[], { progress, stop }: FileOptions) {
+  const furthest = new Map<string, number>();
+  const all = megabytes(files.reduce((sum, { size = 0 }) => sum + size, 0));
+  const what =
+    files.length > 1 ? countOf(files.length, "file") : recordingName(files[0]?.file ?? "");
+  let [bytes, unpacked] = [0, 0];
+  const show = (): void => {
+    const more = unpacked === 0 ? "" : `, ${megabytes(unpacked)} MB unpacked`;
+    progress?.(`Reading ${what}: ${megabytes(bytes)} of ${all} MB${more}`);
+  };
+  return {
+    /** A file is read up to that byte. Its beginning is read more than once. */
+    onRead: (name: string, read: number) => {
+      const before = furthest.get(name) ?? 0;
+      furthest.set(name, Math.max(before, read));
+      bytes += Math.max(0, read - before);
+      show();
+    },
+    onUnpacked: async (length: number) => {
+      unpacked += length;
+      show();
+      // Signals and the messages of other threads arrive only now.
+      await setImmediate();
+      stop?.throwIfAborted();
+    },
+  };
+}
+
+function megabytes(bytes: number): number {
+  return Math.round(bytes / 1e6);
 }

@@ -1,9 +1,10 @@
 /** Sends each frame of a schedule when it is due. */
+import { type Duration, assert, duration, requireValue } from "../../src/core/base/index.ts";
 import type { Frame } from "../../src/core/stream/protocol/index.ts";
 import type { Clock } from "../shared/clock.ts";
-import type { FrameSchedule } from "./frame-schedule.ts";
+import type { FrameList } from "./recording-reader.ts";
 
-export interface PlaybackHandlers {
+interface PlaybackHandlers {
   onFrame(frame: Frame): void;
   /** The last frame was played. */
   onEnd(): void;
@@ -55,4 +56,59 @@ export function startPlayback(
 /** Without a next frame it returns at once, to end. */
 function delayUntil(dueAt: number | undefined, elapsed: number): number {
   return dueAt === undefined ? 0 : Math.min(MAX_DELAY_MS, Math.max(0, dueAt - elapsed));
+}
+
+// Computes when each frame is due. All times count from the start, so that a loop never drifts.
+
+interface PlaybackOptions {
+  /** 2 plays twice as fast as it was recorded. */
+  readonly speed: number;
+  readonly loop: boolean;
+  /** Where the first pass starts. Later passes play everything. */
+  readonly start: Duration;
+}
+
+export interface FrameSchedule {
+  /** How many frames are before `start`: part of the state, but never sent. */
+  readonly skippedCount: number;
+  /** The `n`th frame to play, from 0; undefined after the end. */
+  frame(n: number): Frame | undefined;
+  /** When it is due, since the start of the first pass. */
+  dueAt(n: number): Duration | undefined;
+}
+
+/** A pause between two passes, in recorded time. Without it one frame would loop endlessly fast. */
+const BETWEEN_PASSES_MS = 1_000;
+
+/** `start` must not be after the last frame. */
+export function createFrameSchedule(frames: FrameList, playing: PlaybackOptions): FrameSchedule {
+  const { speed, loop, start } = playing;
+  assert(speed > 0, "the speed is positive");
+  const last = requireValue(frames.at(-1), "a recording has a frame");
+  assert(start <= last.at, "the recording is longer than what is left out");
+  let skipped = 0;
+  while ((frames.at(skipped)?.at ?? start) < start) skipped += 1;
+  const firstPass = frames.length - skipped;
+  const period = last.at + BETWEEN_PASSES_MS;
+
+  /** The pass and the position in the recording of the `n`th frame. */
+  const placeOf = (n: number): { readonly pass: number; readonly index: number } =>
+    n < firstPass
+      ? { pass: 0, index: skipped + n }
+      : {
+          pass: 1 + Math.floor((n - firstPass) / frames.length),
+          index: (n - firstPass) % frames.length,
+        };
+  const isOver = (n: number): boolean => !loop && n >= firstPass;
+
+  return {
+    skippedCount: skipped,
+    frame: (n) => (isOver(n) ? undefined : frames.at(placeOf(n).index)),
+    dueAt(n) {
+      if (isOver(n)) return undefined;
+      const { pass, index } = placeOf(n);
+      const frame = frames.at(index);
+      return frame && duration((pass * period + frame.at - start) / speed);
+    },
+  };
 }

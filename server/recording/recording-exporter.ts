@@ -2,18 +2,17 @@
 import type { Readable } from "node:stream";
 import { type Result, duration, fail, ok } from "../../src/core/base/index.ts";
 import type { Frame } from "../../src/core/stream/protocol/index.ts";
+import { createHub } from "../exporter/broadcast.ts";
 import {
   type ExporterOptions,
   type RunningExporter,
   openExporter,
 } from "../exporter/exporter-server.ts";
-import { createHub } from "../exporter/broadcast.ts";
 import { type RawLineFeed, createRawLineFeed } from "../exporter/raw-lines.ts";
-import { startPlayback } from "./playback.ts";
-import { createFrameSchedule } from "./frame-schedule.ts";
-import { recordingName } from "./log-files.ts";
-import { openRecording, recordingSizeText } from "./recording-reader.ts";
 import { type Clock, systemClock } from "../shared/clock.ts";
+import { recordingName } from "./log-files.ts";
+import { createFrameSchedule, startPlayback } from "./playback.ts";
+import { openRecording, recordingSizeText } from "./recording-reader.ts";
 
 export interface RecordingExporterOptions extends Omit<ExporterOptions, "hub" | "rawLines"> {
   /** The path of a recording; `-` reads `input` until its end or until `stop`. */

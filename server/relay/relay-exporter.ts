@@ -4,22 +4,20 @@ import type { IncomingMessage } from "node:http";
 import type { WebSocket } from "ws";
 import { type Result, splitAddresses } from "../../src/core/base/index.ts";
 import { RELAY_PROTOCOL } from "../../src/core/stream/relay/index.ts";
+import { GOING_AWAY } from "../exporter/close-codes.ts";
 import {
   type ExporterOptions,
   type RunningExporter,
   openExporter,
 } from "../exporter/exporter-server.ts";
-import { GOING_AWAY } from "../exporter/close-codes.ts";
 import { SERVER_LIMITS } from "../http/limits.ts";
-import { createEndpoints, requestedPosition } from "./http-endpoints.ts";
-import { connectUpstream, type ConnectUpstream } from "./upstream.ts";
-import { openUpstreams } from "./upstreams.ts";
-import { RelayFeed } from "./feed.ts";
-import type { RelayLog } from "./relay-log.ts";
-import { RelayHub } from "./relay-hub.ts";
-import { PACKET_FORMAT, PLAIN_FORMAT } from "./stream-format.ts";
-import type { RelayViewer, ViewerLimits } from "./subscriber.ts";
 import { type Clock, systemClock } from "../shared/clock.ts";
+import { RelayFeed } from "./feed.ts";
+import { createEndpoints, requestedPosition } from "./http-endpoints.ts";
+import { RelayHub, type RelayViewer, type ViewerLimits } from "./relay-hub.ts";
+import type { RelayLog } from "./relay-log.ts";
+import { PACKET_FORMAT, PLAIN_FORMAT } from "./stream-format.ts";
+import { type ConnectUpstream, connectUpstream, openUpstreams } from "./upstream.ts";
 
 export interface RelayOptions extends Pick<ExporterOptions, "listenOn" | "guard"> {
   /** The exporter's WebSocket URL, or a list of several. */

@@ -1,12 +1,17 @@
 import { describe, expect, it } from "vitest";
 import { createPacketReader, readPacket } from "../../src/core/stream/relay/index.ts";
 import { createManualClock } from "../../tests/support/server/manual-clock.ts";
-import { RelayFeed } from "./feed.ts";
-import { createRelayLog } from "./relay-log.ts";
 import { TRY_AGAIN_LATER } from "../exporter/close-codes.ts";
-import { BATCH_MS, STUCK_LIMIT_MS, RelayHub } from "./relay-hub.ts";
+import { RelayFeed } from "./feed.ts";
+import {
+  BATCH_MS,
+  RelayHub,
+  type RelayViewer,
+  STUCK_LIMIT_MS,
+  VIEWER_LIMITS,
+} from "./relay-hub.ts";
+import { createRelayLog } from "./relay-log.ts";
 import { PACKET_FORMAT, PLAIN_FORMAT } from "./stream-format.ts";
-import { type RelayViewer, VIEWER_LIMITS } from "./subscriber.ts";
 
 const STATE = Buffer.from('{"type":"state","data":{"nodes":[{"uuid":"a","state":"leader"}]}}');
 const event = (details: string): Buffer =>

@@ -9,7 +9,7 @@ import {
   writeGreeting,
   writeState,
 } from "../../src/core/stream/relay/index.ts";
-import type { FrameRing, RingFrame } from "./frame-ring.ts";
+import type { FrameRing, RingFrame } from "./feed.ts";
 
 export interface FrameBatch {
   readonly bytes: Buffer;

@@ -2,9 +2,14 @@
 import { networkInterfaces } from "node:os";
 import { type Command, Option } from "commander";
 import { type Result, ok } from "../../src/core/base/index.ts";
-import { type AccessGuard, createAccessGuard } from "../http/access-guard.ts";
+import {
+  type AccessGuard,
+  TOKEN_VARIABLE,
+  createAccessGuard,
+  parseToken,
+  randomToken,
+} from "../http/access-guard.ts";
 import { EXPORT_PORT, HOST, PAGE_PORT, isLoopback, isWildcard } from "../http/address.ts";
-import { TOKEN_VARIABLE, parseToken, randomToken } from "../http/token.ts";
 import type { Io } from "./io.ts";
 import * as read from "./option-parsers.ts";
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { createTrace, nextEventAt, replay } from "../../src/core/teach/simulation/index.ts";
-import { type SimulationResult, runSimulation } from "./run-simulation.ts";
+import { type SimulationResult, runSimulation } from "../commands/sim.ts";
 import { faultySetup } from "./cluster-setup.ts";
 
 const OPTIONS = { nodes: 5, seed: 1, chaos: true };

@@ -1,17 +1,26 @@
 /** Serves a simulated cluster as an exporter: all viewers see the same world. */
 import { type Result, START } from "../../src/core/base/index.ts";
-import type { World } from "../../src/core/teach/simulation/index.ts";
-import { encode } from "../../src/core/stream/protocol/index.ts";
+import {
+  type Dialect,
+  type Message,
+  type NodeReport,
+  encode,
+} from "../../src/core/stream/protocol/index.ts";
+import {
+  ClusterReporter,
+  type ReporterOptions,
+  type World,
+  inMilliseconds,
+} from "../../src/core/teach/simulation/index.ts";
+import { createHub } from "../exporter/broadcast.ts";
 import {
   type ExporterOptions,
   type RunningExporter,
   openExporter,
 } from "../exporter/exporter-server.ts";
-import { createHub } from "../exporter/broadcast.ts";
+import { type Clock, systemClock } from "../shared/clock.ts";
 import { type PfsdQuirks, createQuirkyHub } from "./pfsd-quirks.ts";
 import { type ScheduledActions, runInRealTime } from "./real-time-pace.ts";
-import { type SimulationMessageOptions, createSimulationMessages } from "./simulation-messages.ts";
-import { type Clock, systemClock } from "../shared/clock.ts";
 
 export interface SimulationExporterOptions
   extends Omit<ExporterOptions, "hub">, SimulationMessageOptions {
@@ -57,4 +66,104 @@ export async function openSimulationExporter(
     },
   });
   return opened;
+}
+
+// Turns a simulated world into an exporter's messages, in real time and the chosen dialect.
+
+interface SimulationMessageOptions extends Pick<ReporterOptions, "plain" | "identify" | "version"> {
+  readonly dialect?: Dialect;
+  /** Reports every node's state as `unknown`. */
+  readonly unknownStates?: boolean;
+  /** Says each second that it is still there: a cluster without a leader may send nothing. */
+  readonly keepsAlive?: boolean;
+  /** Simulated time per real time. */
+  readonly speed: number;
+}
+
+const KEEP_ALIVE_MS = 1_000;
+
+export function createSimulationMessages(world: World, options: SimulationMessageOptions) {
+  const { dialect = "spec", speed, ...reporting } = options;
+  const forReporter = { ...reporting, startedAt: 0 };
+  const reporter = new ClusterReporter(forReporter);
+  // Counts as sent, because every new viewer gets the current state.
+  const uuid = reporter.state(world).nodes[0]?.uuid;
+  let sentAt: number | undefined;
+  const written = (message: Message, { now }: World, wallMs: number): string => {
+    const specified = options.plain === true ? inSpecification(message) : message;
+    const said = options.unknownStates === true ? withNodes(specified, unknownNode) : specified;
+    return encode(inRealTime(said, { now: inMilliseconds(now), wallMs, speed }), dialect);
+  };
+  return {
+    onFact: reporter.onFact,
+    /** The first message for a new viewer. */
+    initialState(world: World, wallMs: number) {
+      // Uses its own reporter, so that other viewers miss nothing.
+      const { seq: _seq, ...state } = new ClusterReporter(forReporter).state(world);
+      return written(state, world, wallMs);
+    },
+    /** The messages since the last call. `wallMs`: Unix time of the world's current moment. */
+    takeNew(world: World, wallMs: number) {
+      const wires = reporter.takeMessages(world).map((message) => written(message, world, wallMs));
+      sentAt ??= wallMs;
+      const isQuiet = wires.length === 0 && Math.abs(wallMs - sentAt) >= KEEP_ALIVE_MS;
+      if (isQuiet && options.keepsAlive === true && uuid !== undefined)
+        wires.push(
+          encode({ type: "nodechange", action: "update", node: { uuid }, ts: wallMs }, dialect),
+        );
+      if (wires.length > 0) sentAt = wallMs;
+      return wires;
+    },
+  };
+}
+
+interface RealTimeInstant {
+  /** The world's time in milliseconds, and the Unix time of the same moment. */
+  readonly now: number;
+  readonly wallMs: number;
+  readonly speed: number;
+}
+
+/** Converts all times and durations to real time. */
+function inRealTime(message: Message, { now, wallMs, speed }: RealTimeInstant): Message {
+  const { ts } = message;
+  const stamped = ts === undefined ? message : { ...message, ts: wallMs - (now - ts) / speed };
+  if (stamped.type === "state") {
+    return { ...stamped, nodes: stamped.nodes.map((node) => nodeInRealTime(node, speed)) };
+  }
+  if (stamped.type === "nodechange") {
+    return { ...stamped, node: nodeInRealTime(stamped.node, speed) };
+  }
+  const { latencyMs } = stamped;
+  return latencyMs === undefined ? stamped : { ...stamped, latencyMs: latencyMs / speed };
+}
+
+function nodeInRealTime(node: NodeReport, speed: number): NodeReport {
+  const { raft } = node;
+  if (raft?.electionTimeoutMs === undefined) return node;
+  return { ...node, raft: { ...raft, electionTimeoutMs: raft.electionTimeoutMs / speed } };
+}
+
+const SPECIFIED: ReadonlySet<string> = new Set([
+  "current",
+  "leader",
+  "candidate",
+  "follower",
+  "inactive",
+]);
+
+function withNodes(message: Message, change: (node: NodeReport) => NodeReport): Message {
+  if (message.type === "event") return message;
+  if (message.type === "state") return { ...message, nodes: message.nodes.map(change) };
+  return { ...message, node: change(message.node) };
+}
+
+const unknownNode = (node: NodeReport): NodeReport => ({ ...node, state: "unknown" });
+
+/** Version 0.1 knows five words for a node's state. An inactive node has no role. */
+const inSpecification = (message: Message): Message => withNodes(message, nodeInSpecification);
+
+function nodeInSpecification(node: NodeReport): NodeReport {
+  const words = (node.state ?? "").split("|").filter((word) => SPECIFIED.has(word));
+  return { ...node, state: words.includes("inactive") ? "inactive" : words.join("|") };
 }

@@ -6,7 +6,7 @@ import { type CredentialFlags, readTls } from "../bridge/client/credentials.ts";
 import { parseEndpoints } from "../bridge/client/endpoint.ts";
 import { NO_ANSWER, type RequestFailure, statusFailure } from "../bridge/client/failure.ts";
 import { type TlsKeys, createHttpClient } from "../bridge/client/http-client.ts";
-import { inTime } from "../bridge/client/in-time.ts";
+import { inTime } from "../bridge/client/pacing.ts";
 import { notFoundText } from "../bridge/find-cluster.ts";
 import { lookAt } from "../bridge/short-look.ts";
 import { temporaryRecorder } from "../history/listen.ts";

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { expect, it } from "vitest";
 import { fittedLines } from "./fitted-lines.ts";
-import { partsOf } from "./short-answer.ts";
+import { partsOf } from "./status.ts";
 
 const WORD = fc.constantFrom("a", "member.", "x".repeat(95), "集群集群集群", "\u001b[2J", "\n");
 const TEXT = fc.array(WORD, { maxLength: 60, size: "max" }).map((words) => words.join(" "));

@@ -3,7 +3,7 @@ import { expect, it } from "vitest";
 import { answerOf, reportOfLogs } from "../../src/core/answer/index.ts";
 import { wholeHistoryOf } from "../../src/core/logs/index.ts";
 import { historyOfLines, readLines, terminalTextOf } from "../support/server/log-samples.ts";
-import { shortAnswerOf } from "../../server/status/short-answer.ts";
+import { shortAnswerOf } from "../../server/status/status.ts";
 
 const textOf = (logs: Record<string, string[]>): string =>
   terminalTextOf(readLines(logs)).replaceAll(/\s+/g, " ");

@@ -1,9 +1,10 @@
 /** Reads user, password and certificates from files and environment, never the command line. */
-import { type Result, fail, ok } from "../../../src/core/base/index.ts";
-import type { TlsKeys } from "./http-client.ts";
-import { readTextFile } from "../../shared/text-file.ts";
 import { X509Certificate, createPrivateKey } from "node:crypto";
+import { readFile } from "node:fs/promises";
 import { createSecureContext } from "node:tls";
+import { type Result, fail, ok } from "../../../src/core/base/index.ts";
+import { decodeText } from "../../../src/core/inputs/index.ts";
+import type { TlsKeys } from "./http-client.ts";
 
 export interface CredentialFlags extends TlsFlags {
   readonly passwordFile?: string;
@@ -14,7 +15,7 @@ export interface User {
   readonly password: string;
 }
 
-export interface Credentials {
+interface Credentials {
   readonly tls: TlsKeys;
   readonly user?: User;
 }
@@ -121,5 +122,18 @@ function reasonWhy(attempt: () => unknown): string | undefined {
   } catch (error) {
     const { reason } = error as { readonly reason?: unknown };
     return typeof reason === "string" ? reason : "they can't be read";
+  }
+}
+
+// Reads a small text file that a user wrote, in whatever encoding the editor saved it.
+
+/** The text without a byte-order mark, or a sentence that says why it can't be read. */
+async function readTextFile(file: string): Promise<Result<string, string>> {
+  try {
+    return ok(decodeText(await readFile(file)));
+  } catch (error) {
+    const code = (error as { readonly code?: unknown }).code;
+    const why = code === "ENOENT" ? "there is no such file" : `it can't be read (${String(code)})`;
+    return fail(`${file}: ${why}.`);
   }
 }

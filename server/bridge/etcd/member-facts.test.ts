@@ -13,7 +13,7 @@ import {
   statesOf,
 } from "../../../tests/support/bridge/etcd-member-report-fixture.ts";
 import type { MemberReport } from "./member-report.ts";
-import { areMetricsDue, createMetricsReader } from "./metrics-reader.ts";
+import { areMetricsDue, createMetricsReader } from "./member.ts";
 
 describe("a follower that answers", () => {
   const [heard, lost] = [

@@ -1,10 +1,9 @@
 /** Requests one member's Raft state, in the long form or in the short one. */
 import { type Result, fail, ok } from "../../../src/core/base/index.ts";
 import type { RequestFailure } from "../client/failure.ts";
+import { type EtcdClient, pageRefusal } from "./etcd-client.ts";
 import { type MaintenanceStatus, type RaftStatus, readStatus, readVars } from "./etcd-responses.ts";
-import { pageRefusal } from "./etcd-refusal.ts";
 import type { EtcdSession } from "./session.ts";
-import type { EtcdClient } from "./etcd-client.ts";
 
 /** The short response has the second group only; the rest is known from the long one. */
 export type MemberStatus = Partial<Pick<RaftStatus, "role" | "votedFor" | "progress">> &

@@ -4,7 +4,7 @@ import type { Bridge, BridgeFlags, OpenBridgeOptions } from "../bridge.ts";
 import { type TlsFlags, readTls } from "../client/credentials.ts";
 import { type EndpointKind, parseEndpoints } from "../client/endpoint.ts";
 import { NO_ANSWER, type RequestFailure } from "../client/failure.ts";
-import { inTime } from "../client/in-time.ts";
+import { inTime } from "../client/pacing.ts";
 import { definedFields } from "../client/json.ts";
 import { DIFFERENT_CLUSTERS, findCluster } from "../find-cluster.ts";
 import { createPollingBridge } from "../polled-cluster.ts";

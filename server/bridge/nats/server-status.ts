@@ -1,20 +1,21 @@
 /** Requests one server's identity and its view of the watched group. */
-import { type Result, fail, ok, displayText } from "../../../src/core/base/index.ts";
-import type { MemberFacts } from "../cluster-facts.ts";
+import { type Result, displayText, fail, ok } from "../../../src/core/base/index.ts";
+import { type RequestFailure, statusFailure } from "../client/failure.ts";
 import type { HttpClient } from "../client/http-client.ts";
+import type { MemberFacts } from "../cluster-facts.ts";
 import {
+  type Jsz,
   LIST_LIMIT,
+  type RaftzGroup,
+  type Replica,
   type ReplicaGroup,
   type ServerIdentity,
-  type Jsz,
-  type Replica,
   type StreamGroup,
-  readJsz,
-  readVarz,
   peerOf,
+  readJsz,
+  readRaftz,
+  readVarz,
 } from "./nats-responses.ts";
-import { type RaftzGroup, readRaftz } from "./raftz.ts";
-import { type RequestFailure, statusFailure } from "../client/failure.ts";
 
 /** The group of a stream, or the meta group without one. */
 export interface WatchedGroup {

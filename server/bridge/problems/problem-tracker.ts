@@ -1,12 +1,17 @@
 /** Turns the symptoms of each poll into problems that begin, change and end. */
 import { displayText } from "../../../src/core/base/index.ts";
-import { KINDS, type Setup, problemOf, changeBy } from "../../../src/core/diagnosis/index.ts";
+import { KINDS, type Setup, changeBy, problemOf } from "../../../src/core/diagnosis/index.ts";
 import { EFFECTS, type Problem } from "../../../src/core/stream/protocol/index.ts";
 import type { ClusterFacts, MemberFacts, Symptom } from "../cluster-facts.ts";
-import { createChurnWatch } from "./churn.ts";
-import { createLagWatch } from "./lagging.ts";
-import { createPartitionWatch } from "./partition.ts";
-import { HOLD_MS, answers, isBlind, symptomsOf } from "./symptoms.ts";
+import {
+  HOLD_MS,
+  answers,
+  createChurnWatch,
+  createLagWatch,
+  createPartitionWatch,
+  isBlind,
+  symptomsOf,
+} from "./symptoms.ts";
 
 export interface ProblemTracker {
   /** The problems that are new, have changed or have ended since the last call. */

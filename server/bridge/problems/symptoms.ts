@@ -1,5 +1,7 @@
 /** Finds what is wrong in any cluster from the facts of its members. */
-import type { Evidence, FailingLink } from "../../../src/core/stream/protocol/index.ts";
+import { sidesOf } from "../../../src/core/diagnosis/index.ts";
+import { isFarBehind } from "../../../src/core/stream/analysis/index.ts";
+import type { Evidence, FailingLink, Sides } from "../../../src/core/stream/protocol/index.ts";
 import { type ClusterFacts, type MemberFacts, type Symptom, isLeader } from "../cluster-facts.ts";
 
 /** Wait this long before reporting, to ignore normal elections and slow requests. */
@@ -40,7 +42,7 @@ export function isBlind({ members }: ClusterFacts): boolean {
 }
 
 /** The members whose loss has a known cause. */
-export function explainedIn({ symptoms = [] }: ClusterFacts): ReadonlySet<string> {
+function explainedIn({ symptoms = [] }: ClusterFacts): ReadonlySet<string> {
   return new Set(symptoms.filter(explainsLoss).flatMap(({ members }) => members));
 }
 
@@ -147,4 +149,229 @@ function noMajority(facts: ClusterFacts): readonly Symptom[] {
       holdMs: isProven ? HOLD_MS : electionMs(facts),
     },
   ];
+}
+
+// Makes one problem of the members that are cut off together, and names the sides.
+
+/** The members of one side notice a cut within this time of each other. */
+const TOGETHER_MS = 15_000;
+/** The work grows with the square of the members. */
+const MEMBERS_LIMIT = 64;
+
+export function createPartitionWatch(): (facts: ClusterFacts) => readonly Symptom[] {
+  let held: { symptom: Symptom; readonly since: number; seenAt: number } | undefined;
+  return (facts) => {
+    const { at } = facts;
+    const explained = explainedIn(facts);
+    const members = facts.members.filter(({ id }) => !explained.has(id));
+    const found = members.length > MEMBERS_LIMIT ? undefined : partitionOf(members);
+    if (held !== undefined && at - held.seenAt > HOLD_MS) held = undefined;
+    const [before, now] = [held?.symptom.members ?? [], found?.members ?? []];
+    const hasMore = now.some((id) => !before.includes(id));
+    const hasAll = found !== undefined && before.every((id) => now.includes(id));
+    if (held !== undefined && held.seenAt - held.since >= HOLD_MS) {
+      // It outlasts the leader, and its members come back one after the other.
+      const isLed = members.some(isLeader);
+      const apart = members.filter(
+        (member) => before.includes(member.id) && isStillApart(member, before, isLed),
+      );
+      if (apart.length > 0 && !(hasMore && isLed)) {
+        if (apart.length === before.length) held.seenAt = at;
+        return [withSilentLast(held.symptom, members)];
+      }
+    }
+    if (found === undefined) return [];
+    const since = held && hasAll && at - held.since < TOGETHER_MS ? held.since : at;
+    held = { symptom: { ...found, key: `partition ${since}` }, since, seenAt: at };
+    return [held.symptom];
+  };
+}
+
+/** The next step is to try the first member of a side. */
+function withSilentLast(symptom: Symptom, members: readonly MemberFacts[]): Symptom {
+  const rank = (id: string): number =>
+    Number(members.some((each) => each.id === id && !answers(each)));
+  return {
+    ...symptom,
+    sides: symptom.sides?.map((side) => side.toSorted((a, b) => rank(a) - rank(b))),
+  };
+}
+
+function isStillApart(member: MemberFacts, side: readonly string[], isLed: boolean): boolean {
+  const { condition, leaderless, hears = [] } = member;
+  if (!answers(member)) return false;
+  if (condition === "isolated") return true;
+  return leaderless !== undefined && (isLed || hears.every((id) => side.includes(id)));
+}
+
+function partitionOf(members: readonly MemberFacts[]): Symptom | undefined {
+  const running = members.filter((each) => answers(each) || each.condition === "running");
+  const leader = running.find((each) => isLeader(each) && each.condition !== "isolated");
+  const lost = running.flatMap(({ id: from, lost: ids = [] }) => ids.map((to) => ({ from, to })));
+  const byLinks = members.some(isLeader) ? undefined : sidesOf(idsOf(running), lost);
+  // Without a leader, those who answer may be all that is left.
+  const found = byLinks ?? (leader || members.every(answers) ? reportedSides(running) : undefined);
+  if (found === undefined) return undefined;
+  const sides = found.map((side) => idsOf(running).filter((id) => side.includes(id)));
+  const apart = sides.slice(0, -1).flat();
+  const links: readonly FailingLink[] = leader
+    ? apart.map((to) => ({ from: leader.id, to }))
+    : lost;
+  return {
+    kind: "unreachable",
+    detail: "cut off",
+    members: apart,
+    sides,
+    links,
+    confidence: "proven",
+    evidence: running.filter(({ id }) => apart.includes(id)).flatMap(evidenceOf),
+    holdMs: HOLD_MS,
+  };
+}
+
+/** Those that are isolated, and the rest; unless messages are known to pass between them. */
+function reportedSides(running: readonly MemberFacts[]): Sides | undefined {
+  const apart = idsOf(running.filter(({ condition }) => condition === "isolated"));
+  const rest = running.filter(({ id }) => !apart.includes(id));
+  const following = rest.filter(({ leaderless }) => leaderless === undefined);
+  const isHeard = following.some(({ hears }) => hears?.some((id) => apart.includes(id)));
+  if (apart.length === 0 || following.length === 0 || isHeard) return undefined;
+  return [apart, idsOf(following)];
+}
+
+function idsOf(members: readonly MemberFacts[]): readonly string[] {
+  return members.map(({ id }) => id);
+}
+
+// Finds followers that run but are far behind, by how long they have lacked committed entries.
+
+/** The commit index is noted this often, for a minute. */
+const NOTE_EVERY_MS = 500;
+const NOTES_LIMIT = 120;
+/** RabbitMQ's figures of a member may be this old. */
+const FIGURES_AGE_MS = 10_000;
+
+export function createLagWatch(): (facts: ClusterFacts) => readonly Symptom[] {
+  let notes: { readonly at: number; readonly committed: number }[] = [];
+  /** Since when the leader has reported a lag of each member without a break. */
+  let laggingSince: ReadonlyMap<string, number> = new Map();
+  return ({ at, members, program }) => {
+    const lagging = members.filter(({ lag }) => lag !== undefined);
+    laggingSince = new Map(lagging.map(({ id }) => [id, laggingSince.get(id) ?? at]));
+    const [leader, second] = members.filter(isLeader);
+    if (leader === undefined || second !== undefined) return [];
+    const indexes = members.filter(answers).map(({ commitIndex = 0 }) => commitIndex);
+    const committed = leader.writes ?? Math.max(0, ...indexes);
+    // A restored cluster starts again at a lower index.
+    if (committed < (notes.at(-1)?.committed ?? 0))
+      notes = notes.filter((note) => note.committed <= committed);
+    if (at - (notes.at(-1)?.at ?? -Infinity) >= NOTE_EVERY_MS)
+      notes = [...notes.slice(1 - NOTES_LIMIT), { at, committed }];
+    return members.flatMap((member): readonly Symptom[] => {
+      const position = member === leader ? undefined : positionOf(member, leader, committed);
+      if (position === undefined || position.has >= committed) return [];
+      const { has, text } = position;
+      const lacked = notes.find((note) => note.committed > has);
+      const since = Math.max(lacked?.at ?? at, laggingSince.get(member.id) ?? -Infinity);
+      const lateMs = at - since - (program === "rabbitmq" ? FIGURES_AGE_MS : 0);
+      if (!isFarBehind(has, committed, lateMs)) return [];
+      const about = { members: [member.id], amount: committed - has, holdMs: HOLD_MS };
+      const evidence = [{ text, note: `${member.name}, whose leader is ${leader.name}` }];
+      return [{ kind: "behind", ...about, confidence: "proven", evidence }];
+    });
+  };
+}
+
+/** How much of the log a running member is known to have. */
+export function positionOf(
+  member: MemberFacts,
+  leader: MemberFacts,
+  committed: number,
+): { readonly has: number; readonly text: string } | undefined {
+  const { id, condition, lag, term, lastLogIndex, commitIndex } = member;
+  const runs = condition === "running" || (condition === undefined && answers(member));
+  if (!runs) return undefined;
+  if (lag !== undefined) return { has: committed - lag, text: `current: false, lag: ${lag}` };
+  const match = answers(leader) ? leader.progress?.get(id)?.match : undefined;
+  // Figures without a term are old ones.
+  const own = answers(member) && term !== undefined ? (lastLogIndex ?? commitIndex) : undefined;
+  if (match === undefined && own === undefined) return undefined;
+  const has = Math.max(match ?? 0, own ?? 0);
+  return { has, text: `${has === match ? "match" : "index"}: ${has}, commit: ${committed}` };
+}
+
+// Counts changes of the leader that were no handovers.
+
+const CHANGES = 3;
+const WITHIN_MS = 15 * 60_000;
+/** What has not happened for so long is over. */
+export const QUIET_MS = 5 * 60_000;
+/** A handover leaves the cluster without a leader for less time. */
+const HANDOVER_MS = 500;
+/** By then a leader that handed over follows its successor, or has stopped. */
+const FOLLOWS_MS = 1_000;
+
+interface LeaderChange {
+  readonly at: number;
+  readonly before: MemberFacts;
+  readonly after: MemberFacts;
+}
+
+export function createChurnWatch(): (facts: ClusterFacts) => readonly Symptom[] {
+  let last: MemberFacts | undefined;
+  let lostAt: number | undefined;
+  /** So quick that it may be a handover. */
+  let quick: LeaderChange | undefined;
+  let recent: readonly LeaderChange[] = [];
+  let run: { readonly from: number; readonly count: number } | undefined;
+
+  const count = (change: LeaderChange): void => {
+    recent = [...recent.filter(({ at }) => change.at - at <= WITHIN_MS), change].slice(-CHANGES);
+    if (run !== undefined) run = { ...run, count: run.count + 1 };
+    else if (recent.length === CHANGES) run = { from: recent[0]?.at ?? change.at, count: CHANGES };
+  };
+  const follow = ({ at, members }: ClusterFacts): void => {
+    const [leader] = members.filter(isLeader).toSorted((a, b) => (b.term ?? 0) - (a.term ?? 0));
+    const isSame = leader?.id === last?.id;
+    // The others name a leader that has failed until their election timeouts end.
+    if (leader === undefined || (isSame && last?.silent === undefined && !answers(leader))) {
+      lostAt ??= at;
+      return;
+    }
+    if (last !== undefined && !isSame) {
+      const change = { at, before: last, after: leader };
+      if (at - (lostAt ?? at) >= HANDOVER_MS) count(change);
+      else quick = change;
+    }
+    [last, lostAt] = [leader, undefined];
+  };
+  return (facts) => {
+    const { at, members } = facts;
+    if (quick !== undefined) {
+      const { before, after } = quick;
+      const former = members.find(({ id }) => id === before.id);
+      if (former === undefined || hasGivenWay(former)) quick = undefined;
+      else if (at - quick.at >= FOLLOWS_MS) {
+        if (members.some((member) => member.id === after.id && isLeader(member))) count(quick);
+        quick = undefined;
+      }
+    }
+    if (members.some(answers)) follow(facts);
+    else last = undefined;
+    const newest = recent.at(-1);
+    if (run !== undefined && at - (newest?.at ?? 0) > QUIET_MS) [run, recent] = [undefined, []];
+    if (run === undefined || newest === undefined) return [];
+    const evidence = recent.slice(-2).map(({ at, before, after }) => ({
+      text: `leader: ${after.name}`,
+      note: `after ${before.name}`,
+      at,
+    }));
+    const times = { ...run, lastAt: newest.at, forMs: newest.at - run.from };
+    return [{ kind: "churn", members: [], confidence: "proven", evidence, ...times }];
+  };
+}
+
+function hasGivenWay(former: MemberFacts): boolean {
+  if (!answers(former)) return former.fault !== "timed out" || former.condition === "running";
+  return former.role === "follower" && former.leaderless === undefined;
 }

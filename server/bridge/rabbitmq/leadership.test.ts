@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { createManualClock } from "../../../tests/support/server/manual-clock.ts";
 import { createQueueLeadership, createLastKnownLeader } from "./leadership.ts";
-import type { ReadFigures } from "./node-metrics-client.ts";
+import type { ReadFigures } from "./node-metrics.ts";
 
 it("shows a record as old that names one in whose term another has led", () => {
   const clock = createManualClock();

@@ -1,7 +1,6 @@
 /** Tracks the queue's leader, its term, and whether RabbitMQ's record of it is outdated. */
-import type { ReadFigures } from "./node-metrics-client.ts";
 import type { Clock } from "../../shared/clock.ts";
-import type { MemberFigures } from "./rabbitmq-metrics.ts";
+import type { MemberFigures, ReadFigures } from "./node-metrics.ts";
 
 export function createQueueLeadership(first: string | undefined, clock: Clock) {
   const lastLeader = createLastKnownLeader();

@@ -1,11 +1,10 @@
 import { describe, expect, it } from "vitest";
 import { nodeOf } from "../bridge-messages.ts";
 import type { MemberFacts } from "../cluster-facts.ts";
-import { type MemberSources, memberFacts } from "./member-facts.ts";
-import type { ReadFigures } from "./node-metrics-client.ts";
 import { firstLeaderTerm, nextLeaderTerm } from "./leadership.ts";
-import type { ClusterView } from "./cluster-view.ts";
-import type { QueueView } from "./queue-client.ts";
+import { type MemberSources, memberFacts } from "./member-facts.ts";
+import type { ReadFigures } from "./node-metrics.ts";
+import type { ClusterView, QueueView } from "./queue-client.ts";
 
 const NOW = 100_000;
 

@@ -2,9 +2,9 @@
 import { displayText } from "../../../src/core/base/index.ts";
 import { faultOf } from "../client/failure.ts";
 import type { MemberFacts } from "../cluster-facts.ts";
-import type { ClusterView } from "./cluster-view.ts";
-import type { NodeAddress } from "./rabbitmq-responses.ts";
-import type { NodeMetricsClient } from "./node-metrics-client.ts";
+import type { ClusterView } from "./queue-client.ts";
+import type { NodeAddress } from "./management-api.ts";
+import type { NodeMetricsClient } from "./node-metrics.ts";
 import { type LeaderTerm, isOfLeaderTerm } from "./leadership.ts";
 
 export interface MemberSources {

@@ -2,9 +2,8 @@
 import { type Result, fail, ok } from "../../../src/core/base/index.ts";
 import type { Clock } from "../../shared/clock.ts";
 import { NO_ANSWER, type RequestFailure } from "../client/failure.ts";
-import { createSingleRequest } from "../client/single-request.ts";
-import type { ManagementApi, QueueFailure } from "./management-api.ts";
-import type { QueueResponse } from "./rabbitmq-responses.ts";
+import { createSingleRequest } from "../client/pacing.ts";
+import type { ManagementApi, QueueFailure, QueueResponse } from "./management-api.ts";
 
 export interface QueueStatus extends QueueResponse {
   /** When the request was sent and answered, by the clock. */
@@ -91,7 +90,7 @@ export function createQueueClient(
      * Polls the first API, and the next one while those before it are late or have failed. The others
      * are asked less often, to compare their views.
      */
-    poll() {
+    poll: () => {
       const now = clock.now();
       const asked: Promise<void>[] = [];
       let isNeeded = true;
@@ -111,7 +110,7 @@ export function createQueueClient(
     /** The last view of every API that answers, in the order of the URLs; else the newest one. */
     views: () => viewsOf(sources, status, clock.now()),
     /** Why the status is unknown; undefined while it is known. */
-    failure() {
+    failure: () => {
       const isHeld = clock.now() - status.answeredAt <= HOLDS_MS;
       if (isHeld && sources.some(({ hasFailed }) => !hasFailed)) return undefined;
       return (
@@ -121,7 +120,7 @@ export function createQueueClient(
     },
     /** The API that answered last, for other requests. */
     api: () => last,
-    close() {
+    close: () => {
       for (const { api } of sources) api.close();
     },
   };
@@ -144,4 +143,65 @@ function viewsOf(
   );
   const [best = viewAfter(undefined, status), ...others] = views;
   return [best, ...others];
+}
+
+// Compares what several nodes report. In a partition each node has its own view, and a leader
+// that is cut off goes on leading in its own.
+
+export interface ClusterView {
+  /** The view that counts: the first one that reaches a majority, if there is one. */
+  readonly view: QueueView;
+  /** That node reaches a majority of the members. If not, it may be cut off itself. */
+  readonly hasMajority: boolean;
+  /** Another node names another leader, and has done so for longer than records need to spread. */
+  readonly isDisputed: boolean;
+  /** Members that run and can't reach others that run. */
+  readonly isolated: ReadonlySet<string>;
+}
+
+/** A new leader's record is on every node after this time. */
+const SPREAD_MS = 500;
+
+/** `answeredSince`: true if that member has answered itself since then. */
+export function compareViews(
+  views: readonly [QueueView, ...QueueView[]],
+  answeredSince: (node: string, since: number) => boolean,
+): ClusterView {
+  const runsSince = (node: string, since: number): boolean =>
+    answeredSince(node, since) ||
+    views.some(({ online, askedAt }) => online.has(node) && askedAt >= since);
+  const wide = views.filter(reachesMajority);
+  const [view = views[0]] = wide;
+  const hasMajority = wide.length > 0;
+  return {
+    view,
+    hasMajority,
+    isDisputed: (hasMajority ? wide : views).some((other) => contradicts(other, view)),
+    isolated: new Set(hasMajority ? runningLost(view, runsSince) : cutOff(views, runsSince)),
+  };
+}
+
+function reachesMajority({ online, members }: QueueView): boolean {
+  return 2 * online.size > members.length;
+}
+
+function contradicts(a: QueueView, b: QueueView): boolean {
+  if (a.leader === undefined || b.leader === undefined || a.leader === b.leader) return false;
+  const settled = Math.max(a.leaderSince, b.leaderSince) + SPREAD_MS;
+  return Math.min(a.askedAt, b.askedAt) >= settled;
+}
+
+function runningLost(
+  { lostSince }: QueueView,
+  runsSince: (node: string, since: number) => boolean,
+): readonly string[] {
+  return [...lostSince].flatMap(([node, since]) => (runsSince(node, since) ? [node] : []));
+}
+
+/** Each of these nodes reaches only a minority, while members outside of it run. */
+function cutOff(
+  views: readonly QueueView[],
+  runsSince: (node: string, since: number) => boolean,
+): readonly string[] {
+  return views.flatMap((view) => (runningLost(view, runsSince).length > 0 ? [...view.online] : []));
 }

@@ -2,8 +2,7 @@
 import { displayText } from "../../../src/core/base/index.ts";
 import { decodeText } from "../../../src/core/inputs/index.ts";
 import { looksLikeLog } from "../../../src/core/logs/index.ts";
-import { type FileAccess, FileError, orFileError } from "./file-access.ts";
-import { contentOf, isBinary } from "./file-content.ts";
+import { type FileAccess, FileError, contentOf, isBinary, orFileError } from "./file-access.ts";
 import { hasLogEnding, logsAmong } from "./rotation-names.ts";
 
 /** The paths of each log's files, oldest first, by the path of the log. */

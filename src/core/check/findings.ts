@@ -1,8 +1,9 @@
-/** Collects what a check found: the first findings of each kind, and the total. */
+/** The report of a check: its findings, and the tests that they belong to. */
 import type { Instant } from "../base/index.ts";
+import type { CheckedRule, TestResult } from "../history/rules/index.ts";
 import { type Evidence, type RuleKind, evidenceText } from "../history/violations/violation.ts";
 
-export type FindingKind =
+type FindingKind =
   | RuleKind
   | "role-out-of-turn"
   | "raft-rule"
@@ -100,4 +101,92 @@ export function proofLines(
 
 function timeText(ms: number): string {
   return `${(ms / 1_000).toFixed(3)} s`.padStart(12);
+}
+
+// The result of checking a stream.
+
+export interface CheckReport {
+  readonly frames: number;
+  readonly messages: number;
+  readonly refusals: number;
+  /** Members that are known at the end. */
+  readonly nodes: number;
+  /** By uuid, also of members that have left. */
+  readonly names: ReadonlyMap<string, string>;
+  /** How often a node became leader. */
+  readonly leaders: number;
+  /** From the first frame to the end. */
+  readonly lastAt: Instant;
+  readonly wrong: number;
+  readonly noted: number;
+  /** Sorted by time. Only the first of each kind are listed. */
+  readonly findings: readonly CheckResult[];
+  /** The rules of Raft, and whether the messages allowed each to be checked. */
+  readonly rules: readonly CheckedRule[];
+  /** The kinds of message that were not understood. */
+  readonly notUnderstood: readonly string[];
+  /** The stream is of a program's own Raft, and not of a system that is watched. */
+  readonly isOwnRaft: boolean;
+  /** The program does not count entries from 1, as the findings do. */
+  readonly isRenumbered?: true;
+  readonly tests: readonly CheckedTest[];
+  /** What was skipped or converted when the file was read. */
+  readonly notes?: readonly string[];
+}
+
+// Gives each finding its test, and each test that failed the finding to look at first.
+
+export interface CheckedTest extends Readonly<TestResult> {
+  /** Of a test that failed: the finding that most likely says why. */
+  readonly cause?: CheckResult;
+}
+
+/** Notes that may cost safety. The others tell less than where progress stopped. */
+const GRAVE: ReadonlySet<string> = new Set([
+  "unelected-leader",
+  "stale-vote",
+  "lost-entry",
+  "early-commit",
+  "old-term-commit",
+  "old-term-accepted",
+  "forgotten-term",
+  "applied-out-of-order",
+]);
+const LATE: readonly string[] = ["stuck-commit", "failed-elections", "stalled"];
+
+/** `findings`: sorted by time. */
+export function withTests(
+  findings: readonly CheckResult[],
+  results: readonly TestResult[],
+): { readonly findings: readonly CheckResult[]; readonly tests: readonly CheckedTest[] } {
+  const own = results.map((): CheckResult[] => []);
+  const named = findings.map((finding) => {
+    const index = results.findLastIndex(({ from }) => from <= finding.at);
+    const test = results[index]?.name ?? "";
+    const placed = test === "" ? finding : { ...finding, test };
+    own[index]?.push(placed);
+    return placed;
+  });
+  const tests = results.flatMap((result, index) => {
+    const cause = result.passed === true ? undefined : causeIn(own[index] ?? [], result);
+    const isTest = result.name !== "" || result.passed !== undefined;
+    return isTest ? [{ ...result, ...(cause && { cause }) }] : [];
+  });
+  return { findings: named, tests };
+}
+
+function causeIn(
+  findings: readonly CheckResult[],
+  { isBlocked }: TestResult,
+): CheckResult | undefined {
+  // No broken rule keeps a node from answering.
+  if (isBlocked === true) return findings.find(({ kind }) => kind === "stalled");
+  const first = findings.find(({ level, kind }) => level === "wrong" || GRAVE.has(kind));
+  // If the test went on until another rule was broken, it did not mind the order.
+  const isOrder = ({ kind }: CheckResult): boolean => kind === "applied-out-of-order";
+  const other = findings.find((each) => each.level === "wrong" && !isOrder(each));
+  const grave = first !== undefined && isOrder(first) ? (other ?? first) : first;
+  const [late] = LATE.flatMap((each) => findings.filter(({ kind }) => kind === each));
+  // The note on the same elections also says why they fail.
+  return grave?.kind === "endless-elections" ? (late ?? grave) : (grave ?? late);
 }

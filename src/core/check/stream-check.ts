@@ -1,10 +1,10 @@
 /** Looks for problems in a stream of frames, whether from a file or from a live exporter. */
 import { type Instant, START, countOf, instant, since } from "../base/index.ts";
-import { HeartbeatPace, freshnessOf, formatDuration } from "../stream/analysis/index.ts";
 import { MessageHistory } from "../history/fold/index.ts";
 import type { Incident } from "../history/incidents/index.ts";
 import { RaftRules, type TestResult } from "../history/rules/index.ts";
 import type { Violation } from "../history/violations/violation.ts";
+import { HeartbeatPace, formatDuration, freshnessOf } from "../stream/analysis/index.ts";
 import { LEADER_KINDS, ORIGIN_FRAME, isInferred } from "../stream/printed/index.ts";
 import {
   type Frame,
@@ -14,10 +14,15 @@ import {
   decode,
   originTraits,
 } from "../stream/protocol/index.ts";
-import type { CheckReport } from "./check-report.ts";
-import { type CheckResult, type Findings, createFindings } from "./findings.ts";
+import {
+  type CheckReport,
+  type CheckResult,
+  type CheckedTest,
+  type Findings,
+  createFindings,
+  withTests,
+} from "./findings.ts";
 import { createRoleCheck } from "./role-check.ts";
-import { type CheckedTest, withTests } from "./tests.ts";
 
 export type { CheckReport, CheckedTest };
 

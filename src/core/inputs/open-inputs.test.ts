@@ -5,8 +5,8 @@ import { describe, expect, it } from "vitest";
 import { instant } from "../base/index.ts";
 import { createLineWriter, headerLine } from "../stream/recording/index.ts";
 import { fileOf, readInputs, sampleFile, zipOf } from "../../../tests/support/core/index.ts";
-import { NO_TIMES } from "./convert/printed.ts";
 import { parseRecording } from "../../../tests/support/core/parse-recording.ts";
+import { NO_TIMES } from "./to-recording.ts";
 
 const CLEAN = new TextDecoder().decode(gunzipSync(sampleFile("headed.ndjson.gz")));
 const PLAIN = sampleFile("plain.ndjson").toString();

@@ -1,5 +1,5 @@
 /** Reads what logs say about Raft, or says that they say nothing. */
-import { countOf } from "../base/index.ts";
+import { countOf, joinBytes } from "../base/index.ts";
 import {
   LogReader,
   type ReadLogs,
@@ -10,7 +10,6 @@ import {
 import { InputError, type NamedBytes } from "./input-types.ts";
 import { Notes } from "./notes.ts";
 import type { ReadAhead, SizedFile, ThreadEvent } from "./read-ahead.ts";
-import { type TextSink, sieve } from "./sieve.ts";
 import { textsIn, weightOf } from "./texts-in.ts";
 
 interface NamedText {
@@ -168,4 +167,48 @@ export function noRaftText(
     `Raft has logged ${countOf(logs.raftLines, "line")} in it, but nothing about an election or ` +
     `a problem that Raftglass knows. Add ${MORE}`;
   return [quiet, ...notes].join(" ");
+}
+
+// Skips the texts that show no sign of being a member's log. A support bundle has thousands, and
+// reading one costs many times as much as this search.
+
+/** A longer text is read in any case. */
+const HELD_BYTES = 64_000_000;
+const PROBED_BYTES = 262_144;
+const LINE_END = 10;
+
+type TextSink = ReturnType<LogReader["open"]>;
+
+/** Holds the parts of a text until `probe` accepts some of its lines. Only then it calls `open`. */
+function sieve(probe: (lines: Uint8Array) => boolean, open: () => TextSink): TextSink {
+  const held: Uint8Array[] = [];
+  let [length, rest]: [number, Uint8Array] = [0, new Uint8Array()];
+  let sink: TextSink | undefined;
+  const shows = (part: Uint8Array): boolean => {
+    for (let at = 0; at < part.length; at += PROBED_BYTES) {
+      const piece = part.subarray(at, at + PROBED_BYTES);
+      const bytes = rest.length > 0 ? joinBytes([rest, piece]) : piece;
+      rest = new Uint8Array(bytes.subarray(bytes.lastIndexOf(LINE_END) + 1));
+      // An export may be one line.
+      if (rest.length > PROBED_BYTES || probe(bytes)) return true;
+    }
+    return false;
+  };
+  const opened = (): TextSink => {
+    sink ??= open();
+    for (const part of held.splice(0)) sink.add(part);
+    return sink;
+  };
+  return {
+    add(part) {
+      length += part.length;
+      if (sink || typeof part === "string" || length > HELD_BYTES || shows(part))
+        opened().add(part);
+      // Its memory is used again.
+      else held.push(new Uint8Array(part));
+    },
+    end() {
+      if (sink || (rest.length > 0 && shows(Uint8Array.of(LINE_END)))) opened().end();
+    },
+  };
 }

@@ -1,13 +1,16 @@
 /** Follows the messages of one test: what each shows of its sender, and what is worth telling. */
 import type { Instant } from "../base/index.ts";
 import { type ClusterNode, nameOf, statusOf } from "../stream/cluster/index.ts";
-import { LEADER_KINDS, type RaftFields, type TestMark } from "../stream/printed/index.ts";
-import { type EventMessage, type NodeReport, requestKindOf } from "../stream/protocol/index.ts";
 import type { Conventions } from "../stream/conventions/index.ts";
+import {
+  LEADER_KINDS,
+  type LogPosition,
+  type RaftFields,
+  type TestMark,
+} from "../stream/printed/index.ts";
+import { type EventMessage, type NodeReport, requestKindOf } from "../stream/protocol/index.ts";
 import { type LogOwner, UNKNOWN_LOG, afterRestart, withEnd, withEntries } from "./known-log.ts";
-import { OpenRequests } from "./open-requests.ts";
-import type { NodeFacts, NodeNews, TestRun } from "./test-run.ts";
-import { TestSteps } from "./test-steps.ts";
+import type { NodeFacts, NodeGroups, NodeNews, TestRun } from "./test-run.ts";
 
 /** The picture has no room for more. */
 const NODES_LIMIT = 50;
@@ -175,4 +178,137 @@ export class RunBuilder {
 
 function isIndex(value: number | undefined): value is number {
   return Number.isSafeInteger(value) && (value ?? 0) >= 0;
+}
+
+// Finds the entries that a reply acknowledges: those of its request.
+
+interface SentEntries {
+  readonly at: Instant;
+  readonly call: number | undefined;
+  readonly term: number | undefined;
+  readonly entries: readonly LogPosition[];
+}
+
+/** Longer than a lab's network holds back a reply. */
+const REPLY_MS = 3_000;
+const OPEN_LIMIT = 500;
+
+class OpenRequests {
+  /** By link. Without `call` it is only known how many of the requests were answered. */
+  readonly #links = new Map<string, { sent: SentEntries[]; answered: number }>();
+
+  add({ source, target }: EventMessage, request: SentEntries): void {
+    const key = JSON.stringify([source, target]);
+    const link = this.#links.get(key) ?? { sent: [], answered: 0 };
+    this.#links.set(key, link);
+    link.sent.push(request);
+    while (link.sent.length > OPEN_LIMIT || (link.sent[0] ?? request).at < request.at - REPLY_MS) {
+      link.sent.shift();
+      link.answered = Math.max(0, link.answered - 1);
+    }
+  }
+
+  /** If the reply may belong to several requests, it acknowledges what all of them have. */
+  answer({ source, target }: EventMessage, { call }: RaftFields): SentEntries | undefined {
+    const link = this.#links.get(JSON.stringify([target, source]));
+    if (link === undefined) return undefined;
+    const { sent } = link;
+    if (call !== undefined) {
+      const at = sent.findLastIndex((request) => request.call === call);
+      return at === -1 ? undefined : sent.splice(at, 1)[0];
+    }
+    link.answered += 1;
+    if (link.answered >= sent.length) Object.assign(link, { sent: [], answered: 0 });
+    const [oldest] = sent;
+    const isInAll = ({ index, term }: LogPosition): boolean =>
+      sent.every(({ entries }) => entries[index - (entries[0]?.index ?? 0)]?.term === term);
+    return oldest && { ...oldest, entries: oldest.entries.filter(isInAll) };
+  }
+}
+
+// Makes steps of the lines that a test prints about itself.
+
+/** Crashes and cuts that follow each other within this time are one step. */
+const BURST_MS = 15;
+
+interface Burst {
+  at: Instant;
+  /** The network before it. */
+  readonly groups: NodeGroups;
+  readonly crashed: Set<string>;
+  readonly restarted: Set<string>;
+}
+
+class TestSteps {
+  readonly #run: TestRun;
+  readonly #stopped = new Set<string>();
+  #groups: NodeGroups = [];
+  #burst: Burst | undefined;
+  /** The place of the step that says how the test ended. */
+  #verdict: number | undefined;
+
+  constructor(run: TestRun) {
+    this.#run = run;
+  }
+
+  add(mark: TestMark, at: Instant): void {
+    const run = this.#run;
+    if (mark.type === "applied" || mark.type === "received" || mark.type === "instance") return;
+    if (mark.type === "start" || mark.type === "stop" || mark.type === "network") {
+      // Cleaning up after the verdict is no step.
+      if (this.#verdict !== undefined) return;
+      if (at - (this.#burst?.at ?? at) > BURST_MS) this.endBurst();
+      this.#burst ??= { at, groups: this.#groups, crashed: new Set(), restarted: new Set() };
+      this.#burst.at = at;
+      if (mark.type === "network") {
+        this.#groups = mark.groups.length > 1 ? mark.groups : [];
+        run.networks.push({ at, groups: this.#groups });
+      } else if (mark.type === "start") {
+        if (this.#stopped.delete(mark.node)) this.#burst.restarted.add(mark.node);
+      } else if (!this.#stopped.has(mark.node)) {
+        this.#stopped.add(mark.node);
+        this.#burst.crashed.add(mark.node);
+      }
+      return;
+    }
+    this.endBurst();
+    if (mark.type === "test") run.name = mark.name;
+    if (mark.type === "test" || "node" in mark) return;
+    const verdict = run.steps[this.#verdict ?? -1];
+    if (mark.type === "failed" && verdict?.type === "failed") {
+      // The first line may have no text yet.
+      run.steps[this.#verdict ?? 0] = { ...verdict, text: verdict.text || mark.text };
+      return;
+    }
+    if (mark.type === "failed" || mark.type === "passed") this.#verdict = run.steps.length;
+    run.steps.push({ ...mark, at });
+  }
+
+  endBurst(): void {
+    if (this.#burst === undefined) return;
+    const { at, groups: before, crashed, restarted } = this.#burst;
+    this.#burst = undefined;
+    // A test disconnects what it crashes, and connects what it restarts: that is no cut.
+    const running = (groups: NodeGroups, also: ReadonlySet<string>): NodeGroups =>
+      groups
+        .map((group) => group.filter((node) => !this.#stopped.has(node) && !also.has(node)))
+        .filter((group) => group.length > 0)
+        .toSorted((a, b) => b.length - a.length);
+    const groups = running(this.#groups, new Set());
+    const isSame = keyOf(groups) === keyOf(running(before, restarted));
+    // Setting up a cluster stops and starts each node.
+    const isSetUp = this.#run.messages.length === 0;
+    const faults = {
+      crashed: [...crashed].filter((node) => this.#stopped.has(node)),
+      restarted: isSetUp ? [] : [...restarted],
+      groups: isSame ? undefined : groups,
+    };
+    if (faults.crashed.length + faults.restarted.length > 0 || !isSame)
+      this.#run.steps.push({ type: "faults", at, ...faults });
+  }
+}
+
+function keyOf(groups: NodeGroups): string {
+  const keys = groups.map((group) => JSON.stringify(group.toSorted()));
+  return keys.length < 2 ? "" : keys.toSorted().join();
 }

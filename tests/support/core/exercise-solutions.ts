@@ -2,7 +2,7 @@
 import { requireValue } from "../../../src/core/base/index.ts";
 import { beginningOf } from "../../../src/core/teach/exercises/judge.ts";
 import type { Exercise } from "../../../src/core/teach/exercises/index.ts";
-import { act, host, partition, read, write } from "../../../src/core/teach/lessons/builders.ts";
+import { act, host, partition, read, write } from "../../../src/core/teach/lessons/lesson.ts";
 import {
   after,
   all,

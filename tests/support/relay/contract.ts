@@ -3,7 +3,7 @@
  * resumable, bookmarkable. Returns a sentence for each broken promise.
  */
 import { type StreamPosition, positionText } from "../../../src/core/stream/relay/index.ts";
-import type { RingLimits } from "../../../server/relay/frame-ring.ts";
+import type { RingLimits } from "../../../server/relay/feed.ts";
 import type { ClientLog, ClientLogEntry } from "./client-log.ts";
 import { type RelayHistory, describedState, fold } from "./history.ts";
 

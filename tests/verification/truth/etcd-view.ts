@@ -1,9 +1,9 @@
 /** Shows the page what the etcd bridge makes of its members' answers, also slow or stale ones. */
 import { lastRepliesIn } from "../../../server/bridge/etcd/etcd-metrics.ts";
 import { memberFactsOf } from "../../../server/bridge/etcd/member-facts.ts";
-import { bestInformed } from "../../../server/bridge/etcd/member-listing.ts";
+import { bestInformed } from "../../../server/bridge/etcd/roster.ts";
 import type { MemberReport } from "../../../server/bridge/etcd/member-report.ts";
-import { areMetricsDue } from "../../../server/bridge/etcd/metrics-reader.ts";
+import { areMetricsDue } from "../../../server/bridge/etcd/member.ts";
 import type { NodeId } from "../../../src/core/teach/raft/index.ts";
 import { type Host, type World, hostOf } from "../../../src/core/teach/simulation/index.ts";
 import { BridgeReporter } from "./bridge-reporter.ts";

@@ -1,7 +1,6 @@
 /** Shows the page what the RabbitMQ bridge makes of the answers of some nodes. */
-import { compareViews } from "../../../server/bridge/rabbitmq/cluster-view.ts";
 import { memberFacts } from "../../../server/bridge/rabbitmq/member-facts.ts";
-import type { QueueView } from "../../../server/bridge/rabbitmq/queue-client.ts";
+import { type QueueView, compareViews } from "../../../server/bridge/rabbitmq/queue-client.ts";
 import type { NodeId } from "../../../src/core/teach/raft/index.ts";
 import { type World, hostOf } from "../../../src/core/teach/simulation/index.ts";
 import { BridgeReporter } from "./bridge-reporter.ts";

@@ -2,7 +2,7 @@
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { describe, expect, it, onTestFinished } from "vitest";
-import { member, NOW } from "../../../../tests/support/bridge/etcd-member-report-fixture.ts";
+import { NOW, member } from "../../../../tests/support/bridge/etcd-member-report-fixture.ts";
 import {
   type FakeMember,
   MEMBER_LIST,
@@ -14,10 +14,9 @@ import {
 } from "../../../../tests/support/bridge/fake-etcd.ts";
 import { createManualClock } from "../../../../tests/support/server/manual-clock.ts";
 import type { ClusterFacts, MemberFacts, Symptom } from "../../cluster-facts.ts";
-import { areMetricsDue } from "../metrics-reader.ts";
+import { areMetricsDue } from "../member.ts";
 import { openEtcd } from "../open-etcd.ts";
-import { askPeerPort } from "./peer-port.ts";
-import { flawOf } from "./shut-out.ts";
+import { askPeerPort, flawOf } from "./shut-out.ts";
 import { createDiskWatch } from "./slow-disks.ts";
 
 async function fakes(): Promise<readonly [FakeMember, FakeMember, FakeMember]> {

@@ -1,6 +1,6 @@
 /** Finds slow disks in the metrics that are read anyway. */
 import type { Symptom } from "../../cluster-facts.ts";
-import { QUIET_MS } from "../../problems/churn.ts";
+import { QUIET_MS } from "../../problems/symptoms.ts";
 import { type MemberReport, type MetricsReading, nameOf } from "../member-report.ts";
 
 /** Any disk has a slow write now and then. They count where they are this share of all. */

@@ -1,12 +1,18 @@
 /** Finds the files within a file: unpacked, and taken out of nested archives. */
 import { InputError, type NamedBytes } from "../input-types.ts";
 import { officeRefusal } from "../refusals.ts";
+import {
+  type ArchivedFile,
+  type Bytes,
+  TAR_HEADER_BYTES,
+  isTar,
+  isZip,
+  tarFiles,
+  zipFiles,
+} from "./archives.ts";
 import { ByteReader } from "./byte-reader.ts";
 import { type Decoder, allStreams } from "./decoder.ts";
-import { createUnframer } from "./docker-frames.ts";
 import { createInflater } from "./inflate.ts";
-import { TAR_HEADER_BYTES, isTar, tarFiles } from "./tar.ts";
-import { type ArchivedFile, type Bytes, isZip, zipFiles } from "./zip.ts";
 
 export const UNPACK_LIMITS = {
   /** All that is decompressed, at all levels together. */
@@ -189,4 +195,32 @@ function growthText({ freeBytes, growth }: UnpackLimits): string {
     `It grows to more than ${freeBytes / 1e9} GB and ${growth} times its size when it is ` +
     "unpacked. If it really is a log, unpack it first."
   );
+}
+
+// The logs that Docker's API returns come in frames. Each has a header of eight bytes: its stream,
+// three zeros, and the length of its text.
+
+const HEADER_BYTES = 8;
+
+function createUnframer(): Decoder {
+  let header: number[] = [];
+  let left = 0;
+  return (input) => {
+    const output = new Uint8Array(input.length);
+    let [used, written, isSound] = [0, 0, true];
+    while (used < input.length && isSound) {
+      if (left > 0) {
+        const text = input.subarray(used, used + left);
+        output.set(text, written);
+        [used, written, left] = [used + text.length, written + text.length, left - text.length];
+      } else if (header.push(input[used++] ?? 0) === HEADER_BYTES) {
+        const view = new DataView(Uint8Array.from(header).buffer);
+        isSound = [1, 2].includes(view.getUint32(0, true));
+        [header, left] = [[], view.getUint32(4)];
+      }
+    }
+    const isBetween = used > 0 && left === 0 && header.length === 0;
+    const status = !isSound ? "damaged" : isBetween ? "end" : "more";
+    return { used, output: output.subarray(0, written), status };
+  };
 }

@@ -10,8 +10,7 @@ import {
 } from "./elections.ts";
 import type { Exercise } from "./exercise.ts";
 import { FIGURE_7_E, LOST_MAJORITY } from "./paper-figures.ts";
-import { LOST_WRITE, SEND_SNAPSHOT, TOLERATE_TWO } from "./replication.ts";
-import { STALE_READ } from "./stale-read.ts";
+import { LOST_WRITE, SEND_SNAPSHOT, STALE_READ, TOLERATE_TWO } from "./replication.ts";
 
 export const EXERCISES: readonly Exercise[] = [
   ANOTHER_LEADER,

@@ -1,4 +1,5 @@
 import { describe, expect, test } from "vitest";
+import { solve } from "../../../../tests/support/core/exercise-solutions.ts";
 import { requireValue } from "../../base/index.ts";
 import {
   type PlayedStep,
@@ -15,11 +16,9 @@ import {
   write,
 } from "../lessons/index.ts";
 import { checkSetup, decodeRun, encodeRun, seconds } from "../simulation/index.ts";
-import { OFFERED_IN_VERSION_2 } from "./allowed-actions.ts";
 import { EXERCISES } from "./catalogue.ts";
-import type { Exercise } from "./exercise.ts";
+import { type Exercise, OFFERED_IN_VERSION_2 } from "./exercise.ts";
 import { Judge, startOf } from "./judge.ts";
-import { solve } from "../../../../tests/support/core/exercise-solutions.ts";
 
 /** With the actions of earlier links, which a goal must cope with too. */
 function exerciseOf(id: string): Exercise {

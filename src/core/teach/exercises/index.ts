@@ -1,5 +1,4 @@
-export { allows, refusalOf } from "./allowed-actions.ts";
+export { allows, refusalOf, type Condition, type Exercise, type Level } from "./exercise.ts";
 export { EXERCISES } from "./catalogue.ts";
 export { briskCluster } from "./clusters.ts";
-export type { Condition, Exercise, Level } from "./exercise.ts";
 export { Judge, type Judgement, runTextUntil, startOf, underRules } from "./judge.ts";

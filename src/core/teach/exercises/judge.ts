@@ -17,8 +17,14 @@ import {
   nextEventAt,
   runUntil,
 } from "../simulation/index.ts";
-import { OFFERED_IN_VERSION_2, allows, refusalOf } from "./allowed-actions.ts";
-import type { Condition, Exercise, Goal } from "./exercise.ts";
+import {
+  type Condition,
+  type Exercise,
+  type Goal,
+  OFFERED_IN_VERSION_2,
+  allows,
+  refusalOf,
+} from "./exercise.ts";
 
 export type Judgement =
   | { readonly type: "done"; readonly at: Microseconds }

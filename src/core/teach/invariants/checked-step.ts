@@ -1,13 +1,13 @@
-/** The input of a check: one node's step, and the state of all nodes after it. */
-
+/** The input of a check, which is one node's step, and the violation that it may find. */
+import { listOf } from "../../base/index.ts";
 import {
   type Disk,
-  type LogEntry,
   type Log,
+  type LogEntry,
   type LogIndex,
   type NodeId,
-  type StepOutput,
   type RaftNode,
+  type StepOutput,
   type Term,
   termAt,
 } from "../raft/index.ts";
@@ -56,4 +56,23 @@ export function sameData(one: LogEntry, other: LogEntry): boolean {
 export function entryText({ index, term, data }: LogEntry): string {
   const what = data.type === "normal" ? JSON.stringify(data.value) : data.type;
   return `entry ${index} of term ${term} (${what})`;
+}
+
+// What a check has found: where a property was violated, and a sentence that explains it.
+
+export interface InvariantViolation {
+  /** Explains to a student what was violated, and how. */
+  readonly sentence: string;
+  readonly nodes: readonly NodeId[];
+  /** The log entry involved. */
+  readonly index?: LogIndex;
+}
+
+export function nameOf(node: NodeId): string {
+  return `node-${node}`;
+}
+
+/** "node-1, node-3 and node-5"; "nobody" for an empty list. */
+export function namesOf(nodes: readonly NodeId[], name = nameOf): string {
+  return nodes.length === 0 ? "nobody" : listOf(nodes.map((node) => name(node)));
 }

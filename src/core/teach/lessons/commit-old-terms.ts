@@ -1,9 +1,8 @@
 /** Lesson 6: why a leader does not commit old entries by counting copies (the paper's Figure 8). */
 
 import { PACES, seconds, setupOf } from "../simulation/index.ts";
-import type { Lesson, StepAction } from "./lesson.ts";
-import { SERVERS, act, host, once, partition } from "./builders.ts";
 import { after, all, committed, leads, logEnd, logTerms, logs, role } from "./condition.ts";
+import { type Lesson, SERVERS, type StepAction, act, host, once, partition } from "./lesson.ts";
 
 /** The terms in the five logs, for the parts of the figure that this lesson shows. */
 export const FIGURE_8: Readonly<Record<"a" | "b" | "c" | "e", readonly (readonly number[])[]>> = {

@@ -1,9 +1,8 @@
 /** Lesson 7: a returning node disrupts a healthy leader; PreVote and CheckQuorum prevent it. */
 
 import { setupOf } from "../simulation/index.ts";
-import type { Lesson } from "./lesson.ts";
-import { SERVERS, act, firstLeader, host, once, partition } from "./builders.ts";
 import { after, all, committed, leads, reachedTerm, role } from "./condition.ts";
+import { type Lesson, SERVERS, act, firstLeader, host, once, partition } from "./lesson.ts";
 
 const BOTH_ON = [
   act({ type: "pre-vote", on: true }),

@@ -1,9 +1,8 @@
 /** Lesson 1: how a cluster elects a leader, and a new one after a crash. */
 
 import { setupOf } from "../simulation/index.ts";
-import type { Lesson } from "./lesson.ts";
-import { SERVERS, host, once } from "./builders.ts";
 import { after, all, inFlight, leads, reachedTerm, role, someone, status } from "./condition.ts";
+import { type Lesson, SERVERS, host, once } from "./lesson.ts";
 
 export const ELECTION: Lesson = {
   id: "election",

@@ -1,7 +1,18 @@
-export { SERVERS, act, host, partition, read, write } from "./builders.ts";
+export {
+  SERVERS,
+  act,
+  host,
+  partition,
+  read,
+  write,
+  type EntryId,
+  type Lesson,
+  type LessonStep,
+  type LessonView,
+  type Prediction,
+} from "./lesson.ts";
 export { LESSONS } from "./catalogue.ts";
 export { after, all, answered, committed, leads, logTerms, role, termsOf } from "./condition.ts";
-export type { EntryId, Lesson, LessonStep, LessonView, Prediction } from "./lesson.ts";
 export {
   type ClientRequest,
   type LessonPlan,

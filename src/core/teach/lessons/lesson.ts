@@ -1,8 +1,7 @@
 /** A lesson as data: the setup of a simulation, and steps that it performs. */
-
-import type { LogIndex, Term } from "../raft/index.ts";
-import type { Action, Question, Setup } from "../simulation/index.ts";
-import type { LessonCondition } from "./condition.ts";
+import type { LogIndex, NodeId, Term } from "../raft/index.ts";
+import type { Action, HostActionType, Question, Setup } from "../simulation/index.ts";
+import { type LessonCondition, committed, leads } from "./condition.ts";
 
 export interface Lesson {
   /** Used in links: lower-case letters and hyphens. */
@@ -53,9 +52,9 @@ export type LessonView = "picture" | "logs" | "both";
  * What else the logs show: who voted, how far the leader knows each follower's log, or how far each
  * server knows that entries are committed.
  */
-export type LogMarks = "votes" | "progress" | "commit-index";
+type LogMarks = "votes" | "progress" | "commit-index";
 
-export interface TimedText {
+interface TimedText {
   readonly when: LessonCondition;
   readonly text: string;
 }
@@ -71,4 +70,51 @@ export interface Prediction extends Question {
 export interface EntryId {
   readonly index: LogIndex;
   readonly term: Term;
+}
+
+// Short functions to write the actions and paragraphs of a lesson.
+
+/** Names of the servers, as in the Raft paper. */
+export const SERVERS = ["S1", "S2", "S3", "S4", "S5"];
+
+export function act(action: Action, when?: LessonCondition): StepAction {
+  return { when, action };
+}
+
+export function host(type: HostActionType, node: NodeId, when?: LessonCondition): StepAction {
+  return act({ type, node }, when);
+}
+
+export function write(
+  node: NodeId,
+  key: string,
+  value: string,
+  when?: LessonCondition,
+): StepAction {
+  return act({ type: "write", node, key, value }, when);
+}
+
+export function read(node: NodeId, key: string, when?: LessonCondition): StepAction {
+  return act({ type: "read", node, key }, when);
+}
+
+export function partition(...groups: readonly (readonly NodeId[])[]): StepAction {
+  return act({ type: "partition", groups });
+}
+
+/** A paragraph that appears as soon as the condition is met. */
+export function once(when: LessonCondition, text: string): TimedText {
+  return { when, text };
+}
+
+/** The usual first step: S1 is elected and, with `x`, commits that value on all five servers. */
+export function firstLeader(x: string | undefined, ...text: readonly TimedText[]): LessonStep {
+  return {
+    id: "leader",
+    title: "S1 leads five servers",
+    text: ["The servers started without a leader.", ...text],
+    speed: 3,
+    actions: [host("time-out-now", 1), ...(x === undefined ? [] : [write(1, "x", x, leads(1))])],
+    until: committed(x === undefined ? 1 : 2, 1, 2, 3, 4, 5),
+  };
 }

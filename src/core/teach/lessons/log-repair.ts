@@ -1,9 +1,8 @@
 /** Lesson 4: leaders crash until the logs look like Figure 7, and the next leader repairs them. */
 
 import { seconds, setupOf } from "../simulation/index.ts";
-import type { Lesson } from "./lesson.ts";
-import { act, host, once, write } from "./builders.ts";
 import { after, all, committed, leads, logEnd, logTerms, logs, role, status } from "./condition.ts";
+import { type Lesson, act, host, once, write } from "./lesson.ts";
 
 const [TOP, A, B, C, D, E, F] = [1, 2, 3, 4, 5, 6, 7] as const;
 

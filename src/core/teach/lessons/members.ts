@@ -2,8 +2,6 @@
 
 import type { NodeChange } from "../raft/index.ts";
 import { setupOf } from "../simulation/index.ts";
-import type { Lesson, StepAction } from "./lesson.ts";
-import { SERVERS, act, host, once, partition, write } from "./builders.ts";
 import {
   after,
   all,
@@ -16,6 +14,16 @@ import {
   status,
   voters,
 } from "./condition.ts";
+import {
+  type Lesson,
+  SERVERS,
+  type StepAction,
+  act,
+  host,
+  once,
+  partition,
+  write,
+} from "./lesson.ts";
 
 const FIVE = [1, 2, 3, 4, 5];
 

@@ -1,9 +1,8 @@
 /** Lesson 5: a leader in the minority of a partition cannot commit anything. */
 
 import { seconds, setupOf } from "../simulation/index.ts";
-import type { Lesson } from "./lesson.ts";
-import { SERVERS, act, firstLeader, once, partition, write } from "./builders.ts";
 import { after, all, committed, leads, logEnd, role } from "./condition.ts";
+import { type Lesson, SERVERS, act, firstLeader, once, partition, write } from "./lesson.ts";
 
 const ALL = [1, 2, 3, 4, 5];
 

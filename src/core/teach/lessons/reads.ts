@@ -1,9 +1,18 @@
 /** Lesson 10: how reads are answered without returning stale values. */
 
 import { seconds, setupOf } from "../simulation/index.ts";
-import type { Lesson } from "./lesson.ts";
-import { SERVERS, act, firstLeader, host, once, partition, read, write } from "./builders.ts";
 import { after, all, answered, committed, leads, reachedTerm, role, stores } from "./condition.ts";
+import {
+  type Lesson,
+  SERVERS,
+  act,
+  firstLeader,
+  host,
+  once,
+  partition,
+  read,
+  write,
+} from "./lesson.ts";
 
 export const READS: Lesson = {
   id: "reads",

@@ -1,9 +1,8 @@
 /** Lesson 3: how a write is replicated to a majority, and what "committed" means. */
 
 import { seconds, setupOf } from "../simulation/index.ts";
-import type { Lesson } from "./lesson.ts";
-import { SERVERS, firstLeader, host, once, write } from "./builders.ts";
 import { after, all, answered, committed, inFlight, leads, logEnd, status } from "./condition.ts";
+import { type Lesson, SERVERS, firstLeader, host, once, write } from "./lesson.ts";
 
 export const REPLICATION: Lesson = {
   id: "replication",

@@ -1,9 +1,8 @@
 /** Lesson 9: how snapshots shorten the log, and help a node that fell behind. */
 
 import { setupOf } from "../simulation/index.ts";
-import type { Lesson } from "./lesson.ts";
-import { SERVERS, firstLeader, host, once, write } from "./builders.ts";
 import { after, all, committed, inFlight, logEnd, role, snapshot, status } from "./condition.ts";
+import { type Lesson, SERVERS, firstLeader, host, once, write } from "./lesson.ts";
 
 export const SNAPSHOTS: Lesson = {
   id: "snapshots",

@@ -1,9 +1,8 @@
 /** Lesson 2: elections without a winner, and why the next one succeeds. */
 
 import { seconds, setupOf } from "../simulation/index.ts";
-import type { Lesson } from "./lesson.ts";
-import { SERVERS, act, host, once } from "./builders.ts";
 import { after, all, leads, role, someone } from "./condition.ts";
+import { type Lesson, SERVERS, act, host, once } from "./lesson.ts";
 
 const SLOW = { latency: seconds(4), jitter: 0 };
 

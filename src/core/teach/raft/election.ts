@@ -1,18 +1,17 @@
 /** Starting elections and voting (paper, 5.2 and 5.4.1; pre-vote: dissertation, 9.6). */
 
-import { electionResult } from "./log/agreement.ts";
 import { type NodeDraft, hasEtcdRpcs, isBroken, isEtcd } from "./draft.ts";
 import { isUpToDate, lastIndex, lastTerm } from "./log/log.ts";
 import { isVoter, votersOf } from "./membership.ts";
 import type { VoteRequest } from "./messages.ts";
-import type { VoteResult } from "./quorum.ts";
 import type { RaftNode } from "./node.ts";
+import { type VoteResult, electionResult } from "./quorum.ts";
 import {
   becomeCandidate,
   becomeLeader,
   becomePreCandidate,
   restartElectionTimer,
-} from "./roles/roles.ts";
+} from "./roles.ts";
 import { NOBODY, type NodeId, type Term } from "./types.ts";
 
 type ElectionKind = "pre-vote" | "election" | "transfer";

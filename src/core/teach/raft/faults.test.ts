@@ -90,7 +90,7 @@ describe("runs that go wrong without a rule", () => {
   });
 });
 
-// By the paper's rules: src/core/teach/simulation/search/scripts-of-members.ts.
+// By the paper's rules: src/core/teach/simulation/search/scripts.ts.
 describe("two membership changes at once, in etcd", () => {
   const add = (network: TestNetwork, node: number): void => {
     const change = { transition: "auto", changes: [{ type: "add-voter", node }] } as const;

@@ -47,6 +47,11 @@ export {
   majorityOf,
   voteResult,
 } from "./quorum.ts";
-export { restartNode, startNode } from "./start.ts";
-export { applyStep, step, stepWithoutApplying } from "./step.ts";
-export { ticksUntilDue } from "./ticks.ts";
+export {
+  restartNode,
+  startNode,
+  applyStep,
+  step,
+  stepWithoutApplying,
+  ticksUntilDue,
+} from "./step.ts";

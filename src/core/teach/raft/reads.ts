@@ -1,6 +1,6 @@
 /** Linearizable reads without a log entry: ReadIndex (dissertation, section 6.4). */
 
-import { isQuorum } from "./log/agreement.ts";
+import { isQuorum } from "./quorum.ts";
 import { type NodeDraft, isBroken } from "./draft.ts";
 import { termAt } from "./log/log.ts";
 import type { ReadRequest } from "./node.ts";

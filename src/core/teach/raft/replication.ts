@@ -1,6 +1,6 @@
 /** How a leader replicates its log (paper, sections 5.3 and 7). */
 
-import { replicatedIndex } from "./log/agreement.ts";
+import { replicatedIndex } from "./quorum.ts";
 import { type NodeDraft, hasEtcdRpcs, isBroken } from "./draft.ts";
 import { entriesBetween, firstIndex, lastIndex, termAt } from "./log/log.ts";
 import { appendToLog } from "./log/membership-in-log.ts";

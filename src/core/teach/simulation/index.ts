@@ -1,7 +1,7 @@
 export { act } from "./actions/perform.ts";
 export { type Action, type HostActionType, MAX_NODES, checkAction } from "./actions/action.ts";
 export { advance, nextEventAt, stepOne } from "./world/advance.ts";
-export type { Autopilot } from "./world/autopilot-state.ts";
+export { type Autopilot, type World, hostOf, leaderOf, nameOf } from "./world/world.ts";
 export {
   CAPTION_LIMITS,
   type Caption,
@@ -28,8 +28,12 @@ export {
   checkSetup,
   setupOf,
 } from "./run/setup.ts";
-export { type IdentifyHost, defaultIdentity } from "./report/node-report.ts";
-export { ClusterReporter, type ReporterOptions } from "./report/reporter.ts";
+export {
+  type IdentifyHost,
+  defaultIdentity,
+  ClusterReporter,
+  type ReporterOptions,
+} from "./reporter.ts";
 export { type Run, type TimedAction, replay, runUntil, timedAction } from "./run/run.ts";
 export {
   ACTIONS_LIMIT,
@@ -42,7 +46,5 @@ export {
 export { type Microseconds, NEVER, inMilliseconds, milliseconds, seconds } from "./world/time.ts";
 export { RandomGenerator, randomStateFor } from "./world/random-generator.ts";
 export { createTrace } from "./run/trace.ts";
-export { type World, hostOf, leaderOf, nameOf } from "./world/world.ts";
-export { type FoundViolation, hunt, simplifyRun, violationIn } from "./search/hunt.ts";
+export { type FoundViolation, hunt, simplifyRun, violationIn, randomRun } from "./search/hunt.ts";
 export { PropertyMonitor } from "./search/monitor.ts";
-export { randomRun } from "./search/random-run.ts";

@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import type { RaftRules } from "../../raft/index.ts";
 import { createTrace, decodeRun, encodeRun, replay } from "../index.ts";
-import { randomRun } from "../search/random-run.ts";
+import { randomRun } from "../search/hunt.ts";
 
 function hashesBy(rules: RaftRules): string {
   const hashes = [1, 2, 3, 4].map((seed) => {

@@ -1,11 +1,10 @@
 import { describe, expect, test } from "vitest";
+import { shortOrLong } from "../../../../../tests/support/core/long.ts";
+import { INVARIANTS } from "../../invariants/index.ts";
 import { FAULTS } from "../../raft/index.ts";
 import { decodeRun, encodeRun } from "../run/run-text.ts";
-import { INVARIANTS } from "../../invariants/index.ts";
-import { SCRIPTS, hunt, simplifyRun, violationIn } from "./hunt.ts";
-import { playScript } from "./script.ts";
-import { randomRun } from "./random-run.ts";
-import { shortOrLong } from "../../../../../tests/support/core/long.ts";
+import { SCRIPTS, hunt, randomRun, simplifyRun, violationIn } from "./hunt.ts";
+import { playScript } from "./scripts.ts";
 
 const BUDGET = { seeds: 60, steps: 2_500 };
 /** Allows for slow machines. */

@@ -14,7 +14,7 @@ import {
 } from "../../invariants/index.ts";
 import type { Mutable, NodeId, RaftNode, StepOutput } from "../../raft/index.ts";
 import type { Operation } from "../clients/operation.ts";
-import { linearizabilityViolation } from "../linearizability/linearizability.ts";
+import { linearizabilityViolation } from "../clients/linearizability.ts";
 import type { Run } from "../run/run.ts";
 import type { FactListener } from "../world/fact.ts";
 import { type Host, isAlive } from "../world/host.ts";

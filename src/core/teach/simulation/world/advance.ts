@@ -3,7 +3,7 @@
  * come first, then clients, the autopilot and arriving messages; among equals the lowest number.
  */
 
-import { runAutopilot } from "../autopilot/autopilot.ts";
+import { runAutopilot } from "../actions/autopilot.ts";
 import { runClient } from "../clients/clients.ts";
 import { type WorldDraft, closeDraft, emitFact, openDraft, ownHost } from "./draft.ts";
 import type { FactListener } from "./fact.ts";

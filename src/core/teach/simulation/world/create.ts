@@ -11,15 +11,14 @@ import {
   optionsFor,
   startNode,
 } from "../../raft/index.ts";
-import { newAutopilot } from "./autopilot-state.ts";
-import { PER_THOUSAND, randomStateFor } from "./random-generator.ts";
 import { newClients } from "../clients/clients.ts";
-import { type Host, tickLengthAt, timeoutOf } from "./host.ts";
-import { EMPTY_MACHINE } from "./state-machine.ts";
-import type { Network } from "./network.ts";
 import { type Setup, checkSetup, ticksOf } from "../run/setup.ts";
+import { type Host, tickLengthAt, timeoutOf } from "./host.ts";
+import type { Network } from "./network.ts";
+import { PER_THOUSAND, randomStateFor } from "./random-generator.ts";
+import { EMPTY_MACHINE } from "./state-machine.ts";
 import type { Microseconds } from "./time.ts";
-import type { World } from "./world.ts";
+import { type World, newAutopilot } from "./world.ts";
 
 const NETWORK_CHANCE = 1;
 const AUTOPILOT_CHANCE = 2;

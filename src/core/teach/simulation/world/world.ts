@@ -1,11 +1,11 @@
 /** The complete state of a simulated cluster, as plain data. Any world can be a checkpoint. */
-
 import type { NodeId } from "../../raft/index.ts";
-import type { Autopilot } from "./autopilot-state.ts";
+import type { Action } from "../actions/action.ts";
+import type { Client } from "../clients/operation.ts";
+import type { AutopilotSetup, Setup } from "../run/setup.ts";
 import type { Host } from "./host.ts";
 import type { Network } from "./network.ts";
-import type { Client } from "../clients/operation.ts";
-import type { Setup } from "../run/setup.ts";
+import { RandomGenerator, type RandomState } from "./random-generator.ts";
 import type { Microseconds } from "./time.ts";
 
 /** Immutable: `advance` and `act` return a new world, which shares whatever did not change. */
@@ -45,4 +45,37 @@ export function leaderOf(world: World): Host | undefined {
     if (isLeading && (found === undefined || host.raft.term > found.raft.term)) found = host;
   }
   return found;
+}
+
+// The autopilot's state: its random state, the next failure, and the repairs that are due.
+
+export interface Autopilot {
+  readonly setup: AutopilotSetup;
+  readonly randomState: RandomState;
+  /** When it injects or repairs the next failure. */
+  readonly dueAt: Microseconds;
+  readonly nextFailureAt: Microseconds;
+  readonly failures: readonly InjectedFailure[];
+}
+
+/** A failure that the autopilot has caused. */
+export interface InjectedFailure {
+  readonly kind: string;
+  readonly repairAt: Microseconds;
+  readonly repair: readonly Action[];
+}
+
+export function newAutopilot(
+  setup: AutopilotSetup,
+  seed: RandomState,
+  now: Microseconds = 0,
+): Autopilot {
+  const random = new RandomGenerator(seed);
+  const nextFailureAt = now + randomPause(random, setup.every);
+  return { setup, randomState: random.state, dueAt: nextFailureAt, nextFailureAt, failures: [] };
+}
+
+/** Between half the average and one and a half times the average. */
+export function randomPause(random: RandomGenerator, average: Microseconds): Microseconds {
+  return Math.floor(average / 2) + random.below(average) + 1;
 }

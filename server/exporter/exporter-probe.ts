@@ -1,0 +1,115 @@
+/** A test connection of `raftglass doctor` that keeps the first frames. */
+import { WebSocket } from "ws";
+import {
+  type ConnectionProblem,
+  baseUrlOf,
+  connectionProblemOf,
+  handshakeRefusal,
+} from "./exporter-client.ts";
+
+export type ProbeResult =
+  | { readonly probe: ExporterProbe }
+  | { readonly problem: ConnectionProblem };
+
+const HANDSHAKE_MS = 5_000;
+const FRAME_BYTES_LIMIT = 67_108_864;
+/** At most this many frames and bytes are kept. */
+const FRAMES_LIMIT = 1_000;
+const BYTES_LIMIT = 67_108_864;
+
+/** `origin` is sent as a header; without it none is. `stop` cuts the connection. */
+export function openProbe(
+  url: string,
+  origin: string | undefined,
+  stop: AbortSignal,
+): Promise<ProbeResult> {
+  const began = performance.now();
+  const socket = new WebSocket(url, {
+    ...(origin !== undefined && { origin }),
+    handshakeTimeout: HANDSHAKE_MS,
+    maxPayload: FRAME_BYTES_LIMIT,
+    perMessageDeflate: false,
+  });
+  const probe = new ExporterProbe(socket, stop);
+  return new Promise((resolve) => {
+    const fail = (problem: ConnectionProblem): void => resolve({ problem });
+    socket.on("unexpected-response", (request, { statusCode }) => {
+      fail(handshakeRefusal(statusCode ?? 0, baseUrlOf(url)));
+      request.destroy();
+    });
+    // Errors after the opening are followed by "close", which is handled.
+    socket.on("error", (error) => fail(connectionProblemOf(error, baseUrlOf(url))));
+    socket.on("open", () => {
+      probe.openedAfterMs = performance.now() - began;
+      resolve({ probe });
+    });
+  });
+}
+
+export class ExporterProbe {
+  /** The first frames: texts, and the size of each binary frame. */
+  readonly frames: (string | number)[] = [];
+  /** The number of all frames. */
+  frameCount = 0;
+  /** How the connection ended; undefined while it is open. */
+  closedWith: string | undefined;
+  /** Time to connect, in milliseconds. */
+  openedAfterMs = 0;
+  readonly #socket: WebSocket;
+  #bytes = 0;
+  #checkCondition = (): void => {};
+
+  constructor(socket: WebSocket, stop: AbortSignal) {
+    this.#socket = socket;
+    const cut = (): void => socket.terminate();
+    stop.addEventListener("abort", cut);
+    socket.on("message", (data: Buffer, isBinary) => this.#onMessage(data, isBinary));
+    socket.on("close", (code) => {
+      stop.removeEventListener("abort", cut);
+      this.closedWith = `code ${code}`;
+      this.#checkCondition();
+    });
+  }
+
+  /** Resolves when `isSo` holds, the connection ends, or the time is over. */
+  waitUntil(isSo: () => boolean, milliseconds: number): Promise<void> {
+    return new Promise((resolve) => {
+      const done = (): void => {
+        clearTimeout(timer);
+        this.#checkCondition = () => {};
+        resolve();
+      };
+      const timer = setTimeout(done, milliseconds);
+      this.#checkCondition = () => {
+        if (isSo() || this.closedWith !== undefined) done();
+      };
+      this.#checkCondition();
+    });
+  }
+
+  /** The time until the pong, or undefined if none came in time. */
+  async ping(milliseconds: number): Promise<number | undefined> {
+    const began = performance.now();
+    let took: number | undefined;
+    this.#socket.once("pong", () => {
+      took = performance.now() - began;
+      this.#checkCondition();
+    });
+    if (this.#socket.readyState === WebSocket.OPEN) this.#socket.ping();
+    await this.waitUntil(() => took !== undefined, milliseconds);
+    return took;
+  }
+
+  close(): void {
+    this.#socket.terminate();
+  }
+
+  #onMessage(data: Buffer, isBinary: boolean): void {
+    this.frameCount += 1;
+    this.#bytes += data.length;
+    if (this.frames.length < FRAMES_LIMIT && this.#bytes <= BYTES_LIMIT) {
+      this.frames.push(isBinary ? data.length : data.toString("utf8"));
+    }
+    this.#checkCondition();
+  }
+}

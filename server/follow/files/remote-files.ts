@@ -1,0 +1,173 @@
+/** Reads the files of another host with what every POSIX system has: `sh`, `ls` and `dd`. */
+import { randomUUID } from "node:crypto";
+import { posix } from "node:path";
+import { type ChildProgram, PATIENCE_MS, ProgramError, startProgram } from "../child-program.ts";
+import { type FileAccess, FileError, type FileStatus } from "./file-access.ts";
+
+/** Each poll runs one `ls` on the host. */
+const POLL_MS = 100;
+const DD_BYTES = 4_096;
+const PATHS_PER_LS = 200;
+/** Inode, mode, links, owner, group, size, date, path. */
+const LS_LINE = /^ *(\d+) +(\S)\S+ +\d+ +\S+ +\S+ +(\d+|\d+, *\d+) +(\S+ +\S+ +\S+) (.*)$/;
+
+/** The first command in each shell. */
+export const SHELL_SETUP = `
+cd
+LC_ALL=C; export LC_ALL
+unset QUOTING_STYLE TIME_STYLE BLOCK_SIZE LS_BLOCK_SIZE CLICOLOR_FORCE
+precisely=--full-time; ls -d $precisely . || precisely=
+list() {
+  [ -r "$1" ] && [ -x "$1" ] || { ls "$1/." >/dev/null; return 1; }
+  for f in "$1"/* "$1"/.[!.]*; do
+    if [ -d "$f" ] && [ ! -h "$f" ]; then printf 'd%s/' "\${f##*/}"
+    elif [ -e "$f" ] || [ -h "$f" ]; then printf 'f%s/' "\${f##*/}"
+    fi
+  done
+}
+block() {
+  dd if="$1" bs=${DD_BYTES} skip="$2" count="$3" 2>/dev/null && return
+  echo; dd if="$1" bs=${DD_BYTES} skip="$2" count=1 2>&1 >/dev/null | grep dd:; return 1
+}`;
+
+export function remoteFiles(run: (command: string) => Promise<ShellReply>): FileAccess {
+  const outputOf = async (command: string): Promise<Buffer> => {
+    const { output, isSuccess } = await run(command);
+    if (isSuccess) return output;
+    throw fileErrorIn(String(output));
+  };
+  const ls = async (paths: readonly string[]): Promise<string> =>
+    String((await run(`ls -dilnL $precisely ${paths.map(wordOf).join(" ")}`)).output);
+  const stat = async (paths: readonly string[]): Promise<(FileStatus | FileError)[]> => {
+    const output = await ls(paths);
+    const listed = new Map(output.split("\n").flatMap(statusIn));
+    const statuses: (FileStatus | FileError)[] = [];
+    // A path that can't be read has no line, and `ls` may change unusual characters in a name.
+    for (const path of paths) {
+      const known = listed.get(operandOf(path));
+      const alone = known !== undefined || paths.length === 1 ? output : await ls([path]);
+      statuses.push(known ?? statusIn(alone.split("\n")[0] ?? "")[0]?.[1] ?? fileErrorIn(alone));
+    }
+    return statuses;
+  };
+  return {
+    paths: posix,
+    pollMs: POLL_MS,
+    async list(folder) {
+      const entries = String(await outputOf(`list ${wordOf(folder)}`)).split("/");
+      return entries
+        .slice(0, -1)
+        .map((text) => ({ name: text.slice(1), isFolder: text[0] === "d" }));
+    },
+    async stat(paths) {
+      const statuses: (FileStatus | FileError)[] = [];
+      for (let at = 0; at < paths.length; at += PATHS_PER_LS)
+        statuses.push(...(await stat(paths.slice(at, at + PATHS_PER_LS))));
+      return statuses;
+    },
+    async read(path, offset, length) {
+      const [skip, start] = [Math.floor(offset / DD_BYTES), offset % DD_BYTES];
+      const count = Math.ceil((start + length) / DD_BYTES);
+      const blocks = await outputOf(`block ${wordOf(path)} ${skip} ${count}`);
+      return blocks.subarray(start, start + length);
+    },
+    async realPath(path) {
+      // Without `readlink -f`, a link is still followed, but not its rotated files.
+      const { output, isSuccess } = await run(`readlink -f ${wordOf(path)}`);
+      return isSuccess ? String(output).replace(/\n$/, "") : undefined;
+    },
+  };
+}
+
+/** The shell is in the home folder. No operand begins like an option. */
+function operandOf(path: string): string {
+  return path.startsWith("/") ? path : `./${path.replace(/^~(?:\/|$)/, "")}`;
+}
+
+function wordOf(path: string): string {
+  return shellWord(operandOf(path));
+}
+
+function statusIn(line: string): [operand: string, status: FileStatus][] {
+  const [, id, type, size, date, operand = ""] = LS_LINE.exec(line) ?? [];
+  if (id === undefined) return [];
+  const kind = type === "-" ? "file" : type === "d" ? "folder" : "other";
+  return [[operand, { kind, id, size: Number(size), stamp: `${id} ${size} ${date}` }]];
+}
+
+/** Programs print `ls: PATH: Permission denied`. With no message, the file reappeared meanwhile. */
+function fileErrorIn(output: string): FileError {
+  return new FileError(/: ([^:\n]+)\n?$/.exec(output.slice(-500))?.[1] ?? "No such file");
+}
+
+// A shell on another host, reached through the user's ssh. It runs one command at a time.
+
+interface ShellReply {
+  readonly output: Buffer;
+  readonly isSuccess: boolean;
+}
+
+/** Everything else comes from the user's configuration. */
+const SSH_OPTIONS = [
+  "BatchMode=yes",
+  "ConnectTimeout=10",
+  "ServerAliveInterval=3",
+  "ServerAliveCountMax=2",
+  // It uses a shared connection that exists, and leaves none behind.
+  "ControlMaster=no",
+  "ClearAllForwardings=yes",
+  // OpenSSH knows the next one from 7.6 on. The pattern replaces the user's, so it must cover that.
+  "IgnoreUnknown=*",
+  "RemoteCommand=none",
+].flatMap((option) => ["-o", option]);
+const REPLY_LIMIT = 16_777_216;
+
+/** The text as one word of a POSIX shell. */
+function shellWord(text: string): string {
+  return `'${text.replaceAll("'", String.raw`'\''`)}'`;
+}
+
+export class SshShell {
+  readonly #ssh: ChildProgram;
+  /** Ends each reply, followed by `+` or `-`. It is random, so no file contains it. */
+  readonly #mark = randomUUID();
+  #previous: Promise<unknown> = Promise.resolve();
+
+  constructor(host: string, stop: AbortSignal) {
+    // Any login shell can start `sh`. That reads its commands from stdin, and ends with it.
+    const destination = host.replace(/\[(.*)\]$/, "$1");
+    this.#ssh = startProgram(
+      "ssh",
+      ["-T", "-a", "-x", ...SSH_OPTIONS, "--", destination, "sh"],
+      stop,
+    );
+  }
+
+  /** Throws a `ProgramError` when the connection is lost. */
+  run(command: string): Promise<ShellReply> {
+    const reply = this.#previous.then(() => this.#exchange(command));
+    this.#previous = reply;
+    return reply;
+  }
+
+  close(): void {
+    this.#ssh.kill();
+  }
+
+  async #exchange(command: string): Promise<ShellReply> {
+    const mark = this.#mark;
+    this.#ssh.input.write(
+      `{ ${command}\n} </dev/null 2>&1 && printf ${mark}+ || printf ${mark}-\n`,
+    );
+    const pieces: Buffer[] = [];
+    let [length, end] = [0, " ".repeat(mark.length + 1)];
+    while (!end.startsWith(mark)) {
+      const piece = await this.#ssh.next(PATIENCE_MS);
+      if (piece === undefined) throw new ProgramError("the host closed the connection");
+      if ((length += piece.length) > REPLY_LIMIT) throw new ProgramError("its reply is too long");
+      pieces.push(piece);
+      end = (end + piece.subarray(-mark.length - 1).toString("latin1")).slice(-mark.length - 1);
+    }
+    return { output: Buffer.concat(pieces).subarray(0, -end.length), isSuccess: end.endsWith("+") };
+  }
+}

@@ -1,0 +1,285 @@
+/** Converts an exporter's messages from other formats into the lines of a recording. */
+import { countOf, instant, isObject, parseJson } from "../base/index.ts";
+import { ORIGIN_FRAME, PrintedLineReader, isTorn } from "../stream/printed/index.ts";
+import { FRAME_LIMIT, decode } from "../stream/protocol/index.ts";
+import {
+  LINE,
+  RECORDING_LIMITS,
+  createLineWriter,
+  headerLine,
+  readRecordingLine,
+} from "../stream/recording/index.ts";
+import { JsonCutter, LONG_VALUE } from "./json-cutter.ts";
+import { InputError } from "./input-types.ts";
+import { LineSplitter } from "./line-splitter.ts";
+import { type MessageForm, isMessage } from "./texts-in.ts";
+
+type Texts = AsyncIterable<string>;
+type Note = (sentence: string) => void;
+/** `name`: that of the file. */
+type Converter = (texts: Texts, note: Note, name: string) => AsyncGenerator<string>;
+
+export const CONVERTERS: Readonly<Record<Exclude<MessageForm, "recording">, Converter>> = {
+  json: fromJson,
+  printed: messagesInOutput,
+  events: fromEvents,
+  har: messagesInHar,
+  page: fromPage,
+};
+
+async function* fromJson(texts: Texts, note: Note): AsyncGenerator<string> {
+  const cutter = new JsonCutter();
+  const frame = createFrameWriter(note);
+  for await (const text of texts) {
+    let lines = "";
+    for (const value of cutter.add(text)) {
+      // Recordings are printed over many lines, too.
+      const line = isMessage(value) ? undefined : JSON.stringify(parseJson(value));
+      const isLine = line !== undefined && readRecordingLine(line) !== undefined;
+      lines += isLine ? `${line}\n` : frame(value);
+    }
+    yield lines;
+  }
+  if (cutter.hasSkipped) note(LONG_VALUE);
+}
+
+const DATA = /^data: ?(.*)/;
+
+async function* fromEvents(texts: Texts, note: Note): AsyncGenerator<string> {
+  const frame = createFrameWriter(note);
+  const splitter = new LineSplitter(RECORDING_LIMITS.lineLetters);
+  let data = "";
+  const take = (line: string): string => {
+    const more = DATA.exec(line)?.[1]?.trimEnd();
+    if (more !== undefined) data = data === "" ? more : `${data}\n${more}`;
+    // An empty line ends an event. One that never ends is cut into frames that are refused.
+    if (data === "" || (line.trim() !== "" && data.length <= FRAME_LIMIT)) return "";
+    const whole = data;
+    data = "";
+    return frame(whole);
+  };
+  for await (const text of texts) yield splitter.add(text).map(take).join("");
+  yield splitter.end().map(take).join("");
+  // If curl was stopped, the last event may lack its end.
+  if (isMessage(data)) yield frame(data);
+  if (splitter.note !== undefined) note(splitter.note);
+}
+
+function createFrameWriter(note: Note): (text: string) => string {
+  const write = createLineWriter("input");
+  let at = 0;
+  return (text) => {
+    if (at === 0) note(NO_TIMES);
+    const line = write(instant(at), LINE.frame, text);
+    at += STEP_MS;
+    return line;
+  };
+}
+
+const SCRIPT = /<script type="application\/x-ndjson"[^>]*>/;
+const SCRIPT_END = "</script>";
+
+async function* fromPage(texts: Texts, note: Note): AsyncGenerator<string> {
+  const splitter = new LineSplitter(RECORDING_LIMITS.lineLetters);
+  let isInside = false;
+  let isOver = false;
+  const take = (line: string): string => {
+    const begin = isInside ? undefined : SCRIPT.exec(line);
+    if (begin === null || isOver) return "";
+    isInside = true;
+    const inside = begin === undefined ? line : line.slice(begin.index + begin[0].length);
+    const end = inside.indexOf(SCRIPT_END);
+    isOver = end !== -1;
+    return isOver ? inside.slice(0, end) : `${inside}\n`;
+  };
+  for await (const text of texts) yield splitter.add(text).map(take).join("");
+  yield splitter.end().map(take).join("");
+  if (splitter.note !== undefined) note(splitter.note);
+}
+
+// Reads the WebSocket messages in a browser's network log (HAR), with their times.
+
+const MESSAGES = /"_webSocketMessages"\s*:\s*\[/g;
+/** The longest text that can be an incomplete match of `MESSAGES`. */
+const MESSAGES_LENGTH = 64;
+const TEXT_FRAME = 1;
+const NO_MESSAGES =
+  "This is a browser's network log (HAR) without messages of an exporter. Open the network " +
+  "tools, then the page that connects to the exporter, and save the log again.";
+const OTHER_CONNECTION =
+  "It holds several connections at the same time: the first one is shown. " +
+  "To compare exporters, record each one.";
+
+async function* messagesInHar(
+  texts: AsyncIterable<string>,
+  note: (sentence: string) => void,
+  name: string,
+): AsyncGenerator<string> {
+  const connections = new HarConnections(note);
+  let rest = "";
+  let cutter: JsonCutter | undefined;
+  for await (const text of texts) {
+    rest += text;
+    let lines = "";
+    for (;;) {
+      if (cutter === undefined) {
+        MESSAGES.lastIndex = 0;
+        if (!MESSAGES.test(rest)) break;
+        rest = rest.slice(MESSAGES.lastIndex);
+        cutter = new JsonCutter(true);
+        connections.begin();
+      }
+      for (const value of cutter.add(rest)) lines += connections.linesOf(value);
+      if (cutter.hasSkipped) note(LONG_VALUE);
+      rest = cutter.rest ?? "";
+      if (cutter.rest === undefined) break;
+      cutter = undefined;
+    }
+    if (cutter === undefined) rest = rest.slice(-MESSAGES_LENGTH);
+    yield lines;
+  }
+  if (!connections.hasMessages) throw new InputError(name, NO_MESSAGES);
+}
+
+/** Joins connections that follow each other; what was between them is a gap. */
+class HarConnections {
+  readonly #write = createLineWriter("input");
+  readonly #note: (sentence: string) => void;
+  /** Unix time of the first and of the last message, in milliseconds. */
+  #start: number | undefined;
+  #last = 0;
+  /** Whether the current connection is to an exporter, and after the one before. */
+  #isWanted: boolean | undefined;
+
+  constructor(note: (sentence: string) => void) {
+    this.#note = note;
+  }
+
+  get hasMessages(): boolean {
+    return this.#start !== undefined;
+  }
+
+  begin(): void {
+    this.#isWanted = undefined;
+  }
+
+  /** `value`: a message as the browser saved it. */
+  linesOf(value: string): string {
+    const json = parseJson(value);
+    const { type, time, opcode, data } = isObject(json) ? json : {};
+    const isText = type === "receive" && (opcode ?? TEXT_FRAME) === TEXT_FRAME;
+    if (!isText || typeof data !== "string" || typeof time !== "number") return "";
+    const at = Math.round(time * 1e6) / 1_000;
+    const before = this.#isWanted === undefined ? this.#beginWith(data, at) : "";
+    if (this.#isWanted !== true) return "";
+    this.#last = Math.max(this.#last, at);
+    return before + this.#line(LINE.frame, data);
+  }
+
+  #beginWith(data: string, at: number): string {
+    const isFromExporter = isMessage(data);
+    this.#isWanted = isFromExporter && at >= this.#last;
+    if (isFromExporter && !this.#isWanted) this.#note(OTHER_CONNECTION);
+    if (!this.#isWanted) return "";
+    if (this.#start === undefined) {
+      this.#start = at;
+      return headerLine({ start: at });
+    }
+    const lost = this.#line(LINE.gap, "lost");
+    this.#last = at;
+    return lost + this.#line(LINE.gap, "open");
+  }
+
+  #line(kind: typeof LINE.frame | typeof LINE.gap, text: string): string {
+    return this.#write(instant(this.#last - (this.#start ?? 0)), kind, text);
+  }
+}
+
+// Finds the messages among what a Raft program printed.
+
+/** The interval between messages without timestamps. */
+export const STEP_MS = 100;
+export const NO_TIMES = `Its messages have no times: they are shown ${STEP_MS} ms apart.`;
+
+const TORN = "Two writers may have overwritten each other, or the program ended within a line.";
+
+/** Times before the year 2000 count from the program's start, and are not a time of day. */
+const EARLIEST_DATE = 946_684_800_000;
+/** The most messages that may come before the first one with a timestamp. */
+const EARLY_LIMIT = 1_000;
+/** The first so many times lie below this in seconds, and above it in milliseconds. */
+const IN_SECONDS = { times: 50, span: 20 };
+const SECONDS = "Its times were read as seconds: as milliseconds they would be too close.";
+
+async function* messagesInOutput(
+  texts: AsyncIterable<string>,
+  note: (sentence: string) => void,
+): AsyncGenerator<string> {
+  const write = createLineWriter("input");
+  /** The first timestamp; "none" if no message has one. */
+  let start: number | "none" | undefined;
+  /** Milliseconds per unit of the times. */
+  let unit = 1;
+  /** The messages until both are known. */
+  const early: { readonly frame: string; readonly time: number | undefined }[] = [];
+  let at = 0;
+  let [others, torn] = [0, 0];
+  const splitter = new LineSplitter();
+  const put = ({ frame, time }: (typeof early)[number]): string => {
+    // A message without a timestamp came right after the previous one.
+    if (typeof start === "number") at = Math.max(at, ((time ?? start) - start) * unit);
+    const line = write(instant(at), LINE.frame, frame);
+    if (start === "none") at += STEP_MS;
+    return line;
+  };
+  const begin = (): string => {
+    const times = early.flatMap(({ time }) => time ?? []);
+    const [first] = times;
+    start = first ?? "none";
+    const isDate = first !== undefined && first >= EARLIEST_DATE;
+    if (first === undefined) note(NO_TIMES);
+    else if (!isDate && areSeconds(times)) {
+      unit = 1_000;
+      note(SECONDS);
+    }
+    const origin = write(instant(at), LINE.frame, ORIGIN_FRAME);
+    return headerLine(isDate ? { start: first } : {}) + origin + early.map(put).join("");
+  };
+  let timed = 0;
+  const place = (frame: string): string => {
+    const time = timeOf(frame);
+    if (start !== undefined) return put({ frame, time });
+    early.push({ frame, time });
+    if (time !== undefined) timed += 1;
+    const isKnown = (time ?? 0) >= EARLIEST_DATE || timed >= IN_SECONDS.times;
+    return isKnown || early.length >= EARLY_LIMIT ? begin() : "";
+  };
+  const reader = new PrintedLineReader();
+  const take = (line: string): string => {
+    const frames = reader.read(line);
+    if (frames === undefined && isTorn(line)) torn += 1;
+    else if (frames === undefined && line.trim() !== "") others += 1;
+    return frames?.map(place).join("") ?? "";
+  };
+  for await (const text of texts) yield splitter.add(text).map(take).join("");
+  yield splitter.end().map(take).join("") + reader.flush().map(place).join("");
+  if (start === undefined && early.length > 0) yield begin();
+  if (others > 0) note(`${countOf(others, "other line was", "other lines were")} skipped.`);
+  if (torn > 0)
+    note(`${countOf(torn, "line is", "lines are")} torn, so messages are missing. ${TORN}`);
+  if (reader.leftOut > 0) note(`Left out ${countOf(reader.leftOut, "line")} of stopped instances.`);
+  if (splitter.note !== undefined) note(splitter.note);
+}
+
+/** Our own frames end with their time, which saves parsing them again. */
+function timeOf(frame: string): number | undefined {
+  const time = /,"ts":(\d+(?:\.\d+)?)\}\]?$/.exec(frame.slice(-40))?.[1];
+  if (time !== undefined) return Number(time);
+  const [read] = decode(frame);
+  return read?.ok === true ? read.value.ts : undefined;
+}
+
+/** Times since the program's start, with fractions, that lie too close for milliseconds. */
+function areSeconds(times: readonly number[]): boolean {
+  return Math.max(...times) < IN_SECONDS.span && !times.every(Number.isInteger);
+}

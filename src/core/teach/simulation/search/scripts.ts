@@ -1,0 +1,422 @@
+/** Scripted runs that lead to a violation when one rule is switched off. */
+import type { Invariant, Violation } from "../../invariants/index.ts";
+import type {
+  Fault,
+  FaultId,
+  MembershipChange,
+  NodeChange,
+  NodeId,
+  RaftMessage,
+  RaftRules,
+} from "../../raft/index.ts";
+import type { Action } from "../actions/action.ts";
+import { act } from "../actions/perform.ts";
+import { type Run, type TimedAction, timedAction } from "../run/run.ts";
+import { type ClusterPace, type SetupOptions, setupOf } from "../run/setup.ts";
+import { advance } from "../world/advance.ts";
+import { createWorld } from "../world/create.ts";
+import { milliseconds } from "../world/time.ts";
+import type { World } from "../world/world.ts";
+import { PropertyMonitor } from "./monitor.ts";
+
+export interface FailureScript {
+  readonly faults: readonly FaultId[];
+  /** Changes to the default: three voters at SCRIPT_PACE. */
+  readonly setup?: SetupOptions;
+  readonly actions: readonly ScriptedAction[];
+  /** The end of the run, in milliseconds. */
+  readonly until: number;
+}
+
+/** An action at a time in milliseconds. It can depend on the state of the world. */
+type ScriptedAction = readonly [
+  at: number,
+  action: Action | ((world: World) => Action | undefined),
+];
+
+export function partition(at: number, ...groups: readonly (readonly NodeId[])[]): ScriptedAction {
+  return [at, { type: "partition", groups }];
+}
+
+/**
+ * Nothing happens by itself except for a heartbeat per second. Each path takes ten milliseconds,
+ * and the disk no time.
+ */
+export const SCRIPT_PACE: ClusterPace = {
+  tick: milliseconds(1),
+  heartbeat: milliseconds(1_000),
+  election: milliseconds(100_000),
+  latency: milliseconds(10),
+  jitter: 0,
+  diskLatency: 0,
+};
+
+/** A scripted or random run. */
+export interface PlayedRun {
+  /** Scripts have a fixed end. Random runs end at the first violation, or after enough events. */
+  readonly run: Run;
+  readonly violation: Violation | undefined;
+  readonly steps: number;
+}
+
+export function playScript(
+  script: FailureScript,
+  rules: RaftRules,
+  fault: Fault | undefined,
+  invariants: readonly Invariant[],
+): PlayedRun {
+  const broken = fault === undefined ? [] : [fault.id];
+  const setup = setupOf({ pace: SCRIPT_PACE, voters: 3, ...script.setup, rules, broken });
+  let world = createWorld(setup);
+  const monitor = new PropertyMonitor(world, invariants);
+  const { onFact } = monitor;
+  const actions: TimedAction[] = [];
+  for (const [at, planned] of script.actions) {
+    world = advance(world, milliseconds(at), { onFact }).world;
+    const action = typeof planned === "function" ? planned(world) : planned;
+    if (action === undefined || monitor.violation !== undefined) continue;
+    actions.push(timedAction(world, action));
+    world = act(world, action, onFact).world;
+  }
+  world = advance(world, milliseconds(script.until), { onFact }).world;
+  const run = { setup, actions, until: world.now };
+  return { run, violation: monitor.violationAtEnd(run, world), steps: world.steps };
+}
+
+// Scripts that break elections.
+
+export const ELECTION_SCRIPTS: readonly FailureScript[] = [
+  {
+    // Node 3 votes for node 1, crashes before it gets an entry, and votes for node 2.
+    faults: ["forgets-vote"],
+    actions: [
+      partition(0, [1, 3], [2]),
+      [1, { type: "time-out-now", node: 1 }],
+      [25, { type: "crash", node: 3 }],
+      [35, { type: "restart", node: 3 }],
+      partition(36, [1], [2, 3]),
+      [37, { type: "time-out-now", node: 2 }],
+    ],
+    until: 100,
+  },
+  {
+    // A vote of term 1 reaches its candidate in term 2, which already has another leader.
+    faults: ["counts-old-votes"],
+    actions: [
+      [0, { type: "slow-path", from: 2, to: 1, latency: 200_000, jitter: 0 }],
+      [0, { type: "cut", from: 3, to: 1 }],
+      [1, { type: "time-out-now", node: 1 }],
+      [45, { type: "cut", from: 1, to: 2 }],
+      [45, { type: "cut", from: 1, to: 3 }],
+      [50, { type: "time-out-now", node: 1 }],
+      [60, { type: "time-out-now", node: 3 }],
+    ],
+    until: 400,
+  },
+  {
+    // Two nodes that never heard of the leader's term elect its successor in that same term.
+    faults: ["transfer-votes-twice"],
+    setup: { voters: 5 },
+    actions: [
+      [0, { type: "cut", from: 1, to: 4 }],
+      [0, { type: "cut", from: 1, to: 5 }],
+      [1, { type: "time-out-now", node: 1 }],
+      [100, { type: "heal" }],
+      [2_500, { type: "crash", node: 4 }],
+      [2_500, { type: "crash", node: 5 }],
+      [2_510, { type: "restart", node: 4 }],
+      [2_510, { type: "restart", node: 5 }],
+      [2_520, { type: "transfer-leadership", node: 2 }],
+    ],
+    until: 2_700,
+  },
+  {
+    // All nodes start their elections at the same time, again and again.
+    faults: ["fixed-timeouts"],
+    setup: { pace: { ...SCRIPT_PACE, heartbeat: 50_000, election: 150_000 } },
+    actions: [],
+    until: 10_000,
+  },
+];
+
+// Scripts that break logs and reads. Each begins with the election of node 1.
+
+function writes(at: number, node: number, count: number): readonly ScriptedAction[] {
+  return Array.from({ length: count }, (_, index): ScriptedAction => {
+    return [at, { type: "write", node, key: "x", value: `${at}-${index}` }];
+  });
+}
+
+/** Makes the newest message of that type arrive at a time in milliseconds. */
+function delayNewest(type: RaftMessage["type"], until: number) {
+  return (world: World): Action | undefined => {
+    const packets = world.network.inFlight.filter(({ message }) => message.type === type);
+    const newest = packets.toSorted((a, b) => b.id - a.id)[0];
+    const by = newest === undefined ? 0 : until * 1_000 - newest.arrivesAt;
+    return newest && by > 0 ? { type: "delay-message", id: newest.id, by } : undefined;
+  };
+}
+
+export const LOG_SCRIPTS: readonly FailureScript[] = [
+  {
+    // The paper's Figure 8, with so many entries of term 1 that they go before the no-op of term 3.
+    faults: ["commits-old-terms"],
+    setup: { voters: 5 },
+    actions: [
+      partition(100, [1, 2], [3, 4, 5]),
+      ...writes(110, 1, 70),
+      [200, { type: "crash", node: 1 }],
+      [210, { type: "time-out-now", node: 5 }],
+      partition(235, [1, 2, 3], [4], [5]),
+      [240, { type: "restart", node: 1 }],
+      [270, { type: "time-out-now", node: 1 }],
+      [300, { type: "time-out-now", node: 1 }],
+      [310, { type: "crash", node: 5 }],
+      [320, { type: "restart", node: 5 }],
+      partition(365, [1], [2, 3, 4, 5]),
+      [370, { type: "time-out-now", node: 5 }],
+      [400, { type: "time-out-now", node: 5 }],
+    ],
+    until: 500,
+  },
+  {
+    // The isolated leader of term 1 overwrites entries on node 3 that term 2 has committed.
+    faults: ["accepts-old-terms"],
+    actions: [
+      [100, { type: "isolate", node: 1 }],
+      [110, { type: "time-out-now", node: 2 }],
+      [155, { type: "isolate", node: 2 }],
+      [160, { type: "reconnect", node: 1 }],
+      [165, { type: "cut", from: 3, to: 1 }],
+      [170, { type: "write", node: 1, key: "x", value: "late" }],
+      [200, { type: "heal" }],
+      [200, { type: "isolate", node: 2 }],
+      [210, { type: "time-out-now", node: 3 }],
+    ],
+    until: 300,
+  },
+  {
+    // The first of two entries arrives again after the second, which is committed by then. Node 2
+    // has not heard of that yet.
+    faults: ["truncates-at-first"],
+    actions: [
+      [100, { type: "isolate", node: 3 }],
+      [110, { type: "duplication", permille: 1_000 }],
+      ...writes(110, 1, 1),
+      [110, { type: "duplication", permille: 0 }],
+      [110, delayNewest("append-entries", 150)],
+      ...writes(110, 1, 1),
+      [125, { type: "cut", from: 1, to: 2 }],
+      [145, { type: "heal" }],
+      [200, { type: "isolate", node: 1 }],
+      [210, { type: "time-out-now", node: 2 }],
+    ],
+    until: 300,
+  },
+  {
+    // Node 1 has written more in term 1 than the snapshot of term 2 replaces.
+    faults: ["snapshot-keeps-tail"],
+    actions: [
+      [100, { type: "isolate", node: 1 }],
+      ...writes(110, 1, 6),
+      [200, { type: "time-out-now", node: 2 }],
+      ...writes(300, 2, 2),
+      [400, { type: "compact", node: 2 }],
+      [500, { type: "reconnect", node: 1 }],
+      // Node 2 takes that tail for copies of its own entries, and commits one alone.
+      [1_390, { type: "isolate", node: 2 }],
+      ...writes(1_400, 2, 1),
+      [1_500, { type: "time-out-now", node: 3 }],
+    ],
+    until: 2_400,
+  },
+  {
+    // A snapshot arrives twice, the second time after further commits.
+    faults: ["old-snapshot-wipes-log"],
+    actions: [
+      [100, { type: "isolate", node: 3 }],
+      ...writes(110, 1, 5),
+      [300, { type: "compact", node: 1 }],
+      [310, { type: "heal" }],
+      [320, { type: "duplication", permille: 1_000 }],
+      // etcd needs one round trip more before it sends the snapshot.
+      [1_045, delayNewest("install-snapshot", 2_070)],
+      [1_065, { type: "duplication", permille: 0 }],
+      [1_065, delayNewest("install-snapshot", 2_070)],
+      [1_200, { type: "isolate", node: 2 }],
+      ...writes(1_210, 1, 3),
+      [2_075, { type: "crash", node: 1 }],
+      [2_080, { type: "reconnect", node: 2 }],
+      [2_090, { type: "time-out-now", node: 2 }],
+    ],
+    until: 2_200,
+  },
+  {
+    // The leader does not know that it has been replaced.
+    faults: ["reads-without-quorum"],
+    actions: [
+      [100, { type: "write", node: 1, key: "x", value: "old" }],
+      [200, { type: "isolate", node: 1 }],
+      [210, { type: "time-out-now", node: 2 }],
+      [300, { type: "write", node: 2, key: "x", value: "new" }],
+      [400, { type: "read", node: 1, key: "x" }],
+    ],
+    until: 500,
+  },
+  {
+    // Node 2 has the write, but does not know that it is committed. First it must repair node 3.
+    faults: ["reads-before-commit"],
+    actions: [
+      [100, { type: "cut", from: 1, to: 3 }],
+      [110, { type: "write", node: 1, key: "x", value: "new" }],
+      [135, { type: "isolate", node: 1 }],
+      [200, { type: "time-out-now", node: 2 }],
+      [221, { type: "read", node: 2, key: "x" }],
+    ],
+    until: 300,
+  },
+  {
+    // A read long after the lease should have ended, and long after another leader was elected.
+    faults: ["lease-never-ends"],
+    setup: {
+      checkQuorum: true,
+      readOnly: "lease",
+      pace: { ...SCRIPT_PACE, election: 3_000_000 },
+    },
+    actions: [
+      [100, { type: "write", node: 1, key: "x", value: "old" }],
+      [200, { type: "isolate", node: 1 }],
+      [20_000, { type: "write", node: 2, key: "x", value: "new" }],
+      [20_100, { type: "read", node: 1, key: "x" }],
+    ],
+    until: 20_200,
+  },
+];
+
+// Scripts that break membership changes. Each begins with the election of node 1, and ends with two
+// majorities that share no node.
+
+const ADD_4: NodeChange = { type: "add-voter", node: 4 };
+const ADD_5: NodeChange = { type: "add-voter", node: 5 };
+const REMOVE_2_3 = [2, 3].map((node): NodeChange => ({ type: "remove", node }));
+
+function change(
+  at: number,
+  changes: readonly NodeChange[],
+  transition: MembershipChange["transition"] = "auto",
+): ScriptedAction {
+  return [at, { type: "change-members", change: { transition, changes } }];
+}
+
+/**
+ * Only node 1 and the new nodes use the new membership: by the paper's rules because the others do
+ * not get the entry, in etcd because they do not learn that it is committed.
+ */
+const CUT_AT = { paper: 105, etcd: 125 };
+
+/** After the change, both sides of a cut elect a leader of term 2. */
+function bothSidesElect(fault: FaultId, changing: ScriptedAction): readonly FailureScript[] {
+  return Object.values(CUT_AT).map((at) => ({
+    faults: [fault],
+    actions: [
+      changing,
+      partition(at, [1, 4, 5], [2, 3]),
+      [2_500, { type: "time-out-now", node: 2 }],
+      [2_500, { type: "time-out-now", node: 4 }],
+    ],
+    until: 2_600,
+  }));
+}
+
+export const MEMBERSHIP_SCRIPTS: readonly FailureScript[] = [
+  ...bothSidesElect("many-changes-in-one-step", change(100, [ADD_4, ADD_5])),
+  ...bothSidesElect("new-voters-decide", change(100, [ADD_4, ADD_5, ...REMOVE_2_3], "explicit")),
+  {
+    // With two learners, the old leader commits entries that most of the voters never get.
+    faults: ["learners-count"],
+    setup: { learners: 2 },
+    actions: [
+      partition(100, [1, 4, 5], [2, 3]),
+      [110, { type: "write", node: 1, key: "x", value: "lost" }],
+      [200, { type: "time-out-now", node: 2 }],
+    ],
+    until: 300,
+  },
+  {
+    // Two nodes more are a majority with node 1, and the others have neither change.
+    faults: ["two-changes-at-once"],
+    actions: [
+      change(100, [ADD_4]),
+      change(100, [ADD_5]),
+      partition(105, [1, 4, 5], [2, 3]),
+      [3_300, { type: "write", node: 1, key: "x", value: "lost" }],
+      [3_500, { type: "time-out-now", node: 2 }],
+    ],
+    until: 3_600,
+  },
+  {
+    // In etcd one acknowledgement commits both changes, by the majority from before them.
+    faults: ["two-changes-at-once"],
+    actions: [
+      [90, { type: "isolate", node: 1 }],
+      change(100, [ADD_4]),
+      change(100, [ADD_5]),
+      [110, { type: "heal" }],
+      partition(1_085, [1, 4, 5], [2, 3]),
+      [3_300, { type: "write", node: 1, key: "x", value: "lost" }],
+      [3_500, { type: "time-out-now", node: 2 }],
+    ],
+    until: 3_600,
+  },
+  {
+    // Node 1 adds node 5, which nobody else learns. Its successor adds node 6 before it has
+    // committed anything: 1, 4 and 5 are a majority of five, and so are 2, 3 and 6.
+    faults: ["changes-before-own-entry"],
+    setup: { voters: 4 },
+    actions: [
+      change(100, [ADD_5]),
+      partition(105, [1, 5], [2, 3, 4]),
+      [150, { type: "time-out-now", node: 2 }],
+      change(172, [{ type: "add-voter", node: 6 }]),
+      partition(173, [1, 4, 5], [2, 3, 6]),
+      [2_500, { type: "time-out-now", node: 5 }],
+      [2_600, { type: "time-out-now", node: 5 }],
+    ],
+    until: 2_700,
+  },
+  {
+    // In etcd the new leader finds a change in its log, and proposes another before any commit.
+    faults: ["changes-before-own-entry"],
+    actions: [
+      [95, { type: "cut", from: 2, to: 1 }],
+      [95, { type: "cut", from: 1, to: 3 }],
+      change(100, [ADD_4]),
+      [150, { type: "isolate", node: 1 }],
+      [160, { type: "time-out-now", node: 2 }],
+      change(182, [ADD_5]),
+      [224, { type: "heal" }],
+      partition(224, [2, 4, 5], [1, 3]),
+      [2_300, { type: "write", node: 2, key: "x", value: "lost" }],
+      [2_500, { type: "time-out-now", node: 3 }],
+    ],
+    until: 2_600,
+  },
+  {
+    // Two nodes restart from their snapshots, and only know the initial members.
+    faults: ["snapshot-without-membership"],
+    actions: [
+      change(100, [ADD_4]),
+      change(1_500, [ADD_5]),
+      [3_000, { type: "compact", node: 2 }],
+      [3_000, { type: "compact", node: 3 }],
+      [3_010, { type: "crash", node: 2 }],
+      [3_010, { type: "crash", node: 3 }],
+      partition(3_020, [1, 4, 5], [2, 3]),
+      [3_020, { type: "restart", node: 2 }],
+      [3_020, { type: "restart", node: 3 }],
+      [3_030, { type: "time-out-now", node: 2 }],
+      [3_030, { type: "time-out-now", node: 4 }],
+    ],
+    until: 3_200,
+  },
+];
