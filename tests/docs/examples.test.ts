@@ -4,7 +4,8 @@
  */
 import { readFileSync, readdirSync } from "node:fs";
 import { join, resolve } from "node:path";
-import { expect, test } from "vitest";
+import { beforeEach, expect, test } from "vitest";
+import { needsSymlinks } from "../support/server/platform.ts";
 import { OPENING_FENCE, matchesOutput, refreshExamples } from "./refresh-examples.ts";
 
 const read = (path: string): string => readFileSync(path, "utf8");
@@ -15,6 +16,8 @@ const PAGES = [
   "CONTRIBUTING.md",
   ...readdirSync("docs", { recursive: true, encoding: "utf8" }).map((name) => join("docs", name)),
 ].filter((path) => path.endsWith(".md") && read(path).search(OPENING_FENCE) >= 0);
+
+beforeEach(needsSymlinks);
 
 test.each(PAGES)("the examples in %s print what they show", async (path) => {
   await expect(await refreshExamples(read(path))).toMatchFileSnapshot(resolve(path));
