@@ -7,7 +7,7 @@ import { FRESH_MS, canSplit, groupsApart } from "./split.ts";
 const STEP_MS = 1_000;
 
 /** Caches how far each search got: the next instant to check, or true once it found the split. */
-const searchCache = memoizeWeak((_: EventLog) => new Map<string, number | true>());
+const searchCache = memoizeWeak<EventLog, Map<string, number | true>>(() => new Map());
 
 /** The member was on a side without a majority at `at`. The evidence may have come later. */
 export function wasSplitOff(
