@@ -95,7 +95,12 @@ async function playgroundCost(chromium: MeasuredBrowser, sites: Sites, seconds: 
   await page.goto(`${sites.app}#run=${encodeRun({ setup: briskCluster(1), actions, until: 3e6 })}`);
   await page.until(() => document.querySelector(".ring-server") !== null);
   await page.evaluate(() => navigator.serviceWorker.ready.then(() => true));
-  await page.evaluate(() => document.querySelector<HTMLElement>(".play-time .primary")?.click());
+  await page.until(() => {
+    const button = document.querySelector<HTMLElement>(".play-time .primary");
+    const isPlaying = button?.textContent.includes("Pause") === true;
+    if (!isPlaying) button?.click();
+    return isPlaying;
+  });
   await page.until(() => document.querySelector(".message")?.getAnimations().length === 1);
   await sleep(WARM_UP_S * 1_000);
   const cost = await costOf(chromium, sleep(seconds * 1_000));
