@@ -1,7 +1,6 @@
 /** Merges a new report into what is already known about a node. */
 import { type Instant, copyString, instant } from "../../base/index.ts";
 import {
-  type NodeFlag,
   type NodeReport,
   type NodeState,
   type Origin,
@@ -41,27 +40,29 @@ export function applyReport(
   const raft = raftAfter(base, fields?.role ?? base.role, report.raft);
   const known = fields && base.isDoubted === true ? withoutDoubt(base) : base;
   // `Object.assign` is faster than a spread here; see `extended` in core/base.
-  let after: ClusterNode = Object.assign({}, known, fields, {
-    isDescribed: true,
-    isListed: isListed || (base.isListed && !base.isStale),
-  });
+  let after: { -readonly [K in keyof ClusterNode]: ClusterNode[K] } = Object.assign(
+    {},
+    known,
+    fields,
+  );
+  after.isDescribed = true;
+  after.isListed = isListed || (base.isListed && !base.isStale);
   copyFields(report, after);
-  if (raft !== undefined) Object.assign(after, { raft });
+  if (raft !== undefined) after.raft = raft;
   if (raft === undefined && base.raft !== undefined) {
     const { raft: _, ...others } = after;
     after = others;
   }
   if (state !== undefined && impliesRunning(state, after, origin))
-    Object.assign(after, { flags: ["running", ...after.flags] satisfies NodeFlag[] });
+    after.flags = ["running", ...after.flags];
   const since = instant(at - quietMs);
   const absence =
     isFromMembers(origin) && !isForgotten ? absenceAfter(base, after, since) : undefined;
-  if (absence !== base.absence) Object.assign(after, { absence });
-  if (base.isDescribed && !hasSameStatus(base, after) && !leadsOn(base, after))
-    Object.assign(after, {
-      changedAt: at,
-      isFirstSight: isCatchingUp || base.isStale || base.role === "unknown",
-    });
+  if (absence !== base.absence) after.absence = absence;
+  if (base.isDescribed && !hasSameStatus(base, after) && !leadsOn(base, after)) {
+    after.changedAt = at;
+    after.isFirstSight = isCatchingUp || base.isStale || base.role === "unknown";
+  }
   return after;
 }
 

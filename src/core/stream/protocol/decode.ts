@@ -290,7 +290,7 @@ function decodeNode(
   }
   const node: Writable<NodeReport> & Record<string, unknown> = { uuid };
   for (const [name, type] of CHECKED_FIELDS) {
-    const value = own(json, name) ?? undefined;
+    const value = json[name] ?? undefined;
     // JSON.parse reads 1e999 as Infinity, which could not be encoded again.
     if (typeof value === type && value !== Infinity && value !== -Infinity) node[name] = value;
     else if (value !== undefined) {
