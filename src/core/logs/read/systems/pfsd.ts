@@ -42,6 +42,7 @@ const LINES: readonly LinePattern[] = [
 
 export const PFSD: LogSystem = {
   name: "pfsd",
+  product: () => ({ program: undefined, process: "pfsd" }),
   words: [
     "election",
     "leading",
