@@ -41,7 +41,7 @@ export default defineConfig({
       testIgnore: [...WITH_WINDOWS, ...(withoutFirefox ? ["**/firefox.spec.ts"] : [])],
     },
     { name: "windows", testMatch: WITH_WINDOWS, use: launch(windowed) },
-    // No test: `npm run screenshots` takes pictures for people to look at.
+    // No test: `npm run verify -- screenshots` takes pictures for people to look at.
     { name: "screenshots", testMatch: "**/take-screenshots.ts" },
   ],
   outputDir: "e2e/results",

@@ -9,18 +9,27 @@ if (process.env["RAFTGLASS_SEED"] === "random")
 
 const ALL = "{src,server,tests,tools}/**/*.test.{ts,tsx}";
 const LONG = "{src,server,tests,tools}/**/*.long.test.ts";
+const COMPUTING = /^(src\/core|tests\/(logs|scoreboard|verification))\//;
 
 function testFiles(mode: string): string[] {
   if (mode === "quick") return [ALL, `!${LONG}`];
-  if (mode !== "long") return [ALL];
-  // Loading every file to look for the tag would take a minute.
-  const tagged = [...sourceTree()].filter(([, text]) => /\btags: \[?"long"/.test(text));
-  return [LONG, ...tagged.map(([path]) => path).filter((path) => path.includes(".test."))];
+  if (!mode.startsWith("long")) return [ALL];
+  return [...sourceTree()].flatMap(([path, text]) => {
+    // Loading every file to look for the tag would take a minute.
+    const isLong = path.includes(".long.") || /\btags: \[?"long"/.test(text);
+    const onlyComputes = COMPUTING.test(path) && !/\btimeout:|\.poll\(|\bwaitFor\(/.test(text);
+    const part = onlyComputes ? "long-virtual" : "long-real";
+    return isLong && path.includes(".test.") && (mode === "long" || mode === part) ? path : [];
+  });
 }
+
+/** At low priority, a test may wait minutes for a processor. */
+const hangLimit = (mode: string): number => (mode === "long-virtual" ? 400_000 : 90_000);
 
 /**
  * Unit and property tests: everything beside the code. Browser tests and benchmarks run elsewhere.
- * `--mode quick` leaves out the long tests, and `--mode long` runs the files that have any.
+ * `--mode quick` leaves out the long tests, and `--mode long` runs only them. CI runs them in two
+ * parts: `long-virtual` only computes, so it can run at low priority, and `long-real` is the rest.
  */
 export default defineConfig(({ mode }) => ({
   plugins: [boundImports],
@@ -38,8 +47,8 @@ export default defineConfig(({ mode }) => ({
     execArgv: ["--min-semi-space-size=32", "--max-semi-space-size=64"],
     // A test waits for what it needs and is done at once; the limits are for what never comes, on a
     // machine several times slower than ours.
-    testTimeout: shortOrLong(90_000, 1_800_000),
-    hookTimeout: 90_000,
+    testTimeout: shortOrLong(hangLimit(mode), 1_800_000),
+    hookTimeout: hangLimit(mode),
     expect: { poll: { timeout: 60_000, interval: 10 } },
     // A test that needs another to have run first should not pass by luck.
     sequence: { shuffle: { files: false, tests: false } },

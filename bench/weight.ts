@@ -13,7 +13,7 @@ import { sized } from "./form.ts";
 const SHARE = 1.5;
 const RUNS = sized({ tiny: 1, short: 3, full: 5 });
 
-/** Asks tools/size.mjs, which `npm run size` runs. */
+/** Asks tools/size.mjs, which `npm run verify -- size` runs. */
 function firstPicture(): { readonly bytes: number; readonly limit: number } {
   const report = execFileSync(process.execPath, ["tools/size.mjs"], { encoding: "utf8" });
   const line = /([\d,]+) {2}first picture; at most ([\d,]+)/.exec(report);

@@ -1,4 +1,6 @@
-/** Random numbers from a seed, and random damage to texts and bytes, for `npm run fuzz`. */
+/**
+ * Random numbers from a seed, and random damage to texts and bytes, for `npm run verify -- fuzz`.
+ */
 
 /** Numbers in [0, 1), the same for the same seed (mulberry32). */
 export function chanceFrom(seed) {

@@ -3,8 +3,8 @@
  * its own with its limits as they are. Whatever is sent, it must go on serving everybody else.
  * Then, for each hundred of them, one set of damaged logs and one of archives are read.
  *
- *     npm run fuzz                    1,000,000 handshakes, requests and frames
- *     npm run fuzz -- --count 50000 --seed 7
+ *     npm run verify -- fuzz                    1,000,000 handshakes, requests and frames
+ *     npm run verify -- fuzz --count 50000 --seed 7
  */
 import { spawnSync } from "node:child_process";
 import { createHash } from "node:crypto";
@@ -158,7 +158,7 @@ console.log(
     `and ${sent.messages} of an exporter in ${seconds.toFixed(0)} s, seed ${SEED}: ` +
     `${targets.length} servers served all the while, with at most ${Math.round(most / 1e6)} MB.`,
 );
-const TESTS = ["server/logs/fuzzed-logs", "src/core/inputs/unpack"];
+const TESTS = ["tests/logs/fuzzed-logs", "src/core/inputs/unpack"];
 const logs = spawnSync("npx", ["vitest", "run", "--reporter=dot", ...TESTS], {
   stdio: "inherit",
   env: {

@@ -1,7 +1,7 @@
 /**
  * Installing as people do it, beyond the packed package: from a git address, on a Node that is too
- * old, and in a checkout with Windows' settings. `npm run install:check`, after the build; it needs
- * the npm registry.
+ * old, and in a checkout with Windows' settings. `npm run verify -- install`, after the build; it
+ * needs the npm registry.
  */
 import assert from "node:assert/strict";
 import { execFileSync, spawn, spawnSync } from "node:child_process";
@@ -49,7 +49,7 @@ async function windowsCheckoutRuns() {
     recursive: true,
     verbatimSymlinks: true,
   });
-  run("npm", ["run", "format:check"], checkout);
+  run("npm", ["run", "format", "--", "--check"], checkout);
   const begun = performance.now();
   const args = ["start", "--", "--port", "0", "--export-port", "0"];
   const start = spawn("npm", args, { cwd: checkout, detached: true });

@@ -1,6 +1,6 @@
 /**
  * The published package, tried as a stranger would: packed, installed into an empty folder without
- * a registry, and run with `npx`. `npm run pack:check`, after the build.
+ * a registry, and run with `npx`. `npm run verify -- package`, after the build.
  */
 import assert from "node:assert/strict";
 import { execFileSync, spawn } from "node:child_process";

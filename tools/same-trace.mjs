@@ -1,7 +1,7 @@
 /**
- * `npm run trace:nodes`, after the build: runs the same worlds on Node 20, 22 and 24, and compares
- * the SHA-256 of all that happened in them. A Node that is not the one at work is fetched as a
- * package with nothing but the program in it. One that can't be had is an error, exit code 1;
+ * `npm run verify -- trace`, after the build: runs the same worlds on Node 20, 22 and 24, and
+ * compares the SHA-256 of all that happened in them. A Node that is not the one at work is fetched
+ * as a package with nothing but the program in it. One that can't be had is an error, exit code 1;
  * with `--allow-missing`, for somebody without a network, it is named and left out.
  */
 import { execFile } from "node:child_process";
@@ -42,7 +42,7 @@ async function hashesOf(program) {
 const args = process.argv.slice(2);
 const allowMissing = args.includes("--allow-missing");
 if (args.some((arg) => arg !== "--allow-missing")) {
-  console.error("Usage: npm run trace:nodes -- [--allow-missing]");
+  console.error("Usage: npm run verify -- trace [--allow-missing]");
   process.exit(2);
 }
 if (!existsSync(PROGRAM)) {
@@ -86,6 +86,6 @@ if (missing > 0 && !allowMissing) {
   console.error(
     `${missing} of ${VERSIONS.length} versions of Node are missing, so this fails. Get`,
   );
-  console.error("them, or leave them out with `npm run trace:nodes -- --allow-missing`.");
+  console.error("them, or leave them out with `npm run verify -- trace --allow-missing`.");
   process.exitCode = 1;
 }

@@ -1,6 +1,6 @@
 /**
  * Clusters and states of the page, always the same: `on-top.ts` asks what covers what in them,
- * and `npm run screenshots` takes their pictures.
+ * and `npm run verify -- screenshots` takes their pictures.
  */
 import { type Page } from "@playwright/test";
 import { expect } from "./fixtures.ts";

@@ -1,6 +1,6 @@
 /**
- * `npm run screenshots`: takes a picture of the page in each state, into dist/screenshots, where
- * index.html shows them side by side. `-- -g "past"` takes some of them.
+ * `npm run verify -- screenshots`: takes a picture of the page in each state, into
+ * dist/screenshots, where index.html shows them side by side. `-- -g "past"` takes some of them.
  */
 import { mkdirSync, writeFileSync } from "node:fs";
 import { expect, test } from "./fixtures.ts";

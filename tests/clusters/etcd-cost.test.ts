@@ -1,4 +1,4 @@
-/** What being watched costs a member of an etcd cluster: `npm run clusters:cost`. */
+/** What being watched costs a member of an etcd cluster: `npm run verify -- cost`. */
 import { describe, expect, it } from "vitest";
 import { requireValue } from "../../src/core/base/index.ts";
 import { expectGentleWatching } from "./support/cost.ts";

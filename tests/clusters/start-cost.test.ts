@@ -1,4 +1,4 @@
-/** How soon the built command line prints its first word: `npm run clusters:cost`. */
+/** How soon the built command line prints its first word: `npm run verify -- cost`. */
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { existsSync } from "node:fs";

@@ -7,7 +7,7 @@ const OUTAGES = "tests/clusters/outages/*.test.ts";
 
 /**
  * Tests against real clusters, whose servers must be installed. `npm run clusters` runs the files
- * side by side and judges no timing. `npm run clusters:cost` runs them one at a time, and also
+ * side by side and judges no timing. `npm run verify -- cost` runs them one at a time, and also
  * checks delays and what watching costs.
  */
 export default defineConfig({

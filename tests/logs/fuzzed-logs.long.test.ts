@@ -20,7 +20,7 @@ const PIECES = [
   '"__proto__":{"msg":"a b"},',
   "9999-99-99T99:99:99Z",
 ];
-/** `npm run fuzz` sets it. */
+/** `npm run verify -- fuzz` sets it. */
 const RUNS = Number(process.env["RAFTGLASS_FUZZED_LOGS"] ?? shortOrLong(60, 20_000));
 
 function damaged(text: string, chance: () => number): string {

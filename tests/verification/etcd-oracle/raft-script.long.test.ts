@@ -31,7 +31,7 @@ function run(...commands: readonly string[]): Ended & { readonly file: string } 
   return { file, ...runWith(file) };
 }
 
-describe("npm run raft:script", { timeout: 2 * LIMIT_MS }, () => {
+describe("npm run verify -- raft-script", { timeout: 2 * LIMIT_MS }, () => {
   it("prints a line of JSON for each node, and ends with 0 even after rejections", () => {
     const { file, status, stdout, stderr } = run(
       "add-nodes 3 voters=(1,2,3) index=2",
@@ -99,6 +99,6 @@ describe("npm run raft:script", { timeout: 2 * LIMIT_MS }, () => {
     expect(unread.stderr).toMatch(`${file} cannot be read: `);
     const unnamed = runWith();
     expect(unnamed).toMatchObject({ status: 1, stdout: "" });
-    expect(unnamed.stderr).toMatch("npm run raft:script -- FILE\n");
+    expect(unnamed.stderr).toMatch("npm run verify -- raft-script FILE\n");
   });
 });

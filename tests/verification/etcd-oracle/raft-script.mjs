@@ -1,6 +1,6 @@
 /**
- * Starts the command `npm run raft:script`: bundles it in memory and runs it, so that it is never
- * older than its sources, and runs at the same time do not meet in a folder.
+ * Starts the command `npm run verify -- raft-script`: bundles it in memory and runs it, so that it
+ * is never older than its sources, and runs at the same time do not meet in a folder.
  */
 import { fileURLToPath } from "node:url";
 import { build } from "vite";

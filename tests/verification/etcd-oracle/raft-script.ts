@@ -1,6 +1,6 @@
 /**
- * The command `npm run raft:script -- FILE`: runs a script in etcd's interaction format on our
- * implementation, and prints the final state of each node as a line of JSON.
+ * The command `npm run verify -- raft-script FILE`: runs a script in etcd's interaction format on
+ * our implementation, and prints the final state of each node as a line of JSON.
  */
 
 import { readFileSync } from "node:fs";
@@ -10,7 +10,7 @@ import { COMMAND_NAMES, runStanza } from "./interaction-commands.ts";
 import { type Stanza, parseStanzas } from "./stanzas.ts";
 
 const USAGE =
-  "npm run raft:script -- FILE\n" +
+  "npm run verify -- raft-script FILE\n" +
   `Runs a script of these commands: ${COMMAND_NAMES.join(" ")}.\n` +
   "tests/verification/etcd-oracle/README.md describes the format and what is printed.";
 

@@ -1,6 +1,6 @@
 /**
- * The command `npm run oracle`: compares random scripts and etcd's own test data. Exit code 1 means
- * a difference or too little coverage, 2 a wrong argument.
+ * The command `npm run verify -- oracle`: compares random scripts and etcd's own test data. Exit
+ * code 1 means a difference or too little coverage, 2 a wrong argument.
  */
 
 import { parseArgs } from "node:util";
@@ -8,7 +8,7 @@ import { FAULTS } from "../../../src/core/teach/raft/index.ts";
 import { type OracleOptions, runCommand } from "./command.ts";
 
 const USAGE =
-  "npm run oracle -- [--scripts N] [--seed FIRST] [--play FILE]\n" +
+  "npm run verify -- oracle [--scripts N] [--seed FIRST] [--play FILE]\n" +
   "  --scripts N    how many random scripts to compare; 100000 by default\n" +
   "  --seed FIRST   the first script's seed, counted up from there; 1 by default\n" +
   "  --play FILE    compares the one script in the file, as a difference prints it\n" +

@@ -1,6 +1,6 @@
 /**
- * Starts the command `npm run own-raft:check`: bundles it and runs it, so that it is never older
- * than its sources.
+ * Starts the command `npm run verify -- own-raft`: bundles it and runs it, so that it is never
+ * older than its sources.
  */
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { build } from "vite";

@@ -6,7 +6,7 @@ test.each([["--seeds=0"], ["--steps=many"], ["--seed=-1"], ["--workers=65"], ["-
   "%s is rejected with a sentence and the usage",
   (arg) => {
     const options = readOptions([arg]);
-    expect(options.ok ? "" : options.error).toMatch(/.+\nUsage: npm run raft:check/);
+    expect(options.ok ? "" : options.error).toMatch(/.+\nUsage: npm run verify -- raft/);
   },
 );
 

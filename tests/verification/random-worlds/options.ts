@@ -1,4 +1,4 @@
-/** The command line of `npm run raft:check`. */
+/** The command line of `npm run verify -- raft`. */
 
 import { parseArgs } from "node:util";
 import { type Result, fail, ok } from "../../../src/core/base/index.ts";
@@ -21,9 +21,9 @@ export interface CheckOptions {
 
 const NAMES = SMALL_SEARCHES.map(({ name }) => name);
 
-const USAGE = `Usage: npm run raft:check -- [--seeds 100] [--from 1] [--steps 10000] [--workers 2]
-       npm run raft:check -- --seed N --steps M     one world again
-       npm run raft:check -- --states [NAME...]     the small worlds, from end to end:
+const USAGE = `Usage: npm run verify -- raft [--seeds 100] [--from 1] [--steps 10000] [--workers 2]
+       npm run verify -- raft --seed N --steps M     one world again
+       npm run verify -- raft --states [NAME...]     the small worlds, from end to end:
                                                     all of them, or these of
                                                     ${NAMES.join(" ")}`;
 

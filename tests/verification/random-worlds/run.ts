@@ -1,4 +1,4 @@
-/** The command `npm run raft:check`, for both its main thread and its workers. */
+/** The command `npm run verify -- raft`, for both its main thread and its workers. */
 
 import { isMainThread, parentPort } from "node:worker_threads";
 import { readOptions } from "./options.ts";

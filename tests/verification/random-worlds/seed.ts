@@ -20,7 +20,7 @@ function rulesOf(seed: number): RaftRules {
 
 /** `simplify`: also search for the fewest actions that cause the violation. */
 export function checkSeed(seed: number, steps: number, simplify: boolean): SeedResult {
-  const again = `npm run raft:check -- --seed ${seed} --steps ${steps}`;
+  const again = `npm run verify -- raft --seed ${seed} --steps ${steps}`;
   try {
     const { run, violation, steps: done } = randomRun(seed, steps, { rules: rulesOf(seed) });
     if (violation === undefined) return { seed, steps: done, report: undefined };

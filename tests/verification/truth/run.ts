@@ -1,4 +1,4 @@
-/** The command `npm run truth:check`, for both its main thread and its workers. */
+/** The command `npm run verify -- truth`, for both its main thread and its workers. */
 import { parseArgs } from "node:util";
 import { Worker, isMainThread, parentPort, workerData } from "node:worker_threads";
 import { observersNamed } from "./observers.ts";
@@ -6,8 +6,8 @@ import { QUESTIONS, type Tally } from "./scorecard.ts";
 import { type Score, watchWorld } from "./watch-world.ts";
 import { STATEMENTS } from "./judge.ts";
 
-const USAGE = `Usage: npm run truth:check -- [--worlds 300] [--from 1] [--workers 2]
-       npm run truth:check -- --seed N     one world, with every claim as it is made
+const USAGE = `Usage: npm run verify -- truth [--worlds 300] [--from 1] [--workers 2]
+       npm run verify -- truth --seed N     one world, with every claim as it is made
 With --observer TEXT, only the observers whose names contain that text watch.`;
 /** A definite claim was false for longer than anybody needs to notice, or too few were made. */
 const FALSE_CLAIM = 4;

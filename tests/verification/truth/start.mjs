@@ -1,6 +1,6 @@
 /**
- * Starts the command `npm run truth:check`: bundles it in memory and runs it, so that it is never
- * older than its sources. Its workers are the same bundle once more.
+ * Starts the command `npm run verify -- truth`: bundles it in memory and runs it, so that it is
+ * never older than its sources. Its workers are the same bundle once more.
  */
 import { fileURLToPath } from "node:url";
 import { build } from "vite";

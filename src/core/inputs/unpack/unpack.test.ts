@@ -69,7 +69,7 @@ it.each(PACKED.slice(0, -2))("a changed byte in %s is noticed", async (_how, pac
   expect((await logsOf(changed)).skipped?.join()).toMatch(/damaged|cut off/);
 });
 
-/** `npm run fuzz` sets it. */
+/** `npm run verify -- fuzz` sets it. */
 const RUNS = Number(process.env["RAFTGLASS_FUZZED_LOGS"] ?? shortOrLong(40, 5_000));
 
 /** Changes, inserts or removes bytes, often in the headers at both ends. */

@@ -1,0 +1,174 @@
+/** `npm run verify -- NAME [ARGUMENTS]` runs a check. Without a name, it lists them. */
+import { spawnSync } from "node:child_process";
+
+const BUILD = "npm run build -- --logLevel warn";
+
+/**
+ * The user's arguments go to the command `run`, which follows those in `before`.
+ * `whole` and `share` are the arguments with which `all` and `all --share` run a check; without
+ * them it is left out. A busy machine can't fail a check with `isVirtual`.
+ */
+const CHECKS = {
+  size: {
+    what: "the scripts and styles that a first visit requests",
+    run: "node tools/with-chromium.mjs node tools/size.mjs",
+  },
+  package: { what: "the npm package, installed and run", run: "node tools/pack-check.mjs" },
+  install: { what: "installing from git, and on an old Node", run: "node tools/install-check.mjs" },
+  unit: {
+    what: "all unit tests, with long runs of their properties",
+    run: "npm run unit --",
+    env: { RAFTGLASS_LONG: "1" },
+    whole: "",
+  },
+  relay: {
+    what: "the relay in random schedules (part of unit)",
+    run: "npm run unit -- server/relay/schedules.test.ts",
+    env: { RAFTGLASS_LONG: "1" },
+  },
+  scoreboard: {
+    what: "the answers to logs, compared with the truth",
+    run: "npm run scoreboard -- --check",
+    share: "",
+    whole: "",
+    isVirtual: true,
+  },
+  oracle: {
+    what: "random scripts on etcd's Raft and on ours",
+    before: [
+      "bash tests/verification/etcd-oracle/build.sh",
+      `${BUILD} --config tests/verification/etcd-oracle/vite.config.ts`,
+    ],
+    run: "node dist/oracle/runner/run.js",
+    share: "--scripts 5000",
+    whole: "",
+    isVirtual: true,
+  },
+  "raft-script": {
+    what: "one script in etcd's format, on our Raft",
+    run: "node tests/verification/etcd-oracle/raft-script.mjs",
+  },
+  raft: {
+    what: "Raft in random worlds",
+    run: "node tests/verification/random-worlds/start.mjs",
+    share: "--seeds 30 --from 10001",
+    whole: "--seeds 10000",
+    isVirtual: true,
+  },
+  states: {
+    what: "Raft in every state of small worlds",
+    run: "node tests/verification/random-worlds/start.mjs --states",
+    share: "write",
+    whole: "",
+    isVirtual: true,
+  },
+  truth: {
+    what: "what the page says of random clusters",
+    run: "node tests/verification/truth/start.mjs",
+    share: "--worlds 100 --from 10001",
+    whole: "--worlds 10000",
+    isVirtual: true,
+  },
+  "own-raft": {
+    what: "planted bugs that raftglass check must find",
+    run: "node tests/verification/own-raft/start.mjs",
+    share: "--some",
+    whole: "",
+    isVirtual: true,
+  },
+  trace: {
+    what: "the same worlds on each supported version of Node",
+    run: "node tools/same-trace.mjs",
+    share: "",
+    whole: "",
+  },
+  fuzz: {
+    what: "random bytes to everything that listens; damaged logs and archives",
+    run: "node tools/fuzz.mjs",
+    share: "--count 20000",
+    whole: "",
+  },
+  history: {
+    what: "the logs of real clusters that go through faults",
+    before: [BUILD],
+    run: "npm run clusters -- tests/clusters/history tests/clusters/outages",
+    env: { RAFTGLASS_FAULTS: "all" },
+    whole: "",
+  },
+  cost: {
+    what: "the delays of bridges, and what they cost a cluster; needs an idle machine",
+    run:
+      "npm run clusters -- --maxWorkers=1 tests/clusters/etcd tests/clusters/nats " +
+      "tests/clusters/rabbitmq tests/clusters/start-cost",
+    env: { RAFTGLASS_HOLD_PROCESSOR: "1" },
+  },
+  screenshots: {
+    what: "each state of the page, to look at in dist/screenshots/index.html",
+    before: [BUILD],
+    run: "node tools/with-chromium.mjs playwright test --project=screenshots",
+  },
+};
+
+const USAGE = `Usage, after a build: npm run verify -- NAME [ARGUMENTS]
+
+${Object.entries(CHECKS)
+  .map(([name, { what }]) => `  ${name.padEnd(13)}${what}`)
+  .join("\n")}
+  all          every long check, which takes hours
+    --share         only a small part of each, as in CI, without unit and history
+    --virtual-time  only those that a busy machine can't fail
+    --real-time     only the others`;
+
+/** Returns the command's exit code. */
+function runCommand(command, args = [], env = {}) {
+  const [first, ...words] = command.split(" ");
+  // On Windows, npm is a batch file, which only a shell can start.
+  const npm = process.env.npm_execpath ? [process.execPath, process.env.npm_execpath] : ["npm"];
+  const [program, ...leading] = first === "npm" ? [...npm, "--silent"] : [first];
+  const { status, signal, error } = spawnSync(program, [...leading, ...words, ...args], {
+    stdio: "inherit",
+    env: { ...process.env, ...env },
+  });
+  if (signal === "SIGINT") process.exit(130);
+  if (error) console.error(`${first} can't be run: ${error.message}`);
+  return status ?? 1;
+}
+
+function runCheck({ before = [], run, env }, args) {
+  for (const command of before) {
+    const status = runCommand(command);
+    if (status !== 0) return status;
+  }
+  return runCommand(run, args, env);
+}
+
+/** A check that fails prints its seed, and the others still run. */
+function runAll(options) {
+  const size = options.includes("--share") ? "share" : "whole";
+  const only = options.find((option) => option.endsWith("-time"));
+  const failed = [];
+  for (const [name, check] of Object.entries(CHECKS)) {
+    const clock = check.isVirtual ? "--virtual-time" : "--real-time";
+    if (check[size] === undefined || (only !== undefined && only !== clock)) continue;
+    console.log(`\n== ${check.what}: npm run verify -- ${name} ${check[size]}`);
+    const began = performance.now();
+    const status = runCheck(check, check[size].split(" ").filter(Boolean));
+    const seconds = Math.round((performance.now() - began) / 1_000);
+    console.log(`== ${status === 0 ? "passed" : "FAILED"} in ${seconds} s`);
+    if (status !== 0) failed.push(check.what);
+  }
+  for (const what of failed) console.error(`Failed: ${what}.`);
+  return failed.length === 0 ? 0 : 1;
+}
+
+const [name = "--help", ...args] = process.argv.slice(2);
+if (name === "--help") {
+  console.log(USAGE);
+} else if (Object.hasOwn(CHECKS, name)) {
+  process.exitCode = runCheck(CHECKS[name], args);
+} else if (name === "all" && args.every((arg) => /^--(share|(virtual|real)-time)$/.test(arg))) {
+  process.exitCode = runAll(args);
+} else {
+  console.error(USAGE);
+  process.exitCode = 2;
+}
