@@ -193,7 +193,7 @@ test.describe(() => {
   test("xz and zstd are decompressed on demand, and skipped files are named", async ({ page }) => {
     const folder = test.info().outputPath("logs");
     await cp(`${LOGS}etcd-3.5-json`, folder, { recursive: true });
-    await cp(`${LOGS}../core/files/support.tar.xz`, `${folder}/support.tar.xz`);
+    await cp(`${LOGS}../../support/core/files/support.tar.xz`, `${folder}/support.tar.xz`);
     await symlink("nowhere", `${folder}/gone.log`);
     const ports = ["--port", "0", "--export-port", "0"];
     const command = await Command.start(folder, "--require-token", ...ports);

@@ -112,7 +112,7 @@ describe.runIf(existsSync(`${GO_LIBRARIES}/src/github.com/hashicorp/raft`))(
         const source = fileURLToPath(new URL(`../../clients/${file}`, import.meta.url));
         copyFileSync(source, join(copies, basename(file)));
       }
-      const cwd = fileURLToPath(new URL("tests/support/observed-raft/", import.meta.url));
+      const cwd = fileURLToPath(new URL("support/observed-raft/", import.meta.url));
       const recording = join(folder, "observed.ndjson");
       const env = { ...process.env, GO111MODULE: "off", GOPATH: `${folder}:${GO_LIBRARIES}` };
       await run("go", ["run", ".", recording], { cwd, env });
