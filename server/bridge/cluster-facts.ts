@@ -77,6 +77,8 @@ export interface MemberFacts {
   readonly condition?: MemberCondition;
   /** The member is silent, and others report that it leads. */
   readonly isNamedLeader?: boolean;
+  /** The member is silent, and no longer replies to the leader of a majority either. */
+  readonly isLostToLeader?: true;
   /** It is the leader, but we can't see which members reply to it. */
   readonly isUnasked?: true;
   readonly role?: MemberRole;

@@ -113,6 +113,14 @@ describe("a member that gives no answer", () => {
     );
   });
 
+  it("is lost to the leader, but not known to be down, while a follower keeps its connection", () => {
+    const a = refuses("a", { silent: { text: "no answer in time" }, since: 5_000 });
+    const replied = new Map([["a", { after: 4_000, by: 5_000 }]]);
+    const b = leads("b", 4, { contacts: "ac", replied });
+    const facts = memberFactsOf(a, [a, b, follows("c", "b", 4, { contacts: "ab" })], NOW);
+    expect([facts.isLostToLeader, facts.condition]).toEqual([true, undefined]);
+  });
+
   it("may be cut off together with those that are in contact with it", () => {
     const late = { silent: { text: "no answer in time" } };
     const b = stands("b", 4, { contacts: "a", since: NOW - 100 });

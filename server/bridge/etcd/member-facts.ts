@@ -159,6 +159,9 @@ function factsFromOthers(
   // Members without a leader may be cut off along with it. The leader's report takes precedence.
   const led = witnessesOf(report, reports).filter(({ status }) => status?.leader !== "");
   const leader = led.find(({ status }) => status?.role === "leader");
+  // From 3.5 on, followers keep their connections to a frozen process, so only the leader can tell.
+  if (leader && hasContact(leader, report) === "no")
+    return isMajority(reachedBy(leader, reports), reports) ? { isLostToLeader: true } : {};
   const inContact = (leader === undefined ? led : [leader]).filter(
     (witness) => hasContact(witness, report) === "yes",
   );

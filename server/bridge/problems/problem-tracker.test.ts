@@ -83,6 +83,12 @@ it.each([
   expect(watching([LEADS, FOLLOWS, member]).all()).toEqual([]);
 });
 
+it("a member that replies neither to us nor to the leader costs a vote", () => {
+  const { lasting, standing } = watching([LEADS, FOLLOWS, { ...SILENT, isLostToLeader: true }]);
+  expect(lasting()).toMatchObject([{ kind: "unreachable", links: [{ from: "a", to: "c" }] }]);
+  expect(standing()).toMatchObject({ state: "degraded", spare: 0 });
+});
+
 it("a learner that can't join is called a learner, and costs no vote", () => {
   const { lasting, standing } = watching([...WELL, { ...DOWN, learner: true, hasNotJoined: true }]);
   expect(lasting().map(({ sentence }) => sentence)).toEqual([

@@ -102,6 +102,8 @@ function troubleOf(
     return { ...lost, ...own, detail: "cut off", links: leader ? linkFrom(leader) : [] };
   }
   if (condition === "running" || isLeader(member)) return undefined;
+  if (member.isLostToLeader && leader)
+    return { ...lost, detail: "no reports", others: [leader.id], links: linkFrom(leader) };
   // We may never have had a route to it, or its address.
   if (!hasAnswered && (leader !== undefined || fault === undefined)) return undefined;
   return { ...lost, detail: "unanswered", effect: "risk", confidence: "probable" };

@@ -2,8 +2,8 @@
  * A member does not answer, and nothing says why. `detail`: a fault of its links, `stopped` if its
  * log ends too, or `shutdown`; `down` or `cut off` if the source says just that; `disrupts` if it
  * only shows by its elections, `higher term` if by its term. From a bridge: `unanswered` if only
- * the bridge is known to miss it, `all` if no member answers the bridge. From members that
- * report themselves: `no reports` if theirs have stopped, `no messages` if they fell silent.
+ * the bridge is known to miss it, `all` if no member answers the bridge. From live sources:
+ * `no reports` if its reports or replies have stopped, `no messages` if it fell silent.
  * With `sides`, it is a partition; with `times`, a cut that keeps coming back. `everybody`: it
  * lost all `others` at once, and only its own log tells of it.
  */
