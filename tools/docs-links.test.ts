@@ -2,24 +2,13 @@
 import { existsSync, readFileSync, readdirSync } from "node:fs";
 import { posix } from "node:path";
 import { expect, it } from "vitest";
+import { sourceTree } from "./source-tree.ts";
 
-const FOLDERS = [
-  "",
-  "docs/",
-  "docs/guides/",
-  "docs/reference/",
-  "src/",
-  "server/",
-  "bench/",
-  "tests/verification/",
-  "tests/fixtures/logs/",
-  "tests/scoreboard/",
-];
 const urlOf = (path: string): URL => new URL(`../${path}`, import.meta.url);
-const PAGES = FOLDERS.flatMap((folder) =>
-  readdirSync(urlOf(folder))
+const PAGES = ["", "docs/", "src/", "bench/", "tests/"].flatMap((folder) =>
+  readdirSync(urlOf(folder), { recursive: folder !== "", encoding: "utf8" })
     .filter((name) => name.endsWith(".md"))
-    .map((name) => folder + name),
+    .map((name) => folder + name.replaceAll("\\", "/")),
 );
 
 /** A path from the root of the repository, or from `src`, in backquotes. */
@@ -64,4 +53,11 @@ it("paths name a file or a folder", () => {
       .map((path) => `${page}: ${path}`),
   );
   expect(missing).toEqual([]);
+});
+
+it("the pages that the source names exist", () => {
+  const named = [...sourceTree().values()].flatMap(
+    (text) => text.match(/\bdocs\/[\w/-]+\.md/g) ?? [],
+  );
+  expect(PAGES).toEqual(expect.arrayContaining(named));
 });
