@@ -90,9 +90,14 @@ const PICTURES = {
   async bridge(page) {
     await open(page, ["tests/support/bridge/recordings/split-then-leader-dies.ndjson.gz"]);
     await page.setViewportSize({ width: 1280, height: 860 });
-    await waitForText(page, "From the API");
+    await page.getByRole("button", { name: "Fold the panel" }).click();
     await page.getByRole("button", { name: "Pause" }).click();
     await page.locator(".timeline-host").click({ position: { x: 600, y: 90 } });
+  },
+  async "broken-rule"(page) {
+    await open(page, ["tests/fixtures/released/63861981/printed-tests.ndjson"]);
+    await waitForText(page, "S2 applied 102");
+    await page.getByRole("button", { name: "Dismiss" }).click();
   },
   async "failed-lab-test"(page) {
     await open(page, ["tests/fixtures/lab-runs/failed-at-snapshot.ndjson.gz"]);

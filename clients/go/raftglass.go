@@ -202,7 +202,7 @@ func (r *Reporter) add(instance int, fields interface{}, own object) {
 // ---- A lab's network simulator and tests ----
 
 // Lab records the tests of a Raft lab into the target that RAFTGLASS_FILE names, and does nothing
-// without it. docs/guides/own-raft.md says where its calls go.
+// without it. docs/guides/lab.md says where its calls go.
 var Lab = &lab{target: os.Getenv("RAFTGLASS_FILE")}
 
 // T is what Lab needs of a *testing.T.
