@@ -66,7 +66,7 @@ function ExampleNode(props: { at: Point; number: number; status: "leader" | "fol
   const y = isTop ? -51 : -2;
   const anchor = side === 0 ? "middle" : side > 0 ? "start" : "end";
   return (
-    <g className={`clusterPreview-${status}`} transform={`translate(${at.x} ${at.y})`}>
+    <g className={`cluster-preview-${status}`} transform={`translate(${at.x} ${at.y})`}>
       <circle className="disc" r={NODE_RADIUS} />
       {status === "leader" && <circle className="halo" r="31.5" />}
       {status === "down" && <path className="halo" d="M-17 17 17-17" />}
