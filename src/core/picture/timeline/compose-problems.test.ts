@@ -194,4 +194,15 @@ describe("the ways to a problem", () => {
       "a leads · a and b sealed · 3 nodes slow disk · a slow link · 1 more problem",
     );
   });
+
+  it.each([
+    ["cut off", "a leads · c cut off · b is cut off"],
+    ["slow link", "a leads · c slow link · b and c are cut off"],
+  ])("that line says once that a member is cut off, with the label “%s”", (label, line) => {
+    const fixture = cluster("abcde", [1, "b", "follower|isolated"], [1, "c", "follower|isolated"]);
+    const { timeline, marks } = read(fixture, NOW);
+    const problems = timelineProblemsOf([{ ...during("unreachable", "c", 1), label }]);
+    const text = instantText(timeline, marks, 5_000, { liveTime: NOW, problems });
+    expect(text.replace(/^\S+ · /, "")).toBe(line);
+  });
 });

@@ -101,6 +101,8 @@ function factsAt(
   // As in the graph, a problem replaces “not known”, and “down” if it says why the member is out.
   const ownOf = ({ uuid }: NodeAt) => told.filter(({ members }) => members.includes(uuid));
   const isUnexplained = (node: NodeAt) => !ownOf(node).some(({ effect }) => effect === "no-vote");
+  const isLabelled = (node: NodeAt, words: string) =>
+    ownOf(node).some((problem) => problemLabel(problem).includes(words));
   const unknown = withStatus(UNKNOWN).filter(
     (node) => !node.isCutOff && ownOf(node).length === 0,
   ).length;
@@ -115,7 +117,7 @@ function factsAt(
     ...reported,
     ...troubleText(withStatus(INACTIVE).filter(isUnexplained), "down", nodes.length),
     ...troubleText(
-      nodes.filter(({ isCutOff }) => isCutOff),
+      nodes.filter((node) => node.isCutOff && !isLabelled(node, "cut off")),
       "cut off",
       nodes.length,
     ),
