@@ -58,7 +58,9 @@ export const shareText = {
   },
   video: {
     title: "Video",
-    text: (length: Duration) => `WebM, ${formatDuration(length)}`,
+    // “1 min 30 s” would wrap in the button.
+    text: (length: Duration) =>
+      `WebM, ${length < 10_000 ? formatDuration(length) : `${Math.round(length / 1_000)} s`}`,
     unsupported: "Not in this browser",
     running: "Recording the video in real time…",
     stop: "Stop and save",
