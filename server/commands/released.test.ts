@@ -1,5 +1,5 @@
 /** Opens the files and links of earlier versions (tests/fixtures/released), and compares their output. */
-import { EventLogHistory, eventLogHistory } from "../../src/core/history/fold/index.ts";
+import { EventLogHistory } from "../../src/core/history/fold/index.ts";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -274,7 +274,10 @@ function reportOf(file: string): Report {
   const cluster = closeDraft(draft);
   const known = { cluster, until: eventLog.next };
   const until = instant(eventLog.lastAt + 0.001);
-  const { from, incidents, leaderships } = new EventLogHistory(eventLog).catchUp(until, known);
+  const { from, incidents, leaderships, losses } = new EventLogHistory(eventLog).catchUp(
+    until,
+    known,
+  );
   return {
     source: file,
     from,
@@ -282,7 +285,7 @@ function reportOf(file: string): Report {
     incidents,
     leaderships,
     nameOf: (uuid) => cluster.nodes.get(uuid)?.commonName ?? uuid,
-    lossesOf: eventLogHistory(eventLog).losses.count,
+    lossesOf: losses.count,
     dateAt: () => undefined,
   };
 }

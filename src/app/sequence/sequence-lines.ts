@@ -9,18 +9,14 @@ import {
   createEventMatcher,
   type TimeWindow,
 } from "../../core/picture/sequence/index.ts";
-import {
-  type NodeTracks,
-  type EventLogHistory,
-  eventLogHistory,
-  ABSENT,
-} from "../../core/history/fold/index.ts";
+import { type NodeTracks, type EventLogHistory, ABSENT } from "../../core/history/fold/index.ts";
 import type { ElectionReplay } from "../../core/history/replay/index.ts";
 import { shortNames } from "../../core/stream/cluster/index.ts";
 import type { EventLog } from "../../core/stream/event-log/index.ts";
 import type { Session } from "../store/index.ts";
 import type { ViewWindow } from "./view-window.ts";
 import { chooseLanes } from "../../core/picture/timeline/index.ts";
+import { sharedHistory } from "../ui/session-history.ts";
 
 const UUID_LENGTH = 8;
 
@@ -38,11 +34,10 @@ export class SequenceLines {
   #search: SequenceSearch | undefined;
   #hiddenKinds: ReadonlySet<string> | undefined;
 
-  constructor({ fullEventLog, journal }: Pick<Session, "fullEventLog" | "journal">) {
-    const eventLog = fullEventLog;
-    this.eventLog = eventLog;
-    this.#journal = journal;
-    this.history = eventLogHistory(eventLog);
+  constructor(session: Session) {
+    this.eventLog = session.fullEventLog;
+    this.#journal = session.journal;
+    this.history = sharedHistory(session);
   }
 
   readonly nameOf = (uuid: string): string =>

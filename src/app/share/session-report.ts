@@ -1,7 +1,6 @@
 /** Collects the incidents and leaders of a session for CSV and JSON. */
 import { type Instant, instant, displayText } from "../../core/base/index.ts";
 import { nameOf } from "../../core/stream/cluster/index.ts";
-import { eventLogHistory } from "../../core/history/fold/index.ts";
 import { wasSplitOff } from "../../core/stream/splits/index.ts";
 import type { Report } from "../../core/history/report/report.ts";
 import { sessionHistory } from "../ui/session-history.ts";
@@ -15,7 +14,7 @@ export function reportOf(session: Session, timeRange: TimeRange): Report {
   const { cluster } = journal.observer;
   // The history takes an instant only once it is over.
   const until = instant(Math.max(session.liveTime(), fullEventLog.lastAt + 0.001));
-  const { incidents, leaderships, from } = sessionHistory(session);
+  const { incidents, leaderships, from, losses } = sessionHistory(session);
   const covered = coveredBy(incidents, timeRange, until);
   return {
     source: sessionTitle(session),
@@ -29,7 +28,7 @@ export function reportOf(session: Session, timeRange: TimeRange): Report {
     },
     wasSplitOff: (uuid, at) =>
       wasSplitOff(fullEventLog, session.journal.observer.cluster, uuid, at),
-    lossesOf: eventLogHistory(fullEventLog).losses.count,
+    lossesOf: losses.count,
     dateAt(at) {
       const unixTime = session.unixTimeAt?.(at);
       return unixTime === undefined ? undefined : new Date(unixTime).toISOString();

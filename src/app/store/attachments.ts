@@ -4,6 +4,7 @@
  */
 export class Attachments {
   readonly #byFactory = new Map<unknown, unknown>();
+  readonly #byPart = new WeakMap<object, Attachments>();
 
   /** Calls `create` the first time, and returns the same object from then on. */
   getOrCreate<Args extends unknown[], Value>(
@@ -12,5 +13,12 @@ export class Attachments {
   ): Value {
     if (!this.#byFactory.has(create)) this.#byFactory.set(create, create(...args));
     return this.#byFactory.get(create) as Value;
+  }
+
+  /** The attachments of a part that the owner may outlive, such as the event log of the past. */
+  forPart(part: object): Attachments {
+    let attachments = this.#byPart.get(part);
+    if (attachments === undefined) this.#byPart.set(part, (attachments = new Attachments()));
+    return attachments;
   }
 }

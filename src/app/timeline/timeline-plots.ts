@@ -1,5 +1,4 @@
 /** The plots below the timeline, loaded on first use. */
-import { eventLogHistory } from "../../core/history/fold/index.ts";
 import { plotDataOf } from "../../core/history/figures/index.ts";
 import type { DrawnTimeline } from "./canvas/index.ts";
 import { instant } from "../../core/base/index.ts";
@@ -14,8 +13,8 @@ const KINDS_PLOTTED = 3;
 export function drawPlots(draw: DrawPlots | null, drawn: DrawnTimeline): void {
   if (draw === null) return;
   const { source, liveTime, ...rest } = drawn;
-  const { eventLog } = source;
-  const known = { cluster: source.cluster(), until: eventLog.next };
-  const { series, from } = eventLogHistory(eventLog).read(known, instant(liveTime));
+  const { history } = source;
+  const known = { cluster: source.cluster(), until: history.eventLog.next };
+  const { series, from } = history.read(known, instant(liveTime));
   draw({ ...rest, plotted: plotDataOf(series, from, liveTime, KINDS_PLOTTED) });
 }

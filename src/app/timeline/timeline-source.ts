@@ -12,7 +12,12 @@ import {
   type TestFault,
 } from "../store/index.ts";
 import { cardAt } from "../incidents/cards/incident-cards.ts";
-import { sessionHistory, timeRangeAround, mayBeByTest } from "../ui/session-history.ts";
+import {
+  sessionHistory,
+  timeRangeAround,
+  mayBeByTest,
+  sharedHistory,
+} from "../ui/session-history.ts";
 import type { Incident } from "../../core/history/incidents/index.ts";
 
 export function timelineSourceOf(
@@ -38,7 +43,7 @@ export function timelineSourceOf(
       },
     },
     owner: session.attachments,
-    eventLog: session.fullEventLog,
+    history: sharedHistory(session),
     cluster: () => session.journal.observer.cluster,
     problems: () => allProblems({ session }),
     isExpected: (incident) =>

@@ -1,6 +1,6 @@
 /** The history of the open source, and the ways from it to an instant. */
 import { type Instant, START, instant } from "../../core/base/index.ts";
-import { type EventLogHistory, eventLogHistory } from "../../core/history/fold/index.ts";
+import { EventLogHistory } from "../../core/history/fold/index.ts";
 import {
   type Incident,
   type IncidentGroup,
@@ -8,7 +8,7 @@ import {
   kindOf,
   worstProblem,
 } from "../../core/history/incidents/index.ts";
-import { instantOf } from "../../core/stream/event-log/index.ts";
+import { type EventLog, instantOf } from "../../core/stream/event-log/index.ts";
 import type { Cluster } from "../../core/stream/cluster/index.ts";
 import { shortLabel } from "./controls/index.ts";
 import type { Actions, Session } from "../store/index.ts";
@@ -16,10 +16,17 @@ import type { Actions, Session } from "../store/index.ts";
 /** An incident is shown from so long before its beginning to so long after its end. */
 const AROUND_MS = 2_000;
 
+const createHistory = (eventLog: EventLog) => new EventLogHistory(eventLog);
+
+/** The history that all readers of an event log share, so that each record is folded only once. */
+export function sharedHistory(session: Session, eventLog = session.fullEventLog): EventLogHistory {
+  return session.attachments.forPart(eventLog).getOrCreate(createHistory, eventLog);
+}
+
 /** All that happened up to now, wherever the playhead is. */
 export function sessionHistory(session: Session): EventLogHistory {
   const { fullEventLog, journal } = session;
-  const history = eventLogHistory(fullEventLog);
+  const history = sharedHistory(session);
   history.reported = session;
   return history.read(
     { cluster: journal.observer.cluster, until: fullEventLog.next },

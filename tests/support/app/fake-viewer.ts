@@ -1,11 +1,11 @@
 /** For tests: everything that a viewer sees of a session at an instant, as comparable data. */
-import { eventLogHistory } from "../../../src/core/history/fold/index.ts";
-import type { Instant } from "../../../src/core/base/index.ts";
+import { type Instant, memoizeWeak } from "../../../src/core/base/index.ts";
 import { incidentFigures, plotDataOf } from "../../../src/core/history/figures/index.ts";
 import { createLayout } from "../../../src/core/picture/layout/index.ts";
 import { INITIAL_CAMERA, createSceneComposer } from "../../../src/core/picture/scene/index.ts";
 import type { EventLog } from "../../../src/core/stream/event-log/index.ts";
 import { type AppStore, connectionOf } from "../../../src/app/store/index.ts";
+import { EventLogHistory } from "../../../src/core/history/fold/index.ts";
 
 /** Summarises the picture; one composer for all calls, as in the page, must not change it. */
 export function createPictureSummary(eventLog: EventLog) {
@@ -51,6 +51,8 @@ export function createPictureSummary(eventLog: EventLog) {
     };
   };
 }
+
+const eventLogHistory = memoizeWeak((eventLog: EventLog) => new EventLogHistory(eventLog));
 
 /** More kinds than any test uses. */
 const KINDS_PLOTTED = 20;

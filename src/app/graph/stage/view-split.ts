@@ -10,7 +10,7 @@ import {
   splitDuring,
 } from "../../../core/stream/splits/index.ts";
 import type { EventLog } from "../../../core/stream/event-log/index.ts";
-import { type AppState, lastingProblems } from "../../store/index.ts";
+import { type AppState, type Session, lastingProblems } from "../../store/index.ts";
 
 /** While time runs, the event log is read this often. */
 const READ_MS = 500;
@@ -23,7 +23,9 @@ interface SplitReading {
   readonly next: number;
 }
 
-const cacheOf = memoizeWeak((_eventLog: EventLog): { last?: SplitReading } => ({}));
+const createCache = (): { last?: SplitReading } => ({});
+const cacheOf = ({ attachments, eventLog }: Session) =>
+  attachments.forPart(eventLog).getOrCreate(createCache);
 
 const splitOfElection = memoizeWeak(({ steps }: ElectionReplay, eventLog: EventLog) => {
   const end = steps.at(-1);
@@ -38,7 +40,7 @@ export function splitInView(state: AppState): Split | undefined {
   const { eventLog } = session;
   // A source that has gone quiet neither ends a split nor prolongs it.
   const at = state.greyed || state.isLastKnown ? eventLog.lastAt : session.playheadTime();
-  const cache = cacheOf(eventLog);
+  const cache = cacheOf(session);
   const { last } = cache;
   const problems = lastingProblems(state);
   if (last?.problems === problems && hasSameStatuses(last.cluster, cluster)) {
@@ -59,7 +61,7 @@ export function nextSplitAt({
   isLastKnown,
   cluster,
 }: AppState): Instant {
-  const last = session && cacheOf(session.eventLog).last;
+  const last = session && cacheOf(session).last;
   if (last === undefined || slowMotion || greyed || isLastKnown) return instant(Infinity);
   const isOpen = last.split !== undefined || last.next !== session?.eventLog.next;
   const mayChange = canSplit(cluster) && (isOpen || [...cluster.nodes.values()].some(isCutOff));

@@ -1,20 +1,18 @@
 /** Folded at the foot: how long there was a leader, who led, and what the messages were. */
 import { useEffect, useState } from "react";
-import { type Instant, memoizeWeak } from "../../../core/base/index.ts";
+import type { Instant } from "../../../core/base/index.ts";
 import { type SummaryFigures, summaryOf } from "../../../core/history/figures/index.ts";
-import { eventLogHistory } from "../../../core/history/fold/index.ts";
-import type { EventLog } from "../../../core/stream/event-log/index.ts";
 import { type Session, type AppState, lastConfirmation } from "../../store/index.ts";
 import { incidentsText } from "../incidents.text.ts";
 import { useSampled, useAppStore, useEventLogVersion } from "../../ui/page/index.ts";
 import { Icon } from "../../ui/controls/index.ts";
-import { sessionHistory } from "../../ui/session-history.ts";
+import { sessionHistory, sharedHistory } from "../../ui/session-history.ts";
 import { IncidentSummary } from "./IncidentSummary.tsx";
 
 const { figures: text } = incidentsText;
 /** The figures run with the clock. */
 const EVERY_MS = 1_000;
-const cacheOf = memoizeWeak((_eventLog: EventLog): { figures?: SummaryFigures } => ({}));
+const createCache = (): { figures?: SummaryFigures } => ({});
 
 export function LeaderFigures({ session }: { session: Session }) {
   const [isOpen, setOpen] = useState(false);
@@ -26,16 +24,16 @@ export function LeaderFigures({ session }: { session: Session }) {
   const now = confirmed !== undefined && confirmed < watched ? confirmed : watched;
   const isSettled = useSettled(session);
   const isPast = session.eventLog !== session.fullEventLog;
-  let figures = cacheOf(session.eventLog).figures;
+  const cache = session.attachments.forPart(session.eventLog).getOrCreate(createCache);
   // Reading can take long: not while the playhead is dragged.
-  if (figures === undefined || isSettled) {
+  if (cache.figures === undefined || isSettled) {
     const history = isPast
-      ? eventLogHistory(session.eventLog).read({ cluster, until }, now)
+      ? sharedHistory(session, session.eventLog).read({ cluster, until }, now)
       : sessionHistory(session);
     history.reported = session;
-    figures = summaryOf(history, now, watched);
-    cacheOf(session.eventLog).figures = figures;
+    cache.figures = summaryOf(history, now, watched);
   }
+  const { figures } = cache;
   const { ledPart } = figures;
   return (
     <details className="leader-figures" onToggle={(event) => setOpen(event.currentTarget.open)}>

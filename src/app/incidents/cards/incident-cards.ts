@@ -1,6 +1,5 @@
 /** The groups of a history as cards: their words depend on how fresh the source is. */
 import { type Instant, instant } from "../../../core/base/index.ts";
-import { eventLogHistory } from "../../../core/history/fold/index.ts";
 import { wasSplitOff } from "../../../core/stream/splits/index.ts";
 import {
   type GroupContext,
@@ -16,7 +15,7 @@ import {
 } from "../../../core/history/incidents/index.ts";
 import { QUIET_LOGS_MS, isFromLogs, silenceLimits } from "../../../core/stream/analysis/index.ts";
 import { type Session, confirmedTime, testFaultAt } from "../../store/index.ts";
-import { mayBeByTest, sessionHistory } from "../../ui/session-history.ts";
+import { mayBeByTest, sessionHistory, sharedHistory } from "../../ui/session-history.ts";
 
 export interface IncidentCard extends IncidentGroup {
   readonly key: string;
@@ -91,7 +90,7 @@ function contextOf(session: Session, nameOf: NameOfUuid): GroupContext {
     nameOf,
     wasSplitOff: (uuid, at) =>
       wasSplitOff(session.fullEventLog, session.journal.observer.cluster, uuid, at),
-    lossesOf: eventLogHistory(session.fullEventLog).losses.count,
+    lossesOf: sharedHistory(session).losses.count,
   };
 }
 

@@ -4,7 +4,7 @@ import { expect, it } from "vitest";
 import { startApp } from "../../../../tests/support/app/app-fixture.ts";
 import { instant, requireValue } from "../../../core/base/index.ts";
 import { summaryOf } from "../../../core/history/figures/index.ts";
-import { eventLogHistory } from "../../../core/history/fold/index.ts";
+import { sharedHistory } from "../../ui/session-history.ts";
 
 const RUN = new URL("../../../../tests/support/app/hashicorp-observer.ndjson", import.meta.url);
 
@@ -16,8 +16,8 @@ it("is not given at any playhead, since the times without a leader can't be meas
     await app.actions.seek(at);
     environment.pass(500);
     const { session, cluster, version: until } = state();
-    const { eventLog } = requireValue(session, "the run is open");
-    const figures = summaryOf(eventLogHistory(eventLog).read({ cluster, until }, at), at);
+    const open = requireValue(session, "the run is open");
+    const figures = summaryOf(sharedHistory(open, open.eventLog).read({ cluster, until }, at), at);
     expect(figures).toMatchObject({ isUnknown: false, ledPart: undefined });
   }
 });

@@ -3,11 +3,12 @@ import { spanOf, windowWith } from "../../../core/picture/axis/time-window.ts";
 import { createEventLog } from "../../../core/stream/event-log/index.ts";
 import { type TimelineSituation, MovingWindow, RedrawInterval } from "./moving-window.ts";
 import { createTimelineState } from "./timeline-state.ts";
+import { EventLogHistory } from "../../../core/history/fold/index.ts";
 
 const COLUMNS = 1_000;
 
 function opened(hasNow = true) {
-  const state = createTimelineState(createEventLog());
+  const state = createTimelineState(new EventLogHistory(createEventLog()));
   const moving = new MovingWindow(() => state);
   const at = (liveTime: number, playheadTime?: number): TimelineSituation => ({
     bounds: { from: 0, to: liveTime },

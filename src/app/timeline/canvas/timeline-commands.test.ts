@@ -8,10 +8,11 @@ import {
   renameChosenMarker,
   withMarker,
 } from "./timeline-state.ts";
+import { EventLogHistory } from "../../../core/history/fold/index.ts";
 
 /** A timeline over ten minutes, with the keys as its only input. */
 function opened() {
-  const state = createTimelineState(createEventLog());
+  const state = createTimelineState(new EventLogHistory(createEventLog()));
   const seeks: (number | "newest")[] = [];
   const loops: unknown[] = [];
   let window = windowWith(100_000, 0, 100_000);

@@ -7,6 +7,7 @@ import { createEventLog } from "../../../core/stream/event-log/index.ts";
 import { listenToPointer } from "../../graph/stage/index.ts";
 import { timelineIntents } from "./timeline-pointer.ts";
 import { createTimelineState } from "./timeline-state.ts";
+import { EventLogHistory } from "../../../core/history/fold/index.ts";
 
 const AXIS_Y = 100;
 const CRASH = problem("crash", "a", 0);
@@ -14,7 +15,7 @@ const CRASH = problem("crash", "a", 0);
 /** Ten minutes, of which 100 s to 200 s are in view: from x = 100 on, a pixel is 100 ms. */
 function opened() {
   const host = new FakeHost();
-  const state = createTimelineState(createEventLog());
+  const state = createTimelineState(new EventLogHistory(createEventLog()));
   const seen = {
     window: windowWith(100_000, 0, 100_000),
     seeks: [] as (number | "live")[],

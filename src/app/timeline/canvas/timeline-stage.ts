@@ -162,8 +162,8 @@ class MountedTimeline implements TimelineStage {
   }
 
   get state(): TimelineState {
-    const { eventLog, marks, owner } = this.#props.source;
-    return owner.getOrCreate(createTimelineState, eventLog, marks);
+    const { history, marks, owner } = this.#props.source;
+    return owner.getOrCreate(createTimelineState, history, marks);
   }
 
   #situation(): TimelineSituation {

@@ -4,7 +4,6 @@
  */
 import type { Instant } from "../../../core/base/index.ts";
 import type { Cluster } from "../../../core/stream/cluster/index.ts";
-import { eventLogHistory } from "../../../core/history/fold/index.ts";
 import type { Incident } from "../../../core/history/incidents/index.ts";
 import {
   type DayShift,
@@ -21,12 +20,12 @@ import {
 } from "../../../core/picture/timeline/index.ts";
 import type { TimeWindow } from "../../../core/picture/axis/time-window.ts";
 import type { Problem } from "../../../core/stream/protocol/index.ts";
-import type { EventLog } from "../../../core/stream/event-log/index.ts";
+import type { EventLogHistory } from "../../../core/history/fold/index.ts";
 import type { Attachments } from "../../store/index.ts";
 
 export interface TimelineSource {
-  /** Everything received. */
-  readonly eventLog: EventLog;
+  /** The history of everything received. */
+  readonly history: EventLogHistory;
   /** The cluster at the end of the event log. */
   cluster(): Cluster;
   /** All that the source reported, by their beginnings; the same list until one changes. */
@@ -89,10 +88,10 @@ export interface TimelineState extends TimelineMarks {
 const READ_EVERY_MS = 200;
 
 export function createTimelineState(
-  eventLog: EventLog,
+  history: EventLogHistory,
   marks: TimelineMarks = { markers: [], timeRange: undefined },
 ): TimelineState {
-  const timeline = new Timeline(eventLogHistory(eventLog));
+  const timeline = new Timeline(history);
   let incidents = NO_INCIDENTS;
   let problems = NO_PROBLEMS;
   let version = -1;
@@ -110,7 +109,7 @@ export function createTimelineState(
       if (list !== problems.list) problems = timelineProblemsOf(list);
       const liveTime = source.liveTime();
       timeline.catchUp(
-        { cluster: source.cluster(), until: eventLog.next },
+        { cluster: source.cluster(), until: history.eventLog.next },
         source.from?.(),
         liveTime,
       );
@@ -120,7 +119,7 @@ export function createTimelineState(
       readAt = liveTime;
       const confirmed = source.confirmedTime?.() ?? liveTime;
       incidents = timelineIncidentsOf(
-        timeline.history.incidents,
+        history.incidents,
         confirmed < liveTime ? confirmed : Infinity,
         source.isExpected,
       );

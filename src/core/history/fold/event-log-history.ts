@@ -36,9 +36,6 @@ export interface Reported {
   readonly brokenRules?: readonly Violation[];
 }
 
-/** Returns the event log's shared history, so that each record is folded only once. */
-export const eventLogHistory = memoizeWeak((eventLog: EventLog) => new EventLogHistory(eventLog));
-
 export class EventLogHistory implements EventLogListener {
   reported: Reported = {};
   /** Where the tracks begin: the event log forgets changes sooner than messages. */

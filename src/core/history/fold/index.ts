@@ -16,5 +16,5 @@ export {
 } from "./node-tracks.ts";
 export { MIN_SPAN_MS, OTHER_KINDS, SPANS_LIMIT, type Series } from "./series.ts";
 export { LEADERSHIPS_LIMIT, type Leadership } from "./leaderships.ts";
-export { EventLogHistory, eventLogHistory } from "./event-log-history.ts";
+export { EventLogHistory } from "./event-log-history.ts";
 export { Track } from "./track.ts";

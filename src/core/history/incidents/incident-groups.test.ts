@@ -4,9 +4,9 @@ import { describe, expect, it } from "vitest";
 import { instant } from "../../base/index.ts";
 import { decode } from "../../stream/protocol/index.ts";
 import { captureFrames, createClusterFixture } from "../../../../tests/support/core/index.ts";
-import { eventLogHistory } from "../fold/index.ts";
 import { groupIncidents, groupSentence, groupSteps, groupTitle } from "./index.ts";
 import { parseRecording } from "../../../../tests/support/core/parse-recording.ts";
+import { EventLogHistory } from "../fold/index.ts";
 
 type Fixture = ReturnType<typeof createClusterFixture>;
 
@@ -14,7 +14,7 @@ function cardsOf(cluster: Fixture, until: number) {
   const now = instant(until);
   const { eventLog } = cluster;
   const nameOf = (uuid: string): string => cluster.nameOf(uuid) || uuid;
-  const lossesOf = eventLogHistory(eventLog).losses.count;
+  const lossesOf = new EventLogHistory(eventLog).losses.count;
   return groupIncidents(cluster.incidentsUntil(until)).map((group) => ({
     title: groupTitle(group, { now, nameOf }),
     sentence: groupSentence(group, { now, nameOf, lossesOf }),
