@@ -1,14 +1,14 @@
 /** The picture of the cluster, with its legend. */
-import { type ReactNode, useEffect, useMemo, useSyncExternalStore } from "react";
+import { type ReactNode, useEffect, useSyncExternalStore } from "react";
 import { displayText } from "../../core/base/index.ts";
 import { fullName, nodeStatusText } from "../../core/picture/scene/index.ts";
-import { nameOf } from "../../core/stream/cluster/index.ts";
-import type { MountedStage, AppState, StageControls } from "../store/index.ts";
+import type { MountedStage, StageControls } from "../store/index.ts";
 import { pictureText } from "./picture.text.ts";
 import { usePage, useAppStore, useConnection } from "../ui/page/index.ts";
 import { useFailure } from "../ui/use-status-line.ts";
 import { Canvas, MarkedText } from "../ui/controls/index.ts";
 import { LegendRow } from "./legend/LegendRow.tsx";
+import { useSelectionText } from "./use-selection-text.ts";
 
 export function StageView<Mounted extends MountedStage>(props: {
   mountStage: (host: HTMLElement) => Mounted;
@@ -42,14 +42,8 @@ export function StageView<Mounted extends MountedStage>(props: {
   );
 }
 
-/**
- * Says which node is selected, for screen readers, which can't read the canvas. Only once for each
- * selection: changes of the cluster are announced elsewhere.
- */
 function SelectionAnnouncement() {
-  const { store } = usePage();
-  const uuid = useAppStore(({ selected }) => selected);
-  const text = useMemo(() => selectionText(store.getState(), uuid), [store, uuid]);
+  const text = useSelectionText(usePage().store);
   return (
     <p className="hidden" role="status" aria-label={pictureText.selection}>
       {text}
@@ -75,12 +69,6 @@ function PointedNode({ stage }: { stage: StageControls }) {
     return () => store.getState().setHint("graph", undefined);
   }, [store, text]);
   return null;
-}
-
-function selectionText({ cluster, isLastKnown }: AppState, uuid: string | undefined): string {
-  const node = uuid === undefined ? undefined : cluster.nodes.get(uuid);
-  if (node === undefined) return "";
-  return pictureText.selected(nameOf(node), nodeStatusText(node, cluster, isLastKnown));
 }
 
 /** A note in place of the picture while there is no node to draw. */

@@ -16,6 +16,7 @@ export function HostField({ line, onSource }: { line: StatusLine; onSource: () =
   const { store, actions } = usePage();
   const title = useAppStore(sourceTitle);
   const kind = useAppStore(originKind);
+  const tooltip = useAppStore(originTitle);
   const hosts = useSampled(listHosts, Object.is, undefined, ({ status }) => status);
   const isLive = hosts !== undefined;
   return (
@@ -25,7 +26,7 @@ export function HostField({ line, onSource }: { line: StatusLine; onSource: () =
       {isLive && kind !== "" && <bdi className="host-kind muted small ellipsis">{kind}</bdi>}
       <MenuButton
         name={text.menu(`${title} ${kind}`.trim())}
-        title={originTitle(store.getState())}
+        title={tooltip}
         className="icon-button"
         groups={() => sourceGroups(store.getState(), actions, onSource)}
       >

@@ -7,10 +7,10 @@ import type { Health } from "../../../core/stream/analysis/index.ts";
 import type { RecordingPair } from "./pair.ts";
 import {
   type PaneApp,
-  type AppState,
   instantFormat,
   leadershipSentence,
   viewHealth,
+  type AppState,
 } from "../../store/index.ts";
 import { outOfRangeText, sideBySideText } from "./side-by-side.text.ts";
 import { LoadingBar } from "../../files/LoadingBar.tsx";
@@ -18,6 +18,7 @@ import { formatInstant, useAppStore } from "../../ui/page/index.ts";
 import { Canvas, Icon, IconButton, MarkedText } from "../../ui/controls/index.ts";
 import { type Cluster, nameOf } from "../../../core/stream/cluster/index.ts";
 import { nodeStatusText } from "../../../core/picture/scene/index.ts";
+import { useSelectionText } from "../../graph/use-selection-text.ts";
 
 const TITLE_LENGTH = 80;
 const ignore = (): void => undefined;
@@ -130,9 +131,7 @@ const NODE_LIMIT = 200;
 function PaneNodes({ letter, pane: { store } }: { letter: "A" | "B"; pane: PaneApp }) {
   const cluster = useStore(store, (state) => state.cluster);
   const isLastKnown = useStore(store, (state) => state.isLastKnown);
-  const uuid = useStore(store, ({ selected }) => selected);
-  // Announced once for each selection: later changes are in the list.
-  const selected = useMemo(() => selectionText(store.getState(), uuid), [store, uuid]);
+  const selected = useSelectionText(store);
   const nodes = useMemo(() => firstOf(cluster), [cluster]);
   const more = cluster.nodes.size - nodes.length;
   return (
@@ -148,13 +147,6 @@ function PaneNodes({ letter, pane: { store } }: { letter: "A" | "B"; pane: PaneA
       <p role="status">{selected !== "" && `${letter}: ${selected}`}</p>
     </div>
   );
-}
-
-function selectionText({ cluster, isLastKnown }: AppState, uuid: string | undefined): string {
-  const node = uuid === undefined ? undefined : cluster.nodes.get(uuid);
-  return node === undefined
-    ? ""
-    : sideBySideText.selectedNode(nameOf(node), nodeStatusText(node, cluster, isLastKnown));
 }
 
 /** The nodes that came first, sorted by name. */

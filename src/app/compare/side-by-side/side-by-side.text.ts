@@ -17,7 +17,6 @@ export const sideBySideText = {
   clock: (letter: Letter) => `Time of ${letter}`,
   nodes: (letter: Letter) => `Nodes of ${letter}`,
   moreNodes: (count: number) => `and ${count.toLocaleString("en")} more`,
-  selectedNode: (name: string, status: string) => `${name} selected, ${status}`,
   notConnected: "Not connected; last known: ",
   dismiss: "Dismiss",
 

@@ -1,5 +1,6 @@
 /** The actions, and below them the controls of time. */
 import type { MouseEvent, ReactNode } from "react";
+import { useShallow } from "zustand/react/shallow";
 import { shortcutOf } from "../../keys/key-table.ts";
 import { PLAYGROUND_KEYS } from "../../keys/lazy-keys.ts";
 import { Button, Icon } from "../../ui/controls/index.ts";
@@ -50,33 +51,32 @@ export function keepFocus(event: MouseEvent): void {
   if (event.target instanceof Element && event.target.closest(button)) event.preventDefault();
 }
 
-export function Dock({ isQuestionOpen }: { isQuestionOpen: boolean }) {
+function MoveButton({ name, icon }: { name: MoveName; icon: ReactNode }) {
   const { store } = usePage();
-  const { controls } = useTimeControls();
-  // Renders only when a name changes.
-  useAppStore((state) =>
-    Object.values(movesOf(state) ?? {})
-      .map(({ label }) => label.join(" "))
-      .join(),
+  const label = useAppStore(useShallow((state) => movesOf(state)?.[name].label));
+  return (
+    <Button
+      className="button move"
+      aria-keyshortcuts={shortcutOf(PLAYGROUND_KEYS, name)}
+      onClick={() => makeMove(store.getState(), name)}
+    >
+      {icon}
+      <span className="ellipsis">
+        {label?.[0]} <bdi>{label?.[1]}</bdi>
+      </span>
+      <MoveKey name={name} />
+    </Button>
   );
+}
+
+export function Dock({ isQuestionOpen }: { isQuestionOpen: boolean }) {
+  const { controls } = useTimeControls();
   const isPlaying = useAppStore(({ simulation, time }) => (time ?? simulation)?.playing === true);
   const speed = useAppStore(({ simulation, time }) => (time ?? simulation)?.speed ?? 1);
-  const moves = movesOf(store.getState());
   return (
     <div className={`playground-dock${isQuestionOpen ? " is-asked" : ""}`}>
       {BUTTONS.map(([name, icon]) => (
-        <Button
-          key={name}
-          className="button move"
-          aria-keyshortcuts={shortcutOf(PLAYGROUND_KEYS, name)}
-          onClick={() => makeMove(store.getState(), name)}
-        >
-          {icon}
-          <span className="ellipsis">
-            {moves?.[name].label[0]} <bdi>{moves?.[name].label[1]}</bdi>
-          </span>
-          <MoveKey name={name} />
-        </Button>
+        <MoveButton key={name} name={name} icon={icon} />
       ))}
       <SideButton side="more" className="open-more" />
       <div className="play-time line">

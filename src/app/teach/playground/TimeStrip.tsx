@@ -1,5 +1,5 @@
 /** Who led when, and what was done. Clicking or dragging it goes to the past. */
-import { useRef } from "react";
+import { useRef, useState } from "react";
 import { instant } from "../../../core/base/index.ts";
 import { usePage, useAppStore } from "../../ui/page/index.ts";
 import type { AppState } from "../../store/index.ts";
@@ -17,17 +17,13 @@ export function TimeStrip({ hasFuture }: { hasFuture: boolean }) {
   const { store, actions } = usePage();
   const strip = useRef<HTMLDivElement>(null);
   const { width } = useSize(strip);
-  // While it plays, once a simulated second is enough.
-  useAppStore((state) => {
-    const { playing, state: now, allExplanations, end } = simulationOf(state) ?? {};
-    const at = playing ? Math.floor((now?.at ?? 0) / 1_000) : `${now?.at} ${end}`;
-    return `${at} ${allExplanations?.length}`;
-  });
-  const simulation = simulationOf(store.getState());
+  const [selector] = useState(createThrottledSelector);
+  const state = useAppStore(selector);
+  const simulation = simulationOf(state);
   const at = simulation?.state.at ?? instant(0);
   const end = Math.max(1, at, hasFuture ? (simulation?.end ?? 0) : 0);
   const share = (time: number): string => `${(100 * time) / end}%`;
-  const { leads, marks } = partsOf(store.getState(), end, (LETTER * end) / Math.max(1, width));
+  const { leads, marks } = partsOf(state, end, (LETTER * end) / Math.max(1, width));
   return (
     <>
       <div ref={strip} className="play-strip">
@@ -63,6 +59,18 @@ export function TimeStrip({ hasFuture }: { hasFuture: boolean }) {
       <span className="play-clock muted">{text.time(at, simulation?.playing ? 0 : 1)}</span>
     </>
   );
+}
+
+/** While the simulation plays, selects a new state only once a simulated second, or for news. */
+function createThrottledSelector(): (state: AppState) => AppState {
+  let last: { readonly key: string; readonly state: AppState } | undefined;
+  return (state) => {
+    const { playing, state: now, allExplanations, end } = simulationOf(state) ?? {};
+    const at = playing ? Math.floor((now?.at ?? 0) / 1_000) : `${now?.at} ${end}`;
+    const key = `${at} ${allExplanations?.length} ${state.exercise}`;
+    if (last?.key !== key || last.state.session !== state.session) last = { key, state };
+    return last.state;
+  };
 }
 
 /** `letter`: the time that one letter covers. Labels appear only where they have room. */

@@ -90,7 +90,8 @@ function CaptionForm({ at }: { at: Microseconds }) {
 }
 
 function TitleField({ onKeyDown }: { onKeyDown: (event: KeyboardEvent) => void }) {
-  const now = usePage().store.getState();
+  const { store } = usePage();
+  const [initialTitle] = useState(useAppStore(lessonTitleOf));
   return (
     <label className="caption-title line">
       {text.title}
@@ -98,8 +99,10 @@ function TitleField({ onKeyDown }: { onKeyDown: (event: KeyboardEvent) => void }
         type="text"
         className="field"
         maxLength={CAPTION_LIMITS.title}
-        defaultValue={lessonTitleOf(now)}
-        onChange={({ target }) => controlsOf(now.session)?.setTitle(captionLine(target.value))}
+        defaultValue={initialTitle}
+        onChange={({ target }) =>
+          controlsOf(store.getState().session)?.setTitle(captionLine(target.value))
+        }
         onKeyDown={onKeyDown}
       />
     </label>

@@ -67,10 +67,11 @@ export function NodeMenu({ stage }: { stage: StageControls }) {
   useEffect(() => listenToNodeMenu(store, stage, setAt), [store, stage]);
   const open = useSimulation();
   const isOffered = useIsOffered();
-  const now = store.getState();
-  const server = open?.simulation.state.nodes.find(({ uuid }) => uuid === now.selected);
-  if (at === undefined || open === undefined || server === undefined) return null;
-  const moves = Object.entries(movesOf(now) ?? {}).filter(([id]) => !/restart|drop/.test(id));
+  // A closed menu needs no updates.
+  const state = useAppStore((now) => at && now);
+  const server = open?.simulation.state.nodes.find(({ uuid }) => uuid === state?.selected);
+  if (!at || !state || !open || !server) return null;
+  const moves = Object.entries(movesOf(state) ?? {}).filter(([id]) => !/restart|drop/.test(id));
   const items = [
     ...moves.map(([id, { label, action }]) => ({ id, label: label.join(" "), action })),
     ...serverChoices({ ...open, server }),

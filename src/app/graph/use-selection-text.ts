@@ -1,0 +1,18 @@
+/** Says which node is selected, for screen readers, which can't read the canvas. */
+import { useMemo } from "react";
+import { useStore } from "zustand";
+import { nameOf } from "../../core/stream/cluster/index.ts";
+import { nodeStatusText } from "../../core/picture/scene/index.ts";
+import type { AppStore } from "../store/index.ts";
+import { pictureText } from "./picture.text.ts";
+
+/** Reads the node only once for each selection, because its changes are announced elsewhere. */
+export function useSelectionText(store: AppStore): string {
+  const uuid = useStore(store, ({ selected }) => selected);
+  return useMemo(() => {
+    const { cluster, isLastKnown } = store.getState();
+    const node = uuid === undefined ? undefined : cluster.nodes.get(uuid);
+    if (node === undefined) return "";
+    return pictureText.selected(nameOf(node), nodeStatusText(node, cluster, isLastKnown));
+  }, [store, uuid]);
+}
