@@ -13,11 +13,11 @@ import type { Problem } from "../../core/stream/protocol/index.ts";
 import type { EventLog } from "../../core/stream/event-log/index.ts";
 import {
   type AppState,
-  type ViewHealth,
+  type DescribedHealth,
   type AppStore,
   lastingProblems,
   leadershipSentence,
-  viewHealth,
+  describeHealth,
 } from "../store/index.ts";
 
 export type EmbedUpdate =
@@ -41,7 +41,7 @@ export type EmbedUpdate =
       /** Only trusted pages get reports about a live source. */
       readonly source: "recording" | "simulation" | "live";
       readonly level: string;
-      readonly state: ViewHealth["state"];
+      readonly state: DescribedHealth["state"];
       /** Those that last, causes first. Empty while the state is only last known. */
       readonly problems: readonly Pick<Problem, "kind" | "members" | "from" | "sentence">[];
       readonly sentence: string;
@@ -117,7 +117,7 @@ export class EmbedReporter {
     const { session, cluster } = state;
     const last = this.#last;
     if (session === undefined) return;
-    const health = viewHealth(state, at);
+    const health = describeHealth(state, at);
     const problems = problemsOf(health.age === "" ? lastingProblems(state, at) : []);
     const key = JSON.stringify([health.level, health.age === "", problems]);
     const isSame = last?.cluster === cluster && last.session?.name === session.name;

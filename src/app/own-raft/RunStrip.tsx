@@ -25,26 +25,27 @@ const widthOf = (label = ""): number => label.length * LETTER + PADDING;
 export function RunStrip({ run, at }: { run: TestRun; at: Instant }) {
   const actions = useActions();
   const strip = useRef<HTMLDivElement>(null);
-  const { width: room } = useSize(strip);
+  const { width: visibleWidth } = useSize(strip);
   const items = useMemo(() => itemsOf(run), [run]);
   const scale = useMemo(
-    () => stripScale(items, [run.from, run.until], room - 4),
-    [items, run, room],
+    () => stripScale(items, [run.from, run.until], visibleWidth - 4),
+    [items, run, visibleWidth],
   );
   /** Only the items near this many widths of the strip are in the page. */
   const [page, setPage] = useState(0);
   const head = scale.xOf(at);
   useLayoutEffect(() => {
     const element = strip.current;
-    if (element === null || room === 0) return;
-    const unit = element.clientWidth / room;
+    if (element === null || visibleWidth === 0) return;
+    const unit = element.clientWidth / visibleWidth;
     const inView = head - element.scrollLeft / unit;
-    if (inView < 0 || inView > room * 0.8) element.scrollLeft = (head - room * 0.4) * unit;
-  }, [head, room]);
+    if (inView < 0 || inView > visibleWidth * 0.8)
+      element.scrollLeft = (head - visibleWidth * 0.4) * unit;
+  }, [head, visibleWidth]);
   const onClick = ({ currentTarget, target, clientX }: MouseEvent<HTMLElement>): void => {
     const own = target instanceof HTMLElement ? target.dataset["at"] : undefined;
     const pixels = clientX - currentTarget.getBoundingClientRect().left + currentTarget.scrollLeft;
-    const x = (pixels * room) / currentTarget.clientWidth;
+    const x = (pixels * visibleWidth) / currentTarget.clientWidth;
     void actions.seek(instant(own === undefined ? scale.timeOf(x) : Number(own)));
   };
   return (
@@ -70,7 +71,11 @@ export function RunStrip({ run, at }: { run: TestRun; at: Instant }) {
           setPage(Math.floor(scrollLeft / clientWidth))
         }
       >
-        <StripItems {...{ items, scale }} from={(page - 1) * room} to={(page + 3) * room} />
+        <StripItems
+          {...{ items, scale }}
+          from={(page - 1) * visibleWidth}
+          to={(page + 3) * visibleWidth}
+        />
         <span className="head" style={{ left: em(head) }} />
         <span className="run-end" style={{ left: em(scale.width) }} />
       </div>

@@ -19,11 +19,11 @@ export interface StripScale {
   readonly timeOf: (x: number) => number;
 }
 
-/** `stops`: sorted by time. The result is wider than `room` only if the labels need that. */
+/** `stops`: sorted by time. The result is wider than `visibleWidth` only if the labels need that. */
 export function stripScale(
   stops: readonly StripStop[],
   [from, until]: readonly [number, number],
-  room: number,
+  visibleWidth: number,
 ): StripScale {
   const times = [from, ...stops.map(({ at }) => at), until];
   const place = (perMs: number): number[] => {
@@ -39,11 +39,11 @@ export function stripScale(
     return xs;
   };
   // Even a crowded timeline shows which pauses were long.
-  let [low, high] = [room / 4, room];
+  let [low, high] = [visibleWidth / 4, visibleWidth];
   const span = Math.max(1, until - from);
   for (let round = 0; round < 12; round += 1) {
     const middle = (low + high) / 2;
-    if ((place(middle / span).at(-1) ?? 0) > room) high = middle;
+    if ((place(middle / span).at(-1) ?? 0) > visibleWidth) high = middle;
     else low = middle;
   }
   const xs = place(low / span);

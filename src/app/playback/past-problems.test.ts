@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import { fakePage } from "../../../tests/support/app/fake-session.ts";
 import { problem, stateWith } from "../../../tests/support/core/problem-fixture.ts";
 import { instant } from "../../core/base/index.ts";
-import { viewAt } from "./playhead-state.ts";
+import { appStateAt } from "./playhead-state.ts";
 import { allProblems, lastingProblems } from "../store/index.ts";
 
 const UP = "leader follower follower";
@@ -11,7 +11,7 @@ function page() {
   const { store, ...rest } = fakePage();
   const kinds = (at?: number): string[] => {
     const state = store.getState();
-    const shown = at === undefined ? state : viewAt(state, instant(at));
+    const shown = at === undefined ? state : appStateAt(state, instant(at));
     return lastingProblems(shown).map(({ kind }) => kind);
   };
   return { ...rest, store, kinds };

@@ -78,8 +78,8 @@ export class PlayheadState {
   }
 }
 
-/** The view as it was at an instant, without moving the playhead there. */
-export function viewAt(state: AppState, at: Instant): AppState {
+/** The app's state as it was at an instant, without moving the playhead there. */
+export function appStateAt(state: AppState, at: Instant): AppState {
   const { session } = state;
   if (session === undefined) return state;
   const past = new PlayheadState(session);

@@ -90,7 +90,7 @@ function keyActions(
       else sequence.selectNext(time > 0 ? 1 : -1);
     },
     pan(time, lines) {
-      const { along, across } = sequence.window.room;
+      const { along, across } = sequence.window.plotSize;
       const [byTime, byLanes] = [-time * KEY_PAN * along, -lines * KEY_PAN * across];
       if (sequence.window.isAcross) sequence.pan(byTime, byLanes);
       else sequence.pan(byLanes, byTime);

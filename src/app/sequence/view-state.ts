@@ -100,8 +100,8 @@ export function viewStateUpdater(store: ReturnType<typeof createSequenceViewStor
 
 function lanesInView({ order, orientation, size }: SequenceInput): number {
   const plot = plotOf(size, orientation);
-  const room = orientation === "across" ? plot.height : plot.width;
-  return lanesThatFit(order.length, room, orientation);
+  const available = orientation === "across" ? plot.height : plot.width;
+  return lanesThatFit(order.length, available, orientation);
 }
 
 function selectedOf(

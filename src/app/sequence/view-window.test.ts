@@ -60,7 +60,7 @@ describe("the window of the sequence", () => {
     const { window } = windowOf(1_000, 300);
     const spacing = window.spacing(100);
     window.scrollToLine(99, 100);
-    expect(window.scrolled).toBeCloseTo(100 * spacing - window.room.across);
+    expect(window.scrolled).toBeCloseTo(100 * spacing - window.plotSize.across);
     const before = window.scrolled;
     window.scrollToLine(98, 100);
     expect(window.scrolled).toBe(before);

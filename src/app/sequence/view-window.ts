@@ -56,23 +56,23 @@ export class ViewWindow {
   }
 
   /** The length of the plot along time, and the room across it. */
-  get room(): { readonly along: number; readonly across: number } {
+  get plotSize(): { readonly along: number; readonly across: number } {
     const { width, height } = plotOf(this.#size(), this.orientation);
     return this.isAcross ? { along: width, across: height } : { along: height, across: width };
   }
 
   spacing(lines: number): number {
-    return laneSpacing(lines, this.room.across, this.orientation);
+    return laneSpacing(lines, this.plotSize.across, this.orientation);
   }
 
   /** How many of so many lines are in view at once. */
   lanesThatFit(count: number): number {
-    return lanesThatFit(count, this.room.across, this.orientation);
+    return lanesThatFit(count, this.plotSize.across, this.orientation);
   }
 
   /** The time until a moving window has moved by a pixel of the screen, in milliseconds. */
   stepMs(pixelRatio: number, inSteps: boolean): number {
-    const pixelMs = spanOf(this.window) / this.room.along / pixelRatio;
+    const pixelMs = spanOf(this.window) / this.plotSize.along / pixelRatio;
     return inSteps ? REDUCED_MOTION_STEP_MS : clamp(pixelMs, 1, 1_000);
   }
 
@@ -86,13 +86,13 @@ export class ViewWindow {
 
   /** Keeps the last line in view. */
   clampScroll(lines: number): void {
-    const most = furthestScroll(lines, this.room.across, this.spacing(lines));
+    const most = furthestScroll(lines, this.plotSize.across, this.spacing(lines));
     this.scrolled = clamp(this.scrolled, 0, most);
   }
 
   scrollToLine(line: number, lines: number): void {
     const spacing = this.spacing(lines);
-    const least = (line + 1) * spacing - this.room.across;
+    const least = (line + 1) * spacing - this.plotSize.across;
     this.scrolled = clamp(this.scrolled, least, line * spacing);
   }
 
@@ -126,7 +126,7 @@ export class ViewWindow {
   pan(byX: number, byY: number, bounds: TimeBounds): void {
     const [along, across] = this.isAcross ? [byX, byY] : [byY, byX];
     this.scrolled -= across;
-    if (along !== 0 && !this.isFolded) this.panTime(-along / this.room.along, bounds);
+    if (along !== 0 && !this.isFolded) this.panTime(-along / this.plotSize.along, bounds);
   }
 
   /** By a share of the window. */

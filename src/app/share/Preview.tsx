@@ -6,7 +6,7 @@ import { sequenceSaver } from "../sequence/index.ts";
 import type { Instant } from "../../core/base/index.ts";
 import { type TimeRange, type TimeRangeName, instantInIncident } from "./time-range.ts";
 import type { AppState, AppStore } from "../store/index.ts";
-import { viewAt } from "../playback/index.ts";
+import { appStateAt } from "../playback/index.ts";
 import { usePage } from "../ui/page/index.ts";
 import { drawImage, viewOfImage } from "./save-images.ts";
 import type { Shared } from "./save-files.ts";
@@ -76,7 +76,7 @@ function createPictured(
     const inTimeRange = goesOn || (from <= inView && inView <= to) ? inView : to;
     const at = card === undefined ? inTimeRange : instantInIncident(card, inView, to);
     if (at === inView) return state;
-    if (past?.at !== at) past = { at, state: viewAt(state, at) };
+    if (past?.at !== at) past = { at, state: appStateAt(state, at) };
     return past.state;
   };
 }

@@ -2,7 +2,12 @@
 import { displayText } from "../../core/base/index.ts";
 import type { Scene } from "../../core/picture/scene/index.ts";
 import { NODE_STATUSES, statusText } from "../../core/picture/theme/index.ts";
-import { type AppState, instantFormat, leadershipSentence, viewHealth } from "../store/index.ts";
+import {
+  type AppState,
+  instantFormat,
+  leadershipSentence,
+  describeHealth,
+} from "../store/index.ts";
 import { legendEntries } from "../graph/legend/legend-entries.ts";
 import type { Caption } from "./paint-caption.ts";
 import { sessionTitle } from "../store/session-title.ts";
@@ -60,14 +65,16 @@ function sourceText({ session }: AppState): string {
 
 function stateText(state: AppState): string {
   const { session } = state;
-  return session === undefined ? "" : leadershipSentence(viewHealth(state, session.playheadTime()));
+  return session === undefined
+    ? ""
+    : leadershipSentence(describeHealth(state, session.playheadTime()));
 }
 
 /** The state without its duration: “No leader”. A state that is only last known stays whole. */
 function stateGist(state: AppState): string {
   const { session } = state;
   if (session === undefined) return "";
-  const { age, headline } = viewHealth(state, session.playheadTime(), () => "");
+  const { age, headline } = describeHealth(state, session.playheadTime(), () => "");
   return age === "" ? headline : stateText(state);
 }
 

@@ -3,7 +3,7 @@ import { extendedSvg, sizeOfSvg } from "../../core/picture/pen/svg-pen.ts";
 import type { Scene } from "../../core/picture/scene/index.ts";
 import type { ThemeName } from "../../core/picture/theme/index.ts";
 import { ScenePainter, canvasPen } from "../graph/paint/index.ts";
-import { type AppState, leadershipSentence, viewHealth } from "../store/index.ts";
+import { type AppState, leadershipSentence, describeHealth } from "../store/index.ts";
 import { captionOf } from "./caption.ts";
 import { pictureSvg } from "./graph-svg.ts";
 import { type Caption, captionHeight, captionLayout, paintCaption } from "./paint-caption.ts";
@@ -51,7 +51,7 @@ export function withCaption(svg: string, caption: Caption, theme: ThemeName): st
 
 export function graphSvg(scene: Scene, state: AppState, title: string): string {
   const { session } = state;
-  const status = session && viewHealth(state, session.playheadTime());
+  const status = session && describeHealth(state, session.playheadTime());
   const description = status === undefined ? "" : `${leadershipSentence(status)}. ${status.quorum}`;
   const name = session === undefined ? "Raftglass" : sessionTitle(session);
   const svg = pictureSvg(scene, name, description);

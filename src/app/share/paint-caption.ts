@@ -47,7 +47,7 @@ const STYLES = {
   note: { size: 14, line: 25, weight: 400, color: "muted" },
 } as const;
 const MARGIN = 24;
-const ROOM = CAPTION_WIDTH - 2 * MARGIN;
+const TEXT_WIDTH = CAPTION_WIDTH - 2 * MARGIN;
 const SYMBOL = 18;
 const GAP = { symbol: 7, entry: 16 };
 const TEXT_LENGTH = 600;
@@ -76,7 +76,7 @@ export function captionLayout({
   for (const entry of legend) {
     const indent = (entry.type === "sign" ? SIGNS[entry.sign].width : SYMBOL) + GAP.symbol;
     const width = indent + textWidth(entry.text, size);
-    if (x + width > MARGIN + ROOM) {
+    if (x + width > MARGIN + TEXT_WIDTH) {
       if (isFilm) break;
       [x, y] = [MARGIN, y + line];
     }
@@ -127,7 +127,7 @@ function wrapped(text: string, style: CaptionText["style"], mostLines: number): 
   let [end, width] = [0, 0];
   for (const letter of text) {
     width += textWidth(letter, STYLES[style].size, style === "title");
-    if (width > ROOM) break;
+    if (width > TEXT_WIDTH) break;
     end += letter.length;
   }
   if (end === text.length) return text === "" ? [] : [text];

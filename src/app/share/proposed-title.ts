@@ -2,11 +2,11 @@
 import { LOSS_TEXTS, type NameOfUuid, isOutage } from "../../core/history/incidents/index.ts";
 import { type IncidentCard, incidentCards } from "../incidents/cards/incident-cards.ts";
 import { nodeLabel } from "../ui/controls/index.ts";
-import { type Session, type AppState, leadershipSentence, viewHealth } from "../store/index.ts";
+import { type Session, type AppState, leadershipSentence, describeHealth } from "../store/index.ts";
 import type { TimeRange, TimeRangeName } from "./time-range.ts";
 import { sessionTitle } from "../store/session-title.ts";
 
-/** `state`: the view as an image of the time range shows it. */
+/** `state`: the state that an image of the time range shows. */
 export function proposedTitle(
   state: AppState,
   session: Session,
@@ -17,7 +17,7 @@ export function proposedTitle(
   const nameOf = (uuid: string): string => nodeLabel(state.tableCluster, uuid);
   return (
     incidentTitle(timeRange, incidentCards(session, nameOf), nameOf) ??
-    leadershipSentence(viewHealth(state, state.session?.playheadTime() ?? timeRange.to))
+    leadershipSentence(describeHealth(state, state.session?.playheadTime() ?? timeRange.to))
   );
 }
 

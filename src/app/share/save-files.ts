@@ -23,7 +23,7 @@ import type { JobControl } from "./use-job.ts";
 export interface Shared {
   readonly store: AppStore;
   readonly actions: Actions;
-  /** The view that an image shows. */
+  /** The state that an image shows. */
   readonly pictured: () => AppState;
   /** The layout of the graph on the page. */
   readonly pageLayout: () => Layout | undefined;

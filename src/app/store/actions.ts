@@ -1,7 +1,7 @@
 /** What components can do: the store's actions, plus those that open sources or load code. */
 import type { Instant } from "../../core/base/index.ts";
 import type { Scene } from "../../core/picture/scene/index.ts";
-import type { Playhead } from "./time-view.ts";
+import type { Playhead } from "./playhead.ts";
 import type { StoreActions } from "./app-store.ts";
 
 /** A file that somebody chose or dropped. */

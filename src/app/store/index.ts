@@ -8,8 +8,8 @@ export type {
 export { connectionOf, describeConnection } from "./connection.ts";
 export type { Connection, ConnectionState } from "./connection.text.ts";
 export { confirmedTime, idleSince, lastConfirmation, outdatedAt } from "./confirmation.ts";
-export { type ViewHealth, leadershipSentence, viewHealth } from "./view-health.ts";
-export { allProblems, lastingProblems } from "./view-problems.ts";
+export { type DescribedHealth, leadershipSentence, describeHealth } from "./health.ts";
+export { allProblems, lastingProblems } from "./problems.ts";
 export { type StatusLine, statusLineOf } from "./status-line.ts";
 export { type FormatInstant, instantFormat } from "./instant-format.ts";
 export { createAnnouncer } from "./announcer.ts";
@@ -30,7 +30,7 @@ export type {
   SavedRun,
   SimulationPlayback,
 } from "./simulation-view.ts";
-export type { TimeMarker, Playhead, TimeView } from "./time-view.ts";
+export type { TimeMarker, Playhead, TimeView } from "./playhead.ts";
 export { type AppState, type AppStore, createAppStore } from "./app-store.ts";
 export { Attachments } from "./attachments.ts";
 export {

@@ -20,7 +20,7 @@ const FRESHNESS_MS = 1_000;
 /** Publish after this long if no animation frame comes (paused, hidden page, no graph). */
 const PUBLISH_WITHOUT_FRAME_MS = 250;
 
-/** The most that a viewer can choose: 256 MB. A recording may need more, and is kept whole. */
+/** A viewer can choose an event log of up to 256 MB. A recording may exceed that, to stay whole. */
 const MAX_CAPACITY = 4_194_304;
 const RECORDING_CAPACITY = 16_777_216;
 

@@ -8,7 +8,7 @@ import type { ClusterExporters, SourceStatus, Tap } from "../sources/index.ts";
 import type { Attachments } from "./attachments.ts";
 import type { OpenedLogs } from "./opened-logs.ts";
 import type { PlaybackControls } from "./simulation-view.ts";
-import type { Playhead } from "./time-view.ts";
+import type { Playhead } from "./playhead.ts";
 
 /** What is open: an exporter, a recording, or a simulated cluster. */
 export type SourceName =

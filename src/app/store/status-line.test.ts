@@ -6,7 +6,7 @@ import type { SourceStatus } from "../sources/index.ts";
 import { connectionOf } from "./connection.ts";
 import { LIVE, fakeSession } from "../../../tests/support/app/fake-session.ts";
 import { type StatusLine, statusLineOf } from "./status-line.ts";
-import type { TimeView } from "./time-view.ts";
+import type { TimeView } from "./playhead.ts";
 import type { AppState } from "./app-store.ts";
 import type { SourceName } from "./session.ts";
 

@@ -13,8 +13,8 @@ import { connectionText, type Connection, type ConnectionState } from "./connect
 import { formatColumnAge } from "./format.text.ts";
 import { idleSince, lastConfirmation } from "./confirmation.ts";
 import { instantFormat } from "./instant-format.ts";
-import { type ViewHealth, viewHealth } from "./view-health.ts";
-import { lastingProblems } from "./view-problems.ts";
+import { type DescribedHealth, describeHealth } from "./health.ts";
+import { lastingProblems } from "./problems.ts";
 import { statusLineText } from "./status-line.text.ts";
 import type { AppState } from "./app-store.ts";
 import { testFaultAt } from "./session.ts";
@@ -62,7 +62,7 @@ const { health: text, pill } = statusLineText;
 
 /** `connection`: as the page shows it; the last failure, while it tries again. */
 export function statusLineOf(state: AppState, now: Instant, connection: Connection): StatusLine {
-  const health = viewHealth(state, now, isStill(state) ? formatDuration : formatWholeSeconds);
+  const health = describeHealth(state, now, isStill(state) ? formatDuration : formatWholeSeconds);
   const isBroken = isNow(state) && connection.isStale && connection.state !== "playing";
   const isUnconfirmed = health.age !== "";
   const byTest = testFaultAt(state.session, now)?.cause;
@@ -100,13 +100,13 @@ export function statusLineOf(state: AppState, now: Instant, connection: Connecti
 }
 
 /** Whether something is wrong already: a cluster at risk still works. */
-function isTrouble({ trouble, state }: ViewHealth): boolean {
+function isTrouble({ trouble, state }: DescribedHealth): boolean {
   if (trouble === "problem") return isOutageState(state);
   return trouble !== undefined && trouble !== "quorum-at-risk";
 }
 
 /** The state in view is the present one, or that in which a diagnosed recording ends. */
-function isLastWord(state: AppState, now: Instant, { trouble }: ViewHealth): boolean {
+function isLastWord(state: AppState, now: Instant, { trouble }: DescribedHealth): boolean {
   const { session, cluster } = state;
   if (session?.name.type !== "recording") return isNow(state) && session?.name.type === "live";
   const isRead = session.journal.observer.status?.type === "ended";
@@ -124,7 +124,7 @@ function isStill({ time, session }: AppState): boolean {
   return time === undefined ? session?.isPaused?.() === true : !time.playing;
 }
 
-function headlineOf(state: AppState, health: ViewHealth, isBroken: boolean): string {
+function headlineOf(state: AppState, health: DescribedHealth, isBroken: boolean): string {
   if (state.cluster.counts.members === 0) {
     const isTrying = state.status === undefined || state.status.type === "connecting";
     return isBroken && !isTrying && state.status.type !== "open"
@@ -156,14 +156,14 @@ function unconfirmedText(state: AppState, now: Instant): string {
   return usualPause === undefined ? text.quietSince : text.quiet;
 }
 
-function factsOf(health: ViewHealth, isTight: boolean): string {
+function factsOf(health: DescribedHealth, isTight: boolean): string {
   const { trouble, outlook, voters, quorum } = health;
   if (trouble === "problem") return sentenceOf(health);
   if (trouble === "leaderless") return outlook || voters;
   return isTight || isTrouble(health) ? voters : quorum;
 }
 
-function ageText(state: AppState, now: Instant, { lastKnown }: ViewHealth): string {
+function ageText(state: AppState, now: Instant, { lastKnown }: DescribedHealth): string {
   const isLive = isNow(state) && state.session?.name.type === "live";
   // The pill says how long logs have been quiet.
   const isQuietLog = state.status?.type === "open" && isFromLogs(state.cluster);
@@ -172,7 +172,7 @@ function ageText(state: AppState, now: Instant, { lastKnown }: ViewHealth): stri
   return age && (/ for .*\d/.test(lastKnown) ? text.asOf(age) : pill.ago(age));
 }
 
-function sentenceOf(health: ViewHealth): string {
+function sentenceOf(health: DescribedHealth): string {
   const { trouble, cause, outlook, voters, tolerance, quorum } = health;
   if (trouble === "problem") return [voters, tolerance].filter(Boolean).join(" · ");
   if (trouble === "quorum-lost") return `${voters}. ${outlook}.`;
@@ -191,7 +191,7 @@ function withIdleTime(sentence: string, state: AppState, now: Instant): string {
 }
 
 /** Omits “since” after a reconnect: the leader may have changed meanwhile. */
-function sinceText(state: AppState, health: ViewHealth): string {
+function sinceText(state: AppState, health: DescribedHealth): string {
   const { trouble, ledSince } = health;
   if (ledSince === undefined || isTrouble(health) || trouble === "problem") return "";
   if (state.openedAt !== undefined && ledSince < state.openedAt) return "";

@@ -55,8 +55,8 @@ export function MenuList(props: {
   useLayoutEffect(() => {
     const box = menu.current?.getBoundingClientRect();
     if (box === undefined) return;
-    const fit = (wanted: number, size: number, room: number): number =>
-      Math.max(MARGIN, Math.min(wanted, room - size - MARGIN));
+    const fit = (wanted: number, size: number, available: number): number =>
+      Math.max(MARGIN, Math.min(wanted, available - size - MARGIN));
     const above = opener?.current?.getBoundingClientRect().top;
     const isTooLow = at.y + box.height > window.innerHeight - MARGIN;
     const top = isTooLow && above !== undefined ? above - box.height - GAP : at.y;

@@ -9,7 +9,7 @@ import {
   type PaneApp,
   instantFormat,
   leadershipSentence,
-  viewHealth,
+  describeHealth,
   type AppState,
 } from "../../store/index.ts";
 import { outOfRangeText, sideBySideText } from "./side-by-side.text.ts";
@@ -116,7 +116,7 @@ function healthIn(state: AppState): {
   readonly lastKnown?: string;
 } {
   if (state.session === undefined) return { level: "unknown", text: "" };
-  const health = viewHealth(state, state.session.playheadTime());
+  const health = describeHealth(state, state.session.playheadTime());
   const parts = [health.headline, health.quorum].filter((part) => part !== "");
   const line = { level: health.level, text: parts.join(", ") };
   if (state.status?.type === "offline")

@@ -14,7 +14,7 @@ import type { Enqueue } from "../../timeline/transport/command-queue.ts";
 import { Clock, Distance } from "../../timeline/transport/Clock.tsx";
 import { type TimeControls, useTimeControls } from "../../timeline/transport/time-controls.ts";
 import { useTimeKeys } from "../../timeline/transport/time-keys.ts";
-import { Transport, useRoom } from "../../timeline/transport/Transport.tsx";
+import { Transport, useFittingControls } from "../../timeline/transport/Transport.tsx";
 import type { RecordingPair } from "./pair.ts";
 import { sideBySideText } from "./side-by-side.text.ts";
 
@@ -25,7 +25,7 @@ const letterOf = ({ recording }: TimeMarker): string => recording ?? "•";
 /** The page's context must hold the pair's store and actions. */
 export function SharedTime({ pair, a }: { pair: RecordingPair; a: PaneApp }) {
   const row = useRef<HTMLDivElement>(null);
-  const room = useRoom(row);
+  const fitting = useFittingControls(row);
   const { controls, enqueue } = useTimeControls();
   const focus = useCallback((target: HTMLElement) => {
     if (row.current?.closest("dialog")?.contains(target) !== true) return undefined;
@@ -47,7 +47,7 @@ export function SharedTime({ pair, a }: { pair: RecordingPair; a: PaneApp }) {
     <>
       <MarkerRow pair={pair} controls={controls} />
       <section className="side-transport" aria-label={sideBySideText.time}>
-        <Transport ref={row} room={room} controls={controls}>
+        <Transport ref={row} fitting={fitting} controls={controls}>
           <div className="time-where line">
             <Clock />
             <Distance />

@@ -236,11 +236,11 @@ function clipped(raster: Raster, [x1, y1, x2, y2]: LineEnds, margin: number): Li
     [-dy, y1 + margin],
     [dy, raster.height - 1 + margin - y1],
   ];
-  for (const [towards, room] of edges) {
+  for (const [towards, clearance] of edges) {
     if (towards === 0) {
-      if (room < 0) return undefined;
-    } else if (towards < 0) enter = Math.max(enter, room / towards);
-    else leave = Math.min(leave, room / towards);
+      if (clearance < 0) return undefined;
+    } else if (towards < 0) enter = Math.max(enter, clearance / towards);
+    else leave = Math.min(leave, clearance / towards);
   }
   // Also false for NaN.
   if (!(enter <= leave)) return undefined;

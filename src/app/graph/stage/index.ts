@@ -3,4 +3,4 @@ export { type PointerIntents, listenToPointer } from "./pointer.ts";
 export { watchPage } from "./page-environment.ts";
 export { type Ticker, createTicker } from "./ticker.ts";
 export { layOutMoment } from "./moment.ts";
-export { splitInView } from "./view-split.ts";
+export { splitInView } from "./split-in-view.ts";

@@ -4,7 +4,7 @@ import type { Layout, Link } from "../../../core/picture/layout/index.ts";
 import type { PictureInput } from "../../../core/picture/scene/index.ts";
 import type { Cluster } from "../../../core/stream/cluster/index.ts";
 import type { Session, AppState } from "../../store/index.ts";
-import { splitInView } from "./view-split.ts";
+import { splitInView } from "./split-in-view.ts";
 
 const LINK_MS = 10_000;
 

@@ -13,7 +13,7 @@ import { type StageIntents, createIntents, listenToHost } from "./intents.ts";
 import { type StagedSession, looksDifferent, stageSession } from "./staged-session.ts";
 import { type PageEnvironment, watchPage } from "./page-environment.ts";
 import { type Ticker, createFloodFilter, createTicker } from "./ticker.ts";
-import { nextSplitAt } from "./view-split.ts";
+import { nextSplitAt } from "./split-in-view.ts";
 import { createViewport } from "./viewport.ts";
 
 export interface StageDeps {

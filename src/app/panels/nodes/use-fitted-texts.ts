@@ -18,7 +18,7 @@ export function useFittedTexts(
   columns: readonly NodeColumn[],
 ): (row: NodeRow) => Pick<NodeRowState, "fittedName" | "fittedAddress"> {
   const cluster = useAppStore((state) => state.tableCluster);
-  const [room, setRoom] = useState({ name: 0, address: 0, em: 0, family: "" });
+  const [available, setAvailable] = useState({ name: 0, address: 0, em: 0, family: "" });
   useLayoutEffect(() => {
     const heads = table.current?.querySelectorAll("thead th");
     const [name, address] = [heads?.[0], heads?.[columns.indexOf("address")]];
@@ -27,7 +27,7 @@ export function useFittedTexts(
       const { fontSize, fontFamily: family } = getComputedStyle(name);
       const em = Number.parseFloat(fontSize);
       const next = { name: name.clientWidth, address: address?.clientWidth ?? 0, em, family };
-      setRoom((old) => (shallow(old, next) ? old : next));
+      setAvailable((old) => (shallow(old, next) ? old : next));
     });
     observer.observe(name);
     if (address !== undefined) observer.observe(address);
@@ -38,12 +38,17 @@ export function useFittedTexts(
       nameCutter(() => [...cluster.nodes.values()].map((node) => withoutScheme(addressOf(node)))),
     [cluster],
   );
-  const font = `${room.em}px ${room.family}`;
+  const font = `${available.em}px ${available.family}`;
   return ({ node, name }) => {
-    const icons = room.em * (ICON_EM.status + (node.isExporter ? ICON_EM.source : 0));
+    const icons = available.em * (ICON_EM.status + (node.isExporter ? ICON_EM.source : 0));
     return {
-      fittedName: fitted(name, shortNamesOf(cluster).cut, `600 ${font}`, room.name - icons),
-      fittedAddress: fitted(withoutScheme(addressOf(node)), cutAddress, font, room.address - 0.5),
+      fittedName: fitted(name, shortNamesOf(cluster).cut, `600 ${font}`, available.name - icons),
+      fittedAddress: fitted(
+        withoutScheme(addressOf(node)),
+        cutAddress,
+        font,
+        available.address - 0.5,
+      ),
     };
   };
 }
@@ -52,9 +57,9 @@ function withoutScheme(address: string): string {
   return address.replace(/^https?:\/\//, "");
 }
 
-function fitted(text: string, cut: CutName, font: string, room: number): string {
-  if (room <= 0) return text;
-  const letters = lettersThatFit(text, cut, (short) => widthOf(short, font) <= room);
+function fitted(text: string, cut: CutName, font: string, available: number): string {
+  if (available <= 0) return text;
+  const letters = lettersThatFit(text, cut, (short) => widthOf(short, font) <= available);
   return cut(text, letters);
 }
 

@@ -66,8 +66,8 @@ export function paintSequence(
 
 /** The plot up to the live time, where arrows that are still in flight end. */
 function clipOf({ plot, size, livePosition, orientation }: SequenceScene): SequenceScene["plot"] {
-  const length = (from: number, room: number): number =>
-    Math.max(0, Math.min(room, livePosition - from) + 2 * PAD);
+  const length = (from: number, available: number): number =>
+    Math.max(0, Math.min(available, livePosition - from) + 2 * PAD);
   const x = plot.x - PAD;
   return orientation === "across"
     ? { x, y: plot.y - 4, width: length(plot.x, plot.width), height: size.height }
@@ -196,12 +196,12 @@ function paintName(pen: Pen, scene: SequenceScene, lane: SequenceLane, theme: Th
 const fits = new Map<string, number>();
 const FITS = 2_000;
 
-export function fitted(name: string, font: TextFont, cut: CutName, room: number): string {
-  const key = `${font.weight} ${font.size} ${room} ${name}`;
+export function fitted(name: string, font: TextFont, cut: CutName, available: number): string {
+  const key = `${font.weight} ${font.size} ${available} ${name}`;
   const known = fits.get(key);
   if (known !== undefined) return cut(name, known);
   if (fits.size >= FITS) fits.clear();
-  const letters = lettersThatFit(name, cut, (text) => measuredWidth(text, font) <= room);
+  const letters = lettersThatFit(name, cut, (text) => measuredWidth(text, font) <= available);
   fits.set(key, letters);
   return cut(name, letters);
 }
@@ -213,8 +213,8 @@ function paintPlayhead(pen: Pen, scene: SequenceScene, theme: ThemeName): void {
   const { position, label } = playhead;
   const { ink, background } = PALETTES[theme];
   const isAcross = orientation === "across";
-  const [low, room] = isAcross ? [plot.x, plot.width] : [plot.y, plot.height];
-  if (position < low || position > low + room) return;
+  const [low, available] = isAcross ? [plot.x, plot.width] : [plot.y, plot.height];
+  if (position < low || position > low + available) return;
   pen.path((path) => traceInstant(path, scene, position), { stroke: ink, width: 2 });
   const x = isAcross ? position : FLAG_AT.down;
   const y = isAcross ? plot.y - FLAG_AT.across : position;

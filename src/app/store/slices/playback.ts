@@ -2,7 +2,7 @@
 import type { ElectionReplay } from "../../../core/history/replay/index.ts";
 import type { Slice } from "../app-store.ts";
 import type { Session } from "../session.ts";
-import type { TimeView } from "../time-view.ts";
+import type { TimeView } from "../playhead.ts";
 import type { ObservedState } from "./cluster.ts";
 
 /** An election that the picture shows step by step, while the header keeps showing the present. */

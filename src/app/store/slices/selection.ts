@@ -2,7 +2,7 @@
 import type { Instant } from "../../../core/base/index.ts";
 import type { Loop } from "../../../core/history/playhead/index.ts";
 import type { Slice } from "../app-store.ts";
-import type { TimeMarker } from "../time-view.ts";
+import type { TimeMarker } from "../playhead.ts";
 
 export interface SelectionState {
   /** The selected node's uuid. */

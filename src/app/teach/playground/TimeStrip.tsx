@@ -90,12 +90,14 @@ function partsOf(state: AppState, end: number, letter: number) {
   );
   const marks = done.flatMap(({ at: from, mark = "" }, index) => {
     const bars = leads.filter(({ lane, to }) => lane === 1 && to > from).map((lead) => lead.from);
-    const room = Math.min(done[index + 1]?.at ?? end, ...bars) - from;
-    return room <= 0 && from < end ? [] : [{ from, label: fits(mark, room, letter) ? mark : "" }];
+    const available = Math.min(done[index + 1]?.at ?? end, ...bars) - from;
+    return available <= 0 && from < end
+      ? []
+      : [{ from, label: fits(mark, available, letter) ? mark : "" }];
   });
   return { leads, marks };
 }
 
-function fits(label: string, room: number, letter: number): boolean {
-  return (label.length + 1.5) * letter <= room;
+function fits(label: string, available: number, letter: number): boolean {
+  return (label.length + 1.5) * letter <= available;
 }

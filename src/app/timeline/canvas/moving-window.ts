@@ -22,7 +22,7 @@ import type { TimelineState } from "./timeline-state.ts";
 /** Until the viewer moves the window, it shows all of a young source, and then the last minute. */
 const [LEAST_SPAN_MS, LIVE_SPAN_MS] = [5_000, 60_000];
 /** A window that shows everything has this much spare space, before it is fitted again. */
-const ROOM = 0.1;
+const SLACK = 0.1;
 const SHORTEST_MS = 5;
 
 export interface TimelineSituation {
@@ -99,9 +99,9 @@ function followed({ isPut, window }: TimelineState, situation: TimelineSituation
 
 function grown(window: TimeWindow, { bounds, liveTime }: TimelineSituation): TimeWindow {
   const whole = fullWindow({ from: bounds.from, to: liveTime });
-  const isForgotten = bounds.from - window.from > spanOf(window) * ROOM;
+  const isForgotten = bounds.from - window.from > spanOf(window) * SLACK;
   if (whole.to <= window.to && !isForgotten) return window;
-  return fullWindow({ from: bounds.from, to: liveTime + spanOf(whole) * ROOM });
+  return fullWindow({ from: bounds.from, to: liveTime + spanOf(whole) * SLACK });
 }
 
 /** The timeline zooms out no further than all of the history. */

@@ -114,7 +114,7 @@ function writeProblems(
     for (const text of band.texts) {
       const width = Math.ceil(context.measureText(text).width) + PLATE.before + PLATE.after;
       const start =
-        band.row === undefined ? firstRoom(band, taken, width) : labelStart(scene, band, width);
+        band.row === undefined ? findFirstGap(band, taken, width) : labelStart(scene, band, width);
       if (start === undefined) continue;
       const [x, inset] = [Math.round(start), band.row === undefined ? 3 : 1];
       context.fillStyle = colors.problem.soft;
@@ -131,7 +131,7 @@ function writeProblems(
   }
 }
 
-function firstRoom(
+function findFirstGap(
   within: PixelRange,
   taken: readonly PixelRange[],
   width: number,

@@ -14,7 +14,7 @@ import { timelineText, timeText } from "../time.text.ts";
 import { Clock, Distance } from "./Clock.tsx";
 import { ForkButtons, ForkNotice, forkItems, OneTimeButton } from "./Forks.tsx";
 import type { TimeControls } from "./time-controls.ts";
-import { type SourceMenu, Transport, useRoom } from "./Transport.tsx";
+import { type SourceMenu, Transport, useFittingControls } from "./Transport.tsx";
 import { type Duration, duration } from "../../../core/base/index.ts";
 import { DEFAULT_CAPACITY, MEMORY_PER_RECORD } from "../../../core/stream/event-log/index.ts";
 import { writeStored } from "../../browser/index.ts";
@@ -27,14 +27,14 @@ export function SourceTransport(props: {
   const { controls, timeline, isFolded } = props;
   const { store, actions } = usePage();
   const row = useRef<HTMLDivElement>(null);
-  const room = useRoom(row);
+  const fitting = useFittingControls(row);
   const isPast = useAppStore(({ time }) => time !== undefined);
   const type = useAppStore(({ session }) => session?.name.type);
   const hasPlots = useAppStore((state) => state.showsPlots);
   // The timeline asks for a new marker's name.
   const mark = (): void => timeline?.run({ type: "mark" });
   const menu = (): SourceMenu => ({
-    overflow: room.record ? [] : [...forkItems(store.getState()), ...recordItems(store)],
+    overflow: fitting.record ? [] : [...forkItems(store.getState()), ...recordItems(store)],
     timeline: [
       {
         id: "all",
@@ -54,10 +54,10 @@ export function SourceTransport(props: {
   return (
     <Transport
       ref={row}
-      room={room}
+      fitting={fitting}
       controls={{ ...controls, mark }}
       isFolded={isFolded}
-      tools={<RecordButton mayStart={room.record && !isFolded} />}
+      tools={<RecordButton mayStart={fitting.record && !isFolded} />}
       menu={menu}
     >
       <div className={`time-where line${isPast ? " is-past" : ""}`}>
@@ -71,7 +71,7 @@ export function SourceTransport(props: {
             {type === "live" ? timeText.goLive : timeText.toPresent}
           </OneTimeButton>
         )}
-        {type === "simulation" && room.record && !isFolded && <ForkButtons />}
+        {type === "simulation" && fitting.record && !isFolded && <ForkButtons />}
       </div>
       <div className="time-chip">
         <NowChip />

@@ -30,7 +30,7 @@ export interface SourceMenu {
 
 interface TransportProps {
   readonly ref: RefObject<HTMLDivElement | null>;
-  readonly room: FittingControls;
+  readonly fitting: FittingControls;
   readonly controls: TimeControls;
   /** Between the buttons that play and the tools. */
   readonly children: ReactNode;
@@ -42,7 +42,7 @@ interface TransportProps {
 }
 
 export function Transport(props: TransportProps) {
-  const { ref, room, controls, children, tools, isFolded = false } = props;
+  const { ref, fitting, controls, children, tools, isFolded = false } = props;
   const isPlaying = useAppStore(({ time, simulation }) => (time ?? simulation)?.playing ?? true);
   const isNewest = useAppStore(({ time }) => time === undefined);
   const isSimulation = useAppStore(({ simulation }) => simulation !== undefined);
@@ -54,7 +54,7 @@ export function Transport(props: TransportProps) {
         isLiveSimulation={isNewest && isSimulation}
         isNewest={isNewest}
         hasSteps={!isFolded}
-        hasMessageSteps={room.messageSteps}
+        hasMessageSteps={fitting.messageSteps}
       />
       {children}
       <div className="transport-tools line">{isFolded ? tools : <Tools {...props} />}</div>
@@ -62,7 +62,7 @@ export function Transport(props: TransportProps) {
   );
 }
 
-function Tools({ room, controls, tools, menu }: TransportProps) {
+function Tools({ fitting, controls, tools, menu }: TransportProps) {
   const time = useAppStore((state) => state.time);
   const simulation = useAppStore((state) => state.simulation);
   const isLiveSimulation = time === undefined && simulation !== undefined;
@@ -86,14 +86,14 @@ function Tools({ room, controls, tools, menu }: TransportProps) {
       isChecked: speed.speed < 0,
       onChoose: () => controls.rewind(),
     };
-    return [[...overflowItems(room, speed, loop), ...overflow], [rewind, ...timeline], source]
+    return [[...overflowItems(fitting, speed, loop), ...overflow], [rewind, ...timeline], source]
       .filter((items) => items.length > 0)
       .map((items) => ({ items }));
   };
   return (
     <>
-      {room.speed && <SpeedMenu {...speed} />}
-      {room.loop && (
+      {fitting.speed && <SpeedMenu {...speed} />}
+      {fitting.loop && (
         <Button
           className="button quiet"
           title={timeText.loopHint}
@@ -103,7 +103,7 @@ function Tools({ room, controls, tools, menu }: TransportProps) {
           {timeText.loop}
         </Button>
       )}
-      {room.mark && (
+      {fitting.mark && (
         <Button className="button quiet" onClick={() => controls.mark()}>
           {timeText.mark}
         </Button>
@@ -123,7 +123,7 @@ function Tools({ room, controls, tools, menu }: TransportProps) {
 
 type LoopItem = Pick<MenuItem, "isChecked" | "onChoose">;
 
-function overflowItems(room: FittingControls, speed: SpeedProps, loop: LoopItem): MenuItem[] {
+function overflowItems(fitting: FittingControls, speed: SpeedProps, loop: LoopItem): MenuItem[] {
   const { time: controls } = speed;
   const step = (action: "previousMessage" | "nextMessage", by: 1 | -1): MenuItem => ({
     id: action,
@@ -132,18 +132,19 @@ function overflowItems(room: FittingControls, speed: SpeedProps, loop: LoopItem)
     onChoose: () => controls.step(by, "message"),
   });
   const items: MenuItem[] = [];
-  if (!room.messageSteps) items.push(step("previousMessage", -1), step("nextMessage", 1));
-  if (!room.speed) {
+  if (!fitting.messageSteps) items.push(step("previousMessage", -1), step("nextMessage", 1));
+  if (!fitting.speed) {
     const label = `${timeText.speed} ${timeText.speedValue(speed.speed)}`;
     items.push({ id: "speed", label, submenu: speedGroups(speed) });
   }
-  if (!room.loop) items.push({ id: "loop", label: timeText.loop, ...loop });
-  if (!room.mark) items.push({ id: "mark", label: timeText.mark, onChoose: () => controls.mark() });
+  if (!fitting.loop) items.push({ id: "loop", label: timeText.loop, ...loop });
+  if (!fitting.mark)
+    items.push({ id: "mark", label: timeText.mark, onChoose: () => controls.mark() });
   return items;
 }
 
 /** Measures the transport's row, and says which controls fit in it. */
-export function useRoom(row: RefObject<HTMLElement | null>): FittingControls {
+export function useFittingControls(row: RefObject<HTMLElement | null>): FittingControls {
   /** How many controls fit. */
   const [count, setCount] = useState(0);
   useLayoutEffect(() => {

@@ -29,8 +29,8 @@ export function ringLayout(
   const isBelow = isAbove && count === 3 && height >= 280;
   const outer = clamp(Math.min(width / 14.5, 12 + height / 15.5, (0.85 * height) / count), 4, 47);
   const nameWidth = 14 * Math.min(8, Math.max(...nodes.map(({ name }) => name.length))) + 10;
-  const room = { full: LABEL, brief: LABEL - 12, name: nameWidth, none: 0 }[labels];
-  const beside = isBelow ? 76 : isAbove ? 60 : outer + room + 2 * MARGIN;
+  const labelSpace = { full: LABEL, brief: LABEL - 12, name: nameWidth, none: 0 }[labels];
+  const beside = isBelow ? 76 : isAbove ? 60 : outer + labelSpace + 2 * MARGIN;
   const over = outer + (labels === "name" ? 28 : 12);
   const under = isBelow ? outer + 56 : Math.max(over, labels === "none" ? 0 : 46);
   const directions = nodes.map((_, index) => {
@@ -51,7 +51,8 @@ export function ringLayout(
   };
   // The servers at the bottom leave room for their labels beside them.
   const xOf = ({ x, y }: Point): number => {
-    const most = isAbove && !isBelow && y >= 0.1 ? width / 2 - outer - room - 2 * MARGIN : Infinity;
+    const most =
+      isAbove && !isBelow && y >= 0.1 ? width / 2 - outer - labelSpace - 2 * MARGIN : Infinity;
     return center.x + clamp(x * rx, -most, most);
   };
   return {

@@ -9,28 +9,28 @@ import {
 import { lastKnownCluster } from "../../core/stream/cluster/index.ts";
 import { lastConfirmation } from "./confirmation.ts";
 import { connectionOf } from "./connection.ts";
-import { lastingProblems } from "./view-problems.ts";
+import { lastingProblems } from "./problems.ts";
 import { statusLineText } from "./status-line.text.ts";
 import type { AppState } from "./app-store.ts";
 
-export interface ViewHealth extends Health {
+export interface DescribedHealth extends Health {
   /** How long ago this was true: “14.0 s”. Empty while messages confirm it. */
   readonly age: string;
 }
 
 /** “node-3 leads”, or “Last known, 14.0 s ago: node-3 led”. */
-export function leadershipSentence({ age, headline, lastKnown, viewer }: ViewHealth): string {
+export function leadershipSentence({ age, headline, lastKnown, viewer }: DescribedHealth): string {
   const state =
     age === "" || lastKnown === "" ? headline : statusLineText.health.lastKnownAgo(age, lastKnown);
   return viewer === undefined ? state : `${state}, ${statusLineText.health.asSeenBy(viewer)}`;
 }
 
 /** When nothing came for longer than usual, only the last known leader is still said. */
-export function viewHealth(
+export function describeHealth(
   state: AppState,
   now: Instant,
   write: (span: Duration) => string = formatDuration,
-): ViewHealth {
+): DescribedHealth {
   const { cluster, usualPause } = state;
   const grace = silenceLimits(usualPause).quiet;
   const confirmedAt = lastConfirmation(state, now);
