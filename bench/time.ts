@@ -11,13 +11,16 @@ import { openPlainRecording } from "../src/core/inputs/index.ts";
 import { createLayout } from "../src/core/picture/layout/index.ts";
 import { INITIAL_CAMERA, createSceneComposer } from "../src/core/picture/scene/index.ts";
 import { createEventLog } from "../src/core/stream/event-log/index.ts";
-import { EntryReader, blobBytes, recordingSource } from "../src/app/files/open/index.ts";
-import { type Session, Inbox, createAppStore, Attachments } from "../src/app/store/index.ts";
+import { type Session, createAppStore, Attachments } from "../src/app/store/index.ts";
 import { openPlayhead } from "../src/app/playback/index.ts";
 import { HOUR_MS, MESSAGES, OPEN_RATIO, measureParsing, recordingOf } from "./million.ts";
 import { median, percentile, whole } from "./table.ts";
 import { judgeAmount, judgeRatio } from "./targets.ts";
 import { sized } from "./form.ts";
+import { EntryReader } from "../src/app/files/reading/entry-reader.ts";
+import { blobBytes } from "../src/app/files/reading/blob-bytes.ts";
+import { recordingSource } from "../src/app/files/open/recording-source.ts";
+import { Inbox } from "../src/app/store/inbox.ts";
 
 /** A seek must cost a small share of parsing the recording again. */
 const LIMITS = { seekRatio: 0.05, bytes: 100 };

@@ -21,7 +21,7 @@ import {
   measureTimeline,
 } from "../../src/core/picture/timeline/index.ts";
 import { RECORD, createEventLog } from "../../src/core/stream/event-log/index.ts";
-import { createTimelinePainter } from "../../src/app/timeline/canvas/index.ts";
+import { createTimelinePainter } from "../../src/app/timeline/canvas/timeline-painter.ts";
 
 const NODES = 50;
 const RECORDS = 1_000_000;

@@ -5,7 +5,7 @@
 
 const GESTURES = ["click", "keydown", "change", "submit", "drop", "paste"];
 
-export interface Screens<Screen> {
+interface Screens<Screen> {
   /** The screen in view, as plain data: the browser stores it with the entry. */
   current(): Screen;
   isSame(one: Screen, other: Screen): boolean;

@@ -37,7 +37,7 @@ export function LastSession({ onOpened }: { onOpened: () => void }) {
   );
 }
 
-export function LastSessionOffer(props: { session: SavedSession; onOpened: () => void }) {
+function LastSessionOffer(props: { session: SavedSession; onOpened: () => void }) {
   const capture = useCapture();
   const { actions } = usePage();
   const buttons = useRef<HTMLDivElement>(null);

@@ -21,7 +21,7 @@ import { type CaptureClock, SavedSessions } from "./saved-sessions.ts";
 import { type FinishedRecording, LiveRecorder } from "./recorder.ts";
 import { type Excerpt, type ExcerptOptions, excerptOf } from "./excerpt.ts";
 
-export interface CaptureState {
+interface CaptureState {
   /** Present while a recording is being written. */
   readonly recorder: LiveRecorder | undefined;
   /** How the last recording ended, until another begins. */

@@ -3,10 +3,10 @@ import { instant } from "../../core/base/index.ts";
 import { encode } from "../../core/stream/protocol/index.ts";
 import { CAPTURE, captureFrames } from "../../../tests/support/core/index.ts";
 import { startLiveApp, startApp } from "../../../tests/support/app/app-fixture.ts";
-import { inflateLink } from "../files/open/index.ts";
 import { Capture } from "./capture.ts";
 import { createExcerptLink } from "./excerpt.ts";
 import { parseRecording } from "../../../tests/support/core/parse-recording.ts";
+import { inflateLink } from "../files/open/link-encoding.ts";
 
 const EVENT = encode({ type: "event", source: "a", target: "b", details: "heartbeat" });
 const LEADS = encode({

@@ -16,7 +16,7 @@ const MEMORY_LIMIT = 256_000_000;
 /** A browser that asks where to save the file reads it only after that. */
 const READ_WITHIN_MS = 60_000;
 
-export function memoryOutput(name: string, save: typeof download = download): RecordingOutput {
+function memoryOutput(name: string, save: typeof download = download): RecordingOutput {
   // Browsers hold blobs outside the memory of scripts, which is scarce.
   const parts: Blob[] = [];
   return {
@@ -45,7 +45,7 @@ export function download(name: string, file: Blob): void {
 }
 
 /** Browsers replace the real file only when it is closed: so a commit closes and reopens it. */
-export async function fileOutput(handle: FileSystemFileHandle): Promise<RecordingOutput> {
+async function fileOutput(handle: FileSystemFileHandle): Promise<RecordingOutput> {
   let size = 0;
   let file = await handle.createWritable();
   return {

@@ -15,7 +15,7 @@ export interface RecordedLine {
 /** A longer binary frame becomes a marker without its content. */
 const BINARY_LIMIT = 1_000_000;
 
-export function isLost(status: SourceStatus | undefined): boolean {
+function isLost(status: SourceStatus | undefined): boolean {
   return status !== undefined && status.type !== "open" && status.type !== "ended";
 }
 

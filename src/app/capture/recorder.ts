@@ -27,7 +27,7 @@ export interface FinishedRecording {
   readonly failure: string | undefined;
 }
 
-export interface LiveRecorderDeps {
+interface LiveRecorderDeps {
   readonly output: RecordingOutput;
   readonly header: RecordingHeader;
   /** The source's instant at which the recording begins, and its first lines. */

@@ -7,7 +7,7 @@ import { LINE, createLineWriter } from "../../core/stream/recording/index.ts";
 import type { RecordedLine } from "./recorded-line.ts";
 import type { SessionStorage } from "./session-storage.ts";
 
-export const SESSION_LIMITS = {
+const SESSION_LIMITS = {
   bytes: 16_000_000,
   letters: 100_000_000,
   /** With more characters between two chunks, saving starts over. */
@@ -18,7 +18,7 @@ export const SESSION_LIMITS = {
 const KEYFRAME_EVERY = 64_000;
 const KEYFRAME_SHARE = 8;
 
-export interface SessionWriterDeps {
+interface SessionWriterDeps {
   readonly storage: SessionStorage;
   readonly id: string;
   readonly source: string;

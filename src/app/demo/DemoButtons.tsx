@@ -38,7 +38,7 @@ export function ExporterOffer() {
   if (port === undefined || isShown) return null;
   const watch = (): void => void actions.connect(`ws://${address}/`);
   return (
-    <Button className="button primary demo-watch" title={text.taken(address)} onClick={watch}>
+    <Button className="button primary" title={text.taken(address)} onClick={watch}>
       {text.watch(port)}
     </Button>
   );

@@ -20,7 +20,7 @@ import {
   describeHealth,
 } from "../store/index.ts";
 
-export type EmbedUpdate =
+type EmbedUpdate =
   | {
       readonly type: "time";
       readonly at: number;

@@ -78,7 +78,7 @@ export type EmbedRequest =
 /** Repeated in the response, so that the sender can match the two. */
 export type RequestId = string | number | undefined;
 
-export interface ReceivedRequest {
+interface ReceivedRequest {
   readonly id: RequestId;
   /** The type as it was written; "" if it is not a string. */
   readonly about: string;

@@ -11,7 +11,7 @@ import {
   parseOrigins,
 } from "./trusted-origins.ts";
 
-export interface EmbedDeps {
+interface EmbedDeps {
   readonly store: AppStore;
   readonly actions: Actions;
   /** `raftglass-embed-from`, as the server wrote it. */

@@ -4,7 +4,7 @@ import { parseExporters } from "../sources/index.ts";
 import type { Actions, LessonPlace, AppStore } from "../store/index.ts";
 import type { EmbedRequest, LoadTarget } from "./embed-request.ts";
 
-export interface RequestDeps {
+interface RequestDeps {
   readonly store: AppStore;
   readonly actions: Actions;
   /** A page of our own origin may connect without asking the viewer. */

@@ -1,6 +1,6 @@
 /** Decides what an embedding page may do: it could trick viewers into clicks. */
 
-export interface EmbeddingPage {
+interface EmbeddingPage {
   readonly origin: string;
   readonly ownOrigin: string;
   /** The origins that may embed this page, from `--embed-from`. */

@@ -2,10 +2,10 @@
 import type { ReactNode } from "react";
 import { pageText } from "../ui/page.text.ts";
 import { Button } from "../ui/controls/index.ts";
-import type { Instant } from "../../core/base/index.ts";
 import { useActions, useAppStore } from "../ui/page/index.ts";
+import type { ShownFact } from "./raft-lines.ts";
 
-export interface LogTimeProps extends LoggedFact {
+interface LogTimeProps extends ShownFact {
   readonly className?: string;
   readonly children: ReactNode;
 }
@@ -21,20 +21,12 @@ export function LogTime({ className, children, ...fact }: LogTimeProps) {
   );
 }
 
-/** A message or a change that is shown. */
-interface LoggedFact {
-  readonly at: Instant;
-  /** The node that sent the message, or changed. */
-  readonly node?: string | undefined;
-  readonly target?: string | undefined;
-}
-
 /** Opens the log line behind a fact. Undefined if the source was not made of logs. */
-export function useLogLine(): ((fact: LoggedFact) => void) | undefined {
+export function useLogLine(): ((fact: ShownFact) => void) | undefined {
   const actions = useActions();
   const logs = useAppStore((state) => state.session?.logs);
   if (logs === undefined) return undefined;
-  const show = async (fact: LoggedFact): Promise<void> => {
+  const show = async (fact: ShownFact): Promise<void> => {
     const { showLineOf } = await import("./panel/index.ts");
     showLineOf(actions, logs.history, fact);
   };

@@ -14,7 +14,7 @@ export function timeIn({ facts }: LogHistory, at: Instant): number {
 }
 
 /** The gaps of a history, on the page's clock. */
-export interface LogGap {
+interface LogGap {
   readonly member: string;
   readonly why: MemberGap["why"];
   readonly parts: readonly { readonly begin: Instant; readonly end: Instant }[];

@@ -44,7 +44,6 @@ export const logsText = {
     },
     noLog: "no log under this name",
     clock: (name: string) => `${name}: seconds its clock was ahead`,
-    ahead: "Clock ahead by",
     error: (ms: number) => `± ${(ms / 1_000).toFixed(3)} s`,
     isFirst: "the reference",
     unknownError: "accuracy unknown",

@@ -63,6 +63,7 @@ export class LineTimes {
   }
 }
 
+/** A message or a change that is shown. */
 export interface ShownFact {
   readonly at: Instant;
   /** The node that sent the message, or changed. */

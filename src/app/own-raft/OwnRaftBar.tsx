@@ -43,7 +43,7 @@ export function OwnRaftBar({ runs, run }: { runs: readonly TestRun[]; run: TestR
       {failure && <b className="failed-word">{text.failedAt(failure.at)}</b>}
       {!failure && run && passOf(run) && <span className="muted">{text.passed}</span>}
       <span className="lesson-space" />
-      <Button className="button quiet to-operator" onClick={toOperator()}>
+      <Button className="button quiet" onClick={toOperator()}>
         {text.operatorView}
       </Button>
       <Button

@@ -79,7 +79,7 @@ export function kindName(kind: string): string {
 }
 
 export type NameOfNode = (uuid: string) => string;
-export type Said = readonly [what: string, more: string];
+type Said = readonly [what: string, more: string];
 
 export function namesIn({ nodes }: TestRun): NameOfNode {
   return (uuid) => nodes.get(uuid)?.name ?? displayText(uuid, 20);

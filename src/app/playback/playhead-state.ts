@@ -14,7 +14,7 @@ const RATE_MS = 2_000;
 /** Over less time a rate would mean nothing. */
 const MIN_RATE_MS = 1_000;
 
-export type ObservedFields = Pick<
+type ObservedFields = Pick<
   AppState,
   "cluster" | "status" | "lastFrameAt" | "openedAt" | "lastMessageAt" | "usualPause"
 >;

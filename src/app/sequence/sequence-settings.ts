@@ -7,9 +7,9 @@ import { createStore } from "zustand/vanilla";
 import { readAddress, readStored, updateAddress, writeStored } from "../browser/index.ts";
 
 /** Links and stored settings call the sequence "diagram". */
-export type ViewMode = "graph" | "diagram" | "both";
+type ViewMode = "graph" | "diagram" | "both";
 
-export interface SequenceSettings {
+interface SequenceSettings {
   readonly viewMode: ViewMode;
   /** As typed, valid or not. */
   readonly searchText: string;

@@ -11,7 +11,7 @@ import {
 import type { PaintedSequence } from "./canvas/index.ts";
 import { createStore } from "zustand/vanilla";
 
-export interface SequenceViewState {
+interface SequenceViewState {
   readonly isFollowing: boolean;
   readonly orientation: SequenceOrientation;
   readonly selected: SelectedArrow | undefined;

@@ -9,14 +9,14 @@ import { captionHeight, captionLayout, paintCaption } from "./paint-caption.ts";
 import type { TimeRange } from "./time-range.ts";
 import { withDuration } from "./webm-duration.ts";
 
-export interface Film {
+interface Film {
   /** Rejects with a sentence. */
   readonly done: Promise<Blob>;
   /** Ends the film early and keeps what has been recorded. */
   stop(): void;
 }
 
-export interface FilmDeps {
+interface FilmDeps {
   readonly store: AppStore;
   readonly actions: Actions;
   readonly composer: ImageComposer;

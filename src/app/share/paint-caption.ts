@@ -34,7 +34,7 @@ interface CaptionText extends Point {
 /** At the middle of its left edge. */
 type CaptionSymbol = Point & Entry;
 
-export interface CaptionLayout {
+interface CaptionLayout {
   readonly height: number;
   readonly texts: readonly CaptionText[];
   readonly symbols: readonly CaptionSymbol[];

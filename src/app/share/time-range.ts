@@ -15,7 +15,7 @@ export type TimeRanges = { readonly recent: TimeRange; readonly all: TimeRange }
   readonly [name in TimeRangeName]?: TimeRange;
 };
 
-export interface TimeRangeInput {
+interface TimeRangeInput {
   /** What can be shown at all. */
   readonly first: Instant;
   readonly last: Instant;

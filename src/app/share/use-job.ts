@@ -10,7 +10,7 @@ export interface JobControl {
   readonly onProgress: (part: number) => void;
 }
 
-export interface RunningJob {
+interface RunningJob {
   readonly title: string;
   readonly stopLabel: string;
   readonly part: number | undefined;

@@ -29,7 +29,7 @@ const SideBySide = lazyPart(
   async () => (await import("../compare/side-by-side/SideBySide.tsx")).SideBySide,
 );
 
-export interface AppProps {
+interface AppProps {
   readonly store: AppStore;
   readonly actions: Actions;
   /** Mounts the graph in `host`. Must be the same function on every render. */

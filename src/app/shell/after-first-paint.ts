@@ -6,7 +6,7 @@ import { followElectionLinks } from "../slow-motion/index.ts";
 import { hostOf } from "../sources/index.ts";
 import type { SourceName } from "../store/index.ts";
 
-export interface PageSetupDeps {
+interface PageSetupDeps {
   readonly app: RunningApp;
   /** What the server wrote into the head of the page. */
   readonly readMetaTag: (name: string) => string | undefined;

@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { PROBLEM_COLORS } from "../../core/picture/problems/problem-look.ts";
 import { PALETTES, termColor } from "../../core/picture/theme/index.ts";
-import { TIMELINE_COLORS } from "../timeline/canvas/index.ts";
+import { TIMELINE_COLORS } from "../timeline/canvas/text-painter.ts";
 
 const css = readFileSync(new URL("../ui/styles/tokens.css", import.meta.url), "utf8");
 

@@ -10,7 +10,7 @@ import {
 } from "../../core/base/index.ts";
 import { addressSpaceOf } from "./address-space.ts";
 
-export const DEFAULT_PORT = 10_100;
+const DEFAULT_PORT = 10_100;
 export const ADDRESS_LIMIT = 2_000;
 
 const EXAMPLE = "such as 192.168.1.7:10100 or wss://raft.example.org/export";

@@ -11,7 +11,7 @@ import type { BrowserEnvironment } from "./environment.ts";
 import { liveSource } from "./live.ts";
 import type { Close, ClusterExporters, OpenSource, Sink, SourceStatus } from "./source.ts";
 
-export interface ClusterSourceOptions {
+interface ClusterSourceOptions {
   /** The exporters that were named; the first is tried first. */
   readonly urls: readonly string[];
   /** Exporters named by the daemon that served the page. Their peers need no confirmation. */

@@ -6,13 +6,13 @@ import type { BlockedReason, OfflineReason, SourceStatus } from "./source.ts";
 
 export const CONNECT_MS = duration(10_000);
 /** How long to wait while the browser asks the user for permission. */
-export const PERMISSION_MS = duration(60_000);
+const PERMISSION_MS = duration(60_000);
 /** Longer than a probe takes, so that only a browser that never answers reaches it. */
-export const DIAGNOSIS_MS = duration(4_000);
+const DIAGNOSIS_MS = duration(4_000);
 /** A connection that closes sooner counts as a failure, so that the backoff keeps growing. */
-export const STABLE_MS = duration(5_000);
+const STABLE_MS = duration(5_000);
 /** With a frame this recent, an open connection needs no retry. */
-export const FRESH_MS = duration(2_000);
+const FRESH_MS = duration(2_000);
 
 interface PhaseBase {
   readonly since: Instant;
@@ -23,7 +23,7 @@ interface PhaseBase {
 }
 
 /** Waits until `timeoutAt`, or, without one, until the page is visible. */
-export interface OfflinePhase extends PhaseBase {
+interface OfflinePhase extends PhaseBase {
   readonly type: "offline";
   readonly reason: OfflineReason;
   readonly timeoutAt?: Instant;

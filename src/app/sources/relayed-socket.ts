@@ -13,7 +13,7 @@ import {
 import type { RelayMemory, SocketClosed, SocketHandlers } from "./environment.ts";
 import type { Close } from "./source.ts";
 
-export interface RelayedSocketDeps {
+interface RelayedSocketDeps {
   open(url: string, handlers: SocketHandlers, protocols: string[]): Close;
   now(): number;
   timer(milliseconds: number, fire: () => void): Close;

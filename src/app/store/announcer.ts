@@ -1,5 +1,5 @@
 /** Feeds the live region for screen readers: the newest sentence, at most one in `PAUSE_MS`. */
-export interface Announcer {
+interface Announcer {
   say(sentence: string): void;
   /** The sentence that is due, and the milliseconds until a waiting one is. */
   due(now: number): { readonly text: string | undefined; readonly nextMs: number };

@@ -23,7 +23,7 @@ export function connectionOf(state: AppState, now: Instant): Connection {
   return state.time?.connection ?? describeConnection(state, now);
 }
 
-export type ConnectionFacts = Pick<
+type ConnectionFacts = Pick<
   AppState,
   "status" | "lastFrameAt" | "openedAt" | "lastMessageAt" | "usualPause" | "counts"
 > &

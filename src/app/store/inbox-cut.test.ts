@@ -2,7 +2,8 @@ import { expect, it } from "vitest";
 import { instant } from "../../core/base/index.ts";
 import { type Message, encode } from "../../core/stream/protocol/index.ts";
 import { createEventLog } from "../../core/stream/event-log/index.ts";
-import { Inbox, createAppStore } from "./index.ts";
+import { createAppStore } from "./index.ts";
+import { Inbox } from "./inbox.ts";
 
 function opened() {
   const eventLog = createEventLog();

@@ -4,8 +4,9 @@ import { instant } from "../../core/base/index.ts";
 import { encode } from "../../core/stream/protocol/index.ts";
 import { usedBytes } from "../../../tests/support/core/index.ts";
 import { createEventLog } from "../../core/stream/event-log/index.ts";
-import { Inbox, createAppStore } from "./index.ts";
+import { createAppStore } from "./index.ts";
 import { shortOrLong } from "../../../tests/support/core/long.ts";
+import { Inbox } from "./inbox.ts";
 
 const CAPACITY = 262_144;
 /** Even in the short form, long frames that were all kept would be far beyond the limit. */

@@ -6,7 +6,9 @@ import { type Message, type NodeReport, encode } from "../../core/stream/protoco
 import { anyMessage } from "../../../tests/support/core/index.ts";
 import { createEventLog } from "../../core/stream/event-log/index.ts";
 import type { SourceStatus } from "../sources/index.ts";
-import { REFUSALS_LIMIT, Inbox, createAppStore } from "./index.ts";
+import { createAppStore } from "./index.ts";
+import { Inbox } from "./inbox.ts";
+import { REFUSALS_LIMIT } from "../../core/stream/observer/index.ts";
 
 function opened(capacity?: number) {
   const eventLog = createEventLog(capacity);

@@ -36,7 +36,7 @@ export interface MessageListener {
   onCut(at: Instant): void;
 }
 
-export interface InboxDeps {
+interface InboxDeps {
   readonly eventLog: EventLog;
   readonly store: AppStore;
   readonly onArrival: () => void;

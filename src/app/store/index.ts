@@ -13,14 +13,8 @@ export { allProblems, lastingProblems } from "./problems.ts";
 export { type StatusLine, statusLineOf } from "./status-line.ts";
 export { type FormatInstant, instantFormat } from "./instant-format.ts";
 export { createAnnouncer } from "./announcer.ts";
-export { type PageVisit, type VisitDecision, decideVisit, trustedExporters } from "./page-visit.ts";
-export { Inbox, type MessageListener } from "./inbox.ts";
-export {
-  type NumberedRefusal,
-  NO_COUNTS,
-  type ProtocolCounts,
-  REFUSALS_LIMIT,
-} from "../../core/stream/observer/index.ts";
+export { type PageVisit, decideVisit, trustedExporters } from "./page-visit.ts";
+export type { NumberedRefusal, ProtocolCounts } from "../../core/stream/observer/index.ts";
 export type {
   JobEvent,
   JobListener,
@@ -49,6 +43,5 @@ export {
   type Theme,
   type TimeFormat,
 } from "./slices/preferences.ts";
-export type { LessonPlace, PaneApp, SideBySide } from "./slices/screen.ts";
+export type { LessonPlace, PaneApp } from "./slices/screen.ts";
 export type { LoadingState } from "./slices/source.ts";
-export { SourceClock } from "./source-clock.ts";

@@ -17,7 +17,7 @@ export interface PageVisit {
   readonly isFramed: boolean;
 }
 
-export type VisitDecision =
+type VisitDecision =
   | { readonly type: "wait"; readonly errorMessage?: string }
   | { readonly type: "connect"; readonly url: string }
   | { readonly type: "ask"; readonly url: string };

@@ -7,8 +7,9 @@ import { FakeEnvironment } from "../../../tests/support/app/fake-environment.ts"
 import { liveSource } from "../sources/index.ts";
 import { describeConnection } from "./connection.ts";
 import { LIVE } from "../../../tests/support/app/fake-session.ts";
-import { Inbox, createAppStore } from "./index.ts";
+import { createAppStore } from "./index.ts";
 import type { Connection } from "./connection.text.ts";
+import { Inbox } from "./inbox.ts";
 
 const statusesOf = (history: EventLogHistory, uuid: string) => {
   const { track } = history.tracks.nodes.get(uuid)!;

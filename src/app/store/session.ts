@@ -78,7 +78,7 @@ export interface Session extends SourceExtras {
 }
 
 /** The file behind an open recording, which is read again for excerpts and sharing. */
-export interface RecordingFile {
+interface RecordingFile {
   /** The Unix time of the first frame. */
   readonly startedAt: number | undefined;
   /** Whether its header asks for it to be repeated. */

@@ -7,7 +7,7 @@ import { formatColumnAge } from "../store/format.text.ts";
 import { type AppState, instantFormat } from "../store/index.ts";
 import { type SummarySentence, summaryText as text } from "./summary.text.ts";
 
-export interface ElectionSentence extends SummarySentence {
+interface ElectionSentence extends SummarySentence {
   /** The uuid of the old leader, if the sentence says how it was lost. */
   readonly lost?: string;
 }

@@ -18,13 +18,14 @@ import {
 import { Timeline } from "../../core/picture/timeline/index.ts";
 import { SessionController } from "../store/session-controller.ts";
 import { fakePort } from "../../../tests/support/app/fake-port.ts";
-import { type SimulationStart, openSimulation } from "./simulation/index.ts";
+import { openSimulation } from "./simulation/index.ts";
 import { FakeEnvironment } from "../../../tests/support/app/fake-environment.ts";
 import { createAppStore } from "../store/index.ts";
 import { openPlayhead } from "../playback/index.ts";
 import { createPictureSummary, summarizeFigures } from "../../../tests/support/app/fake-viewer.ts";
 import { initialMembers } from "../../core/stream/event-log/index.ts";
 import { shortOrLong } from "../../../tests/support/core/long.ts";
+import type { SimulationStart } from "./simulation/open-simulation.ts";
 
 /** Longer than the pause between two reports of tables and truth. */
 const SOON_MS = 300;

@@ -17,7 +17,7 @@ export function trustScript(name: string, script: string): string {
 }
 
 /** Called when the worker fails; the reason is in the browser's words. */
-export type WorkerErrorListener = (reason: string) => void;
+type WorkerErrorListener = (reason: string) => void;
 
 /** `name` is the name of the Trusted Types policy. */
 export function workerOpener(

@@ -10,11 +10,11 @@ import {
   type PaneApp,
   type SourceName,
   type AppStore,
-  Inbox,
   createAppStore,
   Attachments,
 } from "../../../src/app/store/index.ts";
 import { RecordingPair } from "../../../src/app/compare/side-by-side/pair.ts";
+import { Inbox } from "../../../src/app/store/inbox.ts";
 
 export const NOON = 1_764_072_000_000;
 

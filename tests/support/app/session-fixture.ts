@@ -5,10 +5,10 @@ import type { SourceStatus } from "../../../src/app/sources/index.ts";
 import {
   type Session,
   type AppStore,
-  Inbox,
   createAppStore,
   Attachments,
 } from "../../../src/app/store/index.ts";
+import { Inbox } from "../../../src/app/store/inbox.ts";
 
 export interface ReceivedText {
   readonly at: number;

@@ -18,7 +18,6 @@ import {
 import type { Message } from "../../../src/core/stream/protocol/index.ts";
 import { createEventLog } from "../../../src/core/stream/event-log/index.ts";
 import {
-  Inbox,
   type Session,
   type AppStore,
   confirmedTime,
@@ -28,6 +27,7 @@ import {
 } from "../../../src/app/store/index.ts";
 import { combineSlices } from "../../../src/app/store/app-store.ts";
 import { createFakeStore } from "../../support/app/fake-store.ts";
+import { Inbox } from "../../../src/app/store/inbox.ts";
 
 /** What the page says at an instant; undefined while it dates that to an earlier message. */
 export interface Claims extends Pick<Assessment, "leadership" | "majority" | "spare"> {

@@ -1,17 +1,12 @@
 /** Connects the page's real live source to a relay in memory. */
 import type { RelayHub } from "../../../server/relay/relay-hub.ts";
 import { PACKET_FORMAT } from "../../../server/relay/stream-format.ts";
-import {
-  type Close,
-  type SocketHandlers,
-  type Source,
-  liveSource,
-  loadRelayedSocket,
-} from "../../../src/app/sources/index.ts";
+import { type Close, type Source, liveSource } from "../../../src/app/sources/index.ts";
 import { RELAY_PARAMETER, type StreamPosition } from "../../../src/core/stream/relay/index.ts";
 import type { WorldClock } from "./world-clock.ts";
+import { RelayedSocket } from "../../../src/app/sources/relayed-socket.ts";
+import type { SocketHandlers } from "../../../src/app/sources/environment.ts";
 
-const { RelayedSocket } = await loadRelayedSocket();
 const nothing = (): void => undefined;
 
 export class RelayBrowser {

@@ -7,7 +7,7 @@ import { type Result, fail, ok } from "../../../core/base/index.ts";
 import { readAddress, updateAddress } from "../../browser/index.ts";
 import { parseExporter, withoutToken } from "../../sources/index.ts";
 
-export interface ExporterChoice {
+interface ExporterChoice {
   /** May contain a token. */
   readonly urls: readonly string[];
   /** From a link; the viewer has not agreed yet. */

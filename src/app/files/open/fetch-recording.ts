@@ -46,7 +46,7 @@ export function titleOfUrl({ pathname, host }: URL): string {
   }
 }
 
-export type HttpProbe = (url: string, answer: (answered: boolean) => void) => void;
+type HttpProbe = (url: string, answer: (answered: boolean) => void) => void;
 
 /** `signal`: cancels the request. An error is a complete sentence. */
 export async function fetchRecording(
@@ -90,7 +90,7 @@ function lengthOf(headers: Headers): number | undefined {
 }
 
 /** The body of a response. What has been read stays available, in blobs outside the heap. */
-export class Download {
+class Download {
   readonly totalBytes: number | undefined;
   /** The connection failed or stalled before the end, or the download was cancelled. */
   #isBroken = false;

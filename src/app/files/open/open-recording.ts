@@ -20,7 +20,7 @@ import { StoredRecording } from "./stored-recordings.ts";
 const SAMPLE = { title: "five nodes, three crashes", start: 7_000 };
 const SAMPLE_FILE = "recordings/five-nodes-three-crashes.ndjson";
 
-export interface RecordingOpenerDeps extends RecordingPlayerDeps {
+interface RecordingOpenerDeps extends RecordingPlayerDeps {
   readonly visit: { readonly approvedUrl: string | undefined };
   readonly fetchSample?: (() => Promise<string>) | undefined;
   showInAddress(url: undefined): void;
@@ -28,7 +28,7 @@ export interface RecordingOpenerDeps extends RecordingPlayerDeps {
 }
 
 /** The files that somebody chose, or a text. */
-export type OpenedData = string | Blob | readonly OpenedFile[];
+type OpenedData = string | Blob | readonly OpenedFile[];
 
 /** After a failure the current source stays open, and `AppState.errorMessage` says why. */
 export interface RecordingOpener {

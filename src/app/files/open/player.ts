@@ -38,11 +38,7 @@ const TOO_LARGE =
   "It needs more memory than this page uses for a recording: its beginning is not shown.";
 
 /** With a `start` it loops from there. False after a failure: `AppState.errorMessage` says why. */
-export type PlayRecording = (
-  title: string,
-  input: RecordingInput,
-  start?: number,
-) => Promise<boolean>;
+type PlayRecording = (title: string, input: RecordingInput, start?: number) => Promise<boolean>;
 
 /** A saved replay lacks the picture of a test, and shows the operator's view. */
 function runsReader() {

@@ -11,7 +11,7 @@ const CLOCK_CHECK_INTERVAL = 256;
 
 type RecordingClock = Pick<BrowserEnvironment, "now" | "timer">;
 
-export interface RecordingListeners {
+interface RecordingListeners {
   readonly onFrame?: Sink["onFrame"] | undefined;
   readonly onMarker?: (marker: TimeMarker) => void;
   /** `ended`: false if the recording was closed before its end. */

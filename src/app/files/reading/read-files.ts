@@ -24,7 +24,7 @@ export interface OpenLogs extends LogsRead {
   readonly reading: Reading;
 }
 
-export type FilesRead =
+type FilesRead =
   | { readonly type: "recording"; readonly entries: EntrySource; readonly stored: StoredRecording }
   | OpenLogs
   | FilesRefused;

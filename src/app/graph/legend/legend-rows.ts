@@ -41,7 +41,7 @@ export function legendRows({ kinds, traffic }: EventLog): readonly LegendRow[] {
   return [...groups.values()].flat();
 }
 
-export interface RecentKinds {
+interface RecentKinds {
   /** Without replies, in a fixed order. All unknown texts are one kind. */
   readonly kinds: readonly string[];
   readonly hasReplies: boolean;

@@ -72,7 +72,7 @@ export function paintSpeck(pen: Pen, kind: string, theme: ThemeName): void {
   if (hollow) pen.rect(square(SPECK / 3), PALETTES[theme].background);
 }
 
-export interface PacketLook {
+interface PacketLook {
   readonly kind: string;
   readonly direction: number;
   readonly theme: ThemeName;

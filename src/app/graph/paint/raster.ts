@@ -40,7 +40,7 @@ export interface Sprite {
 }
 
 /** Offsets are `dy * width + dx`. */
-export interface SpriteLayout {
+interface SpriteLayout {
   readonly width: number;
   /** Offset and colour of each opaque pixel. */
   readonly opaque: Int32Array;

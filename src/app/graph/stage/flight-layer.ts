@@ -14,7 +14,7 @@ import {
 import type { ThemeName } from "../../../core/picture/theme/index.ts";
 import { type ScenePainter, drawPacketOn } from "../paint/index.ts";
 
-export interface FlightLook {
+interface FlightLook {
   readonly theme: ThemeName;
   /** Half the width of a packet, in units of the picture. */
   readonly size: number;

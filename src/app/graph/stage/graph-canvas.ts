@@ -9,7 +9,7 @@ import { ScenePainter } from "../paint/index.ts";
 import type { PageEnvironment } from "./page-environment.ts";
 import type { StagedFrame } from "./staged-session.ts";
 
-export interface DrawnInstant {
+interface DrawnInstant {
   readonly at: Instant;
   /** False during playback, where time can change speed, jump or stop. */
   readonly isLive: boolean;

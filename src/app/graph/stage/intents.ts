@@ -6,7 +6,7 @@ import { GRAPH_KEYS } from "../../keys/keys.ts";
 import { type PointerIntents, listenToPointer } from "./pointer.ts";
 import type { StagedSession } from "./staged-session.ts";
 
-export interface IntentDeps {
+interface IntentDeps {
   readonly store: AppStore;
   readonly actions: Actions;
   readonly staged: () => StagedSession | undefined;

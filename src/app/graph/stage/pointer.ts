@@ -4,7 +4,7 @@
  */
 import { type Point, distance } from "../../../core/base/index.ts";
 
-export interface PointerPress {
+interface PointerPress {
   readonly isFinger: boolean;
   readonly hasShift: boolean;
 }

@@ -16,7 +16,7 @@ import { type Ticker, createFloodFilter, createTicker } from "./ticker.ts";
 import { nextSplitAt } from "./split-in-view.ts";
 import { createViewport } from "./viewport.ts";
 
-export interface StageDeps {
+interface StageDeps {
   readonly store: AppStore;
   readonly actions: Actions;
   /** Flushes the messages received since the last frame from the inbox to the store. */

@@ -18,7 +18,7 @@ import { type Session, type AppState, allProblems, lastingProblems } from "../..
 import { layOutMoment, findRecentLinks } from "./moment.ts";
 import type { Viewport } from "./viewport.ts";
 
-export type StageSurroundings = Pick<PictureInput, "size" | "theme" | "reducedMotion" | "hovered">;
+type StageSurroundings = Pick<PictureInput, "size" | "theme" | "reducedMotion" | "hovered">;
 
 export interface StagedSession {
   readonly session: Session;

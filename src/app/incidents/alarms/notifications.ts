@@ -2,7 +2,7 @@
 import type { AlarmText } from "../../../core/history/incidents/index.ts";
 import { alarmsText } from "./alarms.text.ts";
 
-export type Permission = "granted" | "denied" | "default" | "missing" | "insecure";
+type Permission = "granted" | "denied" | "default" | "missing" | "insecure";
 
 /**
  * `missing`: the browser has no notifications. `insecure`: it allows none to a page from http://,

@@ -2,11 +2,12 @@ import { describe, expect, it } from "vitest";
 import { instant } from "../../../core/base/index.ts";
 import { createEventLog } from "../../../core/stream/event-log/index.ts";
 import { captureFrames } from "../../../../tests/support/core/index.ts";
-import { Inbox, type Session, createAppStore, Attachments } from "../../store/index.ts";
+import { type Session, createAppStore, Attachments } from "../../store/index.ts";
 import { calmSince } from "./calm-since.ts";
 import { cardAt, cardSentence, cardSteps, incidentCards } from "./incident-cards.ts";
 import { keepAlive } from "../../../../tests/support/core/messages.ts";
 import { encode } from "../../../core/stream/protocol/index.ts";
+import { Inbox } from "../../store/inbox.ts";
 
 /** A live session that the test feeds. */
 function openSession() {

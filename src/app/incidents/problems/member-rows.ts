@@ -14,7 +14,7 @@ import {
 } from "../../../core/stream/cluster/index.ts";
 import type { LastSign, Problem } from "../../../core/stream/protocol/index.ts";
 
-export interface MemberRow {
+interface MemberRow {
   readonly uuid: string;
   readonly status: NodeStatus;
   /** “follower”, “crashed: disk full”. */
@@ -26,14 +26,14 @@ export interface MemberRow {
   readonly lastSign: (LastSign & { readonly at: Instant }) | undefined;
 }
 
-export interface MemberRows {
+interface MemberRows {
   readonly rows: readonly MemberRow[];
   /** Members without a row: those that are well, and those for which there is no room. */
   readonly up: number;
   readonly more: number;
 }
 
-export interface SignsOfLife {
+interface SignsOfLife {
   /** From the logs at hand. */
   readonly signs: readonly LastSign[];
   /** The last message of a source that asks its members: those that take part have answered. */

@@ -56,7 +56,7 @@ function groupedLines(rows: readonly NodeRow[]): readonly TableLine[] {
   const voters = groups.get("voters") ?? [];
   groups.set(
     "voters",
-    voters.toSorted((a, b) => Number(isLed(b)) - Number(isLed(a))),
+    voters.toSorted((a, b) => Number(isLeading(b.node)) - Number(isLeading(a.node))),
   );
   const used = ORDER.filter((group) => groups.get(group)?.length !== 0);
   return used.flatMap((group) => {
@@ -70,10 +70,6 @@ function groupedLines(rows: readonly NodeRow[]): readonly TableLine[] {
 export function captionOf(rows: readonly NodeRow[]): string {
   const described = rows.filter(({ node }) => node.isDescribed).length;
   return nodesText.caption(described, rows.length - described);
-}
-
-function isLed({ node }: NodeRow): boolean {
-  return isLeading(node);
 }
 
 function groupOf({ node }: NodeRow): NodeGroup {

@@ -2,9 +2,10 @@ import { expect, test } from "vitest";
 import { INITIAL_STATE } from "../../../../tests/support/app/fake-store.ts";
 import { instant } from "../../../core/base/index.ts";
 import { createEventLog } from "../../../core/stream/event-log/index.ts";
-import { NO_COUNTS, type AppState } from "../../store/index.ts";
+import type { AppState } from "../../store/index.ts";
 import { fakeSession } from "../../../../tests/support/app/fake-session.ts";
 import { protocolReport } from "./protocol-report.ts";
+import { NO_COUNTS } from "../../../core/stream/observer/index.ts";
 
 const eventLog = createEventLog();
 eventLog.appendEvent(instant(1), { type: "event", source: "a", target: "b", details: "x" });

@@ -25,7 +25,7 @@ interface ArrowStrip extends StripImage {
   usedAt: number;
 }
 
-export interface StripFrame {
+interface StripFrame {
   readonly context: CanvasRenderingContext2D;
   readonly composer: SequenceComposer;
   readonly input: SequenceInput;

@@ -26,7 +26,7 @@ export interface SequenceStyle {
 }
 
 /** The canvas copies its arrows from strips; an SVG file gives each one a title. */
-export interface ArrowLayer {
+interface ArrowLayer {
   /** Returns the labels of folded arrows. */
   paintAll(): readonly ArrowLabel[];
   paintSelected(): void;

@@ -26,7 +26,7 @@ export interface Tables {
   readonly counts: ProtocolCounts;
 }
 
-export interface Staleness {
+interface Staleness {
   /** The picture is out of date, because the connection is gone or silent. */
   readonly greyed: boolean;
   /** No message confirms the state any more, so the header and the nodes say “Last known”. */

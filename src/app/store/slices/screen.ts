@@ -21,7 +21,7 @@ export interface PaneApp {
   readonly mountStage: (host: HTMLElement) => MountedStage;
 }
 
-export interface SideBySide {
+interface SideBySide {
   /** The left pane shows the page's recording. Absent until both have been created. */
   readonly panes?: readonly [PaneApp, PaneApp];
 }

@@ -6,7 +6,7 @@ import { LESSONS, type Lesson, type LessonStep } from "../../../core/teach/lesso
 import type { LessonPlace } from "../../store/index.ts";
 
 /** Both by "lesson/step". */
-export interface LessonProgress {
+interface LessonProgress {
   /** In the order in which the viewer finished them. */
   readonly finished: readonly string[];
   readonly predicted: Readonly<Record<string, number>>;

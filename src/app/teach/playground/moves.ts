@@ -14,7 +14,7 @@ import { showRefusal } from "./playground-state.ts";
 
 export type MoveName = keyof typeof text.impossible;
 
-export interface Move {
+interface Move {
   /** The button's two words: "Write", "to S1". */
   readonly label: readonly [verb: string, target: string];
   /** Undefined while it is impossible. */

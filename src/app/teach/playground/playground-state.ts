@@ -10,7 +10,7 @@ import { type SimulationState, type TimedExplanation, simulationOf } from "../si
 
 export type SideColumn = "more" | "caption" | "earlier" | "state" | "message";
 
-export interface PlaygroundState {
+interface PlaygroundState {
   /** While none is open, an exercise shows its task there. */
   readonly side: SideColumn | undefined;
   /** The logs mark the leader's nextIndex and matchIndex. */

@@ -12,7 +12,7 @@ import { mixPixels, pixelOf } from "../../graph/paint/index.ts";
 import { type Area, type Pixels, fillArea } from "./pixels.ts";
 import { TIMELINE_COLORS, type TimelineColors, writeTimeline } from "./text-painter.ts";
 
-export interface TimelinePainter {
+interface TimelinePainter {
   /** Sizes in CSS pixels; `ratio` is device pixels per CSS pixel. */
   resize(width: number, height: number, ratio: number): void;
   paint(scene: TimelineScene, theme: ThemeName): void;

@@ -16,7 +16,7 @@ import type { PointerIntents } from "../../graph/stage/index.ts";
 import { zoomTimeline } from "./moving-window.ts";
 import { type CommandTarget, runCommand } from "./timeline-commands.ts";
 
-export interface PointedTimeline {
+interface PointedTimeline {
   /** The scene that was drawn last. */
   readonly scene: Pick<TimelineScene, "left" | "columns" | "axis" | "band" | "bars" | "problems">;
   /** Acts on the timeline as it is now, and redraws it. */

@@ -55,7 +55,7 @@ export interface TimelineSource {
   readonly owner: Attachments;
 }
 
-export interface TimelineMarks {
+interface TimelineMarks {
   /** Sorted by their instants. */
   markers: readonly TimelineMarker[];
   timeRange: TimeRange | undefined;

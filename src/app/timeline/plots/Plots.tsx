@@ -16,7 +16,7 @@ export type DrawPlots = (moment: PlotsInput) => void;
 /** The figures beside the plots change at most this often, so that they can be read. */
 const TEXT_EVERY_MS = 500;
 
-export interface PlotsProps {
+interface PlotsProps {
   readonly ref: Ref<DrawPlots>;
   readonly onSeek: (at: number) => void;
   /** The plots can be drawn from now on. */

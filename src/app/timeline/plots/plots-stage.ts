@@ -20,7 +20,7 @@ export interface PlotsInput {
   readonly playheadTime: number | undefined;
 }
 
-export interface PlotsDeps {
+interface PlotsDeps {
   seek(at: number): void;
   /** The index of the data point under the pointer; undefined when it has left. */
   onHover(step: number | undefined): void;
@@ -35,7 +35,7 @@ export interface PlotsStage {
 const RATES_HEIGHT = 56;
 const ACTIVE_HEIGHT = 40;
 const PADDING: uPlot.Padding = [4, 0, 4, 0];
-export interface PlotHosts {
+interface PlotHosts {
   readonly rates: HTMLElement;
   readonly active: HTMLElement;
 }

@@ -18,7 +18,7 @@ const MOST_SIMULATED = 100;
 /** The row's width from which each control fits. In rem, so that larger text needs a wider page. */
 const LEAST_WIDTH = { messageSteps: 44, record: 54, speed: 59, loop: 64, mark: 70 } as const;
 
-export type FittingControls = Readonly<Record<keyof typeof LEAST_WIDTH, boolean>>;
+type FittingControls = Readonly<Record<keyof typeof LEAST_WIDTH, boolean>>;
 
 /** What the page's source adds to the menu. */
 export interface SourceMenu {

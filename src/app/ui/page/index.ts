@@ -3,7 +3,6 @@ export {
   formatBytes,
   formatInstant,
   formatColumnAge,
-  formatCount,
   formatRate,
   formatShortNumber,
   formatNumber,

@@ -18,9 +18,9 @@ export function useCaptions(projector: ProjectorView) {
   const controls = captionControls(page);
   const place = useAppStore(({ lesson }) => lesson);
   const name = useAppStore(({ session }) => session?.name);
-  const isCaptioned = useAppStore((now) => captionsOf(now).length > 0);
+  const isCaptioned = useAppStore((state) => captionsOf(state).length > 0);
   const isLed = place !== undefined || isCaptioned;
-  const isFinished = useAppStore((now) => finishedStep(now) !== undefined);
+  const isFinished = useAppStore((state) => finishedStep(state) !== undefined);
   useStepKeys(LESSON_KEYS, {
     ...(isFinished && { goBack: controls.goBack }),
     ...(isLed && {

@@ -24,7 +24,7 @@ import { useSimulation } from "./use-simulation.ts";
 export function OperatorTools() {
   const { store, actions } = usePage();
   const isLecture = useAppStore(({ lesson, stageOnly }) => lesson !== undefined && !stageOnly);
-  const errorMessage = useAppStore((now) => simulationOf(now)?.refusal);
+  const errorMessage = useAppStore((state) => simulationOf(state)?.refusal);
   useEffect(() => {
     if (errorMessage !== undefined) store.getState().showError(errorMessage);
     return () => {
@@ -48,7 +48,7 @@ export function OperatorTools() {
 function useClicker(): void {
   const { goOn, goBack } = captionControls(usePage());
   const isLed = placeInLecture(useAppStore(({ lesson }) => lesson)).number > 0;
-  const isFinished = useAppStore((now) => finishedStep(now) !== undefined);
+  const isFinished = useAppStore((state) => finishedStep(state) !== undefined);
   useStepKeys(LESSON_KEYS, isLed ? { goOn, goBack } : isFinished ? { goBack } : {}, [
     "PageDown",
     "PageUp",
@@ -68,7 +68,7 @@ export function NodeMenu({ stage }: { stage: StageControls }) {
   const open = useSimulation();
   const isOffered = useIsOffered();
   // A closed menu needs no updates.
-  const state = useAppStore((now) => at && now);
+  const state = useAppStore((state) => at && state);
   const server = open?.simulation.state.nodes.find(({ uuid }) => uuid === state?.selected);
   if (!at || !state || !open || !server) return null;
   const moves = Object.entries(movesOf(state) ?? {}).filter(([id]) => !/restart|drop/.test(id));

@@ -13,7 +13,7 @@ import { type SimulatedNode, type SimulationState, reaches } from "../../simulat
 import { isLeading } from "../targets.ts";
 
 /** One direction of a link, or `both`. */
-export interface Way {
+interface Way {
   readonly from: SimulatedNode;
   readonly to: SimulatedNode;
   readonly both: boolean;

@@ -10,9 +10,10 @@ import {
 } from "../../../../core/teach/simulation/index.ts";
 import { EXERCISES, startOf } from "../../../../core/teach/exercises/index.ts";
 import type { TimedExplanation } from "../../simulation-view.ts";
-import { narrate, simulationState } from "../../simulation/index.ts";
+import { simulationState } from "../../simulation/index.ts";
 import { firstRun, setUpUntil } from "../open-playground.ts";
 import { type Shown, invitationOf, nextShown, wordsOf } from "./sentences.ts";
+import { narrate } from "../../simulation/engine/narrate.ts";
 
 function played(run: Run) {
   const explanations: TimedExplanation[] = [];

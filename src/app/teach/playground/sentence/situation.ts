@@ -4,7 +4,7 @@ import { majorityOf } from "../../../../core/teach/raft/index.ts";
 import { type SimulatedNode, type SimulationState, reaches } from "../../simulation-view.ts";
 import { isLeading } from "../targets.ts";
 
-export interface Situation {
+interface Situation {
   readonly kind: "calm" | "waiting" | "trouble";
   readonly what: string;
   readonly why: string;
