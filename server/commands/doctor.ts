@@ -271,8 +271,7 @@ async function checkCertificate(target: ProbeTarget): Promise<DoctorStep> {
     return { step: "certificate", verdict: "bad", found, advice };
   }
   const days = Math.floor((Date.parse(certificate.valid_to) - Date.now()) / DAY_MS);
-  const left = `${days} more ${days === 1 ? "day" : "days"}`;
-  const found = `The certificate is trusted and valid for ${left}.`;
+  const found = `The certificate is trusted and valid for ${countOf(days, "more day")}.`;
   if (days >= SOON_DAYS) return { step: "certificate", verdict: "good", found };
   return { step: "certificate", verdict: "noted", found, advice: "Renew it soon." };
 }

@@ -33,7 +33,7 @@ export function logsJson(
         // Absent for members without a log of their own. JSON leaves out what is undefined.
         clockOffsetMs: offsetMs,
         clockErrorMs: errorMs,
-        clockJumps: jumps.length > 0 ? jumps : undefined,
+        clockJumps: unlessEmpty(jumps),
       };
     }),
     leaders: new MappedList(leaders, ({ leader, term, from, until, end, isAlone }) => ({
@@ -59,9 +59,9 @@ export function logsJson(
       evidence: placesOf(evidence, history).map(placeJson),
     })),
     group,
-    otherGroups: otherGroups.length > 0 ? otherGroups : undefined,
-    unusedFiles: unusedFiles.length > 0 ? unusedFiles : undefined,
-    mixedFiles: history.mixedFiles.length > 0 ? history.mixedFiles : undefined,
+    otherGroups: unlessEmpty(otherGroups),
+    unusedFiles: unlessEmpty(unusedFiles),
+    mixedFiles: unlessEmpty(history.mixedFiles),
     unread: unreadCount,
     assumed: unlessEmpty(assumed),
     skipped: unlessEmpty(skipped),

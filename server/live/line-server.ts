@@ -1,6 +1,6 @@
 /** Takes lines from programs that connect over plain TCP: one connection for each process. */
 import { type Socket, createServer } from "node:net";
-import type { Result } from "../../src/core/base/index.ts";
+import { type Result, ok } from "../../src/core/base/index.ts";
 import { type ListenOptions, listen } from "../http/listen.ts";
 import type { PrintedLines } from "./printed-lines.ts";
 
@@ -53,14 +53,11 @@ export async function openLineServer(
   });
   const opened = await listen(server, listenOn);
   if (!opened.ok) return opened;
-  return {
-    ok: true,
-    value: {
-      port: opened.value,
-      close: () => {
-        server.close();
-        for (const socket of sockets) socket.destroy();
-      },
+  return ok({
+    port: opened.value,
+    close: () => {
+      server.close();
+      for (const socket of sockets) socket.destroy();
     },
-  };
+  });
 }

@@ -1,6 +1,6 @@
 /** Turns logs that are still being written into frames: first the past, then what is new. */
 import { reportOfLogs, statusToKeep } from "../../src/core/answer/index.ts";
-import { displayText, instant } from "../../src/core/base/index.ts";
+import { displayText, instant, entryOf } from "../../src/core/base/index.ts";
 import {
   type HistoryChange,
   LiveHistory,
@@ -162,9 +162,7 @@ export class LiveLogs implements LiveLines {
   }
 
   #placeNamed(name: string): { readonly files: string[]; problem?: string | undefined } {
-    const place = this.#places.get(name) ?? { files: [] };
-    this.#places.set(name, place);
-    return place;
+    return entryOf(this.#places, name, () => ({ files: [] }));
   }
 
   #changeAsPast(change: HistoryChange): Past {

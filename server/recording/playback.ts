@@ -1,5 +1,5 @@
 /** Sends each frame of a schedule when it is due. */
-import { type Duration, assert, duration, requireValue } from "../../src/core/base/index.ts";
+import { type Duration, assert, duration, requireValue, clamp } from "../../src/core/base/index.ts";
 import type { Frame } from "../../src/core/stream/protocol/index.ts";
 import type { Clock } from "../shared/clock.ts";
 import type { FrameList } from "./recording-reader.ts";
@@ -55,7 +55,7 @@ export function startPlayback(
 
 /** Without a next frame it returns at once, to end. */
 function delayUntil(dueAt: number | undefined, elapsed: number): number {
-  return dueAt === undefined ? 0 : Math.min(MAX_DELAY_MS, Math.max(0, dueAt - elapsed));
+  return dueAt === undefined ? 0 : clamp(dueAt - elapsed, 0, MAX_DELAY_MS);
 }
 
 // Computes when each frame is due. All times count from the start, so that a loop never drifts.

@@ -16,18 +16,6 @@ interface Lag {
   readonly bytes: number;
 }
 
-interface RelayCounts {
-  frames: number;
-  bytes: number;
-  joined: number;
-  /** Events that were skipped for slow viewers, who are told how many. */
-  dropped: number;
-  /** How often a viewer fell too far behind and missed frames. */
-  slow: number;
-  /** Viewers that were disconnected because they read nothing any more. */
-  cut: number;
-}
-
 /** The length of a batch, in milliseconds. */
 export const BATCH_MS = 16;
 const BOOKMARK_MS = 5_000;
@@ -43,7 +31,17 @@ interface RelayHubDeps {
 }
 
 export class RelayHub {
-  readonly counts: RelayCounts = { frames: 0, bytes: 0, joined: 0, dropped: 0, slow: 0, cut: 0 };
+  readonly counts = {
+    frames: 0,
+    bytes: 0,
+    joined: 0,
+    /** Events that were skipped for slow viewers, who are told how many. */
+    dropped: 0,
+    /** How often a viewer fell too far behind and missed frames. */
+    slow: 0,
+    /** Viewers that were disconnected because they read nothing any more. */
+    cut: 0,
+  };
   readonly #feed: RelayFeed;
   readonly #clock: Clock;
   readonly #log: RelayLog;

@@ -1,5 +1,5 @@
 /** Fits the parts of a short answer into twelve lines of a terminal. */
-import { displayText } from "../../src/core/base/index.ts";
+import { displayText, sumOf } from "../../src/core/base/index.ts";
 
 export interface Part {
   readonly text: string;
@@ -21,7 +21,7 @@ export function fittedLines(parts: readonly Part[], columns?: number): readonly 
   const least = clean.map((part) =>
     rowsOf(linesOf(cutTo(part, part.lines[0], narrow), narrow), narrow),
   );
-  let spare = MOST_LINES - least.reduce((sum, rows) => sum + rows, 0);
+  let spare = MOST_LINES - sumOf(least);
   const cut = clean.map((part, index) => {
     spare += least[index] ?? 0;
     const fitting = cutTo(part, Math.min(part.lines[1], spare), narrow);

@@ -1,4 +1,4 @@
-/** Groups and medians of lists. */
+/** Groups, sums and medians of lists. */
 
 /** A list that grows item by item leaves twice its size as garbage. From here on that matters. */
 const LONG = 20_000;
@@ -101,4 +101,8 @@ export function entryOf<Key, Value>(
   let value = map.get(key);
   if (value === undefined) map.set(key, (value = make()));
   return value;
+}
+
+export function sumOf(numbers: readonly number[]): number {
+  return numbers.reduce((sum, number) => sum + number, 0);
 }

@@ -1,5 +1,5 @@
 /** Follows the messages of one test: what each shows of its sender, and what is worth telling. */
-import type { Instant } from "../base/index.ts";
+import { type Instant, entryOf } from "../base/index.ts";
 import { type ClusterNode, nameOf, statusOf } from "../stream/cluster/index.ts";
 import type { Conventions } from "../stream/conventions/index.ts";
 import {
@@ -199,8 +199,7 @@ class OpenRequests {
 
   add({ source, target }: EventMessage, request: SentEntries): void {
     const key = JSON.stringify([source, target]);
-    const link = this.#links.get(key) ?? { sent: [], answered: 0 };
-    this.#links.set(key, link);
+    const link = entryOf(this.#links, key, () => ({ sent: [], answered: 0 }));
     link.sent.push(request);
     while (link.sent.length > OPEN_LIMIT || (link.sent[0] ?? request).at < request.at - REPLY_MS) {
       link.sent.shift();

@@ -1,5 +1,13 @@
 /** Sums up a history in figures: the time without a leader, and the time as leader. */
-import { type Duration, type Instant, duration, instant, median, since } from "../../base/index.ts";
+import {
+  type Duration,
+  type Instant,
+  duration,
+  instant,
+  median,
+  since,
+  sumOf,
+} from "../../base/index.ts";
 import type { Leadership, EventLogHistory } from "../fold/index.ts";
 import type { Incident } from "../incidents/index.ts";
 
@@ -85,7 +93,7 @@ export function incidentFigures(
   const lengthOf = ({ begin, end = now }: Incident): Duration =>
     duration(Math.max(0, end - Math.max(begin, from)));
   const gaps = incidents.filter(({ type }) => type === "gap");
-  const without = sum(gaps.map(lengthOf));
+  const without = sumOf(gaps.map(lengthOf));
   const watched = duration(Math.max(0, since(from, now) - without));
   const leaderless = incidents.filter(({ type }) => type === "leaderless");
   const spans = leaderless.map(lengthOf);
@@ -95,7 +103,7 @@ export function incidentFigures(
   return {
     watched,
     leaderless: {
-      total: duration(sum(spans)),
+      total: duration(sumOf(spans)),
       longest: spans.toSorted((a, b) => a - b).at(-1) ?? duration(0),
       ...(usual !== undefined && { median: usual }),
       times: spans.length,
@@ -103,12 +111,6 @@ export function incidentFigures(
     elections: elections.length,
     electionsPerHour: watched === 0 ? 0 : (elections.length * HOUR_MS) / watched,
   };
-}
-
-function sum(spans: readonly Duration[]): number {
-  let total = 0;
-  for (const span of spans) total += span;
-  return total;
 }
 
 export interface LeadershipFigures {

@@ -1,5 +1,5 @@
 /** Each node's status and term over time, who led, and the times without a connection. */
-import { type Instant, compareNames } from "../../base/index.ts";
+import { type Instant, compareNames, entryOf } from "../../base/index.ts";
 import {
   type ClusterChange,
   type ClusterNode,
@@ -98,13 +98,12 @@ export class NodeTracks {
     const node = after ?? before;
     if (node === undefined) return;
     const { uuid } = node;
-    const known: NodeTrack = this.nodes.get(uuid) ?? {
+    const known = entryOf(this.nodes, uuid, () => ({
       uuid,
       name: "",
       track: new Track(),
       terms: new Track(),
-    };
-    this.nodes.set(uuid, known);
+    }));
     if (known.name === "" || before?.commonName !== after?.commonName) this.rename(node);
     const { track, terms } = known;
     const reported = after?.raft?.term;

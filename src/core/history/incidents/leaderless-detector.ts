@@ -1,5 +1,5 @@
 /** Detects times without a leader, with all elections in them, and other changes of leader. */
-import { type Instant, instant, extended } from "../../base/index.ts";
+import { type Instant, instant, extended, entryOf } from "../../base/index.ts";
 import {
   type ClusterChange,
   isCandidate,
@@ -364,8 +364,7 @@ class ElectionRounds {
   #begin(candidacy: Candidacy): void {
     const { uuid } = candidacy;
     this.#open.add(uuid);
-    const byVoter = this.#requests.get(uuid) ?? new Map<string, VoteRequests>();
-    this.#requests.set(uuid, byVoter);
+    const byVoter = entryOf(this.#requests, uuid, () => new Map<string, VoteRequests>());
     for (const requests of byVoter.values()) {
       requests.old += Math.max(0, requests.sent - requests.answered);
       requests.sent = requests.answered = 0;

@@ -6,9 +6,9 @@ import {
   RECORD,
   type EventLog,
   type TrafficCounts,
+  NEVER,
 } from "../../stream/event-log/index.ts";
 
-const NEVER = -Infinity as Instant;
 /** Records between two checkpoints; more if there are many edges. */
 const STEP = 16_384;
 const EDGES_A_STEP = 8;

@@ -1,6 +1,6 @@
 /** Finds the request that a reply answers. */
 import type { Conventions } from "../../stream/conventions/index.ts";
-import { since } from "../../base/index.ts";
+import { since, entryOf } from "../../base/index.ts";
 import type { RaftFields } from "../../stream/printed/index.ts";
 import { type EventMessage, requestKindOf } from "../../stream/protocol/index.ts";
 import type { Evidence } from "../violations/violation.ts";
@@ -134,8 +134,6 @@ export class Calls {
 
   #between(caller: string, callee: string, kind: string): Sent[] {
     const key = `${caller.length} ${caller}${callee} ${kind}`;
-    const waiting = this.#waiting.get(key) ?? [];
-    this.#waiting.set(key, waiting);
-    return waiting;
+    return entryOf(this.#waiting, key, () => []);
   }
 }

@@ -2,7 +2,7 @@
  * Assigns a place to each node of a large cluster. A node keeps it while others come and go. Only
  * when a node joins for the first time are all places reassigned, in the order of the names.
  */
-import { type Size, compareNames, type Point, clamp } from "../../base/index.ts";
+import { type Size, compareNames, type Point, clamp, sumOf } from "../../base/index.ts";
 import {
   type ClusterNode,
   isLeading,
@@ -228,10 +228,6 @@ function ellipseIn(bounds: Size, hasNames: boolean): Orbit {
 
 function scaled({ x, y, radiusX, radiusY }: Orbit, share: number): Orbit {
   return { x, y, radiusX: radiusX * share, radiusY: radiusY * share };
-}
-
-function sumOf(numbers: readonly number[]): number {
-  return numbers.reduce((sum, number) => sum + number, 0);
 }
 
 /** Steps in which the ellipse is measured. */

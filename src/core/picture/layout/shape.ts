@@ -1,7 +1,7 @@
 /**
  * Lays out up to `CIRCLE_LIMIT` nodes in simulation units: on one ring, or one per side of a split.
  */
-import { type Point, distance } from "../../base/index.ts";
+import { type Point, distance, sumOf } from "../../base/index.ts";
 import { type Body, STRENGTH, settle } from "./forces.ts";
 
 export const CIRCLE_LIMIT = 15;
@@ -79,5 +79,5 @@ function onRing(index: number, count: number): Point {
 
 /** Rounded, so that symmetric choices tie on every machine. */
 function mean(numbers: readonly number[]): number {
-  return Math.round((1_000 * numbers.reduce((sum, each) => sum + each, 0)) / numbers.length);
+  return Math.round((1_000 * sumOf(numbers)) / numbers.length);
 }

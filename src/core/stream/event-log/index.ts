@@ -19,4 +19,4 @@ export {
   createEventLog,
 } from "./event-log.ts";
 export type { VoteFacts } from "./vote-facts.ts";
-export { EDGE_LIMIT, type Edges, NO_EDGE, type TrafficCounts } from "./traffic.ts";
+export { EDGE_LIMIT, type Edges, NEVER, NO_EDGE, type TrafficCounts } from "./traffic.ts";

@@ -11,6 +11,7 @@ import {
   ok,
   copyString,
   fail,
+  entryOf,
 } from "../../base/index.ts";
 import {
   type EventMessage,
@@ -350,9 +351,7 @@ function refuserOf(wire: string | undefined): Refuse {
       detailed += 1;
       return refused(reason, sentence(), wire ?? raw);
     }
-    const withoutDetail = shared.get(reason) ?? refusalWithoutDetail(reason);
-    shared.set(reason, withoutDetail);
-    return withoutDetail;
+    return entryOf(shared, reason, () => refusalWithoutDetail(reason));
   };
 }
 

@@ -1,4 +1,5 @@
 /** Judges a run by replaying it: nothing that a link claims is believed. */
+import { memoizeWeak } from "../../base/index.ts";
 import { type StepEnd, playStep } from "../lessons/index.ts";
 import type { LogEntry, RaftRules } from "../raft/index.ts";
 import {
@@ -174,23 +175,21 @@ export class Judge {
 }
 
 /** Kept, so that the beginning of each is played only once. */
-const inVersion2 = new WeakMap<Exercise, Exercise>();
+const inVersion2 = memoizeWeak((exercise: Exercise): Exercise => ({
+  ...exercise,
+  setup: { ...exercise.setup, rules: "hybrid" },
+  alsoAllows: OFFERED_IN_VERSION_2,
+}));
 
 /** A link of version 2 keeps its rules, and the actions that were offered then. */
 export function underRules(exercise: Exercise, rules: RaftRules): Exercise {
-  if (rules !== "hybrid") return exercise;
-  const setup = { ...exercise.setup, rules };
-  const earlier = inVersion2.get(exercise) ?? {
-    ...exercise,
-    setup,
-    alsoAllows: OFFERED_IN_VERSION_2,
-  };
-  inVersion2.set(exercise, earlier);
-  return earlier;
+  return rules === "hybrid" ? inVersion2(exercise) : exercise;
 }
 
 /** Playing the beginning takes some milliseconds. */
-const starts = new WeakMap<Exercise, StepEnd>();
+export const beginningOf = memoizeWeak(({ id, setup, start }: Exercise): StepEnd =>
+  playStep(id, start, { world: createWorld(setup), actions: [] }),
+);
 
 export function startOf(exercise: Exercise): Run {
   const { world, actions } = beginningOf(exercise);
@@ -201,12 +200,4 @@ export function startOf(exercise: Exercise): Run {
 export function runTextUntil(text: string, until: Microseconds): string {
   const run = decodeRun(text);
   return run.ok && run.value.until > until ? encodeRun(runUntil(run.value, until)) : text;
-}
-
-export function beginningOf(exercise: Exercise): StepEnd {
-  const { id, setup, start } = exercise;
-  const played =
-    starts.get(exercise) ?? playStep(id, start, { world: createWorld(setup), actions: [] });
-  starts.set(exercise, played);
-  return played;
 }

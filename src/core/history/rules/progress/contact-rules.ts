@@ -1,5 +1,5 @@
 /** Leaders that send no heartbeats any more, or go on in a term that they know is over. */
-import { type Instant, since } from "../../../base/index.ts";
+import { type Instant, since, entryOf } from "../../../base/index.ts";
 import type { EventMessage, NodeReport } from "../../../stream/protocol/index.ts";
 import type { Evidence, Report } from "../../violations/violation.ts";
 import { isLost } from "../calls.ts";
@@ -58,8 +58,7 @@ export class ContactRules {
 
   /** `term`: that of a leader's message. */
   onLeaderMessage({ source, target }: EventMessage, term: number, proof: Evidence): void {
-    const contacts = this.#contacts.get(source) ?? new Map<string, Contact>();
-    this.#contacts.set(source, contacts);
+    const contacts = entryOf(this.#contacts, source, () => new Map<string, Contact>());
     const known = contacts.get(target);
     if (known?.term !== term) {
       contacts.set(target, { term, last: proof, count: 1, longestPause: 0, newerTermReplies: 0 });

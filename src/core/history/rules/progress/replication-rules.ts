@@ -1,6 +1,6 @@
 /** A leader commits an entry of its term when a majority has it: not before, and not much later. */
 import type { Conventions } from "../../../stream/conventions/index.ts";
-import { type Instant, since } from "../../../base/index.ts";
+import { type Instant, since, entryOf } from "../../../base/index.ts";
 import type { Evidence, Report } from "../../violations/violation.ts";
 import { type Call, type Sent } from "../calls.ts";
 import type { TermRecords } from "../safety/term-record.ts";
@@ -76,13 +76,12 @@ export class ReplicationRules {
     if (leadership.node !== node) return;
     leadership.last = sent;
     leadership.sent += 1;
-    const follower = leadership.followers.get(target) ?? {
+    const follower = entryOf(leadership.followers, target, () => ({
       lastSent: sent,
       match: 0,
       heard: 0,
       repeats: 0,
-    };
-    leadership.followers.set(target, follower);
+    }));
     follower.lastSent = sent;
     if (isLate) return;
     const { entries, leaderCommit } = sent.fields;

@@ -1,5 +1,5 @@
 /** What a test did to its cluster, how it ended, and who could still reach whom. */
-import { type Instant, since } from "../../../base/index.ts";
+import { type Instant, since, entryOf } from "../../../base/index.ts";
 import { type TestMark, isKnownKind } from "../../../stream/printed/index.ts";
 import { requestKindOf } from "../../../stream/protocol/index.ts";
 import { type Sent, isLost } from "../calls.ts";
@@ -66,9 +66,7 @@ export class TestRun {
   }
 
   activityOf(node: string): Activity {
-    const activity = this.#activity.get(node) ?? {};
-    this.#activity.set(node, activity);
-    return activity;
+    return entryOf(this.#activity, node, () => ({}));
   }
 
   onMark(mark: TestMark, at: Instant): void {
