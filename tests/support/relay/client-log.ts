@@ -1,10 +1,11 @@
 /** The log of one client of a relay, the same for every format of the stream. */
+import { isObject, parseJson } from "../../../src/core/base/index.ts";
+import { RELAY_PROTOCOL, positionIn } from "../../../src/core/stream/relay/packet.ts";
 import {
   GREETING_START,
   type StreamPosition,
   type StateReason,
   parsePosition,
-  positionOfGreeting,
   readPacket,
 } from "../../../src/core/stream/relay/index.ts";
 
@@ -93,4 +94,11 @@ function eventEntries(text: string): ClientLogEntry[] {
 function whyOf(comment: string): { readonly why: StateReason; readonly dropped: number } {
   const [why, dropped] = comment.split(", ");
   return { why: why as StateReason, dropped: Number(dropped) };
+}
+
+/** The greeting's position in the stream; undefined if it is no greeting that we know. */
+export function positionOfGreeting(wire: string): StreamPosition | undefined {
+  const json = parseJson(wire);
+  const relay = isObject(json) ? json["relay"] : undefined;
+  return isObject(relay) && relay["protocol"] === RELAY_PROTOCOL ? positionIn(relay) : undefined;
 }

@@ -1,5 +1,8 @@
 /** A cluster of ours as in etcd's test environment: nodes hold back output until processed. */
 
+import { closeDraft, openDraft } from "../../../src/core/teach/raft/draft.ts";
+import { applyOnce } from "../../../src/core/teach/raft/log/apply.ts";
+import { takeInput } from "../../../src/core/teach/raft/step.ts";
 import { type Result, fail, ok } from "../../../src/core/base/index.ts";
 import {
   type StepInput,
@@ -12,13 +15,11 @@ import {
   type StepOutput,
   type RaftNode,
   type Snapshot,
-  applyStep,
   emptyDisk,
   entriesBetween,
   membershipOf,
   optionsFor,
   restartNode,
-  stepWithoutApplying,
   termAt,
 } from "../../../src/core/teach/raft/index.ts";
 import { deviationOf } from "./deviations.ts";
@@ -266,4 +267,18 @@ export class Interaction {
     const isChanged = write !== undefined || outgoing.length > 0 || reads.length > 0;
     if (isChanged || applied < commitIndex) member.hasReady = true;
   }
+}
+
+/** Like `step`, but leaves applying committed entries to `applyStep`. */
+function stepWithoutApplying(node: RaftNode, input: StepInput): StepOutput {
+  const draft = openDraft(node);
+  takeInput(draft, input);
+  return closeDraft(draft, node);
+}
+
+/** Applies everything committed so far. Entries that this commits wait for the next call. */
+function applyStep(node: RaftNode): StepOutput {
+  const draft = openDraft(node);
+  applyOnce(draft);
+  return closeDraft(draft, node);
 }

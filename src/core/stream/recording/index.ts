@@ -12,7 +12,6 @@ export {
 export {
   COMPLAINTS_LIMIT,
   type RecordingEntry,
-  type RecordingMark,
   type RecordingPosition,
   RecordingReader,
   linesOf,

@@ -10,12 +10,6 @@ import {
   readRecordingLine,
 } from "./recording-line.ts";
 
-/** A marker or a gap, between the frames. */
-export interface RecordingMark {
-  readonly at: Instant;
-  readonly text: string;
-}
-
 export const COMPLAINTS_LIMIT = 20;
 /** A file with this many unreadable lines is no recording, or a trap. */
 const SKIPPED_LIMIT = 100_000;

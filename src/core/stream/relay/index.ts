@@ -17,5 +17,5 @@ export {
   createPacketReader,
 } from "./packet.ts";
 export { RELAY_PARAMETER } from "./parameter.ts";
-export { GREETING_START, positionOfGreeting, writeGreeting } from "./greeting.ts";
+export { GREETING_START, writeGreeting } from "./greeting.ts";
 export { PAST_PARAMETER, type Past, readPast, writePast } from "./past.ts";

@@ -1,6 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { positionOfGreeting, writeGreeting } from "./greeting.ts";
+import { positionOfGreeting } from "../../../../tests/support/relay/client-log.ts";
+import { writeGreeting } from "./greeting.ts";
 import {
   readPacket,
   writeBookmark,

@@ -47,11 +47,4 @@ export {
   majorityOf,
   voteResult,
 } from "./quorum.ts";
-export {
-  restartNode,
-  startNode,
-  applyStep,
-  step,
-  stepWithoutApplying,
-  ticksUntilDue,
-} from "./step.ts";
+export { restartNode, startNode, step, ticksUntilDue } from "./step.ts";

@@ -2,7 +2,7 @@
 import { type NodeDraft, closeDraft, isBroken, openDraft } from "./draft.ts";
 import { mayStand, startElection } from "./election.ts";
 import type { StepInput, StepOutput } from "./inputs.ts";
-import { applyCommitted, applyOnce, compact } from "./log/apply.ts";
+import { applyCommitted, compact } from "./log/apply.ts";
 import { type Disk, emptyDisk } from "./log/disk.ts";
 import { type Log, lastIndex } from "./log/log.ts";
 import { adoptLatestMembership } from "./log/membership-in-log.ts";
@@ -22,26 +22,12 @@ import { type EntryData, type Membership, NOBODY } from "./types.ts";
  */
 export function step(node: RaftNode, input: StepInput): StepOutput {
   const draft = openDraft(node);
-  take(draft, input);
+  takeInput(draft, input);
   applyCommitted(draft);
   return closeDraft(draft, node);
 }
 
-/** Like `step`, but leaves applying committed entries to `applyStep`. */
-export function stepWithoutApplying(node: RaftNode, input: StepInput): StepOutput {
-  const draft = openDraft(node);
-  take(draft, input);
-  return closeDraft(draft, node);
-}
-
-/** Applies everything committed so far. Entries that this commits wait for the next call. */
-export function applyStep(node: RaftNode): StepOutput {
-  const draft = openDraft(node);
-  applyOnce(draft);
-  return closeDraft(draft, node);
-}
-
-function take(draft: NodeDraft, input: StepInput): void {
+export function takeInput(draft: NodeDraft, input: StepInput): void {
   // A client's request is handled like the same request from another node, but belongs to no term.
   const { id: to } = draft.node;
   const propose = (data: EntryData): void =>

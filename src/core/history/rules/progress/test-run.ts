@@ -21,7 +21,6 @@ export interface TestResult {
 /** A node's last signs of life. */
 export interface Activity {
   lastSent?: Sent;
-  lastCandidacy?: Sent;
   /** The requests to it since it last answered one: the first, the last, and how many. */
   unanswered?: { readonly first: Sent; last: Sent; count: number };
 }
@@ -94,7 +93,6 @@ export class TestRun {
     const [sender, receiver] = [this.activityOf(source), this.activityOf(target)];
     this.#onSent(sent);
     if (!ROUTINE.test(details)) this.#lastUnusual = sent;
-    if (details === "request-vote" || details === "pre-vote") sender.lastCandidacy = sent;
     if (!isKnownKind(details) || !sent.fields.has("term")) this.lastUnread = sent;
     if (!isKnownKind(details)) {
       // It may be an answer.
