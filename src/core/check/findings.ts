@@ -3,7 +3,7 @@ import type { Instant } from "../base/index.ts";
 import type { CheckedRule, TestResult } from "../history/rules/index.ts";
 import { type Evidence, type RuleKind, evidenceText } from "../history/violations/violation.ts";
 
-type FindingKind =
+type CheckResultKind =
   | RuleKind
   | "role-out-of-turn"
   | "raft-rule"
@@ -15,7 +15,7 @@ type FindingKind =
 export interface CheckResult {
   /** `wrong`: should never happen. `noted`: unusual, but may be right. */
   readonly level: "wrong" | "noted";
-  readonly kind: FindingKind;
+  readonly kind: CheckResultKind;
   /** Since the first frame. */
   readonly at: Instant;
   readonly sentence: string;
@@ -32,7 +32,7 @@ export interface CheckResult {
   readonly test?: string;
 }
 
-export interface Findings {
+export interface CheckResults {
   readonly list: readonly CheckResult[];
   /** The total, listed or not. */
   readonly wrong: number;
@@ -45,9 +45,9 @@ export interface Findings {
 /** At most this many findings of one kind are listed. */
 export const LISTED_LIMIT = 100;
 
-export function createFindings(): Findings {
+export function createCheckResults(): CheckResults {
   let list: CheckResult[] = [];
-  const listed = new Map<FindingKind, number>();
+  const listed = new Map<CheckResultKind, number>();
   let ofRules = { wrong: 0, noted: 0 };
   const others = { wrong: 0, noted: 0 };
   return {

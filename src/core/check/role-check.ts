@@ -8,7 +8,7 @@ import {
   isCandidate,
   nameOf,
 } from "../stream/cluster/index.ts";
-import { type CheckResult, type Findings, LISTED_LIMIT } from "./findings.ts";
+import { type CheckResult, type CheckResults, LISTED_LIMIT } from "./findings.ts";
 
 export interface RoleCheck {
   /**
@@ -29,10 +29,10 @@ export interface RoleCheck {
   ) => void;
 }
 
-export function createRoleCheck(all: Findings): RoleCheck {
+export function createRoleCheck(all: CheckResults): RoleCheck {
   /** The nodes whose stopped instances may report too, and the first findings about each. */
   const mixed = new Map<string, CheckResult[]>();
-  const findings: Pick<Findings, "add"> = {
+  const findings: Pick<CheckResults, "add"> = {
     add(finding) {
       const held = mixed.get(finding.nodes[0] ?? "");
       if (held === undefined) all.add(finding);
@@ -124,7 +124,10 @@ function hasVotedTwice({ before, after }: DescribedChange, tracks: NodeTracks): 
 }
 
 /** Reports facts that go back. */
-function checkFacts({ at, before, after }: DescribedChange, findings: Pick<Findings, "add">): void {
+function checkFacts(
+  { at, before, after }: DescribedChange,
+  findings: Pick<CheckResults, "add">,
+): void {
   const [was, is] = [before.raft, after.raft];
   if (was === undefined || is === undefined || was === is) return;
   const rule = (words: string, level: CheckResult["level"] = "wrong"): void =>

@@ -18,8 +18,8 @@ import {
   type CheckReport,
   type CheckResult,
   type CheckedTest,
-  type Findings,
-  createFindings,
+  type CheckResults,
+  createCheckResults,
   withTests,
 } from "./findings.ts";
 import { createRoleCheck } from "./role-check.ts";
@@ -30,7 +30,7 @@ export type { CheckReport, CheckedTest };
 const HAND_OVER_MS = 100;
 
 export class StreamCheck {
-  readonly #findings: Findings = createFindings();
+  readonly #findings: CheckResults = createCheckResults();
   readonly #roles = createRoleCheck(this.#findings);
   readonly #doubleVoters = new Set<string>();
   readonly #tests: TestResult[] = [];

@@ -5,7 +5,7 @@
 import type { LogPosition } from "../../../stream/printed/index.ts";
 import type { Evidence } from "../../violations/violation.ts";
 
-interface Stretch {
+interface TermRange {
   readonly term: number;
   first: number;
   last: number;
@@ -18,15 +18,15 @@ export interface Contradiction extends LogPosition {
   readonly proof: Evidence;
 }
 
-const STRETCHES_LIMIT = 1_000;
+const RANGES_LIMIT = 1_000;
 
 export class LogTerms {
   /** In the order of their terms. */
-  readonly #stretches: Stretch[] = [];
+  readonly #ranges: TermRange[] = [];
 
   /** Adds an entry, or returns what it contradicts. */
   add({ index, term }: LogPosition, proof: Evidence): Contradiction | undefined {
-    const all = this.#stretches;
+    const all = this.#ranges;
     let next = all.length;
     while ((all[next - 1]?.term ?? 0) > term) next -= 1;
     const after = all[next];
@@ -40,7 +40,7 @@ export class LogTerms {
     }
     if (same === undefined) {
       all.splice(next, 0, { term, first: index, last: index, firstProof: proof, lastProof: proof });
-      if (all.length > STRETCHES_LIMIT) all.shift();
+      if (all.length > RANGES_LIMIT) all.shift();
     } else if (index > same.last) {
       same.last = index;
       same.lastProof = proof;
@@ -52,6 +52,6 @@ export class LogTerms {
   }
 
   termAt(index: number): number | undefined {
-    return this.#stretches.findLast(({ first, last }) => first <= index && index <= last)?.term;
+    return this.#ranges.findLast(({ first, last }) => first <= index && index <= last)?.term;
   }
 }
