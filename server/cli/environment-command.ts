@@ -2,7 +2,7 @@
 import { Command, type Option } from "commander";
 
 /** `--export-port` is `RAFTGLASS_EXPORT_PORT`, `--no-chaos` is `RAFTGLASS_NO_CHAOS`. */
-export function variableOf(longFlag: string): string {
+function variableOf(longFlag: string): string {
   return `RAFTGLASS_${longFlag.replace(/^--/, "").replaceAll("-", "_").toUpperCase()}`;
 }
 

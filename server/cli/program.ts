@@ -278,7 +278,7 @@ function addHistory(program: Command, { io, ended }: CommandContext): void {
     });
 }
 
-export function addStatus(program: Command, { io, ended }: CommandContext): void {
+function addStatus(program: Command, { io, ended }: CommandContext): void {
   const command = program
     .command("status")
     .description("say in a few lines what is wrong now, and what to check next")

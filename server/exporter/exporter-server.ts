@@ -51,7 +51,7 @@ export interface ExporterOptions {
 }
 
 /** Takes each viewer with its request. */
-export interface ViewerHub {
+interface ViewerHub {
   /** Returns a function that removes the viewer. */
   join(viewer: WebSocket, request: IncomingMessage): () => void;
 }

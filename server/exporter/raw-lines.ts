@@ -7,7 +7,7 @@ export const LINES_HEADER = "raftglass-lines";
 export const LINES_VERSION = "1";
 
 /** The part of a socket that is used here. */
-export interface RawLineViewer {
+interface RawLineViewer {
   readonly bufferedAmount: number;
   send(text: string, sent: () => void): void;
   close(code: number, reason: string): void;

@@ -1,5 +1,5 @@
 /** Writes the page's Content-Security-Policy. */
-export interface PolicyOptions {
+interface PolicyOptions {
   /** The policy is a `<meta>` of the page, not a header. */
   readonly inPage: boolean;
   /** Origins that may embed the page in a frame. */

@@ -4,7 +4,7 @@ import { type Result, ok } from "../../src/core/base/index.ts";
 import { type ListenOptions, listen } from "../http/listen.ts";
 import type { PrintedLines } from "./printed-lines.ts";
 
-export interface LineServer {
+interface LineServer {
   readonly port: number;
   readonly close: () => void;
 }

@@ -24,7 +24,7 @@ const PAST_LIMIT = { frames: 100_000, length: 24_000_000 };
 const SIGN_OF_LIFE_MS = 1_000;
 
 /** One stream of lines: stdin, or a connection. */
-export interface PrintedSource {
+interface PrintedSource {
   readonly add: (part: string) => void;
   /** Its program is gone, or no longer connected: what its nodes do is not known any more. */
   readonly end: () => void;

@@ -21,7 +21,7 @@ export interface FrameList {
   at(index: number): Frame | undefined;
 }
 
-export interface OpenRecording {
+interface OpenRecording {
   /** Frames, with timestamps rebased to zero. A recording may count from any instant. */
   readonly frames: FrameList;
   /** One sentence for each skipped line, and for what was converted. */

@@ -19,7 +19,7 @@ import type { RelayLog } from "./relay-log.ts";
 import { PACKET_FORMAT, PLAIN_FORMAT } from "./stream-format.ts";
 import { type ConnectUpstream, connectUpstream, openUpstreams } from "./upstream.ts";
 
-export interface RelayOptions extends Pick<ExporterOptions, "listenOn" | "guard"> {
+interface RelayOptions extends Pick<ExporterOptions, "listenOn" | "guard"> {
   /** The exporter's WebSocket URL, or a list of several. */
   readonly url: string;
   readonly log: RelayLog;

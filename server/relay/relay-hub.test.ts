@@ -1,5 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { createPacketReader, readPacket } from "../../src/core/stream/relay/index.ts";
+import { readPacket } from "../../src/core/stream/relay/packet.ts";
+import { createPacketReader } from "../../src/core/stream/relay/index.ts";
 import { createManualClock } from "../../tests/support/server/manual-clock.ts";
 import { TRY_AGAIN_LATER } from "../exporter/close-codes.ts";
 import { RelayFeed } from "./feed.ts";

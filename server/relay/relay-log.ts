@@ -1,7 +1,7 @@
 /** The relay's log: sentences for people, or JSON for machines. */
 import { displayText } from "../../src/core/base/index.ts";
 
-export type LogFields = Readonly<Record<string, string | number | undefined>>;
+type LogFields = Readonly<Record<string, string | number | undefined>>;
 
 export interface RelayLog {
   /** Only in JSON, because every viewer that joins or leaves is logged. */

@@ -38,7 +38,7 @@ export interface Io {
 const BATCH_LINES = 500;
 
 /** Writes lines unchanged. */
-export interface Streams {
+interface Streams {
   readonly out: (line: string) => void;
   readonly err: (line: string) => void;
 }

@@ -33,7 +33,7 @@ export interface ClusterFlags {
 }
 
 /** Elections as in pfsd, with messages slow enough to follow. */
-export const DEMO_PACE: ClusterPace = {
+const DEMO_PACE: ClusterPace = {
   ...PACES.pfsd,
   latency: milliseconds(350),
   jitter: milliseconds(250),

@@ -15,7 +15,7 @@ export interface PfsdQuirks {
   readonly freezeOnStall?: boolean;
 }
 
-export interface QuirkyHub extends Hub {
+interface QuirkyHub extends Hub {
   /** A viewer holds up the cluster. */
   readonly isFrozen: () => boolean;
   /** Call this with each new world, before its messages are sent. */

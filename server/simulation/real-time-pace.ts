@@ -17,7 +17,7 @@ export interface ScheduledActions {
   readonly actions: (world: World) => readonly Action[];
 }
 
-export interface RealTimeOptions {
+interface RealTimeOptions {
   readonly world: World;
   /** Simulated time per real time. */
   readonly speed: number;

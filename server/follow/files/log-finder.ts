@@ -6,7 +6,7 @@ import { type FileAccess, FileError, contentOf, isBinary, orFileError } from "./
 import { hasLogEnding, logsAmong } from "./rotation-names.ts";
 
 /** The paths of each log's files, oldest first, by the path of the log. */
-export type FoundLogs = Map<string, readonly string[]>;
+type FoundLogs = Map<string, readonly string[]>;
 
 /** Files and folders in a followed folder, at any depth. */
 export const ENTRIES_LIMIT = 5_000;

@@ -26,7 +26,7 @@ export interface LogRequest {
 }
 
 /** Each takes a kubectl process. */
-export const CONTAINERS_LIMIT = 50;
+const CONTAINERS_LIMIT = 50;
 const LIST_LIMIT_BYTES = 50_000_000;
 const NAME = /^[a-z\d][a-z\d.-]{0,252}$/;
 const API_SERVER_DOWN =

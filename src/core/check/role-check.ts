@@ -10,7 +10,7 @@ import {
 } from "../stream/cluster/index.ts";
 import { type CheckResult, type CheckResults, LISTED_LIMIT } from "./findings.ts";
 
-export interface RoleCheck {
+interface RoleCheck {
   /**
    * `tracks`: the history up to and including this change. `isInOrder`: no stopped instance of the
    * node reports in between.

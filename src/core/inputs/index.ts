@@ -3,7 +3,6 @@ export {
   type InputText,
   type LogTexts,
   type NamedBytes,
-  type OpenedInput,
   type OpenedRecording,
   type RecordingPart,
 } from "./input-types.ts";

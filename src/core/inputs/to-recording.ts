@@ -198,7 +198,7 @@ class HarConnections {
 // Finds the messages among what a Raft program printed.
 
 /** The interval between messages without timestamps. */
-export const STEP_MS = 100;
+const STEP_MS = 100;
 export const NO_TIMES = `Its messages have no times: they are shown ${STEP_MS} ms apart.`;
 
 const TORN = "Two writers may have overwritten each other, or the program ended within a line.";

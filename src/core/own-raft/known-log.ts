@@ -6,7 +6,7 @@ import { firstIndexWhere } from "../base/index.ts";
 import type { LogPosition } from "../stream/printed/index.ts";
 
 /** Adjacent entries of one term. */
-export interface TermRun {
+interface TermRun {
   readonly first: number;
   readonly last: number;
   readonly term: number;

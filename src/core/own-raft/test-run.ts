@@ -17,7 +17,7 @@ export interface NodeFacts {
   readonly applied: number | undefined;
 }
 
-export interface TestedNode {
+interface TestedNode {
   readonly uuid: string;
   /** Safe to display. */
   readonly name: string;
@@ -55,7 +55,7 @@ export type NodeNews = { readonly at: Instant; readonly node: string } & (
   | { readonly type: "applied"; readonly index: number; readonly command: string | undefined }
 );
 
-export interface Lead {
+interface Lead {
   readonly at: Instant;
   until: Instant | undefined;
   readonly node: string;

@@ -1,11 +1,7 @@
 /** Files for tests, whose bytes arrive in pieces. */
 import { readFileSync } from "node:fs";
-import {
-  InputError,
-  type OpenedInput,
-  type NamedBytes,
-  openInputs,
-} from "../../../src/core/inputs/index.ts";
+import type { OpenedInput } from "../../../src/core/inputs/input-types.ts";
+import { InputError, type NamedBytes, openInputs } from "../../../src/core/inputs/index.ts";
 
 export function fileOf(name: string, content: Uint8Array | string, length = 65_536): NamedBytes {
   const all = typeof content === "string" ? new TextEncoder().encode(content) : content;

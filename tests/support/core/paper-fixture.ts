@@ -1,6 +1,6 @@
 /** One server, S1 of five, and the paper's RPCs to it. A log is a list of terms. */
+import type { AppendEntries } from "../../../src/core/teach/raft/messages.ts";
 import {
-  type AppendEntries,
   type Disk,
   type LogEntry,
   type RaftMessage,

@@ -1,12 +1,11 @@
 /** The log of one client of a relay, the same for every format of the stream. */
+import { GREETING_START } from "../../../src/core/stream/relay/greeting.ts";
 import { isObject, parseJson } from "../../../src/core/base/index.ts";
-import { RELAY_PROTOCOL, positionIn } from "../../../src/core/stream/relay/packet.ts";
+import { RELAY_PROTOCOL, positionIn, readPacket } from "../../../src/core/stream/relay/packet.ts";
 import {
-  GREETING_START,
   type StreamPosition,
   type StateReason,
   parsePosition,
-  readPacket,
 } from "../../../src/core/stream/relay/index.ts";
 
 export type ClientFormat = "plain" | "raftglass.v1" | "sse";

@@ -1,11 +1,7 @@
 /** The two intended deviations from etcd's library, which scripts must avoid. */
 
-import {
-  type StepInput,
-  type MembershipChange,
-  type RaftNode,
-  changeMembers,
-} from "../../../src/core/teach/raft/index.ts";
+import { changeMembers } from "../../../src/core/teach/raft/membership.ts";
+import type { StepInput, MembershipChange, RaftNode } from "../../../src/core/teach/raft/index.ts";
 
 type Deviation = "impossible change" | "stale read";
 

@@ -1,13 +1,7 @@
 /** Runs etcd's test data for membership changes (`confchange/testdata`) on our functions. */
 
-import {
-  type Membership,
-  type NodeId,
-  changeSimply,
-  enterJoint,
-  leaveJoint,
-  membershipOf,
-} from "../../../src/core/teach/raft/index.ts";
+import { changeSimply, enterJoint, leaveJoint } from "../../../src/core/teach/raft/membership.ts";
+import { type Membership, type NodeId, membershipOf } from "../../../src/core/teach/raft/index.ts";
 import { parseChanges } from "./changes.ts";
 import type { Stanza } from "./stanzas.ts";
 

@@ -1,12 +1,11 @@
 /** Runs etcd's test data for quorums (`quorum/testdata`) on our functions. */
 
 import {
-  type NodeId,
   committedIndex,
   jointCommittedIndex,
-  jointVoteResult,
   voteResult,
-} from "../../../src/core/teach/raft/index.ts";
+} from "../../../src/core/teach/raft/quorum.ts";
+import { type NodeId, jointVoteResult } from "../../../src/core/teach/raft/index.ts";
 import type { Stanza } from "./stanzas.ts";
 
 const RESULTS = { won: "VoteWon", lost: "VoteLost", pending: "VotePending" } as const;

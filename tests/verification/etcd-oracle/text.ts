@@ -1,14 +1,14 @@
 /** Formats everything that is compared as text. text.go does the same for the other side. */
 
-import {
-  type LogEntry,
-  type EntryData,
-  type Membership,
-  type MembershipChange,
-  type RaftMessage,
-  type NodeId,
-  type RaftNode,
-  type ReadAnswer,
+import type { EntryData } from "../../../src/core/teach/raft/types.ts";
+import type {
+  LogEntry,
+  Membership,
+  MembershipChange,
+  RaftMessage,
+  NodeId,
+  RaftNode,
+  ReadAnswer,
 } from "../../../src/core/teach/raft/index.ts";
 import { type NodeSummary, summaryOf } from "./node-summary.ts";
 

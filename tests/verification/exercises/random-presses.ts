@@ -1,11 +1,14 @@
 /** A seeded run of a student who presses buttons at random, with or without the model solution. */
+import {
+  RandomGenerator,
+  randomStateFor,
+} from "../../../src/core/teach/simulation/world/random-generator.ts";
 import { type Exercise, startOf } from "../../../src/core/teach/exercises/index.ts";
 import { solve } from "../../support/core/exercise-solutions.ts";
 import {
   encodeRun,
   type Action,
   type Fact,
-  RandomGenerator,
   type Run,
   type TimedAction,
   type World,
@@ -13,7 +16,6 @@ import {
   advance,
   decodeRun,
   leaderOf,
-  randomStateFor,
   replay,
   seconds,
   timedAction,

@@ -1,9 +1,8 @@
 /** Recognises messages that can no longer have any effect. */
 
+import type { AppendEntries, Heartbeat } from "../../../src/core/teach/raft/messages.ts";
 import { requireValue } from "../../../src/core/base/index.ts";
 import {
-  type AppendEntries,
-  type Heartbeat,
   type RaftMessage,
   NOBODY,
   type RaftNode,

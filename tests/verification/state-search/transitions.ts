@@ -3,6 +3,7 @@
  * receive the same few messages.
  */
 
+import type { CheckHistory } from "../../../src/core/teach/invariants/history.ts";
 import {
   type StepInput,
   type NodeId,
@@ -16,7 +17,6 @@ import {
   applyWrite,
 } from "../../../src/core/teach/raft/index.ts";
 import {
-  type CheckHistory,
   type CheckedNode,
   type CheckedStep,
   emptyHistory,

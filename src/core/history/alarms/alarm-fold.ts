@@ -24,7 +24,7 @@ export interface AlarmInput {
   readonly leaderlessThreshold: Duration;
 }
 
-export interface AlarmUpdate {
+interface AlarmUpdate {
   readonly raised: readonly Alarm[];
   readonly ended: readonly Alarm[];
 }

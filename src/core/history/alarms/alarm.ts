@@ -39,7 +39,7 @@ export function alarmText(alarm: Alarm, now: Instant, nameOf: NameOfUuid): Alarm
 export const MIN_LEADERLESS_MS = 3_000;
 export const MAX_LEADERLESS_MS = 600_000;
 /** Used until an election or a timeout was seen. */
-export const DEFAULT_LEADERLESS_MS = 10_000;
+const DEFAULT_LEADERLESS_MS = 10_000;
 /** The threshold is this many times the usual duration. */
 const FACTOR = 2;
 /** Only the newest elections count: the cluster may have changed. */

@@ -1,6 +1,5 @@
 export {
   type Alarm,
-  DEFAULT_LEADERLESS_MS,
   MAX_LEADERLESS_MS,
   MIN_LEADERLESS_MS,
   alarmText,

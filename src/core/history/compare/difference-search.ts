@@ -170,14 +170,14 @@ class ChangeReader<Status extends ConnectionStatus> {
   }
 }
 
-export type PaneIndex = 0 | 1;
+type PaneIndex = 0 | 1;
 
 class TrackedCluster extends Members {
   isDescribed = false;
 }
 
 /** The uuids of nodes whose difference has changed, and whether that of the leaders has. */
-export interface DifferenceChange {
+interface DifferenceChange {
   readonly uuids: readonly string[];
   readonly hasLeaderChange: boolean;
 }

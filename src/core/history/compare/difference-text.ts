@@ -21,7 +21,7 @@ export function describeDifferences(matrix: ClusterComparison): readonly string[
 }
 
 /** The nodes of a divergence; `hasLeaderChange` if others lead. */
-export interface DescribedChange {
+interface DescribedChange {
   readonly uuids: readonly string[];
   readonly more: number;
   readonly hasLeaderChange: boolean;

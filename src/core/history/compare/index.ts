@@ -14,7 +14,6 @@ export {
   hasCommonNodes,
   type Difference,
   OngoingDifferences,
-  SETTLING_MS,
 } from "./compare-clusters.ts";
 export {
   DifferenceSearch,

@@ -1,10 +1,10 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
+import { OTHER_KINDS, SPANS_LIMIT } from "../fold/series.ts";
 import { duration, instant } from "../../base/index.ts";
 import { decode } from "../../stream/protocol/index.ts";
 import { captureFrames } from "../../../../tests/support/core/index.ts";
 import { createEventLog } from "../../stream/event-log/index.ts";
-import { OTHER_KINDS, SPANS_LIMIT } from "../fold/index.ts";
 import { edgeShares, kindShares } from "./shares.ts";
 import { leadershipFigures } from "./summary.ts";
 import { UUIDS, moves, naive, written } from "../../../../tests/support/core/written-fixture.ts";

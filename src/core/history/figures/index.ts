@@ -1,3 +1,3 @@
-export { type PlotData, type PlotKind, plotDataOf } from "./plot-data.ts";
-export { type Share, type Shares, edgeShares, kindShares } from "./shares.ts";
+export { type PlotData, plotDataOf } from "./plot-data.ts";
+export { type Shares, edgeShares, kindShares } from "./shares.ts";
 export { type SummaryFigures, incidentFigures, summaryOf, leadershipFigures } from "./summary.ts";

@@ -1,7 +1,7 @@
 /** Turns a series into lines to plot: messages a second, by kind, and active nodes. */
 import type { Series } from "../fold/index.ts";
 
-export interface PlotKind {
+interface PlotKind {
   readonly kind: string;
   /** Messages a second, for each step. */
   readonly perSecond: readonly (number | null)[];

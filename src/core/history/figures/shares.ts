@@ -2,7 +2,7 @@
 import { requestKindOf } from "../../stream/protocol/index.ts";
 import type { EventLog } from "../../stream/event-log/index.ts";
 
-export interface Share<T> {
+interface Share<T> {
   readonly of: T;
   readonly count: number;
   /** Part of the total, from 0 to 1. */

@@ -68,7 +68,7 @@ function firstRoleAt({ eventLog, from }: EventLogHistory, latest: number): numbe
   return latest;
 }
 
-export interface IncidentFigures {
+interface IncidentFigures {
   /** The time with a connection. */
   readonly watched: Duration;
   readonly leaderless: {
@@ -113,7 +113,7 @@ export function incidentFigures(
   };
 }
 
-export interface LeadershipFigures {
+interface LeadershipFigures {
   readonly changes: number;
   readonly changesPerHour: number;
   /** Counts only leaderships whose end was seen; absent if there is none. */
@@ -123,7 +123,7 @@ export interface LeadershipFigures {
 }
 
 /** The time that the spans cover; where two overlap, it counts once. */
-export function coveredDuration(
+function coveredDuration(
   spans: readonly Pick<Leadership, "begin" | "end">[],
   from: Instant,
   now: Instant,

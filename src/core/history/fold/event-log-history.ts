@@ -30,7 +30,7 @@ import type { Leadership } from "./leaderships.ts";
 import { LossCounters } from "./message-losses.ts";
 
 /** What a source has said beside its messages. The lists are in the order of time. */
-export interface Reported {
+interface Reported {
   readonly explanations?: { readonly list: readonly Explanation[] };
   readonly problems?: { readonly list: readonly ReportedProblem[] };
   readonly brokenRules?: readonly Violation[];

@@ -11,10 +11,9 @@ export {
   type ObservationGap,
   STATUS_BY_PRIORITY,
   isMemberCode,
-  statusCodeOf,
   withoutCutOff,
 } from "./node-tracks.ts";
-export { MIN_SPAN_MS, OTHER_KINDS, SPANS_LIMIT, type Series } from "./series.ts";
+export type { Series } from "./series.ts";
 export { LEADERSHIPS_LIMIT, type Leadership } from "./leaderships.ts";
 export { EventLogHistory } from "./event-log-history.ts";
 export { Track } from "./track.ts";

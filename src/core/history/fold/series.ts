@@ -7,7 +7,7 @@ import { requestKindOf } from "../../stream/protocol/index.ts";
 
 export const SPANS_LIMIT = 256;
 /** The shortest span; longer ones are two, four, eight … times as long. */
-export const MIN_SPAN_MS = 1_000;
+const MIN_SPAN_MS = 1_000;
 /** Further kinds are counted together. */
 const KINDS = 24;
 export const OTHER_KINDS = "other kinds";

@@ -9,13 +9,7 @@ export {
   type NameOfUuid,
   incidentDuration,
 } from "./incident.ts";
-export {
-  type ClusterUpdate,
-  type IncidentDetector,
-  type Transfer,
-  type SeenVote,
-  uuidOfChange,
-} from "./incident-detector.ts";
+export { type ClusterUpdate, type IncidentDetector, uuidOfChange } from "./incident-detector.ts";
 export { groupIncidents, worstProblem } from "./incident-group.ts";
 export {
   groupExplanations,
@@ -31,7 +25,7 @@ export {
 export { KINDS, WORST_FIRST, kindOf } from "./kinds.ts";
 export { churnOf } from "./kinds/churn.ts";
 export { isProblem } from "./kinds/problem.ts";
-export { LOSS_TEXTS, type LeaderLoss } from "./leader-loss.ts";
+export { LOSS_TEXTS } from "./leader-loss.ts";
 export type { LeaderlessIncident } from "./leaderless-detector.ts";
 export { Members } from "./members.ts";
 export { CAUSE_UNKNOWN, namesText } from "./phrases.ts";

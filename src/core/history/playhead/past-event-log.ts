@@ -6,7 +6,7 @@ import { type Instant, assert, instant, firstIndexWhere } from "../../base/index
 import type { EventLog } from "../../stream/event-log/index.ts";
 import { PastTraffic } from "./past-traffic.ts";
 
-export interface PastEventLog extends EventLog {
+interface PastEventLog extends EventLog {
   /** Ends the event log after the records of that instant. */
   moveTo(at: Instant): void;
 }

@@ -13,8 +13,8 @@ export interface SeekableRange {
   readonly to: Instant;
 }
 
-export const MIN_SPEED = 0.001;
-export const MAX_SPEED = 1_000;
+const MIN_SPEED = 0.001;
+const MAX_SPEED = 1_000;
 
 export class PlayheadClock {
   #at: Instant;

@@ -13,8 +13,8 @@ import { type ElectionRecords, LATE_MS, type TimedRecord, readElection } from ".
 import { type WordingContext, describeChange, describeStep, explainFailure } from "./step-text.ts";
 
 /** Of a longer election, the middle is left out. */
-export const FIRST_STEPS = 50;
-export const LAST_STEPS = 150;
+const FIRST_STEPS = 50;
+const LAST_STEPS = 150;
 
 type TimeOfRecord = (record: TimedRecord | undefined) => number;
 

@@ -18,7 +18,7 @@ import type { EndOfTest } from "./progress/stall.ts";
 import { TestRun } from "./progress/test-run.ts";
 import { TimerRules } from "./progress/timer-rules.ts";
 
-export interface Reports {
+interface Reports {
   readonly sure: Report;
   /** Takes what the user of a simulation may have caused at will. */
   readonly unsure: Report;

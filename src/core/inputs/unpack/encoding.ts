@@ -1,11 +1,11 @@
 /** Turns a text's bytes into UTF-8 without a byte-order mark, whatever encoding it has. */
 import type { ByteReader } from "./byte-reader.ts";
 
-export type TextEncodingName = "utf-8" | "utf-16le" | "utf-16be";
+type TextEncodingName = "utf-8" | "utf-16le" | "utf-16be";
 
 const MARK_BYTES = 3;
 
-export interface Utf8Text {
+interface Utf8Text {
   readonly bytes: AsyncIterable<Uint8Array>;
   /** Where the text begins, after a byte-order mark or zeros; undefined in another encoding. */
   readonly start: number | undefined;

@@ -15,7 +15,7 @@ export interface PlacedPlate extends Plate, Point {
 }
 
 /** What is in the picture before any plate. */
-export interface Ground {
+interface Ground {
   readonly theme: ThemeName;
   readonly greyed: boolean;
   readonly nodes: Readonly<Record<"x" | "y" | "reach" | "radii", Float32Array>> &

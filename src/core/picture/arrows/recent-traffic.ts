@@ -16,7 +16,7 @@ const FLOOD = { records: 1_000, ms: 1_000 };
 /** The most events in each list; the oldest are dropped. */
 const MOST = { rare: 32, votes: 32, lost: 200 };
 
-export interface SentEvent {
+interface SentEvent {
   readonly seq: number;
   readonly edge: number;
   readonly kind: number;
@@ -35,7 +35,7 @@ interface KindLog {
 }
 
 /** The id of the node whose edges are tracked, or -1 for none. */
-export type Focus = number | "all";
+type Focus = number | "all";
 
 export class RecentTraffic {
   readonly eventLog: EventLog;
@@ -148,7 +148,7 @@ const LOSSES = 3;
 /** Among kinds nearly as common, the one seen first wins, so that colours don't flicker. */
 const NEARLY = 0.8;
 
-export interface EdgeUse {
+interface EdgeUse {
   readonly lastAt: number;
   /** The most common kind. Recent requests take precedence over replies. */
   readonly kind: number;

@@ -15,7 +15,7 @@ export interface StepArrow extends Arrow {
   readonly isNew: boolean;
 }
 
-export interface StepPlaces {
+interface StepPlaces {
   indexOf(uuid: string): number | undefined;
   curveBetween(from: number, to: number): Curve;
 }

@@ -9,7 +9,7 @@ import type { Box, NameSide as Side, Bounds } from "../layout/index.ts";
 import { DETAIL_SIZE, type LabelTexts, labelSize, lineHeightOf } from "./label-size.ts";
 import { textWidth } from "./text-width.ts";
 
-export type LabelAnchor = "start" | "middle" | "end";
+type LabelAnchor = "start" | "middle" | "end";
 
 /** A name beside its node, with the lines under it. */
 export interface SceneLabel extends LabelTexts {
@@ -37,7 +37,7 @@ export interface LabelRequest extends LabelTexts {
   readonly mayStepAside?: boolean;
 }
 
-export interface LabelArea {
+interface LabelArea {
   readonly size: Size;
   readonly free: Bounds;
   /** The nodes: middle, and how far each reaches, its ring included. */
@@ -266,7 +266,7 @@ function nodesInView({ x, y, reach, count, size }: LabelArea): readonly number[]
 
 const NARROWEST = 56;
 
-export interface Variant {
+interface Variant {
   /** The name's largest width, in pixels. */
   readonly width: number;
   readonly hasDetail?: boolean;

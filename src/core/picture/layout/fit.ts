@@ -20,7 +20,7 @@ const FEW = 7;
 const MARGIN = 10;
 
 /** Pixels from the middle of the stage = units × `scale` + `shift`. */
-export interface Fit {
+interface Fit {
   readonly scale: Point;
   readonly shift: Point;
   readonly radius: number;

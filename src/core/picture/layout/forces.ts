@@ -18,7 +18,7 @@ export interface Body extends Point {
 }
 
 /** A link between two bodies, given by their indexes. */
-export interface Spring {
+interface Spring {
   readonly source: number;
   readonly target: number;
   readonly length: number;

@@ -3,7 +3,7 @@ import type { Point, Size } from "../../base/index.ts";
 import { FONT } from "../theme/index.ts";
 import type { Look, Pen, PenGroup, TextLook, Trace } from "./pen.ts";
 
-export interface SvgImage {
+interface SvgImage {
   readonly size: Size;
   readonly background: string;
   /** Screen readers read these two out, and viewers show the title. */

@@ -98,7 +98,7 @@ function crossAt(x: number, y: number, reach: number, stroke: string): SceneStam
   };
 }
 
-export interface TagSurroundings {
+interface TagSurroundings {
   readonly free: Bounds;
   readonly crosses: readonly SceneStamp[];
   /** How far a cross reaches from its middle. */

@@ -13,7 +13,7 @@ const THINNEST_FLOW = 3;
 const FLOW_STEP = 2;
 const WIDEST_FLOW = 19;
 
-export interface EdgeInput {
+interface EdgeInput {
   readonly eventLog: EventLog;
   readonly at: Instant;
   readonly pairs: NodePairs;

@@ -17,7 +17,7 @@ const LARGEST_RADIUS = 63;
 /** The usual radius while there is no node. */
 const USUAL_RADIUS = 30;
 
-export interface NodeInput {
+interface NodeInput {
   readonly cluster: Cluster;
   readonly layout: Layout;
   readonly camera: Camera;

@@ -22,7 +22,7 @@ import {
   type Cross,
 } from "./scene.ts";
 
-export interface PacketInput extends FlightInput {
+interface PacketInput extends FlightInput {
   /** Motion is reduced: each packet stays in the middle of its path while it flies. */
   readonly areFixed: boolean;
 }

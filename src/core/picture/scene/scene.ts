@@ -48,7 +48,7 @@ export function createSceneNodes(capacity = 0) {
 }
 
 /** In a large cluster: one line for each pair of nodes that exchanged messages just now. */
-export type SceneEdges = ReturnType<typeof createSceneEdges>;
+type SceneEdges = ReturnType<typeof createSceneEdges>;
 
 export function createSceneEdges(capacity = 0) {
   return {

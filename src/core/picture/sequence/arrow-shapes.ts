@@ -11,7 +11,7 @@ const LINE_EDGE = 5;
 const LOOP_PX = 15;
 const LOOP_LONG = 14;
 
-export interface ArrowShape {
+interface ArrowShape {
   /** The shaft, without the part that the head covers. */
   readonly x1: number;
   readonly y1: number;

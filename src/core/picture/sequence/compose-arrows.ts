@@ -45,7 +45,7 @@ export interface SequenceAxes {
   readonly high: number;
 }
 
-export interface ArrowInput {
+interface ArrowInput {
   readonly eventLog: EventLog;
   readonly matcher: EventMatcher;
   /** The lane of each node, by the number of its uuid; -1 if it has none. */

@@ -15,7 +15,7 @@ export interface EventMatcher {
   readonly hasTerms: boolean;
 }
 
-export interface MatcherInput {
+interface MatcherInput {
   readonly eventLog: EventLog;
   readonly search: SequenceSearch;
   readonly hiddenKinds: ReadonlySet<string>;

@@ -6,7 +6,7 @@ import { type Result, fail, ok, displayText } from "../../base/index.ts";
 import type { DeliveryOutcome } from "../../stream/protocol/index.ts";
 
 const SEARCH_KEYS = ["kind", "from", "to", "node", "outcome", "term"] as const;
-export type SearchKey = (typeof SEARCH_KEYS)[number];
+type SearchKey = (typeof SEARCH_KEYS)[number];
 
 /** An event matches if it meets one condition for each key in `include`, and none in `exclude`. */
 export interface SequenceSearch {

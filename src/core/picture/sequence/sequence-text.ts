@@ -22,7 +22,7 @@ export function kindCountText(kind: string, repeats: number): string {
   return kind === "append-entries" ? `${repeats} ${name}` : `${repeats} × ${name}`;
 }
 
-export interface ArrowNames {
+interface ArrowNames {
   readonly kindName: (kind: number) => string;
   readonly nameOf: (lane: number) => string;
   readonly dayShift: DayShift;

@@ -11,17 +11,9 @@ import {
 import type { ThemeName } from "./node-status.ts";
 import { boxPath, circlePath, polygonPath, turnedPath } from "./paths.ts";
 
-export type PacketShape =
-  | "dot"
-  | "square"
-  | "diamond"
-  | "dart"
-  | "large-square"
-  | "bar"
-  | "minus"
-  | "tag";
+type PacketShape = "dot" | "square" | "diamond" | "dart" | "large-square" | "bar" | "minus" | "tag";
 
-export interface KindStyle {
+interface KindStyle {
   readonly shape: PacketShape;
   /** A reply is drawn hollow. */
   readonly hollow: boolean;

@@ -21,7 +21,7 @@ export interface ShapePart {
 }
 
 /** The line of a node in the sequence diagram. */
-export interface LineStyle {
+interface LineStyle {
   readonly width: number;
   /** Empty for an unbroken line. */
   readonly dash: readonly number[];
@@ -42,7 +42,7 @@ export type FillPattern =
   /** Thin lines, rising, close together: for times without a connection, not for a status. */
   | "close-hatch";
 
-export interface StatusStyle {
+interface StatusStyle {
   readonly text: string;
   readonly color: Readonly<Record<ThemeName, string>>;
   /** How far the shape reaches, in radii. */

@@ -14,13 +14,13 @@ import {
 import { LEADERS, type NodeTrack } from "../../history/fold/index.ts";
 import type { BandBar } from "./timeline-scene.ts";
 
-export type NameOfLane = (lane: NodeTrack) => string;
+type NameOfLane = (lane: NodeTrack) => string;
 
 /** The least width, so that no incident is overlooked. */
 const MIN_INCIDENT_PX = 2;
 const MIN_PROBLEM_PX = 4;
 
-export interface BandInput {
+interface BandInput {
   readonly incidents: TimelineIncidents;
   /** The problems during which the whole cluster doesn't work. */
   readonly outages: readonly ProblemRange[];

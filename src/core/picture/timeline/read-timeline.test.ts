@@ -1,5 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
+import { statusCodeOf } from "../../history/fold/node-tracks.ts";
 import { instant } from "../../base/index.ts";
 import {
   type Cluster,
@@ -25,7 +26,6 @@ import {
   EventLogHistory,
   type Track,
   isMemberCode,
-  statusCodeOf,
 } from "../../history/fold/index.ts";
 import { shortOrLong } from "../../../../tests/support/core/long.ts";
 

@@ -6,7 +6,7 @@ import { type BandLook, type Incident, kindOf } from "../../history/incidents/in
 export const TIMELINE_INCIDENT_TYPES = ["gap", "leaderless", "two-leaders", "quorum-lost"] as const;
 
 /** The incidents of one type. They never overlap, so that all arrays are sorted. */
-export interface TimeRanges {
+interface TimeRanges {
   readonly begins: readonly number[];
   /** Infinity while it lasts. */
   readonly ends: readonly number[];

@@ -43,7 +43,7 @@ export interface ProblemBand extends BandBar, TimelineStrip {
   readonly row?: number;
 }
 
-export interface TimelineLabel {
+interface TimelineLabel {
   readonly x: number;
   readonly text: string;
 }
@@ -54,7 +54,7 @@ export interface PixelRange {
 }
 
 /** A part of a row where the node itself says nothing. */
-export interface LaneGap extends PixelRange {
+interface LaneGap extends PixelRange {
   readonly row: number;
 }
 

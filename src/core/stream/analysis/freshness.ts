@@ -6,7 +6,7 @@ import { type Duration, type Instant, clamp, duration } from "../../base/index.t
 import type { Cluster } from "../cluster/index.ts";
 import { type Origin, isFromBridge, isGathered, originTraits } from "../protocol/index.ts";
 
-export type Freshness = "live" | "quiet" | "silent";
+type Freshness = "live" | "quiet" | "silent";
 
 /** Messages closer than this are one burst. A pause is the time between bursts. */
 const BURST_MS = 20;

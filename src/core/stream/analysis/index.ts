@@ -23,9 +23,8 @@ export {
   isBlindness,
   leadersText,
 } from "./reasons.ts";
-export { type Narrator, type Sentence, createNarrator } from "./narrate.ts";
+export { createNarrator } from "./narrate.ts";
 export {
-  type Freshness,
   MessagePace,
   QUIET_LOGS_MS,
   freshnessOf,

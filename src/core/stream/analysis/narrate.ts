@@ -18,7 +18,7 @@ export interface Sentence {
   readonly isAboutLeadership: boolean;
 }
 
-export interface Narrator {
+interface Narrator {
   /** Undefined if a viewer would notice no change. */
   describe(change: ClusterChange): Sentence | undefined;
   /** Forgets the last leader: after a new connection its loss explains nothing. */

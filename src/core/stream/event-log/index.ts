@@ -7,16 +7,14 @@ export {
   initialMembers,
   instantOf,
 } from "./event-log-cursor.ts";
-export type { Interner } from "./interner.ts";
 export type { Note } from "./notes.ts";
 export {
   DEFAULT_CAPACITY,
   MEMORY_PER_RECORD,
-  OTHER_WORDS,
   RESERVED_KINDS,
   type EventLogEvent,
   type EventLog,
   createEventLog,
 } from "./event-log.ts";
 export type { VoteFacts } from "./vote-facts.ts";
-export { EDGE_LIMIT, type Edges, NEVER, NO_EDGE, type TrafficCounts } from "./traffic.ts";
+export { type Edges, NEVER, NO_EDGE, type TrafficCounts } from "./traffic.ts";

@@ -2,7 +2,7 @@
 import type { Instant } from "../../base/index.ts";
 
 /** The most directed edges that are counted; events on further ones are listed, not drawn. */
-export const EDGE_LIMIT = 65_536;
+const EDGE_LIMIT = 65_536;
 export const NO_EDGE = 0xffff_ffff;
 /** The `lastAt` of an edge on which nothing has arrived. */
 export const NEVER = -Infinity as Instant;
@@ -25,7 +25,7 @@ export interface Edges {
   readonly lastAt: readonly Instant[];
 }
 
-export interface TrafficCounter {
+interface TrafficCounter {
   readonly traffic: TrafficCounts;
   count(source: number, target: number, kind: number): void;
   /**

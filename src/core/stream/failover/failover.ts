@@ -31,7 +31,7 @@ export interface Handover {
   readonly gapSince?: Instant;
 }
 
-export interface FailoverDeps {
+interface FailoverDeps {
   now(): Instant;
   timer(milliseconds: number, fire: () => void): () => void;
   /** Connects, and reconnects, until the returned function is called. */

@@ -16,7 +16,7 @@ export interface KeptFrame extends Frame {
   readonly changes: readonly (readonly ClusterChange[] | undefined)[];
 }
 
-export const KEPT = { frames: 50_000, characters: 8_000_000, milliseconds: 30_000 };
+const KEPT = { frames: 50_000, characters: 8_000_000, milliseconds: 30_000 };
 
 export class RecentStream {
   readonly cluster = openDraft(EMPTY_CLUSTER);

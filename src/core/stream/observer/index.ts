@@ -2,7 +2,7 @@ export { EXPLANATIONS_LIMIT, Explanations } from "./explanations.ts";
 export { Problems, carriedProblems } from "./problems.ts";
 export type { ReportedProblem } from "../protocol/index.ts";
 export { Observer, type ConnectionStatus } from "./observer.ts";
-export { ObserverJournal, type SharedMemory } from "./journal.ts";
+export { ObserverJournal } from "./journal.ts";
 export {
   type JournalEntry,
   type JournalFrame,

@@ -25,7 +25,7 @@ import {
   requestKindOf,
 } from "../protocol/index.ts";
 
-export type KnownNodes = Pick<Cluster, "nodes"> & {
+type KnownNodes = Pick<Cluster, "nodes"> & {
   readonly origin?: Cluster["origin"] | undefined;
 };
 

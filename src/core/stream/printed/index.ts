@@ -3,7 +3,6 @@ export { isInferred } from "./printed-cluster.ts";
 export { ORIGIN_FRAME, frameInLine, isTorn } from "./printed-line.ts";
 export { PrintedLineReader } from "./printed-line-reader.ts";
 export {
-  type FieldName,
   type LogPosition,
   type MessageShifts,
   RaftFields,

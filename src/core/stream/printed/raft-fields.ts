@@ -55,7 +55,7 @@ const NAMES = {
   call: "call",
 } as const;
 
-export type FieldName = keyof typeof NAMES;
+type FieldName = keyof typeof NAMES;
 
 const PATTERNS = Object.entries(NAMES).map(
   ([name, others]) => [name as FieldName, new RegExp(`^(?:${others})$`)] as const,

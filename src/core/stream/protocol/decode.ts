@@ -34,7 +34,7 @@ export const FRAME_LIMIT = 16_777_216;
 /** The most messages in one frame. */
 const BATCH_LIMIT = 100_000;
 /** The most nodes in one `state`. */
-export const NODES_LIMIT = 20_000;
+const NODES_LIMIT = 20_000;
 /** The longest uuid, in UTF-16 units: many tables hold it as a key. */
 export const UUID_LIMIT = 1_024;
 /** The most errors listed for one `state`. A final error says how many were omitted. */
@@ -333,7 +333,7 @@ function excerptOf(raw: unknown): string {
 }
 
 /** Creates a refusal of one part of a frame; `raw` is that part. */
-export type Refuse = (reason: RefusalReason, sentence: () => string, raw: unknown) => Refused;
+type Refuse = (reason: RefusalReason, sentence: () => string, raw: unknown) => Refused;
 
 /** The most refusals of one frame that have a sentence and an excerpt. */
 const DETAILED_LIMIT = 50;

@@ -1,4 +1,4 @@
-export { type ExplainedPlace, type Explanation, readExplanation } from "./explanation.ts";
+export { type Explanation, readExplanation } from "./explanation.ts";
 export {
   EFFECTS,
   type Effect,
@@ -30,10 +30,10 @@ export {
   type RefusalReason,
   type StateMessage,
 } from "./message.ts";
-export { type DecodeResult, FRAME_LIMIT, NODES_LIMIT, decode, EXCERPT_LENGTH } from "./decode.ts";
+export { type DecodeResult, FRAME_LIMIT, decode, EXCERPT_LENGTH } from "./decode.ts";
 export { type Dialect, encode } from "./encode.ts";
 export { RAFT_NUMBERS, type RaftFacts, raftFacts } from "./raft-facts.ts";
-export { finite, own, textOf } from "./read-field.ts";
+export { own, textOf } from "./read-field.ts";
 export {
   type NodeFlag,
   type NodeState,

@@ -7,7 +7,7 @@ import { readStatus } from "./source-status.ts";
 /** The origin kind of a Raft program's printed output, which reports every change. */
 export const PRINTED_LINES = "printed lines";
 
-export interface OriginTraits {
+interface OriginTraits {
   /** The stream was made of log files. */
   readonly isLogs: boolean;
   /** The source reports every change, so silence means that nothing has changed. */

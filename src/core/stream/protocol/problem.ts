@@ -13,7 +13,7 @@ import { finite, own, textOf } from "./read-field.ts";
 export const EFFECTS = ["split", "no-leader", "no-writes", "no-vote", "risk"] as const;
 export type Effect = (typeof EFFECTS)[number];
 
-export const LINK_FAULTS = [
+const LINK_FAULTS = [
   "refused",
   "timed out",
   "no route",

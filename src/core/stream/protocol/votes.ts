@@ -1,7 +1,7 @@
 /** Recognises the messages of an election. `details` is free text, so their names vary. */
 import type { EventMessage } from "./message.ts";
 
-export type ElectionKind = "request" | "reply" | "transfer";
+type ElectionKind = "request" | "reply" | "transfer";
 
 const GRANTED = /^(?:vote.?granted|grant(?:ed)?.?vote)$/i;
 const REFUSED = /^(?:vote.?(?:refused|denied|rejected)|(?:refuse|deny|reject).?vote)$/i;

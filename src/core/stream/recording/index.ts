@@ -6,11 +6,9 @@ export {
   createLineWriter,
   headerLine,
   keyframeOf,
-  type RecordingLine,
   readRecordingLine,
 } from "./recording-line.ts";
 export {
-  COMPLAINTS_LIMIT,
   type RecordingEntry,
   type RecordingPosition,
   RecordingReader,

@@ -159,7 +159,7 @@ export function parsePosition(text: string): StreamPosition | undefined {
 }
 
 /** Reads a relay's packets and checks that each one continues the last. */
-export interface PacketReader {
+interface PacketReader {
   /** Everything up to here was received; undefined before the first packet. */
   readonly position: StreamPosition | undefined;
   /** Fails if packets are missing: then the viewer must reconnect from the position it had. */

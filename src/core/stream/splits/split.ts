@@ -17,7 +17,7 @@ import type { Problem } from "../protocol/index.ts";
 import type { EventLog } from "../event-log/index.ts";
 import { type Contacts, type MemberPath, readContacts } from "./contacts.ts";
 
-export interface SplitSide {
+interface SplitSide {
   /** By uuid. */
   readonly members: readonly string[];
   readonly voters: number;

@@ -50,7 +50,7 @@ export function toDo(what: string, missing = ""): Condition {
 }
 
 /** What a world no longer shows. */
-export interface Past {
+interface Past {
   /** The client operations that were answered or given up. */
   readonly ended: readonly Operation[];
   /** Every committed entry from index 1 on, also those that snapshots have replaced. */

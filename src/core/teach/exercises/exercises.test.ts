@@ -1,4 +1,6 @@
 import { describe, expect, test } from "vitest";
+import { role } from "../lessons/condition.ts";
+import { read } from "../lessons/lesson.ts";
 import { solve } from "../../../../tests/support/core/exercise-solutions.ts";
 import { requireValue } from "../../base/index.ts";
 import {
@@ -11,8 +13,6 @@ import {
   leads,
   logTerms,
   partition,
-  read,
-  role,
   write,
 } from "../lessons/index.ts";
 import { checkSetup, decodeRun, encodeRun, seconds } from "../simulation/index.ts";

@@ -3,7 +3,6 @@ export {
   act,
   host,
   partition,
-  read,
   write,
   type EntryId,
   type Lesson,
@@ -12,7 +11,7 @@ export {
   type Prediction,
 } from "./lesson.ts";
 export { LESSONS } from "./catalogue.ts";
-export { after, all, answered, committed, leads, logTerms, role, termsOf } from "./condition.ts";
+export { after, all, answered, committed, leads, logTerms, termsOf } from "./condition.ts";
 export {
   type ClientRequest,
   type LessonPlan,

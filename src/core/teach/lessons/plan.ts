@@ -47,7 +47,7 @@ export interface PlannedStep {
   readonly world: World;
 }
 
-export interface Paragraph {
+interface Paragraph {
   readonly at: Microseconds;
   readonly text: string;
 }

@@ -11,12 +11,11 @@ export {
   lastTerm,
   termAt,
 } from "./log/log.ts";
-export type { AppendEntries, Heartbeat, RaftMessage, VoteRequest } from "./messages.ts";
+export type { RaftMessage } from "./messages.ts";
 export type { RaftNode } from "./node.ts";
 export { type RaftOptions, type RaftRules, RAFT_RULES, optionsFor } from "./options.ts";
 export {
   type LogEntry,
-  type EntryData,
   type LogIndex,
   type Membership,
   type MembershipChange,
@@ -29,22 +28,6 @@ export {
   type Term,
   membershipOf,
 } from "./types.ts";
-export {
-  changeMembers,
-  changeSimply,
-  enterJoint,
-  isJoint,
-  isLearner,
-  isMember,
-  isVoter,
-  leaveJoint,
-  votersOf,
-} from "./membership.ts";
-export {
-  committedIndex,
-  jointCommittedIndex,
-  jointVoteResult,
-  majorityOf,
-  voteResult,
-} from "./quorum.ts";
+export { isJoint, isLearner, isMember, isVoter, votersOf } from "./membership.ts";
+export { jointVoteResult, majorityOf } from "./quorum.ts";
 export { restartNode, startNode, step, ticksUntilDue } from "./step.ts";

@@ -1,12 +1,10 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
+import { changeMembers, enterJoint, leaveJoint } from "./membership.ts";
 import {
   type Membership,
   type NodeChange,
-  changeMembers,
   emptyDisk,
-  enterJoint,
-  leaveJoint,
   membershipOf,
   ticksUntilDue,
 } from "./index.ts";

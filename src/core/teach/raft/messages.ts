@@ -33,7 +33,7 @@ export interface AppendEntries extends Envelope {
 }
 
 /** Reply to append-entries and install-snapshot. */
-export interface AppendEntriesReply extends Envelope {
+interface AppendEntriesReply extends Envelope {
   readonly type: "append-entries-reply";
   readonly success: boolean;
   /**
@@ -82,7 +82,7 @@ export type LeaderRequest = Envelope &
     | { readonly type: "transfer-leadership" }
   );
 
-export interface ReadIndexReply extends Envelope {
+interface ReadIndexReply extends Envelope {
   readonly type: "read-index-reply";
   readonly context: string;
   readonly index: LogIndex;

@@ -76,7 +76,7 @@ export interface ReadRequest {
   readonly context: string;
 }
 
-export interface PendingRead extends ReadRequest {
+interface PendingRead extends ReadRequest {
   /** The commit index when the read arrived. */
   readonly index: LogIndex;
   /** The nodes that have confirmed the leader since. */

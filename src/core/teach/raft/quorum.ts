@@ -68,7 +68,7 @@ export function jointVoteResult(
   return bothOf(voteResult(voters, voteOf), voteResult(outgoing, voteOf));
 }
 
-export function bothOf(one: VoteResult, other: VoteResult): VoteResult {
+function bothOf(one: VoteResult, other: VoteResult): VoteResult {
   if (one === other) return one;
   return one === "lost" || other === "lost" ? "lost" : "pending";
 }

@@ -125,7 +125,7 @@ export function ticksUntilDue(node: RaftNode): number {
   return mayStand(node) ? Math.max(1, electionTimeout - electionElapsed) : Number.POSITIVE_INFINITY;
 }
 
-export function tick(draft: NodeDraft, count: number): void {
+function tick(draft: NodeDraft, count: number): void {
   const { node } = draft;
   const due = ticksUntilDue(node);
   if (!Number.isSafeInteger(count) || count < 1 || count > due) {

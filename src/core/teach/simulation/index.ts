@@ -1,7 +1,7 @@
 export { act } from "./actions/perform.ts";
 export { type Action, type HostActionType, MAX_NODES, checkAction } from "./actions/action.ts";
 export { advance, nextEventAt, stepOne } from "./world/advance.ts";
-export { type Autopilot, type World, hostOf, leaderOf, nameOf } from "./world/world.ts";
+export { type World, hostOf, leaderOf, nameOf } from "./world/world.ts";
 export {
   CAPTION_LIMITS,
   type Caption,
@@ -10,10 +10,10 @@ export {
   type Question,
   captionLine,
 } from "./run/captions.ts";
-export { type Client, type Operation, parseCommand } from "./clients/operation.ts";
+export { type Operation, parseCommand } from "./clients/operation.ts";
 export { createWorld } from "./world/create.ts";
-export type { StatusCause, Fact, FactListener } from "./world/fact.ts";
-export type { Host, HostStatus } from "./world/host.ts";
+export type { Fact, FactListener } from "./world/fact.ts";
+export type { Host } from "./world/host.ts";
 export { EMPTY_MACHINE, applyEntry, valueOf } from "./world/state-machine.ts";
 export { type Network, type NetworkPacket, isCut } from "./world/network.ts";
 export {
@@ -28,12 +28,7 @@ export {
   checkSetup,
   setupOf,
 } from "./run/setup.ts";
-export {
-  type IdentifyHost,
-  defaultIdentity,
-  ClusterReporter,
-  type ReporterOptions,
-} from "./reporter.ts";
+export { type IdentifyHost, ClusterReporter, type ReporterOptions } from "./reporter.ts";
 export { type Run, type TimedAction, replay, runUntil, timedAction } from "./run/run.ts";
 export {
   ACTIONS_LIMIT,
@@ -44,7 +39,6 @@ export {
   runTextForStudents,
 } from "./run/run-text.ts";
 export { type Microseconds, NEVER, inMilliseconds, milliseconds, seconds } from "./world/time.ts";
-export { RandomGenerator, randomStateFor } from "./world/random-generator.ts";
 export { createTrace } from "./run/trace.ts";
 export { type FoundViolation, hunt, simplifyRun, violationIn, randomRun } from "./search/hunt.ts";
 export { PropertyMonitor } from "./search/monitor.ts";

@@ -232,12 +232,12 @@ function entryPayload({ index, term, data }: LogEntry): Readonly<Record<string, 
 export type IdentifyHost = (host: Host) => { readonly uuid: string; readonly addr: string };
 
 /** Addresses from the range reserved for documentation, RFC 5737. */
-export const defaultIdentity: IdentifyHost = ({ id }) => ({
+const defaultIdentity: IdentifyHost = ({ id }) => ({
   uuid: `node-${id}`,
   addr: `192.0.2.${id}:9000`,
 });
 
-export function reportOf(host: Host, world: World, identify: IdentifyHost): NodeReport {
+function reportOf(host: Host, world: World, identify: IdentifyHost): NodeReport {
   return { ...identify(host), commonName: host.name, state: stateText(host, world) };
 }
 

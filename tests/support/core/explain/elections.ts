@@ -1,10 +1,10 @@
 /** Explains why elections start, are won or lost, why leaders step down and votes are refused. */
 
+import type { VoteRequest } from "../../../../src/core/teach/raft/messages.ts";
 import {
   type RaftMessage,
   NOBODY,
   type RaftNode,
-  type VoteRequest,
   isJoint,
   isVoter,
   lastIndex,

@@ -1,11 +1,11 @@
 /** What happens during a lesson's step, for its transcript: a sentence for each event. */
+import type { StatusCause } from "../../../../src/core/teach/simulation/world/fact.ts";
 import { type PlannedStep, playStep } from "../../../../src/core/teach/lessons/index.ts";
 import type { NodeId } from "../../../../src/core/teach/raft/index.ts";
 import {
   type Fact,
   type Microseconds,
   type Operation,
-  type StatusCause,
   type World,
   hostOf,
 } from "../../../../src/core/teach/simulation/index.ts";

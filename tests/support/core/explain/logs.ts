@@ -1,5 +1,6 @@
 /** Explains commits, rejected entries, snapshots and membership changes. */
 
+import { jointCommittedIndex } from "../../../../src/core/teach/raft/quorum.ts";
 import {
   type Membership,
   type RaftMessage,
@@ -7,7 +8,6 @@ import {
   type RaftNode,
   firstIndex,
   isJoint,
-  jointCommittedIndex,
   lastIndex,
   termAt,
   votersOf,

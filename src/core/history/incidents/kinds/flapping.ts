@@ -37,8 +37,8 @@ export const FLAPPING: IncidentKind<FlappingIncident> = {
   },
 };
 
-export const MIN_FLAPS = 3;
-export const FLAP_MS = 60_000;
+const MIN_FLAPS = 3;
+const FLAP_MS = 60_000;
 
 interface Outages {
   readonly seq: number;

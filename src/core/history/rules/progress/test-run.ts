@@ -19,7 +19,7 @@ export interface TestResult {
 }
 
 /** A node's last signs of life. */
-export interface Activity {
+interface Activity {
   lastSent?: Sent;
   /** The requests to it since it last answered one: the first, the last, and how many. */
   unanswered?: { readonly first: Sent; last: Sent; count: number };

@@ -7,7 +7,7 @@ import type { TermRecords } from "./term-record.ts";
 
 type AppliedMark = Extract<TestMark, { type: "applied" }>;
 
-export interface Applied extends AppliedMark {
+interface Applied extends AppliedMark {
   readonly proof: Evidence;
 }
 

@@ -14,7 +14,7 @@ interface TermRange {
 }
 
 /** An entry that can't be in the same log. */
-export interface Contradiction extends LogPosition {
+interface Contradiction extends LogPosition {
   readonly proof: Evidence;
 }
 

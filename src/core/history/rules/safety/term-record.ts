@@ -10,7 +10,7 @@ export interface KnownPosition extends LogPosition {
   readonly proof: Evidence;
 }
 
-export interface KnownVote {
+interface KnownVote {
   readonly candidate: string;
   readonly proof: Evidence;
 }

@@ -6,7 +6,7 @@ import { bytesToHex, utf8ToBytes } from "@noble/hashes/utils.js";
 import { lastIndex, lastTerm } from "../../raft/index.ts";
 import type { Fact, FactListener } from "../world/fact.ts";
 
-export interface Trace {
+interface Trace {
   /** Pass it to `advance`, `act` or `replay`. */
   readonly onFact: FactListener;
   /** SHA-256 of all facts so far, as 64 hexadecimal digits. */
@@ -36,7 +36,7 @@ export function createTrace(): Trace {
 }
 
 /** A fact as one line of text. */
-export function lineOf(fact: Fact): string {
+function lineOf(fact: Fact): string {
   if (fact.type !== "stepped") return canonicalJson(fact);
   const { at, type, host, input, output } = fact;
   // Messages are left out here: each has its own line when it is sent.

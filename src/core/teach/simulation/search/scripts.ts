@@ -34,7 +34,7 @@ type ScriptedAction = readonly [
   action: Action | ((world: World) => Action | undefined),
 ];
 
-export function partition(at: number, ...groups: readonly (readonly NodeId[])[]): ScriptedAction {
+function partition(at: number, ...groups: readonly (readonly NodeId[])[]): ScriptedAction {
   return [at, { type: "partition", groups }];
 }
 

@@ -36,7 +36,7 @@ export interface NetworkPath {
   readonly to: NodeId;
 }
 
-export interface SlowPath extends NetworkPath {
+interface SlowPath extends NetworkPath {
   readonly latency: Microseconds;
   readonly jitter: Microseconds;
 }
