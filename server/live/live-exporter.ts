@@ -17,13 +17,11 @@ interface LiveExporterOptions extends Pick<ExporterOptions, "listenOn" | "guard"
   readonly lines: LiveLines;
   /** Resolves when no more lines can come; viewers learn that. */
   readonly ended?: Promise<void>;
-  readonly clock?: Clock;
 }
 
 export async function openLiveExporter({
   lines,
   ended,
-  clock = systemClock,
   ...options
 }: LiveExporterOptions): Promise<Result<RunningExporter, string>> {
   const hub = new LineHub(lines);
@@ -46,7 +44,7 @@ export async function openLiveExporter({
     onClose: () => stopping.abort(),
   });
   if (!opened.ok) return opened;
-  const stop = paceUpdates(lines, clock, () => hub.sendNews());
+  const stop = paceUpdates(lines, systemClock, () => hub.sendNews());
   stopping.signal.addEventListener("abort", stop);
   void ended?.then(() => {
     if (stopping.signal.aborted) return;

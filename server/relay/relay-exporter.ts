@@ -11,10 +11,10 @@ import {
   openExporter,
 } from "../exporter/exporter-server.ts";
 import { SERVER_LIMITS } from "../http/limits.ts";
-import { type Clock, systemClock } from "../shared/clock.ts";
+import { systemClock } from "../shared/clock.ts";
 import { RelayFeed } from "./feed.ts";
 import { createEndpoints, requestedPosition } from "./http-endpoints.ts";
-import { RelayHub, type RelayViewer, type ViewerLimits } from "./relay-hub.ts";
+import { RelayHub, type RelayViewer } from "./relay-hub.ts";
 import type { RelayLog } from "./relay-log.ts";
 import { PACKET_FORMAT, PLAIN_FORMAT } from "./stream-format.ts";
 import { type ConnectUpstream, connectUpstream, openUpstreams } from "./upstream.ts";
@@ -23,11 +23,9 @@ interface RelayOptions extends Pick<ExporterOptions, "listenOn" | "guard"> {
   /** The exporter's WebSocket URL, or a list of several. */
   readonly url: string;
   readonly log: RelayLog;
-  readonly clock?: Clock;
   readonly connect?: ConnectUpstream;
   /** A name that differs from every other relay's: random, except in tests. */
   readonly name?: string;
-  readonly limits?: ViewerLimits;
 }
 
 /** Below the server's limit for connections, so that one viewer more still gets an answer. */
@@ -36,13 +34,13 @@ const EVENTS_LIMIT = 50;
 const NAME_BYTES = 6;
 
 export async function openRelay(options: RelayOptions): Promise<Result<RunningExporter, string>> {
-  const { url, listenOn, guard, log, limits, clock = systemClock } = options;
+  const { url, listenOn, guard, log } = options;
   const { connect = connectUpstream, name = randomBytes(NAME_BYTES).toString("hex") } = options;
   const feed = new RelayFeed({ name, exporter: () => upstream.link() });
-  const hub = new RelayHub({ feed, clock, log, ...(limits && { limits }) });
+  const hub = new RelayHub({ feed, clock: systemClock, log });
   const upstream = openUpstreams(splitAddresses(url), {
     connect,
-    clock,
+    clock: systemClock,
     random: Math.random,
     log,
     onFrame: (bytes) => hub.addFrame(bytes),

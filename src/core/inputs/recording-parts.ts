@@ -20,10 +20,10 @@ export function isPlainRecording(text: string): boolean {
   return lines.some((line) => readRecordingLine(line) !== undefined);
 }
 
-/** For bytes that are known to be a plain recording. `start`: their offset in the file. */
-export function openPlainRecording(bytes: AsyncIterable<Uint8Array>, start = 0): OpenedRecording {
+/** For bytes that are known to be a plain recording. */
+export function openPlainRecording(bytes: AsyncIterable<Uint8Array>): OpenedRecording {
   const notes = new Notes();
-  return recordingOf(limited(wholeLines(bytes, start), notes), notes);
+  return recordingOf(limited(wholeLines(bytes, 0), notes), notes);
 }
 
 export function recordingOf(parts: AsyncIterable<RecordingPart>, notes: Notes): OpenedRecording {

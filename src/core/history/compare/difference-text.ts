@@ -1,5 +1,6 @@
 /** Describes the differences between A and B: “node-2 leads in A, node-3 in B”. */
-import { listOf } from "../../base/index.ts";
+import type { Divergence } from "./difference-search.ts";
+import { listOf, countOf } from "../../base/index.ts";
 import type { NodeComparison, ClusterComparison, ReportedStatus } from "./compare-clusters.ts";
 
 /** Further differences are only counted. */
@@ -15,16 +16,9 @@ export function describeDifferences(matrix: ClusterComparison): readonly string[
   const more = all.length - LISTED_LIMIT;
   return [
     ...all.slice(0, LISTED_LIMIT),
-    ...(more > 0 ? [`and in ${more} more ${more === 1 ? "thing" : "things"}`] : []),
+    ...(more > 0 ? [`and in ${countOf(more, "more thing")}`] : []),
     ...(omittedNodes > 0 && all.length > 0 ? [`${omittedNodes} more nodes are not compared`] : []),
   ];
-}
-
-/** The nodes of a divergence; `hasLeaderChange` if others lead. */
-interface DescribedChange {
-  readonly uuids: readonly string[];
-  readonly more: number;
-  readonly hasLeaderChange: boolean;
 }
 
 /**
@@ -33,7 +27,7 @@ interface DescribedChange {
  */
 export function describeDivergence(
   { nodes: lines, leadersDiffer }: ClusterComparison,
-  change: DescribedChange,
+  change: Omit<Divergence, "at">,
 ): string {
   const nodes = change.uuids.flatMap((uuid) => {
     const line = lines.find((other) => other.uuid === uuid);
@@ -42,7 +36,7 @@ export function describeDivergence(
   const unnamed = change.uuids.length - nodes.length + change.more;
   if (nodes.length > 0)
     return [...nodes, ...(unnamed > 0 ? [`and ${unnamed} more`] : [])].join("; ");
-  if (unnamed > 0) return `${unnamed} ${unnamed === 1 ? "node" : "nodes"} in neither any more`;
+  if (unnamed > 0) return `${countOf(unnamed, "node")} in neither any more`;
   return leadersDiffer ? "others lead in A than in B" : "the same lead in both again";
 }
 

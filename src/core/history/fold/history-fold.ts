@@ -45,12 +45,9 @@ export class HistoryFold {
   #arrivals: readonly [before: Instant, last: Instant] = [START, START];
   #gap: { readonly seq: number; readonly begin: Instant } | undefined;
 
-  /**
-   * `onIncident` is told of each one that ends, also of those that are dropped later. `kinds`:
-   * those whose detectors run.
-   */
-  constructor(onIncident?: (incident: Incident) => void, kinds = WORST_FIRST) {
-    this.#detectors = kinds.flatMap((type) => kindOf({ type }).detector?.(this.#keep) ?? []);
+  /** `onIncident` is told of each one that ends, also of those that are dropped later. */
+  constructor(onIncident?: (incident: Incident) => void) {
+    this.#detectors = WORST_FIRST.flatMap((type) => kindOf({ type }).detector?.(this.#keep) ?? []);
     this.#onIncident = onIncident;
   }
 

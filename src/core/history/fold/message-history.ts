@@ -12,11 +12,8 @@ export class MessageHistory {
   #seq = 0;
   #at = START;
 
-  constructor(
-    onIncident: (incident: Incident) => void = () => {},
-    kinds?: readonly Incident["type"][],
-  ) {
-    this.fold = new HistoryFold(onIncident, kinds);
+  constructor(onIncident: (incident: Incident) => void = () => {}) {
+    this.fold = new HistoryFold(onIncident);
     this.observer.setStatus({ type: "open", at: START });
   }
 

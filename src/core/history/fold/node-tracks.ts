@@ -98,7 +98,7 @@ export class NodeTracks {
     const node = after ?? before;
     if (node === undefined) return;
     const { uuid } = node;
-    const known = entryOf(this.nodes, uuid, () => ({
+    const known = entryOf(this.nodes, uuid, (): NodeTrack => ({
       uuid,
       name: "",
       track: new Track(),

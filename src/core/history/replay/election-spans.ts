@@ -11,8 +11,6 @@ export interface ElectionSpan {
   /** Absent while the election goes on. */
   readonly to: Instant | undefined;
   readonly winner: string | undefined;
-  /** The time without a leader, or with two, that the election belongs to. */
-  readonly incident: Incident | undefined;
 }
 
 /** Returns the elections, oldest first. */
@@ -33,14 +31,13 @@ const listElections = memoizeWeak((incidents: readonly Incident[], history: Even
       from: instant(Math.min(at, incident?.begin ?? at, lostAt ?? at)),
       to: leadership?.begin ?? incident?.end,
       winner: leadership?.uuid,
-      incident,
     };
   });
   // Logs also report elections that left no time without a leader, or whose winner was unknown.
   const ends = new Set(seen.map(({ to }) => to));
   const reported = incidents.flatMap((incident) =>
     (incident.type === "election" || incident.type === "leader-change") && !ends.has(incident.end)
-      ? [{ from: incident.begin, to: incident.end, winner: incident.winner, incident }]
+      ? [{ from: incident.begin, to: incident.end, winner: incident.winner }]
       : [],
   );
   return [...seen, ...reported]
