@@ -6,6 +6,7 @@ import { requireValue } from "../../core/base/index.ts";
 import { formatOffset } from "../../core/history/replay/index.ts";
 import type { Session } from "../store/index.ts";
 import { replayOf, sessionElections } from "./slow-motion.ts";
+import { readRun } from "../../../tests/support/server/exporter-runs.ts";
 
 const node = (uuid: string, state: string, term?: number, log?: object) => ({
   uuid,
@@ -51,6 +52,18 @@ function told(session: Session, election = 0) {
 }
 
 describe("real daemons", () => {
+  test("a reply stays with its request, wherever a busy page stalls among the votes", () => {
+    const frames = readRun("pfsd-killed-leader").entries.map(({ text }) => text);
+    const stalls = [...frames.keys()].filter((n) => frames[n]?.includes("request-vote"));
+    const { sentences } = told(watchRun("pfsd-killed-leader").live);
+    expect(stalls.length).toBeGreaterThan(5);
+    for (const stall of stalls) {
+      const page = fakePage(undefined, 16_384);
+      frames.forEach((frame, n) => page.advance(n === 0 ? 0 : n < stall ? 500 : 800, frame));
+      expect(told(page.live).sentences).toEqual(sentences);
+    }
+  });
+
   test("three pfsd daemons split their votes, and then elect a leader", () => {
     const { steps, sentences, terms } = told(watchRun("pfsd-killed-leader").live);
     expect(steps.map(({ offset }, n) => `${formatOffset(offset)} ${sentences[n]}`)).toEqual([

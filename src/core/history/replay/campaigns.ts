@@ -158,7 +158,11 @@ function mayAnswer(reply: MessageRecord, request: MessageRecord): boolean {
 
 /** Lowest for the request that the reply most likely answers, in milliseconds. */
 function mismatch(reply: MessageRecord, { request, campaign, isAnswered }: OpenRequest): number {
-  const waited = reply.at - request.at - (request.latencyMs ?? 0);
+  // A busy page receives many seconds at once. Then only the timestamps show that a request came
+  // long after the reply. Clocks may differ, so the order of the records must agree.
+  const stamped = (reply.ts ?? Infinity) - (request.ts ?? 0);
+  const isLater = request.record > reply.record && stamped < -LATE_MS;
+  const waited = (isLater ? stamped : reply.at - request.at) - (request.latencyMs ?? 0);
   // A reply is seldom reported before its request.
   const distance = waited < 0 ? -10 * waited : waited;
   if (request.latencyMs !== undefined) return distance;
