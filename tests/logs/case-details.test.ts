@@ -26,6 +26,29 @@ it.each([
   expect(textOf(sampleLogs(`outages/${folder}`))).toMatch(words);
 });
 
+it.each([
+  [12, "alarm-replayed", /m3 was unreachable/, /m1 was unreachable/],
+  [5, "blank-lines-change-answer-a", /led until about 09:00:05/, /a1 leads/],
+  [12, "nats-asks-dead-server", /have no majority\./, /without n1|lose data|n2 metadata follower/],
+  [4, "pfsd-lone-leader-a", /try the peer port of host-3/, /host-2 first/],
+])("by rule %i, %s says %s and not %s", (_, folder, said, unsaid) => {
+  const text = textOf(sampleLogs(`../../scoreboard/corpus/inference/${folder}`));
+  expect(text).toMatch(said);
+  expect(text).not.toMatch(unsaid);
+});
+
+it("rule 3: a leader's shutdown has the time of the signal, not of its step-down", () => {
+  const lines = [
+    '00:00Z [INFO]  raft: entering leader state: leader="Node at 10.0.0.1:8300 [Leader]"',
+    "01:00Z [INFO]  agent: Caught: signal=terminated",
+    '01:05Z [INFO]  raft: entering follower state: follower="Node at 10.0.0.1:8300 [Follower]"',
+    "02:00Z [INFO]  raft: initial configuration: index=1 servers=[]",
+  ];
+  const text = textOf({ "a.log": lines.map((line) => `2026-03-10T09:${line}`) });
+  expect(text).toContain("a, the leader, was shut down at 09:01:00.");
+  expect(text).toContain("09:01:00.000 a was shut down");
+});
+
 it("tells a stop as one problem, though pings fail before its log is overdue", () => {
   const text = textOf(sampleLogs("../../scoreboard/corpus/inference/pfsd-outage-shrinks-a"));
   expect(text).toMatch(/host-3 probably stopped at \d\d:48:00 or earlier/);

@@ -20,7 +20,7 @@ export interface ReportElection extends Pick<Explanation, "at" | "confidence" | 
   readonly culprit?: string | undefined;
 }
 
-export interface ReportLeader {
+interface ReportLeader {
   readonly name: string;
   readonly term?: number | undefined;
   readonly from: number;

@@ -7,6 +7,7 @@ import type {
   LinkFault,
   NextStep,
   Sides,
+  Problem,
 } from "../stream/protocol/index.ts";
 import type { When } from "./when.ts";
 
@@ -168,15 +169,8 @@ export interface Case extends Occurrence {
   readonly tense: (lasts: string, ended: string) => string;
 }
 
-export interface ProblemWords {
-  /** A clause in the present tense: “c can't join”. */
-  readonly brief: string;
-  /** Of the card, where it differs from the clause. */
-  readonly title?: string;
-  /** Under the member's name. */
-  readonly label: string;
-  readonly sentence: string;
-}
+/** The title is needed only where it differs from the brief. */
+export type ProblemWords = Pick<Problem, "brief" | "label" | "sentence"> & { title?: string };
 
 export interface KindOfProblem {
   readonly effect: Effect;

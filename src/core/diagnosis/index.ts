@@ -12,4 +12,4 @@ export {
 } from "./problems.ts";
 export { sidesOf } from "./sides.ts";
 export { safeStep } from "./safe-step.ts";
-export { type Basis, type When, changeBetween, changeBy, whenText } from "./when.ts";
+export { type Basis, type When, changeBetween, changeBy } from "./when.ts";

@@ -77,3 +77,13 @@ it.each([
 ])("drops the address %j", (url) => {
   expect(safeStep({ check: "Look.", url })).toEqual({ check: "Look." });
 });
+
+it("rule 6: a recorded step advises recovery only for a proven problem", () => {
+  const check = "Bring them back.";
+  const step = {
+    check: `${check} If a, b and c are gone for good, follow the official procedure. It can lose data.`,
+    url: "https://etcd.io/docs/v3.6/op-guide/recovery/",
+  };
+  expect(safeStep(step, "proven")).toEqual(step);
+  expect(safeStep(step, "probable")).toEqual({ check });
+});

@@ -45,11 +45,21 @@ const FORMS = [
 const OWN_COMMAND = new RegExp(`^(?:${FORMS.join("|")})$`);
 const HTTPS = /^https:\/\/[a-z\d][a-z\d.-]*(?::\d+)?(?:\/[\w./#?=&%~+-]*)?$/i;
 
-/** The step without a command that is not one of ours, and without any other kind of address. */
-export function safeStep({ check, command = "", url = "" }: NextStep): NextStep {
+/** Earlier releases advised it whenever a majority seemed to be missing. */
+const RECOVERY = / If (?:(?!\. ).){1,300}, follow the official procedure\. It can lose data\./;
+
+/**
+ * The step without a command that is not one of ours, and without any other kind of address.
+ * Rule 6: a problem that is only probable is no reason for a procedure that can lose data.
+ */
+export function safeStep(
+  { check, command = "", url = "" }: NextStep,
+  confidence = "proven",
+): NextStep {
+  const safe = confidence === "proven" ? check : check.replace(RECOVERY, "");
   return {
-    check,
+    check: safe,
     ...(OWN_COMMAND.test(command) && { command }),
-    ...(HTTPS.test(url) && { url }),
+    ...(HTTPS.test(url) && safe === check && { url }),
   };
 }

@@ -10,23 +10,19 @@ export { looksLikeLog } from "./read/looks-like-log.ts";
 export { type LinePlace, LogReader, type PackedLog, type ReadLogs } from "./read/log-reader.ts";
 export {
   type CauseKind,
-  type LogDiagnosis,
-  type LogElection,
   type LogHistory,
   type MemberEvent,
   type MemberGap,
   type TimedFact,
   changesWhere,
-  firstChangeAfter,
   historyEnd,
   latestEnd,
   mayHaveLedOn,
 } from "./history/log-history.ts";
-export { majorityAmong, votersAt } from "./history/majority.ts";
 export { stepsBackNotes } from "./place/clocks/steps-back.ts";
 export { mixedLinesNote } from "./place/members/anonymous-sources.ts";
 export type { LogMember } from "./place/members/members.ts";
-export { unreadSentence } from "./read/unread-lines.ts";
+export { fileName, unreadSentence } from "./read/unread-lines.ts";
 export { unwrap } from "./read/wrappers/unwrap.ts";
 export { diagnosisOf } from "./diagnose/log-problems.ts";
 export {
@@ -56,7 +52,7 @@ export { unfolded } from "./read/forms/field-lines.ts";
 export { possibleWriters } from "./place/members/possible-writers.ts";
 export { isAddress } from "./place/members/addresses.ts";
 export { ENDS_TOO_SOON } from "./history/health-doubts.ts";
-export { firstFrom, firstLeadershipFrom, justAfter } from "./history/fact-index.ts";
+export { between, firstFrom, lastBy, leadershipFrom } from "./history/fact-index.ts";
 export { buffersOf } from "./read/records/packed-records.ts";
 export { exceededLimit } from "./place/members/cluster-limits.ts";
 export {
@@ -65,5 +61,5 @@ export {
   groupsStandingOf,
   statusAt,
 } from "./diagnose/status.ts";
-export { NOTICE_MS } from "./read/times.ts";
+export { NOTICE_MS, QUIET_MS } from "./read/times.ts";
 export { hasCauseNear, unexplainedLoss } from "./diagnose/unexplained.ts";

@@ -5,15 +5,6 @@ import { type ClusterState, clausesOf, briefsOf, causesOf } from "../../stream/a
 import type { Cluster } from "../../stream/cluster/index.ts";
 import type { Problem } from "../../stream/protocol/index.ts";
 
-export interface GroupsStatus {
-  /** “2 of 60 streams have no leader”. */
-  readonly headline: string;
-  /** The same as a sentence, with its time and the other groups. */
-  readonly sentence: string;
-  /** What else is wrong: “n3 is probably down”. May be empty. */
-  readonly trouble: string;
-}
-
 const METADATA_TROUBLES: Partial<Record<ClusterState, string>> = {
   split: "the metadata group has two leaders",
   "no-leader": "the metadata group has no leader",
@@ -29,7 +20,7 @@ export function groupsStatusOf(
   cluster: Cluster,
   lasting: readonly Problem[],
   time: (at: number) => string,
-): GroupsStatus {
+): Record<"headline" | "sentence" | "trouble", string> {
   const warning = displayText(cluster.origin?.warning ?? "", 400);
   if (cluster.origin?.inconclusive) {
     const sentence = `${knownFirst(cluster, lasting)}Leaders not known. ${warning}`;

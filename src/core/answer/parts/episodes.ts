@@ -5,12 +5,12 @@ import {
   failedCount,
   failedRuns,
   firstFrom,
-  firstLeadershipFrom,
   placesOf,
   isEpisode,
   hasCauseNear,
   isInChurn,
-  justAfter,
+  leadershipFrom,
+  lastBy,
 } from "../../logs/index.ts";
 import type { Problem } from "../../stream/protocol/index.ts";
 import type { Report, ReportElection, ReportEvent, Place } from "../report.ts";
@@ -37,7 +37,7 @@ export function historyIn(report: Report): AnswerHistory {
   const elections = besideProblems(report);
   const churns = report.problems.filter(({ kind }) => kind === "churn");
   const churnOf = (at: number): Problem | undefined => {
-    const won = nextWin(report, at) ?? Number.NaN;
+    const won = leadershipFrom(report.leaders, at)?.from ?? Number.NaN;
     return churns.find((churn) => isInChurn(won, churn));
   };
   const all = failedRuns({ ...report, elections });
@@ -65,11 +65,6 @@ export function historyIn(report: Report): AnswerHistory {
   return { episodes: withRestartsJoined(episodes, report), summary };
 }
 
-/** When the leader that follows this time began to lead. */
-function nextWin({ leaders }: Report, at: number): number | undefined {
-  return leaders[firstLeadershipFrom(leaders, at)]?.from;
-}
-
 export function linesOf(all: readonly { place?: Place | undefined }[], { logs }: Report) {
   const places = all.flatMap(({ place }) => place ?? []);
   return logs === undefined ? places : placesOf(places, logs);
@@ -84,7 +79,7 @@ function ofNamedLeaders(report: Report, failures: readonly Episode[]): readonly 
     const [{ at, file, line, how, name }, sentence] = [named, namedLeaderText(named)];
     // Each member hears of the same winner.
     if (news[place - 1]?.name === name && news[place - 1]?.how === how) return [];
-    const before = failures[firstFrom(failures, justAfter(at)) - 1];
+    const before = lastBy(failures, at);
     const isTold = before?.sentences.some((each) => each.includes(sentence.slice(0, -1)));
     return isTold ? [] : { at, sentences: [sentence], places: [{ file, line }] };
   });
@@ -106,7 +101,7 @@ function besideProblems(report: Report): readonly ReportElection[] {
     const isExplained = confidence === "unknown" && hasCauseNear(problems, at, at);
     if (!isExplained || election.reason === "" || candidates.length === 0) return election;
     // The lines may begin with the win.
-    const isSeen = winner === undefined || nextWin(report, at) !== at;
+    const isSeen = winner === undefined || leadershipFrom(report.leaders, at)?.from !== at;
     // The others may have joined in much later.
     return { ...election, reason: isSeen ? `${candidates[0]} started an election.` : "" };
   });
@@ -137,14 +132,10 @@ function withRestartsJoined(episodes: readonly Episode[], { clock }: Report): re
 }
 
 /** A member that starts or returns hears of a leader that may have been elected long before. */
-function ofWin(election: ReportElection, { logs }: Report): Episode {
-  const { at, term, winner, votes, candidates, confidence, reason, evidence } = election;
-  const leadership = logs?.leaders[firstLeadershipFrom(logs.leaders, at)];
-  const isHearsay =
-    leadership?.isHearsay === true &&
-    leadership.from === at &&
-    votes.length + candidates.length === 1;
-  if (!isHearsay) return ofElection(election);
+function ofWin(election: ReportElection, { logs, leaders }: Report): Episode {
+  const { at, term, winner, confidence, reason, evidence } = election;
+  const leadership = logs && leadershipFrom(leaders, at);
+  if (!leadership?.beganUnseen || leadership.from !== at) return ofElection(election);
   const inTerm = term === undefined ? "" : ` in term ${term}`;
   const sentence = `${winner} was leader${inTerm}. The logs don't show its election.`;
   if (confidence === "unknown") return { at, sentences: [sentence], places: [] };
@@ -188,7 +179,7 @@ function ofFailures(run: FailedRun<ReportElection>, report: Report): Episode {
     (highest ?? 0) - (lowest ?? 0) >= 2 * count;
   const often = `${mayLack ? "at least " : ""}${timesText(count)}`;
   const isOver =
-    nextWin(report, lastAt) !== undefined ||
+    leadershipFrom(report.leaders, lastAt) !== undefined ||
     during(problems, lastAt).some(({ until = Infinity }) => lastAt < until && until <= end);
   const isLast =
     isOfLogs && !isOver && end - lastAt <= Math.max(1_000, (2 * (lastAt - at)) / count);

@@ -1,7 +1,7 @@
 /** Who led when, a line each, and who leads at the end if nobody does. */
 import type { SourceStatus } from "../../stream/protocol/index.ts";
 import { displayText } from "../../base/index.ts";
-import { type LogHistory, isUndated, firstFrom } from "../../logs/index.ts";
+import { type LogHistory, isUndated, between } from "../../logs/index.ts";
 import type { Report } from "../report.ts";
 
 /** There may be very many, so each line is made when it is read. */
@@ -36,8 +36,7 @@ export function leaderNamed(
   to = Infinity,
   without: readonly string[] = [],
 ): string | undefined {
-  const all = logs?.namedLeaders ?? [];
-  const last = all.slice(firstFrom(all, from), firstFrom(all, to)).findLast((it) => it.how === how);
+  const last = between(logs?.namedLeaders ?? [], from, to).findLast((it) => it.how === how);
   if (last === undefined || without.includes(last.by) || last.until < Math.min(to, end + 1))
     return undefined;
   return namedLeaderText(last, isUndated(last.at) ? "" : ` at ${clock.time(last.at)}`);

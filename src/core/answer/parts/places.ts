@@ -1,6 +1,7 @@
 /** Names lines of logs, and counts them. */
 import { groupBy } from "../../base/index.ts";
 import type { Place } from "../report.ts";
+import { fileName } from "../../logs/index.ts";
 
 export interface PlaceRange extends Place {
   readonly lastLine?: number;
@@ -9,7 +10,7 @@ export interface PlaceRange extends Place {
 /** As editors and terminals open it: “etcd-1.log:7”, “etcd-2.log:1985 to 2760”. */
 export function placeText({ file, line, isObject, lastLine = line }: PlaceRange): string {
   const last = lastLine > line ? ` to ${lastLine}` : "";
-  return `${fileText(file)}${isObject ? ", object " : ":"}${line}${last}`;
+  return `${fileName(file)}${isObject ? ", object " : ":"}${line}${last}`;
 }
 
 /** What stands above a quoted line: its place, if it has one, and the notes. */
@@ -17,10 +18,6 @@ export function quoteHead(place: Partial<Place>, ...notes: (string | false | und
   const { file, line } = place;
   const where = file !== undefined && line !== undefined && placeText({ ...place, file, line });
   return [where, ...notes].filter(Boolean).join(", ");
-}
-
-export function fileText(file: string): string {
-  return file === "-" ? "stdin" : file;
 }
 
 /** The first and the last line in each file. */

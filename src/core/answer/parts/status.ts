@@ -29,8 +29,7 @@ import type { Report } from "../report.ts";
 import { groupsStatusOf, knownFirst } from "../groups/groups-status.ts";
 import { leaderHint, leaderNamed } from "./leaders.ts";
 
-export interface AnswerStatus extends Pick<SourceStatus, "headline" | "trouble"> {
-  readonly state: ClusterState;
+export interface AnswerStatus extends Pick<SourceStatus, "state" | "headline" | "trouble"> {
   readonly leaders: readonly string[];
   /** When the state began, as far as the source shows; absent if it doesn't. */
   readonly since: number | undefined;

@@ -9,15 +9,16 @@ import {
   hasCauseNear,
   isUndated,
   unexplainedLoss,
+  fileName,
 } from "../../logs/index.ts";
 import type { Report, Place } from "../report.ts";
 import { type AnswerClock, clockOf } from "../answer-clock.ts";
 import { tellingError } from "./error-checks.ts";
-import { fileText, placeText, timesText } from "./places.ts";
+import { placeText, timesText } from "./places.ts";
 import type { AnswerStatus } from "./status.ts";
 import { leaderNamed } from "./leaders.ts";
 
-export interface AnswerWarning {
+interface AnswerWarning {
   /** “212 times”. */
   readonly often: string;
   readonly place: Place;
@@ -167,10 +168,10 @@ function readOn(found: readonly FrequentWarning[], knowsNew: boolean): string {
   const place = telling && (isOneFile ? `Line ${telling.line.line}` : placeText(telling.line));
   const error = telling && ` ${place} tells of ${telling.words}.`;
   if (top.isFatal)
-    return `Read ${fileText(top.file)} around line ${top.line}, the fatal one.${error ?? ""}`;
+    return `Read ${fileName(top.file)} around line ${top.line}, the fatal one.${error ?? ""}`;
   const fresh = knowsNew ? found.filter(({ isNew }) => isNew) : found;
   const [{ file, line, isNewestFirst } = top] = fresh.toSorted((a, b) => (a.at ?? 0) - (b.at ?? 0));
   const where = knowsNew && fresh.length > 0 ? ", where the first new warning is" : "";
   const way = isNewestFirst ? "upwards " : "";
-  return `Read ${fileText(file)} ${way}from line ${line}${where}.${error ?? ""}`;
+  return `Read ${fileName(file)} ${way}from line ${line}${where}.${error ?? ""}`;
 }

@@ -9,9 +9,9 @@ import {
   unreadSentence,
   isAddress,
   possibleWriters,
+  fileName,
 } from "../../logs/index.ts";
 import type { AnswerClock } from "../answer-clock.ts";
-import { fileText } from "../parts/places.ts";
 
 export type UnreadLines = Pick<ReadLogs, "unread" | "unreadCount" | "assumed" | "skipped">;
 
@@ -36,7 +36,7 @@ export function notesOn(
   notes.push(...mixedFiles.map(mixedLinesNote));
   for (const file of outline.joinedFiles.filter((each) => !mixedFiles.includes(each)))
     notes.push(
-      `${displayText(fileText(file), 200)} has lines of several members. Those that name no ` +
+      `${displayText(fileName(file), 200)} has lines of several members. Those that name no ` +
         "writer were given to that of the lines around them, which is a guess.",
     );
   for (const names of outline.sharedNames)
@@ -65,7 +65,7 @@ function unusedFilesNotes(history: LogHistory, { isWhole }: LogOutline): readonl
   const files =
     unused.length > FILES_NAMED
       ? countOf(unused.length, noun)
-      : listOf(unused.map((file) => displayText(fileText(file), 200)));
+      : listOf(unused.map((file) => displayText(fileName(file), 200)));
   if (isWhole || unused.length > FILES_NAMED)
     return [`Raftglass found no event of a member in ${files}.`];
   return [
@@ -120,14 +120,7 @@ function doubleNameNotes(logs: LogHistory): readonly string[] {
   const hasBoth =
     others.some(({ names }) => names.every(isAddress)) &&
     others.some(({ names }) => !names.some(isAddress));
-  if (hasBoth) return twice(`can't tell which id belongs to which address`);
-  // One writer may know another only by an address which that one never logs.
-  const own = logs.members.filter(({ files }) => files.length > 0);
-  const unplaced = own.filter(({ names }) => !names.some(isAddress)).map(({ name }) => name);
-  const mayBeListed = own.length > 1 && others.some(({ names }) => names.some(isAddress));
-  return mayBeListed && unplaced.length > 0
-    ? twice(`doesn't know the address of ${listOf(unplaced)}`)
-    : [];
+  return hasBoth ? twice("can't tell which id belongs to which address") : [];
 }
 
 const twice = (doubt: string) => [`Raftglass ${doubt}. One member may be shown under two names.`];

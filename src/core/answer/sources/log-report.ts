@@ -4,13 +4,13 @@ import {
   type LogHistory,
   type MemberEvent,
   diagnosisOf,
-  firstChangeAfter,
   historyEnd,
   statusAt,
   latestEnd,
   mayHaveLedOn,
   placesOf,
   outlineOf,
+  firstFrom,
 } from "../../logs/index.ts";
 import type { Report, ReportElection, ReportEvent } from "../report.ts";
 import { type AnswerClock, clockOf } from "../answer-clock.ts";
@@ -33,7 +33,9 @@ export function reportOfLogs(
   const { system, begin = end, diedLater } = outline;
   const clock = clockOf(0, begin, end, !status.cluster.origin?.zoneAssumed);
   const spanOf = (leadership: Leadership): string =>
-    spanText(leadership, minorities, clock) +
+    `${clock.exact(leadership.from)}${isOnlyHeardOf(leadership, history) ? " or earlier" : ""} ` +
+    endText(leadership, clock.exact) +
+    minorityText(leadership, minorities, clock) +
     (leadership.leader === diedLater && leadership.until === end ? " or later" : "");
   return {
     system,
@@ -56,11 +58,7 @@ export function reportOfLogs(
       endedUnseen: latestEnd(leadership) !== undefined,
       mayHaveLedOn: mayHaveLedOn(leadership),
       remark: leadership.isAlone ? " (in its own one-member cluster)" : "",
-      span: () =>
-        spanOf(leadership).replace(
-          " to ",
-          isOnlyHeardOf(leadership, history) ? " or earlier to " : " to ",
-        ),
+      span: () => spanOf(leadership),
     })),
     events: history.events.map((event) => eventOf(event, history)),
     notes: notesOn(history, outline, unread, clock),
@@ -90,28 +88,21 @@ function electionsOf(history: LogHistory): readonly ReportElection[] {
 }
 
 function eventOf(event: MemberEvent, history: LogHistory): ReportEvent {
-  const { type, member, at, until = at } = event;
+  const { type, member, at, until = at, shutDownAt } = event;
   const told = { type, name: member.name, at, until, evidence: placesOf(event.evidence, history) };
-  if (type !== "restarted") return told;
-  const { times, kinds } = history.statuses;
-  let last = firstChangeAfter(history.statuses, at) - 1;
-  while (last >= 0 && kinds[last]?.member !== member) last -= 1;
-  if (kinds[last]?.status.why !== "shutdown") return told;
-  return { ...told, at: times[last] ?? at, wasShutDown: true };
+  return shutDownAt === undefined ? told : { ...told, at: shutDownAt, wasShutDown: true };
 }
 
-function spanText(
-  leadership: Leadership,
+function minorityText(
+  { from, until = Infinity }: Leadership,
   minorities: Report["problems"],
   { exact }: AnswerClock,
 ): string {
-  const { from, until = Infinity } = leadership;
-  const span = `${exact(from)} ${endText(leadership, exact)}`;
   const isLater = (index: number): boolean => (minorities[index]?.from ?? 0) > from;
   const lost = minorities[firstIndexWhere(0, minorities.length, isLater)];
-  if (lost === undefined || lost.from >= until) return span;
+  if (lost === undefined || lost.from >= until) return "";
   const { from: begin, until: end = Infinity } = lost;
-  return `${span}; no majority from ${exact(begin)}${end < until ? ` to ${exact(end)}` : ""}`;
+  return `; no majority from ${exact(begin)}${end < until ? ` to ${exact(end)}` : ""}`;
 }
 
 function endText(leadership: Leadership, time: AnswerClock["exact"]): string {
@@ -126,6 +117,6 @@ function endText(leadership: Leadership, time: AnswerClock["exact"]): string {
 
 /** No line shows its election, so it may be much older. */
 function isOnlyHeardOf({ isHearsay, from }: Leadership, { elections: all }: LogHistory): boolean {
-  const won = isHearsay && all[firstIndexWhere(0, all.length, (it) => (all[it]?.at ?? 0) >= from)];
+  const won = isHearsay && all[firstFrom(all, from)];
   return !!won && won.at === from && won.votes.length + won.candidates.length === 1;
 }

@@ -22,12 +22,12 @@ import type { AnswerClock } from "../answer-clock.ts";
 import { leadershipsIn } from "./recording-elections.ts";
 import type { RecordingHistory } from "./recording-history.ts";
 import { SEEN } from "./recording-findings.ts";
+import { QUIET_MS } from "../../logs/index.ts";
 
 const INACTIVE = STATUS_BY_PRIORITY.indexOf("inactive");
 const UNKNOWN = STATUS_BY_PRIORITY.indexOf("unknown");
 /** Those that a bridge names as its origin. */
 const PROGRAMS = ["etcd", "nats", "rabbitmq"] as const;
-const QUIET_MS = 5 * 60_000;
 const HANDOVER_MS = 500;
 
 const programOf = ({ history }: RecordingHistory) =>
@@ -41,7 +41,10 @@ export function problemsIn(recording: RecordingHistory, clock: AnswerClock): rea
 
 /** Earlier bridges called a restart a cut, and told a partition member by member. */
 function reportedProblems(recording: RecordingHistory, clock: AnswerClock): readonly Problem[] {
-  const reported = recording.problems.list.map((each) => ({ ...each, next: safeStep(each.next) }));
+  const reported = recording.problems.list.map((each) => ({
+    ...each,
+    next: safeStep(each.next, each.confidence),
+  }));
   if (!programOf(recording) || reported.some(({ sides }) => sides)) return reported;
   const better = observedProblems(recording, clock).filter(
     ({ label, sides, members }) => label === "down" || (sides && members.length > 1),

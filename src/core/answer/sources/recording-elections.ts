@@ -5,6 +5,7 @@ import { type NameOfUuid, CAUSE_UNKNOWN, groupSentence } from "../../history/inc
 import { isFromMembers } from "../../stream/protocol/index.ts";
 import type { ReportElection } from "../report.ts";
 import type { RecordingHistory } from "./recording-history.ts";
+import { NOTICE_MS } from "../../logs/index.ts";
 
 export function electionsIn(recording: RecordingHistory): readonly ReportElection[] {
   const explained = explainedElections(recording);
@@ -19,14 +20,17 @@ export function electionsIn(recording: RecordingHistory): readonly ReportElectio
 /** A leader that was frozen or cut off learns of its successor within this time. */
 const STALE_CLAIM_MS = 1_000;
 
-/** By their beginnings, without the last claim of a leader that comes back only to step down. */
+/** By their beginnings, without the stale claims of a leader that was lost, or of its followers. */
 export function leadershipsIn({ history }: RecordingHistory): readonly Leadership[] {
   const leaderships = history.read().leaderships.list.toSorted((a, b) => a.begin - b.begin);
-  if (!isFromMembers(history.observer.cluster.origin)) return leaderships;
-  return leaderships.filter(
-    ({ hasReturned, term, begin, end = Infinity }) =>
-      !hasReturned || term === undefined || end - begin >= STALE_CLAIM_MS,
-  );
+  const isOwnWord = isFromMembers(history.observer.cluster.origin);
+  return leaderships.filter(({ uuid, hasReturned, term, begin, end = Infinity, cutOff }, index) => {
+    if (!hasReturned || term === undefined) return true;
+    if (isOwnWord) return end - begin >= STALE_CLAIM_MS;
+    // Rule 5: followers go on naming a leader that has stopped, until they time out.
+    const last = leaderships[index - 1];
+    return !(cutOff && last?.uuid === uuid && last.wentDown && end < (last.end ?? 0) + NOTICE_MS);
+  });
 }
 
 function explainedElections({ explanations, nameOf }: RecordingHistory): readonly ReportElection[] {

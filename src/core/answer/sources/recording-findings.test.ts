@@ -34,3 +34,19 @@ it("says who is far behind, and tolerates no failure until it has caught up", ()
   expect(problems.at(-1)).toMatchObject({ kind: "behind", until: 2_000 });
   expect(problems.at(-1)?.sentence).toMatch(/From 1.0 s to 2.0 s m3 was out too, so nothing/);
 });
+
+it("rule 5: a leader that has stopped doesn't lead again on the word of its followers", () => {
+  const recording = new RecordingHistory();
+  const hearsay = "leader|unreachable|connection refused, but m2 and m3 say it leads";
+  for (const [second, state] of ["leader", "inactive", hearsay, "unreachable"].entries()) {
+    const nodes = [state, "follower", "follower"].map((each, place) => ({
+      uuid: `m${place + 1}`,
+      state: each,
+      raft: { term: 3 },
+    }));
+    const text = encode({ type: "state", nodes, origin: { kind: "etcd" } });
+    recording.add({ type: "frame", at: instant(second * 1_000), text });
+  }
+  expect(recording.history.read().leaderships.list).toHaveLength(2);
+  expect(reportOfRecording(recording).leaders).toMatchObject([{ name: "m1", until: 1_000 }]);
+});

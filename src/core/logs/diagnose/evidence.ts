@@ -3,18 +3,12 @@ import { groupBy } from "../../base/index.ts";
 import { type Evidence, type Explanation, ownLine } from "../../stream/protocol/index.ts";
 import type { LinePlace } from "../read/log-reader.ts";
 import type { LogHistory, TimedSign } from "../history/log-history.ts";
-import { firstFrom } from "../history/fact-index.ts";
 import { isUndated } from "../read/log-time.ts";
 import { shortened } from "../read/signs/sign-log.ts";
 import { saidOf, textOf, withoutNumbers, type Wording } from "../read/records/wording.ts";
 import type { Lookup } from "../history/lookup.ts";
 
 const QUOTE_LIMIT = 300;
-
-/** Of a list in the order of time, without those at `until`. */
-export function between<T extends { at: number }>(all: readonly T[], from: number, until: number) {
-  return all.slice(firstFrom(all, from), firstFrom(all, until));
-}
 
 export function countIn(signs: readonly { readonly count: number }[]): number {
   return signs.reduce((sum, { count }) => sum + count, 0);

@@ -1,7 +1,7 @@
 /** Both ends of a failing link complain of each other. This decides whom it has happened to. */
 import { during, groupBy } from "../../base/index.ts";
-import { CLOCK_ERROR_MS, NOTICE_MS, RETRY_MS } from "../read/times.ts";
-import { firstFrom, justAfter } from "../history/fact-index.ts";
+import { CLOCK_ERROR_MS, NOTICE_MS, RETRY_MS, AT_ONCE_MS } from "../read/times.ts";
+import { lastBy } from "../history/fact-index.ts";
 import { lostPeers, isAnswer, lastEnd, overlapping } from "../history/links.ts";
 import type { HowDown, TimedSign, Period, Link } from "../history/log-history.ts";
 import type { Lookup } from "../history/lookup.ts";
@@ -17,7 +17,7 @@ export interface Absence extends Period {
 }
 
 /** What is known of one end of a failing link. */
-export interface LinkEnd {
+interface LinkEnd {
   /** It is not down, and its log goes on. */
   readonly runs: boolean;
   readonly isWithLeader: boolean;
@@ -52,10 +52,10 @@ export function blamedFor(links: readonly Link[], lookup: Lookup): readonly Abse
     const { by, peer, from } = link;
     const own = absenceOf(by, link, lookup);
     const late = lookup.lastMoment(own.until);
-    const lost = (name: string): number => {
-      const all = steps.get(name) ?? [];
-      return all[firstFrom(all, justAfter(late)) - 1]?.count ?? 0;
-    };
+    const lost = (name: string, at: number): number =>
+      lastBy(steps.get(name) ?? [], at)?.count ?? 0;
+    // Rule 12: links that end together do so a moment apart, which may look like a tie.
+    const countedAt = lost(by, late) === lost(peer, late) ? late - AT_ONCE_MS : late;
     const peerLeads = lookup.leads(peer, late);
     // The leader's own connections carry the messages both ways, unless it complains too.
     const isHeard = (): boolean =>
@@ -71,8 +71,8 @@ export function blamedFor(links: readonly Link[], lookup: Lookup): readonly Abse
         lookup.isWithLeader(by, late));
     const runs = (stays || !peerLeads) && peerRuns(link, late, lookup);
     const end = endToBlame(
-      { runs: true, isWithLeader, lost: lost(by) },
-      { runs, isWithLeader: peerLeads, lost: lost(peer) },
+      { runs: true, isWithLeader, lost: lost(by, countedAt) },
+      { runs, isWithLeader: peerLeads, lost: lost(peer, countedAt) },
     );
     return end === "witness" ? own : absenceOf(peer, link, lookup);
   });

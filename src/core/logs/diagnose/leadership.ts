@@ -5,7 +5,8 @@ import { NOTICED_MS, STARTING_MS, CLOCK_ERROR_MS, NOTICE_MS, QUIET_MS } from "..
 import type { CauseKind, Leadership, TimedSign } from "../history/log-history.ts";
 import { lacksLines } from "../read/unread-lines.ts";
 import { type Lookup, unlessLasting } from "../history/lookup.ts";
-import { between, evidenceOf } from "./evidence.ts";
+import { evidenceOf } from "./evidence.ts";
+import { between } from "../history/fact-index.ts";
 
 /** Somebody wanted these changes, or the leader's process ended: that is told by itself. */
 const HANDOVERS: ReadonlySet<CauseKind | undefined> = new Set([

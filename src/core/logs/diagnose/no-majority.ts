@@ -2,7 +2,7 @@
 import { during } from "../../base/index.ts";
 import { type DetectedProblem, changeBy } from "../../diagnosis/index.ts";
 import { failedAmong } from "../history/attempts.ts";
-import { firstFrom, justAfter } from "../history/fact-index.ts";
+import { firstFrom, justAfter, between } from "../history/fact-index.ts";
 import type { TimedSign, Attempt, Period } from "../history/log-history.ts";
 import { majorityAmong, votersAt } from "../history/majority.ts";
 import { viewsAt } from "../history/views.ts";
@@ -10,7 +10,7 @@ import { isProbable } from "../read/signs/sign.ts";
 import { CLOCK_ERROR_MS, EXIT_MS, NOTICE_MS, REPEAT_MS, RETRY_MS } from "../read/times.ts";
 import { lacksLines } from "../read/unread-lines.ts";
 import { type Lookup, unlessLasting } from "../history/lookup.ts";
-import { between, evidenceOf } from "./evidence.ts";
+import { evidenceOf } from "./evidence.ts";
 import { lastEnd, overlapping } from "../history/links.ts";
 
 /** So many attempts without a winner are no ordinary election. */

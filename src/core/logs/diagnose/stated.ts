@@ -37,7 +37,11 @@ function isRoutine(condition: Condition, lookup: Lookup): boolean {
     return until - from < NOTICE_MS || (isOnce && isNew);
   }
   if (KINDS[kind].ends === "quiet" && basis !== "stated") {
-    const hasPassed = lookup.end > lastAt + NOTICE_MS || wouldStateTrouble(coverage);
+    // Rule 2: a leader's late heartbeats end with its leadership.
+    const isReplaced =
+      telling.every(({ sign }) => sign.detail === "heartbeat") &&
+      (lookup.leadershipAt(lookup.end)?.leader.name ?? member) !== member;
+    const hasPassed = isReplaced || lookup.end > lastAt + NOTICE_MS || wouldStateTrouble(coverage);
     const isFew = telling.length < SUGGESTIONS && leaders.length > 0 && hasPassed;
     // A failing link delays heartbeats too, and is the stronger evidence.
     const isEffect = ({ sign, at }: BlamedSign): boolean =>
@@ -159,14 +163,12 @@ function findingOf(condition: Condition, lookup: Lookup): DetectedProblem {
 /** The members that the forced one had before, and has no more. */
 function droppedBy({ by, at }: BlamedSign, lookup: Lookup): readonly string[] {
   const { facts, members } = lookup.history;
-  const list = facts.findLast(
+  const kept = facts.findLast(
     (each) =>
       each.owner.name === by &&
       Math.abs(each.at - at) < NOTICE_MS &&
-      each.fact.type === "members" &&
       each.fact.learners !== undefined,
-  )?.fact;
-  const kept = list?.type === "members" ? list.names : undefined;
+  )?.fact.names;
   return members.flatMap(({ name, names }) => {
     const wasMember = name !== by && lookup.statusAt(name, at - 1)?.life !== "absent";
     return wasMember && kept?.some((each) => names.includes(each)) === false ? name : [];
@@ -177,7 +179,7 @@ function droppedBy({ by, at }: BlamedSign, lookup: Lookup): readonly string[] {
 function linksOf({ kind, lines }: Condition): readonly FailingLink[] {
   const { fault } = KINDS[kind];
   const links = new Map<string, FailingLink>();
-  for (const { member, other, isTurned } of fault === undefined ? [] : lines) {
+  for (const { member, other, isTurned } of lines) {
     if (member === undefined || other === undefined || fault === undefined) continue;
     const [from, to] = isTurned && kind === "certificate" ? [other, member] : [member, other];
     if (!links.has(other) || !isTurned) links.set(other, { from, to, fault });

@@ -7,14 +7,15 @@ import {
 } from "../../stream/analysis/index.ts";
 import { type Cluster, lacksLog, isTakingPart } from "../../stream/cluster/index.ts";
 import type { Problem } from "../../stream/protocol/index.ts";
-import { type Census, censusAt } from "../history/census.ts";
+import { censusAt } from "../history/census.ts";
 import { type AllGroups, type GroupTally, tallyAt } from "../history/all-groups.ts";
 import { type LogHistory, historyEnd } from "../history/log-history.ts";
 import { possibleWriters } from "../place/members/possible-writers.ts";
 import { viewsAt } from "../history/views.ts";
 import { placeIn } from "../read/forms/turned-log.ts";
 
-export interface LogStatus extends Census {
+export interface LogStatus {
+  readonly cluster: Cluster;
   /** With many groups, that of the metadata group. */
   readonly standing: Standing;
   readonly groups?: GroupsStanding | undefined;
@@ -28,24 +29,23 @@ export interface LogStatus extends Census {
 }
 
 export function statusAt(history: LogHistory, problems: readonly Problem[], at: number): LogStatus {
-  const [census, { allGroups }] = [censusAt(history, at), history];
+  const [cluster, { allGroups }] = [censusAt(history, at), history];
   const lasting = problems.filter(({ until }) => until === undefined);
-  const standing = standingOfGroup(census.cluster, lasting);
-  const present = history.members.filter(({ name }) => census.cluster.nodes.has(name));
+  const standing = standingOfGroup(cluster, lasting);
+  const present = history.members.filter(({ name }) => cluster.nodes.has(name));
   const writers = present.flatMap(({ name, files }) => (files.length > 0 ? name : []));
   return {
-    ...census,
+    cluster,
     standing,
     missing: present.flatMap(({ name, files }) =>
       files.length > 0 || possibleWriters(history).has(name) ? [] : name,
     ),
     restarted: writers.filter((name) => hasRestarted(name, history)),
     ...(standing.leaders.length === 0 && {
-      witnesses: witnessesIn(history, census.cluster, lasting),
+      witnesses: witnessesIn(history, cluster, lasting),
       justStarted: writers.filter((name) => hasOnlyStarted(name, history)),
     }),
-    groups:
-      allGroups && groupsStandingOf(allGroups, tallyAt(allGroups, at), census.cluster, lasting),
+    groups: allGroups && groupsStandingOf(allGroups, tallyAt(allGroups, at), cluster, lasting),
   };
 }
 

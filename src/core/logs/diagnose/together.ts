@@ -5,7 +5,8 @@ import { NOTICED_MS, NOTICE_MS, QUIET_MS, REPEAT_MS, RETRY_MS } from "../read/ti
 import { isSilent, lastEnd, overlapping } from "../history/links.ts";
 import type { TimedSign } from "../history/log-history.ts";
 import type { Lookup } from "../history/lookup.ts";
-import { between, countIn, evidenceOf } from "./evidence.ts";
+import { countIn, evidenceOf } from "./evidence.ts";
+import { between } from "../history/fact-index.ts";
 
 /** So many short cuts are no accident. */
 const REPEATS = 3;
@@ -34,7 +35,8 @@ function lostEverybody(findings: readonly DetectedProblem[], lookup: Lookup): re
     ({ kind, detail, members: [peer], others = [], links = [], from }) =>
       others.length === 1 &&
       peer !== undefined &&
-      lookup.endOf(peer) < from &&
+      // Rule 4: a log that has kept its pace, and stops just then, points to the peer.
+      lookup.endOf(peer) + (lookup.history.habits.paceMs ?? 0) < from &&
       lookup.statusAt(peer, from + NOTICE_MS)?.life !== "down" &&
       (kind === "slow-network"
         ? detail === "unanswered"

@@ -5,7 +5,7 @@ import type { FailingLink } from "../../stream/protocol/index.ts";
 import { firstFrom } from "../history/fact-index.ts";
 import type { TimedSign } from "../history/log-history.ts";
 import { type Lookup, mayOutvote, unlessLasting } from "../history/lookup.ts";
-import { CLOCK_ERROR_MS, NOTICE_MS, REPEAT_MS } from "../read/times.ts";
+import { CLOCK_ERROR_MS, NOTICE_MS, REPEAT_MS, RETRY_MS } from "../read/times.ts";
 import { isProbable, isHint } from "../read/signs/sign.ts";
 import { countIn, evidenceOf } from "./evidence.ts";
 import { isAnswer, lastEnd, overlapping } from "../history/links.ts";
@@ -40,7 +40,10 @@ function downtimes(lookup: Lookup): readonly Absence[] {
     const own = farewells.filter(({ by }) => by === member);
     return lookup.downtimesOf(member).flatMap(({ at: from, until, how }, place, all) => {
       if (from > lookup.end) return [];
-      const sign = own[firstFrom(own, from - CLOCK_ERROR_MS)];
+      // A leader that is told to stop counts as down only once it has stepped down.
+      const isLate = how === "shutdown" && lookup.leads(member, from - CLOCK_ERROR_MS);
+      const earliest = Math.max(from - RETRY_MS, lookup.last(`start ${member}`, from - 1));
+      const sign = own[firstFrom(own, isLate ? earliest : from - CLOCK_ERROR_MS)];
       const signs = sign !== undefined && sign.at < until ? [sign] : [];
       // A server that is leaving may still win an election.
       const goneAt = all[place + 1]?.at ?? lookup.end;
@@ -116,13 +119,17 @@ function findingOf(
   );
   const unsure = lookup.history.isInconclusive ? changeBetween(from, until) : undefined;
   const last = absences.findLast(({ link }) => link?.until === until)?.link;
+  // Rule 3: the signal is the event.
+  const signal = signs.find(
+    ({ sign, at }) => sign.detail === "shutdown" && at < from - CLOCK_ERROR_MS,
+  );
   const finding: DetectedProblem = {
     kind: how === "sealed" ? "sealed" : "unreachable",
     members: [member],
     others,
     from,
     until: unlessLasting(until),
-    began: changeBy(from, isSeen || (how !== undefined && how !== "stopped")),
+    began: changeBy(signal?.at ?? from, isSeen || (how !== undefined && how !== "stopped")),
     ended: how === undefined ? last?.ended : unsure,
     count: countIn(signs),
     confidence:

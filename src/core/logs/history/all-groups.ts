@@ -1,9 +1,10 @@
 /** Who leads each of a cluster's many Raft groups over time, and how that is counted. */
-import { firstIndexWhere, groupBy } from "../../base/index.ts";
+import { groupBy } from "../../base/index.ts";
 import type { GroupNoun } from "../../diagnosis/index.ts";
 import type { LinePlace } from "../read/log-reader.ts";
 import { CLOCK_ERROR_MS, NOTICE_MS } from "../read/times.ts";
 import type { LastSign, Problem } from "../../stream/protocol/index.ts";
+import { firstFrom, justAfter } from "./fact-index.ts";
 
 /** A server's word that a group has no majority. */
 export interface GroupComplaint extends LinePlace {
@@ -63,7 +64,7 @@ export function wavesIn<Each extends { readonly at: number }>(
 
 /** How many changes there have been by that time. */
 export function changesUpTo({ changes }: AllGroups, at: number): number {
-  return firstIndexWhere(0, changes.length, (index) => (changes[index]?.at ?? 0) > at);
+  return firstFrom(changes, justAfter(at));
 }
 
 /** The groups after so many changes. */

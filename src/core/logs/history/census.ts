@@ -1,5 +1,5 @@
 /** Counts the members of a history by their statuses, in the same terms as those of any source. */
-import { type Instant, START, entryOf, instant } from "../../base/index.ts";
+import { type Instant, START, entryOf, instant, memoizeWeak } from "../../base/index.ts";
 import {
   type Cluster,
   type ClusterNode,
@@ -18,12 +18,8 @@ import {
   firstChangeAfter,
 } from "./log-history.ts";
 
-export interface Census {
-  /** Members go by their names, and instants are Unix times. */
-  readonly cluster: Cluster;
-}
-
-export function censusAt(history: LogHistory, time: number): Census {
+/** Members go by their names, and instants are Unix times. */
+export function censusAt(history: LogHistory, time: number): Cluster {
   const { statuses, areAllMembersKnown: isListed } = history;
   const empty = { ...EMPTY_CLUSTER, origin: { kind: "Raft logs", ...doubtsOf(history) } };
   const nodeAt = (index: number): ClusterNode | undefined => {
@@ -50,7 +46,7 @@ export function censusAt(history: LogHistory, time: number): Census {
   const present = [...latest.values()].flatMap((index) => nodeAt(index) ?? []);
   const nodes = new Map(present.map((node) => [node.uuid, node]));
   const since = leaderlessSince !== undefined && { leaderlessSince };
-  return { cluster: { ...empty, nodes, counts, ...since } };
+  return { ...empty, nodes, counts, ...since };
 }
 
 /** What the logs leave open. */
@@ -74,22 +70,20 @@ const REMARKS: Readonly<Record<NonNullable<MemberStatus["why"]>, string>> = {
   abandoned: "the others no longer follow it",
 };
 
-const states = new WeakMap<StatusKind, string>();
-
 export function changeOf({ times, kinds, terms }: StatusChanges, index: number): NodeChangeMessage {
   const [ts, term] = [times[index] as number, terms[index] as number];
   const kind = kinds[index] as StatusKind;
   const { name } = kind.member;
   if (kind.status.life === "absent")
     return { type: "nodechange", action: "delete", node: { uuid: name }, ts };
-  const state = entryOf(states, kind, () => stateOf(kind));
+  const state = stateOf(kind);
   const node = Number.isNaN(term)
     ? { uuid: name, commonName: name, state }
     : { uuid: name, commonName: name, state, raft: { term } };
   return { type: "nodechange", action: "update", node, ts };
 }
 
-function stateOf({ member, status }: StatusKind): string {
+const stateOf = memoizeWeak(({ member, status }: StatusKind): string => {
   const { life, role, isLearner, isLeaderless } = status;
   const why = status.why ?? (member.files.length === 0 && "no log");
   const words = [
@@ -100,4 +94,4 @@ function stateOf({ member, status }: StatusKind): string {
     why && REMARKS[why],
   ];
   return words.filter(Boolean).join("|");
-}
+});

@@ -3,7 +3,7 @@ import { entryOf, groupBy, only } from "../../base/index.ts";
 import type { LogMember, Members } from "../place/members/members.ts";
 import { besideElections, isBallot } from "../read/records/fact-kinds.ts";
 import { AT_ONCE_MS, CLOCK_ERROR_MS, NOTICE_MS, RETRY_MS } from "../read/times.ts";
-import { firstFrom, firstLeadershipFrom, justAfter } from "./fact-index.ts";
+import { firstFrom, justAfter, between, leadershipFrom } from "./fact-index.ts";
 import type { LogElection, LogVote, Reason, Leadership, TimedFact } from "./log-history.ts";
 import type { LeadershipSources } from "./open-leadership.ts";
 
@@ -56,13 +56,11 @@ export function findElections(
   const answers = besideElections(facts).filter(({ fact }) => fact.type === "pre-voted");
   /** Those whose pre-votes show only in the answers of others. */
   const askers = (from: number, to: number): readonly LogMember[] =>
-    answers
-      .slice(firstFrom(answers, from - NOTICE_MS), firstFrom(answers, to + NOTICE_MS))
-      .flatMap(({ fact, at }) => {
-        const asker = named(fact.other ?? "");
-        const isSameCampaign = winAfter(at, leaders) === winAfter(from, leaders);
-        return asker.files.length === 0 && isSameCampaign ? asker : [];
-      });
+    between(answers, from - NOTICE_MS, to + NOTICE_MS).flatMap(({ fact, at }) => {
+      const asker = named(fact.other ?? "");
+      const isSameCampaign = leadershipFrom(leaders, at) === leadershipFrom(leaders, from);
+      return asker.files.length === 0 && isSameCampaign ? asker : [];
+    });
   const sorted = inTerms.toSorted((a, b) => a.at - b.at);
   const withoutTerms = campaignsIn(facts, leaders).flatMap(({ at, lastAt, next, ...campaign }) => {
     const candidates = [...campaign.candidates];
@@ -167,10 +165,6 @@ function isLateVote({ fact, at, time }: TimedFact, won: Leadership | undefined):
   return fact.granted && at > won.from + errorMs;
 }
 
-function winAfter(at: number, leaders: readonly Leadership[]): Leadership | undefined {
-  return leaders[firstLeadershipFrom(leaders, at)];
-}
-
 /** Followers may log the term of a vote request but not the term of the resulting leader. */
 function leadershipWithoutTerm(
   facts: readonly TimedFact[],
@@ -178,7 +172,7 @@ function leadershipWithoutTerm(
   named: Members["named"],
 ): Leadership | undefined {
   const at = facts[0]?.at ?? 0;
-  const next = winAfter(at, leaders);
+  const next = leadershipFrom(leaders, at);
   const isAtOnce =
     next !== undefined && next.term === undefined && next.from - at <= CLOCK_ERROR_MS;
   return isAtOnce && candidatesIn(facts, named).includes(next.leader) ? next : undefined;

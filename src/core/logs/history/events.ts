@@ -11,7 +11,7 @@ import type { LogHistory, MemberEvent, Period, Voters } from "./log-history.ts";
 import { majorityAmong, votersAt } from "./majority.ts";
 import type { LeadershipSources } from "./open-leadership.ts";
 
-export function eventsOf(sources: LifeSources): readonly MemberEvent[] {
+export function eventsOf(sources: LeadershipSources): readonly MemberEvent[] {
   const starts = startsIn(sources);
   const changes = changesIn(sources, starts);
   const additions = changes.filter(({ type }) => type === "added" && sources.habits.renewsIds);
@@ -30,7 +30,7 @@ export function eventsOf(sources: LifeSources): readonly MemberEvent[] {
 export const placeOf = ({ file, line }: LinePlace): LinePlace => ({ file, line });
 
 /** A start is logged on several lines; the first one counts. */
-function startsIn({ facts, index }: LifeSources): readonly MemberEvent[] {
+function startsIn({ facts, index, lives }: LeadershipSources): readonly MemberEvent[] {
   const latest = new Map<LogMember, number>();
   const starts = besideElections(facts).filter(({ fact }) => fact.type === "started");
   return starts.flatMap((timed): readonly MemberEvent[] => {
@@ -42,7 +42,9 @@ function startsIn({ facts, index }: LifeSources): readonly MemberEvent[] {
     if (last === undefined)
       return [{ type: "started", member: owner, at, evidence: [placeOf(timed)] }];
     const evidence = [last, timed].map(placeOf);
-    return [{ type: "restarted", member: owner, at: last.at, until: at, evidence }];
+    const down = lives.downtimeAt(owner, last.at);
+    const stop = down?.how === "shutdown" && { shutDownAt: down.at };
+    return [{ type: "restarted", member: owner, at: last.at, until: at, ...stop, evidence }];
   });
 }
 

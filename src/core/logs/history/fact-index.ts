@@ -58,7 +58,7 @@ export class FactIndex {
 
   /** What a member logged between two times; only the last `LIMIT` facts if there are more. */
   own(member: LogMember, from: number, to: number): readonly TimedFact[] {
-    return between(this.#own.of(member), from, to);
+    return latestIn(this.#own.of(member), from, to);
   }
 
   /** The first such fact that it logged between two times, unless `LIMIT` others come before. */
@@ -80,7 +80,7 @@ export class FactIndex {
 
   /** Like `own`, for one topic: a flood of other lines hides none. Not for those of elections. */
   events(member: LogMember, topic: Topic, from: number, to: number): readonly TimedFact[] {
-    return between(this.all(member, topic), from, to);
+    return latestIn(this.all(member, topic), from, to);
   }
 
   all(member: LogMember, topic?: Topic): readonly TimedFact[] {
@@ -94,7 +94,7 @@ export class FactIndex {
 
   /** The events that mention a member, including those in its own log. */
   about(member: LogMember, from: number, to: number): readonly TimedFact[] {
-    return between(this.#about.of(member), from, to);
+    return latestIn(this.#about.of(member), from, to);
   }
 
   /** The member's last fact before that time. */
@@ -110,7 +110,7 @@ export class FactIndex {
   }
 }
 
-function between(facts: readonly TimedFact[], from: number, to: number): readonly TimedFact[] {
+function latestIn(facts: readonly TimedFact[], from: number, to: number): readonly TimedFact[] {
   if (facts.length === 0) return NONE;
   const end = firstFrom(facts, justAfter(to));
   const least = Math.max(0, end - LIMIT);
@@ -141,19 +141,18 @@ export function firstFrom(sorted: readonly Moment[], time: number): number {
   return (lastFound[length % lastFound.length] = from);
 }
 
-let lastLeadership = 0;
-
 /** The same for leaderships, by their beginnings. */
-export function firstLeadershipFrom(
-  leaderships: readonly { readonly from: number }[],
-  time: number,
-): number {
-  const low =
-    lastLeadership > 2 && (leaderships[lastLeadership - 2]?.from ?? time) < time
-      ? lastLeadership - 1
-      : 0;
-  const isLater = (index: number): boolean => (leaderships[index]?.from ?? time) >= time;
-  return (lastLeadership = firstIndexWhere(low, leaderships.length, isLater));
+export function firstLeadershipFrom(all: readonly { from: number }[], time: number): number {
+  return firstIndexWhere(0, all.length, (index) => (all[index]?.from ?? time) >= time);
+}
+
+export function leadershipFrom<Item extends { from: number }>(all: readonly Item[], time: number) {
+  return all[firstLeadershipFrom(all, time)];
+}
+
+/** Of a list in the order of time, without those at `until`. */
+export function between<Item extends Moment>(all: readonly Item[], from: number, until: number) {
+  return all.slice(firstFrom(all, from), firstFrom(all, until));
 }
 
 /** The last item at or before that time. */
@@ -168,6 +167,5 @@ export function timeAfter(sorted: readonly Moment[], at: number): number {
 
 /** The items that may be of that instant, given the error of clocks. */
 export function around<Item extends Moment>(sorted: readonly Item[], at: number): readonly Item[] {
-  const first = firstFrom(sorted, at - CLOCK_ERROR_MS);
-  return sorted.slice(first, firstFrom(sorted, at + CLOCK_ERROR_MS));
+  return between(sorted, at - CLOCK_ERROR_MS, at + CLOCK_ERROR_MS);
 }

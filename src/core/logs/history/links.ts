@@ -5,8 +5,15 @@ import { silenceTells } from "../place/coverage.ts";
 import { hostOf } from "../place/members/addresses.ts";
 import { saidOf } from "../read/records/wording.ts";
 import { isProbable } from "../read/signs/sign.ts";
-import { CLOCK_ERROR_MS, NOTICED_MS, NOTICE_MS, QUIET_MS, RETRY_MS } from "../read/times.ts";
-import { around, firstFrom } from "./fact-index.ts";
+import {
+  CLOCK_ERROR_MS,
+  NOTICED_MS,
+  NOTICE_MS,
+  QUIET_MS,
+  RETRY_MS,
+  SAME_EVENT_MS,
+} from "../read/times.ts";
+import { around, firstFrom, between } from "./fact-index.ts";
 import type { Link, MemberEvent, Period, TimedSign } from "./log-history.ts";
 import type { Happening, Lookup } from "./lookup.ts";
 
@@ -77,8 +84,12 @@ export function linksIn(lookup: Lookup): readonly Link[] {
     .filter(({ by, at }) => Math.abs(at - (removedAt.get(by) ?? Infinity)) > CLOCK_ERROR_MS)
     .filter(({ sign, by, at }) => !isProbable(sign) || lookup.statusAt(by, at)?.life !== "absent")
     .filter((complaint) => !isOwnClosing(complaint) && !isLateRetry(complaint, lookup))
-    // A writer that has lost its leader too says nothing of who is cut off.
-    .filter(({ sign, by, at }) => sign.detail !== "disrupts" || !lookup.isAlone(by, at))
+    // A writer that loses its leader too says nothing of who is cut off.
+    .filter(
+      ({ sign, by, at }) =>
+        sign.detail !== "disrupts" ||
+        ![at, at + SAME_EVENT_MS].some((then) => lookup.isAlone(by, then)),
+    )
     .filter(
       ({ sign, peer, by, lastAt }) =>
         !sign.lags || lastAt - lookup.last(`hears ${by} ${peer}`, lastAt) > NOTICE_MS,
@@ -139,7 +150,7 @@ function silentSince({ sign, at, by, peer }: TimedSign, lookup: Lookup): number 
   const slow = lookup.signs("slow-network");
   const heard = lookup.last(`hears ${by} ${peer}`, at);
   const since = Math.max(at - NOTICED_MS, heard);
-  const before = slow.slice(firstFrom(slow, since), firstFrom(slow, at));
+  const before = between(slow, since, at);
   const waits = before.filter((each) => each.by === by && each.peer === peer);
   // Where the wait is shorter than the one before, the peer has answered in between.
   const renewed = waits.findLast(
@@ -178,6 +189,9 @@ function linkMended(complaint: TimedSign, peer: string, lookup: Lookup): number 
   // The witness is back with a leader, and would complain again of a peer that still runs.
   const back = next(`joins ${by}`);
   if (lookup.next(`writes ${peer}`, back) < lookup.next(`start ${peer}`, lastAt)) ends.push(back);
+  // Rule 2: its prober would repeat the complaint, if the fault had not been its own.
+  if (sign.lags && lookup.isAlone(by, lastAt) && lookup.endOf(by) > back + RETRY_MS)
+    ends.push(back + NOTICE_MS);
   // No warning says that a peer is back, but it has logged since, and nobody misses it any more.
   const wasGone = sign.fault === "refused" || sign.fault === "closed";
   if (lookup.history.isInconclusive && wasGone && lookup.endOf(peer) > lastAt + NOTICE_MS)

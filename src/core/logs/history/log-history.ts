@@ -13,7 +13,7 @@ import type { AllGroups } from "./all-groups.ts";
 export type { TimedFact, TimedSign };
 
 /** `proven`: the lines say it. `probable`: they fit it, and nothing else that is known does. */
-export type Confidence = "proven" | "probable" | "unknown";
+type Confidence = "proven" | "probable" | "unknown";
 
 /** What made a leader go, or an election begin. */
 export type CauseKind =
@@ -65,6 +65,8 @@ export interface MemberEvent {
   readonly at: number;
   /** When it was back; for a restart, when its log resumes. */
   readonly until?: number;
+  /** Of a restart: when it had been told to stop. */
+  readonly shutDownAt?: number;
   readonly evidence: readonly LinePlace[];
 }
 

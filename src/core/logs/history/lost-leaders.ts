@@ -7,7 +7,7 @@ import { type FactIndex, justAfter } from "./fact-index.ts";
 import { votersAt } from "./majority.ts";
 import { type LogHistory, type Leadership, type TimedFact, latestEnd } from "./log-history.ts";
 
-export interface LeaderSources extends Pick<LogHistory, "facts" | "leaders" | "habits" | "voters"> {
+interface LeaderSources extends Pick<LogHistory, "facts" | "leaders" | "habits" | "voters"> {
   readonly index: FactIndex;
   readonly members: Members;
 }
@@ -89,17 +89,12 @@ export function formerLeaderIn(
 }
 
 /** Logs usually begin after their first leader was elected. A member names it on losing it. */
-function earlierLeadership({
-  facts,
-  leaders,
-  members,
-  habits,
-}: LeaderSources): readonly Leadership[] {
-  const [first] = leaders;
-  for (const timed of facts) {
+function earlierLeadership(sources: LeaderSources): readonly Leadership[] {
+  const [first] = sources.leaders;
+  for (const timed of sources.facts) {
     const { at } = timed;
     if (first !== undefined && at > first.from + STARTING_MS) break;
-    const leader = formerLeaderIn(timed, { members, habits });
+    const leader = formerLeaderIn(timed, sources);
     if (leader === undefined || (leader === first?.leader && at >= first.from)) continue;
     return [{ leader, from: -Infinity, until: first?.from ?? at }];
   }

@@ -1,7 +1,7 @@
 /** What the lines show beside the history, so that an answer needn't read them. */
 import { groupBy } from "../../base/index.ts";
 import { CLOCK_ERROR_MS } from "../read/times.ts";
-import { firstFrom } from "./fact-index.ts";
+import { between } from "./fact-index.ts";
 import type { LogHistory } from "./log-history.ts";
 
 export type LogOutline = ReturnType<typeof outlineOf>;
@@ -16,7 +16,7 @@ export function outlineOf({ facts, signs, members, habits }: LogHistory) {
     system: facts[0]?.system,
     begin: facts[0]?.at,
     /** Its last words have no time of their own. */
-    diedLater: last?.fact.type === "trouble" && last.fact.mayBeLater ? last.owner : undefined,
+    diedLater: last?.fact.mayBeLater ? last.owner : undefined,
     lastLeaderless: signs.findLast(({ sign }) => sign.kind === "no-majority")?.lastAt,
     hasClients: facts.some(({ fact }) => fact.type === "client"),
     /** Every member has a log, and so has everyone that a line complains of. */
@@ -33,12 +33,10 @@ export function outlineOf({ facts, signs, members, habits }: LogHistory) {
       .filter(({ length }) => length > 1),
     /** Old versions of hashicorp/raft log no terms, so that their votes belong to no election. */
     hasVote: (from: number, to: number): boolean =>
-      facts
-        .slice(firstFrom(facts, from), firstFrom(facts, to + CLOCK_ERROR_MS))
-        .some(
-          ({ fact, owner }) =>
-            (fact.type === "received-vote" || fact.type === "voted") &&
-            !owner.names.includes(fact.other),
-        ),
+      between(facts, from, to + CLOCK_ERROR_MS).some(
+        ({ fact, owner }) =>
+          (fact.type === "received-vote" || fact.type === "voted") &&
+          !owner.names.includes(fact.other),
+      ),
   };
 }

@@ -31,21 +31,33 @@ export class Roster {
     this.#named = named;
     this.#ends = ends;
     this.#lists = settledLists(besideElections(facts), named);
+    // Rule 6: a sole voter's list doesn't count the voters whose logs go on without it.
+    const isOutlived = ({ owner, at }: TimedFact): boolean =>
+      [...ends].some(([member, end]) => member !== owner && end > at);
     const namesAll =
-      [...this.#lists.keys()].some(
-        (list) => habits.listsMembers !== "one by one" || isFinal(list, facts),
+      [...this.#lists].some(
+        ([list, { size }]) =>
+          (size > 1 || !isOutlived(list)) &&
+          (habits.listsMembers !== "one by one" || isFinal(list, facts)),
       ) || hasWholeRound(facts);
     const isSingle =
       all.length === 1 && facts.some(({ fact }) => fact.type === "mentions" && fact.isSole);
     this.isWhole =
       isSingle || (namesAll && !mayCountTwice(facts, members)) || wereAllAsked(all, signs);
     const [first, ...later] = this.#lists.values();
+    const [firstLine] = this.#lists.keys();
+    // The first list doesn't show what a member was before its removal.
+    const dropped = new Set<LogMember>();
+    for (const { fact, at } of besideElections(facts))
+      if (fact.type === "removed" && at <= (firstLine?.at ?? 0)) dropped.add(named(fact.other));
     const joins = (member: LogMember): boolean =>
-      first?.has(member) === false && later.some((list) => list.has(member));
+      first?.has(member) === false &&
+      !dropped.has(member) &&
+      later.some((list) => list.has(member));
     this.present = new Set(all.filter((member) => !joins(member)));
     // A voter is hardly ever demoted, so the first list's learners had no vote before it either.
-    const [firstLine] = this.#lists.keys();
-    for (const name of firstLine?.fact.learners ?? []) this.learners.add(named(name));
+    for (const name of firstLine?.fact.learners ?? [])
+      if (!dropped.has(named(name))) this.learners.add(named(name));
     // A node that no list names may have another list, and ask these members for votes.
     if (first === undefined || habits.listsMembers !== "always") return;
     const known = new Set(

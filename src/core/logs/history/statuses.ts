@@ -278,9 +278,13 @@ class StatusReader {
     const term = role === undefined ? undefined : known.term;
     const led = this.#open[0];
     if (led === undefined) return stateOf("up", undefined, role, term);
-    // It is campaigning against a leader that stays leader, so it is not taking part.
+    // It has lost a leader that stays leader, so it is not taking part.
     const leadsOn = (led.until ?? Infinity) > at + STARTING_MS;
-    if (isCandidate && leadsOn && (known.views.open?.lastAt ?? 0) > led.from + STARTING_MS)
+    if (
+      (isCandidate || habits.namesLeader) &&
+      leadsOn &&
+      (known.views.open?.lastAt ?? 0) > led.from + STARTING_MS
+    )
       return stateOf("unknown", "lost", role, term);
     // Its last sign may be that it stood against this leader.
     const { stoodAt, heardAt } = known;

@@ -43,10 +43,10 @@ function withNoticedRoles(facts: readonly TimedFact[]): readonly TimedFact[] {
   });
 }
 
-/** Pasted lines may end after a leader says that it steps down, and before it logs its role. */
+/** Pasted lines may end after the line that deposes a leader, and before it logs its role. */
 function withLastStepDown(facts: readonly TimedFact[]): readonly TimedFact[] {
   const last = besideElections(facts).findLast(
-    ({ fact }) => fact.type === "transferred" || fact.trouble === "lost-majority",
+    ({ fact }) => fact.type === "transferred" || fact.isReply || fact.trouble === "lost-majority",
   );
   if (last === undefined) return facts;
   const place = facts.lastIndexOf(last);

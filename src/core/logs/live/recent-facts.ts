@@ -16,6 +16,7 @@ import { writerOf } from "../read/fact-log.ts";
 import type { LoggedFact, ReadLogs } from "../read/log-reader.ts";
 import { anonymousSources } from "../place/members/anonymous-sources.ts";
 import { findMembers } from "../place/members/members.ts";
+import { lineKey } from "../read/log-fact.ts";
 
 /** During a long outage, up to this many times more facts are kept. */
 const OUTAGE_FACTOR = 4;
@@ -99,8 +100,8 @@ export class RecentFacts {
     const most = facts.length - OUTAGE_FACTOR * this.#kept;
     const first = Math.min(facts.length - this.#kept, Math.max(beforeOutage, most));
     if (first <= 0) return;
-    const lines = new Set(lastStates(facts.slice(0, first)).map(placeOf));
-    this.#facts = facts.filter((fact, index) => index >= first || lines.has(placeOf(fact)));
+    const lines = new Set(lastStates(facts.slice(0, first)).map(lineKey));
+    this.#facts = facts.filter((fact, index) => index >= first || lines.has(lineKey(fact)));
     this.begin = Math.max(this.begin, facts[first]?.at ?? 0);
     this.from = Math.max(this.from, from);
   }
@@ -132,8 +133,4 @@ function meaningOf({ source, owner, group, fact }: TimedFact): string {
   // The ports of connections are new each time.
   const other = fact.other?.replace(/:\d{5}$/, "");
   return `${source}\n${owner.name}\n${group}\n${JSON.stringify({ ...fact, other, forMs: 0 })}`;
-}
-
-function placeOf({ file, line }: LoggedFact): string {
-  return `${line} ${file}`;
 }

@@ -22,17 +22,11 @@ export interface Coverage {
 
 /**
  * Rule 1: whether it means something that a member did not log a line between two times. It does
- * only if one unfiltered stretch of its own log covers them, and the line was due. `everyMs`: how
- * often the system repeats that line; 0 for one that it logs when the thing happens.
+ * only if one unfiltered stretch of its own log covers them.
  */
-export function silenceTells(
-  coverage: Coverage | undefined,
-  from: number,
-  to: number,
-  everyMs = 0,
-): boolean {
+export function silenceTells(coverage: Coverage | undefined, from: number, to: number): boolean {
   if (coverage?.lacks === "filtered" || coverage?.lacks === "order") return false;
-  return to - from >= everyMs && to <= (stretchAt(coverage, from)?.to ?? -Infinity);
+  return from <= to && to <= (stretchAt(coverage, from)?.to ?? -Infinity);
 }
 
 /** The last one that had begun by then. */

@@ -11,7 +11,7 @@ import { productOf } from "../read/products.ts";
 import { besideElections, distinctFacts } from "../read/records/fact-kinds.ts";
 import { systemNamed } from "../read/systems/index.ts";
 
-export interface RaftGroup {
+interface RaftGroup {
   /** Absent if there is only one group and the lines don't name it. */
   readonly name: string | undefined;
   /** The name as it appears in the facts. */

@@ -6,7 +6,7 @@ import { placeIn } from "../read/forms/turned-log.ts";
 import type { LinePlace, ReadLogs } from "../read/log-reader.ts";
 import { addressBook, hostOf, isAddress, isLoopback } from "./members/addresses.ts";
 import type { Members, TimedFact } from "./members/members.ts";
-import type { Sign } from "../read/signs/sign.ts";
+import { type Sign, FIRST_CLIENT_PORT } from "../read/signs/sign.ts";
 import {
   type LoggedSign,
   type TimedSign,
@@ -14,9 +14,7 @@ import {
   writtenBy,
 } from "../read/records/sign-record.ts";
 import { besideElections } from "../read/records/fact-kinds.ts";
-
-/** Ports from here on are mostly those of outgoing connections. */
-const FIRST_CLIENT_PORT = 32_768;
+import { lineKey } from "../read/log-fact.ts";
 
 export interface PlacedSigns {
   /** Of all groups, in the order of time. */
@@ -35,10 +33,10 @@ export function signsOf(
   since = -Infinity,
 ): PlacedSigns {
   const named = members.mixed.size === 0 ? [] : facts.filter(({ fact }) => fact.type === "named");
-  const namedLines = new Set(named.map(keyOf));
+  const namedLines = new Set(named.map(lineKey));
   // Where members take turns, the lines around a sign don't say who wrote it.
   const isUnowned = (each: LoggedSign): boolean =>
-    members.mixed.has(each.source) && !each.sign.writer && !namedLines.has(keyOf(each));
+    members.mixed.has(each.source) && !each.sign.writer && !namedLines.has(lineKey(each));
   const factNear = neighboursAmong(facts, (place) => placeIn(turned, place));
   const known = new Map(
     members.all.flatMap(({ name, names }) => names.map((each) => [each, name])),
@@ -103,13 +101,13 @@ export function signsBeside(
   const dropped = new Set(
     besideElections(facts)
       .filter(({ fact }) => fact.isAddress)
-      .map(keyOf),
+      .map(lineKey),
   );
   for (const timed of besideElections(kept))
-    if (timed.fact.isAddress === true) dropped.delete(keyOf(timed));
+    if (timed.fact.isAddress === true) dropped.delete(lineKey(timed));
   return only(
     signs,
-    (each) => (each.sign.group ?? key) === key && !(dropped.size > 0 && dropped.has(keyOf(each))),
+    (each) => (each.sign.group ?? key) === key && !(dropped.size > 0 && dropped.has(lineKey(each))),
   );
 }
 
@@ -130,10 +128,6 @@ function neighboursAmong(
     after = firstIndexWhere(after, own.length, (index) => placeOf(own[index] ?? sign) > line);
     return own[Math.max(0, after - 1)];
   };
-}
-
-function keyOf({ file, line }: LinePlace): string {
-  return `${line} ${file}`;
 }
 
 function memberFinder(

@@ -26,7 +26,7 @@ export function isAfterJump(line: number, jump: TimeJump): boolean {
 }
 
 export class ClockWatch {
-  #jumps: TimeJump[] = [];
+  jumps: TimeJump[] = [];
   /** By `clockOf`. */
   readonly #latest = new Map<string, number>();
   #isOver = false;
@@ -36,10 +36,6 @@ export class ClockWatch {
 
   constructor(context: FileContext) {
     this.#context = context;
-  }
-
-  get jumps(): readonly TimeJump[] {
-    return this.#jumps;
   }
 
   /** Takes whole lines; `first` is the number of the first one. */
@@ -80,11 +76,11 @@ export class ClockWatch {
       if (time === undefined) continue;
       const byMs = (this.#latest.get(clockOf(line)) ?? -Infinity) - time.at;
       const isJump = byMs > JUMP_MS + time.precisionMs;
-      if (isJump) this.#jumps.push({ host, line: first + index, byMs, from: time.at + byMs });
+      if (isJump) this.jumps.push({ host, line: first + index, byMs, from: time.at + byMs });
       if (isJump || byMs < 0) this.#latest.set(clockOf(line), time.at);
     }
-    if (this.#jumps.length <= JUMPS_LIMIT) return;
-    this.#jumps = [];
+    if (this.jumps.length <= JUMPS_LIMIT) return;
+    this.jumps = [];
     this.#isOver = true;
   }
 }

@@ -1,5 +1,5 @@
 /** What a line leaves open, and others in its file tell: year, zone, and the writer's label. */
-import { groupBy, median } from "../../base/index.ts";
+import { groupBy, median, entryOf } from "../../base/index.ts";
 import { type LogTime, ZONE_LIMIT_MS, offsetIn, writeLogTime } from "./log-time.ts";
 import { timestampAt } from "./wrappers/timestamps.ts";
 import { type LineHabits, type UnwrappedLine, unwrap } from "./wrappers/unwrap.ts";
@@ -112,9 +112,7 @@ export class FileContext {
     if (text.length > SAMPLES.letters) return this.unwrap(text);
     if (sampled.habits !== habits || sampled.lines.size > SAMPLES.most)
       sampled = { habits, lines: new Map() };
-    const line = sampled.lines.get(text) ?? this.unwrap(text);
-    sampled.lines.set(text, line);
-    return line;
+    return entryOf(sampled.lines, text, () => this.unwrap(text));
   }
 
   /** The line in the year that is nearest to the time of the line before it. */

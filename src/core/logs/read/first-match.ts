@@ -1,5 +1,5 @@
 /** Finds the first of a table's patterns that a message fits. An outage repeats a few messages. */
-import { copyString, entryOf } from "../../base/index.ts";
+import { copyString, memoizeWeak } from "../../base/index.ts";
 import { sharedName } from "./records/shared-names.ts";
 
 interface Row {
@@ -24,7 +24,7 @@ interface Memory {
  * `seldom` is even looked up: where none repeats, that costs little.
  */
 const REMEMBERED = { oneIn: 7, most: 200, letters: 1_000, patience: 2_000, seldom: 61 } as const;
-const tables = new Map<readonly Row[], Memory>();
+const memoryOf = memoizeWeak((): Memory => ({ known: new Map(), misses: 0 }));
 let unknown = 0;
 
 /** `table`: a constant of the program. `alike`: what is known of messages like this one. */
@@ -35,8 +35,7 @@ export function firstMatch<Line extends Row>(
 ): Match<Line> | undefined {
   if (alike !== undefined) return alike.firstMatch(table, message);
   if (message.length > REMEMBERED.letters) return search(table, message);
-  let memory = tables.get(table);
-  if (memory === undefined) tables.set(table, (memory = { known: new Map(), misses: 0 }));
+  const memory = memoryOf(table);
   const { known } = memory;
   const misses = (memory.misses += 1);
   const isPatient = misses < REMEMBERED.patience;
@@ -110,14 +109,10 @@ export class AlikeMessages {
   }
 }
 
-const pickiness = new Map<RegExp, boolean>();
-
 /** It has a digit of its own, or refers back to a group. */
-function isPicky(pattern: RegExp): boolean {
-  return entryOf(pickiness, pattern, () =>
-    /\d|\\k</.test(pattern.source.replaceAll(/0-9|\{\d+,?\d*\}/g, "")),
-  );
-}
+const isPicky = memoizeWeak((pattern: RegExp): boolean =>
+  /\d|\\k</.test(pattern.source.replaceAll(/0-9|\{\d+,?\d*\}/g, "")),
+);
 
 function search<Line extends Row>(
   table: readonly Line[],

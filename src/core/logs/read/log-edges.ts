@@ -4,14 +4,13 @@ import { type TimeJump, isNewestFirst } from "./clock-watch.ts";
 import type { FileContext, LinesAround } from "./file-context.ts";
 import { type LastLine, LatestLines, keyOf } from "./forms/latest-lines.ts";
 import type { TimeSteps } from "./forms/line-order.ts";
-import type { LineBlock } from "./search/line-block.ts";
+import { type LineBlock, DECODER } from "./search/line-block.ts";
 import { LINE_END, type MarkedLine } from "./search/word-search.ts";
 import type { UnwrappedLine } from "./wrappers/unwrap.ts";
 import { JUMP_MS } from "./times.ts";
 
 /** The first or last line may have no timestamp, as in a stack trace, but a nearby one has. */
 const EDGE_BYTES = 32_000;
-const DECODER = new TextDecoder();
 
 export class LogEdges {
   begin: number | undefined;

@@ -70,16 +70,9 @@ export type LogFact =
   | { readonly type: "replicates"; readonly term: number }
   /** It sent a request for a vote, or received one. */
   | { readonly type: "requested" | "was-requested"; readonly other: string; readonly term: number }
-  /** It answered a request for its vote. */
+  /** It answered a request for its vote, or received the answer to its own. */
   | {
-      readonly type: "voted";
-      readonly other: string;
-      readonly term?: number;
-      readonly granted: boolean;
-    }
-  /** It received the answer to its own request. */
-  | {
-      readonly type: "received-vote";
+      readonly type: "voted" | "received-vote";
       readonly other: string;
       readonly term?: number;
       readonly granted: boolean;
@@ -189,6 +182,8 @@ export interface LinePlace {
   readonly line: number;
 }
 
+export const lineKey = ({ file, line }: LinePlace): string => `${line} ${file}`;
+
 /** Its fields may be getters: copy it with `factRecord`, never with a spread. */
 export interface LoggedFact extends LinePlace {
   readonly fact: KeptFact;
@@ -216,7 +211,7 @@ export interface LinePattern {
 }
 
 /** How a system with many Raft groups names them. */
-export interface GroupNaming {
+interface GroupNaming {
   /** The names that the group of the cluster's own metadata may have. */
   readonly metadata: readonly string[];
   /** “stream”, “queue”; undefined for a name that some lines use in place of the usual one. */

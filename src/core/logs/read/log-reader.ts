@@ -27,6 +27,7 @@ import { SYSTEMS } from "./systems/index.ts";
 import { type Unread, UnreadLines } from "./unread-lines.ts";
 import { type ShapeTally, WarningCollector } from "./warnings/warning-collector.ts";
 import { GREP } from "./wrappers/unwrap.ts";
+import { entryOf } from "../../base/index.ts";
 
 export type { LinePlace, LoggedFact };
 
@@ -125,8 +126,7 @@ export class LogReader {
       },
       onHeader: (header) => {
         turner.end();
-        section = sections.get(header) ?? this.#newSection(file, header, warnings);
-        sections.set(header, section);
+        section = entryOf(sections, header, () => this.#newSection(file, header, warnings));
         count(1);
       },
       heldBack: (lines) => section.context.undatedBanner(lines),

@@ -4,11 +4,11 @@ import type { Explanation } from "../../stream/protocol/index.ts";
 import { withoutRepeats } from "../history/elections.ts";
 import { firstLeadershipFrom, firstFrom, justAfter } from "../history/fact-index.ts";
 import type { LogElection, LogHistory, MemberEvent, Leadership } from "../history/log-history.ts";
-import type { LinePlace } from "../read/log-reader.ts";
 import { failedAmong } from "../history/attempts.ts";
 import { type TimedMessage, mapChanges } from "./to-recording.ts";
 import { placesOf } from "../diagnose/evidence.ts";
 import { aroundTrouble, frequentWarnings } from "../diagnose/unexplained.ts";
+import { lineKey } from "../read/log-fact.ts";
 
 const WARNINGS_ON_A_CARD = 2;
 /** Each search goes through all warnings, so only the latest elections get one. */
@@ -18,13 +18,12 @@ const WINNERS_TRIED = 10;
 
 /** In the order of time. What is the reason of an election is not explained again. */
 export function explanationsOf(history: LogHistory): readonly Explanation[] {
-  const keyOf = ({ file, line }: LinePlace): string => `${line} ${file}`;
-  const uncited = new Set(history.events.flatMap(({ evidence }) => evidence.map(keyOf)));
+  const uncited = new Set(history.events.flatMap(({ evidence }) => evidence.map(lineKey)));
   for (const { evidence } of history.elections)
-    for (const place of evidence) uncited.delete(keyOf(place));
+    for (const place of evidence) uncited.delete(lineKey(place));
   const events = history.events.filter(
     ({ type, evidence }) =>
-      type !== "started" && evidence.every((place) => uncited.has(keyOf(place))),
+      type !== "started" && evidence.every((place) => uncited.has(lineKey(place))),
   );
   const leaderships = history.leaders.filter(({ isAlone }) => !isAlone);
   const unwon = history.attempts.filter(({ outcome }) => outcome !== "won" && outcome !== "lost");

@@ -49,7 +49,7 @@ export function* recordingParts(
     yield* messagesOf(history, origin);
     // The cluster is repeated where the logs end, with their status.
     const at = historyEnd(history);
-    const state = snapshotOf(censusAt(history, at).cluster);
+    const state = snapshotOf(censusAt(history, at));
     yield { at, message: { ...state, origin: { ...state.origin, ...origin, status }, ts: at } };
   }
   const frames = withProblems(explained(all(), explanationsOf(history)), problems);
@@ -84,14 +84,13 @@ function renamed(frame: string, names: ReadonlyMap<string, string>): string {
 
 /** Why each election began stands at its time. Those of an episode share one marker. */
 function markersOf(history: LogHistory, problems: readonly Problem[]) {
-  const elections = history.elections.map((each) => ({ ...each, winner: each.winner?.name }));
-  const runs = failedRuns({ ...history, elections });
+  const runs = failedRuns(history);
   const episodes = runs.filter(
     (run) => isEpisode(run) && run.win === undefined && failedCount(run) > 0,
   );
   const joined = new Set(episodes.flatMap((run) => run.elections));
   const single = [
-    ...elections
+    ...history.elections
       .filter((election) => election.confidence !== "unknown" && !joined.has(election))
       .map(({ at, reason, brief = reason }) => ({ at, text: brief })),
     ...episodes.map((run) => ({ at: run.at, text: countOf(failedCount(run), "failed election") })),

@@ -1,7 +1,7 @@
 /** Finds what happened to a leader before an election: a function for each kind of cause. */
 import { displayText, during } from "../../../base/index.ts";
 import type { Basis } from "../../../diagnosis/index.ts";
-import { type FactIndex, justAfter } from "../../history/fact-index.ts";
+import { type FactIndex, justAfter, between } from "../../history/fact-index.ts";
 import type { CauseKind, LogHistory, TimedFact, Period } from "../../history/log-history.ts";
 import { isSilent } from "../../history/links.ts";
 import type { LinePlace } from "../../read/log-reader.ts";
@@ -13,8 +13,8 @@ import {
   REPEAT_MS,
   NOTICED_MS,
   STARTING_MS,
+  EXIT_MS,
 } from "../../read/times.ts";
-import { between } from "../evidence.ts";
 import { timeOfDay } from "../../read/log-time.ts";
 import type { LogMember } from "../../place/members/members.ts";
 
@@ -218,7 +218,9 @@ export function unreachable(loss: Loss, isConfirmed: boolean): Cause | undefined
   const evidence = index
     .about(leader, from, at + NOTICE_MS)
     .filter(({ fact, owner }) => owner !== leader && fact.type === "trouble")
-    .filter((line) => line.at <= at || line.fact.loss !== "closed");
+    .filter((line) => line.at <= at || line.fact.loss !== "closed")
+    // Rule 11: a member that is shut down loses all its connections.
+    .filter((line) => !index.events(line.owner, "shutdown", line.at - EXIT_MS, line.at)[0]);
   const [witness, second] = new Set(evidence.map(({ owner }) => owner.name));
   if (witness === undefined) return undefined;
   const { size } = new Set(

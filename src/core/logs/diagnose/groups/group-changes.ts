@@ -127,15 +127,14 @@ export class GroupLeaders {
     const { fact, owner, at, group: name = "" } = timed;
     const group = entryOf(this.#groups, name, (): GroupState => ({ name }));
     const leads = group.last?.leader === owner.name;
-    if (fact.type === "role" && fact.role === "leader") this.#win(group, timed);
+    if (fact.role === "leader") this.#win(group, timed);
     else if (fact.type === "follows" && fact.leader !== undefined)
       this.#follow(group, timed, named(fact.leader).name);
-    else if (fact.type === "trouble" && fact.trouble === "lost-majority") {
+    else if (fact.trouble === "lost-majority") {
       if (!this.#outlives(group, timed)) this.#complain(group, timed);
     } else if (fact.type === "role" || fact.type === "follows") {
       // A pre-vote deposes nobody.
-      const isNewer =
-        fact.type === "role" && fact.role === "candidate" && (timed.term ?? 0) > (group.term ?? 0);
+      const isNewer = fact.role === "candidate" && (timed.term ?? 0) > (group.term ?? 0);
       const isLost = (isNewer || fact.type === "follows") && !this.#outlives(group, timed);
       if (group.last?.state === "led" && (leads || isLost))
         this.#set(group, { at, state: "unknown" });

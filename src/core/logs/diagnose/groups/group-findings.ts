@@ -2,7 +2,7 @@
 import { type DetectedProblem, changeBy, type GroupNoun } from "../../../diagnosis/index.ts";
 import type { Evidence } from "../../../stream/protocol/index.ts";
 import { unlessLasting, type Lookup } from "../../history/lookup.ts";
-import { NOTICE_MS, NOTICED_MS, STARTING_MS } from "../../read/times.ts";
+import { NOTICE_MS, NOTICED_MS, STARTING_MS, RETRY_MS } from "../../read/times.ts";
 import {
   type AllGroups,
   type GroupChange,
@@ -10,11 +10,10 @@ import {
   wavesIn,
 } from "../../history/all-groups.ts";
 import type { Period } from "../../history/log-history.ts";
-import { between } from "../evidence.ts";
 import type { GroupLeaders, LostLead } from "./group-changes.ts";
 import { duration, during } from "../../../base/index.ts";
 import { formatWholeSeconds } from "../../../stream/analysis/index.ts";
-import { firstFrom } from "../../history/fact-index.ts";
+import { firstFrom, between } from "../../history/fact-index.ts";
 
 const OF_METADATA = "This is about the metadata group.";
 
@@ -33,9 +32,11 @@ export function withGroupFindings(
       meets(other) && until < Infinity === (other.until !== undefined);
     const same = found.filter((each) => each.kind === "no-majority" && endsAlike(each));
     for (const each of same) absorbed.add(each);
-    const out = found.filter(
+    const away = found.filter(
       (each) => each.effect === "no-vote" && (until < Infinity ? meets(each) : endsAlike(each)),
     );
+    // Rule 12: servers that had long been out don't explain why the groups stalled only then.
+    const out = away.some((each) => each.from >= from - RETRY_MS) ? away : [];
     const complaints = changes.flatMap(({ complaint }) => complaint ?? []);
     const holders = [...new Set(complaints.map(({ by }) => by))];
     const gone = [...new Set(out.flatMap(({ members }) => members))];

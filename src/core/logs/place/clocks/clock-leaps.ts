@@ -3,20 +3,18 @@
  * and after the jump imply different offsets from the other clocks.
  */
 import type { ClockRun } from "./clock-runs.ts";
-import { boundsOf } from "./clocks.ts";
+import { boundsOf, type Bounds } from "./clocks.ts";
 import { type Exchanges, eachExchange } from "./exchanges.ts";
 import type { MemberFact, Members } from "../members/members.ts";
 import { CLOCK_ERROR_MS } from "../../read/times.ts";
+import { entryOf } from "../../../base/index.ts";
 
 const LEAPS_LIMIT = 20;
 
 /** What one message says of two clocks. */
-interface Sign {
+interface Sign extends Bounds {
   /** The indexes of its two facts: on `Pair.a`, and on `Pair.b`. */
   readonly place: readonly [number, number];
-  /** `b`'s clock minus `a`'s lies between these. */
-  readonly from: number;
-  readonly to: number;
 }
 
 interface Pair {
@@ -59,15 +57,11 @@ export function splitAtLeaps(
 function pairsOf(exchanges: Exchanges, runs: readonly ClockRun[]): readonly Pair[] {
   const numbers = new Map([...new Set(runs)].map((run, number) => [run, number]));
   const pairs = new Map<string, Pair>();
-  eachExchange(exchanges, (sent, received, mostMs) => {
-    const [sender, receiver] = [runs[sent], runs[received]];
-    if (sender === undefined || receiver === undefined) return;
+  eachExchange(exchanges, runs, (sender, receiver, mostMs, sent, received) => {
     const isForth = (numbers.get(sender) ?? 0) < (numbers.get(receiver) ?? 0);
     const [a, b] = isForth ? [sender, receiver] : [receiver, sender];
     const key = `${numbers.get(a)} ${numbers.get(b)}`;
-    const pair = pairs.get(key) ?? { a, b, signs: [] };
-    pairs.set(key, pair);
-    pair.signs.push(
+    entryOf(pairs, key, () => ({ a, b, signs: [] })).signs.push(
       isForth
         ? { place: [sent, received], from: -Infinity, to: mostMs }
         : { place: [received, sent], from: -mostMs, to: Infinity },

@@ -9,6 +9,7 @@ import type { LinePlace, LoggedFact, ReadLogs } from "../../read/log-reader.ts";
 import type { LogMember, MemberFact } from "../members/members.ts";
 import type { StepBack } from "./steps-back.ts";
 import { PerMember } from "../members/per-member.ts";
+import { entryOf } from "../../../base/index.ts";
 
 /** A stretch of a member's logs in which its clock did not jump. */
 export interface ClockRun {
@@ -17,7 +18,7 @@ export interface ClockRun {
   readonly jump?: ClockJump;
 }
 
-export interface ClockJump {
+interface ClockJump {
   readonly before: ClockRun;
   /** How far it jumped back, in milliseconds, assuming that no time passed meanwhile. */
   readonly byMs: number;
@@ -136,9 +137,7 @@ export function perClock<Value>(make: (first: MemberFact) => Value): (fact: Memb
   return (fact) => {
     const { source, owner } = fact;
     if (last?.source === source && last.owner === owner) return last.value;
-    const key = clockKeyOf(fact);
-    last = { source, owner, value: all.get(key) ?? make(fact) };
-    all.set(key, last.value);
+    last = { source, owner, value: entryOf(all, clockKeyOf(fact), () => make(fact)) };
     return last.value;
   };
 }

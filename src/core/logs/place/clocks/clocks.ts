@@ -15,7 +15,7 @@ export type Clocks = ReadonlyMap<LogMember, MemberClock>;
 export type RunClocks = ReadonlyMap<ClockRun, MemberClock>;
 
 /** `b`'s clock minus `a`'s lies between these. */
-interface Bounds {
+export interface Bounds {
   from: number;
   to: number;
 }
@@ -97,9 +97,7 @@ export function boundsOf(
     const others = entryOf(bounds, a, () => new Map<ClockRun, Bounds>());
     return entryOf(others, b, () => ({ from: -Infinity, to: Infinity }));
   };
-  eachExchange(exchanges, (sent, received, mostMs) => {
-    const [sender, receiver] = [runs[sent], runs[received]];
-    if (sender === undefined || receiver === undefined) return;
+  eachExchange(exchanges, runs, (sender, receiver, mostMs) => {
     const there = between(sender, receiver);
     there.to = Math.min(there.to, mostMs);
     const back = between(receiver, sender);

@@ -66,11 +66,15 @@ export function exchangesOf({ facts, named }: Members): Exchanges {
   };
 }
 
-export function eachExchange(
+export function eachExchange<Run>(
   { sent, received, mostMs }: Exchanges,
-  take: (sent: number, received: number, mostMs: number) => void,
+  runs: readonly Run[],
+  take: (sender: Run, receiver: Run, mostMs: number, sent: number, received: number) => void,
 ): void {
-  sent.forEach((first, index) => take(first, received[index] ?? 0, mostMs[index] ?? 0));
+  sent.forEach((first, index) => {
+    const second = received[index] ?? 0;
+    take(runs[first] as Run, runs[second] as Run, mostMs[index] ?? 0, first, second);
+  });
 }
 
 /** A time in whole seconds may be later by nearly one. */

@@ -137,7 +137,7 @@ interface View {
 }
 
 function viewOf({ fact, term, system }: LoggedFact): View | undefined {
-  const isWin = fact.type === "role" && fact.role === "leader";
+  const isWin = fact.role === "leader";
   const follows = fact.type === "follows" && fact.leader !== undefined;
   if (systemNamed(system)?.knowsMembersBy === "names") {
     if (isWin) return { key: "won", excludes: ["follows"], withinMs: ONE_EVENT_MS };
@@ -146,7 +146,7 @@ function viewOf({ fact, term, system }: LoggedFact): View | undefined {
   const once = (key: string): View => ({ key, excludes: [key], withinMs: ONE_EVENT_MS });
   if (follows) return once(`follows ${fact.leader} ${term}`);
   if (term === undefined) return undefined;
-  if (fact.type === "role" && fact.role === "candidate") return once(`candidate ${term}`);
+  if (fact.role === "candidate") return once(`candidate ${term}`);
   // The winner of a term has voted for nobody else.
   const [won, voted] = [`won ${term}`, `voted ${term}`];
   if (isWin) return { key: won, excludes: [voted], withinMs: NOTICE_MS };
@@ -166,7 +166,7 @@ function hasEchoes(facts: readonly LoggedFact[]): boolean {
     // Where one log follows another, or repeats a part of itself, times go back.
     if (at < before - JUMP_MS) latest.clear();
     before = at;
-    const isCandidacy = fact.type === "role" && fact.role === "candidate" && precisionMs >= 1_000;
+    const isCandidacy = fact.role === "candidate" && precisionMs >= 1_000;
     if (fact.type !== "pinged" && !isCandidacy) return false;
     const key = `${group} ${term} ${JSON.stringify(fact)}`;
     const last = latest.get(key);

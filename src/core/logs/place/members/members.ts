@@ -55,7 +55,7 @@ export interface Members {
 const ID = /^(?:peer:|[0-9a-f]{8}-[0-9a-f]{4}-|[0-9a-f]{4,16}$)/i;
 
 /** What is known beside the facts. */
-export interface MemberClues {
+interface MemberClues {
   /** All files that were read. */
   readonly files?: readonly string[];
   /** Members that earlier lines of the same logs have shown. Those with logs keep their names. */
@@ -267,11 +267,7 @@ function outsideNames(
 
 /** The members that a fact names. */
 export function othersIn(fact: KeptFact): readonly string[] {
-  if (fact.type === "follows") {
-    const { leader, lost } = fact;
-    if (leader === undefined) return lost === undefined ? [] : [lost];
-    return lost === undefined ? [leader] : [leader, lost];
-  }
+  if (fact.type === "follows") return [fact.leader, fact.lost].filter((name) => name !== undefined);
   if (fact.type === "members") return fact.names;
   if (fact.type === "transfer") return fact.to === undefined ? [] : [fact.to];
   // Connections may have addresses that nobody else has.

@@ -4,6 +4,7 @@
  */
 import type { LoggedFact } from "../../read/log-reader.ts";
 import { JUMP_MS, NOTICE_MS, PING_ROUND_MS, REPEAT_MS } from "../../read/times.ts";
+import { hostOf } from "./addresses.ts";
 
 type Run = readonly LoggedFact[];
 
@@ -15,10 +16,10 @@ export function breaksItsCourse(facts: readonly LoggedFact[]): boolean {
       if (stopped < Infinity) stopped = beginOf(run);
       return run.some(({ fact, term: own, time: { at } }) => {
         if (fact.type === "started") [leads, term, stopped] = [false, 0, Infinity];
-        if (fact.type === "trouble" && fact.trouble === "shutdown") stopped = at;
-        if (fact.type === "role" && fact.role === "follower") leads = false;
+        if (fact.trouble === "shutdown") stopped = at;
+        if (fact.role === "follower") leads = false;
         // A deposed leader may campaign once before it logs that it has stopped leading.
-        if (fact.type === "role" && fact.role === "candidate" && leads) {
+        if (fact.role === "candidate" && leads) {
           if (at > stood + JUMP_MS) return true;
           stood = at;
         }
@@ -116,8 +117,4 @@ function endOf(run: Run): number {
 
 function addressIn({ fact }: LoggedFact): readonly string[] {
   return fact.isAddress === true && fact.other !== undefined ? [fact.other] : [];
-}
-
-function hostOf(address: string): string {
-  return address.replace(/:\d+$/, "");
 }

@@ -1,5 +1,5 @@
 /** Finds the members that seem to lack a log, but may have written one that never says whose. */
-import { entryOf } from "../../../base/index.ts";
+import { memoizeWeak } from "../../../base/index.ts";
 import type { TimedSign } from "../../read/records/sign-record.ts";
 import { hostOf, isAddress } from "./addresses.ts";
 import type { LogMember, TimedFact } from "./members.ts";
@@ -16,12 +16,8 @@ interface Lines {
   readonly signs: readonly TimedSign[];
 }
 
-const found = new WeakMap<Lines, PossibleWriters>();
-
 /** For each such member, the writers that it may be. All go by their names. */
-export function possibleWriters(lines: Lines): PossibleWriters {
-  return entryOf(found, lines, () => find(lines));
-}
+export const possibleWriters = memoizeWeak(find);
 
 function find(lines: Lines): PossibleWriters {
   const { members, facts, signs } = lines;

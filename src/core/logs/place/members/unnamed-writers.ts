@@ -1,5 +1,5 @@
 /** Joins names that no line ties together, where their form or other logs show one member. */
-import { groupBy } from "../../../base/index.ts";
+import { groupBy, entryOf } from "../../../base/index.ts";
 import type { KeptFact, LoggedFact } from "../../read/log-fact.ts";
 import { isAddress } from "./addresses.ts";
 import type { SameNames } from "./same-names.ts";
@@ -135,8 +135,7 @@ export function joinByElimination(facts: readonly WrittenFact[], names: SameName
   const winner = facts.find(({ fact }) => fact.type === "role" && fact.role === "leader")?.owner;
   let hasWholeList = false;
   for (const { fact, owner } of facts) {
-    const own = peers.get(names.of(owner)) ?? new Set();
-    peers.set(names.of(owner), own);
+    const own = entryOf(peers, names.of(owner), () => new Set());
     const peer = peerIn(fact);
     if (peer !== undefined) own.add(names.of(peer));
     if (fact.type !== "members") continue;
@@ -207,8 +206,7 @@ export function joinLateLogs(
 function namesAll(own: readonly WrittenFact[], end: number): boolean {
   let [stands, hasAsked] = [false, false];
   const list = own.findLast(({ fact }) => fact.type === "members");
-  const isWhole =
-    list?.fact.type === "members" && list.fact.learners !== undefined && list.fact.names.length > 0;
+  const isWhole = list?.fact.learners !== undefined && list.fact.names.length > 0;
   if (isWhole && list.time.at + CLOCK_ERROR_MS < end) return true;
   return own.some(({ fact }) => {
     if (fact.type === "role") stands = fact.role === "candidate";

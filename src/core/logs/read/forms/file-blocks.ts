@@ -23,7 +23,7 @@ const HEADER = new RegExp(
 const BEGINNING = 65_536;
 const PART_BYTES = 1_048_576;
 
-export interface BlockReader {
+interface BlockReader {
   /** The file is not followed. A short one comes as one block, to be judged as a whole. */
   readonly isWhole: boolean;
   readonly onBlock: (block: LineBlock) => void;

@@ -1,5 +1,6 @@
 /** Most facts of a long history are of its elections. Searches for any other kind skip them. */
 import type { KeptFact, LoggedFact } from "../log-fact.ts";
+import { memoizeWeak } from "../../../base/index.ts";
 
 type Ballot = Extract<
   KeptFact,
@@ -15,18 +16,18 @@ export function isBallot(fact: KeptFact): fact is Ballot {
 }
 
 /** With the length that a list had: the reader's own grows. */
-const found = new WeakMap<readonly unknown[], { length: number; facts: readonly unknown[] }>();
+const foundIn = memoizeWeak(() => ({ length: 0, facts: [] as readonly unknown[] }));
 
 /** All but roles, leaders that are followed, and ballots. Each list is searched only once. */
 export function besideElections<Item extends { readonly fact: KeptFact }>(
   all: readonly Item[],
 ): readonly Item[] {
-  let known = found.get(all);
-  if (known?.length !== all.length) {
-    const facts = all.filter(
+  const known = foundIn(all);
+  if (known.length !== all.length) {
+    known.facts = all.filter(
       ({ fact }) => !isBallot(fact) && fact.type !== "role" && fact.type !== "follows",
     );
-    found.set(all, (known = { length: all.length, facts }));
+    known.length = all.length;
   }
   return known.facts as readonly Item[];
 }

@@ -3,23 +3,23 @@
  * question about those needs only one fact of each.
  */
 import type { LoggedFact } from "../log-fact.ts";
+import { memoizeWeak } from "../../../base/index.ts";
 
 type Stretch = Pick<LoggedFact, "file" | "source" | "system" | "program" | "group">;
 type Group<Item> = readonly [Item, ...Item[]];
 
-const found = new WeakMap<readonly Stretch[], readonly number[]>();
+const knownEnds = memoizeWeak((): number[] => []);
 
 /** The index after each stretch. Each list is searched only once, unless it grows. */
 function endsIn(facts: readonly Stretch[]): readonly number[] {
-  const known = found.get(facts);
-  if (known?.at(-1) === facts.length) return known;
-  const ends: number[] = [];
+  const ends = knownEnds(facts);
+  if (ends.at(-1) === facts.length) return ends;
+  ends.length = 0;
   facts.forEach(({ source, system, program, group }, index) => {
     const next = facts[index + 1];
     const isSameLog = next?.source === source && next.system === system;
     if (!isSameLog || next.program !== program || next.group !== group) ends.push(index + 1);
   });
-  found.set(facts, ends);
   return ends;
 }
 

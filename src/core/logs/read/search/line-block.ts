@@ -2,6 +2,7 @@
 import type { LogSystem } from "../log-fact.ts";
 import { ANY_SYSTEM, SYSTEMS } from "../systems/index.ts";
 import { type FoundLines, type MarkedWords, WordSearch } from "./word-search.ts";
+import { memoizeWeak } from "../../../base/index.ts";
 
 /** Each system has a bit, by its place in `SYSTEMS`; these follow. */
 const bit = (place: number): number => 1 << (SYSTEMS.length + place);
@@ -86,7 +87,7 @@ export function wordSearch(): WordSearch {
   return search;
 }
 
-const DECODER = new TextDecoder();
+export const DECODER = new TextDecoder();
 
 export class LineBlock {
   /** Each line has its line end. */
@@ -107,13 +108,11 @@ export class LineBlock {
   }
 }
 
-const marked = new WeakMap<readonly LogSystem[], (readonly LogSystem[] | undefined)[]>();
+const subsetsOf = memoizeWeak((): (readonly LogSystem[])[] => []);
 
 /** Those of the systems whose words a line has. */
 export function systemsMarked(marks: number, among: readonly LogSystem[]): readonly LogSystem[] {
-  let known = marked.get(among);
-  if (known === undefined) marked.set(among, (known = []));
-  return (known[marks & ALL_SYSTEMS] ??= among.filter(
+  return (subsetsOf(among)[marks & ALL_SYSTEMS] ??= among.filter(
     (system) => (marks & (1 << SYSTEMS.indexOf(system))) !== 0,
   ));
 }

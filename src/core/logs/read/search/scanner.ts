@@ -8,9 +8,9 @@ const WINDOW = 262_144;
 const LANES = 4;
 
 /** Gets the position of each byte at which a word ends, in their order, and the state reached. */
-export type OnHit = (at: number, state: number) => void;
+type OnHit = (at: number, state: number) => void;
 
-export interface Automaton {
+interface Automaton {
   /** By row and byte the next row. A line end leads to the same row from all. */
   readonly next: Int32Array;
   /**

@@ -77,7 +77,9 @@ export interface TellingLine {
   readonly read: (found: readonly string[], valueOf: ValueOf) => readonly Sign[];
 }
 
-interface Row extends Pick<TellingLine, "words" | "pattern"> {
+interface Row extends Pick<TellingLine, "pattern"> {
+  /** By default, the longest plain words that each alternative of the pattern requires. */
+  readonly words?: readonly string[];
   readonly sample: string;
   /** What it says beyond its kind, as a new object; or all of its signs, which may be none. */
   readonly read?: (found: readonly string[], valueOf: ValueOf) => Partial<Sign> | readonly Sign[];
@@ -91,7 +93,17 @@ export function tellsOf(kind: Sign["kind"], { sample, words, pattern, read }: Ro
     (told as { kind?: string }).kind ??= kind;
     return [told as Sign];
   };
-  return { sample: [kind, sample], words, pattern, read: signsOf };
+  return { sample: [kind, sample], words: words ?? wordsIn(pattern), pattern, read: signsOf };
+}
+
+function wordsIn({ source }: RegExp): readonly string[] {
+  let rest = source.replaceAll(/\\.|\[(?:\\.|[^\]])*\]/g, ".");
+  // What stands in a group may be optional, or one of several choices.
+  while (rest.includes("(")) rest = rest.replaceAll(/\([^()]*\)/g, ".");
+  return rest.split("|").map((choice) => {
+    const pieces = choice.split(/.[?*{]|[^\w -]/).map((piece) => piece.trim());
+    return pieces.reduce((a, b) => (b.length > a.length ? b : a));
+  });
 }
 
 const FAULTS: readonly (readonly [LinkFault, RegExp])[] = [
@@ -117,6 +129,8 @@ const CERTIFICATE_FAULTS: readonly (readonly [string, RegExp])[] = [
   ],
 ];
 
+/** Ports from here on are mostly those of outgoing connections. */
+export const FIRST_CLIENT_PORT = 32_768;
 /** The address that an error was dialling. */
 const DIALLED = /dial tcp (?:\S+->)?(\S+:\d+):|dial tcp: lookup ([^\s:]+)/;
 
@@ -185,7 +199,6 @@ export function exitOf(units: string, unit: string): TellingLine {
   const how = String.raw`code=(?:exited, status=[1-9]|dumped|killed, status=9)\S*`;
   return tellsOf("crash", {
     sample: `${unit}.service: Main process exited, code=exited, status=1/FAILURE`,
-    words: ["ain process exited"],
     pattern: new RegExp(
       String.raw`(?:^|\]: )(?:${units})\.service: [Mm]ain process exited, (${how})`,
     ),

@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { LogReader } from "../log-reader.ts";
 import { WordSearch } from "../search/word-search.ts";
 import { ANY_SYSTEM, SYSTEMS } from "../systems/index.ts";
-import { failedConnection } from "./sign.ts";
+import { failedConnection, tellsOf } from "./sign.ts";
 
 const timed = (line: string, second = 0) => {
   const time = new Date(Date.UTC(2026, 2, 10) + second * 1_000).toISOString();
@@ -26,6 +26,14 @@ describe("a telling line", () => {
     const own = new WordSearch([[1, words]]).linesIn(new TextEncoder().encode(`${line}\n`));
     expect(own.marks).toBe(1);
     expect(kindsOf(line)).toContain(kind);
+  });
+
+  it.each([
+    [/^peer (\w+) was removed/, ["was removed"]],
+    [/^(?:a long optional part )?disk full|no space/, ["disk full", "no space"]],
+    [/lost leaders? \(term [(|]\d+\)/, ["lost leader"]],
+  ])("of the pattern %s is searched for by %j", (pattern, words) => {
+    expect(tellsOf("crash", { sample: "", pattern }).words).toEqual(words);
   });
 
   it.each([

@@ -1,6 +1,6 @@
 /** Finds what one line says about problems: by the tables of telling lines, and by its facts. */
 import { withoutRecord } from "../wrappers/cut-record.ts";
-import { isObject } from "../../../base/index.ts";
+import { isObject, mapSome } from "../../../base/index.ts";
 import { KINDS } from "../../../diagnosis/index.ts";
 import { firstMatch } from "../first-match.ts";
 import type { LineSigns, LogFact, LogSystem, OwnedFact } from "../log-fact.ts";
@@ -53,11 +53,7 @@ export function signsIn(
     if (kept.length > 0) return { signs: kept, system: told.system, said };
   }
   // The word of a fatal level may be part of any other line.
-  const signs: Sign[] = [];
-  for (const owned of facts) {
-    const sign = ownedSignOf(owned, said);
-    if (sign !== undefined) signs.push(sign);
-  }
+  const signs = mapSome(facts, (owned) => ownedSignOf(owned, said));
   return signs.length > 0 ? { signs, system: undefined, said } : undefined;
 }
 

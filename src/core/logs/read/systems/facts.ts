@@ -22,6 +22,9 @@ export const LOST_MAJORITY: LogFact = { type: "trouble", trouble: "lost-majority
 /** The name of a member that has only a number. */
 export const node = (id: string | undefined): string => `node ${id}`;
 
+/** Its id in one of many groups. */
+export const peer = (id = ""): string => `peer:${id}`;
+
 export function became(role: LogRole, term?: string): Extract<LogFact, { type: "role" }> {
   return term === undefined ? { type: "role", role } : { type: "role", role, term: Number(term) };
 }
@@ -33,3 +36,19 @@ export function follows(leader: string, term: string | undefined): LogFact {
 export function lostLink(other: string, loss?: Loss) {
   return { type: "trouble", trouble: "lost-connection", other, loss } as const;
 }
+
+export function request(
+  type: "requested" | "was-requested",
+  other: string,
+  term: unknown,
+): LogFact {
+  return { type, other, term: Number(term) };
+}
+
+function voteOf(type: "voted" | "received-vote") {
+  return (other: string, granted: boolean, term?: unknown): LogFact =>
+    term === undefined ? { type, other, granted } : { type, other, term: Number(term), granted };
+}
+
+export const voted = voteOf("voted");
+export const gotVote = voteOf("received-vote");

@@ -1,5 +1,5 @@
 /** Every system whose logs are read. A new one is a file of patterns, and an entry here. */
-import type { JsonObject } from "../../../base/index.ts";
+import { type JsonObject, memoizeWeak } from "../../../base/index.ts";
 import { type AlikeMessages, firstMatch } from "../first-match.ts";
 import type { Habits, LogSystem, OwnedFact } from "../log-fact.ts";
 import type { LogTime } from "../log-time.ts";
@@ -41,14 +41,8 @@ export const SYSTEMS: readonly LogSystem[] = [
   RABBITMQ,
 ];
 
-const ORDERS = new Map(
-  SYSTEMS.map((first) => [first, [first, ...SYSTEMS.filter((other) => other !== first)]]),
-);
-
 /** All of them, with this one first. */
-export function systemsFrom(first: LogSystem): readonly LogSystem[] {
-  return ORDERS.get(first) ?? SYSTEMS;
-}
+export const systemsFrom = memoizeWeak((first: LogSystem) => [...new Set([first, ...SYSTEMS])]);
 
 export interface LineFacts {
   readonly system: LogSystem;

@@ -19,7 +19,6 @@ export const KAFKA_SIGNS: readonly TellingLine[] = [
     sample:
       "java.lang.IllegalStateException: Cannot transition to Follower with leaderId=4 and " +
       "epoch=48 since it is not one of the voters [0, 1, 2]",
-    words: ["one of the voters"],
     pattern: /with leaderId=\d+ .* it is not one of the voters/,
     read: () => ({ detail: "voters", isLasting: true }),
   }),
@@ -55,13 +54,11 @@ export const KAFKA_SIGNS: readonly TellingLine[] = [
   tellsOf("unreachable", {
     // The error itself follows on the next line.
     sample: "WARN [RaftManager id=1] Error connecting to node b:9093 (id: 2 rack: null)",
-    words: ["Error connecting"],
     pattern: new RegExp(String.raw`${TO_CONTROLLER}Error connecting to node ((\S+):\d+) `),
     read: ([, id, address, peer]) => ({ writer: node(id), peer, address }),
   }),
   tellsOf("unreachable", {
     sample: "java.net.UnknownHostException: b",
-    words: ["UnknownHost"],
     pattern: /^java\.net\.UnknownHostException: ([\w.-]+)/,
     read: ([, peer]) => ({ peer, address: peer, fault: "unknown host", basis: "supporting" }),
   }),
@@ -77,7 +74,6 @@ export const KAFKA_SIGNS: readonly TellingLine[] = [
     sample:
       "Configured voter set: [1, 2, 3] is different from the voter set read from the state " +
       "file: [1]",
-    words: ["voter set:"],
     pattern: /Configured voter set: .* is different from the voter set/,
     read: () => ({ detail: "voters", isLasting: true }),
   }),
@@ -90,7 +86,6 @@ export const KAFKA_SIGNS: readonly TellingLine[] = [
   tellsOf("not-joined", {
     // A node that joins a dynamic quorum begins like this too, and then finds the leader.
     sample: "INFO [RaftManager id=1] Starting voters are VoterSet(voters={})",
-    words: ["voters={})"],
     pattern: new RegExp(String.raw`${MANAGER}Starting voters are VoterSet\(voters=\{\}`),
     read: () => ({ detail: "alone" }),
   }),
@@ -98,7 +93,6 @@ export const KAFKA_SIGNS: readonly TellingLine[] = [
     sample:
       "org.apache.kafka.common.errors.CorruptRecordException: Found record size 0 in file " +
       "/data/__cluster_metadata-0/0.log",
-    words: ["CorruptRecordExc"],
     pattern: /CorruptRecordException.*__cluster_metadata/,
     read: () => ({ isLasting: true }),
   }),
@@ -118,14 +112,12 @@ export const KAFKA_SIGNS: readonly TellingLine[] = [
     sample:
       "ERROR [BrokerLifecycleManager id=4] Shutting down because we were unable to register " +
       "with the controller quorum.",
-    words: ["with the controller quorum"],
     pattern: /unable to register with the controller quorum/,
     read: () => ({ basis: "inferred", needsNoLeader: true }),
   }),
   tellsOf("no-majority", {
     // Every node logs this while it starts, until a leader has answered.
     sample: "INFO [MetadataLoader id=1] we still don't know the high water mark",
-    words: ["know the high water"],
     pattern: /\[MetadataLoader (?:id=)?(\d+)\] .*know the high water mark/,
     read: ([, id]) => ({ writer: node(id), basis: "inferred", needsNoLeader: true }),
   }),
@@ -138,7 +130,6 @@ export const KAFKA_SIGNS: readonly TellingLine[] = [
   }),
   tellsOf("unreachable", {
     sample: "INFO [RaftManager id=1] Disconnecting from node 2 due to request timeout.",
-    words: ["Disconnecting from node"],
     pattern: new RegExp(String.raw`${MANAGER}Disconnecting from node (\d+) due to`),
     read: ([, , peer]) => ({
       peer: node(peer),
@@ -150,7 +141,6 @@ export const KAFKA_SIGNS: readonly TellingLine[] = [
   tellsOf("no-majority", {
     sample:
       "INFO [RaftManager id=1] Insufficient remaining votes to become leader (rejected by [2, 3])",
-    words: ["Insufficient remaining"],
     pattern: new RegExp(`${MANAGER}Insufficient remaining votes`),
     read: () => ({ detail: "refused" }),
   }),
@@ -172,7 +162,6 @@ export const KAFKA_SIGNS: readonly TellingLine[] = [
   }),
   tellsOf("no-majority", {
     sample: "INFO [RaftManager id=1] Election has timed out, backing off",
-    words: ["Election has timed"],
     pattern: new RegExp(`${MANAGER}Election has timed out`),
     read: () => ({ detail: "timeouts" }),
   }),
@@ -209,7 +198,6 @@ export const KAFKA_SIGNS: readonly TellingLine[] = [
     sample:
       "java.lang.IllegalArgumentException: requirement failed: If process.roles contains the " +
       "'controller' role, the node id 4 must be included in the set of voters",
-    words: ["set of voters"],
     pattern: /node id \d+ must be included in the set of voters/,
     read: () => ({ isLasting: true, needsNoLeader: true }),
   }),
@@ -217,7 +205,6 @@ export const KAFKA_SIGNS: readonly TellingLine[] = [
     sample:
       "ERROR [QuorumController id=1] processBrokerHeartbeat: unable to start processing " +
       "because of TimeoutException.",
-    words: ["because of Timeout"],
     pattern: /\[QuorumController id=(\d+)\] \w+: unable to start processing because of Timeout/,
     read: ([, id]) => ({ writer: node(id), detail: "any", basis: "symptom" }),
   }),

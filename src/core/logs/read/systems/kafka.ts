@@ -10,6 +10,8 @@ import {
   lostLink,
   node,
   owned,
+  voted,
+  request,
 } from "./facts.ts";
 import { KAFKA_SIGNS, MANAGER } from "./kafka-signs.ts";
 
@@ -63,9 +65,8 @@ function transition([state = "", values = "", from, fromTerm]: readonly string[]
   if (from === "Prospective" && isSameTerm) return id === undefined ? [follower] : expected;
   if (id !== undefined) return [follower, { type: "follows", leader: node(id), term }];
   if (from === "Follower" && isSameTerm) return [follower, { type: "follows" }];
-  const voted = VOTED.exec(values)?.[1];
-  if (voted === undefined) return [follower];
-  return [follower, { type: "voted", other: node(voted), term, granted: true }];
+  const choice = VOTED.exec(values)?.[1];
+  return choice === undefined ? [follower] : [follower, voted(node(choice), true, term)];
 }
 
 const LINES: readonly LinePattern[] = [
@@ -86,8 +87,8 @@ const LINES: readonly LinePattern[] = [
     String.raw`Vote request .*(?:candidate|replica)Id=(\d+)` +
       String.raw`.* with epoch (\d+) is (granted|rejected)`,
     ([other, term, answer]) => [
-      { type: "was-requested", other: node(other), term: Number(term) },
-      { type: "voted", other: node(other), term: Number(term), granted: answer === "granted" },
+      request("was-requested", node(other), term),
+      voted(node(other), answer === "granted", term),
     ],
   ),
   raftLine("(?:Become candidate|Transitioning to Prospective state) due to fetch timeout", () => [

@@ -45,7 +45,6 @@ export const NATS_SIGNS: readonly TellingLine[] = [
   }),
   tellsOf("behind", {
     sample: "[ERR] RAFT [yrzKKRBu - _meta_] Error sending snapshot to follower [a]: EOF",
-    words: ["snapshot to follower"],
     pattern: /^RAFT \[.*\] Error sending snapshot to follower \[(\w+)\]/,
     read: ([, id]) => ({ peer: `peer:${id}`, detail: "failing", basis: "inferred", fades: true }),
   }),
@@ -76,7 +75,6 @@ export const NATS_SIGNS: readonly TellingLine[] = [
     sample:
       '[ERR] Error trying to connect to route (attempt 1): lookup for host "n3.nats": ' +
       "lookup n3.nats on 10.96.0.10:53: no such host",
-    words: ["to route"],
     pattern: /^Error trying to connect to route.* lookup for host "([^"]+)"/,
     read: ([whole = "", host]) => ({ ...failedConnection(host, whole), address: host }),
   }),
@@ -84,7 +82,6 @@ export const NATS_SIGNS: readonly TellingLine[] = [
     sample:
       "[ERR] 10.0.0.3:6222 - rid:8 - TLS route handshake error: x509: certificate signed by " +
       "unknown authority",
-    words: ["route handshake"],
     pattern: new RegExp(`${ROUTE}TLS route handshake error`),
     read([whole = "", peer]) {
       const sign = failedConnection(peer, whole);
@@ -102,7 +99,6 @@ export const NATS_SIGNS: readonly TellingLine[] = [
     sample:
       "[INF] 10.0.0.3:6222 - rid:8 - Slow Consumer Detected: WriteDeadline of 10s exceeded " +
       "with 2 chunks of 4096 total bytes.",
-    words: ["Slow Consumer"],
     pattern: new RegExp(`${ROUTE}Slow Consumer (?:Detected|State)`),
     read: ([, peer]) => ({ peer, basis: "inferred" }),
   }),
@@ -114,14 +110,12 @@ export const NATS_SIGNS: readonly TellingLine[] = [
   }),
   tellsOf("removed", {
     sample: "[ERR] JetStream being DISABLED, our server was removed from the cluster",
-    words: ["server was removed"],
     pattern: /our server was removed from the cluster/,
     read: () => ({ isLasting: true }),
   }),
   tellsOf("crash", {
     // Any error in writing has this effect: only another line can say that the disk is full.
     sample: "[ERR] JetStream out of File resources, will be DISABLED",
-    words: ["JetStream out of", "disabling JetStream"],
     pattern: /^JetStream out of .*DISABLED|^File system permission denied.*/,
     read: ([detail]) => [
       { kind: "crash", detail, isLasting: true },
@@ -156,7 +150,6 @@ export const NATS_SIGNS: readonly TellingLine[] = [
   }),
   tellsOf("quota", {
     sample: '[WRN] JetStream resource limits exceeded for account: "$G"',
-    words: ["limits exceeded"],
     pattern: /^JetStream (?:\w+ )*limits exceeded for (?:account: "|')([^"']*)/,
     read: ([, sender]) => ({ detail: "account", sender, fades: true }),
   }),
@@ -180,14 +173,12 @@ export const NATS_SIGNS: readonly TellingLine[] = [
   }),
   tellsOf("behind", {
     sample: "[WRN] RAFT [yrzKKRBu - _meta_] Expected first catchup entry to be a snap",
-    words: ["first catchup", "Catchup for"],
     pattern:
       /^RAFT \[.*\] Expected first catchup entry|^Catchup for stream .* errored(?!.*o space)/,
     read: () => ({ basis: "inferred", needsNoLeader: true, fades: true }),
   }),
   tellsOf("corrupt", {
     sample: '[WRN]   Stream metafile "/data/meta.inf": checksums do not match',
-    words: ["checksums do not"],
     pattern: /Stream metafile .* checksums do not match/,
     read: () => ({ basis: "hinted" }),
   }),

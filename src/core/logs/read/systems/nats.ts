@@ -8,7 +8,17 @@ import {
   type LogSystem,
   lossIn,
 } from "../log-fact.ts";
-import { type FactsOf, LOST_MAJORITY, SHUTDOWN, STARTED, became, owned } from "./facts.ts";
+import {
+  type FactsOf,
+  LOST_MAJORITY,
+  SHUTDOWN,
+  STARTED,
+  became,
+  owned,
+  gotVote,
+  request,
+  peer,
+} from "./facts.ts";
 import { CLOSED_ROUTE, META, NATS_SIGNS, ROUTE } from "./nats-signs.ts";
 
 const DIGITS = "0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz";
@@ -18,8 +28,6 @@ export function natsPeerId(name: string): string {
   const bytes = sha256(utf8ToBytes(name)).subarray(0, 8);
   return Array.from(bytes, (byte) => DIGITS.charAt(byte % DIGITS.length)).join("");
 }
-
-const peer = (id: string | undefined): string => `peer:${id}`;
 
 function metaLine(pattern: RegExp | string, factsOf: FactsOf): LinePattern {
   return {
@@ -101,17 +109,13 @@ const LINES: readonly LinePattern[] = [
   },
   debug("Switching to (follower|candidate|leader)", ([role]) => became(role as LogRole)),
   debug(String.raw`Sending out voteRequest \{term:(\d+)`, ([term]) => became("candidate", term)),
-  debug(String.raw`Received a voteRequest &\{term:(\d+) .*candidate:(\w+)`, ([term, id]) => ({
-    type: "was-requested",
-    other: peer(id),
-    term: Number(term),
-  })),
+  debug(String.raw`Received a voteRequest &\{term:(\d+) .*candidate:(\w+)`, ([term, id]) =>
+    request("was-requested", peer(id), term),
+  ),
   // Its term is the one that the voter had before.
-  debug(String.raw`Received a voteResponse .*peer:(\w+) granted:(\w+)`, ([id, granted]) => ({
-    type: "received-vote",
-    other: peer(id),
-    granted: granted === "true",
-  })),
+  debug(String.raw`Received a voteResponse .*peer:(\w+) granted:(\w+)`, ([id, granted]) =>
+    gotVote(peer(id), granted === "true"),
+  ),
   debug(String.raw`Selected "(\w+)" for new leader`, ([id]) => ({
     type: "transfer",
     to: peer(id),

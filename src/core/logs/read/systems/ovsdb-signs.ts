@@ -14,7 +14,6 @@ export function wasBusy([, forMs, userMs, systemMs]: readonly string[]): boolean
 export const OVSDB_SIGNS: readonly TellingLine[] = [
   tellsOf("removed", {
     sample: "nb.db: record 7 shows that the server left the cluster",
-    words: ["left the cluster", "not belong to cluster"],
     pattern: /record \d+ .*server (?:has )?left the cluster|server does not belong to cluster/,
     read: () => ({ isLasting: true }),
   }),
@@ -63,7 +62,6 @@ export const OVSDB_SIGNS: readonly TellingLine[] = [
   }),
   tellsOf("wrong-address", {
     sample: "tcp:c:6644: ignoring message with unexpected server ID d4d4 (expected c3c3)",
-    words: ["unexpected server ID"],
     pattern: /with unexpected server ID \w+ \(expected (\w+)/,
     read: ([, peer]) => ({ detail: "answers", peer }),
   }),
@@ -77,26 +75,22 @@ export const OVSDB_SIGNS: readonly TellingLine[] = [
   }),
   tellsOf("other-cluster", {
     sample: "Parsing raft hello_request RPC failed: wrong cluster 7c1d (expected ef37)",
-    words: ["wrong cluster"],
     pattern: /RPC failed: wrong cluster \w+ \(expected/,
     read: () => ({ peer: "" }),
   }),
   tellsOf("crash", {
     sample: "OVN_Southbound: entering failure mode due to I/O error (write failed)",
-    words: ["failure mode"],
     pattern: /entering failure mode due to I\/O error(?!.*o space left).*/,
     read: ([detail]) => ({ detail, isLasting: true }),
   }),
   tellsOf("unreachable", {
     sample: "tcp:10.0.0.3:6644: connection attempt failed (Connection refused)",
-    words: ["connection attempt"],
     pattern: new RegExp(`^${ADDRESS}: connection attempt`),
     read: ([whole = "", peer]) => ({ ...failedConnection(peer, whole), address: peer?.slice(4) }),
   }),
   tellsOf("wrong-address", {
     sample:
       "Parsing raft vote_request RPC failed: misrouted message (addressed to c3c3 but we're d4d4)",
-    words: ["misrouted"],
     pattern: /misrouted message \(addressed to (\w+) but we're (\w+)\)/,
     read: ([whole = "", peer, writer]) => {
       // OVSDB calls a server by the first four digits of its id.
@@ -106,7 +100,6 @@ export const OVSDB_SIGNS: readonly TellingLine[] = [
   }),
   tellsOf("behind", {
     sample: "rejecting append_request because previous entry 5,99 not in local log",
-    words: ["not in local log"],
     pattern: /^rejecting append_request because previous entry \S+ not in local log/,
     read: () => ({ fades: true, basis: "symptom" }),
   }),

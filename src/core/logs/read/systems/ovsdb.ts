@@ -2,9 +2,7 @@
 import { type LinePattern, type LogSystem, lossIn } from "../log-fact.ts";
 import { LOST_MAJORITY, SHUTDOWN, STARTED, became, follows, line, lostLink } from "./facts.ts";
 import { ADDRESS, OVSDB_SIGNS, POLL, wasBusy } from "./ovsdb-signs.ts";
-
-/** Ports from here on are mostly those of clients. */
-const FIRST_CLIENT_PORT = 32_768;
+import { FIRST_CLIENT_PORT } from "../signs/sign.ts";
 
 const LINES: readonly LinePattern[] = [
   line(/^local server ID is (\w+)/, ([, name = ""]) => [

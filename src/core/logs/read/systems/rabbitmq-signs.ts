@@ -45,7 +45,6 @@ export const RABBITMQ_SIGNS: readonly TellingLine[] = [
   }),
   tellsOf("disk-full", {
     sample: "[error] <0.9.0> exception exit: {badmatch,{error,enospc}}",
-    words: ["enospc"],
     pattern: /\benospc\b/,
   }),
   tellsOf("corrupt", {
@@ -57,7 +56,6 @@ export const RABBITMQ_SIGNS: readonly TellingLine[] = [
   }),
   tellsOf("quota", {
     sample: "[warning] <0.9.0> disk resource limit alarm set on node 'rabbit@b'.",
-    words: ["limit alarm"],
     pattern: new RegExp(`(disk|memory) resource limit alarm (set|cleared) .*node ${NODE}`),
     read: ([, what, change, peer]) => ({
       peer,
@@ -68,7 +66,6 @@ export const RABBITMQ_SIGNS: readonly TellingLine[] = [
   tellsOf("quota", {
     // A node doesn't log that its alarms end with its process.
     sample: "[info] <0.9.0>  Starting RabbitMQ 4.2.5 on Erlang 27.3.4",
-    words: ["Starting RabbitMQ"],
     pattern: /Starting RabbitMQ \d/,
     read: () => ({ isOver: true, basis: "supporting" }),
   }),
@@ -83,7 +80,6 @@ export const RABBITMQ_SIGNS: readonly TellingLine[] = [
   }),
   tellsOf("not-a-member", {
     sample: "[warning] <0.9.0> q: leader saw pre_vote_rpc for unknown peer {q,'rabbit@d'}",
-    words: ["for unknown peer"],
     ...inGroup(`leader saw \\w+ for unknown peer ${MEMBER}`, (peer) => ({
       peer,
       basis: "inferred",
@@ -94,7 +90,6 @@ export const RABBITMQ_SIGNS: readonly TellingLine[] = [
     sample:
       "[error] <0.9.0> Node 'rabbit@a' thinks it's clustered with node 'rabbit@b', but " +
       "'rabbit@b' disagrees",
-    words: ["s clustered with"],
     pattern: new RegExp(String.raw`thinks it\\?'s clustered with node ${NODE}`),
     read: ([, peer]) => ({ peer, isOwn: true, isLasting: true }),
   }),
@@ -102,7 +97,6 @@ export const RABBITMQ_SIGNS: readonly TellingLine[] = [
     sample:
       "[error] <0.9.0> ** Connection attempt from node 'rabbit@d' rejected. Invalid challenge " +
       "reply. **",
-    words: ["Invalid challenge"],
     // Command-line tools connect as nodes too.
     pattern: new RegExp(`from node (?!'?rabbitmqcli)${NODE} rejected. Invalid challenge`),
     read: ([, peer]) => ({ peer, detail: "cookie", basis: "inferred" }),
@@ -112,13 +106,11 @@ export const RABBITMQ_SIGNS: readonly TellingLine[] = [
     sample:
       "[warning] <0.9.0> Quorum queue recovery: configured member of queue 'q' in vhost '/' " +
       "was not found on this node. Starting member as a new one.",
-    words: ["member as a new one"],
     pattern: /Starting member as a new one/,
     read: () => ({ basis: "inferred", needsNoLeader: true }),
   }),
   tellsOf("forced-cluster", {
     sample: "[warning] <0.9.0> q: Forcing cluster change. New cluster #{}",
-    words: ["Forcing cluster"],
     ...inGroup("Forcing cluster change"),
   }),
   tellsOf("no-majority", {

@@ -1,6 +1,16 @@
 /** The lines of RabbitMQ's Raft (Ra): a group for each quorum queue, and one for its metadata. */
 import type { LinePattern, LogFact, LogRole, LogSystem } from "../log-fact.ts";
-import { type Facts, SHUTDOWN, became, follows, line, lostLink, owned } from "./facts.ts";
+import {
+  type Facts,
+  SHUTDOWN,
+  became,
+  follows,
+  line,
+  lostLink,
+  owned,
+  voted,
+  request,
+} from "./facts.ts";
 import { GROUP, MEMBER, NODE, PROCESS, RABBITMQ_SIGNS, groupName } from "./rabbitmq-signs.ts";
 
 const ROLES: Readonly<Record<string, LogRole>> = {
@@ -52,11 +62,11 @@ const LINES: readonly LinePattern[] = [
     follows(leader, term),
   ),
   groupLine(`granting vote for ${MEMBER} .* for term (\\d+)`, ([other = "", term]) => [
-    { type: "was-requested", other, term: Number(term) },
-    { type: "voted", other, term: Number(term), granted: true },
+    request("was-requested", other, term),
+    voted(other, true, term),
   ]),
   groupLine(`declining vote (?:for|to) ${MEMBER} .*?term (\\d+)`, ([other = "", term]) => [
-    { type: "voted", other, term: Number(term), granted: false },
+    voted(other, false, term),
   ]),
   groupLine(`leader saw \\w+ from ${MEMBER} for term \\d+,? abdicates`, ([other = ""]) => [
     { type: "outdated", other },

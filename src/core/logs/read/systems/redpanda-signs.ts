@@ -17,31 +17,26 @@ const GROUP = "[shard 0] raft - [group_id:0, {redpanda/controller/0}] consensus.
 export const REDPANDA_SIGNS: readonly TellingLine[] = [
   tellsOf("lost-data", {
     sample: `${MAIN}Cluster UUID mismatch. Controller log value: {a}`,
-    words: ["UUID mismatch"],
     pattern: after("Cluster UUID mismatch"),
     read: () => ({ detail: "mixed", isLasting: true, basis: "inferred" }),
   }),
   tellsOf("not-a-member", {
     sample: `${MAIN}Configured node ID 2 doesn't match stored node ID 1`,
-    words: ["stored node ID"],
     pattern: after("doesn't match stored node ID"),
     read: () => ({ detail: "id", isLasting: true }),
   }),
   tellsOf("lost-data", {
     sample: `${GROUP}Inconsistency detected between KVStore last_applied offset(9)`,
-    words: ["between KVStore"],
     pattern: after("Inconsistency detected between KVStore"),
     read: () => ({ basis: "inferred" }),
   }),
   tellsOf("removed", {
     sample: `${CLUSTER}Preventing decommissioned node 3 with UUID a from joining`,
-    words: ["Preventing decomm"],
     pattern: after(String.raw`Preventing decommissioned node \{?(\d+)`),
     read: ([, id]) => ({ peer: node(id) }),
   }),
   tellsOf("wrong-address", {
     sample: `${GROUP}got heartbeat reply from a different node id 4 (expected 2)`,
-    words: ["different node id"],
     pattern: after(String.raw`reply from a different node id .*\(expected \{?(\d+)`),
     read: ([, id]) => ({ detail: "answers", peer: node(id), fades: true }),
   }),
@@ -72,25 +67,16 @@ export const REDPANDA_SIGNS: readonly TellingLine[] = [
     sample:
       `${CLUSTER}storage space alert: free space at 0.1% on /data. Please adjust retention ` +
       "policies as needed to allow writing again",
-    words: ["allow writing again"],
     pattern: after("storage space alert.* allow writing again"),
     read: () => ({ detail: "disk", basis: "inferred" }),
   }),
-  tellsOf("quota", {
-    sample: `${MAIN}Redpanda v24.3.2 - 4c0a1f`,
-    words: ["Redpanda v#"],
-    pattern: after(String.raw` - Redpanda v\d`),
-    read: () => ({ isOver: true, basis: "supporting" }),
-  }),
   tellsOf("behind", {
     sample: `${GROUP}Node {id: 2, revision: 0} recovery failed - timeout`,
-    words: ["recovery failed"],
     pattern: new RegExp(`${RAFT}Node ${NODE} recovery failed`),
     read: ([, group, id]) => ({ group, peer: node(id), basis: "inferred", fades: true }),
   }),
   tellsOf("no-majority", {
     sample: `${CLUSTER}unable to refresh health metadata, no leader controller`,
-    words: ["no leader controller"],
     pattern: after("no leader controller"),
     read: () => ({ basis: "inferred", needsNoLeader: true }),
   }),
@@ -106,7 +92,6 @@ export const REDPANDA_SIGNS: readonly TellingLine[] = [
   }),
   tellsOf("no-majority", {
     sample: `${GROUP}Vote failed`,
-    words: ["ote failed"],
     pattern: new RegExp(`${RAFT}(?:\\[pre-vote: \\w+\\] )?[Vv]ote failed`),
     read: ([, group]) => ({ group, detail: "timeouts", namesGroup: true, basis: "symptom" }),
   }),

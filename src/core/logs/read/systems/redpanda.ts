@@ -10,6 +10,9 @@ import {
   lostLink,
   node,
   owned,
+  voted,
+  gotVote,
+  request,
 } from "./facts.ts";
 import { NODE, RAFT, REDPANDA_SIGNS, SHARD } from "./redpanda-signs.ts";
 
@@ -59,9 +62,8 @@ const LINES: readonly LinePattern[] = [
       String.raw`target_node(?:_id)?:? ?${NODE}, vote_granted: ?(\w+)`,
     ([isPreVote, other, term, self, answer]) => {
       const granted = answer === "true" || answer === "1";
-      const vote = { other: node(other), term: Number(term), granted };
       const known = [named(self), inTouch(other)];
-      return isPreVote === "true" ? known : [...known, { type: "received-vote", ...vote }];
+      return isPreVote === "true" ? known : [...known, gotVote(node(other), granted, term)];
     },
   ),
   groupLine(`${PRE_VOTE}vote error from ${NODE} - (.*)`, ([, other, error = ""]) => {
@@ -73,14 +75,9 @@ const LINES: readonly LinePattern[] = [
   }),
   groupLine(
     `Received vote request with larger term from node ${NODE}, received ${TERM}`,
-    (words) => {
-      const [other, term] = words;
-      return [inTouch(other), { type: "was-requested", other: node(other), term: Number(term) }];
-    },
+    ([other, term]) => [inTouch(other), request("was-requested", node(other), term)],
   ),
-  groupLine(`not granting vote to node ${NODE}`, ([other]) => [
-    { type: "voted", other: node(other), granted: false },
-  ]),
+  groupLine(`not granting vote to node ${NODE}`, ([other]) => voted(node(other), false)),
   groupLine(`starting pre-vote leader election, current term: ${TERM}`, ([term]) =>
     became("pre-candidate", term),
   ),

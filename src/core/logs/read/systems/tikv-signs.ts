@@ -25,7 +25,6 @@ export const TIKV_SIGNS: readonly TellingLine[] = [
   tellsOf("lost-data", {
     // A store without data takes a new id, and PD still has the old one at its address.
     sample: sample("failed to start node: duplicated store address: id:9"),
-    words: ["duplicated store a"],
     pattern: /duplicated store address/,
     read: () => ({ basis: "inferred", isLasting: true }),
   }),
@@ -61,15 +60,8 @@ export const TIKV_SIGNS: readonly TellingLine[] = [
     pattern: /^disk usage \w+->(\w+)/,
     read: ([, usage]) => ({ detail: "replica", ...(usage === "Normal" && { isOver: true }) }),
   }),
-  tellsOf("quota", {
-    sample: sample("Welcome to TiKV"),
-    words: ["Welcome to TiKV"],
-    pattern: /^Welcome to TiKV/,
-    read: () => ({ isOver: true, basis: "supporting" }),
-  }),
   tellsOf("slow-disk", {
     sample: sample("[store 1] async write too slow, write_kv: 0s, write_raft: 2.5s"),
-    words: ["write too slow"],
     pattern: /async write too slow, write_kv: ([\d.]+)s, write_raft: ([\d.]+)s/,
     read: ([, data, log]) => {
       const forMs = 1_000 * (Number(data) + Number(log));
@@ -79,7 +71,6 @@ export const TIKV_SIGNS: readonly TellingLine[] = [
   tellsOf("no-majority", {
     // A replica that was removed without being told says the same.
     sample: sample("leader missing longer than abnormal_leader_missing_duration", " [region_id=4]"),
-    words: ["leader missing"],
     pattern: /(?:^|\[region (\d+)\] \d+ )leader missing longer than/,
     read: ([, region], valueOf) => ({
       group: `region ${region ?? valueOf("region_id") ?? "?"}`,
@@ -90,7 +81,6 @@ export const TIKV_SIGNS: readonly TellingLine[] = [
   tellsOf("not-a-member", {
     // PD's answer when it is asked for the address of a region's peer.
     sample: sample("request failed", ' [err="\\"invalid store ID 4, not found\\""]'),
-    words: ["invalid store ID"],
     pattern: /^(?:request|resolve store address) failed.*invalid store ID (\d+), not found/,
     read: ([, id]) => ({ peer: `store ${id}`, detail: "unlisted", needsNoLeader: true }),
   }),

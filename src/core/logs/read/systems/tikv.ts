@@ -16,6 +16,10 @@ import {
   line,
   lostLink,
   owned,
+  voted,
+  gotVote,
+  request,
+  peer,
 } from "./facts.ts";
 import { RAFT } from "./etcd/etcd-library.ts";
 import { TIKV_SIGNS } from "./tikv-signs.ts";
@@ -25,8 +29,6 @@ const text = (value: unknown): string =>
   typeof value === "string" || typeof value === "number" || typeof value === "boolean"
     ? String(value)
     : "";
-/** The members of a region are identified by number. */
-const peer = (id: unknown): string => `peer:${text(id)}`;
 
 function regionLine(pattern: RegExp, factsOf: FactsOf): LinePattern {
   return {
@@ -67,32 +69,22 @@ const LINES: readonly LinePattern[] = [
   ),
   regionLine(
     /^\[logterm.*\] (cast|rejected) vote (?:for|from) (\d+) .* at term (\d+)/,
-    (words, fields) => {
-      const [answer, other, term] = words;
-      const granted = answer === "cast";
-      return isReal(fields)
-        ? [{ type: "voted", other: peer(other), term: Number(term), granted }]
-        : [];
-    },
+    ([answer, other, term], fields) =>
+      isReal(fields) ? voted(peer(other), answer === "cast", term) : [],
   ),
   regionLine(/^\[logterm.*\] ignored vote from (\d+)/, ([from], fields) => [
-    isReal(fields)
-      ? { type: "voted", other: peer(from), granted: false }
-      : { type: "pre-voted", other: peer(from) },
+    isReal(fields) ? voted(peer(from), false) : { type: "pre-voted", other: peer(from) },
   ]),
   // It says which peer of the region this store is.
   regionLine(/^switched to configuration$/, () => [{ type: "mentions" }]),
   regionLine(/^received votes response/, (_, fields) => {
-    const [other, term] = [peer(fields["from"]), Number(fields["term"])];
     const granted = text(fields["vote"]) === "true";
-    return isReal(fields) ? [{ type: "received-vote", other, term, granted }] : [];
+    return isReal(fields) ? gotVote(peer(text(fields["from"])), granted, fields["term"]) : [];
   }),
   regionLine(/^broadcasting vote request/, (_, fields) => {
     const others = text(fields["to"]).match(/\d+/g) ?? [];
     const term = Number(fields["term"]);
-    return isReal(fields)
-      ? others.map((other) => ({ type: "requested", other: peer(other), term }) as const)
-      : [];
+    return isReal(fields) ? others.map((other) => request("requested", peer(other), term)) : [];
   }),
   regionLine(/^received a message with higher term from (\d+)/, ([other]) => [
     { type: "outdated", other: peer(other) },

@@ -11,7 +11,7 @@ import { Fingerprints } from "./fingerprints.ts";
 import { type WarningLine, warningIn } from "./warning-line.ts";
 
 /** Lines of one shape that were written close together. */
-export interface WarningBurst {
+interface WarningBurst {
   /** As written, in whole seconds. Absent if the file has no times. */
   readonly from: number | undefined;
   to: number | undefined;

@@ -2,7 +2,7 @@
 import { isObject, parseJson } from "../../../base/index.ts";
 import { pairsIn } from "./records.ts";
 import { timeOf, timestampAt } from "./timestamps.ts";
-import { type Unwrapping, setTime } from "./unwrapped-line.ts";
+import { type Unwrapping, setTime, addLabels } from "./unwrapped-line.ts";
 
 /** `[pod/NAME/CONTAINER] ` of kubectl, `NAME-1  | ` of compose. */
 const SOURCE = /^(?:\[pod\/([^/\]]+)\/[^\]]+\]|([\w.-]+)\s+\|) /;
@@ -61,7 +61,7 @@ export function cutPrefixes(state: Unwrapping, year: number): void {
     return found;
   };
   const label = (key: string, value: string | undefined): void => {
-    if (value !== undefined) state.labels = [...state.labels, [key, value]];
+    if (value !== undefined) addLabels(state, [[key, value]]);
   };
   const source = cut(SOURCE);
   label("pod", source?.[1]);
@@ -92,7 +92,7 @@ export function cutPrefixes(state: Unwrapping, year: number): void {
       label("host", machine);
       state.program ??= name ?? sole;
     }
-    state.labels = [...state.labels, ...pairsIn(cut(LABELS)?.[1] ?? "")];
+    addLabels(state, pairsIn(cut(LABELS)?.[1] ?? ""));
     if (cut(CONSOLE) !== null) cutFields(state);
     state.isInside ||= isProgram;
   }

@@ -2,7 +2,7 @@
 import type { LogTime } from "../log-time.ts";
 import { CUT_MONTHS, monthOf } from "./months.ts";
 
-export interface Timestamp {
+interface Timestamp {
   readonly time: LogTime;
   /** How much of the text it takes. */
   readonly length: number;

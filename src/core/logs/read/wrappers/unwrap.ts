@@ -20,8 +20,10 @@ import {
   type Unwrapping,
   begun,
   setTime,
+  addLabels,
 } from "./unwrapped-line.ts";
 import { TAG_KEY, writerAmong } from "./writer-labels.ts";
+import { withoutEntities } from "../forms/html-breaks.ts";
 
 export type { UnwrappedLine };
 
@@ -34,11 +36,6 @@ const MARKUP = /^(?:\*\*|`{1,3}|> )(?=[\w[{])|^(?:\^[CZ\\])+\s*/;
 /** A chat makes a link of whatever looks like an address, such as `raft.rs:12`. */
 const LINK = /\[([\w.:/-]{1,253})\]\((?:https?:\/\/)?\1\/?\)/g;
 const ALL_ESCAPED = /^[^"{]*\{\\"(?:[^"\\]|\\.)*$/;
-const ENTITIES = new Map(
-  Object.entries({ quot: '"', "#34": '"', "#39": "'", lt: "<", gt: ">", amp: "&" }).map(
-    ([name, sign]) => [`&${name};`, sign],
-  ),
-);
 const UNUSUAL = /[^ -~]|\[[0-9;]{1,8}m/;
 /** What may begin a program's line: a record, or a time with more behind it. */
 const INNER_LINE =
@@ -75,9 +72,7 @@ export function plain(text: string): string {
 function unescaped(text: string): string {
   if (text.includes('"'))
     return ALL_ESCAPED.test(text) ? text.replaceAll(/\\(["\\/])/g, "$1") : text;
-  return text.includes("&")
-    ? text.replaceAll(/&#?\w+;/g, (name) => ENTITIES.get(name) ?? name)
-    : text;
+  return text.includes("&") ? withoutEntities(text) : text;
 }
 
 /** What the other lines of a file have shown. */
@@ -107,14 +102,14 @@ export function unwrap(line: string, year: number, habits: LineHabits = {}): Unw
     state.fields = rewriteJson(state.fields, { text: maskField });
   const column = state.message.includes("\t") ? LAST_COLUMN.exec(state.message) : null;
   if (column !== null) {
-    if (column[1] !== undefined) state.labels = [...state.labels, ["last column", column[1]]];
+    if (column[1] !== undefined) addLabels(state, [["last column", column[1]]]);
     state.host ??= column[1];
     state.message = state.message.slice(0, column.index);
   }
   if (state.host === habits.module) state.host = undefined;
   // A record names the machine, and the line in it may name one of several containers there.
   if (state.host !== undefined && state.labels.length > 0)
-    state.labels = [...state.labels, ["prefix.source", state.host]];
+    addLabels(state, [["prefix.source", state.host]]);
   const labels = writerKey ? [...state.labels, ...labelsIn(state.message, "word")] : state.labels;
   state.host =
     (writerKey === TAG_KEY ? state.program : writerAmong(labels, writerKey)) ?? state.host ?? file;
@@ -151,12 +146,7 @@ function cutUnknownPrefix(state: Unwrapping, year: number, kind = "prefix"): voi
     if (!inner.isInside && (!isNear || inner.message.length < 10)) return;
     if (!inner.isInside && kind === "prefix") cutUnknownPrefix(inner, year, "second prefix");
     const prefix = text.slice(0, place);
-    state.labels = [
-      ...state.labels,
-      ...labelsIn(prefix, kind),
-      ...labelsIn(after, "suffix"),
-      ...inner.labels,
-    ];
+    addLabels(state, labelsIn(prefix, kind), labelsIn(after, "suffix"), inner.labels);
     state.host ??= inner.host ?? FIRST_NAME.exec(prefix)?.[1];
     state.program ??= inner.program;
     setTime(state, inner.time);
@@ -189,10 +179,7 @@ function cutWords(state: Unwrapping, count: number, year: number): void {
   const [prefix] = new RegExp(String.raw`^(?:\S+\s+){${count}}`).exec(state.message) ?? [];
   if (prefix === undefined) return;
   state.message = state.message.slice(prefix.length);
-  state.labels = [
-    ...state.labels,
-    ...labelsIn(prefix, state.prefixWords ? "second prefix" : "prefix"),
-  ];
+  addLabels(state, labelsIn(prefix, state.prefixWords ? "second prefix" : "prefix"));
   state.host ??= FIRST_NAME.exec(prefix)?.[1];
   cutWrappers(state, year);
 }

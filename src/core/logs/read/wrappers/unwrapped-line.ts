@@ -59,6 +59,10 @@ export function begun(message: string): Unwrapping {
   };
 }
 
+export function addLabels(state: Unwrapping, ...more: readonly (readonly Label[])[]): void {
+  state.labels = state.labels.concat(...more);
+}
+
 /** The inner time is the program's own. The wrapper's may add the zone, or fractions. */
 export function setTime(state: Unwrapping, inner: LogTime | undefined): void {
   const outer = state.time;

@@ -1,6 +1,15 @@
 /** The lines of etcd's Raft library, which Docker Swarm, Dgraph and TiDB's PD write too. */
 import type { LinePattern, LogRole } from "../../log-fact.ts";
-import { type Facts, LOST_MAJORITY, became, follows, owned } from "../facts.ts";
+import {
+  type Facts,
+  LOST_MAJORITY,
+  became,
+  follows,
+  owned,
+  voted,
+  gotVote,
+  request,
+} from "../facts.ts";
 
 /** The beginning of a line: ID, TERM and TIME each stand for one value, which is captured. */
 export function beginning(text: string): RegExp {
@@ -60,11 +69,11 @@ export const RAFT: readonly LinePattern[] = [
   raftLine(String.raw`raft\.node: ID lost leader ID at term TERM`, lostLeader),
   raftLine(
     String.raw`ID \[.*\] sent (?:MsgVote|vote) request to ID at term TERM`,
-    ([to = "", term]) => ({ type: "requested", other: to, term: Number(term) }),
+    ([to = "", term]) => request("requested", to, term),
   ),
   raftLine(
     String.raw`ID \[.*\] received a MsgVote message .* from ID \[term: TERM\]`,
-    ([from = "", term]) => ({ type: "was-requested", other: from, term: Number(term) }),
+    ([from = "", term]) => request("was-requested", from, term),
   ),
   raftLine(
     String.raw`ID \[term:? \d+\] received a (\w+) message with higher term from ID`,
@@ -79,26 +88,16 @@ export const RAFT: readonly LinePattern[] = [
     other: from,
   })),
   // The term in this line is its own, not that of the request.
-  raftLine(String.raw`ID \[.*\] ignored (?:MsgVote|vote) from ID`, ([from = ""]) => ({
-    type: "voted",
-    other: from,
-    granted: false,
-  })),
+  raftLine(String.raw`ID \[.*\] ignored (?:MsgVote|vote) from ID`, ([from = ""]) =>
+    voted(from, false),
+  ),
   raftLine(
     String.raw`ID \[.*\] (\w+)(?: MsgVote| vote)? (?:for|from) ID \[.*\] at term TERM`,
-    ([word, whom = "", term]) => {
-      const granted = word === "cast" || word === "voted";
-      return { type: "voted", other: whom, term: Number(term), granted };
-    },
+    ([word, whom = "", term]) => voted(whom, word === "cast" || word === "voted", term),
   ),
   raftLine(
     "ID received (?:MsgVoteResp|vote)( rejection)? from ID at term TERM",
-    ([rejection, from = "", term]) => ({
-      type: "received-vote",
-      other: from,
-      term: Number(term),
-      granted: rejection === undefined,
-    }),
+    ([rejection, from = "", term]) => gotVote(from, rejection === undefined, term),
   ),
   raftLine(
     String.raw`ID \[.*\] (?:ignored|rejected|cast) MsgPreVote (?:from|for) ID`,

@@ -1,5 +1,4 @@
 /** The lines in which etcd tells of a problem: those of zap, and of capnslog up to 3.4. */
-import { readDuration } from "../../log-time.ts";
 import {
   type TellingLine,
   addressIn,
@@ -88,7 +87,6 @@ const STORAGE: readonly TellingLine[] = [
     sample:
       "this server is not a member of the etcd cluster. Found " +
       "[a-1=https://10.0.0.2:2380], expect: a-1=10.0.0.6",
-    words: ["member of the etcd"],
     pattern: /not a member of the etcd cluster\. Found \[(.*)\], expect: ([^=\s]+)=(\S+)/,
     read([, list = "", name, own]) {
       const address = addressIn(list.split(" ").find((each) => each.startsWith(`${name}=`)));
@@ -98,7 +96,6 @@ const STORAGE: readonly TellingLine[] = [
   }),
   tellsOf("behind", {
     sample: "Learner c-25aa429b stalled at RaftAppliedIndex=0 for 1m15s",
-    words: ["stalled at Raft"],
     pattern: /^Learner (\S+) stalled at RaftAppliedIndex/,
     read: ([, peer]) => ({ peer, fades: true }),
   }),
@@ -158,7 +155,6 @@ const STORAGE: readonly TellingLine[] = [
     sample: zap("server error", {
       error: "the member has been permanently removed from the cluster",
     }),
-    words: ["permanently", "must be removed"],
     pattern: /has been permanently removed from the cluster|data-dir used by this member must be/,
   }),
   tellsOf("lost-data", {
@@ -170,7 +166,6 @@ const STORAGE: readonly TellingLine[] = [
   }),
   tellsOf("not-a-member", {
     sample: "C | etcdmain: error validating peerURLs {ClusterID:ef37}: member count is unequal",
-    words: ["peerURLs"],
     pattern: /error validating peerURLs.*member count is unequal/,
     read: () => ({ detail: "count", basis: "inferred" }),
   }),
@@ -178,7 +173,6 @@ const STORAGE: readonly TellingLine[] = [
     sample:
       "C | etcdmain: --initial-cluster has c=http://10.0.0.3:2380 but missing from " +
       "--initial-advertise-peer-urls=http://10.0.0.9:2380",
-    words: ["peerURLs", "but missing from"],
     pattern:
       /validating peerURLs|has (\S+) but missing from --initial-(cluster|advertise)\S*?=(\S+)/,
     read([, first, lacking, second]) {
@@ -190,7 +184,6 @@ const STORAGE: readonly TellingLine[] = [
     sample:
       "C | etcdmain: cannot fetch cluster info from peer urls: could not retrieve cluster " +
       "information from the given urls",
-    words: ["cannot fetch cluster"],
     pattern: /cannot fetch cluster info from peer urls/,
     read: () => ({ detail: "cannot fetch cluster info from peer urls" }),
   }),
@@ -206,7 +199,6 @@ const STORAGE: readonly TellingLine[] = [
   }),
   tellsOf("corrupt", {
     sample: zap("discovery failed", { error: `${B} found data inconsistency with peers` }, "fatal"),
-    words: ["inconsistency"],
     pattern: /found data inconsistency with peers/,
     read: () => ({ detail: "differs" }),
   }),
@@ -248,18 +240,12 @@ const STORAGE: readonly TellingLine[] = [
   }),
   tellsOf("behind", {
     sample: `I | rafthttp: start to send database snapshot [index: 7008, to ${B}]...`,
-    words: ["database snapshot"],
     pattern: /^(sen\w+ |\w+ to send |)database snapshot(?! to)(?: \[.* (\w+)\] ?(sent|failed)?)?/,
     read([, verb = "", to, result = ""], valueOf) {
       const [peer, how] = [to ?? valueOf("remote-peer-id"), `${verb}${result}`];
       if (peer === undefined) return [];
       if (how.startsWith("failed")) return { kind: "behind", peer, detail: "failing", fades: true };
-      return {
-        kind: "behind",
-        peer,
-        detail: "snapshot",
-        ...(how.startsWith("sent") && { isOver: true }),
-      };
+      return { peer, detail: "snapshot", ...(how.startsWith("sent") && { isOver: true }) };
     },
   }),
 ];
@@ -268,7 +254,6 @@ const CONNECTIONS: readonly TellingLine[] = [
   tellsOf("unreachable", {
     // A new member asks the others for the member list.
     sample: "W | etcdserver: could not get cluster response from http://b:2380: EOF",
-    words: ["cluster response"],
     pattern: /^(?:failed to|could not) get cluster response(?: from (\S+): )?/,
     read([whole = "", url], valueOf) {
       const address = addressIn(url ?? valueOf("address"));
@@ -277,7 +262,6 @@ const CONNECTIONS: readonly TellingLine[] = [
   }),
   tellsOf("other-cluster", {
     sample: zap("request cluster ID mismatch", { "remote-peer-server-name": B }),
-    words: ["ID mismatch"],
     pattern: /^(?:streaming )?request .*cluster ID mismatch(?:: \w+\[(\w+)\])?/,
     read: ([whole = "", peer], valueOf) => ({
       peer: peer ?? valueOf("remote-peer-id", "remote-peer-server-name"),
@@ -287,7 +271,6 @@ const CONNECTIONS: readonly TellingLine[] = [
   }),
   tellsOf("wrong-address", {
     sample: `E | rafthttp: streaming request ignored (ID mismatch got ${B} want ${A})`,
-    words: ["ID mismatch"],
     pattern:
       /^(?:ignored streaming request;|streaming request ignored) \(?ID mismatch(?: got (\w+))?/,
     read: ([, peer], valueOf) => ({
@@ -308,13 +291,11 @@ const CONNECTIONS: readonly TellingLine[] = [
   tellsOf("unreachable", {
     // The prober of version 2.
     sample: `W | rafthttp: the connection to peer ${B} is unhealthy`,
-    words: ["connection to peer"],
     pattern: /^the connection to peer (\w+) is unhealthy/,
     read: ([, peer]) => ({ peer, isMember: true, lags: true }),
   }),
   tellsOf("unreachable", {
     sample: zap("failed to reach the peer URL", { "remote-member-id": B }),
-    words: ["reach the peer"],
     pattern: /^failed to reach the peer ?URL(?:\S* of member (\w+))?/,
     read: ([whole = "", peer], valueOf) => ({
       ...failedConnection(peer ?? valueOf("remote-member-id"), whole),
@@ -326,7 +307,6 @@ const CONNECTIONS: readonly TellingLine[] = [
       "remote-addr": "10.0.0.3:51884",
       error: "x509: certificate signed by unknown authority",
     }),
-    words: ["rejected conn"],
     pattern: /^rejected connection(?! on client)( on peer)?(?: from ["“](\S+)["”])?.*(?:x509|tls):/,
     read([whole = "", isPeer, from], valueOf) {
       const sign = failedConnection(from ?? valueOf("remote-addr"), whole);
@@ -362,7 +342,6 @@ const CONNECTIONS: readonly TellingLine[] = [
     sample:
       `W | rafthttp: dropped internal raft message to ${B} since sending buffer is full ` +
       `(overloaded network)`,
-    words: ["buffer is full"],
     pattern:
       /^dropped (?:internal )?\w+ message (?:to (\w+) )?since (?:\S+ )?sending buffer is full/,
     read([, to], valueOf) {
@@ -386,7 +365,6 @@ const ELECTIONS: readonly TellingLine[] = [
   }),
   tellsOf("no-majority", {
     sample: `INFO: ${A} [logterm: 4100, index: 880123] sent MsgVote request to ${B} at term 5201`,
-    words: ["Vote request to"],
     pattern: /^(\w+) \[logterm: (\d+), .* sent Msg(?:Pre)?Vote request to (\w+) at term (\d+)/,
     read: ([, writer, last, peer, term]) => ({
       writer,
@@ -426,13 +404,11 @@ const ELECTIONS: readonly TellingLine[] = [
   }),
   tellsOf("forced-cluster", {
     sample: zap("forcing restart member", {}, "info"),
-    words: ["forcing restart"],
     pattern: /^forcing restart/,
   }),
   tellsOf("restored", {
     // Whenever a member starts with data. It was restored if the terms start again.
     sample: zap("restarting local member", { "commit-index": 3 }, "info"),
-    words: ["restarting"],
     pattern: /^restarting (?:local )?member/,
     read: () => ({ basis: "supporting" }),
   }),
@@ -462,7 +438,6 @@ const SETTINGS: readonly TellingLine[] = [
   }),
   tellsOf("added", {
     sample: `I | etcdserver/membership: added member ${B} [http://10.0.0.3:2380] to cluster ef37`,
-    words: ["added member"],
     pattern: /^(recovered\/)?added member(?: (\w+) \[(\S+)\])?/,
     read([whole = "", recovered, id, urls], valueOf) {
       const peer = id ?? valueOf("added-peer-id", "recovered-remote-peer-id");
@@ -482,7 +457,6 @@ const SETTINGS: readonly TellingLine[] = [
 const STARTING: readonly TellingLine[] = [
   tellsOf("not-joined", {
     sample: "failed to join the cluster: failed to start etcd: listen tcp :2380",
-    words: ["to start etcd"],
     pattern: /^failed to join .*failed to start etcd: (?!.*o space left)(.+)/,
     read: ([, detail]) => ({ detail, needsNoLeader: true }),
   }),
@@ -498,7 +472,6 @@ const STARTING: readonly TellingLine[] = [
   tellsOf("crash", {
     // Only a start that has failed logs this. In version 2.0 the error follows without a level.
     sample: "etcd: stopping listening for peers on http://10.0.0.1:2380",
-    words: ["stopping listening"],
     pattern: /^(?:etcd: )?stopping listening for (?:peers|client requests) on /,
     read: () => ({ detail: "at start", isFatal: true, needsDowntime: true, basis: "symptom" }),
   }),
@@ -552,19 +525,16 @@ const STARTING: readonly TellingLine[] = [
   }),
   tellsOf("not-joined", {
     sample: zap("rejecting member add request; not enough healthy members"),
-    words: ["ting member add"],
     pattern: /^rejecting member add(?: request)?; ([^:]+)|^(not [\w ]+), rejecting member add/,
     read: ([, why, old]) => ({ peer: "", detail: why ?? old, basis: "hinted" }),
   }),
   tellsOf("other-cluster", {
     sample: "run server failed: Etcd cluster ID mismatch, expect 1, got 2",
-    words: ["ID mismatch"],
     pattern: /Etcd cluster ID mismatch, expect/,
     read: () => ({ isLasting: true }),
   }),
   tellsOf("forced-cluster", {
     sample: "Managed etcd cluster membership has been reset",
-    words: ["has been reset"],
     pattern: /^Managed etcd cluster membership has been reset/,
     read: () => ({ needsNoLeader: true }),
   }),
@@ -585,17 +555,9 @@ const SYMPTOMS: readonly TellingLine[] = [
   }),
   tellsOf("slow-disk", {
     sample: zap("failed to revoke lease", { error: "etcdserver: request timed out" }),
-    words: ["to revoke", "QGET fail", "Range fails", "error: etcds", "error (etcds", "long [#s"],
-    pattern: new RegExp(
-      OWN_REQUEST +
-        String.raw`.*(?:timed out|deadline exceeded)|apply entries took too long \[[\d.]+s`,
-    ),
-    read: ([whole = ""]) => ({
-      // Applying is local work, and waits for nobody.
-      detail: whole.includes("apply entries") ? "request" : "any",
-      forMs: readDuration(/too long \[(\S+)/.exec(whole)?.[1]),
-      basis: "symptom",
-    }),
+    words: ["to revoke", "QGET fail", "Range fails", "error: etcds", "error (etcds"],
+    pattern: new RegExp(`${OWN_REQUEST}.*(?:timed out|deadline exceeded)`),
+    read: () => ({ detail: "any", basis: "symptom" }),
   }),
   tellsOf("slow-disk", {
     sample: zap("request stats", { "time spent": "7.0s", "response type": "/etcdserverpb.KV/Txn" }),
@@ -612,7 +574,6 @@ const SYMPTOMS: readonly TellingLine[] = [
     sample:
       `INFO: ${A} [logterm: 4, index: 9, vote: 0] ignored MsgVote from ${B} ` +
       "[logterm: 4, index: 9] at term 4: lease is not expired (remaining ticks: 10)",
-    words: ["lease is not"],
     pattern: /^(\w+) \[.*\] ignored \w+ from (\w+) .*lease is not expired/,
     read: ([, writer, peer]) => ({
       writer,
@@ -635,19 +596,16 @@ const SYMPTOMS: readonly TellingLine[] = [
   }),
   tellsOf("behind", {
     sample: `raft: ${A} received msgApp rejection(lastindex: 7) from ${B} for index 9`,
-    words: ["App rejection"],
     pattern: /^(\w+) received msgApp rejection(?:\S* \S+)? from (\w+)/,
     read: ([, writer, peer]) => ({ writer, peer, fades: true, basis: "symptom" }),
   }),
   tellsOf("behind", {
     sample: zap("failed to save incoming database snapshot", { error: "i/o timeout" }),
-    words: ["database snapshot"],
     pattern: /^failed to save incoming database snapshot(?!.*o space left)/,
     read: () => ({ detail: "failing", fades: true, needsNoLeader: true }),
   }),
   tellsOf("behind", {
     sample: `raft: ${A} snapshot failed, resumed sending replication messages to ${B}`,
-    words: ["snapshot failed, res"],
     pattern: /^(\w+) snapshot failed, resumed sending replication messages to (\w+)/,
     read: ([, writer, peer]) => ({
       writer,
@@ -661,7 +619,6 @@ const SYMPTOMS: readonly TellingLine[] = [
   }),
   tellsOf("overloaded", {
     sample: zap("dropped Raft message since receiving buffer is full"),
-    words: ["buffer is full"],
     pattern: /^dropped .* since receiving buffer is full/,
     read: () => ({ detail: "drops", basis: "hinted" }),
   }),
@@ -693,13 +650,11 @@ const SYMPTOMS: readonly TellingLine[] = [
   tellsOf("unreachable", {
     // Docker Swarm.
     sample: "error sending message to peer: dial tcp 10.0.0.3:2377: i/o timeout",
-    words: ["message to peer"],
     pattern: /^error (?:sending|streaming) message to peer.*dial tcp/,
     read: ([whole = ""]) => ({ ...failedConnection(undefined, whole), needsNoLeader: true }),
   }),
   tellsOf("no-majority", {
     sample: "Error response from daemon: The swarm does not have a leader.",
-    words: ["swarm does not"],
     // A worker's agent passes on what a manager has answered.
     pattern: /^(?!.*agent).*The swarm does not have a leader/,
     read: () => ({ basis: "hinted" }),

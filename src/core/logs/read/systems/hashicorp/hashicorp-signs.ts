@@ -14,7 +14,6 @@ import { RETRY_MS } from "../../times.ts";
 const JOINING: readonly TellingLine[] = [
   tellsOf("wrong-address", {
     sample: "[ERR] memberlist: Conflicting address for b. Mine: 10.0.0.2:8301",
-    words: ["Conflicting address"],
     pattern: /Conflicting address for (\S+)\. Mine(?:: (\S+):(\d+)(?: Theirs: (\S+):\d)?)?/,
     read([whole = "", name = "", address, port, otherAddress]) {
       // Consul's WAN pool adds the datacenter to a name, and Nomad its region.
@@ -79,7 +78,6 @@ const JOINING: readonly TellingLine[] = [
   tellsOf("not-joined", {
     // Each such server leads a cluster of its own.
     sample: "[ERR] consul: 'a' and 'b' are both in bootstrap mode.",
-    words: ["in bootstrap mode"],
     pattern: /(?:'(\S+)' and '\S+' are both|Two nodes are|an existing peer is) in bootstrap mode/,
     read: ([, peer], valueOf) => ({
       detail: "bootstrap",
@@ -104,7 +102,6 @@ const JOINING: readonly TellingLine[] = [
   }),
   tellsOf("not-joined", {
     sample: 'Failed to initiate raft retry join, "failed to create tls config"',
-    words: ["initiate raft"],
     pattern: /Failed to initiate raft retry join, "?(.*?)"?$/,
     read: ([, detail]) => ({ detail }),
   }),
@@ -118,7 +115,6 @@ const JOINING: readonly TellingLine[] = [
   }),
   tellsOf("not-joined", {
     sample: "[INFO]  core: successfully joined the raft cluster: leader_addr=a",
-    words: ["joined the raft", "xpected number of"],
     pattern: /successfully joined the raft cluster|[Ff]ound expected number of peers/,
     read: () => ({ isOver: true }),
   }),
@@ -156,7 +152,6 @@ const JOINING: readonly TellingLine[] = [
     sample:
       '[ERROR] core: failed to retry join raft cluster: retry=2s err="failed to get raft ' +
       'challenge"',
-    words: ["retry join"],
     pattern: /failed to retry join raft cluster/,
     read: ([whole = ""], valueOf) =>
       // Then it has reached the leader, and is only sealed.
@@ -216,7 +211,6 @@ function idOf(server: string | undefined): string | undefined {
 const SNAPSHOTS: readonly TellingLine[] = [
   tellsOf("behind", {
     sample: "[INFO]  storage.raft: snapshot network transfer progress: read-bytes=72",
-    words: ["transfer progress"],
     pattern: /^snapshot network transfer progress/,
     read: () => ({ detail: "snapshot", isSummary: true, fades: true }),
   }),
@@ -299,7 +293,6 @@ const STORAGE: readonly TellingLine[] = [
   }),
   tellsOf("forced-cluster", {
     sample: "[INFO]  agent.server: found peers.json file, recovering Raft configuration...",
-    words: ["found peers", "recovery initiated"],
     pattern: /found peers\.json file|raft recovery initiated/,
   }),
   tellsOf("lost-data", {
@@ -336,7 +329,6 @@ const STORAGE: readonly TellingLine[] = [
     // It also fails if the server loses the lead meanwhile.
     sample:
       '[ERROR] agent.server: failed to establish leadership: error="Failed to apply an entry"',
-    words: ["establish leadership"],
     pattern: new RegExp(
       "^(?!.*(?:leadership lost|not the leader|shutdown|transfer in progress))" +
         String.raw`(?:[\w.]+: )?failed to establish leadership: (?:error=)?"?(.*?)"?$`,
@@ -371,13 +363,11 @@ export const HASHICORP_SIGNS: readonly TellingLine[] = [
   }),
   tellsOf("certificate", {
     sample: '[WARN] consul: error getting server health from "b": x509: expired',
-    words: ["server health"],
     pattern: /server health(?: from "(\S+)")?.*x509:/,
     read: ([whole = "", name], valueOf) => failedConnection(name ?? valueOf("server"), whole),
   }),
   tellsOf("slow-network", {
     sample: '[WARN] consul: error getting server health from "b": context deadline exceeded',
-    words: ["server health"],
     pattern: /server health(?: from "(\S+)")?.*(?:deadline exceeded|still outstanding)/,
     read: ([, name], valueOf) => ({
       peer: name ?? valueOf("server") ?? "",
@@ -399,13 +389,11 @@ export const HASHICORP_SIGNS: readonly TellingLine[] = [
   }),
   tellsOf("certificate", {
     sample: "[WARN]  nomad.rpc: non-TLS connection attempted with RequireTLS set",
-    words: ["TLS connection attempted"],
     pattern: /TLS connection attempted(?:.*(?:from|remote_addr)=([^\s"]+:\d+))?/,
     read: ([, peer]) => ({ detail: "plain", peer, needsMember: true }),
   }),
   tellsOf("not-a-member", {
     sample: "[WARN] raft: Remote peer b:8300 does not have local node a:8300 as a peer",
-    words: ["have local node"],
     pattern: /^Remote peer (\S+) does not have local node/,
     read: ([, peer]) => ({ peer, isOwn: true, needsNoLeader: true }),
   }),
@@ -430,7 +418,6 @@ export const HASHICORP_SIGNS: readonly TellingLine[] = [
   }),
   tellsOf("no-majority", {
     sample: "[ERROR] core: local node not active but active cluster node not found",
-    words: ["cluster node not found"],
     pattern: /active cluster node not found/,
     read: () => ({ basis: "hinted" }),
   }),
@@ -458,7 +445,6 @@ export const HASHICORP_SIGNS: readonly TellingLine[] = [
     sample:
       '[ERROR] nomad: failed to reconcile: error="error removing server with duplicate ID ' +
       '\\"fa9c\\": need at least one voter"',
-    words: ["duplicate ID"],
     pattern: /error removing server with duplicate ID.*need at least one voter/,
     read: () => ({ basis: "inferred" }),
   }),
@@ -498,14 +484,12 @@ export const HASHICORP_SIGNS: readonly TellingLine[] = [
     sample:
       "[WARN]  agent.server.rpc: a TLS certificate with a CommonName of server.dc1.consul " +
       "is required for this operation: from=10.0.0.3:45488",
-    words: ["TLS certificate with"],
     pattern: /a TLS certificate with a CommonName of \S+ is required/,
     read: (_, valueOf) => ({ detail: "name", peer: valueOf("from") ?? "" }),
   }),
   tellsOf("unreachable", {
     // Old versions know members only by their addresses, and name them nowhere else.
     sample: "[ERR] raft: Failed to make RequestVote RPC to 10.0.0.3:8300: EOF",
-    words: ["RequestVote"],
     pattern: /^Failed to make RequestVote RPC to ([^\s{]+): /,
     read: ([whole = "", peer]) => ({ ...failedConnection(peer, whole), isMember: true }),
   }),
@@ -513,14 +497,12 @@ export const HASHICORP_SIGNS: readonly TellingLine[] = [
     sample:
       "[WARN]  agent.server.raft: rejecting vote request since node is not in " +
       "configuration: from=10.0.0.3:8300",
-    words: ["not in conf"],
     pattern: /^rejecting (?:pre-)?vote request since node is not in configuration/,
     read: (_, valueOf) => ({ peer: valueOf("from") }),
   }),
   tellsOf("not-a-member", {
     // A member without a vote says the same when it loses its leader.
     sample: "[WARN] raft: not part of stable configuration, aborting election",
-    words: ["stable conf"],
     pattern: /not part of (?:a )?stable configuration/,
     read: () => ({ basis: "inferred" }),
   }),
@@ -533,7 +515,6 @@ export const HASHICORP_SIGNS: readonly TellingLine[] = [
   }),
   tellsOf("removed", {
     sample: '[ERROR] core: shutting down core: error="node has been removed from the HA cluster"',
-    words: ["from the HA cluster"],
     pattern: /shutting down core.*node has been removed from the HA cluster/,
     read: () => ({ isLasting: true }),
   }),
@@ -552,7 +533,6 @@ export const HASHICORP_SIGNS: readonly TellingLine[] = [
   }),
   tellsOf("no-majority", {
     sample: '[ERROR] agent: Coordinate update error: error="No cluster leader"',
-    words: ["cluster leader"],
     // An agent passes on what another server has answered.
     pattern: /^(?!.*rpc error).*No cluster leader/,
     read: () => ({ basis: "inferred" }),
@@ -575,7 +555,6 @@ export const HASHICORP_SIGNS: readonly TellingLine[] = [
   }),
   tellsOf("overloaded", {
     sample: '[ERROR] nomad: failed to apply: error="timed out enqueuing operation"',
-    words: ["out enqueuing"],
     pattern: /^(?!.*rpc error).*timed out enqueuing operation/,
     read: () => ({ basis: "symptom" }),
   }),

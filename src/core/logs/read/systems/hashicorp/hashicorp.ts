@@ -10,7 +10,17 @@ import {
   type LogSystem,
   lossIn,
 } from "../../log-fact.ts";
-import { type Facts, LOST_MAJORITY, SHUTDOWN, STARTED, became, lostLink, owned } from "../facts.ts";
+import {
+  type Facts,
+  LOST_MAJORITY,
+  SHUTDOWN,
+  STARTED,
+  became,
+  lostLink,
+  owned,
+  voted,
+  gotVote,
+} from "../facts.ts";
 import { HASHICORP_SIGNS } from "./hashicorp-signs.ts";
 
 /** The value of the first of these keys that has one. */
@@ -154,16 +164,13 @@ const LINES: readonly LinePattern[] = [
     about(valueOf("id"), (name) => ({ type: "named", name })),
   ),
   line(/^vote granted(?:[:.]|$| from (\S+?)\.? (?:in term (\d+))?)/i, ([, from, term], valueOf) =>
-    about(from ?? valueOf("from"), (other) => ({
-      type: "received-vote",
-      other,
-      granted: true,
-      ...inTerm(term ?? valueOf("term")),
-    })),
+    about(from ?? valueOf("from"), (other) =>
+      gotVote(other, true, inTerm(term ?? valueOf("term")).term),
+    ),
   ),
   line(/^rejecting (pre-)?vote(?: request|(?= from))(?: from (\S+))?/i, ([, pre, from], valueOf) =>
     about(from ?? valueOf("from", "candidate"), (other) =>
-      pre === undefined ? { type: "voted", other, granted: false } : { type: "pre-voted", other },
+      pre === undefined ? voted(other, false) : { type: "pre-voted", other },
     ),
   ),
   line(/^heartbeat timeout (?:from "(.*)" )?reached/i, ([, from], valueOf) => {
