@@ -119,10 +119,15 @@ describe("the card of logs", () => {
       ),
     });
     expect(said.at(-1)).toBe(
-      "No leader for 200 ms: a handed the lead to b. b was elected in term 3.",
+      "No leader for 200 ms or longer: a handed the lead to b. b was elected in term 3.",
     );
     expect(cards.at(-1)).toMatchObject({ begin: 60_500, end: 60_700 });
     expect(groupExplanations(cards.at(-1)!)[0]?.evidence).toEqual([{ file: "a.log", line: 2 }]);
+  });
+
+  it("gives only the least time without a leader if a timeout shows its loss", () => {
+    const { said } = opened(sampleLogs("etcd-3.5-json"));
+    expect(said.join()).toContain("No leader for 7 ms or longer: etcd-a probably stopped");
   });
 
   it("begins with who won if the reason is not known", () => {

@@ -96,6 +96,13 @@ it.each([
   expect(header(3_000)).toBe(expected);
 });
 
+it("of filtered logs, a known cause comes before the unknown leader", () => {
+  const { advance, header } = page();
+  const frame = stateWith(1_000, "unknown unknown unknown", problem("unreachable", "c", 0));
+  advance(1_000, frame.replace('"kind":"etcd"', '"kind":"etcd logs","inconclusive":true'));
+  expect(header(1_000)).toMatch(/^Last reported: c is unreachable .* leader not known/);
+});
+
 it("without a connection, that writes failed is only last known", () => {
   const { advance, header } = page();
   advance(1_000, stateWith(1_000, UP, problem("quota", "", 0)));

@@ -50,7 +50,10 @@ function describeTrouble(state: AppState, line: ExplainedLine): SummarySentence 
   const told = state.cluster.origin?.status;
   if (problem === headline) {
     // The header has all that is wrong, so this adds what is not known.
-    const [lead, whole] = [sentences(problem), told?.sentence ?? text.leaderNotKnown];
+    const lead = sentences(problem);
+    // The source's warning follows anyway.
+    if (state.cluster.origin?.inconclusive) return { lead, rest: text.leaderNotKnown };
+    const whole = told?.sentence ?? text.leaderNotKnown;
     return { lead, rest: whole.replace(`${lead} `, "") };
   }
   if (problem !== "") return { lead: sentences(problem), rest: "" };

@@ -38,7 +38,7 @@ it("keeps every step that a kind of problem writes", () => {
       variants.map((variant) => problemOf({ ...found, ...variant, kind }, setup).next),
     ),
   );
-  expect(steps.map(safeStep)).toEqual(steps);
+  expect(steps.map((step) => safeStep(step))).toEqual(steps);
 });
 
 it.each([

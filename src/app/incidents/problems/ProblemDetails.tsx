@@ -68,7 +68,7 @@ export function ProblemDetails(props: {
 }
 
 function Check(props: { problem: Problem; hasSentence: boolean; hasLink: boolean }) {
-  const { check, command } = safeStep(props.problem.next);
+  const { check, command } = safeStep(props.problem.next, props.problem.confidence);
   return (
     <li>
       {props.hasSentence && (
@@ -100,7 +100,7 @@ function Check(props: { problem: Problem; hasSentence: boolean; hasLink: boolean
 
 /** Anybody can write a recording, so the link says where it leads. */
 function Guide({ problem }: { problem: Problem }) {
-  const { url } = safeStep(problem.next);
+  const { url } = safeStep(problem.next, problem.confidence);
   if (url === undefined) return null;
   return (
     <a className="link small" href={url} title={url} target="_blank" rel="noreferrer noopener">

@@ -70,6 +70,8 @@ export class LastLoss {
   /** How a time without a leader began, which is known from this update on. */
   takeBeginning({ at, confirmedAt, changes, members }: ClusterUpdate): Beginning {
     const lost = this.take(at);
+    // That a leader doesn't answer shows only after a timeout.
+    if (lost?.how === "stopped answering") return { lost: { at, ...lost }, beganUnseen: true };
     // A leader that went out of sight may have led on.
     if (lost !== undefined && lost.how !== "went out of sight") {
       const wasFrozen = members.exporter !== undefined && since(confirmedAt, at) > NOTICES_MS;

@@ -90,8 +90,13 @@ export function healthOf(
   const observed = observedHealth(cluster, standing, isLate, spanSince);
   const causes = causesOf(standing.state, cluster, lasting);
   const briefs = causes.length > 0 ? briefsOf(causes, cluster) : farBehindText(cluster);
-  if (cluster.origin?.inconclusive)
-    return { ...NOTHING_KNOWN, ...LEADER_NOT_KNOWN, ...(lasting[0] && { trouble: "problem" }) };
+  if (cluster.origin?.inconclusive) {
+    if (lasting.length === 0) return { ...NOTHING_KNOWN, ...LEADER_NOT_KNOWN };
+    // Filtered lines may lack the end of the problem.
+    const [problem, rest] = [`Last reported: ${briefs}`, "leader not known"];
+    const words = { headline: problem, problem, lastKnown: "", voters: rest, quorum: rest };
+    return { ...NOTHING_KNOWN, ...words, trouble: "problem" };
+  }
   if (lasting.length === 0 && briefs === "") return observed;
   const { state, leaders } = standing;
   const base = { ...NOTHING_KNOWN, state, trouble: "problem" } as const;
