@@ -14,7 +14,7 @@ function counts(
   beginsWithStart = false,
 ) {
   const signs = [weak, ...others].map((sign) => ({ sign }) as TimedSign);
-  const coverage = new Map([["a", { stretches: [{ from: 0, to, beginsWithStart }] }]]);
+  const coverage = new Map([["a", { timeRanges: [{ from: 0, to, beginsWithStart }] }]]);
   return tellingSigns(signs, showsLeader, coverage).some(({ sign }) => sign === weak);
 }
 

@@ -41,7 +41,7 @@ export function tellingSigns(
 
 /** Logs that show a start, or some minutes, would have more than a hint of any trouble. */
 export function wouldStateTrouble(coverage: ReadonlyMap<string, Coverage>): boolean {
-  const all = [...coverage.values()].flatMap(({ stretches }) => stretches);
+  const all = [...coverage.values()].flatMap(({ timeRanges }) => timeRanges);
   return all.some(({ from, to, beginsWithStart }) => beginsWithStart || to - from > QUIET_MS);
 }
 

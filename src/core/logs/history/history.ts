@@ -70,7 +70,7 @@ export function historyIn(
     unfetched.has(of) ? "unfetched" : lack,
   );
   const begins = new Map(
-    writers.map((member) => [member, coverage.get(member.name)?.stretches[0]?.from ?? Infinity]),
+    writers.map((member) => [member, coverage.get(member.name)?.timeRanges[0]?.from ?? Infinity]),
   );
   const lines = { facts, members, habits, index, ends, unfetched, lacksStarts: isFiltered };
   const lives = new Lives(lines);

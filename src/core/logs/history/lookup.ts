@@ -1,6 +1,6 @@
 /** Looks up in a history who led at a time, and when a member next started or was heard. */
 import { entryOf, firstIndexWhere, groupBy, mapSome, only } from "../../base/index.ts";
-import { stretchAt } from "../place/coverage.ts";
+import { timeRangeAt } from "../place/coverage.ts";
 import { hostOf } from "../place/members/addresses.ts";
 import { PerMember } from "../place/members/per-member.ts";
 import { possibleWriters } from "../place/members/possible-writers.ts";
@@ -106,13 +106,13 @@ export class Lookup {
 
   /** Its log begins just before that time, and not with its start. */
   beginsAmid(name: string, at: number): boolean {
-    const stretch = stretchAt(this.history.coverage.get(name), at);
-    return stretch?.beginsWithStart === false && at - stretch.from < NOTICE_MS;
+    const range = timeRangeAt(this.history.coverage.get(name), at);
+    return range?.beginsWithStart === false && at - range.from < NOTICE_MS;
   }
 
   /** When its own log ends; minus infinity without one. */
   endOf(name: string): number {
-    return this.history.coverage.get(name)?.stretches.at(-1)?.to ?? -Infinity;
+    return this.history.coverage.get(name)?.timeRanges.at(-1)?.to ?? -Infinity;
   }
 
   statusAt(name: string, at: number): MemberStatus | undefined {

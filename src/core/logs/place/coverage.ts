@@ -6,7 +6,7 @@ import type { Clocks } from "./clocks/clocks.ts";
 import type { LogMember, TimedFact } from "./members/members.ts";
 
 /** The lines of one process. */
-export interface Stretch {
+export interface CoveredRange {
   readonly from: number;
   readonly to: number;
   readonly beginsWithStart: boolean;
@@ -15,23 +15,23 @@ export interface Stretch {
 /** Of one member's log. */
 export interface Coverage {
   /** In the order of time. */
-  readonly stretches: readonly Stretch[];
+  readonly timeRanges: readonly CoveredRange[];
   /** Only warnings were kept, the order of its lines is a guess, or newer ones can't be fetched. */
   readonly lacks?: "filtered" | "order" | "unfetched" | undefined;
 }
 
 /**
  * Rule 1: whether it means something that a member did not log a line between two times. It does
- * only if one unfiltered stretch of its own log covers them.
+ * only if one unfiltered time range of its own log covers them.
  */
 export function silenceTells(coverage: Coverage | undefined, from: number, to: number): boolean {
   if (coverage?.lacks === "filtered" || coverage?.lacks === "order") return false;
-  return from <= to && to <= (stretchAt(coverage, from)?.to ?? -Infinity);
+  return from <= to && to <= (timeRangeAt(coverage, from)?.to ?? -Infinity);
 }
 
 /** The last one that had begun by then. */
-export function stretchAt(coverage: Coverage | undefined, at: number): Stretch | undefined {
-  const all = coverage?.stretches ?? [];
+export function timeRangeAt(coverage: Coverage | undefined, at: number): CoveredRange | undefined {
+  const all = coverage?.timeRanges ?? [];
   return all[firstIndexWhere(0, all.length, (index) => (all[index]?.from ?? 0) > at) - 1];
 }
 
@@ -58,20 +58,20 @@ export function coverageOf(
   const byOwner = groupBy(tidied, ({ owner }) => owner);
   return new Map(
     Array.from(ends, ([member, end]) => {
-      const stretches: Stretch[] = [];
+      const timeRanges: CoveredRange[] = [];
       let from = Math.min(facts.find(({ owner }) => owner === member)?.at ?? end, beginOf(member));
       let [to, beginsWithStart] = [from, false];
       for (const { fact, at } of byOwner.get(member) ?? []) {
         // A process logs a few lines before the one that announces its start.
         if (fact.type === "started" && (beginsWithStart || at - from > NOTICE_MS / 2)) {
-          stretches.push({ from, to, beginsWithStart });
+          timeRanges.push({ from, to, beginsWithStart });
           from = at;
         }
         beginsWithStart ||= fact.type === "started";
         to = at;
       }
-      stretches.push({ from, to: end, beginsWithStart });
-      return [member.name, { stretches, lacks: lackOf(member) }];
+      timeRanges.push({ from, to: end, beginsWithStart });
+      return [member.name, { timeRanges, lacks: lackOf(member) }];
     }),
   );
 }

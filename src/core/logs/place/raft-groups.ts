@@ -1,7 +1,7 @@
 /** Tells apart the Raft groups in logs: of several systems, clusters, streams or queues. */
 import { groupBy } from "../../base/index.ts";
 import { oldestFirst } from "../read/forms/oldest-first.ts";
-import { groupStretches, stretchesOf } from "../read/records/stretches.ts";
+import { groupSegments, segmentsOf } from "../read/records/segments.ts";
 import { MembersLogs } from "../read/members-logs.ts";
 import { CLOCK_ERROR_MS, NOTICE_MS } from "../read/times.ts";
 import type { LoggedFact, ReadLogs } from "../read/log-reader.ts";
@@ -28,10 +28,10 @@ export function raftGroupsOf(logs: ReadLogs): readonly RaftGroup[] {
   const { facts, begins } = logs;
   const files = [...begins.keys()];
   const kept = withoutStaleLeaders(oldestFirst(withoutObservers(ofMembers(facts)), logs));
-  const programs = new Set(stretchesOf(kept).map(({ program }) => program));
+  const programs = new Set(segmentsOf(kept).map(({ program }) => program));
   const products = new Set([...Array.from(programs, productOf), ...logs.products.values()]);
   products.delete(undefined);
-  const systems = groupStretches(kept, ({ system, program, source }) => {
+  const systems = groupSegments(kept, ({ system, program, source }) => {
     const isShared = products.size > 1 && systemNamed(system)?.sharesHosts;
     return (isShared ? (productOf(program) ?? logs.products.get(source)) : undefined) ?? system;
   });
@@ -43,7 +43,7 @@ export function raftGroupsOf(logs: ReadLogs): readonly RaftGroup[] {
   );
   return clusters
     .flatMap(({ system, members }) => {
-      const groups = groupStretches(members.facts, ({ group }) => group);
+      const groups = groupSegments(members.facts, ({ group }) => group);
       if (groups.size > 1) groups.delete(undefined);
       const cluster = clusters.length > 1 ? `${system} of ${members.all[0]?.name}` : undefined;
       return Array.from(groups, ([key, own]) => ({
@@ -73,7 +73,7 @@ function ofMembers(facts: readonly LoggedFact[]): readonly LoggedFact[] {
   const keyOf = ({ file, system, program }: Partial<LoggedFact>) => `${file} ${system} ${program}`;
   const chosen = new Set(new MembersLogs().choose(facts).map(keyOf));
   const isChosen = (logged: Partial<LoggedFact>): boolean => chosen.has(keyOf(logged));
-  return stretchesOf(facts).every(isChosen) ? facts : facts.filter(isChosen);
+  return segmentsOf(facts).every(isChosen) ? facts : facts.filter(isChosen);
 }
 
 /** Kafka's brokers only watch. They stay, as learners, while most voters' logs are missing. */
@@ -96,7 +96,7 @@ function withoutObservers(facts: readonly LoggedFact[]): readonly LoggedFact[] {
  * term, or with the old one, and then it finds at once that this leader is still gone.
  */
 function withoutStaleLeaders(facts: readonly LoggedFact[]): readonly LoggedFact[] {
-  if (!stretchesOf(facts).some(({ system }) => systemNamed(system)?.namesStaleLeader)) return facts;
+  if (!segmentsOf(facts).some(({ system }) => systemNamed(system)?.namesStaleLeader)) return facts;
   const latest = new Map<string, readonly [leader: string, logged: LoggedFact]>();
   /** Each writer's last line, if that names the leader of its term once more. */
   const repeats = new Map<string, LoggedFact>();
@@ -131,7 +131,7 @@ function clustersOf(members: Members): readonly Members[] {
   const isCluster = (some: Members["all"]): boolean =>
     writersAmong(some) > 1 || some.some((member) => soleVoters.has(member));
   if (writersAmong(all) + soleVoters.size < 4) return [members];
-  if (stretchesOf(facts).some(({ group }) => group !== undefined)) return [members];
+  if (segmentsOf(facts).some(({ group }) => group !== undefined)) return [members];
   const linked = new SameNames();
   for (const { owner, fact } of distinctFacts(facts))
     for (const name of othersIn(fact)) linked.join(owner.name, named(name).name);

@@ -1,7 +1,7 @@
 /** What lines say was so with a member, and from when to when: a full disk, a wrong address. */
 import { groupBy } from "../../../base/index.ts";
 import { KINDS, type ProblemKind, changeBetween, changeBy } from "../../../diagnosis/index.ts";
-import { silenceTells, stretchAt } from "../../place/coverage.ts";
+import { silenceTells, timeRangeAt } from "../../place/coverage.ts";
 import { besideElections } from "../../read/records/fact-kinds.ts";
 import { isHint } from "../../read/signs/sign.ts";
 import { NOTICE_MS, QUIET_MS, REPEAT_MS, RETRY_MS } from "../../read/times.ts";
@@ -68,7 +68,7 @@ function spanOf(
   // The start that the log shows may not be the first that has failed.
   const isFirst =
     !(kind === "not-joined" && (sign.needsNoLeader || sign.detail === "alone")) &&
-    (stretchAt(log, at)?.beginsWithStart === true ||
+    (timeRangeAt(log, at)?.beginsWithStart === true ||
       silenceTells(log, from - (lookup.leaderships.length > 0 ? NOTICE_MS : QUIET_MS), at));
   const isEvent = !KINDS[kind].repeats && (isStated || KINDS[kind].ends !== "said");
   const isExact =
@@ -128,7 +128,7 @@ function fallsSilent({ by, member, lastAt }: BlamedSign, forMs: number, lookup: 
   const isGone = member !== by && life !== "up";
   return (isGone ? [...coverage.keys()] : [by]).some((name) => {
     // A filter that has kept this line would have kept its repeats, and so would a new process.
-    const begin = coverage.get(name)?.stretches[0]?.from ?? 0;
+    const begin = coverage.get(name)?.timeRanges[0]?.from ?? 0;
     return Math.max(lastAt, begin) + forMs <= lookup.endOf(name);
   });
 }

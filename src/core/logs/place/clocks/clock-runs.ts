@@ -1,8 +1,8 @@
 /**
- * Finds where a member's clock jumped back, which shows as its log going back in time. The stretch
+ * Finds where a member's clock jumped back, which shows as its log going back in time. The part
  * between two jumps is a run, and has its own offset.
  */
-import { groupStretches } from "../../read/records/stretches.ts";
+import { groupSegments } from "../../read/records/segments.ts";
 import { JUMP_MS } from "../../read/times.ts";
 import { type TimeJump, isAfterJump, isNewestFirst } from "../../read/clock-watch.ts";
 import type { LinePlace, LoggedFact, ReadLogs } from "../../read/log-reader.ts";
@@ -11,7 +11,7 @@ import type { StepBack } from "./steps-back.ts";
 import { PerMember } from "../members/per-member.ts";
 import { entryOf } from "../../../base/index.ts";
 
-/** A stretch of a member's logs in which its clock did not jump. */
+/** A part of a member's logs in which its clock did not jump. */
 export interface ClockRun {
   readonly member: LogMember;
   /** Absent for the first. */
@@ -120,7 +120,7 @@ function isOlder(rest: Rest | undefined, { first, term }: Part): boolean {
 
 /** The sources that contain lines from several members. */
 function sharedSources(facts: readonly MemberFact[]): ReadonlySet<string> {
-  const sources = [...groupStretches(facts, ({ source }) => source).values()];
+  const sources = [...groupSegments(facts, ({ source }) => source).values()];
   const shared = sources.filter((own) => own.some(({ owner }) => owner !== own[0].owner));
   return new Set(shared.map(([{ source }]) => source));
 }
@@ -171,7 +171,7 @@ function restsOf(facts: readonly MemberFact[]): readonly Rest[] {
 const STEPS_LIMIT = 20;
 
 export function withoutRepeatedLines(logs: ReadLogs): ReadLogs {
-  const sources = groupStretches(logs.facts, ({ source }) => source);
+  const sources = groupSegments(logs.facts, ({ source }) => source);
   const repeated = new Set([...sources.values()].flatMap(repeatedIn));
   if (repeated.size === 0) return logs;
   const [timeJumps, stepsBack] = [new Map(logs.timeJumps), new Map(logs.stepsBack)];

@@ -4,7 +4,7 @@
  */
 import { displayText } from "../../../base/index.ts";
 import type { LinePlace, LoggedFact, ReadLogs } from "../../read/log-reader.ts";
-import { groupStretches } from "../../read/records/stretches.ts";
+import { groupSegments } from "../../read/records/segments.ts";
 import { fileName } from "../../read/unread-lines.ts";
 import { isAfterJump } from "../../read/clock-watch.ts";
 
@@ -20,7 +20,7 @@ export function outerStepsOf(
 ): readonly StepBack[] {
   const files = [...stepsBack].filter(([, jumps]) => jumps.length > 0);
   if (files.length === 0) return [];
-  const sources = groupStretches(facts, ({ source }) => source);
+  const sources = groupSegments(facts, ({ source }) => source);
   return files.flatMap(([file, jumps]) =>
     jumps.flatMap((jump) => {
       const own = sources.get(`${file}\n${jump.host ?? ""}`);

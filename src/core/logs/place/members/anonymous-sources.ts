@@ -1,5 +1,5 @@
 /** Finds files that mix the lines of several members without saying who wrote them. */
-import { groupStretches } from "../../read/records/stretches.ts";
+import { groupSegments } from "../../read/records/segments.ts";
 import { type LoggedFact, areOfOneLine } from "../../read/log-fact.ts";
 import { breaksItsCourse, changesPeers, hasThreeLogs, runsOf } from "./one-course.ts";
 import { mapSome } from "../../../base/index.ts";
@@ -38,7 +38,7 @@ export function anonymousSources(facts: readonly LoggedFact[]): ReadonlySet<stri
     changesPeers,
     hasThreeLogs,
   ];
-  const sources = [...groupStretches(facts, ({ source }) => source)];
+  const sources = [...groupSegments(facts, ({ source }) => source)];
   return new Set(
     sources.flatMap(([source, own]) =>
       !namesWriters(own) && signs.some((sign) => sign(own)) ? source : [],

@@ -1,6 +1,6 @@
 /** Finds out which names mean the same member: ids, addresses, names, and the files themselves. */
 import { ownedBy } from "../../read/records/fact-record.ts";
-import { groupStretches } from "../../read/records/stretches.ts";
+import { groupSegments } from "../../read/records/segments.ts";
 import type { KeptFact, LoggedFact } from "../../read/log-fact.ts";
 import { entryOf, groupBy } from "../../../base/index.ts";
 import { THIS_MEMBER } from "../../../diagnosis/index.ts";
@@ -251,7 +251,7 @@ function outsideNames(
   files: readonly string[],
 ): ReadonlyMap<string, string> {
   const owners = new Map<LogSource, string>();
-  for (const [source, own] of groupStretches(facts, (fact) => fact.source)) {
+  for (const [source, own] of groupSegments(facts, (fact) => fact.source)) {
     const [{ owner, file, time, system }] = own;
     const names = groups.of(owner);
     if (!hasOneWriter(source)) continue;

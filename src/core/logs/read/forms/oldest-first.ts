@@ -1,14 +1,14 @@
 /** Puts the facts of each file in the order in which they were written. */
 import { isNewestFirst } from "../clock-watch.ts";
 import type { LoggedFact, ReadLogs } from "../log-reader.ts";
-import { groupStretches } from "../records/stretches.ts";
+import { groupSegments } from "../records/segments.ts";
 import { stepOf } from "./ties.ts";
 
 export function oldestFirst(
   facts: readonly LoggedFact[],
   { unordered, turned }: Pick<ReadLogs, "unordered" | "turned">,
 ): readonly LoggedFact[] {
-  const asRead = groupStretches(facts, ({ file }) => file);
+  const asRead = groupSegments(facts, ({ file }) => file);
   const files = Array.from(asRead, ([file, read]) => {
     const own = turned.has(file) ? read.toSorted((a, b) => a.line - b.line) : read;
     const isTurned =

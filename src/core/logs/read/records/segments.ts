@@ -1,17 +1,17 @@
 /**
- * A stretch is a row of facts from one source, system, program and group: often a whole log. A
+ * A segment is a row of facts from one source, system, program and group: often a whole log. A
  * question about those needs only one fact of each.
  */
 import type { LoggedFact } from "../log-fact.ts";
 import { memoizeWeak } from "../../../base/index.ts";
 
-type Stretch = Pick<LoggedFact, "file" | "source" | "system" | "program" | "group">;
+type Segment = Pick<LoggedFact, "file" | "source" | "system" | "program" | "group">;
 type Group<Item> = readonly [Item, ...Item[]];
 
 const knownEnds = memoizeWeak((): number[] => []);
 
-/** The index after each stretch. Each list is searched only once, unless it grows. */
-function endsIn(facts: readonly Stretch[]): readonly number[] {
+/** The index after each segment. Each list is searched only once, unless it grows. */
+function endsIn(facts: readonly Segment[]): readonly number[] {
   const ends = knownEnds(facts);
   if (ends.at(-1) === facts.length) return ends;
   ends.length = 0;
@@ -23,14 +23,14 @@ function endsIn(facts: readonly Stretch[]): readonly number[] {
   return ends;
 }
 
-export function stretchesOf(facts: readonly Stretch[]): readonly Stretch[] {
-  return endsIn(facts).map((end) => facts[end - 1] as Stretch);
+export function segmentsOf(facts: readonly Segment[]): readonly Segment[] {
+  return endsIn(facts).map((end) => facts[end - 1] as Segment);
 }
 
 /** Like `groupBy`, but it copies a first run at once, and nothing if there is only one. */
-export function groupStretches<Item extends Stretch, Key>(
+export function groupSegments<Item extends Segment, Key>(
   facts: readonly Item[],
-  keyOf: (stretch: Stretch) => Key,
+  keyOf: (segment: Segment) => Key,
 ): Map<Key, Group<Item>> {
   const groups = new Map<Key, Item[]>();
   let from = 0;
