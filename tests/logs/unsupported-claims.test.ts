@@ -218,3 +218,30 @@ test.each([
   );
   expect(problems.map(({ kind }) => kind)).toEqual(kinds);
 });
+
+describe("a leader that was handed the lead, and then lost its majority", () => {
+  const [a, b] = ["a1000000000000a1", "b2000000000000b2"];
+  const lines = [
+    `b | ${at(0, `I | raft: ${b} became leader at term 4`)}`,
+    `b | ${at(45, "N | pkg/osutil: received terminated signal, shutting down...")}`,
+    `a | ${at(45, `I | raft: ${a} [term 4] received MsgTimeoutNow from ${b} and starts an election to get leadership.`)}`,
+    `a | ${at(45, `I | raft: ${a} became candidate at term 5`)}`,
+    `a | ${at(45, `I | raft: ${a} became leader at term 5`)}`,
+    `a | ${at(46, "N | pkg/osutil: received terminated signal, shutting down...")}`,
+    `a | ${at(47, `W | raft: ${a} stepped down to follower since quorum is not active`)}`,
+    `a | ${at(47, `I | raft: ${a} became follower at term 5`)}`,
+    ...[6, 7, 8].map(
+      (term) => `a | ${at(36 + 2 * term, `I | raft: ${a} became candidate at term ${term}`)}`,
+    ),
+  ];
+
+  test("did not hand it to itself", () => {
+    expect(JSON.stringify(answerTo(...lines))).toContain(
+      "a lost contact with the majority and stepped down",
+    );
+  });
+
+  test("makes the member before it a former leader", () => {
+    expect(JSON.stringify(answerTo(...lines))).toContain("b, then the leader,");
+  });
+});

@@ -123,6 +123,8 @@ export interface Setup {
   readonly embedder?: "k3s" | "rke2" | "pd" | "openshift";
   /** Those known to lead a majority when the source ends. */
   readonly leaders?: readonly string[];
+  /** The last member that was elected, whether or not it still leads. */
+  readonly lastLeader?: string | undefined;
   /** It is down or shut out when the source ends, so a command shouldn't ask it. */
   readonly isOut?: (uuid: string) => boolean;
   readonly program: Program | undefined;

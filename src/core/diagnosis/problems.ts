@@ -80,7 +80,8 @@ function caseOf(finding: DetectedProblem, setup: Setup): Case {
     return `${whenText("from", began, time)} ${whenText("to", last, time)}`;
   };
   const who = listOf(members.map(named)) || "a member";
-  const then = setup.leaders?.some((uuid) => !members.includes(uuid)) ? "then " : "";
+  const isOther = (uuid?: string): boolean => uuid !== undefined && !members.includes(uuid);
+  const then = [setup.lastLeader, ...(setup.leaders ?? [])].some(isOther) ? "then " : "";
   const first = crashedAt > from ? changeBy(crashedAt, true) : began;
   const at = isUndated ? "" : whenText("at", first, time);
   const probably = confidence === "probable" ? "probably " : "";

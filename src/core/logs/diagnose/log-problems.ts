@@ -55,7 +55,7 @@ function mayBeOwnRoute(name: string, lookup: Lookup): boolean {
 function whomToAsk(
   all: readonly DetectedProblem[],
   lookup: Lookup,
-): Pick<Setup, "leaders" | "isOut"> {
+): Pick<Setup, "leaders" | "lastLeader" | "isOut"> {
   const lasting = all.filter(({ until, kind }) => until === undefined && kind !== "behind");
   const out = new Set(
     lasting.flatMap(({ effect, members, sides }) =>
@@ -66,7 +66,8 @@ function whomToAsk(
     out.has(name) || ["down", "absent"].includes(lookup.statusAt(name, lookup.end)?.life ?? "");
   const isLed = lasting.every(({ kind }) => kind !== "no-majority");
   const leaders = lookup.leadershipsAt(lookup.end).map(({ leader }) => leader.name);
-  return { isOut, leaders: leaders.filter((name) => isLed && !isOut(name)) };
+  const lastLeader = lookup.history.leaders.at(-1)?.leader.name;
+  return { isOut, lastLeader, leaders: leaders.filter((name) => isLed && !isOut(name)) };
 }
 
 function setupOf(lookup: Lookup): Omit<Setup, "voters" | "isLearner"> {

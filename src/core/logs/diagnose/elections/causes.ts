@@ -84,7 +84,10 @@ export function fateOf(loss: Loss, ledOn: boolean): Cause | undefined {
 }
 
 function transferred(loss: Loss): Cause | undefined {
-  const { leader, at, candidates, index } = loss;
+  const { leader, at, index } = loss;
+  // A transfer to the leader itself began its leadership, and did not end it.
+  const candidates = loss.candidates.filter((one) => one !== leader);
+  if (candidates.length === 0) return undefined;
   const from = Math.max(loss.from, at - NOTICE_MS / 2);
   // A transfer to any other member must have failed.
   const isTaken = (to?: string): boolean => !to || candidates.some((one) => one.names.includes(to));
@@ -113,9 +116,11 @@ function left(loss: Loss): Cause | undefined {
   const { leader, from, at, index } = loss;
   const said = (topic: "shutdown" | "sealed", what: string): Cause | undefined =>
     befell(leader, "shutdown", "stated", what, index.events(leader, topic, from, at));
-  const isUnsealed = index.events(leader, "started", justAfter(from), at).length > 0;
+  const isBack = index.events(leader, "started", justAfter(from), at).length > 0;
+  // A leader that starts the election itself, without a restart, has not finished shutting down.
+  if (loss.candidates[0] === leader && !isBack && steppedDown(loss)) return undefined;
   const gone = removed(leader, "was", from, loss) ?? said("shutdown", "was shut down");
-  return gone ?? (isUnsealed ? undefined : said("sealed", "was sealed"));
+  return gone ?? (isBack ? undefined : said("sealed", "was sealed"));
 }
 
 /** The leader's log is silent until it starts again, or its port refused connections. */

@@ -50,6 +50,7 @@ const NO_NEWS = [
   "ignoring conf change",
   "sen[dst]+ MsgTimeoutNow",
   "abort previous transfer",
+  "failed to transfer leadership",
   "(?:starts|finished) leadership transfer",
   "transfer leadership to .* in progress",
   ".*(?:restored?|ignored|commit to) snapshot",
