@@ -1,5 +1,5 @@
 /** Derives the events that must have happened between two polls. Each one names its evidence. */
-import { entryOf } from "../../src/core/base/index.ts";
+import { memoizeWeak } from "../../src/core/base/index.ts";
 import type { EventMessage } from "../../src/core/stream/protocol/index.ts";
 import type { ClusterFacts, MemberFacts, TrafficCounters } from "./cluster-facts.ts";
 
@@ -274,12 +274,11 @@ function derivedEvent(derivation: Derivation): EventMessage {
   };
 }
 
-const indexes = new WeakMap<readonly MemberFacts[], ReadonlyMap<string, MemberFacts>>();
-
 /** Built once for each poll, though every derivation asks. */
-export function membersById(members: readonly MemberFacts[]): ReadonlyMap<string, MemberFacts> {
-  return entryOf(indexes, members, () => new Map(members.map((member) => [member.id, member])));
-}
+export const membersById = memoizeWeak(
+  (members: readonly MemberFacts[]): ReadonlyMap<string, MemberFacts> =>
+    new Map(members.map((member) => [member.id, member])),
+);
 
 /** How much a counter rose. A lower value means that the process was restarted: 0. */
 export function increaseOf(before: number | undefined, now: number | undefined): number {

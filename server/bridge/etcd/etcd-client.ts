@@ -24,6 +24,11 @@ export const ETCD_ENDPOINT: EndpointKind = { server: "an etcd", port: "2379" };
 
 export interface EtcdClient extends HttpClient {
   readonly maySendPassword: boolean;
+  /**
+   * Set when the address turns out to speak only gRPC: etcd can have a port of its own for HTTP
+   * (`--listen-client-http-urls`). Asking here for pages would cost it a connection each time.
+   */
+  isGrpcOnly?: boolean;
   /** Returns the response as unvalidated JSON. */
   readonly call: (
     method: EtcdMethod,

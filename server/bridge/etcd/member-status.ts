@@ -18,25 +18,19 @@ export interface StatusRequest {
 
 export type StatusResult = Result<MemberStatus, RequestFailure>;
 
-/**
- * Addresses where gRPC alone is spoken: etcd can have a port of its own for HTTP
- * (`--listen-client-http-urls`). Asking there for pages would cost it a connection each time.
- */
-const grpcOnly = new WeakSet<EtcdClient>();
-
 /** The full state, or the short status where `/debug/vars` is not served. */
 export async function requestFullStatus(request: StatusRequest): Promise<StatusResult> {
   const { client } = request;
-  if (grpcOnly.has(client)) {
+  if (client.isGrpcOnly) {
     const short = await statusWithoutVars(request);
-    if (!short.ok) grpcOnly.delete(client);
+    if (!short.ok) client.isGrpcOnly = false;
     return short;
   }
   const answer = await client.request({ path: "/debug/vars" });
   if (!answer.ok) {
     if (answer.error.kind !== "not-http" && answer.error.kind !== "lost") return answer;
     const short = await statusWithoutVars(request);
-    if (short.ok) grpcOnly.add(client);
+    if (short.ok) client.isGrpcOnly = true;
     return short.ok ? short : answer;
   }
   const { status, text } = answer.value;
