@@ -93,7 +93,7 @@ test("the command's threads read them, and it finds every election", async ({}, 
       thread.on("message", (each: { type: string }) => each.type === "progress" || resolve(each));
       thread.on("error", reject);
     });
-    expect(event).toMatchObject({ type: "read", log: { times: { files: [name] } } });
+    expect(event).toMatchObject({ type: "read", log: { sections: [{ file: name }] } });
   }
   await thread.terminate();
 
