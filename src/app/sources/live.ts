@@ -19,7 +19,7 @@ import {
 } from "./reconnection.ts";
 import type { Close, OpenSource, Sink, Source, SourceStatus } from "./source.ts";
 
-/** `start`: the time of instant 0, where several connections share it. */
+/** Frames are timed from `start`. Pass the same value to connections that share a timeline. */
 export function liveSource(url: string, environment: BrowserEnvironment, start?: number): Source {
   return {
     open: (sink) => new LiveConnection(url, environment, sink, start).begin(),
@@ -143,7 +143,7 @@ class LiveConnection {
     if (this.#lastStatus?.type === "offline") {
       if (!connected) return;
       this.#report({ type: "open", at });
-      // The exporter's last frame, and all known state, date from an earlier connection.
+      // Leave out `quietMs`: it counts from a frame of the relay's earlier connection.
       this.#reportRelayed(pace);
       return;
     }

@@ -72,13 +72,14 @@ export class Inbox implements Sink {
   readonly #narrator = createNarrator();
   readonly #announcer = createAnnouncer();
   readonly #onChange = (change: ClusterChange): void => this.#addChange(change);
-  /** True from a cut until the next full state, whose differences are not real events. */
+  /** True from `onCut` until the next full state, whose differences are not real events. */
   #isRestoring = false;
   /** The `ts` of the message that is being applied. */
   #ts: number | undefined;
   #firstFrameAt: Instant | undefined;
-  /** Something has arrived since the tables were updated; with a change they are due sooner. */
+  /** A frame has arrived since the tables were last updated. */
   #isDirty = false;
+  /** One of those frames changed the cluster, so the tables are updated sooner. */
   #hasChange = false;
   #publishedAt = -Infinity;
 

@@ -1,8 +1,8 @@
 /**
- * The stage is the graph's render loop. Each frame reads the store, advances the d3-force layout
- * and composes a scene (staged-session.ts), then paints its nodes, edges and packets
- * (graph-canvas.ts). The loop sleeps while nothing moves, or while the browser animates the
- * packets.
+ * The stage is the graph's render loop. Each frame reads the store, moves the nodes towards the
+ * places that d3-force found for them, and composes a scene (staged-session.ts). Then it paints
+ * the nodes, edges and packets (graph-canvas.ts). The loop sleeps while nothing moves, or while the
+ * browser animates the packets.
  */
 import { type Instant, type NodePosition, clamp } from "../../../core/base/index.ts";
 import { type Layout, createLayout } from "../../../core/picture/layout/index.ts";

@@ -67,9 +67,11 @@ export class TrafficComposer {
   #looks: readonly EdgeLook[] = [];
   #broken: ReadonlySet<number> = new Set();
   #stepArrows: readonly StepArrow[] = [];
-  /** When the next arrow changes, a wire disappears, a flow is measured. */
+  /** When the next arrow changes its appearance. */
   #looksAt = 0;
+  /** When the next wire disappears. Large clusters have thin wires instead of arrows. */
   #fadesAt = 0;
+  /** When the flows are measured again. A flow is the traffic that widens a busy wire. */
   #flowsAt = 0;
   #hasFlow = false;
 
@@ -107,7 +109,7 @@ export class TrafficComposer {
     const { crosses, nextAt } = crossesAt(at, packets, paths, this.#broken);
     scene.crosses = crosses;
     this.#last = input;
-    // A flow must disappear when its last packet has landed, even if no wire fades then.
+    // Wake up for the next measurement too, so that a flow disappears when its traffic stops.
     const wiresAt = Math.min(this.#fadesAt, this.#hasFlow ? this.#flowsAt : Infinity);
     this.nextChangeAt = Math.min(this.#looksAt, wiresAt, nextAt, packets.nextDepartureAt);
     return (

@@ -136,7 +136,8 @@ export function apply(
     if (describesNodes(message)) replaceNodes(draft, message, at, onChange);
   } else if (message.action === "delete") remove(draft, message.node.uuid, onChange);
   else {
-    // A node added to a complete member list is listed too, so the list survives full turnover.
+    // If the source gave a complete member list, a new node joins that list. Otherwise the list
+    // would be empty once all of its original members had been replaced.
     const isListed = draft.counts.listed > 0 && !draft.nodes.has(message.node.uuid);
     const { quietMs } = message;
     upsert(draft, message.node, { at, isListed, quietMs }, onChange);
