@@ -119,6 +119,7 @@ export function groupsApart(
   since: Instant,
   at: Instant,
 ): readonly MemberGroup[] {
+  if (isPlainlyWhole(eventLog, members, at)) return [];
   const { paths } = readContacts(eventLog, members, at - WINDOW_MS, at);
   const groups = observedGroups(members, paths, at);
   return lastContact(pathsAcross(groups, paths)) <= since ? groups : [];
