@@ -25,8 +25,6 @@ const INPUT_EVERY_MS = 200;
 const ANSWER_FRAMES = 6;
 /** The records of a full event log take 8 MB, its notes and the page itself the rest. */
 const HEAP_LIMIT_MB = 96;
-/** An exporter that had to wait for the page has sent less than it was asked to. */
-const LEAST_PACE = 0.95;
 const PATIENCE_MS = 15_000;
 
 interface Outcome {
@@ -168,12 +166,11 @@ export async function benchFlood(sites: Sites): Promise<void> {
     const what = `${whole(each.perSecond)}/s`;
     judgeRatio(`${what}: slowest input`, [slowest, "ms"], frame, ["≤", ANSWER_FRAMES]);
     judgeAmount(`${what}: heap`, [Math.max(...heapMb), "MB"], ["≤", HEAP_LIMIT_MB]);
+    // On slow cores even a bare page falls behind, so `taking-in` judges the pace beside one.
+    judgeRatio(`${what}: taken in`, [pace, "/s"], [each.perSecond, "the pace offered"]);
     judgeFact(
-      `${what}: keeps up, loses nothing`,
-      pace >= each.perSecond * LEAST_PACE &&
-        counted === sent.changes &&
-        areNodesRight &&
-        /of 262,144 messages stored/.test(capShown),
+      `${what}: loses nothing`,
+      counted === sent.changes && areNodesRight && /of 262,144 messages stored/.test(capShown),
     );
     rows.push([
       each.name,

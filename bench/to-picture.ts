@@ -31,7 +31,8 @@ async function delaysOf(
       again();
     });
   }
-  await exporter.send({ type: "stamped", perSecond, seconds: sized({ tiny: 0, full: 1 }) });
+  // The meter sees only the canvas. In the first second, our packets are still animated elements.
+  await exporter.send({ type: "stamped", perSecond, seconds: sized({ tiny: 0, full: 2 }) });
   await page.evaluate(() => void (window.delays = []));
   const sent = await exporter.send({ type: "stamped", perSecond, seconds });
   await sleep(500);
