@@ -203,6 +203,8 @@ test.describe(() => {
       /gone\.log was skipped[^]*old\.log\.bz2 was skipped[^.]*\.[^.]*\.[^.]*\. 2 archived/;
     await expect(page.getByText(skipped).first()).toBeVisible();
     await expect(page.getByText(/can't be loaded/)).toHaveCount(0);
+    // The page may still be loading its other parts from this command.
+    await page.close();
     await command.stop();
   });
 });
