@@ -1,7 +1,7 @@
 /**
  * The size gate: how many bytes of scripts and styles, gzipped, a real browser requests on a first
- * visit. Each limit was set 20 % above what was measured. Run it after the build:
- * `npm run verify -- size`.
+ * visit. The limits are budgets: to make room, load later what the first picture doesn't need.
+ * Run it after the build: `npm run verify -- size`.
  */
 import { spawn } from "node:child_process";
 import { readFileSync } from "node:fs";
