@@ -1,3 +1,4 @@
+export { type TimerRing, timerColors, timerRing } from "./election-timer.ts";
 export { type LookOf, looksOf } from "./kind-looks.ts";
 export {
   GRANTED_VOTE,

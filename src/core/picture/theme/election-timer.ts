@@ -1,0 +1,26 @@
+/**
+ * The look of an election timer: a ring around the node. Its dark part begins at the top, reaches
+ * clockwise as far as there is time left, and lies on a pale track.
+ */
+import type { Palette } from "./palette.ts";
+
+export interface TimerRing {
+  /** To the middle of its line. */
+  readonly radius: number;
+  readonly width: number;
+}
+
+/**
+ * The ring around a node of that radius. It is about as large as a leader's ring, and leaves room
+ * inside for the ring of a node that is cut off or selected. `reach` is how far the node's shape
+ * extends, where that is more than its radius.
+ */
+export function timerRing(nodeRadius: number, reach = nodeRadius): TimerRing {
+  const width = Math.max(2.5, nodeRadius * 0.12);
+  return { radius: reach + Math.max(5.5, nodeRadius * 0.19) + width / 2, width };
+}
+
+/** In the page's styles these are `--line` and `--inactive`. */
+export function timerColors({ line, status }: Palette): { track: string; left: string } {
+  return { track: line, left: status.inactive };
+}
