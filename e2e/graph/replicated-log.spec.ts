@@ -53,6 +53,36 @@ test("cells follow the playhead, and Enter replays a write @smoke", async ({
   expect(bytes.toString()).toMatch(/class="replicated-log".*Committed up to 4/s);
 });
 
+test("cells name their entries, and their labels contain what they show", async ({
+  page,
+  raftglass,
+  exporter,
+}) => {
+  const hostile = `<b>${"long ".repeat(8)}</b>`;
+  const written = ["x = 1", hostile, "x = 3"].map((label, at) => ({
+    index: at + 1,
+    term: 1,
+    label,
+  }));
+  exporter.greeting = [
+    state(...FIVE.map((node) => ({ ...node, raft: { ...raft(3, 2), lastEntries: written } }))),
+  ];
+  await raftglass.open(exporter.address);
+  const cells = logOf(page).getByRole("row").first().getByRole("gridcell");
+  await expect(cells.nth(1)).toHaveAttribute("title", hostile);
+  const name = cells.nth(1).locator("[translate=no]");
+  await expect(name).toHaveText(hostile);
+  const cellBox = await cells.nth(1).boundingBox();
+  expect((await name.boundingBox())?.width).toBeLessThan(cellBox?.width ?? 0);
+
+  const lastEntries = [{ index: 3, term: 2, kind: "no-op" }];
+  const elected = { ...raft(3, 3), term: 2, lastLogTerm: 2, logTerms: "1:1 3:2", lastEntries };
+  exporter.send(...FIVE.map(({ uuid }) => nodechange("update", { uuid, raft: elected })));
+  await expect(logOf(page)).toContainText("Entry 3 is node-1’s no-op. A new leader adds one.");
+  await expect(cells.nth(2)).toHaveAccessibleName(/^entry 3, term 2, no-op, .*overwritten/);
+  expect(await axeFinds(page, "label-content-name-mismatch")).toEqual([]);
+});
+
 test("it shares its room with the panel, folds away, and stays out of embeds", async ({
   page,
   raftglass,

@@ -35,7 +35,7 @@ test("a clicker steps through a live election, and a link opens at a step @smoke
   for (const key of ["ArrowRight", "PageDown", "PageDown", "PageUp"])
     await page.keyboard.press(key);
   await expect(sentenceOf(page)).toContainText("host-3 refuses host-2.");
-  await expect(page.locator("[aria-current=step]")).toContainText("+2.440 s");
+  await expect(page.locator("[aria-current=step]")).toContainText("+2.4 s");
 
   await page.goBack();
   await expect(sentenceOf(page)).toHaveCount(0);

@@ -2,19 +2,23 @@
 import { type Page, expect } from "@playwright/test";
 import axe from "axe-core";
 
-/** What axe finds, one line each; empty is good. */
-export async function axeFinds(page: Page): Promise<readonly string[]> {
+/** What axe finds, one line each; empty is good. `extra`: rules that are off by default. */
+export async function axeFinds(
+  page: Page,
+  ...extra: readonly string[]
+): Promise<readonly string[]> {
   // It stands in for the page until that is rendered.
   await expect(page.locator(".needs-server")).toHaveCount(0);
   if (!(await page.evaluate(() => "axe" in globalThis))) await page.evaluate(axe.source);
-  return page.evaluate(async () => {
+  return page.evaluate(async (ids) => {
     const { violations } = await (globalThis as unknown as { axe: typeof axe }).axe.run(document, {
       resultTypes: ["violations"],
+      rules: Object.fromEntries(ids.map((id) => [id, { enabled: true }])),
     });
     return violations.flatMap(({ id, nodes }) =>
       nodes.map(({ html, any }) => `${id}: ${html.slice(0, 160)} ${any[0]?.message ?? ""}`),
     );
-  });
+  }, extra);
 }
 
 /** Both themes, both layouts and both sizes of text, in as few looks as will do: axe is slow. */

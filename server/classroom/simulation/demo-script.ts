@@ -2,6 +2,7 @@
 import { type NodeId, quorumSize } from "../../../src/classroom/core/raft/index.ts";
 import {
   type Action,
+  FIRST_VIEWER,
   type Microseconds,
   type World,
   leaderOf,
@@ -71,7 +72,12 @@ const REPAIR: readonly Action[] = [{ type: "resume-all" }, { type: "partition", 
 
 /** How the demo reports. A follower exports, because the first failure hits the leader. */
 export function demoReporting(world: World) {
-  return { current: votersFromLeader(world)[1], keepsAlive: true, omitsClients: true };
+  return {
+    current: votersFromLeader(world)[1],
+    keepsAlive: true,
+    omitsClients: true,
+    repeatsLogs: true,
+  };
 }
 
 /** `chaos`: whether anything fails between the writes. */
@@ -115,7 +121,9 @@ export function votersFromLeader(world: World): readonly NodeId[] {
 
 /** A leader that is cut off accepts a write too, which is how one gets lost. */
 export function writeToLeaders({ hosts, nextClient }: World): readonly Action[] {
+  // Each write has a new client, so the values count the writes from 1.
+  const next = nextClient - FIRST_VIEWER + 1;
   return hosts
     .filter(({ status, raft }) => status === "running" && raft.role === "leader")
-    .map(({ id }, at) => ({ type: "write", node: id, key: "x", value: `${nextClient + at}` }));
+    .map(({ id }, at) => ({ type: "write", node: id, key: "x", value: `${next + at}` }));
 }

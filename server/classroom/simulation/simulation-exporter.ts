@@ -74,7 +74,7 @@ export async function openSimulationExporter(
 
 interface SimulationMessageOptions extends Pick<
   ReporterOptions,
-  "plain" | "current" | "identify" | "version"
+  "plain" | "current" | "identify" | "version" | "repeatsLogs"
 > {
   readonly dialect?: Dialect;
   /** Reports every node's state as `unknown`. */

@@ -12,7 +12,7 @@ import type { EntryId } from "../../core/stream/replicated-log/index.ts";
 import { actionOf } from "../keys/key-table.ts";
 import { LOG_KEYS } from "../keys/lazy-keys.ts";
 import { watchWrite } from "../slow-motion/index.ts";
-import { LogCell, LogTable } from "../ui/log-grid/index.ts";
+import { CellName, LogCell, LogTable } from "../ui/log-grid/index.ts";
 import { pageText } from "../ui/page.text.ts";
 import { usePage } from "../ui/page/index.ts";
 import type { Brace, Cell, CellsPicture } from "./cells-picture.ts";
@@ -51,6 +51,12 @@ export function Cells({ picture }: { picture: CellsPicture }) {
           label: [row.label, row.behind].filter(Boolean).join(", "),
           cells: row.cells.map((cell, at) => (
             <LogCell key={positions[at]} look={cell} {...propsOf(cell, line, at)}>
+              {cell.name !== undefined && (
+                <>
+                  {" "}
+                  <CellName text={cell.name} />
+                </>
+              )}
               {at === 0 && row.behind !== undefined && <em>{row.behind}</em>}
               {at === 0 && cell.state === "snapshot" && <small>{text.snapshot}</small>}
             </LogCell>
@@ -85,7 +91,9 @@ function useCellControls({ rows, followed }: CellsPicture) {
       cell.entry ?? cell.overwritten ?? rows.map(({ cells }) => cells[column]?.entry).find(Boolean);
     return {
       role: "gridcell",
-      "aria-label": cellText(cell),
+      "aria-label": cellText(cell, column === 0 ? rows[line]?.behind : undefined),
+      title: cell.name,
+      style: { "--name-letters": cell.name?.replaceAll(" ", "").length } as CSSProperties,
       className: entry && "playable",
       tabIndex: position === Math.min(stop, rows.length * COLUMNS - 1) ? 0 : -1,
       onFocus: () => setStop(position),
@@ -108,11 +116,15 @@ function useCellControls({ rows, followed }: CellsPicture) {
   };
 }
 
-function cellText({ first, last, state, term, replaced, isDoomed, isCommitIndex }: Cell): string {
+/** Contains the cell's visible text in the same order, so that it can be chosen by voice. */
+function cellText(cell: Cell, behind: string | undefined): string {
+  const { first, last, state, term, name, replaced, isDoomed, isCommitIndex } = cell;
   return [
     text.entries(first, last),
     ["committed", "open", "stored"].includes(state) && text.term(term),
+    name,
     text.states[state],
+    behind,
     isDoomed && text.braces.doomed.rest,
     replaced !== undefined && text.overwrote(replaced),
     isCommitIndex && text.legend.commit,

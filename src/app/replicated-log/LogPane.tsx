@@ -14,7 +14,7 @@ addStyles(css);
 const SIGNS: Readonly<Record<keyof typeof text.legend, ReactNode>> = {
   committed: <i className="entry-cell t1" />,
   open: <i className="entry-cell open t1" />,
-  overwritten: <s className="log-badge t3" />,
+  overwritten: <s className="log-badge t3" data-term="3" />,
   stored: <i className="key-stored" />,
   missing: <i className="log-lack warning" />,
   commit: <i className="key-commit" />,

@@ -10,7 +10,10 @@ import {
   type EntryId,
   type ReplicatedLogs,
   cellAt,
+  describeNoOp,
   describeSnapshot,
+  nameIn,
+  nameText,
 } from "../../core/stream/replicated-log/index.ts";
 import type { CellLook } from "../ui/log-grid/index.ts";
 import { type Column, logColumnsOf } from "./columns.ts";
@@ -26,6 +29,8 @@ import { logText as text } from "./replicated-log.text.ts";
 export interface Cell extends CellLook, Column {
   readonly state: keyof typeof text.states;
   readonly entry?: EntryId | undefined;
+  /** What the source calls the entry: "no-op", "x = 1". */
+  readonly name?: string | undefined;
   readonly overwritten?: EntryId | undefined;
   readonly isDoomed?: boolean;
 }
@@ -91,7 +96,7 @@ export function cellsPicture(
       ? { lead: write.caption.lead, rest: "" }
       : hasBraces
         ? undefined
-        : (snapshotCaption(logs, rows) ?? captionOf(rows, cluster)),
+        : (snapshotCaption(logs, rows) ?? captionOf(logs, rows, cluster)),
     note: write?.caption.rest ?? "",
     legend: hasBadge
       ? ["committed", "open", "overwritten", "commit"]
@@ -101,17 +106,20 @@ export function cellsPicture(
 
 function rowOf(
   { uuid, isStale }: Member,
-  { members, committed }: ReplicatedLogs,
+  logs: ReplicatedLogs,
   columns: readonly Column[],
   followed: number | undefined,
 ): CellRow {
+  const { members, committed } = logs;
   const log = members.get(uuid);
   if (log === undefined)
     return { cells: columns.map((column) => ({ ...column, state: "unseen" })), behind: undefined };
   const cells = columns.map(({ first, last }): Cell => {
     const cell = cellAt(log, first, committed);
+    const isOneEntry = first === last && cell.state !== "snapshot";
     return {
       ...cell,
+      name: isOneEntry ? nameText(nameIn(logs, cell.entry)) : undefined,
       first,
       last,
       state: STATES[cell.state],
@@ -179,13 +187,37 @@ function relabellers(rows: CellsPicture["rows"]): readonly string[] {
   return rows.filter(({ cells }) => cells.some(isRelabelled)).map(({ name }) => name);
 }
 
-function captionOf(rows: CellsPicture["rows"], { nodes }: Cluster): LogSentence | undefined {
+/** A new leader's no-op is the news until the log goes on. */
+function noOpCaption(
+  logs: ReplicatedLogs,
+  rows: CellsPicture["rows"],
+  { nodes }: Cluster,
+): LogSentence | undefined {
+  const [newest] = [...logs.members.values()]
+    .flatMap(({ runs }) => runs.at(-1) ?? [])
+    .toSorted((a, b) => b.term - a.term || b.last - a.last);
+  if (newest === undefined) return undefined;
+  const leader = rows.find(({ uuid }) => {
+    const node = nodes.get(uuid);
+    return node?.role === "leader" && node.raft?.term === newest.term;
+  });
+  return describeNoOp(logs, { index: newest.last, term: newest.term }, leader?.name);
+}
+
+function captionOf(
+  logs: ReplicatedLogs,
+  rows: CellsPicture["rows"],
+  cluster: Cluster,
+): LogSentence | undefined {
+  const { nodes } = cluster;
   // Of two entries at one index, that of the newer leader comes last.
   const cells = rows
     .flatMap((row) => row.cells)
     .toSorted((a, b) => a.first - b.first || (a.entry?.term ?? 0) - (b.entry?.term ?? 0));
   const doomed = cells.find(({ isDoomed }) => isDoomed)?.entry;
   if (doomed) return { lead: text.doomed(doomed.index, doomed.term), rest: "" };
+  const noOp = noOpCaption(logs, rows, cluster);
+  if (noOp) return noOp;
   const open = cells.findLast(({ state }) => state === "open")?.entry;
   const counts = countVoters(nodes.values());
   if (open === undefined || counts.listed === 0) {

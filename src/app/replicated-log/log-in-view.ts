@@ -1,4 +1,10 @@
 /** The replicated log at the playhead, or at the current step of slow motion. */
+import { type Instant, instant } from "../../core/base/index.ts";
+import { LATE_MS, type ReplayStep } from "../../core/history/replay/index.ts";
+import {
+  type ReplicatedLogHistory,
+  isOpeningNoOp,
+} from "../../core/stream/replicated-log/index.ts";
 import { splitInView } from "../graph/stage/index.ts";
 import { type AppState, lastingProblems } from "../store/index.ts";
 import { replicatedLogOf } from "../store/replicated-log.ts";
@@ -18,9 +24,26 @@ export function logInView(state: AppState): LogInView | undefined {
     isLastKnown: step === undefined && (state.isLastKnown || state.greyed),
   };
   if (step?.write) return cellsPicture(step.write.logs, context, step.write);
-  const at = step?.at ?? session.playheadTime();
-  const view = replicatedLogOf(session).viewAt(at);
+  const history = replicatedLogOf(session);
+  const at = step ? instantOfStep(step, history) : session.playheadTime();
+  const view = history.viewAt(at);
   if (view.type === "none") return undefined;
   if (view.type === "cells") return cellsPicture(view, context);
   return barsPicture(view, context, step ? [] : lastingProblems(state), at);
+}
+
+/** The step of a win shows the winner's no-op, which the source may name only a moment later. */
+function instantOfStep(
+  { at, changes, cluster }: ReplayStep,
+  history: ReplicatedLogHistory,
+): Instant {
+  const winner = changes.find(({ status }) => status === "leader")?.node;
+  if (winner === undefined) return at;
+  const later = instant(at + LATE_MS);
+  const logs = history.logsAt(later);
+  const run = logs.members.get(winner)?.runs.at(-1);
+  if (run === undefined || run.term !== cluster.nodes.get(winner)?.raft?.term) return at;
+  const entry = { index: run.first, term: run.term };
+  const sentAt = isOpeningNoOp(logs, entry) ? history.write(entry)?.sends[0]?.at : undefined;
+  return sentAt !== undefined && sentAt > at && sentAt <= later ? sentAt : at;
 }

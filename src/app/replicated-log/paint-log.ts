@@ -12,7 +12,7 @@ import {
 import type { CellLook } from "../ui/log-grid/index.ts";
 import { pageText } from "../ui/page.text.ts";
 import { type BarRow, WORDED_GAP } from "./bars-picture.ts";
-import type { CellsPicture } from "./cells-picture.ts";
+import type { Cell, CellsPicture } from "./cells-picture.ts";
 import { COLUMNS, headingOf } from "./columns.ts";
 import type { LogInView } from "./log-in-view.ts";
 import { logText as text } from "./replicated-log.text.ts";
@@ -25,6 +25,9 @@ const TOP = 76;
 const FOOT = 90;
 const GAP = 10;
 const BRACE = 40;
+/** A lower cell has no room for the entry's name. */
+const TWO_LINES = 34;
+const NAME_SIZE = 11;
 const DASH = [6, 4];
 
 type Box = Point & Size;
@@ -117,7 +120,7 @@ class LogPainter {
     this.#write(words, Math.min(from, RIGHT - textWidth(words, 14)), y + 20, { color });
   }
 
-  #cell(cell: CellLook, box: Box): void {
+  #cell(cell: Cell, box: Box): void {
     const { ink, line, status } = this.#colors;
     const { state, term, replaced } = cell;
     const [x, y, right] = [box.x + box.width / 2, box.y + box.height / 2, box.x + box.width];
@@ -132,11 +135,18 @@ class LogPainter {
         term === undefined || cell.isFaded
           ? { color: ink }
           : { color: PALETTES.light.ink, weight: 600 };
-      this.#write(String(term ?? "?"), x, y, {
+      const name = box.height < TWO_LINES ? undefined : cell.name;
+      this.#write(String(term ?? "?"), x, name === undefined ? y : y - 7, {
         ...look,
         anchor: "middle",
-        size: Math.min(22, 0.7 * box.height),
+        size: name === undefined ? Math.min(22, 0.7 * box.height) : 18,
       });
+      if (name !== undefined)
+        this.#write(cutToWidth(name, box.width - 4), x, y + 10, {
+          color: look.color,
+          anchor: "middle",
+          size: NAME_SIZE,
+        });
     }
     if (cell.isCommitIndex) this.#commit({ ...box, x: right + GAP / 2 });
     if (replaced !== undefined) this.#badge(replaced, right - 14, box.y - 5);
@@ -198,6 +208,13 @@ class LogPainter {
       x += 36 + textWidth(text.legend[name], 12);
     }
   }
+}
+
+function cutToWidth(name: string, width: number): string {
+  if (textWidth(name, NAME_SIZE) <= width) return name;
+  const letters = Array.from(name);
+  while (letters.length > 1 && textWidth(`${letters.join("")}…`, NAME_SIZE) > width) letters.pop();
+  return `${letters.join("")}…`;
 }
 
 function cellBox(row: Box, column: number): Box {

@@ -1,6 +1,6 @@
 /** All steps of an election or a write, in a row that scrolls. It is one tab stop. */
 import { type CSSProperties, useLayoutEffect, useRef } from "react";
-import { type ReplayStep, formatExactOffset } from "../../core/history/replay/index.ts";
+import type { ReplayStep } from "../../core/history/replay/index.ts";
 import { kindStyle, termColor } from "../../core/picture/theme/index.ts";
 import { Button, Icon, StatusGlyph, VoteMark, WholeNames } from "../ui/controls/index.ts";
 import { useActions } from "../ui/page/index.ts";
@@ -46,7 +46,7 @@ export function StepStrip({ replay, step: current }: SlowMotion) {
 
 function timeText({ offset, parts }: ReplayStep): string {
   const end = parts?.at(-1)?.offset ?? offset;
-  return offset >= 0 && end - offset >= 500 ? text.span(offset, end) : formatExactOffset(offset);
+  return offset >= 0 && end - offset >= 500 ? text.span(offset, end) : text.offset(offset);
 }
 
 /** Shows the button with its neighbours. `scrollIntoView` would also scroll an embedding page. */

@@ -21,6 +21,12 @@ export const slowMotionText = {
   backToLive: "Back to live",
   close: "Close",
   span: (from: number, to: number) => `+${(from / 1000).toFixed(1)} to ${(to / 1000).toFixed(1)} s`,
+  /** "+126 ms" or "+25.2 s". The sequence has the exact times. */
+  offset(ms: number) {
+    const size = Math.round(Math.abs(ms));
+    const sign = ms < 0 && size > 0 ? "−" : "+";
+    return size < 1000 ? `${sign}${size} ms` : `${sign}${(size / 1000).toFixed(1)} s`;
+  },
   by: "by ",
   timesAsReceived: "times as received",
   waited: (ms: number) =>

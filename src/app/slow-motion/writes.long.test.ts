@@ -126,6 +126,24 @@ test("follows the demo's writes, and never has a stranded leader commit their ri
   }
 });
 
+test("the demo's replays tell a write from the no-op that replaces it", () => {
+  const { environment, state } = watchDemo(5, 1);
+  environment.pass(70_000);
+  const replays = allWrites(requireValue(state().session, "the demo is open"), 2);
+  const stories = replays.map(({ steps }) =>
+    steps.map(({ headline, explanation }) => `${headline} ${explanation}`).join(" "),
+  );
+  expect(stories).toContainEqual(
+    expect.stringMatching(/^node-\d appends a no-op as entry \d\. A new leader adds one\./),
+  );
+  expect(stories).toContainEqual(
+    expect.stringMatching(
+      /appends “x\s=\s\d” as.* commits a no-op as entry \d+\. That is not this write\..*’s no-op overwrites it/,
+    ),
+  );
+  expect(stories.join()).not.toMatch(/\d members/);
+});
+
 test("a leader whose entry is overwritten is drawn as a follower, though it reports that late", () => {
   const last = writeReplayOf(watch("partition-a"), { index: 47, term: 3 })?.steps.at(-1);
   const leaders = [...(last?.cluster.nodes.values() ?? [])].filter(({ role }) => role === "leader");

@@ -71,6 +71,7 @@ function withoutLogs({ nodes, ...cluster }: Cluster) {
       commitIndex: ___,
       lastApplied: ____,
       logTerms: _logTerms,
+      lastEntries: _lastEntries,
       snapshotIndex: _snapshotIndex,
       ...rest
     } = raft ?? {};

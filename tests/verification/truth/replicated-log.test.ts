@@ -1,13 +1,21 @@
 /** Holds the rebuilt logs against the simulator's real ones, in random runs with every kind of fault. */
 import { expect, it } from "vitest";
 import { instant, randomFrom } from "../../../src/core/base/index.ts";
+import type { EntryName } from "../../../src/core/stream/protocol/index.ts";
 import {
   type EntryId,
   type MemberLog,
   type ReplicatedLogs,
   cellAt,
+  nameIn,
 } from "../../../src/core/stream/replicated-log/index.ts";
-import { type RaftNode, lastIndex, termAt } from "../../../src/classroom/core/raft/index.ts";
+import {
+  type LogEntry,
+  type RaftNode,
+  entryAt,
+  lastIndex,
+  termAt,
+} from "../../../src/classroom/core/raft/index.ts";
 import {
   ClusterReporter,
   type Run,
@@ -27,7 +35,7 @@ class Truth {
   readonly wrong: string[] = [];
   readonly committed = new Map<number, number>();
   readonly entries = new Map<string, EntryId & { holders: Set<string> }>();
-  readonly counts = { cells: 0, known: 0, overwritten: 0, committed: 0, lost: 0 };
+  readonly counts = { cells: 0, known: 0, named: 0, overwritten: 0, committed: 0, lost: 0 };
 
   readonly #noted = new Map<number, RaftNode>();
 
@@ -56,7 +64,18 @@ class Truth {
     if (!isTrue) this.wrong.push(`${what}: ${JSON.stringify(about)}`);
   }
 
-  checkLog(uuid: string, real: RaftNode, log: MemberLog, { committed }: ReplicatedLogs): void {
+  checkName(data: LogEntry["data"] | undefined, name: EntryName | undefined, about: object): void {
+    if (name === undefined) return;
+    this.counts.named += 1;
+    const isRight =
+      data?.type === "normal"
+        ? name.kind === "write" && data.value.endsWith(name.label?.replace(" = ", "=") ?? "?")
+        : name.kind === (data?.type === "no-op" ? "no-op" : "members");
+    this.claim(isRight, "name", { ...about, name });
+  }
+
+  checkLog(uuid: string, real: RaftNode, log: MemberLog, logs: ReplicatedLogs): void {
+    const { committed } = logs;
     this.claim(log.lastIndex === lastIndex(real.log), "end", { uuid, log });
     for (let index = real.log.snapshot.index + 1; index <= log.lastIndex; index += 1) {
       const cell = cellAt(log, index, committed);
@@ -67,6 +86,7 @@ class Truth {
       this.claim((cell.term ?? term) === term && cell.state !== "snapshot", "term", about);
       if (cell.state === "committed")
         this.claim(this.committed.get(index) === term, "committed", about);
+      this.checkName(entryAt(real.log, index)?.data, nameIn(logs, cell.entry), about);
       if (cell.isDoomed) this.claim(this.isLost({ index, term }), "doomed", about);
       if (cell.overwritten === undefined) continue;
       this.counts.overwritten += 1;
@@ -143,6 +163,6 @@ it.each<[string, Viewer, leastKnown: number]>([
     [],
   );
   expect(total("known") / total("cells")).toBeGreaterThan(leastKnown);
-  for (const name of ["overwritten", "committed", "lost"] as const)
+  for (const name of ["named", "overwritten", "committed", "lost"] as const)
     expect(total(name)).toBeGreaterThan(0);
 });

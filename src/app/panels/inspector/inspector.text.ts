@@ -62,7 +62,9 @@ export const inspectorText = {
       slowApplies: "Slow applies",
       slowDiskWrites: "Slow disk writes",
       votedFor: "Voted for",
-    } satisfies Readonly<Record<Exclude<keyof RaftFacts, "logTerms" | "snapshotIndex">, string>>,
+    } satisfies Readonly<
+      Record<Exclude<keyof RaftFacts, "logTerms" | "lastEntries" | "snapshotIndex">, string>
+    >,
   },
   history: {
     title: "History",

@@ -28,7 +28,9 @@ export function LogCell({
     <span className={classes.filter(Boolean).join(" ")} {...rest}>
       {(state === "unseen" || !(state in NO_ENTRY)) && <b>{term ?? "?"}</b>}
       {children}
-      {replaced !== undefined && <s className={`log-badge ${termClass(replaced)}`}>{replaced}</s>}
+      {replaced !== undefined && (
+        <s className={`log-badge ${termClass(replaced)}`} data-term={replaced} />
+      )}
     </span>
   );
 }

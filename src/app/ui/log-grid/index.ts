@@ -1,3 +1,4 @@
+export { CellName } from "./CellName.tsx";
 export { LogCell } from "./LogCell.tsx";
 export { LogTable, type TableRow } from "./LogTable.tsx";
 export { ServerIcon, ServerShape } from "./ServerShape.tsx";

@@ -15,7 +15,7 @@ export { type Operation, parseCommand } from "./clients/operation.ts";
 export { type CandidacyOutcome, candidaciesOf, fatesOf, isOnMajority } from "./given/answers.ts";
 export { GIVEN_LIMITS, highestTermIn } from "./given/given-logs.ts";
 export { type NamedLogs, readLogTable, writeLogTable } from "./given/log-table.ts";
-export { createWorld } from "./world/create.ts";
+export { FIRST_VIEWER, createWorld } from "./world/create.ts";
 export type { WorldFact, FactListener } from "./world/fact.ts";
 export type { Host } from "./world/host.ts";
 export { EMPTY_MACHINE, applyEntry, storedValue } from "./world/state-machine.ts";

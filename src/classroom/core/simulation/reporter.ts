@@ -1,6 +1,8 @@
 /** Produces the messages of an exporter that sees everything in the cluster. */
 import {
   type DeliveryOutcome,
+  ENTRIES_LIMIT,
+  type EntryName,
   type EventMessage,
   type Message,
   type NodeChangeAction,
@@ -9,6 +11,7 @@ import {
   type StateMessage,
   roleText,
 } from "../../../core/stream/protocol/index.ts";
+import { CELL_MEMBERS_LIMIT } from "../../../core/stream/observer/index.ts";
 import {
   type LogEntry,
   type Membership,
@@ -21,6 +24,7 @@ import {
   lastIndex,
   lastTerm,
 } from "../raft/index.ts";
+import { parseCommand } from "./clients/operation.ts";
 import type { WorldFact, FactListener, StatusCause } from "./world/fact.ts";
 import { type Host, isAlive } from "./world/host.ts";
 import { type LossReason, type NetworkPacket, isCut } from "./world/network.ts";
@@ -40,6 +44,8 @@ export interface ReporterOptions {
   readonly startedAt?: number;
   /** Minimum time between two reports of a node in which only its log has changed. */
   readonly logEvery?: Microseconds;
+  /** Updates describe the end of the log too, so that a recording or relay may begin at any time. */
+  readonly repeatsLogs?: boolean;
 }
 
 interface ReportedNode {
@@ -83,7 +89,7 @@ export class ClusterReporter {
       const node = this.#describe(host, world);
       this.#reported.set(host.id, reportedNode(node, world.now));
       if (host.status === "removed") this.#deleted.add(node.uuid);
-      else nodes.push(withLogTerms(node, host.raft));
+      else nodes.push(withLog(node, host.raft, world.hosts.length <= CELL_MEMBERS_LIMIT));
     }
     if (plain) return { type: "state", nodes };
     const origin = { kind: "simulation", name, ...(version === undefined ? {} : { version }) };
@@ -159,7 +165,10 @@ export class ClusterReporter {
     if (action === "update" && this.#deleted.has(node.uuid)) return;
     if (action === "delete") this.#deleted.add(node.uuid);
     else this.#deleted.delete(node.uuid);
-    this.#messages.push({ type: "nodechange", action, node, ...this.#stamp(at) });
+    // The followers' entries are the leader's, so its names are enough.
+    const isLeader = host.raft.role === "leader";
+    const report = this.#options.repeatsLogs === true ? withLog(node, host.raft, isLeader) : node;
+    this.#messages.push({ type: "nodechange", action, node: report, ...this.#stamp(at) });
   }
 
   /** Reports the changes that have waited long enough. */
@@ -232,9 +241,16 @@ function payloadOf(message: RaftMessage): Readonly<Record<string, unknown>> {
 }
 
 function entryPayload({ index, term, data }: LogEntry): Readonly<Record<string, unknown>> {
-  if (data.type === "normal") return { index, term, value: data.value };
-  if (data.type === "no-op") return { index, term, value: "" };
-  return { index, term, change: data.change };
+  const named = { index, term, ...nameOfEntry(data) };
+  if (data.type === "change-members") return { ...named, change: data.change };
+  return { ...named, value: data.type === "normal" ? data.value : "" };
+}
+
+function nameOfEntry(data: LogEntry["data"]): EntryName {
+  if (data.type === "no-op") return { kind: "no-op" };
+  if (data.type === "change-members") return { kind: "members" };
+  const command = parseCommand(data.value);
+  return { kind: "write", label: command ? `${command.key} = ${command.value}` : data.value };
 }
 
 // Describes a host in the way an exporter would.
@@ -306,12 +322,20 @@ function isCutOff({ id, raft }: Host, world: World): boolean {
 }
 
 /** A new viewer has missed the messages that carried the last entries. */
-function withLogTerms(node: NodeReport, { log }: RaftNode): NodeReport {
-  const logTerms = log.entries
-    .slice(-16)
+function withLog(node: NodeReport, { log }: RaftNode, hasNames: boolean): NodeReport {
+  const entries = log.entries.slice(-ENTRIES_LIMIT);
+  if (node.raft === undefined || entries.length === 0) return node;
+  const logTerms = entries
     .flatMap(({ index, term }, n, all) => (term === all[n - 1]?.term ? [] : `${index}:${term}`))
     .join(" ");
-  return node.raft && logTerms ? { ...node, raft: { ...node.raft, logTerms } } : node;
+  const raft = { ...node.raft, logTerms };
+  if (!hasNames) return { ...node, raft };
+  const lastEntries = entries.map(({ index, term, data }) => ({
+    index,
+    term,
+    ...nameOfEntry(data),
+  }));
+  return { ...node, raft: { ...raft, lastEntries } };
 }
 
 function factsOf({ raft, tickLength }: Host, { hosts }: World, identify: IdentifyHost): RaftFacts {

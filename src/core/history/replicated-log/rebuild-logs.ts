@@ -22,6 +22,7 @@ import {
   termInRuns,
   within,
 } from "../../stream/replicated-log/index.ts";
+import { KnownNames } from "./known-names.ts";
 import { LeaderLogs } from "./leader-logs.ts";
 import {
   type Runs,
@@ -69,6 +70,7 @@ export function rebuildLogs(facts: Iterable<ReplicationFact>, habits: Habits): R
 export class RebuiltLogs {
   readonly members = new Map<string, RebuiltMember>();
   committed: Runs = [];
+  names = new KnownNames();
   #leaders = new LeaderLogs();
   readonly #habits: Habits;
 
@@ -118,7 +120,7 @@ export class RebuiltLogs {
           sentSnapshot.installedAt === undefined && { incomingIndex: sentSnapshot.index }),
       });
     }
-    return { members, committed: this.committed };
+    return { members, committed: this.committed, names: this.names.all };
   }
 
   /** An overwritten entry may live on elsewhere: it is lost once a conflicting one is committed. */
@@ -164,6 +166,7 @@ export class RebuiltLogs {
     const commitIndex = wholeNumber(committedIn(raft, this.#habits));
     if (!isRecent || !isOutdated(member, term, lastIndex, end))
       this.#takeEnd(member, report, lastIndex, shown);
+    this.#nameReported(report);
     member.commitIndex =
       isRecent && commitIndex !== undefined
         ? Math.max(commitIndex, member.commitIndex ?? 0)
@@ -172,6 +175,22 @@ export class RebuiltLogs {
     if (isOtherCluster && mayStartOver) this.#startOver();
     else if (this.#habits.relabelsEntries && role === "leader" && before?.role !== role)
       for (const each of this.members.values()) this.#settle(each, at);
+  }
+
+  #nameReported({ raft }: ReportFact): void {
+    for (const entry of raft.lastEntries ?? []) {
+      const { index } = entry;
+      const [run] = this.#original(runOf(index, index, entry.term));
+      if (run !== undefined) this.names.add({ index, term: run.term }, entry);
+    }
+  }
+
+  #nameSent(call: CallFact): void {
+    for (const entry of call.entries) {
+      const { index, kind, label } = entry;
+      const term = (kind ?? label) === undefined ? undefined : this.leadersTermAt(call.term, index);
+      if (term !== undefined) this.names.add({ index, term }, entry);
+    }
   }
 
   /** A leader that died or was cut off may have sent much more than it last reported. */
@@ -223,6 +242,7 @@ export class RebuiltLogs {
     if (last > previous && !call.isDropped) member.snapshots.interrupt();
     const sent = call.entries.flatMap((entry) => runOf(entry.index, entry.index, entry.term));
     this.#leaders.add(term, [...runOf(previous, previous, call.previousTerm), ...sent]);
+    this.#nameSent(call);
     if (last > previous && term >= member.term && member.report?.role !== "out")
       member.incoming = call.isDropped ? undefined : call;
     this.committed = merged(this.committed, this.#original(this.#leaders.of(term, 1, commitIndex)));
@@ -342,6 +362,7 @@ export class RebuiltLogs {
     const reports = [...this.members.values()].flatMap(({ report }) => report ?? []);
     this.members.clear();
     this.committed = [];
+    this.names = new KnownNames();
     this.#leaders = new LeaderLogs();
     for (const report of reports) this.#onReport(report, false);
   }

@@ -15,6 +15,7 @@ import { WriteRequests } from "./write-requests.ts";
 type Single =
   | "leader"
   | "kind"
+  | "label"
   | "voters"
   | "request"
   | "appended"
@@ -44,7 +45,7 @@ export class WriteWatch {
   }
 
   get facts(): WriteFacts | undefined {
-    const { leader, kind, voters, request, appended, committed, lost, refused } = this.#seen;
+    const { leader, kind, label, voters, request, appended, committed, lost, refused } = this.#seen;
     if (voters === undefined) return undefined;
     const stored = inOrder(this.#stored);
     // A copy that was overwritten meanwhile doesn't count.
@@ -59,6 +60,7 @@ export class WriteWatch {
       ...this.#entry,
       leader,
       kind,
+      label,
       voters,
       request: kind === "no-op" ? undefined : request,
       appended,
@@ -99,6 +101,7 @@ export class WriteWatch {
     if (fact.type === "request") return this.#requests.add(fact, moment);
     const member = this.#logs.members.get(moment.member);
     if (member === undefined) return;
+    this.#noteName();
     if (fact.type === "call") this.#noteLeader(fact.term, moment);
     else if (fact.type === "report" && fact.role === "leader")
       this.#noteLeader(fact.raft.term ?? 0, moment);
@@ -114,6 +117,12 @@ export class WriteWatch {
     this.#noteFate(fact.type === "call" ? fact.term : member.term, moment);
     this.#noteCommit(member, moment);
     if (fact.type === "reply") this.#onReply(fact, moment);
+  }
+
+  #noteName(): void {
+    const name = this.#logs.names.of(this.#entry);
+    this.#seen.kind ??= name?.kind;
+    this.#seen.label ??= name?.label;
   }
 
   #noteLeader(term: number, moment: MemberMoment): void {
@@ -145,8 +154,7 @@ export class WriteWatch {
     this.#calls.set(fact, call);
     if (previous >= index || last < index || !this.#isInLogOf(term)) return;
     if (this.#sends.size === 0) {
-      const { kind, id } = fact.entries.find((each) => each.index === index) ?? {};
-      this.#seen.kind = kind;
+      const { id } = fact.entries.find((each) => each.index === index) ?? {};
       if (id !== undefined) this.#seen.request = this.#requests.withId(id);
     }
     if (!this.#sends.has(member)) this.#sends.set(member, call);

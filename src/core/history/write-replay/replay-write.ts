@@ -48,7 +48,7 @@ export function replayWrite(entry: EntryId, source: WriteSource): WriteReplay | 
     const { phase, moment, acts } = draft;
     until = latest(until, moment, ...acts);
     state.apply(draft, history.logsAt(until));
-    const { caption = { lead: "", rest: "" }, ...words } = wording[phase](
+    const { caption = wording.plainCaption(), ...words } = wording[phase](
       draft,
       draft === drafts.at(-1),
     );

@@ -2,10 +2,12 @@
  * What the steps of a write have shown so far. Members report their indexes late and in any order,
  * so the followed entry's column goes by the steps, and the rest of the logs by the stream.
  */
+import type { EntryName } from "../../stream/protocol/index.ts";
 import {
   type MemberLog,
   type ReplicatedLogs,
   type WriteFacts,
+  nameKey,
   overlay,
   termInRuns,
   within,
@@ -36,7 +38,17 @@ export class WriteState {
       this.informed.size > 0
         ? overlay(reported.committed, [{ first: index, last: index, term }])
         : within(reported.committed, 1, committed ? index - 1 : Infinity);
-    this.logs = wasAlreadyCommitted(this.facts) ? reported : { members, committed: known };
+    const logs = wasAlreadyCommitted(this.facts) ? reported : { members, committed: known };
+    this.logs = { ...logs, names: this.#namesWith(reported) };
+  }
+
+  /** The followed entry has its name from the first step on, though a later message may give it. */
+  #namesWith({ names }: ReplicatedLogs): ReadonlyMap<string, EntryName> {
+    const { kind, label } = this.facts;
+    return new Map(names).set(nameKey(this.facts), {
+      ...(kind && { kind }),
+      ...(label && { label }),
+    });
   }
 
   /** How many voters have the entry; without a list of voters, how many members. */

@@ -1,5 +1,12 @@
 /** The words of a write's steps. They never say what the client was told: no source reports it. */
-import { capital, compareNames, inWords, listOf, plural } from "../../base/index.ts";
+import { capital, compareNames, displayText, inWords, listOf, plural } from "../../base/index.ts";
+import {
+  type EntryId,
+  WHY_NO_OP,
+  describeNoOp,
+  isOpeningNoOp,
+  nameIn,
+} from "../../stream/replicated-log/index.ts";
 import type { NameOfUuid } from "../incidents/index.ts";
 import type { WriteView } from "../replay/index.ts";
 import type { WriteState } from "./write-state.ts";
@@ -25,6 +32,16 @@ type CommitReason =
     }
   | { readonly withIndex: number };
 
+/** A sentence quotes at most so many letters of an entry's label. */
+const QUOTED_LETTERS = 24;
+/** More members than this are counted, not named. */
+const NAMED = 2;
+const KIND_WORDS: ReadonlyMap<string | undefined, string> = new Map([
+  ["write", "a write"],
+  ["no-op", "a no-op"],
+  ["members", "a change of members"],
+]);
+
 /** Raft's commit rule: a leader counts the copies only of entries from its own term. */
 export function commitSentence(index: number, reason: CommitReason): Sentence {
   if ("withIndex" in reason)
@@ -49,6 +66,11 @@ function share(count: number, voters: number): string {
     : `${inWords(count)} of ${inWords(voters)}`;
 }
 
+/** No line breaks around the sign of "x = 1". */
+function quoted(label: string): string {
+  return `“${displayText(label, QUOTED_LETTERS).replace(" = ", "\u00A0=\u00A0")}”`;
+}
+
 function plain(label: string, explanation = "", caption?: WriteView["caption"]): StepWords {
   return { label, headline: `${label}.`, explanation, caption };
 }
@@ -68,17 +90,26 @@ export class WriteWording implements Record<
     this.#leader = state.facts.leader === undefined ? "The leader" : nameOf(state.facts.leader);
   }
 
+  /** For a step without a caption of its own. */
+  plainCaption(): WriteView["caption"] {
+    const leader = this.#facts.leader === undefined ? undefined : this.#leader;
+    return describeNoOp(this.#state.logs, this.#facts, leader) ?? { lead: "", rest: "" };
+  }
+
   passed(draft: WriteDraft): StepWords {
     const label = `${this.#names(draft)} passes a write to ${this.#leader}`;
     return { label, headline: `${label},`, explanation: `the leader of term ${this.#facts.term}.` };
   }
 
   appended(): StepWords {
-    const { index, request, kind } = this.#facts;
-    const what = request ? "it as " : kind === "write" ? "a write as " : "";
+    const { index, request, kind, label } = this.#facts;
+    const isQuoted = label && kind !== "no-op";
+    const name = isQuoted ? quoted(label) : KIND_WORDS.get(kind);
+    const what = request ? "it" : name;
+    const why = isOpeningNoOp(this.#state.logs, this.#facts) ? `${WHY_NO_OP} ` : "";
     return plain(
-      `${this.#leader} appends ${what}entry ${index}`,
-      "It is not committed yet.",
+      `${this.#leader} appends ${what ? `${what} as ` : ""}entry ${index}`,
+      `${why}It is not committed yet.`,
       this.#needed(),
     );
   }
@@ -103,7 +134,7 @@ export class WriteWording implements Record<
     if (informed.size > 0) {
       const isSpare = majority !== undefined && draft.moment.order > majority.order;
       return plain(
-        `${names} ${plural(count, "stores", "store")} it too`,
+        `${this.#subject(draft)} ${plural(count, "stores", "store")} it too`,
         isSpare ? `The commit didn't wait for ${plural(count, "this copy", "them")}.` : "",
       );
     }
@@ -123,6 +154,8 @@ export class WriteWording implements Record<
       return {
         label: `Committed with entry ${withIndex}`,
         ...commitSentence(index, { withIndex }),
+        caption:
+          committed?.withEntry && describeNoOp(this.#state.logs, committed.withEntry, undefined),
       };
     if (!isCounted)
       return {
@@ -141,7 +174,7 @@ export class WriteWording implements Record<
   }
 
   learnt(draft: WriteDraft): StepWords {
-    const who = this.#areAllFollowers(draft) ? "The followers" : this.#names(draft);
+    const who = this.#areAllFollowers(draft) ? "The followers" : this.#subject(draft);
     const label = `${who} ${plural(draft.acts.length, "learns", "learn")} of the commit`;
     const sender = draft.acts.find(({ call }) => call)?.call?.leader;
     if (sender === undefined) return plain(label);
@@ -157,7 +190,7 @@ export class WriteWording implements Record<
   applied(draft: WriteDraft): StepWords {
     const [{ voters }, count] = [this.#facts, draft.acts.length];
     const isAll = count > 2 && count === voters.length && this.#votersIn(draft) === count;
-    const who = isAll ? `All ${inWords(count)}` : this.#names(draft);
+    const who = isAll ? `All ${inWords(count)}` : this.#subject(draft);
     return plain(`${who} ${plural(count, "has", "have")} applied it`);
   }
 
@@ -180,11 +213,19 @@ export class WriteWording implements Record<
   replaced(draft: WriteDraft, isLast: boolean): StepWords {
     const { lost, index, stored } = this.#facts;
     const isNew = draft.moment.order === lost?.order && lost.order > (stored[0]?.order ?? 0);
-    const label = isNew
-      ? `${this.#names(draft)} commits another entry ${lost.to.index}`
-      : `Another entry ${lost?.to.index} is already committed`;
+    const isNoOp = this.#isNoOp(lost?.to);
+    const rival = `${isNoOp ? "a no-op as" : "another"} entry ${lost?.to.index}`;
+    const already = isNoOp
+      ? `Entry ${lost?.to.index} is already committed, as a no-op`
+      : `${capital(rival)} is already committed`;
+    const label = isNew ? `${this.#names(draft)} commits ${rival}` : already;
     if (isLast) return { label, ...this.#loss(`${label}.`) };
-    return plain(label, `Entry ${index} of term ${this.#facts.term} can never be committed now.`);
+    const fate = `Entry ${index} of term ${this.#facts.term} can never be committed now.`;
+    const noOp =
+      lost &&
+      describeNoOp(this.#state.logs, lost.to, lost.elected && this.#nameOf(lost.elected.member));
+    const isWrite = this.#facts.kind === "write";
+    return plain(label, isNoOp && isWrite ? `That is not this write. ${fate}` : fate, noOp);
   }
 
   refused(draft: WriteDraft): StepWords {
@@ -202,7 +243,8 @@ export class WriteWording implements Record<
     const label = `${count === 1 ? `${this.#names(draft)}’s copy is` : `${copies} copies are`} overwritten`;
     const { call, by } = overwritten.findLast((each) => each.call) ?? overwritten.at(-1) ?? {};
     const whose = call ? `${this.#nameOf(call.leader)}’s` : "another leader’s";
-    const how = `${whose} ${by ? `entry ${index}` : "log"} overwrites it.`;
+    const rival = this.#isNoOp(by) ? "no-op" : `entry ${index}`;
+    const how = `${whose} ${by ? rival : "log"} overwrites it.`;
     return isLast
       ? { label, ...this.#loss(how) }
       : { label, headline: `${label}:`, explanation: how };
@@ -212,7 +254,7 @@ export class WriteWording implements Record<
     const { stored, voters, kind = "write" } = this.#facts;
     const copies = share(this.#votersIn({ acts: stored }), voters.length);
     return {
-      headline: `The ${kind === "write" ? "write" : "entry"} is lost:`,
+      headline: `The ${kind === "write" || kind === "no-op" ? kind : "entry"} is lost:`,
       explanation: `${how} It was seen on ${copies}, and never committed.`,
       caption: { lead: this.#lostWithIt(), rest: this.#commonEnd() },
     };
@@ -254,8 +296,17 @@ export class WriteWording implements Record<
     return voters.length > 2 && this.#votersIn({ acts: followers }) === voters.length - 1;
   }
 
+  #isNoOp(entry: EntryId | undefined): boolean {
+    return nameIn(this.#state.logs, entry)?.kind === "no-op";
+  }
+
+  /** As `#names`, to begin a sentence. A member's name keeps its spelling. */
+  #subject(draft: WriteDraft): string {
+    return draft.acts.length > NAMED ? capital(this.#names(draft)) : this.#names(draft);
+  }
+
   #names({ acts }: Pick<WriteDraft, "acts">): string {
-    if (acts.length > 2) return `${acts.length} members`;
+    if (acts.length > NAMED) return `${inWords(acts.length)} members`;
     return listOf(acts.map(({ member }) => this.#nameOf(member)).toSorted(compareNames));
   }
 }

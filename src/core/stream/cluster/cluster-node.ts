@@ -63,9 +63,13 @@ export interface ClusterNode extends NodeFields {
 /** The estimated size of a node, excluding its strings. */
 const NODE_BYTES = 250;
 
+/** A named entry takes at most as much memory as so many letters. */
+const ENTRY_LETTERS = 128;
+
 export function bytesOfNode(node: ClusterNode): number {
   const { uuid, otherWords, raft } = node;
   let letters = uuid.length + (raft?.votedFor?.length ?? 0);
+  letters += ENTRY_LETTERS * (raft?.lastEntries?.length ?? 0);
   for (const name of NODE_FIELDS) {
     const value = node[name];
     if (typeof value === "string") letters += value.length;

@@ -1,6 +1,12 @@
 /** What one message says about the replicated log, in a form that is small enough to keep. */
 import { type Instant, type JsonObject, hashOf, isObject } from "../../base/index.ts";
-import type { EventMessage, RaftFacts } from "../protocol/index.ts";
+import {
+  ENTRIES_LIMIT,
+  type EntryName,
+  type EventMessage,
+  type RaftFacts,
+  entryName,
+} from "../protocol/index.ts";
 
 interface Timed {
   readonly at: Instant;
@@ -20,10 +26,9 @@ export interface ReportFact extends Timed {
   readonly isOld?: true;
 }
 
-interface SentEntry {
+interface SentEntry extends EntryName {
   readonly index: number;
   readonly term: number | undefined;
-  readonly kind: string | undefined;
   readonly id: number | undefined;
 }
 
@@ -84,8 +89,7 @@ export type ReplicationFact =
   | (Timed & { readonly type: "removal"; readonly member: string })
   | (Timed & { readonly type: "gap"; readonly member?: never });
 
-const ENTRIES_LIMIT = 16;
-const WORD_LIMIT = 32;
+const ID_LIMIT = 128;
 const NO_ENTRIES: readonly SentEntry[] = [];
 
 /** An index or a term. The sum of two is still exact. */
@@ -112,7 +116,7 @@ export function endInRefusal(payload: JsonObject): number | undefined {
 }
 
 export function entryIdOf(value: unknown): number | undefined {
-  return typeof value === "string" ? hashOf(value.slice(0, 4 * WORD_LIMIT)) : undefined;
+  return typeof value === "string" ? hashOf(value.slice(0, ID_LIMIT)) : undefined;
 }
 
 export function readCall(
@@ -120,6 +124,7 @@ export function readCall(
   at: Instant,
   leader: string,
   member: string,
+  isSimulated = false,
 ): CallFact | undefined {
   const { payload = {}, ts, latencyMs = 0, outcome = "delivered" } = event;
   const term = wholeNumber(payload["term"]);
@@ -134,7 +139,7 @@ export function readCall(
       ? listed
           .slice(-Math.min(count, ENTRIES_LIMIT))
           .map((each, n, { length }) =>
-            readEntry(isObject(each) ? each : {}, last - length + n + 1),
+            readEntry(isObject(each) ? each : {}, last - length + n + 1, isSimulated),
           )
       : NO_ENTRIES;
   return {
@@ -154,12 +159,15 @@ export function readCall(
   };
 }
 
-function readEntry({ term, kind, id, value, change }: JsonObject, index: number): SentEntry {
-  const simulated = change ? "members" : value === "" ? "no-op" : value ? "write" : undefined;
+function readEntry(entry: JsonObject, index: number, isSimulated: boolean): SentEntry {
+  const { term, id, value, change } = entry;
+  // Recordings of older simulations have no `kind`. In any other source, these fields may mean anything.
+  const kind = change ? "members" : value === "" ? "no-op" : value ? "write" : undefined;
   return {
     index,
     term: wholeNumber(term),
-    kind: typeof kind === "string" && kind.length <= WORD_LIMIT ? kind : simulated,
     id: entryIdOf(id),
+    ...(isSimulated && kind && { kind }),
+    ...entryName(entry),
   };
 }

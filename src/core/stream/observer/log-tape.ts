@@ -45,7 +45,7 @@ interface TapedMember {
 
 /** Larger clusters get bars, which need no calls. */
 export const CELL_MEMBERS_LIMIT = 9;
-/** About 15 MB. */
+/** About 15 MB, or twice that if every entry has a long label. */
 export const TAPE_LIMIT = 100_000;
 const CHUNK_WEIGHT = 2_048;
 const WAITING_LIMIT = 16;
@@ -80,7 +80,7 @@ export class LogTape {
       if (isAfterGap && known && isSameLog(known.report, report)) report = asOld(report);
       const { lastLogIndex, matchIndex, commitIndex } = report.raft;
       this.hasIndexes ||= (lastLogIndex ?? matchIndex ?? commitIndex) !== undefined;
-      this.#add(report);
+      this.#add(report, 1 + (report.raft.lastEntries?.length ?? 0));
       if (known !== undefined) known.report = report;
       else this.#members.set(after.uuid, { report, waiting: [], settled: undefined });
     }
@@ -97,7 +97,7 @@ export class LogTape {
     const target = this.#members.get(event.target);
     if (source === undefined || target === undefined) return;
     if (details === "heartbeat" || details === "append-entries")
-      this.#onCall(event, at, source.report.member, target);
+      this.#onCall(event, at, source.report.member, target, origin);
     else if (outcome !== "delivered") return;
     else if (details === "heartbeat-reply" || details === "append-entries-reply")
       this.#onReply(event, at, target.report.member, source);
@@ -153,8 +153,14 @@ export class LogTape {
     this.#add(to.snapshot);
   }
 
-  #onCall(event: EventMessage, at: Instant, leader: string, to: TapedMember): void {
-    const call = readCall(event, at, leader, to.report.member);
+  #onCall(
+    event: EventMessage,
+    at: Instant,
+    leader: string,
+    to: TapedMember,
+    origin: Origin | undefined,
+  ): void {
+    const call = readCall(event, at, leader, to.report.member, originTraits(origin).isSimulation);
     if (call === undefined) return;
     const { settled, waiting } = to;
     const isEmpty = call.last === call.previous;
@@ -264,6 +270,7 @@ function isSameLog({ raft: a }: ReportFact, { raft: b }: ReportFact): boolean {
     a.lastApplied === b.lastApplied &&
     a.matchIndex === b.matchIndex &&
     a.snapshotIndex === b.snapshotIndex &&
-    a.logTerms === b.logTerms
+    a.logTerms === b.logTerms &&
+    a.lastEntries?.length === b.lastEntries?.length
   );
 }

@@ -70,3 +70,4 @@ export { RaftFields, isBehind } from "./log-fields.ts";
 export type { DemoAction, DemoChoices } from "./demo-actions.ts";
 export { ORIGIN_FRAME } from "./printed-origin.ts";
 export { type Habits, committedIn, habitsOf } from "./habits.ts";
+export { ENTRIES_LIMIT, type EntryName, type NamedEntry, entryName } from "./entry-name.ts";

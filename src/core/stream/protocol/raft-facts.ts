@@ -3,6 +3,7 @@
  * here; the compiler asks for its name on the page.
  */
 import { isObject } from "../../base/index.ts";
+import { type NamedEntry, namedEntries } from "./entry-name.ts";
 import { finite, own, optionalText } from "./read-field.ts";
 
 /** Named as in Figure 2 of the Raft paper, and listed in display order. */
@@ -29,6 +30,8 @@ export interface RaftFacts extends Partial<Readonly<Record<RaftNumber, number>>>
   readonly votedFor?: string;
   /** The terms of its last entries: `41:3 47:5` is term 3 from index 41, and term 5 from 47. */
   readonly logTerms?: string;
+  /** What its last entries are, for a viewer who has missed their messages. */
+  readonly lastEntries?: readonly NamedEntry[];
   /** Its entries up to this index have been replaced by a snapshot. */
   readonly snapshotIndex?: number;
 }
@@ -48,6 +51,8 @@ export function raftFacts(json: unknown): RaftFacts | undefined {
   if (votedFor !== undefined) facts.votedFor = votedFor;
   const logTerms = optionalText(own(json, "logTerms"));
   if (logTerms !== undefined && LOG_TERMS.test(logTerms)) facts.logTerms = logTerms;
+  const lastEntries = json["lastEntries"];
+  if (Array.isArray(lastEntries)) facts.lastEntries = namedEntries(lastEntries);
   const snapshotIndex = finite(own(json, "snapshotIndex"));
   if (snapshotIndex !== undefined) facts.snapshotIndex = snapshotIndex;
   return Object.keys(facts).length > 0 ? facts : undefined;

@@ -16,3 +16,11 @@ export { CATCH_UP_LIMIT_MS, GapTrend, willCatchUp } from "./trend.ts";
 export { EntryIds } from "./entry-ids.ts";
 export type { SentSnapshot } from "./logs.ts";
 export { describeSnapshot } from "./snapshot-text.ts";
+export {
+  WHY_NO_OP,
+  describeNoOp,
+  isOpeningNoOp,
+  nameIn,
+  nameKey,
+  nameText,
+} from "./entry-names.ts";

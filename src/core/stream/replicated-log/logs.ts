@@ -1,5 +1,6 @@
 /** The members' logs at one instant, and what they say about one entry. */
 import type { Instant } from "../../base/index.ts";
+import type { EntryName } from "../protocol/index.ts";
 import { type TermRun, termInRuns } from "./term-runs.ts";
 
 /** An entry, by the term of the leader that appended it. */
@@ -41,6 +42,8 @@ export interface ReplicatedLogs {
   readonly members: ReadonlyMap<string, MemberLog>;
   /** The entries that any member has ever committed, as far as their terms are known. */
   readonly committed: readonly TermRun[];
+  /** What the source calls the newest entries. Read it with `nameIn`. */
+  readonly names?: ReadonlyMap<string, EntryName>;
 }
 
 export interface LogSlot {

@@ -67,6 +67,8 @@ export interface WriteFacts extends EntryId {
   readonly leader: string | undefined;
   /** `write`, `no-op`, `members` and so on, if the source says. */
   readonly kind: string | undefined;
+  /** The source's own text for it, such as `x = 1`. */
+  readonly label: string | undefined;
   /** The voters when it was first seen. Empty if the source hasn't named all members. */
   readonly voters: readonly string[];
   /** Who passed it to the leader. Absent if requests overlapped. */

@@ -1,6 +1,6 @@
 /** The logs of the servers: a row for each, and a column for each index. */
 import type { ReactNode } from "react";
-import { LogCell, LogTable } from "../../../../app/ui/log-grid/index.ts";
+import { CellName, LogCell, LogTable } from "../../../../app/ui/log-grid/index.ts";
 import type { SimulatedNode, SimulationState } from "../../simulation-view.ts";
 import { lessonText } from "../lessons.text.ts";
 import { type LogRow, progressMarks } from "./log-cells.ts";
@@ -124,7 +124,7 @@ function Entries(props: {
     if (cell !== undefined) {
       return (
         <LogCell key={index} look={{ ...cell, isCommitIndex }}>
-          <Command text={cell.text} />
+          <CellName text={cell.text} />
           {props.hasConflicts && cell.conflicting && CONFLICT}
         </LogCell>
       );
@@ -144,14 +144,4 @@ function Entries(props: {
       )
     );
   });
-}
-
-function Command({ text }: { text: string }) {
-  const [key, value] = text.split(" = ");
-  return (
-    <small translate="no">
-      {value !== undefined && <span className="log-key">{key} = </span>}
-      <span>{value ?? text}</span>
-    </small>
-  );
 }

@@ -1,0 +1,46 @@
+/** What entries are called: in a cell, and in the sentence about a new leader's no-op. */
+import { displayText } from "../../base/index.ts";
+import type { EntryName } from "../protocol/index.ts";
+import type { EntryId, ReplicatedLogs } from "./logs.ts";
+import { termInRuns } from "./term-runs.ts";
+
+export const WHY_NO_OP = "A new leader adds one.";
+
+/** The key of an entry in `ReplicatedLogs.names`. */
+export function nameKey({ index, term }: EntryId): string {
+  return `${index} ${term}`;
+}
+
+export function nameIn(logs: ReplicatedLogs, entry: EntryId | undefined): EntryName | undefined {
+  return entry && logs.names?.get(nameKey(entry));
+}
+
+/** "x = 1" or "no-op", safe to display. The kind `other` says nothing. */
+export function nameText({ kind, label }: EntryName = {}): string | undefined {
+  const text = label?.trim() || (kind === "other" ? undefined : kind?.trim());
+  return text ? displayText(text) : undefined;
+}
+
+/**
+ * Whether the entry is a no-op, and is seen to be the first of its term. A leader may append no-ops
+ * later too, as etcd does in place of a change of members that it refuses.
+ */
+export function isOpeningNoOp(logs: ReplicatedLogs, entry: EntryId): boolean {
+  if (nameIn(logs, entry)?.kind !== "no-op") return false;
+  const { index, term } = entry;
+  const followsOlderTerm = [...logs.members.values()].some(
+    ({ runs }) => termInRuns(runs, index) === term && (termInRuns(runs, index - 1) ?? term) < term,
+  );
+  return index === 1 || followsOlderTerm;
+}
+
+/** `leader`: the name of the leader of the entry's term, if that is known. */
+export function describeNoOp(
+  logs: ReplicatedLogs,
+  entry: EntryId,
+  leader: string | undefined,
+): { readonly lead: string; readonly rest: string } | undefined {
+  if (!isOpeningNoOp(logs, entry)) return undefined;
+  const what = leader === undefined ? `the no-op of term ${entry.term}` : `${leader}’s no-op`;
+  return { lead: `Entry ${entry.index} is ${what}.`, rest: WHY_NO_OP };
+}
