@@ -4,7 +4,7 @@ import { encode } from "../../core/stream/protocol/index.ts";
 import { createLayout } from "../../core/picture/layout/index.ts";
 import { startLiveApp } from "../../../tests/support/app/app-fixture.ts";
 import { simulatedPage } from "../../../tests/support/app/split-fixture.ts";
-import { pointOn } from "../../core/picture/arrows/index.ts";
+import { LOST_AT, pointOn } from "../../core/picture/arrows/index.ts";
 import { replayOf, sessionElections } from "../slow-motion/index.ts";
 import type { AppState } from "../store/index.ts";
 import { captionOf } from "./caption.ts";
@@ -99,7 +99,7 @@ it("shows a split with its captions, and messages that are lost at the line", ()
   expect(captions).toEqual(["2 of 5 minority", "3 of 5 majority", "cut for 14 s"]);
   const crossing = scene.arrows.flatMap(({ from, to, state, curve }) => {
     const line = scene.divide?.lineBetween(from, to);
-    return line === undefined ? [] : `${state} ${Math.round(pointOn(curve, 0.5).x - line)}`;
+    return line === undefined ? [] : `${state} ${Math.round(pointOn(curve, LOST_AT).x - line)}`;
   });
   expect(new Set(crossing)).toEqual(new Set(["lost -20", "lost 20"]));
   expect(captionOf(appState, "", scene).legend[0]?.text).toBe("lost");

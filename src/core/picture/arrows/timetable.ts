@@ -19,8 +19,8 @@ const LONGEST_MS = 10_000;
 const LATE_MS = 1_500;
 /** The delay limit for votes and rare events, which only a continuous storm reaches. */
 const HOPELESS_MS = 10_000;
-/** A dropped packet disappears at this share of its flight. */
-export const LOST_AT = 0.5;
+/** A lost packet ends at this share of its flight, so its cross is by the node that it misses. */
+export const LOST_AT = 0.94;
 /** The timetable remembers this many of the latest records. */
 export const TIMED_RECORDS = 8_192;
 

@@ -70,7 +70,14 @@ export function edgeLooksAt(
     const fadesAt = isOutdated
       ? changed + (lastAt < changed ? ANSWERED_MS : EVENT_MS)
       : lastAt + RECENT_MS;
-    const lasts = from === to ? EVENT_MS : isLost || isOutdated ? RECENT_MS : GONE_MS;
+    // The last messages of a node that went down, and the answers to them, go once they have landed.
+    const isOfTheDead =
+      lastAt <= downSince(from) + ANSWERED_MS ||
+      (hasOnlyReplies && lastAt <= downSince(to) + LATE_REPLY_MS);
+    if (isOfTheDead && !isBefore(lastAt + ANSWERED_MS)) continue;
+    // This keeps those arrows from coming back when the node does.
+    const wasIdle = lastAt + ANSWERED_MS < changed;
+    const lasts = from === to || wasIdle ? EVENT_MS : isLost || isOutdated ? RECENT_MS : GONE_MS;
     if (!isBefore(lastAt + lasts)) continue;
     // A node that went down must not seem to go on sending and receiving.
     const isOver = lastAt <= Math.max(downSince(from), downSince(to) + ANSWERED_MS);
@@ -87,7 +94,9 @@ export function edgeLooksAt(
   for (const { seq, edge, kind: number, at: sentAt } of traffic.rare) {
     if (seq < eventLog.first || !isVisible(edge)) continue;
     const leavesAt = sentAt + waitMs(seq);
-    if (isBefore(leavesAt) || !isBefore(leavesAt + EVENT_MS)) continue;
+    const isSenderDown = sentAt <= downSince(source[edge] ?? 0);
+    const lasts = isSenderDown ? ANSWERED_MS : EVENT_MS;
+    if (isBefore(leavesAt) || !isBefore(leavesAt + lasts)) continue;
     const [index, kind, usual] = [eventLog.indexOf(seq), kinds.textOf(number), looks.get(edge)];
     const vote = (["granted", "refused"] as const).find((v) => columns.vote[index] === VOTE[v]);
     const isLost = isLostAt(columns, index);

@@ -53,7 +53,7 @@ describe("a packet", () => {
     expect(sceneAt(100 + lasts).packets.count).toBe(0);
   });
 
-  it("that is dropped ends half way, and is crossed out there for half a second", () => {
+  it("that is dropped ends before its target, and is crossed out there for half a second", () => {
     const { send, at, eventLog } = pair();
     send(0, "a", "b", { latencyMs: 1 });
     send(0, "a", "b", { outcome: "dropped" });
@@ -62,15 +62,17 @@ describe("a packet", () => {
       const { scene, isMoving, nextChangeAt } = compose(at(instant));
       return { x: only(scene)?.x.toFixed(), crossed: scene.crosses.length, isMoving, nextChangeAt };
     };
-    expect(packetAt(298)).toEqual({ x: "399", crossed: 0, isMoving: true, nextChangeAt: 300 });
-    expect(packetAt(300.1)).toEqual({
+    expect(packetAt(298)).toEqual({ x: "399", crossed: 0, isMoving: true, nextChangeAt: 564 });
+    expect(packetAt(564.1)).toEqual({
       x: undefined,
       crossed: 1,
       isMoving: false,
-      nextChangeAt: 800,
+      nextChangeAt: 1_064,
     });
-    expect(packetAt(799.9).crossed).toBe(1);
-    expect(packetAt(800)).toMatchObject({ x: undefined, crossed: 0 });
+    const { crosses, nodes } = compose(at(1_063.9)).scene;
+    const toRim = (nodes.x[1] ?? 0) - (nodes.reach[1] ?? 0) - (crosses[0]?.x ?? 0);
+    expect(toRim > 10 && toRim < 35).toBe(true);
+    expect(packetAt(1_064)).toMatchObject({ x: undefined, crossed: 0 });
   });
 
   it("to its own source flies round a loop and comes back to its foot", () => {

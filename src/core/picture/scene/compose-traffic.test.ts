@@ -66,7 +66,21 @@ describe("an arrow", () => {
     become(500, "a", "inactive");
     expect(arrowsAt(500)).toEqual(["a → b unused", "b ⇢ a unused"]);
     send(2_000, "b", "a", { details: "append-entries" });
-    expect(arrowsAt(2_000)).toEqual(["a → b unused", "b → a append-entries 2"]);
+    expect(arrowsAt(2_000)).toEqual(["b → a append-entries 2"]);
+  });
+
+  it("of a dead leader goes within a moment, with the refused replies, and stays away", () => {
+    const { call, send, become, arrowsAt, textsAt } = cluster();
+    call(0);
+    send(900, "a", "b", { details: "append-entries" });
+    for (const at of [700, 800, 900]) send(at + 200, "a", "c", { outcome: "dropped" });
+    become(1_200, "a", "inactive");
+    for (const at of [1_300, 1_400, 1_500])
+      send(at, "b", "a", { details: "heartbeat-reply", outcome: "refused" });
+    expect(arrowsAt(1_600)).toEqual(expect.arrayContaining(["b ⇢ a lost", "a → c lost"]));
+    expect([arrowsAt(2_500), textsAt(2_500)]).toEqual([[], []]);
+    become(5_000, "a", "follower");
+    expect(arrowsAt(5_000)).toEqual([]);
   });
 
   it("has the commonest kind that is not hidden", () => {
@@ -94,7 +108,8 @@ describe("an arrow", () => {
     }
     send(7_000, "a", "b");
     for (const at of [2_000, 2_700, 3_000, 4_700]) expect(arrowsAt(at)).toEqual(["a → b lost"]);
-    expect(compose(4_000).scene.packets.count).toBe(0);
+    // The last failure has landed, and the message that was sent since gets no packet.
+    expect(compose(3_999 + late).scene.packets.count).toBe(0);
     expect(arrowsAt(7_000)[0]).toContain("a → b heartbeat");
   });
 
