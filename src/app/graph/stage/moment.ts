@@ -4,7 +4,7 @@ import type { Layout } from "../../../core/picture/layout/index.ts";
 import type { PictureInput } from "../../../core/picture/scene/index.ts";
 import type { Cluster } from "../../../core/stream/cluster/index.ts";
 import type { AppState } from "../../store/index.ts";
-import { splitInView } from "./split-in-view.ts";
+import { drawnSplit } from "./split-in-view.ts";
 
 type Moment = Pick<
   PictureInput,
@@ -23,7 +23,7 @@ function momentOf(state: AppState): Moment {
 /** Updates the layout's nodes and partition sides, and returns the moment to draw. */
 export function layOutMoment(layout: Layout, state: AppState) {
   const moment = momentOf(state);
-  const split = splitInView(state);
+  const split = drawnSplit(state);
   // A large cluster is centred on its leader. Use the election's outcome, so that the winner stays
   // in the centre during all steps.
   const outcome = state.slowMotion?.replay.steps.at(-1)?.cluster;

@@ -5,6 +5,7 @@ import { type Cluster, hasSameStatus, isCutOff } from "../../../core/stream/clus
 import {
   type Split,
   canSplit,
+  freshCutAt,
   splitAmong,
   splitAt,
   splitDuring,
@@ -18,6 +19,8 @@ const READ_MS = 500;
 
 interface SplitReading {
   readonly split: Split | undefined;
+  /** The same, or else a cut that the source has just reported. */
+  readonly drawn: Split | undefined;
   readonly cluster: Cluster;
   readonly problems: readonly Problem[] | undefined;
   readonly at: Instant;
@@ -56,9 +59,22 @@ export function splitInView(state: AppState): Split | undefined {
     if (isRecent || (at === last.at && eventLog.next === last.next)) return last.split;
   }
   const found = splitAmong(problems ?? [], cluster) ?? splitAt(eventLog, cluster, at);
-  const split = JSON.stringify(found) === JSON.stringify(last?.split) ? last?.split : found;
-  cache.last = { split, cluster, problems, at, next: eventLog.next };
+  const split = keptIfSame(last?.split, found);
+  const drawn = split ?? keptIfSame(last?.drawn, freshCutAt(eventLog, cluster, at));
+  cache.last = { split, drawn, cluster, problems, at, next: eventLog.next };
   return split;
+}
+
+/** The split that the graph draws. Unlike the sentences, it doesn't wait to see a reported cut. */
+export function drawnSplit(state: AppState): Split | undefined {
+  const { session, cluster, slowMotion } = state;
+  const split = splitInView(state);
+  if (session === undefined || slowMotion !== undefined || !canSplit(cluster)) return split;
+  return cacheOf(session).last?.drawn;
+}
+
+function keptIfSame(before: Split | undefined, now: Split | undefined): Split | undefined {
+  return JSON.stringify(now) === JSON.stringify(before) ? before : now;
 }
 
 /** When `splitInView` may have another answer, even if nothing more arrives. */

@@ -18,6 +18,8 @@ const CAPTIONS = { top: 56, bottom: 30 };
 const REACH = 1.3;
 /** A node's largest radius, relative to the distance to the next one. */
 const SHARE = 0.3;
+/** The nodes of a split are smaller, since each side has only a part of the stage for its arrows. */
+const IN_SPLIT = 0.82;
 const SMALLEST_RADIUS = 4;
 const MAX_DISTORTION = 1.5;
 const FLAT = 2;
@@ -77,7 +79,8 @@ function largestFit(shape: Shape, size: Size, naming: Naming): Fit {
   const stretch = MAX_DISTORTION * (isRing ? Math.max(1, nodes.length / (FEW + 1)) : 1);
   // A pair has no height that would limit its width.
   const highest = isRing ? size.height / closest : Infinity;
-  for (let radius = Math.round(USUAL.radius * growth * (nodes.length > 3 ? 1 : 1.1)); ; radius--) {
+  const share = shape.sideCount > 1 ? IN_SPLIT : nodes.length > 3 ? 1 : 1.1;
+  for (let radius = Math.round(USUAL.radius * growth * share); ; radius--) {
     const spans = nodes.map((node, i) => spansOf(node, nameSides[i], naming, radius, shape, size));
     const [across, down] = [spans.map(({ x }) => x), spans.map(({ y }) => y)];
     const wide = largestScale(across, size.width);

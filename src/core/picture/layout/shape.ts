@@ -8,8 +8,8 @@ export const CIRCLE_LIMIT = 15;
 
 const RING = 150;
 const TOTAL_CHARGE = -2_500;
-/** A side's ring grows once it has more than seven nodes. `gap` is divided among the dividers. */
-const SIDE = { ring: 70, perNode: 10, gap: 280 };
+/** A side's ring grows once it has more than ten nodes. `gap` is divided among the dividers. */
+const SIDE = { ring: 100, perNode: 10, gap: 240 };
 
 export interface RestingNode extends Body {
   /** The number of its side, from the left. */

@@ -2,6 +2,7 @@ export {
   type Split,
   SPLIT_NODES_LIMIT,
   canSplit,
+  freshCutAt,
   splitAmong,
   splitAt,
   splitDuring,

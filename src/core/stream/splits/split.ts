@@ -13,7 +13,7 @@ import {
   lastKnownCluster,
   majorityOf,
 } from "../cluster/index.ts";
-import type { Problem } from "../protocol/index.ts";
+import { type Problem, originTraits } from "../protocol/index.ts";
 import type { EventLog } from "../event-log/index.ts";
 import { type Contacts, type MemberPath, readContacts } from "./contacts.ts";
 import { sidesByReach } from "./reach.ts";
@@ -109,6 +109,31 @@ export function splitAt(
   const sides = groups.map((group) => group.flatMap((index) => members[index] ?? []));
   const evidence = groups === reached ? "reach" : onset.evidence;
   return { ...onset, evidence, sides: sidesOf(sides, cluster), voters: cluster.counts.voters };
+}
+
+/**
+ * The cut that the source has just reported, while `splitAt` still waits for evidence. It is good
+ * for the graph, but not for a verdict: the next message may show that it cuts only one way.
+ */
+export function freshCutAt(eventLog: EventLog, cluster: Cluster, at: Instant): Split | undefined {
+  const members = [...cluster.nodes.values()].filter(({ isDescribed }) => isDescribed);
+  const { isBridge, isLogs } = originTraits(cluster.origin);
+  // These two report late, so the order of their reports says nothing.
+  if (isBridge || isLogs || !members.some(runsCutOff)) return undefined;
+  const contacts = readContacts(eventLog, members, at - ONE_WAY_MS - EVIDENCE_MS, at);
+  const since = instant(reportedAt(members, contacts));
+  const groups = reportedGroups(members, contacts, at, true);
+  if (groups.length < 2 || since === -Infinity) return undefined;
+  if (lastContact(pathsAcross(groups, contacts.paths)) > since) return undefined;
+  const nodes = groups.map((group) => group.flatMap((index) => members[index] ?? []));
+  const { voters } = cluster.counts;
+  return {
+    sides: sidesOf(nodes, cluster),
+    voters,
+    evidence: "reported",
+    since,
+    beganUnseen: false,
+  };
 }
 
 /** The partition that logs or a bridge report among the problems that last. */
