@@ -29,7 +29,7 @@ export interface LabelRequest extends LabelTexts {
   readonly side?: Side | undefined;
   /** Replaces `detail` if the label can keep its side that way. */
   readonly shortDetail?: string | undefined;
-  /** What remains of `detail` however short the room is. */
+  /** What remains of `detail` as long as the name has room with it. */
   readonly leastDetail?: string;
   /** The viewer picked the node, so its name is shown even if it covers other names. */
   readonly isPicked: boolean;
@@ -90,6 +90,7 @@ export function placeLabels(requests: readonly LabelRequest[], area: LabelArea):
       (side && place([side], ON_KEPT_SIDE)) ??
       (side && place([side], ON_KEPT_SIDE, { ...request, detail: shortDetail })) ??
       place(sides, VARIANTS) ??
+      (request.leastDetail ? place(sides, VARIANTS, { ...request, leastDetail: "" }) : undefined) ??
       (request.isPicked ? labelAt(request, area, sides[0] ?? "below") : undefined);
     if (label !== undefined) placed.push(label);
   }

@@ -27,6 +27,8 @@ import { NODE_FLAG, type Scene } from "./scene.ts";
 
 /** With at least this spacing, every label gets a second line. */
 const DETAIL_SPACING = 64;
+/** Up to this many nodes all have their roles in words, however small the stage is. */
+const FEW = 7;
 /** Nodes of this radius have larger names, and second lines in a crowd too. */
 const LARGE_RADIUS = 20;
 /** Nodes that are closer together than this get a name only if they matter. */
@@ -108,6 +110,7 @@ export function composeLabels(
   const requests: (LabelRequest & { readonly rank: number })[] = [];
   // In a circle each name has room outside, if it is short enough.
   const isCircle = nodes.count <= CIRCLE_LIMIT;
+  const showsAllRoles = nodes.count <= FEW && scale >= 1;
   const nameSize = isCircle ? sharedNameSize(scene) : 0;
   let next = Infinity;
   for (let i = 0; i < nodes.count; i++) {
@@ -121,13 +124,15 @@ export function composeLabels(
     const spacing = (layout.spacing[i] ?? 0) * scale;
     if (!isSingled && spacing < LEAST_SPACING && !(isCircle && scale >= 1)) continue;
     const isLarge = (nodes.radii[i] ?? 0) >= LARGE_RADIUS;
-    const hasRoom = (isLarge || isCircle) && spacing >= DETAIL_SPACING;
+    const hasRoom = showsAllRoles || ((isLarge || isCircle) && spacing >= DETAIL_SPACING);
     const isReplaced = problem !== undefined && !isLastKnown && replacesRole(problem, node);
     if (isReplaced && problem.hasCause && !node.isInactive) setFlag(nodes, i, NODE_FLAG.explained);
     const hasDetail = !isReplaced && ((flags & NODE_FLAG.hindered) !== 0 || isSingled || hasRoom);
     if (hasDetail && step === undefined) next = Math.min(next, at + nextDetailIn(node, at));
     const isOld = isLastKnown || node.isStale;
     const role = hasDetail ? detailOf(node, cluster, step ? undefined : at, isOld) : "";
+    const shortDetail = hasDetail && node.isInactive && !isOld ? "inactive" : undefined;
+    const keptRole = showsAllRoles ? (shortDetail ?? role) : "";
     const hasTerm =
       !isOld &&
       !node.isInactive &&
@@ -139,8 +144,8 @@ export function composeLabels(
       detail: [role, currentWord(scene, i, node, input)]
         .filter((text) => text !== "" && text !== problem?.text)
         .join(" · "),
-      shortDetail: hasDetail && node.isInactive && !isOld ? "inactive" : undefined,
-      leastDetail: isLeader ? statusText("leader", isOld) : "",
+      shortDetail,
+      leastDetail: isLeader ? statusText("leader", isOld) : keptRole,
       term: hasDetail && hasTerm ? node.raft?.term : undefined,
       size: isCircle ? nameSize : isLarge ? 14 : 12,
       side: layout.nameSides[i],

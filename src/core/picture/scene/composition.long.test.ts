@@ -128,6 +128,15 @@ test("a label drops its duration rather than move onto the arrows", () => {
   });
 });
 
+test.each([230, 260, 300, 380])(
+  "on a phone's stage %i px high, five have their roles",
+  (height) => {
+    const { labels } = composed(5, 0, { width: 390, height }, (n) => `node-${n + 1}`).scene;
+    const roles = labels.map(({ detail }) => detail.split(/[ ,]/)[0] ?? "");
+    expect(roles.toSorted().join()).toBe("candidate,follower,follower,inactive,leader");
+  },
+);
+
 test.each(STAGE_SIZES)("of 25 nodes each voter has its name at $width x $height", (size) => {
   const { labels } = composed(25, 10, size, (n) => `node-${n + 1}`).scene;
   const names = labels.map(({ name }) => name);
