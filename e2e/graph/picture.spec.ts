@@ -212,6 +212,8 @@ test("names lose what all of them share, and the pointer tells them in full", as
   await page.mouse.move(x, y);
   const pointed = page.getByText(/^raft-eu-central-b · follower/);
   await expect(pointed).toBeVisible();
+  const tip = (await pointed.boundingBox()) ?? { x: 0, y: 0, width: 0 };
+  expect(tip.x < x && x < tip.x + tip.width && Math.abs(tip.y - y) < 100).toBe(true);
 
   await test.step("the name stays while the timeline moves on", async () => {
     const timeline = page

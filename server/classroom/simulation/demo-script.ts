@@ -77,6 +77,7 @@ export function demoReporting(world: World) {
     keepsAlive: true,
     omitsClients: true,
     repeatsLogs: true,
+    reportsTimers: true,
   };
 }
 

@@ -74,7 +74,7 @@ export async function openSimulationExporter(
 
 interface SimulationMessageOptions extends Pick<
   ReporterOptions,
-  "plain" | "current" | "identify" | "version" | "repeatsLogs"
+  "plain" | "current" | "identify" | "version" | "repeatsLogs" | "reportsTimers"
 > {
   readonly dialect?: Dialect;
   /** Reports every node's state as `unknown`. */
@@ -149,9 +149,16 @@ function inRealTime(message: Message, { now, wallMs, speed }: RealTimeInstant): 
 }
 
 function nodeInRealTime(node: NodeReport, speed: number): NodeReport {
-  const { raft } = node;
-  if (raft?.electionTimeoutMs === undefined) return node;
-  return { ...node, raft: { ...raft, electionTimeoutMs: raft.electionTimeoutMs / speed } };
+  const { raft, electionTimer: timer } = node;
+  return {
+    ...node,
+    ...(raft?.electionTimeoutMs !== undefined && {
+      raft: { ...raft, electionTimeoutMs: raft.electionTimeoutMs / speed },
+    }),
+    ...(timer && {
+      electionTimer: { timeoutMs: timer.timeoutMs / speed, leftMs: timer.leftMs / speed },
+    }),
+  };
 }
 
 const SPECIFIED: ReadonlySet<string> = new Set([

@@ -1,13 +1,12 @@
 /** The picture of the cluster, with its legend. */
-import { type ReactNode, useEffect, useSyncExternalStore } from "react";
-import { displayText } from "../../core/base/index.ts";
-import { fullName, nodeStatusText } from "../../core/picture/scene/index.ts";
-import type { MountedStage, StageControls } from "../store/index.ts";
+import type { ReactNode } from "react";
+import type { MountedStage } from "../store/index.ts";
 import { pictureText } from "./picture.text.ts";
 import { usePage, useAppStore, useConnection } from "../ui/page/index.ts";
 import { useFailure } from "../ui/use-status-line.ts";
 import { Canvas, MarkedText } from "../ui/controls/index.ts";
 import { LegendRow } from "./legend/LegendRow.tsx";
+import { NodeTip } from "./NodeTip.tsx";
 import { useSelectionText } from "./use-selection-text.ts";
 
 export function StageView<Mounted extends MountedStage>(props: {
@@ -34,7 +33,7 @@ export function StageView<Mounted extends MountedStage>(props: {
         <MarkedText text={pictureText.keys} as="kbd" />
       </Canvas>
       <SelectionAnnouncement />
-      {stage !== undefined && <PointedNode stage={stage} />}
+      {stage !== undefined && <NodeTip stage={stage} />}
       <EmptyNote connectionAdvice={props.connectionAdvice} />
       {props.children}
       {!stageOnly && stage !== undefined && <LegendRow stage={stage} />}
@@ -49,26 +48,6 @@ function SelectionAnnouncement() {
       {text}
     </p>
   );
-}
-
-/** Names the node under the pointer in full, in the line above the timeline. */
-function PointedNode({ stage }: { stage: StageControls }) {
-  const { store } = usePage();
-  const uuid = useSyncExternalStore(
-    (listener) => stage.subscribe(listener),
-    () => stage.hovered,
-  );
-  const text = useAppStore(({ cluster, isLastKnown }) => {
-    const node = uuid === undefined ? undefined : cluster.nodes.get(uuid);
-    if (node === undefined) return undefined;
-    const status = nodeStatusText(node, cluster, isLastKnown);
-    return [fullName(node), status, displayText(node.addr)].filter(Boolean).join(" · ");
-  });
-  useEffect(() => {
-    store.getState().setHint("graph", text);
-    return () => store.getState().setHint("graph", undefined);
-  }, [store, text]);
-  return null;
 }
 
 /** A note in place of the picture while there is no node to draw. */

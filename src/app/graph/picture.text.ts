@@ -29,6 +29,7 @@ export const pictureText = {
     traffic: "more traffic",
     unused: "no longer used",
     lost: "lost",
+    timer: "election timer",
     failing: "connection fails",
     hindered: "cut off, or no majority",
     innerRing: "inner ring: voters",

@@ -83,6 +83,10 @@ export interface StageControls {
   readonly packetsPerSymbol: number;
   /** The node under the pointer. */
   readonly hovered: string | undefined;
+  /** Where a tip about that node goes: above or below this point, on a stage `room` wide. */
+  readonly tipPlace:
+    | { readonly x: number; readonly y: number; readonly isAbove: boolean; readonly room: number }
+    | undefined;
   /** The scene painted last. Its arrays are reused for the next frame. */
   readonly lastScene: Scene | undefined;
   /** The same, but reading it draws a frame first if anything moves. Not for use in rendering. */

@@ -38,10 +38,10 @@ it("listing a time range drops the feed's filter and pause", () => {
 it("a picture clears only its own hint", () => {
   const store = createAppStore();
   const { setHint } = store.getState();
-  setHint("graph", "n1 leads");
+  setHint("sequence", "n1 leads");
   setHint("timeline", undefined);
   expect(store.getState().hint?.text).toBe("n1 leads");
-  setHint("graph", undefined);
+  setHint("sequence", undefined);
   expect(store.getState().hint).toBeUndefined();
 });
 

@@ -9,6 +9,7 @@
 import { createNarrator, silenceLimits } from "../../core/stream/analysis/index.ts";
 import { type Instant, fail, instant, since } from "../../core/base/index.ts";
 import {
+  ElectionTimers,
   type Explanations,
   type Observer,
   ObserverJournal,
@@ -60,6 +61,7 @@ export class Inbox implements Sink {
   readonly explanations: Explanations;
   readonly problems: Problems;
   readonly findings: StreamFindings;
+  readonly timers = new ElectionTimers();
   /** Gets every frame afterwards, to record the raw text that the inbox doesn't keep. */
   tap: Tap | undefined;
   readonly #intake: Intake<SourceStatus>;
@@ -166,6 +168,7 @@ export class Inbox implements Sink {
     this.#observer.forgetCluster();
     this.journal.cut(at);
     this.journal.logTape.cut(at);
+    this.timers.cut(at);
     this.#listener?.onCut(at);
     this.tap?.onCut?.(at);
     this.#isRestoring = true;
@@ -190,6 +193,7 @@ export class Inbox implements Sink {
   }
 
   #afterMessage(message: Message, at: Instant): void {
+    this.timers.add(message, at);
     if (message.type === "event")
       this.journal.logTape.onEvent(message, at, this.#observer.known.origin);
     else if (message.problems !== undefined) this.#publisher.markChanged();

@@ -111,6 +111,7 @@ export class SessionController {
       explanations: inbox.explanations,
       problems: inbox.problems,
       findings: inbox.findings,
+      timers: inbox.timers,
       ...(rules && { brokenRules: rules.found, testFaults: rules.testFaults }),
       playheadTime: () => opened.now(),
       liveTime: () => opened.now(),

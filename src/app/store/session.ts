@@ -3,7 +3,12 @@ import { type Duration, type Instant, START } from "../../core/base/index.ts";
 import type { StreamFindings } from "../../core/history/findings/index.ts";
 import type { Violation } from "../../core/history/violations/violation.ts";
 import type { EventLog } from "../../core/stream/event-log/index.ts";
-import type { Explanations, ObserverJournal, Problems } from "../../core/stream/observer/index.ts";
+import type {
+  ElectionTimers,
+  Explanations,
+  ObserverJournal,
+  Problems,
+} from "../../core/stream/observer/index.ts";
 import type { RecordingEntry } from "../../core/stream/recording/index.ts";
 import type { ClusterExporters, SourceStatus, Tap } from "../sources/index.ts";
 import type { Attachments } from "./attachments.ts";
@@ -66,6 +71,8 @@ export interface Session extends SourceExtras {
   readonly problems?: Problems;
   /** What we find wrong ourselves, if the source reports nothing. `allProblems` reads it too. */
   readonly findings?: StreamFindings;
+  /** The election timers that the source reports. It grows in place. */
+  readonly timers?: ElectionTimers;
   /** Violations of Raft's rules found in the messages, oldest first. It grows in place. */
   readonly brokenRules?: readonly Violation[];
   /** Faults that a test injected, oldest first. It grows in place. */

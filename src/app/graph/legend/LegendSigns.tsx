@@ -28,6 +28,7 @@ function Sign({ entry }: { entry: LegendEntry }) {
   const { width, d } = SIGNS[entry.sign];
   return (
     <svg className={`arrow-sign sign-${entry.sign}`} viewBox={`0 0 ${width} 14`} aria-hidden="true">
+      {entry.sign === "timer" && <circle cx="7" cy="7" r="5" />}
       <path d={d} />
     </svg>
   );

@@ -21,6 +21,7 @@ export const SIGNS = {
   traffic: { width: 30, d: "M0 7l30-4v8z" },
   unused: { width: 30, d: "M1 7h20m0-3 7 3-7 3z" },
   lost: { width: 14, d: "m2 2 10 10m0-10L2 12" },
+  timer: { width: 14, d: "M7 2a5 5 0 1 1-4.3 7.5" },
   failing: { width: 30, d: "M1 7h5m5 0h5m4-4 8 8m0-8-8 8" },
 };
 
@@ -63,12 +64,15 @@ export function legendEntries(
   if (session === undefined) return [];
   const lookOf = looksOf(session.eventLog.kinds);
   if (slowMotion?.replay.type === "write") return writeEntries(slowMotion.replay.steps, lookOf);
-  if (slowMotion !== undefined) return electionEntries(slowMotion.replay.steps, lookOf);
+  const timer = scene?.hasTimers === true && !scene.greyed ? [signEntry("timer")] : [];
+  if (slowMotion !== undefined)
+    return [...electionEntries(slowMotion.replay.steps, lookOf), ...timer];
   const { kinds, hasReplies, hasLost } = recentKinds(session.eventLog, now, scene?.arrows);
   const hasArrows = cluster.nodes.size <= CIRCLE_LIMIT;
   return [
     scene?.failing !== undefined && signEntry("failing"),
     hasLost && signEntry("lost"),
+    ...timer,
     ...kinds.map(([look, word]) => kindEntry(look, word)),
     hasReplies && (hasArrows ? signEntry("reply") : kindEntry("heartbeat-reply", text.reply)),
     kinds.length > 0 && hasArrows && signEntry("traffic"),

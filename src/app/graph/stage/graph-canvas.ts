@@ -4,16 +4,19 @@
  */
 import type { Instant } from "../../../core/base/index.ts";
 import { packetSize } from "../../../core/picture/scene/index.ts";
+import type { ElectionTimers } from "../../../core/stream/observer/index.ts";
 import { FlightLayer, NameCovers, canFly, textsInTheWay } from "./flight-layer.ts";
 import { ScenePainter } from "../paint/index.ts";
 import type { PageEnvironment } from "./page-environment.ts";
 import type { StagedFrame } from "./staged-session.ts";
 import { SweepLayer } from "./sweep-layer.ts";
+import type { TimerLayer } from "./timer-layer.ts";
 
 interface DrawnInstant {
   readonly at: Instant;
   /** False during playback, where time can change speed, jump or stop. */
   readonly isLive: boolean;
+  readonly timers: ElectionTimers | undefined;
 }
 
 export class GraphCanvas {
@@ -26,6 +29,9 @@ export class GraphCanvas {
   readonly #flights: FlightLayer;
   readonly #names: NameCovers;
   readonly #sweeps = new SweepLayer(this.#canvas);
+  readonly #redraw: () => void;
+  #timers: TimerLayer | undefined;
+  #hasAskedForTimers = false;
   #hadPackets = false;
   /**
    * Whether nodes or edges changed in the last frame. If they keep moving, painting packets is
@@ -33,7 +39,9 @@ export class GraphCanvas {
    */
   #hasMoved = false;
 
-  constructor(host: HTMLElement) {
+  /** Calls `redraw` once the code that draws election timers has loaded. */
+  constructor(host: HTMLElement, redraw: () => void) {
+    this.#redraw = redraw;
     this.#canvas.setAttribute("aria-hidden", "true");
     host.prepend(this.#canvas);
     this.#painter = new ScenePainter(this.#canvas);
@@ -46,8 +54,17 @@ export class GraphCanvas {
     return Math.max(this.#flights.landsAt, this.#sweeps.endsAt);
   }
 
+  /** When the election timers need the next frame. */
+  get timersAt(): number {
+    return this.#timers?.nextAt ?? Infinity;
+  }
+
   /** Returns true if the frame was painted with reduced detail and needs repainting. */
-  draw(frame: StagedFrame, { at, isLive }: DrawnInstant, environment: PageEnvironment): boolean {
+  draw(
+    frame: StagedFrame,
+    { at, isLive, timers }: DrawnInstant,
+    environment: PageEnvironment,
+  ): boolean {
     const { scene, backdropChanged } = frame;
     const { size, pixelRatio, scale, reducedMotion } = environment;
     const painter = this.#painter;
@@ -72,7 +89,16 @@ export class GraphCanvas {
       areFixed: reducedMotion,
     });
     this.#sweeps.show(frame, at, scale);
+    if (scene.hasTimers && !this.#hasAskedForTimers)
+      this.#loadTimers().then(this.#redraw, () => {});
+    if (timers !== undefined) this.#timers?.show(frame, timers, { scale, isLive });
     return painter.isRough;
+  }
+
+  async #loadTimers(): Promise<void> {
+    this.#hasAskedForTimers = true;
+    const { TimerLayer } = await import("./timer-layer.ts");
+    this.#timers = new TimerLayer(this.#canvas);
   }
 
   /** Called when motion has stopped, so that the next change is painted in full detail. */
@@ -84,6 +110,7 @@ export class GraphCanvas {
   close(): void {
     this.#flights.close();
     this.#sweeps.close();
+    this.#timers?.close();
     this.#names.close();
     this.#canvas.remove();
   }

@@ -10,10 +10,16 @@ import type { Scene } from "../../../core/picture/scene/index.ts";
 import type { Actions, MountedStage, Session, SourceName, AppStore } from "../../store/index.ts";
 import { GraphCanvas } from "./graph-canvas.ts";
 import { type StageIntents, createIntents, listenToHost } from "./intents.ts";
-import { type StagedSession, looksDifferent, stageSession } from "./staged-session.ts";
+import {
+  type StagedFrame,
+  type StagedSession,
+  looksDifferent,
+  stageSession,
+} from "./staged-session.ts";
 import { type PageEnvironment, watchPage } from "./page-environment.ts";
 import { type Ticker, createFloodFilter, createTicker } from "./ticker.ts";
 import { nextSplitAt } from "./split-in-view.ts";
+import { tipPlaceOf } from "./tip-place.ts";
 import { createViewport } from "./viewport.ts";
 
 interface StageDeps {
@@ -55,6 +61,7 @@ class CanvasStage implements Stage {
   packetsPerSymbol = 1;
   isRearranged = false;
   hovered: string | undefined;
+  tipPlace: Stage["tipPlace"];
   lastScene: Scene | undefined;
   readonly #deps: StageDeps;
   #host: HTMLElement;
@@ -75,9 +82,9 @@ class CanvasStage implements Stage {
   constructor(host: HTMLElement, deps: StageDeps) {
     this.#host = host;
     this.#deps = deps;
-    this.#canvas = new GraphCanvas(host);
     this.#ticker = createTicker((now) => this.#frame(now));
     const request = (): void => this.#ticker.request();
+    this.#canvas = new GraphCanvas(host, request);
     this.#environment = watchPage(host, request);
     this.#intents = createIntents({
       store: deps.store,
@@ -221,9 +228,10 @@ class CanvasStage implements Stage {
     };
     const frame = this.#stagedFor(session).compose(state, surroundings, elapsed);
     const at = session.playheadTime();
-    const instantInView = { at, isLive: isLive(session) };
+    const instantInView = { at, isLive: isLive(session), timers: session.timers };
     const isRough = this.#canvas.draw(frame, instantInView, this.#environment);
     this.#setScene(frame.scene);
+    this.#placeTip(frame);
     this.#drawnAt = at;
     this.#wasSettling = frame.isSettling;
     const isPaused = this.#isPaused;
@@ -231,7 +239,7 @@ class CanvasStage implements Stage {
     const isMoving = needsFrames && !isPaused;
     if (isMoving || frame.isSettling || isRough) return true;
     this.#canvas.rest();
-    const nextAt = Math.min(frame.nextChangeAt, nextSplitAt(state));
+    const nextAt = Math.min(frame.nextChangeAt, nextSplitAt(state), this.#canvas.timersAt);
     // Playback does not announce its next message, so poll for it.
     const patience = session.playhead === undefined ? Infinity : PLAYED_MS;
     if (!isPaused) this.#ticker.requestIn(Math.min(nextAt - at, patience));
@@ -249,6 +257,16 @@ class CanvasStage implements Stage {
     if (this.packetsPerSymbol === packetsPerSymbol && this.isRearranged === isRearranged) return;
     this.isRearranged = isRearranged;
     this.packetsPerSymbol = packetsPerSymbol;
+    this.#notify();
+  }
+
+  /** A node that is being dragged has no tip, which would cost a render for each frame. */
+  #placeTip({ scene: { nodes, size }, picture: { layout }, backdropChanged }: StagedFrame): void {
+    const index = layout.isDragging ? undefined : layout.indexOf(this.hovered ?? "");
+    const hadTip = this.tipPlace !== undefined;
+    if (index === undefined ? !hadTip : hadTip && !backdropChanged) return;
+    const { scale } = this.#environment;
+    this.tipPlace = index === undefined ? undefined : tipPlaceOf(nodes, index, size, scale);
     this.#notify();
   }
 
@@ -273,6 +291,7 @@ class CanvasStage implements Stage {
   #hover(uuid: string | undefined): void {
     if (uuid === this.hovered) return;
     this.hovered = uuid;
+    this.tipPlace = undefined;
     this.#notify();
     this.#host.style.cursor = uuid === undefined ? "" : "pointer";
     this.#ticker.request();

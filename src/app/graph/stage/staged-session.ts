@@ -48,6 +48,8 @@ export interface StagedSession {
 }
 
 export interface StagedFrame extends ComposedScene {
+  /** What the scene was composed from. */
+  readonly picture: PictureInput;
   /** True while the layout or the camera is still moving. */
   readonly isSettling: boolean;
 }
@@ -94,7 +96,7 @@ export function stageSession(
       lasting = lastingIn?.(state, moment.at);
       if (pictureOf === undefined && hasProblems(session))
         loading ??= loadProblems().then(redraw, () => {});
-      const composed = compose({
+      const picture: PictureInput = {
         ...surroundings,
         ...moment,
         layout,
@@ -104,9 +106,11 @@ export function stageSession(
         hiddenKinds: state.hiddenKinds,
         isPaused,
         standsStill: isPaused || moment.step !== undefined,
-      });
+        hasTimers: (session.timers?.byMember.size ?? 0) > 0,
+      };
+      const composed = compose(picture);
       ({ scene } = composed);
-      return { ...composed, isSettling: isSpreading || isGliding };
+      return { ...composed, picture, isSettling: isSpreading || isGliding };
     },
     hasOtherProblems: (state) =>
       lastingIn ? lastingIn(state) !== lasting : loading === undefined && hasProblems(session),

@@ -1,7 +1,7 @@
 /** What the page tells the viewer, in the reading line above the timeline or by screen reader. */
 import type { Slice } from "../app-store.ts";
 
-type Picture = "graph" | "sequence" | "timeline";
+type Picture = "sequence" | "timeline";
 
 export interface NoticesState {
   /** A sentence about something that failed, until the viewer dismisses it. */

@@ -26,7 +26,7 @@ import {
 } from "../raft/index.ts";
 import { parseCommand } from "./clients/operation.ts";
 import type { WorldFact, FactListener, StatusCause } from "./world/fact.ts";
-import { type Host, isAlive } from "./world/host.ts";
+import { type Host, isAlive, timeoutOf } from "./world/host.ts";
 import { type LossReason, type NetworkPacket, isCut } from "./world/network.ts";
 import { type Microseconds, NEVER, inMilliseconds, milliseconds } from "./world/time.ts";
 import { type World, hostOf, indexOfHost } from "./world/world.ts";
@@ -46,6 +46,8 @@ export interface ReporterOptions {
   readonly logEvery?: Microseconds;
   /** Updates describe the end of the log too, so that a recording or relay may begin at any time. */
   readonly repeatsLogs?: boolean;
+  /** Reports each restart of an election timer. */
+  readonly reportsTimers?: boolean;
 }
 
 interface ReportedNode {
@@ -69,6 +71,8 @@ export class ClusterReporter {
   #lastSent: NetworkPacket | undefined;
   /** The last report of each node, so that nothing is reported twice. */
   readonly #reported = new Map<NodeId, ReportedNode>();
+  /** When each node's election timer runs out, according to its last report. */
+  readonly #timerEnds = new Map<NodeId, Microseconds>();
   /** Nodes whose logs have changed, which can wait. */
   readonly #deferred = new Set<NodeId>();
   #deferredUntil = NEVER;
@@ -89,7 +93,10 @@ export class ClusterReporter {
       const node = this.#describe(host, world);
       this.#reported.set(host.id, reportedNode(node, world.now));
       if (host.status === "removed") this.#deleted.add(node.uuid);
-      else nodes.push(withLog(node, host.raft, world.hosts.length <= CELL_MEMBERS_LIMIT));
+      else {
+        const report = withLog(node, host.raft, world.hosts.length <= CELL_MEMBERS_LIMIT);
+        nodes.push(this.#withTimer(report, host, world.now));
+      }
     }
     if (plain) return { type: "state", nodes };
     const origin = { kind: "simulation", name, ...(version === undefined ? {} : { version }) };
@@ -159,7 +166,7 @@ export class ClusterReporter {
     if (host === undefined) return;
     const node = this.#describe(host, world);
     const now = reportedNode(node, at);
-    if (action === "update" && !this.#isReportDue(id, now)) return;
+    if (action === "update" && !this.#isReportDue(id, now)) return this.#reportTimer(host, at);
     this.#deferred.delete(id);
     this.#reported.set(id, now);
     if (action === "update" && this.#deleted.has(node.uuid)) return;
@@ -168,7 +175,30 @@ export class ClusterReporter {
     // The followers' entries are the leader's, so its names are enough.
     const isLeader = host.raft.role === "leader";
     const report = this.#options.repeatsLogs === true ? withLog(node, host.raft, isLeader) : node;
-    this.#messages.push({ type: "nodechange", action, node: report, ...this.#stamp(at) });
+    const timed = this.#withTimer(report, host, at);
+    this.#messages.push({ type: "nodechange", action, node: timed, ...this.#stamp(at) });
+  }
+
+  /** Reports a timer that was restarted, though nothing else about its node needs a report. */
+  #reportTimer(host: Host, at: Microseconds): void {
+    if (!this.#showsTimer(host) || this.#timerEnds.get(host.id) === timeoutOf(host)) return;
+    const node = this.#withTimer({ uuid: this.#identify(host).uuid }, host, at);
+    this.#messages.push({ type: "nodechange", action: "update", node, ...this.#stamp(at) });
+  }
+
+  /** Adds the host's election timer, if it has one, and notes that it has been reported. */
+  #withTimer(node: NodeReport, host: Host, at: Microseconds): NodeReport {
+    if (!this.#showsTimer(host)) return node;
+    const endsAt = timeoutOf(host);
+    this.#timerEnds.set(host.id, endsAt);
+    const timeoutMs = inMilliseconds(host.raft.electionTimeout * host.tickLength);
+    const leftMs = inMilliseconds(Math.max(0, endsAt - at));
+    return { ...node, electionTimer: { timeoutMs, leftMs } };
+  }
+
+  #showsTimer(host: Host): boolean {
+    if (this.#options.reportsTimers !== true) return false;
+    return host.status === "running" && host.raft.role !== "leader" && timeoutOf(host) !== NEVER;
   }
 
   /** Reports the changes that have waited long enough. */

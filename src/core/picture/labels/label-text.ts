@@ -71,7 +71,7 @@ function ageOf(since: Instant, at: Instant): string {
   return `${Math.floor(seconds / 3_600)}\u00a0h`;
 }
 
-/** For the line that names the node under the pointer. */
+/** For the tip that names the node under the pointer. */
 export function fullName(node: ClusterNode): string {
   return displayText(node.commonName.trim() === "" ? node.uuid : node.commonName.trim(), 200);
 }

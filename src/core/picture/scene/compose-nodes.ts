@@ -9,13 +9,15 @@ import {
 } from "../../stream/cluster/index.ts";
 import { CIRCLE_LIMIT, type Layout } from "../layout/index.ts";
 import type { Camera } from "./camera.ts";
-import { NODE_STATUSES, STATUS_STYLES } from "../theme/index.ts";
+import { NODE_STATUSES, STATUS_STYLES, type TimerRing, timerRing } from "../theme/index.ts";
 import { NODE_FLAG, type Scene, type SceneNodes, createSceneNodes } from "./scene.ts";
 
 const SMALLEST_RADIUS = 1.5;
 const LARGEST_RADIUS = 63;
 /** The usual radius while there is no node. */
 const USUAL_RADIUS = 30;
+/** The share of its radius that a node keeps in a cluster with election timers. */
+const WITH_TIMERS = 0.9;
 
 interface NodeInput {
   readonly cluster: Cluster;
@@ -51,6 +53,26 @@ export function composeNodes(scene: Scene, input: NodeInput, renamed: boolean): 
   if (input.selected !== undefined)
     setFlag(nodes, layout.indexOf(input.selected), NODE_FLAG.selected);
   if (input.hovered !== undefined) setFlag(nodes, layout.indexOf(input.hovered), NODE_FLAG.hovered);
+  if (scene.hasTimers) makeRoomForTimers(nodes);
+}
+
+/** The nodes get smaller, so that their rings take less from the arrows. Names keep their size. */
+function makeRoomForTimers(nodes: SceneNodes): void {
+  for (let i = 0; i < nodes.count; i++) {
+    nodes.radii[i] = (nodes.radii[i] ?? 0) * WITH_TIMERS;
+    const ring = timerRingOf(nodes, i);
+    nodes.reach[i] = ring ? ring.radius + ring.width / 2 : (nodes.reach[i] ?? 0) * WITH_TIMERS;
+  }
+}
+
+/** Where the node's election timer goes. Undefined if a node of its status has none. */
+export function timerRingOf(nodes: SceneNodes, index: number): TimerRing | undefined {
+  const status = NODE_STATUSES[nodes.status[index] ?? 0] ?? "unknown";
+  if (status !== "follower" && !status.endsWith("candidate")) return undefined;
+  const radius = nodes.radii[index] ?? 0;
+  // A candidate's corners fit into the usual ring, but another ring around them doesn't.
+  const hasRing = ((nodes.flags[index] ?? 0) & (NODE_FLAG.hindered | NODE_FLAG.selected)) !== 0;
+  return timerRing(radius, hasRing ? radius * STATUS_STYLES[status].reach : radius);
 }
 
 /** How far the shape of each status reaches, in radii. */

@@ -4,7 +4,7 @@
  */
 import { type Instant, type Point, type Size, instant } from "../../base/index.ts";
 import { type Camera, toScreen } from "./camera.ts";
-import type { Layout } from "../layout/index.ts";
+import { CIRCLE_LIMIT, type Layout } from "../layout/index.ts";
 import type { Split } from "../../stream/splits/index.ts";
 import type { EventLog } from "../../stream/event-log/index.ts";
 import { type ProblemLine, composeLabels } from "./compose-labels.ts";
@@ -32,6 +32,8 @@ export interface PictureInput extends TrafficInput {
   readonly split?: Split | undefined;
   /** The caller animates the rings around new leaders, so the scene leaves them out. */
   readonly animatesSweeps?: boolean;
+  /** The source reports election timers. The caller draws them, with `composeTimers`. */
+  readonly hasTimers?: boolean;
 }
 
 /** `picture/problems` makes these, and is loaded only for a source that reports any. */
@@ -147,6 +149,7 @@ class SceneComposer {
       picture.isLastKnown === last.isLastKnown &&
       picture.problems === last.problems &&
       picture.split === last.split &&
+      picture.hasTimers === last.hasTimers &&
       picture.selected === last.selected &&
       picture.hovered === last.hovered &&
       picture.reducedMotion === last.reducedMotion &&
@@ -160,6 +163,8 @@ class SceneComposer {
 
   #composeGround(picture: PictureInput, isRenamed: boolean): void {
     const { camera, size, layout } = picture;
+    this.#scene.hasTimers =
+      picture.hasTimers === true && layout.count <= CIRCLE_LIMIT && !picture.step?.write;
     composeNodes(this.#scene, picture, isRenamed);
     this.#scene.links = composeLinks(picture);
     this.#scene.orbits = layout.orbits.map(({ radiusX, radiusY, ...at }) => ({

@@ -38,7 +38,7 @@ export function createSceneNodes(capacity = 0) {
     /** Short, and safe to display. */
     name: [] as string[],
     radii: new Float32Array(capacity),
-    /** How far each node reaches, with the ring of a leader and the corners of a candidate. */
+    /** How far each node reaches, with the ring of a leader or a timer, and the corners of a candidate. */
     reach: new Float32Array(capacity),
     /** The radius of an ordinary voter. The leader may be larger. */
     radius: 0,
@@ -161,6 +161,8 @@ export interface Scene {
   /** The data is out of date: everything is drawn in grey. */
   greyed: boolean;
   nodes: SceneNodes;
+  /** Followers and candidates have room around them for the rings of their election timers. */
+  hasTimers: boolean;
   labels: readonly SceneLabel[];
   /** The rings on which the nodes lie. */
   orbits: readonly Orbit[];
@@ -192,6 +194,7 @@ export function createScene(): Scene {
     theme: "light",
     greyed: false,
     nodes: createSceneNodes(),
+    hasTimers: false,
     labels: [],
     orbits: [],
     links: [],

@@ -1,3 +1,4 @@
+export { ElectionTimers, type ReportedTimer } from "./election-timers.ts";
 export { EXPLANATIONS_LIMIT, Explanations } from "./explanations.ts";
 export { Problems, carriedProblems, lastingAmong } from "./problems.ts";
 export type { ReportedProblem } from "../protocol/index.ts";

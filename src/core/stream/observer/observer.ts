@@ -123,6 +123,7 @@ export class Observer<Status extends ConnectionStatus = ConnectionStatus> {
     }
     const message = decoded.value;
     if (!("isInferred" in message)) this.tally.message(message.type);
+    if (isOnlyTimer(message)) return;
     this.pace.note(message, at);
     if (message.type === "event" && this.saysNothingNew(message, at)) return;
     if (this.silentSince(at, message) !== undefined) this.resumedAt = at;
@@ -190,6 +191,12 @@ export class Observer<Status extends ConnectionStatus = ConnectionStatus> {
     this.#cluster = other.cluster;
     Object.assign(this, other, { tally: other.tally.copy(), pace: other.pace.copy() });
   }
+}
+
+/** A report of nothing but a node's election timer leaves the cluster as it is. */
+function isOnlyTimer(message: Message): boolean {
+  if (message.type !== "nodechange" || message.action !== "update") return false;
+  return message.node.electionTimer !== undefined && Object.keys(message.node).length === 2;
 }
 
 function severalRolesRefusal(node: ClusterNode): DecodeError {

@@ -14,6 +14,7 @@ import {
   entryOf,
 } from "../../base/index.ts";
 import {
+  type ElectionTimerReport,
   type EventMessage,
   type Message,
   type NodeChangeAction,
@@ -304,7 +305,17 @@ function decodeNode(
   }
   const raft = raftFacts(own(json, "raft"));
   if (raft !== undefined) node.raft = raft;
+  const timer = electionTimerOf(json["electionTimer"]);
+  if (timer !== undefined) node.electionTimer = timer;
   return node;
+}
+
+/** Like a Raft fact of the wrong type, a timer that can't be is ignored. */
+function electionTimerOf(json: unknown): ElectionTimerReport | undefined {
+  if (!isObject(json)) return undefined;
+  const timeoutMs = finite(json["timeoutMs"]) ?? 0;
+  const leftMs = finite(json["leftMs"]) ?? -1;
+  return timeoutMs >= 1 && leftMs >= 0 && leftMs <= timeoutMs ? { timeoutMs, leftMs } : undefined;
 }
 
 function tooLong(where: string, uuid: string): string {

@@ -25,10 +25,19 @@ export interface NodeReport {
   readonly state?: string;
   /** *Optional*: facts that the node itself reports. */
   readonly raft?: RaftFacts;
+  /** *Optional*: its election timer at the time of this message. */
+  readonly electionTimer?: ElectionTimerReport;
+}
+
+export interface ElectionTimerReport {
+  /** The timeout that the node has drawn. */
+  readonly timeoutMs: number;
+  /** From 0 to `timeoutMs`. */
+  readonly leftMs: number;
 }
 
 /** The plain fields of a node, which are stored and passed on without being interpreted. */
-export type NodeFields = Omit<NodeReport, "uuid" | "state" | "raft">;
+export type NodeFields = Omit<NodeReport, "uuid" | "state" | "raft" | "electionTimer">;
 export type NodeField = keyof NodeFields;
 
 /** Decoding, the reducer, snapshots and the inspector all follow this table. */

@@ -1,0 +1,132 @@
+/**
+ * The election timers as elements above the canvas. The dark part of a ring is two half rings, each
+ * of which turns out of its own window. The browser's compositor turns them, so while a timer runs
+ * no script runs and no canvas is drawn. This file is loaded only for a source that reports timers.
+ */
+import { type SceneTimer, composeTimers } from "../../../core/picture/scene/compose-timers.ts";
+import { PALETTES, type ThemeName, timerColors } from "../../../core/picture/theme/index.ts";
+import type { ElectionTimers } from "../../../core/stream/observer/index.ts";
+import type { StagedFrame } from "./staged-session.ts";
+
+/** An animation is this long, and its speed fits it to the timeout. */
+const LENGTH_MS = 1_000;
+/**
+ * The left half turns first, and is then hidden, since its edge would stay as a hairline. A half is
+ * the top and right border of a circle, so at 45° it fills the right window.
+ */
+const KEYFRAMES: Readonly<Record<"left" | "right", Keyframe[]>> = {
+  left: [
+    { offset: 0, transform: "rotate(225deg)", opacity: 1 },
+    { offset: 0.5, transform: "rotate(45deg)", opacity: 1, easing: "step-start" },
+    { offset: 1, transform: "rotate(45deg)", opacity: 0 },
+  ],
+  right: [45, 45, -135].map((angle) => ({ transform: `rotate(${angle}deg)` })),
+};
+
+interface TimerView {
+  /** CSS pixels for each unit of the picture. */
+  readonly scale: number;
+  /** False during playback, where time can change speed, jump or stop. */
+  readonly isLive: boolean;
+}
+
+export class TimerLayer {
+  /** When the rings next need a frame. It is the drawn instant if only frames can move them. */
+  nextAt = Infinity;
+  readonly #layer = document.createElement("div");
+  readonly #rings = new Map<string, Ring>();
+
+  constructor(canvas: HTMLCanvasElement) {
+    this.#layer.setAttribute("aria-hidden", "true");
+    this.#layer.style.cssText = "pointer-events:none;forced-color-adjust:none";
+    canvas.after(this.#layer);
+  }
+
+  show({ scene, picture }: StagedFrame, timers: ElectionTimers, view: TimerView): void {
+    const { rings, nextAt } = composeTimers(scene, picture, timers);
+    const isSmooth = !picture.reducedMotion && picture.standsStill !== true;
+    for (const [uuid, ring] of this.#rings) {
+      if (rings.some((timer) => timer.uuid === uuid)) continue;
+      ring.remove();
+      this.#rings.delete(uuid);
+    }
+    for (const timer of rings) {
+      const ring = this.#rings.get(timer.uuid) ?? new Ring(this.#layer);
+      this.#rings.set(timer.uuid, ring);
+      ring.place(timer, scene.theme, view.scale);
+      ring.setTime(timer, isSmooth && view.isLive);
+    }
+    const needsFrames = isSmooth && !view.isLive && rings.some(({ share }) => share > 0);
+    this.nextAt = needsFrames ? picture.at : nextAt;
+  }
+
+  close(): void {
+    this.#layer.remove();
+  }
+}
+
+class Ring {
+  readonly #element = document.createElement("div");
+  readonly #animations: readonly Animation[];
+  /** What was last set, because each change of a style or an animation costs the browser time. */
+  readonly #last = { look: "", place: "", time: "" };
+
+  constructor(layer: HTMLElement) {
+    const element = this.#element;
+    element.className = "election-timer";
+    element.style.cssText =
+      "position:absolute;top:0;left:0;width:var(--size);height:var(--size);" +
+      "margin:calc(var(--size)/-2);border-radius:50%;" +
+      "box-shadow:inset 0 0 0 var(--width) var(--track);will-change:transform";
+    layer.append(element);
+    this.#animations = [this.#addHalf("left"), this.#addHalf("right")];
+  }
+
+  place({ x, y, radius, width }: SceneTimer, theme: ThemeName, scale: number): void {
+    const { style } = this.#element;
+    // An even size puts the edge between the two windows between two pixels.
+    const size = 2 * Math.round((radius + width / 2) * scale);
+    const look = `${size} ${theme}`;
+    if (look !== this.#last.look) {
+      const { track, left } = timerColors(PALETTES[theme]);
+      style.setProperty("--size", `${size}px`);
+      style.setProperty("--width", `${Math.round(width * scale)}px`);
+      style.setProperty("--track", track);
+      style.color = left;
+      this.#last.look = look;
+    }
+    const place = `translate(${Math.round(x * scale)}px, ${Math.round(y * scale)}px)`;
+    if (place !== this.#last.place) style.transform = place;
+    this.#last.place = place;
+  }
+
+  setTime({ share, endsAt, timeoutMs }: SceneTimer, runsByItself: boolean): void {
+    const isRunning = runsByItself && share > 0;
+    const time = isRunning ? `${timeoutMs} until ${endsAt}` : `${share}`;
+    if (time === this.#last.time) return;
+    this.#last.time = time;
+    for (const animation of this.#animations) {
+      animation.playbackRate = LENGTH_MS / timeoutMs;
+      if (isRunning) animation.play();
+      else animation.pause();
+      animation.currentTime = (1 - share) * LENGTH_MS;
+    }
+  }
+
+  remove(): void {
+    this.#element.remove();
+  }
+
+  #addHalf(side: keyof typeof KEYFRAMES): Animation {
+    const opening = document.createElement("div");
+    const half = document.createElement("div");
+    const anchored = `position:absolute;top:0;${side}:0;height:100%;`;
+    opening.style.cssText = `${anchored}width:50%;overflow:hidden`;
+    half.style.cssText =
+      `${anchored}width:200%;box-sizing:border-box;border-radius:50%;` +
+      "border:var(--width) solid;border-bottom-color:transparent;border-left-color:transparent";
+    opening.append(half);
+    this.#element.append(opening);
+    return half.animate(KEYFRAMES[side], { duration: LENGTH_MS, fill: "both" });
+  }
+}

@@ -1,0 +1,44 @@
+/**
+ * Keeps the election timers that a source has reported, so that they can be read at any instant.
+ * They are not part of the cluster's state, because every heartbeat restarts one: the whole page
+ * would be drawn again each time.
+ */
+import { type Instant, entryOf } from "../../base/index.ts";
+import type { Message, NodeReport } from "../protocol/index.ts";
+
+export interface ReportedTimer {
+  readonly reportedAt: Instant;
+  readonly timeoutMs: number;
+  /** When it runs out, unless it is restarted. */
+  readonly endsAt: number;
+}
+
+/** With a heartbeat each second, a member's reports cover at least two hours. */
+const MOST = { members: 32, reports: 16_384 };
+
+export class ElectionTimers {
+  /** By uuid, oldest first. */
+  readonly byMember = new Map<string, ReportedTimer[]>();
+
+  add(message: Message, at: Instant): void {
+    if (message.type === "nodechange") this.#addReport(message.node, at);
+    if (message.type === "state") for (const node of message.nodes) this.#addReport(node, at);
+  }
+
+  /** Drops all reports after the instant. */
+  cut(at: Instant): void {
+    for (const reports of this.byMember.values()) {
+      reports.length = reports.findLastIndex(({ reportedAt }) => reportedAt <= at) + 1;
+    }
+  }
+
+  #addReport({ uuid, electionTimer }: NodeReport, at: Instant): void {
+    if (electionTimer === undefined) return;
+    const { timeoutMs, leftMs } = electionTimer;
+    const reports = entryOf(this.byMember, uuid, () => []);
+    reports.push({ reportedAt: at, timeoutMs, endsAt: at + leftMs });
+    if (reports.length > MOST.reports) reports.splice(0, MOST.reports / 2);
+    const [oldest = ""] = this.byMember.keys();
+    if (this.byMember.size > MOST.members) this.byMember.delete(oldest);
+  }
+}
