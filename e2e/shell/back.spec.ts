@@ -38,7 +38,7 @@ test("each screen is one step back, and one forward", async ({ plain }) => {
   await press(startText.lessons, list);
   await go("goBack", start);
   await press(startText.simulation.start, playground);
-  await press(playgroundText.learn, list);
+  await press(lessonListText.title, list);
   await press("Another leader", exercise);
   await go("goBack", list, playground, start);
   await go("goForward", playground, list, exercise);

@@ -181,7 +181,7 @@ test("P shows a lesson for a projector, with one button, and Esc leaves that", a
   await expect(lesson(page).getByRole("button")).toHaveCount(1);
   await page.keyboard.press("Escape");
   await expect(
-    lesson(page).getByRole("button", { name: lessonListText.open }).last(),
+    lesson(page).getByRole("button", { name: lessonListText.title }).last(),
   ).toBeVisible();
   await expect(page).not.toHaveURL(/\?projector/);
 });
@@ -193,6 +193,7 @@ test("the start page lists all lessons, from the one to go on with", async ({ pl
   await expect(page.getByRole("button", { name: lessonListText.newcomer })).toBeFocused();
   expect(await axeFinds(page)).toEqual([]);
   const list = page.getByRole("dialog", { name: lessonListText.title });
+  await expect(list.locator(".lesson-starts > *").first()).toContainText(lessonListText.newcomer);
   await expect(list.getByRole("button", { name: /^\d+\. / })).toHaveCount(10);
   await expect(list.getByRole("region", { name: exerciseText.list })).toBeVisible();
   await page.getByRole("button", { name: /^8. Changing members safely/ }).click();

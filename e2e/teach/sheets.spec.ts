@@ -48,7 +48,7 @@ test("a lesson and the list of lessons lead to a sheet, and that back", async ({
   await lesson.getByRole("button", { name: lessonSheetText.print }).click();
   await expect(page.getByRole("heading", { name: lessonSheetText.answers })).toBeVisible();
   await page.getByRole("button", { name: lessonSheetText.leave }).click();
-  await lesson.getByRole("button", { name: lessonListText.open }).last().click();
+  await lesson.getByRole("button", { name: lessonListText.title }).last().click();
   await page.getByRole("button", { name: lessonSheetText.openAll }).click();
   await expect(page.getByRole("heading", { name: "Election", exact: true })).toBeVisible();
   // The step after the first question opens with its answer.

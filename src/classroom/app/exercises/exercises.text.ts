@@ -5,7 +5,6 @@ import { playgroundText } from "../playground/playground.text.ts";
 export const exerciseText = {
   label: "Exercise",
   list: "Exercises",
-  all: "All exercises",
   listHint: "Make a simulated cluster do this. The page says when it is done.",
   solved: "✓ done",
   kind: (level: Level, section: string) =>

@@ -153,7 +153,6 @@ export const lessonText = {
 
 export const lessonListText = {
   title: "Learn Raft",
-  open: "All lessons",
   newcomer: "New to Raft? Start here",
   newcomerHint: "What it is for, in one minute",
   introduction: "Introduction: what Raft is for",

@@ -6,7 +6,6 @@ import { Button } from "../../../app/ui/controls/index.ts";
 import { pageText } from "../../../app/ui/page.text.ts";
 import { useActions, useAppStore } from "../../../app/ui/page/index.ts";
 import { useMatches } from "../../../app/ui/use-matches.ts";
-import { exerciseText } from "../exercises/exercises.text.ts";
 import { ExerciseTitle, ExerciseBox } from "../exercises/index.ts";
 import { lessonText } from "../lessons/lessons.text.ts";
 import { ClassroomBar, LectureRun, useProjector } from "../lessons/index.ts";
@@ -131,11 +130,7 @@ function PlaygroundBar({ onProject }: { onProject: () => void }) {
   const title = useAppStore(lessonTitleOf);
   const untitled = useAppStore(isStudentsView) ? captionText.untitled : text.title;
   return (
-    <ClassroomBar
-      listLabel={isExercise ? exerciseText.all : text.learn}
-      leaveLabel={text.close}
-      onProject={onProject}
-    >
+    <ClassroomBar leaveLabel={text.close} onProject={onProject}>
       <h1>
         {isExercise ? (
           <ExerciseTitle />

@@ -6,7 +6,6 @@ const time = (at: number, decimals = 1): string =>
 
 export const playgroundText = {
   title: "Playground",
-  learn: "Learn Raft",
   close: "Close the playground",
   earlier: "Earlier",
   topic: "Kind of event",

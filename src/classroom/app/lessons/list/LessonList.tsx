@@ -9,7 +9,7 @@ import { useActions } from "../../../../app/ui/page/index.ts";
 import { SampleButtons } from "../../../../app/slow-motion/index.ts";
 import type { LessonPlace } from "../../../../app/store/index.ts";
 import { ExerciseList } from "../../exercises/index.ts";
-import { lessonListText, lessonSheetText } from "../lessons.text.ts";
+import { lessonListText, lessonSheetText, lessonText } from "../lessons.text.ts";
 import { INTRODUCTION, lessonNumber, sheetPlaceOf } from "../lesson-plans.ts";
 import {
   countFinished,
@@ -52,7 +52,7 @@ export function LessonList() {
             className="button quiet lecture-button"
             onClick={() => setMakingLecture(!isMakingLecture)}
           >
-            {isMakingLecture ? lessonListText.open : lessonListText.lecture.make}
+            {isMakingLecture ? lessonText.back : lessonListText.lecture.make}
           </Button>
           <Button className="button quiet" onClick={() => open(sheetPlaceOf(goOn.id))}>
             {lessonSheetText.openAll}
@@ -66,9 +66,9 @@ export function LessonList() {
       ) : (
         <>
           <div className="lesson-starts">
+            <Start place={isNewcomer ? INTRODUCTION : goOn} onOpen={open} />
             <ChoiceButton icon="wave" choice={lessonListText.playground} onClick={openPlayground} />
             <SampleButtons onOpen={() => open(undefined)} />
-            <Start place={isNewcomer ? INTRODUCTION : goOn} onOpen={open} />
           </div>
           <ol>
             {LESSONS.map((lesson) => (

@@ -22,7 +22,6 @@ import { useLessonProgress } from "../lesson-progress.ts";
 export function ClassroomBar(props: {
   /** The title, and buttons of its own. */
   children: ReactNode;
-  listLabel: string;
   leaveLabel: string;
   onProject: () => void;
 }) {
@@ -33,7 +32,7 @@ export function ClassroomBar(props: {
     <header className="lesson-bar">
       <Button
         className="lesson-brand line"
-        aria-label={`${pageText.name}: ${lessonListText.open}`}
+        aria-label={`${pageText.name}: ${lessonListText.title}`}
         onClick={list}
       >
         <Logo />
@@ -52,7 +51,7 @@ export function ClassroomBar(props: {
         {headerText.share}
       </Button>
       <Button className="button quiet wide-only" onClick={list}>
-        {props.listLabel}
+        {lessonListText.title}
       </Button>
       <IconButton icon="close" label={props.leaveLabel} onClick={() => actions.leaveClassroom()} />
     </header>
@@ -64,11 +63,7 @@ export function LessonBar(props: { found: StepInLesson | undefined; onProject: (
   const actions = useActions();
   const lesson = found?.plan.lesson;
   return (
-    <ClassroomBar
-      listLabel={lessonListText.open}
-      leaveLabel={lessonText.leave}
-      onProject={onProject}
-    >
+    <ClassroomBar leaveLabel={lessonText.leave} onProject={onProject}>
       <h1 key={lesson?.id} ref={focusTitle} tabIndex={-1}>
         {lesson === undefined ? (
           lessonText.introduction.bar
