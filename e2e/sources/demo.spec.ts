@@ -44,6 +44,33 @@ test("`npm start` shows a simulation whose leader fails, and the lessons", async
   await command.stop();
 });
 
+test("the playground's keys act on the demo, but not from a field", async ({ page }) => {
+  const command = await Command.start(
+    "demo",
+    "--port=0",
+    "--export-port=0",
+    "--no-chaos",
+    ...QUICKLY,
+  );
+  const raftglass = new Raftglass(page, command.page);
+  const group = page.getByRole("group", { name: demoText.group });
+  const asked: string[] = [];
+  page.on("request", (request) => {
+    if (request.method() === "POST") asked.push(request.url().split("/").at(-1) ?? "");
+  });
+  await raftglass.open();
+  await expect(group.getByRole("button", { name: "Crash the leader" })).toBeEnabled();
+  const field = page.getByRole("banner").locator("input");
+  await field.press("w");
+  await field.blur();
+  await page.keyboard.press("c");
+  await expect(group.getByRole("button", { name: "Restart node-" })).toBeEnabled();
+  await page.keyboard.press("u");
+  await expect(group.getByRole("button", { name: "Restart" })).toBeDisabled();
+  expect(asked).toEqual(["crash", "restart"]);
+  await command.stop();
+});
+
 test("the buttons act on the demo in view, and on no other stream", async ({ page, exporter }) => {
   const command = await Command.start(
     "demo",

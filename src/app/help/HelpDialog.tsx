@@ -4,6 +4,7 @@ import { GRAPH_KEYS, PAGE_KEYS } from "../keys/keys.ts";
 import {
   COMPARISON_KEYS,
   COMPARISON_SEEK_KEYS,
+  DEMO_KEYS,
   SEQUENCE_KEYS,
   LESSON_KEYS,
   LOG_KEYS,
@@ -28,6 +29,7 @@ const TABLES = {
   seek: SEEK_KEYS,
   timeline: TIMELINE_KEYS,
   page: PAGE_KEYS,
+  demo: DEMO_KEYS,
   slowMotion: SLOW_MOTION_KEYS,
   simulation: SIMULATION_KEYS,
   playground: PLAYGROUND_KEYS,

@@ -7,6 +7,7 @@ export const helpText = {
     sequence: "When the sequence has the focus",
     time: "When the graph, the sequence, the timeline or its buttons have the focus",
     seek: "When a button above the timeline has the focus",
+    demo: "In the demo",
     slowMotion: "In slow motion",
     playground: "In the playground",
     ownRaft: "In the picture of a test",

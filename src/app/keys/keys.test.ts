@@ -25,6 +25,22 @@ test("a key of the whole page does nothing else in any part of it", () => {
   expect(keysOf(PAGE_KEYS).filter((key) => others.has(key))).toEqual(["Escape"]);
 });
 
+test("the demo's keys are the playground's, and do nothing else on the live page", () => {
+  const { DEMO_KEYS, PLAYGROUND_KEYS, LOG_KEYS, SEEK_KEYS, TIMELINE_KEYS } = lazyKeys;
+  const live = [
+    PAGE_KEYS,
+    GRAPH_KEYS,
+    SEQUENCE_KEYS,
+    TIME_KEYS,
+    LOG_KEYS,
+    SEEK_KEYS,
+    TIMELINE_KEYS,
+  ];
+  const taken = new Set(live.flatMap(keysOf));
+  expect(keysOf(DEMO_KEYS).filter((key) => taken.has(key))).toEqual([]);
+  expect(keysOf(PLAYGROUND_KEYS)).toEqual(expect.arrayContaining(keysOf(DEMO_KEYS)));
+});
+
 test("each key of the whole page has a component that acts", () => {
   const folder = new URL("../", import.meta.url);
   const components = readdirSync(folder, { recursive: true, encoding: "utf8" })

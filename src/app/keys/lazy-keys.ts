@@ -127,6 +127,17 @@ export const SIMULATION_KEYS = [
   ],
 ] as const satisfies KeyTable;
 
+/** On the page of `raftglass demo`, anywhere outside a field. The letters are the playground's. */
+export const DEMO_KEYS = [
+  [["W"], "Write to each leader", { w: "write" }],
+  [
+    ["C", "U"],
+    "Crash the leader; restart the member that crashed last",
+    { c: "crash", u: "restart" },
+  ],
+  [["X", "H"], "Split the cluster; heal it", { x: "split", h: "heal" }],
+] as const satisfies KeyTable;
+
 /** In the playground, anywhere outside a text field; beside these, all of `TIME_KEYS`. */
 export const PLAYGROUND_KEYS = [
   [["C", "U"], "Crash the server; restart the one that crashed last", { c: "crash", u: "restart" }],

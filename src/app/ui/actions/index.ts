@@ -1,0 +1,1 @@
+export { ActionButton, type ActionName } from "./ActionButton.tsx";
