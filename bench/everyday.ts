@@ -125,7 +125,7 @@ async function playgroundCost(chromium: MeasuredBrowser, sites: Sites, seconds: 
   await page.until(() => document.querySelector(".ring-server") !== null);
   await page.evaluate(() => navigator.serviceWorker.ready.then(() => true));
   await page.until(() => {
-    const button = document.querySelector<HTMLElement>(".play-time .primary");
+    const button = document.querySelector<HTMLElement>(".play-pause");
     const isPlaying = button?.textContent.includes("Pause") === true;
     if (!isPlaying) button?.click();
     return isPlaying;

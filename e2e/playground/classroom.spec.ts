@@ -156,7 +156,7 @@ test("the largest cluster there is: 15 voters, and learners that no majority cou
 test("at a hundred times the speed the page stays usable", async ({ page, plain }) => {
   await begin(plain);
   // Until the simulator has sent its first state, there is no speed to change.
-  await expect(page.locator(".playground-dock .move bdi").first()).not.toBeEmpty();
+  await expect(page.locator(".playground-dock .move bdi").nth(1)).not.toBeEmpty();
   for (let n = 0; n < 6; n += 1) await page.keyboard.press(">");
   for (const name of ["server", "cluster", "network"] as const) await openGroup(page, name);
   await toOperatorView(page);

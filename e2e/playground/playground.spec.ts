@@ -62,6 +62,30 @@ test("a stale leader's write is made and lost with keys alone", async ({ plain }
   await expect(sentence(page)).toHaveText(/^This was at .+ Acting here starts a new run\.$/);
 });
 
+test("a crashed leader leaves a red stretch in the band, and a cross in the ring", async ({
+  plain,
+}) => {
+  const { page } = plain;
+  const crosses = page.locator(".ring-picture .lost-cross");
+  await page.setViewportSize({ width: 1_280, height: 720 });
+  await begin(plain);
+  await expect(sentence(page)).toContainText("S1 leads term 1.");
+  await expect(crosses).toHaveCount(0);
+  for (const key of ["c", ">", ">"]) await page.keyboard.press(key);
+  await expect(page.locator(".play-strip .led")).toHaveCount(2);
+  await page.keyboard.press("Space");
+  await expect(page.locator(".play-strip .trouble")).toHaveCount(1);
+  await expect(crosses).not.toHaveCount(0);
+  await page.keyboard.press("u");
+  await expect(crosses).toHaveCount(0);
+
+  // As in the demo, the actions follow Pause in its row.
+  const pause = await button(page, "Play").boundingBox();
+  const write = await page.getByRole("button", { name: /^Write to/ }).boundingBox();
+  expect(write?.y).toBe(pause?.y);
+  expect(write?.x).toBeGreaterThan(pause?.x ?? Infinity);
+});
+
 test("one key each crashes, restarts, times out and drops", async ({ plain }) => {
   const { page } = plain;
   await begin(plain);

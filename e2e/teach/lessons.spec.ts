@@ -99,7 +99,7 @@ test("a lecture leads from a lesson to a run and on, by the keys of a clicker", 
   await expect(leaderS1).toBeVisible();
   await expect(page).toHaveURL(/#run=/);
   const run = page.url();
-  await page.getByRole("button", { name: "Learn Raft" }).click();
+  await page.getByRole("button", { name: "Learn Raft", exact: true }).click();
   const { make, start, runs, chosen } = lessonListText.lecture;
   await page.getByRole("button", { name: make }).click();
   const maker = page.getByRole("region", { name: make });

@@ -1,5 +1,4 @@
 /** Draws everything that lies below the packets: rings, edges, flows, arrows and nodes. */
-import { clamp } from "../../../core/base/index.ts";
 import type { StrokeLook, Strokes } from "../../../core/picture/pen/pen.ts";
 import {
   EDGE_LEVEL,
@@ -11,7 +10,7 @@ import {
   sweepLook,
   wireBetween,
 } from "../../../core/picture/scene/index.ts";
-import { PALETTES } from "../../../core/picture/theme/index.ts";
+import { PALETTES, RESTING_LINK, headScaleOf } from "../../../core/picture/theme/index.ts";
 import { type LinePen, drawEllipse, drawHairline, drawLine } from "./draw-lines.ts";
 import { drawCrosses, drawNodes } from "./draw-sprites.ts";
 import { fillPolygon } from "./fill-polygon.ts";
@@ -73,12 +72,12 @@ function strokesOn(raster: Raster, ratio: number): Strokes {
 export function paintWires(strokes: Strokes, scene: Scene, edges = paintEdges): void {
   const palette = PALETTES[scene.theme];
   for (const orbit of scene.orbits) strokes.ellipse(orbit, { stroke: palette.line, width: 1 });
-  const faint = { name: "link", stroke: palette.border, strokeAlpha: 0.7, width: 1.5 };
+  const faint = { name: "link", stroke: palette.border, ...RESTING_LINK };
   for (const { from, to } of restingLinks(scene)) {
     strokes.line(wireBetween(scene.nodes, from, to), faint);
   }
   edges(strokes, scene);
-  const headScale = clamp(scene.nodes.radius / 42, 0.4, 1.3);
+  const headScale = headScaleOf(scene.nodes.radius);
   for (const arrow of scene.arrows) {
     const look = { fill: arrowColor(arrow, scene), fillAlpha: ARROW_ALPHA[arrow.state] };
     strokes.polygons(arrowPolygons(arrow, headScale), { name: "edge", ...look });

@@ -5,6 +5,7 @@ import { TIME_KEYS } from "../../keys/lazy-keys.ts";
 import { timeText } from "../time.text.ts";
 import { Button, LabelledButton } from "../../ui/controls/index.ts";
 import type { TimeControls } from "./time-controls.ts";
+import { type ToolIcon, TransportIcon } from "./TransportIcon.tsx";
 import type { ComponentProps } from "react";
 
 type StepKeyAction = Extract<KeyAction<typeof TIME_KEYS>, `${"previous" | "next"}${string}`>;
@@ -68,34 +69,6 @@ export function TransportButtons(props: {
       {/* A simulation has no next change yet: where there is little room, its next event stays. */}
       {(hasMessageSteps || !isLiveSimulation) && step("nextChange", timeText.nextChange, isNewest)}
     </div>
-  );
-}
-
-/** Only the transport has these icons, so the rest of the page does not load them. */
-const PATHS = {
-  first: "M3 3v10M13 3v10L5.5 8z",
-  back: "M10 3L5 8l5 5",
-  play: "M4 2.5v11L13.5 8z",
-  pause: "M5 3v10h1.5V3zM9.5 3v10H11V3z",
-  next: "M6 3l5 5-5 5",
-  last: "M13 3v10M3 3v10l7.5-5z",
-} as const;
-
-type ToolIcon = keyof typeof PATHS;
-
-/** Icons that are filled, as on the buttons of a player. */
-const SOLID: ReadonlySet<ToolIcon> = new Set(["first", "play", "pause", "last"]);
-
-function TransportIcon({ icon }: { icon: ToolIcon }) {
-  return (
-    <svg
-      className={SOLID.has(icon) ? "icon icon-solid" : "icon"}
-      viewBox="0 0 16 16"
-      aria-hidden="true"
-      focusable="false"
-    >
-      <path d={PATHS[icon]} />
-    </svg>
   );
 }
 

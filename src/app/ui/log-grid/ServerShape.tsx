@@ -1,24 +1,32 @@
 /** The shape of a server: its role, as everywhere in Raftglass. */
 import type { NodeStatus } from "../../../core/stream/cluster/index.ts";
-import { STATUS_STYLES, statusCssColor } from "../../../core/picture/theme/index.ts";
+import {
+  STATUS_STYLES,
+  TINT_ALPHA,
+  shapeStroke,
+  statusCssColor,
+} from "../../../core/picture/theme/index.ts";
 
-export function ServerShape(props: { status: NodeStatus; radius: number; x?: number; y?: number }) {
-  const { status, radius, x = 0, y = 0 } = props;
+export function ServerShape(props: {
+  status: NodeStatus;
+  radius: number;
+  x?: number;
+  y?: number;
+  /** The width of its lines, if not that of the live graph. */
+  stroke?: number;
+}) {
+  const { status, radius, x = 0, y = 0, stroke = shapeStroke(radius) } = props;
   const color = statusCssColor(status);
-  const fills = {
-    color,
-    tint: `color-mix(in srgb, ${color} 18%, var(--background))`,
-    surface: "var(--surface)",
-    background: "var(--background)",
-  };
+  const fills = { color, tint: color, surface: "var(--surface)", background: "var(--background)" };
   return STATUS_STYLES[status]
-    .shape(radius, 1.5 + radius * 0.075)
+    .shape(radius, stroke)
     .map((part) => (
       <path
         key={`${part.d ?? ""}${part.fill ?? ""}`}
         d={part.d}
         transform={`translate(${x} ${y})`}
         fill={part.fill === undefined ? "none" : fills[part.fill]}
+        fillOpacity={part.fill === "tint" ? TINT_ALPHA : undefined}
         stroke={part.stroke === undefined ? "none" : color}
         strokeWidth={part.stroke}
         strokeDasharray={part.dash?.join(" ")}
@@ -30,7 +38,7 @@ export function ServerShape(props: { status: NodeStatus; radius: number; x?: num
 export function ServerIcon({ status }: { status: NodeStatus }) {
   return (
     <svg className="server-icon" viewBox="-22 -22 44 44" aria-hidden="true" focusable="false">
-      <ServerShape status={status} radius={status === "leader" ? 16 : 19} />
+      <ServerShape status={status} radius={status === "leader" ? 16 : 19} stroke={3} />
     </svg>
   );
 }

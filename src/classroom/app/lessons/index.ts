@@ -13,14 +13,9 @@ export {
   VOTE_LEGEND,
 } from "./picture/PictureLegend.tsx";
 export { CONFLICT, LogRows, ServerLogs, ProgressMarks, keepInView } from "./picture/LogRows.tsx";
-export {
-  MessagePaths,
-  MessageSign,
-  MovingParts,
-  arrowPath,
-  kindColor,
-} from "./picture/MovingParts.tsx";
-export { MOST_WIRED, RingDrawing, ServerLabel, cutOf, pathOf, useSize } from "./picture/Ring.tsx";
+export { MessagePaths, MessageSign, MovingParts, kindColor } from "./picture/MovingParts.tsx";
+export { MOST_WIRED, RingDrawing, ServerLabel, cutOf, useSize } from "./picture/Ring.tsx";
+export { CROSS, Cross, LostMessage, arrowPath, pathOf, wayToCrashed } from "./picture/Lines.tsx";
 export { logRows, marksBefore } from "./picture/log-cells.ts";
 export {
   type CutLine,

@@ -7,9 +7,9 @@ import {
   firstToShow,
   openingOf,
 } from "../../core/own-raft/index.ts";
-import { Button, Icon } from "../../../app/ui/controls/index.ts";
 import { addStyles } from "../../../app/ui/lazy-styles.ts";
 import { useActions, useAppStore } from "../../../app/ui/page/index.ts";
+import { PauseButton } from "../playground/Dock.tsx";
 import { playgroundText } from "../playground/playground.text.ts";
 import { OwnRaftBar } from "./OwnRaftBar.tsx";
 import { RunScene } from "./RunScene.tsx";
@@ -112,10 +112,7 @@ function Run(props: { run: TestRun; at: Instant; isPlaying: boolean; rules: Chec
       <div className="playground-dock">
         <div className="play-time line">
           <div className="run-play">
-            <Button className="button primary" aria-keyshortcuts="Space" onClick={toggle}>
-              <Icon name={isPlaying ? "pause" : "play"} />{" "}
-              {isPlaying ? playgroundText.pause : playgroundText.play}
-            </Button>
+            <PauseButton isPlaying={isPlaying} onClick={toggle} />
             <span className="muted">
               {text.time(at, isPlaying ? 1 : 3)} {speed !== 1 && playgroundText.speed(speed)}
             </span>

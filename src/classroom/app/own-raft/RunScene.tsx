@@ -9,6 +9,7 @@ import {
   lastUntil,
   proofEntries,
 } from "../../core/own-raft/index.ts";
+import { kindStyle } from "../../../core/picture/theme/index.ts";
 import { requestKindOf } from "../../../core/stream/protocol/index.ts";
 import * as picture from "../lessons/index.ts";
 import { playgroundText } from "../playground/playground.text.ts";
@@ -148,16 +149,21 @@ function RingMessages(props: {
     ];
     // Nearer to its sender, so that a request and its reply both have room.
     const { x, y } = picture.pointBetween(start, end, 0.25);
-    const angle = (Math.atan2(to.y - from.y, to.x - from.x) * 180) / Math.PI;
-    const tip = isLost ? picture.pointBetween(start, end, 0.6) : end;
-    const path = (
-      <g key={`path ${source} ${target}`} className="message-path" stroke={picture.kindColor(kind)}>
-        <path d={picture.pathOf([[start, tip]])} strokeDasharray={isPast ? "2 4" : undefined} />
-        <path
-          d={isLost ? "M-6-6l12 12m0-12l-12 12" : "M-9-5l9 5-9 5"}
-          transform={`translate(${tip.x} ${tip.y}) rotate(${angle})`}
-        />
-      </g>
+    const key = `path ${source} ${target}`;
+    const path = isLost ? (
+      <picture.LostMessage
+        key={key}
+        line={[start, picture.pointBetween(start, end, 0.6)]}
+        layout={props.layout}
+      />
+    ) : (
+      // What is past is faint, like an arrow of the live graph that is no longer used.
+      <path
+        key={key}
+        d={picture.arrowPath([start, end], kindStyle(kind).hollow)}
+        fill={picture.kindColor(kind)}
+        opacity={isPast ? 0.4 : undefined}
+      />
     );
     const sign = (
       <g key={`sign ${source} ${target}`}>

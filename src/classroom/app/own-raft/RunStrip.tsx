@@ -5,7 +5,6 @@ import { type TestRun, type TestStep, joinedSteps } from "../../core/own-raft/in
 import { useActions } from "../../../app/ui/page/index.ts";
 import { em, useSize } from "../lessons/index.ts";
 import { playgroundText } from "../playground/playground.text.ts";
-import { termClass } from "../../../app/ui/term-class.ts";
 import { namesIn, ownRaftText as text, stepLabel } from "./own-raft.text.ts";
 import { type StripScale, type StripStop, stripScale } from "./strip-layout.ts";
 
@@ -127,9 +126,8 @@ function itemsOf(run: TestRun): readonly StripItem[] {
     const row = ends[0] <= at || ends[0] <= ends[1] ? 0 : 1;
     ends[row] = Math.max(ends[row], until);
     const name = nameOf(node);
-    const labels =
-      term === undefined ? [name] : [playgroundText.led(name, term), `${name}, term ${term}`, name];
-    const className = `led row-${row} ${termClass(term ?? 1)}`;
+    const labels = term === undefined ? [name] : [playgroundText.led(name, term), name];
+    const className = `led row-${row}`;
     return { at, until, lane: 1 + row, labels, width: widthOf(name), className };
   });
   return [...steps, ...leads].toSorted((a, b) => a.at - b.at);

@@ -1,33 +1,33 @@
-/** The actions, and below them the controls of time. */
-import type { MouseEvent, ReactNode } from "react";
+/** The dock, laid out like the demo's: Pause at the left, then the actions, and the band above. */
+import type { MouseEvent } from "react";
 import { useShallow } from "zustand/react/shallow";
 import { shortcutOf } from "../../../app/keys/key-table.ts";
 import { PLAYGROUND_KEYS } from "../../../app/keys/lazy-keys.ts";
-import { Button, Icon } from "../../../app/ui/controls/index.ts";
+import { ActionButton, type ActionName } from "../../../app/ui/actions/index.ts";
+import { Button } from "../../../app/ui/controls/index.ts";
 import { usePage, useAppStore } from "../../../app/ui/page/index.ts";
 import { useTimeControls } from "../../../app/timeline/transport/time-controls.ts";
-import { ServerIcon } from "../../../app/ui/log-grid/index.ts";
+import { TransportIcon } from "../../../app/timeline/transport/TransportIcon.tsx";
 import { TimeStrip } from "./TimeStrip.tsx";
 import { HoldTimers } from "./given/TimerSettings.tsx";
 import { type MoveName, makeMove, movesOf } from "./moves.ts";
 import { toggleSide, usePlayground } from "./playground-state.ts";
 import { playgroundText as text } from "./playground.text.ts";
 
-const sign = (name: string, d: string): ReactNode => (
-  <svg className={`move-sign ${name}`} viewBox="0 0 20 20" aria-hidden="true">
-    <path d={d} />
-  </svg>
-);
-
-export const LOST = sign("lost", "M5 5l10 10m0-10L5 15");
-
-const BUTTONS: readonly (readonly [MoveName, ReactNode])[] = [
-  ["crash", <ServerIcon key="crash" status="inactive" />],
-  ["write", sign("write", "M2 2h16v16H2zM10 6v8M6 10h8")],
-  ["cut", sign("cut", "M2 2l16 16")],
-  ["drop", LOST],
-  ["timeOut", <ServerIcon key="timeOut" status="candidate" />],
+/** In the order of the demo's buttons. */
+const BUTTONS: readonly (readonly [MoveName, ActionName])[] = [
+  ["write", "write"],
+  ["crash", "crash"],
+  ["cut", "split"],
+  ["drop", "drop"],
+  ["timeOut", "timeOut"],
 ];
+
+/** The sign of a button while it undoes its usual action. */
+const UNDOING: Readonly<Partial<Record<string, ActionName>>> = {
+  restart: "restart",
+  reconnect: "heal",
+};
 
 export function MoveKey({ name }: { name: MoveName }) {
   return (
@@ -56,20 +56,32 @@ export function keepFocus(event: MouseEvent): void {
   if (event.target instanceof Element && event.target.closest(button)) event.preventDefault();
 }
 
-function MoveButton({ name, icon }: { name: MoveName; icon: ReactNode }) {
+function MoveButton({ name, sign }: { name: MoveName; sign: ActionName }) {
   const { store } = usePage();
-  const label = useAppStore(useShallow((state) => movesOf(state)?.[name].label));
+  const [type = "", verb, target] = useAppStore(
+    useShallow((state) => {
+      const move = movesOf(state)?.[name];
+      return [move?.action?.type, ...(move?.label ?? [])];
+    }),
+  );
   return (
-    <Button
-      className="button move"
-      aria-keyshortcuts={shortcutOf(PLAYGROUND_KEYS, name)}
+    <ActionButton
+      className="move"
+      action={UNDOING[type] ?? sign}
+      shortcut={shortcutOf(PLAYGROUND_KEYS, name)}
       onClick={() => makeMove(store.getState(), name)}
     >
-      {icon}
       <span className="ellipsis">
-        {label?.[0]} <bdi>{label?.[1]}</bdi>
+        {verb} <bdi>{target}</bdi>
       </span>
-      <MoveKey name={name} />
+    </ActionButton>
+  );
+}
+
+export function PauseButton({ isPlaying, onClick }: { isPlaying: boolean; onClick: () => void }) {
+  return (
+    <Button className="button play-pause" aria-keyshortcuts="Space" onClick={onClick}>
+      <TransportIcon icon={isPlaying ? "pause" : "play"} /> {isPlaying ? text.pause : text.play}
     </Button>
   );
 }
@@ -80,20 +92,14 @@ export function Dock({ isQuestionOpen }: { isQuestionOpen: boolean }) {
   const speed = useAppStore(({ simulation, time }) => (time ?? simulation)?.speed ?? 1);
   return (
     <div className={`playground-dock${isQuestionOpen ? " is-asked" : ""}`}>
-      {BUTTONS.map(([name, icon]) => (
-        <MoveButton key={name} name={name} icon={icon} />
+      <PauseButton isPlaying={isPlaying} onClick={() => controls.toggle()} />
+      {BUTTONS.map(([name, sign]) => (
+        <MoveButton key={name} name={name} sign={sign} />
       ))}
       <SideButton side="more" className="open-more" />
       <div className="play-time line">
-        <Button
-          className="button primary"
-          aria-keyshortcuts="Space"
-          onClick={() => controls.toggle()}
-        >
-          <Icon name={isPlaying ? "pause" : "play"} /> {isPlaying ? text.pause : text.play}
-        </Button>
-        <HoldTimers />
         <TimeStrip hasFuture={!isQuestionOpen} />
+        <HoldTimers />
         <Button className="button quiet" onClick={() => controls.changeSpeed(-1)}>
           {text.slower}{" "}
           <kbd translate="no" aria-hidden="true">

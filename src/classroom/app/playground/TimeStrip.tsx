@@ -6,13 +6,12 @@ import type { AppState } from "../../../app/store/index.ts";
 import { useSize } from "../lessons/index.ts";
 import { simulationOf } from "../simulation-view.ts";
 import { instantOf } from "../simulation/index.ts";
-import { termClass } from "../../../app/ui/term-class.ts";
-import { leadsOf } from "./leads.ts";
+import { type Stretch, stretchesOf } from "./leads.ts";
 import { setUpUntil } from "./open-playground.ts";
 import { playgroundText as text } from "./playground.text.ts";
 
 /** The width of a letter, in sixteenths of the font size. */
-const LETTER = 9;
+const LETTER = 10;
 
 export function TimeStrip({ hasFuture }: { hasFuture: boolean }) {
   const { store, actions } = usePage();
@@ -24,25 +23,26 @@ export function TimeStrip({ hasFuture }: { hasFuture: boolean }) {
   const at = simulation?.state.at ?? instant(0);
   const end = Math.max(1, at, hasFuture ? (simulation?.end ?? 0) : 0);
   const share = (time: number): string => `${(100 * time) / end}%`;
-  const { leads, marks } = partsOf(state, end, (LETTER * end) / Math.max(1, width));
+  const past = state.time !== undefined ? " is-past" : "";
+  const { stretches, marks } = partsOf(state, end, (LETTER * end) / Math.max(1, width));
   return (
     <>
       <div ref={strip} className="play-strip">
-        {leads.map(({ from, to, lane, label, term }) => (
+        {stretches.map(({ from, to, leaders, label }) => (
           <span
-            key={`${from} ${label}`}
-            className={`led lane-${lane} ${termClass(term)}`}
+            key={from}
+            className={`stretch ${leaders.length === 1 ? "led" : "trouble"}`}
             style={{ left: share(from), width: share(to - from) }}
           >
             {label}
           </span>
         ))}
         {marks.map(({ from, label }) => (
-          <span key={from} className="did lane-1" style={{ left: share(from) }}>
+          <span key={from} className="did" style={{ left: share(from) }}>
             {label}
           </span>
         ))}
-        <span className="head" style={{ left: share(at) }} />
+        <span className={`head${past}`} style={{ left: share(at) }} />
         <input
           type="range"
           aria-label={text.strip}
@@ -57,7 +57,7 @@ export function TimeStrip({ hasFuture }: { hasFuture: boolean }) {
           }}
         />
       </div>
-      <span className="play-clock muted">
+      <span className={`play-clock${past}`}>
         {text.time(at, (simulation?.playing ? 0 : 1) + ((simulation?.speed ?? 1) < 0.1 ? 2 : 0))}
       </span>
     </>
@@ -81,24 +81,34 @@ function partsOf(state: AppState, end: number, letter: number) {
   const simulation = simulationOf(state);
   const all = (simulation?.allExplanations ?? []).filter(({ at }) => at <= end);
   const played = Math.max(simulation?.state.at ?? 0, state.session?.liveTime() ?? 0);
-  const leads = leadsOf(all, Math.min(end, played)).map((lead) => {
-    const { from, to, term, uuid } = lead;
-    const name = simulation?.state.nodes.find((node) => node.uuid === uuid)?.name ?? "";
-    const label = [text.led(name, term), name].find((each) => fits(each, to - from, letter)) ?? "";
-    return { ...lead, label };
+  const nameOf = (uuid: string): string =>
+    simulation?.state.nodes.find((node) => node.uuid === uuid)?.name ?? "";
+  const stretches = stretchesOf(all, Math.min(end, played)).map(({ from, to, leaders }) => {
+    const labels = labelsOf({ from, to, leaders }, nameOf);
+    return { from, to, leaders, label: labels.find((each) => fits(each, to - from, letter)) ?? "" };
   });
   const start = instantOf(setUpUntil(simulation?.runText, state.exercise));
   const done = all.filter(
     ({ at, mark }, n) => mark && at >= start && !(all[n + 1]?.mark && all[n + 1]?.at === at),
   );
-  const marks = done.flatMap(({ at: from, mark = "" }, index) => {
-    const bars = leads.filter(({ lane, to }) => lane === 1 && to > from).map((lead) => lead.from);
-    const available = Math.min(done[index + 1]?.at ?? end, ...bars) - from;
-    return available <= 0 && from < end
-      ? []
-      : [{ from, label: fits(mark, available, letter) ? mark : "" }];
+  const marks = done.map(({ at: from, mark = "" }, index) => {
+    const available = (done[index + 1]?.at ?? end) - from;
+    return { from, label: fits(mark, available, letter) ? mark : "" };
   });
-  return { leads, marks };
+  return { stretches, marks };
+}
+
+/** In the words of the live band, the longest first. */
+function labelsOf(
+  { from, to, leaders }: Stretch,
+  nameOf: (uuid: string) => string,
+): readonly string[] {
+  const [first, second] = leaders;
+  const length = text.time(to - from);
+  if (first === undefined) return [`${text.noLeader} · ${length}`, text.noLeader, length];
+  if (second === undefined) return [text.led(nameOf(first.uuid), first.term), nameOf(first.uuid)];
+  const several = text.leaders(leaders.length);
+  return [`${several}: ${leaders.map(({ uuid }) => nameOf(uuid)).join(", ")}`, several, length];
 }
 
 function fits(label: string, available: number, letter: number): boolean {

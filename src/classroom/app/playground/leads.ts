@@ -1,18 +1,35 @@
-/** Who led when: the bars of the time strip. */
+/** Who led when: the stretches of the band. */
 import type { TimedExplanation } from "../simulation-view.ts";
 
-/** Nothing is known of the time after `played`, so no bar reaches into it. */
-export function leadsOf(explanations: readonly TimedExplanation[], played: number) {
-  const all = explanations.filter(({ at }) => at <= played);
-  const leads: { from: number; to: number; lane: number; uuid: string; term: number }[] = [];
-  for (const [index, { at: from, term, uuid }] of all.entries()) {
-    if (term === undefined) continue;
-    const ended = all.find(
-      (next, later) =>
-        later > index && next.uuid === uuid && ["stopped", "stepped-down"].includes(next.kind),
-    );
-    const lane = leads.some((other) => other.lane === 0 && other.to > from) ? 1 : 0;
-    leads.push({ from, to: ended?.at ?? played, lane, uuid, term });
+/** A time in which the same servers led: one, several or none. */
+export interface Stretch {
+  readonly from: number;
+  readonly to: number;
+  readonly leaders: readonly { readonly uuid: string; readonly term: number }[];
+}
+
+/**
+ * The band begins with the first election that is told, since earlier sentences may not have been
+ * kept. Nothing is known of the time after `played`, so no stretch reaches into it.
+ */
+export function stretchesOf(
+  explanations: readonly TimedExplanation[],
+  played: number,
+): readonly Stretch[] {
+  const terms = new Map<string, number>();
+  const changes: Omit<Stretch, "to">[] = [];
+  for (const { at, kind, uuid, term } of explanations) {
+    if (at > played) break;
+    const hasEnded = terms.has(uuid) && (kind === "stopped" || kind === "stepped-down");
+    if (term !== undefined) terms.set(uuid, term);
+    else if (hasEnded) terms.delete(uuid);
+    else continue;
+    changes.push({
+      from: at,
+      leaders: Array.from(terms, (each) => ({ uuid: each[0], term: each[1] })),
+    });
   }
-  return leads;
+  return changes
+    .map(({ from, leaders }, index) => ({ from, to: changes[index + 1]?.from ?? played, leaders }))
+    .filter(({ from, to }) => to > from);
 }

@@ -1,9 +1,9 @@
 /** Finds places for plates, where they cover no node, name or other plate, and few arrows. */
-import { type Point, clamp } from "../../base/index.ts";
+import type { Point } from "../../base/index.ts";
 import type { VoteOutcome } from "../../history/replay/index.ts";
 import { isFree, nameSizeFor } from "../labels/index.ts";
 import type { Box, LayoutBounds } from "../layout/index.ts";
-import { PALETTES, type LookOf, type ThemeName, kindStyle } from "../theme/index.ts";
+import { PALETTES, type LookOf, type ThemeName, crossReachOf, kindStyle } from "../theme/index.ts";
 import type { Arrow, ArrowLook } from "./arrow.ts";
 import { type Curve, headingOn, pointOn, touches } from "./curve.ts";
 import { type Ink, type Plate, cross, voteMark } from "./plates.ts";
@@ -73,7 +73,7 @@ export class Board {
     this.size = nameSizeFor(nodes.radius);
     this.#surroundings = { x: nodes.x, y: nodes.y, reach: nodes.reach, free };
     this.#taken = [...taken];
-    const reach = clamp(Math.round(nodes.radius / 6), 4, 7);
+    const reach = crossReachOf(nodes.radius);
     const mark = cross(reach, PALETTES[theme][greyed ? "muted" : "alarm"]);
     for (const { state, curve } of arrows) {
       if (state === "lost") this.put(mark, pointOn(curve, LOST_AT));

@@ -4,7 +4,7 @@ import type { VoteOutcome } from "../../history/replay/index.ts";
 import { textWidth } from "../labels/index.ts";
 import type { Pen } from "../pen/pen.ts";
 import { paintVoteMark } from "../pen/symbols.ts";
-import { PALETTES, type ThemeName, crossPath } from "../theme/index.ts";
+import { PALETTES, type ThemeName, crossPath, crossStroke } from "../theme/index.ts";
 
 /** A small drawing that has no place yet. */
 export interface Plate extends Size {
@@ -81,7 +81,7 @@ export function voteMark(vote: VoteOutcome, { theme, color, size }: Ink): Plate 
 }
 
 export function cross(reach: number, color: string): Plate {
-  const look = { stroke: color, width: Math.max(2, reach / 2), cap: "round" } as const;
+  const look = { stroke: color, width: crossStroke(reach), cap: "round" } as const;
   const paint = (pen: Pen): void => pen.path(crossPath(reach), look);
   return { text: "", width: 3 * reach, height: 3 * reach, key: `cross ${color} ${reach}`, paint };
 }

@@ -3,7 +3,7 @@
  * (app/graph/paint/canvas-pen.ts), the other writes SVG (svg-pen.ts).
  */
 import type { Point, Size } from "../../base/index.ts";
-import type { Palette, ShapePart } from "../theme/index.ts";
+import { type Palette, type ShapePart, TINT_ALPHA } from "../theme/index.ts";
 
 export interface Pen {
   /** `shape` is SVG path data, or a function that traces it, which is faster on a canvas. */
@@ -94,7 +94,7 @@ export function paintPart(
   if (d === undefined) return;
   pen.path(d, {
     fill: fill && { color, tint: color, surface, background }[fill],
-    fillAlpha: fill === "tint" ? 0.2 : 1,
+    fillAlpha: fill === "tint" ? TINT_ALPHA : 1,
     stroke: stroke === undefined ? undefined : color,
     width: stroke,
     dash,

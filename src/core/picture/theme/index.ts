@@ -1,5 +1,6 @@
 export { type TimerRing, timerColors, timerRing } from "./election-timer.ts";
 export { type LookOf, looksOf } from "./kind-looks.ts";
+export { RESTING_LINK, TINT_ALPHA, crossReachOf, crossStroke, headScaleOf } from "./lines.ts";
 export {
   GRANTED_VOTE,
   OTHER_KIND,

@@ -3,7 +3,6 @@ import { useState } from "react";
 import { LESSONS, type Lesson } from "../../../core/lessons/index.ts";
 import { Dialog } from "../../../../app/ui/Dialog.tsx";
 import { Button, ChoiceButton, Logo } from "../../../../app/ui/controls/index.ts";
-import { addStyles } from "../../../../app/ui/lazy-styles.ts";
 import { pageText } from "../../../../app/ui/page.text.ts";
 import { useActions } from "../../../../app/ui/page/index.ts";
 import { SampleButtons } from "../../../../app/slow-motion/index.ts";
@@ -20,9 +19,9 @@ import {
 } from "../lesson-progress.ts";
 import { LectureMaker } from "./LectureMaker.tsx";
 import { LessonSign } from "./LessonSign.tsx";
-import css from "../lessons.css?inline";
+import { addLessonStyles } from "../styles.ts";
 
-addStyles(css);
+addLessonStyles();
 
 export function LessonList() {
   const actions = useActions();

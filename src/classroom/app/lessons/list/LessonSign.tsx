@@ -8,7 +8,7 @@ import { termClass } from "../../../../app/ui/term-class.ts";
 const SIGNS: Readonly<Record<string, ReactNode>> = {
   election: (
     <>
-      <path className="wires" d="M14 12L66 44M66 12L14 44" />
+      <path stroke="var(--border)" strokeWidth={1.5} d="M14 12L66 44M66 12L14 44" />
       <Server x={40} status="candidate" radius={11} />
       {[14, 66].flatMap((x) =>
         [12, 44].map((y) => <Server key={`${x} ${y}`} x={x} y={y} status="follower" radius={8} />),
@@ -17,7 +17,7 @@ const SIGNS: Readonly<Record<string, ReactNode>> = {
   ),
   "split-vote": (
     <>
-      <path className="wires" d="M20 28H60" />
+      <path stroke="var(--border)" strokeWidth={1.5} d="M20 28H60" />
       <Server x={20} status="candidate" radius={11} />
       <Server x={60} status="candidate" radius={11} />
     </>
@@ -41,7 +41,7 @@ const SIGNS: Readonly<Record<string, ReactNode>> = {
   ),
   members: (
     <>
-      <path className="wires" d="M16 28H64" />
+      <path stroke="var(--border)" strokeWidth={1.5} d="M16 28H64" />
       <Server x={16} status="leader" radius={11} />
       <Server x={40} status="follower" radius={8} />
       <circle className="sign-new" cx={66} cy={28} r={10} />

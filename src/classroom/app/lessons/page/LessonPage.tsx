@@ -2,7 +2,6 @@
 import { type TouchEvent, useRef, useState } from "react";
 import { LESSON_KEYS } from "../../../../app/keys/lazy-keys.ts";
 import { Button } from "../../../../app/ui/controls/index.ts";
-import { addStyles } from "../../../../app/ui/lazy-styles.ts";
 import { useAppStore, useStepKeys } from "../../../../app/ui/page/index.ts";
 import { useMatches } from "../../../../app/ui/use-matches.ts";
 import type { LessonPlace } from "../../../../app/store/index.ts";
@@ -16,10 +15,10 @@ import { StepPicture } from "./StepPicture.tsx";
 import { StepWords } from "./StepWords.tsx";
 import { type ProjectorView, useProjector } from "./use-projector.ts";
 import { useStep } from "./use-step.ts";
-import css from "../lessons.css?inline";
+import { addLessonStyles } from "../styles.ts";
 import { LessonSheet } from "../LessonSheet.tsx";
 
-addStyles(css);
+addLessonStyles();
 
 export function LessonPage() {
   const place = useAppStore((state) => state.lesson);

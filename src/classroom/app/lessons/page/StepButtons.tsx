@@ -1,6 +1,7 @@
 /** The buttons that a step has below its picture or, on a phone, below its words. */
 import { setHash } from "../../../../app/browser/index.ts";
-import { Button, Icon } from "../../../../app/ui/controls/index.ts";
+import { TransportIcon } from "../../../../app/timeline/transport/TransportIcon.tsx";
+import { Button } from "../../../../app/ui/controls/index.ts";
 import { usePage } from "../../../../app/ui/page/index.ts";
 import { lessonText } from "../lessons.text.ts";
 import type { StepInLesson } from "../lesson-plans.ts";
@@ -16,7 +17,7 @@ export function PlayButton({ open }: { open: OpenStep }) {
       aria-label={label}
       onClick={togglePause ?? replay}
     >
-      {togglePause === undefined ? "↺" : <Icon name={isPaused ? "play" : "pause"} />}
+      {togglePause === undefined ? "↺" : <TransportIcon icon={isPaused ? "play" : "pause"} />}
       <span>{label}</span>
     </Button>
   );

@@ -56,9 +56,9 @@ export function StepPicture(props: {
         <ClientLine state={simulation} request={requests.at(-1)} />
       )}
       <div className="lesson-under line">
+        <PlayButton open={open} />
         {key}
         <TryButton found={found} open={open} />
-        <PlayButton open={open} />
       </div>
       {hasLogs && !hasPicture && <FigureParts plan={plan} index={index} state={simulation} />}
       <div id={KEY_POPOVER} popover="auto">

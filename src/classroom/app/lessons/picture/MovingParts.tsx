@@ -5,12 +5,12 @@
  */
 import { type MouseEvent, useLayoutEffect, useRef } from "react";
 import { type Instant, type Point, clamp, distance } from "../../../../core/base/index.ts";
-import { arrowPolygons } from "../../../../core/picture/scene/index.ts";
-import { kindStyle, packetPath } from "../../../../core/picture/theme/index.ts";
+import { kindStyle, packetPath, timerRing } from "../../../../core/picture/theme/index.ts";
 import { VoteMark } from "../../../../app/ui/controls/index.ts";
 import { usePage, useAppStore } from "../../../../app/ui/page/index.ts";
 import { simulationOf, reaches } from "../../simulation-view.ts";
-import { type RingProps, pathOf } from "./Ring.tsx";
+import { LostMessage, arrowBetween, arrowPath, wayToCrashed } from "./Lines.tsx";
+import type { RingProps } from "./Ring.tsx";
 import { type CutLine, pointBetween, em } from "./ring-layout.ts";
 
 interface MovingPartsProps extends RingProps {
@@ -24,7 +24,7 @@ interface MovingPartsProps extends RingProps {
   readonly onMessage?: ((id: number, event: MouseEvent) => void) | undefined;
 }
 
-/** From the edge of one shape to that of the other. */
+/** From the edge of one shape to that of the other, or to the cross before a crashed server. */
 function flightsOf({ state, layout }: MovingPartsProps) {
   const indexOf = new Map(state.nodes.map(({ uuid }, index) => [uuid, index]));
   return state.inFlight.flatMap((message) => {
@@ -32,9 +32,12 @@ function flightsOf({ state, layout }: MovingPartsProps) {
     const [start, end] = [layout.servers[from], layout.servers[to]];
     if (!start || !end || !reaches(state, state.nodes[from], state.nodes[to])) return [];
     const share = (layout.radius * 1.4) / Math.max(1, distance(start, end));
-    return [
-      { message, start: pointBetween(start, end, share), end: pointBetween(end, start, share) },
-    ];
+    const servers: CutLine = [start, end];
+    const isLost = state.nodes[to]?.status === "stopped";
+    const way: CutLine = isLost
+      ? wayToCrashed(servers, layout)
+      : [pointBetween(start, end, share), pointBetween(end, start, share)];
+    return [{ message, servers, isLost, start: way[0], end: way[1] }];
   });
 }
 
@@ -54,14 +57,6 @@ export function MessageSign({ kind }: { kind: string }) {
   );
 }
 
-/** The outline of a straight arrow, as in the live graph: a reply is dashed, with an open head. */
-export function arrowPath([from, to]: CutLine, isReply = false): string {
-  const curve = { ...from, spanX: to.x - from.x, spanY: to.y - from.y, bow: 0, isLoop: false };
-  return arrowPolygons({ curve, isReply, width: 2, state: "used" }, 0.9)
-    .map((corners) => `M${corners.map(({ x, y }) => `${x} ${y}`).join("L")}Z`)
-    .join("");
-}
-
 /** Points from a message that stands still towards its receiver. */
 function Heading({ kind, start, end }: { kind: string; start: Point; end: Point }) {
   const angle = Math.atan2(end.y - start.y, end.x - start.x);
@@ -74,9 +69,18 @@ function Heading({ kind, start, end }: { kind: string; start: Point; end: Point 
 }
 
 export function MessagePaths(props: MovingPartsProps) {
-  return flightsOf(props).map(({ message: { id, kind }, start, end }) => (
-    <path key={id} className="message-path" stroke={kindColor(kind)} d={pathOf([[start, end]])} />
-  ));
+  const { layout } = props;
+  return flightsOf(props).map(({ message: { id, kind }, servers, isLost, start, end }) =>
+    isLost ? (
+      <LostMessage key={id} line={[start, end]} layout={layout} />
+    ) : (
+      <path
+        key={id}
+        fill={kindColor(kind)}
+        d={arrowBetween(servers, layout, kindStyle(kind).hollow)}
+      />
+    ),
+  );
 }
 
 export function MovingParts(props: MovingPartsProps & { hasTimers: boolean }) {
@@ -98,7 +102,7 @@ function ElectionTimers({ state, layout }: RingProps) {
       viewBox={`0 0 ${width} ${height}`}
       width={em(width)}
       fill="none"
-      strokeWidth={4}
+      strokeWidth={timerRing(layout.radius).width}
       aria-hidden="true"
     >
       {state.nodes.map(({ id, timer }, index) => {
@@ -111,8 +115,8 @@ function ElectionTimers({ state, layout }: RingProps) {
         );
         return (
           <g key={id} transform={`translate(${at.x} ${at.y}) rotate(-90)`}>
-            <circle r={r} stroke="var(--line)" />
-            <circle r={r} stroke="var(--edge)" pathLength={1} strokeDasharray={`${left} 1`} />
+            <circle r={r} stroke="var(--timer-track)" />
+            <circle r={r} stroke="var(--timer-left)" pathLength={1} strokeDasharray={`${left} 1`} />
           </g>
         );
       })}

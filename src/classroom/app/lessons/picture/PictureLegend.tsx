@@ -35,8 +35,8 @@ export const VOTE_LEGEND = (["granted", "refused"] as const).map((vote): LegendI
 
 export const TIMER = (
   <svg viewBox="-12 -12 24 24" fill="none" strokeWidth={5} aria-hidden="true">
-    <circle r="9" stroke="var(--line)" />
-    <path d="M0-9a9 9 0 0 1 0 18" stroke="var(--edge)" />
+    <circle r="9" stroke="var(--timer-track)" />
+    <path d="M0-9a9 9 0 0 1 0 18" stroke="var(--timer-left)" />
   </svg>
 );
 

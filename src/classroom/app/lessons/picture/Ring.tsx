@@ -6,6 +6,7 @@ import { lessonText } from "../lessons.text.ts";
 import { type SimulationState, reaches } from "../../simulation-view.ts";
 import { ServerShape } from "../../../../app/ui/log-grid/index.ts";
 import { termClass } from "../../../../app/ui/term-class.ts";
+import { RestingLinks, arrowBetween, pathOf } from "./Lines.tsx";
 import { type CutLine, type RingLayout, clearOfTopLabel, em } from "./ring-layout.ts";
 import {
   type DrawnCluster,
@@ -25,9 +26,16 @@ export interface RingProps<State = SimulationState> {
   readonly layout: RingLayout;
 }
 
-/** `isPlain`: only the wires of leaders, if there are any. */
+/**
+ * `isPlain`: only the wires of leaders, if there are any. `hasHeartbeats`: those are arrows that
+ * stand still, so that a heartbeat needs no arrow of its own.
+ */
 export function RingDrawing(
-  props: RingProps<DrawnCluster> & { isPlain?: boolean; children: ReactNode },
+  props: RingProps<DrawnCluster> & {
+    isPlain?: boolean;
+    hasHeartbeats?: boolean;
+    children: ReactNode;
+  },
 ) {
   const { state, layout, isPlain = false } = props;
   const hasAll = state.nodes.length <= MOST_WIRED && !(isPlain && state.nodes.some(leads));
@@ -40,8 +48,8 @@ export function RingDrawing(
       role="img"
       aria-label={state.nodes.map((node) => serverSummary(node, ":")).join(". ")}
     >
-      <path className="wires" d={pathOf(wiresOf(props, hasAll))} />
-      <path className="leader-wires" d={pathOf(wiresOf(props, false))} />
+      <RestingLinks lines={wiresOf(props, hasAll)} />
+      {props.hasHeartbeats === true && <path fill="var(--heartbeat)" d={heartbeatArrows(props)} />}
       <path className="network-cut" d={pathOf(cut)} />
       {state.nodes.map((node, index) => {
         const { x, y } = layout.servers[index] ?? layout.center;
@@ -99,13 +107,15 @@ export function ServerLabel(props: {
   );
 }
 
-export function pathOf(lines: readonly CutLine[]): string {
-  return lines.map(([start, end]) => `M${start.x} ${start.y}L${end.x} ${end.y}`).join("");
-}
-
 const leads = (node: DrawnServer): boolean => statusOfServer(node) === "leader";
 
-/** Between running servers that reach each other: all, or those of leaders. */
+function heartbeatArrows(props: RingProps<DrawnCluster>): string {
+  return wiresOf(props, false)
+    .map((wire) => arrowBetween(wire, props.layout))
+    .join("");
+}
+
+/** Between running servers that reach each other: all, or those of leaders, which begin there. */
 function wiresOf({ state, layout }: RingProps<DrawnCluster>, hasAll: boolean): readonly CutLine[] {
   const { nodes } = state;
   return nodes.flatMap((node, from) =>
@@ -113,9 +123,8 @@ function wiresOf({ state, layout }: RingProps<DrawnCluster>, hasAll: boolean): r
       const [start, end] = [layout.servers[from], layout.servers[to]];
       if (to <= from || !start || !end || !(hasAll || leads(node) || leads(other))) return [];
       const isUp = node.status === "running" && other.status === "running";
-      return isUp && reaches(state, node, other) && reaches(state, other, node)
-        ? [[start, end]]
-        : [];
+      if (!isUp || !reaches(state, node, other) || !reaches(state, other, node)) return [];
+      return [leads(other) ? [end, start] : [start, end]];
     }),
   );
 }

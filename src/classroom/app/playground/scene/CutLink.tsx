@@ -1,7 +1,6 @@
 /** A link that is cut, in both directions or in one, and the link under the pointer. */
 import { distance } from "../../../../core/base/index.ts";
-import { crossPath } from "../../../../core/picture/theme/index.ts";
-import { type CutLine, arrowPath, pointBetween, pathOf } from "../../lessons/index.ts";
+import { Cross, type CutLine, arrowPath, pointBetween, pathOf } from "../../lessons/index.ts";
 import type { DrawnWay } from "./links.ts";
 
 /** A direction that is cut keeps this far to its right, clear of the oncoming messages. */
@@ -24,16 +23,10 @@ export function CutLink({ way: { line, both } }: { way: DrawnWay }) {
     <g className="cut-link">
       {!both && <path className="open-way" d={arrowPath([line[1], line[0]])} />}
       <path d={pathOf([[start, both ? end : middle]])} strokeDasharray="4 4" />
-      <path d={crossPath(6)} transform={`translate(${middle.x} ${middle.y})`} strokeWidth={3} />
+      <Cross at={middle} reach={6} />
     </g>
   );
 }
-
-export const CUT_LINK = (
-  <svg viewBox="-10 -10 20 20" stroke="var(--alarm)" strokeWidth={2.5} aria-hidden="true">
-    <path d={crossPath(5)} />
-  </svg>
-);
 
 /** An arrow for each direction that a click would cut or heal. */
 export function AimedLink({ way: { line, both } }: { way: DrawnWay }) {

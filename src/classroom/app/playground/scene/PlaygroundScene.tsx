@@ -5,8 +5,7 @@ import { useActions, useAppStore } from "../../../../app/ui/page/index.ts";
 import * as picture from "../../lessons/index.ts";
 import type { SimulatedNode, SimulationState } from "../../simulation-view.ts";
 import { stateText } from "../../simulation.text.ts";
-import { LOST, MoveKey } from "../Dock.tsx";
-import { CUT_LINK } from "./CutLink.tsx";
+import { MoveKey } from "../Dock.tsx";
 import { Ring, withoutHeartbeats } from "./Ring.tsx";
 import { seatedBySide } from "./seats.ts";
 import { hasCut } from "../moves.ts";
@@ -165,8 +164,11 @@ function Key({ state, hasConflicts }: LogsProps) {
       <picture.MessageSign key={kind} kind={kind} />,
     ]);
   if (isVoting) ring.splice(1, 0, ...picture.VOTE_LEGEND);
-  if (state.groups.length + state.isolated.length > 0) ring.push([text.lost, LOST]);
-  if (state.cuts?.[0] !== undefined) ring.push([text.cutLink, CUT_LINK]);
+  const hasCrashed = nodes.some(({ status }) => status === "stopped");
+  const isApart = state.groups.length + state.isolated.length > 0;
+  if (isApart || (hasCrashed && (isVoting || leader !== undefined)))
+    ring.push([text.lost, picture.CROSS]);
+  if (state.cuts?.[0] !== undefined) ring.push([text.cutLink, picture.CROSS]);
   ring.push([text.timer, picture.TIMER]);
   const logs: picture.LegendItem[] = [[text.number], ...picture.ENTRY_LEGEND.slice(1)];
   // Given entries may have been committed before the run began.
@@ -189,7 +191,7 @@ function Key({ state, hasConflicts }: LogsProps) {
     ],
   ];
   if (hasCut(state)) keys.unshift([keyHints.heal, <MoveKey key="heal" name="heal" />]);
-  else if (nodes.some(({ status }) => status === "stopped")) {
+  else if (hasCrashed) {
     keys.unshift([keyHints.restart, <MoveKey key="restart" name="restart" />]);
   }
   return (

@@ -54,18 +54,15 @@ export function Ring({
       {cuts.length > 0 && <p className="hidden">{cuts.map(networkText.isCut).join(" ")}</p>}
       {layout.width > 0 && (
         <>
-          <picture.RingDrawing state={state} layout={layout}>
+          <picture.RingDrawing state={state} layout={layout} hasHeartbeats>
             {cuts.map((way) => (
               <CutLink key={`${way.from.id} ${way.to.id}`} way={way} />
             ))}
             {renderMore?.(layout)}
             {canAct && aimed && <AimedLink way={aimed} />}
             {line && <path className="network-cut" d={picture.pathOf([line])} />}
-            {lostMessages(state, layout).map(({ key, kind, path, at }) => (
-              <g key={key} className="message-path" stroke={picture.kindColor(kind)}>
-                <path d={picture.pathOf([path])} />
-                <path d={`M${at.x - 6} ${at.y - 6}l12 12m0-12l-12 12`} strokeWidth={2.7} />
-              </g>
+            {lostMessages(state, layout).map((lost) => (
+              <picture.LostMessage key={lost.key} line={lost.line} layout={layout} />
             ))}
             <picture.MessagePaths
               state={{ ...state, inFlight: withoutHeartbeats(state) }}

@@ -7,8 +7,9 @@ import {
   cutOf,
   firstCrossing,
   sideOf,
+  wayToCrashed,
 } from "../../lessons/index.ts";
-import type { SimulationState } from "../../simulation-view.ts";
+import { type SimulatedNode, type SimulationState, reaches } from "../../simulation-view.ts";
 import { splitGroups } from "../more/split-groups.ts";
 import { isRunningLeader } from "../targets.ts";
 import { areApart } from "./links.ts";
@@ -27,24 +28,38 @@ export function groupsAfter(
   );
 }
 
-/** What leaders and candidates keep sending into a cut. Each ends just before its line. */
-export function lostMessages(state: SimulationState, layout: RingLayout) {
+/** A leader sends to its followers, and a candidate to its voters. */
+function sendsTo(node: SimulatedNode, other: SimulatedNode): boolean {
+  if (isRunningLeader(node)) return node.followers.some(({ uuid }) => uuid === other.uuid);
+  const { voters = [], outgoing = [] } = node.members ?? {};
+  return node.status === "running" && [...voters, ...outgoing].includes(other.id);
+}
+
+/** What leaders and candidates keep sending in vain. Each ends before a cut or a crashed server. */
+export function lostMessages(
+  state: SimulationState,
+  layout: RingLayout,
+): readonly { readonly key: string; readonly line: CutLine }[] {
   const cut = cutOf(state, layout);
+  const wayToCut = ([start, end]: CutLine): CutLine => {
+    const length = distance(start, end);
+    // Not every way between two groups crosses a line.
+    const share = firstCrossing([start, end], cut) ?? 0.6;
+    const edge = layout.timerRadius + 6;
+    const at = (far: number): Point => pointBetween(start, end, far / length);
+    return [at(edge), at(Math.max(edge + 6, share * length - 14))];
+  };
   return state.nodes.flatMap((node, from) => {
     if (!isRunningLeader(node) && node.ballot === undefined) return [];
-    const hasOpen = (node.log.at(-1)?.index ?? 0) > node.commitIndex;
-    const kind = node.ballot ? "request-vote" : hasOpen ? "append-entries" : "heartbeat";
     return state.nodes.flatMap((other, to) => {
       const [start, end] = [layout.servers[from], layout.servers[to]];
-      if (from === to || !start || !end || !areApart(state, node, other)) return [];
-      const length = distance(start, end);
-      // Not every way between two groups crosses a line.
-      const share = firstCrossing([start, end], cut) ?? 0.6;
-      const edge = layout.timerRadius + 6;
-      const reach = Math.max(edge + 6, share * length - 14);
-      const at = (far: number): Point => pointBetween(start, end, far / length);
-      const path: CutLine = [at(edge), at(Math.max(edge, reach - 10))];
-      return [{ key: `${node.id} ${other.id}`, kind, path, at: at(reach) }];
+      if (from === to || !start || !end) return [];
+      const key = `${node.id} ${other.id}`;
+      if (areApart(state, node, other)) return [{ key, line: wayToCut([start, end]) }];
+      // A link that is cut has a cross of its own.
+      const isInVain =
+        other.status === "stopped" && sendsTo(node, other) && reaches(state, node, other);
+      return isInVain ? [{ key, line: wayToCrashed([start, end], layout) }] : [];
     });
   });
 }
