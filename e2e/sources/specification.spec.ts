@@ -54,6 +54,7 @@ test("the specification's examples read plainly, and show no election", async ({
   exporter.greeting = [STATE];
   await raftglass.open(exporter.address);
   await expect(sentence).toHaveText("node-1 leads, but node-2 is inactive: 1 of 2 is no majority.");
+  await expect(raftglass.health).toContainText("No majority: node-2 is inactive");
   await clock.pass(3_000);
   exporter.send(NODECHANGE);
   await expect(sentence).toHaveText("Connected. node-1 leads.");

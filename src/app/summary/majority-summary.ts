@@ -1,17 +1,11 @@
 /** Says why a node that is drawn as the leader, or that reports to us, has no majority. */
-import { viewerOf } from "../../core/stream/analysis/index.ts";
-import {
-  type Cluster,
-  assess,
-  isIsolated,
-  isLearner,
-  majorityOf,
-} from "../../core/stream/cluster/index.ts";
+import { absenceClause, minorityOf, viewerOf } from "../../core/stream/analysis/index.ts";
+import { type Cluster, assess, isIsolated } from "../../core/stream/cluster/index.ts";
 import type { ExplainedLine } from "../incidents/alarms/index.ts";
 import { shortLabel } from "../ui/controls/index.ts";
 import { type SummarySentence, summaryText as text } from "./summary.text.ts";
 
-/** “No leader” would contradict the picture, in which the node that is cut off still leads. */
+/** The picture shows the node that is cut off as the leader, so the sentence begins with it. */
 export function describeCutOffLeader(
   cluster: Cluster,
   { trouble }: ExplainedLine,
@@ -30,16 +24,12 @@ export function describeMinority(
   cluster: Cluster,
   { trouble, headline }: ExplainedLine,
 ): SummarySentence | undefined {
-  const viewer = viewerOf(cluster);
-  if (trouble !== "quorum-lost" || viewer === undefined || viewer.isInactive) return undefined;
-  const { counts, nodes } = cluster;
-  const inactive = [...nodes.values()].filter((node) => node.isInactive && !isLearner(node));
-  if (counts.up + inactive.length !== counts.voters) return undefined;
-  const names = inactive.map(({ uuid }) => shortLabel(cluster, uuid));
-  const missing = text.missing(names, "inactive");
-  // So many could have elected a leader of their own, out of the viewer's sight.
-  if (inactive.length >= majorityOf(counts))
-    return { lead: `${headline}.`, rest: text.mayBeCutOff(missing) };
+  const minority = trouble === "quorum-lost" ? minorityOf(cluster) : undefined;
+  if (minority === undefined) return undefined;
+  const names = minority.inactive.map(({ uuid }) => shortLabel(cluster, uuid));
+  const missing = absenceClause(names, "inactive");
+  if (minority.mayBeCutOff) return { lead: `${headline}.`, rest: text.mayBeCutOff(missing) };
+  const { counts } = cluster;
   const [leader] = assess(cluster).claimants;
   return {
     lead: leader ? text.leadsBut(shortLabel(cluster, leader.uuid), missing) : `${missing}:`,

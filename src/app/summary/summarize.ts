@@ -1,7 +1,7 @@
 /** Chooses the sentence above the picture: the newest event first, then what else is wrong. */
 import type { Instant } from "../../core/base/index.ts";
 import { kindOf } from "../../core/history/incidents/index.ts";
-import { isFromLogs } from "../../core/stream/analysis/index.ts";
+import { absenceClause, isFromLogs } from "../../core/stream/analysis/index.ts";
 import {
   type Cluster,
   type ClusterNode,
@@ -223,7 +223,7 @@ function describeWorking(
 function missingClauses(cluster: Cluster, missing: readonly ClusterNode[]): readonly string[] {
   return [...new Set(missing.flatMap((node) => absenceOf(node) ?? []))].map((how) => {
     const nodes = missing.filter((node) => absenceOf(node) === how);
-    return text.missing(
+    return absenceClause(
       nodes.map(({ uuid }) => shortLabel(cluster, uuid)),
       how,
     );

@@ -34,11 +34,6 @@ export const summaryText = {
   hasSplit: "The cluster has split.",
   bothTookWrites: (node: string) => `Both leaders took writes, but only ${node} has a majority.`,
   justNow: "just now",
-  /** A clause: “a and b are down”. */
-  missing(names: readonly string[], how: string) {
-    const who = names.length > 2 ? `${names.length} nodes` : names.join(" and ");
-    return `${who} ${names.length > 1 ? "are" : "is"} ${how}`;
-  },
   too: (clause: string) => `${clause} too.`,
   risk: (tolerance: string) => `The cluster ${tolerance}.`,
 };

@@ -69,6 +69,19 @@ test.each([
   [["unknown", "", LOST], "unknown", "Leader not known", "1 of 3 reachable, 1 down, 1 not known"],
   [["leader", "", "unreachable"], "good", "node-1 leads", "2 of 3 reachable, 1 not known"],
   [["current|leader", LOST, LOST], "bad", "node-1 reaches no majority", "1 of 3 voters in reach"],
+  [["current|leader", LOST], "bad", "No majority: node-2 is inactive", "1 of 2 voters in reach"],
+  [
+    ["leader", "current|follower", LOST, LOST],
+    "bad",
+    "No majority: node-3 and node-4 are inactive",
+    "2 of 4 voters in reach",
+  ],
+  [
+    ["leader|isolated", "", ""],
+    "bad",
+    "No working leader for 4.2 s",
+    "2 of 3 voters connected · tolerates no more failures",
+  ],
 ] as const)("%j is %s: “%s”, “%s”", (states, level, headline, quorum) => {
   expect(healthOf(clusterOf(...states), instant(5_200))).toMatchObject({ level, headline, quorum });
 });

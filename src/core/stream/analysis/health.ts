@@ -15,7 +15,6 @@ import {
   type Cluster,
   type ClusterNode,
   assess,
-  isSingleExporter,
   nameOf,
   seesOnlyMinority,
   isCutOff,
@@ -26,12 +25,15 @@ import type { ReportedProblem, ReportedHealth } from "../protocol/index.ts";
 import { formatDuration } from "./format-duration.ts";
 import {
   type WorstTrouble,
+  absenceClause,
   briefsOf,
   candidatesText,
   causesOf,
   causeOf,
   leadersText,
+  minorityOf,
   outlookOf,
+  viewerOf,
 } from "./reasons.ts";
 import { isFromLogs } from "./freshness.ts";
 import {
@@ -140,7 +142,8 @@ export function healthOf(
     const mayElect = reported === undefined && (standing.spare ?? 0) >= 0;
     const isElecting = mayElect && observed.level === "warning";
     const span = spanSince(begin as Instant | undefined);
-    const headline = bothOf(`No leader${span}${span && reported?.beganUnseen ? " or longer" : ""}`);
+    const orLonger = span && reported?.beganUnseen ? " or longer" : "";
+    const headline = bothOf(`${noLeaderText(cluster)}${span}${orLonger}`);
     // A slow disk somewhere says less than that the leader went down.
     const cause = (causes.every(({ effect }) => effect === "risk") && observed.cause) || briefs;
     return { ...outage, ...headline, cause, ...(isElecting && { level: "warning" }) };
@@ -195,16 +198,14 @@ function observedHealth(
     quorum: joined(voters, tolerance, learnersText(cluster)),
   };
   if (trouble === "quorum-lost" && viewer !== undefined) {
-    const name = nameOf(viewer);
-    const lastKnown = `${name} reached no majority`;
-    return { ...about, headline: `${name} reaches no majority`, lastKnown };
+    return { ...about, ...minorityText(cluster, nameOf(viewer)) };
   }
   if (trouble === "quorum-lost") {
     return { ...about, ...bothOf(`No majority${spanSince(cluster.noMajoritySince)}`) };
   }
   if (trouble === "two-leaders") return { ...about, ...bothOf(leadersText(claimants.map(nameOf))) };
   if (trouble === "leaderless") {
-    const headline = `No leader${spanSince(cluster.leaderlessSince)}`;
+    const headline = `${noLeaderText(cluster)}${spanSince(cluster.leaderlessSince)}`;
     return { ...about, ...bothOf(headline), ...(viewer && { viewer: nameOf(viewer) }) };
   }
   const [leader] = claimants;
@@ -214,6 +215,27 @@ function observedHealth(
     return { ...about, outlook, ...unknownLeaderText(cluster), ...absenceText(cluster, leader) };
   }
   return { ...about, ...leadsText(leader) };
+}
+
+/** A leader that is cut off is still drawn as one, which “No leader” would contradict. */
+function noLeaderText(cluster: Cluster): string {
+  return assess(cluster).claimants.some(isCutOff) ? "No working leader" : "No leader";
+}
+
+/** The single node that reports to us, `viewer`, has no majority. */
+function minorityText(cluster: Cluster, viewer: string): Partial<Health> {
+  const minority = minorityOf(cluster);
+  if (minority === undefined || minority.mayBeCutOff)
+    return {
+      headline: `${viewer} reaches no majority`,
+      lastKnown: `${viewer} reached no majority`,
+    };
+  return {
+    headline: `No majority: ${absenceClause(minority.inactive.map(nameOf), "inactive")}`,
+    lastKnown: "no majority",
+    outlook: `A majority takes ${majorityOf(cluster.counts)}`,
+    viewer,
+  };
 }
 
 /** What can be said while absent members leave it open who leads. */
@@ -292,11 +314,6 @@ function unknownLeaderText(cluster: Cluster): Pick<Health, "headline" | "lastKno
   return isOfKnown && !isFromLogs(cluster)
     ? bothOf(`None of ${counts.voters} known nodes leads`)
     : LEADER_NOT_KNOWN;
-}
-
-/** The node whose view this is; undefined if it is not that of a single one. */
-export function viewerOf({ nodes, counts }: Cluster): ClusterNode | undefined {
-  return counts.exporters === 1 ? [...nodes.values()].find(isSingleExporter) : undefined;
 }
 
 function votersText({ counts, nodes }: Cluster, isView: boolean): string {

@@ -1,4 +1,4 @@
-export { type Health, healthOf, viewerOf } from "./health.ts";
+export { type Health, healthOf } from "./health.ts";
 export {
   type ClusterState,
   STATES,
@@ -17,12 +17,15 @@ export {
 } from "./problem-order.ts";
 export {
   type WorstTrouble,
+  absenceClause,
   briefsOf,
   causesOf,
   candidatesText,
   clausesOf,
   isBlindness,
   leadersText,
+  minorityOf,
+  viewerOf,
 } from "./reasons.ts";
 export { createNarrator } from "./narrate.ts";
 export {

@@ -6,8 +6,11 @@ import {
   isCandidate,
   hasMajority,
   isIsolated,
+  isLearner,
+  isSingleExporter,
   isUnreachable,
   lastLeaderOf,
+  majorityOf,
   nameOf,
 } from "../cluster/index.ts";
 import type { Problem } from "../protocol/index.ts";
@@ -41,6 +44,32 @@ export function causeOf(
     if (wasLeader && node.changedAt === leaderlessSince) return `${nameOf(node)} went down`;
   }
   return "";
+}
+
+/** The node whose view this is; undefined if it is not that of a single one. */
+export function viewerOf({ nodes, counts }: Cluster): ClusterNode | undefined {
+  return counts.exporters === 1 ? [...nodes.values()].find(isSingleExporter) : undefined;
+}
+
+interface Minority {
+  readonly inactive: readonly ClusterNode[];
+  /** So many could have elected a leader of their own, out of the viewer's sight. */
+  readonly mayBeCutOff: boolean;
+}
+
+/** Of a single node's view without a majority: the inactive voters, if they are the whole reason. */
+export function minorityOf(cluster: Cluster): Minority | undefined {
+  const { counts, nodes } = cluster;
+  if (viewerOf(cluster)?.isInactive !== false) return undefined;
+  const inactive = [...nodes.values()].filter((node) => node.isInactive && !isLearner(node));
+  if (counts.up + inactive.length !== counts.voters) return undefined;
+  return { inactive, mayBeCutOff: inactive.length >= majorityOf(counts) };
+}
+
+/** “a and b are down”, “3 nodes are cut off”. */
+export function absenceClause(names: readonly string[], how: string): string {
+  const who = names.length > 2 ? `${names.length} nodes` : names.join(" and ");
+  return `${who} ${names.length > 1 ? "are" : "is"} ${how}`;
 }
 
 /** A second problem is named if the header has room for both. */
