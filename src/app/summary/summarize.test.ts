@@ -270,3 +270,59 @@ it("holds an election for 3 s against other news, but not against a change of th
   report("inactive leader follower follower follower");
   expect(hold(second, news).sentence).toBe(news);
 });
+
+it("gives an election its 3 s anew when its sentence says something else, but not for its age", () => {
+  const { state, report } = watchSecondCrash();
+  const lost = { lead: "A write was lost.", rest: "" };
+  const elected = (rest: string) => ({ lead: "n1 was elected", rest, election: "first" }) as const;
+  let shown: ShownSentence | undefined;
+  const showAfter = (seconds: number, next: SummarySentence): string => {
+    for (let i = 0; i < 2 * seconds; i++) report("inactive leader follower follower inactive");
+    const now = nowIn(state());
+    const line = statusLineOf(state(), now, connectionOf(state(), now));
+    shown = holdSentence(shown, next, state(), now, line);
+    return `${shown.sentence.lead} ${shown.sentence.rest}`.trim();
+  };
+  showAfter(0, elected("just now. The cluster has split."));
+  showAfter(4, elected("4 s ago, while n0 still claimed to lead."));
+  expect(showAfter(1, lost)).toContain("4 s ago, while n0");
+  expect(showAfter(1, elected("6 s ago, while n0 still claimed to lead."))).toContain("6 s ago");
+  expect(showAfter(1, lost)).toBe("A write was lost.");
+});
+
+it("tells and offers a fresh election beside a doubt", () => {
+  const { state, send } = watch("host0");
+  const report = (states: string): void => {
+    const nodes = states.split(" ").map((role, i) => ({ uuid: `n${i}`, state: role }));
+    const origin = { kind: "myraft", doubt: "n2 has not answered yet" };
+    send(0, JSON.stringify({ type: "state", data: { nodes, origin } }));
+  };
+  report("leader follower follower");
+  report("follower candidate follower");
+  report("follower leader follower");
+  expect(read(state())).toBe(
+    "n1 was elected just now, after n0 stepped down. Health not confirmed: n2 has not answered yet.",
+  );
+  expect(sentenceOf(state()).election).toBe("first");
+});
+
+it("tells and offers a fresh election beside a member that lags", () => {
+  const { state, send } = watch("host0");
+  let index = 1_000;
+  const report = (states: string, term: number): void => {
+    index += 100;
+    const nodes = states.split(" ").map((role, i) => {
+      const last = i === 4 ? 10 : index;
+      const raft = { term, commitIndex: last, lastLogIndex: last, lastLogTerm: 1 };
+      return { uuid: `n${i}`, state: role, raft };
+    });
+    send(0, encode({ type: "state", nodes }));
+  };
+  for (let i = 0; i < 80; i++) report("leader follower follower follower follower", 1);
+  const lag = read(state());
+  expect(lag).toMatch(/^n4 .*behind/);
+  report("follower candidate follower follower follower", 2);
+  report("follower leader follower follower follower", 2);
+  expect(read(state())).toMatch(/^n1 was elected just now, after n0 stepped down\. n4 .*behind/);
+  expect(sentenceOf(state()).election).toBe("first");
+});
