@@ -27,12 +27,13 @@ for (const translator of ["browser", "script"] as const) {
       const act = (name: string) => actions.getByRole("button", { name }).click();
       await translate(page, translator);
       await raftglass.open();
-      await expect(headline).toContainText(/NODE-\d LEADS/);
-      const first = /NODE-\d/.exec((await headline.textContent()) ?? "")?.[0];
+      await expect(headline).toContainText(/node-\d LEADS/);
+      const first = /node-\d/.exec((await headline.textContent()) ?? "")?.[0];
       await act("Write");
       await expect(page.locator(".log-pane font").first()).toBeVisible();
       await act("Crash the leader");
-      await expect(headline).toContainText(new RegExp(`(?!${first})NODE-\\d LEADS`));
+      await expect(headline).toContainText(new RegExp(`(?!${first})node-\\d LEADS`));
+      await expect(raftglass.summary).toContainText(/node-\d WAS ELECTED .*, AFTER node-\d WENT/);
       await raftglass.tab("Nodes");
       await expect(raftglass.names.first()).toHaveText(/^node-\d$/);
       await act("Restart node-");
@@ -40,12 +41,30 @@ for (const translator of ["browser", "script"] as const) {
       await expect(headline).toContainText("TWO LEADERS");
       await act("Write");
       await act("Heal");
-      await expect(headline).toContainText(/NODE-\d LEADS/);
+      await expect(headline).toContainText(/node-\d LEADS/);
     } finally {
       await command.stop();
     }
   });
 }
+
+test("names that are ordinary words stay as they are", async ({ page, raftglass, exporter }) => {
+  const report = (...states: readonly string[]): string => {
+    const nodes = ["ash", "birch", "red cedar"].map((name, index) => {
+      return { uuid: `${index}`, commonName: name, state: states[index] };
+    });
+    return JSON.stringify({ type: "state", data: { nodes } });
+  };
+  await translate(page, "browser");
+  exporter.greeting = [report("leader", "follower", "follower")];
+  await raftglass.open(exporter.address);
+  await expect(raftglass.health).toContainText("ash LEADS");
+  exporter.send(report("inactive", "follower", "candidate"));
+  exporter.send(report("inactive", "follower", "leader"));
+  await expect(raftglass.summary).toContainText(/red cedar WAS ELECTED .*, AFTER ash WENT DOWN/);
+  await raftglass.summary.getByRole("button", { name: /slow motion/i }).click();
+  await expect(page.locator(".step-sentence")).toContainText("ash GOES DOWN");
+});
 
 test("a translated slow motion tells each step", async ({ plain }) => {
   const { page } = plain;

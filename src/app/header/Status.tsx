@@ -10,7 +10,7 @@ import { splitLeaders } from "../../core/stream/splits/index.ts";
 import { splitInView } from "../graph/stage/index.ts";
 import { headerText } from "./header.text.ts";
 import { useActions, useSampled, useAppStore } from "../ui/page/index.ts";
-import { Button, shortLabel } from "../ui/controls/index.ts";
+import { Button, WholeNames, shortLabel } from "../ui/controls/index.ts";
 import { sourceTitle } from "../store/session-title.ts";
 import { Announcements } from "../incidents/alarms/index.ts";
 import { statusLineText } from "../store/status-line.text.ts";
@@ -38,7 +38,7 @@ export function Status({ line, isAlone }: { line: StatusLine; isAlone: boolean }
           className={`status-headline${isBad ? " status-bad" : ""}${size}`}
           title={`${whole}\n${statusLineText.health.observed}`}
         >
-          {isNow ? `${statusLineText.health.now}${headline}` : headline}
+          <WholeNames text={isNow ? `${statusLineText.health.now}${headline}` : headline} />
         </bdi>{" "}
         {!replayed && (isAlone ? <StatusSentence line={line} /> : <Facts line={line} />)}
         <Announcements line={line} />
@@ -81,7 +81,9 @@ function Facts({ line: { age, facts, risk, isUnconfirmed } }: { line: StatusLine
   return all.filter(Boolean).map((fact, index) => (
     <span key={fact} className="status-fact">
       {index > 0 && DOT}
-      <bdi className={fact === risk ? "status-warning" : undefined}>{fact}</bdi>
+      <bdi className={fact === risk ? "status-warning" : undefined}>
+        <WholeNames text={fact} />
+      </bdi>
     </span>
   ));
 }
@@ -124,17 +126,29 @@ function StatusSentence({ line }: { line: StatusLine }) {
       {since !== "" && <span className="status-since">{since} · </span>}
       {problem !== "" && (
         <strong className="status-problem">
-          <bdi>{problem}</bdi>
+          <bdi>
+            <WholeNames text={problem} />
+          </bdi>
         </strong>
       )}
-      {cause !== "" && <bdi>{cause} </bdi>}
+      {cause !== "" && (
+        <bdi>
+          <WholeNames text={`${cause} `} />
+        </bdi>
+      )}
       <span className="status-facts">
         {problem !== "" && sentence !== "" && " · "}
-        <bdi>{sentence}</bdi>
+        <bdi>
+          <WholeNames text={sentence} />
+        </bdi>
         {problem === "" && sentence !== "" && warning !== "" && " · "}
       </span>
       {problem !== "" && warning !== "" && " · "}
-      {warning !== "" && <strong className="status-warning">{warning}</strong>}
+      {warning !== "" && (
+        <strong className="status-warning">
+          <WholeNames text={warning} />
+        </strong>
+      )}
     </p>
   );
 }

@@ -7,7 +7,7 @@ import { ExporterOffer, OtherSideOffer } from "../incidents/alarms/ExporterOffer
 import { offerExporters } from "../incidents/alarms/other-exporters.ts";
 import type { ExplainedLine } from "../incidents/alarms/index.ts";
 import { sessionHistory } from "../ui/session-history.ts";
-import { Button, Icon } from "../ui/controls/index.ts";
+import { Button, Icon, WholeNames } from "../ui/controls/index.ts";
 import { pageText } from "../ui/page.text.ts";
 import {
   formatNumber,
@@ -86,7 +86,10 @@ export function Summary({ line }: { line: ExplainedLine }) {
       <h2 className="hidden">{summaryText.name}</h2>
       <div className="summary-text line" style={sizeFor(whole)}>
         <p dir="ltr" title={`${whole}\n${line.advice}`.trim()}>
-          <strong>{lead}</strong> {rest}
+          <strong>
+            <WholeNames text={lead} />
+          </strong>{" "}
+          <WholeNames text={rest} />
         </p>
         {mayRetry && <Remedy retryLabel={connection.retryLabel} />}
         {isLive && !line.isUnconfirmed && <OtherSideOffer />}

@@ -1,19 +1,21 @@
-/** A text in which no line ends at the hyphen of a short name such as "host-2". */
-
-const HYPHENATED = /(?<!\S)(\S{1,12}-\S{1,8})(?!\S)/;
-/** Tells "host-2" from words that should be translated, such as "follow-up" and "3-node". */
-const NUMBERED = /^\D.*\d/;
+/**
+ * A sentence whose names, addresses and commands survive translation, and in which no line ends at
+ * the hyphen of a short name such as "host-2". They are inline, so the sentence is translated whole.
+ */
+import { useAppStore } from "../page/index.ts";
+import { writtenNames } from "./short-names.ts";
+import { isShortHyphenated, splitVerbatim } from "./verbatim.ts";
 
 export function WholeNames({ text }: { text: string }) {
-  return text.split(HYPHENATED).map((part, index) =>
-    index % 2 === 0 ? (
+  const names = useAppStore((state) => writtenNames(state.tableCluster));
+  return splitVerbatim(text, names).map(({ text: part, start, type }) =>
+    type === "prose" ? (
       part
     ) : (
       <span
-        // oxlint-disable-next-line react/no-array-index-key -- a name may occur twice
-        key={index}
-        translate={NUMBERED.test(part) ? "no" : undefined}
-        style={{ whiteSpace: "nowrap" }}
+        key={start}
+        translate={type === "verbatim" ? "no" : undefined}
+        style={isShortHyphenated(part) ? { whiteSpace: "nowrap" } : undefined}
       >
         {part}
       </span>
