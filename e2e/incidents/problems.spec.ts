@@ -60,6 +60,10 @@ test("problems begin and end: the header and one card follow, and text stays tex
   await card.getByRole("button", { name: problemsText.copy }).click();
   expect(await page.evaluate(() => navigator.clipboard.readText())).toBe("df -h /data");
 
+  // The cluster's state stays the same, but what is wrong with it doesn't.
+  exporter.send(report({ ...DISK, title: "node-3's disk is still full" }));
+  await expect(spoken).toHaveText("node-1 leads. node-3's disk is still full");
+
   exporter.send(report(QUOTA));
   await expect(spoken).toHaveText("node-1 leads, but writes fail. Over <b>quota</b>.");
   await expect(card.getByRole("heading", { level: 3 })).toHaveText("Over <b>quota</b>");
