@@ -9,7 +9,7 @@ import { laneStatusAt } from "../sequence-lanes.ts";
 import type { SequenceLane, SequenceScene, LaneSegment } from "../sequence-scene.ts";
 import { messageSentence } from "../sequence-text.ts";
 import { type MeasureText, type RowMarks, placeMarks } from "./row-marks.ts";
-import { type SequenceRow, pauseText } from "./row.ts";
+import { type SequenceRow, pauseText, repliesText } from "./row.ts";
 import { rowsUntil } from "./stream-rows.ts";
 
 export interface RowsInput {
@@ -122,7 +122,8 @@ export function rowText(row: SequenceRow, { history, dayShift }: SequenceInput):
     isUndelivered: event.outcome === "refused",
     isRefused: event.isGranted === false,
   };
-  return `${messageSentence(facts, dayShift)}${event.isGranted === true ? ", granted" : ""}`;
+  const granted = event.isGranted === true ? ", granted" : "";
+  return `${messageSentence(facts, dayShift)}${granted}${repliesText(row)}`;
 }
 
 function isFilteredOut(

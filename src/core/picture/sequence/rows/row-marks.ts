@@ -3,7 +3,7 @@ import { clamp, displayText } from "../../../base/index.ts";
 import type { VoteOutcome } from "../../../history/replay/index.ts";
 import type { NodeStatus } from "../../../stream/cluster/index.ts";
 import { kindCountText } from "../sequence-text.ts";
-import { PAUSE_MS, type SequenceRow, type RowMessages, lengthText } from "./row.ts";
+import { PAUSE_MS, type SequenceRow, type RowMessages, lengthText, repliesText } from "./row.ts";
 
 export type MeasureText = (text: string, font: { size: number; weight: number }) => number;
 
@@ -55,7 +55,7 @@ export function placeMarks(row: SequenceRow, text: string, area: RowArea): RowMa
     return x < low || x > high ? [] : [{ ...change, x }];
   });
   const line = new WordLine(area, arrows, icons);
-  if (messages !== undefined && arrows.length > 0) line.addLabel(messages, row.last - row.at);
+  if (messages !== undefined && arrows.length > 0) line.addLabel(messages, row);
   if (tally !== undefined) {
     const texts = [tally.text, tally.fraction ?? tally.text];
     line.addBeside(places.get(tally.candidate) ?? -1, texts, "tally");
@@ -91,7 +91,8 @@ class WordLine {
   }
 
   /** On the arrow if that leaves its heads free; otherwise above it. */
-  addLabel({ event, count, links }: RowMessages, spanMs: number): void {
+  addLabel({ event, count, links }: RowMessages, row: SequenceRow): void {
+    const spanMs = row.last - row.at;
     const { fontSize, spacing } = this.#area;
     const [left, right] = [this.#left, this.#right];
     const middle = (left + right) / 2;
@@ -106,7 +107,7 @@ class WordLine {
     if (event.isGranted === undefined) {
       const during = spanMs > PAUSE_MS ? ` in ${lengthText(spanMs)}` : "";
       const outcome = event.outcome === "refused" ? ", not delivered" : "";
-      const text = `${kindCountText(event.details, count)}${during}${outcome}`;
+      const text = `${kindCountText(event.details, count)}${during}${outcome}${repliesText(row)}`;
       if ([fontSize, this.#small].some((size) => addOnArrow(this.#word(text, "kind", size))))
         return;
       if (left === right) this.addBeside(left, [text], "kind");

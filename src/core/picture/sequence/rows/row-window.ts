@@ -116,12 +116,13 @@ export class RowWindow {
   #selectedIn({ eventLog, selectedEvent: seq }: SequenceInput): number {
     const event = seq === undefined ? undefined : eventLog.eventAt(seq);
     if (seq === undefined || event === undefined) return -1;
+    const hasEvent = ({ messages, last }: SequenceRow): boolean =>
+      messages?.event.details === event.details &&
+      messages.seq <= seq &&
+      last >= event.at &&
+      messages.links.some((link) => link.source === event.source && link.target === event.target);
     return this.#rows.findLastIndex(
-      ({ messages, last }) =>
-        messages?.event.details === event.details &&
-        messages.seq <= seq &&
-        last >= event.at &&
-        messages.links.some((link) => link.source === event.source && link.target === event.target),
+      (row) => hasEvent(row) || (row.replies !== undefined && hasEvent(row.replies)),
     );
   }
 

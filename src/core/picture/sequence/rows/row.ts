@@ -1,10 +1,11 @@
 /** A row of the sequence with idle time folded: messages, role changes, or a pause. */
-import { duration, instant } from "../../../base/index.ts";
+import { countOf, duration, instant } from "../../../base/index.ts";
 import type { EventLogHistory } from "../../../history/fold/index.ts";
 import type { ReplayStep, RoleChange, VoteTally } from "../../../history/replay/index.ts";
 import { formatDuration } from "../../../stream/analysis/index.ts";
 import type { NodeStatus } from "../../../stream/cluster/index.ts";
 import { RECORD, type EventLogEvent } from "../../../stream/event-log/index.ts";
+import { requestKindOf } from "../../../stream/protocol/index.ts";
 
 /** A longer pause becomes a band. */
 export const PAUSE_MS = 500;
@@ -33,6 +34,8 @@ export interface SequenceRow {
   last: number;
   readonly isPause?: true;
   readonly messages?: RowMessages | undefined;
+  /** In a calm stretch, the row of its replies, which is not shown by itself. */
+  replies?: SequenceRow;
   readonly changes?: readonly (RoleChange & { readonly before?: NodeStatus })[];
   readonly tally?: VoteTally | undefined;
   /** In slow motion; a pause has the step before it. */
@@ -66,6 +69,23 @@ export function pauseText(
       return `${length} with messages not shown`;
   }
   return `no messages reported for ${length}`;
+}
+
+/** Whether `replies` answer `requests` on the same connections, none more and none fewer. */
+export function areAnswered(requests: RowMessages, replies: RowMessages): boolean {
+  const { event, links } = replies;
+  const isPlainReply = replies.isReply && event.isGranted === undefined;
+  if (!isPlainReply || requestKindOf(event.details) !== requests.event.details) return false;
+  if (links.length !== requests.links.length) return false;
+  if ([...links, ...requests.links].some(({ isLost }) => isLost)) return false;
+  const answered = new Set(links.map(({ source, target }) => `${target} ${source}`));
+  return requests.links.every(({ source, target }) => answered.has(`${source} ${target}`));
+}
+
+/** “, 38 replies”; empty unless the row stands for those too. */
+export function repliesText({ replies }: SequenceRow): string {
+  const count = replies?.messages?.count;
+  return count === undefined ? "" : `, ${countOf(count, "reply", "replies")}`;
 }
 
 export function lengthText(ms: number): string {

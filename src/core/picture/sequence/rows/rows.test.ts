@@ -99,7 +99,11 @@ describe("a band", () => {
     connection(1_000, "lost");
     connection(1_200, "open");
     state(1_200, { a: "inactive", b: "follower", c: "follower" });
-    expect(words()).toEqual(["nothing reported for 1.0 s", "no connection for 200 ms", "now down"]);
+    expect(words()).toEqual([
+      "nothing reported for 1.0 s",
+      "no connection for 200 ms",
+      "now inactive",
+    ]);
   });
 });
 
@@ -109,8 +113,9 @@ describe("routine traffic", () => {
     beat(0, 5_000, every);
     say(5_000, "ba", "write");
     beat(5_000, 35_000, every);
-    expect(words().at(-3)).toBe("write");
-    expect(words().at(-2)).toContain(`${60_000 / every} heartbeats in`);
+    const count = 60_000 / every;
+    const calm = words().slice(words().indexOf("write") + 1);
+    expect(calm).toEqual([expect.stringMatching(`^${count} heartbeats in .*, ${count} replies$`)]);
   });
 
   it("keeps its rows while each heartbeat to a crashed member is sent, and then fails", () => {
@@ -132,8 +137,14 @@ describe("routine traffic", () => {
     beat(0, 60_000, 500);
     beat(60_000, 120_000, 500, "b");
     beat(120_000, 180_000, 500);
-    const replies = scene().rows.filter(({ isReply }) => isReply);
-    expect(replies.map(({ arrows }) => arrows.length)).toEqual([2, 1, 2]);
+    const rows = scene().rows.filter(({ arrows }) => arrows.length > 0);
+    // Only while a follower is silent do the replies have a row, which shows who still answers.
+    expect(rows.map(({ isReply, arrows }) => [isReply, arrows.length])).toEqual([
+      [false, 2],
+      [false, 2],
+      [true, 1],
+      [false, 2],
+    ]);
   });
 
   it("hides neither a stall nor a follower that stopped answering", () => {

@@ -21,7 +21,7 @@ import {
 import { statusText } from "../../theme/index.ts";
 import type { EventMatcher } from "../event-matcher.ts";
 import { wordOf } from "../lane-words.ts";
-import { PAUSE_MS, type SequenceRow, type RowLink, type RowMessages } from "./row.ts";
+import { PAUSE_MS, type SequenceRow, type RowLink, type RowMessages, areAnswered } from "./row.ts";
 
 /** A kind with more messages a second is routine, like heartbeats. */
 const READABLE_RATE = 30;
@@ -87,6 +87,8 @@ export class StreamRows {
   #isBlind = false;
   /** The longest silence on an edge of the shared rows, and when it was measured. */
   #silence = { ms: 0, at: -Infinity };
+  /** When to look for a calm stretch next. */
+  #joinAt = 0;
 
   constructor(eventLog: EventLog, matcher: EventMatcher) {
     this.#eventLog = eventLog;
@@ -131,7 +133,7 @@ export class StreamRows {
   }
 
   #drop(count: number): void {
-    const gone = new Set(this.rows.splice(0, count));
+    const gone = new Set(this.rows.splice(0, count).flatMap((row) => [row, row.replies]));
     this.dropped += count;
     for (const [key, { row }] of this.#shared) if (gone.has(row)) this.#shared.delete(key);
   }
@@ -192,6 +194,21 @@ export class StreamRows {
     shared.edges.set(edge, (shared.edges.get(edge) ?? 0) + 1);
     shared.usedAt.set(edge, at);
     if (!isRepeat) shared.messages.links.push(this.#link());
+    if (at >= this.#joinAt) this.#joinReplies(at);
+  }
+
+  /** A stretch in which every node answers takes one row, once its rows can gain no more links. */
+  #joinReplies(at: number): void {
+    this.#joinAt = at + SILENT.checkMs;
+    const settled = [...this.#shared.values()].filter(({ row }) => at - row.at >= SHARED_MS);
+    for (const { row, messages } of settled) {
+      if (messages.isReply || row.replies !== undefined) continue;
+      const replies = settled.find((other) => areAnswered(messages, other.messages))?.row;
+      const index = replies === undefined ? -1 : this.rows.lastIndexOf(replies);
+      if (replies === undefined || index < 0) continue;
+      this.rows.splice(index, 1);
+      row.replies = replies;
+    }
   }
 
   /** A calm stretch keeps its rows until a node joins in, or stops sending or answering. */
