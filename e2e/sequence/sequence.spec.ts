@@ -98,11 +98,11 @@ test("arrow keys walk the messages and the nodes, and each is said", async ({
       later(200),
     );
     await raftglass.tab(pageText.panels.titles.nodes);
-    await expect(raftglass.row("node-1")).toContainText("down");
+    await expect(raftglass.row("node-1")).toContainText("inactive");
     await sequence.card.getByRole("button", { name: sequenceText.seek }).click();
     await expect(raftglass.row("node-1")).toContainText("leader");
     await expect(sequence.card).toContainText("heartbeat-reply from node-2 to node-1");
     await page.getByRole("button", { name: timeText.goLive }).click();
-    await expect(raftglass.row("node-1")).toContainText("down");
+    await expect(raftglass.row("node-1")).toContainText("inactive");
   });
 });

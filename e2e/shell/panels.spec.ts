@@ -37,7 +37,7 @@ test("the table is equal to the picture, and sorts as a person counts", async ({
   await expect
     .poll(() => page.locator(".node-select, td.cell-address").evaluateAll(isCutOff))
     .toBe(false);
-  await expect(raftglass.row("node-3")).toContainText(/down/);
+  await expect(raftglass.row("node-3")).toContainText(/inactive/);
   await expect(first.getByRole("img", { name: nodesText.isExporter })).toBeVisible();
   await expect(raftglass.table.getByRole("caption")).toHaveText("11 nodes");
 
@@ -137,7 +137,7 @@ test("the inspector: all that is known, observed or reported, and a uuid to copy
   await raftglass.row("node-1").click();
   await raftglass.inspect();
   const panel = page.getByRole("tabpanel");
-  await expect(panel.getByText("down, was leader")).toBeVisible();
+  await expect(panel.getByText("inactive, was leader")).toBeVisible();
   await expect(raftglass.fact(inspectorText.fields.addr)).toHaveText("10.0.0.1:67890");
   await expect(raftglass.fact(inspectorText.facts.uuid)).toContainText(FIRST);
   await expect(raftglass.fact(inspectorText.facts.otherWords)).toHaveText("learner");

@@ -216,7 +216,7 @@ export function folded(recording: Written, at: number): Pick<Half, "leads" | "no
     leads: `${names.join(", ")} leads, ${active} of ${states.size} voters up · ${tolerates}`,
     nodes: [...states].map(([uuid, state]) => {
       const role = state.split("|").at(-1);
-      return `${nameOf(uuid)}, ${role === "inactive" ? "down" : role}`;
+      return `${nameOf(uuid)}, ${role}`;
     }),
   };
 }

@@ -80,7 +80,7 @@ describe("the picture as SVG", () => {
 
   test("tells roles in words, too", () => {
     const { svg } = picture();
-    for (const word of [", leader", ", candidate", ", down"]) expect(svg).toContain(word);
+    for (const word of [", leader", ", candidate", ", inactive"]) expect(svg).toContain(word);
   });
 
   test("whatever is in a name is text, and every tag that opens is closed", () => {

@@ -10,7 +10,7 @@ export const startText = {
   example: {
     description: "Example: node-4 leads, node-5 is down",
     node: (number: number) => `node-${number}`,
-    roles: { leader: "leader", follower: "follower", down: "down" },
+    roles: { leader: "leader", follower: "follower", down: "inactive" },
   },
   connect: {
     label: "Connect to a running cluster",

@@ -1,4 +1,5 @@
 /** The columns of the node table. A new column is one entry here; its order is the table's. */
+import { keepUnits } from "../../store/format.text.ts";
 import type { ReactNode } from "react";
 import { compareNames, displayText } from "../../../core/base/index.ts";
 import type { ClusterNode } from "../../../core/stream/cluster/index.ts";
@@ -75,8 +76,8 @@ const COLUMNS = {
       if (isOld) return statusText(status, true);
       if (obstacle !== undefined) return <span className="cell-bad cell-words">{obstacle}</span>;
       if (status !== "inactive") return statusText(status);
-      const since = changedAt === undefined ? "" : ` ${age}`;
-      return <span className="cell-bad">{`${statusText(status)}${since}`}</span>;
+      const since = changedAt === undefined ? "" : ` ${keepUnits(age)}`;
+      return <span className="cell-bad cell-words">{`${statusText(status)}${since}`}</span>;
     },
     tooltip: ({ node, status, obstacle }) =>
       [statusText(status, node.isStale), ...(obstacle === undefined ? [] : [obstacle])].join(", "),

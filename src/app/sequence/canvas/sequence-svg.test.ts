@@ -150,7 +150,7 @@ describe("the SVG", () => {
       "heartbeat from b to itself, at 00:00.300, latency unknown",
       "38 heartbeats from a to b, from 00:00.505 to 00:00.508, latency unknown",
       "a, leader",
-      "b, down",
+      "b, inactive",
     ]);
     const texts = all(svg, "text").map(({ text }) => text);
     expect(texts).toContain("38 heartbeats");

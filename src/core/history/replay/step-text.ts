@@ -78,7 +78,7 @@ export function describeChange(change: ChangeRecord, kind?: StepDraft["kind"]): 
   const { node, after } = change;
   const status = after === undefined ? "unknown" : statusOf(after);
   const term = after?.raft?.term;
-  if (kind === "gap") return { node, status, text: status === "inactive" ? "down" : status };
+  if (kind === "gap") return { node, status, text: status };
   if (kind === "candidacy") return { node, status, text: `${status}${termText(",", term)}` };
   const isWin = kind === "win" && status === "leader";
   return { node, status, text: isWin ? `leads${termText("", term)}` : verbOf(change) };

@@ -117,7 +117,7 @@ export const STATUS_STYLES: Readonly<Record<NodeStatus, StatusStyle>> = {
     timelinePattern: "line",
   },
   inactive: {
-    text: "down",
+    text: "inactive",
     color: { light: "#6f7580", dark: "#878d99" },
     reach: 1,
     shape: (radius, stroke) => [
