@@ -5,6 +5,7 @@
 import { spawn } from "node:child_process";
 import { writeFileSync } from "node:fs";
 import { createInterface } from "node:readline";
+import { setTimeout } from "node:timers/promises";
 import { chromium } from "@playwright/test";
 import { encodeSmallPng } from "./small-png.mjs";
 
@@ -12,6 +13,12 @@ const CLI = "dist/server/cli.js";
 const FULL_DISK = "samples/full-disk";
 /** Time for the layout and the labels to come to rest. */
 const SETTLE_MS = 1_500;
+/** How long a step of slow motion is shown, and a frame of a film. */
+const STEP_MS = 2_200;
+const FILM_FRAME_MS = 100;
+/** The last frame stays, so that the result can be read. */
+const LAST_FRAME_MS = 4_000;
+const MOST_BYTES = 1_500_000;
 
 const servers = [];
 
@@ -43,7 +50,7 @@ const waitForText = (page, text) =>
 async function shoot(page, part = page) {
   await page.mouse.move(0, 0);
   await page.waitForTimeout(SETTLE_MS);
-  return part.screenshot();
+  return { screenshot: await part.screenshot(), ms: STEP_MS };
 }
 
 async function shootSteps(page, steps) {
@@ -55,11 +62,60 @@ async function shootSteps(page, steps) {
   return frames;
 }
 
+/** Takes frames for as long as `play` runs. A slow machine takes fewer, but keeps the pace. */
+async function film(page, play) {
+  const session = await page.context().newCDPSession(page);
+  const played = play().then(() => true);
+  const frames = [];
+  let isOver = false;
+  while (!isOver) {
+    const start = performance.now();
+    const due = Promise.race([played, setTimeout(FILM_FRAME_MS, false)]);
+    // Playwright's own screenshots take too long.
+    const shot = session.send("Page.captureScreenshot", { optimizeForSpeed: true });
+    const [{ data }, hasEnded] = await Promise.all([shot, due]);
+    frames.push({ screenshot: Buffer.from(data, "base64"), ms: performance.now() - start });
+    isOver = hasEnded;
+  }
+  return frames;
+}
+
+/** A crash, an election, and a write that is lost in a split. */
+async function loseLeaderAndWrite(page) {
+  const actions = page.getByRole("group", { name: "Act on this cluster" });
+  const summary = page.getByRole("region", { name: "Summary" });
+  const press = async (name) => {
+    const button = actions.getByRole("button", { name, disabled: false });
+    // The film has no pointer, so the button lights up for a moment first.
+    await button.hover();
+    await button.click({ delay: 400 });
+    await page.mouse.move(0, 0);
+  };
+  const read = async (text, ms) => {
+    await summary.getByText(text).waitFor();
+    await setTimeout(ms);
+  };
+  await setTimeout(1_200);
+  await press("Crash");
+  await read("was elected", 2_200);
+  await press("Restart");
+  await read("is back", 1_000);
+  await press("Split");
+  await read("can't commit", 300);
+  await press("Write");
+  await read(/Only \S+ can commit/, 2_500);
+  await press("Heal");
+  await read("A write was lost", 300);
+}
+
 /** Each sets up the page. It returns its frames, unless the picture is simply the whole page. */
 const PICTURES = {
   async raftglass(page) {
-    await page.emulateMedia({ colorScheme: "dark" });
-    return shootSteps(page, await openElection(page));
+    await page.emulateMedia({ colorScheme: "dark", reducedMotion: "no-preference" });
+    await open(page, ["demo", "--no-chaos"]);
+    await page.getByRole("button", { name: "Crash", disabled: false }).waitFor();
+    await page.waitForTimeout(SETTLE_MS);
+    return film(page, () => loseLeaderAndWrite(page));
   },
   async partition(page) {
     await open(page, ["serve"], "?sample=partition");
@@ -147,9 +203,17 @@ for (const name of names) {
   });
   try {
     const frames = (await PICTURES[name](page)) ?? [await shoot(page)];
+    // A live page would go on drawing, and slow the encoding down.
+    await page.close();
+    frames.at(-1).ms = LAST_FRAME_MS;
     const picture = await encodeSmallPng(browser, frames);
+    const size = `${Math.round(picture.length / 1_000)} kB`;
+    if (picture.length >= MOST_BYTES)
+      throw new Error(`It has ${size}, and must stay under ${MOST_BYTES / 1_000} kB.`);
     writeFileSync(path, picture);
-    console.log(`${path}: ${Math.round(picture.length / 1_000)} kB`);
+    const seconds = Math.round(frames.reduce((sum, { ms }) => sum + ms, 0) / 1_000);
+    const length = frames.length > 1 ? `, ${frames.length} frames in ${seconds} s` : "";
+    console.log(`${path}: ${size}${length}`);
   } catch (error) {
     console.error(`${path} was not taken: ${error.message}`);
     process.exitCode = 1;

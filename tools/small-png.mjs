@@ -1,9 +1,6 @@
 /** Turns screenshots into one PNG of 255 colours, which is animated if there are several. */
 import { crc32, deflateSync } from "node:zlib";
 
-const FRAME_MS = 2_200;
-/** The last frame stays, so that the result can be read. */
-const LAST_FRAME_MS = 4_000;
 /** A colour with more pixels than this is kept exactly. */
 const FLAT_AREA = 5_000;
 
@@ -16,8 +13,10 @@ async function changesIn(base64) {
   context.drawImage(image, 0, 0);
   const pixels = new Uint32Array(context.getImageData(0, 0, width, height).data.buffer);
   const changes = [];
-  for (const [index, colour] of pixels.entries()) {
-    if (colour === globalThis.lastPixels?.[index]) continue;
+  const { lastPixels } = globalThis;
+  for (let index = 0; index < pixels.length; index++) {
+    const colour = pixels[index];
+    if (colour === lastPixels?.[index]) continue;
     const run = changes.at(-1);
     const isAdjacent = run !== undefined && run[0] + run[2] === index && index % width !== 0;
     if (isAdjacent && colour === pixels[index - 1]) run[2] += 1;
@@ -62,9 +61,19 @@ function chunk(name, ...parts) {
   return Buffer.concat([bigEndian(4, body.length - 4), body, bigEndian(4, crc32(body))]);
 }
 
+/** The smallest rectangle around a frame's changes. A frame has at least one pixel. */
+function boundsOf(changes, width) {
+  if (changes.length === 0) return { left: 0, top: 0, across: 1, down: 1 };
+  const left = changes.reduce((least, [at]) => Math.min(least, at % width), width);
+  const right = changes.reduce((most, [at, , length]) => Math.max(most, (at % width) + length), 0);
+  const top = Math.floor(changes[0][0] / width);
+  const bottom = Math.floor(changes.at(-1)[0] / width) + 1;
+  return { left, top, across: right - left, down: bottom - top };
+}
+
 /** Each frame is drawn over the one before; entry 0 of the palette is transparent. */
 function encodeFrames(frames, width, height) {
-  const { colours, indexes } = paletteOf(frames);
+  const { colours, indexes } = paletteOf(frames.map(({ changes }) => changes));
   const chunks = [
     Buffer.from("89504e470d0a1a0a", "hex"),
     chunk("IHDR", bigEndian(4, width, height), Buffer.of(8, 3, 0, 0, 0)),
@@ -73,30 +82,36 @@ function encodeFrames(frames, width, height) {
     chunk("tRNS", Buffer.of(0)),
   ];
   let sequence = 0;
-  for (const [number, changes] of frames.entries()) {
+  for (const [number, { changes, ms }] of frames.entries()) {
+    const { left, top, across, down } = boundsOf(changes, width);
     // Each row begins with the number of its filter, which stays 0.
-    const rows = Buffer.alloc((width + 1) * height);
+    const rows = Buffer.alloc((across + 1) * down);
     for (const [at, colour, length] of changes) {
-      const start = at + Math.floor(at / width) + 1;
+      const start = (Math.floor(at / width) - top) * (across + 1) + 1 + (at % width) - left;
       rows.fill(indexes.get(colour) + 1, start, start + length);
     }
     const data = deflateSync(rows, { level: 9 });
-    const delay = bigEndian(2, number === frames.length - 1 ? LAST_FRAME_MS : FRAME_MS, 1_000);
+    const delay = bigEndian(2, Math.round(ms), 1_000);
     chunks.push(
-      chunk("fcTL", bigEndian(4, sequence++, width, height, 0, 0), delay, Buffer.of(0, 1)),
+      chunk("fcTL", bigEndian(4, sequence++, across, down, left, top), delay, Buffer.of(0, 1)),
       number === 0 ? chunk("IDAT", data) : chunk("fdAT", bigEndian(4, sequence++), data),
     );
   }
   return Buffer.concat([...chunks, chunk("IEND")]);
 }
 
-/** The browser decodes the screenshots, which must all have the same size. */
-export async function encodeSmallPng(browser, screenshots) {
+/**
+ * Each of `shots` is a `screenshot`, and the `ms` for which it is shown. The browser decodes the
+ * screenshots, which must all have the same size.
+ */
+export async function encodeSmallPng(browser, shots) {
   const decoder = await browser.newPage();
   const frames = [];
-  for (const screenshot of screenshots)
-    frames.push(JSON.parse(await decoder.evaluate(changesIn, screenshot.toString("base64"))));
+  for (const { screenshot, ms } of shots) {
+    const changes = await decoder.evaluate(changesIn, screenshot.toString("base64"));
+    frames.push({ changes: JSON.parse(changes), ms });
+  }
   await decoder.close();
-  const [width, height] = [16, 20].map((offset) => screenshots[0].readUInt32BE(offset));
+  const [width, height] = [16, 20].map((offset) => shots[0].screenshot.readUInt32BE(offset));
   return encodeFrames(frames, width, height);
 }
