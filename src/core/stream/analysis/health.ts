@@ -223,7 +223,10 @@ function noLeaderText(cluster: Cluster): string {
 }
 
 /** The single node that reports to us, `viewer`, has no majority. */
-function minorityText(cluster: Cluster, viewer: string): Partial<Health> {
+function minorityText(
+  cluster: Cluster,
+  viewer: string,
+): Pick<Health, "headline" | "lastKnown" | "viewer"> & { readonly outlook?: string } {
   const minority = minorityOf(cluster);
   if (minority === undefined || minority.mayBeCutOff)
     return {
