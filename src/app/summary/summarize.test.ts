@@ -197,6 +197,14 @@ it("tells a newer absence before a fresh election", () => {
   expect(sentenceOf(state()).election).toBe("later");
 });
 
+it("tells that the winner is cut off before its fresh election", () => {
+  const { state, report } = watchSecondCrash();
+  report("follower leader follower follower follower");
+  report("follower leader|isolated follower follower follower");
+  expect(read(state())).toMatch(/^n1 is cut off, and can't commit\. .* n1 was elected 1 s ago/);
+  expect(sentenceOf(state()).election).toBe("later");
+});
+
 it("tells a fresh election before a reported problem that lasts", () => {
   const { state, send } = watch("host0");
   const problem = {

@@ -174,7 +174,10 @@ function withFreshElection(
   // That both leaders took writes can only be newer.
   const isOvertaken = isLeaderInDoubt || trouble.isAboutEntry || groupsOf(state) !== undefined;
   if (election === undefined || !isFresh(election, now) || isOvertaken) return trouble;
-  const isNewest = lastingProblems(state).every(({ from }) => from <= election.at);
+  // If nobody leads now, the winner has been cut off since.
+  const isNewest =
+    line.trouble !== "leaderless" &&
+    lastingProblems(state).every(({ from }) => from <= election.at);
   return withElection(election, trouble, isNewest ? "first" : "later");
 }
 
