@@ -34,9 +34,13 @@ export class PlayheadState {
     this.#before = new PastObserver(live.journal);
   }
 
-  /** The oldest instant that both the event log and the journal still have. */
+  /**
+   * The oldest instant that both the event log and the journal still have. A live source begins
+   * with its first state; a recording or a simulation begins where its clock does.
+   */
   get from(): Instant {
-    return instant(Math.max(this.#live.fullEventLog.from, this.#past.from));
+    const first = this.#live.name.type === "live" ? this.#past.firstNodeAt : this.#past.from;
+    return instant(Math.max(this.#live.fullEventLog.from, first));
   }
 
   moveTo(at: Instant): void {

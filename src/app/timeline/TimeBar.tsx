@@ -22,6 +22,8 @@ export function TimeBar() {
   );
   const focus = useCallback((target: HTMLElement) => {
     if (["graph", "sequence", "groups"].includes(target.id)) return "picture";
+    // The demo's buttons share the dock, but an arrow key on them must not leave the present.
+    if (target.closest(".demo-actions") !== null) return "picture";
     return bar.current?.contains(target) === true ? "controls" : undefined;
   }, []);
   useTimeKeys(focus, controls);

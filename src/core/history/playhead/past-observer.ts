@@ -19,6 +19,7 @@ export class PastObserver<Status extends ConnectionStatus> {
   readonly #journal: ObserverJournal<Status>;
   #reading: Reading<Status> | undefined;
   #at = -Infinity;
+  #firstNode: { readonly segment: JournalSegment<Status>; readonly at: Instant } | undefined;
 
   constructor(journal: ObserverJournal<Status>) {
     this.#journal = journal;
@@ -27,6 +28,15 @@ export class PastObserver<Status extends ConnectionStatus> {
   /** The oldest instant that can be rebuilt. */
   get from(): Instant {
     return this.#journal.segments[0]?.at ?? (0 as Instant);
+  }
+
+  /** The oldest instant with a node to show. A connection is open before its first state comes. */
+  get firstNodeAt(): Instant {
+    const [segment] = this.#journal.segments;
+    if (segment === undefined || this.#journal.observer.cluster.nodes.size === 0) return this.from;
+    if (this.#firstNode?.segment !== segment)
+      this.#firstNode = { segment, at: findFirstNode(segment) };
+    return this.#firstNode.at;
   }
 
   /** Read it at once: the next call changes the same object. */
@@ -50,6 +60,20 @@ export class PastObserver<Status extends ConnectionStatus> {
     const after = firstIndexWhere(1, segments.length, (i) => (segments[i]?.at ?? 0) > at);
     return segments[after - 1] as JournalSegment<Status>;
   }
+}
+
+/** When the segment first has a node; its end if it never does. */
+function findFirstNode<Status extends ConnectionStatus>(segment: JournalSegment<Status>): Instant {
+  const reader = new SegmentReader(segment);
+  const observer = segment.observer.copy();
+  let { at } = segment;
+  while (observer.cluster.nodes.size === 0) {
+    const entry = reader.next(Infinity as Instant);
+    if (entry === undefined) break;
+    replay(entry, observer);
+    at = entry.at;
+  }
+  return at;
 }
 
 function replay<Status extends ConnectionStatus>(
