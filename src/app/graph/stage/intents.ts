@@ -26,11 +26,15 @@ export interface StageIntents extends Omit<PointerIntents, "zoom">, Omit<KeyInte
 /** World units by which a key moves a node. */
 const NUDGE = 16;
 const DOUBLE_CLICK_ZOOM = 1.6;
+/** A click on a pinned node waits this long for the second click that would unpin it. */
+const DOUBLE_CLICK_MS = 300;
 
 /** The nodes that the last two clicks hit. */
 interface Clicks {
   last: string | undefined;
   previous: string | undefined;
+  /** The timer that will show the details of a pinned node. */
+  waiting?: ReturnType<typeof setTimeout>;
 }
 
 export function createIntents(deps: IntentDeps): StageIntents {
@@ -97,6 +101,9 @@ function createMoveIntents(deps: IntentDeps, clicks: Clicks): MoveIntents {
       const uuid = clicks.previous ?? staged()?.nodeUnder(at);
       if (uuid === undefined) return zoom(DOUBLE_CLICK_ZOOM, at);
       deps.actions.select(uuid);
+      if (staged()?.layout.pins.has(uuid) !== true) return inspectClicked(deps);
+      clearTimeout(clicks.waiting);
+      deps.actions.leaveInspector();
       free(uuid);
     },
     nudge(dx, dy) {
@@ -121,19 +128,30 @@ function createMoveIntents(deps: IntentDeps, clicks: Clicks): MoveIntents {
 
 type SelectIntents = Omit<StageIntents, keyof MoveIntents>;
 
-function createSelectIntents(
-  { store, actions, staged, hover }: IntentDeps,
-  clicks: Clicks,
-): SelectIntents {
+/** Shows the details of the node that was clicked, unless something else has the panel's place. */
+function inspectClicked({ store, actions }: IntentDeps): void {
+  const { selected, stageOnly, slowMotion, isSharing } = store.getState();
+  const hasPanel = !stageOnly && slowMotion === undefined && !isSharing;
+  if (selected !== undefined && hasPanel) actions.showInspector();
+}
+
+function createSelectIntents(deps: IntentDeps, clicks: Clicks): SelectIntents {
+  const { store, actions, staged, hover } = deps;
+  const deselect = (): void => {
+    actions.select(undefined);
+    actions.leaveInspector();
+  };
   const atEnd = (last: boolean): string | undefined => staged()?.nodeAtEnd(store.getState(), last);
   return {
     click(at) {
       const uuid = staged()?.nodeUnder(at);
-      [clicks.previous, clicks.last] = [clicks.last, uuid];
+      clicks.previous = clicks.last;
+      clicks.last = uuid;
+      clearTimeout(clicks.waiting);
+      if (uuid === undefined) return deselect();
       actions.select(uuid);
-      const { stageOnly, slowMotion, isSharing } = store.getState();
-      const hasPanel = !stageOnly && slowMotion === undefined && !isSharing;
-      if (uuid !== undefined && hasPanel) actions.setTab("inspector");
+      if (staged()?.layout.pins.has(uuid) !== true) return inspectClicked(deps);
+      clicks.waiting = setTimeout(() => inspectClicked(deps), DOUBLE_CLICK_MS);
     },
     hover: (at) => hover(at === undefined ? undefined : staged()?.nodeUnder(at)),
     selectTowards(dx, dy) {
@@ -142,9 +160,9 @@ function createSelectIntents(
     },
     inspect() {
       if (store.getState().selected === undefined) actions.select(atEnd(false));
-      actions.setTab("inspector");
+      actions.showInspector();
     },
-    deselect: () => actions.select(undefined),
+    deselect,
     selectEnd: (last) => actions.select(atEnd(last)),
   };
 }

@@ -21,6 +21,10 @@ export interface PanelState {
 export interface PanelActions {
   /** Switches to a tab and unfolds the panel. */
   setTab: (tab: PanelTab) => void;
+  /** Shows the selected node's details. */
+  showInspector: () => void;
+  /** Folds the panel again if it was unfolded only for those details. */
+  leaveInspector: () => void;
   /** Folds or unfolds the panel, and remembers that for this kind of source. */
   setPanelOpen: (isOpen: boolean) => void;
   /** Unfolds the panel, unless the viewer has folded it. */
@@ -43,6 +47,7 @@ export function createPanelSlice(storage?: PreferenceStorage): Slice<PanelState 
   let kind: keyof typeof chosen | undefined;
   let isHeldBack = false;
   let isUnasked = false;
+  let isOnlyForInspector = false;
   return (set, get) => ({
     ...PANEL_RESET,
     tab: "incidents",
@@ -50,10 +55,22 @@ export function createPanelSlice(storage?: PreferenceStorage): Slice<PanelState 
     logLine: undefined,
     setTab(tab) {
       isUnasked = false;
+      isOnlyForInspector = false;
       set({ tab, panelOpen: true });
+    },
+    showInspector() {
+      isUnasked = false;
+      isOnlyForInspector ||= !get().panelOpen;
+      set({ tab: "inspector", panelOpen: true });
+    },
+    leaveInspector() {
+      if (isOnlyForInspector && get().tab === "inspector")
+        set({ tab: "incidents", panelOpen: false });
+      isOnlyForInspector = false;
     },
     setPanelOpen(panelOpen) {
       isUnasked = false;
+      isOnlyForInspector = false;
       chosen[kind ?? "live"] = panelOpen;
       storage?.savePanelOpen(kind ?? "live", panelOpen);
       set({ panelOpen });
