@@ -5,7 +5,7 @@ import type { Page } from "@playwright/test";
 import { expect, test } from "../support/fixtures.ts";
 import { CAPTURE } from "../support/command.ts";
 import { httpServer, slowServer } from "../support/servers.ts";
-import { changeSource, source, playButton } from "../support/find.ts";
+import { changeSource, source } from "../support/find.ts";
 import { pageText } from "../../src/app/ui/page.text.ts";
 import { ownRaftText } from "../../src/classroom/app/own-raft/own-raft.text.ts";
 import { startText } from "../../src/app/start/start.text.ts";
@@ -126,41 +126,28 @@ test("?recording= that comes slowly is shown as it comes, and can be stopped", a
   await slow.close();
 });
 
-test("what is chosen on the start page keeps the focus while it opens, and hands it on", async ({
-  plain,
-  page,
-}) => {
+test("what is chosen on the start page keeps the focus while it opens", async ({ plain, page }) => {
   await plain.open();
-  const sample = page.getByRole("button", { name: startText.recording.sample });
-  let answer = (_how: "abort" | "continue"): void => undefined;
-  let asked = 0;
-  await page.route("**/recordings/*", async (route) => {
-    asked += 1;
-    const how = await new Promise<"abort" | "continue">((resolve) => (answer = resolve));
-    await route[how]();
+  const playground = page.getByRole("button", { name: startText.simulation.start });
+  await playground.focus();
+  let answer = (): void => undefined;
+  const answered = new Promise<void>((resolve) => (answer = resolve));
+  await page.route("**/assets/*", async (route) => {
+    await answered;
+    await route.continue();
   });
-  const choose = async (times: number): Promise<void> => {
-    await sample.press("Enter");
-    await expect(sample).toHaveAttribute("aria-busy", "true");
-    await expect.poll(() => asked).toBe(times);
-    // What is chosen meanwhile is not opened too.
-    await page.keyboard.press("Enter");
-    // A browser takes the focus from what can't have it when it next paints.
-    await page.evaluate(async () => {
-      for (let more = 3; more > 0; more -= 1) await new Promise(requestAnimationFrame);
-    });
-    await expect(sample).toBeFocused();
-  };
-  await choose(1);
-  answer("abort");
-  await expect(page.getByRole("alert")).toBeVisible();
-  await expect(sample).toHaveAttribute("aria-busy", "false");
-  await expect(sample).toBeFocused();
-  await choose(2);
-  answer("continue");
-  await expect(plain.badge).toHaveText("recording");
-  await expect(playButton(page)).toBeFocused();
-  expect(asked).toBe(2);
+  await page.keyboard.press("Enter");
+  await expect(playground).toHaveAttribute("aria-busy", "true");
+  // What is chosen meanwhile is not opened too.
+  await page.getByRole("button", { name: startText.lesson.start }).dispatchEvent("click");
+  // A browser takes the focus from what can't have it when it next paints.
+  await page.evaluate(async () => {
+    for (let more = 3; more > 0; more -= 1) await new Promise(requestAnimationFrame);
+  });
+  await expect(playground).toBeFocused();
+  answer();
+  await expect(playground).toHaveCount(0);
+  await expect(page).not.toHaveURL(/lesson=/);
 });
 
 const ask = (from: string): object => {

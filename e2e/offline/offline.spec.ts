@@ -9,7 +9,7 @@ import { Raftglass } from "../support/raftglass.ts";
 import { PAGE, SUB_FOLDER, staticServer } from "../support/servers.ts";
 import { source } from "../support/find.ts";
 import { pageText } from "../../src/app/ui/page.text.ts";
-import { startText } from "../../src/app/start/start.text.ts";
+import { slowMotionText } from "../../src/app/slow-motion/slow-motion.text.ts";
 import { lessonText } from "../../src/classroom/app/lessons/lessons.text.ts";
 import { speedUp, toOperatorView } from "../support/classroom.ts";
 
@@ -54,7 +54,7 @@ test("with the network and the server gone it opens simulator, lesson and record
   await page.reload();
   await expect(page.getByRole("heading", { name: pageText.name })).toBeVisible();
   expect(await page.locator("meta[name^=raftglass]").count(), "no exporter is pretended").toBe(0);
-  await page.getByRole("button", { name: startText.recording.sample }).click();
+  await raftglass.openRecording();
   await expect(raftglass.badge).toContainText("recording");
   await raftglass.tab(pageText.panels.titles.nodes);
   await expect(raftglass.names).toHaveCount(5);
@@ -100,8 +100,8 @@ test("files of another build are not kept; the kept ones open when a proxy fails
   await page.reload();
   await expect(page.getByRole("heading", { name: pageText.name })).toBeVisible();
   expect(await cacheNames(page)).toEqual(expect.arrayContaining([...before]));
-  await page.getByRole("button", { name: startText.recording.sample }).click();
-  await expect(source(page)).toContainText("five nodes");
+  await page.getByRole("button", { name: slowMotionText.sample.title }).click();
+  await expect(source(page)).toContainText(slowMotionText.sample.source);
   await site.close();
 });
 
@@ -148,8 +148,8 @@ test("a new build is taken whole, once the old one has no page open", async ({ p
       name,
     );
   expect((await paths(old)).some((url) => url.endsWith(NEW_SCRIPT))).toBe(false);
-  await page.getByRole("button", { name: startText.recording.sample }).click();
-  await expect(source(page)).toContainText("five nodes");
+  await page.getByRole("button", { name: slowMotionText.sample.title }).click();
+  await expect(source(page)).toContainText(slowMotionText.sample.source);
 
   // With it the old build goes, and the next visit has the new one, without a network too.
   await page.goto("about:blank");
@@ -160,8 +160,8 @@ test("a new build is taken whole, once the old one has no page open", async ({ p
   await context.setOffline(true);
   await page.reload();
   await expect.poll(() => page.evaluate(() => window.build)).toBe("another");
-  await page.getByRole("button", { name: startText.recording.sample }).click();
-  await expect(source(page)).toContainText("five nodes");
+  await page.getByRole("button", { name: slowMotionText.sample.title }).click();
+  await expect(source(page)).toContainText(slowMotionText.sample.source);
 });
 
 test("?offline=off has it all forgotten, until ?offline=on", async ({ page, site }) => {

@@ -9,7 +9,6 @@ import { later } from "../support/page-clock.ts";
 import { timeText } from "../../src/app/timeline/time.text.ts";
 import { shareText } from "../../src/app/share/export.text.ts";
 import { captureText } from "../../src/app/capture/capture.text.ts";
-import { startText } from "../../src/app/start/start.text.ts";
 import { pageText } from "../../src/app/ui/page.text.ts";
 
 test.use({ hasTimeline: true });
@@ -17,8 +16,7 @@ test.use({ hasTimeline: true });
 const { image, data, timeRange } = shareText;
 
 async function sample(page: Page, raftglass: Raftglass): Promise<void> {
-  await raftglass.open();
-  await page.getByRole("button", { name: startText.recording.sample }).click();
+  await raftglass.openRecording();
   // Otherwise a slow machine would be somewhere else in it.
   await page.getByRole("button", { name: "Pause", exact: true }).click();
   await playButton(page).press("0");
@@ -64,7 +62,7 @@ test("an image shows the cluster with title, time of day and source below", asyn
   expect(parsed).toMatchObject({ errors: 0, nodes: 5 });
   expect(parsed.caption[0]).toBe('A title with <b> & "signs"');
   expect(parsed.caption[1]).toMatch(/^node-\d leads$|^No leader/);
-  expect(parsed.caption[2]).toMatch(/^\d+:\d\d.* · five nodes, three crashes$/);
+  expect(parsed.caption[2]).toMatch(/^\d+:\d\d.* · five-nodes-three-crashes\.ndjson$/);
 
   await test.step("that of an outage shows the outage, not the time before it", async () => {
     await closeShare(page);

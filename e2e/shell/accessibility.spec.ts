@@ -182,5 +182,5 @@ test("on a telephone everything can be reached and used", async ({ page, raftgla
   await expect(page.getByRole("heading", { name: "node-2" })).toBeInViewport();
   await chooseInHeader(page, pictureText.zoom.all);
   await changeSource(page);
-  await expect(page.getByRole("button", { name: startText.recording.sample })).toBeInViewport();
+  await expect(page.getByRole("button", { name: startText.recording.choose })).toBeInViewport();
 });

@@ -34,7 +34,10 @@ test("on a static server, in a folder, the page offers what there is to do", asy
 }) => {
   await plain.open();
   await expect(page.getByLabel(startText.connect.label)).toBeVisible();
-  await expect(page.getByRole("button", { name: startText.recording.sample })).toBeVisible();
+  await expect(page.getByRole("button", { name: /^Watch a/ })).toHaveText([
+    /election/,
+    /partition/,
+  ]);
   await expect(page.getByRole("button", { name: startText.recording.choose })).toBeVisible();
   await page.getByText(startText.exporter.question).click();
   await expect(page.getByText("-enable-export")).toBeVisible();
@@ -51,8 +54,8 @@ test("on a static server, in a folder, the page offers what there is to do", asy
     }
   });
 
-  await test.step("there the sample plays, and is never called live", async () => {
-    await page.getByRole("button", { name: startText.recording.sample }).click();
+  await test.step("there a recording plays, and is never called live", async () => {
+    await plain.openRecording();
     await expect(plain.badge).toHaveText("recording");
     await expect(plain.health).toContainText(/node-\d leads/);
     await plain.tab(pageText.panels.titles.nodes);

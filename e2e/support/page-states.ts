@@ -10,7 +10,6 @@ import type { Raftglass } from "./raftglass.ts";
 import { type WireNode, event, nodechange, state } from "./wire.ts";
 import { headerText } from "../../src/app/header/header.text.ts";
 import { shareText } from "../../src/app/share/export.text.ts";
-import { startText } from "../../src/app/start/start.text.ts";
 import { timeText } from "../../src/app/timeline/time.text.ts";
 import { later } from "./page-clock.ts";
 import { withLeader } from "./classroom.ts";
@@ -125,9 +124,8 @@ async function silent(opened: OpenPage): Promise<void> {
   await expect(opened.page.getByRole("banner")).toContainText(/no data|silent/i);
 }
 
-async function recording({ page, raftglass }: OpenPage): Promise<void> {
-  await raftglass.open();
-  await page.getByRole("button", { name: startText.recording.sample }).click();
+async function recording({ raftglass }: OpenPage): Promise<void> {
+  await raftglass.openRecording();
   await raftglass.complete();
 }
 

@@ -103,6 +103,11 @@ export class Raftglass {
     await this.page.goto(`${this.#server}${rest}`);
   }
 
+  /** Opens the recording that comes with the page: five nodes, whose leader fails three times. */
+  async openRecording(): Promise<void> {
+    await this.visit("?recording=recordings/five-nodes-three-crashes.ndjson");
+  }
+
   /** Opens the page with the table of nodes, and waits until it shows so many. */
   async show(exporter: string, nodes = 5): Promise<void> {
     await this.open(exporter);

@@ -3,7 +3,6 @@ import type { Page } from "@playwright/test";
 import { axeFinds } from "../support/axe.ts";
 import { expect, test } from "../support/fixtures.ts";
 import { captureText } from "../../src/app/capture/capture.text.ts";
-import { startText } from "../../src/app/start/start.text.ts";
 import { timelineText, timeText } from "../../src/app/timeline/time.text.ts";
 
 function dockOf(page: Page) {
@@ -45,8 +44,7 @@ test("folded, it is one row in which keys work and nothing moves", async ({
 test("a recording opens unfolded, until the viewer folds it", async ({ page, plain }) => {
   const { fold } = dockOf(page);
   for (const isUnfolded of [true, false, true]) {
-    await plain.open();
-    await page.getByRole("button", { name: startText.recording.sample }).click();
+    await plain.openRecording();
     await expect(fold).toHaveAttribute("aria-expanded", `${isUnfolded}`);
     await fold.click();
   }

@@ -7,7 +7,6 @@ import { later } from "../support/page-clock.ts";
 import { incidentsText } from "../../src/app/incidents/incidents.text.ts";
 import { timeText } from "../../src/app/timeline/time.text.ts";
 import { pageText } from "../../src/app/ui/page.text.ts";
-import { startText } from "../../src/app/start/start.text.ts";
 
 const [FIRST = "", SECOND = ""] = UUIDS;
 const button = (name: string) => ({ name, exact: true }) as const;
@@ -131,8 +130,7 @@ test("the keys of a player, with the focus on the strip or on the graph alone", 
 });
 
 test("each key of the strip goes where help says", async ({ page, plain, clock }) => {
-  await plain.open();
-  await page.getByRole("button", button(startText.recording.sample)).click();
+  await plain.openRecording();
   await plain.tab(pageText.panels.titles.nodes);
   await expect(plain.names).toHaveCount(5);
   const now = playhead(page);
@@ -183,8 +181,8 @@ test("each key of the strip goes where help says", async ({ page, plain, clock }
   await expect(speed).toHaveText("2×");
   await play.press("<");
   await expect(speed).toHaveText("1×");
-  // The sample repeats a time range from the beginning.
   const loop = page.getByRole("button", button(timeText.loop));
+  await play.press("l");
   await expect(loop).toHaveAttribute("aria-pressed", "true");
   await play.press("l");
   await expect(loop).toHaveAttribute("aria-pressed", "false");

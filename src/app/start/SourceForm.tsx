@@ -10,7 +10,7 @@ import { startText } from "./start.text.ts";
 import { LastSession } from "../capture/LastSession.tsx";
 
 const { recording, simulation, lesson } = startText;
-/** A page that was saved as one file may connect to nothing, and has no sample. */
+/** A page that was saved as one file may connect to nothing. */
 const mayConnect = document.querySelector("style[data-file]") === null;
 
 export function SourceForm({ onOpened }: { onOpened: () => void }) {
@@ -49,15 +49,6 @@ export function SourceForm({ onOpened }: { onOpened: () => void }) {
             <span className="small muted">{recording.paste}</span>
           </p>
           <RecordingPicker onOpened={onOpened} />
-          {mayConnect && (
-            <Button
-              {...busy}
-              title={recording.sampleHint}
-              onClick={() => void open(() => actions.openSample())}
-            >
-              {recording.sample}
-            </Button>
-          )}
         </div>
         <FilesStay />
         <LastSession onOpened={onOpened} />

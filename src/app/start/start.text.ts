@@ -29,8 +29,6 @@ export const startText = {
     stays: "Files stay on this computer. Nothing is uploaded.",
     /** Code is between backticks. */
     terminal: "In a terminal: `raftglass *.log`",
-    sample: "Watch a sample",
-    sampleHint: "Five nodes; the leader fails three times",
   },
   simulation: {
     title: "Playground",
