@@ -117,6 +117,7 @@ test("a lost write opens from a link, the sentence and the log, and can be share
   await phone.setViewportSize({ width: 390, height: 664 });
   await phone.goto(await copied());
   await expect(sentenceOf(phone)).toContainText("The write is lost: host-2’s entry 47");
+  await expect(phone.getByRole("grid", { name: "Replicated log" })).toBeInViewport({ ratio: 1 });
   await expect(current).toBeInViewport({ ratio: 0.95 });
   await expect(button(phone, text.again)).toBeInViewport({ ratio: 0.95 });
   await current.press("Home");

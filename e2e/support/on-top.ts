@@ -103,7 +103,7 @@ export function wrongsIn(page: Page, nodes: readonly WireNode[]): Promise<readon
       const lanes = document.querySelector(`[role=slider][aria-label="${timelineName}"]`);
       lanes?.scrollIntoView({ block: "nearest" });
       const strip = lanes?.getBoundingClientRect();
-      if (lanes !== null && strip !== undefined) {
+      if (lanes?.checkVisibility() === true && strip !== undefined) {
         for (let x = 0.05; x < 1; x += 0.1) {
           for (let y = 0.05; y < 1; y += 0.1) {
             const [left, top] = [strip.left + x * strip.width, strip.top + y * strip.height];

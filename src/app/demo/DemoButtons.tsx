@@ -17,12 +17,33 @@ function showsServedDemo(state: AppState): boolean {
   );
 }
 
-export function DemoActions() {
+/** Where the buttons send their actions; undefined if the page has no such buttons. */
+function useActionsPath(): string | undefined {
   const path = readMetaTag("raftglass-demo");
   const isShown = useAppStore((state) => path !== undefined && showsServedDemo(state));
+  return isShown && !readAddress().isEmbedded ? path : undefined;
+}
+
+export function DemoActions() {
+  const path = useActionsPath();
+  return path !== undefined && <ActionButtons path={path} />;
+}
+
+/** The buttons come last on the page, so a link at its start leads the keyboard there. */
+export function DemoSkipLink() {
   return (
-    isShown && path !== undefined && !readAddress().isEmbedded && <ActionButtons path={path} />
+    useActionsPath() !== undefined && (
+      <a className="skip" href="#dock" onClick={focusActions}>
+        {text.skip}
+      </a>
+    )
   );
+}
+
+/** Follows the link without a change of the page's address, which holds the page's options. */
+function focusActions(event: { preventDefault(): void }): void {
+  event.preventDefault();
+  document.querySelector<HTMLElement>(".demo-actions > button")?.focus();
 }
 
 /** The page's server found the exporters' usual port taken. */

@@ -1,6 +1,7 @@
 /** Texts of the demo's buttons. */
 export const demoText = {
   group: "Act on this cluster",
+  skip: "Skip to the demo’s buttons",
   write: {
     verb: "Write",
     hint: "Send a write to each leader",

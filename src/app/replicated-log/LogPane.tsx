@@ -7,9 +7,11 @@ import { Bars } from "./Bars.tsx";
 import { Cells } from "./Cells.tsx";
 import { type LogInView, logInView } from "./log-in-view.ts";
 import { logText as text } from "./replicated-log.text.ts";
+import aloneCss from "./log-alone.css?inline";
 import css from "./log-pane.css?inline";
 
 addStyles(css);
+addStyles(aloneCss);
 
 const SIGNS: Readonly<Record<keyof typeof text.legend, ReactNode>> = {
   committed: <i className="entry-cell t1" />,

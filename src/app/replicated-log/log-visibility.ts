@@ -3,6 +3,10 @@ import { createStore } from "zustand/vanilla";
 import { readStored, writeStored } from "../browser/index.ts";
 import { type AppState, writeInView } from "../store/index.ts";
 
+/** A window that has room for the graph or the log, but not for both: narrow, low, or nearly both. */
+export const SMALL_WINDOW =
+  "(max-width: 37.5rem), (max-height: 30rem), (max-width: 56.25rem) and (max-height: 50rem)";
+
 export const logSettings = createStore(() => ({
   isFolded: readStored("replicated-log") === "folded",
 }));

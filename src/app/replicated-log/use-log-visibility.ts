@@ -1,18 +1,19 @@
-/** Divides the page's room between the replicated log, the panel and the sequence. */
-import { useLayoutEffect } from "react";
+/** Divides the page's room between the replicated log, the graph, the panel and the sequence. */
+import { useLayoutEffect, useState } from "react";
 import { useStore } from "zustand";
 import { useActions, useAppStore } from "../ui/page/index.ts";
 import { useMatches } from "../ui/use-matches.ts";
-import { hasReplicatedLog, logSettings, wantsLog } from "./log-visibility.ts";
+import { SMALL_WINDOW, hasReplicatedLog, logSettings, wantsLog } from "./log-visibility.ts";
 
 /** In a narrower window, the panel or the sequence takes the log's place. */
 const WIDE = "(min-width: 100rem)";
-const PHONE = "(max-width: 37.5rem)";
 
 export function useLogVisibility(view: "graph" | "diagram" | "both") {
   const actions = useActions();
   const isFolded = useStore(logSettings, (state) => state.isFolded);
-  const isWide = useMatches(WIDE);
+  const isSmall = useMatches(SMALL_WINDOW);
+  const isWide = useMatches(WIDE) && !isSmall;
+  const [isChosen, choose] = useLogChoice();
   const isAvailable = useAppStore(hasReplicatedLog);
   const isWanted = useAppStore((state) => wantsLog(state, isFolded));
   const source = useAppStore((state) => state.session?.name);
@@ -24,13 +25,23 @@ export function useLogVisibility(view: "graph" | "diagram" | "both") {
     if (source !== undefined) actions.holdPanelBack(needsPanelsRoom);
   }, [actions, needsPanelsRoom, source]);
   const hasRoom = isWide ? view !== "both" || !hasPanel : view === "graph" && !hasPanel;
-  // On a phone, an election's ballots and their legend need the whole stage.
-  const isElection = useAppStore((state) => state.slowMotion?.replay.type === "election");
-  const fits = !useMatches(PHONE) || !isElection;
-  return {
-    isAvailable: isAvailable && fits,
-    isWide,
-    hasRoom,
-    isShown: isWanted && hasRoom && fits,
-  };
+  // Folding is for a log beside the graph. It doesn't keep the log from taking the graph's place.
+  const isOnOffer = useAppStore((state) => wantsLog(state, false));
+  const isAlone = isSmall && isOnOffer && isChosen && view === "graph";
+  const isShown = isSmall ? isAlone : isWanted && hasRoom;
+  return { isAvailable, isSmall, isWide, hasRoom, isShown, isAlone, choose };
+}
+
+/**
+ * Whether a small window shows the log instead of the graph. A write's replay begins with the log,
+ * and an election's with the graph. A choice made during a replay ends with it.
+ */
+function useLogChoice(): readonly [boolean, (isChosen: boolean) => void] {
+  const replayType = useAppStore((state) => state.slowMotion?.replay.type);
+  const [isChosen, setChosen] = useState(false);
+  const [inReplay, setInReplay] = useState({ replayType, isChosen: replayType === "write" });
+  if (inReplay.replayType !== replayType)
+    setInReplay({ replayType, isChosen: replayType === "write" });
+  if (replayType === undefined) return [isChosen, setChosen];
+  return [inReplay.isChosen, (next) => setInReplay({ replayType, isChosen: next })];
 }

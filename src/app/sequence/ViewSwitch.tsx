@@ -1,9 +1,9 @@
 /** The switch between graph, sequence and both; the sequence is loaded on first use. */
-import { type ReactNode, useEffect, useRef } from "react";
+import { Fragment, type ReactNode, useEffect, useRef } from "react";
 import { shortcutOf } from "../keys/key-table.ts";
 import { PAGE_KEYS } from "../keys/keys.ts";
 import { sequenceText } from "./sequence.text.ts";
-import { usePageKey, useAppStore } from "../ui/page/index.ts";
+import { usePageKey } from "../ui/page/index.ts";
 import { lazyPart } from "../ui/lazy-part.tsx";
 import {
   VIEW_MODES,
@@ -15,14 +15,28 @@ import { Button } from "../ui/controls/index.ts";
 
 const SequenceView = lazyPart(async () => (await import("./SequenceView.tsx")).SequenceView);
 
-/** Links and the key reach "both" even where it has no button. */
-export function ViewSwitch(props: { offersBoth: boolean; children: ReactNode }) {
+interface ViewSwitchProps {
+  /** Links and the key reach "both" even where it has no button. */
+  readonly offersBoth: boolean;
+  readonly isHidden: boolean;
+  /** The button of another view that can take the graph's place. */
+  readonly afterGraph: ReactNode;
+  readonly isGraphReplaced: boolean;
+  /** Called when the viewer chooses the graph, the sequence or both. */
+  readonly onSwitch: () => void;
+  readonly children: ReactNode;
+}
+
+export function ViewSwitch(props: ViewSwitchProps) {
   const viewMode = useSequenceSettings((state) => state.viewMode);
-  const stageOnly = useAppStore((state) => state.stageOnly);
   const group = useRef<HTMLDivElement>(null);
+  const switchTo = (mode: typeof viewMode): void => {
+    props.onSwitch();
+    setViewMode(mode);
+  };
   usePageKey("nextViewMode", () => {
     const index = VIEW_MODES.indexOf(sequenceSettings.getState().viewMode);
-    setViewMode(VIEW_MODES[(index + 1) % VIEW_MODES.length] ?? "graph");
+    switchTo(VIEW_MODES[(index + 1) % VIEW_MODES.length] ?? "graph");
   });
   useEffect(() => {
     // The style sheet divides the room between graph and sequence.
@@ -39,18 +53,20 @@ export function ViewSwitch(props: { offersBoth: boolean; children: ReactNode }) 
         className="view-switch switch"
         role="group"
         aria-label={sequenceText.view}
-        hidden={stageOnly}
+        hidden={props.isHidden}
       >
         {VIEW_MODES.filter((mode) => mode !== "both" || mode === viewMode || props.offersBoth).map(
           (mode) => (
-            <Button
-              key={mode}
-              aria-pressed={viewMode === mode}
-              aria-keyshortcuts={shortcutOf(PAGE_KEYS, "nextViewMode")}
-              onClick={() => setViewMode(mode)}
-            >
-              {sequenceText.viewModes[mode]}
-            </Button>
+            <Fragment key={mode}>
+              <Button
+                aria-pressed={viewMode === mode && !props.isGraphReplaced}
+                aria-keyshortcuts={shortcutOf(PAGE_KEYS, "nextViewMode")}
+                onClick={() => switchTo(mode)}
+              >
+                {sequenceText.viewModes[mode]}
+              </Button>
+              {mode === "graph" && props.afterGraph}
+            </Fragment>
           ),
         )}
         {props.children}

@@ -13,6 +13,7 @@ const LogPane = lazyPart(async () => (await import("../replicated-log/LogPane.ts
 export function Views() {
   const { store, actions } = usePage();
   const isReplayingWrite = useAppStore((state) => writeInView(state) !== undefined);
+  const stageOnly = useAppStore((state) => state.stageOnly);
   const log = useLogVisibility(useSequenceSettings(({ viewMode }) => viewMode));
   const toggle = (): void => {
     setLogFolded(log.isShown);
@@ -21,10 +22,28 @@ export function Views() {
     if (store.getState().panelOpen) actions.setPanelOpen(false);
     if (!log.isWide) setViewMode("graph");
   };
+  const showAlone = (): void => {
+    log.choose(true);
+    setViewMode("graph");
+  };
   return (
     <>
-      <ViewSwitch offersBoth={log.isWide || !log.isAvailable}>
-        {log.isAvailable && (
+      <ViewSwitch
+        offersBoth={log.isWide || !log.isAvailable}
+        // A replay in a small frame would have no way to its graph without the switch.
+        isHidden={stageOnly && !(log.isSmall && isReplayingWrite)}
+        isGraphReplaced={log.isAlone}
+        onSwitch={() => log.choose(false)}
+        afterGraph={
+          log.isAvailable &&
+          log.isSmall && (
+            <Button aria-pressed={log.isAlone} onClick={showAlone}>
+              {pageText.log}
+            </Button>
+          )
+        }
+      >
+        {log.isAvailable && !log.isSmall && (
           <Button
             className="button log-toggle"
             aria-label={pageText.replicatedLog}
@@ -37,7 +56,10 @@ export function Views() {
         )}
       </ViewSwitch>
       {log.isShown && (
-        <section className="replicated-log" aria-label={pageText.replicatedLog}>
+        <section
+          className={log.isAlone ? "log-alone" : "replicated-log"}
+          aria-label={pageText.replicatedLog}
+        >
           <LogPane />
         </section>
       )}

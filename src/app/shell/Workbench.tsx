@@ -23,7 +23,8 @@ import { LinkQuestionDialog } from "../start/index.ts";
 import { SourceDialog } from "../header/SourceDialog.tsx";
 import { TimeBar } from "../timeline/TimeBar.tsx";
 import { Views } from "./Views.tsx";
-import { StepDock } from "../slow-motion/index.ts";
+import { DemoSkipLink } from "../demo/DemoButtons.tsx";
+import { StepDock, useFocusAfterReplay } from "../slow-motion/index.ts";
 import { FirstCard } from "../incidents/lazy-problems.ts";
 import { ErrorBoundary, lazyPart } from "../ui/lazy-part.tsx";
 import { CompareExporters } from "../compare/exporters/CompareExporters.tsx";
@@ -58,7 +59,7 @@ export function Workbench(props: { mountStage: (host: HTMLElement) => Stage; onH
   const isSharing = useAppStore((state) => state.isSharing) && !stageOnly;
   const isSlow = useAppStore((state) => state.slowMotion !== undefined);
   useReturnFocus(isSharing, passFocusOn);
-  useReturnFocus(isSlow, passFocusOn);
+  useFocusAfterReplay();
   // On a phone the start page may have been scrolled down.
   useLayoutEffect(() => {
     window.scrollTo(0, 0);
@@ -69,6 +70,7 @@ export function Workbench(props: { mountStage: (host: HTMLElement) => Stage; onH
       <a className="skip" href="#graph" onClick={focusPicture}>
         {pageText.skipToPicture}
       </a>
+      {!isSlow && <DemoSkipLink />}
       <Top stage={stage} onSource={() => setChoosing(true)} onHelp={props.onHelp} />
       {(hasProblem || needsAnswer(logs)) && isPanelOpen && !stageOnly && !isSlow && (
         <FirstCard isAbovePicture />
@@ -92,7 +94,7 @@ export function Workbench(props: { mountStage: (host: HTMLElement) => Stage; onH
         </Activity>
       )}
       {isSharing && <SharePanel stage={stage} />}
-      <div className="time-bar">
+      <div id="dock" className="time-bar">
         <ErrorBoundary>
           {isSlow && <StepDock />}
           {/* It stays mounted, with its zoom and a recording that runs. */}
@@ -162,4 +164,6 @@ function focusPicture(event: { preventDefault(): void }): void {
   event.preventDefault();
   // The sequence may take the graph's place: a hidden element ignores the focus.
   for (const id of ["sequence", "groups", "graph"]) document.getElementById(id)?.focus();
+  // So may the log, in a small window.
+  document.querySelector<HTMLElement>('.log-alone [tabindex="0"]')?.focus();
 }

@@ -1,7 +1,7 @@
 /** Draws the graph before React and the rest of the page have loaded. */
 import type { RunningApp } from "./create-app.ts";
 import { readStored } from "../browser/index.ts";
-import { wantsLog } from "../replicated-log/log-visibility.ts";
+import { SMALL_WINDOW, wantsLog } from "../replicated-log/log-visibility.ts";
 
 /** How long to wait for the first nodes before loading the rest of the page anyway. */
 const PATIENCE_MS = 150;
@@ -27,7 +27,7 @@ export function drawFirstPicture(root: Element, app: RunningApp): RunningApp["mo
     add(add(main, "stage"), "stage-host"),
   );
   const stopWaiting = app.store.subscribe((state) => {
-    if (panelOpen || !wantsLog(state)) return;
+    if (panelOpen || !wantsLog(state) || matchMedia(SMALL_WINDOW).matches) return;
     add(main, "replicated-log");
     stopWaiting();
   });

@@ -29,8 +29,16 @@ export function latestElection({ session }: AppState): ElectionSpan | undefined 
 const hasElection = (state: AppState): boolean => latestElection(state) !== undefined;
 const clusterOf = (state: AppState): unknown => state.tableCluster;
 
+/** `short` is for small windows. It must be a part of `full`, which is the button's name. */
+interface WatchLabel {
+  readonly full: string;
+  readonly short: string;
+}
+
+const WATCH: WatchLabel = { full: text.watch, short: text.name };
+
 /** Replays the latest election, if there is one. */
-export function WatchButton({ label = text.watch }: { label?: string | undefined }) {
+export function WatchButton({ label }: { label?: WatchLabel | undefined }) {
   const { store } = usePage();
   const isShown = useSampled(hasElection, Object.is, undefined, clusterOf);
   return (
@@ -44,13 +52,14 @@ export function WatchButton({ label = text.watch }: { label?: string | undefined
 }
 
 export function SlowMotionButton({
-  label = text.watch,
+  label = WATCH,
   ...props
-}: ComponentProps<"button"> & { label?: string | undefined }) {
+}: ComponentProps<"button"> & { label?: WatchLabel | undefined }) {
   return (
-    <Button className="button primary watch-button" aria-label={label} {...props}>
+    <Button className="button primary watch-button" aria-label={label.full} {...props}>
       <Icon name="play" />
-      <span>{label}</span>
+      <span className="watch-full">{label.full}</span>
+      <span className="watch-short">{label.short}</span>
     </Button>
   );
 }

@@ -4,3 +4,4 @@ export { SampleButtons, SlowMotionButton, WatchButton, latestElection } from "./
 export { replayParameters, followReplayLinks } from "./replay-links.ts";
 export { type Writes, loadWrites, loadedWrites } from "./lazy-writes.ts";
 export { replayOf, sessionElections, watchElection, watchWrite } from "./slow-motion.ts";
+export { useFocusAfterReplay } from "./use-focus-after-replay.ts";
