@@ -17,8 +17,9 @@ function timer(share: number): string {
 /** Whether the ring turns, and how many hundredths of it are left. */
 function ringOf(page: Page): Promise<string> {
   return page.locator(".election-timer").evaluate((ring) => {
-    const [half] = ring.getAnimations({ subtree: true });
-    const left = 1 - (half?.effect?.getComputedTiming().progress ?? 0);
+    // The half that turns last ends with the timer.
+    const half = ring.getAnimations({ subtree: true }).at(-1);
+    const left = 1 - Number(half?.currentTime) / Number(half?.effect?.getComputedTiming().endTime);
     return `${half?.playState} ${Math.round(left * 10) * 10}`;
   });
 }
@@ -45,6 +46,10 @@ test("a timer runs without a painted frame, and stands still in a pause", async 
   await expect.poll(() => ringOf(page)).toBe("running 90");
   expect(await raftglass.frames()).toBe(painted);
   await expect(page.getByText("election timer")).toBeVisible();
+
+  // While nodes move the ring is painted, and afterwards it is an element again.
+  await raftglass.drag(FOLLOWER, -40, 20);
+  await expect.poll(() => ringOf(page)).toBe("running 90");
 
   await raftglass.graph.focus();
   await page.keyboard.press("Space");

@@ -68,7 +68,7 @@ function strokesOn(raster: Raster, ratio: number): Strokes {
   };
 }
 
-/** Paints the nodes' rings, links, edges, arrows, failing links, and a new leader's ring. */
+/** Paints the nodes' rings, links, edges, arrows, timers, failing links, and a new leader's ring. */
 export function paintWires(strokes: Strokes, scene: Scene, edges = paintEdges): void {
   const palette = PALETTES[scene.theme];
   for (const orbit of scene.orbits) strokes.ellipse(orbit, { stroke: palette.line, width: 1 });
@@ -82,6 +82,7 @@ export function paintWires(strokes: Strokes, scene: Scene, edges = paintEdges): 
     const look = { fill: arrowColor(arrow, scene), fillAlpha: ARROW_ALPHA[arrow.state] };
     strokes.polygons(arrowPolygons(arrow, headScale), { name: "edge", ...look });
   }
+  scene.paintTimers?.(strokes);
   scene.divide?.paintLines(strokes);
   scene.failing?.paintLines(strokes);
   for (const { x, y, age } of scene.sweeps) {

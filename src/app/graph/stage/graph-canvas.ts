@@ -65,9 +65,13 @@ export class GraphCanvas {
     { at, isLive, timers }: DrawnInstant,
     environment: PageEnvironment,
   ): boolean {
-    const { scene, backdropChanged } = frame;
+    const { scene } = frame;
     const { size, pixelRatio, scale, reducedMotion } = environment;
     const painter = this.#painter;
+    const hadPaintedTimers = scene.paintTimers !== undefined;
+    scene.paintTimers = timers && this.#timers?.show(frame, timers, { scale, isLive });
+    const backdropChanged =
+      frame.backdropChanged || hadPaintedTimers || scene.paintTimers !== undefined;
     painter.resize(size.width, size.height, pixelRatio);
     const isMoving = backdropChanged && this.#hasMoved;
     const isFlying = frame.isStep || (isLive && !isMoving && canFly(scene, this.isFlying));
@@ -91,7 +95,6 @@ export class GraphCanvas {
     this.#sweeps.show(frame, at, scale);
     if (scene.hasTimers && !this.#hasAskedForTimers)
       this.#loadTimers().then(this.#redraw, () => {});
-    if (timers !== undefined) this.#timers?.show(frame, timers, { scale, isLive });
     return painter.isRough;
   }
 

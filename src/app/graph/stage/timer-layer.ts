@@ -3,24 +3,33 @@
  * of which turns out of its own window. The browser's compositor turns them, so while a timer runs
  * no script runs and no canvas is drawn. This file is loaded only for a source that reports timers.
  */
+import { paintTimer } from "../../../core/picture/pen/timer.ts";
+import type { Scene } from "../../../core/picture/scene/index.ts";
 import { type SceneTimer, composeTimers } from "../../../core/picture/scene/compose-timers.ts";
 import { PALETTES, type ThemeName, timerColors } from "../../../core/picture/theme/index.ts";
 import type { ElectionTimers } from "../../../core/stream/observer/index.ts";
 import type { StagedFrame } from "./staged-session.ts";
 
-/** An animation is this long, and its speed fits it to the timeout. */
+/** The two halves take this long together, and their speed fits that to the timeout. */
 const LENGTH_MS = 1_000;
 /**
- * The left half turns first, and is then hidden, since its edge would stay as a hairline. A half is
- * the top and right border of a circle, so at 45° it fills the right window.
+ * The left half turns first, and then shrinks away, since its edge would stay as a hairline. The
+ * right one waits with a delay, because an animation that waits costs nothing. A half is the top
+ * and right border of a circle, so at 45° it fills the right window.
  */
-const KEYFRAMES: Readonly<Record<"left" | "right", Keyframe[]>> = {
-  left: [
-    { offset: 0, transform: "rotate(225deg)", opacity: 1 },
-    { offset: 0.5, transform: "rotate(45deg)", opacity: 1, easing: "step-start" },
-    { offset: 1, transform: "rotate(45deg)", opacity: 0 },
-  ],
-  right: [45, 45, -135].map((angle) => ({ transform: `rotate(${angle}deg)` })),
+const HALVES = {
+  left: {
+    delay: 0,
+    keyframes: [
+      { transform: "rotate(225deg) scale(1)" },
+      { transform: "rotate(45deg) scale(1)", offset: 0.9999 },
+      { transform: "rotate(45deg) scale(0)" },
+    ],
+  },
+  right: {
+    delay: LENGTH_MS / 2,
+    keyframes: [{ transform: "rotate(45deg)" }, { transform: "rotate(-135deg)" }],
+  },
 };
 
 interface TimerView {
@@ -42,9 +51,29 @@ export class TimerLayer {
     canvas.after(this.#layer);
   }
 
-  show({ scene, picture }: StagedFrame, timers: ElectionTimers, view: TimerView): void {
+  /**
+   * While the nodes move, the canvas is painted anyway, and that costs less than moving elements.
+   * Then this shows none, and returns the function that paints the rings.
+   */
+  show(frame: StagedFrame, timers: ElectionTimers, view: TimerView): Scene["paintTimers"] {
+    const { scene, picture, isSettling } = frame;
     const { rings, nextAt } = composeTimers(scene, picture, timers);
     const isSmooth = !picture.reducedMotion && picture.standsStill !== true;
+    const needsFrames = isSmooth && !view.isLive && rings.some(({ share }) => share > 0);
+    this.nextAt = needsFrames ? picture.at : nextAt;
+    this.#showElements(isSettling ? [] : rings, scene.theme, view.scale, isSmooth && view.isLive);
+    if (!isSettling || rings.length === 0) return undefined;
+    return (strokes) => {
+      for (const ring of rings) paintTimer(strokes, ring, ring.share, PALETTES[scene.theme]);
+    };
+  }
+
+  #showElements(
+    rings: readonly SceneTimer[],
+    theme: ThemeName,
+    scale: number,
+    runByThemselves: boolean,
+  ): void {
     for (const [uuid, ring] of this.#rings) {
       if (rings.some((timer) => timer.uuid === uuid)) continue;
       ring.remove();
@@ -53,11 +82,9 @@ export class TimerLayer {
     for (const timer of rings) {
       const ring = this.#rings.get(timer.uuid) ?? new Ring(this.#layer);
       this.#rings.set(timer.uuid, ring);
-      ring.place(timer, scene.theme, view.scale);
-      ring.setTime(timer, isSmooth && view.isLive);
+      ring.place(timer, theme, scale);
+      ring.setTime(timer, runByThemselves);
     }
-    const needsFrames = isSmooth && !view.isLive && rings.some(({ share }) => share > 0);
-    this.nextAt = needsFrames ? picture.at : nextAt;
   }
 
   close(): void {
@@ -114,10 +141,11 @@ class Ring {
   }
 
   remove(): void {
+    for (const animation of this.#animations) animation.cancel();
     this.#element.remove();
   }
 
-  #addHalf(side: keyof typeof KEYFRAMES): Animation {
+  #addHalf(side: keyof typeof HALVES): Animation {
     const opening = document.createElement("div");
     const half = document.createElement("div");
     const anchored = `position:absolute;top:0;${side}:0;height:100%;`;
@@ -127,6 +155,7 @@ class Ring {
       "border:var(--width) solid;border-bottom-color:transparent;border-left-color:transparent";
     opening.append(half);
     this.#element.append(opening);
-    return half.animate(KEYFRAMES[side], { duration: LENGTH_MS, fill: "both" });
+    const { delay, keyframes } = HALVES[side];
+    return half.animate(keyframes, { delay, duration: LENGTH_MS / 2, fill: "both" });
   }
 }

@@ -1,22 +1,41 @@
-/** Paints an election timer that stands still. */
-import { type Palette, type TimerRing, circlePath, timerColors } from "../theme/index.ts";
-import type { Pen } from "./pen.ts";
+/** Paints an election timer as it is at one instant. */
+import type { Point } from "../../base/index.ts";
+import { type Palette, type TimerRing, timerColors } from "../theme/index.ts";
+import type { Strokes } from "./pen.ts";
 
-/** Paints around (0, 0). `share` is the part of the timeout that is left, from 0 to 1. */
-export function paintTimer(pen: Pen, ring: TimerRing, share: number, palette: Palette): void {
-  const { radius, width } = ring;
+/** A whole ring has this many straight pieces, which looks round at any size of a node. */
+const PIECES = 40;
+
+/** `share` is the part of the timeout that is left, from 0 to 1. */
+export function paintTimer(
+  strokes: Strokes,
+  ring: TimerRing & Point,
+  share: number,
+  palette: Palette,
+): void {
   const { track, left } = timerColors(palette);
-  pen.path(circlePath(radius), { stroke: track, width });
-  if (share > 0) pen.path(arcPath(radius, share), { name: "timer", stroke: left, width });
+  strokes.polygons(arcs(ring, share, 1), { fill: track });
+  strokes.polygons(arcs(ring, 0, share), { name: "timer", fill: left });
 }
 
-/** Clockwise from the top. It has two halves, because one SVG arc can't be a full circle. */
-function arcPath(radius: number, share: number): string {
-  const r = radius.toFixed(2);
-  const arcTo = (angle: number): string => {
-    const x = radius * Math.sin(angle);
-    const y = -radius * Math.cos(angle);
-    return `A${r} ${r} 0 0 1 ${x.toFixed(2)} ${y.toFixed(2)}`;
-  };
-  return `M0 -${r}${arcTo(share * Math.PI)}${arcTo(share * 2 * Math.PI)}`;
+/** One outline for each half of the ring, so that the rasteriser needn't scan the hole between. */
+function arcs(ring: TimerRing & Point, from: number, to: number): Point[][] {
+  const right = from < Math.min(to, 0.5) ? [arc(ring, from, Math.min(to, 0.5))] : [];
+  const left = Math.max(from, 0.5) < to ? [arc(ring, Math.max(from, 0.5), to)] : [];
+  return [...right, ...left];
+}
+
+/** The outline of a part of the ring. Its ends are in turns, clockwise from the top. */
+function arc({ x, y, radius, width }: TimerRing & Point, from: number, to: number): Point[] {
+  const pieces = Math.ceil((to - from) * PIECES);
+  const outer: Point[] = [];
+  const inner: Point[] = [];
+  for (let i = 0; i <= pieces; i++) {
+    const angle = 2 * Math.PI * (from + ((to - from) * i) / pieces);
+    const across = Math.sin(angle);
+    const up = Math.cos(angle);
+    outer.push({ x: x + across * (radius + width / 2), y: y - up * (radius + width / 2) });
+    inner.push({ x: x + across * (radius - width / 2), y: y - up * (radius - width / 2) });
+  }
+  return [...outer, ...inner.toReversed()];
 }

@@ -163,6 +163,8 @@ export interface Scene {
   nodes: SceneNodes;
   /** Followers and candidates have room around them for the rings of their election timers. */
   hasTimers: boolean;
+  /** Set for the frames in which those rings are painted, instead of being animated elements. */
+  paintTimers?: ((strokes: Strokes) => void) | undefined;
   labels: readonly SceneLabel[];
   /** The rings on which the nodes lie. */
   orbits: readonly Orbit[];
