@@ -118,6 +118,14 @@ describe("routine traffic", () => {
     expect(calm).toEqual([expect.stringMatching(`^${count} heartbeats in .*, ${count} replies$`)]);
   });
 
+  it("doesn't take a short burst for a calm stretch", () => {
+    const { say, beat, words } = cluster();
+    say(0, "ab", "append-entries");
+    say(0, "ba", "append-entries-reply");
+    beat(0, 20_000, 100);
+    expect(words().slice(0, 2)).toEqual(["append-entries", "append-entries-reply"]);
+  });
+
   it("keeps its rows while each heartbeat to a crashed member is sent, and then fails", () => {
     const { say, words, ...fixture } = cluster();
     for (let at = 0; at < 60_000; at += 1_000) {

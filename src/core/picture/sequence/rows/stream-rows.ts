@@ -200,7 +200,7 @@ export class StreamRows {
   /** A stretch in which every node answers takes one row, once its rows can gain no more links. */
   #joinReplies(at: number): void {
     this.#joinAt = at + SILENT.checkMs;
-    const settled = [...this.#shared.values()].filter(({ row }) => at - row.at >= SHARED_MS);
+    const settled = [...this.#shared.values()].filter(({ row }) => row.last - row.at >= SHARED_MS);
     for (const { row, messages } of settled) {
       if (messages.isReply || row.replies !== undefined) continue;
       const replies = settled.find((other) => areAnswered(messages, other.messages))?.row;
