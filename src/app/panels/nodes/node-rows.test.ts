@@ -25,7 +25,7 @@ function names(order?: NodeOrder, eventLog = createEventLog()): string[] {
 }
 
 test("who is down comes first, then the leader, then the others by name", () => {
-  expect(names()).toEqual(["Down (1)", "node-1", "Voters (2)", "node-2", "node-10"]);
+  expect(names()).toEqual(["Inactive (1)", "node-1", "Voters (2)", "node-2", "node-10"]);
 });
 
 test("a node that only events name is not listed or counted with the voters", () => {
@@ -34,7 +34,7 @@ test("a node that only events name is not listed or counted with the voters", ()
   const rows = nodeRows(named, nodesByName(named), undefined);
   expect(
     sortedLines(rows, undefined).map((line) => ("node" in line ? line.node.uuid : line.title)),
-  ).toEqual(["Down (1)", "c", "Voters (2)", "b", "a", "Not described (1)", "x"]);
+  ).toEqual(["Inactive (1)", "c", "Voters (2)", "b", "a", "Not described (1)", "x"]);
   expect(nodeCountText(rows)).toBe("3 nodes, and 1 not described");
 });
 

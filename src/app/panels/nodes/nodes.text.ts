@@ -7,7 +7,7 @@ export const nodesText = {
   notFound: "No node matches.",
   columns: "Columns",
   groups: {
-    down: (count: number) => `Down (${count})`,
+    down: (count: number) => `Inactive (${count})`,
     cutOff: (count: number) => `Cut off (${count})`,
     voters: (count: number) => `Voters (${count})`,
     learners: (count: number) => `Learners (${count})`,
