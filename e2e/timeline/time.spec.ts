@@ -114,7 +114,12 @@ test("the keys of a player, with the focus on the strip or on the graph alone", 
 
   const pause = page.getByRole("button", { name: /^(Pause|Play)$/ });
   await pause.press("0");
-  await expect(playhead(page)).toHaveText("00:00.000");
+  // The history begins with the first state: there are nodes, and no step leads further back.
+  await expect(raftglass.badge).toContainText("paused");
+  const first = await playhead(page).innerText();
+  await expect(raftglass.health).toContainText("node-1 leads");
+  await pause.press("Shift+ArrowLeft");
+  await expect(playhead(page)).toHaveText(first);
   await pause.press("r");
   await pause.press("End");
   await expect(raftglass.badge).toHaveText("live");

@@ -78,7 +78,8 @@ test("it can be used by keys alone: instants, incidents, markers, a time range",
   await expect(timeline).toBeFocused();
   await expect.poll(now).toBe(failed);
   await press("Home");
-  const start = /^00:00\.000 · /;
+  // The first state, which comes a moment after the connection.
+  const start = /^00:0\d\.\d+ · node-1 leads · 5 nodes up/;
   await whileClockRuns(page, (soon) =>
     expect(timeline).toHaveAttribute("aria-valuetext", start, soon),
   );
