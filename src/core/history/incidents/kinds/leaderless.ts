@@ -26,14 +26,14 @@ declare module "../incident.ts" {
 export const LEADERLESS: IncidentKind<LeaderlessIncident> = {
   severity: "outage",
   detector: createLeaderlessDetector,
-  title: (_, span) => `No leader${span}`,
+  title: (incident, span) => `${headline(incident)}${span}`,
   sentence,
   steps: (incident, { nameOf }) => steps(incident, nameOf),
   row: (incident, now, nameOf) => ({
     title: rowTitle(incident, now, nameOf),
     sentence: `${rowCause(incident, nameOf)} ${rowElection(incident, nameOf)}`,
   }),
-  band: () => ({ look: "leaderless", text: "no leader" }),
+  band: (incident) => ({ look: "leaderless", text: headline(incident).toLowerCase() }),
   wasElected,
   isHandover: ({ lost, winner }) => winner !== undefined && lost?.transferredTo === winner,
   alarm: {
@@ -41,7 +41,7 @@ export const LEADERLESS: IncidentKind<LeaderlessIncident> = {
     afterMs: (_, leaderlessMs) => leaderlessMs,
     isUrgent: () => true,
     text: (incident, span, nameOf) => ({
-      title: `No leader${span}${viewText(incident, nameOf)}`,
+      title: `${headline(incident)}${span}${viewText(incident, nameOf)}`,
       advice:
         "Longer than elections usually take here. Nothing can be committed until there is a " +
         "leader. Check whether a majority of the nodes is up and can reach each other. If " +
@@ -49,6 +49,11 @@ export const LEADERLESS: IncidentKind<LeaderlessIncident> = {
     }),
   },
 };
+
+/** A leader that is cut off still claims to lead, which “No leader” would contradict. */
+function headline({ lost }: LeaderlessIncident): string {
+  return lost?.how === "was cut off" ? "No working leader" : "No leader";
+}
 
 /** A source may need so long to learn that a leader which stopped answering is down. */
 const JUST_LOST_MS = 6_000;
@@ -178,7 +183,8 @@ function rowTitle(incident: LeaderlessIncident, now: Instant, nameOf: NameOfUuid
     end === undefined && isNoTime(lasted)
       ? ""
       : durationPhrase(word, lasted, cutOff ?? beganUnseen ?? false);
-  if (winner === undefined) return `No leader${span("for")}${viewText(incident, nameOf)}`;
+  if (winner === undefined)
+    return `${headline(incident)}${span("for")}${viewText(incident, nameOf)}`;
   return `${nameOf(winner)} ${wasElected(incident) ? "won" : "led"}${span("after")}`;
 }
 
