@@ -36,7 +36,9 @@ function recentLoss(session: Session, now: Instant): LogNews | undefined {
   const isWrite = (kind = "write"): boolean => kind === "write";
   const news = { at, entry: { index, term }, isAboutEntry: true } as const;
   if (last === index) {
-    const lead = `${isWrite(facts.kind) ? "A write" : "An entry"} was lost:`;
+    // Somebody who has just written would take “an entry” for that write.
+    const other = facts.kind === "no-op" ? "A leader’s no-op" : "An entry";
+    const lead = `${isWrite(facts.kind) ? "A write" : other} was lost:`;
     return {
       ...news,
       lead,

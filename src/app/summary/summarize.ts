@@ -55,14 +55,22 @@ export function summarize(
   const election = describeElection(state, now);
   const trouble = describeSplit(state, now, line) ?? describeTrouble(state, now, line);
   const rounds = line.trouble === "leaderless" ? describeFailedRounds(state, now) : "";
+  // After the last election, the failed rounds would read as a part of that one.
+  const withRounds = trouble && { ...trouble, rest: sentences(trouble.rest, rounds) };
   const news =
-    (trouble && withFreshElection(state, now, line, trouble, election)) ??
+    (withRounds && withFreshElection(state, now, line, withRounds, election)) ??
     describeWorking(state, now, line, election) ??
     (line.state === "healthy" ? undefined : { lead: sentences(line.headline), rest: "" });
   const main = news ?? describeCalm(state, line, Boolean(idle || warning));
   // Our exporter warns only that it leaves messages out, which must not crowd out the news.
   const isMinor = news !== undefined && originTraits(state.cluster.origin).includesPeerReports;
-  const rest = sentences(main.rest, rounds, line.doubt, isMinor ? "" : warning, idle);
+  const rest = sentences(
+    main.rest,
+    trouble ? "" : rounds,
+    line.doubt,
+    isMinor ? "" : warning,
+    idle,
+  );
   return { ...main, rest, ...(election?.wasSeen === false && { isElectionUnseen: true }) };
 }
 

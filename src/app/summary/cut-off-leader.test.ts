@@ -1,0 +1,44 @@
+/** What the page says while the leader is cut off, and the others fail to elect one. */
+import { expect, it } from "vitest";
+import { fakePage } from "../../../tests/support/app/fake-session.ts";
+import { instant, requireValue } from "../../core/base/index.ts";
+import { encode } from "../../core/stream/protocol/index.ts";
+import { incidentCards } from "../incidents/cards/incident-cards.ts";
+import { connectionOf, statusLineOf } from "../store/index.ts";
+import { summarize } from "./summarize.ts";
+
+const change = (uuid: string, state: string, term: number): string =>
+  encode({ type: "nodechange", action: "update", node: { uuid, state, raft: { term } } });
+
+function afterCut() {
+  const page = fakePage(undefined, 16_384);
+  const nodes = ["a", "b", "c"].map((uuid) => ({
+    uuid,
+    state: uuid === "a" ? "leader" : "follower",
+    raft: { term: 1 },
+  }));
+  page.advance(0, encode({ type: "state", nodes }));
+  page.advance(2_000, change("a", "follower", 1));
+  page.advance(2_500, change("b", "candidate", 2));
+  page.advance(3_000, change("b", "leader", 2));
+  page.advance(6_000, change("b", "leader|isolated", 2));
+  page.advance(7_000, change("c", "candidate", 3));
+  page.advance(8_000, change("c", "candidate", 4));
+  page.advance(8_500);
+  const state = page.store.getState();
+  const now = instant(8_500);
+  const connection = connectionOf(state, now);
+  const line = statusLineOf(state, now, connection);
+  const cards = incidentCards(requireValue(state.session, "a session"), String);
+  return { line, cards, sentence: summarize(state, now, line, connection) };
+}
+
+it("titles the card in the header's words", () => {
+  const { line, cards } = afterCut();
+  expect(line.headline).toBe("No working leader for 2 s");
+  expect(cards.map(({ title }) => title)).toEqual(["No leader for 1.0 s", line.headline]);
+});
+
+it("tells of the failed rounds before the election that was won earlier", () => {
+  expect(afterCut().sentence.rest).toMatch(/No winner after 1 round of voting\. b was elected/);
+});
