@@ -3,8 +3,11 @@ import { type Instant, firstIndexWhere, instant, memoizeWeak } from "../../base/
 import { type EventLogHistory, electionsOf } from "../fold/index.ts";
 import type { Incident, IncidentGroup, LeaderLoss } from "../incidents/index.ts";
 
+/** A candidate usually has its answers within this time. */
+const VOTING_MS = 1_000;
+
 export interface ElectionSpan {
-  /** The end of the election before this one. */
+  /** The end of the election before this one, unless this one continues it. */
   readonly after: number;
   /** When the leader was lost, or the first candidate stood. */
   readonly from: Instant;
@@ -61,9 +64,20 @@ const listElections = memoizeWeak((incidents: readonly Incident[], history: Even
     .map((span, index, all) => ({
       ...span,
       lost: losses.get(span.to),
-      after: all[index - 1]?.to ?? -Infinity,
+      after: all[index - (isContinued(all[index - 1], span) ? 2 : 1)]?.to ?? -Infinity,
     }));
 });
+
+type Outcome = Pick<ElectionSpan, "to" | "winner">;
+
+/**
+ * A time without a leader also ends when the old one is reconnected. If another node wins right
+ * after that, it may have asked for its votes before.
+ */
+function isContinued(before: Outcome | undefined, { to, winner }: Outcome): boolean {
+  if (before?.to === undefined || before.winner !== undefined) return false;
+  return winner !== undefined && to !== undefined && to - before.to <= VOTING_MS;
+}
 
 /** The elections that a card tells of. */
 export function electionsOfCard(
