@@ -27,8 +27,8 @@ export function LegendRow({ stage }: { stage: StageControls }) {
       <div className={isSlow ? "legend-row muted legend-of-step" : "legend-row muted"}>
         <span className="legend-recent">
           <Entries stage={stage} />
+          <Rings />
         </span>
-        <Rings />
         <PacketsNote stage={stage} />
         <SharedNames />
         <ResetLayout stage={stage} />
@@ -60,9 +60,10 @@ function Rings() {
   const hasRings = useAppStore(({ cluster }) => hasLearnerRing(cluster));
   if (!hasRings) return null;
   return (
-    <span className="legend-rings">
-      <span>{text.innerRing}</span> <span>{text.outerRing}</span>
-    </span>
+    <>
+      <span className="legend-rings">{text.innerRing}</span>
+      <span className="legend-rings">{text.outerRing}</span>
+    </>
   );
 }
 

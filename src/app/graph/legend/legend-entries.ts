@@ -67,8 +67,9 @@ export function legendEntries(
   const timer = scene?.hasTimers === true && !scene.greyed ? [signEntry("timer")] : [];
   if (slowMotion !== undefined)
     return [...electionEntries(slowMotion.replay.steps, lookOf), ...timer];
-  const { kinds, hasReplies, hasLost } = recentKinds(session.eventLog, now, scene?.arrows);
   const hasArrows = cluster.nodes.size <= CIRCLE_LIMIT;
+  const arrows = hasArrows || scene?.arrows.length !== 0 ? scene?.arrows : undefined;
+  const { kinds, hasReplies, hasLost } = recentKinds(session.eventLog, now, arrows);
   return [
     scene?.failing !== undefined && signEntry("failing"),
     hasLost && signEntry("lost"),

@@ -84,6 +84,12 @@ it("names an earlier message only while its arrow has a colour or a cross", () =
   });
 });
 
+it("names only what still flies once the arrows have gone", () => {
+  const eventLog = seen("heartbeat");
+  expect(recentKinds(eventLog, instant(500), []).kinds).toHaveLength(1);
+  expect(recentKinds(eventLog, instant(1_000), []).kinds).toEqual([]);
+});
+
 it("lists rare kinds before routine ones", () => {
   const { kinds } = recentKinds(seen("heartbeat", "append-entries", "timeout-now"), instant(2));
   expect(kinds.map(([look]) => look)).toEqual(["timeout-now", "append-entries", "heartbeat"]);

@@ -9,7 +9,7 @@ import {
   VOTE,
 } from "../../../core/stream/event-log/index.ts";
 import { type Instant, instant } from "../../../core/base/index.ts";
-import { EVENT_MS, type Scene } from "../../../core/picture/scene/index.ts";
+import { DEFAULT_FLIGHT_MS, EVENT_MS, type Scene } from "../../../core/picture/scene/index.ts";
 import {
   GRANTED_VOTE,
   OTHER_KIND,
@@ -66,18 +66,22 @@ const ORDER = [
 /**
  * The kinds of message in view: those that colour an arrow, and those that flew just now. Packets
  * come and go too fast for a legend, so a kind stays as long as a single message marks its arrow.
+ * Once all arrows have faded or gone, only what still flies is left. `arrows` is undefined for a
+ * picture that never has any.
  */
 export function recentKinds(
   eventLog: EventLog,
   now: Instant,
-  arrows: Scene["arrows"] = [],
+  arrows?: Scene["arrows"],
 ): RecentKinds {
   const { columns, kinds } = eventLog;
   const end = eventLog.seqAt(instant(now + 0.001));
-  const begin = Math.max(eventLog.seqAt(instant(now - EVENT_MS)), end - RECORDS_READ);
+  const hasFaded = arrows?.every(({ state }) => state === "unused") ?? false;
+  const lastsMs = hasFaded ? DEFAULT_FLIGHT_MS : EVENT_MS;
+  const begin = Math.max(eventLog.seqAt(instant(now - lastsMs)), end - RECORDS_READ);
   const seen = new Set<number>();
   const looks = new Set<string>();
-  let hasLost = arrows.some(({ state }) => state === "lost");
+  let hasLost = arrows?.some(({ state }) => state === "lost") ?? false;
   for (let seq = end - 1; seq >= begin; seq--) {
     const index = eventLog.indexOf(seq);
     if (columns.record[index] !== RECORD.event || columns.edge[index] === NO_EDGE) continue;
@@ -86,7 +90,7 @@ export function recentKinds(
     else seen.add(columns.kind[index] ?? 0);
     hasLost ||= isLostAt(columns, index);
   }
-  const coloured = arrows.filter(({ state }) => state === "used").map(({ kind }) => kind);
+  const coloured = arrows?.filter(({ state }) => state === "used").map(({ kind }) => kind) ?? [];
   const flown = [...seen].toSorted((a, b) => b - a).map((kind) => kinds.textOf(kind));
   const words = new Map<string, string>();
   for (const text of [...coloured, ...flown]) {
