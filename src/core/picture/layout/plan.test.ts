@@ -1,6 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { distance } from "../../base/index.ts";
+import { distance, instant } from "../../base/index.ts";
+import { EMPTY_CLUSTER, reduce } from "../../stream/cluster/index.ts";
 import {
   at,
   clusterOf,
@@ -8,6 +9,7 @@ import {
   places,
   settle,
   settled,
+  stateOf,
 } from "../../../../tests/support/core/layout-fixture.ts";
 import { type Layout, createLayout } from "./layout.ts";
 
@@ -29,6 +31,16 @@ function closest(layout: Layout): number {
 /** Counted from the left, by the dividing lines. */
 const sideOf = (layout: Layout, uuid: string): number =>
   layout.dividers.filter((x) => x < at(layout, uuid).x).length;
+
+it.each([230, 255, 345])("voters and learners stay apart on a stage %i high", (height) => {
+  const voters = stateOf(names(15)).nodes;
+  const learners = stateOf(names(60).slice(15), "follower|learner").nodes;
+  const nodes = [...voters, ...learners];
+  const layout = settled(reduce(EMPTY_CLUSTER, { type: "state", nodes }, instant(0)));
+  layout.resize({ width: 612, height });
+  settle(layout);
+  expect(closest(layout)).toBeGreaterThan(1);
+});
 
 it("five nodes fill the stage, half as wide again as high, and grow with it", () => {
   const layout = settled(clusterOf(...names(5)));

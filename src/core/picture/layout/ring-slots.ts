@@ -130,6 +130,8 @@ const MARGIN = {
 };
 /** The inner ring leaves room for the leader and its name. */
 const MIDDLE_REACH = 96;
+/** On a low stage that room shrinks, to keep this much between the inner and the outer ring. */
+const RING_GAP = 28;
 /** Rings as a share of the outermost one. */
 const INNER = { few: 0.56, many: 0.5, voters: 0.55 };
 const SECOND_OUTER = 0.8;
@@ -140,7 +142,9 @@ function arrangeRings(voters: number, learners: number, bounds: Size): Arrangeme
   const outermost = ellipseIn(bounds, learners === 0);
   const { x, y } = outermost;
   const isMany = learners > FEW_LEARNERS;
-  const least = Math.min(0.9, MIDDLE_REACH / Math.min(outermost.radiusX, outermost.radiusY));
+  const shortest = Math.min(outermost.radiusX, outermost.radiusY);
+  const most = learners === 0 ? 0.9 : 1 - RING_GAP / shortest;
+  const least = Math.min(most, MIDDLE_REACH / shortest);
   const inner = Math.max(least, isMany ? INNER.many : INNER.few);
   const rings =
     learners === 0

@@ -131,8 +131,9 @@ export function composeLabels(
     if (hasDetail && step === undefined) next = Math.min(next, at + nextDetailIn(node, at));
     const isOld = isLastKnown || node.isStale;
     const role = hasDetail ? detailOf(node, cluster, step ? undefined : at, isOld) : "";
-    const shortDetail = hasDetail && node.isInactive && !isOld ? "inactive" : undefined;
-    const keptRole = showsAllRoles ? (shortDetail ?? role) : "";
+    // Without the duration or “current”, which the eye icon shows too.
+    const shortRole = hasDetail && node.isInactive && !isOld ? "inactive" : role;
+    const keptRole = showsAllRoles ? shortRole : "";
     const hasTerm =
       !isOld &&
       !node.isInactive &&
@@ -144,7 +145,7 @@ export function composeLabels(
       detail: [role, currentWord(scene, i, node, input)]
         .filter((text) => text !== "" && text !== problem?.text)
         .join(" · "),
-      shortDetail,
+      shortDetail: shortRole === "" || shortRole === problem?.text ? undefined : shortRole,
       leastDetail: isLeader ? statusText("leader", isOld) : keptRole,
       term: hasDetail && hasTerm ? node.raft?.term : undefined,
       size: isCircle ? nameSize : isLarge ? 14 : 12,
