@@ -128,3 +128,23 @@ test("the simulation offers the exporter that has its port", async ({ page, expo
   await expect(sourceMenu(page)).toHaveAccessibleName(/simulation/i);
   await command.stop();
 });
+
+test("on a phone the demo's dock keeps its height while the page loads", async ({ page }) => {
+  const command = await Command.start("demo", "--port=0", "--export-port=0", "--no-chaos");
+  await page.setViewportSize({ width: 390, height: 664 });
+  await page.addInitScript(() => {
+    const heights = new Set<number>();
+    const measure = (): void => {
+      const dock = document.querySelector<HTMLElement>(".time-bar");
+      if (dock !== null) heights.add(dock.offsetHeight);
+      document.documentElement.dataset["dockHeights"] = [...heights].join(" ");
+      requestAnimationFrame(measure);
+    };
+    requestAnimationFrame(measure);
+  });
+  await new Raftglass(page, command.page).open();
+  await expect(page.getByRole("button", { name: "Split" })).toBeEnabled();
+  await page.evaluate(() => new Promise(requestAnimationFrame));
+  expect(await page.locator("html").getAttribute("data-dock-heights")).toBe("60");
+  await command.stop();
+});

@@ -26,7 +26,14 @@ function useActionsPath(): string | undefined {
 
 export function DemoActions() {
   const path = useActionsPath();
-  return path !== undefined && <ActionButtons path={path} />;
+  if (path === undefined) return null;
+  return (
+    <>
+      {/* Gives the dock its shape before the buttons have loaded. */}
+      <span className="demo-place" hidden />
+      <ActionButtons path={path} />
+    </>
+  );
 }
 
 /** The buttons come last on the page, so a link at its start leads the keyboard there. */
