@@ -28,7 +28,7 @@ test("a lecture is saved, plays from the disk, and is saved again for a course s
   context,
 }) => {
   await plain.open();
-  await button(page, "All lessons").click();
+  await button(page, "Contents").click();
   await button(page, lessonListText.lecture.make).click();
   const steps = page.getByRole("dialog").getByRole("checkbox");
   await steps.nth(1).check();

@@ -40,7 +40,7 @@ export const startText = {
     text: "Ten short lessons, each on a cluster at work. Nothing to install.",
     start: "Start lesson 1",
   },
-  lessons: "All lessons",
+  lessons: "Contents",
   /** A link wants the page to open something from another server. */
   link: {
     dialog: "Another source",
