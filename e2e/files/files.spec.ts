@@ -10,6 +10,7 @@ import { pageText } from "../../src/app/ui/page.text.ts";
 import { ownRaftText } from "../../src/classroom/app/own-raft/own-raft.text.ts";
 import { startText } from "../../src/app/start/start.text.ts";
 import { openFileText } from "../../src/app/files/open-file.text.ts";
+import { slowMotionText } from "../../src/app/slow-motion/slow-motion.text.ts";
 import { timeText } from "../../src/app/timeline/time.text.ts";
 
 // Chromium itself tells of what a server answers or keeps from us.
@@ -148,6 +149,22 @@ test("what is chosen on the start page keeps the focus while it opens", async ({
   answer();
   await expect(playground).toHaveCount(0);
   await expect(page).not.toHaveURL(/lesson=/);
+});
+
+test("a sample that fails to load keeps the focus, and one that opens hands it on", async ({
+  plain,
+  page,
+}) => {
+  await plain.open();
+  await page.route("**/assets/pfsd-partition*", (route) => route.fulfill({ status: 503 }));
+  const failing = page.getByRole("button", { name: slowMotionText.partition.title });
+  await failing.press("Enter");
+  await expect(page.getByRole("alert")).toContainText(pageText.partMissing);
+  await expect(failing).toBeFocused();
+
+  await page.getByRole("button", { name: slowMotionText.sample.title }).press("Enter");
+  await expect(source(page)).toContainText(slowMotionText.sample.source);
+  await expect(page.locator(".step-dock > .button.primary")).toBeFocused();
 });
 
 const ask = (from: string): object => {
