@@ -27,10 +27,11 @@ import {
   ARROW_FLAG,
   ensureCapacity,
 } from "./sequence-scene.ts";
-import { LOST_AT } from "../arrows/index.ts";
 
 /** The most arrows that are drawn at once; the page says how many events are left out. */
 export const MAX_ARROWS = 20_000;
+/** The arrow of a lost message ends halfway, since a cross on a lane would seem to have arrived. */
+const LOST_SHARE = 0.5;
 
 /** Positions of instants (“along” time) and of lanes (“across” it) in the sequence view. */
 export interface SequenceAxes {
@@ -208,8 +209,7 @@ function messageFlags(columns: EventLogColumns, index: number): number {
 
 function placeEnds(arrows: Arrows, n: number, axes: SequenceAxes, at: number): void {
   const flags = arrows.flags[n] ?? 0;
-  // Half of the arrow is drawn if the message was lost.
-  const share = (flags & ARROW_FLAG.lost) !== 0 && (flags & ARROW_FLAG.self) === 0 ? 0.5 : 1;
+  const share = (flags & ARROW_FLAG.lost) !== 0 && (flags & ARROW_FLAG.self) === 0 ? LOST_SHARE : 1;
   const begin = axes.origin + (at - axes.from) / axes.msPerPx;
   const end = begin + ((arrows.latency[n] ?? 0) / axes.msPerPx) * share;
   const source = axes.firstLane + (arrows.source[n] ?? 0) * axes.spacing;
@@ -266,8 +266,8 @@ export function messagesInFlight(
       eventLog.indexOf(seq),
       at - replyWaitMs(eventLog, seq),
     );
-    if (progress < 0 || progress >= 1) continue;
-    const share = (flags & ARROW_FLAG.lost) === 0 ? progress : progress / LOST_AT;
+    const share = (flags & ARROW_FLAG.lost) === 0 ? progress : progress / LOST_SHARE;
+    if (share < 0 || share >= 1) continue;
     const [x, y] = [arrows.x1[n] ?? 0, arrows.y1[n] ?? 0];
     flying.push({
       x: x + ((arrows.x2[n] ?? 0) - x) * share,
