@@ -21,7 +21,7 @@ export class EnvironmentCommand extends Command {
     if (option.long != null && option.envVar === undefined) {
       const name = variableOf(option.long);
       const value = process.env[name];
-      const isSwitch = !option.required && !option.optional;
+      const isSwitch = !option.required;
       // Many programs unset a variable by emptying it.
       const isUnset = value === "" || (isSwitch && OFF.has(value?.toLowerCase() ?? ""));
       const isOfKubernetes = option.long.endsWith("port") && SERVICE_ADDRESS.test(value ?? "");

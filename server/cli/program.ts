@@ -10,7 +10,6 @@ import {
   toBridgeCommand,
 } from "./bridge-command.ts";
 import type { CheckFlags } from "../commands/check.ts";
-import type { DemoFlags } from "../commands/demo.ts";
 import type { DoctorFlags } from "../commands/doctor.ts";
 import type { HistoryFlags } from "../commands/history.ts";
 import type { PfsdFlags } from "../commands/pfsd.ts";
@@ -23,7 +22,6 @@ import type { SimFlags } from "../commands/sim.ts";
 import { hideSecrets } from "../http/address.ts";
 import {
   CHECK_EXAMPLES,
-  DEMO_EXAMPLES,
   DOCTOR_EXAMPLES,
   EXAMPLES,
   HISTORY_EXAMPLES,
@@ -55,6 +53,7 @@ import {
 } from "../shared/listen-options.ts";
 import * as read from "../shared/option-parsers.ts";
 import type { StatusFlags } from "../commands/status.ts";
+import { addClusterOptions, addDemo } from "./demo-command.ts";
 import { EnvironmentCommand } from "./environment-command.ts";
 import { expandWildcards } from "./wildcards.ts";
 
@@ -344,37 +343,9 @@ function refuseUnknownBridge(): never {
   throw new InvalidArgumentError(`Known are: ${BRIDGE_NAMES.join(", ")}.`);
 }
 
-// Declares the commands that simulate a cluster: `demo`, `pfsd` and `sim`.
+// Declares the commands that simulate a cluster without a page: `pfsd` and `sim`.
 
-const NODES = 5;
 const STEPS = 10_000;
-const OF_SIMULATION = ["exportPort", "nodes", "seed", "speed", "chaos"];
-
-function addDemo(program: Command, { io, installed, ended }: CommandContext): void {
-  const command = program
-    .command("demo")
-    .description("serve the page, and a simulated cluster in which leaders fail")
-    .argument("[EXPORTER...]", "show these instead: host, host:port, ws://…", read.exporters);
-  addClusterOptions(command);
-  command.option("--speed <factor>", "how many times as fast as real time", read.speed, 1);
-  addPageAndExporterOptions(command, OF_SIMULATION);
-  addExportPortOption(command);
-  addListenOptions(command);
-  allowFreePorts(command);
-  const action = async (flags: DemoFlags): Promise<void> => {
-    const { demo } = await import("../commands/demo.ts");
-    ended(await demo(flags, installed, io));
-  };
-  command.addHelpText("after", DEMO_EXAMPLES).action((exporter: string | [], flags: DemoFlags) => {
-    if (typeof exporter !== "string") return action(flags);
-    const typed = [...OF_SIMULATION, "exporter"].find(
-      (name) => command.getOptionValueSource(name) === "cli",
-    );
-    const option = command.options.find((each) => each.attributeName() === typed);
-    if (option) command.error(`error: option '${option.flags}' cannot be used with an EXPORTER`);
-    return action({ ...flags, exporter });
-  });
-}
 
 function addPfsd(program: Command, { io, ended }: CommandContext): void {
   const command = program
@@ -432,18 +403,6 @@ function addSim(program: Command, { io, ended }: CommandContext): void {
       const { sim } = await import("../commands/sim.ts");
       ended(await sim(flags, io));
     });
-}
-
-function addClusterOptions(command: Command): void {
-  command
-    .option(
-      "--nodes <number>",
-      "1 to 101 nodes; those after the 15th are learners",
-      read.nodes,
-      NODES,
-    )
-    .option("--seed <number>", "decides everything that happens", read.seed, 1)
-    .option("--no-chaos", "nothing fails");
 }
 
 /** Go's long options may have one dash, and `=false` switches one off. Returns our own style. */

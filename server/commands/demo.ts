@@ -6,9 +6,13 @@ import {
   demoSetup,
   worldWithLeader,
 } from "../classroom/simulation/cluster-setup.ts";
-import { DemoDirector } from "../classroom/simulation/demo-director.ts";
-import { demoReporting, demoSchedule } from "../classroom/simulation/demo-script.ts";
+import {
+  demoReporting,
+  demoSchedule,
+  simulatedStage,
+} from "../classroom/simulation/simulated-demo.ts";
 import { openSimulationExporter } from "../classroom/simulation/simulation-exporter.ts";
+import { DemoDirector } from "../demo/demo-director.ts";
 import { type PageFlags, servePage } from "./serve-page.ts";
 
 export interface DemoFlags extends PageFlags, SimulatedClusterFlags {
@@ -24,13 +28,13 @@ export function demo(
   return servePage(flags, pageFolder, io, async (guard, listenOn) => {
     const world = worldWithLeader(demoSetup(flags));
     const director = new DemoDirector();
-    const schedule = director.untilFirstAction(demoSchedule(world.now, chaos));
+    const schedule = demoSchedule(world.now, chaos, director);
     const options = { world, schedule, speed, version, guard, listenOn, waitsForViewer: true };
     const opened = await openSimulationExporter({ ...options, ...demoReporting(world) });
     if (!opened.ok) return opened;
     return ok({
       ...opened.value,
-      demo: director.controlsFor(opened.value.simulation),
+      demo: director.controlsFor(simulatedStage(opened.value.simulation)),
       title: `a simulation, ${countOf(nodes, "node")}, seed ${seed}`,
     });
   });

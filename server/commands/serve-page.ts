@@ -86,9 +86,11 @@ export async function servePage(
     page: guard.linkTo(url),
     exporter: own === undefined ? hideSecrets(address) : guard.linkTo(address),
     ...(own?.title !== undefined && { title: own.title }),
+    ...(own?.usage && { more: own.usage.fields }),
   };
   const sentence = `Raftglass shows ${hideSecrets(address)}${title} at ${listening.page}`;
   announce(io, flags, listening, sentence);
+  if (flags.json !== true) for (const line of own?.usage?.lines ?? []) io.out(line);
   await untilStopped(io.stop);
   await Promise.all([page.value.close(), close()]);
   return EXIT.done;

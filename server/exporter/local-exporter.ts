@@ -5,6 +5,8 @@ import type { DemoControls } from "../http/demo-requests.ts";
 export interface LocalExporter extends RunningExporter {
   /** Describes the cluster, for the line with the address. */
   readonly title?: string;
+  /** How to use the cluster itself: lines after the address, or further fields of `--json`. */
+  readonly usage?: { readonly lines: readonly string[]; readonly fields: object };
   readonly complaints?: readonly string[];
   /** The address of the log behind the exporter; with a trailing slash, the prefix of several. */
   readonly log?: string;

@@ -197,11 +197,16 @@ At normal speed the leader fails 3 s after the first viewer arrives, and then so
 about every half minute. The same seed gives the same run. On this machine the page has buttons
 that write, crash, restart and split; the first press ends the script.
 
+With --etcd the members are real processes on free ports of 127.0.0.1, and their data is deleted
+at the end. It prints their endpoints for etcdctl. Killing or freezing one ends the script too.
+
 Examples:
   raftglass demo                        five nodes, of which some fail
   raftglass demo --nodes 7 --seed 42    another cluster
   raftglass demo --speed 0.2            slowly, to follow each message
   raftglass demo --no-chaos             nothing fails
+  raftglass demo --etcd                 five members of the etcd on the PATH
+  raftglass demo --etcd ./etcd --nodes 3
   npm start -- pfsd-1                   in a checkout: watch that host instead
 ${SERVING_EXIT_CODES}`;
 

@@ -132,6 +132,8 @@ interface ListenReport {
   readonly exporter?: string;
   /** Describes the exporter. */
   readonly title?: string;
+  /** Further fields of the JSON. */
+  readonly more?: object;
 }
 
 /** Prints to stdout where a command listens: `sentence`, or JSON for scripts. */
@@ -141,6 +143,6 @@ export function announce(
   listening: ListenReport,
   sentence: string,
 ): void {
-  const { page = null, exporter = null, title = null } = listening;
-  io.out(json === true ? JSON.stringify({ page, exporter, title }) : sentence);
+  const { page = null, exporter = null, title = null, more } = listening;
+  io.out(json === true ? JSON.stringify({ page, exporter, title, ...more }) : sentence);
 }

@@ -3,8 +3,8 @@ import { expect, it } from "vitest";
 import { leaderOf } from "../../../src/classroom/core/simulation/index.ts";
 import { createManualClock } from "../../../tests/support/server/manual-clock.ts";
 import { demoSetup, worldWithLeader } from "./cluster-setup.ts";
-import { DemoDirector } from "./demo-director.ts";
-import { demoSchedule } from "./demo-script.ts";
+import { DemoDirector } from "../../demo/demo-director.ts";
+import { demoSchedule, simulatedStage } from "./simulated-demo.ts";
 import { runInRealTime } from "./real-time-pace.ts";
 
 const ignore = (): void => {};
@@ -12,7 +12,7 @@ const ignore = (): void => {};
 function startDemo(nodes: number, chaos = true) {
   const [clock, director] = [createManualClock(), new DemoDirector()];
   const world = worldWithLeader(demoSetup({ nodes, seed: 1, chaos }));
-  const schedule = director.untilFirstAction(demoSchedule(world.now, chaos));
+  const schedule = demoSchedule(world.now, chaos, director);
   const simulation = runInRealTime({
     world,
     schedule,
@@ -23,7 +23,7 @@ function startDemo(nodes: number, chaos = true) {
   });
   const leader = () => leaderOf(simulation.world());
   const entries = () => simulation.world().hosts.flatMap(({ raft }) => raft.log.entries);
-  return { ...director.controlsFor(simulation), clock, leader, entries };
+  return { ...director.controlsFor(simulatedStage(simulation)), clock, leader, entries };
 }
 
 it.each([

@@ -14,7 +14,7 @@ import { createWorld, leaderOf } from "../../../src/classroom/core/simulation/in
 import { createAccessGuard } from "../../http/access-guard.ts";
 import { type SimulationExporterOptions, openSimulationExporter } from "./simulation-exporter.ts";
 import { daemonIdentity, demoSetup, pfsdSetup, worldWithLeader } from "./cluster-setup.ts";
-import { demoSchedule } from "./demo-script.ts";
+import { demoSchedule } from "./simulated-demo.ts";
 import { type ManualClock, createManualClock } from "../../../tests/support/server/manual-clock.ts";
 import { opened } from "../../../tests/support/server/temporary.ts";
 import { type TestViewer, watch } from "../../../tests/support/server/test-viewer.ts";

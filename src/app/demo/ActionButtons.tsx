@@ -10,6 +10,7 @@ import css from "./demo.css?inline";
 import { demoText as text } from "./demo.text.ts";
 import { useDemoChoices } from "./use-demo-choices.ts";
 import { useDemoKeys } from "./use-demo-keys.ts";
+import { useWriteResults } from "./use-write-results.ts";
 
 addStyles(css);
 
@@ -23,6 +24,7 @@ export function ActionButtons({ path }: { path: string }) {
     send(action);
   };
   useDemoKeys(press);
+  useWriteResults(choices?.writes, send);
   const button = (action: DemoAction, object?: string): ReactNode => {
     const { verb, hint, needs } = text[action];
     const obstacle = choices === undefined ? text.unreachable : needs;

@@ -10,7 +10,7 @@ import { demoText as text } from "./demo.text.ts";
 
 const ActionButtons = lazyPart(async () => (await import("./ActionButtons.tsx")).ActionButtons);
 
-/** Any stream can claim to be a simulation, so the page's server must name it as its own. */
+/** Any stream can claim to be a demo, so the page's server must name it as its own. */
 function showsServedDemo(state: AppState): boolean {
   return (
     isDemo(state) && sourceTitle(state) === hostAndPort(readMetaTag("raftglass-exporter") ?? "")

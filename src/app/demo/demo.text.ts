@@ -31,5 +31,5 @@ export const demoText = {
   unreachable: "The demo doesn't answer. Is it still running?",
   watch: (port: string) => `Watch port ${port}`,
   taken: (address: string) =>
-    `This is a simulation. Another program listens on ${address}, perhaps your cluster's exporter.`,
+    `This is a demo. Another program listens on ${address}, perhaps your cluster's exporter.`,
 };

@@ -17,10 +17,10 @@ function liveStates({ session }: AppState): string | undefined {
   ).join();
 }
 
-/** The choices are undefined while the demo can't be reached. */
+/** The choices are undefined while the demo can't be reached. Without an action it only asks. */
 export function useDemoChoices(
   path: string,
-): readonly [DemoChoices | undefined, (action: DemoAction) => void] {
+): readonly [DemoChoices | undefined, (action?: DemoAction) => void] {
   const { store } = usePage();
   const [choices, setChoices] = useState<DemoChoices>();
   const queue = useRef(Promise.resolve());

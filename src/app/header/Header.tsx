@@ -27,7 +27,7 @@ export function Header(props: {
   const stageOnly = useAppStore((state) => state.stageOnly);
   const isSharing = useAppStore((state) => state.isSharing);
   const isPrinted = useAppStore((state) => state.session?.name.isPrinted);
-  const isSimulated = useAppStore(isDemo);
+  const showsDemo = useAppStore(isDemo);
   const [dialog, setDialog] = useState<"alarms" | undefined>(undefined);
   const close = (): void => setDialog(undefined);
   return (
@@ -54,7 +54,7 @@ export function Header(props: {
         </div>
       ) : (
         <div className="header-end line">
-          {isSimulated && <LocalExporterOffer />}
+          {showsDemo && <LocalExporterOffer />}
           <Button className="button header-learn" onClick={() => actions.setListingLessons(true)}>
             {headerText.learn}
           </Button>

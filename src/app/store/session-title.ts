@@ -14,7 +14,7 @@ export function sourceTitle({ session }: AppState): string {
   return session === undefined ? "" : sessionTitle(session);
 }
 
-/** The exporter calls itself a simulation, as the one of `npm start` does. */
+/** The exporter calls itself a simulation or a real etcd, as those of `npm start` do. */
 export function isDemo({ session, cluster }: AppState): boolean {
-  return session?.name.type === "live" && originTraits(cluster.origin).isSimulation;
+  return session?.name.type === "live" && originTraits(cluster.origin).isDemo;
 }

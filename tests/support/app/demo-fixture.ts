@@ -1,6 +1,9 @@
 /** For tests: the whole app watches the cluster of `npm start`, in virtual time. */
 import { demoSetup, worldWithLeader } from "../../../server/classroom/simulation/cluster-setup.ts";
-import { demoReporting, demoSchedule } from "../../../server/classroom/simulation/demo-script.ts";
+import {
+  demoReporting,
+  demoSchedule,
+} from "../../../server/classroom/simulation/simulated-demo.ts";
 import { runInRealTime } from "../../../server/classroom/simulation/real-time-pace.ts";
 import { createSimulationMessages } from "../../../server/classroom/simulation/simulation-exporter.ts";
 import { startApp } from "./app-fixture.ts";

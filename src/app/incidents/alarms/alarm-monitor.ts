@@ -152,7 +152,7 @@ export class AlarmMonitor {
     const leaderlessThreshold = duration(this.#state.settings.patienceMs ?? learnedThreshold);
     return {
       now,
-      incidents: isSimulated(session) ? incidents.filter((each) => !isStaged(each)) : incidents,
+      incidents: isDemo(session) ? incidents.filter((each) => !isStaged(each)) : incidents,
       connection,
       lastMessageAt: lastMessageAt ?? lastFrameAt,
       leaderlessThreshold,
@@ -184,11 +184,11 @@ function alarmingIncidents({ incidents, groups }: EventLogHistory): readonly Inc
   return incidents.filter((each) => !explained.has(each) || !each.type.startsWith("quorum"));
 }
 
-function isSimulated({ journal }: Session): boolean {
-  return originTraits(journal.observer.cluster.origin).isSimulation;
+function isDemo({ journal }: Session): boolean {
+  return originTraits(journal.observer.cluster.origin).isDemo;
 }
 
-/** A simulation fails and elects on purpose. A broken rule of Raft is an alarm there too. */
+/** A demo fails and elects on purpose. A broken rule of Raft is an alarm there too. */
 function isStaged(incident: Incident): boolean {
   return incident.type !== "broken-rule" && !isProblem(incident);
 }
@@ -215,7 +215,7 @@ function liveTroubleOf(
   const { cluster, pace } = session.journal.observer;
   const at = confirmedTime(session);
   if (isStale) return brief("gap", at);
-  if (isSimulated(session) || testFaultAt(session, at)?.cause) return undefined;
+  if (isDemo(session) || testFaultAt(session, at)?.cause) return undefined;
   const lasting = sessionProblems(session)?.lastingAt(at);
   const grace = silenceLimits(pace.usualPause).quiet;
   const { trouble, level, state, problem } = healthOf(cluster, at, grace, () => "", lasting);

@@ -28,9 +28,9 @@ function guessExporters(
   { nodes, origin }: AppState["cluster"],
   watched: string,
 ): readonly string[] {
-  const { isDirect, reportsEachChange } = originTraits(origin);
-  // The members behind a bridge, logs or a simulation have no exporters.
-  if (!isDirect || reportsEachChange || origin?.kind === "recording") return [];
+  const { isDirect, isDemo, reportsEachChange } = originTraits(origin);
+  // The members behind a bridge, logs or a demo have no exporters.
+  if (!isDirect || isDemo || reportsEachChange || origin?.kind === "recording") return [];
   const { protocol, port } = new URL(watched);
   return [...nodes.values()]
     .filter(({ isExporter }) => !isExporter)

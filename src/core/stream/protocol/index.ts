@@ -53,7 +53,7 @@ export {
   requestKindOf,
 } from "./kinds.ts";
 export { ODD_TIME, isPlausibleTime } from "./odd-time.ts";
-export { PRINTED_LINES, carriedOverOrigin, originTraits } from "./origin.ts";
+export { PRINTED_LINES, REAL_ETCD, carriedOverOrigin, originTraits } from "./origin.ts";
 export { electionKindOf, preVoteKindOf, isVoteGranted, readsAsReply } from "./votes.ts";
 export { ownLine } from "./own-line.ts";
 export { type Redaction, SECRETS, redactFrame } from "./redaction.ts";
@@ -67,7 +67,7 @@ export {
   positionOf,
 } from "./raft-fields.ts";
 export { RaftFields, isBehind } from "./log-fields.ts";
-export type { DemoAction, DemoChoices } from "./demo-actions.ts";
+export type { DemoAction, DemoChoices, DemoWrite } from "./demo-actions.ts";
 export { ORIGIN_FRAME } from "./printed-origin.ts";
 export { type Habits, committedIn, habitsOf } from "./habits.ts";
 export { ENTRIES_LIMIT, type EntryName, type NamedEntry, entryName } from "./entry-name.ts";

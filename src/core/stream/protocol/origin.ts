@@ -7,6 +7,9 @@ import { readStatus } from "./source-status.ts";
 /** The origin kind of a Raft program's printed output, which reports every change. */
 export const PRINTED_LINES = "printed lines";
 
+/** The origin kind of `raftglass demo --etcd`. It is an ordinary exporter, unlike the bridge. */
+export const REAL_ETCD = "real etcd";
+
 /** What a source can show. `docs/reference/export-api.md` prints this as a table. */
 interface OriginTraits {
   /** One of our own bridges polls the nodes from outside the cluster. */
@@ -17,6 +20,8 @@ interface OriginTraits {
   readonly isPrinted: boolean;
   /** The source is our simulator, in which users fail and elect on purpose. */
   readonly isSimulation: boolean;
+  /** The source is a demo, whose failures are staged. This quiets the page, and changes no finding. */
+  readonly isDemo: boolean;
   /** The nodes report themselves, in order. Bridges and logs work messages out afterwards. */
   readonly isDirect: boolean;
   /** Members report their own state, so a frozen one goes silent. False for simulations. */
@@ -40,6 +45,7 @@ const NOTHING: OriginTraits = {
   isLogs: false,
   isPrinted: false,
   isSimulation: false,
+  isDemo: false,
   isDirect: false,
   hasMemberReports: false,
   includesPeerReports: false,
@@ -59,7 +65,11 @@ const BRIDGE_KINDS: ReadonlySet<string> = new Set(["etcd", "nats", "rabbitmq"]);
 const OWN_KINDS: ReadonlyMap<string, OriginTraits> = new Map([
   [PRINTED_LINES, { ...PRINTED, mayOmitMembers: true }],
   ["Raft program", { ...PRINTED, maySkipRoles: true }],
-  ["simulation", { ...NOTHING, isSimulation: true, isDirect: true, reportsEachChange: true }],
+  [
+    "simulation",
+    { ...NOTHING, isSimulation: true, isDemo: true, isDirect: true, reportsEachChange: true },
+  ],
+  [REAL_ETCD, { ...EXPORTER, isDemo: true }],
 ]);
 
 /** What the source with this origin can show. */

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { decode } from "../../../src/core/stream/protocol/index.ts";
 import { demoSetup, worldWithLeader } from "./cluster-setup.ts";
-import { demoReporting } from "./demo-script.ts";
+import { demoReporting } from "./simulated-demo.ts";
 import { createSimulationMessages } from "./simulation-exporter.ts";
 
 test("timers are sent in real time, whatever the demo's speed", () => {

@@ -1,0 +1,54 @@
+/** Lets the demo's script and buttons act on a simulated world. */
+import {
+  FIRST_VIEWER,
+  type Microseconds,
+  type World,
+  leaderOf,
+  milliseconds,
+} from "../../../src/classroom/core/simulation/index.ts";
+import { DemoDirector, type DemoStage } from "../../demo/demo-director.ts";
+import { type DemoCluster, demoScript, votersFromLeader } from "../../demo/demo-script.ts";
+import type { RunningSimulation, ScheduledActions } from "./real-time-pace.ts";
+
+/** How the demo reports. A follower exports, because the first failure hits the leader. */
+export function demoReporting(world: World) {
+  return {
+    current: votersFromLeader(demoClusterOf(world))[1],
+    keepsAlive: true,
+    omitsClients: true,
+    repeatsLogs: true,
+    reportsTimers: true,
+  };
+}
+
+/** The script in the world's time. `chaos`: whether anything fails between the writes. */
+export function* demoSchedule(
+  from: Microseconds,
+  chaos = true,
+  director = new DemoDirector(),
+): Iterable<ScheduledActions> {
+  for (const { atMs, steps } of director.untilFirstAction(demoScript({ chaos })))
+    yield { at: from + milliseconds(atMs), actions: (world) => steps(demoClusterOf(world)) };
+}
+
+export function simulatedStage({ world, perform }: RunningSimulation): DemoStage {
+  return { cluster: () => demoClusterOf(world()), perform };
+}
+
+function demoClusterOf(world: World): DemoCluster {
+  const leader = leaderOf(world);
+  return {
+    members: world.hosts.map(({ id, name, status, raft }) => ({
+      id,
+      name,
+      isRunning: status === "running",
+      isDown: status === "stopped",
+      isLeading: status === "running" && raft.role === "leader",
+    })),
+    leader: leader?.id,
+    voters: leader?.raft.membership.voters ?? [],
+    isSplit: world.network.groups.length > 0,
+    // Each write has a new client.
+    nextValue: world.nextClient - FIRST_VIEWER + 1,
+  };
+}

@@ -1,0 +1,51 @@
+/** The client for a member of the cluster that `demo --etcd` has started itself. */
+import { type Result, displayText, fail, ok, parseJson } from "../../../../src/core/base/index.ts";
+import type { CallFailure, MemberClient } from "../../../real-etcd/member-client.ts";
+import { MAX_TEXT_LENGTH, statusFailure } from "../client/failure.ts";
+import { type HttpClient, createHttpClient } from "../client/http-client.ts";
+import { TEXT, objectWith, validate } from "../client/json.ts";
+import { readVars } from "./etcd-responses.ts";
+
+const GATEWAY_ERROR = objectWith({ message: TEXT });
+/** The gateway's statuses for a request that is invalid or not permitted. */
+const REFUSALS: ReadonlySet<number> = new Set([400, 401, 403, 404]);
+
+export function createDemoClient(url: string): MemberClient {
+  const polling = createHttpClient(url);
+  const calling = new Set<HttpClient>();
+  /** Each call has its own connection: it may wait for long, and must never be sent twice. */
+  const call = async (path: string, request: object): Promise<Result<unknown, CallFailure>> => {
+    const http = createHttpClient(url);
+    calling.add(http);
+    const answer = await http.request({ path, body: JSON.stringify(request) });
+    calling.delete(http);
+    http.close();
+    if (!answer.ok) {
+      const { text, kind } = answer.error;
+      return fail({ text, kind: kind === "timeout" || kind === "refused" ? kind : "unknown" });
+    }
+    const { status, text } = answer.value;
+    if (status === 200) return ok(undefined);
+    const said = validate(GATEWAY_ERROR, parseJson(text))?.message;
+    const why = said ? displayText(said, MAX_TEXT_LENGTH) : statusFailure(status, text).text;
+    if (why.includes("timed out")) return fail({ text: why, kind: "timeout" });
+    return fail({ text: why, kind: REFUSALS.has(status) ? "refused" : "unknown" });
+  };
+  return {
+    async status() {
+      const answer = await polling.request({ path: "/debug/vars" });
+      const read = answer.ok ? readVars(answer.value.text) : answer;
+      return read.ok ? read.value : undefined;
+    },
+    put: (key, value) => call("/v3/kv/put", { key: base64(key), value: base64(value) }),
+    moveLeader: (id) =>
+      call("/v3/maintenance/transfer-leadership", { targetID: BigInt(`0x${id}`).toString() }),
+    close() {
+      for (const http of [polling, ...calling]) http.close();
+    },
+  };
+}
+
+function base64(text: string): string {
+  return Buffer.from(text).toString("base64");
+}

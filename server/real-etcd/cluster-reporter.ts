@@ -1,0 +1,244 @@
+/** Reports the members and their messages in the Export API, and knows which links are cut. */
+import {
+  type EventMessage,
+  type Message,
+  type NodeReport,
+  REAL_ETCD,
+  type StateMessage,
+  roleText,
+} from "../../src/core/stream/protocol/index.ts";
+import type { KnownEntries } from "./known-entries.ts";
+import { LinkEvents, isWireReply } from "./link-events.ts";
+import type { MemberStatus } from "./member-client.ts";
+import type { Member } from "./member.ts";
+import type { Loss, PeerLink } from "./peer-proxy.ts";
+import type { WireMessage } from "./wire-decoder.ts";
+
+const UNDECODABLE =
+  "The picture is incomplete: some of etcd's messages could not be decoded. They were passed on.";
+const STRANGERS =
+  "The picture is incomplete: the cluster has a member that Raftglass did not start.";
+const KEEP_ALIVE_MS = 1_000;
+
+const WITHOUT_ROLE = {
+  down: "inactive",
+  starting: "inactive|starting",
+  frozen: "inactive|frozen",
+  silent: "unreachable",
+  up: "running",
+} as const;
+
+export interface ReporterOptions {
+  readonly members: readonly Member[];
+  readonly entries: KnownEntries;
+  readonly version: string;
+  /** False if the members are connected directly, so that their messages are not seen. */
+  readonly seesMessages: boolean;
+  readonly onMessage: (message: Message) => void;
+  /** Called once for each reason why the picture is incomplete. */
+  readonly onWarning: (sentence: string) => void;
+}
+
+export class ClusterReporter {
+  readonly #options: ReporterOptions;
+  /** The ids of the members, as the newest leader last listed them. Users may change them. */
+  #roster: readonly string[];
+  #cuts: ReadonlySet<string> = new Set();
+  #isUndecodable = false;
+  /** By member: why it has ended by itself, until it runs again. */
+  readonly #failures = new Map<Member, string>();
+  readonly #links = new Map<string, PeerLink>();
+  readonly #reported = new Map<Member, string>();
+  #keptAliveAt = 0;
+
+  constructor(options: ReporterOptions) {
+    this.#options = options;
+    this.#roster = options.members.map(({ uuid }) => uuid);
+    for (const one of options.members)
+      for (const other of options.members) if (one.number < other.number) this.#connect(one, other);
+  }
+
+  /** Those of our members that have not been removed from the cluster. */
+  get members(): readonly Member[] {
+    return this.#options.members.filter(({ uuid }) => this.#roster.includes(uuid));
+  }
+
+  get hasCuts(): boolean {
+    return this.#cuts.size > 0;
+  }
+
+  /** The member that leads the highest term. */
+  get leader(): Member | undefined {
+    const leaders = this.members.filter(
+      ({ condition, state }) => condition === "up" && state.role === "leader",
+    );
+    return leaders.toSorted((a, b) => b.state.term - a.state.term)[0];
+  }
+
+  link(from: string, to: string): PeerLink | undefined {
+    return this.#links.get(linkKey(from, to));
+  }
+
+  setCuts(cuts: readonly (readonly [from: Member, to: Member])[]): void {
+    this.#cuts = new Set(cuts.map(([from, to]) => linkKey(from.uuid, to.uuid)));
+    this.reportChanges();
+  }
+
+  setFailure(member: Member, sentence: string | undefined): void {
+    if (sentence === this.#failures.get(member)) return;
+    if (sentence === undefined) this.#failures.delete(member);
+    else this.#failures.set(member, sentence);
+    this.emit(this.state());
+  }
+
+  /** The whole cluster, for a new viewer. */
+  state(): StateMessage {
+    const { version } = this.#options;
+    const strangers = this.#strangers();
+    const warning = this.#isUndecodable
+      ? UNDECODABLE
+      : ([...this.#failures.values()][0] ?? (strangers.length > 0 ? STRANGERS : undefined));
+    const nodes = [
+      ...this.members.map((member) => this.#withNames(this.#describe(member), member)),
+      ...strangers.map((uuid) => ({ uuid, commonName: uuid, state: "unknown" })),
+    ];
+    const origin = { kind: REAL_ETCD, version, ...(warning !== undefined && { warning }) };
+    return { type: "state", nodes, origin, ts: Date.now() };
+  }
+
+  emit(message: Message): void {
+    this.#options.onMessage({ ...message, ts: Date.now() });
+  }
+
+  /** Reports the logs that have grown, and tells viewers that the stream is alive. */
+  tick(): void {
+    this.reportChanges();
+    const [uuid] = this.#roster;
+    if (uuid === undefined || performance.now() - this.#keptAliveAt < KEEP_ALIVE_MS) return;
+    this.#keptAliveAt = performance.now();
+    this.emit({ type: "nodechange", action: "update", node: { uuid } });
+  }
+
+  reportChanges(): void {
+    for (const member of this.members) this.#report(member);
+  }
+
+  onStatus(member: Member, { progress }: MemberStatus): void {
+    this.#report(member);
+    const isSame =
+      progress.size === this.#roster.length && this.#roster.every((id) => progress.has(id));
+    if (isSame || progress.size === 0 || member !== this.leader) return;
+    // A leader that was cut off may not know of the last change.
+    if (this.members.some(({ state }) => state.term > member.state.term)) return;
+    const hadStrangers = this.#strangers().length > 0;
+    this.#roster = [...progress.keys()];
+    if (!hadStrangers && this.#strangers().length > 0) this.#options.onWarning(STRANGERS);
+    this.emit(this.state());
+  }
+
+  #connect(one: Member, other: Member): void {
+    const now = (): number => performance.now();
+    const forth = new LinkEvents(`${one.number}-${other.number}`, now);
+    const back = new LinkEvents(`${other.number}-${one.number}`, now);
+    this.#addLink(one, other, { calls: forth, replies: back });
+    this.#addLink(other, one, { calls: back, replies: forth });
+  }
+
+  #addLink(from: Member, to: Member, events: Record<"calls" | "replies", LinkEvents>): void {
+    const key = linkKey(from.uuid, to.uuid);
+    this.#links.set(key, {
+      obstacle: () => {
+        if (this.#cuts.has(key)) return "dropped";
+        return to.condition === "up" ? undefined : "refused";
+      },
+      onMessage: (message, loss) => this.#onMessage(from, to, events, message, loss),
+      onUndecodable: () => this.#onUndecodable(),
+      onSenderHeard: () => from.onHeard(),
+      onReceiverHeard: () => to.onHeard(),
+    });
+  }
+
+  #onMessage(
+    from: Member,
+    to: Member,
+    { calls, replies }: Record<"calls" | "replies", LinkEvents>,
+    message: WireMessage,
+    loss: Loss | undefined,
+  ): void {
+    const { changes } = from.state;
+    from.state.onSent(message, to.uuid);
+    if (from.state.changes !== changes) this.#report(from);
+    const fields = isWireReply(message)
+      ? replies.onReply(message)
+      : calls.onCall(message, loss !== undefined);
+    if (fields === undefined || !this.#isListed(from) || !this.#isListed(to)) return;
+    if (fields.details === "install-snapshot-reply") from.state.onSnapshot(message.index);
+    const event: EventMessage = { type: "event", source: from.uuid, target: to.uuid, ...fields };
+    if (loss === undefined) to.onPassed(event);
+    else this.emit({ ...event, outcome: loss });
+  }
+
+  #onUndecodable(): void {
+    if (this.#isUndecodable) return;
+    this.#isUndecodable = true;
+    this.#options.onWarning(UNDECODABLE);
+    this.emit(this.state());
+  }
+
+  #report(member: Member): void {
+    if (!this.#isListed(member)) return;
+    const described = this.#describe(member);
+    const text = JSON.stringify(described);
+    if (text === this.#reported.get(member)) return;
+    this.#reported.set(member, text);
+    // The followers' entries are the leader's, so its names are enough.
+    const node = member.state.role === "leader" ? this.#withNames(described, member) : described;
+    this.emit({ type: "nodechange", action: "update", node });
+  }
+
+  #describe(member: Member): NodeReport {
+    const { uuid, place, condition, state } = member;
+    const node = { uuid, commonName: place.name, addr: place.clientUrl.replace("http://", "") };
+    if (condition !== "up") return { ...node, state: WITHOUT_ROLE[condition] };
+    const flag = this.#isCutOff(member) ? "|isolated" : "";
+    if (state.role === undefined) return { ...node, state: WITHOUT_ROLE.up + flag };
+    const raft = state.facts(this.#options.seesMessages && !this.#isUndecodable);
+    return { ...node, state: roleText(state.role) + flag, raft };
+  }
+
+  #withNames(node: NodeReport, { state }: Member): NodeReport {
+    if (node.raft?.lastLogIndex === undefined) return node;
+    const lastEntries = this.#options.entries.namesUpTo(state.end);
+    return { ...node, raft: { ...node.raft, lastEntries } };
+  }
+
+  /** The cuts leave it no majority to lead, and if it doesn't lead, no leader to follow. */
+  #isCutOff(member: Member): boolean {
+    if (!this.hasCuts) return false;
+    const { members } = this;
+    const isMajority = ({ length }: readonly Member[]): boolean =>
+      2 * (length + this.#strangers().length) > this.#roster.length;
+    const up = members.filter(({ condition }) => condition === "up");
+    // Where too few are up, the links alone decide: it is not the cuts that cost the majority.
+    const counted = isMajority(up) ? up : members;
+    const reachedBy = ({ uuid }: Member): readonly Member[] =>
+      counted.filter(
+        (other) =>
+          !this.#cuts.has(linkKey(uuid, other.uuid)) && !this.#cuts.has(linkKey(other.uuid, uuid)),
+      );
+    const leaders = member.state.role === "leader" ? [member] : reachedBy(member);
+    return !leaders.some((leader) => isMajority(reachedBy(leader)));
+  }
+
+  #isListed({ uuid }: Member): boolean {
+    return this.#roster.includes(uuid);
+  }
+
+  #strangers(): readonly string[] {
+    return this.#roster.filter((id) => !this.#options.members.some(({ uuid }) => uuid === id));
+  }
+}
+
+function linkKey(from: string, to: string): string {
+  return `${from} ${to}`;
+}

@@ -1,0 +1,83 @@
+/** Says what an entry of etcd's log does. The numbers are those of its `raft_internal.proto`. */
+import { displayText, isObject, parseJson } from "../../src/core/base/index.ts";
+import type { EntryName } from "../../src/core/stream/protocol/index.ts";
+import { FieldReader, bytesIn, numberIn } from "./field-reader.ts";
+import type { WireEntry } from "./wire-decoder.ts";
+
+const OTHER: EntryName = { kind: "other" };
+const LABEL_LENGTH = 60;
+/** Enough for a label, and for the masking of secrets to see where one ends. */
+const TEXT_BYTES = 512;
+
+const CHANGE_OF_ONE_MEMBER = 1;
+const MEMBER_CHANGES = ["add voter", "remove member", "update member", "add learner"];
+
+/** The requests whose content is not shown. */
+const PLAIN_REQUESTS: ReadonlyMap<number, EntryName> = new Map([
+  [3, { kind: "read" }],
+  [6, { kind: "txn" }],
+  [7, { kind: "compaction" }],
+  [8, { kind: "lease", label: "lease granted" }],
+  [9, { kind: "lease", label: "lease revoked" }],
+  [10, { kind: "alarm" }],
+  [11, { kind: "lease", label: "lease checkpoint" }],
+]);
+/** These requests hold passwords and tokens, so they are never opened. */
+const AUTH = { first: 1_000, last: 1_299 };
+
+export function nameOfEntry({ type, data }: Pick<WireEntry, "type" | "data">): EntryName {
+  try {
+    if (type === CHANGE_OF_ONE_MEMBER) return named("members", MEMBER_CHANGES[numberIn(data, 2)]);
+    if (type !== 0) return { kind: "members" };
+    return data.length === 0 ? { kind: "no-op" } : nameOfRequest(data);
+  } catch {
+    return OTHER;
+  }
+}
+
+/** A request has an id, a header, and one field that says what to do. */
+function nameOfRequest(data: Buffer): EntryName {
+  const reader = new FieldReader(data);
+  while (reader.next()) {
+    const { field } = reader;
+    const body = reader.bytes();
+    if (field === 2) return nameOfOldRequest(data);
+    if (field === 4) return nameOfPut(body);
+    if (field === 5) return nameOfDelete(body);
+    if (field === 1_300) return named("set-up", `version ${textIn(body, 1)}`);
+    if (field === 1_301) return named("set-up", `${textIn(bytesIn(body, 2), 1)} is up`);
+    if (field >= AUTH.first && field <= AUTH.last) return { kind: "auth" };
+    const plain = PLAIN_REQUESTS.get(field);
+    if (plain !== undefined) return plain;
+  }
+  return OTHER;
+}
+
+function nameOfPut(put: Buffer): EntryName {
+  const keepsValue = numberIn(put, 5) !== 0;
+  const key = textIn(put, 1);
+  return named("write", keepsValue ? `touch ${key}` : `${key} = ${textIn(put, 2)}`);
+}
+
+function nameOfDelete(request: Buffer): EntryName {
+  const isRange = bytesIn(request, 2).length > 0;
+  return named("write", `delete ${textIn(request, 1)}${isRange ? "…" : ""}`);
+}
+
+/** Up to 3.5, members announce themselves and their version in the form of etcd 2. */
+function nameOfOldRequest(request: Buffer): EntryName {
+  const path = textIn(request, 3);
+  if (path === "/0/version") return named("set-up", `version ${textIn(request, 4)}`);
+  if (!/^\/0\/members\/\w+\/attributes$/.test(path)) return OTHER;
+  const attributes = parseJson(textIn(request, 4));
+  const name = isObject(attributes) ? attributes["name"] : undefined;
+  return named("set-up", typeof name === "string" ? `${name} is up` : undefined);
+}
+
+function textIn(message: Buffer, field: number): string {
+  return bytesIn(message, field).toString("utf8", 0, TEXT_BYTES);
+}
+
+function named(kind: string, label: string | undefined): EntryName {
+  return label === undefined ? { kind } : { kind, label: displayText(label, LABEL_LENGTH) };
+}

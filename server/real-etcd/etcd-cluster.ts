@@ -1,0 +1,262 @@
+/**
+ * Runs a cluster of unmodified etcd processes on loopback, and reports it in the Export API.
+ * Members reach each other at the peer URLs that they advertise. Those are ports of ours, so every
+ * message is seen and any link can be cut, without root.
+ */
+import { randomUUID } from "node:crypto";
+import { join } from "node:path";
+import { setTimeout as sleep } from "node:timers/promises";
+import { type Result, fail, ok, requireValue } from "../../src/core/base/index.ts";
+import type { Message, StateMessage } from "../../src/core/stream/protocol/index.ts";
+import { ClusterReporter } from "./cluster-reporter.ts";
+import {
+  type EtcdPace,
+  type EtcdProgram,
+  fatalWordsIn,
+  findEtcd,
+  fullDiskSentence,
+  lastWordsIn,
+  memberFlags,
+  saysDiskIsFull,
+} from "./etcd-program.ts";
+import { freePorts } from "./free-ports.ts";
+import { KnownEntries } from "./known-entries.ts";
+import type { MemberClient } from "./member-client.ts";
+import { Member, type MemberListener, TICK_MS } from "./member.ts";
+import { LOOPBACK, type PeerProxy, openPeerProxy } from "./peer-proxy.ts";
+import { type MemberProcess, type Workspace, openWorkspace } from "./workspace.ts";
+
+/**
+ * A leader that is cut off steps down after one to two election timeouts. This leaves a person
+ * at least four seconds to send it a write.
+ */
+export const TEACHING_PACE: EtcdPace = { heartbeatMs: 500, electionMs: 5_000 };
+const START_TIMEOUT_MS = 60_000;
+
+export interface EtcdClusterOptions {
+  /** The path of `etcd`, or its name on the PATH. */
+  readonly etcd: string;
+  readonly size: number;
+  readonly connect: (clientUrl: string) => MemberClient;
+  readonly pace?: EtcdPace;
+  /** Connects the members directly, to compare speeds. No message is seen, and nothing is cut. */
+  readonly isDirect?: boolean;
+  /** Gives up the start. */
+  readonly stop?: AbortSignal;
+  /** Gets the stream from its first `state`, which comes before any member runs. */
+  readonly onMessage?: (message: Message) => void;
+  /** Gets what the user should know while the cluster runs. */
+  readonly onWarning?: (sentence: string) => void;
+  /** A member has ended or was frozen, and not through this cluster's `crash`. */
+  readonly onInterference?: (member: Member) => void;
+}
+
+/** Resolves once there is a leader, and every member serves clients. */
+export async function openEtcdCluster(
+  options: EtcdClusterOptions,
+): Promise<Result<EtcdCluster, string>> {
+  const program = await findEtcd(options.etcd);
+  if (!program.ok) return program;
+  const ports = await freePorts(2 * options.size);
+  if (!ports.ok) return ports;
+  const workspace = await openWorkspace(options.size);
+  if (!workspace.ok) return workspace;
+  const cluster = new EtcdCluster(options, program.value, workspace.value);
+  const problem = await cluster.start(ports.value);
+  if (problem === undefined) return ok(cluster);
+  await cluster.close();
+  return fail(problem);
+}
+
+export class EtcdCluster {
+  readonly program: EtcdProgram;
+  readonly #options: EtcdClusterOptions;
+  readonly #workspace: Workspace;
+  readonly #token = randomUUID();
+  readonly #members: Member[] = [];
+  readonly #proxies: PeerProxy[] = [];
+  readonly #crashed = new WeakSet<MemberProcess>();
+  #reporting: ClusterReporter | undefined;
+  #ticking: NodeJS.Timeout | undefined;
+  #phase: "starting" | "running" | "closed" = "starting";
+  #startProblem: string | undefined;
+
+  constructor(options: EtcdClusterOptions, program: EtcdProgram, workspace: Workspace) {
+    this.#options = options;
+    this.program = program;
+    this.#workspace = workspace;
+  }
+
+  /** In the order of their names, without those that a user has removed from the cluster. */
+  get members(): readonly Member[] {
+    return this.#reporter.members;
+  }
+
+  /** The member that says it leads, in the highest term. It may be cut off. */
+  get leader(): Member | undefined {
+    return this.#reporter.leader;
+  }
+
+  get hasCuts(): boolean {
+    return this.#reporter.hasCuts;
+  }
+
+  /** The first message for a new viewer. */
+  state(): StateMessage {
+    return this.#reporter.state();
+  }
+
+  /** Kills the member's process. Resolves when that has ended. */
+  async crash({ process }: Member): Promise<void> {
+    if (process === undefined) return;
+    this.#crashed.add(process);
+    process.kill();
+    await process.ended;
+  }
+
+  /** Starts a member that is down, from its data. */
+  restart(member: Member): void {
+    if (member.process !== undefined || this.#phase === "closed") return;
+    const { pace = TEACHING_PACE, connect } = this.#options;
+    const cluster = { members: this.#members.map(({ place }) => place), token: this.#token };
+    const flags = memberFlags(this.program, member.place, cluster, pace);
+    const process = this.#workspace.run(this.program.path, flags);
+    member.onStart(process, connect(member.place.clientUrl));
+    this.#reporter.setFailure(member, undefined);
+    void process.ended.then((log) => this.#onEnd(member, this.#crashed.has(process), log));
+  }
+
+  /** Cuts exactly these links, each in one direction, and heals all others. */
+  cut(links: readonly (readonly [from: Member, to: Member])[]): void {
+    this.#reporter.setCuts(links);
+    for (const proxy of this.#proxies) proxy.review();
+  }
+
+  /** Cuts these members off from the rest, in both directions. */
+  split(side: readonly Member[]): void {
+    const rest = this.#members.filter((member) => !side.includes(member));
+    const forth = side.flatMap((one) => rest.map((other) => [one, other] as const));
+    this.cut([...forth, ...forth.map(([one, other]) => [other, one] as const)]);
+  }
+
+  heal(): void {
+    this.cut([]);
+  }
+
+  /** Kills every member and removes their data. Can be repeated. */
+  async close(): Promise<void> {
+    this.#phase = "closed";
+    clearInterval(this.#ticking);
+    for (const proxy of this.#proxies.splice(0)) proxy.close();
+    await this.#workspace.close();
+  }
+
+  /** For `openEtcdCluster`. `ports`: two for each member. Resolves with why it failed, if it did. */
+  async start(ports: readonly number[]): Promise<string | undefined> {
+    const { size, isDirect = false, onMessage, onWarning } = this.#options;
+    const entries = new KnownEntries(size);
+    for (let number = 1; number <= size; number += 1) {
+      const [clientPort = 0, peerPort = 0] = ports.slice(2 * number - 2);
+      const problem = await this.#addMember(number, clientPort, peerPort, entries);
+      if (problem !== undefined) return problem;
+    }
+    this.#reporting = new ClusterReporter({
+      members: this.#members,
+      entries,
+      version: this.program.version,
+      seesMessages: !isDirect,
+      onMessage: (message) => this.#phase !== "closed" && onMessage?.(message),
+      onWarning: (sentence) => onWarning?.(sentence),
+    });
+    this.#reporter.emit(this.state());
+    for (const member of this.#members) this.restart(member);
+    this.#ticking = setInterval(() => {
+      for (const member of this.#members) member.tick();
+      this.#reporter.tick();
+    }, TICK_MS);
+    return this.#untilServing();
+  }
+
+  get #reporter(): ClusterReporter {
+    return requireValue(this.#reporting, "the cluster has its members");
+  }
+
+  async #addMember(
+    number: number,
+    clientPort: number,
+    peerPort: number,
+    entries: KnownEntries,
+  ): Promise<string | undefined> {
+    let advertisedPort = peerPort;
+    if (this.#options.isDirect !== true) {
+      const own = (): Member | undefined => this.#members[number - 1];
+      const proxy = await openPeerProxy({
+        peerPort: () => (own()?.process === undefined ? undefined : peerPort),
+        linkTo: (id) => this.#reporting?.link(own()?.uuid ?? "", id),
+        linkFrom: (id) => this.#reporting?.link(id, own()?.uuid ?? ""),
+      });
+      if (!proxy.ok) return proxy.error;
+      this.#proxies.push(proxy.value);
+      advertisedPort = proxy.value.port;
+    }
+    const name = `etcd-${number}`;
+    const place = {
+      name,
+      dataFolder: join(this.#workspace.folder, name),
+      clientUrl: `http://${LOOPBACK}:${clientPort}`,
+      peerUrl: `http://${LOOPBACK}:${peerPort}`,
+      advertisedUrl: `http://${LOOPBACK}:${advertisedPort}`,
+    };
+    this.#members.push(new Member(number, place, { token: this.#token, entries }, this.#listener));
+    return undefined;
+  }
+
+  readonly #listener: MemberListener = {
+    onCondition: (member) => {
+      this.#reporter.reportChanges();
+      for (const proxy of this.#proxies) proxy.review();
+      if (member.condition === "frozen") this.#options.onInterference?.(member);
+    },
+    onStatus: (member, status) => this.#reporter.onStatus(member, status),
+    onDelivered: (event) => this.#reporter.emit(event),
+  };
+
+  async #untilServing(): Promise<string | undefined> {
+    for (let waited = 0; waited < START_TIMEOUT_MS; waited += TICK_MS) {
+      await sleep(TICK_MS);
+      if (this.#options.stop?.aborted === true) return "etcd was stopped before it had a leader.";
+      if (this.#startProblem !== undefined) return this.#startProblem;
+      if (this.leader !== undefined && this.#members.every(({ isServing }) => isServing)) {
+        this.#phase = "running";
+        return undefined;
+      }
+    }
+    const name = this.#members.find(({ isServing }) => !isServing)?.place.name ?? "etcd";
+    return `${name} was not ready after ${START_TIMEOUT_MS / 1_000} s: try fewer --nodes, or another etcd with --etcd PATH.`;
+  }
+
+  #onEnd(member: Member, isOurCrash: boolean, log: string): void {
+    const hadStarted = member.condition !== "starting" && this.#phase === "running";
+    member.onEnd();
+    if (isOurCrash || this.#phase === "closed") return;
+    const sentence = this.#whyEnded(member, hadStarted, log);
+    if (this.#phase === "starting") {
+      this.#startProblem ??= sentence;
+      return;
+    }
+    this.#options.onInterference?.(member);
+    if (sentence === undefined) return;
+    this.#reporter.setFailure(member, sentence);
+    this.#options.onWarning?.(sentence);
+  }
+
+  /** Undefined for a member that ran and gave no reason: somebody has killed or removed it. */
+  #whyEnded({ place: { name } }: Member, hadStarted: boolean, log: string): string | undefined {
+    if (saysDiskIsFull(log)) return fullDiskSentence(this.#options.size);
+    const fatal = fatalWordsIn(log);
+    if (hadStarted) return fatal && `${name} has given up ("${fatal}"): try Restart.`;
+    const words = fatal ?? lastWordsIn(log);
+    const said = words === "" ? "" : ` ("${words}")`;
+    return `${name} didn't start${said}: run the command again, or try another etcd with --etcd PATH.`;
+  }
+}

@@ -1,0 +1,90 @@
+/** Serves a real etcd cluster as an exporter, and lets the demo's script and buttons act on it. */
+import type { IncomingMessage } from "node:http";
+import { type Result, START, countOf, ok } from "../../src/core/base/index.ts";
+import { KeptPast } from "../../src/core/stream/merge/index.ts";
+import { type Message, encode } from "../../src/core/stream/protocol/index.ts";
+import { PAST_PARAMETER, writePast } from "../../src/core/stream/relay/index.ts";
+import { DemoDirector } from "../demo/demo-director.ts";
+import { demoScript } from "../demo/demo-script.ts";
+import { type HubViewer, createHub } from "../exporter/broadcast.ts";
+import { type ExporterOptions, openExporter } from "../exporter/exporter-server.ts";
+import type { LocalExporter } from "../exporter/local-exporter.ts";
+import { type EtcdCluster, type EtcdClusterOptions, openEtcdCluster } from "./etcd-cluster.ts";
+import { EtcdStage } from "./etcd-stage.ts";
+
+export interface EtcdDemoOptions
+  extends Omit<EtcdClusterOptions, "onInterference">, Pick<ExporterOptions, "guard" | "listenOn"> {
+  /** The script begins with the first viewer. `none` leaves the cluster to the caller. */
+  readonly script: "failures" | "writes" | "none";
+}
+
+export interface EtcdDemo extends LocalExporter {
+  readonly cluster: EtcdCluster;
+}
+
+/** Closing the exporter closes the cluster too. */
+export async function openEtcdDemo(options: EtcdDemoOptions): Promise<Result<EtcdDemo, string>> {
+  const { guard, listenOn, script, onWarning = () => {} } = options;
+  const director = new DemoDirector();
+  const past = new KeptPast();
+  // The past begins once the cluster has formed: its start would look like an outage.
+  let hasFormed = false;
+  const hub = createHub(undefined, () => encode(cluster.state()));
+  const onMessage = (message: Message): void => {
+    if (hasFormed) past.add(message, performance.now());
+    hub.broadcast({ at: START, wire: encode(message) });
+    options.onMessage?.(message);
+  };
+  const started = await openEtcdCluster({
+    ...options,
+    onMessage,
+    onInterference: ({ number }) => director.onInterference(number),
+  });
+  if (!started.ok) return started;
+  const cluster: EtcdCluster = started.value;
+  hasFormed = true;
+  past.add(cluster.state(), performance.now());
+  const stage = new EtcdStage(cluster, onWarning);
+  const lines = demoScript({ chaos: script === "failures", writesIntoSplit: true });
+  const join = (viewer: HubViewer, { url = "" }: IncomingMessage): (() => void) => {
+    if (script !== "none") stage.play(director.untilFirstAction(lines));
+    const wantsPast = new URLSearchParams(url.split("?")[1]).has(PAST_PARAMETER);
+    const kept = wantsPast ? past.read(performance.now(), Date.now()) : undefined;
+    if (kept !== undefined) viewer.send(writePast(kept));
+    return hub.join(viewer);
+  };
+  const opened = await openExporter({ guard, listenOn, hub: { join } });
+  if (!opened.ok) {
+    await cluster.close();
+    return opened;
+  }
+  return ok({
+    ...opened.value,
+    cluster,
+    title: `real etcd ${cluster.program.version}, ${countOf(options.size, "member")}`,
+    usage: usageOf(cluster),
+    demo: director.controlsFor(stage),
+    async close(code, reason) {
+      stage.stop();
+      await Promise.all([opened.value.close(code, reason), cluster.close()]);
+    },
+  });
+}
+
+function usageOf(cluster: EtcdCluster): NonNullable<LocalExporter["usage"]> {
+  const members = cluster.members.map(({ place: { name, clientUrl, dataFolder }, process }) => ({
+    name,
+    endpoint: clientUrl,
+    pid: process?.pid ?? null,
+    dataFolder,
+  }));
+  const endpoints = members.map(({ endpoint }) => endpoint);
+  return {
+    fields: { endpoints, members },
+    lines: [
+      ...members.map(({ name, endpoint, pid }) => `  ${name}  ${endpoint}  process ${pid}`),
+      "Write to it yourself; its data is deleted when you stop:",
+      `  etcdctl --endpoints=${endpoints.join(",")} put y hello`,
+    ],
+  };
+}

@@ -1,0 +1,127 @@
+/** The `etcd` program: whether it will do, how a member is run, and why one has ended. */
+import { execFile } from "node:child_process";
+import { tmpdir } from "node:os";
+import {
+  type Result,
+  countOf,
+  displayText,
+  fail,
+  isObject,
+  ok,
+  parseJson,
+} from "../../src/core/base/index.ts";
+
+export interface EtcdProgram {
+  /** A path, or a name to look for on the PATH. */
+  readonly path: string;
+  readonly version: string;
+}
+
+const HOW_TO_GET =
+  "install etcd 3.4 or later (apt install etcd-server, brew install etcd), or give its path with --etcd PATH";
+const VERSION_TIMEOUT_MS = 20_000;
+
+export function findEtcd(path: string): Promise<Result<EtcdProgram, string>> {
+  const options = {
+    env: etcdEnvironment(),
+    timeout: VERSION_TIMEOUT_MS,
+    killSignal: "SIGKILL",
+  } as const;
+  return new Promise<Result<EtcdProgram, string>>((resolve) => {
+    execFile(path, ["--version"], options, (error, output) => {
+      const version = /^etcd Version: (\d+\.\d+[\w.-]{0,20})/m.exec(output)?.[1];
+      if (version !== undefined && isAtLeast(version, 3, 4)) resolve(ok({ path, version }));
+      else resolve(fail(`${whyUnfit(path, version, error?.code)}: ${HOW_TO_GET}.`));
+    }).stdin?.end();
+  }).catch(() => fail(`${path} can't be run: ${HOW_TO_GET}.`));
+}
+
+function whyUnfit(path: string, version: string | undefined, code: unknown): string {
+  if (version !== undefined) return `${path} is version ${version}, which is too old`;
+  if (code === "ENOENT") return path === "etcd" ? "etcd is not on the PATH" : `There is no ${path}`;
+  if (code === "EACCES") return `${path} is not a program that this user may run`;
+  return `${path} doesn't answer --version as etcd does`;
+}
+
+function isAtLeast(version: string, major: number, minor: number): boolean {
+  const [first = 0, second = 0] = version.split(".").map((part) => Number.parseInt(part, 10));
+  return first > major || (first === major && second >= minor);
+}
+
+/** etcd reads every option from `ETCD_*` too, and would send its peer traffic to a proxy. */
+export function etcdEnvironment(own: NodeJS.ProcessEnv = process.env): NodeJS.ProcessEnv {
+  const kept = Object.entries(own).filter(([name]) => !/^ETCD_|_PROXY$/i.test(name));
+  // 3.4 refuses to start on Arm without it.
+  const consent = process.arch === "arm64" && { ETCD_UNSUPPORTED_ARCH: "arm64" };
+  return { ...Object.fromEntries(kept), ...consent };
+}
+
+export interface EtcdPace {
+  readonly heartbeatMs: number;
+  /** At least five heartbeats. Each member draws its own timeout, up to twice as long. */
+  readonly electionMs: number;
+}
+
+export interface MemberPlace {
+  readonly name: string;
+  readonly dataFolder: string;
+  readonly clientUrl: string;
+  /** Where it listens for its peers, and where they are told to connect. */
+  readonly peerUrl: string;
+  readonly advertisedUrl: string;
+}
+
+/** All else keeps the defaults of that version, such as whether members ask for pre-votes. */
+export function memberFlags(
+  { version }: EtcdProgram,
+  member: MemberPlace,
+  cluster: { readonly members: readonly MemberPlace[]; readonly token: string },
+  pace: EtcdPace,
+): readonly string[] {
+  const peers = cluster.members.map(({ name, advertisedUrl }) => `${name}=${advertisedUrl}`);
+  return [
+    `--name=${member.name}`,
+    `--data-dir=${member.dataFolder}`,
+    `--listen-client-urls=${member.clientUrl}`,
+    `--advertise-client-urls=${member.clientUrl}`,
+    `--listen-peer-urls=${member.peerUrl}`,
+    `--initial-advertise-peer-urls=${member.advertisedUrl}`,
+    `--initial-cluster=${peers.join(",")}`,
+    `--initial-cluster-token=${cluster.token}`,
+    `--heartbeat-interval=${pace.heartbeatMs}`,
+    `--election-timeout=${pace.electionMs}`,
+    // The default since 3.6. Before, it took 100,000 writes to see a snapshot.
+    ...(isAtLeast(version, 3, 6) ? [] : ["--snapshot-count=10000"]),
+  ];
+}
+
+/** Each member reserves two log files of 64 MB at once. */
+export const MEMBER_BYTES = 135_000_000;
+
+export function fullDiskSentence(members: number): string {
+  const need = `at least ${(members * MEMBER_BYTES) / 1e6} MB for ${countOf(members, "member")}`;
+  return `The disk of ${tmpdir()} is too full for etcd, which needs ${need}: free some space, or set TMPDIR to a folder on another disk.`;
+}
+
+export function saysDiskIsFull(log: string): boolean {
+  return /no space left on device|disk quota exceeded|not enough space on the disk/i.test(log);
+}
+
+const FATAL_LINE = /"level":"(?:fatal|panic)"| C \| |^panic: |^flag provided but not defined/;
+const QUOTE_LENGTH = 200;
+
+/** The line of a member's log that says why it gave up, without its time; undefined if none does. */
+export function fatalWordsIn(log: string): string | undefined {
+  const line = log.split("\n").find((each) => FATAL_LINE.test(each));
+  return line === undefined ? undefined : wordsOf(line);
+}
+
+export function lastWordsIn(log: string): string {
+  return wordsOf(log.trimEnd().split("\n").at(-1) ?? "");
+}
+
+function wordsOf(line: string): string {
+  const json = parseJson(line);
+  const parts = isObject(json) ? [json["msg"], json["error"]] : [line.replace(/^.*? \| /, "")];
+  return displayText(parts.filter((part) => typeof part === "string").join(": "), QUOTE_LENGTH);
+}

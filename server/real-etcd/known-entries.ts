@@ -1,0 +1,136 @@
+/**
+ * What the messages have shown of the replicated log. In Raft, an entry's index and term identify
+ * all entries before it. So it is enough to know where each term begins and which term precedes
+ * it: a member's whole log then follows from its last entry.
+ */
+import {
+  ENTRIES_LIMIT,
+  type EntryName,
+  type LogPosition,
+  type NamedEntry,
+} from "../../src/core/stream/protocol/index.ts";
+import { nameOfEntry } from "./entry-names.ts";
+import type { WireEntry, WireMessage } from "./wire-decoder.ts";
+
+interface TermStart {
+  /** The term's first entry, or without `previousTerm` the first that was seen. */
+  readonly first: number;
+  readonly previousTerm: number | undefined;
+}
+
+const TERMS_KEPT = 1_000;
+const ENTRIES_KEPT = 4 * ENTRIES_LIMIT;
+/** As many as `raft.logTerms` may have. */
+const RUNS_LIMIT = 16;
+
+export class KnownEntries {
+  /** Where every member's log ends at first: one entry of term 1 for each member, never sent. */
+  readonly firstEnd: LogPosition;
+  /** The newest entry that a leader is known to have committed. */
+  committed: LogPosition;
+  readonly #starts = new Map<number, TermStart>([[1, { first: 1, previousTerm: 0 }]]);
+  /** The newest entries. Most are replaced unread under load, so they are named only on demand. */
+  readonly #recent = new Map<string, WireEntry>();
+  #newest: LogPosition = { index: 0, term: 0 };
+
+  constructor(members: number) {
+    this.firstEnd = { index: members, term: 1 };
+    this.committed = this.firstEnd;
+  }
+
+  /** Takes an append, and returns its last entry. */
+  addAppend({ index, logTerm, entries }: WireMessage): LogPosition {
+    let last: LogPosition = { index, term: logTerm };
+    this.addEntry(last);
+    for (const entry of entries) {
+      if (entry.term !== last.term) this.addStart(entry.term, last);
+      last = entry;
+    }
+    for (const entry of entries.slice(-ENTRIES_LIMIT)) this.#keep(entry);
+    return { index: last.index, term: last.term };
+  }
+
+  /** The entries of `term` begin right after `previous`. */
+  addStart(term: number, previous: LogPosition): void {
+    if (previous.term >= term) return;
+    this.#starts.set(term, { first: previous.index + 1, previousTerm: previous.term });
+    dropOldest(this.#starts, TERMS_KEPT);
+  }
+
+  /** Some log has this entry. */
+  addEntry({ index, term }: LogPosition): void {
+    if (term === 0 || index >= (this.#starts.get(term)?.first ?? Infinity)) return;
+    this.#starts.set(term, { first: index, previousTerm: undefined });
+    dropOldest(this.#starts, TERMS_KEPT);
+  }
+
+  /** The leader of `term` has committed its log up to `index`. */
+  addCommit(term: number, index: number): void {
+    if (index > this.committed.index) this.committed = this.entryAt(term, index) ?? this.committed;
+  }
+
+  /** The entry at `index` in the log of the leader of `term`, if its term is known. */
+  entryAt(term: number, index: number): LogPosition | undefined {
+    let each = term;
+    for (let start = this.#starts.get(each); start; start = this.#starts.get(each)) {
+      if (start.first <= index) return { index, term: each };
+      each = start.previousTerm ?? 0;
+    }
+    return undefined;
+  }
+
+  /** Where a log ends once it has `entry`. What conflicts with that entry was overwritten. */
+  endWith(end: LogPosition, entry: LogPosition): LogPosition {
+    if (entry.index > end.index || entry.term > end.term) return entry;
+    const own = this.entryAt(end.term, entry.index) ?? entry;
+    return own.term === entry.term ? end : entry;
+  }
+
+  /** `raft.logTerms` of the log that ends with this entry. */
+  termsUpTo(end: LogPosition): string {
+    const runs: string[] = [];
+    let { term } = end;
+    for (let start = this.#starts.get(term); start; start = this.#starts.get(term)) {
+      runs.unshift(`${start.first}:${term}`);
+      if (runs.length === RUNS_LIMIT) break;
+      term = start.previousTerm ?? 0;
+    }
+    return runs.join(" ");
+  }
+
+  /** `raft.lastEntries` of the log that ends with this entry. */
+  namesUpTo(end: LogPosition): readonly NamedEntry[] {
+    const named: NamedEntry[] = [];
+    for (let index = Math.max(1, end.index - ENTRIES_LIMIT + 1); index <= end.index; index += 1) {
+      const entry = this.entryAt(end.term, index);
+      const name = entry && this.#nameOf(entry);
+      if (entry && name) named.push({ ...entry, ...name });
+    }
+    return named;
+  }
+
+  #nameOf(position: LogPosition): EntryName | undefined {
+    if (position.index <= this.firstEnd.index) return { kind: "members" };
+    const entry = this.#recent.get(keyOf(position));
+    return entry && nameOfEntry(entry);
+  }
+
+  /** Each follower is sent the same entries, and one that catches up is sent old ones. */
+  #keep(entry: WireEntry): void {
+    const { index, term } = this.#newest;
+    if (entry.term < term || (entry.term === term && entry.index <= index)) return;
+    this.#newest = entry;
+    this.#recent.set(keyOf(entry), entry);
+    dropOldest(this.#recent, ENTRIES_KEPT);
+  }
+}
+
+function keyOf({ index, term }: LogPosition): string {
+  return `${index} ${term}`;
+}
+
+function dropOldest<Key>(map: Map<Key, unknown>, most: number): void {
+  if (map.size <= most) return;
+  const [oldest] = map.keys();
+  if (oldest !== undefined) map.delete(oldest);
+}

@@ -1,0 +1,203 @@
+/**
+ * The port that a member advertises to its peers. It passes every request on to the port where the
+ * member really listens, decodes the Raft messages in it, and holds back those of a cut link.
+ *
+ * A stream's messages flow from this member to the one that asked for the stream. A POST carries
+ * one message the other way.
+ */
+import {
+  type ClientRequest,
+  type IncomingHttpHeaders,
+  type IncomingMessage,
+  type ServerResponse,
+  createServer,
+  request as requestHttp,
+} from "node:http";
+import { type Result, ok } from "../../src/core/base/index.ts";
+import type { DeliveryOutcome } from "../../src/core/stream/protocol/index.ts";
+import { SERVER_LIMITS } from "../http/limits.ts";
+import { listen } from "../http/listen.ts";
+import { WireDecoder, type WireFormat, type WireMessage } from "./wire-decoder.ts";
+
+export const LOOPBACK = "127.0.0.1";
+
+export type Loss = Exclude<DeliveryOutcome, "delivered">;
+
+/** One direction between two members. */
+export interface PeerLink {
+  /** Why a message can't pass now; undefined if it can. */
+  obstacle(): Loss | undefined;
+  /** Without `loss`, the message was passed on. */
+  onMessage(message: WireMessage, loss: Loss | undefined): void;
+  onUndecodable(): void;
+  /** Bytes came from the sender. */
+  onSenderHeard(): void;
+  /** The receiver asked for a stream. */
+  onReceiverHeard(): void;
+}
+
+export interface ProxiedMember {
+  /** Where it really listens; undefined while it is down, when the port may be anybody's. */
+  peerPort(): number | undefined;
+  /** Both are undefined for an id that is not one of our members. */
+  linkTo(id: string): PeerLink | undefined;
+  linkFrom(id: string): PeerLink | undefined;
+}
+
+export interface PeerProxy {
+  readonly port: number;
+  /** Call this when an obstacle may have come or gone. */
+  readonly review: () => void;
+  readonly close: () => void;
+}
+
+const STREAM_PATH = /^\/raft\/stream\/(message|msgapp)\/([0-9a-f]{1,16})$/;
+
+export async function openPeerProxy(member: ProxiedMember): Promise<Result<PeerProxy, string>> {
+  const reviews = new Set<() => void>();
+  // Streams never end, and a snapshot takes as long as it takes.
+  const server = createServer({ requestTimeout: 0, keepAliveTimeout: 0 }, (request, response) => {
+    const exchange = { member, request, response };
+    const [, format, receiver = ""] = STREAM_PATH.exec(request.url ?? "") ?? [];
+    const outgoing = request.method === "GET" ? member.linkTo(receiver) : undefined;
+    const incoming = member.linkFrom(String(request.headers["x-server-from"]));
+    const posted = postedFormat(request);
+    if (outgoing) passStream(exchange, outgoing, format === "msgapp" ? format : "message", reviews);
+    else if (incoming && posted !== undefined) passPost(exchange, incoming, posted);
+    else forward(exchange);
+  });
+  server.maxConnections = SERVER_LIMITS.connections;
+  const opened = await listen(server, { host: LOOPBACK, port: 0, portOption: "--port" });
+  if (!opened.ok) return opened;
+  return ok({
+    port: opened.value,
+    review() {
+      for (const review of reviews) review();
+    },
+    close() {
+      server.close();
+      server.closeAllConnections();
+    },
+  });
+}
+
+interface Exchange {
+  readonly member: ProxiedMember;
+  readonly request: IncomingMessage;
+  readonly response: ServerResponse;
+}
+
+function postedFormat({ method, url, headers }: IncomingMessage): WireFormat | undefined {
+  if (method !== "POST") return undefined;
+  if (url === "/raft/snapshot") return "snapshot";
+  return url === "/raft" ? Number(headers["content-length"]) : undefined;
+}
+
+/** Passes the request on as it is, and by default its response. Undefined if the member is down. */
+function forward(
+  { member, request, response }: Exchange,
+  takeOver: (answer: IncomingMessage) => boolean = () => false,
+): ClientRequest | undefined {
+  const port = member.peerPort();
+  // Node's client throws at a path that its server accepts.
+  if (port === undefined || !/^\/[!-~]*$/.test(request.url ?? "")) {
+    response.destroy();
+    return undefined;
+  }
+  const { method, url: path } = request;
+  const headers = endToEnd(request.headers);
+  const upstream = requestHttp({ host: LOOPBACK, port, method, path, headers, agent: false });
+  const abort = (): void => void upstream.destroy();
+  response.on("close", abort);
+  upstream.on("error", () => response.destroy());
+  upstream.on("response", (answer) => {
+    answer.on("error", () => response.destroy());
+    response.writeHead(answer.statusCode ?? 502, endToEnd(answer.headers)).flushHeaders();
+    if (takeOver(answer)) response.off("close", abort);
+    else answer.pipe(response);
+  });
+  request.pipe(upstream);
+  return upstream;
+}
+
+function endToEnd(headers: IncomingHttpHeaders): IncomingHttpHeaders {
+  const { connection: _connection, ...others } = headers;
+  return others;
+}
+
+/**
+ * The append stream has state, so a single message can't be left out of it. A cut closes the
+ * receiver's connection instead, and its next request waits until the link is whole again.
+ *
+ * The sender's connection stays open, as it would behind a real cut, so its lost messages are
+ * seen. The sender closes that connection itself when the receiver is back.
+ */
+function passStream(
+  exchange: Exchange,
+  link: PeerLink,
+  format: WireFormat,
+  reviews: Set<() => void>,
+): void {
+  const { response } = exchange;
+  const decode = decoderFor(link, format);
+  const takeOver = (answer: IncomingMessage): boolean => {
+    if (answer.statusCode !== 200) return false;
+    response.on("drain", () => answer.resume()).on("close", () => answer.resume());
+    answer.on("end", () => response.end());
+    answer.on("data", (chunk: Buffer) => {
+      const loss = response.destroyed ? (link.obstacle() ?? "dropped") : undefined;
+      if (loss === undefined && !response.write(chunk)) answer.pause();
+      // The write goes out in the next tick, and must not wait for the decoding.
+      process.nextTick(() => {
+        link.onSenderHeard();
+        for (const message of decode(chunk)) link.onMessage(message, loss);
+      });
+    });
+    return true;
+  };
+  let isForwarded = false;
+  const review = (): void => {
+    const isOpen = link.obstacle() === undefined;
+    if (isForwarded && !isOpen) response.destroy();
+    else if (!isForwarded && isOpen) {
+      isForwarded = true;
+      forward(exchange, takeOver);
+    }
+  };
+  link.onReceiverHeard();
+  reviews.add(review);
+  response.on("close", () => reviews.delete(review));
+  review();
+}
+
+/** Only the message is kept, so a snapshot's database flows through. */
+function passPost(exchange: Exchange, link: PeerLink, format: WireFormat): void {
+  const { request, response } = exchange;
+  const decode = decoderFor(link, format);
+  link.onSenderHeard();
+  const obstacle = link.obstacle();
+  const upstream = obstacle === undefined ? forward(exchange) : undefined;
+  let message: WireMessage | undefined;
+  const report = (loss: Loss | undefined): void => {
+    if (message !== undefined) link.onMessage(message, loss);
+    message = undefined;
+  };
+  request.on("data", (chunk: Buffer) => {
+    message ??= decode(chunk)[0];
+    if (message !== undefined && upstream === undefined) response.destroy();
+    // A snapshot may still be on its way when the link is cut.
+    else if (upstream !== undefined && link.obstacle() !== undefined) response.destroy();
+  });
+  if (upstream === undefined) request.on("end", () => response.destroy());
+  else upstream.on("finish", () => report(upstream.destroyed ? "refused" : undefined));
+  response.on("close", () => report(obstacle ?? link.obstacle() ?? "refused"));
+}
+
+function decoderFor(link: PeerLink, format: WireFormat): (chunk: Buffer) => readonly WireMessage[] {
+  const decoder = new WireDecoder(format);
+  return (chunk) => {
+    const messages = decoder.push(chunk);
+    if (decoder.isBroken) link.onUndecodable();
+    return messages;
+  };
+}

@@ -1,0 +1,70 @@
+import { readFileSync } from "node:fs";
+import fc from "fast-check";
+import { expect, it } from "vitest";
+import { nameOfEntry } from "./entry-names.ts";
+import { KnownEntries } from "./known-entries.ts";
+import { MESSAGE, WireDecoder, type WireFormat } from "./wire-decoder.ts";
+
+const VERSIONS = ["3.4.23", "3.5.16"];
+
+function streamsOf(version: string) {
+  const text = readFileSync(`tests/fixtures/etcd-wire/${version}.json`, "utf8");
+  const streams = JSON.parse(text) as { path: WireFormat; base64: string }[];
+  return streams.map(({ path, base64 }) => ({ path, bytes: Buffer.from(base64, "base64") }));
+}
+
+function decoded(format: WireFormat, bytes: Buffer, cuts: readonly number[] = []) {
+  const decoder = new WireDecoder(format);
+  const ends = [...cuts.map((cut) => cut % (bytes.length + 1)), bytes.length];
+  const messages = ends
+    .toSorted((a, b) => a - b)
+    .flatMap((end, n, all) => decoder.push(bytes.subarray(all[n - 1] ?? 0, end)));
+  return { messages, isBroken: decoder.isBroken };
+}
+
+it.each(VERSIONS)("names the entries of etcd %s, without the password", (version) => {
+  const results = streamsOf(version).map(({ path, bytes }) => decoded(path, bytes));
+  expect(results.filter(({ isBroken }) => isBroken)).toEqual([]);
+  const names = results
+    .flatMap(({ messages }) => messages.filter(({ type }) => type === MESSAGE.append))
+    .flatMap(({ entries }) => entries.map(nameOfEntry))
+    .map(({ kind, label }) => label ?? kind);
+  const put = `größe = ${"v".repeat(52)}…`;
+  const own = ["no-op", "etcd-1 is up", "add learner"];
+  const users = ["x = 1", put, "delete x", "txn", "lease granted", "lease revoked", "auth"];
+  expect(names).toEqual(expect.arrayContaining([...own, ...users]));
+  expect(names.join()).not.toMatch(/sesame|other/);
+});
+
+it("decodes the same wherever the chunks end, also if a byte is damaged", () => {
+  const streams = fc.constantFrom(...VERSIONS.flatMap(streamsOf));
+  const damages = fc.option(fc.tuple(fc.nat(), fc.nat(255)), { freq: 2 });
+  fc.assert(
+    fc.property(
+      streams,
+      fc.array(fc.nat(), { maxLength: 200 }),
+      damages,
+      (stream, cuts, damage) => {
+        const bytes = Buffer.from(stream.bytes);
+        if (damage !== null) bytes[damage[0] % bytes.length] = damage[1];
+        const text = (ends: readonly number[]) => JSON.stringify(decoded(stream.path, bytes, ends));
+        expect(text(cuts)).toBe(text([]));
+      },
+    ),
+    { numRuns: 60 },
+  );
+});
+
+it("gives up at a length that no message has", () => {
+  expect(decoded("message", Buffer.alloc(8, 0xff))).toEqual({ messages: [], isBroken: true });
+});
+
+it("keeps a log's tail until an entry conflicts with it", () => {
+  const entries = new KnownEntries(3);
+  entries.addStart(2, { index: 3, term: 1 });
+  entries.addStart(3, { index: 6, term: 2 });
+  const stranded = { index: 8, term: 2 };
+  expect(entries.endWith(stranded, { index: 6, term: 2 })).toEqual(stranded);
+  expect(entries.endWith(stranded, { index: 7, term: 3 })).toEqual({ index: 7, term: 3 });
+  expect(entries.termsUpTo({ index: 7, term: 3 })).toBe("1:1 4:2 7:3");
+});

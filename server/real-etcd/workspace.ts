@@ -1,0 +1,145 @@
+/**
+ * The cluster's temporary folder and its processes, none of which may outlive this process. No
+ * code of ours runs after a SIGKILL, so a watchdog process holds a pipe from us. The system closes
+ * that pipe however we end, and the watchdog then kills the members and removes the folder.
+ */
+import { type ChildProcess, spawn } from "node:child_process";
+import { readFileSync } from "node:fs";
+import { mkdtemp, rm, statfs } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { type Result, fail, ok } from "../../src/core/base/index.ts";
+import { MEMBER_BYTES, etcdEnvironment, fullDiskSentence, saysDiskIsFull } from "./etcd-program.ts";
+
+/** Each line on its stdin lists the processes that run now. */
+const WATCHDOG = `
+let pids = [];
+for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"]) process.on(signal, () => {});
+const lines = require("node:readline").createInterface({ input: process.stdin });
+lines.on("line", (line) => (pids = JSON.parse(line)));
+lines.on("error", () => lines.close());
+lines.on("close", () => {
+  for (const pid of pids) {
+    try {
+      process.kill(process.platform === "win32" ? pid : -pid, "SIGKILL");
+    } catch {}
+  }
+  require("node:fs").rm(process.argv[1], { recursive: true, force: true, maxRetries: 10 }, () => {});
+});`;
+
+/** So much of the end of a member's log is kept, to say why it has ended. */
+const LOG_LENGTH = 32_768;
+
+export interface MemberProcess {
+  /** Undefined if the program could not be run. */
+  readonly pid: number | undefined;
+  /** Resolves with the end of its log. */
+  readonly ended: Promise<string>;
+  readonly kill: () => void;
+  /** A signal has stopped it. Only Linux tells; elsewhere a frozen member just falls silent. */
+  readonly isFrozen: () => boolean;
+}
+
+export interface Workspace {
+  readonly folder: string;
+  readonly run: (program: string, flags: readonly string[]) => MemberProcess;
+  readonly close: () => Promise<void>;
+}
+
+export async function openWorkspace(members: number): Promise<Result<Workspace, string>> {
+  const made = await makeFolder(members);
+  if (!made.ok) return made;
+  const folder = made.value;
+  const watchdog = spawn(process.execPath, ["-e", WATCHDOG, folder], {
+    // In a group of its own, it survives a signal to ours.
+    detached: true,
+    windowsHide: true,
+    stdio: ["pipe", "ignore", "ignore"],
+    env: { ...process.env, NODE_OPTIONS: "" },
+  });
+  const watchdogEnded = endOf(watchdog);
+  watchdog.stdin.on("error", () => {});
+  const running = new Set<MemberProcess>();
+  const tellWatchdog = (): void => {
+    const pids = [...running].flatMap(({ pid }) => pid ?? []);
+    watchdog.stdin.write(`${JSON.stringify(pids)}\n`);
+  };
+  return ok({
+    folder,
+    run(program, flags) {
+      const member = runMember(program, flags);
+      running.add(member);
+      tellWatchdog();
+      void member.ended.then(() => {
+        running.delete(member);
+        tellWatchdog();
+      });
+      return member;
+    },
+    async close() {
+      for (const member of running) member.kill();
+      await Promise.all([...running].map(({ ended }) => ended));
+      watchdog.stdin.end();
+      await watchdogEnded;
+      // Somebody may have killed the watchdog.
+      await rm(folder, { recursive: true, force: true, maxRetries: 10 });
+    },
+  });
+}
+
+async function makeFolder(members: number): Promise<Result<string, string>> {
+  try {
+    const { bavail, bsize } = await statfs(tmpdir());
+    if (bavail * bsize < members * MEMBER_BYTES) return fail(fullDiskSentence(members));
+    return ok(await mkdtemp(join(tmpdir(), "raftglass-etcd-")));
+  } catch (error) {
+    if (saysDiskIsFull(String(error))) return fail(fullDiskSentence(members));
+    return fail(`No folder can be made in ${tmpdir()}: set TMPDIR to one that you may write to.`);
+  }
+}
+
+function runMember(program: string, flags: readonly string[]): MemberProcess {
+  // With a group of its own, it doesn't get our Ctrl-C, and a script around etcd dies with it.
+  const child = spawn(program, flags, {
+    detached: true,
+    windowsHide: true,
+    stdio: ["ignore", "ignore", "pipe"],
+    env: etcdEnvironment(),
+  });
+  const { pid } = child;
+  let log = "";
+  let hasExited = false;
+  const append = (text: string): void => {
+    log = (log + text).slice(-LOG_LENGTH);
+  };
+  const kill = (): void => {
+    if (pid === undefined || hasExited) return;
+    try {
+      process.kill(process.platform === "win32" ? pid : -pid, "SIGKILL");
+    } catch {
+      // It has just ended.
+    }
+  };
+  child.stderr.setEncoding("utf8").on("data", append);
+  child.on("error", ({ message }) => append(message));
+  child.on("exit", () => {
+    kill();
+    hasExited = true;
+  });
+  return { pid, kill, ended: endOf(child).then(() => log), isFrozen: () => isStopped(pid) };
+}
+
+function endOf(child: ChildProcess): Promise<void> {
+  return new Promise((resolve) => {
+    child.on("close", () => resolve()).on("error", () => resolve());
+  });
+}
+
+function isStopped(pid: number | undefined): boolean {
+  if (process.platform !== "linux") return false;
+  try {
+    return /\) T [^)]*$/.test(readFileSync(`/proc/${pid}/stat`, "latin1"));
+  } catch {
+    return false;
+  }
+}
