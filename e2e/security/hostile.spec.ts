@@ -71,15 +71,18 @@ test("a name written from right to left turns no sentence round", async ({
   for (const sentence of [sentences, raftglass.health.locator("bdi").first()]) {
     await expect(sentence).toContainText(`${name} `);
     const [first, rest] = await sentence.evaluate((element, length) => {
-      const text = document.createTreeWalker(element, NodeFilter.SHOW_TEXT).nextNode();
-      if (text === null) throw new Error("It says nothing.");
-      const left = (from: number, to: number): number => {
-        const range = document.createRange();
-        range.setStart(text, from);
-        range.setEnd(text, to);
-        return range.getBoundingClientRect().left;
-      };
-      return [left(0, length), left(length + 1, length + 3)];
+      // A name has a text node of its own, so the letters are counted across all of them.
+      const lefts: number[] = [];
+      const texts = document.createTreeWalker(element, NodeFilter.SHOW_TEXT);
+      for (let text = texts.nextNode(); text instanceof Text; text = texts.nextNode()) {
+        for (let at = 0; at < text.length; at++) {
+          const range = document.createRange();
+          range.setStart(text, at);
+          range.setEnd(text, at + 1);
+          lefts.push(range.getBoundingClientRect().left);
+        }
+      }
+      return [lefts[0], lefts[length + 1]];
     }, name.length);
     expect(first).toBeLessThan(rest ?? 0);
   }
