@@ -1,4 +1,4 @@
-/** A class of viewers behind a real nginx with TLS, as docs/guides/hosting.md has it. */
+/** A class of viewers behind a real nginx with TLS, as docs/reference/relay.md has it. */
 import { execFile } from "node:child_process";
 import { existsSync } from "node:fs";
 import { join } from "node:path";
