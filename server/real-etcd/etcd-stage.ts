@@ -99,13 +99,15 @@ export class EtcdStage implements DemoStage {
     this.#nextValue += 1;
     const write = `${key} = ${value}`;
     const { name } = member.place;
-    const note = (sentence: string, isPending: boolean): void => {
+    const note = (sentence: string, isPending: boolean, isCommitted = false): void => {
       const others = this.#writes.filter((each) => each.id !== id);
-      if (isByUser) this.#writes = [...others, { id, sentence, isPending }].slice(-WRITES_KEPT);
+      if (isByUser)
+        this.#writes = [...others, { id, sentence, isPending, isCommitted }].slice(-WRITES_KEPT);
     };
     if (member.client === undefined) return;
     note(`${write} was sent to ${name}. No answer yet.`, true);
-    note(resultSentence(write, name, await member.client.put(key, value)), false);
+    const result = await member.client.put(key, value);
+    note(resultSentence(write, name, result), false, result.ok);
   }
 }
 

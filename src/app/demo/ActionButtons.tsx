@@ -1,22 +1,23 @@
 /** The dock's buttons that act on the demo's cluster. */
 import type { ReactNode } from "react";
-import type { DemoAction } from "../../core/stream/protocol/index.ts";
+import { type DemoAction, REAL_ETCD } from "../../core/stream/protocol/index.ts";
 import { shortcutOf } from "../keys/key-table.ts";
 import { DEMO_KEYS } from "../keys/lazy-keys.ts";
 import { ActionButton } from "../ui/actions/index.ts";
 import { addStyles } from "../ui/lazy-styles.ts";
-import { useActions } from "../ui/page/index.ts";
+import { useActions, useAppStore } from "../ui/page/index.ts";
 import css from "./demo.css?inline";
 import { demoText as text } from "./demo.text.ts";
 import { useDemoChoices } from "./use-demo-choices.ts";
 import { useDemoKeys } from "./use-demo-keys.ts";
-import { useWriteResults } from "./use-write-results.ts";
+import { WriteResults } from "./WriteResults.tsx";
 
 addStyles(css);
 
 export function ActionButtons({ path }: { path: string }) {
   const actions = useActions();
   const [choices, send] = useDemoChoices(path);
+  const isReal = useAppStore((state) => state.cluster.origin?.kind === REAL_ETCD);
   const can = (action: DemoAction): boolean => choices?.possible.includes(action) === true;
   const press = (action: DemoAction): void => {
     if (!can(action)) return;
@@ -24,7 +25,6 @@ export function ActionButtons({ path }: { path: string }) {
     send(action);
   };
   useDemoKeys(press);
-  useWriteResults(choices?.writes, send);
   const button = (action: DemoAction, object?: string): ReactNode => {
     const { verb, hint, needs } = text[action];
     const obstacle = choices === undefined ? text.unreachable : needs;
@@ -46,11 +46,14 @@ export function ActionButtons({ path }: { path: string }) {
     );
   };
   return (
-    <div className="demo-actions" role="group" aria-label={text.group}>
-      {button("write")}
-      {button("crash", text.theLeader)}
-      {button("restart", choices?.lastCrashed)}
-      {button(can("heal") ? "heal" : "split")}
-    </div>
+    <>
+      <div className="demo-actions" role="group" aria-label={text.group}>
+        {button("write")}
+        {button("crash", text.theLeader)}
+        {button("restart", choices?.lastCrashed)}
+        {button(can("heal") ? "heal" : "split")}
+      </div>
+      {isReal && <WriteResults writes={choices?.writes} refresh={send} />}
+    </>
   );
 }

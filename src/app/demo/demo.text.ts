@@ -27,6 +27,7 @@ export const demoText = {
     hint: "Join the two sides. If the majority has a new leader, the old one's uncommitted writes are lost.",
     needs: "The cluster has not split",
   },
+  real: "This cluster is real: the buttons write to etcd, kill its processes and cut its connections.",
   theLeader: "the leader",
   unreachable: "The demo doesn't answer. Is it still running?",
   watch: (port: string) => `Watch port ${port}`,

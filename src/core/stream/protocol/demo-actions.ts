@@ -15,4 +15,6 @@ export interface DemoWrite {
   readonly sentence: string;
   /** The client still waits for an answer. */
   readonly isPending: boolean;
+  /** The cluster has confirmed it. */
+  readonly isCommitted: boolean;
 }
