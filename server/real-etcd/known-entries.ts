@@ -20,6 +20,8 @@ interface TermStart {
 
 const TERMS_KEPT = 1_000;
 const ENTRIES_KEPT = 4 * ENTRIES_LIMIT;
+/** An entry holds on to the whole buffer that it came in. From a larger one only its name is kept. */
+const HELD_BYTES = 65_536;
 /** As many as `raft.logTerms` may have. */
 const RUNS_LIMIT = 16;
 
@@ -30,7 +32,7 @@ export class KnownEntries {
   committed: LogPosition;
   readonly #starts = new Map<number, TermStart>([[1, { first: 1, previousTerm: 0 }]]);
   /** The newest entries. Most are replaced unread under load, so they are named only on demand. */
-  readonly #recent = new Map<string, WireEntry>();
+  readonly #recent = new Map<string, WireEntry | EntryName>();
   #newest: LogPosition = { index: 0, term: 0 };
 
   constructor(members: number) {
@@ -112,15 +114,16 @@ export class KnownEntries {
   #nameOf(position: LogPosition): EntryName | undefined {
     if (position.index <= this.firstEnd.index) return { kind: "members" };
     const entry = this.#recent.get(keyOf(position));
-    return entry && nameOfEntry(entry);
+    return entry && "data" in entry ? nameOfEntry(entry) : entry;
   }
 
   /** Each follower is sent the same entries, and one that catches up is sent old ones. */
   #keep(entry: WireEntry): void {
     const { index, term } = this.#newest;
     if (entry.term < term || (entry.term === term && entry.index <= index)) return;
-    this.#newest = entry;
-    this.#recent.set(keyOf(entry), entry);
+    this.#newest = { index: entry.index, term: entry.term };
+    const isLarge = entry.data.buffer.byteLength > HELD_BYTES;
+    this.#recent.set(keyOf(entry), isLarge ? nameOfEntry(entry) : entry);
     dropOldest(this.#recent, ENTRIES_KEPT);
   }
 }

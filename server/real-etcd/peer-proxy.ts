@@ -17,6 +17,7 @@ import { type Result, ok } from "../../src/core/base/index.ts";
 import type { DeliveryOutcome } from "../../src/core/stream/protocol/index.ts";
 import { SERVER_LIMITS } from "../http/limits.ts";
 import { listen } from "../http/listen.ts";
+import { openTunnel } from "./stream-tunnel.ts";
 import { WireDecoder, type WireFormat, type WireMessage } from "./wire-decoder.ts";
 
 export const LOOPBACK = "127.0.0.1";
@@ -93,11 +94,8 @@ function postedFormat({ method, url, headers }: IncomingMessage): WireFormat | u
   return url === "/raft" ? Number(headers["content-length"]) : undefined;
 }
 
-/** Passes the request on as it is, and by default its response. Undefined if the member is down. */
-function forward(
-  { member, request, response }: Exchange,
-  takeOver: (answer: IncomingMessage) => boolean = () => false,
-): ClientRequest | undefined {
+/** Passes the request on as it is, and its response. Undefined if the member is down. */
+function forward({ member, request, response }: Exchange): ClientRequest | undefined {
   const port = member.peerPort();
   // Node's client throws at a path that its server accepts.
   if (port === undefined || !/^\/[!-~]*$/.test(request.url ?? "")) {
@@ -107,14 +105,12 @@ function forward(
   const { method, url: path } = request;
   const headers = endToEnd(request.headers);
   const upstream = requestHttp({ host: LOOPBACK, port, method, path, headers, agent: false });
-  const abort = (): void => void upstream.destroy();
-  response.on("close", abort);
+  response.on("close", () => upstream.destroy());
   upstream.on("error", () => response.destroy());
   upstream.on("response", (answer) => {
     answer.on("error", () => response.destroy());
     response.writeHead(answer.statusCode ?? 502, endToEnd(answer.headers)).flushHeaders();
-    if (takeOver(answer)) response.off("close", abort);
-    else answer.pipe(response);
+    answer.pipe(response);
   });
   request.pipe(upstream);
   return upstream;
@@ -138,22 +134,12 @@ function passStream(
   format: WireFormat,
   reviews: Set<() => void>,
 ): void {
-  const { response } = exchange;
+  const { member, request, response } = exchange;
   const decode = decoderFor(link, format);
-  const takeOver = (answer: IncomingMessage): boolean => {
-    if (answer.statusCode !== 200) return false;
-    response.on("drain", () => answer.resume()).on("close", () => answer.resume());
-    answer.on("end", () => response.end());
-    answer.on("data", (chunk: Buffer) => {
-      const loss = response.destroyed ? (link.obstacle() ?? "dropped") : undefined;
-      if (loss === undefined && !response.write(chunk)) answer.pause();
-      // The write goes out in the next tick, and must not wait for the decoding.
-      process.nextTick(() => {
-        link.onSenderHeard();
-        for (const message of decode(chunk)) link.onMessage(message, loss);
-      });
-    });
-    return true;
+  const onBytes = (bytes: Buffer, isPassedOn: boolean): void => {
+    const loss = isPassedOn ? undefined : (link.obstacle() ?? "dropped");
+    link.onSenderHeard();
+    for (const message of decode(bytes)) link.onMessage(message, loss);
   };
   let isForwarded = false;
   const review = (): void => {
@@ -161,7 +147,9 @@ function passStream(
     if (isForwarded && !isOpen) response.destroy();
     else if (!isForwarded && isOpen) {
       isForwarded = true;
-      forward(exchange, takeOver);
+      const port = member.peerPort();
+      if (port === undefined) response.destroy();
+      else openTunnel(request, { host: LOOPBACK, port }, onBytes);
     }
   };
   link.onReceiverHeard();
