@@ -108,4 +108,9 @@ export const LIMITS: Readonly<Record<string, Readonly<Record<string, Target>>>> 
     "writing, unwatched": ["≤", 1.2],
     "writing, ten pages": ["≤", 1.3],
   },
+  "etcd-puts": {
+    "64 clients": ["≥", 0.33],
+    "one client": ["≥", 0.45],
+    "the proxy's processor time": ["≤", 0.75],
+  },
 };

@@ -31,7 +31,8 @@ export async function startExporter(): Promise<Exporter> {
   };
 }
 
-async function ended(child: ChildProcess): Promise<never> {
+/** Rejects when the process ends. */
+export async function ended(child: ChildProcess): Promise<never> {
   const [code] = (await once(child, "exit")) as [number | null];
   throw new Error(`${child.spawnargs.join(" ")} ended with ${code ?? "a signal"}.`);
 }

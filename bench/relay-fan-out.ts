@@ -1,6 +1,6 @@
 /** One exporter's frames to many viewers: the relay beside a bare loop. */
 import { setTimeout as sleep } from "node:timers/promises";
-import { SETTLE_MS, type Serving, cpuMs, startBare, startRelay, until } from "./relay-process.ts";
+import { SETTLE_MS, type Serving, cpuMsOf, startBare, startRelay, until } from "./relay-process.ts";
 import { RelayUpstream } from "./relay-upstream.ts";
 import { type Counting, type Reading, countingViewer, readingViewer } from "./relay-viewers.ts";
 import { eventText, frameOf } from "./stream.ts";
@@ -52,11 +52,11 @@ async function fanOut(start: Start, protocols: string[], bursts: number): Promis
   };
   // Until what is hot is compiled.
   for (let warm = 0; warm < sized({ tiny: 1, full: 10 }); warm += 1) await send();
-  const cpuBefore = cpuMs(serving);
+  const cpuBefore = cpuMsOf(serving.child.pid);
   const began = performance.now();
   for (let sent = 0; sent < bursts; sent += 1) await send();
   const frames = bursts * BURST * VIEWERS;
-  const perCpuSecond = (frames * 1_000) / (cpuMs(serving) - cpuBefore);
+  const perCpuSecond = (frames * 1_000) / (cpuMsOf(serving.child.pid) - cpuBefore);
   const perSecond = (frames * 1_000) / (performance.now() - began);
   for (const viewer of viewers) viewer.close();
   serving.child.kill();

@@ -30,8 +30,8 @@ export async function startRelay(url: string): Promise<Serving> {
 }
 
 /** Processor milliseconds of the process, as Linux counts them. */
-export function cpuMs({ child }: Serving): number {
-  const stat = readFileSync(`/proc/${child.pid}/stat`, "utf8");
+export function cpuMsOf(pid: number | undefined): number {
+  const stat = readFileSync(`/proc/${pid}/stat`, "utf8");
   const fields = stat.slice(stat.lastIndexOf(")") + 2).split(" ");
   // In hundredths of a second: user and system.
   return (Number(fields[11]) + Number(fields[12])) * 10;

@@ -9,6 +9,7 @@ import { availableParallelism, cpus, loadavg, totalmem } from "node:os";
 import { fileURLToPath } from "node:url";
 import { benchSequence } from "./sequence.ts";
 import { benchDrawing } from "./drawing.ts";
+import { benchEtcdPuts } from "./etcd-puts.ts";
 import { benchEveryday } from "./everyday.ts";
 import { benchExporterCost } from "./exporter-cost.ts";
 import { servePages } from "./pages-server.ts";
@@ -56,6 +57,7 @@ const BENCHES: Readonly<Record<string, () => Promise<void> | void>> = {
   logs: benchLogs,
   follow: benchFollow,
   "exporter-cost": benchExporterCost,
+  "etcd-puts": benchEtcdPuts,
 };
 const ALIASES = new Map([
   ["tape", "timeline"],

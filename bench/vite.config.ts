@@ -37,6 +37,7 @@ export default defineConfig({
             run: "bench/run.ts",
             exporter: "bench/exporter.ts",
             "bare-relay": "bench/bare-relay.ts",
+            "etcd-host": "bench/etcd-host.ts",
           },
           // Beside each other: they find one another's files by where they are themselves.
           output: { entryFileNames: "[name].js", chunkFileNames: "[name].js" },
