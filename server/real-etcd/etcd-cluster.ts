@@ -80,6 +80,8 @@ export class EtcdCluster {
   #ticking: NodeJS.Timeout | undefined;
   #phase: "starting" | "running" | "closed" = "starting";
   #startProblem: string | undefined;
+  /** What the user was told since the last restart. A full disk ends all members, and is told once. */
+  readonly #told = new Set<string>();
 
   constructor(options: EtcdClusterOptions, program: EtcdProgram, workspace: Workspace) {
     this.#options = options;
@@ -123,6 +125,7 @@ export class EtcdCluster {
     const process = this.#workspace.run(this.program.path, flags);
     member.onStart(process, connect(member.place.clientUrl));
     this.#reporter.setFailure(member, undefined);
+    this.#told.clear();
     void process.ended.then((log) => this.#onEnd(member, this.#crashed.has(process), log));
   }
 
@@ -247,7 +250,8 @@ export class EtcdCluster {
     this.#options.onInterference?.(member);
     if (sentence === undefined) return;
     this.#reporter.setFailure(member, sentence);
-    this.#options.onWarning?.(sentence);
+    if (!this.#told.has(sentence)) this.#options.onWarning?.(sentence);
+    this.#told.add(sentence);
   }
 
   /** Undefined for a member that ran and gave no reason: somebody has killed or removed it. */

@@ -1,6 +1,7 @@
 /** The `etcd` program: whether it will do, how a member is run, and why one has ended. */
 import { execFile } from "node:child_process";
 import { tmpdir } from "node:os";
+import { basename } from "node:path";
 import {
   type Result,
   countOf,
@@ -38,7 +39,8 @@ export function findEtcd(path: string): Promise<Result<EtcdProgram, string>> {
 
 function whyUnfit(path: string, version: string | undefined, code: unknown): string {
   if (version !== undefined) return `${path} is version ${version}, which is too old`;
-  if (code === "ENOENT") return path === "etcd" ? "etcd is not on the PATH" : `There is no ${path}`;
+  if (code === "ENOENT")
+    return path === basename(path) ? `${path} is not on the PATH` : `There is no ${path}`;
   if (code === "EACCES") return `${path} is not a program that this user may run`;
   return `${path} doesn't answer --version as etcd does`;
 }
@@ -48,9 +50,12 @@ function isAtLeast(version: string, major: number, minor: number): boolean {
   return first > major || (first === major && second >= minor);
 }
 
-/** etcd reads every option from `ETCD_*` too, and would send its peer traffic to a proxy. */
+/**
+ * etcd reads every option from `ETCD_*` too, and would send its peer traffic to a proxy. Our own
+ * variables hold a token and passwords, which no other program needs.
+ */
 export function etcdEnvironment(own: NodeJS.ProcessEnv = process.env): NodeJS.ProcessEnv {
-  const kept = Object.entries(own).filter(([name]) => !/^ETCD_|_PROXY$/i.test(name));
+  const kept = Object.entries(own).filter(([name]) => !/^ETCD_|^RAFTGLASS_|_PROXY$/i.test(name));
   // 3.4 refuses to start on Arm without it.
   const consent = process.arch === "arm64" && { ETCD_UNSUPPORTED_ARCH: "arm64" };
   return { ...Object.fromEntries(kept), ...consent };

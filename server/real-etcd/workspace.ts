@@ -11,20 +11,31 @@ import { join } from "node:path";
 import { type Result, fail, ok } from "../../src/core/base/index.ts";
 import { MEMBER_BYTES, etcdEnvironment, fullDiskSentence, saysDiskIsFull } from "./etcd-program.ts";
 
-/** Each line on its stdin lists the processes that run now. */
+/**
+ * Each line on its stdin lists the processes that run now. It is a shell, and its command line
+ * doesn't name the folder, so that it survives whoever kills every `node` or `raftglass` by name.
+ */
 const WATCHDOG = `
+trap '' INT TERM HUP
+pids=
+while read -r line; do pids=$line; done
+for pid in $pids; do kill -s KILL -- "-$pid"; done
+for attempt in 1 2 3; do rm -rf -- "$FOLDER" && break; sleep 1; done`;
+
+/** The same for Windows, which has no such shell and no process groups. */
+const WINDOWS_WATCHDOG = `
 let pids = [];
 for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"]) process.on(signal, () => {});
 const lines = require("node:readline").createInterface({ input: process.stdin });
-lines.on("line", (line) => (pids = JSON.parse(line)));
+lines.on("line", (line) => (pids = line.split(" ").filter(Boolean)));
 lines.on("error", () => lines.close());
 lines.on("close", () => {
   for (const pid of pids) {
     try {
-      process.kill(process.platform === "win32" ? pid : -pid, "SIGKILL");
+      process.kill(Number(pid), "SIGKILL");
     } catch {}
   }
-  require("node:fs").rm(process.argv[1], { recursive: true, force: true, maxRetries: 10 }, () => {});
+  require("node:fs").rm(process.env.FOLDER, { recursive: true, force: true, maxRetries: 10 }, () => {});
 });`;
 
 /** So much of the end of a member's log is kept, to say why it has ended. */
@@ -50,19 +61,21 @@ export async function openWorkspace(members: number): Promise<Result<Workspace, 
   const made = await makeFolder(members);
   if (!made.ok) return made;
   const folder = made.value;
-  const watchdog = spawn(process.execPath, ["-e", WATCHDOG, folder], {
+  const isWindows = process.platform === "win32";
+  const script = isWindows ? ["-e", WINDOWS_WATCHDOG] : ["-c", WATCHDOG];
+  const watchdog = spawn(isWindows ? process.execPath : "/bin/sh", script, {
     // In a group of its own, it survives a signal to ours.
     detached: true,
     windowsHide: true,
     stdio: ["pipe", "ignore", "ignore"],
-    env: { ...process.env, NODE_OPTIONS: "" },
+    env: { ...etcdEnvironment(), NODE_OPTIONS: "", FOLDER: folder },
   });
   const watchdogEnded = endOf(watchdog);
   watchdog.stdin.on("error", () => {});
   const running = new Set<MemberProcess>();
   const tellWatchdog = (): void => {
     const pids = [...running].flatMap(({ pid }) => pid ?? []);
-    watchdog.stdin.write(`${JSON.stringify(pids)}\n`);
+    watchdog.stdin.write(`${pids.join(" ")}\n`);
   };
   return ok({
     folder,

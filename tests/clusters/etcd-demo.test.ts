@@ -1,7 +1,7 @@
 /** `demo --etcd` with real processes: what it reports, what it refuses, and what it leaves behind. */
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { existsSync, readFileSync, readdirSync, writeFileSync } from "node:fs";
+import { existsSync, readFileSync, readdirSync, readlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it, onTestFinished } from "vitest";
 import { createDemoClient } from "../../server/diagnosis/bridge/etcd/demo-client.ts";
@@ -20,6 +20,13 @@ function demo(folder: string, ...words: readonly string[]) {
 function runs(pid: number): boolean {
   const stat = `/proc/${pid}/stat`;
   return existsSync(stat) && !readFileSync(stat, "utf8").includes(") Z ");
+}
+
+/** The process and those of its children that `killall node` would hit. The children come first. */
+function nodeProcessesOf(pid: number): readonly number[] {
+  const children = readFileSync(`/proc/${pid}/task/${pid}/children`, "utf8").trim().split(" ");
+  const family = [...children.map(Number), pid];
+  return family.filter((each) => readlinkSync(`/proc/${each}/exe`) === process.execPath);
 }
 
 it("follows a lost write, a freeze, a kill and bytes that it can't decode", async () => {
@@ -72,10 +79,10 @@ it("follows a lost write, a freeze, a kill and bytes that it can't decode", asyn
 });
 
 it.concurrent.for(["SIGINT", "SIGKILL"] as const)(
-  "leaves nothing after %s, not even a frozen member",
+  "leaves nothing after %s to every node process, not even a frozen member",
   async (signal, { expect, onTestFinished: finished }) => {
     const flags = ["demo", "--etcd", "--nodes=3", "--port=0", "--export-port=0", "--json"];
-    const env = { ...process.env, ETCD_NAME: "other" };
+    const env = { ...process.env, ETCD_NAME: "other", RAFTGLASS_ETCD_PASSWORD: "hunter2" };
     const child = spawn(process.execPath, ["dist/server/cli.js", ...flags], { env });
     finished(() => void child.kill("SIGKILL"));
     const [line] = (await once(child.stdout, "data")) as [Buffer];
@@ -84,13 +91,34 @@ it.concurrent.for(["SIGINT", "SIGKILL"] as const)(
     };
     const pids = members.map(({ pid }) => pid);
     expect(pids.filter(runs)).toHaveLength(3);
+    expect(readFileSync(`/proc/${pids[0]}/environ`, "utf8").includes("hunter2")).toBe(false);
     process.kill(pids[0]!, "SIGSTOP");
-    child.kill(signal);
+    for (const pid of nodeProcessesOf(child.pid!)) process.kill(pid, signal);
     expect((await once(child, "exit"))[0]).toBe(signal === "SIGINT" ? 0 : null);
     await expect.poll(() => existsSync(join(members[0]!.dataFolder, ".."))).toBe(false);
     await expect.poll(() => pids.filter(runs)).toEqual([]);
   },
 );
+
+it("says once that the disk is full, however many members that ends", async () => {
+  const etcd = join(await freeFolder(), "etcd");
+  const script = `#!/bin/sh\ntrap 'echo no space left on device >&2; exit' TERM\netcd "$@" & wait`;
+  writeFileSync(etcd, script, { mode: 0o755 });
+  const warnings: string[] = [];
+  const opened = await openEtcdCluster({
+    etcd,
+    size: 2,
+    pace: { heartbeatMs: 100, electionMs: 1_000 },
+    connect: createDemoClient,
+    onWarning: (sentence) => warnings.push(sentence),
+  });
+  if (!opened.ok) throw new Error(opened.error);
+  const { members } = opened.value;
+  onTestFinished(() => opened.value.close());
+  for (const member of members) process.kill(member.process!.pid!, "SIGTERM");
+  await expect.poll(() => members.map(({ condition }) => condition)).toEqual(["down", "down"]);
+  expect(warnings).toEqual([expect.stringMatching(/too full.*TMPDIR/)]);
+});
 
 const fake = (version: string, words: string): string =>
   `#!/bin/sh\n[ "$1" = --version ] && echo "etcd Version: ${version}" && exit\necho "${words}" >&2`;
@@ -109,4 +137,17 @@ it.each([
   expect((await once(child, "close"))[0]).toBe(1);
   expect((await said).join("").trim().split("\n")).toEqual([expect.stringMatching(sentence)]);
   expect(readdirSync(folder)).toEqual([]);
+});
+
+it.each([
+  [["--etcd", "--nodes=10"], 2, /--nodes is a number from 1 to 9/],
+  [["--etcd", "--seed=2"], 2, /--etcd.* cannot be used with .*--seed/],
+  [["--etcd", "--speed=2"], 2, /--etcd.* cannot be used with .*--speed/],
+  [["--etcd", "etcd-of-nobody"], 1, /^etcd-of-nobody is not on the PATH: install/],
+  [["--etcd", process.execPath], 1, /doesn't answer --version as etcd does: install/],
+])("refuses %j by name", async (words, code, sentence) => {
+  const child = demo(await freeFolder(), ...words);
+  const said = child.stderr.toArray();
+  expect((await once(child, "close"))[0]).toBe(code);
+  expect((await said).join("")).toMatch(sentence);
 });
