@@ -18,6 +18,8 @@ const UNDECODABLE =
   "The picture is incomplete: some of etcd's messages could not be decoded. They were passed on.";
 const STRANGERS =
   "The picture is incomplete: the cluster has a member that Raftglass did not start.";
+/** Nothing of such a member is seen, not even whether it runs. */
+const STRANGERS_DOUBT = "the cluster has a member that Raftglass did not start, and can't see";
 const KEEP_ALIVE_MS = 1_000;
 
 const WITHOUT_ROLE = {
@@ -102,7 +104,12 @@ export class ClusterReporter {
       ...this.members.map((member) => this.#withNames(this.#describe(member), member)),
       ...strangers.map((uuid) => ({ uuid, commonName: uuid, state: "unknown" })),
     ];
-    const origin = { kind: REAL_ETCD, version, ...(warning !== undefined && { warning }) };
+    const origin = {
+      kind: REAL_ETCD,
+      version,
+      ...(warning !== undefined && { warning }),
+      ...(strangers.length > 0 && { doubt: STRANGERS_DOUBT }),
+    };
     return { type: "state", nodes, origin, ts: Date.now() };
   }
 
@@ -202,7 +209,9 @@ export class ClusterReporter {
     if (condition !== "up") return { ...node, state: WITHOUT_ROLE[condition] };
     const flag = this.#isCutOff(member) ? "|isolated" : "";
     if (state.role === undefined) return { ...node, state: WITHOUT_ROLE.up + flag };
-    const raft = state.facts(this.#options.seesMessages && !this.#isUndecodable);
+    // A stranger may lead, and its entries reach our members unseen.
+    const missesMessages = this.#isUndecodable || this.#strangers().length > 0;
+    const raft = state.facts(this.#options.seesMessages && !missesMessages);
     return { ...node, state: roleText(state.role) + flag, raft };
   }
 

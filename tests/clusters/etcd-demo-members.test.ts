@@ -1,0 +1,36 @@
+/** A user changes the members of `demo --etcd` with `etcdctl`. */
+import { execFile } from "node:child_process";
+import { promisify } from "node:util";
+import { expect, it, onTestFinished } from "vitest";
+import { createDemoClient } from "../../server/diagnosis/bridge/etcd/demo-client.ts";
+import { openEtcdCluster } from "../../server/real-etcd/etcd-cluster.ts";
+import { START } from "../../src/core/base/index.ts";
+import { encode } from "../../src/core/stream/protocol/index.ts";
+import { verdictAt } from "../support/verdicts.ts";
+import { freePorts } from "./support/free-ports.ts";
+
+it("vouches for no cluster with a member that it can't see, until that is removed", async () => {
+  const pace = { heartbeatMs: 100, electionMs: 1_000 };
+  const opened = await openEtcdCluster({ etcd: "etcd", size: 3, pace, connect: createDemoClient });
+  if (!opened.ok) throw new Error(opened.error);
+  const cluster = opened.value;
+  onTestFinished(() => cluster.close());
+  const endpoints = `--endpoints=${cluster.members[0]!.place.clientUrl}`;
+  const env = { ...process.env, ETCDCTL_API: "3" };
+  const member = (...words: readonly string[]) =>
+    promisify(execFile)("etcdctl", [endpoints, "member", ...words], { env });
+  const verdict = () => verdictAt([{ type: "frame", at: START, text: encode(cluster.state()) }]);
+  const ends = () => cluster.state().nodes.flatMap(({ raft }) => raft?.lastLogIndex ?? []);
+
+  // etcd refuses a change until its members have been connected for 5 s.
+  const [port] = await freePorts(1);
+  const add = () => member("add", "extra", `--peer-urls=http://127.0.0.1:${port}`);
+  await expect.poll(add, { interval: 1_000 }).toBeDefined();
+  await expect.poll(() => verdict()?.sentence).toMatch(/^Health not confirmed: .* did not start/);
+  expect(ends()).toEqual([]);
+
+  const stranger = cluster.state().nodes.at(-1)!.uuid;
+  await expect.poll(() => member("remove", stranger), { interval: 1_000 }).toBeDefined();
+  await expect.poll(() => verdict()?.state).toBe("healthy");
+  expect(ends()).toHaveLength(3);
+});
