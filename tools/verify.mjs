@@ -96,7 +96,7 @@ const CHECKS = {
     whole: "",
   },
   faults: {
-    what: "the verdicts on real hashicorp/raft processes under random faults",
+    what: "the verdicts on real hashicorp/raft or etcd processes under random faults",
     run: "node tests/verification/faults/start.mjs",
     whole: "",
   },

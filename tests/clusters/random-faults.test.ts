@@ -2,8 +2,7 @@
 import { expect, it, onTestFinished } from "vitest";
 import { ExportedRaft } from "../support/exporter/exported-raft.ts";
 import { verdictAt } from "../support/verdicts.ts";
-import { buildMember } from "../verification/faults/real-cluster.ts";
-import { runReal } from "../verification/faults/real-run.ts";
+import { buildMember, runReal } from "../verification/faults/real-cluster.ts";
 import { textOf } from "../verification/faults/score.ts";
 import { trueSeconds } from "../verification/faults/truth.ts";
 

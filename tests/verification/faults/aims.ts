@@ -10,6 +10,8 @@ interface Aim {
   /** Which seconds it is about. Without it, whole recordings are counted. */
   readonly among?: (second: TrueSecond) => boolean;
   readonly percent: number;
+  /** Only runs whose disks were read count. */
+  readonly needsDisks?: boolean;
 }
 
 export interface Row {
@@ -38,12 +40,26 @@ const AIMS: Readonly<Record<MistakeKind, Aim>> = {
   },
   falseStall: { what: "recordings in which `history` tells of a false stall", percent: 0 },
   lastingAlarm: { what: "recordings that end sound, with a lasting alarm", percent: 0 },
+  wrongCell: {
+    what: "seconds with a wrong term, name or mark in a cell",
+    among: () => true,
+    percent: 0,
+    needsDisks: true,
+  },
+  missingCell: {
+    what: "seconds in which a stored entry or its commit mark is missing",
+    among: () => true,
+    percent: 2,
+    needsDisks: true,
+  },
 };
 
-export function rowsOf(scores: readonly Score[]): readonly Row[] {
-  const seconds = scores.flatMap(({ run }) => run.seconds);
-  return (Object.keys(AIMS) as MistakeKind[]).map((kind) => {
-    const { among, percent } = AIMS[kind];
+export function rowsOf(all: readonly Score[]): readonly Row[] {
+  return (Object.keys(AIMS) as MistakeKind[]).flatMap((kind) => {
+    const { among, percent, needsDisks = false } = AIMS[kind];
+    const scores = all.filter(({ cells }) => !needsDisks || cells !== undefined);
+    if (scores.length === 0) return [];
+    const seconds = scores.flatMap(({ run }) => run.seconds);
     const found = scores.map(({ mistakes }) => mistakes.filter((each) => each.kind === kind));
     const count = among ? found.flat().length : found.filter(({ length }) => length > 0).length;
     const total = among ? seconds.filter(among).length : scores.length;
@@ -60,7 +76,13 @@ export function tableOf(scores: readonly Score[]): string {
     return `| ${what} | ${count} of ${total} | ${aim}${isMet ? "" : ", MISSED"} |`;
   });
   const head = `| ${runs}, ${minutes.toFixed(0)} minutes | found | aim |`;
-  return [head, "| --- | --- | --- |", ...lines].join("\n");
+  const counts = scores.flatMap(({ run, cells }) =>
+    cells === undefined
+      ? []
+      : `\n${run.name}: ${cells.elections} elections; ${cells.compared} cells compared, ` +
+        `${cells.named} with a name, ${cells.overwritten} in place of an overwritten entry`,
+  );
+  return [head, "| --- | --- | --- |", ...lines, ...counts].join("\n");
 }
 
 /**

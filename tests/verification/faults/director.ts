@@ -48,16 +48,18 @@ export class Director {
   readonly founders: readonly string[];
   readonly #schedule: Schedule;
   readonly #startedAt: number;
+  readonly #names: readonly string[];
   #voters: readonly string[];
   #active: ActiveFault[] = [];
   #faultsBegun = 0;
   #writesPerSecond = -1;
 
   /** `startedAt` is the Unix time of the schedule's beginning, in milliseconds. */
-  constructor(schedule: Schedule, startedAt: number) {
+  constructor(schedule: Schedule, startedAt: number, names: readonly string[] = MEMBERS) {
     this.#schedule = schedule;
     this.#startedAt = startedAt;
-    this.founders = MEMBERS.slice(0, schedule.voters);
+    this.#names = names;
+    this.founders = names.slice(0, schedule.voters);
     this.#voters = this.founders;
   }
 
@@ -72,7 +74,7 @@ export class Director {
     if (next !== undefined && next.from <= ms) this.#begin(next, leader, t);
 
     const learners = this.#active.flatMap(({ kind, on }) => (kind === "add" ? on : []));
-    const members = new Map(MEMBERS.map((name) => [name as string, soundCondition()]));
+    const members = new Map(this.#names.map((name) => [name, soundCondition()]));
     const leaving = this.#active.flatMap(({ kind, on }) => (kind === "remove" ? on : []));
     const running = new Set([...this.#voters, ...learners, ...leaving]);
     for (const [name, member] of members) if (!running.has(name)) member.process = "down";
@@ -88,7 +90,7 @@ export class Director {
       planned.choice,
     );
     const taken = new Set([...voters, ...this.#active.flatMap(({ on }) => on)]);
-    const spare = MEMBERS.find((name) => !taken.has(name));
+    const spare = this.#names.find((name) => !taken.has(name));
     const kind = planned.kind === "add" && spare === undefined ? "remove" : planned.kind;
     const targets = { leader: [leader], follower: followers.slice(0, 1), followers };
     const on = kind === "add" ? [spare!] : targets[planned.target];
@@ -127,7 +129,7 @@ function rotated(names: readonly string[], by: number): readonly string[] {
 
 function inflict(fault: ActiveFault, ageMs: number, members: Conditions["members"]): void {
   const { kind, on } = fault;
-  for (const [from, to] of cutsOf(fault)) {
+  for (const [from, to] of cutsOf(fault, [...members.keys()])) {
     members.get(from)!.raftCuts.add(to);
     if (kind !== "raftport") members.get(from)!.exportCuts.add(to);
   }
@@ -148,8 +150,8 @@ function inflict(fault: ActiveFault, ageMs: number, members: Conditions["members
 
 type Path = readonly [from: string, to: string];
 
-function cutsOf({ kind, on, others }: ActiveFault): readonly Path[] {
-  const allBut = (side: readonly string[]) => MEMBERS.filter((name) => !side.includes(name));
+function cutsOf({ kind, on, others }: ActiveFault, names: readonly string[]): readonly Path[] {
+  const allBut = (side: readonly string[]) => names.filter((name) => !side.includes(name));
   const partner = others.slice(0, 1);
   const pair = [...on, ...partner];
   if (kind === "isolate" || kind === "raftport") return bothWays(on, allBut(on));

@@ -41,6 +41,16 @@ describe("schedules", () => {
     expect(new Set(schedules.map(({ voters }) => voters))).toEqual(new Set([3, 4, 5]));
     expect(draw(1)).toEqual(schedules[0]);
   });
+
+  it("can end with a storm of faults on the leader, one at a time, and a rest", () => {
+    const { faults, spells } = drawSchedule({ seed: 1, lengthMs: 240_000, stormMs: 96_000 });
+    const storm = faults.filter(({ from }) => from >= spells.at(-1)!.from);
+    expect(storm.length).toBeGreaterThan(50);
+    expect(storm.length).toBeLessThan(faults.length);
+    expect(new Set(storm.map(({ target }) => target))).toEqual(new Set(["leader"]));
+    expect(storm.slice(1).every(({ from }, index) => from >= storm[index]!.until)).toBe(true);
+    expect(storm.at(-1)!.until).toBeLessThan(220_000);
+  });
 });
 
 describe("the truth", () => {

@@ -1,12 +1,17 @@
 /** Real hashicorp/raft processes with the built exporter, kept in the conditions of a schedule. */
 import { type ChildProcessByStdio, spawn } from "node:child_process";
-import { cpSync, mkdirSync } from "node:fs";
+import { cpSync, mkdirSync, mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
 import type { Readable, Writable } from "node:stream";
+import { freePorts } from "../../clusters/support/free-ports.ts";
 import type { ExportedRaft } from "../../support/exporter/exported-raft.ts";
 import { type Conditions, MEMBERS, type MemberCondition } from "./director.ts";
+import { type PlayedCluster, recordRun } from "./real-run.ts";
 import type { Testimony } from "./saved-run.ts";
+import type { Schedule } from "./schedule.ts";
+import type { Observations } from "./truth.ts";
 
 const PROGRAM = "scheduled-member";
 
@@ -21,7 +26,23 @@ export async function buildMember(builder: ExportedRaft): Promise<string> {
   return join(builder.folder, PROGRAM);
 }
 
-export interface RealClusterOptions {
+export async function runReal(schedule: Schedule, program: string): Promise<Observations> {
+  const folder = mkdtempSync(join(tmpdir(), "raftglass-faults-"));
+  const founders = MEMBERS.slice(0, schedule.voters);
+  const cluster = new RealCluster({ program, folder, founders, ports: await freePorts(2) });
+  const stop = (): void => cluster.stop();
+  // A frozen member would not notice that the runner has gone.
+  process.on("exit", stop);
+  try {
+    return await recordRun(schedule, cluster);
+  } finally {
+    stop();
+    process.off("exit", stop);
+    rmSync(folder, { recursive: true, force: true, maxRetries: 3 });
+  }
+}
+
+interface RealClusterOptions {
   readonly program: string;
   /** For the members' disks. */
   readonly folder: string;
@@ -36,10 +57,10 @@ interface Process {
   isFrozen: boolean;
 }
 
-export class RealCluster {
+class RealCluster implements PlayedCluster {
+  readonly names = MEMBERS;
   readonly testimony: Testimony[] = [];
   readonly addresses: Readonly<Record<string, { raft: string; exporter: string }>>;
-  /** The member that last said that it leads, of those with the highest term. */
   leader = "";
   #leaderTerm = 0;
   #failure: Error | undefined;
@@ -55,6 +76,10 @@ export class RealCluster {
         return [name, { raft: `${host}:${raftPort}`, exporter: `${host}:${exportPort}` }];
       }),
     );
+  }
+
+  get exporters(): readonly string[] {
+    return Object.values(this.addresses).map(({ exporter }) => `ws://${exporter}`);
   }
 
   /** Throws if a member has ended by itself, since the run is then not the one of its schedule. */

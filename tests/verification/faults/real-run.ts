@@ -5,10 +5,8 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
-import { freePorts } from "../../clusters/support/free-ports.ts";
-import { Director } from "./director.ts";
-import { RealCluster } from "./real-cluster.ts";
-import { readLines, recordingIn } from "./saved-run.ts";
+import { type Conditions, Director } from "./director.ts";
+import { type Testimony, readLines, recordingIn } from "./saved-run.ts";
 import type { Schedule } from "./schedule.ts";
 import type { Observations } from "./truth.ts";
 
@@ -17,22 +15,26 @@ const PATIENCE_MS = 60_000;
 /** The truth of a second depends on what follows it. */
 const AFTERMATH_MS = 1_500;
 
-export async function runReal(schedule: Schedule, program: string): Promise<Observations> {
+export interface PlayedCluster {
+  /** Of all members that a schedule may use. */
+  readonly names: readonly string[];
+  readonly exporters: readonly string[];
+  readonly testimony: readonly Testimony[];
+  /** The member that last said that it leads, of those with the highest term. */
+  readonly leader: string;
+  apply(conditions: Conditions): void;
+}
+
+export async function recordRun(schedule: Schedule, cluster: PlayedCluster): Promise<Observations> {
   const folder = mkdtempSync(join(tmpdir(), "raftglass-faults-"));
-  const rehearsal = new Director(schedule, 0);
-  const ports = await freePorts(2);
-  const cluster = new RealCluster({ program, folder, founders: rehearsal.founders, ports });
+  const rehearsal = new Director(schedule, 0, cluster.names);
   const recording = new AbortController();
-  const stop = (): void => {
-    recording.abort();
-    cluster.stop();
-  };
-  // A frozen member would not notice that the runner has gone.
+  const stop = (): void => recording.abort();
   process.on("exit", stop);
   try {
     cluster.apply(rehearsal.conditionsAt(0, ""));
     await waitFor("a first write", () => cluster.testimony.some((said) => "ok" in said && said.ok));
-    const exporters = Object.values(cluster.addresses).map(({ exporter }) => `ws://${exporter}`);
+    const { exporters } = cluster;
     const words = ["dist/server/cli.js", "record", ...exporters, "-o", recordingIn(folder)];
     const recorder = spawn(process.execPath, words, { stdio: ["ignore", "ignore", "pipe"] });
     recording.signal.addEventListener("abort", () => recorder.kill("SIGINT"));
@@ -55,9 +57,9 @@ export async function runReal(schedule: Schedule, program: string): Promise<Obse
   }
 }
 
-async function play(schedule: Schedule, cluster: RealCluster): Promise<Observations["schedule"]> {
+async function play(schedule: Schedule, cluster: PlayedCluster): Promise<Observations["schedule"]> {
   const startedAt = Date.now();
-  const director = new Director(schedule, startedAt);
+  const director = new Director(schedule, startedAt, cluster.names);
   for (let ms = 0; ms < schedule.lengthMs; ms = Date.now() - startedAt) {
     cluster.apply(director.conditionsAt(ms, cluster.leader));
     await sleep(STEP_MS);

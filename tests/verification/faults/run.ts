@@ -4,8 +4,8 @@ import { join } from "node:path";
 import { parseArgs } from "node:util";
 import { ExportedRaft } from "../../support/exporter/exported-raft.ts";
 import { describeMistakes, rowsOf, tableOf } from "./aims.ts";
-import { buildMember } from "./real-cluster.ts";
-import { runReal } from "./real-run.ts";
+import { ETCD_KINDS, runEtcd } from "./etcd-cluster.ts";
+import { buildMember, runReal } from "./real-cluster.ts";
 import { type Run, readRun, readTestimony, saveRun } from "./saved-run.ts";
 import { FAULT_KINDS, type FaultKind, type Schedule, drawSchedule } from "./schedule.ts";
 import { type Score, scoreRun } from "./score.ts";
@@ -21,6 +21,7 @@ const USAGE = `Usage, after a build: npm run verify -- faults [OPTIONS] [SAVED R
   --voters N        3 to 5 (default: by the seed)
   --kinds A,B       only these faults: ${FAULT_KINDS.join(", ")}
   --simulated       the simulator in virtual time, in place of real processes
+  --etcd PATH       the cluster of demo --etcd, in place of hashicorp/raft; "etcd" is the PATH's
   --out FOLDER      for the runs, and the cuts that show mistakes (default: dist/faults)
   --all             describe every mistake, also where its aim is met
   --table           describe none, which is quicker
@@ -36,12 +37,16 @@ const OPTIONS = {
   voters: { type: "string" },
   kinds: { type: "string" },
   simulated: { type: "boolean", default: false },
+  etcd: { type: "string" },
   out: { type: "string", default: "dist/faults" },
   all: { type: "boolean", default: false },
   table: { type: "boolean", default: false },
   rejudge: { type: "boolean", default: false },
   help: { type: "boolean", default: false },
 } as const;
+
+/** So much of a run of etcd is a storm of elections. */
+const STORM_SHARE = 0.4;
 
 type Options = ReturnType<typeof readOptions>;
 
@@ -92,7 +97,10 @@ function readOptions(args: readonly string[]) {
   const minutes = Number(values.minutes);
   if (!(minutes > 0 && minutes <= 60))
     throw new Error("--minutes takes a number above 0, up to 60.");
-  const possible: readonly FaultKind[] = values.simulated ? SIMULATED_KINDS : FAULT_KINDS;
+  const isEtcd = values.etcd !== undefined;
+  if (isEtcd && values.simulated) throw new Error("Choose either --etcd or --simulated.");
+  const realKinds = isEtcd ? ETCD_KINDS : FAULT_KINDS;
+  const possible: readonly FaultKind[] = values.simulated ? SIMULATED_KINDS : realKinds;
   const kinds = (values.kinds?.split(",") ?? possible) as readonly FaultKind[];
   const unknown = kinds.find((kind) => !possible.includes(kind));
   if (unknown !== undefined) throw new Error(`This cluster has no fault "${unknown}".`);
@@ -104,17 +112,20 @@ function readOptions(args: readonly string[]) {
     sideBySide: count("side-by-side", 1, 32),
     voters: values.voters === undefined ? undefined : count("voters", 3, 5),
     lengthMs: minutes * 60_000,
+    stormMs: isEtcd ? STORM_SHARE * minutes * 60_000 : 0,
     kinds,
   };
 }
 
 /** Returns the folders in which the runs are saved. */
 async function makeRuns(options: Options): Promise<readonly string[]> {
-  if (options.simulated) return saveRuns(options, runSimulated);
+  const { simulated, etcd } = options;
+  if (simulated) return saveRuns(options, "simulated", runSimulated);
+  if (etcd !== undefined) return saveRuns(options, "etcd", (schedule) => runEtcd(schedule, etcd));
   const builder = new ExportedRaft();
   try {
     const program = await buildMember(builder);
-    return await saveRuns(options, (schedule) => runReal(schedule, program));
+    return await saveRuns(options, "real", (schedule) => runReal(schedule, program));
   } finally {
     builder.remove();
   }
@@ -122,11 +133,11 @@ async function makeRuns(options: Options): Promise<readonly string[]> {
 
 async function saveRuns(
   options: Options,
+  prefix: string,
   play: (schedule: Schedule, seed: number) => Observations | Promise<Observations>,
 ): Promise<readonly string[]> {
   const waiting = Array.from({ length: options.runs }, (_, index) => options.seed + index);
-  const folderOf = (seed: number) =>
-    join(options.out, `${options.simulated ? "simulated" : "real"}-${seed}`);
+  const folderOf = (seed: number) => join(options.out, `${prefix}-${seed}`);
   const folders = waiting.map(folderOf);
   const work = async (): Promise<void> => {
     while (waiting.length > 0) {

@@ -1,8 +1,9 @@
 /**
  * A run as a folder: `run.ndjson.gz` is the recording, `members.ndjson.gz` what the members said of
- * themselves, and `truth.json` the schedule and the truth of each second.
+ * themselves, and `truth.json` the schedule and the truth of each second. A run of etcd also has
+ * `disks.ndjson.gz`, with what each member stored.
  */
-import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { gunzipSync, gzipSync } from "node:zlib";
 
@@ -48,6 +49,21 @@ export interface WriteResult {
 
 export type Testimony = MemberState | WriteResult;
 
+/** An entry that was first seen on the member's disk at `t`. */
+export interface StoredEntry {
+  readonly member: string;
+  readonly t: number;
+  readonly index: number;
+  readonly term: number;
+  readonly kind: string;
+  /** For a put, such as `x = 1`. */
+  readonly label?: string;
+}
+
+export type DiskRecord =
+  | StoredEntry
+  | { readonly member: string; readonly t: number; readonly commit: number };
+
 export interface TrueSecond {
   /** Seconds since the recording began. */
   readonly at: number;
@@ -79,10 +95,13 @@ export interface Run extends Truth {
   readonly name: string;
   /** The lines of the recording. */
   readonly lines: readonly string[];
+  /** In the order in which each member wrote them. Absent if the disks were not read. */
+  readonly disks?: readonly DiskRecord[];
 }
 
 const RECORDING = "run.ndjson.gz";
 const TESTIMONY = "members.ndjson.gz";
+const DISKS = "disks.ndjson.gz";
 const TRUTH = "truth.json";
 
 export const recordingIn = (folder: string): string => join(folder, RECORDING);
@@ -93,7 +112,10 @@ export function readLines(file: string): readonly string[] {
 
 export function readRun(folder: string): Run {
   const truth = JSON.parse(readFileSync(join(folder, TRUTH), "utf8")) as Truth;
-  return { ...truth, name: folder, lines: readLines(recordingIn(folder)) };
+  const run = { ...truth, name: folder, lines: readLines(recordingIn(folder)) };
+  if (!existsSync(join(folder, DISKS))) return run;
+  const disks = readLines(join(folder, DISKS)).map((line) => JSON.parse(line) as DiskRecord);
+  return { ...run, disks };
 }
 
 export function readTestimony(folder: string): readonly Testimony[] {
@@ -101,10 +123,12 @@ export function readTestimony(folder: string): readonly Testimony[] {
 }
 
 export function saveRun(folder: string, run: Run, testimony: readonly Testimony[]): void {
-  const { seed, schedule, seconds, lines } = run;
-  const said = testimony.map((each) => JSON.stringify(each));
+  const { seed, schedule, seconds, lines, disks } = run;
+  const packed = (items: readonly object[]): Buffer =>
+    gzipSync(items.map((each) => `${JSON.stringify(each)}\n`).join(""));
   mkdirSync(folder, { recursive: true });
   writeFileSync(recordingIn(folder), gzipSync(`${lines.join("\n")}\n`));
-  writeFileSync(join(folder, TESTIMONY), gzipSync(`${said.join("\n")}\n`));
+  writeFileSync(join(folder, TESTIMONY), packed(testimony));
+  if (disks !== undefined) writeFileSync(join(folder, DISKS), packed(disks));
   writeFileSync(join(folder, TRUTH), JSON.stringify({ seed, schedule, seconds }));
 }

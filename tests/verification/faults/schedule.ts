@@ -1,4 +1,4 @@
-/** Draws a schedule of faults from a seed: spells of one or two faults, with a rest after each. */
+/** Draws a schedule of faults from a seed: spells of one or two faults, with a rest after each, and perhaps a storm. */
 import { type Pick, picker } from "../truth/faults.ts";
 
 export const FAULT_KINDS = [
@@ -62,6 +62,8 @@ export interface ScheduleOptions {
   /** By default the seed decides. */
   readonly voters?: number | undefined;
   readonly kinds?: readonly FaultKind[];
+  /** The last spell is a storm of at least this length: one short fault after another hits the leader. */
+  readonly stormMs?: number;
 }
 
 const RATES = [0, 0, 3, 3, 3, 20];
@@ -70,22 +72,57 @@ const FIRST_SPELL_MS = 4_000;
 /** hashicorp/raft waits up to 10 s before it tries a member again, and a sound time must follow. */
 const REST_MS = 21_000;
 const BRIEF_MS = 2_000;
+/** The faults that cost a leader its office within one election timeout or two. */
+const STORM_KINDS: ReadonlySet<FaultKind> = new Set([
+  "kill",
+  "freeze",
+  "isolate",
+  "deaf",
+  "mute",
+  "split",
+]);
+const STORM_RATE = 10;
 
 export function drawSchedule(options: ScheduleOptions): Schedule {
-  const { seed, lengthMs, kinds = FAULT_KINDS } = options;
+  const { seed, lengthMs, kinds = FAULT_KINDS, stormMs = 0 } = options;
   const pick = picker(seed);
   const voters = [3, 5, 4, 5][seed % 4]!;
   const nextKind = deckOf(kinds, pick);
   const spells: Spell[] = [{ from: 0, writesPerSecond: 3 }];
   const faults: PlannedFault[] = [];
-  for (let from = FIRST_SPELL_MS; ;) {
+  const stormKinds = kinds.filter((kind) => STORM_KINDS.has(kind));
+  const hasStorm = stormMs > 0 && stormKinds.length > 0;
+  const spellsEnd = hasStorm ? lengthMs - REST_MS - stormMs : lengthMs;
+  let from = FIRST_SPELL_MS;
+  for (;;) {
     const drawn = [drawFault(nextKind(), from + 2_000, pick)];
     if (pick(1, 5) <= 3) drawn.push(drawFault(nextKind(), from + pick(4_000, 8_000), pick));
     const end = Math.max(...drawn.map(({ until }) => until)) + REST_MS;
-    if (end > lengthMs) return { voters: options.voters ?? voters, spells, faults, lengthMs };
+    if (end > spellsEnd) break;
     spells.push({ from, writesPerSecond: RATES[pick(0, RATES.length - 1)]! });
     faults.push(...drawn);
     from = end;
+  }
+  if (hasStorm) {
+    spells.push({ from, writesPerSecond: STORM_RATE });
+    faults.push(...drawStorm(deckOf(stormKinds, pick), from, lengthMs - REST_MS, pick));
+  }
+  return { voters: options.voters ?? voters, spells, faults, lengthMs };
+}
+
+/** The faults last long enough for an election only where its timeout is about half a second. */
+function drawStorm(
+  nextKind: () => FaultKind,
+  start: number,
+  end: number,
+  pick: Pick,
+): readonly PlannedFault[] {
+  const faults: PlannedFault[] = [];
+  for (let from = start; ;) {
+    const until = from + pick(1_200, 1_900);
+    if (until > end) return faults;
+    faults.push({ kind: nextKind(), from, until, target: "leader", choice: pick(0, 59) });
+    from = until + pick(0, 400);
   }
 }
 

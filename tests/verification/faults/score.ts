@@ -1,10 +1,11 @@
-/** Compares what `status`, `check` and `history` say of a run with its truth. */
+/** Compares what `status`, `check` and `history` say of a run, and the page's cells, with its truth. */
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { runCommandLine } from "../../../server/cli/program.ts";
 import { EXIT, escapedLinesTo } from "../../../server/shared/io.ts";
 import { type Verdict, verdictAt, verdictsOf } from "../../support/verdicts.ts";
+import { type CellMistake, type CellScore, scoreCells } from "./cells.ts";
 import type { Run, TrueSecond } from "./saved-run.ts";
 
 export type MistakeKind =
@@ -15,7 +16,8 @@ export type MistakeKind =
   | "falseOutage"
   | "accusation"
   | "falseStall"
-  | "lastingAlarm";
+  | "lastingAlarm"
+  | CellMistake["kind"];
 
 export interface Mistake {
   readonly kind: MistakeKind;
@@ -23,7 +25,7 @@ export interface Mistake {
   readonly second?: TrueSecond;
   readonly said: string;
   /** The command that says it. */
-  readonly command: "status" | "check" | "history";
+  readonly command: "status" | "check" | "history" | "play";
   /** Whether a part of the recording gets the same false statement. */
   readonly showsIn: (lines: readonly string[]) => Promise<boolean>;
 }
@@ -31,6 +33,8 @@ export interface Mistake {
 export interface Score {
   readonly run: Run;
   readonly mistakes: readonly Mistake[];
+  /** Absent if the run's disks were not read. */
+  readonly cells?: CellScore;
 }
 
 interface ToldProblem {
@@ -52,7 +56,12 @@ export async function scoreRun(run: Run): Promise<Score> {
     ...(await checkMistakes(run)),
     ...(await historyMistakes(run)),
   ];
-  return { run, mistakes };
+  if (run.disks === undefined) return { run, mistakes };
+  const cells = scoreCells(run);
+  // A row is built from all that came before, so no shorter part of the recording will do.
+  const whole = { command: "play", showsIn: () => Promise.resolve(false) } as const;
+  const ofCells = cells.mistakes.map((mistake) => ({ ...mistake, ...whole }));
+  return { run, mistakes: [...mistakes, ...ofCells], cells };
 }
 
 function statusMistakes({ lines, seconds, name }: Run): readonly Mistake[] {
@@ -105,7 +114,7 @@ export function mistakesIn(
   return kinds;
 }
 
-async function checkMistakes({ lines }: Run): Promise<readonly Mistake[]> {
+export async function checkMistakes({ lines }: Run): Promise<readonly Mistake[]> {
   const accusationsIn = async (part: readonly string[]): Promise<readonly string[]> => {
     const { findings } = await ask<{ findings: { kind: string; level: string }[] }>("check", part);
     return findings.flatMap(({ kind, level }) => (level === "wrong" ? kind : []));

@@ -3,6 +3,7 @@
  * It takes nothing from the recording but the times of its lines.
  */
 import type {
+  DiskRecord,
   MemberState,
   ScheduleEvent,
   Testimony,
@@ -15,6 +16,7 @@ export interface Observations {
   readonly lines: readonly string[];
   readonly schedule: readonly ScheduleEvent[];
   readonly testimony: readonly Testimony[];
+  readonly disks?: readonly DiskRecord[];
 }
 
 /** A second is faulty from this long into a fault, and sound from this long after a repair. */

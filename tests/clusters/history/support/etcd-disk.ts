@@ -1,4 +1,4 @@
-/** Reads from etcd's write-ahead log for whom a member has voted: no log line is needed for it. */
+/** Reads etcd's write-ahead log: its records, and for whom the member has voted. */
 import { readFileSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 
@@ -8,8 +8,8 @@ export interface HardState {
   readonly vote: string;
 }
 
-/** The kind of record that holds a HardState. */
-const STATE = 3n;
+/** The types of the records that hold an entry, and a HardState. */
+export const RECORD = { entry: 2n, state: 3n };
 const HEAD = 8;
 
 /** `folder`: the member's data directory. */
@@ -19,8 +19,27 @@ export function readVotes(folder: string): readonly HardState[] {
   return files.toSorted().flatMap((name) => [...statesIn(readFileSync(join(wal, name)))]);
 }
 
-/** Each record has its length before it, whose highest byte tells of padding. */
 function* statesIn(bytes: Buffer): Generator<HardState> {
+  for (const { type, data } of recordsIn(bytes)) {
+    if (type !== RECORD.state) continue;
+    const state = fieldsOf(data);
+    const term = state.get(1);
+    const vote = state.get(2);
+    if (typeof term === "bigint" && typeof vote === "bigint" && vote !== 0n)
+      yield { term: Number(term), vote: vote.toString(16) };
+  }
+}
+
+interface WalRecord {
+  readonly type: bigint | Buffer | undefined;
+  readonly checksum: number;
+  readonly data: Buffer;
+  /** The bytes that it takes in the file. */
+  readonly size: number;
+}
+
+/** Each record has its length before it, whose highest byte tells of padding. */
+export function* recordsIn(bytes: Buffer): Generator<WalRecord> {
   let at = 0;
   while (at + HEAD <= bytes.length) {
     const head = bytes.readBigUInt64LE(at);
@@ -28,19 +47,16 @@ function* statesIn(bytes: Buffer): Generator<HardState> {
     const length = Number(head & 0xff_ffff_ffff_ffffn);
     const padding = head >> 63n === 1n ? Number((head >> 56n) & 7n) : 0;
     const record = fieldsOf(bytes.subarray(at + HEAD, at + HEAD + length));
-    const data = record.get(3);
-    if (record.get(1) === STATE && Buffer.isBuffer(data)) {
-      const state = fieldsOf(data);
-      const [term, vote] = [state.get(1), state.get(2)];
-      if (typeof term === "bigint" && typeof vote === "bigint" && vote !== 0n)
-        yield { term: Number(term), vote: vote.toString(16) };
-    }
-    at += HEAD + length + padding;
+    const content = record.get(3);
+    const data = Buffer.isBuffer(content) ? content : Buffer.alloc(0);
+    const size = HEAD + length + padding;
+    yield { type: record.get(1), checksum: Number(record.get(2)), data, size };
+    at += size;
   }
 }
 
 /** The numbers and byte strings of a protobuf message, by the numbers of their fields. */
-function fieldsOf(bytes: Buffer): ReadonlyMap<number, bigint | Buffer> {
+export function fieldsOf(bytes: Buffer): ReadonlyMap<number, bigint | Buffer> {
   const fields = new Map<number, bigint | Buffer>();
   let at = 0;
   const varint = (): bigint => {
