@@ -51,6 +51,7 @@ export class ClusterReporter {
   readonly #failures = new Map<Member, string>();
   readonly #links = new Map<string, PeerLink>();
   readonly #reported = new Map<Member, string>();
+  #reportedDoubt: string | undefined;
   #keptAliveAt = 0;
 
   constructor(options: ReporterOptions) {
@@ -104,11 +105,12 @@ export class ClusterReporter {
       ...this.members.map((member) => this.#withNames(this.#describe(member), member)),
       ...strangers.map((uuid) => ({ uuid, commonName: uuid, state: "unknown" })),
     ];
+    const doubt = this.#doubt();
     const origin = {
       kind: REAL_ETCD,
       version,
       ...(warning !== undefined && { warning }),
-      ...(strangers.length > 0 && { doubt: STRANGERS_DOUBT }),
+      ...(doubt !== undefined && { doubt }),
     };
     return { type: "state", nodes, origin, ts: Date.now() };
   }
@@ -120,6 +122,9 @@ export class ClusterReporter {
   /** Reports the logs that have grown, and tells viewers that the stream is alive. */
   tick(): void {
     this.reportChanges();
+    const doubt = this.#doubt();
+    if (doubt !== this.#reportedDoubt) this.emit(this.state());
+    this.#reportedDoubt = doubt;
     const [uuid] = this.#roster;
     if (uuid === undefined || performance.now() - this.#keptAliveAt < KEEP_ALIVE_MS) return;
     this.#keptAliveAt = performance.now();
@@ -237,6 +242,17 @@ export class ClusterReporter {
       );
     const leaders = member.state.role === "leader" ? [member] : reachedBy(member);
     return !leaders.some((leader) => isMajority(reachedBy(leader)));
+  }
+
+  /**
+   * Why sound messages don't show that all is well. A member that starts takes part in Raft at once,
+   * but serves clients only when its own first entry is committed. If that entry is lost, it waits
+   * for seconds before it tries again.
+   */
+  #doubt(): string | undefined {
+    if (this.#strangers().length > 0) return STRANGERS_DOUBT;
+    const late = this.members.find(({ condition, isServing }) => condition === "up" && !isServing);
+    return late && `${late.place.name} serves no clients yet`;
   }
 
   #isListed({ uuid }: Member): boolean {

@@ -1,4 +1,4 @@
-/** A user changes the members of `demo --etcd` with `etcdctl`. */
+/** Members of `demo --etcd` that keep it from being called healthy, though its messages look sound. */
 import { execFile } from "node:child_process";
 import { promisify } from "node:util";
 import { expect, it, onTestFinished } from "vitest";
@@ -9,12 +9,28 @@ import { encode } from "../../src/core/stream/protocol/index.ts";
 import { verdictAt } from "../support/verdicts.ts";
 import { freePorts } from "./support/free-ports.ts";
 
-it("vouches for no cluster with a member that it can't see, until that is removed", async () => {
+async function openCluster() {
   const pace = { heartbeatMs: 100, electionMs: 1_000 };
   const opened = await openEtcdCluster({ etcd: "etcd", size: 3, pace, connect: createDemoClient });
   if (!opened.ok) throw new Error(opened.error);
-  const cluster = opened.value;
-  onTestFinished(() => cluster.close());
+  onTestFinished(() => opened.value.close());
+  return opened.value;
+}
+
+it("doubts the cluster while a restarted member runs and serves no clients", async () => {
+  const cluster = await openCluster();
+  const member = cluster.members[0]!;
+  await cluster.crash(member);
+  cluster.split([member]);
+  cluster.restart(member);
+  await expect.poll(() => cluster.state().origin?.doubt).toBe("etcd-1 serves no clients yet");
+  cluster.heal();
+  await expect.poll(() => cluster.state().origin?.doubt).toBeUndefined();
+  expect(member.isServing).toBe(true);
+});
+
+it("vouches for no cluster with a member that it can't see, until that is removed", async () => {
+  const cluster = await openCluster();
   const endpoints = `--endpoints=${cluster.members[0]!.place.clientUrl}`;
   const env = { ...process.env, ETCDCTL_API: "3" };
   const member = (...words: readonly string[]) =>
