@@ -9,7 +9,7 @@ import {
   nameIn,
 } from "../../../src/core/stream/replicated-log/index.ts";
 import { watchLog } from "../../support/app/watched-log.ts";
-import type { DiskRecord, Run, StoredEntry, TrueSecond } from "./saved-run.ts";
+import type { DiskRecord, Run, StoredEntry, StoredState, TrueSecond } from "./saved-run.ts";
 
 export interface CellMistake {
   readonly kind: "wrongCell" | "missingCell";
@@ -142,7 +142,7 @@ class Disks {
   readonly elections: number;
   /** By member, then by index. */
   readonly #copies = new Map<string, Copy[][]>();
-  readonly #commits: readonly Exclude<DiskRecord, StoredEntry>[];
+  readonly #commits: readonly StoredState[];
 
   constructor(records: readonly DiskRecord[]) {
     const entries = records.filter((record) => "index" in record);

@@ -7,6 +7,7 @@ import { GOING_AWAY } from "../../../server/exporter/close-codes.ts";
 import { createAccessGuard } from "../../../server/http/access-guard.ts";
 import { type EtcdDemo, openEtcdDemo } from "../../../server/real-etcd/etcd-demo.ts";
 import type { Member } from "../../../server/real-etcd/member.ts";
+import { entryOf } from "../../../src/core/base/index.ts";
 import type { Conditions } from "./director.ts";
 import { DiskFollower } from "./etcd-disk-follower.ts";
 import { askStatus, probe } from "./etcd-witness.ts";
@@ -59,6 +60,12 @@ interface Watched {
   readonly name: string;
   readonly disk: DiskFollower;
   lastIndex: number;
+  /** The term on its disk. */
+  term: number;
+  /** The process that last answered. A new one may lead for seconds before it serves clients. */
+  answered: Member["process"];
+  /** The term on its disk when its present process was started. It can't lead that one. */
+  startTerm: number;
   /** By its own last word. */
   leads: boolean;
   /** When it last followed a leader with which it could talk in both directions. */
@@ -75,6 +82,11 @@ class ScheduledEtcd implements PlayedCluster {
   #leaderTerm = 0;
   #conditions: Conditions | undefined;
   #values = 0;
+  /** By term: for whom each member has voted. */
+  readonly #votes = new Map<number, Map<string, string>>();
+  /** The terms that have an entry, and so a winner, who is yet to be named. */
+  readonly #unclaimed = new Set<number>();
+  readonly #winners = new Map<number, Watched>();
   readonly #demo: EtcdDemo;
   readonly #watched: readonly Watched[];
   readonly #witnessing = setInterval(() => this.#witness(), WITNESS_MS);
@@ -86,6 +98,9 @@ class ScheduledEtcd implements PlayedCluster {
       name: member.place.name,
       disk: new DiskFollower(member.place.name, member.place.dataFolder),
       lastIndex: 0,
+      term: 0,
+      answered: undefined,
+      startTerm: 0,
       leads: false,
       contactAt: undefined,
       isFrozen: false,
@@ -125,11 +140,9 @@ class ScheduledEtcd implements PlayedCluster {
   }
 
   #witness(): void {
+    for (const watched of this.#watched) this.#readDisk(watched);
+    this.#noteWins();
     for (const watched of this.#watched) {
-      for (const record of watched.disk.readNew()) {
-        this.disks.push(record);
-        if ("index" in record) watched.lastIndex = record.index;
-      }
       // The port of a member that is down may be anybody's.
       if (watched.member.process === undefined || watched.isFrozen) watched.leads = false;
       else void this.#ask(watched);
@@ -137,10 +150,48 @@ class ScheduledEtcd implements PlayedCluster {
     }
   }
 
+  #readDisk(watched: Watched): void {
+    for (const record of watched.disk.readNew()) {
+      const { term } = record;
+      this.disks.push(record);
+      if ("index" in record) {
+        watched.lastIndex = record.index;
+        if (!this.#winners.has(term)) this.#unclaimed.add(term);
+      } else {
+        watched.term = term;
+        entryOf(this.#votes, term, () => new Map()).set(watched.name, record.vote);
+      }
+    }
+    if (watched.member.process === undefined) watched.startTerm = watched.term;
+  }
+
+  /** Asking misses a leadership that is short, or whose member serves no clients yet. */
+  #noteWins(): void {
+    const t = Date.now();
+    for (const term of this.#unclaimed) {
+      const votes = [...(this.#votes.get(term)?.values() ?? [])];
+      const winner = this.#watched.find(
+        ({ member }) => 2 * votes.filter((id) => id === member.uuid).length > this.names.length,
+      );
+      if (winner === undefined) continue;
+      this.#unclaimed.delete(term);
+      this.#winners.set(term, winner);
+      this.testimony.push({ member: winner.name, t, won: term });
+    }
+    for (const watched of this.#watched) {
+      const { name, member, term, startTerm, answered, isFrozen } = watched;
+      const isStarting = member.process !== answered && term > startTerm && !isFrozen;
+      if (isStarting && this.#winners.get(term) === watched)
+        this.testimony.push({ member: name, t, won: term });
+    }
+  }
+
   async #ask(watched: Watched): Promise<void> {
+    const asked = watched.member.process;
     const status = await askStatus(watched.member.place.clientUrl);
     watched.leads = status?.s === "Leader";
     if (status === undefined) return;
+    watched.answered = asked;
     const { lead, ...state } = status;
     const { name: member, lastIndex: last } = watched;
     const t = Date.now();

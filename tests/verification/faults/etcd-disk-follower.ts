@@ -2,7 +2,7 @@
 import { closeSync, openSync, readSync } from "node:fs";
 import { join } from "node:path";
 import { RECORD, fieldsOf, recordsIn } from "../../clusters/history/support/etcd-disk.ts";
-import type { DiskRecord, StoredEntry } from "./saved-run.ts";
+import type { DiskRecord, StoredEntry, StoredState } from "./saved-run.ts";
 
 /** It has room for 64 MB, which no run fills. */
 const FIRST_FILE = "member/wal/0000000000000000-0000000000000000.wal";
@@ -33,7 +33,7 @@ export class DiskFollower {
       this.#checksum = checksum;
       this.#offset += size;
       if (type === RECORD.entry) found.push({ ...seen, ...entryIn(data) });
-      if (type === RECORD.state) found.push({ ...seen, commit: Number(fieldsOf(data).get(3)) });
+      if (type === RECORD.state) found.push({ ...seen, ...stateIn(data) });
     }
     return found;
   }
@@ -47,6 +47,16 @@ function continuedChecksum(before: number, data: Buffer): number {
     for (let bit = 0; bit < 8; bit++) sum = (sum >>> 1) ^ (sum & 1 ? CASTAGNOLI : 0);
   }
   return ~sum >>> 0;
+}
+
+function stateIn(data: Buffer): Omit<StoredState, "member" | "t"> {
+  const state = fieldsOf(data);
+  const vote = state.get(2);
+  return {
+    term: Number(state.get(1)),
+    vote: typeof vote === "bigint" ? vote.toString(16) : "0",
+    commit: Number(state.get(3)),
+  };
 }
 
 /** A run has only puts, besides what the members write by themselves. */

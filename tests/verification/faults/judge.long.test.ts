@@ -60,6 +60,19 @@ describe("the truth", () => {
     expect(timesOf(run, "sound")).toEqual([38, 39, 40, 41, 42, 43, 44, 45]);
   });
 
+  it("is not sound while leaders keep changing without a fault", () => {
+    const spells = [{ from: 0, writesPerSecond: 3 }];
+    const faults = [14_000, 19_000, 24_000].map(
+      (from) =>
+        ({ kind: "handover", from, until: from + 2_000, target: "leader", choice: 0 }) as const,
+    );
+    const observed = runSimulated({ voters: 3, spells, faults, lengthMs: 45_000 }, 1);
+    const schedule = observed.schedule.filter(({ fault, repair }) => !(fault ?? repair));
+    const seconds = trueSeconds({ ...observed, schedule });
+    expect(seconds.find(({ at }) => at === 33)?.kind).toBe("unjudged");
+    expect(seconds.at(-1)?.kind).toBe("sound");
+  });
+
   it("finds no fault in a cluster that only lacks an export port", () => {
     const { seconds } = runWith("export-closed");
     expect(seconds.flatMap(({ why }) => why)).toEqual([]);

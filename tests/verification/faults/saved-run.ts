@@ -47,7 +47,14 @@ export interface WriteResult {
   readonly real: boolean;
 }
 
-export type Testimony = MemberState | WriteResult;
+/** The disks show that the member has won this term, and it has not said that it no longer leads. */
+export interface Win {
+  readonly member: string;
+  readonly t: number;
+  readonly won: number;
+}
+
+export type Testimony = MemberState | WriteResult | Win;
 
 /** An entry that was first seen on the member's disk at `t`. */
 export interface StoredEntry {
@@ -60,9 +67,16 @@ export interface StoredEntry {
   readonly label?: string;
 }
 
-export type DiskRecord =
-  | StoredEntry
-  | { readonly member: string; readonly t: number; readonly commit: number };
+export interface StoredState {
+  readonly member: string;
+  readonly t: number;
+  readonly term: number;
+  /** The id of the member that it voted for in this term, in hex; "0" for none. */
+  readonly vote: string;
+  readonly commit: number;
+}
+
+export type DiskRecord = StoredEntry | StoredState;
 
 export interface TrueSecond {
   /** Seconds since the recording began. */
@@ -73,7 +87,7 @@ export interface TrueSecond {
   /** `unseen` is a fault that no stream can show, such as a leader's hung disk. */
   readonly kind: "faulty" | "sound" | "unseen" | "unjudged";
   readonly leader?: string | undefined;
-  /** The members that led at about that time, in their own opinion. */
+  /** The members that led at about that time, in their own opinion or by the votes on the disks. */
   readonly mayLead: readonly string[];
   readonly writes: boolean;
   readonly isIdle: boolean;

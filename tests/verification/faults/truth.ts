@@ -8,6 +8,7 @@ import type {
   ScheduleEvent,
   Testimony,
   TrueSecond,
+  Win,
   WriteResult,
 } from "./saved-run.ts";
 
@@ -36,6 +37,8 @@ const REPORT_MS = 500;
 const OLD_LEADER_MS = 3_500;
 /** Writes come three times a second, so a longer pause may be a short outage. */
 const WRITE_PAUSE_MS = 600;
+/** So many changes of leader without a fault are a trouble of their own, as on a busy machine. */
+const CHURN = 3;
 const WRITE_FAILS = "write fails";
 
 export function trueSeconds({ lines, schedule, testimony }: Observations): readonly TrueSecond[] {
@@ -58,7 +61,9 @@ export function trueSeconds({ lines, schedule, testimony }: Observations): reado
       schedule.findLast(({ t, fault, repair }) => t <= ts && (fault ?? repair))?.t ?? firstAt,
       witnesses.votersChangedAt(ts),
     );
-    const isQuiet = active.every(({ benign }) => benign) && ts - changedAt >= SOUND_AFTER_MS;
+    const successions = witnesses.successionsBetween(changedAt, ts);
+    const settledAt = successions.length >= CHURN ? successions.at(-1)! : changedAt;
+    const isQuiet = active.every(({ benign }) => benign) && ts - settledAt >= SOUND_AFTER_MS;
     const lasts = visible(witnesses.troublesAt(ts + REPORT_MS)).length > 0;
 
     // A fault that begins as another one's trouble ends has not lasted any longer for that.
@@ -125,6 +130,9 @@ function between<T extends { t: number }>(list: readonly T[], from: number, unti
 class Witnesses {
   readonly #states: readonly MemberState[];
   readonly #writes: readonly WriteResult[];
+  readonly #wins: readonly Win[];
+  /** When another member than before was first seen to lead, in a later term. */
+  readonly #successions: number[] = [];
   /** When a leader first had other voters than the one before. */
   readonly #voterChanges: readonly number[];
 
@@ -136,6 +144,13 @@ class Witnesses {
     this.#voterChanges = led.flatMap(({ t, conf }, index) =>
       index > 0 && conf !== led[index - 1]!.conf ? t : [],
     );
+    this.#wins = sorted.filter((said) => "won" in said);
+    let newest = led[0]!;
+    for (const state of led) {
+      if (state.term <= newest.term) continue;
+      if (state.member !== newest.member) this.#successions.push(state.t);
+      newest = state;
+    }
   }
 
   /** Of those that say so, the one with the highest term. */
@@ -146,7 +161,12 @@ class Witnesses {
 
   leadersBetween(from: number, until: number): readonly string[] {
     const led = between(this.#states, from, until).filter(({ s }) => s === "Leader");
-    return [...new Set(led.map(({ member }) => member))].toSorted();
+    const won = between(this.#wins, from, until);
+    return [...new Set([...led, ...won].map(({ member }) => member))].toSorted();
+  }
+
+  successionsBetween(from: number, until: number): readonly number[] {
+    return this.#successions.filter((t) => t > from && t <= until);
   }
 
   votersChangedAt(at: number): number {
