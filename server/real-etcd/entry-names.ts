@@ -1,5 +1,5 @@
 /** Says what an entry of etcd's log does. The numbers are those of its `raft_internal.proto`. */
-import { displayText, isObject, parseJson } from "../../src/core/base/index.ts";
+import { displayText, isObject, maskField, parseJson } from "../../src/core/base/index.ts";
 import type { EntryName } from "../../src/core/stream/protocol/index.ts";
 import { FieldReader, bytesIn, numberIn } from "./field-reader.ts";
 import type { WireEntry } from "./wire-decoder.ts";
@@ -56,7 +56,9 @@ function nameOfRequest(data: Buffer): EntryName {
 function nameOfPut(put: Buffer): EntryName {
   const keepsValue = numberIn(put, 5) !== 0;
   const key = textIn(put, 1);
-  return named("write", keepsValue ? `touch ${key}` : `${key} = ${textIn(put, 2)}`);
+  // In the finished label, a password would seem to end at its first space.
+  const value = maskField(key, textIn(put, 2));
+  return named("write", keepsValue ? `touch ${key}` : `${key} = ${value}`);
 }
 
 function nameOfDelete(request: Buffer): EntryName {

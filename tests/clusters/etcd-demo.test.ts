@@ -45,6 +45,11 @@ it("follows a lost write, a freeze, a kill and bytes that it can't decode", asyn
   const shown = () => cluster.state().nodes.find(({ uuid }) => uuid === old.uuid);
   const labels = () => shown()?.raft?.lastEntries?.map(({ label }) => label);
   expect((await old.client!.put("x", "kept")).ok).toBe(true);
+  await old.client!.put("password", "correct horse");
+  await old.client!.put("/app/api_key", 'ab"cd, ef');
+  await expect
+    .poll(labels)
+    .toEqual(expect.arrayContaining(["password = ***", "/app/api_key = ***"]));
   cluster.split([old]);
   void old.client!.put("x", "lost");
   await expect.poll(labels).toContain("x = lost");
