@@ -99,7 +99,7 @@ export class MemberState {
     return {
       ...vote,
       ...(commitIndex > 0 && { commitIndex }),
-      ...(status && { lastApplied: Math.min(status.lastApplied, commitIndex) }),
+      ...(status && commitIndex > 0 && { lastApplied: Math.min(status.lastApplied, commitIndex) }),
       lastLogIndex: end.index,
       lastLogTerm: end.term,
       logTerms: this.#entries.termsUpTo(end),
@@ -119,6 +119,8 @@ export class MemberState {
       this.#votedFor = role === "leader" || role === "candidate" ? this.#uuid : undefined;
     this.role = role;
     this.term = term;
+    // What we knew may be too low. Catching up would look like a commit of an older term's entry.
+    if (hasWon) this.#commitIndex = 0;
     // A member that is alone asks nobody. Before the second term, nobody has added an entry.
     if (hasWon && (this.#stoodIn === term || term === 2)) {
       this.#entries.addStart(term, this.end);

@@ -180,6 +180,11 @@ describe("a broken rule", () => {
     expect(others).toEqual([]);
   });
 
+  it("is not found in the first commit index that a leader gives", () => {
+    const { commitIndex: _, ...withoutCommit } = says("S1", "leader", 3, [5, 2]);
+    expect(violationsIn(withoutCommit, says("S1", "leader", 3, [5, 2], 4))).toEqual([]);
+  });
+
   it("comes with a sentence, and the messages that prove it", () => {
     const [violation] = violationsIn(
       asks("S1", 3, 4, 1),

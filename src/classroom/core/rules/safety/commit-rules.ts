@@ -46,14 +46,18 @@ export class CommitRules {
     this.#terms = terms;
   }
 
+  onLeader(record: TermRecord, report: CommitReport): void {
+    this.#leaders.set(record, report);
+    this.checkMade(record, report.proof.at);
+  }
+
   /**
    * A leader counts copies of its own term's entries only. If its commit index grows while it
    * leads, and still ends before that term, it counted those of an old one.
    */
-  onLeader(record: TermRecord, { node, commitIndex: index, lastLog, proof }: CommitReport): void {
+  onLeaderCommit(record: TermRecord, report: CommitReport): void {
+    const { node, commitIndex: index, lastLog, proof } = report;
     const { firstCommit, start, term } = record;
-    this.#leaders.set(record, { node, commitIndex: index, lastLog, proof });
-    this.checkMade(record, proof.at);
     if (firstCommit === undefined || index < firstCommit.index) {
       record.firstCommit = { index, proof };
       return;

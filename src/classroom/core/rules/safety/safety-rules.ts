@@ -64,7 +64,10 @@ export class SafetyRules {
     if (isLeader) {
       if (lastLog.term < term) this.#onCandidate(record, node, log, proof);
       this.#logs.onLeaderLog(record, node, [log], proof);
-      this.#commits.onLeader(record, { node, commitIndex, lastLog, proof });
+      const report = { node, commitIndex, lastLog, proof };
+      this.#commits.onLeader(record, report);
+      // A commit index that is left out is unknown, so the first one that is given has not grown.
+      if (raft.commitIndex !== undefined) this.#commits.onLeaderCommit(record, report);
       this.#onLeaderCommit(record, node, commitIndex, proof);
     } else if (commitIndex > 0 && commitIndex === lastLog.index) this.#logs.onCommit(record, log);
   }
