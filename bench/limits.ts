@@ -109,8 +109,8 @@ export const LIMITS: Readonly<Record<string, Readonly<Record<string, Target>>>> 
     "writing, ten pages": ["≤", 1.3],
   },
   "etcd-puts": {
-    "64 clients": ["≥", 0.33],
-    "one client": ["≥", 0.45],
-    "the proxy's processor time": ["≤", 0.75],
+    "64 clients": ["≥", 0.67],
+    "one client": ["≥", 0.63],
+    "the proxy's processor time": ["≤", 0.37],
   },
 };
