@@ -43,7 +43,8 @@ test("a real etcd loses a write by the buttons, and the page replays it", async 
         .find((each) => each.innerText.includes(verb))
         ?.click();
   });
-  const timedOut = /x = \d+ timed out on (etcd-\d)\. It may be lost, or still commit\./;
+  const timedOut =
+    /x = \d+ timed out on (etcd-\d)\. The client can't tell whether it will commit\./;
   await expect(results).toHaveText(timedOut);
   await expect(results.locator("span")).not.toHaveCSS("color", green);
   const cutOff = timedOut.exec(await results.innerText())?.[1];

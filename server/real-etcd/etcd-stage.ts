@@ -121,5 +121,5 @@ function resultSentence(
   const { kind, text } = result.error;
   if (kind === "refused") return `${write} was refused by ${member}: ${text}.`;
   const what = kind === "timeout" ? `timed out on ${member}` : `failed on ${member} (${text})`;
-  return `${write} ${what}. It may be lost, or still commit.`;
+  return `${write} ${what}. The client can't tell whether it will commit.`;
 }
