@@ -25,7 +25,12 @@ export const REMOVED: KindOfProblem = {
     ),
 };
 
-/** A member has another cluster's id or name, so the others refuse it. */
+const TWO_IDS = /^\w{1,40} and \w{1,40}$/;
+
+/**
+ * A member has another cluster's id or name, so the others refuse it. `detail`: both ids, or the
+ * error, which is quoted as evidence anyway.
+ */
 export const OTHER_CLUSTER: KindOfProblem = {
   effect: "no-vote",
   ends: "rejoined",
@@ -33,7 +38,7 @@ export const OTHER_CLUSTER: KindOfProblem = {
   fault: "other cluster",
   repeats: true,
 
-  words: ({ who, them, others = [], tense, when, probably }) => ({
+  words: ({ who, them, others = [], tense, when, probably, detail = "" }) => ({
     // Of two members, either may be the odd one.
     brief:
       others.length === 1
@@ -43,7 +48,8 @@ export const OTHER_CLUSTER: KindOfProblem = {
     sentence:
       `${who} ${probably}${tense("belongs", "belonged")} to a different cluster ` +
       `from ${them || "the others"}: ` +
-      `messages between them ${tense("have been", "were")} refused ${when}.`,
+      `messages between them ${tense("have been", "were")} refused ${when}.` +
+      (TWO_IDS.test(detail) ? ` The cluster IDs are ${detail}.` : ""),
   }),
   next: (found) => step("Compare the cluster's name or id on each member.", clusterIds(found)),
 };

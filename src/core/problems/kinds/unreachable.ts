@@ -6,7 +6,8 @@
  * `no reports` if its reports have stopped, `no messages` if it fell silent, `no replies` if it
  * doesn't answer the leader in `others`, `reported` if only the exporter in `others` says so.
  * With `sides`, it is a partition; with `times`, a cut that keeps coming back. `everybody`: it
- * lost all `others` at once, and only its own log tells of it.
+ * lost all `others` at once, and only its own log tells of it. Several `members` without
+ * `sides` or `times`: one witness has lost them together, and they may never have run.
  */
 import { displayText, groupBy, listOf, plural } from "../../base/index.ts";
 import type { NextStep } from "../../stream/protocol/index.ts";
@@ -251,7 +252,10 @@ export const UNREACHABLE: KindOfProblem = {
         sentence: `${whoLed} ${tense("has been", "was")} unable to reach ${them} ${when}.`,
       };
     const [lasts, ended] = FAULTS.get(detail) ?? ["fail", "failed"];
-    const to = address === undefined || address === who ? "it" : displayText(address, 100);
+    const { length } = found.members;
+    const one = address === undefined || address === who ? "it" : displayText(address, 100);
+    const to = length > 1 ? "them" : one;
+    const were = length > 1 ? been.replace("has", "have").replace("was", "were") : been;
     // Neither missed heartbeats nor a reported state say what becomes of connections.
     const isSilent = detail === "reported" || (found.probably !== "" && !FAULTS.has(detail));
     const how = isSilent ? "" : `: connections to ${to} ${tense(lasts, ended)}`;
@@ -259,9 +263,9 @@ export const UNREACHABLE: KindOfProblem = {
     const from =
       (effect === "risk" || found.others?.length === 1) && them !== "" ? ` from ${them}` : "";
     return {
-      brief: `${who} is ${found.probably}unreachable${effect === "risk" ? from : ""}`,
+      brief: `${who} ${length > 1 ? "are" : "is"} ${found.probably}unreachable${effect === "risk" ? from : ""}`,
       label: `${found.probably}unreachable`,
-      sentence: `${whoLed} ${been} unreachable${from} ${when}${how}.${goneText(found)}`,
+      sentence: `${whoLed} ${were} unreachable${from} ${when}${how}.${goneText(found)}`,
     };
   },
   next(found) {
@@ -326,8 +330,9 @@ export const UNREACHABLE: KindOfProblem = {
         : isDropped
           ? " If its host is up, look for a firewall."
           : "";
+    const first = found.members.length > 1 ? setup.nameOf(found.members[0] ?? "") : who;
     return step(
-      `From ${from}, try the peer port of ${who}, and see that it still has that address.` +
+      `From ${from}, try the peer port of ${first}, and see that it still has that address.` +
         firewall,
       tryPort(address ?? settings.peerAddress ?? found.members[0]),
     );

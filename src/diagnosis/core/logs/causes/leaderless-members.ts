@@ -4,6 +4,7 @@ import { type DetectedProblem, changeBy } from "../../../../core/problems/index.
 import { between } from "../history/fact-index.ts";
 import type { LeaderlessView } from "../history/log-history.ts";
 import type { Lookup } from "../history/lookup.ts";
+import { reachedBy } from "../history/requests.ts";
 import { viewsAt } from "../history/views.ts";
 import { CLOCK_ERROR_MS, RETRY_MS } from "../read/times.ts";
 import { countIn, evidenceOf } from "./evidence.ts";
@@ -27,9 +28,12 @@ export function findLeaderless(
       ({ by, sign, lastAt }) => by === name && sign.detail === "votes" && lastAt >= from,
     );
     if (signs.length === 0) return [];
+    // If the leader logs its requests to the last, at most the way back is blocked.
+    const lastAsked = (signs.at(-1)?.lastAt ?? from) - CLOCK_ERROR_MS;
+    const arrives = reachedBy(view.member, lookup.history, lastAsked, Infinity).has(led.leader);
     return {
       kind: "unreachable",
-      detail: "cut off",
+      detail: arrives ? "disrupts" : "cut off",
       members: [name],
       others: [led.leader.name],
       from,

@@ -93,9 +93,18 @@ function tooFewVoters(lookup: Lookup, all: readonly DetectedProblem[]): readonly
     const isFelt = isShutDown
       ? ranOn && runningAt(late, from, lookup).length > 0
       : ranOn || until === Infinity;
-    if (isFelt && late >= settled) outages.push({ from, until, isCounted: true });
+    const strands = isShutDown && until === Infinity && leavesLeaderBehind(from, lookup);
+    if (strands || (isFelt && late >= settled)) outages.push({ from, until, isCounted: true });
   }
   return outages;
+}
+
+/** Rule 5: no line says that the leader of that time went down too, so it is left on its own. */
+function leavesLeaderBehind(at: number, lookup: Lookup): boolean {
+  const leader = lookup.leadershipAt(at - 1)?.leader.name;
+  if (leader === undefined) return false;
+  const life = lookup.statusAt(leader, lookup.end)?.life;
+  return life !== "down" && life !== "absent";
 }
 
 /** The members that are not down at that time, and whose logs go on until `since` at least. */

@@ -29,7 +29,7 @@ export function together(
   }, findings);
 }
 
-/** A member that had a leader hears from nobody, and no other log says who is at fault. */
+/** A member gets no answer from any of its peers, and no other log says who is at fault. */
 function lostEverybody(findings: readonly DetectedProblem[], lookup: Lookup): readonly Joined[] {
   const unconfirmed = findings.filter(
     ({ kind, detail, members: [peer], others = [], links = [], from }) =>
@@ -41,10 +41,7 @@ function lostEverybody(findings: readonly DetectedProblem[], lookup: Lookup): re
       (kind === "slow-network"
         ? detail === "unanswered"
         : kind === "unreachable" &&
-          links.some(({ fault }) => fault === undefined || isSilent({ fault })) &&
-          [REPEAT_MS, RETRY_MS, NOTICE_MS, 1].some(
-            (ms) => lookup.leadershipAt(from - ms) !== undefined,
-          )),
+          links.some(({ fault }) => fault === undefined || isSilent({ fault }))),
   );
   return [...groupBy(unconfirmed, ({ others }) => others?.[0] ?? "")].flatMap(([member, own]) =>
     overlapping(own, ({ from }) => from + NOTICED_MS).flatMap((parts): readonly Joined[] => {
@@ -58,18 +55,30 @@ function lostEverybody(findings: readonly DetectedProblem[], lookup: Lookup): re
       const whole: DetectedProblem = {
         ...first,
         kind: "unreachable",
-        detail: "everybody",
-        effect: "risk",
-        members: [member],
-        others: [...lost].toSorted(compareNames),
         began: changeBy(first.from),
         count: countIn(parts),
         evidence: parts.flatMap(({ evidence }) => evidence.slice(0, 1)),
         links: parts.flatMap(({ links = [] }) => links),
       };
-      return [[whole, parts]];
+      if (parts.every((part) => hadWorked(part, lookup))) {
+        const blamed = { members: [member], others: [...lost].toSorted(compareNames) };
+        return [[{ ...whole, ...blamed, detail: "everybody", effect: "risk" }, parts]];
+      }
+      // The peers may never have run, so nothing points to their witness.
+      const isAlike = ({ detail, effect, until }: DetectedProblem): boolean =>
+        detail === first.detail && effect === first.effect && until === first.until;
+      // The first one's address is the one to try.
+      return parts.every(isAlike)
+        ? [[{ ...whole, members: [...lost], wasLeader: false }, parts]]
+        : [];
     }),
   );
+}
+
+/** The cluster had a leader until shortly before. Only a leader complains of missing answers. */
+function hadWorked({ kind, from }: DetectedProblem, lookup: Lookup): boolean {
+  const wasLed = (ms: number): boolean => lookup.leadershipAt(from - ms) !== undefined;
+  return kind === "slow-network" || [REPEAT_MS, RETRY_MS, NOTICE_MS, 1].some(wasLed);
 }
 
 function repeatedCuts(findings: readonly DetectedProblem[], lookup: Lookup): readonly Joined[] {

@@ -10,6 +10,7 @@ import type { LifeSources } from "./lives.ts";
 import type { LogHistory, MemberEvent, Period, Voters } from "./log-history.ts";
 import { majorityAmong, votersAt } from "./majority.ts";
 import type { LeadershipSources } from "./open-leadership.ts";
+import { reachedBy } from "./requests.ts";
 
 export function eventsOf(sources: LeadershipSources): readonly MemberEvent[] {
   const starts = startsIn(sources);
@@ -135,12 +136,12 @@ function withoutLeader(history: LogHistory, { index }: LeadershipSources): Cut[]
         index
           .events(leader, "stall", at, backAt)
           .every(({ fact }) => fact.trouble === "late-heartbeat"));
-    // If its requests reached a majority all the time, only the link to the leader has failed.
-    const heardBy = index
-      .about(owner, at + STARTING_MS, backAt - STARTING_MS)
-      .flatMap((answer) => (answer.fact.type === "pre-voted" ? answer.owner : []));
-    const reached = majorityAmong(sizeAt(history, at), { working: new Set(heardBy).size + 1 });
-    return leader !== owner && ledOn && reached !== "yes";
+    if (leader === owner || !ledOn) return false;
+    // If its requests reached a majority, only the link to the leader has failed. Late ones don't
+    // count, since they also arrive after a full cut has ended.
+    const midway = Math.min((at + backAt) / 2, backAt - STARTING_MS);
+    const reached = reachedBy(owner, history, at + STARTING_MS, midway);
+    return majorityAmong(sizeAt(history, at), { working: reached.size + 1 }) !== "yes";
   };
   const isBack = (member: LogMember, at: number): boolean =>
     index.own(member, at, at).some(({ fact: { role, leader } }) => {

@@ -31,6 +31,8 @@ class MemberState {
   hasLed = false;
   /** Since its start it has had a leader, so it hears of the next one at once. */
   hasFollowed = false;
+  /** It has rejected a server of another cluster, or was rejected by one. */
+  hasMetStranger = false;
 }
 
 class LeadershipReader {
@@ -79,6 +81,7 @@ class LeadershipReader {
     const state = this.#states.of(owner);
     if (fact.type === "started") state.hasFollowed = false;
     else if (fact.type === "follows" && fact.leader === undefined) state.hasFollowed = true;
+    else if (fact.type === "met-stranger") state.hasMetStranger = true;
     if (this.#isolated.size === 0) return;
     for (const name of othersIn(fact)) {
       const other = this.#sources.members.named(name);
@@ -250,6 +253,9 @@ class LeadershipReader {
       if (fact.lost === undefined || named(fact.lost) === leadership.leader) doubts.add(owner, at);
     } else if (fact.type === "role") {
       if (fact.role === "follower") return doubts.stepBack(owner, at);
+      // One of another cluster has never had this leader, so its elections say nothing of it.
+      const { hasMetStranger, hasFollowed } = this.#states.of(owner);
+      if (hasMetStranger && !hasFollowed) return;
       // A pre-vote leaves the term as it is.
       const asked = (term ?? Infinity) + (fact.role === "pre-candidate" ? 1 : 0);
       // With times in whole seconds, a candidacy may seem to follow the win that ended it.

@@ -134,10 +134,16 @@ function linkOf(signs: readonly TimedSign[], until: number, lookup: Lookup): Lin
   return { by, peer, from, until, began, ended, fault, signs };
 }
 
-/** Calls that were waiting for their turn still fail after their peer was removed. */
+/**
+ * Calls that were waiting for their turn still fail after their peer was removed. The peer may
+ * also exit a moment before the others log its removal.
+ */
 function isLateRetry({ peer = "", at }: TimedSign, lookup: Lookup): boolean {
   const isRemoval = ({ type, member, at: removedAt }: MemberEvent): boolean =>
-    type === "removed" && member.name === peer && removedAt <= at && at - removedAt < RETRY_MS;
+    type === "removed" &&
+    member.name === peer &&
+    removedAt <= at + CLOCK_ERROR_MS &&
+    at - removedAt < RETRY_MS;
   return lookup.statusAt(peer, at)?.life === "absent" && lookup.history.events.some(isRemoval);
 }
 

@@ -73,7 +73,8 @@ export class OpenLeadership {
       return this.end(Math.min(down.at, this.doubts.first(first)));
     }
     const since = at - NOTICED_MS;
-    if (since >= from && !lives.livesOn(leader, since) && this.#endWithoutMajority(at)) return;
+    const isSilent = since >= from && !lives.livesOn(leader, since);
+    if (isSilent && this.#endWithoutMajority(since, at)) return;
     if (this.doubts.size > 0 && this.doubts.first() < Infinity) this.#endIfAbandoned(at);
   }
 
@@ -177,6 +178,9 @@ export class OpenLeadership {
     const { lives } = this.#sources;
     this.check(lives.end);
     if (!this.isOpen) return;
+    // The logs may end with the last of the shutdowns, before the leader could have stepped down.
+    const isSilent = !lives.livesOn(this.leadership.leader, lives.end - NOTICED_MS);
+    if (isSilent && this.#endWithoutMajority(lives.end, lives.end)) return;
     this.doubts.refute(justAfter(lives.lastLine(this.leadership.leader, lives.end)));
     if (!this.#lapse(lives.end, Infinity) && this.#uncoveredBefore(lives.end) !== undefined)
       this.end(lives.end, Infinity);
@@ -196,20 +200,19 @@ export class OpenLeadership {
     return true;
   }
 
-  /** A leader whose followers are down steps down, and only its own log would say so. */
-  #endWithoutMajority(at: number): boolean {
+  /** A leader whose followers are down from `since` to `at` steps down. Only its log says so. */
+  #endWithoutMajority(since: number, at: number): boolean {
     const { lives, roster } = this.#sources;
     const { leader, from } = this.leadership;
-    const since = at - NOTICED_MS;
     const isOut = (member: LogMember): boolean =>
-      (lives.downtimeAt(member, since)?.until ?? since) >= at;
+      (lives.downtimeAt(member, since)?.until ?? -Infinity) >= at;
     // A voter that is only assumed to exist is no witness.
     const isWhole = roster.isWhole || roster.present.size > 2;
     if (!roster.leavesNoMajority(isOut, leader, isWhole)) return false;
     const lostAt = Math.max(
       ...[...roster.present].map((member) => lives.downtimeAt(member, since)?.at ?? from),
     );
-    this.end(Math.min(lostAt + NOTICED_MS, this.doubts.first()), Infinity);
+    this.end(Math.min(lostAt + NOTICED_MS, at, this.doubts.first()), Infinity);
     return (this.isAbandoned = true);
   }
 

@@ -64,10 +64,12 @@ function serverEventsOf(
     for (const { from } of uncovered) events.push([justAfter(from), "ends", name]);
   }
   for (const { kind, effect, members: own, from, until = Infinity } of findings) {
-    // Without a metadata group, the leaders that are left don't say that they have no majority.
-    const isOfAll =
-      kind === "no-majority" && lookup.leaderships.length === 0 && effect === undefined;
-    for (const name of isOfAll ? names : effect === "no-vote" ? own : [])
+    // Without a metadata group, or a log that goes on, the leaders that are left don't say that
+    // they have no majority.
+    const wouldNotSay = (name: string): boolean =>
+      lookup.leaderships.length === 0 || lookup.endOf(name) < from;
+    const isOfAll = kind === "no-majority" && effect === undefined;
+    for (const name of isOfAll ? names.filter(wouldNotSay) : effect === "no-vote" ? own : [])
       events.push([from, "leaves", name], [until, "returns", name]);
   }
   return events.filter(([at]) => at <= lookup.end).toSorted(([a], [b]) => a - b);

@@ -5,6 +5,8 @@ import { type TimedSign, plainSign } from "../../read/records/sign-record.ts";
 import { isHint, isProbable } from "../../read/signs/sign.ts";
 import { EXIT_MS, NOTICE_MS } from "../../read/times.ts";
 import { withBlame, withLockout } from "./blame.ts";
+import { lifeAfter } from "./deaths.ts";
+import { unawareOfRemoval } from "./removals.ts";
 import { around } from "../fact-index.ts";
 import type { BlamedSign } from "../log-history.ts";
 import type { Lookup } from "../lookup.ts";
@@ -47,25 +49,6 @@ function callsItself({ sign, by, peer = "", at }: TimedSign, lookup: Lookup): bo
   return near.some((each) => each.by === by && each.sign.isOwn && each.sign.peer && !each.peer);
 }
 
-/** A server that was removed may never learn of it, and only say that it has no leader. */
-function unawareOfRemoval(lookup: Lookup): readonly TimedSign[] {
-  const removals = lookup.history.events.filter(({ type }) => type === "removed");
-  if (removals.length === 0) return [];
-  const shutdowns = lookup.signs("unreachable").filter(({ sign }) => sign.detail === "shutdown");
-  return lookup.signs("no-majority").flatMap((timed) => {
-    const { by, at, sign } = timed;
-    if (sign.detail !== undefined || sign.basis === "supporting") return [];
-    const started = lookup.last(`start ${by}`, at);
-    const isInRun = (each: { readonly at: number }): boolean => started < each.at && each.at <= at;
-    const isOut =
-      lookup.statusAt(by, at)?.life === "absent" &&
-      lookup.leadershipAt(at) !== undefined &&
-      removals.some((each) => each.member.name === by && isInRun(each)) &&
-      !shutdowns.some((each) => each.by === by && isInRun(each));
-    return isOut ? { ...plainSign(timed), sign: { kind: "removed", detail: "unaware" } } : [];
-  });
-}
-
 /** A crash without a time of its own happened when the others lost the member, if they say so. */
 function dated(timed: TimedSign, lookup: Lookup): TimedSign {
   const { sign, by, at } = timed;
@@ -82,11 +65,12 @@ function isRefuted(kind: ProblemKind, timed: TimedSign, lookup: Lookup): boolean
   const { sign, by, at, lastAt } = timed;
   if (sign.isFatal || sign.needsDowntime) {
     const restart = lookup.nextAfterLine(`start ${by}`, timed, at);
+    const { runsAt, diesAt } = lifeAfter(timed, lookup);
     // A process that goes on has not crashed.
-    if (sign.isFatal && lookup.next(`writes ${by}`, lastAt + EXIT_MS) < restart) return true;
+    if (sign.isFatal && runsAt < restart) return true;
     const isDown = lookup.statusAt(by, restart === at ? at - 1 : at)?.life === "down";
-    const isLastWord =
-      lookup.leaderships.length === 0 && (isHint(sign) || lookup.endOf(by) <= lastAt + EXIT_MS);
+    const neverRuns = lookup.endOf(by) <= lastAt + EXIT_MS || diesAt < runsAt;
+    const isLastWord = lookup.leaderships.length === 0 && (isHint(sign) || neverRuns);
     if (sign.needsDowntime && !isDown && !isLastWord) return true;
   }
   if (sign.unlessAt !== undefined) return !isUnlisted(timed, lookup);

@@ -1,6 +1,7 @@
 /** The lines in which etcd tells of a problem: those of zap, and of capnslog up to 3.4. */
 import {
   type TellingLine,
+  type ValueOf,
   addressIn,
   exitOf,
   failedConnection,
@@ -69,6 +70,12 @@ const NOT_ADDED = [
   "Error: etcdserver: member not found",
 ];
 
+/** Both ends give the same text. A structured line has them only in fields, which aren't quoted. */
+function clusterIdsIn(valueOf: ValueOf): string | undefined {
+  const ids = ["local-member-cluster-id", "remote-peer-cluster-id"].map((key) => valueOf(key));
+  return ids.includes(undefined) ? undefined : ids.map(String).toSorted().join(" and ");
+}
+
 const anyOf = (texts: readonly string[]): RegExp =>
   new RegExp(`(${texts.map((text) => text.replaceAll(/[.\]]/g, "\\$&")).join("|")})`);
 
@@ -102,8 +109,9 @@ const STORAGE: readonly TellingLine[] = [
   tellsOf("not-joined", {
     sample: "Unable to add member: etcdserver: too many learner members in cluster",
     words: ["too many learner", "duplicate node"],
-    pattern: /(too many learner members in cluster|duplicate node name found)/,
-    read: ([, detail]) => ({ detail }),
+    pattern: /(membership: )?(too many learner members in cluster|duplicate node name found)/,
+    // The members that refuse have the error from `membership`; the one that asks, `etcdserver`.
+    read: ([, isRefusal, detail]) => ({ detail, ...(isRefusal && { peer: "" }) }),
   }),
   tellsOf("corrupt", {
     // Go's runtime repeats a panic of the database library.
@@ -265,6 +273,7 @@ const CONNECTIONS: readonly TellingLine[] = [
     pattern: /^(?:streaming )?request .*cluster ID mismatch(?:: \w+\[(\w+)\])?/,
     read: ([whole = "", peer], valueOf) => ({
       peer: peer ?? valueOf("remote-peer-id", "remote-peer-server-name"),
+      detail: clusterIdsIn(valueOf),
       // It sends requests only to those in its member list.
       ...(whole.startsWith("request sent") && { isMember: true }),
     }),

@@ -73,7 +73,8 @@ const JOINING: readonly TellingLine[] = [
     sample: "* Preventing server addition that would require removal of too many",
     words: ["server addition"],
     pattern: /^\* (Preventing server addition.*)/,
-    read: ([, detail]) => ({ detail }),
+    // The leader logs that of the server that it wants to add.
+    read: ([, detail]) => ({ detail, peer: "" }),
   }),
   tellsOf("not-joined", {
     // Each such server leads a cluster of its own.
