@@ -5,7 +5,7 @@ import { type LineForm, Placer, RECORD_LETTERS } from "../line-form.ts";
 const BETWEEN = /(?<=\}) +(?=\{")/;
 
 export function reflowedJsonForm(first: readonly string[]): LineForm | undefined {
-  const isOpen = (text: string): boolean => text.startsWith('{"') && !text.endsWith("}");
+  const isOpen = (text: string): boolean => text.startsWith('{"') && !text.trimEnd().endsWith("}");
   const open = first.filter(isOpen);
   // A terminal breaks all lines at the same place, also within words.
   if (new Set(open.map(({ length }) => length >> 2)).size < 2) return undefined;
