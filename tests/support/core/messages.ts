@@ -43,8 +43,11 @@ function without<T extends object>(value: T): T {
 const optional = <T>(of: fc.Arbitrary<T>): fc.Arbitrary<T | undefined> =>
   fc.option(of, { nil: undefined, freq: 2 });
 
+/** The decoder refuses a negative term or index. */
+const unsigned = number.map(Math.abs);
+
 const raft = fc.record(
-  { term: number, votedFor: text, commitIndex: number },
+  { term: unsigned, votedFor: text, commitIndex: unsigned },
   { requiredKeys: ["term"] },
 );
 

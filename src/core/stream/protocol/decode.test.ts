@@ -194,6 +194,15 @@ describe("what is not understood becomes a refusal with its reason and raw text"
     expect(only?.ok === false && only.error.sentence).toContain(words);
   });
 
+  it("refuses an index below -1, and keeps the node's other facts", () => {
+    const node = { uuid: "a", raft: { term: 2, commitIndex: -1, lastLogIndex: -9e15 } };
+    const frame = { type: "state", data: { nodes: [node] } };
+    expect(refusalsOf(frame)).toMatchObject([
+      { reason: "wrong-shape", sentence: "data.nodes[0].raft.lastLogIndex must not be below -1." },
+    ]);
+    expect(JSON.stringify(messagesOf(frame))).toContain('"raft":{"term":2,"commitIndex":-1}');
+  });
+
   it("shows hostile words in a sentence with their controls marked", () => {
     const [refusal] = refusalsOf({ type: "\u202estate\u0000", data: {} });
     expect(refusal?.sentence).toContain('"�state�"');

@@ -303,7 +303,9 @@ function decodeNode(
       );
     }
   }
-  const raft = raftFacts(own(json, "raft"));
+  const raft = raftFacts(own(json, "raft"), (name) =>
+    problem("wrong-shape", () => `${where}.raft.${name} must not be below -1.`),
+  );
   if (raft !== undefined) node.raft = raft;
   const timer = electionTimerOf(json["electionTimer"]);
   if (timer !== undefined) node.electionTimer = timer;

@@ -38,14 +38,22 @@ export interface RaftFacts extends Partial<Readonly<Record<RaftNumber, number>>>
 
 const LOG_TERMS = /^[1-9]\d{0,14}:[1-9]\d{0,14}(?: [1-9]\d{0,14}:[1-9]\d{0,14}){0,15}$/;
 
-/** Parses a node's Raft facts, ignoring fields of the wrong type. */
-export function raftFacts(json: unknown): RaftFacts | undefined {
+/** A log that counts from 0 reports -1 while it is empty. */
+const LOWEST = -1;
+
+/** Parses a node's Raft facts, ignoring fields of the wrong type. It tells of negative numbers. */
+export function raftFacts(
+  json: unknown,
+  onNegative?: (name: RaftNumber) => void,
+): RaftFacts | undefined {
   if (!isObject(json)) return undefined;
   const facts: { -readonly [K in keyof RaftFacts]: RaftFacts[K] } = {};
   // `own` is slow under load, and `Object.prototype` has no numbers.
   for (const name of RAFT_NUMBERS) {
     const value = finite(json[name]);
-    if (value !== undefined) facts[name] = value;
+    if (value === undefined) continue;
+    if (value < LOWEST) onNegative?.(name);
+    else facts[name] = value;
   }
   const votedFor = optionalText(own(json, "votedFor"));
   if (votedFor !== undefined) facts.votedFor = votedFor;
@@ -54,6 +62,6 @@ export function raftFacts(json: unknown): RaftFacts | undefined {
   const lastEntries = json["lastEntries"];
   if (Array.isArray(lastEntries)) facts.lastEntries = namedEntries(lastEntries);
   const snapshotIndex = finite(own(json, "snapshotIndex"));
-  if (snapshotIndex !== undefined) facts.snapshotIndex = snapshotIndex;
+  if (snapshotIndex !== undefined && snapshotIndex >= LOWEST) facts.snapshotIndex = snapshotIndex;
   return Object.keys(facts).length > 0 ? facts : undefined;
 }
