@@ -23,7 +23,8 @@ test("Figure 7 is pasted, answered, opened from its link and played", async ({ p
   await page.getByRole("textbox").fill("1 1 2 2\n1 1 1 2");
   await expect(page.getByRole("form")).toContainText("differ at entry 3");
   await expect(button("Start, paused")).toBeDisabled();
-  await page.getByRole("textbox").fill(FIGURE_7);
+  await page.getByRole("textbox").fill(`Figure 7\n${FIGURE_7}`);
+  await expect(page.getByRole("form")).toContainText('Line 1 is skipped, with "Figure 7".');
   await button("Start, paused").click();
   await expect(said).toContainText("Who can win the next election?");
   await expect(page.getByRole("cell", { name: "can win" })).toHaveCount(0);
@@ -31,21 +32,24 @@ test("Figure 7 is pasted, answered, opened from its link and played", async ({ p
 
   await page.reload();
   await button("Show the answers").click();
-  await expect(said).toContainText("leader, a, c or d can win the next election.");
-  await expect(said).toContainText("Entries 1 to 9, as leader has them, are safe.");
-  const rowOfA = page.getByRole("row").filter({ has: button("a") });
-  await expect(rowOfA.getByRole("cell", { name: "would grant" })).toHaveCount(4);
+  await expect(said).toContainText("“leader”, “a”, “c” or “d” can win the next election.");
+  await expect(said).toContainText("Entries 1 to 9, as “leader” has them, are safe.");
+  const row = (name: string) => page.getByRole("row").filter({ has: button(name) });
+  await expect(row("f").getByTitle("lost whoever wins")).toHaveCount(8);
+  await expect(row("d").getByTitle("may survive")).toHaveCount(3);
+  await expect(page.locator(".of-logs")).toContainText("lost whoever wins");
+  await expect(row("a").getByRole("cell", { name: "would grant" })).toHaveCount(4);
   await expect(page.getByRole("checkbox", { name: "Hold election timers" })).toBeChecked();
   expect(await axeFinds(page)).toEqual([]);
 
   await button("b").click();
   await button(/^Crash b/).click();
-  await expect(said).toContainText("leader, c or d can win");
+  await expect(said).toContainText("“leader”, “c” or “d” can win");
   await button("Edit the entries").click();
   await expect(page.getByRole("textbox")).toHaveValue(/^b: 1 1 1 4 \(crashed\)$/m);
   await button("Start, paused").click();
   await button("Show the answers").click();
-  await expect(said).toContainText("leader, c or d can win");
+  await expect(said).toContainText("“leader”, “c” or “d” can win");
   await button("c").click();
   await button(/^Time out c/).click();
   await button("Play").click();

@@ -12,8 +12,15 @@ export {
   captionLine,
 } from "./run/captions.ts";
 export { type Operation, parseCommand } from "./clients/operation.ts";
-export { type CandidacyOutcome, candidaciesOf, fatesOf, isOnMajority } from "./given/answers.ts";
-export { GIVEN_LIMITS, highestTermIn } from "./given/given-logs.ts";
+export {
+  type CandidacyOutcome,
+  ENTRY_FATES,
+  type EntryFate,
+  candidaciesOf,
+  fatesOf,
+  isOnMajority,
+} from "./given/answers.ts";
+export { GIVEN_LIMITS, highestTermIn, nameInSentence } from "./given/given-logs.ts";
 export { type NamedLogs, readLogTable, writeLogTable } from "./given/log-table.ts";
 export { FIRST_VIEWER, createWorld } from "./world/create.ts";
 export type { WorldFact, FactListener } from "./world/fact.ts";

@@ -52,7 +52,8 @@ export function GivenForm() {
         onChange={({ target }) => setTyped(target.value)}
       />
       <p id={`${id}-read`} className={isWrong ? "problem" : "muted"} aria-live="polite">
-        {table.ok ? `${text.read(table.value.names)} ${table.value.note}` : table.error}
+        {table.ok ? text.read(table.value.names) : table.error}{" "}
+        {table.ok && <span className="given-note">{table.value.note}</span>}
       </p>
       <div className="more-choices">
         <Button type="submit" className="button primary" disabled={!table.ok}>

@@ -1,6 +1,11 @@
 /** Given logs before anything has run: the two questions and, on request, their answers. */
 import type { CSSProperties } from "react";
-import { type CandidacyOutcome, fatesOf, highestTermIn } from "../../../core/simulation/index.ts";
+import {
+  type CandidacyOutcome,
+  ENTRY_FATES,
+  fatesOf,
+  highestTermIn,
+} from "../../../core/simulation/index.ts";
 import { Button, VoteMark } from "../../../../app/ui/controls/index.ts";
 import { LogCell } from "../../../../app/ui/log-grid/index.ts";
 import { useActions, useAppStore } from "../../../../app/ui/page/index.ts";
@@ -14,6 +19,7 @@ import { targetOf } from "../targets.ts";
 import {
   answerWords,
   candidaciesIn,
+  fateWords,
   majorityWarning,
   namedLogsOf,
   refusalWords,
@@ -59,7 +65,9 @@ export function GivenScene() {
   // A click on a server asks about that server.
   const first = target?.uuid === selected ? refusal : unsafe;
   const warning = isAnswered ? (first ?? unsafe ?? refusal) : undefined;
-  const fates = [...new Set(fatesOf(table.logs).flat())].map((fate): picture.LegendItem => [
+  const shown = new Set(fatesOf(table.logs).flat());
+  const unsafeEntries = isAnswered ? fateWords(table) : [];
+  const fates = ENTRY_FATES.filter((fate) => shown.has(fate)).map((fate): picture.LegendItem => [
     text.fates[fate],
     <i key={fate} className={`given-fate ${fate}`} />,
   ]);
@@ -76,9 +84,21 @@ export function GivenScene() {
       />
       <section className="given-logs" aria-label={playgroundText.logs}>
         <GivenTable {...{ state, chosen, candidacies, isAnswered }} />
-        <p className={warning ? "" : "muted"}>
-          <b>{warning?.[0]}</b> {warning?.[1] ?? text.state(highestTermIn(table.logs))}
-        </p>
+        <div className="given-notes">
+          {warning && (
+            <p>
+              <b>{warning[0]}</b> {warning[1]}
+            </p>
+          )}
+          {unsafeEntries.map(([lead, rest]) => (
+            <p key={lead}>
+              <b>{lead}</b> {rest}
+            </p>
+          ))}
+          {!warning && unsafeEntries.length === 0 && (
+            <p className="muted">{text.state(highestTermIn(table.logs))}</p>
+          )}
+        </div>
       </section>
       {isAnswered && (
         <div className="play-key">
@@ -175,7 +195,7 @@ function GivenTable(props: {
               {indexes.map((index) => {
                 const [term, fate] = [logs[server]?.[index - 1], fates[server]?.[index - 1]];
                 return (
-                  <td key={index} title={fate && text.fates[fate]}>
+                  <td key={index} title={fate && text.fates[fate]} data-fate={fate}>
                     <LogCell
                       look={term === undefined ? { state: "absent" } : { state: "stored", term }}
                     />

@@ -1,7 +1,7 @@
 /** The sentences that answer the questions about given logs. */
 import { expect, test } from "vitest";
 import { type NamedLogs, candidaciesOf } from "../../../core/simulation/index.ts";
-import { answerWords, majorityWarning, refusalWords } from "./given-answers.ts";
+import { answerWords, fateWords, majorityWarning, refusalWords } from "./given-answers.ts";
 
 function tableOf(text: string): NamedLogs {
   const logs = text.split(" ").map((log) => Array.from(log, Number));
@@ -35,4 +35,24 @@ test("a server that can't win is told why each vote is missing", () => {
       "S4 has the same last term and a longer log. S5 has no way to reply.",
   );
   expect(refusalWords(table, candidacies, 1)).toBeUndefined();
+});
+
+test("Figure 7 with its top server down has entries that may survive, and lost ones", () => {
+  const { logs } = tableOf(
+    "1114455666 111445566 1114 11144556666 111445566677 1114444 11122233333",
+  );
+  const table = { logs, names: ["leader", "a", "b", "c", "d", "e", "f"], crashed: [0] };
+  const candidacies = candidaciesOf(logs, (candidate, voter) => candidate > 0 && voter > 0);
+  expect(answerWords(table, candidacies)).toEqual([
+    "“a”, “c” or “d” can win the next election.",
+    "Entries 1 to 9, as “leader” has them, are safe.",
+  ]);
+  expect(fateWords(table)).toEqual([
+    ["May survive:", "entries 10–11 (term 6), 11–12 (term 7)."],
+    [
+      "Lost whoever wins:",
+      "entries 4–6 (term 2), 7–11 (term 3), 6–7 (term 4). “leader” may still return.",
+    ],
+  ]);
+  expect(fateWords(tableOf("11 11 1"))).toEqual([]);
 });

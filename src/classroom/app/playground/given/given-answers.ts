@@ -1,15 +1,23 @@
 /** The answers for given logs in the state that is in view, and their sentences. */
-import { listOf } from "../../../../core/base/index.ts";
+import { listOf, plural } from "../../../../core/base/index.ts";
 import {
   type CandidacyOutcome,
+  type EntryFate,
   type NamedLogs,
   candidaciesOf,
   fatesOf,
   highestTermIn,
   isOnMajority,
+  nameInSentence,
 } from "../../../core/simulation/index.ts";
 import { type SimulationState, reaches } from "../../simulation-view.ts";
 import type { Words } from "../sentence/sentences.ts";
+
+const UNSAFE_FATES: readonly (readonly [EntryFate, string])[] = [
+  ["survives", "Survives the next election:"],
+  ["may-survive", "May survive:"],
+  ["lost", "Lost whoever wins:"],
+];
 
 /** Whether the answers hold: nothing has happened to the given logs but crashes and cuts. */
 export function isAsGiven({ at, setup, nodes }: SimulationState): boolean {
@@ -32,10 +40,13 @@ export function candidaciesIn(state: SimulationState): readonly CandidacyOutcome
   });
 }
 
-export function answerWords(
-  { names, logs }: NamedLogs,
-  candidacies: readonly CandidacyOutcome[],
-): Words {
+/** The table with its names as they stand in a sentence. */
+function spoken({ names, logs }: NamedLogs): NamedLogs {
+  return { names: names.map(nameInSentence), logs };
+}
+
+export function answerWords(table: NamedLogs, candidacies: readonly CandidacyOutcome[]): Words {
+  const { names, logs } = spoken(table);
   const winners = names.filter((_, server) => candidacies[server]?.canWin);
   const last = winners.pop() ?? "No server";
   const who = winners.length === 0 ? last : `${winners.join(", ")} or ${last}`;
@@ -49,12 +60,39 @@ export function answerWords(
   return [`${who} can win the next election.`, `${which} safe.`];
 }
 
+/** The entries that are not safe, by their fate. */
+export function fateWords(table: NamedLogs): readonly Words[] {
+  const { names, logs } = spoken(table);
+  const fates = fatesOf(logs);
+  const down = names.filter((_, server) => table.crashed?.includes(server));
+  const words = UNSAFE_FATES.flatMap(([fate, lead]): Words[] => {
+    const entries = logs.flatMap((log, server) =>
+      log.flatMap((term, at) => (fates[server]?.[at] === fate ? [{ term, index: at + 1 }] : [])),
+    );
+    const terms = [...new Set(entries.map(({ term }) => term))].toSorted((a, b) => a - b);
+    // The entries of one term and one fate are adjacent, because logs that share one agree before it.
+    const runs = terms.map((term) => {
+      const indexes = entries.filter((entry) => entry.term === term).map(({ index }) => index);
+      const first = Math.min(...indexes);
+      const last = Math.max(...indexes);
+      return `${first === last ? first : `${first}–${last}`} (term ${term})`;
+    });
+    const count = new Set(entries.map(({ term, index }) => `${index} ${term}`)).size;
+    return count === 0 ? [] : [[lead, `${plural(count, "entry", "entries")} ${runs.join(", ")}.`]];
+  });
+  const last = words.at(-1);
+  if (down.length === 0 || last === undefined) return words;
+  // The fates count the servers that are down.
+  return words.with(words.length - 1, [last[0], `${last[1]} ${listOf(down)} may still return.`]);
+}
+
 /** Why a server can't win, if others refuse it their votes. */
 export function refusalWords(
-  { names, logs }: NamedLogs,
+  table: NamedLogs,
   candidacies: readonly CandidacyOutcome[],
   server: number,
 ): Words | undefined {
+  const { names, logs } = spoken(table);
   const { canWin = true, votes = [] } = candidacies[server] ?? {};
   if (canWin || !votes.includes("refused")) return undefined;
   const refusing = (isSameTerm: boolean): readonly string[] =>
@@ -77,7 +115,8 @@ export function refusalWords(
 }
 
 /** The lesson of Figure 8, where these logs hold it. */
-export function majorityWarning({ names, logs }: NamedLogs): Words | undefined {
+export function majorityWarning(table: NamedLogs): Words | undefined {
+  const { names, logs } = spoken(table);
   for (const [server, { canWin, votes }] of candidaciesOf(logs).entries()) {
     if (!canWin) continue;
     for (const log of logs) {

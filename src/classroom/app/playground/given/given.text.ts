@@ -1,6 +1,6 @@
 /** The words for given logs and held election timers. */
 import { countOf, listOf } from "../../../../core/base/index.ts";
-import { GIVEN_LIMITS, MAX_VOTERS } from "../../../core/simulation/index.ts";
+import { GIVEN_LIMITS, MAX_VOTERS, nameInSentence } from "../../../core/simulation/index.ts";
 
 export const givenText = {
   open: "Given logs…",
@@ -13,18 +13,19 @@ export const givenText = {
   read: (names: readonly string[]) => `${countOf(names.length, "server")}: ${listOf(names)}.`,
   start: "Start, paused",
   cancel: "Cancel",
-  questions: ["Who can win the next election?", "Which entries are safe?"],
+  questions: ["Who can win the next election?", "Which entries are safe, and which are lost?"],
   edit: "Edit the entries",
   show: "Show the answers",
   hide: "Hide the answers",
   votesOf: "would get the vote of",
   votes: { granted: "would grant", refused: "would refuse", silent: "no reply" },
-  ifTimedOut: (name: string) => `If ${name} timed out:`,
+  ifTimedOut: (name: string) => `If ${nameInSentence(name)} timed out:`,
   verdict: (canWin: boolean) => (canWin ? "can win" : "can’t win"),
   fates: {
     safe: "safe",
     survives: "survives the next election",
-    overwritable: "can be overwritten",
+    "may-survive": "may survive",
+    lost: "lost whoever wins",
   },
   state: (term: number) =>
     `Each number is a term. All servers start as followers in term ${term}, and none knows what ` +

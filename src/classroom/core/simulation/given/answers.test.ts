@@ -23,6 +23,7 @@ const logsOf = (text: string): GivenLogs => text.split(" ").map((log) => Array.f
 const FIGURE_7 = logsOf("1114455666 111445566 1114 11144556666 111445566677 1114444 11122233333");
 const FIGURE_8_C = logsOf("124 12 12 1 13");
 const LOST_LATER = logsOf("1225 124 124 13 1");
+const KEPT = { safe: "always", survives: "always", "may-survive": "sometimes", lost: "never" };
 
 function worldOf(logs: GivenLogs, seed: number): World {
   return createWorld(
@@ -75,9 +76,13 @@ test("the figures of the paper get their known answers", () => {
   expect(fatesOf(FIGURE_7).map((log) => log.lastIndexOf("safe") + 1)).toEqual([
     9, 9, 4, 9, 9, 5, 3,
   ]);
-  expect(fatesOf(FIGURE_8_C)[0]).toEqual(["safe", "overwritable", "overwritable"]);
+  expect(fatesOf(FIGURE_8_C)[0]).toEqual(["safe", "may-survive", "may-survive"]);
   expect(fatesOf(logsOf("124 124 124 1 13"))[0]).toEqual(["safe", "safe", "safe"]);
-  expect(fatesOf(LOST_LATER)[1]).toEqual(["safe", "survives", "overwritable"]);
+  expect(fatesOf(LOST_LATER)[1]).toEqual(["safe", "survives", "may-survive"]);
+  const [d, e, f] = fatesOf(FIGURE_7).slice(4);
+  expect(d?.slice(9)).toEqual(["may-survive", "may-survive", "may-survive"]);
+  expect(e?.slice(5)).toEqual(["lost", "lost"]);
+  expect(new Set(f?.slice(3))).toEqual(new Set(["lost"]));
 });
 
 test("logs that the simulator produced are never refused", () => {
@@ -87,11 +92,11 @@ test("logs that the simulator produced are never refused", () => {
 });
 
 test(
-  "each election goes as answered, and exactly the overwritable entries get lost in one",
+  "each election goes as answered, and an entry outlasts all, some or none as its fate says",
   { tags: "long" },
   () => {
     for (const [seed, logs] of TABLES.entries()) {
-      const outcomes = candidaciesOf(logs).map(({ canWin, votes }, server) => {
+      const outcomes = candidaciesOf(logs).flatMap(({ canWin, votes }, server) => {
         const node = server + 1;
         const asked = worldAfter(worldOf(logs, seed), { type: "time-out-now", node }).world;
         const { world } = advance(asked, milliseconds(800));
@@ -99,13 +104,20 @@ test(
         expect(world.hosts.map(({ disk }) => (disk.vote === node ? "granted" : "refused"))).toEqual(
           votes,
         );
-        return logsIn(world);
+        if (!canWin) expect(logsIn(world)).toEqual(logs);
+        return canWin ? [logsIn(world)] : [];
       });
-      const lost = logs.map((log, n) =>
-        log.map((term, at) => outcomes.some((after) => after[n]?.[at] !== term)),
+      const kept = logs.map((log, n) =>
+        log.map((term, at) => {
+          const times = outcomes.filter((after) => after[n]?.[at] === term).length;
+          if (times === 0) return "never";
+          return times === outcomes.length ? "always" : "sometimes";
+        }),
       );
-      expect(lost).toEqual(fatesOf(logs).map((log) => log.map((fate) => fate === "overwritable")));
+      expect(kept).toEqual(fatesOf(logs).map((log) => log.map((fate) => KEPT[fate])));
     }
+    const withLost = TABLES.filter((logs) => fatesOf(logs).flat().includes("lost"));
+    expect(withLost.length).toBeGreaterThan(3);
   },
 );
 
@@ -117,7 +129,8 @@ test("no random play overwrites a safe entry, or violates a property", { tags: "
     expect(monitor.violation).toBeUndefined();
     return played.flatMap((now) => lostFates(logs, now));
   });
-  expect(lost).toContain("overwritable");
+  expect(lost).toContain("may-survive");
+  expect(lost).toContain("lost");
   expect(lost).not.toContain("safe");
 });
 

@@ -8,8 +8,12 @@ export interface CandidacyOutcome {
   readonly canWin: boolean;
 }
 
-/** `survives`: every winner of the next election has it. Nothing is said of later elections. */
-export type EntryFate = "safe" | "survives" | "overwritable";
+/**
+ * A `safe` entry stays for good. The other fates speak only of the next election: every possible
+ * winner has an entry that `survives`, some have one that `may-survive`, and none has a `lost` one.
+ */
+export const ENTRY_FATES = ["safe", "survives", "may-survive", "lost"] as const;
+export type EntryFate = (typeof ENTRY_FATES)[number];
 
 /** The election restriction of the paper's section 5.4.1. */
 function isUpToDate(log: readonly Term[], other: readonly Term[]): boolean {
@@ -38,6 +42,7 @@ export function isOnMajority(logs: GivenLogs, index: LogIndex, term: Term): bool
 /**
  * The fate of each entry of each log. An entry is safe, with all before it, if a majority has it
  * and every log without it is less up to date than that entry: no such log can ever win.
+ * Servers that are down count too, because they may return before the election.
  */
 export function fatesOf(logs: GivenLogs): readonly (readonly EntryFate[])[] {
   const candidacies = candidaciesOf(logs);
@@ -53,7 +58,9 @@ export function fatesOf(logs: GivenLogs): readonly (readonly EntryFate[])[] {
   return logs.map((log) =>
     log.map((term, at) => {
       if (safeParts.some((safe) => safe[at] === term)) return "safe";
-      return winners.every((winner) => winner[at] === term) ? "survives" : "overwritable";
+      const keepers = winners.filter((winner) => winner[at] === term).length;
+      if (keepers === 0) return "lost";
+      return keepers === winners.length ? "survives" : "may-survive";
     }),
   );
 }

@@ -6,9 +6,14 @@ export type GivenLogs = readonly (readonly Term[])[];
 
 export const GIVEN_LIMITS = { entries: 50, term: 999, name: 16, text: 20_000 } as const;
 
+/** A name such as "a", "leader" or "2" would read as a word or a number, so it is quoted. */
+export function nameInSentence(name: string): string {
+  return /^(?:\p{Ll}+(?: \p{Ll}+)*|\p{L}|\d+)$/u.test(name) ? `“${name}”` : name;
+}
+
 /** The first rule that the logs break, with the place. Logs that pass may still be unreachable. */
 export function brokenRuleIn(logs: GivenLogs, names: readonly string[]): string | undefined {
-  const name = (server: number): string => names[server] ?? `Server ${server + 1}`;
+  const name = (server: number): string => nameInSentence(names[server] ?? `Server ${server + 1}`);
   for (const [server, log] of logs.entries()) {
     const at = log.findIndex((term, place) => term < (log[place - 1] ?? 0));
     if (at === -1) continue;

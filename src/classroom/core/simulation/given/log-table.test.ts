@@ -24,6 +24,19 @@ test.each([
   "```\n- S1 = [1, 1, 2]\n- S2 = [1, 3]\n- S3 = []\n```",
   "index 1 2 3 Role\nS1 1 1 2 Leader for term 8\nS2 1 3 Follower\nS3 Follower",
   "S1;1;1;2\nS2;1;3;\nS3;;;",
+  "Q3\nS1: 1 1 2\nS2: 1 3\nS3:\nQ4",
+  "a) Who wins?\nS1: 1 1 2\nS2: 1 3\nS3:\nb) Why?",
+  "Server name,1,2,3\nS1,1,1,2\nS2,1,3,\nS3,,,\nTotal,2,4,2",
+  "sep=;\nS1;1;1;2\n;;;\nS2;1;3;\nS3;;;\n;;;",
+  "Server;Entry 1;Entry 2;Entry 3\nS1;1;1;2\nS2;1;3;\nS3;;;",
+  "[\n[1,1,2],\n[1,3],\n[]\n]",
+  JSON.stringify([[1, 1, 2], [1, 3], []], undefined, 2),
+  JSON.stringify({ S1: [1, 1, 2], S2: [1, 3], S3: [] }, undefined, 2),
+  "|Server|1|2|3|\n|-|-|-|-|\n|S1|1|1|2|\n|S2|1|3|-|\n|S3|-|-|-|",
+  "| 1 | 2 | 3 |\n| - | - | - |\n| 1 | 1 | 2 |\n| 1 | 3 | - |\n| - | - | - |",
+  "||1|2|3|\n|:-:|:-:|:-:|:-:|\n|S1|1|1|2|\n|S2|1|3||\n|S3||||",
+  "S1: 1 1 (new leader) 2\nS2: 1 (add), 3 (mov)\nS3: -",
+  "S1 [1:t1] [2:t1] [3:t2]\nS2 [1:t1][2:t3]\nS3 []",
 ])("%j is the same table", (text) => {
   expect(read(text)).toBe("S1: 1 1 2\nS2: 1 3\nS3: -");
 });
@@ -34,6 +47,16 @@ test.each([
   ["1: 2 2\n2. 2\n3:", "1: 2 2\n2: 2\n3: -"],
   ["Leader 1 1\nFollower 1: 1\nFollower B: 1", "Leader: 1 1\nFollower 1: 1\nFollower B: 1"],
   ["Server\t1\t2\n1\t3\t3\n2\t3", "1: 3 3\n2: 3"],
+  ["Figure 7\nServer,Log\n1,3,3\n2,3", "1: 3 3\n2: 3"],
+  ["Host 1\t1\t2\nHost 3\t1\nHost 7\t\t", "Host 1: 1 2\nHost 3: 1\nHost 7: -"],
+  ["Knoten 1 1 2\nKnoten 2 1", "Knoten 1: 1 2\nKnoten 2: 1"],
+  ["Leader\t1\t2\nMachine 2\t1\t2", "Leader: 1 2\nMachine 2: 1 2"],
+  ["eu west-1\t1\t2\n10.0.0.2\t1", "eu west-1: 1 2\n10.0.0.2: 1"],
+  ["primary:\nn1: 1 1\nn2: 1", "primary: -\nn1: 1 1\nn2: 1"],
+  ["Main: 1 1\nSpare: 1 1\nSource: 1", "Main: 1 1\nSpare: 1 1\nSource: 1"],
+  ["Alice 1|1|2\nBob 1|1", "Alice: 1 1 2\nBob: 1 1"],
+  ["Alice 1\nBob 1 1\nCarol 1 1", "Alice: 1\nBob: 1 1\nCarol: 1 1"],
+  ["n1: 1 1\nn2: 1 1\nspare:", "n1: 1 1\nn2: 1 1\nspare: -"],
 ])("%j keeps its names", (text, table) => {
   expect(read(text)).toBe(table);
 });
@@ -44,10 +67,20 @@ test.each([
   ["1 1 2\n1 2", "begin term 2 at different entries, 3 and 2"],
   ["index 7 8\nS1: 1\nS2: 2 2", "begin at 7, but the logs don’t share that entry"],
   ["index 7 8\nS1: 1\nS2: -", "may differ before it"],
-  ["index 50 51\nS1: 1 1", "begin at 50, but a log has at most 50 entries"],
+  ["index 140 141\nS1: 1 1\nS2: 2", "begin at 140, but the logs don’t share that entry"],
+  ["S1: [1:t1] [3:t2]", "Line 1: the indexes of its entries must count up from 1"],
+  ["S1: [1:t1] [2:t2]\nS2: [2:t2]", "Line 2: the indexes of its entries must count up from 1"],
+  ["害伏光奖害伏,1,2,3,4\nS1,1,1,2,3\nS2,1,1,2", 'If it has the indexes, call it "index"'],
+  ["S1: 1 1\nFigure 8\nS2: 1", 'Line 2: "Figure 8" looks like a title, but stands between logs'],
+  ["S1: x\nS2: 1 1\nS3: 1 1", 'Line 1: "x" is not a term'],
+  ["S1: 1 1\nS2: 1 1\nspare: 1 l", 'Line 3: "l" is not a term'],
+  ["Alice: l\nBob: 1 1\nCarol: 1 1", 'Line 1: "l" is not a term'],
+  ["1 l\n1 1\n1 1", 'Line 1: "l" is not a term'],
+  ["a: 1 2\nb: 1 1 2", "“a” and “b” begin term 2"],
+  ["1\n".repeat(9_999), "at most 15 servers, but here are 9999 rows"],
   ["index 0 1\nS1: 1 1", "a log begins at 1"],
   ["index 7 8 9\nS1: 1 3 2", "term 2 at entry 9"],
-  ["S1: 1 (add) 2 (mov)", '"add" is not a term'],
+  ["S1: 1 (crashed) 2", '"crashed" is not a term'],
   ["1 2 3\n1 1 2\n1 1", 'begin it with "index"'],
   ["S1 | 1 | | 2", "entry 2 is missing"],
   ["S1 | | 1 | 2", "entry 1 is missing"],
@@ -112,4 +145,19 @@ test.each([
   ["a: (empty)", "a: -"],
 ])("the remark in %j is neither a term nor part of a name", (text, table) => {
   expect(read(text)).toBe(table);
+});
+
+test.each([
+  ["Figure 7\nS1: 1 1\nS2: 1", 'Line 1 is skipped, with "Figure 7".'],
+  ["S1,1,1\n,,\nS2,1,\n,,", "Lines 2 and 4 are skipped."],
+  ["1,1\n,\n1,", "Line 2 is skipped. Write a dash for an empty log."],
+  ["Übung 3\nAnn 1 1\nBob 1 1", "Line 1 is read as a log. Delete any that is a title."],
+  ["Pos,1,2\nS1,1,2\nS2,1", 'Line 1 is read as a log. If it has the indexes, call it "index".'],
+  ["S1: 1 2\nS2: 1", ""],
+  [
+    "index 140 141\na: 3 3\nb: 3",
+    "A log has at most 50 entries, so your index 140 is entry 1 here.",
+  ],
+])("the note on %j tells what was skipped or assumed", (text, note) => {
+  expect(readLogTable(text)).toMatchObject({ value: { note } });
 });

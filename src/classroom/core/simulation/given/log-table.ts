@@ -1,7 +1,20 @@
 /** Reads a table of logs as people type it, or copy it from a quiz, a spreadsheet or Markdown. */
-import { type Result, fail, listOf, ok } from "../../../../core/base/index.ts";
+import { type Result, fail, listOf, ok, plural } from "../../../../core/base/index.ts";
 import { MAX_VOTERS } from "../run/setup.ts";
-import { GIVEN_LIMITS, type GivenLogs, brokenRuleIn } from "./given-logs.ts";
+import { GIVEN_LIMITS, type GivenLogs, brokenRuleIn, nameInSentence } from "./given-logs.ts";
+import {
+  CORNER_LABEL,
+  CRASHED,
+  INDEX_LABEL,
+  NO_ENTRY,
+  type PastedRow,
+  type PastedTable,
+  type PastedText,
+  countsUp,
+  isHeading,
+  pastedTableOf,
+} from "./pasted-rows.ts";
+import { hasServerName, isCaption, kindsOf } from "./titles.ts";
 
 export interface NamedLogs {
   readonly names: readonly string[];
@@ -10,87 +23,61 @@ export interface NamedLogs {
   readonly crashed?: readonly number[];
 }
 
-interface PastedRow {
-  /** Counted from 1. */
-  readonly line: number;
-  readonly name: string;
-  readonly words: readonly string[];
-  readonly remarks?: readonly string[];
+/** What each row of a table is. */
+interface Layout {
+  readonly servers: readonly PastedRow[];
+  /** The row of indexes. */
+  readonly header: PastedRow | undefined;
+  readonly titles: readonly PastedRow[];
+  /** The servers that might be titles. */
+  readonly doubtful: readonly PastedRow[];
 }
 
-/** A border of a table or a fence of code. A single dash is an empty log. */
-const BORDER = /^(?:(?=.*[-=─━═]{2})[-=+:|\s\u2500-\u257f]+|\s*```\w*\s*)$/;
-const INDEX_LABEL = /^(?:.*\b(?:index|indexes|indices|idx)|(?:log )?entry ?#?|slot|#)$/i;
-const CORNER_LABEL = /^(?:server|node|peer|name|log)s?$/i;
-const NAME_COLUMN = /^(?:server|node|peer|name)$/i;
-const NO_ENTRY = /^(?:[-–—_∅]|empty|none)$/i;
-const ROLE = /\(?\b(leader|follower)\b(?:,? (?:for |of |in )?term \d+)?\)?/i;
-/** Words in parentheses after a server's name or at the end of its line. */
-const ASIDE = /(?<=[^ |][ |]{0,3})\((?!empty|none)(\p{L}{2}[^()]*)\)(?= ?[:=|]| ?$)/giu;
-const CRASHED = /(?:^|,) ?(?:crashed|down|dead|failed|offline|stopped)[ .!]*(?:,|$)/i;
-/** In this order: "Server 1:", "(a)" or "1.", "Server 1", and words without a mark. */
-const NAME_FORMS = [
-  /^(\p{L}[^:=|]*|\d+ ?|\(\w+\) ?)[:=]/u,
-  /^\(?(\p{L}\w*(?=[).])|\d+(?=[).] ))[).]/u,
-  /^((?:server|node|peer|replica|follower) \d+)\b/i,
-  /^([\p{L}#][^ ,;|[]*(?: (?!empty|none)[\p{L}#]+(?= |$))*)/u,
-];
+const NAME_COLUMN = /^(?:server|node|peer|name)(?: name| id)?$/i;
+/** A note quotes or counts this much of what it is about. */
+const QUOTED_LETTERS = 24;
+const LINES_NAMED = 6;
 
-/** Returns the logs, or a sentence on what can't be read or which rule of Raft they break. */
+/**
+ * Returns the logs, with a note on all that was skipped or assumed. Or it returns a sentence on what
+ * can't be read, or on the rule of Raft that the logs break.
+ */
 export function readLogTable(text: string): Result<NamedLogs & { note: string }, string> {
   if (text.length > GIVEN_LIMITS.text) {
     return fail(`A table has at most ${GIVEN_LIMITS.text} characters.`);
   }
-  const all = rowsIn(text);
-  const header = all.find((row) => isHeader(row, all));
-  // Under the heading "Server", a number is a name.
-  const hasNameColumn = NAME_COLUMN.test(all[0]?.name ?? "");
-  const rows = all
-    .filter((row) => row !== header && !isHeading(row))
-    .map((row) =>
-      hasNameColumn && row.name === ""
-        ? { ...row, name: row.words[0] ?? "", words: row.words.slice(1) }
-        : row,
-    );
-  if (rows.length === 0) return fail("Type a line of terms for each server, such as 1 1 2.");
-  if (rows.length > MAX_VOTERS) {
-    return fail(`A cluster has at most ${MAX_VOTERS} servers, but here are ${rows.length} logs.`);
-  }
-  const names = rows.map(({ name }, at) => name || `S${at + 1}`);
-  const shown: (readonly number[])[] = [];
-  for (const row of rows) {
-    const terms = termsIn(row);
-    if (!terms.ok) return fail(`Line ${row.line}: ${terms.error}`);
-    shown.push(terms.value);
-  }
-  const start = Number(header?.words[0] ?? 1);
-  const whole = fromIndexOne(shown, start);
-  if (!whole.ok) {
+  const table = pastedTableOf(text);
+  if (!table.ok) return table;
+  const layout = layoutOf(table.value);
+  if (!layout.ok) return layout;
+  const { servers, header, titles, doubtful } = layout.value;
+  if (servers.length === 0) return fail("Type a line of terms for each server, such as 1 1 2.");
+  if (servers.length > MAX_VOTERS) {
     return fail(
-      `The indexes in line ${header?.line} begin at ${start}, but ${whole.error}. ` +
-        "Delete that line to count from 1.",
+      `A cluster has at most ${MAX_VOTERS} servers, but here are ${servers.length} logs.`,
     );
   }
-  const logs = whole.value;
+  const read = logsIn(servers, header);
+  if (!read.ok) return read;
+  const { logs } = read.value;
+  const names = servers.map(({ name }, at) => name || `S${at + 1}`);
   const twice = names.find((name, at) => names.indexOf(name) < at);
   if (twice !== undefined) return fail(`Two servers are called ${twice}. Give each its own name.`);
-  const [first] = rows;
-  const isDoubtful = header === undefined && first?.name === "" && spansAll(first, rows);
-  const note = `Line ${first?.line} is read as a log. If it has the indexes, begin it with "index".`;
+  const doubts = [indexHint(layout.value), titleHint(doubtful), read.value.note];
   const broken = brokenRuleIn(logs, names);
-  if (broken !== undefined) return fail(isDoubtful ? `${broken} ${note}` : broken);
-  const crashed = rows.flatMap(({ remarks = [] }, server) =>
+  if (broken !== undefined) return fail(sentences([broken, ...doubts]));
+  const crashed = servers.flatMap(({ remarks }, server) =>
     remarks.some((remark) => CRASHED.test(remark)) ? [server] : [],
   );
-  const down = names.filter((_, server) => crashed.includes(server));
-  const notes = [
-    isDoubtful && note,
-    start > 1 && `The entries before index ${start} are taken to be from term ${logs[0]?.[0]}.`,
+  const down = names.filter((_, server) => crashed.includes(server)).map(nameInSentence);
+  const note = sentences([
+    ...skippedNotes(table.value, titles, servers),
+    ...doubts,
     down.length > 0 && `${listOf(down)} will be down.`,
-    rows.some(({ remarks = [] }) => remarks.some((remark) => !CRASHED.test(remark))) &&
+    servers.some(({ remarks }) => remarks.some((remark) => !CRASHED.test(remark))) &&
       'Remarks other than "crashed" have no effect.',
-  ];
-  return ok({ names, logs, crashed, note: notes.filter(Boolean).join(" ") });
+  ]);
+  return ok({ names, logs, crashed, note });
 }
 
 export function writeLogTable({ names, logs, crashed = [] }: NamedLogs): string {
@@ -98,83 +85,106 @@ export function writeLogTable({ names, logs, crashed = [] }: NamedLogs): string 
   return lines.map((line, at) => (crashed.includes(at) ? `${line} (crashed)` : line)).join("\n");
 }
 
-/** Logs that share their first entry agree before it, and the terms there change no answer. */
-function fromIndexOne(shown: GivenLogs, start: number): Result<GivenLogs, string> {
-  if (start === 1) return ok(shown);
-  if (start < 1 || !Number.isInteger(start)) return fail("a log begins at 1");
-  if (shown.some((log) => start - 1 + log.length > GIVEN_LIMITS.entries)) {
-    return fail(`a log has at most ${GIVEN_LIMITS.entries} entries`);
+function layoutOf({ rows, borders }: PastedTable): Result<Layout, string> {
+  const kinds = kindsOf(rows);
+  const unskipped = rows.filter((_, at) => kinds[at] !== "title");
+  const above = rows.filter(({ line }) => line <= (unskipped[0]?.line ?? 0));
+  const header = unskipped.find((row) => isHeader(row, unskipped, above, borders));
+  const logs = unskipped.filter((row) => row !== header);
+  // Titles stand around a table. Between its logs, they may begin a second one.
+  const inside = rows
+    .filter((_, at) => logs.some((log) => rows.indexOf(log) < at))
+    .filter((row) => logs.some((log) => rows.indexOf(log) > rows.indexOf(row)))
+    .filter((row) => !unskipped.includes(row) && !isHeading(row));
+  const caption = inside.find(isCaption);
+  if (caption !== undefined) {
+    return fail(
+      `Line ${caption.line}: ${quoted(caption)} looks like a title, but stands between logs. ` +
+        "Paste one table, or delete that line.",
+    );
   }
+  const servers = rows.filter((row) => logs.includes(row) || inside.includes(row));
+  // Under the heading "Server", a number is a name.
+  const hasNameColumn = above.some(({ name }) => NAME_COLUMN.test(name));
+  return ok({
+    servers: servers.map((row) =>
+      hasNameColumn && row.name === ""
+        ? { ...row, name: row.words[0] ?? "", words: row.words.slice(1) }
+        : row,
+    ),
+    header,
+    titles: rows.filter((row) => row !== header && !servers.includes(row)),
+    doubtful: rows.filter((row, at) => kinds[at] === "doubtful" || inside.includes(row)),
+  });
+}
+
+/** A row of indexes says so, or is the first, has no name, and is set apart from the logs. */
+function isHeader(
+  row: PastedRow,
+  rows: readonly PastedRow[],
+  above: readonly PastedRow[],
+  borders: readonly PastedText[],
+): boolean {
+  if (INDEX_LABEL.test(row.name) || CORNER_LABEL.test(row.name)) return countsUp(row.words);
+  const [first, ...others] = rows;
+  if (row !== first || row.name !== "" || !spansAll(row, others)) return false;
+  const rules = borders.filter(({ text }) => text.includes("|"));
+  return (
+    above.some(({ name }) => INDEX_LABEL.test(name)) ||
+    others.some(({ name }) => name !== "") ||
+    (others.length > 0 && rules.length === 1 && rules[0]?.line === row.line + 1)
+  );
+}
+
+function spansAll(row: PastedRow, rows: readonly PastedRow[]): boolean {
+  return countsUp(row.words) && rows.every(({ words }) => words.length <= row.words.length);
+}
+
+function logsIn(
+  servers: readonly PastedRow[],
+  header: PastedRow | undefined,
+): Result<{ logs: GivenLogs; note?: string }, string> {
+  const indexed = servers.find(({ indexes }) => indexes.length > 0);
+  const start = Number(header?.words[0] ?? indexed?.indexes[0] ?? 1);
+  const shown: (readonly number[])[] = [];
+  for (const row of servers) {
+    const terms = termsIn(row);
+    if (!terms.ok) return fail(`Line ${row.line}: ${terms.error}`);
+    const { indexes, words } = row;
+    const isInOrder = indexes.length === words.length && countsUp([start - 1, ...indexes]);
+    if (indexes.length > 0 && !isInOrder) {
+      return fail(`Line ${row.line}: the indexes of its entries must count up from ${start}.`);
+    }
+    shown.push(terms.value);
+  }
+  const whole = fromIndexOne(shown, start);
+  if (whole.ok) return whole;
+  return fail(
+    `The indexes in line ${(header ?? indexed)?.line} begin at ${start}, but ${whole.error}. ` +
+      `Delete ${header ? "that line" : "the indexes"} to count from 1.`,
+  );
+}
+
+/** Logs that share their first entry agree before it, and the terms there change no answer. */
+function fromIndexOne(
+  shown: GivenLogs,
+  start: number,
+): Result<{ logs: GivenLogs; note?: string }, string> {
+  if (start === 1) return ok({ logs: shown });
+  if (start < 1 || !Number.isInteger(start)) return fail("a log begins at 1");
   const term = shown[0]?.[0];
   if (term === undefined || shown.some(([first]) => first !== term)) {
     return fail("the logs don’t share that entry, so they may differ before it");
   }
-  return ok(shown.map((log) => [...Array.from({ length: start - 1 }, () => term), ...log]));
-}
-
-function rowsIn(text: string): readonly PastedRow[] {
-  const plain = text.normalize("NFKC").replace(/[\p{Cf}*"]/gu, "");
-  return plain.split(/\r\n|[\r\n\u2028\u2029]/).flatMap((line, at) => {
-    if (BORDER.test(line)) return [];
-    // Several logs may share a line.
-    const parts = line
-      .replaceAll("`", "")
-      .split(/ \/ |;(?= ?[\p{L}(])|; (?=\d+ )|(?<=\]), ?(?=\[)/u);
-    return parts.filter((part) => /[^\s|]/.test(part)).map((part) => rowOf(part, at + 1));
+  const { entries } = GIVEN_LIMITS;
+  if (shown.some((log) => start - 1 + log.length > entries)) {
+    const note = `A log has at most ${entries} entries, so your index ${start} is entry 1 here.`;
+    return ok({ logs: shown, note });
+  }
+  return ok({
+    logs: shown.map((log) => [...Array.from({ length: start - 1 }, () => term), ...log]),
+    note: `The entries before index ${start} are taken to be from term ${term}.`,
   });
-}
-
-function rowOf(text: string, line: number): PastedRow {
-  const [data = "", remark = ""] = text.split(/\s(?:<-+|←) ?(?=\p{L})/u);
-  const withAsides = data
-    .replace(/(?<!:\s*)\t|[│┃]/g, "|")
-    .replace(/\s+/g, " ")
-    .replace(/^[ |]*(?:[-•] (?=[\p{L}(]))?/u, "");
-  const asides = Array.from(withAsides.matchAll(ASIDE), ([, aside = ""]) => aside);
-  const remarks = [...asides, remark].filter(Boolean);
-  const cells = withAsides.replace(ASIDE, (aside) =>
-    ROLE.exec(aside)?.[0] === aside ? aside : "",
-  );
-  // A role is only a remark, unless the server has no other name.
-  const role = /^follower \w+ ?[:|]/i.test(cells) ? undefined : ROLE.exec(cells);
-  const rest = (role ? cells.replace(ROLE, " ") : cells).replace(/^[ :|]+/, "").trim();
-  const isEmpty = NO_ENTRY.test(rest.replace(/[()]/g, ""));
-  const found = isEmpty ? undefined : NAME_FORMS.map((form) => form.exec(rest)).find(Boolean);
-  const label = INDEX_LABEL.test(remark.trim()) ? "index" : (role?.[1] ?? "");
-  const words = rest
-    .slice(found?.[0].length)
-    .replace(/([|,;]) ?(?=[|,;])/g, "$1-")
-    .split(/[ ,;|[\](){}]+/)
-    .filter(Boolean);
-  if (/^(?:role|state)$/i.test(words.at(-1) ?? "")) words.pop();
-  const end = words.findLastIndex((word) => !NO_ENTRY.test(word)) + 1;
-  const name = found?.[1]?.replace(/[()]/g, "").trim() ?? label;
-  // Words without terms are a server only if they look like one: "S3", "(c)", "Alice:", "Bob -".
-  const isProse =
-    words.length === 0 && !/\d|^.?$/u.test(name) && /^[^:=()[|]+$| \S{2,}:$/.test(rest);
-  const isTitle = isProse && !isHeading({ line, name, words });
-  return { line, name, remarks, words: isTitle ? [name] : words.slice(0, end) };
-}
-
-/** Such as "log index" or "Server | Log", on a line of its own. */
-function isHeading({ name, words }: PastedRow): boolean {
-  return (INDEX_LABEL.test(name) || CORNER_LABEL.test(name)) && !/\d/.test(words.join(""));
-}
-
-function countsUp({ words }: PastedRow): boolean {
-  return words.length > 0 && words.every((word, at) => Number(word) === Number(words[0]) + at);
-}
-
-function spansAll(row: PastedRow, rows: readonly PastedRow[]): boolean {
-  return countsUp(row) && rows.every(({ words }) => words.length <= row.words.length);
-}
-
-function isHeader(row: PastedRow, all: readonly PastedRow[]): boolean {
-  if (INDEX_LABEL.test(row.name) || CORNER_LABEL.test(row.name)) return countsUp(row);
-  const [first, ...others] = all.filter((each) => !isHeading(each));
-  const isAnnounced =
-    INDEX_LABEL.test(all[0]?.name ?? "") || others.some(({ name }) => name !== "");
-  return row === first && row.name === "" && isAnnounced && spansAll(row, others);
 }
 
 function termsIn({ name, words }: PastedRow): Result<readonly number[], string> {
@@ -187,11 +197,62 @@ function termsIn({ name, words }: PastedRow): Result<readonly number[], string> 
     const term = /^\d+$/.test(word) ? Number(word) : 0;
     if (term < 1 || term > highest) {
       return fail(
-        `"${word.slice(0, 24)}" is not a term. Write only the term of each entry, ` +
+        `"${word.slice(0, QUOTED_LETTERS)}" is not a term. Write only the term of each entry, ` +
           `from 1 to ${highest}, or a dash for an empty log.`,
       );
     }
     terms.push(term);
   }
   return name.length > longest ? fail(`a name has at most ${longest} characters.`) : ok(terms);
+}
+
+/** A first log that counts up may be the row of indexes, under a label that we don't know. */
+function indexHint({ servers, header }: Layout): string | false {
+  const [first] = servers;
+  if (header !== undefined || first === undefined || !spansAll(first, servers)) return false;
+  if (first.name !== "" && (first.words.length < 2 || hasServerName(first, servers))) return false;
+  const how = first.name === "" ? "begin it with" : "call it";
+  return `Line ${first.line} is read as a log. If it has the indexes, ${how} "index".`;
+}
+
+function titleHint(doubtful: readonly PastedRow[]): string | false {
+  if (doubtful.length === 0) return false;
+  const read = plural(doubtful.length, "is read as a log", "are read as logs");
+  return `${linesOf(doubtful)} ${read}. Delete any that is a title.`;
+}
+
+function skippedNotes(
+  { borders, emptyRows }: PastedTable,
+  titles: readonly PastedRow[],
+  servers: readonly PastedRow[],
+): readonly (string | false)[] {
+  const skipped = [...titles, ...borders, ...emptyRows];
+  if (skipped.length === 0) return [];
+  const isOneLine = skipped.every(({ line }) => line === skipped[0]?.line);
+  const quotes = titles.slice(0, LINES_NAMED).map(quoted);
+  const which = quotes.length === 0 ? "" : `, with ${listOf(quotes)}`;
+  // Without names, an empty row may have been meant as a server.
+  const mayBeLog =
+    servers.every(({ name }) => name === "") && emptyRows.some(({ text }) => !/[[\]]/.test(text));
+  return [
+    `${linesOf(skipped)} ${isOneLine ? "is" : "are"} skipped${which}.`,
+    mayBeLog && "Write a dash for an empty log.",
+  ];
+}
+
+/** "Line 2", "Lines 1 and 5", or the first few and "3 more". */
+function linesOf(rows: readonly PastedText[]): string {
+  const lines = [...new Set(rows.map(({ line }) => line))].toSorted((a, b) => a - b);
+  const named = lines.slice(0, LINES_NAMED).map(String);
+  if (lines.length > named.length) named.push(`${lines.length - named.length} more`);
+  return `${plural(lines.length, "Line")} ${listOf(named)}`;
+}
+
+function quoted({ text }: PastedText): string {
+  const words = text.replace(/[\s,;|]+/g, " ").trim();
+  return `"${words.length > QUOTED_LETTERS ? `${words.slice(0, QUOTED_LETTERS)}…` : words}"`;
+}
+
+function sentences(all: readonly (string | false | undefined)[]): string {
+  return all.filter(Boolean).join(" ");
 }

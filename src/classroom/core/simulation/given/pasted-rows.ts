@@ -1,0 +1,230 @@
+/** Splits a pasted table into rows, and each row into a name, words and remarks. */
+import { type Result, fail, ok } from "../../../../core/base/index.ts";
+import { MAX_VOTERS } from "../run/setup.ts";
+
+export interface PastedText {
+  /** Counted from 1. */
+  readonly line: number;
+  readonly text: string;
+}
+
+export interface PastedRow extends PastedText {
+  readonly name: string;
+  /** What sets the name apart: "S1: 1", "(a) 1", "S1,1" or "S1 1". */
+  readonly mark: "colon" | "bracket" | "cell" | "space" | "none";
+  /** The text after the name, with a pipe for each tab. */
+  readonly tail: string;
+  readonly words: readonly string[];
+  readonly remarks: readonly string[];
+  /** The indexes of entries that are written with theirs, as in `[2:t1]`. */
+  readonly indexes: readonly number[];
+}
+
+export interface PastedTable {
+  readonly rows: readonly PastedRow[];
+  /** Lines of dashes, and fences of code. */
+  readonly borders: readonly PastedText[];
+  /** Lines that hold only separators or brackets. */
+  readonly emptyRows: readonly PastedText[];
+}
+
+export const INDEX_LABEL = /^(?:.*\b(?:index|indexes|indices|idx)|(?:log )?entry ?#?|slot|#)$/i;
+export const CORNER_LABEL = /^(?:server|node|peer|name|log)(?:s| name| id)?$/i;
+export const NO_ENTRY = /^(?:[-–—_∅]|empty|none)$/i;
+export const CRASHED = /(?:^|,) ?(?:crashed|down|dead|failed|offline|stopped)[ .!]*(?:,|$)/i;
+
+/** Far more than the logs of a cluster, with all titles around them. */
+const MOST_ROWS = 100;
+/** A border of a table or a fence of code. A single dash is an empty log. */
+const BORDER = /^(?:(?=.*(?:[-=─━═]{2}|\| *:-|-: *\|))[-=+:|\s\u2500-\u257f]+|\s*```\w*\s*)$/;
+/** Markdown's shortest rule, which looks like an empty log with a dash in each cell. */
+const DASH_CELLS = /^[ |]*-(?: *\| *-)+[ |]*$/;
+/** A pair of brackets with nothing in it is an empty log. */
+const EMPTY_ROW = /^(?!.*(?:\[\s*\]|\{\s*\}))[\s,;|│┃[\]{}]*$/;
+/** A list with one number on each line, as JSON is printed. */
+const TALL_LIST = /\[(?:\n[ \t]*\d+,?)+\n[ \t]*\],?/g;
+/** Several logs may share a line. */
+const BETWEEN_LOGS = / \/ |;(?= ?[\p{L}(])|; (?=\d+ )|(?<=\]), ?(?=\[)/u;
+const ROLE = /\(?\b(leader|follower)\b(?:,? (?:for |of |in )?term \d+)?\)?/i;
+const ROLE_CELL = /^[ |]*(?:leader|follower) *[\t|]/i;
+/** Words in parentheses after a server's name or at the end of its line. */
+const ASIDE = /(?<=[^ |][ |]{0,3})\((?!empty|none)(\p{L}{2}[^()]*)\)(?= ?[:=|]| ?$)/giu;
+const ASIDE_BETWEEN_ENTRIES = /(?<=\b\d{1,3}\]?)[ ,]{0,2}\((\p{L}{2}[^()]*)\)(?=[ ,]{1,2}\[?\d)/gu;
+const COLUMN_HEADING = /\b(?:entry|index|idx|slot) ?#?(\d+)\b/gi;
+const INDEXED_ENTRY = /\b(\d+):t(\d+)\b/gi;
+/** In this order: "Server 1:", "(a)" or "1.", "Server 1", and words without a mark. */
+const NAME_FORMS = [
+  /^(\p{L}[^:=|]*|\d+ ?|\(\w+\) ?)[:=]/u,
+  /^\(?(\p{L}\w*(?=[).])|\d+(?=[).] ))[).]/u,
+  /^((?:server|node|peer|replica|follower) \d+)\b/i,
+  /^([\p{L}#][^ ,;|[]*(?: (?!empty|none)[\p{L}#]+(?= |$))*)/u,
+];
+
+export function pastedTableOf(pasted: string): Result<PastedTable, string> {
+  const lines = linesIn(pasted);
+  const borders = lines.filter(({ text }) => BORDER.test(text));
+  const parts = lines
+    .filter(({ text }) => !BORDER.test(text))
+    .flatMap(({ line, text }) =>
+      text
+        .replaceAll("`", "")
+        .split(BETWEEN_LOGS)
+        .map((part) => ({ line, text: part })),
+    );
+  const filled = parts.filter(({ text }) => !EMPTY_ROW.test(text));
+  if (filled.length > MOST_ROWS) {
+    return fail(`A cluster has at most ${MAX_VOTERS} servers, but here are ${filled.length} rows.`);
+  }
+  const emptyRows = parts.filter(({ line }) => !filled.some((part) => part.line === line));
+  const rows = withNumberedNames(filled.map(rowOf));
+  const rules = rows.filter((row) => isShortRule(row, rows, borders));
+  return ok({
+    rows: rows.filter((row) => !rules.includes(row)),
+    borders: [...borders, ...rules],
+    emptyRows,
+  });
+}
+
+/** Such as "log index" or "Server | Log", on a line of its own. */
+export function isHeading({ name, words }: Pick<PastedRow, "name" | "words">): boolean {
+  return (INDEX_LABEL.test(name) || CORNER_LABEL.test(name)) && !/\d/.test(words.join(""));
+}
+
+export function countsUp(numbers: readonly (string | number | undefined)[]): boolean {
+  return (
+    numbers.length > 0 && numbers.every((each, at) => Number(each) === Number(numbers[0]) + at)
+  );
+}
+
+/** The lines that are not blank. Tabs are not blank: they are a spreadsheet's empty row. */
+function linesIn(pasted: string): readonly PastedText[] {
+  return pasted
+    .normalize("NFKC")
+    .replace(/[\p{Cf}*"]/gu, "")
+    .replace(/\r\n|[\r\u2028\u2029]/g, "\n")
+    .replace(TALL_LIST, (list) => list.replace(/\s/g, "") + list.replace(/[^\n]/g, ""))
+    .split("\n")
+    .map((text, at) => ({ line: at + 1, text: withPlainIndexes(text) }))
+    .filter(({ text }) => /[^ ]/.test(text));
+}
+
+/** The headings "Server, Entry 1, Entry 2" are a row of indexes. */
+function withPlainIndexes(text: string): string {
+  const indexes = Array.from(text.matchAll(COLUMN_HEADING), ([, index]) => index);
+  if (indexes.length < 2) return text;
+  const [corner = "", ...more] = text.replace(COLUMN_HEADING, "").match(/[^\s,;|]+/g) ?? [];
+  if (more.length > 0) return text;
+  return [CORNER_LABEL.test(corner) ? corner : "index", ...indexes].join("|");
+}
+
+/** Markdown has one rule, below the first row. An empty log has dashes if other logs do. */
+function isShortRule(
+  row: PastedRow,
+  rows: readonly PastedRow[],
+  borders: readonly PastedText[],
+): boolean {
+  if (!DASH_CELLS.test(row.text)) return false;
+  const others = rows.filter(({ text }) => text.includes("|") && !DASH_CELLS.test(text));
+  if (others.some(({ name }) => name !== "")) return true;
+  const [first] = others;
+  if (first?.line !== row.line - 1 || borders.some(({ text }) => text.includes("|"))) return false;
+  return countsUp(first.words) || !others.some(({ text }) => text.includes("-"));
+}
+
+/** In "Host 1", the number is part of the name if it ends a cell or counts the hosts. */
+function withNumberedNames(rows: readonly PastedRow[]): readonly PastedRow[] {
+  const open = rows.filter(
+    ({ name, mark, tail }) => mark === "space" && /^ \d+\b/.test(tail) && !INDEX_LABEL.test(name),
+  );
+  const endsCell = ({ tail }: PastedRow): boolean => /^ \d+ ?\|/.test(tail);
+  const numbersOf = (some: readonly PastedRow[]) => some.map(({ words }) => words[0]);
+  const areCells = (some: readonly PastedRow[]): boolean =>
+    some.every(endsCell) && new Set(numbersOf(some)).size === some.length;
+  const isNumbered = (row: PastedRow): boolean => {
+    const namesakes = open.filter(({ name }) => name === row.name);
+    if (namesakes.length > 1) {
+      const hasTerms = namesakes.some(({ words }) => /^\d+$/.test(words[1] ?? ""));
+      return areCells(namesakes) || (hasTerms && countsUp(numbersOf(namesakes)));
+    }
+    // "Alice 1" before a tab is a name and a term, unless the other rows begin with a name's cell.
+    const cells = open.filter(endsCell);
+    const hasNameCells =
+      rows.some(({ name, mark }) => mark === "cell" && !INDEX_LABEL.test(name)) ||
+      rows.some(({ text }) => ROLE_CELL.test(text)) ||
+      (cells.length > 1 && countsUp([0, ...numbersOf(cells)]));
+    return /^\D{2,}$/.test(row.name) && endsCell(row) && hasNameCells && areCells(cells);
+  };
+  return rows.map((row) => {
+    if (!open.includes(row) || !isNumbered(row)) return row;
+    const [number, ...words] = row.words;
+    const tail = row.tail.replace(/^ \d+/, "");
+    return { ...row, name: `${row.name} ${number}`, mark: markBefore(tail), tail, words };
+  });
+}
+
+function rowOf({ line, text }: PastedText): PastedRow {
+  const [data = "", remark = ""] = text.split(/\s(?:<-+|←) ?(?=\p{L})/u);
+  const indexes = Array.from(data.matchAll(INDEXED_ENTRY), ([, index]) => Number(index));
+  const { cells, asides } = withoutAsides(
+    data
+      .replace(INDEXED_ENTRY, "$2")
+      // A tab after a colon only aligns the terms.
+      .replace(/(:\s*)|[\t│┃]/g, (_, colon: string | undefined) => colon ?? "|")
+      .replace(/\s+/g, " ")
+      .replace(/^[ |]*(?:[-•] (?=[\p{L}(]))?/u, ""),
+  );
+  const remarks = [...asides, remark].filter(Boolean);
+  // A role is only a remark, unless the server has no other name.
+  const role = /^follower \w+ ?[:|]/i.test(cells) ? undefined : ROLE.exec(cells);
+  const rest = (role ? cells.replace(ROLE, " ") : cells).replace(/^[ :|]+/, "").trim();
+  const label = INDEX_LABEL.test(remark.trim()) ? "index" : (role?.[1] ?? "");
+  const { name, mark, tail } = nameIn(rest) ?? { name: label, mark: "none", tail: rest };
+  const words = tail
+    .replace(/([|,;]) ?(?=[|,;])/g, "$1-")
+    .split(/[ ,;|[\](){}]+/)
+    .filter(Boolean);
+  if (/^(?:role|state)$/i.test(words.at(-1) ?? "")) words.pop();
+  const end = words.findLastIndex((word) => !NO_ENTRY.test(word)) + 1;
+  // Words without terms are a server only if they look like one: "S3", "(c)", "Alice:", "Bob -".
+  const isProse =
+    words.length === 0 && !/\d|^.?$/u.test(name) && /^[^:=()[|]+$| \S{2,}:$/.test(rest);
+  const shown = isProse && !isHeading({ name, words }) ? [name] : words.slice(0, end);
+  return { line, text, name, mark, tail, remarks, indexes, words: shown };
+}
+
+/** Roles stay in the text. So does "crashed" between entries, which may or may not be over. */
+function withoutAsides(text: string): { cells: string; asides: readonly string[] } {
+  const isRole = (aside: string): boolean => ROLE.exec(aside)?.[0] === aside;
+  const staysBetween = (aside: string): boolean => isRole(aside) || CRASHED.test(aside);
+  const asidesBy = (form: RegExp) => Array.from(text.matchAll(form), ([, aside = ""]) => aside);
+  const between = asidesBy(ASIDE_BETWEEN_ENTRIES).filter((aside) => !staysBetween(aside));
+  const cells = text
+    .replace(ASIDE_BETWEEN_ENTRIES, (whole, aside: string) => (staysBetween(aside) ? whole : ""))
+    .replace(ASIDE, (whole) => (isRole(whole) ? whole : ""));
+  return { cells, asides: [...between, ...asidesBy(ASIDE)] };
+}
+
+function nameIn(text: string): Pick<PastedRow, "name" | "mark" | "tail"> | undefined {
+  if (NO_ENTRY.test(text.replace(/[()]/g, ""))) return undefined;
+  const found = NAME_FORMS.map((form) => form.exec(text)).find(Boolean);
+  const [whole = "", name = ""] = found ?? [];
+  const cell = text.slice(0, Math.max(0, text.search(/[|,;]/))).trim();
+  if (cell.length > whole.length && isOnlyName(cell)) {
+    return { name: cell, mark: "cell", tail: text.slice(cell.length) };
+  }
+  if (!found) return undefined;
+  const tail = text.slice(whole.length);
+  const bare = name.replace(/[()]/g, "").trim();
+  if (whole === name) return { name: bare, mark: markBefore(tail), tail };
+  return { name: bare, mark: /[:=]$/.test(whole) ? "colon" : "bracket", tail };
+}
+
+/** Such as "eu west-1" or "10.0.0.1": no part of the cell could be an entry. */
+function isOnlyName(cell: string): boolean {
+  const isName = /^(?:\p{L}|\d+\.\d+\.)[^:=,;([]*$/u.test(cell);
+  return isName && !cell.split(" ").some((word) => /^\d+$/.test(word) || NO_ENTRY.test(word));
+}
+
+function markBefore(tail: string): PastedRow["mark"] {
+  return /^ ?[|,;]/.test(tail) ? "cell" : "space";
+}

@@ -1,0 +1,105 @@
+/** Random tables in the forms that people paste, with titles and empty rows, read back the same. */
+import { expect, test } from "vitest";
+import { RandomGenerator } from "../world/random-generator.ts";
+import { readLogTable } from "./log-table.ts";
+
+interface Form {
+  readonly row: (name: string, cells: readonly string[]) => string;
+  /** It pads short rows, titles too, with empty cells. */
+  readonly hasCells?: boolean;
+  readonly rules?: readonly string[];
+}
+
+const separated = (by: string): Form => ({
+  row: (name, cells) => [name, ...cells].join(by),
+  hasCells: true,
+});
+const FORMS: readonly Form[] = [
+  { row: (name, cells) => `${name}: ${cells.join(" ")}` },
+  { row: (name, cells) => `${name} = [${cells.join(", ")}]` },
+  { row: (name, cells) => `${name}  ${cells.join(" ") || "-"}` },
+  separated(","),
+  separated(";"),
+  separated("\t"),
+  { row: (name, cells) => `"${[name, ...cells].join('","')}"`, hasCells: true },
+  {
+    row: (name, cells) => `| ${[name, ...cells].join(" | ")} |`,
+    hasCells: true,
+    rules: ["|---|---|", "|-|-|", "| - | - |", "|:-:|:-:|", "|:-|-:|"],
+  },
+];
+const NAMINGS: readonly ((server: number) => string)[] = [
+  (server) => `S${server + 1}`,
+  (server) => `Server ${server + 1}`,
+  (server) => `Knoten ${server + 1}`,
+  (server) => `node-${server}`,
+  (server) => "abcdefg".charAt(server),
+];
+const TITLES = [
+  "Figure 7",
+  "Figure 8 (c)",
+  "Exercise 3.2",
+  "# Problem 1",
+  "# Exported: 2016-08-26",
+  "Question 4:",
+  "Question 2 (10 points)",
+  "Quiz 3 / 10",
+  "Aufgabe 2:",
+  "Logs after the crash",
+  "Who can win the next election?",
+  "Table 2: the logs in term 8",
+  "Exported on 2024-05-01",
+];
+
+function pick<T>(random: RandomGenerator, choices: readonly T[]): T {
+  const choice = random.oneOf(choices);
+  if (choice === undefined) throw new Error("There is nothing to pick from.");
+  return choice;
+}
+
+/** Parts of one leader's log, some with an entry of a term of their own. The first has it all. */
+function randomLogs(random: RandomGenerator): readonly (readonly number[])[] {
+  const whole = Array.from({ length: random.between(1, 6) }, () => random.between(1, 4));
+  whole.sort((a, b) => a - b);
+  return Array.from({ length: random.between(2, 7) }, (_, server) => {
+    const shared = server === 0 ? whole : whole.slice(0, random.between(0, whole.length));
+    return random.happens(200) ? [...shared, 5 + server] : shared;
+  });
+}
+
+test.each([1, 2, 3])("random tables of seed %i read back, and skipped lines are told", (seed) => {
+  const random = new RandomGenerator(seed);
+  for (let round = 0; round < 200; round += 1) {
+    const logs = randomLogs(random);
+    const naming = pick(random, NAMINGS);
+    const names = logs.map((_, server) => naming(server));
+    const form = pick(random, FORMS);
+    const width = Math.max(...logs.map((log) => log.length));
+    const row = (name: string, terms: readonly number[]): string => {
+      const length = form.hasCells ? width : terms.length;
+      const cells = Array.from({ length }, (_, at) => String(terms[at] ?? ""));
+      return form.row(name, cells);
+    };
+    const titles = (most: number): string[] =>
+      Array.from({ length: random.between(0, most) }, () => {
+        const title = pick(random, TITLES);
+        return form.hasCells && !form.rules ? row(title, []) : title;
+      });
+    const above = [...new Set(titles(2))];
+    const lines = [...above];
+    if (form.rules || random.happens(500)) {
+      const indexes = Array.from({ length: width }, (_, at) => at + 1);
+      lines.push(row("index", indexes));
+    }
+    if (form.rules) lines.push(pick(random, form.rules));
+    for (const [server, log] of logs.entries()) {
+      lines.push(row(naming(server), log));
+      if (random.happens(150)) lines.push(form.hasCells ? row("", []) : "");
+    }
+    lines.push(...titles(1).filter((title) => !above.includes(title)));
+    const text = lines.join(pick(random, ["\n", "\r\n"]));
+    const table = readLogTable(text);
+    expect({ text, table }).toMatchObject({ text, table: { value: { names, logs } } });
+    if (table.ok && above.length > 0) expect(table.value.note).toMatch(/^Lines? 1\b.* skipped/);
+  }
+});

@@ -1,0 +1,133 @@
+/**
+ * Tells the titles and notes around a pasted table from its logs. "Figure 7" could be a server with
+ * one entry, so a row that is not plainly a log is judged by its likeness to those that are.
+ */
+import {
+  CORNER_LABEL,
+  CRASHED,
+  INDEX_LABEL,
+  type PastedRow,
+  countsUp,
+  isHeading,
+} from "./pasted-rows.ts";
+
+/** A `doubtful` row is read as a log, and the user is told. */
+export type RowKind = "log" | "doubtful" | "title";
+
+const ROLE_NAME = /^(?:leader|follower|candidate)\b/i;
+/** A spreadsheet's row of sums looks just like a log. */
+const SUM = /^(?:total|sum)$/i;
+/** Words that begin a caption, and Markdown's headings. */
+const CAPTION = new RegExp(
+  String.raw`^(?:#+(?: |$)|(?:fig|figure|table|exercise|problem|question|example|quiz|task|homework|` +
+    String.raw`lecture|slide|page|sheet|part|case|scenario|note|source|total|sum|term|sep)(?!\p{L}))`,
+  "iu",
+);
+
+/** The kind of each row. Rows of indexes count as logs here. */
+export function kindsOf(rows: readonly PastedRow[]): readonly RowKind[] {
+  const sure = rows.filter((row) => !isLabelled(row) && isPlainlyLog(row, rows));
+  const kinds = rows.map((row): RowKind => {
+    if (isHeading(row)) return "title";
+    if (isLabelled(row) || sure.includes(row)) return "log";
+    // One log alone doesn't show how the table is written.
+    const models = sure.length > 1 ? sure : rows.filter((each) => canBeModel(each, row, sure));
+    const isAbove = sure.length > 0 && sure.every((each) => rows.indexOf(each) > rows.indexOf(row));
+    return kindByLikeness(row, models, isAbove);
+  });
+  // "Quiz 3 / 10" was split like two logs that share a line.
+  const titleLines = new Set(rows.filter((_, at) => kinds[at] === "title").map(({ line }) => line));
+  return rows.map(({ name, words, line }, at) =>
+    name === "" && words.length === 1 && titleLines.has(line) ? "title" : (kinds[at] ?? "log"),
+  );
+}
+
+/** Whether it is named as a server is: by its role, or in a series such as S1, S2 or a, b. */
+export function hasServerName(row: PastedRow, rows: readonly PastedRow[]): boolean {
+  if (ROLE_NAME.test(row.name) && hasOnlyNumbers(row)) return true;
+  const series = seriesOf(row);
+  if (series === undefined) return false;
+  const alike = rows.filter((each) => seriesOf(each) === series);
+  if (alike.length < 2) return false;
+  // Empty logs stand together, unlike "Q3" above a table and "Q4" below it.
+  const areEmptyLogs =
+    alike.every(({ words }) => words.length === 0) &&
+    countsUp(alike.map((each) => rows.indexOf(each)));
+  return alike.some(hasTerms) || (areEmptyLogs && !isCaption(row));
+}
+
+export function isCaption({ name }: PastedRow): boolean {
+  return CAPTION.test(name) || CORNER_LABEL.test(name);
+}
+
+function isLabelled({ name, words }: PastedRow): boolean {
+  // "#" also begins a comment.
+  if (INDEX_LABEL.test(name)) return /^\d/.test(words[0] ?? "");
+  return CORNER_LABEL.test(name) && countsUp(words);
+}
+
+/** A log with a mistake in it is still a log: it must be refused, not skipped. */
+function isPlainlyLog(row: PastedRow, rows: readonly PastedRow[]): boolean {
+  const { name, words, tail, remarks, indexes } = row;
+  if (hasServerName(row, rows) || indexes.length > 0) return true;
+  if (name === "" && hasOnlyNumbers(row)) return true;
+  if (words.length === 0 && /[-–—_∅]|empty|none|\[ ?\]/i.test(tail)) return true;
+  if (isCaption(row)) return words.length > 1 && hasOnlyNumbers(row) && !SUM.test(name);
+  if (remarks.some((remark) => CRASHED.test(remark))) return true;
+  const numbers = words.filter((word) => /^\d{1,3}(?!\d)/.test(word)).length;
+  return numbers > 1 && 2 * numbers > words.length;
+}
+
+function canBeModel(model: PastedRow, row: PastedRow, sure: readonly PastedRow[]): boolean {
+  if (sure.includes(model)) return true;
+  return model !== row && hasTerms(model) && !isCaption(model) && !isLabelled(model);
+}
+
+function kindByLikeness(row: PastedRow, models: readonly PastedRow[], isAbove: boolean): RowKind {
+  if (models.length === 0) return "log";
+  if (isCaption(row)) {
+    // Among "Main: 1 1" and "Spare: 1", "Source: 1" may be a server too.
+    const isTwin = (model: PastedRow) => model.mark === row.mark && shapeOf(model) === shapeOf(row);
+    const mayBeLog = row.mark !== "space" && hasOnlyNumbers(row) && !SUM.test(row.name);
+    return mayBeLog && models.some(isTwin) ? "doubtful" : "title";
+  }
+  // A name alone has no mark, and a role says nothing of how the other servers are named.
+  const isBare = ({ mark, tail }: PastedRow): boolean => mark === "space" && tail === "";
+  const mayFollowRole = row.mark !== "space" || seriesOf(row) !== undefined;
+  const alike = models.filter(
+    ({ mark, name }) =>
+      mark === row.mark || models.every(isBare) || (mayFollowRole && ROLE_NAME.test(name)),
+  );
+  if (alike.length === 0) return "title";
+  if (row.name === "") return /^\d/.test(row.words[0] ?? "") ? "log" : "title";
+  if (hasTerms(row)) return "doubtful";
+  if (alike.some((model) => shapeOf(model) === shapeOf(row))) return "doubtful";
+  // What is left has no terms and an odd name: a title such as "Q3:" or "At noon:", or "spare:".
+  if (row.words.length > 0) return isMistyped(row) ? "log" : "title";
+  return row.name.includes(" ") || (isAbove && /\d/.test(row.name)) ? "title" : "doubtful";
+}
+
+/** It begins like a log and is too short for a sentence, as "Primary: 1 x" is. */
+function isMistyped({ name, words }: PastedRow): boolean {
+  return !name.includes(" ") && words.length <= 2 && /^\d{1,3}\b/.test(words[0] ?? "");
+}
+
+/** What the names of a series share: "s#" for S1 and S2, "@" for a and b, "node-@" for node-a. */
+function seriesOf({ name }: PastedRow): string | undefined {
+  const lower = name.toLowerCase();
+  const series = lower.replace(/\d+/g, "#").replace(/(?<=^|[-_ ])\p{L}$/u, "@");
+  return series === lower ? undefined : series;
+}
+
+/** The series of the name, or else its number of words. */
+function shapeOf(row: PastedRow): string | number {
+  return seriesOf(row) ?? row.name.split(" ").length;
+}
+
+function hasOnlyNumbers({ words }: PastedRow): boolean {
+  return words.every((word) => /^\d+$/.test(word));
+}
+
+function hasTerms(row: PastedRow): boolean {
+  return row.words.length > 0 && hasOnlyNumbers(row);
+}
