@@ -1,5 +1,4 @@
 /** The buttons lose a write on the `etcd` of the PATH, and the page replays it. */
-import { spawnSync } from "node:child_process";
 import { demoText } from "../../src/app/demo/demo.text.ts";
 import { Command } from "../support/command.ts";
 import { sourceMenu } from "../support/find.ts";
@@ -8,11 +7,6 @@ import { Raftglass } from "../support/raftglass.ts";
 
 /** A round of votes takes up to 10 s, and several in a row may be split. */
 const ELECTION = { timeout: 120_000 };
-
-test.skip(
-  () => process.env["CI"] === undefined && spawnSync("etcd", ["--version"]).error !== undefined,
-  "No etcd was found: install etcd-server.",
-);
 
 // The side panel would take the place of the log.
 test.use({ hasPanel: false });
