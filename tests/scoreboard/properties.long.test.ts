@@ -5,6 +5,7 @@ import { history } from "../../server/commands/history.ts";
 import { shortOrLong } from "../support/core/long.ts";
 import { type Files, type Said, ask, differences, lasts } from "./answers.ts";
 import { contradictions } from "./contradictions.ts";
+import { discordsIn } from "./discords.ts";
 import { type Input, cases, timelineCuts } from "./corpus.ts";
 import { disagreements } from "./judge-counts.ts";
 
@@ -142,6 +143,32 @@ test("the counts within one answer agree, wherever its logs end", async () => {
   const faults = await faultsOf([pool, 12], fc.nat(12), async (files, dropped) => {
     const shorter = withLines(files, (lines) => lines.slice(0, lines.length - dropped));
     return disagreements(await ask(history, shorter));
+  });
+  expect(faults).toEqual([]);
+});
+
+test("headline, members, leaders and counts agree, whichever lines are given", async () => {
+  const percent = fc.nat(100);
+  const part = fc.record({
+    isGiven: fc.boolean(),
+    from: fc.oneof(fc.constant(0), percent),
+    to: fc.oneof(fc.constant(100), percent),
+  });
+  const parts = fc.array(part, { minLength: 3, maxLength: 3 });
+  const faults = await faultsOf([inputs, 150], parts, (files, cuts) => {
+    const all = Object.entries(files).map((file, index) => ({ file, ...cuts[index % 3]! }));
+    const given = all.some(({ isGiven }) => isGiven) ? all.filter(({ isGiven }) => isGiven) : all;
+    const cut = given.flatMap(({ file, from, to }) =>
+      Object.entries(
+        withLines(Object.fromEntries([file]), (lines) =>
+          lines.slice(
+            Math.floor((lines.length * Math.min(from, to)) / 100),
+            Math.ceil((lines.length * Math.max(from, to)) / 100),
+          ),
+        ),
+      ),
+    );
+    return discordsIn(Object.fromEntries(cut));
   });
   expect(faults).toEqual([]);
 });

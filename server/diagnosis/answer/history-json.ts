@@ -18,7 +18,8 @@ export function logsJson(
   { unreadCount, assumed, skipped = [], machines }: ReadLogs,
 ): object {
   const time = report.clock.iso;
-  const { members, clocks, clockJumps, leaders, events, group, otherGroups, unusedFiles } = history;
+  const { members, clocks, clockJumps, events, group, otherGroups, unusedFiles } = history;
+  const leaders = report.leaderships ?? history.leaders;
   const hosts = new Map<string, string>();
   for (const { owner, source } of history.facts) {
     const machine = machines.get(source);

@@ -196,6 +196,13 @@ function portText({ address, settings, links = [], detail }: Case): string {
   return displayText(` It was set to listen on port ${own}, but the others dial ${dialled}.`, 200);
 }
 
+/** Only a member whose log was read can have told of the loss. */
+function witnessText({ others = [], setup }: Case): string {
+  const names = others.filter((name) => !setup.lacksLog(name)).map(setup.nameOf);
+  if (names.length === 0) return "another member has";
+  return `${listOf(names)} ${names.length === 1 ? "has" : "have"}`;
+}
+
 function goneText({ forMs = 0 }: Case): string {
   const hours = Math.floor(forMs / HOUR_MS);
   return hours < 2 ? "" : ` The leader has had no answer from it for ${hours} hours or more.`;
@@ -239,7 +246,7 @@ export const UNREACHABLE: KindOfProblem = {
     if (detail === "stopped") {
       const refuses = found.links?.some(({ fault }) => fault === "refused") === true;
       const isMissed = them !== "" || found.evidence.length > 0 || wasLeader === true;
-      const lost = isMissed ? ", and the others have lost it" : "";
+      const lost = isMissed ? `, and ${witnessText(found)} lost it` : "";
       const cut = refuses ? ", and it refuses connections" : lost;
       const signs = tense(`its log ends${cut}`, "its log broke off");
       const sentence = `${whoLed} probably stopped ${at}: ${signs}.${back}`;

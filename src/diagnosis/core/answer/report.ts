@@ -82,5 +82,7 @@ export interface Report extends LogStatus {
   readonly keptStatus?: ReportedHealth;
   /** Only where the logs themselves are at hand. Their members' names are their uuids. */
   readonly logs?: LogHistory;
+  /** The leaderships of the logs from which `leaders` were made. */
+  readonly leaderships?: LogHistory["leaders"];
   readonly outline?: LogOutline;
 }

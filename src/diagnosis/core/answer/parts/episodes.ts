@@ -198,7 +198,8 @@ function ofFailures(run: FailedRun<ReportElection>, report: Report): Episode {
   const until = lastAt === at ? "" : `, until ${isLast ? "the logs end" : clock.time(lastAt)}`;
   const tried = `${listOf(names) || "Members"} tried to get elected ${often}${inTerms}${until}.`;
   const outcome = news ?? "No winner was logged.";
-  const open = count - failedCount(run);
+  const lost = attempts.filter((attempt) => attempt.outcome === "lost").length;
+  const open = count - failedCount(run) - lost;
   const undecided = open === 0 || news ? "" : ` ${countOf(open, "attempt")} had no result yet.`;
   const why = first !== undefined && first.confidence !== "unknown" ? first : undefined;
   return {

@@ -1,7 +1,12 @@
 /** Each member's state at the end, and its last sign of life. */
 import { compareNames } from "../../../../core/base/index.ts";
 import { memberState, problemsByMember } from "../../../../core/problems/index.ts";
-import { isTakingPart, showsMetadata, statusOf } from "../../../../core/stream/cluster/index.ts";
+import {
+  type ClusterNode,
+  isTakingPart,
+  showsMetadata,
+  statusOf,
+} from "../../../../core/stream/cluster/index.ts";
 import { isUndated, possibleWriters } from "../../logs/index.ts";
 import type { Problem } from "../../../../core/stream/protocol/index.ts";
 import type { Report } from "../report.ts";
@@ -49,7 +54,14 @@ export function membersIn(report: Report, lasting: readonly Problem[]): readonly
           ? "restarted after a crash"
           : problem === undefined && isNew
             ? "last seen running"
-            : memberState(node, problem, isOfMetadata, report.witnesses?.names.includes(node.uuid));
+            : isFormerLeader(node, report)
+              ? (problem?.label ?? "last known leader")
+              : memberState(
+                  node,
+                  problem,
+                  isOfMetadata,
+                  report.witnesses?.names.includes(node.uuid),
+                );
       const writers = logs && possibleWriters(logs).get(node.uuid);
       const files = logs && (logs.members.find(({ name }) => name === node.uuid)?.files ?? []);
       return {
@@ -65,4 +77,10 @@ export function membersIn(report: Report, lasting: readonly Problem[]): readonly
     })
     .concat(unlisted)
     .toSorted((a, b) => compareNames(a.name, b.name));
+}
+
+/** Its last word is that it leads, but the status doesn't vouch for that. */
+function isFormerLeader(node: ClusterNode, { logs, groups, standing }: Report): boolean {
+  if (logs === undefined || groups !== undefined || statusOf(node) !== "leader") return false;
+  return !standing.leaders.some(({ uuid }) => uuid === node.uuid);
 }

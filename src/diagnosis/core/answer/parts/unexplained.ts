@@ -8,6 +8,7 @@ import {
   frequentWarnings,
   hasCauseNear,
   isUndated,
+  newerTermOf,
   unexplainedLoss,
   fileName,
 } from "../../logs/index.ts";
@@ -132,7 +133,8 @@ function troubleIn(report: Report, status: AnswerStatus): UnexplainedTrouble | u
   // A group that nobody complains of may have been deleted: no cause is missing then.
   const isQuiet = groups?.state === "unknown" && !groups.tally.unknown.some((it) => it.complaint);
   const since = (isQuiet ? undefined : status.since) ?? lasting[0]?.from;
-  if (status.state !== "healthy" && since !== undefined) return { sentence: NO_CAUSE, at: since };
+  if (status.state !== "healthy" && since !== undefined)
+    return { sentence: lastStepDown(report) ?? NO_CAUSE, at: since };
   const last = status.leaders.length === 0 ? elections.at(-1) : undefined;
   const open = last && leaderNamed(report, "announced", last.at) === undefined ? last : undefined;
   if (open !== undefined && open.winner === undefined && (leaders.at(-1)?.from ?? 0) < open.at) {
@@ -143,6 +145,13 @@ function troubleIn(report: Report, status: AnswerStatus): UnexplainedTrouble | u
   if (loss === undefined) return undefined;
   const when = `${clock.time(loss.at)}${loss.isSeen ? "" : " or earlier"}`;
   return { ...loss, sentence: `${loss.lostLeader} lost the lead at ${when}. ${NO_CAUSE}` };
+}
+
+/** Why the last leader stepped down, if its own line says so. */
+function lastStepDown({ logs, groups }: Report): string | undefined {
+  const last = groups === undefined ? logs?.leaders.at(-1) : undefined;
+  const said = logs && last && newerTermOf(last, logs);
+  return said && `${said.clause}. Raftglass doesn't recognise what began that term.`;
 }
 
 /** `before`: the note of a shape that is not new; undefined if earlier times are unknown. */

@@ -2,6 +2,7 @@
 import { firstIndexWhere, entryOf } from "../../../../core/base/index.ts";
 import {
   type LogHistory,
+  type LogStatus,
   type MemberEvent,
   diagnosisOf,
   historyEnd,
@@ -30,6 +31,7 @@ export function reportOfLogs(
     .filter(({ kind, effect }) => kind === "no-majority" && effect !== "risk")
     .toSorted((a, b) => a.from - b.from);
   const status = statusAt(history, problems, Math.max(end, now));
+  const leaderships = leadershipsBy(status, history, problems);
   const { system, begin = end, diedLater } = outline;
   const clock = clockOf(0, begin, end, status.cluster.origin);
   const spanOf = (leadership: LogLeadership): string =>
@@ -49,7 +51,8 @@ export function reportOfLogs(
     lastSigns,
     elections: electionsOf(history),
     attempts: history.attempts,
-    leaders: history.leaders.map((leadership) => ({
+    leaderships,
+    leaders: leaderships.map((leadership) => ({
       name: leadership.leader.name,
       term: leadership.term,
       from: leadership.from,
@@ -65,6 +68,26 @@ export function reportOfLogs(
     logs: history,
     outline,
   };
+}
+
+/** A leadership lasts to the end only if the status names its leader. Otherwise it is in doubt. */
+function leadershipsBy(
+  { standing, groups }: LogStatus,
+  history: LogHistory,
+  problems: Report["problems"],
+): readonly LogLeadership[] {
+  if (groups !== undefined) return history.leaders;
+  return history.leaders.map((leadership) => {
+    const { name } = leadership.leader;
+    const isNamed = standing.leaders.some(({ uuid }) => uuid === name);
+    if (leadership.until !== undefined || leadership.isAlone || isNamed) return leadership;
+    const failure = problems.find(
+      ({ effect, members, until }) =>
+        effect === "no-vote" && until === undefined && members.includes(name),
+    );
+    const until = Math.max(leadership.from, failure?.from ?? historyEnd(history));
+    return { ...leadership, until, end: { earliest: until, latest: Infinity } };
+  });
 }
 
 function electionsOf(history: LogHistory): readonly ReportElection[] {

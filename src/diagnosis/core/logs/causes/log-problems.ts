@@ -33,11 +33,16 @@ export function diagnosisFrom(all: readonly DetectedProblem[], lookup: Lookup): 
       finding.effect === "no-vote" && finding.until === undefined ? finding.members : [];
     const lastSigns = silent.flatMap((name) => lastSignOf(name, lookup));
     const voters = votersAt(lookup.history, finding.from);
+    // A lasting lack is told in the present, where the old number would contradict the status.
+    const isOutdated =
+      finding.kind === "no-majority" &&
+      finding.until === undefined &&
+      votersAt(lookup.history, lookup.now).count !== voters.count;
     return problemOf(
       extended(finding, { lastSigns }),
       extended(setup, {
         isUndated: isUndated(finding.from),
-        voters: voters.isWhole ? voters.count : undefined,
+        voters: voters.isWhole && !isOutdated ? voters.count : undefined,
         isLearner: (name: string) => lookup.statusAt(name, at)?.isLearner === true,
       }),
     );

@@ -1,4 +1,5 @@
 /** Lists every attempt to get elected, with its outcome, and the runs of those that failed. */
+import { groupBy } from "../../../../core/base/index.ts";
 import type { LogMember, Members } from "../place/members/members.ts";
 import { PerMember } from "../place/members/per-member.ts";
 import { isBallot } from "../read/records/fact-kinds.ts";
@@ -87,6 +88,7 @@ function settle(attempt: Attempt, leaders: readonly LogLeadership[], overAt?: nu
 
 interface Contest {
   readonly at: number;
+  readonly term?: number | undefined;
   readonly winner?: unknown;
   readonly tries?: { readonly failed: number } | undefined;
 }
@@ -134,7 +136,24 @@ export function failedRuns<Election extends Contest>(history: {
     if ("outcome" in each) open.attempts.push(each);
     else open.elections.push(each);
   }
+  addLostAttempts(runs, attempts);
   return runs.filter((run) => run.elections.length > 0 || isEpisode(run));
+}
+
+/**
+ * A run has the attempts of all its elections. That includes one that was lost to a leader whose
+ * term no line gives, since its election then shows no winner.
+ */
+function addLostAttempts(runs: readonly FailedRun[], attempts: readonly Attempt[]): void {
+  if (runs.length === 0) return;
+  const lost = groupBy(
+    attempts.filter(({ outcome, term }) => outcome === "lost" && term !== undefined),
+    ({ term }) => term,
+  );
+  for (const run of runs)
+    for (const { at, term } of run.elections)
+      for (const attempt of lost.get(term) ?? [])
+        if (Math.abs(attempt.at - at) <= NOTICE_MS) run.attempts.push(attempt);
 }
 
 /** A recording has no attempts. If it was made of logs, its elections have their numbers. */

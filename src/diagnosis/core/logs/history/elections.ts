@@ -44,7 +44,14 @@ export function findElections(
       won ? { at, term, candidates, votes, winner: won.leader } : { at, term, candidates, votes },
     );
   };
-  byTerm(sources, keyOf).forEach(({ term, own }, key) => {
+  const terms = byTerm(sources, keyOf);
+  /** For a term without a winner: when the next one began, or somebody won. */
+  const endOfTerm = (term: number, own: readonly TimedFact[]): number => {
+    const at = own[0]?.at ?? 0;
+    const next = terms.get(keyOf(term + 1, at))?.own[0]?.at ?? Infinity;
+    return Math.min(next, leadershipFrom(leaders, at)?.from ?? Infinity);
+  };
+  terms.forEach(({ term, own }, key) => {
     const winners = leaderships.get(key) ?? [leadershipWithoutTerm(own, leaders, named)];
     // A term has several winners if a cluster was forced apart.
     const wonAfter = ({ at }: TimedFact): LogLeadership | undefined =>
@@ -52,9 +59,12 @@ export function findElections(
       winners.at(-1);
     const parts = winners.length === 1 ? [[winners[0], own] as const] : groupBy(own, wonAfter);
     for (const [leadership, part] of parts) {
-      const begin = lastAttemptIn(part, leadership);
-      if (begin > 0) add(term, part.slice(0, begin), undefined);
-      add(term, begin > 0 ? part.slice(begin) : part, leadership);
+      const rounds = roundsIn(part, leadership, leaders, named);
+      // Whoever stands in a term that the cluster has left behind starts no election.
+      const overAt = rounds.length > 1 ? (leadership?.from ?? endOfTerm(term, part)) : Infinity;
+      const inTime = only(rounds, (round) => round === rounds[0] || (round[0]?.at ?? 0) <= overAt);
+      for (const round of inTime)
+        add(term, round, round === inTime.at(-1) ? leadership : undefined);
     }
   });
   const answers = besideElections(facts).filter(({ fact }) => fact.type === "pre-voted");
@@ -182,15 +192,40 @@ function leadershipWithoutTerm(
   return isAtOnce && candidatesIn(facts, named).includes(next.leader) ? next : undefined;
 }
 
-/** A member may fail to win a term that another member wins days later, for another reason. */
-function lastAttemptIn(facts: readonly TimedFact[], won: LogLeadership | undefined): number {
-  return facts.findLastIndex(
-    ({ fact, at }, index) =>
-      fact.type === "role" &&
-      at <= (won?.from ?? 0) &&
-      index > 0 &&
-      at - (facts[index - 1]?.at ?? at) > NOTICE_MS,
-  );
+/**
+ * Rules 3 and 7: a term is one election only while its lines follow each other. A member that was
+ * away may stand in it days later, or after somebody has won, and that is another event.
+ */
+function roundsIn(
+  facts: readonly TimedFact[],
+  won: LogLeadership | undefined,
+  leaders: readonly LogLeadership[],
+  named: Named,
+): readonly (readonly TimedFact[])[] {
+  if ((facts.at(-1)?.at ?? 0) - (facts[0]?.at ?? 0) <= CLOCK_ERROR_MS) return [facts];
+  const rounds: TimedFact[][] = [];
+  const candidates = new Set<LogMember>();
+  const beginsRound = (timed: TimedFact, round: readonly TimedFact[]): boolean => {
+    const { at } = timed;
+    const candidate = candidateIn(timed, named);
+    if (candidates.has(candidate)) return false;
+    if (won !== undefined) {
+      if (at > won.from + CLOCK_ERROR_MS) return candidate !== won.leader;
+      // The winner's election lasts until its win.
+      if (at > won.from || candidates.has(won.leader)) return false;
+    }
+    const nextWin = leadershipFrom(leaders, round[0]?.at ?? at)?.from ?? Infinity;
+    return at - (round.at(-1)?.at ?? at) > NOTICE_MS || at > nextWin + CLOCK_ERROR_MS;
+  };
+  for (const timed of facts) {
+    const round = rounds.at(-1);
+    if (round === undefined || beginsRound(timed, round)) {
+      rounds.push([timed]);
+      candidates.clear();
+    } else round.push(timed);
+    candidates.add(candidateIn(timed, named));
+  }
+  return rounds;
 }
 
 /** Whose candidacy a role or a ballot is about. */

@@ -6,7 +6,7 @@ import { only } from "../../../../core/base/index.ts";
 import { type LogMember, othersIn } from "../place/members/members.ts";
 import { PerMember } from "../place/members/per-member.ts";
 import { startsUp } from "../read/log-fact.ts";
-import { isBallot } from "../read/records/fact-kinds.ts";
+import { besideElections, isBallot } from "../read/records/fact-kinds.ts";
 import { CLOCK_ERROR_MS, NOTICED_MS, STARTING_MS } from "../read/times.ts";
 import type { LogLeadership, TimedFact } from "./log-history.ts";
 import { formerLeaderIn } from "./lost-leaders.ts";
@@ -20,6 +20,19 @@ export function leadershipsOf(sources: LeadershipSources): readonly LogLeadershi
   const reader = new LeadershipReader(sources);
   sources.facts.forEach((fact) => reader.add(fact));
   return reader.end();
+}
+
+/**
+ * Rule 5: the last member to do a leader's work leads, if its log begins after its win and shows no
+ * other role. Work has no term, so it can't place an earlier leadership among the others.
+ */
+function workerIn({ facts, habits, index }: LeadershipSources): LogMember | undefined {
+  const { leadersOnly } = habits;
+  if (leadersOnly === undefined) return undefined;
+  const last = besideElections(facts).findLast(({ fact }) => leadersOnly.includes(fact.type));
+  const showsRole = ({ fact }: TimedFact): boolean =>
+    fact.type === "role" || fact.type === "follows" || startsUp(fact);
+  return last === undefined || index.all(last.owner).some(showsRole) ? undefined : last.owner;
 }
 
 /** What is known of a member from its own lines. */
@@ -44,10 +57,13 @@ class LeadershipReader {
   /** Those that have named no other member so far, and that no other has named. */
   readonly #isolated: Set<LogMember>;
   #checkedAt = -Infinity;
+  /** It leads from its next work on. */
+  #worker: LogMember | undefined;
   readonly #sources: LeadershipSources;
 
   constructor(sources: LeadershipSources) {
     this.#isolated = new Set(sources.members.all);
+    this.#worker = workerIn(sources);
     this.#sources = sources;
   }
 
@@ -60,6 +76,7 @@ class LeadershipReader {
     if (fact.role === "leader") this.#win(owner, at, timed.term);
     else if (fact.type === "follows" && fact.leader !== undefined)
       this.#follow(timed, this.#sources.members.named(fact.leader));
+    else if (this.#showsLeader(timed)) this.#beginAtWork(timed);
     else {
       const named = formerLeaderIn(timed, this.#sources);
       for (const open of this.#open) {
@@ -93,6 +110,16 @@ class LeadershipReader {
     for (const open of this.#open) if (open.isOpen) open.check(at);
     this.#checkedAt = at;
     this.#open = only(this.#open, ({ isOpen }) => isOpen);
+  }
+
+  #showsLeader({ fact, owner }: TimedFact): boolean {
+    if (owner !== this.#worker || this.#open.length > 0) return false;
+    return this.#sources.habits.leadersOnly?.includes(fact.type) === true;
+  }
+
+  #beginAtWork({ owner, at }: TimedFact): void {
+    this.#worker = undefined;
+    this.#begin({ leader: owner, from: at, isHearsay: true }).isOwnWord = true;
   }
 
   /** A member's own claim to lead is never dropped. */

@@ -42,6 +42,8 @@ export type CauseKind =
   | "resigned"
   | "added"
   | "removed"
+  /** It met a member with a newer term and stepped down. No line says how that term came about. */
+  | "newer-term"
   /** It rejoined with a higher term, which forces a leader to step down. */
   | "returned";
 
@@ -93,7 +95,7 @@ export interface LogLeadership {
   readonly until?: number;
   /** Its latest time is infinite if it may still lead. `isInGap`: no log covers that time. */
   readonly end?: When & { readonly isInGap?: true };
-  /** A member that had just started, or whose log had, heard of it: it may be much older. */
+  /** It shows only in a log that had just begun, or after a start: it may be much older. */
   readonly isHearsay?: boolean;
   /** It led its own one-member cluster before it joined the others. */
   readonly isAlone?: true;

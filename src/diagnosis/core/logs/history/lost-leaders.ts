@@ -1,9 +1,9 @@
 /** Finds the leader that each election replaced, even if its own election is not in the logs. */
 import type { LogMember, Members } from "../place/members/members.ts";
 import type { Habits } from "../read/log-fact.ts";
-import { AT_ONCE_MS, RETRY_MS, STARTING_MS } from "../read/times.ts";
+import { AT_ONCE_MS, CLOCK_ERROR_MS, RETRY_MS, STARTING_MS } from "../read/times.ts";
 import type { PlainElection } from "./elections.ts";
-import { type FactIndex, justAfter } from "./fact-index.ts";
+import { type FactIndex, between, justAfter } from "./fact-index.ts";
 import { votersAt } from "./majority.ts";
 import { type LogHistory, type LogLeadership, type TimedFact, latestEnd } from "./log-history.ts";
 
@@ -68,6 +68,20 @@ export function isStepDown({ fact }: TimedFact, { groups }: Habits): boolean {
   return groups === undefined || groups.logsStepDown === true;
 }
 
+/** Rule 3: the line in which a leader meets a newer term is the event that ends its leadership. */
+export function newerTermOf(
+  { leader, from, until }: LogLeadership,
+  { facts, members }: Pick<LogHistory, "facts" | "members">,
+): { readonly line: TimedFact; readonly clause: string } | undefined {
+  if (until === undefined) return undefined;
+  const line = between(facts, Math.max(from, until - CLOCK_ERROR_MS), justAfter(until)).find(
+    ({ fact, owner }) => fact.type === "outdated" && owner === leader,
+  );
+  const other = members.find(({ names }) => names.includes(line?.fact.other ?? ""));
+  if (line === undefined || other === undefined) return undefined;
+  return { line, clause: `${leader.name} stepped down because ${other.name} had a newer term` };
+}
+
 function isLoss({ fact }: TimedFact): boolean {
   return fact.leader === undefined && fact.lost !== undefined;
 }
@@ -96,7 +110,9 @@ function earlierLeadership(sources: LeaderSources): readonly LogLeadership[] {
     if (first !== undefined && at > first.from + STARTING_MS) break;
     const leader = formerLeaderIn(timed, sources);
     if (leader === undefined || (leader === first?.leader && at >= first.from)) continue;
-    return [{ leader, from: -Infinity, until: first?.from ?? at }];
+    // A leader whose election is not seen need not be the very next one.
+    const until = first === undefined || first.isHearsay === true ? at : first.from;
+    return [{ leader, from: -Infinity, until }];
   }
   return [];
 }

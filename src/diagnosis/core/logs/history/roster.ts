@@ -18,6 +18,10 @@ export class Roster {
   /** The full member lists that were not replaced immediately. */
   readonly #lists: ReadonlyMap<TimedFact, ReadonlySet<LogMember>>;
   readonly #configurations = new Map<LogMember, ReadonlySet<LogMember>>();
+  /** For each member that a leader has removed, that leader, for as long as it keeps its role. */
+  readonly #removers = new Map<LogMember, LogMember>();
+  /** Only a leader logs a removal, so the lists of other members may be older. */
+  readonly #leaderRemoves: boolean;
   /** Each member's last term, and when that last went back: its data was restored or wiped. */
   readonly terms = new PerMember((): { term?: number; resetAt: number } => ({
     resetAt: -Infinity,
@@ -30,6 +34,7 @@ export class Roster {
     const { all, named } = members;
     this.#named = named;
     this.#ends = ends;
+    this.#leaderRemoves = habits.leadersOnly?.includes("removed") === true;
     this.#lists = settledLists(besideElections(facts), named);
     // Rule 6: a sole voter's list doesn't count the voters whose logs go on without it.
     const isOutlived = ({ owner, at }: TimedFact): boolean =>
@@ -72,6 +77,7 @@ export class Roster {
     const { fact, term, owner } = timed;
     if (fact.type === "role") {
       const last = this.terms.of(owner);
+      for (const [member, by] of this.#removers) if (by === owner) this.#removers.delete(member);
       // If terms were reset, the cluster was set up again.
       if (term !== undefined && term < (last.term ?? 0)) {
         this.learners.clear();
@@ -102,12 +108,16 @@ export class Roster {
       if (!this.#configurations.has(owner) && [...this.present].every(isPast)) this.present.clear();
       this.#configurations.set(owner, list);
       for (const member of list) {
+        if (this.#staysRemoved(member, timed)) continue;
         this.present.add(member);
         this.learners.delete(member);
       }
       for (const name of fact.learners ?? []) this.learners.add(this.#named(name));
     } else if (fact.type === "members" && fact.areVoters === true) {
       for (const name of fact.names) this.learners.delete(this.#named(name));
+    } else if (fact.type === "removed" && this.#leaderRemoves) {
+      this.present.delete(this.#named(fact.other));
+      this.#removers.set(this.#named(fact.other), owner);
     } else if (fact.type === "removed" && this.#lists.size > 0) {
       // The list without it may be the first that this log has.
       const member = this.#named(fact.other);
@@ -115,6 +125,13 @@ export class Roster {
     } else if (this.#lists.size > 0) return;
     else if (fact.type === "removed") this.present.delete(this.#named(fact.other));
     else if (fact.type === "added") this.present.add(this.#named(fact.other));
+  }
+
+  /** Rule 6: the list that a member finds on its disk doesn't undo what its leader has done since. */
+  #staysRemoved(member: LogMember, { owner, at }: TimedFact): boolean {
+    const by = this.#removers.get(member);
+    if (by === owner) this.#removers.delete(member);
+    return by !== undefined && by !== owner && (this.#ends.get(by) ?? -Infinity) > at - QUIET_MS;
   }
 
   isLearner(member: LogMember): boolean {

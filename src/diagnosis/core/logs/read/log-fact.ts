@@ -258,6 +258,8 @@ export interface LogSystem {
   readonly listsMembers?: "one by one" | "always";
   /** The note for a server that runs without Raft. */
   readonly withoutRaft?: string;
+  /** Only a member that leads at that moment logs facts of these types. */
+  readonly leadersOnly?: readonly LogFact["type"][];
   /** Every follower logs each new leader. */
   readonly namesLeader?: true;
   /** A running member logs at least this often. Absent if it may stay silent indefinitely. */

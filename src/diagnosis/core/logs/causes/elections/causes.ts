@@ -234,7 +234,7 @@ export function unreachable(loss: LossContext, isConfirmed: boolean): Cause | un
   );
   const basis = size > 1 && 2 * size >= history.ends.size ? "stated" : "inferred";
   const culprit = isConfirmed || second !== undefined ? leader : undefined;
-  const who = `${culprit ? "The others" : witness}${basis === "stated" ? "" : " probably"}`;
+  const who = `${second === undefined ? witness : "The others"}${basis === "stated" ? "" : " probably"}`;
   const what = `${who} lost contact with ${leader.name}`;
   return { cause: "unreachable", culprit, what, basis, evidence };
 }

@@ -17,7 +17,7 @@ import {
   latestEnd,
 } from "../../history/log-history.ts";
 import type { LogMember } from "../../place/members/members.ts";
-import { leadersBefore } from "../../history/lost-leaders.ts";
+import { leadersBefore, newerTermOf } from "../../history/lost-leaders.ts";
 import * as causes from "./causes.ts";
 
 const EVIDENCE_LIMIT = 5;
@@ -127,7 +127,7 @@ function causeOf(turn: Turn, previous: Turn | undefined, sources: Sources): Caus
   const back =
     wasAlone && failed ? returned(failed.election, loss, sources) : disturbed(loss, sources);
   // A leader that starts the next election itself was not lost.
-  if (back !== undefined || first === leader) return back;
+  if (back !== undefined || first === leader) return back ?? outranked(before, sources);
   const wonAt = lookup.nextWin(at);
   const isConfirmed =
     (wonAt - at < RETRY_MS && lookup.leadershipsBefore(wonAt).at(-1)?.leader !== leader) ||
@@ -138,6 +138,7 @@ function causeOf(turn: Turn, previous: Turn | undefined, sources: Sources): Caus
     causes.circumstance(loss) ??
     causes.unheard(loss) ??
     disconnected(loss, sources) ??
+    outranked(before, sources) ??
     (isConfirmed ? causes.fellSilent(loss) : undefined)
   );
 }
@@ -183,6 +184,12 @@ function disturbed(
     if (refusal) return causes.befell(culprit, "returned", "inferred", what, [refusal, line]);
   }
   return undefined;
+}
+
+/** It has no culprit: the member with the newer term may only have followed another leader. */
+function outranked(before: LogLeadership, { history }: Sources): Cause | undefined {
+  const said = newerTermOf(before, history);
+  return said && { cause: "newer-term", what: said.clause, basis: "stated", evidence: [said.line] };
 }
 
 /** A member logged that it lost its leader, without naming it. */

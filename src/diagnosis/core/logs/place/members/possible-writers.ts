@@ -32,6 +32,12 @@ function find(lines: Lines): PossibleWriters {
   // Nobody complains of itself, or connects to itself.
   const peers = new Map(unplaced.map(({ name }) => [name, new Set<string | undefined>()]));
   for (const { fact, owner } of facts) peers.get(owner.name)?.add(peerIn(fact));
+  // Nor is it the leader that it follows, unless it has logged a win.
+  const winners = new Set(
+    facts.flatMap(({ fact, owner }) => (fact.role === "leader" ? owner : [])),
+  );
+  for (const { fact, owner } of facts)
+    if (!winners.has(owner)) peers.get(owner.name)?.add(fact.leader);
   for (const { sign, by, peer } of signs) if (sign.kind !== "added") peers.get(by)?.add(peer);
   return new Map(
     logless.flatMap(({ name, names }) => {
@@ -56,7 +62,7 @@ function isElsewhere(host: string, address: string): boolean {
 /** They never say who they are, though they list all members, or others use ids or addresses. */
 function unplacedWriters({ facts, members, signs }: Lines): readonly LogMember[] {
   const writers = members.filter(({ files }) => files.length > 0);
-  const { knowsMembersBy } = systemNamed(facts[0]?.system) ?? {};
+  const { knowsMembersBy, leadersOnly } = systemNamed(facts[0]?.system) ?? {};
   const isNamed = (name: string): boolean =>
     isAddress(name) ||
     signs.some(({ peer }) => peer === name) ||
@@ -71,8 +77,16 @@ function unplacedWriters({ facts, members, signs }: Lines): readonly LogMember[]
   for (const { fact, owner, member } of facts) {
     if (placed.size === writers.length) break;
     if (member !== undefined || (fact.type === "named" && fact.isSole)) placed.add(owner);
-    if (placed.has(owner) || fact.type !== "members" || fact.learners === undefined) continue;
-    (fact.names.some((name) => owner.names.includes(name)) ? placed : open).add(owner);
+    if (placed.has(owner)) continue;
+    const listed = listedIn(fact, leadersOnly?.includes("added") !== true);
+    if (listed.length === 0) continue;
+    (listed.some((name) => owner.names.includes(name)) ? placed : open).add(owner);
   }
   return [...open].filter((member) => !placed.has(member));
+}
+
+/** The names among which its writer may be. `isOfAll`: a member logs its own addition too. */
+function listedIn(fact: TimedFact["fact"], isOfAll: boolean): readonly string[] {
+  if (fact.type === "added") return isOfAll ? [fact.other] : [];
+  return fact.type === "members" && fact.learners !== undefined ? fact.names : [];
 }

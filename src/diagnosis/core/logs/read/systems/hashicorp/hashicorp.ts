@@ -302,6 +302,8 @@ export const HASHICORP: LogSystem = {
     String.raw`\] +(?:(?:agent\.server|nomad|storage)\.(?:raft|snapshot|fsm)|raft|snapshot):|` +
       "Error (?:starting agent: .*(?:Consul server|server setup)|initializing listener of type)",
   ),
+  // It changes the configuration, or a follower has accepted its entries.
+  leadersOnly: ["added", "removed", "reconnected"],
   stepsDown: true,
   announcesStepDown: true,
   namesPeersOnExit: true,
