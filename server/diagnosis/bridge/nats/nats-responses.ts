@@ -61,6 +61,8 @@ export interface ReplicaGroup {
   readonly leader: string;
   /** All members except itself. Only the leader reports those of the meta group. */
   readonly replicas: readonly Replica[];
+  /** The ids of servers that are assigned to the group but not in it: they join, or they leave. */
+  readonly pending?: readonly string[];
 }
 
 export interface MetaGroup extends ReplicaGroup {
@@ -143,6 +145,7 @@ const REPLICA = objectWith({
   active: v.fallback(WHOLE_NUMBER, 0),
   offline: FLAG,
   current: FLAG,
+  pending: FLAG,
   lag: v.fallback(WHOLE_NUMBER, 0),
 });
 const GROUP = { name: NAME, leader: NAME, replicas: validItems(REPLICA, LIST_LIMIT) };
@@ -206,12 +209,15 @@ function groupIn(
   at: number,
 ): ReplicaGroup | undefined {
   const replicas: Replica[] = [];
+  const pending: string[] = [];
   for (const item of group.replicas) {
     const replica = replicaIn(item, at);
     if (replica === undefined) return undefined;
-    replicas.push(replica);
+    if (item.pending) pending.push(replica.id);
+    else replicas.push(replica);
   }
-  return { clusterName: group.name, leader: group.leader, replicas };
+  const { name: clusterName, leader } = group;
+  return { clusterName, leader, replicas, ...(pending.length > 0 && { pending }) };
 }
 
 function replicaIn(replica: v.InferOutput<typeof REPLICA>, at: number): Replica | undefined {

@@ -36,14 +36,18 @@ export function leaderlessIn(
   const byStream = groupBy(views, ({ stream }) => `${stream.account} ${stream.name}`);
   return new Map(
     [...byStream].map(([key, own]) => {
-      const works = own.some((view) => hasLeader(view, own.length, asked));
+      const works = own.some((view) => hasLeader(view, own, asked));
       return [key, works ? undefined : described(own, asked)];
     }),
   );
 }
 
 /** `asked`: the servers for which nobody else's word is needed. */
-function hasLeader(view: StreamView, viewCount: number, asked: ReadonlySet<string>): boolean {
+function hasLeader(
+  view: StreamView,
+  all: readonly StreamView[],
+  asked: ReadonlySet<string>,
+): boolean {
   const { id, stream } = view;
   if (stream.leader === "") return false;
   const leader = peerOf(stream.leader);
@@ -51,7 +55,8 @@ function hasLeader(view: StreamView, viewCount: number, asked: ReadonlySet<strin
   const heard = others.filter(({ contact }) => (contact?.ago ?? Infinity) <= CONTACT_LOST_MS);
   if (leader !== id) return !asked.has(leader) && heard.some((replica) => replica.id === leader);
   // A server that has just started reports a stream as if it had the only replica and led it.
-  if (others.length === 0) return viewCount === 1;
+  if (others.length === 0)
+    return all.every((each) => each === view || stream.pending?.includes(each.id));
   // A leader without a quorum keeps its title for up to 20 s.
   return 2 * (heard.length + 1) > others.length + 1;
 }

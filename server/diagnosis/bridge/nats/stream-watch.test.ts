@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import { fail, ok } from "../../../../src/core/base/index.ts";
 import { createManualClock } from "../../../../tests/support/server/manual-clock.ts";
 import { TOO_LARGE } from "../client/failure.ts";
-import { type StreamGroup, peerOf } from "./nats-responses.ts";
+import { type StreamGroup, peerOf, readJsz } from "./nats-responses.ts";
 import type { NatsServerStatus } from "./server-status.ts";
 import { leaderlessIn } from "./stream-leaders.ts";
 import { createStreamWatch } from "./stream-watch.ts";
@@ -29,6 +29,19 @@ it.each([
   ["one replica of three without a leader", [listOf("n2", "")], false],
 ])("%s", (_, lists, isCertain) => {
   expect(leaderlessIn(lists, new Set()).get("A S")?.isCertain).toBe(isCertain);
+});
+
+it.each([
+  [true, undefined],
+  [false, true],
+])("a stream grows from one replica to three, and the new ones are pending: %s", (pending, is) => {
+  const replicas = ["n2", "n3"].map((name) => ({ name, current: false, active: 0, pending }));
+  const stream = { name: "S", cluster: { name: "C", leader: "n1", replicas } };
+  const account = { name: "A", stream_detail: [stream] };
+  const read = readJsz(JSON.stringify({ server_id: "N1", account_details: [account] }));
+  if (!read.ok) throw new Error(read.error.text);
+  const lists = [{ id: peerOf("n1"), url: "n1", streams: read.value.streams }, listOf("n2", "")];
+  expect(leaderlessIn(lists, new Set()).get("A S")?.isCertain).toBe(is);
 });
 
 it("a replica whose peers are down has no leader, whomever it names", () => {
