@@ -16,11 +16,11 @@ import { createProblemTracker } from "./problems/problem-tracker.ts";
 
 /** The first message for a new viewer: the cluster as it is now. */
 export function stateMessageOf(
-  { at, members, name, warning }: ClusterFacts,
+  { at, members, name, warning, doubt }: ClusterFacts,
   opened: Origin,
   problems: readonly Problem[] = [],
 ): StateMessage {
-  const origin = { ...opened, ...definedFields({ name, warning }) };
+  const origin = { ...opened, ...definedFields({ name, warning, doubt }) };
   return { type: "state", nodes: members.map(nodeOf), origin, ts: at, problems };
 }
 
@@ -88,7 +88,8 @@ export function createFactsReporter(
       for (const { id } of left) sent.delete(id);
       // Viewers know that they have all members only while one from a state is left.
       const isReplaced = left.length > 0 && !stated.some(({ id }) => later.has(id));
-      if (origin !== undefined && (isReplaced || now.warning !== before.warning)) {
+      const hasNewCaveat = now.warning !== before.warning || now.doubt !== before.doubt;
+      if (origin !== undefined && (isReplaced || hasNewCaveat)) {
         stated = now.members;
         messages.push(stateMessageOf(now, origin, tracker.current()));
       }

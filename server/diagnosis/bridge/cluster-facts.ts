@@ -135,6 +135,8 @@ export interface ClusterFacts {
   readonly warning?: string;
   /** A clause that says why it is too early to call the cluster healthy. */
   readonly unchecked?: string;
+  /** A clause that says what evidence of health the cluster doesn't give. Live viewers get it too. */
+  readonly doubt?: string;
   /** What only this kind of cluster can show. The rest follows from `members`. */
   readonly symptoms?: readonly Symptom[];
   /** The names of servers that symptoms mention and that are no members, by id. */

@@ -79,7 +79,7 @@ export function createDoubtWatch(): (facts: ClusterFacts) => string | undefined 
     if ((knownPosition(member, leader, wanted)?.has ?? wanted) >= wanted) caughtUp.add(member.id);
     return caughtUp.has(member.id);
   };
-  return ({ members, symptoms = [], unchecked }) => {
+  return ({ members, symptoms = [], unchecked, doubt }) => {
     const leader = members.find(isLeader);
     if (leader === undefined) return "no member is known to lead";
     const others = members.filter((member) => member !== leader);
@@ -89,7 +89,7 @@ export function createDoubtWatch(): (facts: ClusterFacts) => string | undefined 
     if (unheard.length > 0) return `no reply to the leader was seen from ${namesOf(unheard)}${why}`;
     if (behind.length > 0) return `${namesOf(behind)} did not catch up with the leader`;
     const [sign] = symptoms.filter(({ holdMs }) => holdMs).flatMap(({ evidence }) => evidence);
-    return sign === undefined ? unchecked : `a member reports ${sign.text}`;
+    return doubt ?? (sign === undefined ? unchecked : `a member reports ${sign.text}`);
   };
 }
 

@@ -125,8 +125,8 @@ function isDue(
   at: number,
   isLast: boolean,
 ): boolean {
-  // Only time tells a second leader from one that was just deposed.
-  const canWait = !isLast || symptom.kind === "split-brain";
+  // Only time tells a second leader from one that was just deposed, or a stuck one from a busy one.
+  const canWait = !isLast || symptom.kind === "split-brain" || symptom.kind === "no-commit";
   const mostMs = canWait ? Infinity : symptom.confidence === "proven" ? 0 : LAST_HOLD_MS;
   if (sent === undefined) return seenAt - from >= Math.min(mostMs, symptom.holdMs ?? 0);
   if (sent.problem.until !== until) return true;

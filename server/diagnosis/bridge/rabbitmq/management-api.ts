@@ -139,7 +139,10 @@ export interface QueueResponse {
    * record names a dead leader until another is elected.
    */
   readonly leader?: string;
-  /** Members that run, as far as the answering node can reach them. */
+  /**
+   * Members that run, as far as the answering node can reach them. From 3.13 on, it lists every
+   * member whose node runs.
+   */
   readonly online: ReadonlySet<string>;
 }
 

@@ -13,11 +13,19 @@ export interface ReadFigures extends MemberFigures {
   readonly answeredAt: number;
 }
 
+/** When the first and the last of a run of requests were sent, by the clock. */
+export interface RequestRun {
+  readonly since: number;
+  readonly lastAt: number;
+}
+
 export interface NodeMetricsClient {
   /** Requests the figures if it is time and the address is known. */
   readonly poll: (url: string | undefined) => Promise<void> | undefined;
   /** The last known figures. */
   readonly figures: () => ReadFigures | undefined;
+  /** The newest requests, if the node answered them without figures for the queue. */
+  readonly withoutQueue: () => RequestRun | undefined;
   /** Why it does not answer, and since when; undefined while it does, and if it never did. */
   readonly failure: () => { readonly why: RequestFailure; readonly since: number } | undefined;
   /** When it last answered, by the clock; undefined while it is silent. */
@@ -50,6 +58,7 @@ export function createNodeMetricsClient(options: NodeMetricsOptions): NodeMetric
   /** The member has identified itself at this address. */
   let isProven = false;
   let figures: ReadFigures | undefined;
+  let withoutQueue: RequestRun | undefined;
   let silentSince: number | undefined;
   let askedAt = 0;
   let answeredAt = 0;
@@ -76,9 +85,15 @@ export function createNodeMetricsClient(options: NodeMetricsOptions): NodeMetric
       notBefore = Math.min(notBefore, askedAt + EVERY_MS);
       answeredAt = clock.now();
       const { own } = read.value;
-      if (own !== undefined) figures = { ...own, askedAt, answeredAt };
+      if (own === undefined) {
+        withoutQueue = { since: withoutQueue?.since ?? askedAt, lastAt: askedAt };
+      } else {
+        withoutQueue = undefined;
+        figures = { ...own, askedAt, answeredAt };
+      }
       return ok(undefined);
     }
+    withoutQueue = undefined;
     // Another node answers there, which says nothing about this one.
     if (read.ok) isProven = false;
     silentSince ??= askedAt;
@@ -97,6 +112,7 @@ export function createNodeMetricsClient(options: NodeMetricsOptions): NodeMetric
       return request.tryStart(() => readFigures(client));
     },
     figures: () => figures,
+    withoutQueue: () => withoutQueue,
     failure,
     answeredAt: () => (isProven && request.failure() === undefined ? answeredAt : undefined),
     close,

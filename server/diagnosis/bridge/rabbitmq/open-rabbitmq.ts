@@ -6,12 +6,12 @@ import { type CredentialFlags, readCredentials } from "../client/credentials.ts"
 import { type EndpointKind, parseEndpoints } from "../client/endpoint.ts";
 import { NO_ANSWER, type RequestFailure } from "../client/failure.ts";
 import { inTime } from "../client/pacing.ts";
+import { isLeader } from "../cluster-facts.ts";
 import { DIFFERENT_CLUSTERS, findCluster } from "../find-cluster.ts";
 import { type PolledCluster, createPollingBridge } from "../polled-cluster.ts";
 import { createQueueLeadership } from "./leadership.ts";
 import {
   type ManagementApi,
-  type NodeAddresses,
   type Overview,
   type QueueName,
   createManagementApi,
@@ -31,6 +31,13 @@ import {
   createQueueClient,
   isOtherQueue,
 } from "./queue-client.ts";
+import {
+  createCommitWatch,
+  currentFigures,
+  doubtAboutMembers,
+  listsOnlyNodes,
+  withoutStoppedMembers,
+} from "./queue-health.ts";
 
 export interface RabbitFlags extends BridgeFlags, CredentialFlags {
   readonly queue?: string;
@@ -73,10 +80,11 @@ export async function openRabbit(
   const { addresses } = (found.find(({ overview }) => overview.addresses.size > 0) ?? first)
     .overview;
   const hasStatisticsOff = addresses.size === 0 && (await first.api.hasStatisticsOff());
+  const { version } = first.overview;
   const cluster = createRabbitCluster({
     apis: [first.api, ...rest.map(({ api }) => api), ...others],
     first: first.status,
-    addresses,
+    overview: { version, addresses },
     hasStatisticsOff,
     name,
     tls,
@@ -85,7 +93,6 @@ export async function openRabbit(
   });
   // The start does not wait for members whose figures can't be reached.
   await inTime(Promise.all(cluster.poll()), { clock, patienceMs: FIRST_FIGURES_MS });
-  const { version } = first.overview;
   const queue = displayText(flags.queue);
   const complaints = hasStatisticsOff
     ? [...failures, `${first.api.url} ${STATISTICS_OFF}`]
@@ -150,7 +157,7 @@ interface RabbitClusterOptions extends Omit<NodeMetricsOptions, "node"> {
   readonly apis: readonly [ManagementApi, ...ManagementApi[]];
   /** The first API's response. */
   readonly first: QueueStatus;
-  readonly addresses: NodeAddresses;
+  readonly overview: Overview;
   readonly hasStatisticsOff: boolean;
   readonly wallClock: () => number;
 }
@@ -160,18 +167,25 @@ const ADDRESSES_EVERY_MS = 60_000;
 /** A node without an address is starting, or the user may not see the nodes. */
 const UNLISTED_EVERY_MS = 5_000;
 
-function createRabbitCluster(options: RabbitClusterOptions): PolledCluster {
+export function createRabbitCluster(options: RabbitClusterOptions): PolledCluster {
   const { name, tls, clock, wallClock } = options;
   const queueClient = createQueueClient(options.apis, options.first, clock);
   const clients = new Map<string, NodeMetricsClient>();
-  const addresses = createAddressBook(options.addresses, queueClient, clock);
+  const addresses = createAddressBook(options.overview, queueClient, clock);
   let isClosed = false;
   const partitionWatch = createPartitionWatch(queueClient, clock);
   const leadership = createQueueLeadership(options.first.leader, clock);
+  const backlogOf = createCommitWatch();
 
   const runsSince = (node: string, since: number): boolean =>
     (clients.get(node)?.figures()?.answeredAt ?? -Infinity) >= since;
-  const clusterView = (): ClusterView => compareViews(queueClient.views(), runsSince);
+  const clusterView = (): ClusterView => {
+    const views = queueClient.views();
+    if (!listsOnlyNodes(addresses.version())) return compareViews(views, runsSince);
+    const [first, ...others] = views;
+    const rest = others.map((view) => withoutStoppedMembers(view, clients));
+    return compareViews([withoutStoppedMembers(first, clients), ...rest], runsSince);
+  };
 
   const takeOver = ({ members, leader }: QueueStatus): void => {
     for (const [node, metrics] of clients) {
@@ -215,7 +229,11 @@ function createRabbitCluster(options: RabbitClusterOptions): PolledCluster {
         const metrics = clients.get(node) ?? NOT_ASKED_YET;
         return rabbitMemberFacts({ ...sources, node, metrics, address: addresses.of(node) });
       });
-      return { at: wallClock(), program: "rabbitmq", members, ...uncheckedIn(clients) };
+      const leader = members.find(isLeader)?.id;
+      const symptoms = backlogOf(leader, currentFigures(clients.get(leader ?? "")));
+      const doubt = listsOnlyNodes(addresses.version()) && doubtAboutMembers(cluster.view, clients);
+      const unproven = { ...uncheckedIn(clients), ...(doubt && { doubt }) };
+      return { at: wallClock(), program: "rabbitmq", members, symptoms, ...unproven };
     },
     close() {
       isClosed = true;
@@ -232,8 +250,8 @@ function uncheckedIn(clients: ReadonlyMap<string, NodeMetricsClient>): { uncheck
   return { unchecked: `${late[0][0]} doesn't answer at its Prometheus port` };
 }
 
-function createAddressBook(first: NodeAddresses, queueClient: QueueClient, clock: ProcessClock) {
-  let addresses = first;
+function createAddressBook(first: Overview, queueClient: QueueClient, clock: ProcessClock) {
+  let { addresses, version } = first;
   let listedAt = clock.now();
   let isListing = false;
   const list = async (): Promise<void> => {
@@ -242,6 +260,7 @@ function createAddressBook(first: NodeAddresses, queueClient: QueueClient, clock
     const overview = await queueClient.api().overview();
     isListing = false;
     if (!overview.ok) return;
+    version = overview.value.version;
     // A stopped node is missing in the list and keeps its last address.
     const { members } = queueClient.status();
     const known = [...addresses].filter(([node]) => members.includes(node));
@@ -249,6 +268,8 @@ function createAddressBook(first: NodeAddresses, queueClient: QueueClient, clock
   };
   return {
     of: (node: string) => addresses.get(node),
+    /** The version of the node that listed them. It changes with an upgrade. */
+    version: () => version,
     isEmpty: () => addresses.size === 0,
     /** Lists the addresses again if it is time. Polls do not wait for it. */
     refresh() {
