@@ -43,8 +43,8 @@ const RANDOM = /^(?=[\w+/.=-]{0,40}?(?:\d|[a-z][A-Z]))\w[\w+/.=-]{15}/;
 const BASE64_KEY = /^(?:[A-Za-z\d+/]{22}==|[A-Za-z\d+/]{43}=)/;
 const NEAR = 80;
 
-/** Secrets that are known by their form. The first group stays. */
-const FORMS = [
+/** Secrets in addresses. The first group stays. */
+const ADDRESSES = [
   // A port is no password.
   /(:\\?\/\\?\/[^\s:/"[]{0,128}:)(?!\d{1,5}[/,;\\])(?:(?!:\/\/)[^\s"]){1,2000}(?=@[\w[])/g,
   // The line was cut off before the `@`.
@@ -54,6 +54,10 @@ const FORMS = [
   // Without a scheme, only the port tells an address from an Erlang node or a mailbox.
   /((?<![\w.:/@-])[\w.-]{1,64}:)(?!\\*\/|\d{1,5}[,;/])[^\s:",]{3,128}(?=@(?:[\w.-]{1,253}|\[[\da-f:]{2,45}\]):\d{2,5}\b)/g,
   /(\w:)[^\s:"/]{1,128}(?=@(?:tcp|unix)\()/g,
+];
+/** Secrets that are known by their form. The first group stays. */
+const FORMS = [
+  ...ADDRESSES,
   /((?:--user[= ]| -u |_USER=)\\?["']?[\w.@-]{1,64}:)(?!\/\/|\d{1,5}\b)[^\s"'\\]+/g,
   /(discovery\.etcd\.io\/|\/v1\/acl\/(?:info|destroy|clone)\/)[\w-]{16}[\w-]*/g,
   /(amqp_params_\w{1,9},\s{0,80}<<[^>]{0,128}>>,\s{0,80}<<\\{0,8}")[^"\\]+/g,
@@ -73,9 +77,14 @@ const HINT = new RegExp(
 const USER_IN_URL = /:\\{0,8}\/\\{0,8}\/[^\s"/:@]*(?:@|:(?!\d{1,5}[\s/,;"\\]))/;
 const BARE_TOKEN = /\bs\.\w{24}|S[UAO][A-Z2-7]{56}/;
 
+/** An address has an escaped `:` or `@`, or escaped slashes after its scheme. */
+const ESCAPED = /(?:%(?:25){0,3}|\\u00|\\x|&#x)(?:3A|40)|&#(?:58|64)|:(?:%2|\\[\\ux]|&#)/i;
+/** One character. It may be `:`, `/` or `@` as URLs, JSON, JavaScript or HTML escape them. */
+const CHARACTER = /(?:%(?:25){0,3}|\\{1,8}(?:u00|x)|&#x)(3A|2F|40);?|&#(58|47|64);|\\{1,8}\/|[^]/gi;
+
 /** A quick test, which nearly all lines and frames fail. */
 export function mayHoldSecret(text: string): boolean {
-  return HINT.test(text) || BARE_TOKEN.test(text) || USER_IN_URL.test(text);
+  return HINT.test(text) || BARE_TOKEN.test(text) || USER_IN_URL.test(text) || ESCAPED.test(text);
 }
 
 export function maskSecrets(text: string): string {
@@ -84,7 +93,25 @@ export function maskSecrets(text: string): string {
 
 /** Masks only what its form gives away, such as a password in a URL. Names can mislead. */
 export function maskForms(text: string): string {
-  return FORMS.reduce((rest, form) => rest.replace(form, `$1${MASK}`), text);
+  const masked = FORMS.reduce((rest, form) => rest.replace(form, `$1${MASK}`), text);
+  return ESCAPED.test(masked) ? ADDRESSES.reduce(maskEscaped, masked) : masked;
+}
+
+/** Looks for the form in the unescaped text, and masks the same places in the text as it is. */
+function maskEscaped(text: string, form: RegExp): string {
+  const places: number[] = [];
+  const plain = text.replace(CHARACTER, (all, hex: string, decimal: string, at: number) => {
+    places.push(at);
+    const code = Number(hex ? `0x${hex}` : decimal);
+    return code ? String.fromCharCode(code) : all.slice(-1);
+  });
+  let masked = "";
+  let done = 0;
+  for (const { 0: all, 1: kept = "", index } of plain.matchAll(form)) {
+    masked += text.slice(done, places[index + kept.length]) + MASK;
+    done = places[index + all.length] ?? text.length;
+  }
+  return masked + text.slice(done);
 }
 
 /** Nodes whose ids only read like a name with its secret must not become one node. */

@@ -42,6 +42,8 @@ export const PRINTED_SECRETS: readonly string[] = [
   "--datastore-endpoint=mysql://k3s:§@tcp(10.0.0.9:3306)/k3s",
   `K10${"0a".repeat(32)}::§`,
   // Any program
+  "Get http://10.0.0.9/join?peer=https%3A%2F%2Froot%3A§%4010.0.0.8: EOF",
+  "PUT /api/parameters?uri=amqp%253a%252f%252fguest%253a§%2540mq%253a5672 failed",
   "-pool-password '§'",
   "Authorization: Bearer §",
   "Proxy-Authorization: Basic §",
