@@ -6,7 +6,15 @@ import { PerMember } from "../place/members/per-member.ts";
 import { type Habits, startsUp } from "../read/log-fact.ts";
 import { besideElections, isBallot } from "../read/records/fact-kinds.ts";
 import { factRecord } from "../read/records/fact-record.ts";
-import { CLOCK_ERROR_MS, NOTICE_MS, QUIET_MS, SETTLE_MS, STARTING_MS } from "../read/times.ts";
+import {
+  CLOCK_ERROR_MS,
+  EXIT_MS,
+  LOOP_MS,
+  NOTICE_MS,
+  QUIET_MS,
+  SETTLE_MS,
+  STARTING_MS,
+} from "../read/times.ts";
 import type { TimedFact } from "./log-history.ts";
 
 const ADDRESS = /^(.+):\d+$/;
@@ -129,6 +137,8 @@ function withProcessStarts(facts: readonly TimedFact[], habits: Habits): readonl
   const waiting = new Set<LogMember>();
   const stopping = new Set<LogMember>();
   const startedAt = new Map<LogMember, number>();
+  /** When each member's present process first logged a fatal line. */
+  const crashedAt = new Map<LogMember, number>();
   const unnamed = new Set<LogMember>();
   facts.forEach((timed, place) => {
     const { fact, owner, at } = timed;
@@ -148,13 +158,18 @@ function withProcessStarts(facts: readonly TimedFact[], habits: Habits): readonl
         unnamed.has(owner) && next?.fact.type === "named" && next.line === timed.line;
       const withinMs = isNaming ? QUIET_MS : isLate ? NOTICE_MS : STARTING_MS;
       if (waiting.has(owner) && sinceMs <= withinMs) return;
+      // A start may wait for its peers for minutes, and then fail. That is no second start.
+      const isSameProcess = at - (crashedAt.get(owner) ?? at) <= EXIT_MS;
+      if (fact.hasFailed && isSameProcess && sinceMs <= LOOP_MS) return;
       startedAt.set(owner, at);
+      crashedAt.delete(owner);
       unnamed.add(owner);
     } else if (fact.type === "named" || fact.type === "role") unnamed.delete(owner);
     if (fact.type === "raft-started" || (fact.type === "role" && fact.role !== "follower"))
       waiting.delete(owner);
     if (fact.type === "started" || fact.trouble === "sealed") waiting.add(owner);
     if (fact.trouble === "shutdown") startedAt.delete(owner);
+    if (fact.trouble === "crashed" && !crashedAt.has(owner)) crashedAt.set(owner, at);
     if (fact.type === "started" || isOfNewProcess) {
       const first = firstOfStart(all, length, timed, isLate ? bootMsOf(timed, facts) : undefined);
       const started = factRecord(timed, owner, { type: "started" });

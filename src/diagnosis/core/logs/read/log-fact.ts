@@ -78,7 +78,12 @@ export type LogFact =
       readonly granted: boolean;
     }
   /** Its process started. `isLate`: its Raft may log some seconds before this line. */
-  | { readonly type: "started"; readonly isLate?: true }
+  | {
+      readonly type: "started";
+      readonly isLate?: true;
+      /** The line ends a start that has failed, which an earlier line may have announced. */
+      readonly hasFailed?: true;
+    }
   /** Its process has exited at once, because another one has its port: probably the member. */
   | { readonly type: "port-taken" }
   /** Its Raft started, which may happen again within one process. */

@@ -107,7 +107,9 @@ function keyOf(sign: Sign, source: string): string {
   // The ports of incoming connections are new each time.
   const other = peer?.replace(/:\d{5}$/, "");
   const whom = `${source}\n${writer}\n${other}\n${group}`;
-  const what = settings === undefined ? `${isFatal ?? detail} ${fault}` : JSON.stringify(settings);
+  // Fatal lines are alike whatever they say, but one with a reason is no repeat of one without.
+  const said = isFatal ? detail !== undefined : detail;
+  const what = settings === undefined ? `${isFatal} ${said} ${fault}` : JSON.stringify(settings);
   return `${kind} ${isOver} ${isOwn} ${sign.basis} ${whom}\n${what}`;
 }
 

@@ -25,6 +25,12 @@ function inGroup(rest: string, signOf: (word?: string) => Partial<Sign> = () => 
   };
 }
 
+/** Erlang prints only the codes. */
+const SOCKET_ERRORS: Readonly<Record<string, string>> = {
+  eaddrinuse: "address already in use",
+  eaddrnotavail: "cannot assign requested address",
+};
+
 export const RABBITMQ_SIGNS: readonly TellingLine[] = [
   tellsOf("unreachable", {
     sample: "[info] <0.9.0> node 'rabbit@b' down: net_tick_timeout",
@@ -135,7 +141,22 @@ export const RABBITMQ_SIGNS: readonly TellingLine[] = [
     sample: "[error] <0.9.0> Error during startup: {error,failed_to_prepare_configuration}",
     words: ["#> exit:", "#> error:", "#> throw:", "Error during startup"],
     pattern: /^(?:\[\w{4}\] )?<[\d.]+> ((?:Error during startup: |exit:|error:|throw:)\S.*)/,
-    read: ([, detail]) => ({ detail, isFatal: true }),
+    // An error that spans many lines says nothing in its first.
+    read: ([, detail]) => ({
+      detail: detail?.endsWith("{error,") ? undefined : detail,
+      isFatal: true,
+    }),
+  }),
+  tellsOf("crash", {
+    // The innermost reason of such an error. A node that goes on may log it too.
+    sample: "[error] <0.9.0>                 eaddrinuse}}}},",
+    words: ["eaddrinuse}", "eaddrnotavail}"],
+    pattern: /^(?:\[\w{4}\] )?<[\d.]+> +(?:\S*,)?(eaddrinuse|eaddrnotavail)\}+,?$/,
+    read: ([, code = ""]) => ({
+      detail: `${code} (${SOCKET_ERRORS[code]})`,
+      isFatal: true,
+      needsDowntime: true,
+    }),
   }),
   tellsOf("unreachable", {
     sample: "[error] <0.9.0> ** Node 'rabbit@b' not responding **",

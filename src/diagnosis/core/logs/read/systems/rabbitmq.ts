@@ -44,8 +44,9 @@ const ROUTINE = [
 ].join("|");
 
 const LINES: readonly LinePattern[] = [
+  nodeLine("Starting RabbitMQ", () => ({ type: "started", isLate: true })),
   // A start may fail before it is announced.
-  nodeLine("(?:Starting RabbitMQ|BOOT FAILED)", () => ({ type: "started", isLate: true })),
+  nodeLine("BOOT FAILED", () => ({ type: "started", isLate: true, hasFailed: true })),
   nodeLine(String.raw`node {2,}: ${NODE}$`, ([name = ""]) => ({ type: "named", name })),
   nodeLine("(?:SIGTERM received|RabbitMQ is asked to stop)", () => SHUTDOWN),
   nodeLine(String.raw`node ${NODE} down: (\w+)`, ([other = "", how]) =>
