@@ -92,6 +92,7 @@ const WORDS: Readonly<Record<ClusterState, (found: StatusCase) => StatusWords>> 
   },
   "no-leader": ({ report, lasting }) => {
     const { since, isSeen } = leaderlessIn(report);
+    if (report.isStarting) return { sentence: `No leader yet. ${startText(report)}`, since };
     // A timeout gives only the latest time at which the leader was lost.
     const isLate = ({ members, beganUnseen, from }: Problem): boolean =>
       beganUnseen === true && from >= (since ?? 0) && members[0] === report.leaders.at(-1)?.name;
@@ -122,6 +123,16 @@ const WORDS: Readonly<Record<ClusterState, (found: StatusCase) => StatusWords>> 
   healthy,
   unknown,
 };
+
+function startText({ logs, begin, clock }: Report): string {
+  const who = begun(listOf([...(logs?.coverage.keys() ?? [])]));
+  return `${who} started at ${clock.time(begin)}, and the logs end before an election is due.`;
+}
+
+/** The member list is known and has one entry, so there are no other logs or peers to ask about. */
+export function hasOneMember({ cluster: { counts, nodes }, logs }: Report): boolean {
+  return nodes.size === 1 && (counts.listed > 0 || logs?.areAllMembersKnown === true);
+}
 
 /** What an exporter's picture says of an election. Logs and bridges report a problem instead. */
 function whyNoLeader({ cluster }: Report): string {
@@ -214,12 +225,14 @@ function healthy(found: StatusCase): StatusWords {
 }
 
 /** Why a leader doesn't show that the cluster is healthy. */
-function unconfirmed(leader: string, { cluster, isOfLogs, standing }: Report): string {
+function unconfirmed(leader: string, report: Report): string {
+  const { cluster, isOfLogs, standing } = report;
   const { origin, nodes } = cluster;
   const doubt = displayText(standing.doubt?.clause ?? "", 400);
   if (doubt !== "") return `Health not confirmed: ${leader} leads, but ${doubt}.`;
   if (!isOfLogs) return `${leader} claims to lead, but no majority is known to follow it.`;
-  const more = nodes.size === 1 ? " Add the logs of any other members." : "";
+  const more =
+    nodes.size === 1 && !hasOneMember(report) ? " Add the logs of any other members." : "";
   return origin?.warning === undefined
     ? `${leader} leads, as far as these lines show, and no problem was recognised. ` +
         `They say too little about other members; add their logs${more && ", if there are any"}.`
@@ -228,10 +241,12 @@ function unconfirmed(leader: string, { cluster, isOfLogs, standing }: Report): s
 }
 
 /** Which logs would show who leads. `missing` is absent if it is not known whose they are. */
-function logsToAdd(missing: readonly string[] | undefined, { logs, system }: Report): string {
+function logsToAdd(missing: readonly string[] | undefined, report: Report): string {
+  const { logs, system } = report;
   if (logs === undefined || system === undefined) return "";
   if (missing?.length) return ` Add the ${plural(missing.length, "log")} of ${listOf(missing)}.`;
-  if (missing && logs.areAllMembersKnown) return " Add logs that go back to the last election.";
+  if (hasOneMember(report) || (missing && logs.areAllMembersKnown))
+    return " Add logs that go back to the last election.";
   if (!missing || logs.members.length <= 1) return " Add the logs of any other members.";
   return " Add logs that go on for longer, and those of any other members.";
 }
@@ -297,10 +312,26 @@ function ofWitnesses(
   const unnamed = report.cluster.nodes.size > names.length ? "Others" : "Other members, if any,";
   const part = !missing?.length && others.length > 0 ? "more of " : "";
   const add = part + plural(named.length, "its log", "their logs");
+  // Nothing listens at an address that refuses connections, so no leader is to be expected there.
+  const refusing = named.filter((name) => refusesConnections(name, report));
+  const open = named.filter((name) => !refusing.includes(name));
+  if (refusing.length > 0) {
+    const refuse = `${listOf(refusing)} ${plural(refusing.length, "refuses", "refuse")} connections`;
+    const rest = open.length > 0 ? `, and ${listOf(open)} may have a leader` : "";
+    return { sentence: `${own} ${refuse}${rest}; add ${add}.`, since };
+  }
   // Those that are named can't outvote the witnesses.
   const isTooFew = others.length > 0 && others.length <= names.length;
   const more = isTooFew ? " if there are more members" : "";
   return { sentence: `${own} ${listOf(named) || unnamed} may have one${more}; add ${add}.`, since };
+}
+
+function refusesConnections(name: string, { problems, nameOf }: Report): boolean {
+  return problems.some(
+    ({ until, links }) =>
+      until === undefined &&
+      links?.some(({ to, fault }) => fault === "refused" && nameOf(to) === name),
+  );
 }
 
 /** The newest leadership of those who lead. */

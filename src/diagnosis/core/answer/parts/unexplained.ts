@@ -15,7 +15,7 @@ import {
 import type { Report, Place } from "../report.ts";
 import { type AnswerClock, clockOf } from "../answer-clock.ts";
 import { timesText } from "./places.ts";
-import type { AnswerStatus } from "./status.ts";
+import { type AnswerStatus, hasOneMember } from "./status.ts";
 import { leaderNamed } from "./leaders.ts";
 
 interface AnswerWarning {
@@ -45,10 +45,13 @@ const NO_CAUSE = "Raftglass doesn't recognise the cause.";
 const USUAL =
   "See that all members run and can reach each other's peer ports. If so, check their load, " +
   "disks and network against the election timeout.";
+const USUAL_ALONE = "See that the server runs. If so, check its load and its disk.";
 const TOO_LITTLE =
   "Raftglass recognises no problem of Raft in these lines. If there is one, add every member's " +
   "lines from before and after it began.";
 const ENDS_EARLY = "The lines end too soon to tell if this lasts: add those that follow.";
+
+const IS_STARTING = "If no leader was elected after this start, add the lines that follow.";
 
 const ASK_AGAIN = "Ask again in a few seconds. If the answer stays the same, try a write.";
 
@@ -56,6 +59,14 @@ export function unexplainedIn(report: Report, status: AnswerStatus): Unexplained
   const { logs, clock, begin, end, problems, missing } = report;
   if (logs === undefined)
     return report.standing.doubt && { heading: "", warnings: [], check: ASK_AGAIN };
+  if (report.isStarting)
+    return {
+      heading: "",
+      warnings: [],
+      ...ofAll(frequentWarnings(logs), clock),
+      check: IS_STARTING,
+    };
+  const usual = hasOneMember(report) ? USUAL_ALONE : USUAL;
   const trouble = troubleIn(report, status);
   if (trouble === undefined) {
     const isExplained =
@@ -72,7 +83,7 @@ export function unexplainedIn(report: Report, status: AnswerStatus): Unexplained
     if (status.state === "healthy") return found && { ...found, check: "" };
     if (status.state !== "unknown" || status.leaders.length > 0 || isGuess) return found;
     const hasLostLeader = report.leaders.at(-1)?.until !== undefined;
-    const check = [found?.check, TOO_LITTLE, hasLostLeader && USUAL].filter(Boolean).join(" ");
+    const check = [found?.check, TOO_LITTLE, hasLostLeader && usual].filter(Boolean).join(" ");
     return { heading: "", warnings: [], ...found, check };
   }
   const { sentence, at, until } = trouble;
@@ -95,7 +106,7 @@ export function unexplainedIn(report: Report, status: AnswerStatus): Unexplained
     end - at < NOTICE_MS / 3 && !isUndated(end) && ENDS_EARLY,
     // Where the state is unknown, the first line asks for them.
     missing.length > 0 && (status.state !== "unknown" || report.groups) && add,
-    isBare && USUAL,
+    isBare && usual,
   ];
   return {
     sentence,

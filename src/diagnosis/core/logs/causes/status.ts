@@ -13,6 +13,8 @@ import { type LogHistory, historyEnd } from "../history/log-history.ts";
 import { possibleWriters } from "../place/members/possible-writers.ts";
 import { viewsAt } from "../history/views.ts";
 import { placeIn } from "../read/forms/turned-log.ts";
+import { isUndated } from "../read/log-time.ts";
+import { NOTICE_MS } from "../read/times.ts";
 import { diagnosisOf } from "./log-problems.ts";
 
 export interface LogStatus {
@@ -25,6 +27,8 @@ export interface LogStatus {
   /** These two are known only while no member leads. */
   readonly witnesses?: Witnesses | undefined;
   readonly justStarted?: readonly string[];
+  /** The logs hold only the members' starts, and end before an election is due. */
+  readonly isStarting?: boolean;
   /** Those that have started again since they crashed. */
   readonly restarted?: readonly string[];
 }
@@ -45,6 +49,7 @@ export function statusAt(history: LogHistory, problems: readonly Problem[], at: 
     ...(standing.leaders.length === 0 && {
       witnesses: witnessesIn(history, cluster, lasting),
       justStarted: writers.filter((name) => hasOnlyStarted(name, history)),
+      isStarting: problems.length === 0 && endsBeforeFirstTimeout(history, at),
     }),
     groups: allGroups && groupsStandingOf(allGroups, tallyAt(allGroups, at), cluster, lasting),
   };
@@ -143,6 +148,23 @@ function witnessesIn(logs: LogHistory, cluster: Cluster, lasting: readonly Probl
     isSole: names.length === 1 && sole !== undefined && sole.lastAt >= since,
     isSeen: views.some((view) => view.from === since && view.isSeen),
   };
+}
+
+/** Rules 7 and 8: nobody leads until the first election timeout has passed, and that is no fault. */
+function endsBeforeFirstTimeout(history: LogHistory, at: number): boolean {
+  const { coverage, leaders, elections, facts, warnings } = history;
+  if (isUndated(at) || coverage.size === 0 || leaders.length + elections.length > 0) return false;
+  const isNew = [...coverage.values()].every(
+    ({ timeRanges: [run, second] }) =>
+      run?.beginsWithStart === true && second === undefined && at - run.from < NOTICE_MS,
+  );
+  return (
+    isNew &&
+    facts.every(
+      ({ fact }) => fact.type !== "trouble" && (fact.role ?? "follower") === "follower",
+    ) &&
+    !warnings.some(({ isFatal }) => isFatal)
+  );
 }
 
 /** Every member begins as a follower, but its Raft may not have come that far. */

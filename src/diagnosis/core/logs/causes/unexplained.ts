@@ -1,8 +1,9 @@
 /** Finds the trouble that no problem explains, and the warnings around it. None is a cause. */
 import { groupBy, during } from "../../../../core/base/index.ts";
 import { type LogHistory, type TimeSpan, latestEnd } from "../history/log-history.ts";
+import { silenceTells } from "../place/coverage.ts";
 import type { LinePlace } from "../read/log-reader.ts";
-import { NOTICE_MS, REPEAT_MS } from "../read/times.ts";
+import { NOTICE_MS, QUIET_MS, REPEAT_MS } from "../read/times.ts";
 import type { Problem } from "../../../../core/stream/protocol/index.ts";
 
 /** The place is that of its first line in the time asked for. */
@@ -19,7 +20,7 @@ export interface FrequentWarning extends LinePlace {
   readonly at: number | undefined;
   /** The logs have no such line from before. */
   readonly isNew: boolean;
-  /** No trouble is visible, and a win or a start of its writer followed its last line. */
+  /** No trouble is visible, and a win, a start of its writer or a long silence followed it. */
   readonly isOver: boolean;
   /** In its file, later lines stand above it. */
   readonly isNewestFirst: boolean;
@@ -35,13 +36,16 @@ export function aroundTrouble(from: number, to: number): TimeSpan {
 
 /** Logs without a line about Raft have only their warnings. */
 type WarningSources = Pick<LogHistory, "warnings" | "newestFirst"> &
-  Partial<Pick<LogHistory, "members" | "clocks" | "elections" | "leaders" | "events">>;
+  Partial<Pick<LogHistory, "members" | "clocks" | "elections" | "leaders" | "events">> &
+  Partial<Pick<LogHistory, "coverage" | "allGroups">>;
 
 /** Fatal lines first, then the shapes that are new in that time, each by count. What is over is last. */
 export function frequentWarnings(
-  { warnings, newestFirst, members = [], clocks, elections, leaders, events }: WarningSources,
+  sources: WarningSources,
   span: TimeSpan = ALWAYS,
 ): readonly FrequentWarning[] {
+  const { warnings, newestFirst, members = [], clocks, elections, leaders, events } = sources;
+  const isLed = sources.allGroups !== undefined || leaders?.some((it) => it.until === undefined);
   const writerOf = (file: string) => {
     const [writer, other] = members.filter(({ files }) => files.includes(file));
     return other === undefined ? writer : undefined;
@@ -59,12 +63,21 @@ export function frequentWarnings(
       const writer = writerOf(tally.file);
       const offset = (writer && clocks?.get(writer)?.offsetMs) ?? 0;
       const closedAt = Math.max(wonAt, (writer && restarts.get(writer)) ?? -Infinity);
+      // Rule 2: beside a leader, a complaint ends once its writer has long stopped repeating it.
+      const log =
+        isLed && writer && !tally.isFatal ? sources.coverage?.get(writer.name) : undefined;
+      const lastAt = (tally.bursts.at(-1)?.to ?? Infinity) - offset;
+      const hasFaded = silenceTells(
+        log,
+        Math.max(lastAt, log?.timeRanges[0]?.from ?? 0),
+        lastAt + QUIET_MS,
+      );
       return tally.bursts.map((burst) => {
         // A line without any time may be of every time.
         const { from = span.from + offset, to = from } = burst;
         const isRoutine = !tally.isFatal && (burst.to ?? Infinity) - offset <= startedAt;
         const at = burst.from === undefined ? undefined : from - offset;
-        const isOver = !tally.isUndated && (burst.to ?? Infinity) - offset < closedAt;
+        const isOver = !tally.isUndated && (hasFaded || (burst.to ?? Infinity) - offset < closedAt);
         return { tally, burst, at, from: from - offset, to: to - offset, isRoutine, isOver };
       });
     });

@@ -1,0 +1,86 @@
+/** What is harmless or over gets no next step, and advice asks only for what can exist. */
+import { expect, test } from "vitest";
+import { answerTo } from "../support/server/paste-answer.ts";
+
+const at = (second: number, line: string): string =>
+  `${new Date(Date.UTC(2026, 2, 10, 9, 0, second)).toISOString()} ${line}`;
+const voters = (...hosts: readonly number[]): string => {
+  const servers = hosts.map((host) => `{Suffrage:Voter ID:s${host} Address:192.0.2.${host}:4647}`);
+  return `[INFO]  nomad.raft: initial configuration: index=1 servers="[${servers.join(" ")}]"`;
+};
+const becomes = (role: string): string =>
+  `[INFO]  nomad.raft: entering ${role.toLowerCase()} state: node="Node at 192.0.2.1:4647 [${role}]"`;
+const NOMAD = [
+  "==> Starting Nomad agent...",
+  at(0, voters(1)),
+  at(0, becomes("Follower")),
+  at(0, "[WARN]  client.fingerprint_mgr.landlock: failed to fingerprint kernel landlock feature"),
+];
+const etcd = (second: number, msg: string, level = "info"): string =>
+  JSON.stringify({ level, ts: at(second, "").trim(), caller: "etcdserver/server.go:1", msg });
+const ETCD = [
+  etcd(0, "starting an etcd server"),
+  etcd(0, "a100000000000000 switched to configuration voters=(11601272640106397696)"),
+  etcd(0, "a100000000000000 became follower at term 1"),
+  etcd(1, "something odd", "warn"),
+];
+
+test.each([
+  ["Nomad", NOMAD, /^No leader yet\. s1 started at 09:00:00/],
+  ["etcd", ETCD, /^Leader not known/],
+])("the first seconds of %s are a start, and no outage", (_, lines, sentence) => {
+  const { status, unexplained } = answerTo(...lines);
+  expect(status.sentence).toMatch(sentence);
+  expect(unexplained?.sentence).toBeUndefined();
+  expect(unexplained?.check).toMatch(/^If no leader was elected/);
+});
+
+test("a sole voter that stays without a leader is trouble, but has no peers to check", () => {
+  const { status, unexplained } = answerTo(...NOMAD, at(60, "[INFO]  client: started client"));
+  expect(status.sentence).toMatch(/^No leader since/);
+  expect(unexplained?.check).toContain("See that the server runs.");
+  expect(unexplained?.check).not.toMatch(/members|peer/);
+});
+
+const rabbit = (second: number, level: string, text: string): string =>
+  at(second, `[${level}] <0.9.0> ${text}`);
+const wins = (queue: string): string =>
+  rabbit(
+    1,
+    "notice",
+    `queue '${queue}' in vhost '/': candidate -> leader in term: 1 machine version: 3`,
+  );
+const RABBIT = [wins("a"), wins("b"), rabbit(2, "warning", "something odd")];
+const CONSUL = [
+  at(1, "[INFO] raft: Node at 10.0.0.1:8300 [Leader] entering Leader state"),
+  at(2, "[WARN] agent: something odd"),
+];
+
+test.each([
+  ["RabbitMQ", RABBIT, (second: number) => rabbit(second, "info", "accepting AMQP connection")],
+  ["Consul", CONSUL, (second: number) => at(second, "[INFO] agent: Synced node info")],
+])("a warning that a leading %s has long stopped repeating is over", (_, lines, goesOn) => {
+  expect(answerTo(...lines, goesOn(60)).unexplained?.check).toMatch(/^Read log/);
+  expect(answerTo(...lines, goesOn(420)).unexplained).toMatchObject({
+    check: "",
+    warnings: [{ isOver: true }],
+  });
+});
+
+test.each([
+  ["connect: connection refused", /s2 and s3 refuse connections; add their logs\.$/],
+  ["i/o timeout", /s2 and s3 may have one; add their logs\.$/],
+])("peers that fail with %s", (error, sentence) => {
+  const fails = (second: number, host: number): string =>
+    at(
+      second,
+      `[ERROR] nomad.raft: failed to make requestVote RPC: target="{Voter s${host} 192.0.2.${host}:4647}" ` +
+        `error="dial tcp 192.0.2.${host}:4647: ${error}"`,
+    );
+  const tries = [2, 4, 6, 8].flatMap((second) => [
+    at(second, `${becomes("Candidate")} term=${second}`),
+    fails(second, 2),
+    fails(second, 3),
+  ]);
+  expect(answerTo(at(0, voters(1, 2, 3)), ...tries).status.sentence).toMatch(sentence);
+});
