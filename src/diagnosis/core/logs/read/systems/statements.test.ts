@@ -196,7 +196,7 @@ statements(
   rabbit on node 'r@mq-0' up => reconnected r@mq-0
   SIGTERM received - shutting down => trouble shutdown
   RabbitMQ is asked to stop... => trouble shutdown
-  BOOT FAILED => started true
+  BOOT FAILED => started true true
   Starting RabbitMQ 4.2.5 on Erlang 27 => started true
   ${QUEUE} the leader has done something new => unread`,
 );
