@@ -63,6 +63,22 @@ describe("a count of tries", () => {
   });
 });
 
+describe("a timeout", () => {
+  test.each([
+    ["in the second of the win is over", 2, ""],
+    ["after the win is not", 9, "Read s1.log from line 3."],
+  ])("%s", (_title, second, check) => {
+    const { unexplained } = answerTo({
+      s1: [
+        enters(0, 1, "candidate", "term=11"),
+        enters(2, 1, "follower", `leader-address=${address(2)}`),
+        `${time(second)} [WARN]  raft: some timeout was reached`,
+      ],
+    });
+    expect(unexplained?.check).toBe(check);
+  });
+});
+
 describe("a late candidacy", () => {
   test.each([7, 30])("%i s on is no part of its term's failed election", (second) => {
     const answer = answerTo({

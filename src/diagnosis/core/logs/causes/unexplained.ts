@@ -77,7 +77,10 @@ export function frequentWarnings(
         const { from = span.from + offset, to = from } = burst;
         const isRoutine = !tally.isFatal && (burst.to ?? Infinity) - offset <= startedAt;
         const at = burst.from === undefined ? undefined : from - offset;
-        const isOver = !tally.isUndated && (hasFaded || (burst.to ?? Infinity) - offset < closedAt);
+        // In a log of whole seconds, the last timeout and the win often have the same time.
+        const endedAt = (burst.to ?? Infinity) - offset;
+        const isClosed = endedAt < closedAt || (endedAt === wonAt && !tally.isFatal);
+        const isOver = !tally.isUndated && (hasFaded || isClosed);
         return { tally, burst, at, from: from - offset, to: to - offset, isRoutine, isOver };
       });
     });
