@@ -15,7 +15,7 @@ import { servePages } from "./pages-server.ts";
 import { median, percentile, whole } from "./table.ts";
 import { judgeDelay, judgeRatio } from "./targets.ts";
 // Names `window.raftglass` to the compiler.
-import type { PageProbe } from "../src/app/shell/probe.ts";
+import type { PageProbe } from "../src/shell/probe.ts";
 import { sized } from "./form.ts";
 
 export type { PageProbe };

@@ -2,7 +2,7 @@
  * A page that watches an exporter: ours, as it is built and served, or one of the bench beside it.
  */
 // Names `window.raftglass` to the compiler.
-import type { PageProbe } from "../src/app/shell/probe.ts";
+import type { PageProbe } from "../src/shell/probe.ts";
 import type { BenchPage } from "./bench-page.ts";
 import type { MeasuredBrowser } from "./chromium.ts";
 import { NODES } from "./stream.ts";

@@ -7,7 +7,11 @@ import { expect, it, onTestFinished } from "vitest";
 
 const LINTER = join(import.meta.dirname, "../node_modules/oxlint/bin/oxlint");
 const LAYERS = join(import.meta.dirname, "../.oxlintrc.layers.json");
-const PRODUCTS = ["src/classroom/core/a.ts", "src/diagnosis/core/a.ts", "src/text-formats.ts"];
+const PRODUCTS = [
+  "src/classroom/core/a.ts",
+  "src/diagnosis/core/a.ts",
+  "src/shell/text-formats.ts",
+];
 const SERVERS = ["server/classroom/a.ts", "server/diagnosis/a.ts"];
 const FORMS = [
   'import { a } from "PATH";',
@@ -73,11 +77,9 @@ it("refuses imports between those two, of an entry point, and of a later stage",
       ["src/diagnosis/core", "src/diagnosis/app", "server/diagnosis"],
       ["src/classroom/core/a.ts"],
     ),
-    ...importsOf(
-      ["src/app/graph", "src/classroom/app", "src/diagnosis/core"],
-      ["src/app/shell/a.ts"],
-    ),
+    ...importsOf(["src/app/graph", "src/classroom/app", "src/diagnosis/core"], ["src/shell/a.ts"]),
     ...importsOf(["server/relay", "server/diagnosis"], ["server/commands/a.ts", "src/app/a.ts"]),
+    ...importsOf(["server/commands", "server/relay"], ["src/shell/a.ts"]),
     ...importsOf(["src/diagnosis/core/logs/read"], ["src/diagnosis/core/logs/causes/a.ts"]),
   ];
   expect(refusedAmong(imports)).toEqual(imports);
@@ -85,7 +87,7 @@ it("refuses imports between those two, of an entry point, and of a later stage",
 
 it("lets the entry points import both, and both import the viewer", () => {
   const imports = [
-    ...importsOf(["src/app/shell"], PRODUCTS),
+    ...importsOf(["src/shell"], PRODUCTS),
     ...importsOf(["server/cli", "server/commands"], [...PRODUCTS, ...SERVERS]),
     ...importsOf(["src/classroom/app", "src/diagnosis/app"], ["src/core/a.ts", "src/app/ui/a.ts"]),
   ];

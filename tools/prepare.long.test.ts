@@ -28,7 +28,7 @@ it("builds for npm start only if a source has changed, or the last build is gone
   const folder = await folderOf({
     "tools/prepare.mjs": read("prepare.mjs"),
     "node_modules/vite/bin/vite.js": `console.log("built"); process.exit(Number(process.env.FAIL));`,
-    "src/app/main.ts": "",
+    "src/main.ts": "",
     "src/app/other.ts": "",
     "dist/page/index.html": "",
     "dist/server/cli.js": "",
@@ -39,7 +39,7 @@ it("builds for npm start only if a source has changed, or the last build is gone
       env: { ...process.env, FAIL },
     }).stdout.includes("built");
   expect([builds([]), builds(), builds([])]).toEqual([true, false, true]);
-  writeFileSync(join(folder, "src/app/main.ts"), "// edited");
+  writeFileSync(join(folder, "src/main.ts"), "// edited");
   expect([builds(undefined, "1"), builds(), builds()]).toEqual([true, true, false]);
   rmSync(join(folder, "src/app/other.ts"));
   expect([builds(), builds()]).toEqual([true, false]);

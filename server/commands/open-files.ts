@@ -11,7 +11,7 @@ import {
   recordingParts,
   wholeHistoryOf,
 } from "../../src/diagnosis/core/logs/index.ts";
-import { TEXT_FORMATS } from "../../src/text-formats.ts";
+import { TEXT_FORMATS } from "../../src/shell/text-formats.ts";
 import type { FilesFailure, OpenedFiles } from "../diagnosis/sources/opened-files.ts";
 import {
   type FileOptions,

@@ -10,7 +10,7 @@ import {
   readLogs,
   wholeHistoryOf,
 } from "../../src/diagnosis/core/logs/index.ts";
-import { TEXT_FORMATS } from "../../src/text-formats.ts";
+import { TEXT_FORMATS } from "../../src/shell/text-formats.ts";
 import { sampleLogs } from "../support/server/log-samples.ts";
 
 type Files = Record<string, Uint8Array>;

@@ -1,6 +1,6 @@
 /** For tests: runs the whole app without a browser, as an opened page does. */
 import { encode } from "../../../src/core/stream/protocol/index.ts";
-import { type AppDeps, createApp } from "../../../src/app/shell/create-app.ts";
+import { type AppDeps, createApp } from "../../../src/shell/create-app.ts";
 import { createPreferences } from "../../../src/app/browser/index.ts";
 import { FakeEnvironment } from "./fake-environment.ts";
 

@@ -1,5 +1,5 @@
 /** For tests: opens recordings with a few roles as the page does, under a fake clock. */
-import { createOpener } from "../../../src/app/shell/open/index.ts";
+import { createOpener } from "../../../src/shell/open/index.ts";
 import { instant } from "../../../src/core/base/index.ts";
 import { createLineWriter, headerLine } from "../../../src/core/stream/recording/index.ts";
 import { createEventLog } from "../../../src/core/stream/event-log/index.ts";

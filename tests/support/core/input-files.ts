@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import type { OpenedInput } from "../../../src/core/inputs/input-types.ts";
 import { InputError, type NamedBytes, openInputs } from "../../../src/core/inputs/index.ts";
-import { TEXT_FORMATS } from "../../../src/text-formats.ts";
+import { TEXT_FORMATS } from "../../../src/shell/text-formats.ts";
 
 export function fileOf(name: string, content: Uint8Array | string, length = 65_536): NamedBytes {
   const all = typeof content === "string" ? new TextEncoder().encode(content) : content;

@@ -11,7 +11,7 @@ import {
   readRecording,
 } from "../../../core/stream/recording/index.ts";
 import { EntryReader, type EntrySource } from "./entry-reader.ts";
-import { readFiles } from "../../shell/open/read-files.ts";
+import { readFiles } from "../../../shell/open/read-files.ts";
 import type { StoredRecording } from "../open/stored-recordings.ts";
 
 /** A reader of the bytes in parts of that length. With an `error`, they end with it. */

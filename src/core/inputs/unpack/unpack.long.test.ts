@@ -4,7 +4,7 @@ import { packTar } from "modern-tar";
 import { describe, expect, it } from "vitest";
 import { fileOf, readInputs, sampleFile, zipOf } from "../../../../tests/support/core/index.ts";
 import { shortOrLong } from "../../../../tests/support/core/long.ts";
-import { TEXT_FORMATS } from "../../../text-formats.ts";
+import { TEXT_FORMATS } from "../../../shell/text-formats.ts";
 import { randomFrom } from "../../base/index.ts";
 import { readLogs } from "../../../diagnosis/core/logs/files/read-logs.ts";
 import { openInputs } from "../open-inputs.ts";

@@ -1,0 +1,136 @@
+/** The whole page: the start page, a lesson, the playground, or the workbench with a source. */
+import { useEffect, useMemo, useState } from "react";
+import type { Stage } from "../app/graph/stage/index.ts";
+import { readAddress } from "../app/browser/index.ts";
+import type { Actions, AppStore } from "../app/store/index.ts";
+import { pageText } from "../app/ui/page.text.ts";
+import { ErrorMessage } from "../app/ui/ErrorMessage.tsx";
+import { passFocusOn } from "../app/ui/pass-focus-on.ts";
+import { PageProvider, useActions, usePageKey, useAppStore } from "../app/ui/page/index.ts";
+import { type ScreenName, selectScreen } from "./select-screen.ts";
+import { Workbench } from "./Workbench.tsx";
+import { HelpDialog, type HelpScreen } from "../app/help/HelpDialog.tsx";
+import { useSequenceSettings } from "../app/sequence/index.ts";
+import { StartPage } from "../app/start/index.ts";
+import { lazyPart } from "../app/ui/lazy-part.tsx";
+import { DropTarget } from "../app/files/DropTarget.tsx";
+import { OpeningNotice } from "../app/files/LoadingBar.tsx";
+
+const ClassroomShare = lazyPart(
+  async () => (await import("../classroom/app/class-share/index.ts")).ClassroomShare,
+);
+const LessonDriver = lazyPart(
+  async () => (await import("../classroom/app/lessons/index.ts")).LessonDriver,
+);
+const LessonList = lazyPart(
+  async () => (await import("../classroom/app/lessons/index.ts")).LessonList,
+);
+const LessonPage = lazyPart(
+  async () => (await import("../classroom/app/lessons/index.ts")).LessonPage,
+);
+const OwnRaft = lazyPart(
+  async () => (await import("../classroom/app/own-raft/OwnRaft.tsx")).OwnRaft,
+);
+const Playground = lazyPart(
+  async () => (await import("../classroom/app/playground/Playground.tsx")).Playground,
+);
+const SideBySide = lazyPart(
+  async () => (await import("../app/compare/side-by-side/SideBySide.tsx")).SideBySide,
+);
+
+interface AppProps {
+  readonly store: AppStore;
+  readonly actions: Actions;
+  /** Mounts the graph in `host`. Must be the same function on every render. */
+  readonly mountStage: (host: HTMLElement) => Stage;
+  readonly now: () => number;
+}
+
+export function App({ store, actions, mountStage, now }: AppProps) {
+  const page = useMemo(() => ({ store, actions, now }), [store, actions, now]);
+  return (
+    <PageProvider value={page}>
+      <PageContent mountStage={mountStage} />
+    </PageProvider>
+  );
+}
+
+function PageContent({ mountStage }: Pick<AppProps, "mountStage">) {
+  const actions = useActions();
+  const stageOnly = useAppStore((state) => state.stageOnly);
+  const announcement = useAppStore((state) => state.announcement);
+  const hasLesson = useAppStore((state) => state.lesson !== undefined);
+  const { isEmbedded } = readAddress();
+  const screen = useAppStore((state) => selectScreen(state, isEmbedded));
+  const isOpen = useAppStore((state) => state.session !== undefined);
+  const isSharing = useAppStore((state) => state.isSharing);
+  const isListingLessons = useAppStore((state) => state.isListingLessons);
+  const panes = useAppStore((state) => state.sideBySide?.panes);
+  const [isHelpOpen, setHelpOpen] = useState(false);
+  const helpScreen = useHelpScreen(screen);
+  useTheme();
+  usePageKey("openHelp", () => setHelpOpen(true));
+  usePageKey("toggleStageOnly", isOpen ? () => actions.setStageOnly(!stageOnly) : undefined);
+  usePageKey("leaveStageOnly", stageOnly ? () => actions.setStageOnly(false) : undefined);
+  return (
+    <>
+      <div
+        className="page"
+        // Otherwise the browser leaves the page and opens a dropped file itself.
+        onDragOver={preventDefault}
+        onDrop={preventDefault}
+      >
+        {screen === "start" && <StartPage onHelp={() => setHelpOpen(true)} />}
+        {screen === "cluster" && (
+          <Workbench mountStage={mountStage} onHelp={() => setHelpOpen(true)} />
+        )}
+        {screen === "lesson" && <LessonPage />}
+        {screen === "playground" && <Playground />}
+        {screen === "test" && <OwnRaft />}
+      </div>
+      {hasLesson && <LessonDriver />}
+      {isListingLessons && <LessonList />}
+      {isHelpOpen && <HelpDialog screen={helpScreen} onClose={() => setHelpOpen(false)} />}
+      {isSharing && (screen === "lesson" || screen === "playground") && <ClassroomShare />}
+      <DropTarget />
+      <OpeningNotice />
+      {panes !== undefined && <SideBySide panes={panes} />}
+      <PageError screen={screen} />
+      <div className="hidden" role="status" aria-label={pageText.announcements}>
+        {announcement}
+      </div>
+    </>
+  );
+}
+
+/** Chooses the help topic. */
+function useHelpScreen(screen: ScreenName): HelpScreen {
+  const isSequence = useSequenceSettings(({ viewMode }) => viewMode === "diagram");
+  return useAppStore(({ slowMotion, simulation }) => {
+    if (screen === "start") return "page";
+    if (screen === "test") return "ownRaft";
+    if (screen !== "cluster") return screen;
+    if (slowMotion !== undefined) return "slowMotion";
+    return isSequence ? "sequence" : simulation === undefined ? "graph" : "simulation";
+  });
+}
+
+function useTheme(): void {
+  const theme = useAppStore((state) => state.theme);
+  useEffect(() => {
+    if (theme === "system") delete document.documentElement.dataset["theme"];
+    else document.documentElement.dataset["theme"] = theme;
+  }, [theme]);
+}
+
+/** Shows the error message, unless the start page or the time bar already does. */
+function PageError({ screen }: { screen: ScreenName }) {
+  const isSlow = useAppStore((state) => state.slowMotion !== undefined);
+  const hasTimeBar = !isSlow && !document.documentElement.matches(".embedded:not(.embedded-time)");
+  const isShown = screen === "start" || (screen === "cluster" && hasTimeBar);
+  return isShown ? null : <ErrorMessage returnFocus={passFocusOn} />;
+}
+
+function preventDefault(event: { preventDefault(): void }): void {
+  event.preventDefault();
+}

@@ -1,0 +1,68 @@
+/** What shares the stage with the graph: the sequence, the replicated log, and their switch. */
+import { setLogFolded } from "../app/replicated-log/log-visibility.ts";
+import { useLogVisibility } from "../app/replicated-log/use-log-visibility.ts";
+import { ViewSwitch, setViewMode, useSequenceSettings } from "../app/sequence/index.ts";
+import { writeInView } from "../app/store/index.ts";
+import { Button } from "../app/ui/controls/index.ts";
+import { lazyPart } from "../app/ui/lazy-part.tsx";
+import { pageText } from "../app/ui/page.text.ts";
+import { useAppStore, usePage } from "../app/ui/page/index.ts";
+
+const LogPane = lazyPart(async () => (await import("../app/replicated-log/LogPane.tsx")).LogPane);
+
+export function Views() {
+  const { store, actions } = usePage();
+  const isReplayingWrite = useAppStore((state) => writeInView(state) !== undefined);
+  const stageOnly = useAppStore((state) => state.stageOnly);
+  const log = useLogVisibility(useSequenceSettings(({ viewMode }) => viewMode));
+  const toggle = (): void => {
+    setLogFolded(log.isShown);
+    if (log.hasRoom) return;
+    actions.setSharing(false);
+    if (store.getState().panelOpen) actions.setPanelOpen(false);
+    if (!log.isWide) setViewMode("graph");
+  };
+  const showAlone = (): void => {
+    log.choose(true);
+    setViewMode("graph");
+  };
+  return (
+    <>
+      <ViewSwitch
+        offersBoth={log.isWide || !log.isAvailable}
+        // A replay in a small frame would have no way to its graph without the switch.
+        isHidden={stageOnly && !(log.isSmall && isReplayingWrite)}
+        isGraphReplaced={log.isAlone}
+        onSwitch={() => log.choose(false)}
+        afterGraph={
+          log.isAvailable &&
+          log.isSmall && (
+            <Button aria-pressed={log.isAlone} onClick={showAlone}>
+              {pageText.log}
+            </Button>
+          )
+        }
+      >
+        {log.isAvailable && !log.isSmall && (
+          <Button
+            className="button log-toggle"
+            aria-label={pageText.replicatedLog}
+            aria-expanded={log.isShown}
+            disabled={log.isShown && isReplayingWrite}
+            onClick={toggle}
+          >
+            {pageText.log}
+          </Button>
+        )}
+      </ViewSwitch>
+      {log.isShown && (
+        <section
+          className={log.isAlone ? "log-alone" : "replicated-log"}
+          aria-label={pageText.replicatedLog}
+        >
+          <LogPane />
+        </section>
+      )}
+    </>
+  );
+}

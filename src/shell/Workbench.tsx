@@ -1,0 +1,169 @@
+/** The page with a source: header, summary, picture, panel, and the time bar below both. */
+import { Activity, useCallback, useLayoutEffect, useState } from "react";
+import type { Stage } from "../app/graph/stage/index.ts";
+import type { RenderEvidence } from "../app/incidents/cards/CardEvidence.tsx";
+import { selectOpenedLogs } from "../diagnosis/app/opened-logs.ts";
+import { needsAnswer } from "../app/store/session-logs.ts";
+import { pageText } from "../app/ui/page.text.ts";
+import { StepSummary, Summary } from "../app/summary/Summary.tsx";
+import { useExplainedLine, ConnectionAdvice } from "../app/incidents/alarms/index.ts";
+import { Header } from "../app/header/Header.tsx";
+import { passFocusOn } from "../app/ui/pass-focus-on.ts";
+import { useConnection, useReturnFocus, useAppStore } from "../app/ui/page/index.ts";
+import { allProblems } from "../app/store/index.ts";
+import { StageView } from "../app/graph/StageView.tsx";
+import { EventsTab } from "../app/panels/events/index.ts";
+import { IncidentsTab } from "../app/incidents/cards/IncidentsTab.tsx";
+import { InspectorSwitch, InspectorTab } from "../app/panels/inspector/InspectorTab.tsx";
+import { GapNotes, LogEvidence, LogGroups, LogsTab } from "../diagnosis/app/lazy-panel.ts";
+import { NodesTab } from "../app/panels/nodes/NodesTab.tsx";
+import { Panel } from "../app/panels/Panel.tsx";
+import { ProtocolTab } from "../app/panels/protocol/ProtocolTab.tsx";
+import { LinkQuestionDialog } from "../app/start/index.ts";
+import { SourceDialog } from "../app/header/SourceDialog.tsx";
+import { TimeBar } from "../app/timeline/TimeBar.tsx";
+import { Views } from "./Views.tsx";
+import { DemoSkipLink } from "../app/demo/DemoButtons.tsx";
+import { StepDock, useFocusAfterReplay } from "../app/slow-motion/index.ts";
+import { FirstCard } from "../app/incidents/lazy-problems.ts";
+import { ErrorBoundary, lazyPart } from "../app/ui/lazy-part.tsx";
+import { CompareExporters } from "../app/compare/exporters/CompareExporters.tsx";
+
+const GroupsStage = lazyPart(
+  async () => (await import("../diagnosis/app/groups/index.ts")).GroupsStage,
+);
+const NodeMenu = lazyPart(
+  async () => (await import("../classroom/app/playground/more/OperatorTools.tsx")).NodeMenu,
+);
+const OperatorTools = lazyPart(
+  async () => (await import("../classroom/app/playground/more/OperatorTools.tsx")).OperatorTools,
+);
+const SharePanel = lazyPart(async () => (await import("../app/share/SharePanel.tsx")).SharePanel);
+const ExerciseBox = lazyPart(
+  async () => (await import("../classroom/app/exercises/index.ts")).ExerciseBox,
+);
+
+export function Workbench(props: { mountStage: (host: HTMLElement) => Stage; onHelp: () => void }) {
+  const isPanelOpen = useAppStore((state) => state.panelOpen);
+  const stageOnly = useAppStore((state) => state.stageOnly);
+  const logs = useAppStore(selectOpenedLogs);
+  const urlToConfirm = useAppStore((state) => state.urlToConfirm);
+  // The graph shows what we find in an exporter's messages, so no card pushes it off a phone.
+  const hasProblem = useAppStore((state) =>
+    allProblems(state).some(({ until, isObserved }) => until === undefined && !isObserved),
+  );
+  const isSimulation = useAppStore((state) => state.simulation !== undefined);
+  const { isStale } = useConnection();
+  const [stage, setStage] = useState<Stage | undefined>(undefined);
+  const [isChoosing, setChoosing] = useState(false);
+  const isSharing = useAppStore((state) => state.isSharing) && !stageOnly;
+  const isSlow = useAppStore((state) => state.slowMotion !== undefined);
+  useReturnFocus(isSharing, passFocusOn);
+  useFocusAfterReplay();
+  // On a phone the start page may have been scrolled down.
+  useLayoutEffect(() => {
+    window.scrollTo(0, 0);
+  }, []);
+  const shape = `${stageOnly ? " stage-only" : ""}${isSlow ? " is-slow" : ""}`;
+  return (
+    <div className={`workbench${shape}${isStale ? " is-stale" : ""}`}>
+      <a className="skip" href="#graph" onClick={focusPicture}>
+        {pageText.skipToPicture}
+      </a>
+      {!isSlow && <DemoSkipLink />}
+      <Top stage={stage} onSource={() => setChoosing(true)} onHelp={props.onHelp} />
+      {(hasProblem || needsAnswer(logs)) && isPanelOpen && !stageOnly && !isSlow && (
+        <FirstCard isAbovePicture />
+      )}
+      <main className="main">
+        <StageView
+          mountStage={props.mountStage}
+          stage={stage}
+          onStage={setStage}
+          connectionAdvice={<ConnectionAdvice className="empty-note" />}
+        >
+          {isSimulation && stage !== undefined && <NodeMenu stage={stage} />}
+        </StageView>
+        {logs?.history.allGroups && <GroupsStage logs={logs} groups={logs.history.allGroups} />}
+        <Views />
+      </main>
+      {!stageOnly && isPanelOpen && (
+        // Hide the panel instead of unmounting it, to keep its state and the button to refocus.
+        <Activity mode={isSharing || isSlow ? "hidden" : "visible"}>
+          <Tabs stage={stage} />
+        </Activity>
+      )}
+      {isSharing && <SharePanel stage={stage} />}
+      <div id="dock" className="time-bar">
+        <ErrorBoundary>
+          {isSlow && <StepDock />}
+          {/* It stays mounted, with its zoom and a recording that runs. */}
+          <div hidden={isSlow}>
+            <TimeBar />
+          </div>
+        </ErrorBoundary>
+      </div>
+      {isChoosing && <SourceDialog onClose={() => setChoosing(false)} />}
+      {urlToConfirm !== undefined && <LinkQuestionDialog url={urlToConfirm} />}
+    </div>
+  );
+}
+
+/** Header and summary read one status, so that both count the same seconds. */
+function Top(props: { stage: Stage | undefined; onSource: () => void; onHelp: () => void }) {
+  const line = useExplainedLine();
+  const isSimulation = useAppStore((state) => state.simulation !== undefined);
+  const isSlow = useAppStore((state) => state.slowMotion !== undefined);
+  const stageOnly = useAppStore((state) => state.stageOnly);
+  return (
+    <>
+      <Header line={line} tools={isSimulation && <OperatorTools />} {...props} />
+      {isSlow && <StepSummary />}
+      {!stageOnly && !isSlow && (
+        <ErrorBoundary>
+          <Summary line={line} />
+        </ErrorBoundary>
+      )}
+    </>
+  );
+}
+
+function Tabs({ stage }: { stage: Stage | undefined }) {
+  const tab = useAppStore((state) => {
+    const isMissing = state.tab === "logs" && state.session?.logs === undefined;
+    return isMissing ? "incidents" : state.tab;
+  });
+  const logs = useAppStore(selectOpenedLogs);
+  const renderEvidence = useCallback<RenderEvidence>(
+    (explanation) => <LogEvidence logs={logs} explanation={explanation} />,
+    [logs],
+  );
+  const isExercise = useAppStore((state) => state.exercise !== undefined);
+  return (
+    <Panel tab={tab}>
+      {isExercise && <ExerciseBox isBrief />}
+      {tab === "incidents" && (
+        <IncidentsTab
+          above={logs && <LogGroups logs={logs} />}
+          below={logs && <GapNotes logs={logs} />}
+          renderEvidence={renderEvidence}
+        />
+      )}
+      {tab === "nodes" && <NodesTab />}
+      {tab === "events" && <EventsTab />}
+      {tab === "inspector" && <InspectorTab stage={stage} />}
+      {tab === "protocol" && <ProtocolTab comparison={<CompareExporters />} />}
+      {tab === "logs" && <LogsTab />}
+      {(tab === "nodes" || tab === "inspector") && <InspectorSwitch isOpen={tab === "inspector"} />}
+    </Panel>
+  );
+}
+
+/** Follows the link without a change of the page's address, which holds the page's options. */
+function focusPicture(event: { preventDefault(): void }): void {
+  event.preventDefault();
+  // The sequence may take the graph's place: a hidden element ignores the focus.
+  for (const id of ["sequence", "groups", "graph"]) document.getElementById(id)?.focus();
+  // So may the log, in a small window.
+  document.querySelector<HTMLElement>('.log-alone [tabindex="0"]')?.focus();
+}

@@ -1,0 +1,304 @@
+/** Connects sources, store and graph. It uses no React, so unit tests can run the whole app. */
+import { joinAddresses, splitAddresses } from "../core/base/index.ts";
+import type { RecordingOpener } from "../app/files/open/index.ts";
+import { type Preferences, readStored, reportFailure } from "../app/browser/index.ts";
+import { loadRuleFinder } from "../classroom/app/own-raft/load-rule-finder.ts";
+import { SessionController } from "../app/store/session-controller.ts";
+import type * as simulation from "../classroom/app/simulation/index.ts";
+import {
+  type BrowserEnvironment,
+  ClusterConnection,
+  hasPast,
+  liveSource,
+  parseExporters,
+  sourceWithPast,
+  withoutToken,
+} from "../app/sources/index.ts";
+import { type Stage, mountStage } from "../app/graph/stage/index.ts";
+import {
+  type Actions,
+  type PageVisit,
+  type LessonPlace,
+  type Playhead,
+  type AppStore,
+  createAppStore,
+  decideVisit,
+  trustedExporters,
+} from "../app/store/index.ts";
+
+export interface AppDeps {
+  readonly environment: BrowserEnvironment;
+  readonly preferences: Preferences;
+  readonly visit: Omit<PageVisit, "recent">;
+  /** Loads the sample recording; tests have their own. */
+  readonly fetchSample?: (() => Promise<string>) | undefined;
+  /** Sets or removes the exporter in the page's address. */
+  showInAddress(url: string | undefined): void;
+  /** Remembers, as long as the tab is open, that the viewer has approved this URL. */
+  rememberApproved(url: string): void;
+  /** The page's address, if it names a recording. */
+  readonly recording?: string | undefined;
+  readonly run?: string | undefined;
+  readonly lesson?: LessonPlace | undefined;
+  /** The exercise to open, with the student's submitted run if there is one. */
+  readonly exercise?: { readonly id: string; readonly run: string | undefined } | undefined;
+  /** Puts the open run into the address; not called for one that is too long. */
+  readonly setRunInAddress?: (text: string) => void;
+  /** Returns to the screen before the lessons and the playground; false if there was none. */
+  readonly goHome?: () => boolean;
+  /** The address names a recording of pfsd, which opens once the page has loaded. */
+  readonly opensLater?: boolean;
+  readonly capacity?: number | undefined;
+}
+
+export interface RunningApp {
+  readonly store: AppStore;
+  readonly actions: Actions;
+  readonly mountStage: (host: HTMLElement) => Stage;
+  readonly stage: () => Stage | undefined;
+  /** Stops the source in view. A live session goes on in the background. */
+  leave(): void;
+  close(): void;
+}
+
+interface AppContext extends AppDeps {
+  readonly store: AppStore;
+  readonly controller: SessionController;
+}
+
+export function createApp(deps: AppDeps): RunningApp {
+  const { environment, preferences, capacity } = deps;
+  const store = createAppStore(preferences);
+  const controller = new SessionController(store, environment, capacity, loadRuleFinder);
+  const app: AppContext = { ...deps, store, controller };
+  const actions: Actions = {
+    ...store.getState(),
+    ...createSourceActions(app),
+    ...createSimulationActions(app),
+    ...createPlayheadActions(app),
+    loadReportWriter: () => import("../diagnosis/app/markdown-report.ts"),
+  };
+  let stage: Stage | undefined;
+  if (deps.opensLater !== true) openFirstSource(app, actions);
+  return {
+    store,
+    actions,
+    mountStage(host) {
+      stage = mountStage(host, {
+        store,
+        actions,
+        publishArrivals: () => controller.publish(),
+        onArrival: (listener) => controller.onArrival(listener),
+        loadPositions: (name) => preferences.loadPositions(name),
+        savePositions: (name, positions) => preferences.savePositions(name, positions),
+      });
+      return stage;
+    },
+    stage: () => stage,
+    leave: () => controller.leave(),
+    close: () => controller.close(),
+  };
+}
+
+function openFirstSource(app: AppContext, actions: Actions): void {
+  const { recording, run, lesson, exercise } = app;
+  if (recording !== undefined) return void actions.openAddress(recording);
+  if (run !== undefined) return void actions.openRun(run);
+  if (lesson !== undefined) return actions.setLesson(lesson);
+  if (exercise !== undefined) return void actions.openExercise(exercise.id, exercise.run);
+  followVisit(app);
+}
+
+/** Watches the exporter that the address or the page's server has named, or asks first. */
+function followVisit(app: AppContext): void {
+  const { store } = app;
+  const decision = decideVisit({ ...app.visit, recent: store.getState().recent });
+  if (decision.type === "connect") openLive(decision.url, app);
+  else if (decision.type === "ask") store.getState().askToConfirm(decision.url);
+  else if (decision.errorMessage !== undefined) {
+    store.getState().showError(`The address asks for an exporter. ${decision.errorMessage}`);
+  }
+}
+
+/** Opens a live session. `list` holds the URLs of one or more exporters of the same cluster. */
+function openLive(list: string, app: AppContext): void {
+  const { controller, environment, visit } = app;
+  rememberExporters(list, app);
+  const urls = splitAddresses(list);
+  const [first = list] = urls;
+  const url = withoutToken(first);
+  const name = { type: "live" as const, url };
+  let exporters = list;
+  const keep = (): void => app.store.getState().setReopen(reopen);
+  const reopen = (): void => {
+    if (!controller.isInBackground(name)) return openLive(exporters, app);
+    rememberExporters(exporters, app);
+    controller.resume();
+    keep();
+  };
+  if (urls.length === 1 && hasPast(first)) {
+    const open = (): void => controller.open({ type: "live", url }, source);
+    const source = sourceWithPast(
+      liveSource(first, environment),
+      () => environment.unixTime(),
+      open,
+    );
+    open();
+    return keep();
+  }
+  const options = {
+    urls,
+    served: trustedExporters(visit),
+    trimPast: readStored("afresh") ? loadPastTrimmer() : undefined,
+    // The session is recognised by this object, so it must stay the same.
+    onWatch: (next: string) => void Object.assign(name, { url: withoutToken(next), firstUrl: url }),
+    onNamed: (named: readonly string[]) => {
+      exporters = joinAddresses(named);
+      if (!controller.isInBackground(name)) rememberExporters(exporters, app);
+    },
+  };
+  controller.open(name, { open: (sink) => new ClusterConnection(options, environment, sink) });
+  // A frame has no way back.
+  if (!visit.isFramed) controller.keepWhenLeft(reopen);
+  keep();
+}
+
+/** Only a tab that has started afresh needs this code. If it can't be loaded, the past returns. */
+function loadPastTrimmer() {
+  return import("../app/afresh/fresh-start.ts").then(
+    (loaded) => loaded.withoutClearedPast,
+    () => undefined,
+  );
+}
+
+function rememberExporters(list: string, app: AppContext): void {
+  const safeList = withoutToken(list);
+  app.store.getState().addRecent(safeList);
+  app.showInAddress(list);
+  app.rememberApproved(safeList);
+}
+
+function createSourceActions(app: AppContext) {
+  const { store, controller } = app;
+  const load = (
+    open: (opener: RecordingOpener) => Promise<void>,
+    keepsLive = false,
+  ): Promise<void> =>
+    whenLoaded(
+      store,
+      import("./open/index.ts"),
+      async ({ createOpener }) => {
+        await open(createOpener(app));
+        const { session, reopen } = store.getState();
+        if (session?.name.type === "recording" && reopen === undefined) {
+          store.getState().setReopen(() => load(open, keepsLive));
+          if (!keepsLive) controller.closeBackground();
+        }
+      },
+      "The recording can't be loaded",
+    );
+  return {
+    openRecording: (title, data, options) =>
+      load((opener) => opener.openFile(title, data), options?.keepsLive),
+    openSample: () => load((opener) => opener.openSample(), true),
+    openAddress: (href) => load((opener) => opener.openAddress(href)),
+    connect(text) {
+      const parsed = parseExporters(text);
+      if (!parsed.ok) return parsed.error;
+      // The session in the background is that of the most recent exporters.
+      if (controller.wayBack && parsed.value === store.getState().recent[0]) controller.wayBack();
+      else openLive(parsed.value, app);
+      return undefined;
+    },
+    closeSource() {
+      app.showInAddress(undefined);
+      controller.closeSource();
+    },
+    leaveClassroom() {
+      if (app.goHome?.() === true) return;
+      store.getState().setLesson(undefined);
+      app.showInAddress(undefined);
+      controller.closeSource();
+      followVisit(app);
+    },
+    wayBackToLive: () => controller.wayBack,
+    retry: () => store.getState().session?.retry(),
+    confirmUrl(connect) {
+      const { urlToConfirm: url } = store.getState();
+      store.getState().closeConfirmation();
+      if (url === undefined || !connect) app.showInAddress(undefined);
+      else if (url.startsWith("http")) void load((opener) => opener.openApproved(url));
+      else openLive(url, app);
+    },
+  } satisfies Partial<Actions>;
+}
+
+/** Each of these loads its code from the classroom on first use. */
+function createSimulationActions(app: AppContext) {
+  const { store } = app;
+  const load = (open: (teach: typeof simulation) => void): Promise<void> =>
+    whenLoaded(
+      store,
+      import("../classroom/app/simulation/index.ts"),
+      open,
+      "The simulation can't be loaded",
+    );
+  return {
+    openSimulation: (setup) => load((teach) => teach.showSimulation(app, { setup })),
+    openRun: (run) => load((teach) => teach.showSimulation(app, { run })),
+    restartSimulation: () => load((teach) => teach.restartSimulation(app)),
+    continueInPlayground() {
+      const { cluster } = store.getState();
+      return load((teach) => teach.showSimulation(app, { cluster }));
+    },
+    openPlayground: (start = {}) =>
+      whenLoaded(
+        store,
+        import("../classroom/app/playground/open-playground.ts"),
+        ({ openPlayground }) => openPlayground(app, start),
+        "The playground can't be loaded",
+      ),
+    openExercise: (id, run) =>
+      whenLoaded(
+        store,
+        import("../classroom/app/open-exercise.ts"),
+        ({ openExercise }) => openExercise(app, id, run),
+        "The exercise can't be loaded",
+      ),
+  } satisfies Partial<Actions>;
+}
+
+/** The code that moves the playhead is loaded on first use. */
+function createPlayheadActions({ store, environment }: AppContext) {
+  const openPlayhead = async (): Promise<Playhead | undefined> =>
+    (await import("../app/playback/index.ts")).openPlayhead(store, environment);
+  return {
+    openPlayhead,
+    seek: async (at) => (await openPlayhead())?.seek(at),
+    goLive: () => store.getState().session?.playhead?.goLive(),
+  } satisfies Partial<Actions>;
+}
+
+/** Calls `open` once its code has loaded, unless the user has opened something else meanwhile. */
+async function whenLoaded<T>(
+  store: AppStore,
+  load: Promise<T>,
+  open: (loaded: T) => void | Promise<void>,
+  errorMessage: string,
+): Promise<void> {
+  const name = store.getState().session?.name;
+  const hadLesson = store.getState().lesson !== undefined;
+  const isWanted = (): boolean => {
+    const { session, lesson } = store.getState();
+    return session?.name === name && (!hadLesson || lesson !== undefined);
+  };
+  let isOpening = false;
+  try {
+    const loaded = await load;
+    isOpening = isWanted();
+    if (isOpening) await open(loaded);
+  } catch (error) {
+    const cause = reportFailure(error);
+    if (isOpening || isWanted()) store.getState().showError(`${errorMessage}: ${cause}.`);
+  }
+}
