@@ -23,7 +23,8 @@ function childrenCpuMs(): number {
 
 /** The output is read: grep stops at its first match if that goes to /dev/null. */
 export function run([program, ...words]: Words, home: string): Cost {
-  const [cpu, began] = [childrenCpuMs(), performance.now()];
+  const cpu = childrenCpuMs();
+  const began = performance.now();
   const { status, output, error } = spawnSync(program, words, {
     stdio: ["ignore", "pipe", "pipe", "pipe"],
     maxBuffer: Infinity,

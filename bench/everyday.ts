@@ -31,7 +31,8 @@ const WATCHED_MS = sized({ tiny: 200, short: 3_000, full: 5_000 });
 
 /** Processor milliseconds of all of the browser's processes, for each second of that. */
 async function costOf(chromium: MeasuredBrowser, watched: Promise<unknown>): Promise<number> {
-  const [cpu, began] = [chromium.cpuMs(), performance.now()];
+  const cpu = chromium.cpuMs();
+  const began = performance.now();
   await watched;
   return ((chromium.cpuMs() - cpu) * 1_000) / (performance.now() - began);
 }
@@ -113,7 +114,9 @@ function countLogChanges(ms: number): Promise<number> {
   let changes = 0;
   const everything = { subtree: true, childList: true, attributes: true, characterData: true };
   const log = document.querySelector(".replicated-log") ?? document;
-  new MutationObserver(() => (changes += 1)).observe(log, everything);
+  new MutationObserver(() => {
+    changes += 1;
+  }).observe(log, everything);
   return new Promise((resolve) => void setTimeout(() => resolve(changes), ms));
 }
 

@@ -24,7 +24,8 @@ export function* logOf(member: number, bytes: number): Generator<string> {
     if (length < 1e6) continue;
     written += length;
     yield lines.join("");
-    [lines, length] = [[], 0];
+    lines = [];
+    length = 0;
   }
 }
 
@@ -70,7 +71,8 @@ function chatter(n: number, at: number): string {
 
 /** The members take turns; the next one wins with the votes of both others. */
 export function electionLines(member: number, turn: number, at: number): readonly string[] {
-  const [id, winner] = [IDS[member] ?? "", IDS[turn % 3] ?? ""];
+  const id = IDS[member] ?? "";
+  const winner = IDS[turn % 3] ?? "";
   const term = turn + 2;
   const raft = (ms: number, msg: string): string => line(at + ms, "etcdserver/zap_raft.go:77", msg);
   const others = IDS.filter((other) => other !== winner);

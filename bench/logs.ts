@@ -42,9 +42,13 @@ async function open(site: string, files: readonly string[]): Promise<Opened> {
     };
     requestAnimationFrame(look);
   });
-  const [cpu, memory, began] = [chromium.cpuMs(), chromium.memoryMb(), performance.now()];
+  const cpu = chromium.cpuMs();
+  const memory = chromium.memoryMb();
+  const began = performance.now();
   let most = memory;
-  const sampling = setInterval(() => (most = Math.max(most, chromium.memoryMb())), SAMPLE_MS);
+  const sampling = setInterval(() => {
+    most = Math.max(most, chromium.memoryMb());
+  }, SAMPLE_MS);
   await chooseFiles(page, files);
   await page.until(() => document.querySelector('[aria-label="Timeline"] canvas') !== null);
   const opened = { wallMs: performance.now() - began, cpuMs: chromium.cpuMs() - cpu };
@@ -72,7 +76,8 @@ export async function benchLogs(): Promise<void> {
 
 function judgePage(all: readonly Opened[], commandMs: number): void {
   const of = (value: (opened: Opened) => number): number => median(all.map(value));
-  const [wallMs, memoryMb] = [of((opened) => opened.wallMs), of((opened) => opened.memoryMb)];
+  const wallMs = of((opened) => opened.wallMs);
+  const memoryMb = of((opened) => opened.memoryMb);
   judgeRatio(
     "three logs in the page",
     [wallMs, "ms"],
@@ -80,6 +85,7 @@ function judgePage(all: readonly Opened[], commandMs: number): void {
     ["≤", LIMITS.timesCommand],
   );
   judgeAmount("three logs in the page: added memory", [memoryMb, "MB"], ["≤", LIMITS.memoryMb]);
-  const [cpu, still] = [seconds(of(({ cpuMs }) => cpuMs)), seconds(of(({ stillMs }) => stillMs))];
+  const cpu = seconds(of(({ cpuMs }) => cpuMs));
+  const still = seconds(of(({ stillMs }) => stillMs));
   console.log(`\nLogs in the page: ${cpu} of processor time, at most ${still} without a frame.`);
 }

@@ -36,9 +36,13 @@ async function measure(chromium: MeasuredBrowser, url: string, ms: number): Prom
   await page.until(() => window.bench.frames > 5);
   await sleep(sized({ tiny: 0, full: 1_000 }));
   const look = () => page.evaluate(() => ({ ...window.bench }));
-  const [before, mainBefore, began] = [await look(), await mainMs(page), performance.now()];
+  const before = await look();
+  const mainBefore = await mainMs(page);
+  const began = performance.now();
   await sleep(ms);
-  const [after, mainAfter, ended] = [await look(), await mainMs(page), performance.now()];
+  const after = await look();
+  const mainAfter = await mainMs(page);
+  const ended = performance.now();
   await page.close();
   const frames = after.frames - before.frames;
   return {

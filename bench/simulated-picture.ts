@@ -93,9 +93,11 @@ async function measure(sites: Sites, run: string, lengthMs: number): Promise<Mea
   await page.until((name) => document.querySelector(name) !== null, button);
   await page.evaluate((name) => document.querySelector<HTMLElement>(name)?.click(), button);
   await sleep(WARM_MS);
-  const [before, cpuBefore] = [await page.evaluate(read), chromium.workersMs()];
+  const before = await page.evaluate(read);
+  const cpuBefore = chromium.workersMs();
   await sleep(lengthMs);
-  const [after, cpuAfter] = [await page.evaluate(read), chromium.workersMs()];
+  const after = await page.evaluate(read);
+  const cpuAfter = chromium.workersMs();
   await page.close();
   await chromium.close();
   const passed = (after.real - before.real) / 1_000;
@@ -118,7 +120,8 @@ export async function benchSimulatedPicture(sites: Sites): Promise<void> {
         all.push(await measure(sites, run, sized({ tiny: 200, short: 4_000, full: 10_000 })));
       }
       const middle = (figure: keyof Measured): number => median(all.map((each) => each[figure]));
-      const [frames, times] = [middle("framesASecond"), middle("timesRealTime")];
+      const frames = middle("framesASecond");
+      const times = middle("timesRealTime");
       const what = `${size.voters + size.learners} nodes, ${pace} pace`;
       judgeRatio(what, [times * 1_000, "ms/s"], [1_000, "real time"], ["≥", TARGET]);
       if (usual === undefined) usual = frames;

@@ -36,7 +36,8 @@ export async function benchTimeline(pages: string): Promise<void> {
   for (const [words, span] of SPANS) {
     const ours = await measure(span, sized({ tiny: 5, short: 200, full: 1_000 }), true);
     const plain = await measure(span, sized({ tiny: 1, short: 5, full: 20 }), false);
-    const [a, b] = [median(ours), median(plain)];
+    const a = median(ours);
+    const b = median(plain);
     judgeRatio(
       `a frame that spans ${words}`,
       [a, "ms"],

@@ -33,7 +33,9 @@ async function delaysOf(
   }
   // The meter sees only the canvas. In the first second, our packets are still animated elements.
   await exporter.send({ type: "stamped", perSecond, seconds: sized({ tiny: 0, full: 2 }) });
-  await page.evaluate(() => void (window.delays = []));
+  await page.evaluate(() => {
+    window.delays = [];
+  });
   const sent = await exporter.send({ type: "stamped", perSecond, seconds });
   await sleep(500);
   const delays = await page.evaluate(() => window.delays);

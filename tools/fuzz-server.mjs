@@ -41,7 +41,9 @@ export class Server {
     const child = spawn(process.execPath, [CLI, ...words], { env });
     server.#child = child;
     process.once("exit", () => child.kill("SIGKILL"));
-    child.once("exit", (code, signal) => (server.#ended = `${code ?? signal}`));
+    child.once("exit", (code, signal) => {
+      server.#ended = `${code ?? signal}`;
+    });
     child.stderr.setEncoding("utf8").on("data", (text) => {
       server.#talk = `${server.#talk}${text}`.slice(-4_000);
     });

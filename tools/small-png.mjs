@@ -29,7 +29,8 @@ async function changesIn(base64) {
 const rgbOf = (colour) => [colour & 255, (colour >> 8) & 255, colour >> 16];
 
 function distance(one, other) {
-  const [a, b] = [rgbOf(one), rgbOf(other)];
+  const a = rgbOf(one);
+  const b = rgbOf(other);
   return Math.hypot(a[0] - b[0], a[1] - b[1], a[2] - b[2]);
 }
 

@@ -18,7 +18,9 @@ function Nodes() {
     });
     return () => socket.close();
   }, []);
-  useEffect(() => void (window.bench.drawn = uuids.length), [uuids]);
+  useEffect(() => {
+    window.bench.drawn = uuids.length;
+  }, [uuids]);
   return uuids.map((uuid) => createElement("p", { key: uuid }, uuid));
 }
 

@@ -22,8 +22,10 @@ for (let from = 0; from <= last; from += SPAN_MS) {
   ({ plot } = scene);
   const dx = (from / SPAN_MS) * plot.width;
   for (let n = 0; n < arrows.count; n++) {
-    const [x1, y1] = [(arrows.x1[n] ?? 0) + dx, arrows.y1[n] ?? 0];
-    const [x2, y2] = [(arrows.x2[n] ?? 0) + dx, arrows.y2[n] ?? 0];
+    const x1 = (arrows.x1[n] ?? 0) + dx;
+    const y1 = arrows.y1[n] ?? 0;
+    const x2 = (arrows.x2[n] ?? 0) + dx;
+    const y2 = arrows.y2[n] ?? 0;
     const path = document.createElementNS(SVG, "path");
     const back = y2 > y1 ? -3 : 3;
     path.setAttribute("d", `M${x1} ${y1}L${x2} ${y2}L${x2 - 3} ${y2 + back}M${x2} ${y2}`);

@@ -115,7 +115,8 @@ function drawOurs(window: TimeWindow): void {
 
 /** Without names, marks, axis and patterns. */
 function drawPlain(window: TimeWindow): void {
-  const [begin, span] = [window.from, spanOf(window)];
+  const begin = window.from;
+  const span = spanOf(window);
   const { left, columns } = measureTimeline(SIZE);
   const context = plainContext;
   if (context === null) return;

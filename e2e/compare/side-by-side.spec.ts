@@ -203,7 +203,9 @@ test("nothing is left of it when it closes", async ({ page, plain, clock }) => {
   await test.step("nor when it closes while the second is on its way", async () => {
     const leaveEarly = async (): Promise<void> => {
       let close = (): void => undefined;
-      const closed = new Promise<void>((resolve) => (close = resolve));
+      const closed = new Promise<void>((resolve) => {
+        close = resolve;
+      });
       await page.route("**/recordings/*", async (route) => {
         await closed;
         await route.continue();

@@ -178,7 +178,8 @@ test("on a phone both are seen, and each half says what its own recording does",
     AWAY,
   );
   await expect(end(page)).toBeVisible();
-  const [a, b] = [await pane(page, "A").boundingBox(), await pane(page, "B").boundingBox()];
+  const a = await pane(page, "A").boundingBox();
+  const b = await pane(page, "B").boundingBox();
   expect(b?.y).toBeGreaterThanOrEqual((a?.y ?? 0) + (a?.height ?? 0));
   expect((b?.y ?? 0) + (b?.height ?? 0)).toBeLessThan(844);
   await expect(button(page, "Play")).toBeInViewport({ ratio: 1 });

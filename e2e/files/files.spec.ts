@@ -132,7 +132,9 @@ test("what is chosen on the start page keeps the focus while it opens", async ({
   const playground = page.getByRole("button", { name: startText.simulation.start });
   await playground.focus();
   let answer = (): void => undefined;
-  const answered = new Promise<void>((resolve) => (answer = resolve));
+  const answered = new Promise<void>((resolve) => {
+    answer = resolve;
+  });
   await page.route("**/assets/*", async (route) => {
     await answered;
     await route.continue();

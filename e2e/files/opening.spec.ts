@@ -13,7 +13,8 @@ import { startText } from "../../src/app/start/start.text.ts";
 import { pageText } from "../../src/app/ui/page.text.ts";
 import { openFileText } from "../../src/app/files/open-file.text.ts";
 
-const [A, B] = [node(1), node(2)];
+const A = node(1);
+const B = node(2);
 
 function recording(...wires: readonly string[]): string {
   const header = JSON.stringify({ format: "raftglass-recording", version: 1, title: "two nodes" });

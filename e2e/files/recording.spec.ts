@@ -114,12 +114,13 @@ test("the program and the page record the same frames of a stream", async ({
   const [ofPage, ofProgram] = [mine, path].map(async (file) =>
     linesOf(await readFile(file, "utf8")),
   );
-  const [page_, program_] = [await ofPage, await ofProgram];
-  if (page_ === undefined || program_ === undefined) throw new Error("a file is missing");
+  const pageLines = await ofPage;
+  const programLines = await ofProgram;
+  if (pageLines === undefined || programLines === undefined) throw new Error("a file is missing");
   // The program was there from the greeting on, and stays until its end.
-  expect(framesOf(page_)).toEqual(texts);
-  expect(framesOf(program_)).toEqual([state(...FIVE), ...texts]);
-  for (const { lines } of [page_, program_]) {
+  expect(framesOf(pageLines)).toEqual(texts);
+  expect(framesOf(programLines)).toEqual([state(...FIVE), ...texts]);
+  for (const { lines } of [pageLines, programLines]) {
     expect(lines.filter(([, kind]) => kind === "b").map(([, , text]) => text)).toEqual(["AQID"]);
   }
 });

@@ -36,7 +36,8 @@ test("a packet flies between its nodes, also when they are dragged", async ({
   exporter.send(slowMessage(FIRST, SECOND));
   const away = async (): Promise<number> => {
     const packet = await halfway(page);
-    const [from, to] = [await raftglass.placeOf(FIRST), await raftglass.placeOf(SECOND)];
+    const from = await raftglass.placeOf(FIRST);
+    const to = await raftglass.placeOf(SECOND);
     // The arrow bends to its right, so that replies pass requests: the longer, the further.
     const { x, y } = middle([from, to]);
     const aside = 5 / distance(from, to) + 0.03;
@@ -66,7 +67,8 @@ test("heartbeats need no loop of frames, and nothing is drawn after the last pac
   await page.clock.pauseAt((await page.evaluate(() => Date.now())) + 15_000);
   await page.clock.runFor(3_000);
   const flights = await recordFlights(page);
-  const [before, records] = [await asked(), await raftglass.records()];
+  const before = await asked();
+  const records = await raftglass.records();
   exporter.send(...heartbeats());
   await expect.poll(() => raftglass.records()).toBe(records + 8);
   await page.clock.runFor(1_500);
@@ -77,7 +79,8 @@ test("heartbeats need no loop of frames, and nothing is drawn after the last pac
   expect((await asked()) - before).toBeLessThan(16);
   // Arrows turn grey ten seconds after the last message.
   await page.clock.runFor(11_000);
-  const [landed, painted] = [await asked(), await raftglass.frames()];
+  const landed = await asked();
+  const painted = await raftglass.frames();
   await page.clock.runFor(5_000);
   // The strip of time moves once a second, the picture not at all. A loop would ask for 300.
   expect((await asked()) - landed).toBeLessThanOrEqual(10);

@@ -77,7 +77,8 @@ test("a new leader sweeps a ring, and a node that left fades", async ({
   const ring = page.locator(".stage-sweep");
   await expect(ring).toHaveCount(1);
   const offCentre = async (): Promise<number> => {
-    const [box, { x, y }] = [await ring.boundingBox(), await raftglass.pointOf(SECOND)];
+    const box = await ring.boundingBox();
+    const { x, y } = await raftglass.pointOf(SECOND);
     return box ? Math.hypot(box.x + box.width / 2 - x, box.y + box.height / 2 - y) : Infinity;
   };
   await expect.poll(offCentre).toBeLessThan(1);
@@ -120,7 +121,8 @@ test("a packet passes under the names", async ({ page, raftglass, exporter }) =>
         if (flight === undefined) throw new Error("the packet has landed");
         flight.currentTime = Number(flight.effect?.getTiming().duration) * at;
         const { x, y, width, height } = element.getBoundingClientRect();
-        const [dx, dy] = [x + width / 2 - box.x, y + height / 2 - box.y];
+        const dx = x + width / 2 - box.x;
+        const dy = y + height / 2 - box.y;
         return dx > 0 && dy > 0 && dx < box.width && dy < box.height;
       },
       { at: progress, box: clip },

@@ -19,7 +19,9 @@ test("nodes are drawn before the page around them, which takes the picture in", 
   exporter,
 }) => {
   let loadPage = (): void => {};
-  const mayLoad = new Promise<void>((resolve) => (loadPage = resolve));
+  const mayLoad = new Promise<void>((resolve) => {
+    loadPage = resolve;
+  });
   await page.route("**/render-page-*.js", async (route) => {
     await mayLoad;
     await route.continue();
@@ -186,7 +188,8 @@ test("zoom, pan and fit; dragging pins a node", async ({ page, raftglass, export
 
   await test.step("a node makes way for another, and Reset layout undoes it all", async () => {
     await page.emulateMedia({ reducedMotion: "reduce" });
-    const [from, to] = [await raftglass.placeOf(FIRST), await raftglass.placeOf(SECOND)];
+    const from = await raftglass.placeOf(FIRST);
+    const to = await raftglass.placeOf(SECOND);
     await raftglass.drag(FIRST, to.x - from.x, to.y - from.y);
     expect(distance(await raftglass.placeOf(SECOND), to)).toBeGreaterThan(60);
     const reset = page.getByRole("button", { name: pictureText.resetLayout });

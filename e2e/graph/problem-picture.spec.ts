@@ -9,7 +9,9 @@ import { timelineText } from "../../src/app/timeline/time.text.ts";
 test.use({ hasTimeline: true });
 
 const START = Date.UTC(2026, 0, 1, 12);
-const [LEADER, FOLLOWER, FULL] = [node(1, "leader"), node(2), node(3)];
+const LEADER = node(1, "leader");
+const FOLLOWER = node(2);
+const FULL = node(3);
 const DISK_FULL = {
   id: "1",
   kind: "disk-full",

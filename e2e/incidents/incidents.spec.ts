@@ -112,7 +112,8 @@ test("keys walk through the cards, and the focus stays when one opens or closes"
   exporter,
   clock,
 }) => {
-  const [first, second] = [node(1).uuid, node(2).uuid];
+  const first = node(1).uuid;
+  const second = node(2).uuid;
   await raftglass.open(exporter.address);
   await expect(page.getByText(/^No problems since \d\d:\d\d:\d\d$/)).toBeVisible();
   await clock.stop();

@@ -127,7 +127,9 @@ test("time alone raises no alarm: only messages confirm that nobody leads", asyn
   exporter.quiet();
   exporter.send(follower);
   await expect(raftglass.health).toContainText(/no leader/i);
-  await page.evaluate(() => void (window.isHidden = true));
+  await page.evaluate(() => {
+    window.isHidden = true;
+  });
   const titles = () => page.evaluate(() => window.called.map(({ title }) => title));
   // How long a silence must last depends on the pace of the source.
   await expect(async () => {
@@ -136,7 +138,9 @@ test("time alone raises no alarm: only messages confirm that nobody leads", asyn
   }).toPass({ intervals: [1_100] });
   // The next message reports a leader: that there was none for so long nobody knew in time.
   exporter.send(leads);
-  await page.evaluate(() => void (window.isHidden = false));
+  await page.evaluate(() => {
+    window.isHidden = false;
+  });
   await expect(raftglass.health).toContainText("node-2 leads");
   expect(await titles()).toHaveLength(1);
 });
@@ -156,7 +160,9 @@ test("where notifications are refused the page says so, and none is shown", asyn
   await expect(page.getByText(alarmsText.settings.notificationsBlocked)).toBeVisible();
   await expect(notification).toHaveAttribute("aria-pressed", "false");
   await page.keyboard.press("Escape");
-  await page.evaluate(() => void (window.isHidden = true));
+  await page.evaluate(() => {
+    window.isHidden = true;
+  });
   exporter.send(follower, ...voting(4));
   await expect(page.getByRole("alert")).toContainText("No leader");
   expect(await page.evaluate(() => [window.called.length, window.tones])).toEqual([0, 0]);

@@ -49,7 +49,8 @@ test("problems begin and end: the header and one card follow, and text stays tex
   exporter.greeting = [state(...cluster(3))];
   await raftglass.open(exporter.address);
   await raftglass.complete();
-  const [card, spoken] = [firstCard(page), raftglass.health.locator("[aria-live]")];
+  const card = firstCard(page);
+  const spoken = raftglass.health.locator("[aria-live]");
 
   exporter.send(report(DISK));
   await expect(raftglass.summary).toContainText("node-3's disk is full.");
@@ -114,7 +115,8 @@ test("on a phone the card comes before the graph, with its lines folded away", a
   const card = firstCard(page);
   await expect(card).toContainText(problemsText.othersUp(6));
   await expect(card).toBeInViewport({ ratio: 1 });
-  const [above, below] = [await card.boundingBox(), await raftglass.graph.boundingBox()];
+  const above = await card.boundingBox();
+  const below = await raftglass.graph.boundingBox();
   expect(below?.y).toBeGreaterThan((above?.y ?? 0) + (above?.height ?? Infinity));
   await expect(card).not.toContainText("no space left");
   await card.getByRole("button", { name: problemsText.unfold(0, "API fields") }).click();

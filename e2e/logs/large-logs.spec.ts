@@ -17,7 +17,8 @@ test.describe.configure({ timeout: 120_000 });
 
 /** The members take turns. */
 function electionText(id: string, turn: number): string {
-  const [winner, term] = [MEMBERS[turn % 3], `at term ${turn + 2}`];
+  const winner = MEMBERS[turn % 3];
+  const term = `at term ${turn + 2}`;
   const ts = new Date(Date.UTC(2026, 0, 5) + turn * 60_000).toISOString();
   const roles = id === winner ? ["candidate", "leader"] : ["follower"];
   const messages = roles.map((role) => `${id} became ${role} ${term}`);
@@ -41,7 +42,9 @@ function writeLogs(info: TestInfo): readonly string[] {
 test("the page reads them in several workers", async ({ page, plain }, info) => {
   const paths = writeLogs(info);
   let workers = 0;
-  page.on("worker", (worker) => (workers += Number(worker.url().includes("reading-worker"))));
+  page.on("worker", (worker) => {
+    workers += Number(worker.url().includes("reading-worker"));
+  });
   await plain.open();
   await page.getByLabel(startText.recording.input).setInputFiles(paths);
   await expect(plain.health).toContainText(/a1.* leads/, { timeout: 100_000 });

@@ -20,7 +20,9 @@ function start(...words: readonly string[]) {
   stops.push(() => child.kill("SIGKILL"));
   let text = "";
   for (const stream of [child.stdout, child.stderr])
-    stream.setEncoding("utf8").on("data", (part: string) => (text += part));
+    stream.setEncoding("utf8").on("data", (part: string) => {
+      text += part;
+    });
   return { child, ended: once(child, "close"), said: () => text.replaceAll(/\s+/g, " ") };
 }
 

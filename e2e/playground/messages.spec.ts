@@ -63,9 +63,11 @@ test("a link is cut and healed by click, stroke and keyboard", async ({ page, pl
   await plain.visit("#run=!2,('pace':'classroom'),!*,1000e");
   const boxOf = (name: string) =>
     page.getByRole("button", { name: `Choose ${name}` }).boundingBox();
-  const [left, right] = [await boxOf("node-4"), await boxOf("node-3")];
+  const left = await boxOf("node-4");
+  const right = await boxOf("node-3");
   if (left === null || right === null) throw new Error("The ring is not shown.");
-  const [x, y] = [(left.x + left.width + right.x) / 2, left.y + left.height / 2];
+  const x = (left.x + left.width + right.x) / 2;
+  const y = left.y + left.height / 2;
   for (const [at, words] of [
     [x, "between node-3 and node-4 was cut."],
     [x, "between node-3 and node-4 was healed."],

@@ -120,7 +120,8 @@ test("the pointer chooses, crashes, restarts, cuts and drops", async ({ plain })
   await expect(sentence(page)).toContainText("S3 started an election for term 2");
 
   const top = await button(page, "Choose S1").boundingBox();
-  const [x, y] = [top?.x ?? 0, (top?.y ?? 0) + (top?.height ?? 0) + 10];
+  const x = top?.x ?? 0;
+  const y = (top?.y ?? 0) + (top?.height ?? 0) + 10;
   await page.mouse.move(x - 100, y);
   await page.mouse.down();
   await page.mouse.move(x + 200, y, { steps: 2 });

@@ -27,7 +27,8 @@ test("its legend says what colours and lines mean, beside it, and switches kinds
   await legend.getByRole("button", { name: "heartbeat-reply" }).click();
   await sequence.expectCaption("1 message in");
   await sequence.expectCaption("1 kind hidden");
-  const [under, over] = [await sequence.canvas.boundingBox(), await legend.boundingBox()];
+  const under = await sequence.canvas.boundingBox();
+  const over = await legend.boundingBox();
   expect(over?.x).toBeGreaterThanOrEqual((under?.x ?? 0) + (under?.width ?? 0));
   await raftglass.page.keyboard.press("Escape");
   await expect(legend).toBeHidden();

@@ -62,7 +62,9 @@ test("Back and closing both return to the watched cluster", async ({ plain, expo
   expect(page.url()).toBe(watched);
 
   let newSockets = 0;
-  page.on("websocket", () => (newSockets += 1));
+  page.on("websocket", () => {
+    newSockets += 1;
+  });
   await press(lessonListText.title, list);
   await press(slowMotionText.sample.title, page.getByRole("heading", { name: /was elected/ }));
   await press(slowMotionText.backToLive, cluster);

@@ -12,7 +12,9 @@ const token = "0123456789abcdef";
 // One worker runs them all, so that the members' program is built once.
 test.describe.configure({ mode: "default" });
 let cluster: ExportedRaft;
-test.beforeAll(() => void (cluster = new ExportedRaft()));
+test.beforeAll(() => {
+  cluster = new ExportedRaft();
+});
 test.beforeEach(async ({ context }) => {
   await context.addInitScript(() => {
     localStorage.setItem("raftglass.panel.live", "true");

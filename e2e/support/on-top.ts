@@ -35,8 +35,10 @@ export function intersectionsIn(page: Page): Promise<readonly string[]> {
         for (let outer: Element | null = control; outer !== null; outer = outer.parentElement) {
           if (getComputedStyle(outer).overflow === "visible") continue;
           const clip = outer.getBoundingClientRect();
-          [left, right] = [Math.max(left, clip.left), Math.min(right, clip.right)];
-          [top, bottom] = [Math.max(top, clip.top), Math.min(bottom, clip.bottom)];
+          left = Math.max(left, clip.left);
+          right = Math.min(right, clip.right);
+          top = Math.max(top, clip.top);
+          bottom = Math.min(bottom, clip.bottom);
         }
         return { name: control.ariaLabel ?? control.textContent, left, top, right, bottom };
       });
@@ -106,7 +108,8 @@ export function wrongsIn(page: Page, nodes: readonly WireNode[]): Promise<readon
       if (lanes?.checkVisibility() === true && strip !== undefined) {
         for (let x = 0.05; x < 1; x += 0.1) {
           for (let y = 0.05; y < 1; y += 0.1) {
-            const [left, top] = [strip.left + x * strip.width, strip.top + y * strip.height];
+            const left = strip.left + x * strip.width;
+            const top = strip.top + y * strip.height;
             // The grips of a marked time range lie on it.
             check("the strip", lanes.parentElement ?? lanes, left, top);
           }

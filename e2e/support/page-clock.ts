@@ -28,7 +28,11 @@ function replaceClock([haltsAfter, later, delayTick]: readonly [number, string, 
   const { setTimeout: setReal, clearTimeout: clearReal, setInterval: repeatReal } = globalThis;
   const exporters = new Set<WebSocket>();
   const timers = new Map<unknown, { readonly due: number; readonly run: () => void }>();
-  let [readAt, ahead, passed, allowed, isStopped] = [realNow(), 0, 0, 0, false];
+  let readAt = realNow();
+  let ahead = 0;
+  let passed = 0;
+  let allowed = 0;
+  let isStopped = false;
 
   const now = (): number => {
     const gone = realNow() - readAt;

@@ -87,7 +87,9 @@ export async function watched(
     expect(timeline).toHaveAttribute("aria-valuetext", failure, soon),
   );
   const failed = await now();
-  let [from, present, span] = [0, 0, 0];
+  let from = 0;
+  let present = 0;
+  let span = 0;
   const showAll = async (): Promise<void> => {
     await timeline.press("*");
     // Two frames: later ones tell of a later present, but what is shown stays.

@@ -36,7 +36,8 @@ const button = (page: Page, name: string | RegExp) => page.getByRole("button", {
 const sentence = (page: Page) => page.getByRole("main").getByRole("status");
 
 async function expectBeside(left: Locator, right: Locator): Promise<void> {
-  const [first, second] = [await left.boundingBox(), await right.boundingBox()];
+  const first = await left.boundingBox();
+  const second = await right.boundingBox();
   expect(second?.x).toBeGreaterThanOrEqual(first === null ? Infinity : first.x + first.width);
 }
 

@@ -12,7 +12,8 @@ test("a time range that is dragged over can be repeated, or shown alone", async 
   exporter,
 }) => {
   const { at, failed, now } = await watched(page, raftglass, exporter);
-  const [from, to] = [await at(failed - 3_000), await at(failed + 1_000)];
+  const from = await at(failed - 3_000);
+  const to = await at(failed + 1_000);
   await page.mouse.move(from.x, from.y);
   await page.mouse.down();
   await page.mouse.move(to.x, to.y, { steps: 5 });
@@ -37,7 +38,9 @@ test("both ends of a marked time range can be dragged, and moved by keys", async
   exporter,
 }) => {
   const { at, failed } = await watched(page, raftglass, exporter);
-  const [from, to, later] = [await at(failed), await at(failed + 1_000), await at(failed + 2_000)];
+  const from = await at(failed);
+  const to = await at(failed + 1_000);
+  const later = await at(failed + 2_000);
   await page.mouse.move(from.x, from.y);
   await page.mouse.down();
   await page.mouse.move(to.x, to.y, { steps: 5 });

@@ -66,7 +66,8 @@ test("at every width each control is in the row or in its menu, and nothing shif
     await page.keyboard.press("Escape");
 
     await expect(now).toHaveText(/^\d\d:\d\d:\d\d$/);
-    const [before, text] = [await boxes(), await now.innerText()];
+    const before = await boxes();
+    const text = await now.innerText();
     await clock.pass(1_000);
     await expect(now).not.toHaveText(text);
     expect(await boxes()).toEqual(before);

@@ -19,7 +19,9 @@ function flagsOf(
     .option("--loop", "")
     .option("--no-chaos", "")
     .option("--allow-host <name>", "", (name, before: readonly string[]) => [...before, name], [])
-    .action((flags: unknown) => void (parsed = flags));
+    .action((flags: unknown) => {
+      parsed = flags;
+    });
   program.parse(["any", ...words], { from: "user" });
   return parsed;
 }

@@ -70,7 +70,8 @@ describe("raftglass pfsd", () => {
   ])("takes its options %s", async (_, words) => {
     const running = startCommand(["pfsd", ...words]);
     const line = await running.firstOutput;
-    const [one, two] = [await watch(addressIn(line, "ws")), await watch(addressIn(line, "ws"))];
+    const one = await watch(addressIn(line, "ws"));
+    const two = await watch(addressIn(line, "ws"));
     for (const viewer of [one, two]) {
       await viewer.received(1);
       const { type, data } = JSON.parse(viewer.texts[0] ?? "") as {

@@ -93,7 +93,8 @@ export async function start(installed: Installation, threadScript: URL): Promise
 /** Whether stdout and stderr are one file or pipe, as after `2>&1`. Windows numbers no pipes. */
 function goTogether(): boolean {
   try {
-    const [out, err] = [fstatSync(1, { bigint: true }), fstatSync(2, { bigint: true })];
+    const out = fstatSync(1, { bigint: true });
+    const err = fstatSync(2, { bigint: true });
     return out.ino !== 0n && out.ino === err.ino && out.dev === err.dev;
   } catch {
     return false;

@@ -230,7 +230,8 @@ describe("raftglass check", () => {
         { from: "S1", to: "S2", kind: "heartbeat", term: 2 },
       ]),
     });
-    const [a, b] = [join(folder, "a.ndjson"), join(folder, "b.ndjson")];
+    const a = join(folder, "a.ndjson");
+    const b = join(folder, "b.ndjson");
     const { code, out, err } = await runCommand(["check", a, join(folder, "c.ndjson"), b]);
     expect(out.split("\n")).toEqual([
       expect.stringContaining(`${a}  1 wrong: two-votes; not checked: one leader in a term, `),

@@ -267,7 +267,9 @@ describe("raftglass doctor", () => {
 
   it("calls nothing good that it was stopped from looking at", async () => {
     let came = (): void => {};
-    const viewer = new Promise<void>((resolve) => (came = resolve));
+    const viewer = new Promise<void>((resolve) => {
+      came = resolve;
+    });
     const url = await exporter({ serve: () => came() });
     const running = startCommand(["doctor", url, "--wait", "600", "--json"]);
     await viewer;

@@ -15,7 +15,8 @@ const unwrapped = (text: string): string => text.replace(/\s+/g, " ");
 const piped = (text: string, ...flags: readonly string[]) =>
   runCommand(["history", "-", ...flags], { input: Readable.from([text]) });
 
-const [A, B] = ["a1000000000000a1", "b2000000000000b2"];
+const A = "a1000000000000a1";
+const B = "b2000000000000b2";
 const warning = (at: number, text: string): string => etcdLine(at, text).replace("info", "warn");
 
 describe("of a full disk", () => {

@@ -181,11 +181,9 @@ describe("a recording", () => {
     expect(elections).toEqual([]);
   });
 
-  const [down, next, third] = [
-    node("a", "inactive", 1),
-    node("b", "leader", 2),
-    node("c", "follower", 2),
-  ];
+  const down = node("a", "inactive", 1);
+  const next = node("b", "leader", 2);
+  const third = node("c", "follower", 2);
   const BETWEEN_POLLS = "proven: a went down while it was leader. b was elected.";
   it.each([
     ["a leader that comes back", [change("a", "inactive", 1), change("a", "leader", 1)], []],

@@ -49,7 +49,8 @@ describe("an archive", () => {
     onTestFinished(() => rm(folder, { recursive: true }));
     const archive = join(folder, "must-gather.tar.gz");
     execFileSync("tar", ["-czf", archive, "-C", SAMPLES, "etcd-3.5-json"]);
-    const [packed, plain] = [await historyOf(archive), await historyOf(`${SAMPLES}etcd-3.5-json`)];
+    const packed = await historyOf(archive);
+    const plain = await historyOf(`${SAMPLES}etcd-3.5-json`);
     expect(packed.leaders).toEqual(plain.leaders);
     expect(packed.elections[1]?.evidence[0]?.file).toMatch(/must-gather.*etcd-3.5-json\/etcd-/);
   });
@@ -149,10 +150,8 @@ describe("files as people save them", () => {
   ])("tell the same %s", { tags: "long" }, async (_how, save) => {
     const folder = await folderOf();
     for (const name of names) await writeFile(join(folder, name), save(sample(name)));
-    const [same, clean] = [
-      await historyOf(folder),
-      await historyOf(join(SAMPLES, "etcd-3.5-json")),
-    ];
+    const same = await historyOf(folder);
+    const clean = await historyOf(join(SAMPLES, "etcd-3.5-json"));
     expect(leadersIn(same)).toEqual(leadersIn(clean));
     expect(same.elections.map(({ reason }) => reason)).toEqual(
       clean.elections.map(({ reason }) => reason),

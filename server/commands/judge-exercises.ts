@@ -117,7 +117,8 @@ function fingerprintsOf(actions: Run["actions"], doneAt: number): readonly strin
 function describeSimilarRuns(marked: readonly Marked[]): ReadonlySet<string> {
   const timed = marked.flatMap(({ handIn, verdict, actions }) => {
     if (typeof handIn.link === "string" || verdict.type !== "done") return [];
-    const [{ exercise }, run] = [handIn.link, JSON.stringify(actions)];
+    const { exercise } = handIn.link;
+    const run = JSON.stringify(actions);
     return fingerprintsOf(actions, verdict.at).map((print) => ({
       handIn,
       exercise,

@@ -89,7 +89,9 @@ describe("raftglass pfsd", () => {
   ])("with %j answers %i pings", async (options, expected) => {
     const viewer = await watch(await startPfsd(...options));
     let pongs = 0;
-    viewer.socket.on("pong", () => (pongs += 1));
+    viewer.socket.on("pong", () => {
+      pongs += 1;
+    });
     viewer.socket.ping();
     // A later message has overtaken no pong.
     for (let round = 0; round < 3; round += 1) await viewer.received(viewer.texts.length + 1);

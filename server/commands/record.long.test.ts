@@ -265,7 +265,8 @@ describe("recording, playing and recording again gives the same to the byte", ()
       }, 100);
     });
     const folder = await folderOf({});
-    const [one, two] = [join(folder, "1.ndjson"), join(folder, "2.ndjson")];
+    const one = join(folder, "1.ndjson");
+    const two = join(folder, "2.ndjson");
     expect((await runCommand(["record", url, "-o", one])).code).toBe(0);
     // Without a loop it may be over before the recorder has connected.
     const playing = startCommand(["play", one, "--loop", "--export-port", "0"]);

@@ -243,7 +243,8 @@ async function showFollowed(
   folder: string,
   io: Io,
 ): Promise<ExitCode> {
-  const [logs, copies] = [new LiveLogs(Date.now), new LogCopies()];
+  const logs = new LiveLogs(Date.now);
+  const copies = new LogCopies();
   const done = new AbortController();
   io.stop.addEventListener("abort", () => done.abort(), { signal: done.signal });
   try {
@@ -266,7 +267,8 @@ function sinkOf(logs: LiveLogs, copies: LogCopies, io: Io): LogSink {
   const problems = new Map<string, string>();
   return {
     open(name, place) {
-      const [log, copy] = [logs.open(name, place), copies.open(name)];
+      const log = logs.open(name, place);
+      const copy = copies.open(name);
       return {
         add(lines) {
           log.add(lines);

@@ -44,7 +44,8 @@ describe("exporters", () => {
   it.each(["http://B/", "A B", "A,B", "ws://A ws://B", "http://A/,http://B/"])(
     "may be written as %s",
     async (form) => {
-      const [a, b] = [await serverWith(({ socket }) => socket.destroy()), await exporterOf(STATE)];
+      const a = await serverWith(({ socket }) => socket.destroy());
+      const b = await exporterOf(STATE);
       const words = form.replace("A", a).replace("B", b).split(" ");
       expect(await run("status", ...words)).toEqual(says(0, /^Healthy.* not checked for long/));
       expect(await run("history", ...words)).toEqual(says(0, /^Healthy/));
@@ -52,7 +53,8 @@ describe("exporters", () => {
   );
 
   it("are skipped while they send nothing", { tags: "long" }, async () => {
-    const [a, b] = [await exporterThat(() => {}), await exporterOf(STATE)];
+    const a = await exporterThat(() => {});
+    const b = await exporterOf(STATE);
     const told = new RegExp(`view from ws://${b}. No message came from ws://${a}`);
     expect(await run("status", a, b)).toEqual(says(0, told));
   });

@@ -102,7 +102,8 @@ describe("the greeting", () => {
           for (const wire of wires) hub.broadcast(frame(wire));
           const late = viewerThat(true);
           hub.join(late);
-          const [then, now] = [fold(wires), fold(late.texts)];
+          const then = fold(wires);
+          const now = fold(late.texts);
           expect(described(now)).toEqual(described(then));
           expect(now.counts.listed > 0).toBe(then.counts.listed > 0);
         }),
@@ -120,7 +121,8 @@ describe("the greeting", () => {
   it("is the source's own, where it has one, even before anything was played", () => {
     let said = 0;
     const hub = createHub(undefined, () => `greeting ${++said}`);
-    const [one, two] = [viewerThat(true), viewerThat(true)];
+    const one = viewerThat(true);
+    const two = viewerThat(true);
     hub.join(one);
     hub.broadcast(frame("[]"));
     hub.join(two);
@@ -129,7 +131,9 @@ describe("the greeting", () => {
   });
 
   it("has the problems that last", () => {
-    const [hub, late, quota] = [createHub(), viewerThat(true), problem("quota", "", 0)];
+    const hub = createHub();
+    const late = viewerThat(true);
+    const quota = problem("quota", "", 0);
     hub.skip(frame(stateWith(900, "leader", quota, problem("crash", "a", 0, 500))));
     hub.join(late);
     expect(carriedBy(late.texts[0])).toEqual({ ts: NOON + 900, problems: [quota] });
@@ -152,7 +156,8 @@ describe("the greeting", () => {
 describe("the broadcast", () => {
   it("reaches each viewer from its joining to its leaving, as it came", () => {
     const hub = createHub();
-    const [one, two] = [viewerThat(true), viewerThat(true)];
+    const one = viewerThat(true);
+    const two = viewerThat(true);
     const leave = hub.join(one);
     hub.broadcast(frame(" not even JSON "));
     hub.join(two);
@@ -164,7 +169,8 @@ describe("the broadcast", () => {
 
   it("lets go of a viewer that doesn't read, and of no other", () => {
     const hub = createHub();
-    const [slow, quick] = [viewerThat(false), viewerThat(true)];
+    const slow = viewerThat(false);
+    const quick = viewerThat(true);
     hub.join(slow);
     hub.join(quick);
     const text = "x".repeat(100_000);

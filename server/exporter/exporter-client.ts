@@ -79,7 +79,9 @@ export function connectToExporter(
       end({ code: 1006, isGoodbye: false, status: response.statusCode, problem: refusal }),
     );
   });
-  socket.on("error", (error) => (problem ??= connectionProblemOf(error, where)));
+  socket.on("error", (error) => {
+    problem ??= connectionProblemOf(error, where);
+  });
   socket.on("open", () => {
     if (!done) handlers.onOpen(lines);
   });

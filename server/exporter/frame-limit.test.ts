@@ -43,7 +43,9 @@ describe("the limit for messages", () => {
           lengths.push(cutLength ?? data.length);
           if (cutLength !== undefined) expect(data.length).toBeLessThanOrEqual(LIMIT);
         });
-        receiver.on("ping", () => (pings += 1));
+        receiver.on("ping", () => {
+          pings += 1;
+        });
         const bytes = Buffer.concat(messages.map(framesOf));
         for (let at = 0; at < bytes.length; at += step) socket.push(bytes.subarray(at, at + step));
         socket.push(null);

@@ -50,7 +50,8 @@ interface FrameHeader {
 
 /** Undefined if the header goes on in the next chunk. */
 function readHeader(bytes: Buffer, at: number): FrameHeader | undefined {
-  const [first, second] = [bytes[at], bytes[at + 1]];
+  const first = bytes[at];
+  const second = bytes[at + 1];
   if (first === undefined || second === undefined) return undefined;
   const short = second & LENGTH;
   const lengthBytes = short === 126 ? 2 : short === 127 ? 8 : 0;

@@ -122,7 +122,8 @@ export function paceUpdates(
   update: () => void,
 ): () => void {
   let cancel: () => void;
-  let [seen, restUntil] = [0, -Infinity];
+  let seen = 0;
+  let restUntil = -Infinity;
   const look = (): void => {
     const began = clock.now();
     if (began >= restUntil || lines.lineCount - seen <= BACKLOG_LINES) {

@@ -42,7 +42,9 @@ interface Raw {
 function open(port: number, from = "127.0.0.1"): Raw {
   // A busy machine delays these ticks as it delays the server, and they are not made up for.
   let waited = 0;
-  const ticking = setInterval(() => (waited += 50), 50);
+  const ticking = setInterval(() => {
+    waited += 50;
+  }, 50);
   const socket = connect({ port, host: "127.0.0.1", localAddress: from });
   onTestFinished(() => void socket.destroy());
   socket.on("error", () => {}).resume();

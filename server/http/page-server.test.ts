@@ -40,7 +40,9 @@ function ask(
     asking.on("error", reject);
     asking.on("response", (response) => {
       let body = "";
-      response.on("data", (part: Buffer) => (body += part.toString("utf8")));
+      response.on("data", (part: Buffer) => {
+        body += part.toString("utf8");
+      });
       response.on("end", () =>
         resolve({ status: response.statusCode ?? 0, headers: response.headers, body }),
       );

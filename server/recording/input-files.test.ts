@@ -2,7 +2,8 @@ import { expect, it } from "vitest";
 import { trackProgress } from "./input-files.ts";
 
 it("counts each byte once, shows what is unpacked, and stops there", async () => {
-  const [shown, stopping] = [[] as string[], new AbortController()];
+  const shown = [] as string[];
+  const stopping = new AbortController();
   const files = ["a.log", "b.log.gz"].map((file) => ({ file, size: 4e6 }));
   const progress = (text: string) => void shown.push(text);
   const { onRead, onUnpacked } = trackProgress(files, { progress, stop: stopping.signal });

@@ -130,7 +130,8 @@ export function trackProgress(files: readonly InputSource[], { progress, stop }:
   const all = megabytes(files.reduce((sum, { size = 0 }) => sum + size, 0));
   const what =
     files.length > 1 ? countOf(files.length, "file") : recordingName(files[0]?.file ?? "");
-  let [bytes, unpacked] = [0, 0];
+  let bytes = 0;
+  let unpacked = 0;
   const show = (): void => {
     const more = unpacked === 0 ? "" : `, ${megabytes(unpacked)} MB unpacked`;
     progress?.(`Reading ${what}: ${megabytes(bytes)} of ${all} MB${more}`);

@@ -135,7 +135,8 @@ describe("an exporter that plays a recording", () => {
 
   it("plays the whole again in a loop, to all viewers at the same time", async () => {
     const { exporter, clock } = await play({ loop: true, startS: 70 });
-    const [one, two] = [await watch(exporter.address), await watch(exporter.address)];
+    const one = await watch(exporter.address);
+    const two = await watch(exporter.address);
     clock.advance(4_351.5 + 1_000 + 74_351.5);
     const tail = WIRES.filter((_, index) => (TIMES[index] ?? 0) >= 70_000);
     const count = 1 + tail.length + WIRES.length;

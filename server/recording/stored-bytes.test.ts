@@ -3,7 +3,8 @@ import { expect, it } from "vitest";
 import { createTemporary } from "./stored-bytes.ts";
 
 it("reads ahead into memory that was given back, never into a block that is in use", async () => {
-  const [stored, bytes] = [createTemporary(), randomBytes(17_000_000)];
+  const stored = createTemporary();
+  const bytes = randomBytes(17_000_000);
   stored.write(bytes);
   const [spare, used, copies]: [ArrayBufferLike[], ArrayBufferLike[], Buffer[]] = [[], [], []];
   for await (const block of stored.blocksAhead(spare)) {

@@ -170,7 +170,8 @@ describe("a long recording", () => {
 
 it("the next file begins with the problems that last", async () => {
   const { files, sink, read } = await filesOf({ frames: 3 });
-  const [quota, over] = [problem("quota", "", 0), problem("behind", "a", 0, 50)];
+  const quota = problem("quota", "", 0);
+  const over = problem("behind", "a", 0, 50);
   files.writeEntry(instant(100), LINE.frame, stateWith(100, "leader", quota, over));
   for (const at of [200, 300]) files.writeEntry(instant(at), LINE.frame, STATE);
   sink.close();

@@ -87,7 +87,9 @@ export class StreamRecorder implements RecordedSource {
   constructor(options: StreamRecorderOptions) {
     this.#options = options;
     this.#files = new RecordingFiles({ ...options, onNextFile: (path) => this.#sayNextFile(path) });
-    this.done = new Promise((resolve) => (this.#resolve = resolve));
+    this.done = new Promise((resolve) => {
+      this.#resolve = resolve;
+    });
     this.#connect();
   }
 

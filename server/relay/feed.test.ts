@@ -6,7 +6,8 @@ const UP = "leader follower follower";
 
 it("a viewer who missed frames learns which problems last, ended or were taken back", () => {
   const feed = new RelayFeed({ name: "r", exporter: () => ({ connected: true }) });
-  const [quota, behind] = [problem("quota", "", 0), problem("behind", "c", 10, 900)];
+  const quota = problem("quota", "", 0);
+  const behind = problem("behind", "c", 10, 900);
   const wrong = problem("crash", "b", 20);
   feed.addFrame(Buffer.from(stateWith(1_000, UP, quota, behind, wrong)), 50);
   const withdrawn = { type: "state", data: {}, ts: NOON + 2_000, problems: [{ id: wrong.id }] };

@@ -135,7 +135,8 @@ export class RelayFeed {
     this.epoch = `${this.#name}.${this.#run}`;
     this.ring = createFrameRing(this.#limits);
     this.#cluster = openDraft(markStale(closeDraft(this.#cluster)));
-    [this.#problems, this.#withdrawn] = [new Problems(), []];
+    this.#problems = new Problems();
+    this.#withdrawn = [];
     this.#state = undefined;
   }
 }

@@ -58,7 +58,8 @@ function hubOf(frames = [STATE]) {
 describe("a viewer that takes nothing", () => {
   it("is given so many bytes, then waits in the ring, then hears one state instead", () => {
     const { hub, log } = hubOf();
-    const [slow, quick] = [new Played(), new Played()];
+    const slow = new Played();
+    const quick = new Played();
     slow.takes = false;
     hub.join(slow, PLAIN_FORMAT);
     hub.join(quick, PLAIN_FORMAT);
@@ -212,7 +213,8 @@ describe("batches", () => {
 describe("a frame that is too long", () => {
   it("costs that frame: every viewer gets the state in its place, and hears on", () => {
     const { hub } = hubOf();
-    const [plain, packets] = [new Played(), new Played()];
+    const plain = new Played();
+    const packets = new Played();
     hub.join(plain, PLAIN_FORMAT);
     hub.join(packets, PACKET_FORMAT);
     hub.addFrame(event("before"));

@@ -24,7 +24,9 @@ function upstreamOf() {
     loggedUrl: "ws://pfsd-1:10100",
     connect: (_url, handlers) => {
       attempts.push(handlers);
-      return () => void (dropped += 1);
+      return () => {
+        dropped += 1;
+      };
     },
     clock,
     random: () => CHANCE,

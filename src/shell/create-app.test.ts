@@ -118,7 +118,9 @@ describe("another source", () => {
 
   it("wins over a sample that was asked for before and comes late", async () => {
     let send: (text: string) => void = () => undefined;
-    const sample = new Promise<string>((resolve) => (send = resolve));
+    const sample = new Promise<string>((resolve) => {
+      send = resolve;
+    });
     const { app, environment, state } = startApp({
       visit: { servedExporter: undefined },
       fetchSample: () => sample,

@@ -30,7 +30,8 @@ it.each(RUNS)("page and status agree at the last message of %s", (name) => {
   const until = new Date(Math.ceil(start + last)).toISOString().slice(11, 23);
   const { store, live } = watchRun(name, until);
   const { status, problems } = answerTo(name, until);
-  const [state, now] = [store.getState(), live.liveTime()];
+  const state = store.getState();
+  const now = live.liveTime();
   expect([describeHealth(state, now).state, kindsOf(listedProblems(state, now))]).toEqual([
     status.state,
     kindsOf(problems.filter((problem) => problem.until === undefined)),

@@ -269,7 +269,8 @@ describe("addresses", () => {
   it("from the daemon that served the page need no click", () => {
     // A relay, or a player of a stranger's recording, serves the page on another port.
     const visit = { servedExporter: `${urlOf("a")},${urlOf("b")}`, ownOrigin: "http://a:10101" };
-    const [direct, relayed] = [watch(["a", "b"]), watch(["a"], { visit })];
+    const direct = watch(["a", "b"]);
+    const relayed = watch(["a"], { visit });
     for (const { send } of [direct, relayed]) send("a", stateOf("a", ["x"]));
     expect([direct.socket("x")?.state, relayed.socket("x")]).toEqual(["connecting", undefined]);
   });

@@ -149,7 +149,8 @@ describe("the picture of an etcd cluster", () => {
   it("shows a leadership that was moved, with the votes for it", async () => {
     const watching = await watched();
     const { etcd, picture, leader, followers } = watching;
-    let [from, to] = [leader, requireValue(followers[0], "two followers")];
+    let from = leader;
+    let to = requireValue(followers[0], "two followers");
     for (let move = 0; move < 4; move += 1) {
       await etcd.ctl("move-leader", to.id, "--endpoints", from.clientUrl);
       const movedAt = Date.now();

@@ -98,7 +98,8 @@ describe.concurrent("status, judged by a real write", () => {
 
   it("finds that members died after a healed cut", async (test) => {
     const { cluster, followers } = await startCluster(test, 5);
-    const [watched, victims] = [followers[0]!, followers.slice(1)];
+    const watched = followers[0]!;
+    const victims = followers.slice(1);
     const { texts } = await watch(`ws://${watched.exporter}/`);
     const lastStateOf = ({ id }: RaftMember) =>
       new RegExp(`^.*"uuid":"${id}"[^}]*"state":"(\\w+)`, "s").exec(texts.join())?.[1];

@@ -154,7 +154,8 @@ it("works beside released members, and compiles when copied over their files", a
   for (const release of releases) await cluster.buildReleased(release);
   const oldest = await cluster.launch("ash", { program: "v020" });
   const old = await cluster.launch("dogwood", { program: "v030" });
-  const [current, leaving] = [await cluster.launch("birch"), await cluster.launch("cedar")];
+  const current = await cluster.launch("birch");
+  const leaving = await cluster.launch("cedar");
   await current.ask("bootstrap");
   await cluster.leader();
   const viewers = [await view(oldest), await view(old), await view(current)];

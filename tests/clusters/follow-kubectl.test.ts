@@ -79,7 +79,8 @@ describe("following pods", () => {
   });
 
   it("loses only the pod whose node is down, and finds new and replaced pods", async () => {
-    const [steady, cutOff] = [api.addPod("etcd-0"), api.addPod("etcd-1")];
+    const steady = api.addPod("etcd-0");
+    const cutOff = api.addPod("etcd-1");
     cutOff.main.write("first");
     const sink = await follow();
     await isStreamed(cutOff.main);
@@ -93,7 +94,8 @@ describe("following pods", () => {
       .toEqual(["lost etcd-1: Error from server: dial tcp: connect: no route to host"]);
     cutOff.isNodeDown = false;
     steady.main.endStreams();
-    [steady.uid, steady.main.current] = ["second", []];
+    steady.uid = "second";
+    steady.main.current = [];
     steady.main.write("replaced");
     await expect.poll(() => sink.events.slice(1)).toEqual(["regained etcd-1"]);
     expect(sink.logs["etcd-1/etcd"]).toBe(cutOff.main.text);

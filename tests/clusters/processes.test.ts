@@ -26,7 +26,9 @@ function run(...words: readonly string[]): Program {
   const child = spawn(process.execPath, [CLI, ...words]);
   onTestFinished(() => void child.kill("SIGKILL"));
   let said = "";
-  const collect = (part: Buffer): void => void (said += part.toString());
+  const collect = (part: Buffer): void => {
+    said += part.toString();
+  };
   child.stdout.on("data", collect);
   child.stderr.on("data", collect);
   // At "exit", its last output may not have been read yet.

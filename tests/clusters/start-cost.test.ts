@@ -52,7 +52,8 @@ it("has something on the screen within 100 ms, where a bare Node takes 40 ms", a
       ours.push(await firstWord(words));
       bare.push(await firstWord(BARE));
     }
-    const [took, least] = [median(ours), median(bare)];
+    const took = median(ours);
+    const least = median(bare);
     console.log(
       `${name}: first word after ${took.toFixed(0)} ms, bare Node ${least.toFixed(0)} ms`,
     );

@@ -48,7 +48,8 @@ it("a crash in the second of the next start is a crash", () => {
 });
 
 it("Consul and Nomad in one paste are two clusters", () => {
-  const [consul, nomad] = [sampleLogs("stories/consul"), sampleLogs("stories/nomad")];
+  const consul = sampleLogs("stories/consul");
+  const nomad = sampleLogs("stories/nomad");
   const both = { "a.log": [...consul["a.log"]!, ...nomad["a.log"]!] };
   const { groups } = historyOfLines(both);
   expect(groups.map(({ name }) => name.split(" ")[0])).toEqual(["consul", "nomad"]);
@@ -108,7 +109,8 @@ const oldElection = (node: string, second: number, term: number) =>
   ].map((message) => `2018/01/05 10:00:0${second} [INFO] raft: ${message}`);
 
 it("Consul and Nomad are two clusters also where both log only `raft:`", () => {
-  const [consul, nomad] = [oldElection("10.0.0.1:8300", 1, 7), oldElection("10.0.0.1:4647", 5, 9)];
+  const consul = oldElection("10.0.0.1:8300", 1, 7);
+  const nomad = oldElection("10.0.0.1:4647", 5, 9);
   for (const logs of [{ paste: [...consul, ...nomad] }, { a: consul, b: nomad }] as LogLines[]) {
     expect(historyOfLines(logs).groups).toHaveLength(2);
     expect(historyOfLines(logs).leaders.map(({ term }) => term)).toEqual([7]);

@@ -2,7 +2,8 @@ import { expect, it } from "vitest";
 import { diagnosisOf } from "../../src/diagnosis/core/logs/index.ts";
 import { type LogLines, historyOfLines } from "../support/server/log-samples.ts";
 
-const [A, B] = ["a1000000000000a1", "b2000000000000b2"];
+const A = "a1000000000000a1";
+const B = "b2000000000000b2";
 const at = (second: number, line: string): string =>
   `${new Date(Date.UTC(2026, 2, 10, 9) + 1_000 * second).toISOString()} ${line}`;
 const both = (a: readonly string[], b: readonly string[]): LogLines => ({

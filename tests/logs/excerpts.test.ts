@@ -16,7 +16,8 @@ function answerTo(...lines: readonly string[]) {
   return { ...answer, read: history, said: JSON.stringify(answer) };
 }
 
-const [A, B] = ["a1000000000000a1", "b2000000000000b2"];
+const A = "a1000000000000a1";
+const B = "b2000000000000b2";
 const at = (second: number, line: string): string =>
   `${new Date(Date.UTC(2026, 2, 10, 9, 0, second)).toISOString()} ${line}`;
 const failed = (second: number, host: string): string =>

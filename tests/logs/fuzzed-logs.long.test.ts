@@ -51,7 +51,8 @@ it("damaged logs in any form are read to their end", { timeout: 60_000 + 300 * R
           );
       for (const [name, text] of files) {
         const bytes = new TextEncoder().encode(damaged(text, chance));
-        const [file, size] = [reader.open(name, true), 1 + Math.floor(chance() * 20_000)];
+        const file = reader.open(name, true);
+        const size = 1 + Math.floor(chance() * 20_000);
         for (let at = 0; at < bytes.length; at += size) file.add(bytes.subarray(at, at + size));
         file.end();
       }

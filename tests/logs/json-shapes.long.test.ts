@@ -12,12 +12,11 @@ import { folderOf } from "../support/server/temporary.ts";
 
 const bare = (term: number) => `a${term} became leader at term ${term}`;
 const won = (term: number) => `2026-01-05 10:00:0${term}.000000 I | raft: ${bare(term)}`;
-const [A, B] = [[2, 3].map(won), [4, 5].map(won)];
+const A = [2, 3].map(won);
+const B = [4, 5].map(won);
 const HOSTS = Object.entries({ db1: A, db2: B });
-const [NAMES, LINES] = [
-  ["db1", "db1", "db2", "db2"],
-  [...A, ...B],
-];
+const NAMES = ["db1", "db1", "db2", "db2"];
+const LINES = [...A, ...B];
 const ALL = ["db1 2", "db1 3", "db2 4", "db2 5"];
 
 function winsIn(text: string): readonly string[] {
@@ -214,7 +213,8 @@ test("a notebook has Weaviate's lines of two builds, up to its shutdown", () => 
     "shutting down raft sub-system ...",
   ];
   const text = [...said, ...said].map((msg, at) => {
-    const [time, build_image_tag] = [`2026-01-05T10:0${at}:00Z`, at < 3 ? "HEAD" : "main"];
+    const time = `2026-01-05T10:0${at}:00Z`;
+    const build_image_tag = at < 3 ? "HEAD" : "main";
     return `${JSON.stringify({ build_image_tag, level: "info", msg, servers, time })}\n`;
   });
   const { members, leaders } = historyOfLines({ x: [JSON.stringify({ outputs: [{ text }] })] });

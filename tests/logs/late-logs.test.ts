@@ -2,7 +2,9 @@
 import { expect, it } from "vitest";
 import { type LogLines, historyOfLines } from "../support/server/log-samples.ts";
 
-const [A, B, C] = ["aaaaaa", "bbbbbb", "cccccc"] as const;
+const A = "aaaaaa";
+const B = "bbbbbb";
+const C = "cccccc";
 const say = (time: string, text: string): string => `2026-01-05 10:${time}.000000 I | ${text}`;
 const hears = (time: string, id: string): string => say(time, `rafthttp: peer ${id} became active`);
 const lists = (time: string, ...ids: readonly string[]): string => {

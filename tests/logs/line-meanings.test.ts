@@ -3,7 +3,8 @@ import { expect, test } from "vitest";
 import { withReach } from "../../src/core/problems/index.ts";
 import { answerTo } from "../support/server/paste-answer.ts";
 
-const [A, B] = ["a1000000000000a1", "b2000000000000b2"];
+const A = "a1000000000000a1";
+const B = "b2000000000000b2";
 const NATS = "[1] 2026/03/10 09:00:§.000000 [WRN] JetStream ";
 const REDPANDA = "INFO  2026-03-10 09:00:§,000 [shard 0:raft] ";
 const VOTE = `${REDPANDA}raft - [group_id:0, {redpanda/controller/0}] vote_stm.cc:381 - `;

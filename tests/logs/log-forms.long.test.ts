@@ -12,7 +12,8 @@ import {
 const ETCD = sampleLogs("etcd-3.5-json");
 const OLD_ETCD = sampleLogs("etcd-3.3-capnslog");
 const CONSUL = sampleLogs("consul");
-const [A, C] = ["a1000000000000a1", "c3000000000000c3"];
+const A = "a1000000000000a1";
+const C = "c3000000000000c3";
 
 const timeIn = (line: string) => `2026-01-05T${/\d\d:\d\d:\d\d\.\d+/.exec(line)?.[0]}Z`;
 const hostOf = (file: string) => file.replace(/\.\w+$/, "");

@@ -17,7 +17,9 @@ import {
 
 /** See tests/fixtures/logs/README.md. What `nats-server` itself said at these times is in the tests. */
 const TWO_REPLICAS = sampleLogs("outages/nats-two-replicas");
-const [HEALTHY, ONE_DOWN, BACK] = ["11:03:19", "11:04:10", "11:04:37"];
+const HEALTHY = "11:03:19";
+const ONE_DOWN = "11:04:10";
+const BACK = "11:04:37";
 
 function until(time: string, logs: LogLines = TWO_REPLICAS): LogLines {
   return changeLines(logs, (line) => ((/\d\d:\d\d:\d\d/.exec(line)?.[0] ?? "") < time ? line : []));

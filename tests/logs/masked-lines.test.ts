@@ -68,7 +68,8 @@ it(
       fc.constantFrom(...PRINTED_SECRETS),
       fc.nat(),
       (sample, form, place) => {
-        const [words, isJson] = [sample.split(" "), sample.startsWith("{")];
+        const words = sample.split(" ");
+        const isJson = sample.startsWith("{");
         const printed = (isJson ? JSON.stringify(form).slice(1, -1) : form).replaceAll("§", SECRET);
         const text = words.toSpliced(1 + (place % words.length), 0, printed).join(" ");
         fc.pre(!maskSecrets(text).includes("zQ"));

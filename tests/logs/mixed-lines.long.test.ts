@@ -134,7 +134,8 @@ describe.each(outages)("$name", ({ lines }) => {
       const own = all.slice(-60);
       return shortOrLong([0.5], [0.3, 0.5, 0.8]).flatMap((share) => {
         const cut = Math.floor(own.length * share);
-        const [before, after] = [own.slice(0, cut), own.slice(cut)];
+        const before = own.slice(0, cut);
+        const after = own.slice(cut);
         return [
           [...own, ...own],
           [...after, ...before],

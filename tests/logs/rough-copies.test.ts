@@ -4,7 +4,8 @@ import { readLines, terminalTextOf } from "../support/server/log-samples.ts";
 import { pastesOf } from "../support/server/pastes.ts";
 
 const paste = pastesOf("rough-copies");
-const [A, B] = ["a1000000000000a1", "b2000000000000b2"];
+const A = "a1000000000000a1";
+const B = "b2000000000000b2";
 const at = (second: number, line: string): string =>
   `${new Date(Date.UTC(2026, 2, 10, 9, 0, second)).toISOString()} ${line}`;
 const raft = (second: number, line: string): string => at(second, `[WARN]  raft: ${line}`);

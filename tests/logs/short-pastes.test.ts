@@ -6,7 +6,8 @@ import { answerTo } from "../support/server/paste-answer.ts";
 import { pastesOf } from "../support/server/pastes.ts";
 
 const paste = pastesOf("short-pastes");
-const [A, B] = ["a1000000000000a1", "b2000000000000b2"];
+const A = "a1000000000000a1";
+const B = "b2000000000000b2";
 const at = (second: number, line: string): string =>
   `${new Date(Date.UTC(2026, 2, 10, 9, 0, second)).toISOString()} ${line}`;
 

@@ -6,7 +6,8 @@ import { readLines, terminalTextOf } from "../support/server/log-samples.ts";
 function logsIn(zone: string): ReadLogs {
   const line = (time: string, msg: string): string =>
     JSON.stringify({ level: "info", ts: `2026-01-05T10:${time}.000${zone}`, logger: "raft", msg });
-  const [a, b] = ["aaaaaaaaaaaaaaaa", "bbbbbbbbbbbbbbbb"];
+  const a = "aaaaaaaaaaaaaaaa";
+  const b = "bbbbbbbbbbbbbbbb";
   return readLines({
     "a.log": [line("00:00", `${a} became leader at term 2`)],
     "b.log": [

@@ -33,7 +33,8 @@ describe.each(trueOutages())("$name", (outage) => {
 
   it("nothing definite contradicts the truth, and more logs make no answer worse", () => {
     const property = fc.property(cuts, subsets, (cut, kept) => {
-      const [some, all] = [historyUntil(cut, kept), historyUntil(cut)];
+      const some = historyUntil(cut, kept);
+      const all = historyUntil(cut);
       expect(falseStatements(some, outage)).toEqual([]);
       expect(falseStatements(all, outage)).toEqual([]);
       // What some logs truly say of the instant at which they end, all of them say, too.

@@ -133,7 +133,8 @@ it.each(["outages/full-disk-a", "outages/consul-disk-full"])(
 it("Consul and Nomad in the same journals are two clusters", () => {
   const journal = (logs: LogLines, program: string) =>
     changeLines(logs, (line, file) => `Jan 05 10:00:00 ${file.slice(0, 8)} ${program}[1]: ${line}`);
-  const [consul, nomad] = [journal(CONSUL, "consul"), journal(sampleLogs("nomad"), "nomad")];
+  const consul = journal(CONSUL, "consul");
+  const nomad = journal(sampleLogs("nomad"), "nomad");
   const both = changeLines(consul, (line, file) =>
     line === consul[file]!.at(-1) ? [line, ...nomad[file]!] : line,
   );

@@ -120,7 +120,8 @@ describe("what a few picked lines leave open", () => {
 });
 
 describe("whom a lone member's lines blame", () => {
-  const [A, B] = ["a1000000000000a1", "b2000000000000b2"];
+  const A = "a1000000000000a1";
+  const B = "b2000000000000b2";
 
   test("the member that has already been bootstrapped is the writer", () => {
     const { kinds } = answerTo(at(0, `C | etcdmain: member ${A} has already been bootstrapped`));
@@ -220,7 +221,8 @@ test.each([
 });
 
 describe("a leader that was handed the lead, and then lost its majority", () => {
-  const [a, b] = ["a1000000000000a1", "b2000000000000b2"];
+  const a = "a1000000000000a1";
+  const b = "b2000000000000b2";
   const lines = [
     `b | ${at(0, `I | raft: ${b} became leader at term 4`)}`,
     `b | ${at(45, "N | pkg/osutil: received terminated signal, shutting down...")}`,

@@ -3,7 +3,9 @@ import { describe, expect, test } from "vitest";
 import { safeStep } from "../../src/core/problems/index.ts";
 import { answerTo } from "../support/server/paste-answer.ts";
 
-const [A, B, C] = ["a1000000000000a1", "b2000000000000b2", "c3000000000000c3"];
+const A = "a1000000000000a1";
+const B = "b2000000000000b2";
+const C = "c3000000000000c3";
 const time = (second: number): string => `09:00:${String(second).padStart(2, "0")}`;
 const etcd = (host: string, line: string, second = 0): string =>
   `Mar 10 ${time(second)} ${host} etcd[70]: ${line}`;

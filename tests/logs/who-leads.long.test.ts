@@ -119,7 +119,8 @@ it("one member that has lost its leader can't say that the others have none", ()
 });
 
 it("a closed connection that is replaced at once ends no leadership", () => {
-  const [leader, follower] = ["b5138de9d7c79f5d", "3bd27afc2bad6e94"];
+  const leader = "b5138de9d7c79f5d";
+  const follower = "3bd27afc2bad6e94";
   const { leaders } = historyOfLines({
     "e2.log": [
       `raft2026/12/26 05:17:53 INFO: raft.node: ${follower} elected leader ${leader} at term 22`,

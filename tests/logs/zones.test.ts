@@ -9,7 +9,8 @@ function read(...files: readonly (readonly string[])[]) {
     file.add(`${lines.join("\n")}\n`);
     file.end();
   }
-  const [logs, history] = [reader.result, historyOf(reader.result)];
+  const logs = reader.result;
+  const history = historyOf(reader.result);
   const answer = answerOf(reportOfLogs(history, logs));
   return { logs, history, json: answerJson(answer), end: answer.clock.dated(historyEnd(history)) };
 }

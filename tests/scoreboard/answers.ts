@@ -74,7 +74,8 @@ const REFUSED: Said = {
 
 /** Not for two inputs at once: paths name members, so it works in the input's own folder. */
 export async function ask(build: Build, files: Files, needsText = false): Promise<Answer> {
-  const [before, folder] = [process.cwd(), mkdtempSync(join(tmpdir(), "raftglass-score-"))];
+  const before = process.cwd();
+  const folder = mkdtempSync(join(tmpdir(), "raftglass-score-"));
   const targets = [...new Set(Object.keys(files).map((path) => path.split("/")[0]!))];
   const print = async (form: { json?: true; markdown?: true }): Promise<string> => {
     const [out, err]: [string[], string[]] = [[], []];

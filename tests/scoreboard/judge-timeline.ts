@@ -222,7 +222,8 @@ function* ofBeginnings(scene: Scene, { status, allGroups }: Said): Generator<Mar
 function* ofCounts(scene: Scene, { allGroups }: Said): Generator<Mark> {
   const { truth, names, lines, problems, end, mustLead } = scene;
   const told = problems.map(({ sentence }) => sentence).join(" ");
-  const [voters, failed] = [numbersIn(told, VOTERS), numbersIn(told, FAILED)];
+  const voters = numbersIn(told, VOTERS);
+  const failed = numbersIn(told, FAILED);
   if (voters.length + failed.length === 0 && !mustLead(end)) yield ["counts", "unsaid", "voters"];
   for (const count of allGroups ? [] : voters) {
     const isTrue = (truth.voters ?? [names.length]).includes(count);
@@ -240,7 +241,8 @@ function* ofDetails(scene: Scene, { members, elections }: Said): Generator<Mark>
     if (Math.abs(clockOffsetMs) > EARLY_MS)
       yield ["details", "false", `clock: that of ${name} is off by ${clockOffsetMs} ms`];
   for (const { at: time, cause = "", culprit, reason } of elections) {
-    const [at, ways] = [Date.parse(time), TRUE_IF[cause]];
+    const at = Date.parse(time);
+    const ways = TRUE_IF[cause];
     if (ways === undefined || culprit === undefined || at < scene.knownFrom) continue;
     const isTrue =
       scene.isAlso(cause) ||

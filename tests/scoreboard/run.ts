@@ -42,10 +42,8 @@ export async function main(
   if (inputs.length === 0) throw new Error("No input has such a name.");
   if (flags.update && inputs.length < corpus.length) throw new Error("--update needs all inputs.");
   const beside = flags.beside ?? (flags.differences ? RELEASE : undefined);
-  const [build, otherBuild] = [
-    await load("."),
-    beside === undefined ? undefined : await load(beside),
-  ];
+  const build = await load(".");
+  const otherBuild = beside === undefined ? undefined : await load(beside);
   const own = new Map<string, string>();
   const other = new Map(otherBuild ? [] : readScores(flags.check ? "current" : RELEASE));
   let worse = 0;

@@ -131,7 +131,9 @@ export function mergeStreams(
   const timer = (milliseconds: number, fire: () => void): (() => void) => {
     const task = { at: now + milliseconds, fire };
     tasks.splice(tasks.findLastIndex(({ at }) => at <= task.at) + 1, 0, task);
-    return () => void (task.fire = () => {});
+    return () => {
+      task.fire = () => {};
+    };
   };
   const exporters = new Map<string, PlayedExporter>();
   for (const { host, lines } of recordings) {
@@ -163,7 +165,11 @@ export function mergeStreams(
     timer,
     joinPasts,
     onFrame: (frame) => void frames.push(frame),
-    ...(opensAt !== undefined && { onPast: (told: Past) => void (past ??= told) }),
+    ...(opensAt !== undefined && {
+      onPast: (told: Past) => {
+        past ??= told;
+      },
+    }),
     connect(url, events) {
       dialled.push(url);
       const exporter = exporters.get(url) ?? new PlayedExporter();

@@ -80,7 +80,8 @@ function handInsOfMail(lines: readonly LinkedLine[]): readonly HandIn[] {
   const linked = lines.filter(({ links }) => links.length > 0);
   // A tutor may send a whole list.
   const names = linked.map(labelOf).filter((label) => NAME.test(withoutColon(label)));
-  const [from, body] = [lines[0], lines.slice(lines.findIndex(({ text }) => text === ""))];
+  const from = lines[0];
+  const body = lines.slice(lines.findIndex(({ text }) => text === ""));
   if (new Set(names).size > 1) return fromList(body).handIns;
   const whole = {
     number: (linked[0] ?? from)?.number ?? 1,

@@ -42,7 +42,8 @@ function unwrapped(lines: readonly string[], first: number): [string, number] {
     const next = (lines[first + count] ?? "").replace(QUOTED, "").trimEnd();
     const [word = ""] = next.split(/\s/);
     if (word === "" || /:\/\//.test(word)) break;
-    [link, whole] = [link + word, whole + next];
+    link = link + word;
+    whole = whole + next;
     if (hasWholeRun(link)) return [whole, count + 1];
     if (word !== next) break;
   }
@@ -97,7 +98,8 @@ const EXERCISE = /#exercise=([a-z\d-]+)(\/[^\s>"]*)?/;
 
 function takeLinks(line: string): Omit<LinkedLine, "number"> {
   const links: ExerciseLink[] = [];
-  let [text, rest] = ["", line];
+  let text = "";
+  let rest = line;
   for (let found = EXERCISE.exec(rest); found !== null; found = EXERCISE.exec(rest)) {
     const [all, exercise = "", tail = "/"] = found;
     const plain = unescaped(tail.slice(1), ESCAPED_SIGNS).replace(APOSTROPHES, "'");

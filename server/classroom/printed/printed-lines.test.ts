@@ -38,7 +38,8 @@ describe("what Raft programs print", () => {
 
   it("comes from several programs, line by line", () => {
     const lines = new PrintedLines(() => 1_000);
-    const [one, other] = [lines.open(), lines.open()];
+    const one = lines.open();
+    const other = lines.open();
     one.add(LEADER.slice(0, 20));
     other.add('{"node":"S2","role":"follower","term":3}\n');
     one.add(LEADER.slice(20));
@@ -50,7 +51,9 @@ describe("what Raft programs print", () => {
 
   it("is one cluster, though each process names the members and one restarts", () => {
     const lines = new PrintedLines(() => NOW);
-    const [one, other, again] = [lines.open(), lines.open(), lines.open()];
+    const one = lines.open();
+    const other = lines.open();
+    const again = lines.open();
     one.add(MEMBERS + LEADER);
     other.add(`${MEMBERS}{"node":"S2","role":"follower","term":3}\n`);
     again.add(`${MEMBERS}{"node":"S2","role":"candidate","term":1}\n`);

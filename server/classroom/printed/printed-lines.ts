@@ -116,7 +116,8 @@ export class PrintedLines implements LiveLines {
   }
 
   news(): Past | undefined {
-    const [frames, now] = [this.#new, this.#unixTime()];
+    const frames = this.#new;
+    const now = this.#unixTime();
     const isAlive = this.#lineCount > this.#told.lines && now - this.#told.at >= SIGN_OF_LIFE_MS;
     if (frames.length === 0 && !isAlive) return undefined;
     // A later sign of life for these lines would overtake those that are still in a buffer.
@@ -185,7 +186,8 @@ export class PrintedLines implements LiveLines {
     if (this.#past.length >= PAST_LIMIT.frames || this.#pastLength >= PAST_LIMIT.length) {
       // A state message replaces the frames that are left out.
       this.#before = this.state();
-      [this.#past, this.#pastLength] = [[], 0];
+      this.#past = [];
+      this.#pastLength = 0;
     }
     const messages = decode(wire).flatMap((read) => (read.ok ? read.value : []));
     for (const each of messages) {

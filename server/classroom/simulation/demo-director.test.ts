@@ -10,7 +10,8 @@ import { runInRealTime } from "./real-time-pace.ts";
 const ignore = (): void => {};
 
 function startDemo(nodes: number, chaos = true) {
-  const [clock, director] = [createManualClock(), new DemoDirector()];
+  const clock = createManualClock();
+  const director = new DemoDirector();
   const world = worldWithLeader(demoSetup({ nodes, seed: 1, chaos }));
   const schedule = demoSchedule(world.now, chaos, director);
   const simulation = runInRealTime({

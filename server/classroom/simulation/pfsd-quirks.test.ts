@@ -47,13 +47,16 @@ describe("an exporter with the quirks of pfsd", () => {
 
   it("stands still while a viewer does not read, until that viewer is closed", () => {
     const hub = hubOf({ freezeOnStall: true });
-    const [stalled, other] = [new FakeViewer(), new FakeViewer()];
+    const stalled = new FakeViewer();
+    const other = new FakeViewer();
     const leave = hub.join(stalled);
     hub.join(other);
     const clock = createManualClock();
     let world = WORLD;
     const { isFrozen: isPaused } = hub;
-    const onAdvance = (next: typeof WORLD): void => void (world = next);
+    const onAdvance = (next: typeof WORLD): void => {
+      world = next;
+    };
     const { stop } = runInRealTime({
       world,
       speed: 1,

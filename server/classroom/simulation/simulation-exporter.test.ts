@@ -115,7 +115,8 @@ describe("an exporter of a simulated cluster", () => {
     const world = worldWithLeader(demoSetup({ ...OPTIONS, chaos: true }));
     const simulated = await simulate({ world, schedule: demoSchedule(world.now) });
     const { exporter, clock } = simulated;
-    const [one, two] = [await watch(exporter.address), await watch(exporter.address)];
+    const one = await watch(exporter.address);
+    const two = await watch(exporter.address);
     // The first leader is down, and the next one leads.
     clock.advance(18_000);
     const late = await watch(exporter.address);
@@ -184,7 +185,8 @@ describe("an exporter of a simulated cluster", () => {
         .filter(({ details }) => details === "heartbeat")
         .map(({ ts = NaN, latencyMs = NaN }) => ({ ts: ts - start, latencyMs }));
     };
-    const [normal, fast] = [await heartbeatsAt(1), await heartbeatsAt(10)];
+    const normal = await heartbeatsAt(1);
+    const fast = await heartbeatsAt(10);
     // Four followers get a heartbeat each second.
     expect(fast.length).toBeGreaterThan(35);
     expect(fast).toHaveLength(normal.length);

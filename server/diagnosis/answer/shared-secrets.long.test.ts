@@ -78,7 +78,8 @@ it.each([...Object.keys({ ...FORMS, ...BY_HOST }), "clean"])(
   "passes on no secret from logs in the form %s",
   async (form) => {
     const seed = SEED + hashOf(form);
-    const [random, chance] = [seededRandom(seed), randomFrom(seed + 1)];
+    const random = seededRandom(seed);
+    const chance = randomFrom(seed + 1);
     // A log may be too damaged to be quoted at all, and then it doesn't count.
     for (let [masked, tries] = [0, 1]; masked < shortOrLong(1, 30); tries += 1) {
       expect(tries).toBeLessThan(20 + 10 * masked);
@@ -187,7 +188,8 @@ describe("an older recording, whose evidence is a whole journal record", () => {
     const ports = ["--port", "0", "--export-port", "0", "--json"];
     const relay = startCommand(["relay", `ws://127.0.0.1:${port}`, ...ports], page);
     const { exporter: url } = JSON.parse(await relay.firstOutput) as { exporter: string };
-    const [upstream, viewer] = [await connected, await watch(url)];
+    const upstream = await connected;
+    const viewer = await watch(url);
     const recording = parseRecording(await readFile(file, "utf8"));
     const frames = recording.ok ? recording.value.frames : [];
     for (const { wire } of frames) upstream.send(wire);

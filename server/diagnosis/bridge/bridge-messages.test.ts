@@ -97,7 +97,8 @@ it("a remark is read with the role, and clears a role that was sent before", () 
 });
 
 it("a leadership that moved looks at no time like two", () => {
-  const [a, b] = [member("a", { role: "follower" }), member("b", { role: "follower" })];
+  const a = member("a", { role: "follower" });
+  const b = member("b", { role: "follower" });
   const reporter = createFactsReporter(at(0, a, { ...b, role: "leader" }));
   const messages = reporter.messagesFor(at(9, { ...a, role: "leader" }, b));
   const states = messages.map((message) => message.type === "nodechange" && message.node.state);

@@ -103,7 +103,8 @@ function adviceOn(search: SearchWords, failures: readonly FailedUrl[]): string {
   );
   if (advice !== undefined) return advice[1];
   if (isAddressRight(search, failures)) return withKind("timeout") ? SLOW : READ_LOGS;
-  const [wrong, lost] = [withKind("scheme"), withKind("lost")];
+  const wrong = withKind("scheme");
+  const lost = withKind("lost");
   if (wrong !== undefined) return `Use ${withOtherScheme(wrong)}.`;
   // etcd closes such a connection without a word.
   const check = lost

@@ -17,7 +17,12 @@ it("asks at the same pace however fast the answers are, and waits for no slow on
     clock,
     poll: () => {
       askedAt.push(clock.now());
-      return [Promise.resolve(), new Promise<void>((resolve) => (answer = resolve))];
+      return [
+        Promise.resolve(),
+        new Promise<void>((resolve) => {
+          answer = resolve;
+        }),
+      ];
     },
     onUpdate: () => void updatedAt.push(clock.now()),
   });

@@ -69,7 +69,8 @@ export function createDoubtWatch(): (facts: ClusterFacts) => string | undefined 
     if (member.leaderless !== undefined || member.condition !== undefined) return false;
     const counts = replyCounts(leader);
     if (counts === undefined) return member.role === "follower";
-    const [pair, count] = [`${leader.id} ${member.id}`, counts(member.id) ?? 0];
+    const pair = `${leader.id} ${member.id}`;
+    const count = counts(member.id) ?? 0;
     if (!firstCounts.has(pair)) firstCounts.set(pair, count);
     return count !== firstCounts.get(pair);
   };

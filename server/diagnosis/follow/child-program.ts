@@ -43,10 +43,9 @@ export function startProgram(
   };
   stop.addEventListener("abort", kill);
   child.stdin.on("error", () => {});
-  child.stderr.on(
-    "data",
-    (bytes: Buffer) => (stderr = (stderr + String(bytes)).slice(-STDERR_KEPT)),
-  );
+  child.stderr.on("data", (bytes: Buffer) => {
+    stderr = (stderr + String(bytes)).slice(-STDERR_KEPT);
+  });
   const ended = new Promise<void>((resolve) => {
     child.once("error", (error: NodeJS.ErrnoException) => {
       const isNotInstalled = error.code === "ENOENT";

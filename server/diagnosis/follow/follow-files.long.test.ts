@@ -109,7 +109,8 @@ describe.each(["file", "folder"])("a log whose %s is followed", (named) => {
 
   it("is not read again under any other name", async () => {
     const { log, sink } = await start();
-    const [moved, marker] = [join(log.path, "../yesterday.log"), join(log.path, "../z.log")];
+    const moved = join(log.path, "../yesterday.log");
+    const marker = join(log.path, "../z.log");
     const inFolder = (logs: Record<string, string>): object => (named === "folder" ? logs : {});
     log.write();
     fs.renameSync(log.path, moved);
@@ -133,7 +134,9 @@ describe("following", () => {
     const sink = await follow(log.path);
     for (let count = 0; count < 3; count += 1) {
       log.write();
-      await new Promise((resolve) => (sink.onAdd = resolve));
+      await new Promise((resolve) => {
+        sink.onAdd = resolve;
+      });
       expect(sink.logs).toEqual({ [log.path]: log.text });
     }
   });
@@ -153,7 +156,8 @@ describe("following", () => {
 
   it("waits for files and folders that appear later, and says so", async () => {
     const root = await folderOf({});
-    const [file, folder] = [join(root, "x.log"), join(root, "logs")];
+    const file = join(root, "x.log");
+    const folder = join(root, "logs");
     const sink = await follow(file, folder);
     expect(sink.notes).toEqual(
       [file, folder].map((path) => `${path} does not exist yet. Waiting for it.`),

@@ -58,7 +58,8 @@ async function followHost(host: string, options: MachineOptions, started: OnStar
   let shell: SshShell;
   // The watch outlives each connection, so a new connection resumes where the last one ended.
   const watch = new FileWatch({ ...options, host, files: remoteFiles((text) => shell.run(text)) });
-  let [failures, hasAdvised] = [0, false];
+  let failures = 0;
+  let hasAdvised = false;
   do {
     shell = new SshShell(host, stop);
     try {

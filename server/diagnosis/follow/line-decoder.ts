@@ -32,7 +32,8 @@ export class LineDecoder {
   /** The last line, if it has no line end. */
   end(): string {
     const rest = (this.#start.toString() + this.#rest).replace(/\r$/, "");
-    [this.#start, this.#rest] = [Buffer.alloc(0), ""];
+    this.#start = Buffer.alloc(0);
+    this.#rest = "";
     return rest === "" ? "" : `${rest}\n`;
   }
 }

@@ -38,7 +38,8 @@ describe("what is followed", () => {
   );
 
   it("is local if such a file exists", async () => {
-    const [path, before] = ["a:b.log", process.cwd()];
+    const path = "a:b.log";
+    const before = process.cwd();
     process.chdir(await folderOf({ [path]: "" }));
     onTestFinished(() => process.chdir(before));
     expect(followTargetOf(path)).toEqual({ ok: true, value: { path } });

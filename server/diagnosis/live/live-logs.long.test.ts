@@ -70,7 +70,8 @@ class Viewer {
     for (const [index, frame] of past.frames.entries()) {
       const [read] = decode(frame.wire);
       if (read?.ok !== true) throw new Error(frame.wire);
-      const [at, message] = [past.start + frame.at, read.value];
+      const at = past.start + frame.at;
+      const message = read.value;
       expect(at).toBeGreaterThanOrEqual((this.messages.at(-1)?.at ?? 0) - 0.001);
       if (past.revises !== "since" || index > 0) this.messages.push({ at, message });
       for (const each of message.type === "event" ? [] : (message.explanations ?? [])) {

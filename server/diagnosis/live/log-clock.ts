@@ -25,7 +25,10 @@ export class LogClock {
   ): void {
     const aheadMs = end - unixTime;
     // A line has told the zone, which moves all times.
-    if (hasZone && !this.#hasZone) [this.#aheadMs, this.#isMeasured] = [0, false];
+    if (hasZone && !this.#hasZone) {
+      this.#aheadMs = 0;
+      this.#isMeasured = false;
+    }
     this.#hasZone = hasZone;
     if (!this.#hasLines && !hasZone) {
       // Times without a zone are UTC or those of this machine: whichever makes them the newest.

@@ -78,7 +78,8 @@ it("every surface gives the same answer, wherever the logs are cut", () => {
     const history = wholeHistoryOf(logs);
     fc.pre(history.facts.length > 0);
     const report = reportOfLogs(history, logs);
-    const [answer, expected] = [answerOf(report), said(report)];
+    const answer = answerOf(report);
+    const expected = said(report);
     const { state, leaders, sentence } = expected;
     expect(answerLines(answer).headline.join(" ")).toBe(sentence);
     expect(answerJson(answer)).toMatchObject({ status: { state, leaders, sentence } });

@@ -24,7 +24,9 @@ async function* blocksOf(path: string): AsyncGenerator<Uint8Array> {
 }
 
 parentPort?.on("message", ({ path, name, room }: ThreadRequest) => {
-  const onUsed = ({ buffer }: Uint8Array): void => void (spare[0] = buffer);
+  const onUsed = ({ buffer }: Uint8Array): void => {
+    spare[0] = buffer;
+  };
   const year = new Date().getFullYear();
   void readAlone({ name, bytes: blocksOf(path) }, year, { room, onUsed }).then(send);
 });

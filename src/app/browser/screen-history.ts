@@ -47,7 +47,14 @@ export function keepHistory<Screen>(screens: Screens<Screen>, mayAddEntries: boo
     if (!isDue) queueMicrotask(settle);
     isDue = true;
   };
-  for (const type of GESTURES) window.addEventListener(type, () => void (hasActed = true), true);
+  for (const type of GESTURES)
+    window.addEventListener(
+      type,
+      () => {
+        hasActed = true;
+      },
+      true,
+    );
   window.addEventListener("popstate", ({ state }) => {
     hasActed = false;
     screens.show((state as Screen | null) ?? undefined);

@@ -33,7 +33,9 @@ function watched(
     ...fakeSession(() => instant(environment.now()), name),
     journal: new ObserverJournal(belief),
     attachments: new Attachments(),
-    setTap: (listener) => void (tap = listener),
+    setTap: (listener) => {
+      tap = listener;
+    },
   };
   const say = (wire: string): void => {
     const at = instant(environment.now());

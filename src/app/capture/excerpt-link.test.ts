@@ -62,7 +62,8 @@ describe("a time range of a live stream", () => {
     }
     const { session } = page.state();
     const now = session?.playheadTime() ?? 0;
-    const [from, to] = [instant(now - 1_000), instant(now - 500)];
+    const from = instant(now - 1_000);
+    const to = instant(now - 500);
     const timeRange = await capture.excerpt({ from, to, title: "node-4 went down", loops: true });
     const { header, frames } = read(timeRange?.text);
     expect(frames.map(({ at }) => Math.round(at))).toEqual([0, 100, 200, 300, 400, 500]);

@@ -15,7 +15,8 @@ const UP = "leader follower follower";
 
 it("an excerpt and a capture keep problems that were reported outside of them", async () => {
   const { store, live, advance } = fakePage();
-  const [quota, behind] = [problem("quota", "", 500), problem("behind", "c", 2_500, 4_500)];
+  const quota = problem("quota", "", 500);
+  const behind = problem("behind", "c", 2_500, 4_500);
   advance(1_000, stateWith(1_000, UP, problem("crash", "b", 0, 900), quota));
   advance(5_000, stateWith(5_000, UP, behind));
   const timeRange = { from: instant(2_000), to: instant(3_000) };

@@ -105,7 +105,9 @@ test("so does its limit, and the file holds every line before that", async () =>
 test("a disk that can't keep up ends it before the memory is full", { tags: "long" }, async () => {
   const { output, ends, say } = recording();
   let go: () => void = () => {};
-  output.slow = new Promise((resolve) => (go = resolve));
+  output.slow = new Promise((resolve) => {
+    go = resolve;
+  });
   for (let count = 0; count < 200; count += 1) say(1_000 + count, "x".repeat(500_000));
   go();
   await expect.poll(() => ends.length).toBe(1);

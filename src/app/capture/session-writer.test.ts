@@ -23,7 +23,9 @@ function writing(storage: FakeSessionStorage, limits = { bytes: 1e6, letters: 1e
     wall: () => 1_000_000 + now,
     compress: (text) => Promise.resolve(new Uint8Array(gzipSync(text))),
     limits,
-    onFailure: () => void (gaveUp += 1),
+    onFailure: () => {
+      gaveUp += 1;
+    },
   });
   const say = (length: number): void => {
     now += 10;

@@ -92,7 +92,9 @@ export class SessionWriter {
     this.#writing = true;
     const { storage, id, source, wall, compress } = this.#deps;
     const text = this.#lines.map((line) => this.#textOf(line)).join("");
-    const [letters, hasKeyframe, began] = [text.length, this.#hasKeyframe, this.#wall];
+    const letters = text.length;
+    const hasKeyframe = this.#hasKeyframe;
+    const began = this.#wall;
     const startsOver = this.#chunks.length > 0 && this.#hadGap;
     this.#hadGap = false;
     this.#startChunk();

@@ -171,11 +171,9 @@ function nodesOf(
 ): Extract<EmbedUpdate, { type: "state" }>["nodes"] {
   return [...cluster.nodes.values()].slice(0, NODES_MOST).map((node) => {
     const remark = isLastKnown || node.isStale ? "last known" : obstacleOf(node, cluster);
-    const [uuid, name, standing] = [
-      displayText(node.uuid, TEXT),
-      nameOf(node),
-      reportedStatus(node),
-    ];
+    const uuid = displayText(node.uuid, TEXT);
+    const name = nameOf(node);
+    const standing = reportedStatus(node);
     return remark === undefined ? { uuid, name, standing } : { uuid, name, standing, remark };
   });
 }

@@ -22,7 +22,8 @@ export function listenToNodeMenu(
     listener: (event: HTMLElementEventMap[Type]) => unknown,
   ): void => host?.addEventListener(type, listener, { signal: listening.signal });
   const placeOf = (uuid: string): Point | undefined => {
-    const [place, box] = [stage.positionOf(uuid), host?.getBoundingClientRect()];
+    const place = stage.positionOf(uuid);
+    const box = host?.getBoundingClientRect();
     return place && box && { x: box.left + place.x, y: box.top + place.y };
   };
   let hasOpened = false;

@@ -55,7 +55,8 @@ export function formatOffset(begin: Instant, at: Instant): string {
   const seconds = Math.abs(ms) / 1_000;
   if (seconds < 99.95) return `${sign}${seconds.toFixed(1)}\u00a0s`;
   const whole = Math.round(seconds);
-  const [minutes, rest] = [Math.floor(whole / 60), String(whole % 60).padStart(2, "0")];
+  const minutes = Math.floor(whole / 60);
+  const rest = String(whole % 60).padStart(2, "0");
   if (minutes < 60) return `${sign}${minutes}:${rest}`;
   return `${sign}${Math.floor(minutes / 60)}\u00a0h\u00a0${minutes % 60}`;
 }

@@ -36,7 +36,8 @@ it("a repeated problem keeps its beginning, and the same problems are the same l
 
 it("without a connection problems are last known, and a new one must repeat them", () => {
   const { advance, store, kinds, inbox } = page();
-  const [quota, behind] = [problem("quota", "", 0), problem("behind", "c", 500)];
+  const quota = problem("quota", "", 0);
+  const behind = problem("behind", "c", 500);
   advance(1_000, stateWith(1_000, UP, quota, behind));
   advance(2_000, "lost");
   advance(9_000);

@@ -163,7 +163,8 @@ describe("what is seen after any walk through time", () => {
     const random = seededRandom(7);
     const came: ReceivedText[] = Array.from({ length: 12_000 }, (_, n) => {
       const at = n * 3;
-      const [source, target] = [random.oneOf(names), random.oneOf(names)];
+      const source = random.oneOf(names);
+      const target = random.oneOf(names);
       const state = random.oneOf(["leader", "follower", "candidate"]);
       if (n % 1_500 === 1_499) return { at, wire: n % 2_000 > 1_000 ? "lost" : "open" };
       const wire =

@@ -113,7 +113,8 @@ class LogPainter {
     if (behind !== undefined) this.#write(behind, row.x + 8, row.y + row.height / 2);
     if (brace === undefined) return;
     const color = brace.kind === "committed" ? this.#colors.good : this.#colors.alarm;
-    const [from, to] = [cellBox(row, brace.from).x, cellBox(row, brace.to + 1).x - GAP];
+    const from = cellBox(row, brace.from).x;
+    const to = cellBox(row, brace.to + 1).x - GAP;
     const y = row.y + row.height + 6;
     const words = `${text.braces[brace.kind].lead} ${text.braces[brace.kind].rest}`;
     this.#pen.path(`M${from} ${y}v6H${to}v-6`, { stroke: color, width: 2 });
@@ -123,7 +124,9 @@ class LogPainter {
   #cell(cell: Cell, box: Box): void {
     const { ink, line, status } = this.#colors;
     const { state, term, replaced } = cell;
-    const [x, y, right] = [box.x + box.width / 2, box.y + box.height / 2, box.x + box.width];
+    const x = box.x + box.width / 2;
+    const y = box.y + box.height / 2;
+    const right = box.x + box.width;
     const isEntry = state === "committed" || state === "open" || state === "stored";
     if (isEntry) this.#entry(cell, box);
     else if (state === "snapshot") this.#pen.rect(box, ink, 1, 6);
@@ -224,6 +227,7 @@ function cellBox(row: Box, column: number): Box {
 
 /** A rectangle with round corners, inside the box. */
 function outline({ x, y, width, height }: Box, inset: number): string {
-  const [across, down] = [width - 2 * inset - 8, height - 2 * inset - 8];
+  const across = width - 2 * inset - 8;
+  const down = height - 2 * inset - 8;
   return `M${x + inset + 4} ${y + inset}h${across}q4 0 4 4v${down}q0 4 -4 4h${-across}q-4 0 -4 -4v${-down}q0 -4 4 -4z`;
 }

@@ -22,11 +22,9 @@ const measure = (text: string, { size }: { size: number }): number => text.lengt
 /** The scene of each step. */
 function play(replay: ElectionReplay, width: number) {
   const size = { width, height: 320 };
-  const [lines, rows, view] = [
-    new SequenceLines(live),
-    new RowWindow(),
-    new ViewWindow(() => size),
-  ];
+  const lines = new SequenceLines(live);
+  const rows = new RowWindow();
+  const view = new ViewWindow(() => size);
   lines.update(view, replay);
   const { eventLog, history, order } = lines;
   const { window, orientation, scrolled } = view;

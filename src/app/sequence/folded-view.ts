@@ -26,7 +26,8 @@ export class FoldedView {
     const { nodes } = view.outlined?.step?.cluster ?? cluster;
     const exporter = input.order.find((uuid) => nodes.get(uuid)?.isExporter);
     const scene = composeRows(input, { ...view, exporter, measure: measuredWidth });
-    [this.rows, this.#scene] = [view.rows, scene];
+    this.rows = view.rows;
+    this.#scene = scene;
     return { scene, shown: shownIn(view.rows, slowMotion ? undefined : view.outlined, input) };
   }
 

@@ -192,7 +192,8 @@ export class MountedSequence implements SequenceControls {
       else window.window = windowOver(from, to, spanOf(window.window));
     }
     if (orientation !== window.orientation) window.scrolled = 0;
-    [window.isFolded, window.orientation] = [isFolded, orientation];
+    window.isFolded = isFolded;
+    window.orientation = orientation;
     this.#ticker.request();
   }
 
@@ -257,8 +258,10 @@ export class MountedSequence implements SequenceControls {
     const isLive = showsPresent(state);
     const isRunning = isLive ? session.isPaused?.() !== true : state.time?.playing === true;
     this.window.follow(timeInView(state, session), isLive, isRunning, reducedMotion);
-    const [input, style] = [this.#input(state, session), this.#style(state)];
-    const [{ isFollowing }, now] = [this.window, performance.now()];
+    const input = this.#input(state, session);
+    const style = this.#style(state);
+    const { isFollowing } = this.window;
+    const now = performance.now();
     painter.resize(size.width, size.height, pixelRatio);
     const rows = this.#folded?.compose(input, state, isFollowing);
     this.#rowsDue = rows && isRunning ? now + ROWS_EVERY_MS : 0;

@@ -94,7 +94,8 @@ function keyActions(
     },
     pan(time, lines) {
       const { along, across } = sequence.window.plotSize;
-      const [byTime, byLanes] = [-time * KEY_PAN * along, -lines * KEY_PAN * across];
+      const byTime = -time * KEY_PAN * along;
+      const byLanes = -lines * KEY_PAN * across;
       if (sequence.window.isAcross) sequence.pan(byTime, byLanes);
       else sequence.pan(byLanes, byTime);
     },

@@ -9,9 +9,15 @@ function fakeWindow(href: string, stored: Record<string, string> = {}) {
     location,
     localStorage: {
       getItem: (key: string) => stored[key] ?? null,
-      setItem: (key: string, value: string) => void (stored[key] = value),
+      setItem: (key: string, value: string) => {
+        stored[key] = value;
+      },
     },
-    history: { replaceState: (_: unknown, __: string, to: string) => void (location.href = to) },
+    history: {
+      replaceState: (_: unknown, __: string, to: string) => {
+        location.href = to;
+      },
+    },
     setTimeout: (fire: () => void) => fire(),
     clearTimeout: () => undefined,
   };

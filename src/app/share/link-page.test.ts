@@ -2,7 +2,9 @@
 import { expect, it } from "vitest";
 import { type LinkFacts, linkPage } from "./link-page.ts";
 
-const [A, B, C] = ["ws://a:10100/", "ws://b:10100/", "ws://c:10100/"];
+const A = "ws://a:10100/";
+const B = "ws://b:10100/";
+const C = "ws://c:10100/";
 const href = "http://a:10100/";
 const facts: LinkFacts = { href, served: `${A},${B}`, watched: A, listed: [], isConnected: true };
 

@@ -32,6 +32,7 @@ export const LOG_LINES: Redaction = {
 
 /** A sentence may quote a line too, such as a member's last words. */
 function withoutQuotation(sentence: string): string {
-  const [from, to] = [sentence.indexOf(': "'), sentence.lastIndexOf('".')];
+  const from = sentence.indexOf(': "');
+  const to = sentence.lastIndexOf('".');
   return from < 0 || to < from ? sentence : sentence.slice(0, from) + sentence.slice(to + 1);
 }

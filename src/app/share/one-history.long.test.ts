@@ -107,7 +107,8 @@ it("the report of logs has the columns and rows of 63861981", () => {
 });
 
 describe("the card of logs", () => {
-  const [A, B] = ["a1000000000000a1", "b2000000000000b2"];
+  const A = "a1000000000000a1";
+  const B = "b2000000000000b2";
   const log = (...lines: [number, string][]) => lines.map((line) => etcdLine(...line).trim());
 
   it("has an election's reason first, then who won, and the lines that prove it", () => {

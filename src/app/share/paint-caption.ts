@@ -61,7 +61,8 @@ export function captionLayout({
 }: ImageCaption): CaptionLayout {
   const texts: CaptionText[] = [];
   const symbols: CaptionSymbol[] = [];
-  let [x, y] = [MARGIN, 4];
+  let x = MARGIN;
+  let y = 4;
   const write = (whole: string, style: CaptionText["style"], mostLines: number): number => {
     const lines = wrapped(displayText(whole, TEXT_LENGTH), style, mostLines);
     for (const text of lines) texts.push({ x, y: (y += STYLES[style].line), text, style });
@@ -78,7 +79,8 @@ export function captionLayout({
     const width = indent + textWidth(entry.text, size);
     if (x + width > MARGIN + TEXT_WIDTH) {
       if (isFilm) break;
-      [x, y] = [MARGIN, y + line];
+      x = MARGIN;
+      y = y + line;
     }
     symbols.push({ ...entry, x, y: y - size / 3 });
     texts.push({ x: x + indent, y, text: entry.text, style: "note" });
@@ -124,7 +126,8 @@ function paintSymbol(pen: Pen, { x, y, ...entry }: CaptionSymbol, theme: ThemeNa
 
 /** Breaks between words where that is possible, and cuts the last line. */
 function wrapped(text: string, style: CaptionText["style"], mostLines: number): readonly string[] {
-  let [end, width] = [0, 0];
+  let end = 0;
+  let width = 0;
   for (const letter of text) {
     width += textWidth(letter, STYLES[style].size, style === "title");
     if (width > TEXT_WIDTH) break;

@@ -16,7 +16,8 @@ export function filmSteps(
   const { store, composer, theme, title, onProgress } = deps;
   const { steps } = slowMotion.replay;
   const atStart = store.getState();
-  const [image, canvas] = [document.createElement("canvas"), document.createElement("canvas")];
+  const image = document.createElement("canvas");
+  const canvas = document.createElement("canvas");
   const drawStep = (step: number, ratio: number): HTMLCanvasElement => {
     const state = { ...atStart, slowMotion: { ...slowMotion, step } };
     const scene = composer.compose(state, theme)?.scene;

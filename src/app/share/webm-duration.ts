@@ -70,7 +70,8 @@ export async function withDuration(film: Blob): Promise<Blob> {
 /** Finds the head, and the time of the last picture in milliseconds. */
 function readFilm(bytes: Uint8Array): { info?: EbmlElement; lastTime?: number } {
   let info: EbmlElement | undefined;
-  let [clusterTime, lastTime] = [0, -1];
+  let clusterTime = 0;
+  let lastTime = -1;
   for (const element of elementsIn(bytes, 0, bytes.length)) {
     const { id, content, end } = element;
     // Positions or a length that a longer head would make wrong.

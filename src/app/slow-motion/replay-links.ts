@@ -30,7 +30,8 @@ const NO_REPLAY = { election: undefined, write: undefined, step: undefined };
  */
 export function replayParameters({ session, slowMotion }: AppState, start = 0) {
   if (session === undefined || slowMotion === undefined) return NO_REPLAY;
-  const [{ replay }, index] = [slowMotion, singleIndex(slowMotion)];
+  const { replay } = slowMotion;
+  const index = singleIndex(slowMotion);
   const step = index === undefined ? undefined : `${index + 1}`;
   if (replay.type === "write")
     return { ...NO_REPLAY, write: `${replay.entry.index}-${replay.entry.term}`, step };

@@ -100,8 +100,10 @@ describe("real daemons", () => {
 });
 
 describe("causal order", () => {
-  const [stands, wins] = [change("b", "candidate", 2), change("b", "leader", 2)];
-  const [request, vote] = [ask("b", "c", 2), reply("c", "b", 2, true)];
+  const stands = change("b", "candidate", 2);
+  const wins = change("b", "leader", 2);
+  const request = ask("b", "c", 2);
+  const vote = reply("c", "b", 2, true);
   test.each([
     ["the reply first", [stands, vote, request, wins]],
     ["the candidacy after the reply", [vote, request, stands, wins]],
@@ -226,7 +228,8 @@ test.each([
 });
 
 describe("without terms or payloads", () => {
-  const [stands, wins] = [change("b", "candidate"), change("b", "leader")];
+  const stands = change("b", "candidate");
+  const wins = change("b", "leader");
   const request = event("b", "c", "request-vote");
   const elect = (...events: object[]) => afterCrash("b c", undefined, [stands, ...events, wins]);
 

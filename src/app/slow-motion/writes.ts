@@ -14,7 +14,8 @@ const NEWS_MS = 60_000;
 
 export function writeReplayOf(session: Session, entry: EntryId): WriteReplay | undefined {
   const { cluster } = session.journal.observer;
-  const [history, nameOf] = [replicatedLogOf(session), memberNames(session, cluster)];
+  const history = replicatedLogOf(session);
+  const nameOf = memberNames(session, cluster);
   return replayWrite(entry, { history, eventLog: session.fullEventLog, cluster, nameOf });
 }
 

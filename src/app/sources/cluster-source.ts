@@ -129,7 +129,8 @@ export class ClusterConnection implements OpenSource, ClusterExporters {
 
   listen(url: string, sink: Sink): Close {
     this.#listeners.set(url, sink);
-    const [status, snapshot] = [this.#statuses.get(url), this.#merger.snapshot(url)];
+    const status = this.#statuses.get(url);
+    const snapshot = this.#merger.snapshot(url);
     if (status !== undefined) sink.onStatus(status);
     if (snapshot !== undefined) sink.onFrame(snapshot);
     return () => void this.#listeners.delete(url);

@@ -78,11 +78,9 @@ describe("a connection to a relay", () => {
     const { calls, socket } = relayed();
     const at = { epoch: "e", seq: 1 };
     const joined = { ...at, why: "joined", dropped: 0, text: STATE } as const;
-    const [quiet, lost, back] = [
-      { connected: true, quietMs: 40_000, usualPauseMs: 500 },
-      { connected: false },
-      { connected: true },
-    ];
+    const quiet = { connected: true, quietMs: 40_000, usualPauseMs: 500 };
+    const lost = { connected: false };
+    const back = { connected: true };
     socket.accept();
     socket.send(writeState({ ...joined, exporter: quiet }));
     socket.send(writeBookmark({ ...at, exporter: { connected: true, quietMs: 45_000 } }));

@@ -21,7 +21,9 @@ function open() {
       },
     },
     () => START + 60_000 + now,
-    () => void (reopened += 1),
+    () => {
+      reopened += 1;
+    },
   ).open(sink);
   const send = (at: number, wire: string): void => {
     now = at;

@@ -38,8 +38,10 @@ export function ClusterPreview() {
 /** A heartbeat and its reply, drawn along the x axis and then turned towards the follower. */
 function Exchange({ to }: { to: Point }) {
   const degrees = (Math.atan2(to.y - LEADER.y, to.x - LEADER.x) * 180) / Math.PI;
-  const [start, end] = [NODE_RADIUS + 18, distance(LEADER, to) - NODE_RADIUS - 6];
-  const [middle, bend] = [(start + end) / 2, (end - start) / 12];
+  const start = NODE_RADIUS + 18;
+  const end = distance(LEADER, to) - NODE_RADIUS - 6;
+  const middle = (start + end) / 2;
+  const bend = (end - start) / 12;
   return (
     <g
       className="cluster-preview-arrows"

@@ -55,7 +55,8 @@ export function zoneName(unixTime: number | undefined, isUtc: boolean, isLogTime
   if (isLogTime) return "log time";
   const minutes = isUtc ? 0 : -new Date(unixTime).getTimezoneOffset();
   if (minutes === 0) return "UTC";
-  const [hours, rest] = [Math.floor(Math.abs(minutes) / 60), Math.abs(minutes) % 60];
+  const hours = Math.floor(Math.abs(minutes) / 60);
+  const rest = Math.abs(minutes) % 60;
   return `UTC${minutes > 0 ? "+" : "−"}${hours}${rest === 0 ? "" : `:${twoDigits(rest)}`}`;
 }
 

@@ -14,9 +14,18 @@ function opened(capacity?: number) {
   const eventLog = createEventLog(capacity);
   const store = createAppStore();
   let arrivals = 0;
-  const inbox = new Inbox({ eventLog, store, onArrival: () => void (arrivals += 1), isLive: true });
+  const inbox = new Inbox({
+    eventLog,
+    store,
+    onArrival: () => {
+      arrivals += 1;
+    },
+    isLive: true,
+  });
   let updates = 0;
-  store.subscribe(() => void (updates += 1));
+  store.subscribe(() => {
+    updates += 1;
+  });
   const status = (type: "open" | "connecting" | "ended", at: number): void => {
     const attempt = { type: "connecting", at: instant(at), attempt: 1 } as const;
     inbox.onStatus(type === "connecting" ? attempt : { type, at: instant(at) });

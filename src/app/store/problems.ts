@@ -23,7 +23,9 @@ const NONE: readonly ReportedProblem[] = [];
 /** The findings in words. A member that is plainly down is shown by its state instead. */
 function createObserved(session: Session, findings: StreamFindings): ProblemList {
   const worded = new WeakMap<StreamFinding, ReportedProblem>();
-  let [version, list, lasting] = [0, NONE, NONE];
+  let version = 0;
+  let list = NONE;
+  let lasting = NONE;
   const read = (): readonly ReportedProblem[] => {
     if (version === findings.version) return list;
     ({ version } = findings);

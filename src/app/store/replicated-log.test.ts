@@ -91,7 +91,8 @@ it("reads reported terms and snapshots, and copies neither to another member", (
 it("keeps nothing of idle heartbeats, and returns the same view", () => {
   const { send, history, inbox } = watchLog();
   send(0, state(log(1), log(1)), ...call("a", {}));
-  const [view, kept] = [history.viewAt(), inbox.journal.logTape.next];
+  const view = history.viewAt();
+  const kept = inbox.journal.logTape.next;
   send(1_000, state(log(1), log(1)), ...call("b", {}));
   expect(history.viewAt()).toBe(view);
   expect(inbox.journal.logTape.next).toBe(kept);

@@ -120,7 +120,9 @@ export class SessionController {
         this.publish();
       },
       attachments: new Attachments(),
-      setTap: (tap: Tap) => void (inbox.tap = tap),
+      setTap: (tap: Tap) => {
+        inbox.tap = tap;
+      },
       // The time of a simulated cluster is its own.
       ...(name.type !== "simulation" && { unixTimeAt }),
       isPaused: () => opened.isPaused?.() ?? false,

@@ -19,7 +19,8 @@ const BLIND = {
 function page(name: SourceName = LIVE) {
   const { store, ...rest } = fakePage(name);
   const header = (at: number): string => {
-    const [state, now] = [store.getState(), instant(at)];
+    const state = store.getState();
+    const now = instant(at);
     const line = statusLineOf(state, now, connectionOf(state, now));
     const bold = line.problem && `*${line.problem}*`;
     const parts = [line.headline, bold, line.cause, line.sentence, line.warning];

@@ -21,7 +21,8 @@ import { drawPlots } from "./timeline-plots.ts";
 import { incidentRange, setLoop } from "./timeline-source.ts";
 
 /** Live, the timeline moves by itself. */
-const [LIVE_MS, PAST_MS] = [1_000, 100];
+const LIVE_MS = 1_000;
+const PAST_MS = 100;
 
 export interface MountedTimelineProps {
   readonly session: Session;

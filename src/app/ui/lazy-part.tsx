@@ -13,7 +13,9 @@ export function lazyPart<Props extends object>(
   let Loaded: ComponentType<Props> | undefined;
   let loading: Promise<void> | undefined;
   const begin = (): Promise<void> =>
-    (loading ??= load().then((component) => void (Loaded = component)));
+    (loading ??= load().then((component) => {
+      Loaded = component;
+    }));
   return (props) => {
     const [cause, setCause] = useState<string | undefined>(undefined);
     const [, setLoaded] = useState(() => {
@@ -26,7 +28,9 @@ export function lazyPart<Props extends object>(
         () => isShown && setLoaded(true),
         (error: unknown) => setCause(reportFailure(error)),
       );
-      return () => void (isShown = false);
+      return () => {
+        isShown = false;
+      };
     }, []);
     if (cause !== undefined) return <Missing cause={cause} />;
     if (Loaded === undefined) return null;

@@ -23,7 +23,8 @@ test("the order is the browser's own, whatever the names are", { tags: "long" },
   const nameOf = (): string =>
     Array.from({ length: 1 + below(5) }, () => "0019aB-٣ ."[below(10)]).join("");
   for (let i = 0; i < 20_000; i++) {
-    const [a, b] = [nameOf(), nameOf()];
+    const a = nameOf();
+    const b = nameOf();
     expect(Math.sign(compareNames(a, b)), `${a} | ${b}`).toBe(Math.sign(compare(a, b)));
   }
 });

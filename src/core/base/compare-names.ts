@@ -19,6 +19,7 @@ function numbersAtEnd(a: string, b: string): readonly [number, number] | undefin
   let same = 0;
   while (same < a.length && a[same] === b[same]) same += 1;
   while (isNumber(a[same - 1])) same -= 1;
-  const [restA, restB] = [a.slice(same), b.slice(same)];
+  const restA = a.slice(same);
+  const restB = b.slice(same);
   return isNumber(restA) && isNumber(restB) ? [Number(restA), Number(restB)] : undefined;
 }

@@ -138,7 +138,8 @@ interface NamedValue {
 }
 
 function maskNamed(text: string): string {
-  let [masked, done] = ["", 0];
+  let masked = "";
+  let done = 0;
   NAMED.lastIndex = 0;
   for (let found; (found = NAMED.exec(text));) {
     const [, name = "", separator = "", bracket = "", quote = ""] = found;

@@ -8,7 +8,8 @@ const COUNTED_BYTES = 4_000_000;
 const READ_BYTES = 16_000_000;
 const CACHED_BLOCKS = 64;
 const LINE_END = /\r\n|\n|\r/;
-const [LF, CR] = [10, 13];
+const LF = 10;
+const CR = 13;
 
 /** The most bytes of a line end, including the context that identifies it. */
 const LINE_END_BYTES = 10_000;
@@ -45,7 +46,8 @@ export class LineFile {
   /** The lines from `from` to `to` inclusive, as far as they exist. */
   async between(from: number, to: number): Promise<readonly LogLine[]> {
     await (this.#counted ??= this.#countLines());
-    const [begin, end] = [Math.max(1, from), Math.min(to, this.#lines)];
+    const begin = Math.max(1, from);
+    const end = Math.min(to, this.#lines);
     if (begin > end) return [];
     const [first, last] = [begin, end].map((line) => Math.floor((line - 1) / BLOCK_LINES));
     const texts = await this.#textsOf(first ?? 0, last ?? 0);

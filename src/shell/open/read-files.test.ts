@@ -115,7 +115,8 @@ describe("a file that a worker reads", () => {
       if (there === undefined) throw new Error("this is a recording");
       return { batches, entries: there.entries };
     };
-    const [waits, takes] = [await counted(), await counted()];
+    const waits = await counted();
+    const takes = await counted();
     await all(takes.entries);
     expect(takes.batches.length).toBeGreaterThan(6);
     expect(waits.batches).toHaveLength(3);

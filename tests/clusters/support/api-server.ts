@@ -40,7 +40,8 @@ export class StandInContainer {
 
   restart(): void {
     this.endStreams();
-    [this.previous, this.current] = [this.current, []];
+    this.previous = this.current;
+    this.current = [];
     this.restarts += 1;
   }
 }

@@ -13,7 +13,9 @@ function statusAt(url) {
     const asking = get(`${url}/debug/vars`, { agent, timeout: 5_000 }, (response) => {
       let text = "";
       response.setEncoding("utf8");
-      response.on("data", (part) => (text += part));
+      response.on("data", (part) => {
+        text += part;
+      });
       response.on("end", () => resolve(JSON.parse(text)["raft.status"]));
       response.on("error", () => resolve(undefined));
     });

@@ -90,7 +90,9 @@ export function fetched({ host, certificate }: Nginx, path: string): Promise<Fet
     const request = get(`https://${host}${path}`, { ca: certificate, agent: false }, (response) => {
       let body = "";
       response.setEncoding("utf8");
-      response.on("data", (part: string) => (body += part));
+      response.on("data", (part: string) => {
+        body += part;
+      });
       response.on("end", () => resolve({ status: response.statusCode ?? 0, body }));
     });
     request.on("error", reject);

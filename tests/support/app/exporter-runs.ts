@@ -31,7 +31,8 @@ export function replaysIn(session: Session) {
 }
 
 export function shownIn({ store, live }: ReturnType<typeof fakePage>) {
-  const [state, now] = [store.getState(), live.liveTime()];
+  const state = store.getState();
+  const now = live.liveTime();
   const nameOf = (uuid: string): string => state.cluster.nodes.get(uuid)?.commonName || uuid;
   const { pill, age, headline, since, cause, sentence } = statusLineOf(
     state,

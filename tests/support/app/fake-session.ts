@@ -33,7 +33,8 @@ export function fakeSession(
 
 /** A store with an open session, into which the test feeds frames. */
 export function fakePage(name: SourceName = LIVE, capacity = 1_024) {
-  const [store, eventLog] = [createAppStore(), createEventLog(capacity)];
+  const store = createAppStore();
+  const eventLog = createEventLog(capacity);
   const inbox = new Inbox({ eventLog, store, onArrival: () => undefined });
   let at = instant(0);
   const live: Session = {

@@ -104,10 +104,16 @@ export class FakeTicker {
   readonly make = (frame: () => boolean) => {
     this.frame = frame;
     return {
-      request: () => void (this.isWanted = true),
-      requestIn: (ms: number) => void (this.#wakesAt = this.now + ms),
+      request: () => {
+        this.isWanted = true;
+      },
+      requestIn: (ms: number) => {
+        this.#wakesAt = this.now + ms;
+      },
       isAsleep: false,
-      close: () => void (this.isClosed = true),
+      close: () => {
+        this.isClosed = true;
+      },
     };
   };
 
@@ -196,7 +202,8 @@ export function stateOf(pair: RecordingPair) {
 }
 
 export async function openPair(a: string, b?: string, slices = new FakeScheduler()) {
-  const [one, other] = [createPaneFixture(), createPaneFixture()];
+  const one = createPaneFixture();
+  const other = createPaneFixture();
   const session = await one.open(a);
   session.playhead?.seek(instant(0));
   const ticker = new FakeTicker();

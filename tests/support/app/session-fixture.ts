@@ -62,7 +62,9 @@ export function createSessionFixture(
       if (wire === "lost" || wire === "open") inbox.onStatus(statusOf(wire, now));
       else inbox.onFrame({ at: now, wire });
     },
-    pass: (to) => void (now = instant(to)),
+    pass: (to) => {
+      now = instant(to);
+    },
     publish,
   };
 }

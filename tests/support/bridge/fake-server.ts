@@ -36,7 +36,9 @@ export async function fakeServer(): Promise<FakeServer> {
     asked.push({ path, token: request.headers.authorization });
     fake.open += 1;
     fake.mostOpen = Math.max(fake.mostOpen, fake.open);
-    response.on("close", () => (fake.open -= 1));
+    response.on("close", () => {
+      fake.open -= 1;
+    });
     let body = "";
     for await (const part of request) body += String(part);
     const reply = answers.get(path)?.(request, body) ?? { status: 404, json: "not found" };

@@ -61,7 +61,8 @@ export const times = (count: number, each: (n: number) => Step): Step =>
 
 /** The lines come 10 ms apart. */
 export function checked(...steps: readonly Step[]): CheckReport {
-  const [check, reader] = [new StreamCheck(), new PrintedLineReader()];
+  const check = new StreamCheck();
+  const reader = new PrintedLineReader();
   let at = instant(0);
   check.addFrame({ at, wire: ORIGIN_FRAME });
   const take = (step: Step): void => {

@@ -21,7 +21,9 @@ export function mutatedBytes(text: string, other: string, random: SeededRandom):
 function wounded(text: string, other: string, random: SeededRandom): string {
   const from = random.below(text.length + 1);
   const to = Math.min(text.length, from + random.below(24));
-  const [before, piece, after] = [text.slice(0, from), text.slice(from, to), text.slice(to)];
+  const before = text.slice(0, from);
+  const piece = text.slice(from, to);
+  const after = text.slice(to);
   switch (random.below(7)) {
     case 0:
       return (

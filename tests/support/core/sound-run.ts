@@ -93,7 +93,8 @@ export class SoundRun {
 
   #append({ name, log, term, commit }: Node, to: Node, before: number): boolean {
     const { appends: counting, commits, entries: form } = this.#dialect;
-    const [terms, isMatch] = [log.slice(before), to.log[before - 1] === log[before - 1]];
+    const terms = log.slice(before);
+    const isMatch = to.log[before - 1] === log[before - 1];
     const prev = [COUNTING[counting](before), log[before - 1] ?? 0] as const;
     const call = appends(name + to.name, term, prev, terms, isMatch, COUNTING[commits](commit));
     const [request, reply] = call as [object, object];

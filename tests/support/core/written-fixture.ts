@@ -104,7 +104,8 @@ export function naive(script: readonly Came[], now: number, spanMs: number) {
     stands.push({ at, active: voters.length === 0 || isUnknown ? undefined : active, leaders });
   }
   const fewest = (span: number): number | undefined => {
-    const [from, to] = [span * spanMs, Math.min((span + 1) * spanMs, now)];
+    const from = span * spanMs;
+    const to = Math.min((span + 1) * spanMs, now);
     const held = stands.filter(({ at }, place) => {
       const end = stands[place + 1]?.at ?? now;
       return (at < to && end > from) || Math.floor(at / spanMs) === span;

@@ -67,7 +67,8 @@ function recordsOf(entries: readonly Entry[], chance: Chance): Record<string, st
 
 function nestedOf(entries: readonly Entry[], chance: Chance): object[] {
   const records = recordsOf(entries, chance);
-  const [outer, inner] = [madeUp(chance), madeUp(chance)];
+  const outer = madeUp(chance);
+  const inner = madeUp(chance);
   const depths = Object.keys(records[0] ?? {}).map(() => Math.floor(chance() * 3));
   const isParsed = chance() < 0.3;
   return records.map((record) => {
@@ -105,7 +106,8 @@ const journal = (time: (at: number) => string): Form =>
 
 export const FORMS: Readonly<Record<string, Form>> = {
   table(entries, chance) {
-    const [records, separator] = [recordsOf(entries, chance), oneOf(chance, [",", ";", "\t"])];
+    const records = recordsOf(entries, chance);
+    const separator = oneOf(chance, [",", ";", "\t"]);
     const quotesAll = chance() < 0.3;
     const cell = (value: string | number): string =>
       quotesAll || /[",;\t]/.test(`${value}`)
@@ -126,7 +128,8 @@ export const FORMS: Readonly<Record<string, Form>> = {
       .map((record) => JSON.stringify(record))
       .join("\n"),
   "JSON document"(entries, chance) {
-    const [records, indent] = [nestedOf(entries, chance), oneOf(chance, [0, 2, 4])];
+    const records = nestedOf(entries, chance);
+    const indent = oneOf(chance, [0, 2, 4]);
     const shape = oneOf(chance, [
       records,
       { took: 3, [madeUp(chance)]: { hits: records } },
@@ -205,7 +208,8 @@ export const FORMS: Readonly<Record<string, Form>> = {
   "journal, json-seq": lined((entry) => `\u{1e}${JSON.stringify(journalFields(entry))}`),
   stern: lined(({ host, at, text }) => `kube-system ${host} server ${iso(at)} ${text}`),
   "unknown prefix"(entries, chance) {
-    const [name, gap] = [madeUp(chance), oneOf(chance, [" ", " | ", "\t", " - "])];
+    const name = madeUp(chance);
+    const gap = oneOf(chance, [" ", " | ", "\t", " - "]);
     const parts = shuffled<(entry: Entry) => string>(chance, [
       ({ at }) => iso(at),
       oneOf(chance, [

@@ -33,7 +33,10 @@ const nested: Form = (entries, chance) => {
     (lines) => lines.map((message, at) => ({ at, message })),
     (lines) => lines.map((text, at) => [at, text]),
   );
-  const [inner, middle, outer, key] = [layer(), layer(), layer(), oneOf("host", "box")];
+  const inner = layer();
+  const middle = layer();
+  const outer = layer();
+  const key = oneOf("host", "box");
   const withHost = oneOf<(host: string, said: unknown) => unknown>(
     (host, said) => [host, said],
     (host, said) => [said, host],
@@ -52,7 +55,8 @@ const nested: Form = (entries, chance) => {
 export const BY_HOST: Readonly<Record<string, Form>> = {
   "any nesting": nested,
   columns: (entries, chance) => {
-    const [host, text] = [entries.map((each) => each.host), entries.map((each) => each.text)];
+    const host = entries.map((each) => each.host);
+    const text = entries.map((each) => each.text);
     return JSON.stringify({ text, host }, undefined, chance() < 0.5 ? 0 : 2);
   },
   "Salt's run_all": keyed((hosts) =>

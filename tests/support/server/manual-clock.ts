@@ -51,5 +51,9 @@ export function takeOverSystemClock(): { run(): void } {
   vi.spyOn(systemClock, "after").mockImplementation((ms, call) => clock.after(ms, call));
   let timer: NodeJS.Timeout | undefined;
   onTestFinished(() => clearInterval(timer));
-  return { run: () => void (timer ??= setInterval(() => clock.advance(100), 5)) };
+  return {
+    run: () => {
+      timer ??= setInterval(() => clock.advance(100), 5);
+    },
+  };
 }

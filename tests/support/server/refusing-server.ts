@@ -14,7 +14,9 @@ export interface RefusingServer {
 
 export async function startRefusingServer(status: number, port = 0): Promise<RefusingServer> {
   let resolveRefused = (): void => {};
-  const refused = new Promise<void>((resolve) => (resolveRefused = resolve));
+  const refused = new Promise<void>((resolve) => {
+    resolveRefused = resolve;
+  });
   const server = createServer((_request, response) => {
     response.writeHead(status).end();
     resolveRefused();

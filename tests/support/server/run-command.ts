@@ -25,8 +25,12 @@ export function startCommand(
   const err: string[] = [];
   let resolveOutput = (_line: string): void => {};
   let resolveError = (_line: string): void => {};
-  const firstOutput = new Promise<string>((resolve) => (resolveOutput = resolve));
-  const firstError = new Promise<string>((resolve) => (resolveError = resolve));
+  const firstOutput = new Promise<string>((resolve) => {
+    resolveOutput = resolve;
+  });
+  const firstError = new Promise<string>((resolve) => {
+    resolveError = resolve;
+  });
   const lines = escapedLinesTo({
     out(line) {
       out.push(line);

@@ -154,7 +154,8 @@ export function falseStatements(
     statements.push(["two leaders", wasTrue(0, (then) => count(mayLead, then) > 1)]);
   if (at < timeOf(truth.awayKnownFrom, 0)) return falseOf(statements);
   for (const node of cluster.nodes.values()) {
-    const [takesPart, names] = [isTakingPart(node), mayBe(node.uuid)];
+    const takesPart = isTakingPart(node);
+    const names = mayBe(node.uuid);
     if (takesPart === "yes")
       statements.push([
         `${node.uuid} is up`,

@@ -104,7 +104,10 @@ interface Compared {
 function compareFiles(files: readonly string[], program: string): Compared {
   const output = execFileSync(program, [...files], { encoding: "utf8", maxBuffer: MAX_OUTPUT });
   const lines = output.trim().split("\n");
-  let [commands, differences, panics, deviations] = [0, 0, 0, 0];
+  let commands = 0;
+  let differences = 0;
+  let panics = 0;
+  let deviations = 0;
   for (const [i, file] of files.entries()) {
     const theirs = outcomeBy(JSON.parse(lines[i] ?? "") as Transcript);
     const ours = stepsOf(file);

@@ -116,7 +116,8 @@ const splitVote: Statement = (played) => {
 
 /** A client's command was on a disk and is on none now, and nobody has ever applied it. */
 const lostWrite: Statement = (played) => {
-  const [stored, applied] = [new Set<string>(), new Set<string>()];
+  const stored = new Set<string>();
+  const applied = new Set<string>();
   return first(played, (fact, servers) => {
     if (fact.type === "applied") for (const one of commandsIn(fact.entries)) applied.add(one);
     if (fact.type !== "wrote") return false;
@@ -196,7 +197,8 @@ const lostMajority: Statement = (played) => {
 /** A read returns a value that was overwritten before it was called, and not written again. */
 const staleRead: Statement = (played) => {
   const writes: { place: number; key: string; value: string }[] = [];
-  const [newestOf, calledAt] = [new Map<string, number>(), new Map<number, number>()];
+  const newestOf = new Map<string, number>();
+  const calledAt = new Map<number, number>();
   let place = 0;
   for (const [fact, servers] of moments(played)) {
     place++;

@@ -40,7 +40,9 @@ export async function recordRun(schedule: Schedule, cluster: PlayedCluster): Pro
     recording.signal.addEventListener("abort", () => recorder.kill("SIGINT"));
     const ended = once(recorder, "close");
     let said = "";
-    recorder.stderr.on("data", (text) => (said += String(text)));
+    recorder.stderr.on("data", (text) => {
+      said += String(text);
+    });
     await waitFor("the recorder", () => said !== "");
 
     const events = await play(schedule, cluster);

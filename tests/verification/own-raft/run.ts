@@ -78,7 +78,9 @@ function mayBeInDoubt(name: string): boolean {
 async function rulesBrokenIn(file: string): Promise<readonly BrokenRule[]> {
   let json = "";
   const io = {
-    out: (line: string) => void (json += line),
+    out: (line: string) => {
+      json += line;
+    },
     err: () => {},
     data: () => {},
     stop: new AbortController().signal,

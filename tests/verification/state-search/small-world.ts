@@ -108,7 +108,8 @@ export function applyMove(world: SmallWorld, move: Move, transitions: Transition
   const transition =
     transitions.get(checked, name) ?? transitions.make(checked, name, inputOf(move, world));
   const { after, output, sent } = transition;
-  const [nodeBefore, nodeAfter] = [nodeOf(checked), nodeOf(after)];
+  const nodeBefore = nodeOf(checked);
+  const nodeAfter = nodeOf(after);
   const result = { before: nodeBefore, output, sent, after: nodeAfter };
   // Nothing changes and nothing is sent.
   if (after === checked && move.type === "deliver" && sent.length === 0) {

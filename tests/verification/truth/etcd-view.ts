@@ -117,7 +117,8 @@ export class EtcdView implements ClusterObserver {
     const members = [...voters, ...learners];
     for (const id of this.#reports.keys()) if (!members.includes(id)) this.#reports.delete(id);
     for (const id of members) {
-      const [before, learner] = [this.#reports.get(id), learners.includes(id)];
+      const before = this.#reports.get(id);
+      const learner = learners.includes(id);
       if (before?.listed.learner === learner) continue;
       this.#reports.set(id, { ...before, listed: memberOf(id, learner) });
     }

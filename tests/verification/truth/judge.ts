@@ -40,7 +40,8 @@ export function judge(
 ): void {
   const sides = viewer === undefined ? truth.sides : [truth.sideOf(viewer)];
   const spares = sides.map(({ spare }) => spare);
-  const [fewest, most] = [Math.min(...spares), Math.max(...spares)];
+  const fewest = Math.min(...spares);
+  const most = Math.max(...spares);
   const { leadership, leaders, majority } = claims;
   if (leadership === "one") {
     const [leader = ""] = leaders;

@@ -148,7 +148,8 @@ export class Page {
       const winner = saysWon(incident, this.#now) ? incident.winner : undefined;
       const hasSeenLoss =
         incident.type === "leaderless" && lost !== undefined && !("beganUnseen" in incident);
-      const [beginMs, endMs] = [begin + this.#openedAtMs, end + this.#openedAtMs];
+      const beginMs = begin + this.#openedAtMs;
+      const endMs = end + this.#openedAtMs;
       const wonAfterMs =
         incident.type === "leaderless" ? beginMs : (lost?.at ?? begin) + this.#openedAtMs;
       claims.push({

@@ -107,11 +107,9 @@ interface Viewer {
 function watchRun(seed: number, viewer: Viewer): Truth {
   const rules = seed % 2 ? "paper" : "etcd";
   const run = (RUNS[seed] ??= randomRun(seed, STEPS, { rules, invariants: [] }).run);
-  const [truth, random, reporter] = [
-    new Truth(),
-    randomFrom(seed),
-    new ClusterReporter({ logEvery: 20_000 }),
-  ];
+  const truth = new Truth();
+  const random = randomFrom(seed);
+  const reporter = new ClusterReporter({ logEvery: 20_000 });
   const { send, history } = watchLog();
   let hasBegun = false;
   replay(run, {
@@ -129,10 +127,8 @@ function watchRun(seed: number, viewer: Viewer): Truth {
         if (message.type !== "nodechange" || message.node.raft === undefined) continue;
         const { uuid } = message.node;
         const logs = history.logsAt(at);
-        const [log, host] = [
-          logs.members.get(uuid),
-          world.hosts.find(({ id }) => uuid === `node-${id}`),
-        ];
+        const log = logs.members.get(uuid);
+        const host = world.hosts.find(({ id }) => uuid === `node-${id}`);
         if (log && host) truth.checkLog(uuid, host.raft, log, logs);
         const lost = history.lastLostWrite();
         if (lost) truth.claim(truth.isLost(lost), "last lost write", lost);

@@ -23,12 +23,10 @@ export async function main(args: readonly string[], bundle: string): Promise<num
     args: [...args],
     options: { worlds: text, from: text, workers: text, seed: text, observer: text },
   });
-  const [worlds, from, workers, seed] = [
-    Number(values.worlds ?? 300),
-    Number(values.from ?? 1),
-    Number(values.workers ?? 2),
-    Number(values.seed ?? 1),
-  ];
+  const worlds = Number(values.worlds ?? 300);
+  const from = Number(values.from ?? 1);
+  const workers = Number(values.workers ?? 2);
+  const seed = Number(values.seed ?? 1);
   const { observer = "" } = values;
   const observers = observersNamed(observer);
   if (

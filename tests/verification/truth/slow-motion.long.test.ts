@@ -58,7 +58,9 @@ function disturb(frames: Frames, seed: number): Frames {
 
 /** What the frames say, read without the code under test. */
 function readVotes(frames: Frames) {
-  const [granted, chosen, won] = [new Set<string>(), new Set<string>(), new Set<string>()];
+  const granted = new Set<string>();
+  const chosen = new Set<string>();
+  const won = new Set<string>();
   const decoder = new FrameDecoder();
   for (const decoded of frames.flatMap(({ text }) => [...decoder.decode(text)])) {
     const message = decoded.ok ? decoded.value : undefined;
@@ -167,7 +169,8 @@ test("the replays of real recordings are true, also when disturbed", () => {
   let steps = 0;
   for (const [seed, name] of names.entries()) {
     const frames = readRun(name).entries.filter(({ type }) => type === "f");
-    const [truth, decoder] = [new ElectionTruth(), new FrameDecoder()];
+    const truth = new ElectionTruth();
+    const decoder = new FrameDecoder();
     for (const { text } of frames)
       for (const decoded of decoder.decode(text)) if (decoded.ok) truth.onMessage(decoded.value);
     steps += checkReplays(frames, truth) + checkReplays(disturb(frames, seed), truth);

@@ -107,7 +107,8 @@ export function hasEnded({ status }: Host): boolean {
 
 /** Both run, and messages pass in that direction. */
 export function canSend(world: World, from: NodeId, to: NodeId): boolean {
-  const [one, other] = [hostOf(world, from), hostOf(world, to)];
+  const one = hostOf(world, from);
+  const other = hostOf(world, to);
   if (one === undefined || other === undefined) return false;
   return isRunning(one) && isRunning(other) && !isCut(world.network, from, to);
 }

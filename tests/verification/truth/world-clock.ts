@@ -11,7 +11,9 @@ export class WorldClock {
   after(ms: number, call: () => void): () => void {
     const timer = { at: this.#now + Math.max(0, ms), call };
     this.#timers.splice(this.#timers.findLastIndex(({ at }) => at <= timer.at) + 1, 0, timer);
-    return () => void (this.#timers = this.#timers.filter((other) => other !== timer));
+    return () => {
+      this.#timers = this.#timers.filter((other) => other !== timer);
+    };
   }
 
   advanceTo(ms: number): void {

@@ -100,7 +100,8 @@ describe("files for TLS", () => {
 
   it("end the command with a sentence", async () => {
     const folder = await folderOf(files);
-    const [cert, key] = [join(folder, "none"), join(folder, "key")];
+    const cert = join(folder, "none");
+    const key = join(folder, "key");
     const words = ["bridge", "etcd", "https://127.0.0.1:1", "--cert", cert, "--key", key];
     const { code, err } = await runCommand(words);
     expect([code, err]).toEqual([1, expect.stringContaining(`${cert}: no certificate`)]);

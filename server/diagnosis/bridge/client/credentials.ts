@@ -41,7 +41,8 @@ async function readUser(
   environment: EnvironmentVariables,
   kind: string,
 ): Promise<Result<User | undefined, string>> {
-  const [nameVariable, passwordVariable] = [nameOf(kind, "USER"), nameOf(kind, "PASSWORD")];
+  const nameVariable = nameOf(kind, "USER");
+  const passwordVariable = nameOf(kind, "PASSWORD");
   const name = environment[nameVariable];
   if (passwordFile === undefined) {
     const password = environment[passwordVariable];

@@ -14,7 +14,9 @@ interface Served {
 async function served(listener: RequestListener): Promise<Served> {
   const server = createServer(listener);
   let count = 0;
-  server.on("connection", () => (count += 1));
+  server.on("connection", () => {
+    count += 1;
+  });
   await new Promise<void>((resolve) => server.listen(0, "127.0.0.1", resolve));
   const client = createHttpClient(`http://127.0.0.1:${(server.address() as AddressInfo).port}`);
   onTestFinished(() => {

@@ -11,7 +11,9 @@ it("has one question open at most, and is silent while its answer is late", asyn
   let answer = (_result: Result<void, RequestFailure>): void => {};
   const ask = (): Promise<Result<void, RequestFailure>> => {
     asked += 1;
-    return new Promise((resolve) => (answer = resolve));
+    return new Promise((resolve) => {
+      answer = resolve;
+    });
   };
   const over = single.tryStart(ask);
   for (let again = 0; again < 100; again += 1) {

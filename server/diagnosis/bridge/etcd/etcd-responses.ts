@@ -107,7 +107,8 @@ export function readVars(text: string): Result<RaftStatus | undefined, RequestFa
   if (status === undefined) return fail(NOT_ETCD);
   const { id, term, vote: votedFor, lead: leader, commit: commitIndex } = status;
   const { applied: lastApplied, raftState } = status;
-  const [role, progress] = [ROLES[raftState], new Map(status.progress)];
+  const role = ROLES[raftState];
+  const progress = new Map(status.progress);
   return ok({ id, term, votedFor, leader, role, commitIndex, lastApplied, progress });
 }
 

@@ -16,10 +16,8 @@ import type { MemberReport } from "./member-report.ts";
 import { areMetricsDue, createMetricsReader } from "./member.ts";
 
 describe("a follower that answers", () => {
-  const [heard, lost] = [
-    { after: 4_000, by: NOW },
-    { after: 0, by: 4_000 },
-  ];
+  const heard = { after: 4_000, by: NOW };
+  const lost = { after: 0, by: 4_000 };
   const stateOfC = (b: LastReply, c: LastReply, leaderSince: number): unknown =>
     statesOf(
       leads("a", 4, { contacts: "bc", replied: new Map(Object.entries({ b, c })) }),

@@ -84,7 +84,9 @@ export function createEtcdMember(options: EtcdMemberOptions): EtcdMember {
     return clock.now() - began < SILENT_AFTER_MS ? ok(undefined) : readStatus(client);
   };
   const member: EtcdMember = {
-    setListed: (now) => void (listed = now),
+    setListed: (now) => {
+      listed = now;
+    },
     poll(onAnswer) {
       const client = address.client(listed);
       return client === undefined

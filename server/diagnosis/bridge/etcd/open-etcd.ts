@@ -158,7 +158,8 @@ function createEtcdCluster(options: RosterOptions, isShortLook = false): PolledC
 
   const onAnswer: OnMemberAnswer = async (member, client) => {
     await roster.answered(member.report(), client);
-    const [report, all] = [member.report(), roster.reports()];
+    const report = member.report();
+    const all = roster.reports();
     if (bestInformed(all)?.listed.id === report.listed.id) await alarms.read(report, client);
     if (areMetricsDue(report, all, clock.now(), isShortLook)) await member.readMetrics(client);
   };

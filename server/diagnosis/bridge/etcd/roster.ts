@@ -108,7 +108,8 @@ export class EtcdRoster {
     const read = answer.ok ? readMembers(answer.value) : answer;
     // A failure here is not the member's: it has just answered.
     if (!read.ok || this.#isClosed || read.value.members.length === 0) return;
-    const [its, ours] = [read.value.clusterId, this.clusterId];
+    const its = read.value.clusterId;
+    const ours = this.clusterId;
     const isOther = ours !== "" && its !== ours;
     const hasRestarted = isNew && backAt >= leaderSince;
     if (!isOther && this.#lineage.listed(this.#list, read.value, hasRestarted))

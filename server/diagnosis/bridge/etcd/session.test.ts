@@ -110,7 +110,8 @@ describe("a login", () => {
     const [one, two] = (await guarded(2)) as [FakeMember, FakeMember];
     const clock = createManualClock();
     const session = createEtcdSession(clock, USER);
-    const [first, second] = [clientOf(one), clientOf(two)];
+    const first = clientOf(one);
+    const second = clientOf(two);
     expect(await session.call(first, "MemberList")).toMatchObject({ ok: true });
     expect(await session.call(second, "MemberList")).toMatchObject({ ok: true });
     const list = one.answers.get(LIST)!;

@@ -35,9 +35,15 @@ export function createStreamWatch(
   clock: ProcessClock,
 ): StreamWatch {
   let leaderless = new Map<string, LeaderlessStream & { readonly since: number }>();
-  let [listedAt, alertUntil] = [-Infinity, -Infinity];
-  let [bytes, credit, total, peak, failedRounds] = [0, BUDGET.bytes, 0, 0, 0];
-  let [signature, failure] = ["", ""];
+  let listedAt = -Infinity;
+  let alertUntil = -Infinity;
+  let bytes = 0;
+  let credit = BUDGET.bytes;
+  let total = 0;
+  let peak = 0;
+  let failedRounds = 0;
+  let signature = "";
+  let failure = "";
   let isListing = false;
 
   const confirmed = (): readonly LeaderlessStream[] =>
@@ -53,7 +59,8 @@ export function createStreamWatch(
       if (!leaderless.has(key)) alertUntil = at + ALERT_MS;
       next.set(key, { ...stream, since: leaderless.get(key)?.since ?? at });
     }
-    [leaderless, listedAt] = [next, at];
+    leaderless = next;
+    listedAt = at;
     peak = confirmed().length === 0 ? 0 : Math.max(peak, confirmed().length);
   };
   const list = async (asked: readonly ListedServer[], down: ReadonlySet<string>): Promise<void> => {

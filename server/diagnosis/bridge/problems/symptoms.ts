@@ -177,7 +177,8 @@ export function createPartitionWatch(): (facts: ClusterFacts) => readonly Sympto
     const members = facts.members.filter(({ id }) => !explained.has(id));
     const found = members.length > MEMBERS_LIMIT ? undefined : partitionOf(members);
     if (held !== undefined && at - held.seenAt > HOLD_MS) held = undefined;
-    const [before, now] = [held?.symptom.members ?? [], found?.members ?? []];
+    const before = held?.symptom.members ?? [];
+    const now = found?.members ?? [];
     const hasMore = now.some((id) => !before.includes(id));
     const hasAll = found !== undefined && before.every((id) => now.includes(id));
     if (held !== undefined && held.seenAt - held.since >= HOLD_MS) {
@@ -360,7 +361,9 @@ export function createChurnWatch(): (facts: ClusterFacts) => readonly Symptom[] 
       if (at - (lostAt ?? at) >= HANDOVER_MS) count(change);
       else quick = change;
     }
-    [last, lostAt, hasStopped] = [leader, undefined, false];
+    last = leader;
+    lostAt = undefined;
+    hasStopped = false;
   };
   return (facts) => {
     const { at, members } = facts;

@@ -93,6 +93,8 @@ export function createLastKnownLeader() {
       commits = now;
     },
     /** The queue was not found, so the next one may be another with the same name. */
-    forget: () => void (last = undefined),
+    forget: () => {
+      last = undefined;
+    },
   };
 }

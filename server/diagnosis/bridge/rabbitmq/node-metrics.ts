@@ -180,7 +180,8 @@ export function readRabbitMetrics(text: string, vhost: string, queue: string): R
 
 /** Their order changed with 4.2. */
 function labelsOf(vhost: string, queue: string): readonly string[] {
-  const [of, name] = [`vhost="${vhost}"`, `queue="${queue}"`];
+  const of = `vhost="${vhost}"`;
+  const name = `queue="${queue}"`;
   return [`{${of},${name}} `, `{${name},${of}} `];
 }
 

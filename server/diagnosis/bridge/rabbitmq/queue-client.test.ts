@@ -10,7 +10,8 @@ const QUEUE = "/api/queues/%2F/orders?disable_stats=true";
 
 describe("what the cluster tells", () => {
   it("comes from the next URL while the first is held up, and no old word undoes it", async () => {
-    const [slow, quick] = [await fakeServer(), await fakeServer()];
+    const slow = await fakeServer();
+    const quick = await fakeServer();
     const clock = createManualClock();
     const apis = [slow, quick].map(({ url }) => createManagementApi(url, { name: NAME, tls: {} }));
     const members = ["r1@localhost"];
@@ -41,7 +42,8 @@ describe("what the cluster tells", () => {
   });
 
   it("is not taken from another cluster that answers at a URL", async () => {
-    const [gone, other] = [await fakeServer(), await fakeServer()];
+    const gone = await fakeServer();
+    const other = await fakeServer();
     other.answers.set(QUEUE, () => ({ json: QUEUE_OF.led.replaceAll("@localhost", "@other") }));
     const apis = [gone, other].map(({ url }) => createManagementApi(url, { name: NAME, tls: {} }));
     const members = ["r1@localhost"];
@@ -103,7 +105,8 @@ describe("what the cluster tells", () => {
   });
 
   it("is compared with what the other nodes tell, every second", async () => {
-    const [near, far] = [await fakeServer(), await fakeServer()];
+    const near = await fakeServer();
+    const far = await fakeServer();
     near.answers.set(QUEUE, () => ({ json: QUEUE_OF.led }));
     far.answers.set(QUEUE, () => ({ json: QUEUE_OF.leaderless }));
     const apis = [near, far].map(({ url }) => createManagementApi(url, { name: NAME, tls: {} }));

@@ -122,7 +122,8 @@ describe("a quorum queue", () => {
   });
 
   it("is read from the second URL when the first one is gone", async () => {
-    const [first, second] = [await fakeRabbit(), await fakeRabbit()];
+    const first = await fakeRabbit();
+    const second = await fakeRabbit();
     const bridge = await opened([first.api.url, second.api.url]);
     const seen = until(bridge);
     await seen(() => true);
@@ -290,7 +291,8 @@ describe("no queue is found", () => {
   });
 
   it("when the URLs belong to two clusters", async () => {
-    const [one, other] = [await fakeRabbit(), await fakeRabbit()];
+    const one = await fakeRabbit();
+    const other = await fakeRabbit();
     other.api.answers.set(QUEUE, () => ({ json: QUEUE_OF.led.replaceAll("@localhost", "@other") }));
     const failed = await opening([one.api.url, other.api.url]);
     expect(failed.ok ? "" : failed.error).toContain("different clusters");

@@ -97,7 +97,8 @@ export function isBinary(head: Buffer): boolean {
 /** Reading forwards costs one pass; each step back begins another. */
 function decompressing(raw: ReadAt): ReadAt {
   let pieces: AsyncIterator<Buffer> | undefined;
-  let [start, held] = [0, Buffer.alloc(0)];
+  let start = 0;
+  let held = Buffer.alloc(0);
   return async (offset, length) => {
     if (pieces === undefined || offset < start)
       [pieces, start, held] = [gunzipped(raw), 0, Buffer.alloc(0)];

@@ -154,7 +154,8 @@ export class FolderChanges {
         const timer = setTimeout(resolve, REST_MS);
         this.#wake = () => resolve(clearTimeout(timer));
       });
-    [this.#wasWoken, this.#isReported] = [this.#isReported, false];
+    this.#wasWoken = this.#isReported;
+    this.#isReported = false;
   }
 
   close(): void {

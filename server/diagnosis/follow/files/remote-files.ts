@@ -71,7 +71,8 @@ export function remoteFiles(run: (command: string) => Promise<ShellReply>): File
       return statuses;
     },
     async read(path, offset, length) {
-      const [skip, start] = [Math.floor(offset / DD_BYTES), offset % DD_BYTES];
+      const skip = Math.floor(offset / DD_BYTES);
+      const start = offset % DD_BYTES;
       const count = Math.ceil((start + length) / DD_BYTES);
       const blocks = await outputOf(`block ${wordOf(path)} ${skip} ${count}`);
       return blocks.subarray(start, start + length);
@@ -165,7 +166,8 @@ export class SshShell {
       `{ ${command}\n} </dev/null 2>&1 && printf ${mark}+ || printf ${mark}-\n`,
     );
     const pieces: Buffer[] = [];
-    let [length, end] = [0, " ".repeat(mark.length + 1)];
+    let length = 0;
+    let end = " ".repeat(mark.length + 1);
     while (!end.startsWith(mark)) {
       const piece = await this.#ssh.next(PROGRAM_TIMEOUT_MS);
       if (piece === undefined) throw new ProgramError("the host closed the connection");

@@ -30,7 +30,8 @@ it.each(Array.from({ length: SEEDS }, (_, seed) => seed))(
       () => log.compress(),
       () => log.renameAndCreate(),
     ];
-    let [steps, mustReopen] = [0, false];
+    let steps = 0;
+    let mustReopen = false;
     const act = (): void => {
       for (; steps < STEPS && random() < 0.2; steps += 1) {
         const action = actions[Math.floor(random() * actions.length)]!;

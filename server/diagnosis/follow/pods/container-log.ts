@@ -32,7 +32,9 @@ export class ContainerLog {
   ): Promise<void> {
     if (container.node !== this.#node) {
       // A different node has different logs and a different clock.
-      [this.#node, this.#since, this.#restartsRead] = [container.node, -Infinity, 0];
+      this.#node = container.node;
+      this.#since = -Infinity;
+      this.#restartsRead = 0;
       this.#recent.clear();
     }
     let isNew = this.#newLineTest();

@@ -22,7 +22,9 @@ async function slicesOf(lookMs: number): Promise<number> {
   const slices = new FakeScheduler(lookMs);
   let looked = 0;
   const both = [await journalOf(STATES), await journalOf(STATES)] as const;
-  const finder = new DivergenceFinder(both, 0, slices, () => void (looked += 1));
+  const finder = new DivergenceFinder(both, 0, slices, () => {
+    looked += 1;
+  });
   while (!finder.isDone) slices.pass();
   return looked;
 }

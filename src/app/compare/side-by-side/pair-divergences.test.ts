@@ -13,7 +13,9 @@ import {
 import { createTimeControls } from "../../timeline/transport/time-controls.ts";
 import { RecordingPair } from "./pair.ts";
 
-const [L, F, I] = ["leader", "follower", "inactive|follower"];
+const L = "leader";
+const F = "follower";
+const I = "inactive|follower";
 const A: readonly RolesAt[] = [
   [0, L, F, F],
   [9_000, L, F, F],
@@ -69,8 +71,11 @@ describe("the next difference", () => {
     const slices = new FakeScheduler(8);
     const { pair, state } = await openPair(recording(NOON, A), recording(NOON, many), slices);
     pair.goToDivergence(1);
-    let [passed, said] = [0, 0];
-    pair.state.subscribe(() => void (said += 1));
+    let passed = 0;
+    let said = 0;
+    pair.state.subscribe(() => {
+      said += 1;
+    });
     for (; state().divergence?.type === "looking"; passed += 1) slices.pass();
     expect(passed).toBeGreaterThan(400);
     // Each percent, and where that leads.
@@ -135,10 +140,12 @@ describe("the next difference", () => {
   });
 
   it("waits for both to be read", async () => {
-    const [one, other] = [createPaneFixture(), createPaneFixture()];
+    const one = createPaneFixture();
+    const other = createPaneFixture();
     const a = await one.open(recording(NOON, A));
     const slow = createSlowRecording(other.store, NOON);
-    const [ticker, slices] = [new FakeTicker(), new FakeScheduler()];
+    const ticker = new FakeTicker();
+    const slices = new FakeScheduler();
     const pair = new RecordingPair([one.side, other.side], a, ticker.timers(slices));
     pair.open();
     slow.receive(0);
@@ -160,10 +167,12 @@ describe("the next difference", () => {
   });
 
   it("is not looked for once both are read where who wanted it has gone elsewhere", async () => {
-    const [one, other] = [createPaneFixture(), createPaneFixture()];
+    const one = createPaneFixture();
+    const other = createPaneFixture();
     const a = await one.open(recording(NOON, A));
     const slow = createSlowRecording(other.store, NOON);
-    const [ticker, slices] = [new FakeTicker(), new FakeScheduler()];
+    const ticker = new FakeTicker();
+    const slices = new FakeScheduler();
     const pair = new RecordingPair([one.side, other.side], a, ticker.timers(slices));
     pair.open();
     slow.receive(4_000);

@@ -13,7 +13,8 @@ import {
   stateOf,
 } from "../../../../tests/support/app/pair-fixture.ts";
 
-const [L, F] = ["leader", "follower"];
+const L = "leader";
+const F = "follower";
 const STEADY: readonly RolesAt[] = [
   [0, L, F, F],
   [1_000, L, F, F],
@@ -93,7 +94,8 @@ describe("two recordings under one clock, while one is read", () => {
   });
 
   it("are aligned by their beginnings once the earlier one ends too early", async () => {
-    const [one, other] = [createPaneFixture(), createPaneFixture()];
+    const one = createPaneFixture();
+    const other = createPaneFixture();
     const { session, receive, end } = createSlowRecording(one.store, NOON);
     receive(0);
     await other.open(recording(NOON + 60_000, STEADY));

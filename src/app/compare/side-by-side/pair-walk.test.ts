@@ -9,7 +9,9 @@ import {
   recording,
 } from "../../../../tests/support/app/pair-fixture.ts";
 
-const [L, F, I] = ["leader", "follower", "inactive|follower"];
+const L = "leader";
+const F = "follower";
+const I = "inactive|follower";
 
 it(
   "shows both at the same instant after any walk, each as it was then",

@@ -11,7 +11,9 @@ import { shortOrLong } from "../../../../tests/support/core/long.ts";
 /** To a hundredth of a millisecond. */
 const about = (value: number): unknown => expect.closeTo(value, 2);
 
-const [L, F, I] = ["leader", "follower", "inactive|follower"];
+const L = "leader";
+const F = "follower";
+const I = "inactive|follower";
 const STEADY: readonly RolesAt[] = [
   [0, L, F, F],
   [1_000, L, F, F],

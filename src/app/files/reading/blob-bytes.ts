@@ -44,7 +44,8 @@ async function* fileBytes(blob: Blob, spare: ArrayBufferLike[]): AsyncGenerator<
   try {
     // Chromium never answers a read at the end.
     for (let at = STREAM.after; at < blob.size; at += STREAM.part) {
-      const [length, used] = [Math.min(STREAM.part, blob.size - at), spare.pop()];
+      const length = Math.min(STREAM.part, blob.size - at);
+      const used = spare.pop();
       const isFit = used instanceof ArrayBuffer && used.byteLength === length;
       yield await filled(isFit ? used : new ArrayBuffer(length), reader);
     }

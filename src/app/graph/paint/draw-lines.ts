@@ -157,7 +157,10 @@ export function drawHairline(
   color: number,
 ): void {
   const { pixels, width } = raster;
-  let [ax, ay, bx, by] = [x1, y1, x2, y2];
+  let ax = x1;
+  let ay = y1;
+  let bx = x2;
+  let by = y2;
   if (!isInside(raster, x1, y1) || !isInside(raster, x2, y2)) {
     const cut = clipped(raster, [x1, y1, x2, y2], 0);
     if (cut === undefined) return;
@@ -217,7 +220,8 @@ export function drawEllipse(
   for (let i = 0; i < sides; i++) {
     const a = (i / sides) * 2 * Math.PI;
     const b = ((i + 1) / sides) * 2 * Math.PI;
-    const [ax, ay] = [x + radiusX * Math.cos(a), y + radiusY * Math.sin(a)];
+    const ax = x + radiusX * Math.cos(a);
+    const ay = y + radiusY * Math.sin(a);
     drawLine(raster, ax, ay, x + radiusX * Math.cos(b), y + radiusY * Math.sin(b), pen);
   }
 }
@@ -252,9 +256,12 @@ function markLine(raster: Raster, [ax, ay, bx, by]: LineEnds, half: number): voi
   if (raster.tiles.all) return;
   const pieces = Math.max(1, Math.ceil(Math.hypot(bx - ax, by - ay) / 48));
   for (let i = 0; i < pieces; i++) {
-    const [x1, y1] = [ax + ((bx - ax) * i) / pieces, ay + ((by - ay) * i) / pieces];
-    const [x2, y2] = [ax + ((bx - ax) * (i + 1)) / pieces, ay + ((by - ay) * (i + 1)) / pieces];
-    const [left, right] = [Math.min(x1, x2) - half, Math.max(x1, x2) + half];
+    const x1 = ax + ((bx - ax) * i) / pieces;
+    const y1 = ay + ((by - ay) * i) / pieces;
+    const x2 = ax + ((bx - ax) * (i + 1)) / pieces;
+    const y2 = ay + ((by - ay) * (i + 1)) / pieces;
+    const left = Math.min(x1, x2) - half;
+    const right = Math.max(x1, x2) + half;
     markTiles(raster.tiles, left, Math.min(y1, y2) - half, right, Math.max(y1, y2) + half);
   }
 }

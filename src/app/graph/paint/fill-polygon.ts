@@ -43,7 +43,10 @@ export function fillPolygon(
   if (!(width > 0 && height > 0)) return;
   const stride = width + 2;
   if (changes.length < stride * height) changes = new Int16Array(stride * height);
-  if (firsts.length < height) [firsts, lasts] = [new Int32Array(height), new Int32Array(height)];
+  if (firsts.length < height) {
+    firsts = new Int32Array(height);
+    lasts = new Int32Array(height);
+  }
   firsts.fill(stride, 0, height);
   lasts.fill(-1, 0, height);
   let before = corners.at(-1);
@@ -69,7 +72,8 @@ function blendRows(
 ): void {
   const { pixels, tiles } = raster;
   const cells = changes;
-  let [from, to] = [stride, 0];
+  let from = stride;
+  let to = 0;
   for (let row = 0; row < height; row++) {
     const first = firsts[row] ?? 0;
     const last = lasts[row] ?? 0;
@@ -77,7 +81,8 @@ function blendRows(
     to = Math.max(to, last);
     if ((row % BAND === BAND - 1 || row === height - 1) && from < to) {
       markTiles(tiles, left + from, top + row - (row % BAND), left + to, top + row);
-      [from, to] = [stride, 0];
+      from = stride;
+      to = 0;
     }
     for (let x = first, cover = 0; x <= last; x++) {
       cover += cells[row * stride + x] ?? 0;

@@ -80,7 +80,8 @@ export function paintEye(pen: Pen, radius: number, ink: string, aside: number): 
 }
 
 function paintPin(pen: Pen, radius: number, ink: string): void {
-  const [size, y] = [radius * 0.11, -radius * 0.74];
+  const size = radius * 0.11;
+  const y = -radius * 0.74;
   pen.path((path) => path.circle(0, y, size), { fill: ink });
   const needle = { stroke: ink, width: Math.max(1, radius * 0.05) };
   pen.path((path) => traceLine(path, 0, y, 0, y + size * 2.4), needle);

@@ -64,7 +64,8 @@ export function paintLabel(pen: Pen, label: NodeLabel, widthOf = estimatedWidth)
   let top = 0;
   const write = (text: string, x: number, look: TextFont & { color: string }): void => {
     if (text === "") return;
-    const [width, height] = [widthOf(text, look), lineHeightOf(look.size)];
+    const width = widthOf(text, look);
+    const height = lineHeightOf(look.size);
     pen.rect({ x: x + width * LEFT[anchor] - PAD, y: top, width: width + 2 * PAD, height }, plate);
     pen.text(text, x, top + Math.round(height / 2 + look.size / 3), { ...look, anchor });
     top += height;

@@ -112,7 +112,8 @@ function drawTail(
   length: number,
   angle: number,
 ): void {
-  const [x, y] = [Math.cos(angle), Math.sin(angle)];
+  const x = Math.cos(angle);
+  const y = Math.sin(angle);
   const half = size * 0.62;
   const fade = context.createLinearGradient(0, 0, -x * length, -y * length);
   fade.addColorStop(0, color);

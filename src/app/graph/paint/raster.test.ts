@@ -4,7 +4,8 @@ import { type LinePen, drawEllipse, drawHairline, drawLine } from "./draw-lines.
 import { NO_LAYOUT, type Raster, type Sprite, blit, createRaster } from "./raster.ts";
 import { TILE } from "./tiles.ts";
 
-const [WIDTH, HEIGHT] = [150, 110];
+const WIDTH = 150;
+const HEIGHT = 110;
 const GROUND = 0xff804020;
 
 function rasterOf(color = GROUND): Raster {
@@ -149,7 +150,8 @@ describe("a sprite", () => {
 
 /** How far a point is from a segment. */
 function away(x: number, y: number, [ax, ay, bx, by]: readonly number[] & Ends): number {
-  const [dx, dy] = [bx - ax, by - ay];
+  const dx = bx - ax;
+  const dy = by - ay;
   const along = dx * dx + dy * dy;
   const share = along === 0 ? 0 : ((x - ax) * dx + (y - ay) * dy) / along;
   const held = Math.min(1, Math.max(0, share));
@@ -195,7 +197,9 @@ describe("a line", () => {
     fc.assert(
       fc.property(near, near, near, near, fc.constantFrom(1, 2.5, 6), (ax, ay, bx, by, width) => {
         const pen = { rgb: 0xffffff, alpha: 1, width };
-        const [there, back, mirrored] = [rasterOf(), rasterOf(), rasterOf()];
+        const there = rasterOf();
+        const back = rasterOf();
+        const mirrored = rasterOf();
         drawLine(there, ax, ay, bx, by, pen);
         drawLine(back, bx, by, ax, ay, pen);
         // Turned by half a turn round the middle of what is drawn on.

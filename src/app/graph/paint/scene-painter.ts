@@ -83,11 +83,15 @@ export class ScenePainter {
   /** Copies a part of the picture to another canvas, and positions that over the same part. */
   copy({ left, top, right, bottom }: SceneLabel["box"], to: HTMLCanvasElement): void {
     const { width, height } = this.#canvas;
-    const [x, y] = [Math.floor(left * this.#ratio), Math.floor(top * this.#ratio)];
+    const x = Math.floor(left * this.#ratio);
+    const y = Math.floor(top * this.#ratio);
     const across = Math.ceil(right * this.#ratio) - x;
     const down = Math.ceil(bottom * this.#ratio) - y;
     // Even the same size would make the browser allocate the canvas again.
-    if (to.width !== across || to.height !== down) [to.width, to.height] = [across, down];
+    if (to.width !== across || to.height !== down) {
+      to.width = across;
+      to.height = down;
+    }
     to.getContext("2d")?.putImageData(this.#image, -x, -y);
     Object.assign(to.style, {
       inset: `${(y / height) * 100}% auto auto ${(x / width) * 100}%`,

@@ -163,8 +163,12 @@ function spriteOf(pixels: Uint32Array, width: number, middleX: number, middleY: 
   const dy = new Int16Array(count);
   const color = new Uint32Array(count);
   const alphas = new Uint8Array(count);
-  let [left, right, top, bottom] = [0, 0, 0, 0];
-  let [nextOpaque, nextClear] = [0, opaque];
+  let left = 0;
+  let right = 0;
+  let top = 0;
+  let bottom = 0;
+  let nextOpaque = 0;
+  let nextClear = opaque;
   for (let at = 0; at < pixels.length; at++) {
     const pixel = pixels[at] ?? 0;
     if (pixel < FAINTEST_PIXEL) continue;
@@ -188,7 +192,9 @@ function spriteOf(pixels: Uint32Array, width: number, middleX: number, middleY: 
 function premultiplied(pixel: number): number {
   const alpha = pixel >>> 24;
   const scaled = (value: number): number => Math.round(((value & 255) * alpha) / 255);
-  const [red, green, blue] = [scaled(pixel), scaled(pixel >>> 8), scaled(pixel >>> 16)];
+  const red = scaled(pixel);
+  const green = scaled(pixel >>> 8);
+  const blue = scaled(pixel >>> 16);
   return ((alpha << 24) | (blue << 16) | (green << 8) | red) >>> 0;
 }
 

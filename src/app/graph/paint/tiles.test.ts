@@ -10,7 +10,8 @@ import {
   unmarkAll,
 } from "./tiles.ts";
 
-const [WIDTH, HEIGHT] = [300, 170];
+const WIDTH = 300;
+const HEIGHT = 170;
 const box = fc.tuple(
   fc.integer({ min: -90, max: 400 }),
   fc.integer({ min: -90, max: 260 }),
@@ -22,7 +23,8 @@ it("runs cover each marked tile once, and no other", () => {
   const boxes = fc.array(box, { maxLength: 6 });
   fc.assert(
     fc.property(boxes, boxes, (before, now) => {
-      const [a, b] = [createTiles(WIDTH, HEIGHT), createTiles(WIDTH, HEIGHT)];
+      const a = createTiles(WIDTH, HEIGHT);
+      const b = createTiles(WIDTH, HEIGHT);
       for (const [x, y, w, h] of before) markTiles(a, x, y, x + w, y + h);
       for (const [x, y, w, h] of now) markTiles(b, x, y, x + w, y + h);
       const covered = new Uint8Array(a.columns * a.rows);
@@ -55,7 +57,8 @@ it("blocks cover each marked tile once, and little else", () => {
   const boxes = fc.array(box, { maxLength: 6 });
   fc.assert(
     fc.property(boxes, boxes, fc.nat(30), (before, now, gap) => {
-      const [a, b] = [createTiles(WIDTH, HEIGHT), createTiles(WIDTH, HEIGHT)];
+      const a = createTiles(WIDTH, HEIGHT);
+      const b = createTiles(WIDTH, HEIGHT);
       for (const [x, y, w, h] of before) markTiles(a, x, y, x + w, y + h);
       for (const [x, y, w, h] of now) markTiles(b, x, y, x + w, y + h);
       const covered = new Uint8Array(a.columns * a.rows);
@@ -74,7 +77,9 @@ it("blocks cover each marked tile once, and little else", () => {
         else expect(covered[at]).toBeLessThanOrEqual(1);
       }
       let runs = 0;
-      eachRun(a, b, gap, () => void (runs += 1));
+      eachRun(a, b, gap, () => {
+        runs += 1;
+      });
       expect(blocks).toBeLessThanOrEqual(runs);
     }),
   );

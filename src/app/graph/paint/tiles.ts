@@ -85,21 +85,30 @@ export function eachBlock(
   gap: number,
   block: (x: number, y: number, width: number, height: number) => void,
 ): void {
-  let [left, top, right, bottom] = [0, 0, 0, 0];
+  let left = 0;
+  let top = 0;
+  let right = 0;
+  let bottom = 0;
   const flush = (): void => {
     if (right > left) block(left, top, right - left, bottom - top);
   };
   eachRun(a, b, gap, (x, y, width, height) => {
-    const [nextLeft, nextRight] = [Math.min(left, x), Math.max(right, x + width)];
+    const nextLeft = Math.min(left, x);
+    const nextRight = Math.max(right, x + width);
     const isBelow = y === bottom && right > left;
     const joined = (nextRight - nextLeft) * (y + height - top);
     const apart = (right - left) * (bottom - top) + width * height;
     if (isBelow && joined - apart <= gap * TILE * TILE) {
-      [left, right, bottom] = [nextLeft, nextRight, y + height];
+      left = nextLeft;
+      right = nextRight;
+      bottom = y + height;
       return;
     }
     flush();
-    [left, top, right, bottom] = [x, y, x + width, y + height];
+    left = x;
+    top = y;
+    right = x + width;
+    bottom = y + height;
   });
   flush();
 }

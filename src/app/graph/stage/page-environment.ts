@@ -38,7 +38,8 @@ export function watchPage(host: HTMLElement, changed: () => void): PageEnvironme
   document.addEventListener("visibilitychange", changed, { signal });
   const observer = new ResizeObserver(() => {
     scale = scaleOfText();
-    const [width, height] = [host.clientWidth / scale, host.clientHeight / scale];
+    const width = host.clientWidth / scale;
+    const height = host.clientHeight / scale;
     if (width === size.width && height === size.height) return;
     size = { width, height };
     changed();

@@ -68,7 +68,8 @@ const FRAMES_PER_PICTURE = 3;
  * function takes the total number of records and returns true to skip the frame.
  */
 export function createFloodFilter(): (records: number) => boolean {
-  let [before, flooded] = [0, 0];
+  let before = 0;
+  let flooded = 0;
   return (records) => {
     flooded = records - before >= FLOOD_PER_FRAME ? flooded + 1 : 0;
     before = records;

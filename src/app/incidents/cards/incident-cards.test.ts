@@ -33,7 +33,9 @@ function openSession() {
       now = instant(at);
       inbox.onFrame({ at: now, wire });
     },
-    pass: (to: number): void => void (now = instant(to)),
+    pass: (to: number): void => {
+      now = instant(to);
+    },
   };
 }
 

@@ -90,7 +90,8 @@ it("that no member answers is an alarm and a row of a report, and its text stays
   } as const;
   for (const at of [1_000, 4_000]) say(at, "unknown unknown unknown", hostile);
   const { incidents } = sessionHistory(live);
-  const [now, leaderlessThreshold] = [instant(4_000), duration(5_000)];
+  const now = instant(4_000);
+  const leaderlessThreshold = duration(5_000);
   const input = { now, incidents, lastMessageAt: now, leaderlessThreshold };
   const { raised } = new AlarmFold(instant(0)).update({ ...input, connection: "live" });
   const rows = incidents.map((incident) => incidentRow(incident, { now, nameOf: String }));

@@ -96,7 +96,8 @@ export function nodeRates(eventLog: EventLog, now: Instant): NodeRates {
   for (let seq = begin; seq < end; seq++) {
     const index = eventLog.indexOf(seq);
     if (columns.record[index] !== RECORD.event) continue;
-    const [source, target] = [columns.source[index] ?? 0, columns.target[index] ?? 0];
+    const source = columns.source[index] ?? 0;
+    const target = columns.target[index] ?? 0;
     if (source < sent.length) sent[source] = (sent[source] ?? 0) + perSecond;
     if (target < received.length) received[target] = (received[target] ?? 0) + perSecond;
   }

@@ -21,7 +21,8 @@ export function useFittedTexts(
   const [available, setAvailable] = useState({ name: 0, address: 0, em: 0, family: "" });
   useLayoutEffect(() => {
     const heads = table.current?.querySelectorAll("thead th");
-    const [name, address] = [heads?.[0], heads?.[columns.indexOf("address")]];
+    const name = heads?.[0];
+    const address = heads?.[columns.indexOf("address")];
     if (name === undefined) return undefined;
     const observer = new ResizeObserver(() => {
       const { fontSize, fontFamily: family } = getComputedStyle(name);

@@ -13,7 +13,8 @@ it("has pieces of one scale that hold all of a time range, the newest scale firs
   expect([stale.isEmpty, stale.covering(0, 1)]).toEqual([true, undefined]);
   const wide = piece(0, 1_000);
   stale.add([wide]);
-  const [first, second] = [piece(100, 200), piece(200, 300)];
+  const first = piece(100, 200);
+  const second = piece(200, 300);
   stale.add([second, first]);
   expect(stale.covering(150, 250)).toEqual([first, second]);
   expect(stale.covering(250, 350)).toEqual([wide]);

@@ -96,7 +96,8 @@ export class ArrowStrips {
     const counts = { events: 0, leftOut: 0, isWhole: true };
     const started = performance.now();
     for (let n = Math.floor(begin / long); n * long < begin + length; n++) {
-      const [from, to] = [Math.round(n * long), Math.round((n + 1) * long)];
+      const from = Math.round(n * long);
+      const to = Math.round((n + 1) * long);
       const at = origin + from - begin;
       const mayDraw = performance.now() - started < BUDGET_MS;
       const strip = this.#strip(n, from, to, frame, axes, mayDraw);
@@ -209,7 +210,8 @@ export class ArrowStrips {
 
 /** Counts events that begin in window and strip: those on a strip's edge are drawn on two. */
 function eventsIn({ arrows, from, to }: ArrowStrip, window: TimeWindow): number {
-  const [begin, end] = [Math.max(from, window.from), Math.min(to, window.to)];
+  const begin = Math.max(from, window.from);
+  const end = Math.min(to, window.to);
   let events = 0;
   for (let n = 0; n < arrows.count; n++) {
     const middle = ((arrows.first[n] ?? 0) + (arrows.last[n] ?? 0)) / 2;

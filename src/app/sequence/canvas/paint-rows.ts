@@ -68,7 +68,8 @@ function paintGround(pen: Pen, scene: RowsScene, row: PlacedRow, theme: ThemeNam
     pen.rect(box(scene.rowHeight + 2, 2), surface, 1, 5);
   }
   const font = { size: isRoomy ? 14 : 12, weight: isOutlined ? 700 : 400 };
-  const [x, color] = [4 * margin, isOutlined ? ink : muted];
+  const x = 4 * margin;
+  const color = isOutlined ? ink : muted;
   pen.text(time, x, y, { ...font, color, isCentered: true, maxWidth: scene.plot.x - x });
 }
 
@@ -93,7 +94,9 @@ function paintRowArrows(pen: Pen, row: PlacedRow, y: number, unit: number, theme
   const { isReply, icons } = row;
   if (row.arrows.length === 0) return;
   const color = kindStyle(row.look).color[theme];
-  const [long, half, width] = [(isReply ? 11 : 14) * unit, 6.5 * unit, 2.5 * unit];
+  const long = (isReply ? 11 : 14) * unit;
+  const half = 6.5 * unit;
+  const width = 2.5 * unit;
   const arrows = row.arrows.map(({ from, to, isLost }) => {
     const way = to > from ? 1 : -1;
     const gap = (isLost || icons.some(({ x }) => x === to) ? 17 : 8) * unit;
@@ -145,11 +148,13 @@ function paintWord(pen: Pen, row: PlacedRow, word: RowWord, theme: ThemeName): v
   const y = row.y - (word.isAbove ? size * 0.5 : 0);
   const font = { size, weight, anchor: "middle", isCentered: true } as const;
   const plate = (color: string, height: number, corner: number, inset = 0): void => {
-    const [w, h] = [width - 2 * inset, height - 2 * inset];
+    const w = width - 2 * inset;
+    const h = height - 2 * inset;
     pen.rect({ x: x - w / 2, y: y - h / 2, width: w, height: h }, color, 1, corner - inset);
   };
   if (look === "granted" || look === "refused") {
-    const [vote, height] = [palette.status.candidate, size + 11];
+    const vote = palette.status.candidate;
+    const height = size + 11;
     plate(vote, height, height / 2);
     if (look === "refused") plate(palette.surface, height, height / 2, 2);
     if (word.hasMark)
@@ -169,7 +174,8 @@ function paintName(pen: Pen, scene: RowsScene, lane: SequenceLane, theme: ThemeN
   const { position: x, status } = lane;
   const palette = PALETTES[theme];
   const size = Math.round(Math.max(12, Math.min(22, scene.fontSize + 4, spacing / 6)));
-  const [font, maxWidth] = [{ size, weight: 700 }, spacing - 6];
+  const font = { size, weight: 700 };
+  const maxWidth = spacing - 6;
   const name = fitted(lane.shortName, font, scene.cutName, maxWidth);
   const y = plot.y - (isReplay ? 16 : 21 + size / 2);
   const look = { size: 12, anchor: "middle", isCentered: true, maxWidth } as const;

@@ -68,7 +68,8 @@ export class SequencePainter {
   }
 
   resize(width: number, height: number, ratio: number): void {
-    const [w, h] = [Math.round(width * ratio), Math.round(height * ratio)];
+    const w = Math.round(width * ratio);
+    const h = Math.round(height * ratio);
     this.#ratio = ratio;
     if (this.#canvas.width === w && this.#canvas.height === h) return;
     this.#canvas.width = w;
@@ -88,7 +89,8 @@ export class SequencePainter {
 
   /** Paints only if something has changed. */
   paintRows(scene: RowsScene, style: SequenceStyle): void {
-    const [context, ratio] = [this.#context, this.#ratio];
+    const context = this.#context;
+    const ratio = this.#ratio;
     const rows = JSON.stringify([scene, style, ratio]);
     if (context === null || rows === this.#paintedRows) return;
     this.#paintedRows = rows;
@@ -117,7 +119,8 @@ export class SequencePainter {
     look: SequenceStyle,
     selected: number | undefined,
   ): void {
-    const [composer, ratio] = [this.#composer, this.#ratio];
+    const composer = this.#composer;
+    const ratio = this.#ratio;
     const style = {
       theme: look.theme,
       kindName: scene.kindName,

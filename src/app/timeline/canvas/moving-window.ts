@@ -20,7 +20,8 @@ import type { TimelineRange } from "../../../core/picture/timeline/index.ts";
 import type { TimelineState } from "./timeline-state.ts";
 
 /** Until the viewer moves the window, it shows all of a young source, and then the last minute. */
-const [LEAST_SPAN_MS, LIVE_SPAN_MS] = [5_000, 60_000];
+const LEAST_SPAN_MS = 5_000;
+const LIVE_SPAN_MS = 60_000;
 /** A window that shows everything has this much spare space, before it is fitted again. */
 const SLACK = 0.1;
 const SHORTEST_MS = 5;

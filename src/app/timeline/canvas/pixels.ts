@@ -59,7 +59,8 @@ function middleOf({ x0, x1, y0, y1 }: Area, divisor: number, unit: number): Area
 }
 
 function fill({ data, width, height }: Pixels, area: Area, color: number): void {
-  const [left, right] = [Math.max(0, area.x0), Math.min(width, area.x1)];
+  const left = Math.max(0, area.x0);
+  const right = Math.min(width, area.x1);
   if (right <= left) return;
   for (let y = Math.max(0, area.y0); y < Math.min(height, area.y1); y += 1) {
     data.fill(color, y * width + left, y * width + right);
@@ -72,7 +73,8 @@ function pattern(
   color: number,
   isSet: (x: number, y: number) => boolean,
 ): void {
-  const [left, right] = [Math.max(0, area.x0), Math.min(width, area.x1)];
+  const left = Math.max(0, area.x0);
+  const right = Math.min(width, area.x1);
   for (let y = Math.max(0, area.y0); y < Math.min(height, area.y1); y += 1) {
     const row = y * width;
     for (let x = left; x < right; x += 1) if (isSet(x, y)) data[row + x] = color;

@@ -116,7 +116,8 @@ function writeProblems(
       const start =
         band.row === undefined ? findFirstGap(band, taken, width) : labelStart(scene, band, width);
       if (start === undefined) continue;
-      const [x, inset] = [Math.round(start), band.row === undefined ? 3 : 1];
+      const x = Math.round(start);
+      const inset = band.row === undefined ? 3 : 1;
       context.fillStyle = colors.problem.soft;
       context.fillRect(
         x + PLATE.edge,

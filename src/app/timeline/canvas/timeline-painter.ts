@@ -102,7 +102,8 @@ function drawProblemFrames(
   palette: Palette,
   colors: TimelineColors,
 ): void {
-  const [alarm, line] = [pixelOf(palette.alarm), pixelOf(colors.problem.line)];
+  const alarm = pixelOf(palette.alarm);
+  const line = pixelOf(colors.problem.line);
   for (const { x0, x1, y, height, row } of problems) {
     if (row === undefined) {
       // The strip stays above the leaders' names, unless it is too short to be seen there.

@@ -33,7 +33,9 @@ function opened() {
         { type: "problem", x0: 300, x1: 400, y: 50, height: 18, texts: [], problem: CRASH },
       ],
     },
-    hover: (at) => void (seen.hoverX = at?.x),
+    hover: (at) => {
+      seen.hoverX = at?.x;
+    },
     openProblem: ({ kind }) => void seen.opened.push(kind),
     act: (action) =>
       action({
@@ -48,7 +50,9 @@ function opened() {
         },
         timeRange: state.timeRange,
         loop: undefined,
-        show: (next) => void (seen.window = next),
+        show: (next) => {
+          seen.window = next;
+        },
         seek: (at) => void seen.seeks.push(at),
         goLive: () => void seen.seeks.push("live"),
         setLoop: () => undefined,

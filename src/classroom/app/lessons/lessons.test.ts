@@ -47,7 +47,8 @@ test("a lecture has its steps in the order of its address, from several lessons"
     { id: "partition", step: "cut" },
     { id: "election", step: "votes" },
   ];
-  const [first, second] = [stepOf("partition", "cut"), stepOf("election", "votes")];
+  const first = stepOf("partition", "cut");
+  const second = stepOf("election", "votes");
   expect(wayFrom(first, lecture).next).toEqual(lecture[1]);
   expect(wayFrom(second, lecture).next).toBeUndefined();
   expect(wayFrom(second, lecture).before).toEqual({ ...lecture[0], part: "end" });

@@ -91,7 +91,8 @@ function messagesAt(
   const proved = proof.flatMap(({ at: sentAt, message }): RingMessage[] => {
     if (!("type" in message) || sentAt > at || message.source === message.target) return [];
     const { source, target, details: kind, outcome } = message;
-    const [isLost, isPast] = [outcome === "dropped", sentAt <= at - RECENT_MS];
+    const isLost = outcome === "dropped";
+    const isPast = sentAt <= at - RECENT_MS;
     return [{ at: sentAt, source, target, kind, isLost, isPast, isProof: true }];
   });
   const count = countUntil(run.messages, at);
@@ -141,12 +142,11 @@ function RingMessages(props: {
     servers[props.cluster.nodes.findIndex((node) => node.uuid === uuid)] ?? center;
   const size = Math.min(30, radius * 1.2);
   const drawn = props.messages.map(({ source, target, kind, isLost, isProof, isPast }) => {
-    const [from, to] = [placeOf(source), placeOf(target)];
+    const from = placeOf(source);
+    const to = placeOf(target);
     const edge = (radius * 1.4) / Math.max(1, distance(from, to));
-    const [start, end] = [
-      picture.pointBetween(from, to, edge),
-      picture.pointBetween(to, from, edge),
-    ];
+    const start = picture.pointBetween(from, to, edge);
+    const end = picture.pointBetween(to, from, edge);
     // Nearer to its sender, so that a request and its reply both have room.
     const { x, y } = picture.pointBetween(start, end, 0.25);
     const key = `path ${source} ${target}`;

@@ -39,7 +39,8 @@ export function stripScale(
     return xs;
   };
   // Even a crowded timeline shows which pauses were long.
-  let [low, high] = [visibleWidth / 4, visibleWidth];
+  let low = visibleWidth / 4;
+  let high = visibleWidth;
   const span = Math.max(1, until - from);
   for (let round = 0; round < 12; round += 1) {
     const middle = (low + high) / 2;

@@ -126,7 +126,8 @@ it.each([
 });
 
 it.each([0, 1])("counts from 1 where progress stopped, in a log that counts from %i", (first) => {
-  const [none, last] = [first - 1, first + 3];
+  const none = first - 1;
+  const last = first + 3;
   const written = appends("AB", 1, [none, 0], [1, 1, 1, 1], true, none);
   const beat = (link: string, isTaken = true) => appends(link, 1, [last, 1], [], isTaken, last);
   const cause = (...steps: object[]) => checked(TEST, written, steps).tests[0]?.cause?.sentence;

@@ -59,7 +59,9 @@ it.each<[string, Step]>([
 });
 
 it("notes such a leader in an exporter's stream", () => {
-  const [check, reader, at] = [new StreamCheck(), new PrintedLineReader(), instant(0)];
+  const check = new StreamCheck();
+  const reader = new PrintedLineReader();
+  const at = instant(0);
   // Without the frame that says where they come from, these frames are an exporter's.
   for (const line of [TEST, ...REFUSED, leads()].flat(2))
     for (const wire of reader.read(JSON.stringify(line)) ?? []) check.addFrame({ at, wire });
@@ -88,7 +90,8 @@ it(
   () => {
     let caught = 0;
     for (let seed = 1; seed <= shortOrLong(5, 40); seed += 1) {
-      const [{ members, lines }, random] = [printedWorld(seed), randomFrom(seed)];
+      const { members, lines } = printedWorld(seed);
+      const random = randomFrom(seed);
       const cut = Math.floor((random() * lines.length) / 2);
       const everyone = [...new Set(lines.flatMap(({ from, to }) => [from, to]))];
       const found = [

@@ -177,8 +177,10 @@ interface DescribedChange {
 }
 
 function hasVotedTwice({ before, after }: DescribedChange, tracks: NodeTracks): boolean {
-  const [was, is] = [before.raft, after.raft];
-  const [first, second] = [was?.votedFor ?? "", is?.votedFor ?? ""];
+  const was = before.raft;
+  const is = after.raft;
+  const first = was?.votedFor ?? "";
+  const second = is?.votedFor ?? "";
   // Many programs also note there whom they follow.
   const claim = tracks.nodes.get(second)?.lastClaim;
   const isLeader = claim !== undefined && claim.term === is?.term;
@@ -190,7 +192,8 @@ function checkFacts(
   { at, before, after }: DescribedChange,
   findings: Pick<CheckResults, "add">,
 ): void {
-  const [was, is] = [before.raft, after.raft];
+  const was = before.raft;
+  const is = after.raft;
   if (was === undefined || is === undefined || was === is) return;
   const rule = (words: string, level: CheckResult["level"] = "wrong"): void =>
     findings.add(findingOf(level, "raft-rule", at, after, words));

@@ -87,7 +87,8 @@ export class Conventions {
       return node;
     const { lastLogIndex: _last, commitIndex: _commit, lastApplied: _applied, ...raft } = node.raft;
     for (const name of STATE_INDEXES) {
-      const [index, shift] = [node.raft[name], this.inStates[name]];
+      const index = node.raft[name];
+      const shift = this.inStates[name];
       if (index !== undefined && shift !== undefined)
         Object.assign(raft, { [name]: index + shift });
     }
@@ -118,7 +119,8 @@ export class Conventions {
         this.hasLaggingTerms ||= fields.number("term") === 0 && fields.isGranted === true;
     } else if (details === "request-vote") {
       this.asksItself ||= source === target;
-      const [index, term] = [fields.number("lastLogIndex"), fields.number("lastLogTerm")];
+      const index = fields.number("lastLogIndex");
+      const term = fields.number("lastLogTerm");
       this.#hasUnreadVotes ||= fields.isUnreadable("lastLogIndex");
       this.#votes.learn(source, fields.term ?? 0, index, term);
     } else if (details === "append-entries" || details === "heartbeat") {
@@ -134,7 +136,8 @@ export class Conventions {
 
   /** Draws the conclusions, and lists all that a reader may depend on. */
   #settle(): readonly unknown[] {
-    const [first, appends] = [this.#first, this.#appends.shift];
+    const first = this.#first;
+    const appends = this.#appends.shift;
     const votes = this.#hasUnreadVotes
       ? undefined
       : this.#votes.shiftAmong([this.#votes.byEmptyLog ?? appends, appends], appends);
@@ -197,13 +200,15 @@ class AppendCounting {
 
   /** -1 alone proves nothing: it may mean “none”, or precede a dummy entry of term 0. */
   learn(follower: string, fields: RaftFields): void {
-    const [index, term] = [fields.number("prevLogIndex"), fields.number("prevLogTerm")];
+    const index = fields.number("prevLogIndex");
+    const term = fields.number("prevLogTerm");
     const isUnreadable = fields.isUnreadable("prevLogIndex") || fields.isUnreadable("prevLogTerm");
     // Once the log's start is known, a careless heartbeat hides nothing.
     if (isUnreadable && (this.#start === undefined || fields.entryTerms?.length !== 0))
       this.#decide(undefined);
     if (this.#isFinal || index === undefined || term === undefined) return;
-    const [terms, link] = [fields.entryTerms ?? [], `${fields.term} ${follower}`];
+    const terms = fields.entryTerms ?? [];
+    const link = `${fields.term} ${follower}`;
     if (index >= 0 && term > 0) this.#onEntry(index, fields.entryTerms?.length !== 0, link);
     else if (index > 0 || index < -1) return;
     else if (terms.length > 0) this.#onStart((terms[0] ?? 0) > 0 ? index : 0, terms.length, link);
@@ -228,7 +233,10 @@ class AppendCounting {
       this.#lengths.delete(link);
       const isEntryZero = index === 0 && (this.#start === -1 || hasEntries);
       if (isEntryZero || (lengths.has(index + 1) && !lengths.has(index))) this.#decide(1);
-      else [this.shift, this.#isInDoubt] = [undefined, true];
+      else {
+        this.shift = undefined;
+        this.#isInDoubt = true;
+      }
     }
   }
 
@@ -282,7 +290,8 @@ class EndCounting {
     const claim = this.#claims.get(leader);
     if (this.#isFinal || claim === undefined || claim.inTerm !== fields.term) return;
     const terms = [fields.number("prevLogTerm"), ...(fields.entryTerms ?? [])];
-    const [before, place] = [fields.number("prevLogIndex"), terms.lastIndexOf(claim.term)];
+    const before = fields.number("prevLogIndex");
+    const place = terms.lastIndexOf(claim.term);
     if (before === undefined || place === -1) return;
     const distance = before + place - claim.index;
     // No way of counting explains more.

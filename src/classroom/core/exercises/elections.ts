@@ -89,7 +89,8 @@ function tally({ hosts }: World, { votes, members }: Election) {
     const possible = hosts.filter(
       (voter) => (votes.get(voter.id) ?? (voter.status === "removed" ? NOBODY : id)) === id,
     );
-    const [hasWon, canWin] = [isMajority(membership, given), isMajority(membership, possible)];
+    const hasWon = isMajority(membership, given);
+    const canWin = isMajority(membership, possible);
     const needed = quorumSize(membership.voters.length);
     return { id, count: given.length, needed, hasWon, canWin };
   });

@@ -88,7 +88,8 @@ function replaced(): WorldCheck {
     const open = [...seen].filter((each) => !safe.has(each));
     const lost = open.find((each) => !logged.has(each));
     const shown = lost ?? open.at(-1) ?? [...seen].at(-1);
-    const [first, then] = ["get a write into a log without committing it", "get it overwritten"];
+    const first = "get a write into a log without committing it";
+    const then = "get it overwritten";
     if (shown === undefined) return [toDo(first, "No client has written anything."), toDo(then)];
     const text = textOf(shown);
     if (lost !== undefined) return [met(`${text} was in a log.`), met("No log has it any more.")];

@@ -4,7 +4,13 @@ import { seconds, setupOf } from "../simulation/index.ts";
 import { after, all, committed, leads, logEnd, logTerms, logs, role, status } from "./condition.ts";
 import { type Lesson, act, host, once, write } from "./lesson.ts";
 
-const [TOP, A, B, C, D, E, F] = [1, 2, 3, 4, 5, 6, 7] as const;
+const TOP = 1;
+const A = 2;
+const B = 3;
+const C = 4;
+const D = 5;
+const E = 6;
+const F = 7;
 
 /** The logs of the figure: the leader for term 8 first, then the possible followers. */
 export const FIGURE_7: readonly (readonly number[])[] = [

@@ -94,7 +94,9 @@ function planStep({ id, setup }: Lesson, step: LessonStep, from?: PlannedStep): 
   const kinds = new Set<string>();
   let requests = from?.requests ?? [];
   let askedAt: Microseconds | undefined;
-  const onFact = (fact: WorldFact): void => void (requests = withFact(requests, fact));
+  const onFact = (fact: WorldFact): void => {
+    requests = withFact(requests, fact);
+  };
   const { world, actions } = playStep(name, step, start, onFact, (seen, time) => {
     for (const { message } of seen.network.inFlight) kinds.add(message.type);
     for (const next of text.slice(paragraphs.length)) {

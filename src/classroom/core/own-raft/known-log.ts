@@ -66,7 +66,8 @@ function conflicts({ runs }: KnownLog, { index, term }: LogPosition): boolean {
 }
 
 function put(log: KnownLog, entries: readonly LogPosition[], owner: LogOwner): KnownLog {
-  const [first, last] = [entries[0], entries.at(-1)];
+  const first = entries[0];
+  const last = entries.at(-1);
   if (first === undefined || last === undefined) return log;
   let { runs, doubted, length } = log;
   if (entries.some((entry) => conflicts(log, entry))) {

@@ -49,7 +49,8 @@ export class RunBuilder {
   onNode(node: ClusterNode, at: Instant): void {
     const { nodes, leads, news } = this.run;
     const { uuid } = node;
-    const [status, term] = [node.isDescribed ? statusOf(node) : "unknown", node.raft?.term];
+    const status = node.isDescribed ? statusOf(node) : "unknown";
+    const term = node.raft?.term;
     const before = this.#facts(uuid);
     if (before === undefined) {
       if (nodes.size >= NODES_LIMIT || uuid === "") return;

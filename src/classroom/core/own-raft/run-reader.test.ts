@@ -15,7 +15,8 @@ import {
 
 /** The lines are 1 ms apart; a number is a pause. */
 function runsOf(...lines: readonly (object | number)[]): readonly TestRun[] {
-  const [printed, reader] = [new PrintedLineReader(), new RunReader()];
+  const printed = new PrintedLineReader();
+  const reader = new RunReader();
   let at = 0;
   reader.addFrame({ at: instant(0), wire: ORIGIN_FRAME });
   for (const line of lines) {
@@ -166,7 +167,8 @@ describe("a test", () => {
   });
 
   it("joins a step with its outcome, also if steps overlap or repeat", () => {
-    const [x, y] = [{ step: "x" }, { step: "y" }];
+    const x = { step: "x" };
+    const y = { step: "y" };
     const { steps } = runOf(x, y, { ...x, passed: true }, { ...x, passed: false }, x);
     expect(
       joinedSteps(steps)

@@ -63,7 +63,10 @@ export class PrintedCluster {
       );
       life.role = life.isStopped ? "inactive" : "follower";
       // The node may have forgotten its term.
-      if (!life.isStopped && life.instance > 0) [life.term, life.hasStood] = [0, false];
+      if (!life.isStopped && life.instance > 0) {
+        life.term = 0;
+        life.hasStood = false;
+      }
       const state = life.isStopped ? life.role : life.role + INFERRED;
       return [frameOf(line, [nodeChange(writer, { state })])];
     }
@@ -161,6 +164,7 @@ function inferredFrom(
     role = isNewTerm || fields.isSuccess === true ? "follower" : undefined;
   if (role === undefined || (role === life.role && !isNewTerm)) return [];
   life.hasStood = role !== "follower" || (life.hasStood && !isNewTerm);
-  [life.role, life.term] = [role, term];
+  life.role = role;
+  life.term = term;
   return [nodeChange(source, { state: role + INFERRED, raft: { term } })];
 }

@@ -34,7 +34,8 @@ async function* messagesInOutput(
   /** The messages until both are known. */
   const early: { readonly frame: string; readonly time: number | undefined }[] = [];
   let at = 0;
-  let [others, torn] = [0, 0];
+  let others = 0;
+  let torn = 0;
   const splitter = new LineSplitter();
   const put = ({ frame, time }: (typeof early)[number]): string => {
     // A message without a timestamp came right after the previous one.

@@ -47,7 +47,8 @@ describe("a repeated members line", () => {
   });
 
   it("begins a cluster after the late messages of the last one", () => {
-    const [late, first] = [sends("S0", "AppendEntries", 4), says("S1", "candidate", 1)];
+    const late = sends("S0", "AppendEntries", 4);
+    const first = says("S1", "candidate", 1);
     expect(framesOf(...elected(4), MEMBERS, late, first)).toEqual(
       [...elected(4), late, MEMBERS, first].map(frameInLine),
     );

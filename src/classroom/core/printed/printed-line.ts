@@ -127,7 +127,8 @@ export function nodeChange(uuid: string, facts: Omit<NodeReport, "uuid">): Messa
 
 function eventLine(json: JsonObject): PrintedLine | undefined {
   const { from, to, kind, ts: _ts, time: _time, outcome, latencyMs, ...payload } = json;
-  const [source, target] = [readNodeName(from), readNodeName(to)];
+  const source = readNodeName(from);
+  const target = readNodeName(to);
   if (source === undefined || target === undefined) return undefined;
   const fields = new RaftFields({ payload });
   const name = typeof kind === "string" ? kind : unnamedKind(payload, fields);
@@ -163,7 +164,8 @@ function votedForOf(value: unknown): unknown {
 /** Milliseconds per unit of a Unix time: seconds, microseconds and nanoseconds. */
 const UNITS = [1e3, 1e-3, 1e-6];
 /** From the year 2001 to 2100, in milliseconds. */
-const [EARLIEST, LATEST] = [1e12, 4.1e12];
+const EARLIEST = 1e12;
+const LATEST = 4.1e12;
 
 function timeOf(json: JsonObject): { readonly ts?: number } {
   const time = own(json, "ts") ?? own(json, "time");

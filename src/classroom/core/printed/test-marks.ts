@@ -93,8 +93,10 @@ export function markIn(json: JsonObject): TestMark | undefined {
 
 function nodeMarkIn(json: JsonObject, node: string): TestMark | undefined {
   if (own(json, "role") !== undefined || own(json, "kind") !== undefined) return undefined;
-  const [index, call] = [numberOf(own(json, "applied")), numberOf(own(json, "call"))];
-  const [command, isReceived] = [own(json, "command"), own(json, "received")];
+  const index = numberOf(own(json, "applied"));
+  const call = numberOf(own(json, "call"));
+  const command = own(json, "command");
+  const isReceived = own(json, "received");
   if (index !== undefined) {
     const isSnapshot = own(json, "snapshot") === true;
     const what = command === undefined ? {} : { command: JSON.stringify(command) };

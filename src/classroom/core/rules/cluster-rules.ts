@@ -201,7 +201,8 @@ export class ClusterRules {
   }
 
   #onVote(reply: Sent, call: Call | undefined): void {
-    const [term, { isGranted, term: said }] = [this.#calls.termOfVote(reply, call), reply.fields];
+    const term = this.#calls.termOfVote(reply, call);
+    const { isGranted, term: said } = reply.fields;
     this.#majorities.onReply(reply, call);
     if (isGranted === undefined) return;
     if (term !== undefined) {

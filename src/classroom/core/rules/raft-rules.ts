@@ -150,7 +150,8 @@ export class RaftRules {
   }
 
   #onEvent(message: EventMessage): void {
-    const [at, mark] = [this.#now, this.conventions.markOf(message)];
+    const at = this.#now;
+    const mark = this.conventions.markOf(message);
     if (mark !== undefined) {
       this.lives?.onMark(mark, at);
       this.coverage.onMark(mark);
@@ -167,7 +168,8 @@ export class RaftRules {
     this.#reported.clear();
     this.#doubtful.clear();
     const sure: OnViolation = (...found) => {
-      const [key, level] = [keyOf(found), levelOf(found[0], found[4])];
+      const key = keyOf(found);
+      const level = levelOf(found[0], found[4]);
       const before = this.#reported.get(key);
       if (before === "wrong" || before === level || this.#reported.size >= REPORTED_LIMIT) return;
       if (whyUnsettled(found[0], this.conventions) !== undefined) return;

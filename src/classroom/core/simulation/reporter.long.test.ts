@@ -130,7 +130,8 @@ describe("the messages of a simulated exporter", () => {
   it.each(["paper", "etcd"] as const)(
     "name a removed leader no more, by the rules of %s",
     (rules) => {
-      const [reporter, late] = [new ClusterReporter(), new ClusterReporter()];
+      const reporter = new ClusterReporter();
+      const late = new ClusterReporter();
       let { world } = advance(createWorld(setupOf({ seed: 8, rules })), seconds(5));
       const { id = 0 } = world.hosts.find(({ raft }) => raft.role === "leader") ?? {};
       reporter.state(world);

@@ -156,7 +156,8 @@ export class ClusterReporter {
   }
 
   #emitEvent(from: NodeId, to: NodeId, fields: EventFields, at: Microseconds): void {
-    const [source, target] = [this.#uuidOf(from), this.#uuidOf(to)];
+    const source = this.#uuidOf(from);
+    const target = this.#uuidOf(to);
     if (this.#deleted.has(source) || this.#deleted.has(target)) return;
     this.#messages.push({ type: "event", source, target, ...fields, ...this.#stamp(at) });
   }

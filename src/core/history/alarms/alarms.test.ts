@@ -152,7 +152,8 @@ describe("alarms", () => {
     );
     fc.assert(
       fc.property(moves, (steps) => {
-        const [seldom, often] = [createAlarmFixture(), createAlarmFixture()];
+        const seldom = createAlarmFixture();
+        const often = createAlarmFixture();
         let at = 0;
         for (const { cluster } of [seldom, often]) cluster.state(0, THREE_NODES);
         for (const { wait, state, look } of steps) {

@@ -77,14 +77,16 @@ function naively(a: Recorded, b: Recorded, shift: number): readonly Divergence[]
     }
     return { cluster: belief.cluster, lost: belief.status?.type === "offline" };
   };
-  const [from, to] = [Math.max(0, shift), Math.min(a.to, b.to + shift)];
+  const from = Math.max(0, shift);
+  const to = Math.min(a.to, b.to + shift);
   const times = new Set([from, ...a.came.map((c) => c.at), ...b.came.map((c) => c.at + shift)]);
   const held = new Map<string, string>();
   let leads = "";
   const found: Divergence[] = [];
   for (const time of [...times].toSorted((x, y) => x - y)) {
     if (time < from || time > to) continue;
-    const [inA, inB] = [at(a, time), at(b, time - shift)];
+    const inA = at(a, time);
+    const inB = at(b, time - shift);
     if (inA.lost || inB.lost || !hasCommonNodes(inA.cluster, inB.cluster)) continue;
     const matrix = compareClusters([inA.cluster, inB.cluster], Infinity);
     const uuids = new Set<string>();

@@ -86,7 +86,8 @@ export class DifferenceSearch<Status extends ConnectionStatus> {
 
   #nextReader(): readonly [PaneIndex, number] {
     const [a, b] = this.#readers;
-    const [inA, inB] = [a.next, b.next + this.#shift];
+    const inA = a.next;
+    const inB = b.next + this.#shift;
     return inA <= inB ? [0, inA] : [1, inB];
   }
 
@@ -249,10 +250,8 @@ class DifferenceTracker {
     const [a, b] = this.#clusters;
     const nodes = [a.nodes.get(uuid), b.nodes.get(uuid)] as const;
     if (!nodes.some((node) => node?.isDescribed === true)) return SAME;
-    const [inA, inB] = [
-      reportedStatusOf(nodes[0], a.isDescribed),
-      reportedStatusOf(nodes[1], b.isDescribed),
-    ];
+    const inA = reportedStatusOf(nodes[0], a.isDescribed);
+    const inB = reportedStatusOf(nodes[1], b.isDescribed);
     if (inA === undefined || inB === undefined) return undefined;
     const isOfTerms = inA.term !== undefined && inB.term !== undefined && inA.term !== inB.term;
     if (inA.status === inB.status && !isOfTerms) return SAME;

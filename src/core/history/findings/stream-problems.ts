@@ -88,7 +88,8 @@ function absencesOf(
   };
   const found: StreamFinding[] = [];
   for (let index = 0; index < track.length; index += 1) {
-    const [detail, from] = [detailOf(index), track.beginOf(index)];
+    const detail = detailOf(index);
+    const from = track.beginOf(index);
     if (detail === undefined) continue;
     const wasKnown = index > 0 && track.codeOf(index - 1) !== UNKNOWN;
     const began = changeBy(from, wasKnown && !lateDeaths.has(`${from} ${uuid}`));

@@ -89,7 +89,8 @@ export class EventLogHistory implements EventLogListener {
     const { explanations: { list = NONE } = {}, brokenRules = NONE } = this.reported;
     const problems = this.reported.problems?.list ?? NONE;
     const { isLogs } = originTraits(this.#cluster?.origin);
-    const [fold, { from }] = [this.#fold, this];
+    const fold = this.#fold;
+    const { from } = this;
     const of = [fold, fold.version, from, isLogs, list, problems, brokenRules.at(-1)];
     if (this.#made?.of.every((part, index) => part === of[index]) !== true) {
       // Logs explain each of their elections themselves.
@@ -140,7 +141,10 @@ export class EventLogHistory implements EventLogListener {
 
   onRestart({ seq, from, nodes }: InitialMembers): void {
     this.#fold = new HistoryFold();
-    [this.#notes, this.#notesHead, this.#first, this.tracksFrom] = [[], 0, seq, from];
+    this.#notes = [];
+    this.#notesHead = 0;
+    this.#first = seq;
+    this.tracksFrom = from;
     this.#cluster = undefined;
     for (const after of nodes.values()) this.#fold.change(seq, { at: from, after });
   }
@@ -158,7 +162,8 @@ export class EventLogHistory implements EventLogListener {
 
   onEvent(index: number, seq: number): void {
     const { columns, kinds } = this.eventLog;
-    const [at, kind] = [instant(columns.at[index] ?? 0), columns.kind[index] ?? 0];
+    const at = instant(columns.at[index] ?? 0);
+    const kind = columns.kind[index] ?? 0;
     this.#fold.arrive(at);
     this.series.message(at, kinds.textOf(kind));
     this.#isOfElection[kind] ??= electionKindOf(kinds.textOf(kind)) !== undefined;
@@ -180,7 +185,8 @@ export class EventLogHistory implements EventLogListener {
     }
     const from = instantOfRecord(eventLog, first);
     if (first === this.#first && from === this.tracksFrom) return;
-    [this.#first, this.tracksFrom] = [first, from];
+    this.#first = first;
+    this.tracksFrom = from;
     this.tracks.forgetBefore(from);
   }
 }

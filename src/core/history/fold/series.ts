@@ -95,7 +95,8 @@ export class Series {
     const counts = this.#counts;
     const width = KINDS + 1;
     for (let span = 0; span < SPANS_LIMIT; span += 1) {
-      const [first, second] = [2 * span, 2 * span + 1];
+      const first = 2 * span;
+      const second = 2 * span + 1;
       const both = second < SPANS_LIMIT;
       for (let kind = 0; kind < width; kind += 1) {
         counts[span * width + kind] = both

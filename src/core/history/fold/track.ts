@@ -128,7 +128,8 @@ export class CodeUnions {
     let high = to;
     for (let level = 0; low < high; level += 1) {
       const row = this.#rows[level] ?? [];
-      const [left, right] = [(low + WIDTH - 1) >> BITS, high >> BITS];
+      const left = (low + WIDTH - 1) >> BITS;
+      const right = high >> BITS;
       if (left >= right || this.#rows[level + 1] === undefined)
         return bits | unionOf(row, low, high);
       bits |= unionOf(row, low, left << BITS) | unionOf(row, right << BITS, high);

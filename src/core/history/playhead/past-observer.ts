@@ -43,7 +43,8 @@ export class PastObserver<Status extends ConnectionStatus> {
   at(at: Instant): Observer<Status> {
     const segment = this.#segmentAt(at);
     if (this.#reading?.segment !== segment || at < this.#at) {
-      const [reader, observer] = [new SegmentReader(segment), segment.observer.copy()];
+      const reader = new SegmentReader(segment);
+      const observer = segment.observer.copy();
       this.#reading = { segment, reader, observer };
     }
     this.#at = at;

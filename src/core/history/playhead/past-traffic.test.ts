@@ -18,7 +18,8 @@ it(
         const i = sent.length;
         const ends = [(i * 7) % 5, (i * i + 3) % 5] as const;
         sent.push(ends);
-        const [source, target] = [NAMES[ends[0]] ?? "", NAMES[ends[1]] ?? ""];
+        const source = NAMES[ends[0]] ?? "";
+        const target = NAMES[ends[1]] ?? "";
         eventLog.appendEvent(instant(i), { type: "event", source, target, details: "x" });
       }
     };

@@ -94,7 +94,8 @@ export class ElectionState {
 
   /** The voter's last entry, if the log of the candidate in that term is behind it. */
   newerLog({ request, reply }: VoteAnswer, term: number): LogPosition | undefined {
-    const [theirs, its] = [request?.lastLog, this.logs.get(reply.source)];
+    const theirs = request?.lastLog;
+    const its = this.logs.get(reply.source);
     return theirs && its && its.term < term && isBehind(theirs, its) ? its : undefined;
   }
 

@@ -110,7 +110,8 @@ function foldRound(
     ({ campaign: each }) => !each || (!each.isPreVote && each.term === term),
   );
   const step = { ...join(parts), ...exchangeOf(own) };
-  const [candidates, news] = [candidatesOf(own), newsIn(drafts, context)];
+  const candidates = candidatesOf(own);
+  const news = newsIn(drafts, context);
   const stand = plural(candidates.length, "is a candidate", "are candidates");
   const headline = `${listNames(candidates, nameOf)} ${stand}${termText(" in", term)}.`;
   const lone = candidates.length === 1 ? candidates[0] : undefined;
@@ -143,7 +144,8 @@ function foldRound(
 }
 
 function describeFailures(run: readonly Failure[]): Omit<StepWording, "explanation"> {
-  const [first, last] = [run[0]?.term, run.at(-1)?.term];
+  const first = run[0]?.term;
+  const last = run.at(-1)?.term;
   const isNumbered = first !== undefined && last !== undefined;
   const one = isNumbered ? `Term ${first}` : "This round";
   const many = isNumbered ? `Terms ${first} to ${last}` : `${run.length} rounds`;
@@ -225,7 +227,8 @@ function describeRequest(
   context: WordingContext,
 ): Partial<ReplayStep> {
   if (campaign === undefined) return {};
-  const [{ node, term }, { nameOf }] = [campaign, context];
+  const { node, term } = campaign;
+  const { nameOf } = context;
   const requests = drafts.filter((each) => each.kind === "requests" && each.campaign === campaign);
   const stands = drafts.findIndex((each) => each.campaign === campaign);
   const words = drafts

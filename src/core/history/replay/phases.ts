@@ -13,7 +13,8 @@ export interface Phase {
 export function findPhases(drafts: readonly StepDraft[]): readonly Phase[] {
   const win = drafts.find(({ kind }) => kind === "win");
   if (win === undefined) return findRounds(drafts);
-  const [{ campaign }, winner] = [win, win.changes[0]?.node];
+  const { campaign } = win;
+  const winner = win.changes[0]?.node;
   const stands = drafts.findIndex(
     (each) =>
       each === win || (campaign ? each.campaign === campaign : each.messages[0]?.source === winner),
@@ -46,7 +47,8 @@ function findRounds(drafts: readonly StepDraft[]): Phase[] {
   const phases: (Phase & { drafts: StepDraft[] })[] = [];
   const begun = new Set<Campaign | undefined>([undefined]);
   for (const draft of drafts) {
-    const [{ campaign }, last] = [draft, phases.at(-1)];
+    const { campaign } = draft;
+    const last = phases.at(-1);
     const kind = campaign === undefined ? "cause" : campaign.isPreVote ? "pre-vote" : "round";
     const isNew = draft.kind === "gap" || (!begun.has(campaign) && beginsPhase(last, campaign));
     begun.add(campaign);

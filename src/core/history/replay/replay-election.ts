@@ -74,7 +74,8 @@ function createSteps(
   for (const draft of drafts) {
     context.state.apply(draft);
     if (draft === shown[steps.length]) steps.push(createStep(draft, offsetOf, context));
-    const [phase, first] = [ends.get(draft), steps[folded]];
+    const phase = ends.get(draft);
+    const first = steps[folded];
     if (phase === undefined || first === undefined) continue;
     const isOpen = context.span.to === undefined && draft === all.at(-1);
     phases.push(foldPhase(phase, [first, ...steps.slice(folded + 1)], isOpen, context));

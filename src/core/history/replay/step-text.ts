@@ -150,7 +150,8 @@ export function explainFailure(term: number, context: WordingContext): string {
   const { state, nameOf } = context;
   const campaigns = state.byTerm.get(term) ?? [];
   const { counts, origin } = state.cluster;
-  const [down, needed] = [state.down.get(term) ?? 0, majorityOf(counts)];
+  const down = state.down.get(term) ?? 0;
+  const needed = majorityOf(counts);
   if (counts.listed > 0 && counts.voters - down < needed)
     return `${down} of ${counts.voters} voters ${plural(down, "was", "were")} down, and a majority takes ${needed}.`;
   const [only] = campaigns.length === 1 ? campaigns : [];
@@ -275,7 +276,8 @@ function explainRefusal(
   const chosen = own === term ? (state.votedFor(voter, term) ?? node) : node;
   if (chosen !== node)
     return `has already voted for ${chosen === voter ? "itself" : nameOf(chosen)} in term ${term}`;
-  const [theirs, its] = [request?.lastLog, state.newerLog({ reply, request }, term)];
+  const theirs = request?.lastLog;
+  const its = state.newerLog({ reply, request }, term);
   if (theirs === undefined || its === undefined) return "";
   return its.term > theirs.term
     ? `has a newer log: its last entry is of term ${its.term}, not ${theirs.term}`

@@ -162,7 +162,10 @@ class Unchanged<Value> {
     const text = JSON.stringify([value], (_, each: unknown) =>
       each instanceof Map ? [...each] : each,
     );
-    if (text !== this.#text) [this.value, this.#text] = [value, text];
+    if (text !== this.#text) {
+      this.value = value;
+      this.#text = text;
+    }
     return this.value;
   }
 }

@@ -46,8 +46,11 @@ export class ReplicationProgress {
 
   add(fact: ReplicationFact, at = fact.at): void {
     if (fact.type === "removal") this.#reports.delete(fact.member);
-    else if (fact.type === "gap")
-      [this.#samples, this.#fastSince, this.#lastAt] = [[], undefined, undefined];
+    else if (fact.type === "gap") {
+      this.#samples = [];
+      this.#fastSince = undefined;
+      this.#lastAt = undefined;
+    }
     if (fact.type === "call") this.#addSent({ term: fact.term, index: fact.commitIndex });
     if (fact.type !== "report") return;
     const lastAt = this.#lastAt ?? at;
@@ -83,7 +86,8 @@ export class ReplicationProgress {
   bars(now: Instant): LogBars | undefined {
     const { measure, commitIndex, head, ends } = this.#sample(now);
     if (ends.size === 0) return undefined;
-    const [old, recent] = [this.#before(now - TREND_MS), this.#before(now - BUSY_MS)];
+    const old = this.#before(now - TREND_MS);
+    const recent = this.#before(now - BUSY_MS);
     const informed = [...this.#reports.values()].filter(({ raft }) => raft.commitIndex === head);
     const newestTerm = Math.max(0, ...informed.map(({ raft }) => raft.lastLogTerm ?? 0));
     const all = Array.from(ends, ([uuid, end]): LogBar => {
@@ -139,7 +143,8 @@ export class ReplicationProgress {
     const others = reports.filter(({ role }) => role !== "leader");
     const measure = measureOf(others) ?? measureOf(reports) ?? "commitIndex";
     const ends = new Map<string, number>();
-    let [committed, longest] = [-1, 0];
+    let committed = -1;
+    let longest = 0;
     for (const { member, role, ledTerm = 0, raft, isOld } of reports) {
       const own = role === "leader" ? (raft.lastLogIndex ?? raft.commitIndex) : undefined;
       // A new leader's match indexes are 0 until it has asked.

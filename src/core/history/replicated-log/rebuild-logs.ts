@@ -236,7 +236,8 @@ export class RebuiltLogs {
 
   #onCall(call: CallFact): void {
     const { term, previous, last, commitIndex, at } = call;
-    const [leader, member] = [this.members.get(call.leader), this.members.get(call.member)];
+    const leader = this.members.get(call.leader);
+    const member = this.members.get(call.member);
     if (leader === undefined || member === undefined) return;
     this.#noteWin(leader, term);
     if (last > previous && !call.isDropped) member.snapshots.interrupt();

@@ -128,7 +128,8 @@ export class WriteWording implements Record<
   }
 
   stored(draft: WriteDraft): StepWords {
-    const [names, count] = [this.#names(draft), draft.acts.length];
+    const names = this.#names(draft);
+    const count = draft.acts.length;
     const { informed, copies } = this.#state;
     const { voters, majority, committed } = this.#facts;
     if (informed.size > 0) {
@@ -163,7 +164,8 @@ export class WriteWording implements Record<
         headline: `Entry ${index} is committed:`,
         explanation: `${this.#nameOf(committed?.member ?? "")}’s commit index has reached it.`,
       };
-    const [leader, { copies }] = [this.#leader, this.#state];
+    const leader = this.#leader;
+    const { copies } = this.#state;
     const lead = `So far, only ${leader} knows of the commit.`;
     const rest = `The followers’ commit indexes are still below ${index}.`;
     return {
@@ -188,7 +190,8 @@ export class WriteWording implements Record<
   }
 
   applied(draft: WriteDraft): StepWords {
-    const [{ voters }, count] = [this.#facts, draft.acts.length];
+    const { voters } = this.#facts;
+    const count = draft.acts.length;
     const isAll = count > 2 && count === voters.length && this.#votersIn(draft) === count;
     const who = isAll ? `All ${inWords(count)}` : this.#subject(draft);
     return plain(`${who} ${plural(count, "has", "have")} applied it`);

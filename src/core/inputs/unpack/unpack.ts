@@ -207,12 +207,16 @@ function createUnframer(): Decoder {
   let left = 0;
   return (input) => {
     const output = new Uint8Array(input.length);
-    let [used, written, isSound] = [0, 0, true];
+    let used = 0;
+    let written = 0;
+    let isSound = true;
     while (used < input.length && isSound) {
       if (left > 0) {
         const text = input.subarray(used, used + left);
         output.set(text, written);
-        [used, written, left] = [used + text.length, written + text.length, left - text.length];
+        used = used + text.length;
+        written = written + text.length;
+        left = left - text.length;
       } else if (header.push(input[used++] ?? 0) === HEADER_BYTES) {
         const view = new DataView(Uint8Array.from(header).buffer);
         isSound = [1, 2].includes(view.getUint32(0, true));

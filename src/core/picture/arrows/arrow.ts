@@ -70,8 +70,10 @@ function ribbon(curve: Curve, from: number, to: number, width: number): Point[] 
   const corners: Point[] = [];
   for (let i = 0; i <= pieces; i++) {
     const share = from + ((to - from) * i) / pieces;
-    const [{ x, y }, heading] = [pointOn(curve, share), headingOn(curve, share)];
-    const [byX, byY] = [(-heading.y * width) / 2, (heading.x * width) / 2];
+    const { x, y } = pointOn(curve, share);
+    const heading = headingOn(curve, share);
+    const byX = (-heading.y * width) / 2;
+    const byY = (heading.x * width) / 2;
     corners.push({ x: x + byX, y: y + byY });
     corners.unshift({ x: x - byX, y: y - byY });
   }

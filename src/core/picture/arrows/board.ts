@@ -37,7 +37,8 @@ interface Wish {
 const SHARES = [0.5, 0.4, 0.6, 0.3, 0.7, 0.2, 0.8, 0.1, 0.9];
 const SMALLEST_FONT = 12;
 /** The step and the maximum distance of the search for a free position, in pixels. */
-const [SEARCH_STEP, FURTHEST] = [10, 600];
+const SEARCH_STEP = 10;
+const FURTHEST = 600;
 /** The length of an arrow's head, in font sizes. */
 const HEAD = 0.8;
 /** Kept free around a plate. */
@@ -53,7 +54,8 @@ export function arrowColor(
 }
 
 export function boxAround({ width, height }: Plate, { x, y }: Point, margin = 0): Box {
-  const [across, down] = [width / 2 + margin, height / 2 + margin];
+  const across = width / 2 + margin;
+  const down = height / 2 + margin;
   return { left: x - across, top: y - down, right: x + across, bottom: y + down };
 }
 

@@ -23,8 +23,10 @@ export function pointOn({ x, y, spanX, spanY, bow, isLoop }: Curve, share: numbe
 
 /** The direction at that point, with a length of 1. */
 export function headingOn(curve: Curve, share: number): Point {
-  const [from, to] = [pointOn(curve, share - 0.01), pointOn(curve, share + 0.01)];
-  const [x, y] = [to.x - from.x, to.y - from.y];
+  const from = pointOn(curve, share - 0.01);
+  const to = pointOn(curve, share + 0.01);
+  const x = to.x - from.x;
+  const y = to.y - from.y;
   const length = Math.sqrt(x * x + y * y) || 1;
   return { x: x / length, y: y / length };
 }

@@ -55,11 +55,13 @@ export function pill(text: string, { theme, color, size }: Ink, vote?: VoteOutco
   const mark = vote === undefined ? 0 : size * 1.2;
   const letters = textWidth(text, size, true);
   // Odd sizes keep the outline sharp: (0, 0) is the middle of a pixel.
-  const [width, height] = [(letters + mark + size * 1.4) | 1, (size * 1.76) | 1];
+  const width = (letters + mark + size * 1.4) | 1;
+  const height = (size * 1.76) | 1;
   const isFilled = vote === "granted";
   const paint = (pen: Pen): void => {
     const fill = (inset: number, ground: string): void => {
-      const [across, down] = [width - 2 * inset, height - 2 * inset];
+      const across = width - 2 * inset;
+      const down = height - 2 * inset;
       pen.rect({ x: -across / 2, y: -down / 2, width: across, height: down }, ground, 1, down / 2);
     };
     fill(0, color);

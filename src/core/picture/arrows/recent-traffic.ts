@@ -69,8 +69,13 @@ export class RecentTraffic {
     const isSame = this.#cuts === eventLog.cuts && this.#hidden === hidden && this.#focus === focus;
     if (isSame && end === this.#end) return false;
     if (!isSame || end < this.#end || this.#end < first) {
-      [this.#cuts, this.#hidden, this.#focus] = [eventLog.cuts, hidden, focus];
-      [this.#kinds, this.rare, this.votes, this.lost] = [[], [], [], []];
+      this.#cuts = eventLog.cuts;
+      this.#hidden = hidden;
+      this.#focus = focus;
+      this.#kinds = [];
+      this.rare = [];
+      this.votes = [];
+      this.lost = [];
       this.timetable = new Timetable();
       this.edges = new Map();
       this.#failing = new FailingEdges();
@@ -207,7 +212,10 @@ class EdgeLog {
    * `changedAt`: when one of its nodes changed its role. Later messages replace the earlier look.
    */
   use(eventLog: EventLog, isReply: (kind: number) => boolean, changedAt: number): EdgeUse {
-    if (changedAt !== this.#changedAt) [this.#use, this.#changedAt] = [undefined, changedAt];
+    if (changedAt !== this.#changedAt) {
+      this.#use = undefined;
+      this.#changedAt = changedAt;
+    }
     return (this.#use ??= this.#measure(eventLog, isReply));
   }
 
@@ -219,7 +227,9 @@ class EdgeLog {
     const requests: number[] = [];
     // A source may report a message as sent, and then as failed. Both records are of a loss.
     const failed: (number | undefined)[] = [];
-    let [lastAt, count, losses] = [-Infinity, 0, 0];
+    let lastAt = -Infinity;
+    let count = 0;
+    let losses = 0;
     for (; count < Math.min(KEPT, records.length); count++) {
       const seq = records[records.length - 1 - count] ?? 0;
       const at = columns.at[seq & mask] ?? 0;

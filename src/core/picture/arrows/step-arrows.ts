@@ -31,7 +31,8 @@ export function stepArrows({ requests, messages }: ReplayStep, places: StepPlace
   const [thin, bold] = messages.length > FEW ? [1.5, 2.5] : [2.5, 4.5];
   const arrows = new Map<string, StepArrow>();
   for (const [i, message] of [...requests, ...messages].entries()) {
-    const [from, to] = [places.indexOf(message.source), places.indexOf(message.target)];
+    const from = places.indexOf(message.source);
+    const to = places.indexOf(message.target);
     if (from === undefined || to === undefined) continue;
     const { details: kind, isReply, isLost } = message;
     const isNew = i >= requests.length;
@@ -77,7 +78,8 @@ function placeTally(board: Board, count: VoteTally, step: ReplayStep, places: St
   const { nodes, theme, arrows } = board.ground;
   const palette = PALETTES[theme];
   const middleOf = (i: number): Point => ({ x: nodes.x[i] ?? 0, y: nodes.y[i] ?? 0 });
-  const [middle, radius] = [middleOf(node), nodes.radii[node] ?? 0];
+  const middle = middleOf(node);
+  const radius = nodes.radii[node] ?? 0;
   const candidate = step.cluster.nodes.get(count.candidate);
   const { fraction } = count;
   const hasFraction = fraction !== undefined && radius >= FRACTION_RADIUS;
@@ -133,7 +135,8 @@ function placeTally(board: Board, count: VoteTally, step: ReplayStep, places: St
 /** Lists positions around a node, nearest first; at each distance: above, beside, below. */
 function spotsAround({ x, y }: Point, reach: number, { width, height }: Plate): Point[] {
   return [0.1, 0.35, 0.7, 1.1, 1.5].flatMap((gap) => {
-    const [across, down] = [reach * (1 + gap) + width / 2, reach * (1 + gap) + height / 2];
+    const across = reach * (1 + gap) + width / 2;
+    const down = reach * (1 + gap) + height / 2;
     return [0, -0.15, 0.15, -0.3, 0.3, -0.5, 0.5, -0.75, 0.75].flatMap((shift) => [
       { x: x + shift * across, y: y - down },
       { x: x - across, y: y + shift * down },

@@ -15,7 +15,8 @@ export function tally(text: string, all: VoteTally["ballots"], ink: Ink): Plate 
   const votes = all.length > BALLOTS.most ? [] : all.map(({ vote }) => vote);
   const rows = Math.ceil(votes.length / (text === "" ? BALLOTS.inBareRow : BALLOTS.inRow));
   const inRow = Math.ceil(votes.length / Math.max(1, rows));
-  const [line, pitch] = [text === "" ? 0 : size * 1.4, size * 1.54];
+  const line = text === "" ? 0 : size * 1.4;
+  const pitch = size * 1.54;
   const width = Math.max(textWidth(text, size, true), inRow * pitch) + 2;
   const height = line + rows * pitch;
   const paint = (pen: Pen): void => {

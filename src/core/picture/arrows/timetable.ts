@@ -117,7 +117,8 @@ export class Timetable {
   }
 
   #open(columns: EventLogColumns, index: number): Lane {
-    const [source, target] = [columns.source[index] ?? 0, columns.target[index] ?? 0];
+    const source = columns.source[index] ?? 0;
+    const target = columns.target[index] ?? 0;
     const back = this.#byEnds.get((target << 16) | source);
     const lane = {
       landsAt: -Infinity,

@@ -57,7 +57,8 @@ export function edgeLooksAt(
   for (const [edge, log] of traffic.edges) {
     if (looks.size === MOST_ARROWS) break;
     if (!isVisible(edge)) continue;
-    const [from, to] = [source[edge] ?? 0, target[edge] ?? 0];
+    const from = source[edge] ?? 0;
+    const to = target[edge] ?? 0;
     const changed = Math.max(changedAt(from), changedAt(to));
     const { lastAt, kind, width, hasOnlyReplies, isLost } = log.use(
       eventLog,
@@ -97,7 +98,9 @@ export function edgeLooksAt(
     const isSenderDown = sentAt <= downSince(source[edge] ?? 0);
     const lasts = isSenderDown ? ANSWERED_MS : EVENT_MS;
     if (isBefore(leavesAt) || !isBefore(leavesAt + lasts)) continue;
-    const [index, kind, usual] = [eventLog.indexOf(seq), kinds.textOf(number), looks.get(edge)];
+    const index = eventLog.indexOf(seq);
+    const kind = kinds.textOf(number);
+    const usual = looks.get(edge);
     const vote = (["granted", "refused"] as const).find((v) => columns.vote[index] === VOTE[v]);
     const isLost = isLostAt(columns, index);
     const earlier = usual?.events.filter((event) => event.kind !== kind) ?? [];

@@ -5,7 +5,8 @@ describe("the ticks", () => {
   it("are at round instants, far enough from each other, however far the window is zoomed", () => {
     const spans = [5, 80, 999, 12_345, 60_000, 3_600_000, 50_000_000, 5_000_000_000];
     for (const span of spans) {
-      const [from, apart] = [1_234_567, span * 0.088];
+      const from = 1_234_567;
+      const apart = span * 0.088;
       const ticks = ticksOf(from, from + span, apart);
       expect(ticks.length).toBeGreaterThanOrEqual(2);
       expect(ticks.length).toBeLessThanOrEqual(13);

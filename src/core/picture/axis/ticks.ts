@@ -12,7 +12,10 @@ export interface Tick {
 export type DayShift = number | undefined;
 
 /** Steps between ticks, in milliseconds. */
-const [SECOND, MINUTE, HOUR, DAY] = [1_000, 60_000, 3_600_000, 86_400_000];
+const SECOND = 1_000;
+const MINUTE = 60_000;
+const HOUR = 3_600_000;
+const DAY = 86_400_000;
 const MILLISECONDS = [0.1, 0.2, 0.5, 1, 2, 5, 10, 20, 50, 100, 200, 500];
 const SIXTIETHS = [1, 2, 5, 10, 15, 30];
 const STEPS: readonly number[] = MILLISECONDS.concat(

@@ -76,7 +76,8 @@ export function windowHolding(window: TimeWindow, at: number, margin: number): T
  */
 export function keepInBounds(window: TimeWindow, bounds: TimeBounds, overhang: number): TimeWindow {
   const span = spanOf(window);
-  const [first, last] = [bounds.from - span * overhang, bounds.to - span];
+  const first = bounds.from - span * overhang;
+  const last = bounds.to - span;
   const from = clamp(window.from, Math.min(first, last), Math.max(first, last + span * overhang));
   return from === window.from ? window : windowWith(from, 0, span);
 }

@@ -247,7 +247,8 @@ export function isFree(
   if (placed.some((other) => overlap(box, other.box))) return false;
   return near.every((other) => {
     if (other === node) return true;
-    const [atX, atY] = [x[other] ?? 0, y[other] ?? 0];
+    const atX = x[other] ?? 0;
+    const atY = y[other] ?? 0;
     const dx = Math.max(box.left - atX, 0, atX - box.right);
     const dy = Math.max(box.top - atY, 0, atY - box.bottom);
     return Math.hypot(dx, dy) >= (reach[other] ?? 0);
@@ -261,7 +262,9 @@ function overlap(a: Box, b: Box): boolean {
 function nodesInView({ x, y, reach, count, size }: LabelArea): readonly number[] {
   const near: number[] = [];
   for (let i = 0; i < count; i++) {
-    const [atX, atY, away] = [x[i] ?? 0, y[i] ?? 0, reach[i] ?? 0];
+    const atX = x[i] ?? 0;
+    const atY = y[i] ?? 0;
+    const away = reach[i] ?? 0;
     const isInside =
       atX > -away && atY > -away && atX < size.width + away && atY < size.height + away;
     if (isInside) near.push(i);

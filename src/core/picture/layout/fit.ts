@@ -82,7 +82,8 @@ function largestFit(shape: Shape, size: Size, naming: Naming): Fit {
   const share = shape.sideCount > 1 ? IN_SPLIT : nodes.length > 3 ? 1 : 1.1;
   for (let radius = Math.round(USUAL.radius * growth * share); ; radius--) {
     const spans = nodes.map((node, i) => spansOf(node, nameSides[i], naming, radius, shape, size));
-    const [across, down] = [spans.map(({ x }) => x), spans.map(({ y }) => y)];
+    const across = spans.map(({ x }) => x);
+    const down = spans.map(({ y }) => y);
     const wide = largestScale(across, size.width);
     const high = Math.min(highest, largestScale(down, size.height));
     if (radius > SHARE * closest * Math.min(wide, high) && radius > SMALLEST_RADIUS) continue;
@@ -121,7 +122,8 @@ function spansOf(
   { sideCount, nodes }: Shape,
   { width }: Size,
 ): { readonly x: AxisExtent; readonly y: AxisExtent } {
-  const [reach, text] = [REACH * radius, textScaleOf(radius)];
+  const reach = REACH * radius;
+  const text = textScaleOf(radius);
   const isBeside = side === "left" || side === "right";
   const label = LABEL[isBeside ? (naming === "corners" ? naming : "beside") : "stacked"];
   // On a phone, long labels are shifted or cut rather than shrinking the cluster.

@@ -46,7 +46,8 @@ describe("nothing jumps", () => {
       fc.property(fc.array(step, { maxLength: 12 }), (steps) => {
         let cluster = clusterOf(...names(5));
         const layout = settled(cluster);
-        const [before, { version }] = [places(layout), layout];
+        const before = places(layout);
+        const { version } = layout;
         for (const what of steps) {
           cluster = taken(cluster, what);
           layout.sync(cluster);
@@ -102,7 +103,8 @@ describe("a circle", () => {
       return Math.hypot(x, y);
     };
     const start = radius("new");
-    let [longest, steps] = [0, 0];
+    let longest = 0;
+    let steps = 0;
     let last = names(5).map((uuid) => ({ ...layout.positionOf(uuid) }));
     while (layout.tick()) {
       steps += 1;

@@ -82,7 +82,8 @@ class GlidingLayout {
   /** Follows the cluster's members, and the sides of its split; cheap when nothing changed. */
   sync({ nodes }: Cluster, sides = NO_SIDES): void {
     if (nodes === this.#nodes && sides === this.#sides) return;
-    [this.#nodes, this.#sides] = [nodes, sides];
+    this.#nodes = nodes;
+    this.#sides = sides;
     // Pins from an earlier visit come without links.
     if (this.#links.length === 0 && this.#pins.size > 0) this.#links = memberLinks(nodes, sides);
     const hasNewPlan = this.#planner.update(nodes, sides) || this.#plan === undefined;
@@ -136,7 +137,10 @@ class GlidingLayout {
 
   /** Lets the simulation cool. The node stays pinned. */
   release(): void {
-    if (this.#drag) [this.#drag.isHeld, this.#drag.isMoving] = [false, true];
+    if (this.#drag) {
+      this.#drag.isHeld = false;
+      this.#drag.isMoving = true;
+    }
   }
 
   unpin(uuid: string): void {

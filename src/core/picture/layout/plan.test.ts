@@ -106,8 +106,10 @@ it(
 
 describe("a held node", () => {
   it("pulls its partner frame by frame, to where a saved pin puts it", () => {
-    const [layout, saved] = [settled(clusterOf(...names(5))), settled(clusterOf(...names(5)))];
-    const [to, links] = [{ x: 0, y: -400 }, [["node-1", "node-3"]]] as const;
+    const layout = settled(clusterOf(...names(5)));
+    const saved = settled(clusterOf(...names(5)));
+    const to = { x: 0, y: -400 } as const;
+    const links = [["node-1", "node-3"]] as const;
     layout.hold("node-1", to, links);
     const [first = 0, second = 0] = [1, 2].map(() => {
       const before = at(layout, "node-3");
@@ -127,7 +129,8 @@ describe("a held node", () => {
 
   it.each([2, 5, 15, 60])("pushes one of %i aside, which returns when it has passed", (count) => {
     const layout = settled(clusterOf(...names(count)));
-    const [home, target] = [at(layout, "node-1"), at(layout, "node-2")];
+    const home = at(layout, "node-1");
+    const target = at(layout, "node-2");
     layout.hold("node-1", target);
     layout.tick(Infinity);
     expect(closest(layout)).toBeGreaterThan(1.2);
@@ -152,7 +155,8 @@ describe("a held node", () => {
 describe("a pinned node", () => {
   it.each([2, 3, 5, 15, 60])("pushes another one of %i aside, also a pinned one", (count) => {
     const layout = settled(clusterOf(...names(count)));
-    const [before, target] = [places(layout), at(layout, "node-2")];
+    const before = places(layout);
+    const target = at(layout, "node-2");
     for (const uuid of ["node-1", "node-2"]) {
       layout.pin(uuid, target);
       expect(at(layout, uuid)).toEqual(target);

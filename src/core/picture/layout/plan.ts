@@ -56,8 +56,10 @@ function planShape(uuids: readonly string[], shape: Shape, size: Size): Plan {
   };
   const placesWith = (pins: Pins, links: readonly NodePair[], drag?: Drag): Places => {
     const springs = links.flatMap(([a, b]) => {
-      const [source, target] = [uuids.indexOf(a), uuids.indexOf(b)];
-      const [from, to] = [nodes[source], nodes[target]];
+      const source = uuids.indexOf(a);
+      const target = uuids.indexOf(b);
+      const from = nodes[source];
+      const to = nodes[target];
       return from && from.side === to?.side ? { source, target, length: distance(from, to) } : [];
     });
     const held = new Map(
@@ -156,7 +158,9 @@ export class Planner {
 
   copy(): Planner {
     const copy = new Planner();
-    [copy.slots, copy.#order, copy.#small] = [this.slots.copy(), this.#order, this.#small];
+    copy.slots = this.slots.copy();
+    copy.#order = this.#order;
+    copy.#small = this.#small;
     return copy;
   }
 

@@ -36,7 +36,8 @@ export function composeFailingLinks(
 ): FailingLinks | undefined {
   const byPair = new Map<string, Omit<SceneLink, "ends">>();
   for (const link of reported) {
-    const [from, to] = [layout.indexOf(link.from), layout.indexOf(link.to)];
+    const from = layout.indexOf(link.from);
+    const to = layout.indexOf(link.to);
     if (from === undefined || to === undefined || from === to) continue;
     if (byPair.get(`${from} ${to}`)?.fault === undefined && isWitnessed(link, cluster))
       byPair.set(`${from} ${to}`, { from, to, fault: link.fault });
@@ -81,8 +82,10 @@ function isWitnessed({ from, to, fault }: FailingLink, { nodes }: Cluster): bool
 /** Leaves room for the cross. The two directions of a pair each keep `aside` to their right. */
 function endsOf([x1, y1, x2, y2]: LineEnds, cross: number, aside: number): LineEnds {
   const length = Math.hypot(x2 - x1, y2 - y1) || 1;
-  const [alongX, alongY] = [(x2 - x1) / length, (y2 - y1) / length];
-  const [byX, byY] = [-alongY * aside, alongX * aside];
+  const alongX = (x2 - x1) / length;
+  const alongY = (y2 - y1) / length;
+  const byX = -alongY * aside;
+  const byY = alongX * aside;
   const back = Math.min(cross * Math.SQRT2, length / 2);
   return [x1 + byX, y1 + byY, x2 + byX - alongX * back, y2 + byY - alongY * back];
 }
@@ -192,7 +195,8 @@ function* platesOf(link: SceneLink, back: SceneLink | undefined, gap: number): G
   const isOneOfTwo = back !== undefined && !isShared;
   const [x1, y1, x2, y2] = isShared ? between(ends, back.ends) : ends;
   const length = Math.hypot(x2 - x1, y2 - y1) || 1;
-  const [rightX, rightY] = [(y1 - y2) / length, (x2 - x1) / length];
+  const rightX = (y1 - y2) / length;
+  const rightY = (x2 - x1) / length;
   const sides = gap === 0 ? [0] : isOneOfTwo ? [1] : [1, -1];
   const space = fault.lastIndexOf(" ");
   const wrapped = space < 0 ? [] : [[fault.slice(0, space), fault.slice(space + 1)]];
@@ -220,7 +224,8 @@ function between([x1, y1, x2, y2]: LineEnds, [x3, y3, x4, y4]: LineEnds): LineEn
 }
 
 function boxOf({ x, y, width, height }: Omit<TagPlate, "lines">, margin = 0): Box {
-  const [across, down] = [width / 2 + margin, height / 2 + margin];
+  const across = width / 2 + margin;
+  const down = height / 2 + margin;
   return { left: x - across, top: y - down, right: x + across, bottom: y + down };
 }
 
@@ -240,7 +245,8 @@ function tagOf(plate: TagPlate, { theme, greyed }: Scene): LinkTag {
   const color = greyed ? muted : alarm;
   const paint = (pen: Pen): void => {
     // Half a pixel up and left: (0, 0) is the middle of a pixel, and the outline should be sharp.
-    const [left, top] = [-(width + 1) / 2, -(height + 1) / 2];
+    const left = -(width + 1) / 2;
+    const top = -(height + 1) / 2;
     pen.rect({ x: left, y: top, width, height }, line, 1, 6);
     pen.rect({ x: left + 1, y: top + 1, width: width - 2, height: height - 2 }, soft, 1, 5);
     const look = { size: DETAIL_SIZE, weight: 600, color, maxWidth: width - PAD.x };

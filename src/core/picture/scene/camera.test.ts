@@ -75,7 +75,8 @@ describe("a camera", () => {
 
 describe("a fit", () => {
   it("shows the rings as they are, which fill the stage", () => {
-    const [x, y] = [Float32Array.of(-384, 380), Float32Array.of(-200, 250)];
+    const x = Float32Array.of(-384, 380);
+    const y = Float32Array.of(-200, 250);
     expect(fitCamera(x, y, { width: 800, height: 600 })).toEqual(INITIAL_CAMERA);
   });
 

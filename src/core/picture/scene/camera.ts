@@ -53,7 +53,10 @@ export function fitCamera(
   radius?: Float32Array,
 ): Camera {
   if (width === 0 || height === 0) return INITIAL_CAMERA;
-  let [left, right, top, bottom] = [-width / 2, width / 2, -height / 2, height / 2];
+  let left = -width / 2;
+  let right = width / 2;
+  let top = -height / 2;
+  let bottom = height / 2;
   let largest = 0;
   for (let i = 0; i < x.length; i++) {
     largest = Math.max(largest, radius?.[i] ?? 0);

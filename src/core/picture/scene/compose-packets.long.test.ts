@@ -16,7 +16,8 @@ function pair() {
 
 /** Where the path begins and ends: a little before each rim. */
 const CLEAR = pair().sceneAt(0).nodes.radius * 1.2 + 1;
-const [START, END] = [200 + CLEAR, 600 - CLEAR];
+const START = 200 + CLEAR;
+const END = 600 - CLEAR;
 
 function only({ packets }: Scene): { x: number; y: number } | undefined {
   return packets.count === 1 ? { x: packets.x[0] ?? 0, y: packets.y[0] ?? 0 } : undefined;

@@ -84,19 +84,26 @@ export class TrafficComposer {
       }
       return isNew;
     }
-    const [scene, packets, eventLog] = [this.#scene, this.#packets, this.#eventLog];
+    const scene = this.#scene;
+    const packets = this.#packets;
+    const eventLog = this.#eventLog;
     if (isNew) this.#layPaths(nodeIndexOf);
     this.#setHidden(hiddenKinds);
     const isLarge = layout.count > CIRCLE_LIMIT;
     const picked = selected === undefined ? undefined : layout.indexOf(selected);
     const focus = isLarge ? (picked === undefined ? -1 : nodeIndexOf.indexOf(picked)) : "all";
     const hasNews = packets.traffic.update(at, hiddenKinds, focus);
-    const [paths, hidden] = [this.#paths, this.#hidden];
+    const paths = this.#paths;
+    const hidden = this.#hidden;
     composePackets(scene, packets, { eventLog, at, paths, hidden, areFixed: input.reducedMotion });
     const isStale = isNew || at < (this.#last?.at ?? 0);
     const arrowsDiffer = (isStale || hasNews || at >= this.#looksAt) && this.#setLooks(input);
     if (isNew || arrowsDiffer) this.#composeArrows(input, nodeIndexOf);
-    if (!isLarge) [scene.edges.count, this.#fadesAt, this.#hasFlow] = [0, Infinity, false];
+    if (!isLarge) {
+      scene.edges.count = 0;
+      this.#fadesAt = Infinity;
+      this.#hasFlow = false;
+    }
     const wiresDiffer =
       isLarge &&
       (isStale || this.#areWiresDue(input, hasNews)) &&
@@ -144,7 +151,8 @@ export class TrafficComposer {
 
   /** True when the arrows look different. */
   #setLooks({ at, cluster }: TrafficInput): boolean {
-    const [before, packets] = [this.#looks, this.#packets];
+    const before = this.#looks;
+    const packets = this.#packets;
     const nodeOf = (id: number) => cluster.nodes.get(this.#eventLog.uuids.textOf(id));
     const { looks, nextAt } = edgeLooksAt(packets.traffic, at, {
       isVisible: (edge) => this.#paths.visible[edge] === 1,
@@ -158,7 +166,8 @@ export class TrafficComposer {
       },
       waitMs: (seq) => packets.waitMs(seq),
     });
-    [this.#looks, this.#looksAt] = [looks, nextAt];
+    this.#looks = looks;
+    this.#looksAt = nextAt;
     return looks.length !== before.length || looks.some((look, i) => !isSameLook(look, before[i]));
   }
 
@@ -203,7 +212,9 @@ export class TrafficComposer {
 
   /** True when the wires look different. */
   #composeWires(at: Instant, nodeIndexOf: Int32Array): boolean {
-    const [scene, eventLog, pairs] = [this.#scene, this.#eventLog, this.#pairs];
+    const scene = this.#scene;
+    const eventLog = this.#eventLog;
+    const pairs = this.#pairs;
     const before = edgeSignature(scene);
     this.#fadesAt = composeEdges(scene, {
       eventLog,

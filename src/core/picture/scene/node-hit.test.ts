@@ -10,18 +10,17 @@ function ring() {
   return createSceneComposer(fixture.eventLog)(fixture.at(0)).scene.nodes;
 }
 
-const [RIGHT, LEFT, DOWN, UP] = [
-  [1, 0] as const,
-  [-1, 0] as const,
-  [0, 1] as const,
-  [0, -1] as const,
-];
+const RIGHT = [1, 0] as const;
+const LEFT = [-1, 0] as const;
+const DOWN = [0, 1] as const;
+const UP = [0, -1] as const;
 
 describe("the node under a point", () => {
   it("is the one whose disc it is in", () => {
     const nodes = ring();
     for (let i = 0; i < nodes.count; i++) {
-      const [x, y] = [nodes.x[i] ?? 0, nodes.y[i] ?? 0];
+      const x = nodes.x[i] ?? 0;
+      const y = nodes.y[i] ?? 0;
       expect(nodeUnder(nodes, { x, y })).toBe(i);
       expect(nodeUnder(nodes, { x: x + nodes.radius, y })).toBe(i);
       expect(nodeUnder(nodes, { x: x + nodes.radius * 1.4, y })).toBeUndefined();

@@ -183,12 +183,16 @@ export function wireBetween(
   from: number,
   to: number,
 ): readonly [number, number, number, number] {
-  const [x1, y1, x2, y2] = [x[from] ?? 0, y[from] ?? 0, x[to] ?? 0, y[to] ?? 0];
+  const x1 = x[from] ?? 0;
+  const y1 = y[from] ?? 0;
+  const x2 = x[to] ?? 0;
+  const y2 = y[to] ?? 0;
   const length = Math.hypot(x2 - x1, y2 - y1) || 1;
   const most = length * 0.35;
   const first = Math.min((reach[from] ?? 0) + WIRE_GAP, most) / length;
   const last = Math.min((reach[to] ?? 0) + WIRE_GAP, most) / length;
-  const [dx, dy] = [x2 - x1, y2 - y1];
+  const dx = x2 - x1;
+  const dy = y2 - y1;
   return [x1 + dx * first, y1 + dy * first, x2 - dx * last, y2 - dy * last];
 }
 
@@ -217,7 +221,8 @@ export function layDividedPaths(
     const line = divide.lineBetween(placed[source] ?? -1, placed[edges.target[edge] ?? 0] ?? -1);
     const isLost = (edges.lastAt[edge] ?? 0) <= divide.since;
     const { spanX, spanY } = stopAtLine(curveOf(paths, edge), line, isLost);
-    [paths.spanX[edge], paths.spanY[edge]] = [spanX, spanY];
+    paths.spanX[edge] = spanX;
+    paths.spanY[edge] = spanY;
   }
 }
 

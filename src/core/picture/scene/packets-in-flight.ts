@@ -133,11 +133,9 @@ export class PacketsInFlight {
   #ensure(lanes: number): void {
     if (this.#count.length >= lanes) return;
     const capacity = Math.max(64, lanes * 2);
-    const [count, thinning, candidateThinning] = [
-      this.#count,
-      this.thinning,
-      this.#candidateThinning,
-    ];
+    const count = this.#count;
+    const thinning = this.thinning;
+    const candidateThinning = this.#candidateThinning;
     this.#count = new Uint32Array(capacity);
     this.thinning = new Uint8Array(capacity);
     this.#candidateThinning = new Uint8Array(capacity);

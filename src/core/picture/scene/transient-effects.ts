@@ -62,7 +62,9 @@ export function createTransientEffects() {
       if (cuts !== eventLog.cuts) {
         // Older effects are over.
         const since = instant(eventLog.lastAt - Math.max(SWEEP_MS, DEPARTURE_MS));
-        [read, effects, cuts] = [eventLog.seqAt(since), [], eventLog.cuts];
+        read = eventLog.seqAt(since);
+        effects = [];
+        cuts = eventLog.cuts;
       }
       const from = Math.max(read, eventLog.first, eventLog.next - READ_AT_ONCE);
       for (let seq = from; seq < eventLog.next; seq++) {

@@ -48,8 +48,10 @@ export class ArrowLabels {
 
   #put(arrows: Arrows, n: number, dx: number, dy: number): void {
     const { orientation, plot, kindName } = this.#area;
-    const [x1, y1] = [(arrows.x1[n] ?? 0) + dx, (arrows.y1[n] ?? 0) + dy];
-    const [x2, y2] = [(arrows.x2[n] ?? 0) + dx, (arrows.y2[n] ?? 0) + dy];
+    const x1 = (arrows.x1[n] ?? 0) + dx;
+    const y1 = (arrows.y1[n] ?? 0) + dy;
+    const x2 = (arrows.x2[n] ?? 0) + dx;
+    const y2 = (arrows.y2[n] ?? 0) + dy;
     const length = Math.hypot(x2 - x1, y2 - y1) || 1;
     const back = Math.min(FROM_TARGET, length / 2) / length;
     const anchor = x2 + (x1 - x2) * back;

@@ -25,15 +25,20 @@ interface ArrowShape {
 }
 
 export function arrowShape(arrows: Arrows, n: number): ArrowShape {
-  const [x1, y1] = [arrows.x1[n] ?? 0, arrows.y1[n] ?? 0];
-  const [x2, y2] = [arrows.x2[n] ?? 0, arrows.y2[n] ?? 0];
+  const x1 = arrows.x1[n] ?? 0;
+  const y1 = arrows.y1[n] ?? 0;
+  const x2 = arrows.x2[n] ?? 0;
+  const y2 = arrows.y2[n] ?? 0;
   const length = Math.hypot(x2 - x1, y2 - y1) || 1;
-  const [ux, uy] = [(x2 - x1) / length, (y2 - y1) / length];
+  const ux = (x2 - x1) / length;
+  const uy = (y2 - y1) / length;
   const isLost = ((arrows.flags[n] ?? 0) & ARROW_FLAG.lost) !== 0;
   const edge = isLost ? 0 : Math.min(LINE_EDGE, length / 4);
-  const [tipX, tipY] = [x2 - ux * edge, y2 - uy * edge];
+  const tipX = x2 - ux * edge;
+  const tipY = y2 - uy * edge;
   const size = Math.min(HEAD_PX, length / 2);
-  const [backX, backY] = [tipX - ux * size, tipY - uy * size];
+  const backX = tipX - ux * size;
+  const backY = tipY - uy * size;
   const half = (HEAD_HALF * size) / HEAD_PX;
   return {
     x1,
@@ -52,7 +57,8 @@ export function loopCurve(
   n: number,
   orientation: SequenceOrientation,
 ): readonly [number, number, number, number, number, number] {
-  const [x, y] = [arrows.x1[n] ?? 0, arrows.y1[n] ?? 0];
+  const x = arrows.x1[n] ?? 0;
+  const y = arrows.y1[n] ?? 0;
   if (orientation === "across") {
     return [x, y - LOOP_PX, x + LOOP_LONG, y - LOOP_PX, x + LOOP_LONG, y - LINE_EDGE];
   }
@@ -73,7 +79,8 @@ export function outcomeStrokes(
     ];
   }
   if ((flags & ARROW_FLAG.refused) === 0) return [];
-  const [x, y] = [head[0] - ux * (HEAD_PX + 3), head[1] - uy * (HEAD_PX + 3)];
+  const x = head[0] - ux * (HEAD_PX + 3);
+  const y = head[1] - uy * (HEAD_PX + 3);
   return [[x - uy * arm * 1.5, y + ux * arm * 1.5, x + uy * arm * 1.5, y - ux * arm * 1.5]];
 }
 

@@ -166,7 +166,8 @@ describe("folding", () => {
           for (let seq = 0; seq < fixture.eventLog.next; seq++) {
             const i = fixture.eventLog.indexOf(seq);
             if (columns.record[i] !== RECORD.event || columns.edge[i] === NO_EDGE) continue;
-            const [begin, end] = [columns.at[i]!, columns.at[i]! + columns.latency[i]!];
+            const begin = columns.at[i]!;
+            const end = columns.at[i]! + columns.latency[i]!;
             if (begin >= from + 40 && begin < from + 660) inside.real += 1;
             else if (end >= from - 40 && begin < from + 740) inside.outside += 1;
           }

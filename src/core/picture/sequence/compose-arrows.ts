@@ -268,7 +268,8 @@ export function messagesInFlight(
     );
     const share = (flags & ARROW_FLAG.lost) === 0 ? progress : progress / LOST_SHARE;
     if (share < 0 || share >= 1) continue;
-    const [x, y] = [arrows.x1[n] ?? 0, arrows.y1[n] ?? 0];
+    const x = arrows.x1[n] ?? 0;
+    const y = arrows.y1[n] ?? 0;
     flying.push({
       x: x + ((arrows.x2[n] ?? 0) - x) * share,
       y: y + ((arrows.y2[n] ?? 0) - y) * share,
@@ -360,7 +361,9 @@ class ArrowFolds {
   }
 
   #widen(): void {
-    const [keys, divisions, slotOf] = [this.#keys, this.#divisions, this.#slotOf];
+    const keys = this.#keys;
+    const divisions = this.#divisions;
+    const slotOf = this.#slotOf;
     const capacity = keys.length * 2;
     this.#keys = new Float64Array(capacity).fill(-1);
     this.#divisions = new Float64Array(capacity);

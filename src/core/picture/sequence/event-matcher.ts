@@ -40,7 +40,8 @@ export function createEventMatcher(input: MatcherInput): EventMatcher {
   const unwanted = search.exclude.map(emptyCondition);
   const compiled = [...groups.flat(), ...unwanted];
   let hidden = new Uint8Array(0);
-  let [kinds, nodes] = [0, 0];
+  let kinds = 0;
+  let nodes = 0;
   const isPlain = compiled.length === 0;
   const test = createTest(input);
 

@@ -118,7 +118,9 @@ class WordList {
       return this.#add({ text, x: x1, y: y1 + 10, isLeft: false, status: undefined });
     }
     const middle = (y1 + y2) / 2;
-    const [x, isLeft, status] = [x2 + SILENCE_AT, false, undefined];
+    const x = x2 + SILENCE_AT;
+    const isLeft = false;
+    const status = undefined;
     const first = { text: "no heartbeat", x, y: middle - LINE_PX / 2, isLeft, status };
     const second = { text: `for ${length}`, x, y: middle + LINE_PX / 2, isLeft, status };
     return this.#hasRoom(second) && this.#add(first) && this.#add(second);

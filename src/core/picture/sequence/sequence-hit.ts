@@ -33,7 +33,8 @@ export function arrowUnder(arrows: Arrows, { x, y }: Point): number | undefined 
   let nearest: number | undefined;
   let nearestDistance = REACH_PX;
   for (let n = 0; n < arrows.count; n++) {
-    const [x1, y1] = [arrows.x1[n] ?? 0, arrows.y1[n] ?? 0];
+    const x1 = arrows.x1[n] ?? 0;
+    const y1 = arrows.y1[n] ?? 0;
     const isSelf = ((arrows.flags[n] ?? 0) & ARROW_FLAG.self) !== 0;
     const distance = isSelf
       ? Math.hypot(x - x1, y - y1)
@@ -46,7 +47,8 @@ export function arrowUnder(arrows: Arrows, { x, y }: Point): number | undefined 
 }
 
 function fromLine(x: number, y: number, x1: number, y1: number, x2: number, y2: number): number {
-  const [dx, dy] = [x2 - x1, y2 - y1];
+  const dx = x2 - x1;
+  const dy = y2 - y1;
   const length = dx * dx + dy * dy;
   const along = length === 0 ? 0 : ((x - x1) * dx + (y - y1) * dy) / length;
   const share = Math.max(0, Math.min(1, along));

@@ -136,7 +136,8 @@ function cutByGaps(
     const gapEnd = gap.end ?? Infinity;
     if (gapEnd <= begin) continue;
     if (gap.begin >= segment.end) break;
-    const [from, to] = [Math.max(gap.begin, begin), Math.min(gapEnd, segment.end)];
+    const from = Math.max(gap.begin, begin);
+    const to = Math.min(gapEnd, segment.end);
     if (from > begin) into.push({ ...segment, begin, since: begin, end: from, isChange });
     into.push({ begin: from, since: from, end: to, status: "blind", isChange: false });
     begin = to;

@@ -77,12 +77,10 @@ describe("what a search shows", () => {
     const more = { search: parsed.value, ...(hiddenKinds && { hiddenKinds }) };
     return arrowsOf(fixture.scene(0, 1_000, more)).map((line) => line.split(":")[0]!);
   };
-  const [beat, answer, append, write] = [
-    "heartbeat from node-1 to node-2",
-    "heartbeat-reply from node-2 to node-1",
-    "append-entries from node-2 to Alpha Centauri",
-    "write from Alpha Centauri to itself",
-  ];
+  const beat = "heartbeat from node-1 to node-2";
+  const answer = "heartbeat-reply from node-2 to node-1";
+  const append = "append-entries from node-2 to Alpha Centauri";
+  const write = "write from Alpha Centauri to itself";
 
   it.each([
     ["", [beat, answer, append, write]],

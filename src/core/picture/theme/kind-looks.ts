@@ -35,7 +35,8 @@ export const looksOf = memoizeWeak((kinds: EventLog["kinds"]): LookOf => {
   return (details) => {
     for (let kind = looks.size; kind < kinds.size; kind++) {
       const text = kinds.textOf(kind);
-      const [known, word] = [knownLook(text), requestKindOf(text)];
+      const known = knownLook(text);
+      const word = requestKindOf(text);
       const isNew = known === undefined && word.trim() !== "" && !words.includes(word);
       if (isNew && words.length < OWN_LOOKS.length) words.push(word);
       looks.set(text, known ?? ownLook(text));

@@ -4,7 +4,8 @@ const round = (value: number): number => Math.round(value * 100) / 100;
 
 /** A circle, or with two radii an ellipse. Clockwise from the right, as a canvas draws an arc. */
 export function circlePath(radius: number, radiusY = radius): string {
-  const [x, y] = [round(radius), round(radiusY)];
+  const x = round(radius);
+  const y = round(radiusY);
   return `M${x} 0A${x} ${y} 0 1 1 -${x} 0A${x} ${y} 0 1 1 ${x} 0Z`;
 }
 
@@ -24,7 +25,8 @@ export function turnedPath(
   size: number,
   angle: number,
 ): string {
-  const [cos, sin] = [Math.cos(angle) * size, Math.sin(angle) * size];
+  const cos = Math.cos(angle) * size;
+  const sin = Math.sin(angle) * size;
   const corners = xs.map((x, i) => {
     const y = ys[i] ?? 0;
     return `${round(x * cos - y * sin)} ${round(x * sin + y * cos)}`;
@@ -33,7 +35,8 @@ export function turnedPath(
 }
 
 export function boxPath(halfWidth: number, halfHeight = halfWidth): string {
-  const [x, y] = [round(halfWidth), round(halfHeight)];
+  const x = round(halfWidth);
+  const y = round(halfHeight);
   return `M-${x} -${y}H${x}V${y}H-${x}Z`;
 }
 

@@ -197,7 +197,8 @@ function pixelRangeOf(
 ): PixelRange | undefined {
   if (range === undefined) return undefined;
   const inside = (place: number): number => Math.min(left + count, Math.max(left, place));
-  const [x0, x1] = [inside(x(range.begin)), inside(x(range.end))];
+  const x0 = inside(x(range.begin));
+  const x1 = inside(x(range.end));
   return x1 > x0 ? { x0, x1 } : undefined;
 }
 

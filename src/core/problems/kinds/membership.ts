@@ -113,7 +113,8 @@ function mismatchOf(found: Case): string {
   const [listed, used] = [found.address, found.otherAddress].map((it) =>
     displayText(it ?? "", 200),
   );
-  const [has, uses] = [tense("has", "had"), tense("uses", "used")];
+  const has = tense("has", "had");
+  const uses = tense("uses", "used");
   const name = sender === undefined ? undefined : displayText(sender, 100);
   if (detail === "taken")
     return (

@@ -146,7 +146,8 @@ function indirectWords(found: Case): ProblemWords | undefined {
 /** Where no single connection is known to fail. */
 function indirectStep(found: Case): NextStep | undefined {
   const { who, detail, sides, setup } = found;
-  const [near, far] = [sides?.[0]?.[0], sides?.at(-1)?.[0]];
+  const near = sides?.[0]?.[0];
+  const far = sides?.at(-1)?.[0];
   const tryPeer = (from: string, to: string, more = ""): NextStep =>
     step(
       `From ${from}, try the peer port of ${setup.nameOf(to)}.${more}`,

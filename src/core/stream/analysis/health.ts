@@ -103,7 +103,8 @@ export function healthOf(
   if (cluster.origin?.inconclusive) {
     if (lasting.length === 0) return { ...NOTHING_KNOWN, ...LEADER_NOT_KNOWN };
     // Filtered lines may lack the end of the problem.
-    const [problem, rest] = [`Last reported: ${briefs}`, "leader not known"];
+    const problem = `Last reported: ${briefs}`;
+    const rest = "leader not known";
     const words = { headline: problem, problem, lastKnown: "", voters: rest, quorum: rest };
     return { ...NOTHING_KNOWN, ...words, trouble: "problem" };
   }
@@ -356,7 +357,8 @@ function countCutOff(nodes: Cluster["nodes"]): number {
 
 /** “44 of 45 learners up”; empty unless one is down. */
 function learnersText({ counts }: Cluster): string {
-  const [learners, up] = [counts.members - counts.voters, counts.membersUp - counts.up];
+  const learners = counts.members - counts.voters;
+  const up = counts.membersUp - counts.up;
   const isOneDown = counts.membersDown > counts.down;
   return isOneDown ? `${up} of ${countOf(learners, "learner")} up` : "";
 }

@@ -39,8 +39,10 @@ export class HeartbeatPace {
 
   note(message: Message, at: Instant): void {
     // Until the first line, the source may have called itself logs.
-    if (message.type === "state" && !this.#isPrinted && originTraits(message.origin).isPrinted)
-      [this.#isPrinted, this.isRegular] = [true, false];
+    if (message.type === "state" && !this.#isPrinted && originTraits(message.origin).isPrinted) {
+      this.#isPrinted = true;
+      this.isRegular = false;
+    }
     if (this.isRegular) return;
     if (message.type === "event") {
       if (this.learnsFrom(message.details, at)) this.#beat(at);
@@ -74,7 +76,8 @@ export class HeartbeatPace {
 
   #beat(at: Instant): void {
     const { from = at, last = at, pauses = -1 } = this.#run ?? {};
-    const [pause, usual] = [at - last, pauses > 0 ? (last - from) / pauses : at - last];
+    const pause = at - last;
+    const usual = pauses > 0 ? (last - from) / pauses : at - last;
     const isEven = Math.max(pause, usual) <= REGULAR.unevenness * Math.min(pause, usual);
     this.#run = isEven
       ? { from, last: at, pauses: pauses + 1 }

@@ -35,7 +35,8 @@ export type CountsAssessment = Omit<Assessment, "claimants">;
 
 /** For readers that keep counts instead of a cluster. `claimants`: how many nodes claim to lead. */
 export function assessCounts(counts: VoterCounts, claimants: number): CountsAssessment {
-  const [leaderless, majority] = [isLeaderless(counts), hasMajority(counts)];
+  const leaderless = isLeaderless(counts);
+  const majority = hasMajority(counts);
   const leadership = leadershipOf(
     claimants,
     leaderless,

@@ -161,7 +161,8 @@ class RingEventLog extends RecordRing implements EventLog {
       seq -= 1;
       const index = this.indexOf(seq);
       if (columns.record[index] !== RECORD.event) continue;
-      const [source, target] = [columns.source[index] ?? 0, columns.target[index] ?? 0];
+      const source = columns.source[index] ?? 0;
+      const target = columns.target[index] ?? 0;
       this.#counter.uncount(
         source,
         target,

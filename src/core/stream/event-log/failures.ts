@@ -22,8 +22,10 @@ export class FailureLinks {
     }
     const sent = this.#seqs[this.#ids.indexOf(id)] ?? -Infinity;
     if (sent >= seq || seq - sent >= FAILURE_REACH) return;
-    if (this.#newer.size === MOST.links)
-      [this.#older, this.#newer] = [this.#newer, new Map<number, number>()];
+    if (this.#newer.size === MOST.links) {
+      this.#older = this.#newer;
+      this.#newer = new Map<number, number>();
+    }
     this.#newer.set(seq, sent);
   }
 

@@ -38,8 +38,10 @@ export class VoteFactStore {
     const { details, ts, payload } = event;
     this.#isOfElection[kind] ??= (electionKindOf(details) ?? preVoteKindOf(details)) !== undefined;
     if (!this.#isOfElection[kind]) return undefined;
-    if (this.#newer.size >= VOTE_FACTS_LIMIT / 2)
-      [this.#older, this.#newer] = [this.#newer, new Map<number, VoteFacts>()];
+    if (this.#newer.size >= VOTE_FACTS_LIMIT / 2) {
+      this.#older = this.#newer;
+      this.#newer = new Map<number, VoteFacts>();
+    }
     const id = event.id === undefined ? undefined : hashOf(event.id);
     if (payload !== undefined) {
       const { term, call, lastLog, isGranted, isPreVote } = new ElectionFields(event);

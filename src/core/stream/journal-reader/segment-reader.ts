@@ -82,7 +82,8 @@ export class SegmentReader<Status extends ConnectionStatus> {
   ): JournalFrame {
     const frame = this.#frame;
     this.#frame += 1;
-    const [at, bytes] = [this.#segment.atOf(frame), this.#segment.bytesOf(frame)];
+    const at = this.#segment.atOf(frame);
+    const bytes = this.#segment.bytesOf(frame);
     return { at, bytes, events, decoded, isUnderstood };
   }
 }

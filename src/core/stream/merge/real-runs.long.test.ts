@@ -23,7 +23,8 @@ function stepsOf({ frames }: MergedRun) {
 
 /** For each second, whether every member is shown as it was within half a second of it. */
 function score(run: string, merged: MergedRun): boolean[] {
-  const [steps, truth] = [stepsOf(merged), truthOf(run, merged.start)];
+  const steps = stepsOf(merged);
+  const truth = truthOf(run, merged.start);
   return Array.from({ length: Math.floor((steps.at(-1)?.at ?? 0) / 1_000) }, (_, second) => {
     const now = (second + 1) * 1_000;
     const nodes = [...(steps.findLast(({ at }) => at <= now)?.cluster.nodes.values() ?? [])];

@@ -138,7 +138,8 @@ export class JournalSegment<Status extends ConnectionStatus> {
   }
 
   #resize(length: number): void {
-    const [at, bytes] = [this.#at, this.#bytes];
+    const at = this.#at;
+    const bytes = this.#bytes;
     this.#at = new Float64Array(length);
     this.#bytes = new Uint32Array(length);
     this.#at.set(at.subarray(0, length));

@@ -107,7 +107,8 @@ export class LogTape {
       if (source.snapshot && payload?.["success"] === false)
         this.#add({ ...source.snapshot, at, ts, stage: "refused" as const });
     } else if (isRequest) {
-      const [member, leader] = [source.report.member, target.report.member];
+      const member = source.report.member;
+      const leader = target.report.member;
       const entryId = entryIdOf(payload?.["entryId"]);
       this.#add({ type: "request", at, ts, leader, member, entryId, latencyMs });
     }
@@ -200,7 +201,8 @@ export class LogTape {
     if (isAccepted && call === undefined) return;
     const accepted = isAccepted ? call : undefined;
     from.settled = accepted?.last === accepted?.previous ? accepted : undefined;
-    const [term, matched] = [accepted?.term ?? said, accepted?.last];
+    const term = accepted?.term ?? said;
+    const matched = accepted?.last;
     this.#add({
       type: "reply",
       at,

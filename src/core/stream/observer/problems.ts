@@ -28,7 +28,8 @@ export class Problems extends Reports<ReportedProblem> {
     // A recording that is played in a loop has begun again.
     const isRewound = ts < this.#lastTs && ts - at < this.clockStart - JITTER_MS;
     if (type === "state" && isRewound) this.cutOff(at, ts - this.clockStart);
-    [this.#lastTs, this.clockStart] = [ts, ts - at];
+    this.#lastTs = ts;
+    this.clockStart = ts - at;
     super.add(message, at);
   }
 

@@ -75,7 +75,10 @@ function createRate(): (total: number, now: Instant) => number {
   return (total, now) => {
     const elapsed = now - lastAt;
     // After a cut, counting starts again.
-    if (elapsed < 0) [lastTotal, lastAt] = [total, now];
+    if (elapsed < 0) {
+      lastTotal = total;
+      lastAt = now;
+    }
     if (elapsed < 100) return rate;
     const current = ((total - lastTotal) * 1_000) / elapsed;
     const weight = 1 - Math.exp(-elapsed / RATE_WINDOW);

@@ -50,11 +50,13 @@ interface ExplainedWarning extends ExplainedPlace {
 
 /** Returns undefined if a required field is missing. */
 export function readExplanation(json: JsonObject): Explanation | undefined {
-  const [id, said] = [optionalText(own(json, "id")), own(json, "type")];
+  const id = optionalText(own(json, "id"));
+  const said = own(json, "type");
   const type = TYPES.find((known) => known === said);
   const at = finite(own(json, "at"));
   if (id === undefined || type === undefined || at === undefined) return undefined;
-  const [until, term] = [finite(own(json, "until")), finite(own(json, "term"))];
+  const until = finite(own(json, "until"));
+  const term = finite(own(json, "term"));
   const [node, before, reason] = ["node", "before", "reason"].map((key) =>
     optionalText(own(json, key)),
   );
@@ -88,7 +90,8 @@ function readWarning(json: JsonObject): readonly ExplainedWarning[] {
 
 export function readPlace(json: unknown): readonly ExplainedPlace[] {
   if (!isObject(json)) return [];
-  const [file, line] = [optionalText(own(json, "file")), finite(own(json, "line"))];
+  const file = optionalText(own(json, "file"));
+  const line = finite(own(json, "line"));
   if (file === undefined || line === undefined) return [];
   return [{ file, line, ...(own(json, "isObject") === true && { isObject: true }) }];
 }

@@ -112,7 +112,8 @@ const TEXT_LIMIT = 4_000;
 /** Returns undefined if a required field is missing. */
 export function readProblem(json: JsonObject): Problem | undefined {
   const { id, kind, sentence, title, brief, label } = textsOf(json, TEXTS);
-  const [from, until] = [finite(own(json, "from")), finite(own(json, "until"))];
+  const from = finite(own(json, "from"));
+  const until = finite(own(json, "until"));
   if (id === undefined || kind === undefined || sentence === undefined || from === undefined)
     return undefined;
   const next = own(json, "next");

@@ -131,7 +131,8 @@ export class ElectionFields {
 
   /** Counted from 1, as in findings; undefined if the numbering is not settled. */
   index(name: IndexName): number | undefined {
-    const [index, shift] = [this.number(name), this.#shifts ? this.#shifts[name] : 0];
+    const index = this.number(name);
+    const shift = this.#shifts ? this.#shifts[name] : 0;
     return index === undefined || shift === undefined ? undefined : index + shift;
   }
 

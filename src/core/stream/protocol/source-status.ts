@@ -38,10 +38,12 @@ export function readStatus(json: unknown): ReportedHealth | undefined {
   );
   const state = STATES.find((each) => each === own(json, "state"));
   if (state === undefined || sentence === undefined) return undefined;
-  const [since, at] = [finite(own(json, "since")), finite(own(json, "at"))];
+  const since = finite(own(json, "since"));
+  const at = finite(own(json, "at"));
   const leaders = itemsOf(own(json, "leaders"))?.flatMap((name) => safe(name) ?? []);
   const lastSigns = (itemsOf(own(json, "lastSigns")) ?? []).filter(isObject).flatMap((sign) => {
-    const [member, seenBy] = [safe(own(sign, "member")), safe(own(sign, "seenBy"))];
+    const member = safe(own(sign, "member"));
+    const seenBy = safe(own(sign, "seenBy"));
     const time = finite(own(sign, "at"));
     return member && time !== undefined ? { member, at: time, ...(seenBy && { seenBy }) } : [];
   });

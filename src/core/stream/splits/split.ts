@@ -305,7 +305,8 @@ function areApart(
       .filter((path) => from.includes(path.from) && to.includes(path.to))
       .map((path) => path[key].filter((at) => at > since))
       .filter((rounds) => rounds.length > 0);
-  const [there, back] = [times(a, b, "lostAt"), times(b, a, "lostAt")];
+  const there = times(a, b, "lostAt");
+  const back = times(b, a, "lostAt");
   const losses = [...there, ...back];
   if (there.length > 0 && back.length > 0) return newest(losses) - oldest(losses) >= EVIDENCE_MS;
   const activity = (own: MemberGroup, other: MemberGroup): number[][] => [
@@ -326,7 +327,8 @@ function onsetOf(
   const contactAt = lastContact(across);
   const firstOf = (key: "sentAt" | "lostAt"): number =>
     oldest(across.map((path) => path[key].filter((at) => at > contactAt)));
-  const [lostAt, toldAt] = [firstOf("lostAt"), reportedAt(members, contacts)];
+  const lostAt = firstOf("lostAt");
+  const toldAt = reportedAt(members, contacts);
   const isTold = isReported || members.some(runsCutOff);
   const unreported = firstOf("sentAt") < Infinity ? "no replies" : "no messages";
   const evidence = isReported ? "reported" : isTold || lostAt < Infinity ? "losses" : unreported;

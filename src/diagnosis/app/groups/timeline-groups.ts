@@ -39,7 +39,8 @@ export function timelineGroupsOf(history: LogHistory, groups: AllGroups): Timeli
     lanes.get(leader)?.push({ at, type: now > 0 ? "leader" : undefined, texts: text.leads(now) });
   };
   for (const change of changes) {
-    const [at, before] = [instantIn(history, change.at), latest.get(change.group)];
+    const at = instantIn(history, change.at);
+    const before = latest.get(change.group);
     if (before !== undefined) count(before, -1, at);
     count(change, 1, at);
     latest.set(change.group, change);
@@ -90,7 +91,8 @@ function barsOf(
   const first = firstIndexWhere(0, steps.length, (index) => placeOf(index) > left);
   for (let index = Math.max(0, first - 1); placeOf(index) < right; index += 1) {
     const { type, texts = [] } = steps[index] ?? {};
-    const [x0, x1] = [Math.max(left, placeOf(index), bars.at(-1)?.x1 ?? left), placeOf(index + 1)];
+    const x0 = Math.max(left, placeOf(index), bars.at(-1)?.x1 ?? left);
+    const x1 = placeOf(index + 1);
     if (type === undefined) continue;
     // However short, a time without a leader is seen.
     const end = type === "leader" ? x1 : Math.min(right, Math.max(x1, placeOf(index) + 2));

@@ -38,7 +38,8 @@ export function LineList(props: {
   useLayoutEffect(() => {
     const element = scroller.current;
     if (element === null || current < 0) return;
-    const [top, height] = [current * rowPx, element.clientHeight];
+    const top = current * rowPx;
+    const height = element.clientHeight;
     const isInView = top >= element.scrollTop && top + rowPx <= element.scrollTop + height;
     if (!isInView) element.scrollTo({ top: top - height / 2 });
     measure();

@@ -94,7 +94,9 @@ function useLinesAround(logs: OpenedLogs, { file, line }: LinePlace) {
       if (isWanted) setLines(next);
     };
     void read();
-    return () => void (isWanted = false);
+    return () => {
+      isWanted = false;
+    };
   }, [logs, file, from, to]);
   const extend = (by: number): void =>
     setShown(by < 0 ? { from: from + by, to } : { from, to: to + by });

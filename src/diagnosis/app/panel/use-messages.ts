@@ -27,7 +27,9 @@ export function useMessages(
       );
     };
     void read();
-    return () => void (isWanted = false);
+    return () => {
+      isWanted = false;
+    };
     // oxlint-disable-next-line react/exhaustive-deps -- `wanted` stands for both lists
   }, [logs, wanted]);
   return keys.map((key) => messages.get(key));

@@ -80,7 +80,8 @@ export async function readLogFiles(
 
 /** The warnings help even with a system that we don't know. */
 function refusalOf(name: string, logs: ReadLogs): InputError {
-  const [error, found] = [noRaftError(name, logs), warningsOf(logs)];
+  const error = noRaftError(name, logs);
+  const found = warningsOf(logs);
   if (found === undefined) return error;
   const quotes = found.warnings
     .slice(0, WARNINGS_QUOTED)
@@ -128,6 +129,7 @@ class TextCollector {
 
   #pack(): void {
     this.#blobs.push(new Blob(this.#parts));
-    [this.#parts, this.#length] = [[], 0];
+    this.#parts = [];
+    this.#length = 0;
   }
 }

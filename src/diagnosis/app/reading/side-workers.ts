@@ -32,6 +32,8 @@ export async function readAside(
 ): Promise<void> {
   const spare: ArrayBufferLike[] = [];
   const bytes = namedBytes(file, (length) => send({ type: "progress", length }), spare);
-  const onUsed = ({ buffer }: Uint8Array): void => void (spare[0] = buffer);
+  const onUsed = ({ buffer }: Uint8Array): void => {
+    spare[0] = buffer;
+  };
   send(await readAlone(bytes, new Date().getFullYear(), { onUsed, takesOnlyPlain: true }));
 }

@@ -48,7 +48,8 @@ export function clockOf(
     dated(at) {
       const [date = "", time] = iso(at)?.split("T") ?? [];
       if (time === undefined) return `${write(at, 8)}; the recording has no time of day`;
-      const [day, second] = [known(date), time.slice(0, 8)];
+      const day = known(date);
+      const second = time.slice(0, 8);
       return hasZone ? `${second} UTC on ${day}` : `${second} on ${day} (time zone unknown)`;
     },
     zone: hasZone && iso(to) !== undefined ? "UTC" : undefined,

@@ -184,7 +184,8 @@ export class EtcdTestCluster implements TestCluster {
     const id = /^X-Server-From: (\w+)/im.exec(greeting)?.[1];
     const client = [...this.#members.values()].find((member) => member.id === id)?.name ?? "";
     const [sender, receiver] = isToServer ? [client, server] : [server, client];
-    const [sends, receives] = [this.#cuts.get(sender), this.#cuts.get(receiver)];
+    const sends = this.#cuts.get(sender);
+    const receives = this.#cuts.get(receiver);
     return (
       (sends === undefined || sends === "receives-nothing") &&
       (receives === undefined || receives === "sends-nothing")

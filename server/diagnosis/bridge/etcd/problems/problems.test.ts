@@ -48,7 +48,9 @@ async function watched(...members: readonly FakeMember[]) {
     step = setTimeout(() => clock.advance(500));
   });
   const until = (holds: (facts: ClusterFacts) => boolean): Promise<ClusterFacts> =>
-    new Promise((resolve) => (look = (facts) => void (holds(facts) && resolve(facts))));
+    new Promise((resolve) => {
+      look = (facts) => void (holds(facts) && resolve(facts));
+    });
   const find = (facts: ClusterFacts, kind: string): Symptom | undefined =>
     facts.symptoms?.find((each) => each.kind === kind);
   const symptom = async (kind: string): Promise<Symptom | undefined> =>

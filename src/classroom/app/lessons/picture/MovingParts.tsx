@@ -29,7 +29,8 @@ function flightsOf({ state, layout }: MovingPartsProps) {
   const indexOf = new Map(state.nodes.map(({ uuid }, index) => [uuid, index]));
   return state.inFlight.flatMap((message) => {
     const [from = -1, to = -1] = [indexOf.get(message.from), indexOf.get(message.to)];
-    const [start, end] = [layout.servers[from], layout.servers[to]];
+    const start = layout.servers[from];
+    const end = layout.servers[to];
     if (!start || !end || !reaches(state, state.nodes[from], state.nodes[to])) return [];
     const share = (layout.radius * 1.4) / Math.max(1, distance(start, end));
     const servers: CutLine = [start, end];
@@ -136,7 +137,8 @@ function Message(props: MovingPartsProps & ReturnType<typeof flightsOf>[number])
     (state) => fixedAt ?? (state.simulation?.playing ? undefined : simulationOf(state)?.state.at),
   );
   const duration = Math.max(1, arrivesAt - sentAt);
-  const [first, last] = [placeAt(start), placeAt(end)];
+  const first = placeAt(start);
+  const last = placeAt(end);
   useLayoutEffect(() => {
     if (at !== undefined) return undefined;
     // The animation goes on unseen until it is cancelled: its own end would cost the page another

@@ -81,7 +81,8 @@ export function ServerLabel(props: {
   const { center, timerRadius, servers, sides } = props.layout;
   const { x, y } = servers[index] ?? center;
   const angle = `${Math.atan2(y - center.y, x - center.x)}rad`;
-  const [left, top] = [em(x - timerRadius), em(y - timerRadius)];
+  const left = em(x - timerRadius);
+  const top = em(y - timerRadius);
   const style = { left, top, width: em(2 * timerRadius), "--angle": angle };
   const votes = node.ballot?.granted.length;
   return (
@@ -120,7 +121,8 @@ function wiresOf({ state, layout }: RingProps<DrawnCluster>, hasAll: boolean): r
   const { nodes } = state;
   return nodes.flatMap((node, from) =>
     nodes.flatMap((other, to): CutLine[] => {
-      const [start, end] = [layout.servers[from], layout.servers[to]];
+      const start = layout.servers[from];
+      const end = layout.servers[to];
       if (to <= from || !start || !end || !(hasAll || leads(node) || leads(other))) return [];
       const isUp = node.status === "running" && other.status === "running";
       if (!isUp || !reaches(state, node, other) || !reaches(state, other, node)) return [];

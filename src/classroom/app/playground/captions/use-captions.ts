@@ -62,7 +62,8 @@ function captionsOf(state: AppState) {
 }
 
 function follow(store: AppStore, now: AppState, before: AppState): void {
-  const [simulation, earlier] = [simulationOf(now), simulationOf(before)];
+  const simulation = simulationOf(now);
+  const earlier = simulationOf(before);
   showAsMarkers(
     store,
     captionsOf(before).map(({ at }) => instantOf(at)),

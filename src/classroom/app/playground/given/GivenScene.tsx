@@ -61,7 +61,8 @@ export function GivenScene() {
   const chosen = state.nodes.findIndex((node) => node === target);
   const candidacies = candidaciesIn(state);
   const votes = (isAnswered && candidacies[chosen]?.votes) || [];
-  const [refusal, unsafe] = [refusalWords(table, candidacies, chosen), majorityWarning(table)];
+  const refusal = refusalWords(table, candidacies, chosen);
+  const unsafe = majorityWarning(table);
   // A click on a server asks about that server.
   const first = target?.uuid === selected ? refusal : unsafe;
   const warning = isAnswered ? (first ?? unsafe ?? refusal) : undefined;
@@ -193,7 +194,8 @@ function GivenTable(props: {
                 </Button>
               </th>
               {indexes.map((index) => {
-                const [term, fate] = [logs[server]?.[index - 1], fates[server]?.[index - 1]];
+                const term = logs[server]?.[index - 1];
+                const fate = fates[server]?.[index - 1];
                 return (
                   <td key={index} title={fate && text.fates[fate]} data-fate={fate}>
                     <LogCell

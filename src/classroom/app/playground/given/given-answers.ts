@@ -34,7 +34,8 @@ export function namedLogsOf({ nodes, setup }: SimulationState): NamedLogs {
 /** Servers that are down or cut off give no vote. */
 export function candidaciesIn(state: SimulationState): readonly CandidacyOutcome[] {
   return candidaciesOf(state.setup.logs ?? [], (candidate, voter) => {
-    const [from, to] = [state.nodes[candidate], state.nodes[voter]];
+    const from = state.nodes[candidate];
+    const to = state.nodes[voter];
     if (from?.status !== "running" || to?.status !== "running") return false;
     return from === to || (reaches(state, from, to) && reaches(state, to, from));
   });

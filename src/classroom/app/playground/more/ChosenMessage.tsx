@@ -18,7 +18,8 @@ export function ChosenMessage() {
   const { store } = usePage();
   const open = useSimulation();
   const isAlone = usePlayground(({ side }) => side === "message");
-  const [chosen, controls] = [open?.simulation.chosenMessage, open?.controls];
+  const chosen = open?.simulation.chosenMessage;
+  const controls = open?.controls;
   const section = useRef<HTMLElement>(null);
   const [dropped, setDropped] = useState<number>();
   if (dropped !== undefined && dropped !== chosen) setDropped(undefined);

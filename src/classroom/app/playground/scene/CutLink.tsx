@@ -8,7 +8,8 @@ const LANE = 13;
 
 function laneOf([start, end]: CutLine): CutLine {
   const share = LANE / distance(start, end);
-  const [x, y] = [(start.y - end.y) * share, (end.x - start.x) * share];
+  const x = (start.y - end.y) * share;
+  const y = (end.x - start.x) * share;
   return [
     { x: start.x + x, y: start.y + y },
     { x: end.x + x, y: end.y + y },

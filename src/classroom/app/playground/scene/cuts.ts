@@ -52,7 +52,8 @@ export function lostMessages(
   return state.nodes.flatMap((node, from) => {
     if (!isRunningLeader(node) && node.ballot === undefined) return [];
     return state.nodes.flatMap((other, to) => {
-      const [start, end] = [layout.servers[from], layout.servers[to]];
+      const start = layout.servers[from];
+      const end = layout.servers[to];
       if (from === to || !start || !end) return [];
       const key = `${node.id} ${other.id}`;
       if (areApart(state, node, other)) return [{ key, line: wayToCut([start, end]) }];

@@ -65,7 +65,8 @@ function linksOf(state: SimulationState, layout: RingLayout): readonly DrawnWay[
   const { nodes } = state;
   return nodes.flatMap((from, first) =>
     nodes.flatMap((to, second): DrawnWay[] => {
-      const [start, end] = [layout.servers[first], layout.servers[second]];
+      const start = layout.servers[first];
+      const end = layout.servers[second];
       if (second <= first || !start || !end || areApart(state, from, to)) return [];
       const isUp = from.status === "running" && to.status === "running";
       const isWired =

@@ -96,7 +96,8 @@ export function situationOf(state: SimulationState): Situation {
     const what = `Entry ${old.index} is on ${inWords(holders.length)} servers but not committed`;
     return trouble(what, `${name} counts copies only for entries from its own term`, leads);
   }
-  const [count, all] = [reachedBy(state, leader).length, leader.members?.voters.length ?? 0];
+  const count = reachedBy(state, leader).length;
+  const all = leader.members?.voters.length ?? 0;
   const whom = count >= all ? "every server" : `${inWords(count)} of ${inWords(all)} servers`;
   const why = `it ${contactVerb(state, leader)} ${whom}${count >= all ? "" : ", counting itself"}`;
   return { kind: "calm", what: leads, why, brief: `${leads} and reaches a majority` };

@@ -62,7 +62,8 @@ function plainAction(text: string, mark: string): Told {
 function linkChange(done: Action, name: NameOf, { network }: World): Told | undefined {
   if (done.type !== "cut" && done.type !== "cut-link" && done.type !== "heal-link")
     return undefined;
-  const [from, to] = [name(done.from), name(done.to)];
+  const from = name(done.from);
+  const to = name(done.to);
   const isHealed = done.type === "heal-link";
   const isBoth = isHealed ? done.both : done.type === "cut-link";
   const link = isBoth ? `between ${from} and ${to}` : `from ${from} to ${to}`;
@@ -215,7 +216,8 @@ function keptTail({ input, output: { node, messages } }: Step, name: NameOf): To
 }
 
 function written({ before, output: { node, messages } }: Step, name: NameOf): Told {
-  const [who, index] = [name(node.id), lastIndex(node.log)];
+  const who = name(node.id);
+  const index = lastIndex(node.log);
   if (node.log !== before.log) {
     return { kind: "added", text: `${who} added entry ${index}`, mark: "write", index };
   }
@@ -232,7 +234,8 @@ function answer({ input, output: { node, messages } }: Step, name: NameOf): Told
   const reply = messages[0];
   if (input.type !== "message" || reply === undefined) return undefined;
   const { message: asked } = input;
-  const [who, whom] = [name(node.id), name(asked.from)];
+  const who = name(node.id);
+  const whom = name(asked.from);
   const old = asked.term < node.term ? `it was in term ${node.term} already` : undefined;
   if ("success" in reply && !reply.success) {
     const from = "prevLogTerm" in asked ? ` from term ${asked.prevLogTerm}` : "";

@@ -39,7 +39,8 @@ describe("InstallSnapshot", () => {
   });
 
   it("5: replaces an earlier snapshot, but no later one", () => {
-    const [early, late] = [install(3, [7, 3]), install(3, [9, 3])];
+    const early = install(3, [7, 3]);
+    const late = install(3, [9, 3]);
     expect(receive(server, early, late).write?.snapshot?.index).toBe(9);
     expect(receive(server, late, early).node.log.snapshot.index).toBe(9);
   });

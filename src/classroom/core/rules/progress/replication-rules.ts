@@ -90,11 +90,15 @@ export class ReplicationRules {
     const { entries, leaderCommit } = sent.fields;
     if (!this.#isRead(sent)) leadership.hasUnread = true;
     const end = endOf(sent);
-    if (end > leadership.lastIndex) [leadership.lastIndex, leadership.grownAt] = [end, sent.at];
+    if (end > leadership.lastIndex) {
+      leadership.lastIndex = end;
+      leadership.grownAt = sent.at;
+    }
     if (entries.length > 1 && end <= follower.heard) follower.repeats += 1;
     if (leaderCommit > leadership.commit) {
       const before = leadership.commitProof;
-      [leadership.commit, leadership.commitProof] = [leaderCommit, sent];
+      leadership.commit = leaderCommit;
+      leadership.commitProof = sent;
       if (sent.fields.call !== undefined && !leadership.hasUnread)
         this.#checkCommit(leadership, before, sent);
     }
@@ -116,8 +120,10 @@ export class ReplicationRules {
     }
     delete follower.refused;
     follower.accepted = request;
-    if (isCertain && endOf(request) > follower.match)
-      [follower.match, follower.matchProof] = [endOf(request), reply];
+    if (isCertain && endOf(request) > follower.match) {
+      follower.match = endOf(request);
+      follower.matchProof = reply;
+    }
   }
 
   /** The leader has got the reply. */
@@ -174,7 +180,8 @@ export class ReplicationRules {
   #checkCommit({ node, term, commit, followers }: LeaderProgress, before: Sent, sent: Sent): void {
     const { leaderLog, start } = this.#terms.of(term);
     const having = [...followers.values()].filter(({ match }) => match >= commit);
-    const [count, all] = [having.length + 1, this.#nodes.size];
+    const count = having.length + 1;
+    const all = this.#nodes.size;
     const isOld = (leaderLog.termAt(commit) ?? term) < term || commit < (start?.index ?? 0);
     // Some leaders tell each follower only as much as it has, so the index seems to grow.
     const isNew = ![...this.leaderships.values()].some(

@@ -37,7 +37,8 @@ export function whyElectionsFail(
   majority: readonly string[],
   nodeCount: number,
 ): Stall {
-  const [first, last] = [failed[0]?.term, failed.at(-1)?.term];
+  const first = failed[0]?.term;
+  const last = failed.at(-1)?.term;
   const terms = first === last ? `term ${first}` : `terms ${first} to ${last}`;
   const why =
     unusedVotes(failed, nodeCount) ??

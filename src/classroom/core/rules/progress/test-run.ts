@@ -90,7 +90,8 @@ export class RunningTest {
 
   onRequest(sent: Sent): void {
     const { source, target, details } = sent.message;
-    const [sender, receiver] = [this.activityOf(source), this.activityOf(target)];
+    const sender = this.activityOf(source);
+    const receiver = this.activityOf(target);
     this.#onSent(sent);
     if (!ROUTINE.test(details)) this.#lastUnusual = sent;
     if (!isKnownKind(details) || !sent.fields.has("term")) this.lastUnread = sent;

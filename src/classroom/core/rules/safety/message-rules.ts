@@ -12,7 +12,8 @@ export function contradictionIn({ message, fields }: Sent): string | undefined {
   if (newer !== undefined)
     return `a message of term ${term} that names an entry of term ${newer.term}`;
   const at = entries.findIndex((entry, n) => entry.term < (entries[n - 1]?.term ?? 0));
-  const [before, after] = [entries[at - 1], entries[at]];
+  const before = entries[at - 1];
+  const after = entries[at];
   if (before === undefined || after === undefined) return undefined;
   return `entry ${after.index} of term ${after.term} after one of term ${before.term}`;
 }
@@ -69,7 +70,8 @@ export class MessageRules {
   onCall(call: Call): void {
     const { request, reply } = call;
     const { source: node, target: caller } = reply.message;
-    const [asked, term] = [request.fields.term, reply.fields.term];
+    const asked = request.fields.term;
+    const term = reply.fields.term;
     const isPaired = reply.fields.call !== undefined;
     const newest = this.#newest.get(node);
     this.#onTerm(reply);

@@ -125,7 +125,8 @@ export class PromiseRules {
     proof: readonly Sent[],
     isCertain: boolean,
   ): void {
-    const [known, shown] = [this.#held.get(node), proof.at(-1)];
+    const known = this.#held.get(node);
+    const shown = proof.at(-1);
     if (entry === undefined || entry.index === 0 || shown === undefined) return;
     if (inTerm < (this.#ledIn.get(node) ?? 0) || entry.term > inTerm) return;
     if (known !== undefined && !isBehind(known, entry)) return;

@@ -92,7 +92,8 @@ function failureOf(
   type: keyof typeof REPAIRS,
 ): FailurePlan | undefined {
   if (!host || !healthy(context).includes(host) || spareVoters(context) < 1) return undefined;
-  const [node, kind] = [host.id, type === "isolate" ? "split" : type];
+  const node = host.id;
+  const kind = type === "isolate" ? "split" : type;
   return forAWhile(context, kind, [{ type, node }], [{ type: REPAIRS[type], node }]);
 }
 

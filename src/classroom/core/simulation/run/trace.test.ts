@@ -10,7 +10,8 @@ describe("a trace", () => {
   });
 
   it("can return its hash at any time without changing it", () => {
-    const [traced, silent] = [createTrace(), createTrace()];
+    const traced = createTrace();
+    const silent = createTrace();
     let facts = 0;
     const onFact: typeof traced.onFact = (fact, world) => {
       traced.onFact(fact, world);

@@ -227,11 +227,13 @@ const DISRUPTIONS: readonly ActionGenerator[] = [
   partition,
   partition,
   (world, random) => {
-    const [from, to] = [random.oneOf(world.hosts)?.id ?? 1, random.oneOf(world.hosts)?.id ?? 1];
+    const from = random.oneOf(world.hosts)?.id ?? 1;
+    const to = random.oneOf(world.hosts)?.id ?? 1;
     return from === to ? undefined : { type: "cut", from, to };
   },
   (world, random) => {
-    const [from, to] = [random.oneOf(world.hosts)?.id ?? 1, random.oneOf(world.hosts)?.id ?? 1];
+    const from = random.oneOf(world.hosts)?.id ?? 1;
+    const to = random.oneOf(world.hosts)?.id ?? 1;
     const latency = milliseconds(random.between(20, 400));
     return from === to ? undefined : { type: "slow-path", from, to, latency, jitter: 0 };
   },

@@ -92,7 +92,8 @@ it("accepts the case in which MoreUpToDateCorrect as published does not hold", (
   ]);
   const monitor = new PropertyMonitor(createWorld(run.setup));
   const { world } = replay(run, { onFact: monitor.onFact });
-  const [candidate, voter] = [hostOf(world, 1)!.raft, hostOf(world, 4)!.raft];
+  const candidate = hostOf(world, 1)!.raft;
+  const voter = hostOf(world, 4)!.raft;
   // The candidate's log is more up-to-date, but lacks entries that the voter has committed.
   expect([lastTerm(candidate.log), lastIndex(candidate.log)]).toEqual([2, 2]);
   expect([lastTerm(voter.log), voter.commitIndex]).toEqual([1, 65]);

@@ -151,7 +151,8 @@ function problemOf({
 }
 
 function votersOf(members: MemberRoles): Pick<QuorumIncident, "active" | "lost" | "unknown"> {
-  const [lost, unknown] = [members.lostVoters(LOST_LIMIT), members.unknownVoters(LOST_LIMIT)];
+  const lost = members.lostVoters(LOST_LIMIT);
+  const unknown = members.unknownVoters(LOST_LIMIT);
   return { active: members.counts.up, lost, ...(unknown.length > 0 && { unknown }) };
 }
 
@@ -263,7 +264,8 @@ function lostAlarm(incident: QuorumIncident, span: string, nameOf: NameOfUuid): 
 }
 
 function atRiskAlarm(incident: QuorumIncident): AlarmText {
-  const [up, isTight] = [activeText(incident), incident.spare === 0];
+  const up = activeText(incident);
+  const isTight = incident.spare === 0;
   const risk = isTight
     ? `Only ${up}. If another one fails, nothing can be committed.`
     : `${up}. The cluster survives one more failure, not two.`;

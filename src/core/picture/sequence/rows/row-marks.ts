@@ -46,7 +46,8 @@ export function placeMarks(row: SequenceRow, text: string, area: RowArea): RowMa
   const { messages, changes = [], tally } = row;
   const { places, low, high } = area;
   const arrows = (messages?.links ?? []).flatMap(({ source, target, isLost }) => {
-    const [from, to] = [places.get(source), places.get(target)];
+    const from = places.get(source);
+    const to = places.get(target);
     if (from === undefined || to === undefined) return [];
     return Math.max(from, to) < low || Math.min(from, to) > high ? [] : [{ from, to, isLost }];
   });
@@ -94,7 +95,8 @@ class WordLine {
   addLabel({ event, count, links }: RowMessages, row: SequenceRow): void {
     const spanMs = row.last - row.at;
     const { fontSize, spacing } = this.#area;
-    const [left, right] = [this.#left, this.#right];
+    const left = this.#left;
+    const right = this.#right;
     const middle = (left + right) / 2;
     const addOnArrow = (word: Unplaced): boolean => {
       const width = word.width + 2.5 * fontSize;

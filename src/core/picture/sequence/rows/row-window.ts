@@ -43,7 +43,8 @@ export class RowWindow {
     // The stream keeps a row free for the pause that lasts, so that nothing jumps when it shows.
     const count = this.#rows.length + (slowMotion ? 0 : 1);
     this.#top = clamp(this.#top, 0, Math.max(0, count - fit));
-    const [first, end] = [Math.floor(this.#top), Math.ceil(this.#top) + fit];
+    const first = Math.floor(this.#top);
+    const end = Math.ceil(this.#top) + fit;
     const rows = this.#rows.slice(first, end);
     const pause = slowMotion ? undefined : this.#stream?.pauseUntil(input.liveTime);
     if (pause !== undefined && end >= count) rows.push(pause);
@@ -79,7 +80,10 @@ export class RowWindow {
   }
 
   #showStep(input: SequenceInput, { replay, step }: NonNullable<RowsFocus["slowMotion"]>) {
-    if (replay !== this.#replay) [this.#rows, this.#top] = [replayRows(replay, input.eventLog), 0];
+    if (replay !== this.#replay) {
+      this.#rows = replayRows(replay, input.eventLog);
+      this.#top = 0;
+    }
     this.#replay = replay;
     const shown = replay.steps[step];
     const index = this.#rows.findIndex((row) => row.step === (shown?.parts?.[0] ?? shown));
@@ -106,7 +110,9 @@ export class RowWindow {
     this.#stream.read(around);
     this.#top -= this.#stream.dropped - dropped;
     if (rows !== this.#rows) this.#top = rowsUntil(rows, around) - 1;
-    [this.#rows, this.#replay, this.#shown] = [rows, undefined, playheadTime];
+    this.#rows = rows;
+    this.#replay = undefined;
+    this.#shown = playheadTime;
     if (isLed && isLive) this.#top = rows.length;
     else if (isLed) this.#reveal(rowsUntil(rows, playheadTime) - 1, 0.3);
     return rows[this.#selectedIn(input)];

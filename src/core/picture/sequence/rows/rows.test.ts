@@ -75,7 +75,8 @@ describe("a band", () => {
     const { say, words, pass } = cluster();
     for (const at of [0, 500, 2_800]) say(at, "ab", "write");
     pass(7_000);
-    const [ended, lasting] = ["nothing reported for 2.3 s", "nothing reported for 4.0 s"];
+    const ended = "nothing reported for 2.3 s";
+    const lasting = "nothing reported for 4.0 s";
     expect(words()).toEqual(["write", "write", ended, "write", lasting]);
   });
 

@@ -104,7 +104,8 @@ export class StreamRows {
 
   /** Reads what is new, and keeps at least the rows around the instant. */
   read(around: number): void {
-    const [eventLog, { rows }] = [this.#eventLog, this];
+    const eventLog = this.#eventLog;
+    const { rows } = this;
     const { columns, first, next, from } = eventLog;
     this.#matcher.update();
     for (this.#next = Math.max(this.#next, first); this.#next < next; this.#next++) {
@@ -226,7 +227,8 @@ export class StreamRows {
   /** A message that turns out to have failed leaves the row that shows it as delivered. */
   #withdrawSent(edge: number): void {
     const seq = this.#eventLog.sentAs(this.#next) ?? -1;
-    const [shared, sent] = [this.#latest[seq % FAILURE_REACH], this.#eventLog.eventAt(seq)];
+    const shared = this.#latest[seq % FAILURE_REACH];
+    const sent = this.#eventLog.eventAt(seq);
     if (shared === undefined || sent === undefined) return;
     if (this.#eventLog.columns.edge[this.#eventLog.indexOf(seq)] !== edge) return;
     this.#latest[seq % FAILURE_REACH] = undefined;
@@ -263,7 +265,8 @@ export class StreamRows {
     const second = Math.floor(at / 1_000);
     if (second !== traffic.second) {
       traffic.before = second === traffic.second + 1 ? traffic.count : 0;
-      [traffic.second, traffic.count] = [second, 0];
+      traffic.second = second;
+      traffic.count = 0;
     }
     traffic.count += 1;
     return traffic;
@@ -287,7 +290,8 @@ export class StreamRows {
     const seq = this.#next;
     const event = this.#eventLog.eventAt(seq);
     if (event === undefined) return undefined;
-    const [links, latency] = [[this.#link()], event.latencyMs ?? 0];
+    const links = [this.#link()];
+    const latency = event.latencyMs ?? 0;
     const messages = { event, seq, isReply: traffic.isReply, links, count: 1, latency };
     const row = { at: event.at, last: event.at, messages };
     if (traffic.isReply) this.#replyAt = event.at;
@@ -355,7 +359,8 @@ function placeOf(rows: readonly SequenceRow[], sent: RowMessages): number {
 function roleChanges({ before, after }: ClusterChange): SequenceRow["changes"] {
   // A node's first status is no change: it was so before.
   if (before?.isDescribed !== true || after?.isDescribed !== true) return undefined;
-  const [was, status] = [statusOf(before), statusOf(after)];
+  const was = statusOf(before);
+  const status = statusOf(after);
   const term = status === "candidate" || status === "leader" ? after.raft?.term : undefined;
   if (was === status && (term === undefined || term === (before.raft?.term ?? term)))
     return undefined;

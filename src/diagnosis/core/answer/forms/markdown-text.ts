@@ -22,7 +22,8 @@ function ticksBeyond(text: string, least: number): string {
 
 export function codeSpan(raw: string): string {
   const text = oneLine(raw).trim();
-  const [ticks, pad] = [ticksBeyond(text, 1), text.includes("`") ? " " : ""];
+  const ticks = ticksBeyond(text, 1);
+  const pad = text.includes("`") ? " " : "";
   return text === "" ? "" : `${ticks}${pad}${text}${pad}${ticks}`;
 }
 

@@ -37,7 +37,8 @@ export function groupsLed({ groups, tally: after }: GroupsStanding, end: number)
 }
 
 export function groupsNotes({ tally, groups }: GroupsStanding): readonly string[] {
-  const [{ none, unknown }, { noun, changes }] = [tally, groups];
+  const { none, unknown } = tally;
+  const { noun, changes } = groups;
   const { group = "" } = none[0] ?? unknown[0] ?? changes.at(-1) ?? {};
   const name = group.length <= NAME_LIMIT && PLAIN_NAME.test(group) ? `'${group}'` : "NAME";
   const counted = `Only the ${noun.many} that these logs mention are counted.`;
@@ -85,7 +86,8 @@ function ofWave(wave: readonly GroupChange[], report: Report, groups: AllGroups)
     .slice(0, SERVERS_NAMED)
     .map(([name, own]) => `${name} ${isHearsay ? "led" : "took"} ${own.length}`);
   if (takers.length > SERVERS_NAMED) took.push("others the rest");
-  const [begin, end] = [clock.time(at), clock.time(wave.at(-1)?.at ?? at)];
+  const begin = clock.time(at);
+  const end = clock.time(wave.at(-1)?.at ?? at);
   const won = former === undefined ? "got a leader" : "elected a new leader";
   const elected = isHearsay ? "had a leader" : won;
   const often = wave.length > last.length ? ` in ${wave.length} elections` : "";

@@ -79,7 +79,8 @@ function ofNamedLeaders(report: Report, failures: readonly Episode[]): readonly 
     ({ how }) => how === "announced" || how === "stepped down",
   );
   return news.flatMap((named, place) => {
-    const [{ at, file, line, how, name }, sentence] = [named, namedLeaderText(named)];
+    const { at, file, line, how, name } = named;
+    const sentence = namedLeaderText(named);
     // Each member hears of the same winner.
     if (news[place - 1]?.name === name && news[place - 1]?.how === how) return [];
     const before = lastBy(failures, at);
@@ -135,7 +136,8 @@ function withRestartsJoined(episodes: readonly Episode[], { clock }: Report): re
     else rows.push([episode]);
   }
   return rows.map((row) => {
-    const [{ at, restarted }, { length }] = [row[0], row];
+    const { at, restarted } = row[0];
+    const { length } = row;
     if (length === 1) return row[0];
     const until = clock.time(row.at(-1)?.at ?? at);
     const sentences = [`${restarted} restarted ${timesText(length)}, until ${until}.`];
@@ -183,7 +185,8 @@ function ofFailures(run: FailedRun<ReportElection>, report: Report): Episode {
   const isOne = !isEpisode(run) && count <= Math.max(1, names.length);
   if (first !== undefined && isOne) return ofElection(first, news);
   const terms = elections.flatMap(({ term }) => term ?? []).toSorted((a, b) => a - b);
-  const [lowest, highest] = [terms[0], terms.at(-1)];
+  const lowest = terms[0];
+  const highest = terms.at(-1);
   const inTerms = lowest === highest ? "" : `, in terms ${lowest} to ${highest}`;
   // Without the candidates' own lines, or where terms are skipped, some tries may be missing.
   const mayLack =
@@ -214,7 +217,8 @@ function ofChurn(churn: Problem, wins: readonly ReportElection[], report: Report
     report.leaderChanges
       ?.map(({ begin, uuid }) => ({ at: begin, winner: report.nameOf(uuid) }))
       .filter(({ at }) => isInChurn(at, churn)) ?? wins;
-  const [at, until] = [counted[0]?.at ?? 0, counted.at(-1)?.at ?? 0];
+  const at = counted[0]?.at ?? 0;
+  const until = counted.at(-1)?.at ?? 0;
   const winners = [...groupBy(counted, ({ winner }) => winner)]
     .toSorted(([, a], [, b]) => b.length - a.length)
     .map(([name, own], index) => `${name} ${index === 0 ? "won " : ""}${timesText(own.length)}`);

@@ -45,7 +45,8 @@ export function membersIn(report: Report, lasting: readonly Problem[]): readonly
   return [...cluster.nodes.values()]
     .filter(({ isDescribed, isPeer }) => isDescribed || isPeer === true)
     .map((node): AnswerMember => {
-      const [problem, sign] = [labels.get(node.uuid), lastSigns.get(node.uuid)];
+      const problem = labels.get(node.uuid);
+      const sign = lastSigns.get(node.uuid);
       const seenBy = sign?.seenBy === undefined ? "" : `, seen by ${nameOf(sign.seenBy)}`;
       const runsAgain = report.restarted?.includes(node.uuid) && isTakingPart(node) === "yes";
       const isNew = report.justStarted?.includes(node.uuid) && statusOf(node) === "follower";

@@ -92,7 +92,8 @@ export function unexplainedIn(report: Report, status: AnswerStatus): Unexplained
   const span = aroundTrouble(at, until ?? end);
   const found = frequentWarnings(logs, span);
   const from = Math.max(span.from, Math.min(begin, ...found.map((each) => each.at ?? begin)));
-  const [first, last] = [clock.time(from), clock.time(Math.min(end, span.to))];
+  const first = clock.time(from);
+  const last = clock.time(Math.min(end, span.to));
   const dated = first === last ? `at ${first}` : `from ${first} to ${last}`;
   const lacksTime = isUndated(end) || found.some((each) => each.at === undefined);
   const when = lacksTime ? "in these lines" : dated;

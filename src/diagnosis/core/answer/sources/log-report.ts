@@ -26,7 +26,8 @@ export function reportOfLogs(
   { problems, lastSigns } = diagnosisOf(history),
   now = 0,
 ): Report {
-  const [outline, end] = [outlineOf(history), historyEnd(history)];
+  const outline = outlineOf(history);
+  const end = historyEnd(history);
   const minorities = problems
     .filter(({ kind, effect }) => kind === "no-majority" && effect !== "risk")
     .toSorted((a, b) => a.from - b.from);
@@ -129,7 +130,8 @@ function minorityText(
 }
 
 function endText(leadership: LogLeadership, time: AnswerClock["exact"]): string {
-  const [{ until, end }, untilLatest] = [leadership, latestEnd(leadership)];
+  const { until, end } = leadership;
+  const untilLatest = latestEnd(leadership);
   if (until === undefined) return "to the end of the logs";
   if (mayHaveLedOn(leadership))
     return `to ${time(until)}; these logs don't show whether it stayed leader`;

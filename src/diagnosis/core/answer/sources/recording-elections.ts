@@ -41,7 +41,8 @@ function explainedElections({ explanations, nameOf }: RecordingHistory): readonl
   const elections = explanations.list.filter(({ type }) => type === "election");
   return elections.map((each) => {
     const { at, term, node, voters, reason = CAUSE_UNKNOWN, confidence, evidence, tries } = each;
-    const [winner, candidates] = [node && nameOf(node), each.candidates.map(nameOf)];
+    const winner = node && nameOf(node);
+    const candidates = each.candidates.map(nameOf);
     const votes = winner
       ? voters.map((from) => ({ from: nameOf(from), for: winner, granted: true }))
       : [];

@@ -47,7 +47,8 @@ function absenceOf(member: string, link: Link, lookup: Lookup): Absence {
 /** `links`: in the order of time. */
 export function blamedFor(links: readonly Link[], lookup: Lookup): readonly Absence[] {
   const early = links.map((link) => ({ ...link, from: link.from - CLOCK_ERROR_MS }));
-  const [steps, towards] = [lostPeers(early), groupBy(links, ({ peer }) => peer)];
+  const steps = lostPeers(early);
+  const towards = groupBy(links, ({ peer }) => peer);
   return links.map((link) => {
     const { by, peer, from } = link;
     const own = absenceOf(by, link, lookup);
@@ -140,10 +141,15 @@ export function partitionsIn(lookup: Lookup): readonly { sides: Sides; absences:
 /** Those that fail at the moment when most do. `links`: in the order of time. */
 function mostAtOnce(links: readonly Link[]): readonly Link[] {
   const ends = links.map(({ until }) => until).toSorted((a, b) => a - b);
-  let [over, most, peak] = [0, 0, -Infinity];
+  let over = 0;
+  let most = 0;
+  let peak = -Infinity;
   links.forEach(({ from }, index) => {
     while ((ends[over] ?? Infinity) <= from) over += 1;
-    if (index + 1 - over > most) [most, peak] = [index + 1 - over, from];
+    if (index + 1 - over > most) {
+      most = index + 1 - over;
+      peak = from;
+    }
   });
   return links.filter(({ from, until }) => from <= peak && peak < until);
 }

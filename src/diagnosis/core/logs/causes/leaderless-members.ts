@@ -22,7 +22,8 @@ export function findLeaderless(
     ),
   );
   return leaderlessAtEnd(lookup).flatMap((view): DetectedProblem | [] => {
-    const [{ name }, from] = [view.member, Math.max(view.from, led.from)];
+    const { name } = view.member;
+    const from = Math.max(view.from, led.from);
     if (explained.has(name) || view.lastAt - from <= CLOCK_ERROR_MS) return [];
     const signs = between(lookup.signs("no-majority"), view.from, Infinity).filter(
       ({ by, sign, lastAt }) => by === name && sign.detail === "votes" && lastAt >= from,

@@ -132,7 +132,8 @@ function churns(
     return !isOperated(before, leadership, lookup) && !isExplained(before, leadership);
   });
   return churnRuns(changes, ({ from }) => from).map((run) => {
-    const [from, lastAt] = [run[0]?.from ?? 0, run.at(-1)?.from ?? 0];
+    const from = run[0]?.from ?? 0;
+    const lastAt = run.at(-1)?.from ?? 0;
     // A cause coincides with most of the changes.
     const middle = run[Math.floor((run.length - 1) / 2)]?.from ?? from;
     const near = during(causes, middle - NOTICE_MS, middle + NOTICE_MS);

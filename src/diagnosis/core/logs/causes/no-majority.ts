@@ -71,11 +71,13 @@ function tooFewVoters(lookup: Lookup, all: readonly DetectedProblem[]): readonly
   for (const { from } of causes) {
     const isTooFew = (at: number): boolean => leavesTooFew(outAt(causes, at, lookup), from, lookup);
     if (from < (outages.at(-1)?.until ?? -Infinity) || !isTooFew(from)) continue;
-    const [open, elected] = [lastingAt(causes, from), lookup.nextWin(justAfter(from))];
+    const open = lastingAt(causes, from);
+    const elected = lookup.nextWin(justAfter(from));
     const ends = during(causes, from, elected).flatMap(({ until }) => until ?? []);
     const back = ends.toSorted((a, b) => a - b).find((at) => !isTooFew(at));
     const until = Math.min(elected, back ?? Infinity);
-    const [late, { count, isWhole }] = [lookup.lastMoment(until), votersAt(lookup.history, from)];
+    const late = lookup.lastMoment(until);
+    const { count, isWhole } = votersAt(lookup.history, from);
     // A leader that stays one has members that these logs don't name.
     const mustStepDown =
       lookup.history.habits.stepsDown && open.every(({ kind }) => kind !== "behind");
@@ -150,7 +152,8 @@ function unanswered(lookup: Lookup, causes: readonly DetectedProblem[]): readonl
     if ((signs[index + 1]?.at ?? Infinity) < again) continue;
     const run = signs.slice(first, (first = index + 1));
     const isOver = elected > lastAt + REPEAT_MS && isOverUnsaid(by, lastAt, lookup);
-    const [from, until] = [run[0]?.at ?? 0, Math.min(elected, found, isOver ? lastAt : Infinity)];
+    const from = run[0]?.at ?? 0;
+    const until = Math.min(elected, found, isOver ? lastAt : Infinity);
     if (isOrdinary({ from, until }, run, causes, lookup)) continue;
     // A member loses its leader a while before it first complains.
     const lost = viewsAt(lookup.history, from)[0]?.from ?? from;
@@ -181,10 +184,8 @@ function isOrdinary(
   const lastAt = run.at(-1)?.lastAt ?? from;
   if (until < Infinity && lastAt - from < NOTICE_MS) return true;
   // The members of a new cluster wait for the last one to start.
-  const [wasLed, started] = [
-    lookup.leadershipsBefore(from).length > 0,
-    lookup.last("start", lastAt),
-  ];
+  const wasLed = lookup.leadershipsBefore(from).length > 0;
+  const started = lookup.last("start", lastAt);
   const isStarting = !wasLed && lookup.last("start", from) > -Infinity;
   if (run.length > 1 && lastAt - Math.max(from, isStarting ? started : from) >= NOTICE_MS)
     return false;
@@ -238,11 +239,14 @@ function findingOf(
   causes: readonly DetectedProblem[],
   lookup: Lookup,
 ): DetectedProblem {
-  const [{ from, until, isCounted }, { history }] = [outage, lookup];
+  const { from, until, isCounted } = outage;
+  const { history } = lookup;
   const signs = between(lookup.signs("no-majority"), from, until);
   const late = lookup.lastMoment(until);
-  const [lasting, out] = [lastingAt(causes, late), outAt(causes, late, lookup)];
-  const [writers, voters] = [[...new Set(signs.map(({ by }) => by))], votersAt(history, from)];
+  const lasting = lastingAt(causes, late);
+  const out = outAt(causes, late, lookup);
+  const writers = [...new Set(signs.map(({ by }) => by))];
+  const voters = votersAt(history, from);
   // Those who say nothing may have a leader, or may not hold this one of many groups.
   const mustSay = (!isCounted || history.groups.length > 1) && signs.length > 0;
   const running = runningAt(late, from, lookup).filter(

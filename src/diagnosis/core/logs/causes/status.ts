@@ -34,7 +34,8 @@ export interface LogStatus {
 }
 
 export function statusAt(history: LogHistory, problems: readonly Problem[], at: number): LogStatus {
-  const [cluster, { allGroups }] = [censusAt(history, at), history];
+  const cluster = censusAt(history, at);
+  const { allGroups } = history;
   const lasting = problems.filter(({ until }) => until === undefined);
   const standing = standingOfGroup(cluster, lasting);
   const present = history.members.filter(({ name }) => cluster.nodes.has(name));
@@ -80,7 +81,8 @@ export function groupsStandingOf(
   cluster: Cluster,
   lasting: readonly Problem[],
 ): GroupsStanding {
-  const [{ none, unknown }, { hasMetadata, untriedFrom = Infinity }] = [tally, groups];
+  const { none, unknown } = tally;
+  const { hasMetadata, untriedFrom = Infinity } = groups;
   const wins = [...tally.led.values()].flat().map(({ at }) => at);
   // All groups depend on the metadata group, or else on most of the servers.
   const shared = lasting.filter(({ kind }) => kind !== "no-majority" || none.length === 0);

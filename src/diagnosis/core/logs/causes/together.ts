@@ -105,7 +105,8 @@ function repeatedCuts(findings: readonly DetectedProblem[], lookup: Lookup): rea
   return runsOf(own.filter((run) => run.length > 1).flat()).flatMap((times): readonly Joined[] => {
     const count = overlapping(times).length;
     if (count < REPEATS) return [];
-    const [from, until] = [times[0].from, lastEnd(times)];
+    const from = times[0].from;
+    const until = lastEnd(times);
     const members = [...new Set(times.map(({ member }) => member))];
     const parts = during(sorted, from, until).filter(
       (each) =>

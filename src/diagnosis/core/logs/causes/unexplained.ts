@@ -130,7 +130,8 @@ export function unexplainedLoss(history: LogHistory, problems: readonly Problem[
     const place = leaders.findLastIndex(
       (each) => each.from < at && (term === undefined || each.term !== term),
     );
-    const [before, until] = [leaders[place], leaders[place + 1]?.from ?? at];
+    const before = leaders[place];
+    const until = leaders[place + 1]?.from ?? at;
     const lost = before?.leader ?? missedBefore(history, at);
     if (lost === undefined || (before === undefined && lost === winner)) continue;
     const lostAt = Math.min(at, (before && latestEnd(before)) ?? before?.until ?? at);

@@ -82,7 +82,8 @@ export class ReadAhead<File extends SizedFile> {
 
   /** This thread has read so many more bytes of text. */
   add(length: number): void {
-    const [span, running] = [this.#span, this.#started.length];
+    const span = this.#span;
+    const running = this.#started.length;
     if (span === undefined || running >= this.#most) return;
     const now = this.#threads.now();
     span.bytes += length;
@@ -113,12 +114,19 @@ export class ReadAhead<File extends SizedFile> {
 
   #start(): void {
     let settle: ((log: PackedLog | undefined) => void) | undefined;
-    let [name, read] = ["", 0];
+    let name = "";
+    let read = 0;
     const next = (): void => {
       const file = this.#fromLast.pop();
       if (file === undefined || !this.#claim(file.name)) return thread.close();
-      this.#taken.set(file.name, new Promise((resolve) => (settle = resolve)));
-      [name, read] = [file.name, 0];
+      this.#taken.set(
+        file.name,
+        new Promise((resolve) => {
+          settle = resolve;
+        }),
+      );
+      name = file.name;
+      read = 0;
       thread.send(file);
     };
     const thread = this.#threads.start((event) => {

@@ -64,7 +64,8 @@ export async function readLogs(
   const partly = new InputNotes();
   let limit: InputError | undefined;
   const mostFacts = Math.min(FACTS_LIMIT, room);
-  const [files, probe] = [new Set<string>(), logProbe(year)];
+  const files = new Set<string>();
+  const probe = logProbe(year);
   let others = 0;
   for await (const text of opened.texts) {
     const { name, file = name } = text;

@@ -25,7 +25,8 @@ export function attemptsOf(
   const all: Attempt[] = [];
   const latest = new PerMember((): { attempt?: Attempt; line?: TimedFact } => ({}));
   const begin = (member: LogMember, stage: Attempt["stage"], place: TimedFact): void => {
-    const [own, { at }] = [latest.of(member), place];
+    const own = latest.of(member);
+    const { at } = place;
     const term = stage === "pre-vote" ? undefined : place.term;
     if (own.attempt !== undefined) settle(own.attempt, leaders, at);
     all.push((own.attempt = { at, candidate: member.name, term, stage, outcome: "open", place }));

@@ -35,7 +35,8 @@ export function censusAt(history: LogHistory, time: number): Cluster {
   const latest = new Map<StatusKind["member"], number>();
   let leaderlessSince: Instant | undefined;
   for (let index = 0, end = firstChangeAfter(statuses, time); index < end; index += 1) {
-    const [{ member }, at] = [statuses.kinds[index] as StatusKind, statuses.times[index] as number];
+    const { member } = statuses.kinds[index] as StatusKind;
+    const at = statuses.times[index] as number;
     const before = latest.get(member);
     if (before !== undefined) count(before, -1);
     count(index, 1);
@@ -77,7 +78,8 @@ const REMARKS: Readonly<Record<NonNullable<MemberStatus["why"]>, string>> = {
 };
 
 export function changeOf({ times, kinds, terms }: StatusChanges, index: number): NodeChangeMessage {
-  const [ts, term] = [times[index] as number, terms[index] as number];
+  const ts = times[index] as number;
+  const term = terms[index] as number;
   const kind = kinds[index] as StatusKind;
   const { name } = kind.member;
   if (kind.status.life === "absent")

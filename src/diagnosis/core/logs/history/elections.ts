@@ -18,7 +18,9 @@ export function findElections(
   sources: LeadershipSources,
 ): readonly PlainElection[] {
   const leaders = all.filter(({ isResumed }) => isResumed !== true);
-  const [{ facts }, { named }, { resets }] = [sources, sources.members, sources.roster];
+  const { facts } = sources;
+  const { named } = sources.members;
+  const { resets } = sources.roster;
   const keyOf = (term: number | undefined, at: number): unknown =>
     resets.length === 0 ? term : `${firstFrom(resets, justAfter(at))} ${term}`;
   const leaderships = groupBy(leaders, ({ term, from }) => keyOf(term, from));
@@ -39,7 +41,8 @@ export function findElections(
     if (candidates.length === 0 || (isOver && !candidates.some((one) => one === won?.leader)))
       return;
     explained.add(won);
-    const [at, votes] = [counted[0]?.at ?? 0, shared(votesIn(counted, won, named))];
+    const at = counted[0]?.at ?? 0;
+    const votes = shared(votesIn(counted, won, named));
     inTerms.push(
       won ? { at, term, candidates, votes, winner: won.leader } : { at, term, candidates, votes },
     );

@@ -7,7 +7,8 @@ import type { LeadershipSources } from "./open-leadership.ts";
 
 export function gapsOf(sources: LeadershipSources): readonly MemberGap[] {
   const { members, facts, begins, ends } = sources;
-  const [start, last] = [facts[0]?.at ?? 0, historyEnd(sources)];
+  const start = facts[0]?.at ?? 0;
+  const last = historyEnd(sources);
   // Logs that were collected together do not end together.
   const isEarlier = (at: number, other: number): boolean =>
     at < other - Math.max(CLOCK_ERROR_MS, (last - start) / 100);
@@ -27,7 +28,8 @@ export function gapsOf(sources: LeadershipSources): readonly MemberGap[] {
       return [{ member, why, parts, others }];
     };
     if (member.files.length === 0) return gap("no log", [{ from: start, to: last }]);
-    const [from, to] = [beginOf(member), endOf(member)];
+    const from = beginOf(member);
+    const to = endOf(member);
     const vague = coarse.filter(({ owner }) => owner === member);
     const seconds = vague.map(({ at, time }) => ({ from: at, to: at + time.precisionMs }));
     // A log without any time has no beginning.

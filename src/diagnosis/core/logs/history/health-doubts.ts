@@ -15,7 +15,8 @@ export const ENDS_TOO_SOON = "it is too soon to tell if that lasts";
  */
 export function doubtOfHealth(history: LogHistory, logs: ReadLogs): string | undefined {
   const { facts, signs, leaders, ends, statuses, areAllMembersKnown } = history;
-  const [last, end] = [leaders.at(-1), historyEnd(history)];
+  const last = leaders.at(-1);
+  const end = historyEnd(history);
   if (last === undefined) return undefined;
   if (untriedWinIn(facts, end) !== undefined) return capital(ENDS_TOO_SOON);
   const isHearsay = areAllMembersKnown && ends.size === 1 && !ends.has(last.leader);

@@ -12,7 +12,8 @@ function historyAfter(steps: string): LogHistory {
   const logs = new Map<string, string>();
   for (const step of steps.split(", ")) {
     const [at, writer = "", verb = "", term, whom] = step.split(" ");
-    const [own, other] = [id(writer), id(whom)];
+    const own = id(writer);
+    const other = id(whom);
     const higher = `message with higher term from ${other} [term: ${term}]`;
     const text =
       {

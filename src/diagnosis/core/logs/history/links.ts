@@ -56,7 +56,8 @@ export function lostPeers(links: readonly Link[]): ReadonlyMap<string, readonly 
   const steps = new Map<string, Step[]>();
   const pairs = groupBy(links, ({ by, peer }) => (by < peer ? `${by}\n${peer}` : `${peer}\n${by}`));
   for (const episode of [...pairs.values()].flatMap((own) => overlapping(own))) {
-    const [first, last] = [episode[0], episode.reduce((a, b) => (b.until > a.until ? b : a))];
+    const first = episode[0];
+    const last = episode.reduce((a, b) => (b.until > a.until ? b : a));
     for (const name of new Set([first.by, first.peer]))
       entryOf(steps, name, () => []).push(
         { at: first.from, count: 1, link: first },
@@ -65,7 +66,9 @@ export function lostPeers(links: readonly Link[]): ReadonlyMap<string, readonly 
   }
   for (const own of steps.values()) {
     own.sort((a, b) => a.at - b.at);
-    own.forEach((step, place) => (step.count += own[place - 1]?.count ?? 0));
+    own.forEach((step, place) => {
+      step.count += own[place - 1]?.count ?? 0;
+    });
   }
   return steps;
 }

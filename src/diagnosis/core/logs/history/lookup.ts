@@ -178,7 +178,8 @@ export class Lookup {
 
   /** Like `next`, for an event in the sign's own log. Of lines with one time, the order counts. */
   nextAfterLine(event: Happening, sign: TimedSign, after = sign.lastAt): number {
-    const [all, { turned }] = [this.#momentsOf(event) as readonly TimedFact[], this.history];
+    const all = this.#momentsOf(event) as readonly TimedFact[];
+    const { turned } = this.history;
     const same = lastBy(all, after);
     const isInFile = same?.at === after && same.file === sign.file;
     const isLater = isInFile && placeIn(turned, same) > placeIn(turned, sign);
@@ -219,7 +220,8 @@ export class Lookup {
       const said = heardIn(timed.fact);
       if (said === undefined) return;
       const lists = entryOf(known.of(timed.owner), said, () => {
-        const [{ name }, other] = [timed.owner, names.get(said) ?? said];
+        const { name } = timed.owner;
+        const other = names.get(said) ?? said;
         const events = other === name ? [] : [`heard ${other}`, `hears ${name} ${other}`];
         if (!this.isMember(other)) events.push(`hears ${name} ${hostOf(other)}`);
         return events.map((event) => entryOf(byEvent, event, () => []));

@@ -25,7 +25,8 @@ export function leadersBefore(
     ...sources.leaders.filter(({ isAlone }) => !isAlone),
   ];
   const haveNoVoterInCommon = (then: number, now: number): boolean => {
-    const [old, { names }] = [votersAt(sources, then).names, votersAt(sources, now)];
+    const old = votersAt(sources, then).names;
+    const { names } = votersAt(sources, now);
     return old !== names && old.length > 0 && !old.some((name) => names.includes(name));
   };
   let next = 0;

@@ -40,7 +40,8 @@ export function namedLeadersIn(
   }
   const follower = signs.findLast(({ sign }) => sign.leader);
   if (follower?.sign.leader !== undefined) {
-    const [by, leader] = [follower.by, follower.sign.leader];
+    const by = follower.by;
+    const leader = follower.sign.leader;
     const isOwn = members.some(({ name, names }) => name === by && names.includes(leader));
     add("followed", isOwn ? by : leader, follower, isOwn ? nextRole(follower) : Infinity);
   }

@@ -98,7 +98,8 @@ function instantsOf(leaders: readonly LogLeadership[], sources: LeadershipSource
     if (fact.type === "role" && habits.candidacyMs) instants.push(at + habits.candidacyMs);
     const name = heardIn(fact);
     if (name === undefined) return;
-    const [heard, stale] = [members.named(name), at + lives.freshMs];
+    const heard = members.named(name);
+    const stale = at + lives.freshMs;
     // While a member's own log goes on, it does not matter who has heard from it.
     if (begins.of(heard) >= at || lives.lastLine(heard, stale) <= stale) add(stale);
   });

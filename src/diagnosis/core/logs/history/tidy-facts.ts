@@ -33,7 +33,8 @@ export function tidyFacts(
 /** A program's word on its role counts only where Raft's own lines, which are timely, lack. */
 function withNoticedRoles(facts: readonly TimedFact[]): readonly TimedFact[] {
   if (!besideElections(facts).some(({ fact }) => fact.type === "noticed")) return facts;
-  const [withRoles, followers] = [new Set<LogMember>(), new Set<LogMember>()];
+  const withRoles = new Set<LogMember>();
+  const followers = new Set<LogMember>();
   for (const { fact, owner } of facts) {
     if (fact.type === "role") withRoles.add(owner);
     if (fact.role === "follower") followers.add(owner);
@@ -198,7 +199,8 @@ function firstOfStart(
   { owner, at }: TimedFact,
   bootMs: number | undefined,
 ): number {
-  const [isLate, withinMs] = [bootMs !== undefined, bootMs ?? STARTING_MS];
+  const isLate = bootMs !== undefined;
+  const withinMs = bootMs ?? STARTING_MS;
   let first = length;
   // An OVSDB server without peers elects itself before it logs its start.
   let isSole = false;

@@ -96,7 +96,9 @@ export class LiveHistory {
     const whole = analyse(evidence, logs, now, unfetched);
     const history = hasRoles(whole) ? whole : diagnosed(historyIn(evidence, logs, now, unfetched));
     const { problems: found = [], lastSigns = [] } = whole.facts[0] ? diagnosisOf(whole) : {};
-    [this.recent, this.drawn, this.lastSigns] = [whole, history, lastSigns];
+    this.recent = whole;
+    this.drawn = history;
+    this.lastSigns = lastSigns;
     const problems = replaced(this.problems, found, isOpen);
     this.problems = problems.all;
     const told = history.facts[0] ? [...messagesOf(history, this.#origin(logs), present)] : [];
@@ -114,7 +116,8 @@ export class LiveHistory {
 
   #replaceMessages(from: number, told: readonly TimedMessage[]) {
     const { messages } = this;
-    const [settled, first] = [firstFrom(messages, from), firstFrom(told, from)];
+    const settled = firstFrom(messages, from);
+    const first = firstFrom(told, from);
     const next = [...this.#seam(from, settled, told.slice(0, first)), ...told.slice(first)];
     let same = 0;
     while (same < next.length && isSame(next[same], messages[settled + same])) same += 1;
@@ -126,7 +129,10 @@ export class LiveHistory {
 
   /** The changes needed to bring the settled messages in line with the recent facts. */
   #seam(at: number, settled: number, before: readonly TimedMessage[]): readonly TimedMessage[] {
-    if (settled < this.#folded) [this.#nodes, this.#folded] = [new Map<string, Message>(), 0];
+    if (settled < this.#folded) {
+      this.#nodes = new Map<string, Message>();
+      this.#folded = 0;
+    }
     foldNodes(this.#nodes, this.messages.slice(this.#folded, settled));
     this.#folded = settled;
     return [...foldNodes(new Map(), before)].flatMap(([uuid, message]) =>

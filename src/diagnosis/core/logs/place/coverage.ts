@@ -60,7 +60,8 @@ export function coverageOf(
     Array.from(ends, ([member, end]) => {
       const timeRanges: CoveredRange[] = [];
       let from = Math.min(facts.find(({ owner }) => owner === member)?.at ?? end, beginOf(member));
-      let [to, beginsWithStart] = [from, false];
+      let to = from;
+      let beginsWithStart = false;
       for (const { fact, at } of byOwner.get(member) ?? []) {
         // A process logs a few lines before the one that announces its start.
         if (fact.type === "started" && (beginsWithStart || at - from > NOTICE_MS / 2)) {

@@ -101,7 +101,8 @@ export function isNewestFirst<Item>(
   items: readonly Item[],
   timeOf: (item: Item) => number,
 ): boolean {
-  let [stepsBack, last] = [0, Number.NaN];
+  let stepsBack = 0;
+  let last = Number.NaN;
   items.forEach((item) => {
     const time = timeOf(item);
     stepsBack += time < last ? 1 : time > last ? -1 : 0;

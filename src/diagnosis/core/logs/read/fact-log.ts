@@ -112,7 +112,8 @@ export class FactLog {
   }
 
   pack() {
-    const [facts, signs] = [packFacts(this.facts), packSigns(this.#signs.signs)];
+    const facts = packFacts(this.facts);
+    const signs = packSigns(this.#signs.signs);
     return { facts, signs, products: this.products, machines: this.machines };
   }
 
@@ -167,7 +168,8 @@ export class FactLog {
   }
 
   changeHost(file: string, before: string | undefined, host: string): void {
-    const [old, source] = [this.sourceOf(file, before), this.sourceOf(file, host)];
+    const old = this.sourceOf(file, before);
+    const source = this.sourceOf(file, host);
     for (const all of [this.facts, this.#signs.signs])
       for (const each of all) if (each.source === old) Object.assign(each, { source });
   }

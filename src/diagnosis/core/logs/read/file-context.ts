@@ -98,7 +98,8 @@ export class FileContext {
    * unless the line is close to the one before it as it is.
    */
   #likeMost(line: UnwrappedLine, text: string): UnwrappedLine {
-    const [{ time }, usual] = [line, this.#usual];
+    const { time } = line;
+    const usual = this.#usual;
     if (!time || !usual || time.hasZone === usual.hasZone || time.lacks) return line;
     const isClose = Math.abs(time.at - (this.#last?.at ?? 0)) < QUIET_MS;
     const byMs = time.hasZone ? offsetIn(text) : -usual.offsetMs;
@@ -146,8 +147,10 @@ export class FileContext {
     this.#lagMs ??= this.#lagIn(around);
     this.#usual ??= this.#usualZone(text, around);
     const line = this.#inItsYear(text, around);
-    if (line.time?.hasZone === false && OWN_TIME.test(line.message))
-      [this.zoneMs, this.statesZone] = [offsetIn(line.message), true];
+    if (line.time?.hasZone === false && OWN_TIME.test(line.message)) {
+      this.zoneMs = offsetIn(line.message);
+      this.statesZone = true;
+    }
     this.zoneMs = line.zoneMs ?? this.zoneMs;
     if (line.zoneMs !== undefined) this.#isZoneUnknown = line.time?.hasZone === false;
     const near = line.time === undefined ? this.#lineNear(line, around, isNewestFirst) : line;

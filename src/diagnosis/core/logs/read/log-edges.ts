@@ -76,7 +76,8 @@ export class LogEdges {
   /** Their times mean something else now. */
   forget(): void {
     this.#lastLines.clear();
-    [this.#isHeadRead, this.#unread] = [false, this.#tail.length];
+    this.#isHeadRead = false;
+    this.#unread = this.#tail.length;
   }
 
   #read(): void {

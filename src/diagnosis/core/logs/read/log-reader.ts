@@ -252,8 +252,10 @@ export class LogReader {
 
   #newSection(file: string, header: string | undefined, warnings: WarningCollector): Section {
     const context = new FileContext(this.#year);
-    const [watch, edges] = [new ClockWatch(context), new LogEdges(context)];
-    const [finder, order] = [new MessageFinder(context), new LineOrder()];
+    const watch = new ClockWatch(context);
+    const edges = new LogEdges(context);
+    const finder = new MessageFinder(context);
+    const order = new LineOrder();
     const readers = { context, finder, watch, edges, order, warnings };
     const section = { file, header, subjects: SUBJECTS, ...readers };
     this.#sections.push(section);

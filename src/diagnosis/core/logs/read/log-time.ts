@@ -36,7 +36,8 @@ export function withoutYear(written: string): string {
 }
 
 function clockTime(at: number): string {
-  const [hours, minutes] = [twoDigits((at / HOUR_MS) % 24), twoDigits((at / 60_000) % 60)];
+  const hours = twoDigits((at / HOUR_MS) % 24);
+  const minutes = twoDigits((at / 60_000) % 60);
   return `${hours}:${minutes}:${twoDigits((at / 1_000) % 60)}`;
 }
 

@@ -31,7 +31,8 @@ const LEFT_OPEN = /="(?<=[\w-]=")[^"]*$|\{\w+ [^}]*$/;
 const SAMPLE = { first: 300, later: 8, most: 2_000 } as const;
 const SEVERAL = { letters: 600, messages: 3 } as const;
 /** A log that is followed comes line by line, and only its first small blocks count. */
-const [BLOCK_BYTES, SMALL_BLOCKS] = [32_000, 20];
+const BLOCK_BYTES = 32_000;
+const SMALL_BLOCKS = 20;
 
 interface FoundMessage {
   /** Without the prefix. */

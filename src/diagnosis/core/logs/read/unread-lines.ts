@@ -131,7 +131,8 @@ export class UnreadLines {
   }
 
   miss(file: string, at?: number): void {
-    const [own, span] = [this.#tallyOf(file), { from: at ?? -Infinity, to: at ?? Infinity }];
+    const own = this.#tallyOf(file);
+    const span = { from: at ?? -Infinity, to: at ?? Infinity };
     own.missing = spanning(own.missing ?? span, span);
   }
 

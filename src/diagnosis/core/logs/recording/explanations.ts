@@ -105,7 +105,8 @@ export function explained(
 ): Generator<TimedMessage> {
   let next = 0;
   return mapChanges(messages, (timed, nextAt) => {
-    const [{ at, message }, first] = [timed, next];
+    const { at, message } = timed;
+    const first = next;
     next = Math.max(first, firstFrom(explanations, nextAt === Infinity ? nextAt : justAfter(at)));
     if (next === first) return timed;
     return { at, message: extended(message, { explanations: explanations.slice(first, next) }) };

@@ -15,7 +15,8 @@ test("a recording lasts until the logs end, though they say nothing of Raft any 
   expect(last).toMatch(/^\[1800000,"f",.*\\"state\\":\\"leader\\"/);
 });
 
-const [A, B] = ["a1000000000000a1", "b2000000000000b2"];
+const A = "a1000000000000a1";
+const B = "b2000000000000b2";
 
 /** The markers of a's log. `lines`: a second, and what a says then. */
 function markersOf(...lines: readonly (readonly [number, string])[]): readonly string[] {

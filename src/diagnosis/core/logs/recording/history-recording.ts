@@ -112,7 +112,8 @@ function withProblems(
   problems: readonly Problem[],
 ): Generator<TimedMessage> {
   const byTime = [...problems.entries()].toSorted(([, a], [, b]) => a.from - b.from);
-  let [next, count] = [0, 0];
+  let next = 0;
+  let count = 0;
   return mapChanges(messages, (change, nextAt) => {
     const first = next;
     while (next < byTime.length && justAfter(byTime[next]?.[1].from ?? 0) <= nextAt) next += 1;

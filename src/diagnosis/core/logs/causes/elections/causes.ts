@@ -142,7 +142,8 @@ function stopped({ leader, from, at, index, starts }: LossContext): Cause | unde
     );
   // If its log continues without a start, the process was still running.
   if (start === undefined || next.at < start.until - STARTING_MS) return undefined;
-  const [last, time] = [index.last(leader, next.at), timeOfDay(next.at, next.time)];
+  const last = index.last(leader, next.at);
+  const time = timeOfDay(next.at, next.time);
   const evidence = [...closed.slice(0, 2), next];
   if (last === undefined) {
     const what = `${leader.name} was probably being restarted`;
@@ -241,7 +242,8 @@ export function unreachable(loss: LossContext, isConfirmed: boolean): Cause | un
 
 /** Other events just before an election may explain it, but prove nothing. */
 export function circumstance(loss: LossContext): Cause | undefined {
-  const [{ leader, at, candidates, index }, { events, clockJumps }] = [loss, loss.history];
+  const { leader, at, candidates, index } = loss;
+  const { events, clockJumps } = loss.history;
   const from = Math.max(loss.from, at - NOTICE_MS / 2);
   const slow = index
     .events(leader, "slow-apply", from, at + REPEAT_MS)
@@ -254,7 +256,8 @@ export function circumstance(loss: LossContext): Cause | undefined {
     (each) => [leader, ...candidates].includes(each.member) && each.at >= from && each.at <= at,
   );
   if (jump === undefined) return undefined;
-  const [culprit, what] = [jump.member, `The clock on ${jump.member.name} jumped`];
+  const culprit = jump.member;
+  const what = `The clock on ${jump.member.name} jumped`;
   return { cause: "clock-jump", culprit, what, basis: "hinted", evidence: [jump.place] };
 }
 

@@ -98,10 +98,12 @@ function byProblem(
 }
 
 function causeOf(turn: Turn, previous: Turn | undefined, sources: Sources): Cause | undefined {
-  const [{ election, before }, { index, history, lookup, starts }] = [turn, sources];
+  const { election, before } = turn;
+  const { index, history, lookup, starts } = sources;
   const { at, candidates, winner, votes } = election;
   if (before === undefined) return disconnected({ from: at - NOTICED_MS, at, candidates }, sources);
-  const [{ leader, until = Infinity, end }, [first]] = [before, candidates];
+  const { leader, until = Infinity, end } = before;
+  const [first] = candidates;
   const failed = previous?.before === before && !previous.election.winner ? previous : undefined;
   const { cause, culprit } = failed?.cause ?? {};
   const wasAlone = culprit !== leader && (cause === "lost-contact" || cause === "lost-majority");
@@ -224,7 +226,8 @@ function disconnected(
 
 /** The cluster started, or a majority that included the leader restarted. */
 function allStarted({ election, before }: Turn, sources: Sources): Cause | undefined {
-  const [{ at, votes, candidates }, { starts, index, history }] = [election, sources];
+  const { at, votes, candidates } = election;
+  const { starts, index, history } = sources;
   const recent = during(starts, Math.max(before?.from ?? -Infinity, at - REPEAT_MS), at + 1).filter(
     ({ from, until }) => until < at + 1 && (before === undefined || from > -Infinity),
   );
@@ -277,7 +280,8 @@ function reasonOf(found: Cause, { at }: PlainElection, sources: Sources): Reason
 
 /** No other line may name the leader that the first election's candidate had lost. */
 function ofFirst({ election, before }: Turn, { history, index }: Sources): Reason {
-  const [{ at }, [candidate]] = [election, election.candidates];
+  const { at } = election;
+  const [candidate] = election.candidates;
   if (!before) return (history.facts[0]?.at ?? at) >= at - NOTICED_MS ? FIRST : UNKNOWN;
   const near = candidate && index.own(candidate, at - CLOCK_ERROR_MS, at + CLOCK_ERROR_MS);
   const loss = near?.find(({ fact }) => before.leader.names.includes(fact.lost ?? ""));

@@ -55,7 +55,8 @@ function serverEventsOf(
   findings: readonly DetectedProblem[],
 ): readonly ServerEvent[] {
   const { facts, members, uncovered } = lookup.history;
-  const [names, events] = [members.map(({ name }) => name), [] as ServerEvent[]];
+  const names = members.map(({ name }) => name);
+  const events = [] as ServerEvent[];
   for (const { fact, owner, at } of facts)
     if (fact.type === "started") events.push([at, "ends", owner.name]);
   for (const name of names) {

@@ -34,7 +34,8 @@ function spansOf(
 ): readonly Condition[] {
   const spans: Condition[] = [];
   const relapseMs = RELAPSE[KINDS[kind].ends];
-  let [first, lasts] = [0, false];
+  let first = 0;
+  let lasts = false;
   for (const [index, line] of all.entries()) {
     const { isOver, isLasting, isFatal } = line.sign;
     lasts ||= isLasting === true || isFatal === true;
@@ -49,7 +50,8 @@ function spansOf(
     if (!isOver && nextAt < Infinity && (isPause || nextAt <= until + relapseMs)) continue;
     const [head, ...rest] = all.slice(first, isOver ? index : index + 1);
     if (head !== undefined) spans.push(...spanOf(kind, [head, ...rest], until, lookup));
-    [first, lasts] = [index + 1, false];
+    first = index + 1;
+    lasts = false;
   }
   return spans;
 }
@@ -64,7 +66,8 @@ function spanOf(
   if (signs.length === 0) return [];
   // Whatever the cause, a process that has exited has exited.
   const isStated = signs.some((sign) => sign.basis === undefined || (isHint(sign) && sign.isFatal));
-  const [{ member, by, at, sign }, last] = [lines[0], lines.at(-1) ?? lines[0]];
+  const { member, by, at, sign } = lines[0];
+  const last = lines.at(-1) ?? lines[0];
   // A slow write is logged when it ends.
   const earliest = (kind === "slow-disk" ? lines : []).reduce(
     (first, line) => Math.min(first, line.at - (line.sign.forMs ?? 0)),

@@ -48,7 +48,8 @@ export function splitAtLeaps(
     if (clear === undefined) return split;
     // The clock that agrees with fewer others is the one that jumped.
     const side = agreements(clear.a) < agreements(clear.b) ? 0 : 1;
-    const [after, until] = [clear.agreed.place[side], clear.other.place[side]];
+    const after = clear.agreed.place[side];
+    const until = clear.other.place[side];
     split = splitRun(facts, split, [clear.a, clear.b][side], [after, until]);
   }
   return split;
@@ -71,7 +72,8 @@ function pairsOf(exchanges: Exchanges, runs: readonly ClockRun[]): readonly Pair
 }
 
 function contradictionIn(pair: Pair): Contradiction | undefined {
-  let [from, to] = [-Infinity, Infinity];
+  let from = -Infinity;
+  let to = Infinity;
   let agreed: Sign | undefined;
   for (const sign of pair.signs.toSorted((one, next) => one.place[0] - next.place[0])) {
     from = Math.max(from, sign.from);
@@ -89,7 +91,8 @@ function splitRun(
   run: ClockRun | undefined,
   [after, until]: readonly [number, number],
 ): readonly ClockRun[] {
-  const [begin, end] = [facts[after]?.time.at ?? 0, facts[until]?.time.at ?? 0];
+  const begin = facts[after]?.time.at ?? 0;
+  const end = facts[until]?.time.at ?? 0;
   const between = facts
     .filter(({ time }, index) => runs[index] === run && time.at >= begin && time.at <= end)
     .toSorted((a, b) => a.time.at - b.time.at);

@@ -3,7 +3,8 @@ import { expect, test } from "vitest";
 import { type LogHistory, LogReader, historyOf } from "../../index.ts";
 
 const START = Date.UTC(2026, 0, 5, 10);
-const [A, B] = ["a1000000000000a1", "b2000000000000b2"] as const;
+const A = "a1000000000000a1";
+const B = "b2000000000000b2";
 
 /** `at`: seconds after 10:00, as the member's clock says. */
 const line = (at: number, message: string): string =>
@@ -118,11 +119,13 @@ test("lines that somebody put into another order are no clock that was set", () 
 });
 
 test("a step back that is not corrected is listed: between, before and after facts", () => {
-  const [leads, follows] = [`${A} became leader at term 3`, `${A} became follower at term 3`];
+  const leads = `${A} became leader at term 3`;
+  const follows = `${A} became follower at term 3`;
   const stepsIn = (...lines: string[]) => historyIn({ "a.log": lines }).stepsBack;
   const chatter = (...times: number[]): string[] => times.map((at) => line(at, "compacted"));
   const step = { file: "a.log", line: 4, byMs: 60_000 };
-  const [early, late] = [chatter(0, 50), chatter(150, 200)];
+  const early = chatter(0, 50);
+  const late = chatter(150, 200);
   expect(stepsIn(...early, line(100, leads), line(40, follows), ...late)).toEqual([step]);
   expect(stepsIn(...early, ...chatter(100, 40), line(60, leads), ...late)).toEqual([step]);
   expect(stepsIn(line(0, leads), ...chatter(50, 100, 40), ...late)).toEqual([step]);

@@ -174,7 +174,8 @@ export function withoutRepeatedLines(logs: ReadLogs): ReadLogs {
   const sources = groupSegments(logs.facts, ({ source }) => source);
   const repeated = new Set([...sources.values()].flatMap(repeatedIn));
   if (repeated.size === 0) return logs;
-  const [timeJumps, stepsBack] = [new Map(logs.timeJumps), new Map(logs.stepsBack)];
+  const timeJumps = new Map(logs.timeJumps);
+  const stepsBack = new Map(logs.stepsBack);
   for (const { file } of repeated) for (const all of [timeJumps, stepsBack]) all.delete(file);
   return { ...logs, timeJumps, stepsBack, facts: logs.facts.filter((fact) => !repeated.has(fact)) };
 }

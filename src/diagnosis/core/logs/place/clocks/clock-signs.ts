@@ -85,7 +85,8 @@ class Signs {
     );
     if (++tally.count > ENOUGH && least === tally.least && type !== "drift") return;
     tally.least = least;
-    const [one, other] = [first.logged.time, second.logged.time];
+    const one = first.logged.time;
+    const other = second.logged.time;
     this.all.push({
       type,
       first: first.run,
@@ -128,14 +129,16 @@ function addSameEvents(signs: Signs, facts: readonly RunFact[], named: Members["
 function addDrifts(signs: Signs, { facts, named }: Members, runs: readonly ClockRun[]): void {
   const latest = new PerMember((member) => runs.findLastIndex((run) => run.member === member));
   const runFactAt = (index: number): RunFact | undefined => {
-    const [logged, run] = [facts[index], runs[index]];
+    const logged = facts[index];
+    const run = runs[index];
     return logged && run && { logged, run, at: logged.time.at };
   };
   facts.forEach(({ fact }, index) => {
     if (fact.trouble !== "clock-drift") return;
     const member = named(fact.other ?? "");
     if (fact.forMs === undefined || member.files.length === 0) return;
-    const [other, own] = [runFactAt(latest.of(member)), runFactAt(index)];
+    const other = runFactAt(latest.of(member));
+    const own = runFactAt(index);
     if (other && own) signs.add("drift", [other], own, fact.forMs);
   });
 }

@@ -25,7 +25,8 @@ export function clockOffsetAt(
   { owner, time, at }: MemberFact & { readonly at: number },
   clocks: Clocks,
 ): number {
-  const [first, then] = [clocks.get(owner)?.offsetMs ?? 0, time.at - at];
+  const first = clocks.get(owner)?.offsetMs ?? 0;
+  const then = time.at - at;
   return Math.abs(then - first) > JUMP_MS ? then : first;
 }
 

@@ -25,7 +25,8 @@ interface Bridge {
 export function joinClocks(sets: readonly ClockSet[], signs: readonly ClockSign[]): ClockSet {
   const places = new Map(sets.flatMap((set, place) => [...set.keys()].map((run) => [run, place])));
   let bridges = signs.flatMap((sign): Bridge | [] => {
-    const [a, b] = [places.get(sign.first), places.get(sign.second)];
+    const a = places.get(sign.first);
+    const b = places.get(sign.second);
     return a === undefined || b === undefined || a === b ? [] : { sign, a, b };
   });
   let open = sets;
@@ -42,7 +43,8 @@ export function joinClocks(sets: readonly ClockSet[], signs: readonly ClockSign[
     const { known, other, shift } = join;
     for (const [run, clock] of other) known.set(run, sumOf(clock, shift));
     open = open.filter((set) => set !== other);
-    const [kept, gone] = [sets.indexOf(known), sets.indexOf(other)];
+    const kept = sets.indexOf(known);
+    const gone = sets.indexOf(other);
     for (const bridge of bridges) {
       if (bridge.a === gone) bridge.a = kept;
       if (bridge.b === gone) bridge.b = kept;
@@ -63,7 +65,8 @@ function bestJoin(sets: readonly ClockSet[], bridges: readonly Bridge[]): Join |
   let guess: Join | undefined;
   for (const between of byPair(bridges, sets.length)) {
     const { a = -1, b = -1 } = between[0] ?? {};
-    const [known, other] = [sets[Math.min(a, b)], sets[Math.max(a, b)]];
+    const known = sets[Math.min(a, b)];
+    const other = sets[Math.max(a, b)];
     if (known === undefined || other === undefined) continue;
     const shift = estimateClock(between.map(({ sign }) => offsetSignOf(sign, known, other)));
     if (shift === undefined) continue;

@@ -76,9 +76,12 @@ function hasTwoProcesses(facts: readonly LoggedFact[]): boolean {
     if (fact.type === "started") starting.add(pid);
     // A process that fails to start beside the running one logs no more than this.
     if (fact.type === "started" || fact.type === "named" || fact.trouble === "shutdown") continue;
-    const [{ at }, known, isStart] = [time, latest.get(pid), starting.delete(pid)];
+    const { at } = time;
+    const known = latest.get(pid);
+    const isStart = starting.delete(pid);
     if (known !== undefined && !isStart && at >= known.until - JUMP_MS) {
-      [known.until, known.lastLine] = [Math.max(at, known.until), line];
+      known.until = Math.max(at, known.until);
+      known.lastLine = line;
       continue;
     }
     const isNew = isStart || known?.isNew === true;
@@ -148,7 +151,8 @@ function viewOf({ fact, term, system }: LoggedFact): View | undefined {
   if (term === undefined) return undefined;
   if (fact.role === "candidate") return once(`candidate ${term}`);
   // The winner of a term has voted for nobody else.
-  const [won, voted] = [`won ${term}`, `voted ${term}`];
+  const won = `won ${term}`;
+  const voted = `voted ${term}`;
   if (isWin) return { key: won, excludes: [voted], withinMs: NOTICE_MS };
   return fact.type === "voted" && fact.granted
     ? { key: voted, excludes: [won], withinMs: NOTICE_MS }
@@ -161,7 +165,8 @@ function viewOf({ fact, term, system }: LoggedFact): View | undefined {
  */
 function hasEchoes(facts: readonly LoggedFact[]): boolean {
   const latest = new Map<string, { readonly at: number; readonly isFirst: boolean }>();
-  let [before, echo] = [-Infinity, -Infinity];
+  let before = -Infinity;
+  let echo = -Infinity;
   return facts.some(({ fact, term, group, time: { at, precisionMs } }) => {
     // Where one log follows another, or repeats a part of itself, times go back.
     if (at < before - JUMP_MS) latest.clear();

@@ -26,7 +26,10 @@ function withoutClients(facts: readonly LoggedFact[]): readonly LoggedFact[] {
       const { type } = logged.fact;
       const isShutdown = logged.fact.trouble === "shutdown";
       const isOfAny = isShutdown || ["started", "named", "mentions", "client"].includes(type);
-      if (type === "started" || !isOfAny) [process, isClient] = [[], false];
+      if (type === "started" || !isOfAny) {
+        process = [];
+        isClient = false;
+      }
       if (isOfAny) process.push(logged);
       isClient ||= type === "client";
       if (isClient) for (const each of process.splice(0)) dropped.add(each);

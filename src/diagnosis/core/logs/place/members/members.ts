@@ -116,7 +116,9 @@ export function findMembers(all: readonly LoggedFact[], clues: MemberClues = {})
   giveLabels(byRoot, besideElections(facts));
   const named = finderIn(byRoot);
   // The records are this call's own, so each gets its member in place of a name.
-  facts.forEach((fact) => ((fact as { owner: unknown }).owner = named(fact.owner)));
+  facts.forEach((fact) => {
+    (fact as { owner: unknown }).owner = named(fact.owner);
+  });
   return {
     all: [...new Set(byRoot.values())].toSorted((a, b) => (a.name < b.name ? -1 : 1)),
     facts: facts as readonly LoggedFact[] as readonly MemberFact[],
@@ -200,7 +202,8 @@ function joinRestored(facts: readonly WrittenFact[], groups: SameNames): void {
     const [{ owner: old }] = own;
     const oldNames = groups.of(old);
     const place = own.findIndex(({ owner }) => !oldNames.has(owner));
-    const [last, first] = [own[place - 1], own[place]];
+    const last = own[place - 1];
+    const first = own[place];
     if (last === undefined || first?.fact.type !== "started" || !ID.test(old)) return [];
     const names = groups.of(first.owner);
     const goesOn = own.slice(place).every(({ owner }) => names.has(owner));

@@ -11,11 +11,18 @@ type Run = readonly LoggedFact[];
 /** Without restarting, it campaigns while leading, its term goes back, or it logs after exiting. */
 export function breaksItsCourse(facts: readonly LoggedFact[]): boolean {
   return coursesOf(facts).some((runs) => {
-    let [leads, term, stopped, stood] = [false, 0, Infinity, Infinity];
+    let leads = false;
+    let term = 0;
+    let stopped = Infinity;
+    let stood = Infinity;
     return runs.some((run) => {
       if (stopped < Infinity) stopped = beginOf(run);
       return run.some(({ fact, term: own, time: { at } }) => {
-        if (fact.type === "started") [leads, term, stopped] = [false, 0, Infinity];
+        if (fact.type === "started") {
+          leads = false;
+          term = 0;
+          stopped = Infinity;
+        }
         if (fact.trouble === "shutdown") stopped = at;
         if (fact.role === "follower") leads = false;
         // A deposed leader may campaign once before it logs that it has stopped leading.
@@ -25,7 +32,9 @@ export function breaksItsCourse(facts: readonly LoggedFact[]): boolean {
         }
         if (fact.type !== "role" || own === undefined) return at > stopped + NOTICE_MS;
         const isBroken = own < term || (leads && own > term);
-        [leads, term, stood] = [true, own, Infinity];
+        leads = true;
+        term = own;
+        stood = Infinity;
         return isBroken;
       });
     });

@@ -45,7 +45,8 @@ export function ownersOf(
     }
     const { source, fact, time } = logged;
     const after = nextNamed.get(source) ?? facts.length;
-    const [nextName, nextAt] = [said[after], facts[after]?.time.at ?? Infinity];
+    const nextName = said[after];
+    const nextAt = facts[after]?.time.at ?? Infinity;
     const isFar = merged.has(source) && Math.abs(nextAt - time.at) > JUMP_MS;
     const isStart = (startsUp(fact) || fact.type === "named") && !isFar;
     // The others notice a stop at once, so the next line may be anybody's.
@@ -87,7 +88,8 @@ function soleNameIn(logged: LoggedFact | undefined): string | undefined {
 /** One member gets another name or address only when it starts. */
 function sourcesOfSeveral(facts: readonly LoggedFact[]): ReadonlySet<string> {
   const latest = new Map<string, LoggedFact>();
-  const [starting, several] = [new Set<string>(), new Set<string>()];
+  const starting = new Set<string>();
+  const several = new Set<string>();
   for (const logged of facts) {
     const { source, fact, time } = logged;
     if (startsUp(fact)) starting.add(source);
@@ -106,7 +108,8 @@ function mixedSources(
   said: readonly (string | undefined)[],
 ): ReadonlySet<string> {
   const last = new Map<string, string>();
-  const [seen, mixed] = [new Set<string>(), new Set<string>()];
+  const seen = new Set<string>();
+  const mixed = new Set<string>();
   // A member gets a former id again when it is started with its former data.
   const starting = new Set<string>();
   facts.forEach(({ source, fact }, index) => {

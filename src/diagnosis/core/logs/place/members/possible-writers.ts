@@ -73,7 +73,8 @@ function unplacedWriters({ facts, members, signs }: Lines): readonly LogMember[]
     knowsMembersBy === "ids"
       ? !names.some((name) => ETCD_ID.test(name))
       : writers.length > 1 && !names.some(knowsMembersBy === "addresses" ? isAddress : isNamed);
-  const [open, placed] = [new Set(writers.filter(isNameless)), new Set<LogMember>()];
+  const open = new Set(writers.filter(isNameless));
+  const placed = new Set<LogMember>();
   for (const { fact, owner, member } of facts) {
     if (placed.size === writers.length) break;
     if (member !== undefined || (fact.type === "named" && fact.isSole)) placed.add(owner);

@@ -9,7 +9,8 @@ export class SameNames {
   }
 
   join(a: string, b: string): void {
-    const [one, other] = [this.add(a), this.add(b)];
+    const one = this.add(a);
+    const other = this.add(b);
     if (one === other) return;
     for (const name of other) {
       one.add(name);

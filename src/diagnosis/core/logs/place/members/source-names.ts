@@ -48,7 +48,8 @@ export function namesOfSources(
   const choices = new Map(
     sources.map((source) => {
       const isOnly = sources.length === 1 && files.length <= 1;
-      const [host, path] = [partsOf(source.host), partsOf(source.file, isOnly)];
+      const host = partsOf(source.host);
+      const path = partsOf(source.file, isOnly);
       // What stands before a program in a line's label is the registry of its image.
       const all =
         sources.length > 1

@@ -40,7 +40,8 @@ export function joinByDomain(facts: readonly WrittenFact[], names: SameNames): v
     // Compose calls a service's only container `db_1`.
     const label = known.has(host) || known.has(`${host}_2`) ? host : `${host}_1`;
     if (!known.has(label)) continue;
-    const [own, other] = [names.of(label), names.of(addresses[0])];
+    const own = names.of(label);
+    const other = names.of(addresses[0]);
     // NATS Streaming's addresses begin and end with the name of the cluster.
     const isOne = addresses.every((each) => other.has(each) && !each.endsWith(`.${label}`));
     if (own === other || !isOne || hasAddress(own) || areApart(own, other, facts)) continue;
@@ -66,7 +67,8 @@ export function joinByOwnVote(facts: readonly WrittenFact[], names: SameNames): 
   }
   for (const owner of votes.keys()) close(owner);
   for (const [id, owner] of sole) {
-    const [own, voter] = [names.of(owner), names.of(id)];
+    const own = names.of(owner);
+    const voter = names.of(id);
     if (own === voter || hasAddress(voter) || areApart(own, voter, facts)) continue;
     const hasId = facts.some(
       ({ fact }) =>
@@ -204,7 +206,8 @@ export function joinLateLogs(
 
 /** Whether the log has a complete configuration or a candidate's complete set of requests. */
 function namesAll(own: readonly WrittenFact[], end: number): boolean {
-  let [stands, hasAsked] = [false, false];
+  let stands = false;
+  let hasAsked = false;
   const list = own.findLast(({ fact }) => fact.type === "members");
   const isWhole = list?.fact.learners !== undefined && list.fact.names.length > 0;
   if (isWhole && list.time.at + CLOCK_ERROR_MS < end) return true;

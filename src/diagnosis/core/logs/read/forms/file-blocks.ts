@@ -96,7 +96,8 @@ export class FileBlocks {
   #addText(part: string, isLast = false): void {
     let text = part;
     if (this.#cutter === undefined) {
-      [text, this.#waiting] = [this.#waiting + part, ""];
+      text = this.#waiting + part;
+      this.#waiting = "";
       const isDue = !this.#reader.isWhole && /[\r\n]/.test(text.trimStart());
       if (!isDue && !isLast && text.length <= BEGINNING) return void (this.#waiting = text);
       this.#cutter = this.#begin(text.slice(0, BEGINNING));

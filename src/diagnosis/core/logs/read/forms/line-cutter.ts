@@ -101,7 +101,9 @@ function joinPieces(lines: string): { readonly whole: string; readonly begun: st
   const all = lines.split("\n");
   all.pop();
   const whole: string[] = [];
-  let [joined, pieces, begunAt] = ["", 0, 0];
+  let joined = "";
+  let pieces = 0;
+  let begunAt = 0;
   for (const [index, line] of all.entries()) {
     const [prefix = "", mark] = PIECE.exec(line) ?? [];
     if (pieces === 0) begunAt = index;
@@ -109,7 +111,8 @@ function joinPieces(lines: string): { readonly whole: string; readonly begun: st
     pieces += 1;
     if (mark === "P" && joined.length < LINE_LIMIT) continue;
     whole.push(joined, ...Array.from({ length: pieces - 1 }, () => ""));
-    [joined, pieces] = ["", 0];
+    joined = "";
+    pieces = 0;
   }
   const end = pieces === 0 ? all.length : begunAt;
   const begun = all.slice(end).map((line) => `${line}\n`);

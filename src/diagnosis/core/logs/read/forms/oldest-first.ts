@@ -37,7 +37,8 @@ function isTurnedTie(facts: readonly LoggedFact[]): boolean {
 /** How many pairs of lines with the same time are in the order of an election, and against it. */
 function stepsInTies(facts: readonly LoggedFact[]): Record<"forward" | "backward", number> {
   const latest = new Map<string, LoggedFact>();
-  let [forward, backward] = [0, 0];
+  let forward = 0;
+  let backward = 0;
   for (const logged of facts) {
     const { fact, term, source, member, group, line, time } = logged;
     if (Number.isNaN(stepOf(fact, term))) continue;

@@ -55,7 +55,8 @@ interface TableHeader {
 const COLUMN = /^[([]?[\p{L}@_#][\p{L}\d@_.\-/()[\]"]*(?: [\p{L}\d()+-]+){0,3}$/u;
 const MESSAGE = /message|msg|line|log|raw|text|content/i;
 /** A row of a table in Markdown or on a terminal, and the line below its header. */
-const [BARS, RULE] = [/^\|[^|]*\|.*\|$/, /^[|+][-+|: ]+$/];
+const BARS = /^\|[^|]*\|.*\|$/;
+const RULE = /^[|+][-+|: ]+$/;
 /** CloudWatch prints the query first. */
 const PREAMBLE_LINES = 40;
 const LOG_LINE = /^.*?(?:\d:\d\d:\d\d|\d{10})/;

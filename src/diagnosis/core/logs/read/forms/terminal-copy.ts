@@ -104,7 +104,9 @@ function overflows(text: string, next: string, width: number): boolean {
 /** `isAnywhere`: lines break in the middle of words. A space at their end may have been dropped. */
 function wrapped(width: number, begins: (text: string) => boolean, isAnywhere: boolean): LineForm {
   const placer = new Placer();
-  let [record, last, line] = ["", "", 0];
+  let record = "";
+  let last = "";
+  let line = 0;
   const finish = (): void => {
     if (record !== "") placer.put(record, line);
     record = "";
@@ -121,7 +123,8 @@ function wrapped(width: number, begins: (text: string) => boolean, isAnywhere: b
       record += isInWord || last.endsWith(" ") ? rest : ` ${rest}`;
     } else {
       finish();
-      [record, line] = [text, placer.line];
+      record = text;
+      line = placer.line;
     }
     last = text;
     if (isAnywhere && text.length < width - 2) finish();

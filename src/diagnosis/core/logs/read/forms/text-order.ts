@@ -19,7 +19,8 @@ const ORDERS = KEYS.flatMap((keyOf) => [1, -1].map((sign) => ({ keyOf, sign })))
 export function digitStep(before: string, text: string): number | undefined {
   let at = 0;
   while (at < text.length && before.charCodeAt(at) === text.charCodeAt(at)) at += 1;
-  const [one, other] = [before.charCodeAt(at), text.charCodeAt(at)];
+  const one = before.charCodeAt(at);
+  const other = text.charCodeAt(at);
   return Math.min(one, other) >= 48 && Math.max(one, other) <= 57 ? other - one : undefined;
 }
 
@@ -62,7 +63,8 @@ export class TextOrder {
   /** `sort` moves a line without a time among others of its kind, far from where it was written. */
   lookAround(text: string, { earlier, later }: LinesAround): void {
     if (this.isSorted || this.#orders.length === 0) return;
-    const [before, after] = [earlier(NEAR_LETTERS).split("\n"), later(NEAR_LETTERS).split("\n")];
+    const before = earlier(NEAR_LETTERS).split("\n");
+    const after = later(NEAR_LETTERS).split("\n");
     const lines = [...before.slice(1), text, ...after.slice(0, -1)].filter((each) => each.trim());
     const pairs = lines.slice(1).map((each, at) => [lines[at] ?? "", each] as const);
     for (const [one, other] of pairs) this.add(one, other);

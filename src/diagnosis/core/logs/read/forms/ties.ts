@@ -31,7 +31,8 @@ function mayChangeState(first: LogFact, second: LogFact): boolean {
     return first.type !== second.type && second.type === "started";
   const terms = (termIn(second) ?? Number.NaN) - (termIn(first) ?? Number.NaN);
   if (terms !== 0 && !Number.isNaN(terms)) return terms < 0;
-  const [one, other] = [rankOf(first), rankOf(second)];
+  const one = rankOf(first);
+  const other = rankOf(second);
   // Without terms, a leader that steps down looks like a follower that wins.
   const mayStepDown = first.type === "role" && first.role === "follower" && stepOf(second) === 5;
   return other < one || mayStepDown;

@@ -89,7 +89,9 @@ export function directionOf(
   const lines = all.filter((text) => text !== "");
   const step = Math.ceil(lines.length / SAMPLE.lines);
   const latest = new Map<string, { readonly at: number; readonly precisionMs: number }>();
-  let [up, down, timed] = [0, 0, 0];
+  let up = 0;
+  let down = 0;
+  let timed = 0;
   for (const text of lines.filter((_, at) => at % step === 0)) {
     const { host, time, message } = unwrap(text, year);
     if (time === undefined || message === "") continue;

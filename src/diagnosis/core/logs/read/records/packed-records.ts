@@ -52,7 +52,9 @@ export function unpackSigns(packed: ReturnType<typeof packSigns>): readonly Sign
 
 function packLines(records: readonly StoredLine[]) {
   const rows = new Uint16Array(records.length);
-  records.forEach(({ row }, index) => (rows[index] = row));
+  records.forEach(({ row }, index) => {
+    rows[index] = row;
+  });
   return { origins: columnOf(records, ({ origin }) => origin), rows };
 }
 
@@ -74,7 +76,9 @@ function columnOf<Item, Value>(items: readonly Item[], valueOf: (item: Item) => 
   const known = new Map<Value, number>();
   const indexes = new Uint32Array(items.length);
   const next = (): number => known.size;
-  items.forEach((item, index) => (indexes[index] = entryOf(known, valueOf(item), next)));
+  items.forEach((item, index) => {
+    indexes[index] = entryOf(known, valueOf(item), next);
+  });
   return { values: [...known.keys()], indexes };
 }
 

@@ -58,7 +58,8 @@ export function saidOf(wording: Wording): string {
 }
 
 function lettersOf({ model: { letters }, changes }: Wording, begin: number, end: number): string {
-  let [text, from] = ["", begin];
+  let text = "";
+  let from = begin;
   for (let index = 0; index < changes.length; index += 2) {
     const at = changes.charCodeAt(index);
     if (at < begin || at >= end) continue;

@@ -91,7 +91,8 @@ export class AlikeLines {
   ): void {
     this.#credit += CREDIT.miss;
     if (this.#credit < CREDIT.model || line.time === undefined || !isFit(text, to - from)) return;
-    const [models, hash] = [this.#modelsOf(context), hashOf(block.view, from, to)];
+    const models = this.#modelsOf(context);
+    const hash = hashOf(block.view, from, to);
     const others = models.get(hash) ?? [];
     // A field of this statement is new each time, such as a duration.
     const isInVain = others.length === LIMITS.perHash && !others.some(({ isUsed }) => isUsed);
@@ -143,7 +144,8 @@ function modelOf(text: string, line: UnwrappedLine, bytes: Uint8Array): Model | 
   const messageAt = line.unmasked ? -1 : placeOfMessage(text, line);
   // With other digits, its first word might be a time.
   if (messageAt >= 0) free(messageAt + `${message} `.indexOf(" "), messageAt + message.length);
-  const [masks, view] = [new DataView(mask.buffer), new DataView(bytes.buffer, bytes.byteOffset)];
+  const masks = new DataView(mask.buffer);
+  const view = new DataView(bytes.buffer, bytes.byteOffset);
   const bits = new Int32Array(2 * Math.ceil(bytes.length / 4));
   for (let index = 0; index < bits.length; index += 2) {
     const at = Math.min(2 * index, bytes.length - 4);

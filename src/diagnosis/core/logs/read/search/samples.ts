@@ -25,12 +25,14 @@ export function nextSample(
   const after = (at: number): number =>
     bytes.indexOf(LINE_END, Math.min(at + step, bytes.length - 1)) + 1 || bytes.length;
   if (last?.time === undefined || last.host !== undefined) return after(end);
-  let [taken, stamp] = [end, stampOf(bytes, end)];
+  let taken = end;
+  let stamp = stampOf(bytes, end);
   while (taken < bytes.length && stamp !== undefined) {
     const next = after(taken);
     const later = stampOf(bytes, next);
     if (later?.date !== stamp.date || later.clock < stamp.clock) break;
-    [taken, stamp] = [next, later];
+    taken = next;
+    stamp = later;
   }
   return taken === end ? after(end) : taken;
 }

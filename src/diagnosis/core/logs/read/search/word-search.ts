@@ -50,7 +50,8 @@ export class WordSearch {
 
   constructor(all: readonly MarkedWords[]) {
     const { root, size } = treeOf([...all, [END_MARK, ["\n"]]]);
-    const [{ next, trap }, marks] = [emptyAutomaton(size), new Int32Array(size)];
+    const { next, trap } = emptyAutomaton(size);
+    const marks = new Int32Array(size);
     // `fallback`: the row of the longest other prefix that this one ends with.
     const queue = [{ prefix: root, fallback: 0, endsInNumber: false }];
     const fill = ({ prefix, fallback, endsInNumber }: (typeof queue)[0], row: number): void => {
@@ -79,7 +80,10 @@ export class WordSearch {
   linesIn(bytes: Uint8Array): FoundLines {
     const marked: MarkedLine[] = [];
     const marksOf = this.#marks;
-    let [index, from, marks, all] = [0, 0, 0, 0];
+    let index = 0;
+    let from = 0;
+    let marks = 0;
+    let all = 0;
     this.#scan(bytes, (to, state) => {
       const found = marksOf[state] as number;
       marks |= found & ~END_MARK;

@@ -50,7 +50,8 @@ export class SignLog {
     const { sign, source, time } = logged;
     const { settings } = sign;
     const key = this.#keyOf(sign, source);
-    const [runs, turn] = [this.#runs.get(key), this.#turns.get(source) ?? 0];
+    const runs = this.#runs.get(key);
+    const turn = this.#turns.get(source) ?? 0;
     this.count += 1;
     const sinceMs = time.at - (runs?.last.time.at ?? -Infinity);
     const runMs = CLOCK_ERROR_MS * Math.max(1, ((runs?.count ?? 0) / EXACT_RUNS) ** 2);
@@ -72,7 +73,8 @@ export class SignLog {
       if (isEarlier) runs.last.time = time;
       return false;
     }
-    const [text, said] = [shortened(logged.text), shortened(logged.said)];
+    const text = shortened(logged.text);
+    const said = shortened(logged.said);
     const { model, changes } = wordingOf(text, said, runs?.last.model);
     const kept = runs !== undefined && hasSameFields(runs.last.sign, sign) ? runs.last.sign : sign;
     const last = new SignRecord(store(logged, ""), { sign: kept, model, changes });

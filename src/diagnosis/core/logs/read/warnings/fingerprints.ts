@@ -5,9 +5,12 @@
 import { MARK } from "../search/line-block.ts";
 import type { MarkedLine } from "../search/word-search.ts";
 
-const [QUOTE, BACKSLASH, COLON] = [34, 92, 58];
+const QUOTE = 34;
+const BACKSLASH = 92;
+const COLON = 58;
 /** The end of the key `msg`. */
-const [S, G] = [115, 103];
+const S = 115;
+const G = 103;
 const COUNTS = Int32Array.from({ length: 256 }, (_, code) =>
   /[\da-f.]/.test(String.fromCharCode(code)) ? 0 : 1,
 );

@@ -176,7 +176,8 @@ function keyOf(file: string, { shape }: WarningLine): string {
   return `${file}\n${shape}`;
 }
 
-const [COLON, ZERO] = [58, 48];
+const COLON = 58;
+const ZERO = 48;
 /** `2026-01-05T10`. */
 const HOUR_BYTES = 13;
 

@@ -14,7 +14,8 @@ const CLOCK =
   String.raw`(?: (?<half>[AP]M(?![A-Za-z])|[ap]m(?=$|[,\]\t]| [ |\d{[])))?`;
 const WEEKDAY = "(?:(?:Mon|Tue|Wed|Thu|Fri|Sat|Sun),? )?";
 const NAME = String.raw`(?<month>[\p{L}\p{M}]{3,12}\.?|\d\d?[月월]|${CUT_MONTHS.join("|")})`;
-const [YEAR, DAY] = [String.raw`(?<year>\d{4})`, String.raw`(?<day>\d\d?)`];
+const YEAR = String.raw`(?<year>\d{4})`;
+const DAY = String.raw`(?<day>\d\d?)`;
 const THEN = "(?:,? +| @ | at |[T_:-])";
 
 const SHAPES: readonly RegExp[] = [
@@ -70,7 +71,9 @@ export function timestampAt(text: string, year: number): Timestamp | undefined {
 let lastDay = { digits: 0, at: 0 };
 
 function usualAt(text: string): Timestamp {
-  const [year, month, day] = [numberIn(text, 0, 4), numberIn(text, 5, 7), numberIn(text, 8, 10)];
+  const year = numberIn(text, 0, 4);
+  const month = numberIn(text, 5, 7);
+  const day = numberIn(text, 8, 10);
   const digits = year * 10_000 + month * 100 + day;
   // oxlint-disable-next-line no-restricted-globals -- it only computes, and reads no clock
   if (digits !== lastDay.digits) lastDay = { digits, at: Date.UTC(year, month - 1, day) };

@@ -55,7 +55,8 @@ export const GREP =
 const LAST_COLUMN = /\t(?:([a-z][\w.-]*)|\d{10,19})$/;
 const MESSAGE_FIELD = /"@?m(?:sg|essage)": ?"/;
 /** A harness puts only names and signs before a line that it quotes: no words, and no fields. */
-const [CLOCK, OWN_WORDS] = [/:\d\d:\d\d/, /(?:^| )[A-Za-z]+ [a-z]+\b|[="]/];
+const CLOCK = /:\d\d:\d\d/;
+const OWN_WORDS = /(?:^| )[A-Za-z]+ [a-z]+\b|[="]/;
 /** No real line has more nested wrappers than this. */
 const DEPTH_LIMIT = 8;
 /** A longer message loses its middle: patterns may take time in its length squared. */

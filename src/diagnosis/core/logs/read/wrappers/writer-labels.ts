@@ -147,7 +147,8 @@ function columnsIn(lines: readonly LabelledLine[]): readonly Column[] {
   const first = new Map(lines[0]?.labels.map(([key, , isOwn = false]) => [key, isOwn]));
   const hasPod = [...first.keys()].some((key) => rankOf(key) === KNOWN.length);
   return [...first].flatMap(([key, isOwn]): Column | [] => {
-    const [isKnown, isMember] = [rankOf(key) > 0, MEMBER.test(key)];
+    const isKnown = rankOf(key) > 0;
+    const isMember = MEMBER.test(key);
     const lastPart = key.replace(/.*\./, "");
     const mayName = isKnown || (!isOwn && ASKED.test(lastPart));
     if (!mayName && OTHER.test(isMember ? lastPart.replace(/id$/i, "") : lastPart)) return [];

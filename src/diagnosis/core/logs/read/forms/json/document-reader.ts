@@ -196,7 +196,8 @@ export class DocumentReader {
       .slice(0, depth)
       .flatMap(({ level, nextKey = "" }): JsonPath => (level ? [[level, nextKey]] : []));
     writeRecords(open, [...above.toReversed(), ...this.#task], open.level, this.#take);
-    [open.parts.length, open.letters] = [0, 0];
+    open.parts.length = 0;
+    open.letters = 0;
   }
 }
 

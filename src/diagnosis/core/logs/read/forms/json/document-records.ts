@@ -60,10 +60,12 @@ export function levelOf(container: JsonContainer, open?: Pick<JsonPart, "kind">)
     parseJson(jsonOf(part)),
   ]);
   const leaves = leavesOf(Object.fromEntries(entries));
-  let [names, times] = ["", ""];
+  let names = "";
+  let times = "";
   for (const { path, key, value } of leaves.toSorted((a, b) => rankOf(b.path) - rankOf(a.path))) {
     if (typeof value !== "string" && typeof value !== "number") continue;
-    const [text, field] = [`${value}`, `,${JSON.stringify(path)}:${JSON.stringify(value)}`];
+    const text = `${value}`;
+    const field = `,${JSON.stringify(path)}:${JSON.stringify(value)}`;
     if (names.length + times.length + field.length > LABELS.letters) continue;
     if (isTime(text)) times += field;
     else if (/[^\d.]|\..*\./.test(text) && !isProse(text) && !isMessage(key, text)) names += field;

@@ -209,7 +209,8 @@ function isCopy(copy: JsonPart, original: JsonPart): boolean {
   const text = textOf(copy);
   if (copy.isSeveral || original.isSeveral)
     return wordsOf(textOf(original)).includes(wordsOf(text));
-  const [whole, head] = [original.message, text.slice(0, HEAD_LETTERS)];
+  const whole = original.message;
+  const head = text.slice(0, HEAD_LETTERS);
   const areFields = [copy, original].every(({ key, message }) =>
     CONTENT_KEY.test(key + message.path),
   );

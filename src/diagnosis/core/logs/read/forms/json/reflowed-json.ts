@@ -13,7 +13,8 @@ export function reflowedJsonForm(first: readonly string[]): LineForm | undefined
   const whole = records.filter((text) => parseJson(text) !== undefined);
   if (2 * whole.length <= Math.max(records.length, open.length)) return undefined;
   const placer = new Placer();
-  let [record, line] = ["", 0];
+  let record = "";
+  let line = 0;
   const finish = (): void => {
     if (record !== "") placer.put(record, line);
     record = "";

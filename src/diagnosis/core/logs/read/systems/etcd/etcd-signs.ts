@@ -14,7 +14,8 @@ import {
 /** For samples: a line of JSON, and the ids of two members. */
 const zap = (msg: string, fields: object = {}, level = "warn"): string =>
   JSON.stringify({ level, msg, ...fields });
-const [A, B] = ["8211f1d0f64f3269", "fd422379fda50e48"];
+const A = "8211f1d0f64f3269";
+const B = "fd422379fda50e48";
 
 /** Parts of the errors of its log, its snapshots and its database. */
 const DAMAGED = [
@@ -250,7 +251,8 @@ const STORAGE: readonly TellingLine[] = [
     sample: `I | rafthttp: start to send database snapshot [index: 7008, to ${B}]...`,
     pattern: /^(sen\w+ |\w+ to send |)database snapshot(?! to)(?: \[.* (\w+)\] ?(sent|failed)?)?/,
     read([, verb = "", to, result = ""], valueOf) {
-      const [peer, how] = [to ?? valueOf("remote-peer-id"), `${verb}${result}`];
+      const peer = to ?? valueOf("remote-peer-id");
+      const how = `${verb}${result}`;
       if (peer === undefined) return [];
       if (how.startsWith("failed")) return { kind: "behind", peer, detail: "failing", fades: true };
       return { peer, detail: "snapshot", ...(how.startsWith("sent") && { isOver: true }) };
