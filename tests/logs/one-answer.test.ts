@@ -71,7 +71,7 @@ describe("a timeout", () => {
     const { unexplained } = answerTo({
       s1: [
         enters(0, 1, "candidate", "term=11"),
-        enters(2, 1, "follower", `leader-address=${address(2)}`),
+        enters(2, 1, "leader"),
         `${time(second)} [WARN]  raft: some timeout was reached`,
       ],
     });
