@@ -3,7 +3,7 @@ import type { ReactNode } from "react";
 import type { MountedStage } from "../store/index.ts";
 import { pictureText } from "./picture.text.ts";
 import { usePage, useAppStore, useConnection } from "../ui/page/index.ts";
-import { useFailure } from "../ui/use-status-line.ts";
+import { useConnectionFailure } from "../ui/use-status-line.ts";
 import { Canvas, MarkedText } from "../ui/controls/index.ts";
 import { LegendRow } from "./legend/LegendRow.tsx";
 import { NodeTip } from "./NodeTip.tsx";
@@ -55,7 +55,7 @@ function EmptyNote({ connectionAdvice }: { connectionAdvice: ReactNode }) {
   const isEmpty = useAppStore((appState) => appState.cluster.nodes.size === 0);
   const isDescribed = useAppStore((appState) => appState.cluster.isDescribed);
   const { state, sentence, advice } = useConnection();
-  const isRetrying = useFailure() !== undefined;
+  const isRetrying = useConnectionFailure() !== undefined;
   if (!isEmpty) return null;
   if (!isRetrying && (state === "connecting" || state === "playing")) {
     return <Note title={sentence} text={advice} />;

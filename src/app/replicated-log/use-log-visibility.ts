@@ -2,7 +2,7 @@
 import { useLayoutEffect, useState } from "react";
 import { useStore } from "zustand";
 import { useActions, useAppStore } from "../ui/page/index.ts";
-import { useMatches } from "../ui/use-matches.ts";
+import { useMediaQuery } from "../ui/use-media-query.ts";
 import { SMALL_WINDOW, hasReplicatedLog, logSettings, wantsLog } from "./log-visibility.ts";
 
 /** In a narrower window, the panel or the sequence takes the log's place. */
@@ -11,8 +11,8 @@ const WIDE = "(min-width: 100rem)";
 export function useLogVisibility(view: "graph" | "diagram" | "both") {
   const actions = useActions();
   const isFolded = useStore(logSettings, (state) => state.isFolded);
-  const isSmall = useMatches(SMALL_WINDOW);
-  const isWide = useMatches(WIDE) && !isSmall;
+  const isSmall = useMediaQuery(SMALL_WINDOW);
+  const isWide = useMediaQuery(WIDE) && !isSmall;
   const [isChosen, choose] = useLogChoice();
   const isAvailable = useAppStore(hasReplicatedLog);
   const isWanted = useAppStore((state) => wantsLog(state, isFolded));

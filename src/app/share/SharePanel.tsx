@@ -8,7 +8,7 @@ import { pageText } from "../ui/page.text.ts";
 import { addStyles } from "../ui/lazy-styles.ts";
 import { usePage, useAppStore } from "../ui/page/index.ts";
 import { Button, IconButton } from "../ui/controls/index.ts";
-import { useMatches } from "../ui/use-matches.ts";
+import { useMediaQuery } from "../ui/use-media-query.ts";
 import type { ThemeName } from "../../core/picture/theme/index.ts";
 import { instant, since } from "../../core/base/index.ts";
 import { mayHoldBackFiles } from "../capture/file-output.ts";
@@ -133,7 +133,7 @@ const DARK = "(prefers-color-scheme: dark)";
 /** The theme that the page shows: that of the system, unless the viewer has chosen one. */
 function useTheme(): ThemeName {
   const chosen = useAppStore((state) => state.theme);
-  const isDark = useMatches(DARK);
+  const isDark = useMediaQuery(DARK);
   if (chosen !== "system") return chosen;
   return isDark ? "dark" : "light";
 }

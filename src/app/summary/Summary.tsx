@@ -17,7 +17,7 @@ import {
   useSampled,
   useAppStore,
 } from "../ui/page/index.ts";
-import { useFailure } from "../ui/use-status-line.ts";
+import { useConnectionFailure } from "../ui/use-status-line.ts";
 import {
   SlowMotionBadge,
   SlowMotionButton,
@@ -66,7 +66,7 @@ function useSentence(line: ExplainedLine, connection: Connection) {
 export function Summary({ line }: { line: ExplainedLine }) {
   const { store } = usePage();
   const present = useConnection();
-  const connection = useFailure() ?? present;
+  const connection = useConnectionFailure() ?? present;
   const { lead, rest, election, isElectionUnseen, isAboutEntry, index, term } = useSentence(
     line,
     connection,

@@ -15,7 +15,7 @@ import { cardAt } from "../incidents/cards/incident-cards.ts";
 import {
   sessionHistory,
   timeRangeAround,
-  mayBeByTest,
+  mayBeCausedByTest,
   sharedHistory,
 } from "../ui/session-history.ts";
 import type { Incident } from "../../core/history/incidents/index.ts";
@@ -87,7 +87,7 @@ export function isExpectedInTest(
   faults: readonly TestFault[],
   now: Instant,
 ): boolean {
-  if (faults.length === 0 || !mayBeByTest(incident)) return false;
+  if (faults.length === 0 || !mayBeCausedByTest(incident)) return false;
   const { begin, end = now } = incident;
   let next = firstIndexWhere(0, faults.length, (index) => (faults[index]?.at ?? 0) > begin);
   let undisturbed = 0;

@@ -97,7 +97,7 @@ export function incidentAt(
 }
 
 /** A cut or a crash explains it. Nothing excuses two leaders in one term. */
-export function mayBeByTest(incident: Incident): boolean {
+export function mayBeCausedByTest(incident: Incident): boolean {
   if (incident.type === "two-leaders") return incident.inDifferentTerms === true;
   return incident.type === "flapping" || ["outage", "risk"].includes(kindOf(incident).severity);
 }

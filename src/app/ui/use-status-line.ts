@@ -14,7 +14,7 @@ import { useConnection, useSampled, useAppStore } from "./page/index.ts";
 
 /** The header's sentence about the instant in view. Renders only when that changes. */
 export function useStatusLine(): StatusLine {
-  const failure = useFailure();
+  const failure = useConnectionFailure();
   const read = useCallback(
     (state: AppState, now: Instant) => {
       const line = statusLineOf(
@@ -38,7 +38,7 @@ function isSameLine(a: StatusLine, b: StatusLine): boolean {
  * Why the last attempt to connect failed; undefined unless the page is retrying. The reason stays
  * in view because an attempt can take ten seconds, and the pause between two less than one.
  */
-export function useFailure(): Connection | undefined {
+export function useConnectionFailure(): Connection | undefined {
   const connection = useConnection();
   const source = useAppStore(({ session }) => session);
   const isOpen = useAppStore(({ status }) => status?.type === "open");

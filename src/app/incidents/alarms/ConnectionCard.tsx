@@ -4,7 +4,7 @@ import { ExporterOffers } from "./ExporterOffers.tsx";
 import { alarmsText } from "./alarms.text.ts";
 import { useActions, useConnection, useSampled, useAppStore } from "../../ui/page/index.ts";
 import { Button } from "../../ui/controls/index.ts";
-import { useFailure } from "../../ui/use-status-line.ts";
+import { useConnectionFailure } from "../../ui/use-status-line.ts";
 
 const text = alarmsText.connection;
 /** The header says enough of these. */
@@ -34,7 +34,7 @@ export function ConnectionCard() {
 
 export function ConnectionAdvice({ className }: { className: string }) {
   const connection = useConnection();
-  const failure = useFailure();
+  const failure = useConnectionFailure();
   const described = WITHOUT_ADVICE.has(connection.state) ? failure : connection;
   if (described === undefined) return null;
   const { sentence, advice, isStale } = described;

@@ -27,7 +27,7 @@ import {
   testFaultAt,
 } from "../../store/index.ts";
 import { alarmsText } from "./alarms.text.ts";
-import { incidentAt, mayBeByTest, sessionHistory } from "../../ui/session-history.ts";
+import { incidentAt, mayBeCausedByTest, sessionHistory } from "../../ui/session-history.ts";
 import { nodeLabel, shortLabel } from "../../ui/controls/index.ts";
 import { notify, playAlarmSound } from "./notifications.ts";
 import { type AlarmSettings, loadSettings, saveSettings } from "./alarm-settings.ts";
@@ -196,7 +196,7 @@ function isStaged(incident: Incident): boolean {
 /** An outage counts only from when a test has ended its own cuts and crashes. */
 function beyondTest(session: Session, incident: Incident, now: Instant): readonly Incident[] {
   const fault = testFaultAt(session, instant((incident.end ?? now) - 0.001));
-  if (fault === undefined || !mayBeByTest(incident)) return [incident];
+  if (fault === undefined || !mayBeCausedByTest(incident)) return [incident];
   return fault.cause === "" && incident.type !== "flapping"
     ? [{ ...incident, begin: instant(Math.max(incident.begin, fault.at)) }]
     : [];

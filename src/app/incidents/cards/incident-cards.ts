@@ -15,7 +15,7 @@ import {
 } from "../../../core/history/incidents/index.ts";
 import { QUIET_LOGS_MS, isFromLogs, silenceLimits } from "../../../core/stream/analysis/index.ts";
 import { type Session, confirmedTime, testFaultAt } from "../../store/index.ts";
-import { mayBeByTest, sessionHistory, sharedHistory } from "../../ui/session-history.ts";
+import { mayBeCausedByTest, sessionHistory, sharedHistory } from "../../ui/session-history.ts";
 
 export interface IncidentCard extends IncidentGroup {
   readonly key: string;
@@ -67,7 +67,9 @@ export function cardAt<Card extends IncidentGroup>(
 
 /** What happened and why, in a sentence or two. */
 export function cardSentence(session: Session, card: IncidentCard, nameOf: NameOfUuid): string {
-  const fault = card.incidents.some(mayBeByTest) ? testFaultAt(session, card.begin) : undefined;
+  const fault = card.incidents.some(mayBeCausedByTest)
+    ? testFaultAt(session, card.begin)
+    : undefined;
   const cause = fault?.cause ?? "";
   const sentence = groupSentence(card, { ...contextOf(session, nameOf), isByTest: cause !== "" });
   return `${cause} ${sentence}`.trim();

@@ -5,7 +5,7 @@ import { addStyles } from "../../../app/ui/lazy-styles.ts";
 import { Button } from "../../../app/ui/controls/index.ts";
 import { pageText } from "../../../app/ui/page.text.ts";
 import { useActions, useAppStore } from "../../../app/ui/page/index.ts";
-import { useMatches } from "../../../app/ui/use-matches.ts";
+import { useMediaQuery } from "../../../app/ui/use-media-query.ts";
 import { ExerciseTitle, ExerciseBox } from "../exercises/index.ts";
 import { lessonText } from "../lessons/lessons.text.ts";
 import { ClassroomBar, LectureRun, useProjector } from "../lessons/index.ts";
@@ -49,7 +49,7 @@ export function Playground() {
   });
   const hasSide = isExercise || opened !== undefined;
   const isTaskOnTop = projector.isOn && isExercise && opened === undefined && !hasQuestion;
-  const isBand = useMatches(UPRIGHT) || isTaskOnTop;
+  const isBand = useMediaQuery(UPRIGHT) || isTaskOnTop;
   const isStageOnly = useAppStore((state) => state.stageOnly);
   usePlaygroundKeys(projector, !isQuestionOpen);
   const shape = [

@@ -13,7 +13,7 @@ import {
 import { INCIDENT_KINDS, WORST_FIRST, kindOf } from "./kinds.ts";
 import { electionSentence } from "./kinds/election.ts";
 import { isProblem } from "./kinds/problem.ts";
-import { isNoTime, durationPhrase } from "./phrases.ts";
+import { roundsToZero, durationPhrase } from "./phrases.ts";
 import { worstProblem } from "./incident-group.ts";
 
 const OUTAGES = WORST_FIRST.filter((type) => INCIDENT_KINDS[type].severity === "outage");
@@ -100,7 +100,7 @@ function spanText(group: IncidentGroup, main: Incident, now: Instant, isSilent: 
   const same = incidentsInTitle(group, main);
   const lasted = totalDuration(same, now);
   const isPart = same.some(({ cutOff, beganUnseen }) => cutOff === true || beganUnseen === true);
-  if (isNoTime(duration(lasted))) return "";
+  if (roundsToZero(duration(lasted))) return "";
   const isOver = same.every(({ end }) => end !== undefined);
   // If it may have been both longer and shorter, there is no bound to give.
   if (same.some(({ endedUnseen }) => endedUnseen))

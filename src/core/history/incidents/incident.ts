@@ -46,9 +46,9 @@ export interface IncidentKind<Own> {
   /** `span`: “ for 3.7 s”, or empty. */
   title(incident: Own, span: string, nameOf: NameOfUuid): string;
   /** What happened and why. Only what the source reported is a cause. */
-  sentence(incident: Own, story: Story): string;
+  sentence(incident: Own, story: SentenceContext): string;
   /** The timed lines of its card. */
-  steps?(incident: Own, story: Pick<Story, "group" | "nameOf">): readonly RankedStep[];
+  steps?(incident: Own, story: Pick<SentenceContext, "group" | "nameOf">): readonly RankedStep[];
   /** Its row in a report, where that says more than its card. */
   row?(incident: Own, now: Instant, nameOf: NameOfUuid): { title: string; sentence: string };
   /** Its mark on the timeline: it takes the look of one of the four, and has a text of its own. */
@@ -108,7 +108,7 @@ export interface MessageLosses {
   readonly lost: number;
 }
 
-export interface Story extends GroupContext {
+export interface SentenceContext extends GroupContext {
   readonly group: IncidentGroup;
 }
 

@@ -2,7 +2,7 @@
 import { type Instant, since } from "../../base/index.ts";
 import { isIsolated, isUnreachable, seesOnlyMinority } from "../../stream/cluster/index.ts";
 import type { HigherTerm } from "../../stream/protocol/index.ts";
-import type { NameOfUuid, RankedStep, Story } from "./incident.ts";
+import type { NameOfUuid, RankedStep, SentenceContext } from "./incident.ts";
 import { type ClusterUpdate, TRANSFER_MS, type Transfer } from "./incident-detector.ts";
 import type { NodeLoss } from "./members.ts";
 import { lossText, unreportedCause } from "./phrases.ts";
@@ -162,7 +162,7 @@ export function lossSummary(
     : `${nameOf(uuid)} handed the lead to ${nameOf(transferredTo)}.`;
 }
 
-export function lossSentence(lost: LeaderLoss, story: Story): string {
+export function lossSentence(lost: LeaderLoss, story: SentenceContext): string {
   const { nameOf } = story;
   const name = nameOf(lost.uuid);
   switch (lost.how) {

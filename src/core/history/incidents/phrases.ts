@@ -1,12 +1,16 @@
 /** Phrases that the kinds of incident share. */
 import { type Duration, type Instant, listOf } from "../../base/index.ts";
 import { formatDuration } from "../../stream/analysis/index.ts";
-import type { MessageLosses, RankedStep, Story } from "./incident.ts";
+import type { MessageLosses, RankedStep, SentenceContext } from "./incident.ts";
 
 export const CAUSE_UNKNOWN = "The cause is unknown.";
 
 /** Why a leader lost its place, where the source has reported no cause. */
-export function unreportedCause(uuid: string, at: Instant, { wasSplitOff, nameOf }: Story): string {
+export function unreportedCause(
+  uuid: string,
+  at: Instant,
+  { wasSplitOff, nameOf }: SentenceContext,
+): string {
   return wasSplitOff?.(uuid, at) === true
     ? `The cluster had split, and ${nameOf(uuid)} was probably cut off from the majority.`
     : CAUSE_UNKNOWN;
@@ -14,12 +18,12 @@ export function unreportedCause(uuid: string, at: Instant, { wasSplitOff, nameOf
 
 /** “ for 3.7 s or longer”; nothing if only a part was seen, and that had no length. */
 export function durationPhrase(word: string, lasted: Duration, isPart: boolean): string {
-  if (isPart && isNoTime(lasted)) return "";
+  if (isPart && roundsToZero(lasted)) return "";
   return ` ${word} ${formatDuration(lasted)}${isPart ? " or longer" : ""}`;
 }
 
 /** The span would be written as “0 ms”. */
-export function isNoTime(span: Duration): boolean {
+export function roundsToZero(span: Duration): boolean {
   return Math.round(span) === 0;
 }
 
@@ -31,17 +35,17 @@ export function namesText(names: readonly string[]): string {
   return listOf(more > 1 ? [...names.slice(0, NAMES), `${more} more`] : names);
 }
 
-export function openEnd(at: Instant): RankedStep {
+export function unseenEndStep(at: Instant): RankedStep {
   return { at, status: "unknown", text: "what came next was not seen", rank: 3, isOpenEnd: true };
 }
 
 /** The messages to and from a node during a group. */
-export function lossesIn(uuid: string, { group, now, lossesOf }: Story): MessageLosses {
+export function lossesIn(uuid: string, { group, now, lossesOf }: SentenceContext): MessageLosses {
   return lossesOf?.(uuid, group.begin, group.end ?? now) ?? { total: 0, lost: 0 };
 }
 
 /** “: 12 of 14 messages lost”, or empty. */
-export function lossText(uuid: string, story: Story): string {
+export function lossText(uuid: string, story: SentenceContext): string {
   const { lost, total } = lossesIn(uuid, story);
   return lost === 0 ? "" : `: ${lost} of ${total} messages lost`;
 }

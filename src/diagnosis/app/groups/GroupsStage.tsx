@@ -22,7 +22,7 @@ import { GroupMarks } from "./GroupMarks.tsx";
 import { LeaderlessGroups } from "./LeaderlessGroups.tsx";
 import css from "./groups.css?inline";
 import { groupsText as text } from "./groups.text.ts";
-import { rememberedTally } from "./overview.ts";
+import { cachedGroupTally } from "./overview.ts";
 
 addStyles(css);
 
@@ -46,7 +46,7 @@ export function GroupsStage({ logs, groups }: GroupsProps) {
   const time = (at: number): string => write(instantIn(history, at));
   const columnAt = (at: number, head: string): Column => ({
     head,
-    tally: rememberedTally(groups, changesUpTo(groups, at)),
+    tally: cachedGroupTally(groups, changesUpTo(groups, at)),
   });
   const beforeAt = beforeProblem(groups, timeIn(history, now));
   const before =

@@ -20,7 +20,7 @@ export function overviewOf(history: LogHistory, groups: AllGroups): GroupsOvervi
     timeline: timelineGroupsOf(history, groups),
     statusLine(line, appState, now) {
       const lasting = causesFirst(lastingProblems(appState, now));
-      const tally = rememberedTally(groups, changesUpTo(groups, timeIn(history, now)));
+      const tally = cachedGroupTally(groups, changesUpTo(groups, timeIn(history, now)));
       const standing = groupsStandingOf(groups, tally, appState.cluster, lasting);
       const time = (at: number): string => instantFormat(appState)(instantIn(history, at));
       const { headline, trouble } = groupsStatusOf(standing, appState.cluster, lasting, time);
@@ -52,7 +52,7 @@ const TALLIES_KEPT = 4;
 const talliesOf = memoizeWeak((_groups: AllGroups) => new Map<number, GroupTally>());
 
 /** The header and the stage ask many times between two changes. */
-export function rememberedTally(groups: AllGroups, count: number): GroupTally {
+export function cachedGroupTally(groups: AllGroups, count: number): GroupTally {
   const kept = talliesOf(groups);
   const tally = kept.get(count) ?? tallyAfter(groups, count);
   kept.delete(count);

@@ -3,7 +3,7 @@ import { type TouchEvent, useRef, useState } from "react";
 import { LESSON_KEYS } from "../../../../app/keys/lazy-keys.ts";
 import { Button } from "../../../../app/ui/controls/index.ts";
 import { useAppStore, useStepKeys } from "../../../../app/ui/page/index.ts";
-import { useMatches } from "../../../../app/ui/use-matches.ts";
+import { useMediaQuery } from "../../../../app/ui/use-media-query.ts";
 import type { LessonPlace } from "../../../../app/store/index.ts";
 import { brokenRulesText } from "../../broken-rules.text.ts";
 import { lessonText } from "../lessons.text.ts";
@@ -37,7 +37,7 @@ export function LessonPage() {
 
 function Lesson(props: { place: LessonPlace; found: StepInLesson; projector: ProjectorView }) {
   const { place, found, projector } = props;
-  const screen = useMatches(LOW_PHONE) ? "low" : "roomy";
+  const screen = useMediaQuery(LOW_PHONE) ? "low" : "roomy";
   const open = useStep(place, found, projector.isOn ? "projector" : screen);
   const toggleProjector = (): void => {
     open.keepPlace();
@@ -48,7 +48,7 @@ function Lesson(props: { place: LessonPlace; found: StepInLesson; projector: Pro
   /** The step in which the viewer has changed between picture and logs. */
   const [swappedIn, setSwappedIn] = useState<string | undefined>(undefined);
   const isSwapped = swappedIn === step.id;
-  const isOneAtATime = useMatches(PHONE) || projector.isOn;
+  const isOneAtATime = useMediaQuery(PHONE) || projector.isOn;
   const firstView =
     isOneAtATime && view === "both" ? (step.isAboutLogs ? "logs" : "picture") : view;
   const swap = (): void => setSwappedIn(isSwapped ? undefined : step.id);

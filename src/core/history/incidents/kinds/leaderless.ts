@@ -11,11 +11,11 @@ import {
   type IncidentStep,
   type NameOfUuid,
   type RankedStep,
-  type Story,
+  type SentenceContext,
   incidentDuration,
 } from "../incident.ts";
 import { lossSentence, lossSteps, lossSummary } from "../leader-loss.ts";
-import { isNoTime, durationPhrase, namesText, openEnd } from "../phrases.ts";
+import { roundsToZero, durationPhrase, namesText, unseenEndStep } from "../phrases.ts";
 
 declare module "../incident.ts" {
   interface IncidentsByType {
@@ -77,7 +77,7 @@ function unseenCause({ isMidStream }: LeaderlessIncident): string {
     : "There was no leader when Raftglass started watching.";
 }
 
-function sentence(incident: LeaderlessIncident, story: Story): string {
+function sentence(incident: LeaderlessIncident, story: SentenceContext): string {
   const { lost, winner, begin, end = story.now } = incident;
   const { nameOf } = story;
   if (lost?.transferredTo !== undefined && lost.transferredTo === winner) {
@@ -90,7 +90,7 @@ function sentence(incident: LeaderlessIncident, story: Story): string {
 
 function electionText(
   incident: LeaderlessIncident,
-  { group, nameOf, isSilent = false }: Story,
+  { group, nameOf, isSilent = false }: SentenceContext,
 ): string {
   const { winner, lost, rounds, end, cutOff, candidacies, exporter } = incident;
   if (winner !== undefined) {
@@ -130,7 +130,7 @@ function steps(incident: LeaderlessIncident, nameOf: NameOfUuid): readonly Ranke
   else if (winner !== undefined) {
     const text = `${nameOf(winner)} ${winner === lost?.uuid ? "leads again" : "becomes leader"}`;
     all.push({ at: end, status: "leader", text, rank: 3, node: winner });
-  } else if (cutOff === true) all.push(openEnd(end));
+  } else if (cutOff === true) all.push(unseenEndStep(end));
   return all;
 }
 
@@ -180,7 +180,7 @@ function rowTitle(incident: LeaderlessIncident, now: Instant, nameOf: NameOfUuid
   const { winner, end, cutOff, beganUnseen } = incident;
   const lasted = incidentDuration(incident, now);
   const span = (word: string): string =>
-    end === undefined && isNoTime(lasted)
+    end === undefined && roundsToZero(lasted)
       ? ""
       : durationPhrase(word, lasted, cutOff ?? beganUnseen ?? false);
   if (winner === undefined)

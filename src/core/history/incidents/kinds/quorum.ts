@@ -6,11 +6,11 @@ import type {
   IncidentKind,
   NameOfUuid,
   RankedStep,
-  Story,
+  SentenceContext,
 } from "../incident.ts";
 import type { IncidentDetector } from "../incident-detector.ts";
 import type { MemberRoles, NodeLoss } from "../members.ts";
-import { namesText, openEnd } from "../phrases.ts";
+import { namesText, unseenEndStep } from "../phrases.ts";
 
 export interface QuorumIncident extends IncidentBase {
   readonly type: "quorum-at-risk" | "quorum-lost";
@@ -162,7 +162,7 @@ function isKnown({ type }: QuorumProblem, known: CountsAssessment | undefined): 
   return type === "quorum-lost" ? known.majority !== "unknown" : known.spare !== undefined;
 }
 
-function sentence(incident: QuorumIncident, story: Story): string {
+function sentence(incident: QuorumIncident, story: SentenceContext): string {
   const { nameOf } = story;
   const { type, active, voters, spare, end, exporter, lost } = incident;
   const isCutOff = lost.some(({ how }) => how === "was cut off");
@@ -183,7 +183,7 @@ function sentence(incident: QuorumIncident, story: Story): string {
 }
 
 /** Marks the leader whose loss began the outage. */
-function withLeader({ begin }: QuorumIncident, { group, nameOf }: Story): NameOfUuid {
+function withLeader({ begin }: QuorumIncident, { group, nameOf }: SentenceContext): NameOfUuid {
   const last = group.incidents
     .filter((each) => each.type === "leaderless")
     .findLast((each) => each.begin <= begin);
@@ -235,7 +235,7 @@ function quorumSteps(
     steps.push({ at: begin, status: "inactive", text, rank: 3 });
   }
   if (end !== undefined && cutOff === true) {
-    steps.push(openEnd(end));
+    steps.push(unseenEndStep(end));
   } else if (end !== undefined && activeAfter > active) {
     const text = `${activeAfter} of ${voters} voters up again${incident.endedUnseen ? " by then" : ""}`;
     steps.push({ at: end, status: "follower", text, rank: 2 });

@@ -2,9 +2,15 @@
 import { type Instant, since } from "../../../base/index.ts";
 import { leadersText } from "../../../stream/analysis/index.ts";
 import { type ClusterChange, isCandidate } from "../../../stream/cluster/index.ts";
-import type { IncidentBase, IncidentKind, NameOfUuid, RankedStep, Story } from "../incident.ts";
+import type {
+  IncidentBase,
+  IncidentKind,
+  NameOfUuid,
+  RankedStep,
+  SentenceContext,
+} from "../incident.ts";
 import { type IncidentDetector, TRANSFER_MS, type Transfer } from "../incident-detector.ts";
-import { isNoTime, namesText, lossText, lossesIn, unreportedCause } from "../phrases.ts";
+import { roundsToZero, namesText, lossText, lossesIn, unreportedCause } from "../phrases.ts";
 
 interface TwoLeadersIncident extends IncidentBase {
   readonly type: "two-leaders";
@@ -74,7 +80,7 @@ function isOneChange({
   beganUnseen,
 }: TwoLeadersIncident): boolean {
   if (end === undefined || remaining === undefined) return false;
-  return isNoTime(since(begin, end)) && sameTerm === undefined && beganUnseen !== true;
+  return roundsToZero(since(begin, end)) && sameTerm === undefined && beganUnseen !== true;
 }
 
 function detector(
@@ -183,7 +189,7 @@ function returnedLeader(
 /** So many messages must be lost before that explains anything. */
 const PROBABLE = { messages: 5, part: 0.8 };
 
-function sentence(incident: TwoLeadersIncident, story: Story): string {
+function sentence(incident: TwoLeadersIncident, story: SentenceContext): string {
   const { leaders, hasReturned, transferredTo, remaining, end, sameTerm } = incident;
   const { nameOf, group } = story;
   const [old = "", ...others] = leaders;

@@ -3,7 +3,7 @@ import { extended, only } from "../../../../core/base/index.ts";
 import { coverageOf } from "../place/coverage.ts";
 import { type LogEvidence, isOfGroup } from "../place/log-evidence.ts";
 import { endsOf } from "../place/members/member-ends.ts";
-import { signsBeside } from "../place/timed-signs.ts";
+import { signsOfGroup } from "../place/timed-signs.ts";
 import { doubtOfComplaints, hasOnlyComplaints } from "../read/filtered-lines.ts";
 import type { LinePlace, ReadLogs } from "../read/log-reader.ts";
 import { plainFact } from "../read/records/fact-record.ts";
@@ -77,7 +77,7 @@ export function historyIn(
   const covered = { coverage, begins, ends, uncovered: uncoveredIn(begins, lives) };
   const sources = { ...lines, ...covered, lives, roster: new Roster(facts, evidence, ends) };
   const leaders = leadershipsOf(sources);
-  const signs = signsBeside(facts, evidence);
+  const signs = signsOfGroup(facts, evidence);
   const { missing, caveat } = lackIn(logs, unowned, leaders.at(-1)?.from);
   const history: LogHistory = {
     members: members.all,

@@ -94,7 +94,7 @@ export function signsOf(
 }
 
 /** The signs of the group `key`. A failure whose fact is not `kept` says nothing about a member. */
-export function signsBeside(
+export function signsOfGroup(
   kept: readonly TimedFact[],
   { signs, facts, key }: PlacedSigns & { facts: readonly TimedFact[]; key: string | undefined },
 ): readonly TimedSign[] {

@@ -1,7 +1,7 @@
 /** Whether a media query holds, for components. */
 import { useCallback, useSyncExternalStore } from "react";
 
-export function useMatches(query: string): boolean {
+export function useMediaQuery(query: string): boolean {
   const subscribe = useCallback(
     (onChange: () => void) => {
       const media = window.matchMedia(query);
