@@ -2,12 +2,12 @@
 import type { Answer } from "../../../src/diagnosis/core/answer/index.ts";
 import { countOf } from "../../../src/core/base/index.ts";
 import { QUIET_LOGS_MS } from "../../../src/core/stream/analysis/index.ts";
-import { PATIENCE_MS } from "../../../src/core/stream/observer/index.ts";
+import { REPLICATION_TIMEOUT_MS } from "../../../src/core/stream/observer/index.ts";
 import type { HistoryForms } from "./history-forms.ts";
 import { LogClock } from "../live/log-clock.ts";
 
 /** It takes up to this much of a stream to see that a cluster doesn't replicate. */
-const REPLICATION_S = PATIENCE_MS / 1_000 + 1;
+const REPLICATION_S = REPLICATION_TIMEOUT_MS / 1_000 + 1;
 export const LISTEN_S = REPLICATION_S + 1;
 const UNREAD = "could not be read (see raftglass history)";
 

@@ -156,7 +156,7 @@ export class ClusterConnection implements OpenSource, ClusterExporters {
         const listener = this.#listeners.get(url);
         if (listener !== undefined && readPast(frame.wire) === undefined) listener.onFrame(frame);
         events.onFrame(this.trimPast?.(frame, this.#named) ?? frame);
-        if (!this.#isLoading && this.#merger.isRemembered) void this.#loadFiller();
+        if (!this.#isLoading && this.#merger.canFillGaps) void this.#loadFiller();
       },
       onRefusal: (at, ...refused) => {
         this.#listeners.get(url)?.onRefusal(at, ...refused);
@@ -228,7 +228,7 @@ export class ClusterConnection implements OpenSource, ClusterExporters {
       at: this.#inOrder(status.at),
     };
     if (this.#filler === undefined) this.#sink.onStatus(this.#status);
-    else this.#filler.onStatus(this.#status, this.#merger.isRemembered);
+    else this.#filler.onStatus(this.#status, this.#merger.canFillGaps);
   }
 
   #inOrder(at: Instant): Instant {

@@ -5,7 +5,7 @@
 import {
   type Freshness,
   freshnessOf,
-  isBlindPause,
+  isPauseAGap,
   isFromLogs,
   mayBeIdle,
   sourceFreshness,
@@ -48,7 +48,7 @@ export function isStaleAt(facts: ConnectionFacts, now: Instant): boolean {
   if (session.name.type === "recording") {
     // A recording is greyed out only where the recorded connection was lost or silent.
     if (status?.type === "ended" || status?.type === "offline") return status.type === "offline";
-    return cluster !== undefined && isBlindPause(since(lastMessageAt, now), usualPause, cluster);
+    return cluster !== undefined && isPauseAGap(since(lastMessageAt, now), usualPause, cluster);
   }
   if (status?.type !== "open") return true;
   const { type, freshness } = openPhaseOf(facts, status.at, now);

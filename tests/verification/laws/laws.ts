@@ -1,6 +1,6 @@
 /** The laws of docs/reference/laws.md: each changes a run, and says how the answers must agree. */
 import { memoizeWeak } from "../../../src/core/base/index.ts";
-import { PATIENCE_MS } from "../../../src/core/stream/observer/index.ts";
+import { REPLICATION_TIMEOUT_MS } from "../../../src/core/stream/observer/index.ts";
 import { type Message, habitsOf } from "../../../src/core/stream/protocol/index.ts";
 import { type SeededRandom, seededRandom } from "../../support/core/seeded-random.ts";
 import type { Verdict } from "../../support/verdicts.ts";
@@ -63,7 +63,7 @@ const atMostLessSure = (isHidden?: (fault: Verdict) => boolean): Comparison =>
 
 /** Only `origin.reach` lets a silence count before it has lasted 5 s. */
 function isKnownEarly({ at, problems, report }: Verdict): boolean {
-  const isYoung = problems.every(({ from }) => at - from < PATIENCE_MS);
+  const isYoung = problems.every(({ from }) => at - from < REPLICATION_TIMEOUT_MS);
   return isYoung && report.cluster.origin?.reach !== undefined;
 }
 

@@ -7,7 +7,7 @@ import {
   isFarBehind,
 } from "../../../../src/core/history/findings/index.ts";
 import { GapTrend } from "../../../../src/core/stream/replicated-log/index.ts";
-import { PATIENCE_MS } from "../../../../src/core/stream/observer/index.ts";
+import { REPLICATION_TIMEOUT_MS } from "../../../../src/core/stream/observer/index.ts";
 import type { Evidence, FailingLink, Sides } from "../../../../src/core/stream/protocol/index.ts";
 import { type ClusterFacts, type MemberFacts, type Symptom, isLeader } from "../cluster-facts.ts";
 
@@ -290,7 +290,7 @@ export function createLagWatch(): (facts: ClusterFacts) => readonly Symptom[] {
       const lacked = commits.firstLacked(has);
       const since = Math.max(lacked?.time ?? at, laggingSince.get(member.id) ?? -Infinity);
       const lateMs = at - since - (program === "rabbitmq" ? FIGURES_AGE_MS : 0);
-      const patienceMs = committed - has < FEW.entries ? FEW.patienceMs : PATIENCE_MS;
+      const patienceMs = committed - has < FEW.entries ? FEW.patienceMs : REPLICATION_TIMEOUT_MS;
       if (lateMs < patienceMs && !isFarBehind(has, committed)) return [];
       const about = { members: [member.id], amount: committed - has, holdMs: HOLD_MS };
       const evidence = [{ text, note: `${member.name}, whose leader is ${leader.name}` }];

@@ -1,6 +1,6 @@
 /** Finds in the members' own figures the evidence of health that the management API lacks. */
 import { displayText, listOf } from "../../../../src/core/base/index.ts";
-import { PATIENCE_MS } from "../../../../src/core/stream/observer/index.ts";
+import { REPLICATION_TIMEOUT_MS } from "../../../../src/core/stream/observer/index.ts";
 import type { Symptom } from "../cluster-facts.ts";
 import type { NodeMetricsClient, ReadFigures } from "./node-metrics.ts";
 import type { QueueView } from "./queue-client.ts";
@@ -102,7 +102,7 @@ export function createCommitWatch(): (
         confidence: "proven",
         evidence: [{ text, note: leader }],
         // Only newer figures make it a problem, however long they take to come.
-        holdMs: stuckMs >= PATIENCE_MS ? 0 : Infinity,
+        holdMs: stuckMs >= REPLICATION_TIMEOUT_MS ? 0 : Infinity,
       },
     ];
   };

@@ -10,7 +10,7 @@ import {
 import {
   causesFirst,
   causesOf,
-  isBlindness,
+  saysAllUnreachable,
   isOutageState,
   standingOf,
 } from "../../../core/stream/analysis/index.ts";
@@ -79,7 +79,7 @@ function Card({ session, isFolded }: { session: Session; isFolded: boolean }) {
   // Where the state is unknown, a time without a known leader is no outage.
   const isCauseFirst = state === "no-writes" || status?.state === "unknown";
   const first =
-    reported.find(({ problem }) => isBlindness(problem, cluster)) ??
+    reported.find(({ problem }) => saysAllUnreachable(problem, cluster)) ??
     reported.find(({ problem }) => isCauseFirst && problem === problems[0]);
   const main = first ?? mainIncident(card, now);
   const { title, sentence } =

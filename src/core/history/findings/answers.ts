@@ -12,8 +12,8 @@ import {
   type LeaderTerm,
   type MessageTime,
   type Replies,
-  PATIENCE_MS,
-  ROUNDS,
+  REPLICATION_TIMEOUT_MS,
+  UNANSWERED_ROUNDS,
   elapsed,
 } from "../../stream/observer/index.ts";
 import { originTraits } from "../../stream/protocol/index.ts";
@@ -97,7 +97,7 @@ export class Answers {
     const answered = this.#replies.terms.get(leader.uuid)?.answered;
     const committed = newest !== oldest && (newest?.time.at ?? 0) > since.at ? newest : undefined;
     const isConfirmed = [answered, committed?.time].some(
-      (time) => time !== undefined && elapsed(time, now) < PATIENCE_MS,
+      (time) => time !== undefined && elapsed(time, now) < REPLICATION_TIMEOUT_MS,
     );
     return isConfirmed ? PROVEN : { doubt: { reason: "hearsay", member: leader.uuid } };
   }
@@ -111,7 +111,9 @@ export class Answers {
     // The calls and replies may all come with the leader's reports, and stop when those do.
     const seenSince = includesPeerReports && look.ledger.logOf(led.leader).reportsSince;
     if (seenSince) return (node) => this.#judge(node, look, led, { seenSince, dueAt: Infinity });
-    const rounds = [...led.exchanges.values()].map(({ calls }) => calls.at(-ROUNDS) ?? 0);
+    const rounds = [...led.exchanges.values()].map(
+      ({ calls }) => calls.at(-UNANSWERED_ROUNDS) ?? 0,
+    );
     const dueAt = Math.max(0, ...rounds);
     return (node) => this.#judge(node, look, led, { dueAt });
   }
@@ -153,7 +155,7 @@ export class Answers {
       return { doubt: { reason: "uncalled", member: node.uuid } };
     const isOverdue = isOutOfReach(cluster.origin, led.leader, node.uuid)
       ? elapsed(newestOf(answered ?? asked, seenSince), now) >= PROMPT_MS
-      : elapsed(asked, now) >= PATIENCE_MS;
+      : elapsed(asked, now) >= REPLICATION_TIMEOUT_MS;
     // One that went on to a later term while it was away can only refuse this leader.
     const hasLeft =
       seenSince !== undefined && member.isBack && !hasAnswered && (node.raft?.term ?? 0) > led.term;

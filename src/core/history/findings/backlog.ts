@@ -1,5 +1,5 @@
 /** The third question of the health rule: has any entry waited 5 s to be committed? */
-import { type MessageTime, PATIENCE_MS, elapsed } from "../../stream/observer/index.ts";
+import { type MessageTime, REPLICATION_TIMEOUT_MS, elapsed } from "../../stream/observer/index.ts";
 import { SEEN } from "./findings.ts";
 import { type Judgement, type Look, PROVEN, UNCHECKED, newestOf } from "./judgement.ts";
 
@@ -11,14 +11,14 @@ export function judgeBacklog({ ledger, leader, now }: Look, ableSince: MessageTi
   if (committed === undefined) return UNCHECKED;
   if (heldAt === undefined || leaderEnd === undefined) return UNCHECKED;
   const waiting = ledger.oldestWaiting();
-  if (waiting === undefined || elapsed(waiting.time, now) < PATIENCE_MS) return PROVEN;
+  if (waiting === undefined || elapsed(waiting.time, now) < REPLICATION_TIMEOUT_MS) return PROVEN;
   const since = newestOf(waiting.time, ableSince);
-  if (elapsed(since, heldAt) < PATIENCE_MS) {
-    const isOldNews = elapsed(heldAt, now) >= PATIENCE_MS;
+  if (elapsed(since, heldAt) < REPLICATION_TIMEOUT_MS) {
+    const isOldNews = elapsed(heldAt, now) >= REPLICATION_TIMEOUT_MS;
     return isOldNews ? UNCHECKED : { doubt: { reason: "backlog", member: leader.uuid } };
   }
   const stillSince = newestOf(since, committed.time);
-  const standsStill = elapsed(stillSince, heldAt) >= PATIENCE_MS;
+  const standsStill = elapsed(stillSince, heldAt) >= REPLICATION_TIMEOUT_MS;
   return {
     finding: {
       ...SEEN,

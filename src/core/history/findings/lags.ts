@@ -1,7 +1,7 @@
 /** The second question of the health rule: does each member have what was committed 5 s ago? */
 import { entryOf } from "../../base/index.ts";
 import { type ClusterNode, isTakingPart } from "../../stream/cluster/index.ts";
-import { type MessageTime, PATIENCE_MS, elapsed } from "../../stream/observer/index.ts";
+import { type MessageTime, REPLICATION_TIMEOUT_MS, elapsed } from "../../stream/observer/index.ts";
 import { CATCH_UP_LIMIT_MS, GapTrend } from "../../stream/replicated-log/index.ts";
 import type { Attendance } from "./answers.ts";
 import { isFarBehind } from "./commits.ts";
@@ -88,7 +88,7 @@ export class Lags {
     // The leader reports match indexes together with its commit index, so no delay explains these.
     const isFar = end.field === "matchIndex" && isFarBehind(end.index, committed);
     // The first commit that was seen may be of any age.
-    const allowedMs = lacked === ledger.commits.oldest ? REPORT_DELAY_MS : PATIENCE_MS;
+    const allowedMs = lacked === ledger.commits.oldest ? REPORT_DELAY_MS : REPLICATION_TIMEOUT_MS;
     const lateMs = lacked === undefined ? 0 : elapsed(lacked.time, now);
     const keepsUp = lacked === undefined || (!isFar && lateMs < allowedMs);
     // A steady lag's gap also shrinks whenever writes slow down, but its time does not.
@@ -129,7 +129,8 @@ export class Lags {
     // A chance that went by while it couldn't hear the leader was none.
     lag.chance = newestOf(lag.chance ?? interrupted, attendance.silent);
     const since = newestOf(lacked.time, lag.chance);
-    if (!isBehind && !isFar && elapsed(since, heldAt) < PATIENCE_MS) return doubt("untried");
+    if (!isBehind && !isFar && elapsed(since, heldAt) < REPLICATION_TIMEOUT_MS)
+      return doubt("untried");
 
     lag.worstLateMs = Math.max(lateMs, lag.worstLateMs ?? 0);
     lag.worstGap = Math.max(entries, lag.worstGap);
@@ -190,7 +191,8 @@ function transferOf(
   if (snapshot === undefined || elapsed(snapshot.called, since) >= REPORT_DELAY_MS)
     return undefined;
   if (snapshot.hasFailed) return "failing";
-  if (snapshot.answered && elapsed(snapshot.answered, now) >= PATIENCE_MS) return undefined;
+  if (snapshot.answered && elapsed(snapshot.answered, now) >= REPLICATION_TIMEOUT_MS)
+    return undefined;
   const begins = [newestOf(snapshot.since, since), firstSnapshot ?? now];
   return begins.every((begin) => elapsed(begin, now) < CATCH_UP_LIMIT_MS)
     ? "under way"

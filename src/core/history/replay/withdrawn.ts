@@ -1,10 +1,10 @@
 /** Finds the messages that were reported as sent, and a little later as not delivered. */
-import { type EventLog, FAILURE_REACH, isLostAt } from "../../stream/event-log/index.ts";
+import { type EventLog, FAILURE_LOOKBACK, isLostAt } from "../../stream/event-log/index.ts";
 
 /** The numbers of such first reports. It has all from `begin` up to, but not including, `end`. */
 export function withdrawnAmong(eventLog: EventLog, begin: number, end: number): Set<number> {
   const withdrawn = new Set<number>();
-  const until = Math.min(eventLog.next, end + FAILURE_REACH);
+  const until = Math.min(eventLog.next, end + FAILURE_LOOKBACK);
   for (let seq = begin; seq < until; seq++) {
     if (!isLostAt(eventLog.columns, eventLog.indexOf(seq))) continue;
     const sent = eventLog.sentAs(seq);

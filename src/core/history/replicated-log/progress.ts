@@ -4,7 +4,7 @@ import {
   CELL_MEMBERS_LIMIT,
   type ReplicationFact,
   type ReportFact,
-  sentByLeader,
+  impliedLeaderLog,
   wholeNumber,
 } from "../../stream/observer/index.ts";
 import { type Habits, committedIn } from "../../stream/protocol/index.ts";
@@ -63,10 +63,10 @@ export class ReplicationProgress {
     // A new leader of that term means that the cluster was made anew.
     if (fact.role === "leader" && known && known.ledTerm !== fact.ledTerm)
       this.#sent.delete(fact.ledTerm ?? 0);
-    if (fact.role !== "out") this.#addSent(sentByLeader(fact));
+    if (fact.role !== "out") this.#addSent(impliedLeaderLog(fact));
   }
 
-  #addSent(sent: ReturnType<typeof sentByLeader>): void {
+  #addSent(sent: ReturnType<typeof impliedLeaderLog>): void {
     if (sent === undefined || sent.index <= (this.#sent.get(sent.term) ?? 0)) return;
     this.#sent.set(sent.term, sent.index);
     if (this.#sent.size > TERMS_LIMIT) this.#sent.delete(Math.min(...this.#sent.keys()));

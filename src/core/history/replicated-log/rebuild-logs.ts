@@ -10,7 +10,7 @@ import {
   type ReportFact,
   type SnapshotFact,
   CELL_MEMBERS_LIMIT,
-  sentByLeader,
+  impliedLeaderLog,
   wholeNumber,
 } from "../../stream/observer/index.ts";
 import { type Habits, committedIn } from "../../stream/protocol/index.ts";
@@ -195,7 +195,7 @@ export class RebuiltLogs {
 
   /** A leader that died or was cut off may have sent much more than it last reported. */
   #extendSender(report: ReportFact): void {
-    const sent = sentByLeader(report);
+    const sent = impliedLeaderLog(report);
     if (sent === undefined || report.role === "out" || this.members.size > CELL_MEMBERS_LIMIT)
       return;
     const { term, index } = sent;

@@ -115,7 +115,7 @@ export function sourceFreshness(
 }
 
 /** The source has a pace, and is far behind it: anything may have happened meanwhile. */
-export function isBlindPause(
+export function isPauseAGap(
   pause: Duration,
   usual: Duration | undefined,
   { origin }: KnownNodes,

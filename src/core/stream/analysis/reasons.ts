@@ -89,7 +89,7 @@ export function causesOf(
     state === "no-writes" && !isFromLogs(cluster) && hasMajority(cluster.counts) === "yes";
   const leaderless = isOfOtherGroups ? ofEffect("no-leader") : [];
   const choices = [
-    state === "unknown" ? lasting.filter((problem) => isBlindness(problem, cluster)) : [],
+    state === "unknown" ? lasting.filter((problem) => saysAllUnreachable(problem, cluster)) : [],
     state === "split" ? ofEffect("split") : [],
     // The reason for a lost majority says more than the loss itself.
     state === "no-writes" ? ofEffect("no-writes").filter(({ kind }) => kind !== "no-majority") : [],
@@ -99,7 +99,10 @@ export function causesOf(
 }
 
 /** The source reaches no member, so its other problems are only what it saw last. */
-export function isBlindness({ kind, effect, members }: Problem, { counts }: Cluster): boolean {
+export function saysAllUnreachable(
+  { kind, effect, members }: Problem,
+  { counts }: Cluster,
+): boolean {
   return kind === "unreachable" && effect === "risk" && members.length >= counts.members;
 }
 

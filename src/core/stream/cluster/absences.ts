@@ -3,7 +3,7 @@
  * leader needs a majority, so the reports of the others can rule it out.
  */
 import type { Instant } from "../../base/index.ts";
-import { type MemberSilence, type ClusterNode, isCandidate, isLeading } from "./cluster-node.ts";
+import { type MemberAbsence, type ClusterNode, isCandidate, isLeading } from "./cluster-node.ts";
 import type { Cluster } from "./cluster.ts";
 import { withoutRole } from "./unreported-leader.ts";
 import {
@@ -26,7 +26,7 @@ export function absenceAfter(
   before: ClusterNode,
   after: ClusterNode,
   since: Instant,
-): MemberSilence | undefined {
+): MemberAbsence | undefined {
   if (after.role !== "unknown" || after.isStale || isLearner(after)) return undefined;
   if (isTakingPart(after) === "no") return undefined;
   if (!before.isStale && (before.absence !== undefined || isUnreachable(before)))
@@ -67,7 +67,7 @@ export function reviewAbsences(cluster: CountedNodes, at: Instant): readonly Clu
   return [...changeAbsences(cluster, { isLeftBehind: true }), ...deposed];
 }
 
-function changeAbsences({ nodes }: CountedNodes, change: Partial<MemberSilence>): ClusterNode[] {
+function changeAbsences({ nodes }: CountedNodes, change: Partial<MemberAbsence>): ClusterNode[] {
   return [...nodes.values()].flatMap((node) =>
     node.absence === undefined || node.isStale
       ? []

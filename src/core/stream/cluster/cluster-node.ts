@@ -12,7 +12,7 @@ import type { Cluster } from "./cluster.ts";
 import { isUnreachable } from "./voter-counts.ts";
 
 /** A member that normally reports its own state has gone silent. See `absences.ts`. */
-export interface MemberSilence {
+export interface MemberAbsence {
   readonly since: Instant;
   /** The node led until `since`. No successor was seen, and none can have been elected unseen. */
   readonly isLastLeader: boolean;
@@ -54,7 +54,7 @@ export interface ClusterNode extends NodeFields {
   readonly changedAt?: Instant;
   /** The role was unknown before `changedAt`, so the node may have taken it earlier. */
   readonly isFirstSight?: boolean;
-  readonly absence?: MemberSilence | undefined;
+  readonly absence?: MemberAbsence | undefined;
   /** Its number in order of appearance: decides where it is first drawn, and never changes. */
   readonly order: number;
   readonly raft?: RaftFacts;

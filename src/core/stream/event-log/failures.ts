@@ -2,13 +2,13 @@
 import type { EventMessage } from "../protocol/index.ts";
 
 /** The two reports are at most this many records apart. */
-export const FAILURE_REACH = 128;
+export const FAILURE_LOOKBACK = 128;
 const MOST = { links: 16_384, idLength: 128 };
 
 export class FailureLinks {
   /** Ring buffers of the latest messages that were sent with an id. */
-  readonly #ids = Array.from<string | undefined>({ length: FAILURE_REACH });
-  readonly #seqs = new Float64Array(FAILURE_REACH);
+  readonly #ids = Array.from<string | undefined>({ length: FAILURE_LOOKBACK });
+  readonly #seqs = new Float64Array(FAILURE_LOOKBACK);
   /** When the newer map is full, it replaces the older one. */
   #newer = new Map<number, number>();
   #older = new Map<number, number>();
@@ -16,12 +16,12 @@ export class FailureLinks {
   add(seq: number, { id, outcome = "delivered" }: EventMessage): void {
     if (id === undefined || id.length > MOST.idLength) return;
     if (outcome === "delivered") {
-      this.#ids[seq % FAILURE_REACH] = id;
-      this.#seqs[seq % FAILURE_REACH] = seq;
+      this.#ids[seq % FAILURE_LOOKBACK] = id;
+      this.#seqs[seq % FAILURE_LOOKBACK] = seq;
       return;
     }
     const sent = this.#seqs[this.#ids.indexOf(id)] ?? -Infinity;
-    if (sent >= seq || seq - sent >= FAILURE_REACH) return;
+    if (sent >= seq || seq - sent >= FAILURE_LOOKBACK) return;
     if (this.#newer.size === MOST.links) {
       this.#older = this.#newer;
       this.#newer = new Map<number, number>();

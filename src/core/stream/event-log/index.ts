@@ -18,4 +18,4 @@ export {
 } from "./event-log.ts";
 export type { VoteFacts } from "./vote-facts.ts";
 export { type Edges, NEVER_ARRIVED, NO_EDGE, type TrafficCounts } from "./traffic.ts";
-export { FAILURE_REACH } from "./failures.ts";
+export { FAILURE_LOOKBACK } from "./failures.ts";

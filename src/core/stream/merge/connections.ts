@@ -7,7 +7,7 @@ import type { Instant, OwnDelay } from "../../base/index.ts";
 import { type Frame, originTraits } from "../protocol/index.ts";
 import { isAbridged, readPast } from "../relay/index.ts";
 import { ExporterStream, SILENCE_MS, SKEW_MS, roleOf, saysUnreachable } from "./exporter-stream.ts";
-import { unwitnessedWinner } from "./witness.ts";
+import { winnerOfMissedElection } from "./last-election.ts";
 
 export interface LinkEvents {
   /** Whether to ask the exporter for its past. */
@@ -213,7 +213,7 @@ export class Connections {
       if (isAsked || adds.length > 0) needed.push(stream.url);
     }
     const sought = new Set([...unheard, ...toAsk]);
-    const winner = others.length > 0 ? unwitnessedWinner(watched, live) : undefined;
+    const winner = others.length > 0 ? winnerOfMissedElection(watched, live) : undefined;
     if (winner !== undefined) sought.add(winner);
     const candidates = (sought.size > 0 ? others : []).filter((url) => {
       const member = this.#members.get(url) ?? guessMember(url, watched);

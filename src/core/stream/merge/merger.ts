@@ -40,7 +40,7 @@ import { ExporterStream, SILENCE_MS, SKEW_MS, saysUnreachable } from "./exporter
 import type { joinPasts } from "./joined-past.ts";
 import { addressOf } from "./membership.ts";
 import { MergedStream } from "./merged-stream.ts";
-import { unwitnessedWinner, witnessAmong } from "./witness.ts";
+import { winnerOfMissedElection, streamWithLastElection } from "./last-election.ts";
 
 export interface Handover {
   readonly from: string;
@@ -109,7 +109,7 @@ export class Merger {
   }
 
   /** The watched exporter speaks every second, and can tell afterwards what a viewer has missed. */
-  get isRemembered(): boolean {
+  get canFillGaps(): boolean {
     return this.#watched.hasPast && originTraits(this.#watched.origin).includesPeerReports;
   }
 
@@ -272,7 +272,7 @@ export class Merger {
     const sources = this.sources();
     // Where no votes show who saw the last election, the side with a majority knows most.
     const pastSource =
-      witnessAmong(sources) ??
+      streamWithLastElection(sources) ??
       sources.find(({ past, isInMinority }) => past && !isInMinority) ??
       watched;
     this.#tellPast(pastSource, frame.at);
@@ -336,7 +336,7 @@ export class Merger {
           saysUnreachable(watched.nodes.get(uuid)) &&
           !this.sources().some((each) => each.hears(uuid)),
       );
-      const lacksVotes = unwitnessedWinner(watched, this.sources()) !== undefined;
+      const lacksVotes = winnerOfMissedElection(watched, this.sources()) !== undefined;
       if ((misses || lacksVotes) && this.#isWorthWaiting(this.#opening.since)) return;
       this.#begin();
       return this.#review();

@@ -20,8 +20,8 @@ export {
   type MessageTime,
   type Replies,
   JUDGED_NODES_LIMIT,
-  PATIENCE_MS,
-  ROUNDS,
+  REPLICATION_TIMEOUT_MS,
+  UNANSWERED_ROUNDS,
   elapsed,
 } from "./replies.ts";
 export {
@@ -30,7 +30,7 @@ export {
   type ReplyFact,
   type ReportFact,
   type RequestFact,
-  sentByLeader,
+  impliedLeaderLog,
   wholeNumber,
 } from "./log-facts.ts";
 export { CELL_MEMBERS_LIMIT, type LogTape, TAPE_LIMIT, reportOf } from "./log-tape.ts";

@@ -103,7 +103,9 @@ export function wholeNumber(value: unknown): number | undefined {
  * A log that ends in a term has come from that term's leader. So that leader has at least the
  * committed part of it, whatever it last reported itself.
  */
-export function sentByLeader({ raft }: ReportFact): { term: number; index: number } | undefined {
+export function impliedLeaderLog({
+  raft,
+}: ReportFact): { term: number; index: number } | undefined {
   const term = wholeNumber(raft.lastLogTerm);
   const index = Math.min(wholeNumber(raft.lastLogIndex) ?? 0, wholeNumber(raft.commitIndex) ?? 0);
   return term && index > 0 ? { term, index } : undefined;

@@ -2,7 +2,7 @@
  * Everything that an observer knows at an instant: the cluster, the connection, counts and pace. A
  * copy goes on from there by itself; that is how an earlier state is rebuilt.
  */
-import { HeartbeatPace, isBlindPause, isFromLogs } from "../analysis/index.ts";
+import { HeartbeatPace, isPauseAGap, isFromLogs } from "../analysis/index.ts";
 import { type Duration, type Instant, displayText, since } from "../../base/index.ts";
 import {
   type ClusterChange,
@@ -71,7 +71,7 @@ export class Observer<Status extends ConnectionStatus = ConnectionStatus> {
     if (next?.type === "state" && next.origin?.afterGap && last !== at) return last;
     // An exporter without events speaks only when something changes.
     if (last === undefined || !(tally.hasEvents || this.hasRelayedEvents)) return undefined;
-    return isBlindPause(since(last, at), pace.usualPause, this.known) ? last : undefined;
+    return isPauseAGap(since(last, at), pace.usualPause, this.known) ? last : undefined;
   }
 
   onMessage(at: Instant): void {

@@ -23,7 +23,7 @@ export interface MessageTime {
 /** Time counts only if it has passed on both clocks: we may be slow, and so may a playback. */
 export function elapsed(from: MessageTime, to: MessageTime): number {
   const bySource = (to.ts ?? Infinity) - (from.ts ?? -Infinity);
-  return Math.min(to.at - from.at, bySource < -PATIENCE_MS ? Infinity : bySource);
+  return Math.min(to.at - from.at, bySource < -REPLICATION_TIMEOUT_MS ? Infinity : bySource);
 }
 
 /** What a member and a leader have exchanged in one term. */
@@ -55,9 +55,9 @@ interface Unreported {
 }
 
 /** How long a reply, an entry or a commit may take before that is a problem. */
-export const PATIENCE_MS = 5_000;
+export const REPLICATION_TIMEOUT_MS = 5_000;
 /** An exporter that shows only some calls must have shown this many rounds without a reply. */
-export const ROUNDS = 3;
+export const UNANSWERED_ROUNDS = 3;
 /** Replication is not judged in larger clusters. */
 export const JUDGED_NODES_LIMIT = 1_000;
 /** Our exporter gives up on a peer after 2 s, so a reply this recent came during that silence. */
@@ -174,7 +174,7 @@ export class Replies {
     if (exchange === undefined) led.exchanges.set(member, (exchange = { calls: [] }));
     if (!isReply) {
       led.called = this.now;
-      if (exchange.calls.push(this.now.at) > ROUNDS) exchange.calls.shift();
+      if (exchange.calls.push(this.now.at) > UNANSWERED_ROUNDS) exchange.calls.shift();
       return NONE;
     }
     if (outcome !== "delivered") return NONE;
@@ -224,7 +224,7 @@ export class Replies {
       const { shownBy, state, text } = member;
       if (shownBy === undefined) continue;
       const quietMs = this.#ageOfAnswer(shownBy, uuid);
-      if (quietMs < PATIENCE_MS && !this.#isReplaced(shownBy)) continue;
+      if (quietMs < REPLICATION_TIMEOUT_MS && !this.#isReplaced(shownBy)) continue;
       member.shownBy = undefined;
       // From other exporters `unknown` means “no news”, which would keep the role.
       const keepsRole = state.isUnknown && !originTraits(this.#origin).includesPeerReports;

@@ -12,7 +12,7 @@ import {
   requestKindOf,
 } from "../../../stream/protocol/index.ts";
 import {
-  FAILURE_REACH,
+  FAILURE_LOOKBACK,
   NO_EDGE,
   isLostAt,
   RECORD,
@@ -116,7 +116,7 @@ export class StreamRows {
       }
       const index = eventLog.indexOf(this.#next);
       const at = columns.at[index] ?? 0;
-      this.#latest[this.#next % FAILURE_REACH] = undefined;
+      this.#latest[this.#next % FAILURE_LOOKBACK] = undefined;
       if (columns.record[index] !== RECORD.event) this.#readNote(at);
       else if (columns.edge[index] !== NO_EDGE && this.#matcher.matches(index))
         this.#readEvent(index, at);
@@ -191,7 +191,7 @@ export class StreamRows {
     shared.messages.count += 1;
     shared.messages.latency += latency[index] ?? 0;
     if (!isRepeat && shared.edges.size >= MOST_LINKS) return;
-    this.#latest[this.#next % FAILURE_REACH] = shared;
+    this.#latest[this.#next % FAILURE_LOOKBACK] = shared;
     shared.edges.set(edge, (shared.edges.get(edge) ?? 0) + 1);
     shared.usedAt.set(edge, at);
     if (!isRepeat) shared.messages.links.push(this.#link());
@@ -227,11 +227,11 @@ export class StreamRows {
   /** A message that turns out to have failed leaves the row that shows it as delivered. */
   #withdrawSent(edge: number): void {
     const seq = this.#eventLog.sentAs(this.#next) ?? -1;
-    const shared = this.#latest[seq % FAILURE_REACH];
+    const shared = this.#latest[seq % FAILURE_LOOKBACK];
     const sent = this.#eventLog.eventAt(seq);
     if (shared === undefined || sent === undefined) return;
     if (this.#eventLog.columns.edge[this.#eventLog.indexOf(seq)] !== edge) return;
-    this.#latest[seq % FAILURE_REACH] = undefined;
+    this.#latest[seq % FAILURE_LOOKBACK] = undefined;
     const { row, messages, edges } = shared;
     messages.count -= 1;
     messages.latency -= sent.latencyMs ?? 0;
@@ -246,7 +246,7 @@ export class StreamRows {
       for (const [key, each] of this.#shared) if (each === shared) this.#shared.delete(key);
     } else if (messages.seq === seq) {
       let next = seq;
-      while (next < this.#next && this.#latest[next % FAILURE_REACH] !== shared) next += 1;
+      while (next < this.#next && this.#latest[next % FAILURE_LOOKBACK] !== shared) next += 1;
       [messages.seq, messages.event] = [next, this.#eventLog.eventAt(next) ?? sent];
     }
   }
@@ -298,7 +298,7 @@ export class StreamRows {
     if (event.at - this.#replyAt > PAIRING.earlyMs) this.rows.push(row);
     else this.rows.splice(placeOf(this.rows, messages), 0, row);
     const added = { row, messages, edges: new Map([[edge, 1]]), usedAt: new Map([[edge, row.at]]) };
-    this.#latest[seq % FAILURE_REACH] = added;
+    this.#latest[seq % FAILURE_LOOKBACK] = added;
     return added;
   }
 }

@@ -38,7 +38,9 @@ function lastWinner(streams: readonly ExporterStream[]) {
 }
 
 /** The first stream on the majority's side whose past has votes of the leader's term. */
-export function witnessAmong(streams: readonly ExporterStream[]): ExporterStream | undefined {
+export function streamWithLastElection(
+  streams: readonly ExporterStream[],
+): ExporterStream | undefined {
   const winner = lastWinner(streams);
   return streams.find(
     ({ past, isInMinority }) =>
@@ -47,13 +49,14 @@ export function witnessAmong(streams: readonly ExporterStream[]): ExporterStream
 }
 
 /** The leader, if it won during the untold past of `watched` and no stream has its votes yet. */
-export function unwitnessedWinner(
+export function winnerOfMissedElection(
   watched: ExporterStream,
   streams: readonly ExporterStream[],
 ): string | undefined {
   if (watched.past === undefined) return undefined;
   const winner = lastWinner(streams);
   if (winner === undefined || streams.some(({ own }) => own === winner.uuid)) return undefined;
-  const isMissed = termsOf(watched.past).first < winner.term && witnessAmong(streams) === undefined;
+  const isMissed =
+    termsOf(watched.past).first < winner.term && streamWithLastElection(streams) === undefined;
   return isMissed ? winner.uuid : undefined;
 }
