@@ -2,7 +2,7 @@
 import { useEffect, useState } from "react";
 import type { DemoWrite } from "../../core/stream/protocol/index.ts";
 import { demoText as text } from "./demo.text.ts";
-import { NO_WRITES, followWrites, writesToTell } from "./followed-writes.ts";
+import { NO_WRITES, followWrites, writesToShow } from "./followed-writes.ts";
 
 const ASK_AGAIN_MS = 250;
 
@@ -21,7 +21,7 @@ export function WriteResults(props: {
     const timer = setTimeout(refresh, ASK_AGAIN_MS);
     return () => clearTimeout(timer);
   }, [writes, refresh]);
-  const told = writes === undefined ? [] : writesToTell(followed);
+  const told = writes === undefined ? [] : writesToShow(followed);
   return (
     <p className="demo-results" role="status">
       {told.length === 0 && text.real}

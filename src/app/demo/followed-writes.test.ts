@@ -1,7 +1,7 @@
 /** Which writes the page tells of, after each series of the server's answers. */
 import { expect, it } from "vitest";
 import type { DemoWrite } from "../../core/stream/protocol/index.ts";
-import { NO_WRITES, followWrites, writesToTell } from "./followed-writes.ts";
+import { NO_WRITES, followWrites, writesToShow } from "./followed-writes.ts";
 
 const failed = (id: number): DemoWrite => ({
   id,
@@ -19,5 +19,5 @@ it.each<[string, DemoWrite[][], DemoWrite[]]>([
   ["both sides", [[], [sent(1)], [sent(1), done(2)], [done(2), failed(1)]], [failed(1), done(2)]],
   ["the newest of many", [[], [sent(1), sent(2), sent(3)]], [sent(3)]],
 ])("tells %s", (_, answers, told) => {
-  expect(writesToTell(answers.reduce(followWrites, NO_WRITES))).toEqual(told);
+  expect(writesToShow(answers.reduce(followWrites, NO_WRITES))).toEqual(told);
 });

@@ -18,7 +18,7 @@ export function followWrites(last: FollowedWrites, writes: readonly DemoWrite[])
 }
 
 /** Two sentences fit on a phone. During a split, each side's write gets one. */
-export function writesToTell({ writes = [], outdated }: FollowedWrites): readonly DemoWrite[] {
+export function writesToShow({ writes = [], outdated }: FollowedWrites): readonly DemoWrite[] {
   const current = writes.filter(({ id }) => !outdated.includes(id)).toSorted((a, b) => a.id - b.id);
   const unconfirmed = current.findLast(({ isCommitted }) => !isCommitted);
   const committed = current.findLast(({ isCommitted }) => isCommitted);

@@ -1,6 +1,6 @@
 /** The logs as bars, for a busy or large cluster and for sources that give only indexes. */
 import { LogTable } from "../ui/log-grid/index.ts";
-import { type BarRow, type BarsPicture, WORDED_GAP } from "./bars-picture.ts";
+import { type BarRow, type BarsPicture, MIN_LABELLED_GAP } from "./bars-picture.ts";
 import { memberRow } from "./member-row.tsx";
 import { logText as text } from "./replicated-log.text.ts";
 
@@ -53,7 +53,7 @@ function Bar({ row, zero, isStale }: { row: BarRow; zero: number; isStale: boole
           <i className={`log-lack${tone}`} style={between(end, zero)} />
           <span
             className={`log-gap${tone}`}
-            style={zero - end < WORDED_GAP ? { left: "0.75em" } : between(end, zero)}
+            style={zero - end < MIN_LABELLED_GAP ? { left: "0.75em" } : between(end, zero)}
           >
             <b>{lack.lead}</b>
             <small>{lack.rest}</small>

@@ -36,7 +36,7 @@ export interface BarsPicture extends LogPicture<BarRow> {
 /** The shortest bar still has room for its figure. */
 const STUB = 0.3;
 /** A gap that is narrower than this has no room for words. */
-export const WORDED_GAP = 0.4;
+export const MIN_LABELLED_GAP = 0.4;
 const STALLED_MS = 3_000;
 
 export function barsPicture(
@@ -60,7 +60,7 @@ export function barsPicture(
     const isWarning = problems.some(
       ({ kind, members }) => kind === "behind" && members.includes(bar.uuid),
     );
-    const isWorded = bar.behind > 0 && (isWarning || zero - place(bar.end) >= WORDED_GAP);
+    const isWorded = bar.behind > 0 && (isWarning || zero - place(bar.end) >= MIN_LABELLED_GAP);
     const own = bar.commitIndex;
     return {
       index: formatNumber(bar.end),
@@ -74,7 +74,7 @@ export function barsPicture(
       isWarning,
     };
   };
-  const ticks = zero - STUB < WORDED_GAP ? [0] : [span, span / 2, 0].filter(Number.isInteger);
+  const ticks = zero - STUB < MIN_LABELLED_GAP ? [0] : [span, span / 2, 0].filter(Number.isInteger);
   const rate = context.isLastKnown ? 0 : Math.round(view.entriesPerSecond);
   return {
     type: "bars",

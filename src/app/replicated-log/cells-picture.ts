@@ -20,7 +20,7 @@ import { type Column, logColumnsOf } from "./columns.ts";
 import {
   type LogContext,
   type LogPicture,
-  type Member,
+  type RowMember,
   type LogSentence,
   orderedMembers,
 } from "./log-picture.ts";
@@ -105,7 +105,7 @@ export function cellsPicture(
 }
 
 function rowOf(
-  { uuid, isStale }: Member,
+  { uuid, isStale }: RowMember,
   logs: ReplicatedLogs,
   columns: readonly Column[],
   followed: number | undefined,

@@ -23,7 +23,7 @@ export interface LogSentence {
   readonly rest: string;
 }
 
-export interface Member {
+export interface RowMember {
   readonly uuid: string;
   readonly name: string;
   /** Its full name and its status. */
@@ -39,7 +39,7 @@ export interface Member {
 export interface LogPicture<Row> {
   /** What the numbers in the rows mean. */
   readonly numbers: string;
-  readonly rows: readonly (Member & Row)[];
+  readonly rows: readonly (RowMember & Row)[];
   readonly caption: LogSentence | undefined;
   readonly note: string;
   readonly legend: readonly (keyof typeof logText.legend)[];
@@ -48,7 +48,10 @@ export interface LogPicture<Row> {
 const NAME_LETTERS = 12;
 
 /** In name order, and grouped by side during a split. */
-export function orderedMembers(uuids: readonly string[], context: LogContext): readonly Member[] {
+export function orderedMembers(
+  uuids: readonly string[],
+  context: LogContext,
+): readonly RowMember[] {
   const { cluster, split, isLastKnown } = context;
   const sides = split?.sides ?? [];
   const cut = nameCutter(() => uuids.map((uuid) => shortLabel(cluster, uuid)));

@@ -11,7 +11,7 @@ import {
 } from "../../core/picture/theme/index.ts";
 import type { CellLook } from "../ui/log-grid/index.ts";
 import { pageText } from "../ui/page.text.ts";
-import { type BarRow, WORDED_GAP } from "./bars-picture.ts";
+import { type BarRow, MIN_LABELLED_GAP } from "./bars-picture.ts";
 import type { Cell, CellsPicture } from "./cells-picture.ts";
 import { COLUMNS, headingOf } from "./columns.ts";
 import type { LogInView } from "./log-in-view.ts";
@@ -191,7 +191,7 @@ class LogPainter {
     this.#write(standing, box.x + GAP, y, { color: ink });
     if (lack === undefined) return;
     const color = isWarning ? alarm : muted;
-    const x = at(zero - end < WORDED_GAP ? 0.2 : (end + zero) / 2);
+    const x = at(zero - end < MIN_LABELLED_GAP ? 0.2 : (end + zero) / 2);
     this.#pen.path(`M${at(end)} ${y}H${at(zero)}m0 -7v14`, { stroke: color, width: 2 });
     this.#write(lack.lead, x, y - 10, { color, anchor: "middle", weight: 600 });
     this.#write(lack.rest, x, y + 10, { color, anchor: "middle", size: 12 });

@@ -5,7 +5,7 @@ import { Button, Icon, IconButton } from "../ui/controls/index.ts";
 import { usePage, useStepKeys, useAppStore } from "../ui/page/index.ts";
 import { type SlowMotion, instantFormat } from "../store/index.ts";
 import { ELECTION_SAMPLE, PARTITION_SAMPLE, isSample } from "./samples.ts";
-import { foldingOf, singleIndex, toggleFolding } from "./folding.ts";
+import { foldingOf, unfoldedStepIndex, toggleFolding } from "./folding.ts";
 import { StepStrip } from "./StepStrip.tsx";
 import { slowMotionText as text } from "./slow-motion.text.ts";
 import { leaveSlowMotion, updateReplay } from "./slow-motion.ts";
@@ -123,7 +123,7 @@ function Progress({ replay, step }: SlowMotion) {
   const isSimulation = useAppStore(({ simulation }) => simulation !== undefined);
   const format = useAppStore(instantFormat);
   const waited = steps[step]?.waited;
-  const single = steps[step]?.parts ? -1 : (singleIndex({ replay, step }) ?? -1);
+  const single = steps[step]?.parts ? -1 : (unfoldedStepIndex({ replay, step }) ?? -1);
   const section =
     replay.type === "election" && replay.sections.findLast(({ first }) => first <= single);
   const details = [

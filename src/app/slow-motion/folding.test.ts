@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import { replaysIn, watchRun } from "../../../tests/support/app/exporter-runs.ts";
 import { requireValue } from "../../core/base/index.ts";
-import { foldAround, singleIndex, toggleFolding } from "./folding.ts";
+import { foldAround, unfoldedStepIndex, toggleFolding } from "./folding.ts";
 
 function told(name: string, election = 0) {
   const { live, cards } = watchRun(name);
@@ -46,7 +46,10 @@ test("every single step has its number in a link, folded or not", () => {
   for (const [index, single] of replay.steps.entries()) {
     const place = foldAround(replay, index);
     const shown = place.replay.steps[place.step];
-    expect([singleIndex(place), (shown?.parts?.[0] ?? shown) === single]).toEqual([index, true]);
+    expect([unfoldedStepIndex(place), (shown?.parts?.[0] ?? shown) === single]).toEqual([
+      index,
+      true,
+    ]);
   }
   const unfolded = toggleFolding(foldAround(replay, 0));
   expect(unfolded.replay.steps[unfolded.step]).toBe(replay.steps[0]);

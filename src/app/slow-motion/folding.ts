@@ -9,7 +9,7 @@ function singlesOf(steps: readonly ReplayStep[]): readonly ReplayStep[] {
 }
 
 /** The index of the step in view among the unfolded steps. A cause that is inferred has none. */
-export function singleIndex({ replay: { steps }, step }: Place): number | undefined {
+export function unfoldedStepIndex({ replay: { steps }, step }: Place): number | undefined {
   return steps[step]?.parts?.length === 0 ? undefined : singlesOf(steps.slice(0, step)).length;
 }
 
@@ -45,6 +45,6 @@ export function toggleFolding(place: Place): Place {
   if (replay.type === "write" || shown === undefined) return place;
   const whole = replay.folded.findIndex(({ parts }) => parts?.includes(shown));
   return whole < 0
-    ? foldAround(replay, singleIndex(place), true)
+    ? foldAround(replay, unfoldedStepIndex(place), true)
     : { replay: { ...replay, steps: replay.folded }, step: whole };
 }

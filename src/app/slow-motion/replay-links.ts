@@ -7,7 +7,7 @@ import { pageText } from "../ui/page.text.ts";
 import type { Actions, Session, AppState, AppStore } from "../store/index.ts";
 import { freshStartOf } from "../afresh/fresh-start.ts";
 import { slowMotionText } from "./slow-motion.text.ts";
-import { singleIndex } from "./folding.ts";
+import { unfoldedStepIndex } from "./folding.ts";
 import { loadWrites, loadedWrites } from "./lazy-writes.ts";
 import { sessionElections, watchElection, watchWrite } from "./slow-motion.ts";
 import { ELECTION_SAMPLE, LOST_ENTRY, PARTITION_SAMPLE, type Sample, isSample } from "./samples.ts";
@@ -31,7 +31,7 @@ const NO_REPLAY = { election: undefined, write: undefined, step: undefined };
 export function replayParameters({ session, slowMotion }: AppState, start = 0) {
   if (session === undefined || slowMotion === undefined) return NO_REPLAY;
   const { replay } = slowMotion;
-  const index = singleIndex(slowMotion);
+  const index = unfoldedStepIndex(slowMotion);
   const step = index === undefined ? undefined : `${index + 1}`;
   if (replay.type === "write")
     return { ...NO_REPLAY, write: `${replay.entry.index}-${replay.entry.term}`, step };

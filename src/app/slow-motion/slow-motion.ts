@@ -11,7 +11,7 @@ import type { EntryId } from "../../core/stream/replicated-log/index.ts";
 import { memberNames, sessionHistory } from "../ui/session-history.ts";
 import type { Session, AppStore } from "../store/index.ts";
 import { pageText } from "../ui/page.text.ts";
-import { foldAround, foldingOf, singleIndex } from "./folding.ts";
+import { foldAround, foldingOf, unfoldedStepIndex } from "./folding.ts";
 import { loadWrites, loadedWrites } from "./lazy-writes.ts";
 import { slowMotionText } from "./slow-motion.text.ts";
 
@@ -77,7 +77,11 @@ export function updateReplay(store: AppStore): void {
     replay !== undefined &&
     replay.steps.length > steps.flatMap((step) => step.parts ?? step).length
   ) {
-    const place = foldAround(replay, singleIndex(slowMotion), foldingOf(slowMotion) === "unfolded");
+    const place = foldAround(
+      replay,
+      unfoldedStepIndex(slowMotion),
+      foldingOf(slowMotion) === "unfolded",
+    );
     store.getState().replaceReplay(place.replay, place.step);
   } else if (replay?.isComplete !== false)
     store.getState().replaceReplay({ ...slowMotion.replay, isComplete: true });

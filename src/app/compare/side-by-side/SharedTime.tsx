@@ -11,7 +11,7 @@ import { MarkerName, TimeRangeButtons } from "../../timeline/TimeRangeTools.tsx"
 import { timelineSourceOf } from "../../timeline/timeline-source.ts";
 import { useTimelineStage } from "../../timeline/use-timeline-stage.ts";
 import type { Enqueue } from "../../timeline/transport/command-queue.ts";
-import { Clock, Distance } from "../../timeline/transport/Clock.tsx";
+import { Clock, TimeBehindLive } from "../../timeline/transport/Clock.tsx";
 import { type TimeControls, useTimeControls } from "../../timeline/transport/time-controls.ts";
 import { useTimeKeys } from "../../timeline/transport/time-keys.ts";
 import { Transport, useFittingControls } from "../../timeline/transport/Transport.tsx";
@@ -50,7 +50,7 @@ export function SharedTime({ pair, a }: { pair: RecordingPair; a: PaneApp }) {
         <Transport ref={row} fitting={fitting} controls={controls}>
           <div className="time-where line">
             <Clock />
-            <Distance />
+            <TimeBehindLive />
           </div>
         </Transport>
         <SharedTimeline pair={pair} a={a} enqueue={enqueue} />

@@ -13,7 +13,7 @@ import {
 import { NodeRowView } from "./NodeRowView.tsx";
 import { COLUMN_NAMES, NODE_COLUMNS, type NodeColumn, cellClass, gridOf } from "./node-columns.tsx";
 import { type NodeOrder, nodeCountText, nextOrder, sortedLines } from "./node-order.ts";
-import { type NodeRow, foundRows, nodeRates, nodeRows, nodesByName } from "./node-rows.ts";
+import { type NodeRow, rowsMatching, nodeRates, nodeRows, nodesByName } from "./node-rows.ts";
 import { nodesText } from "./nodes.text.ts";
 import { useFittedTexts } from "./use-fitted-texts.ts";
 
@@ -31,7 +31,7 @@ export function NodesTab() {
   const rows = useNodeRows(now);
   const hasSearch = rows.length >= SEARCHED;
   const lines = useMemo(
-    () => sortedLines(foundRows(rows, hasSearch ? search : ""), order),
+    () => sortedLines(rowsMatching(rows, hasSearch ? search : ""), order),
     [rows, hasSearch, search, order],
   );
   if (rows.length === 0) return <p className="blank muted">{nodesText.none}</p>;
@@ -112,7 +112,7 @@ function NodeTable(props: {
   const { from, to } = all ? { from: 0, to: lines.length } : part;
   const inView = lines.slice(from, to);
   const uuids = inView.flatMap((line) => ("node" in line ? [line.node.uuid] : []));
-  const reachable = uuids.find((uuid) => uuid === selected) ?? uuids[0];
+  const tabStop = uuids.find((uuid) => uuid === selected) ?? uuids[0];
   const grid = { "--node-columns": gridOf(columns) } as CSSProperties;
   return (
     <div ref={scroller} className="pane nodes" onScroll={part.measure}>
@@ -143,7 +143,7 @@ function NodeTable(props: {
                 age={ageOf(line, now)}
                 isOld={isLastKnown || line.node.isStale}
                 isSelected={line.node.uuid === selected}
-                isReachable={line.node.uuid === reachable}
+                isTabStop={line.node.uuid === tabStop}
               />
             ) : (
               <tr

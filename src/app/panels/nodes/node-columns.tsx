@@ -21,7 +21,7 @@ export interface NodeRowState {
   readonly age: string;
   readonly isSelected: boolean;
   /** One row of the table can be reached with Tab; the arrow keys lead to the others. */
-  readonly isReachable: boolean;
+  readonly isTabStop: boolean;
   /** The row may be out of date. */
   readonly isOld: boolean;
 }
@@ -45,14 +45,14 @@ const COLUMNS = {
   name: {
     title: "Node",
     width: "minmax(5.25rem, 0.9fr)",
-    content: ({ node, name, fullName, status }, { isSelected, isReachable, fittedName }) => (
+    content: ({ node, name, fullName, status }, { isSelected, isTabStop, fittedName }) => (
       <>
         <StatusGlyph status={status} />
         <button
           type="button"
           className="node-select ellipsis"
           aria-pressed={isSelected}
-          tabIndex={isReachable ? 0 : -1}
+          tabIndex={isTabStop ? 0 : -1}
           title={fullName}
         >
           <bdi translate="no" className="name" aria-hidden={fittedName !== name}>

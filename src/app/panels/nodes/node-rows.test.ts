@@ -3,7 +3,7 @@ import { instant } from "../../../core/base/index.ts";
 import { EMPTY_CLUSTER, reduce } from "../../../core/stream/cluster/index.ts";
 import { createEventLog } from "../../../core/stream/event-log/index.ts";
 import { type NodeOrder, nodeCountText, nextOrder, sortedLines } from "./node-order.ts";
-import { foundRows, nodeRates, nodeRows, nodesByName } from "./node-rows.ts";
+import { rowsMatching, nodeRates, nodeRows, nodesByName } from "./node-rows.ts";
 
 const cluster = reduce(
   EMPTY_CLUSTER,
@@ -40,7 +40,7 @@ test("a node that only events name is not listed or counted with the voters", ()
 
 test("a search finds names, addresses and uuids", () => {
   const rows = nodeRows(cluster, nodesByName(cluster), undefined);
-  const found = (text: string) => foundRows(rows, text).map((row) => row.name);
+  const found = (text: string) => rowsMatching(rows, text).map((row) => row.name);
   expect([found(" NODE-1 "), found("h:20"), found(""), found("z")]).toEqual([
     ["node-1", "node-10"],
     ["node-2"],

@@ -62,7 +62,7 @@ export function nodeRows(
 }
 
 /** The rows whose name, address or uuid contains the text. */
-export function foundRows(rows: readonly NodeRow[], text: string): readonly NodeRow[] {
+export function rowsMatching(rows: readonly NodeRow[], text: string): readonly NodeRow[] {
   const wanted = text.trim().toLowerCase();
   if (wanted === "") return rows;
   return rows.filter(({ node, fullName: name }) =>

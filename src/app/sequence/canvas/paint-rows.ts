@@ -16,7 +16,7 @@ import {
 } from "../../../core/picture/theme/index.ts";
 import { measuredWidth, paintEye } from "../../graph/paint/index.ts";
 import { sequenceText } from "../sequence.text.ts";
-import { type SequenceStyle, fitted, paintLane } from "./paint-sequence.ts";
+import { type SequenceStyle, fitName, paintLane } from "./paint-sequence.ts";
 
 /** The background is already painted. */
 export function paintRows(pen: Pen, scene: RowsScene, { theme, greyed }: SequenceStyle): void {
@@ -176,7 +176,7 @@ function paintName(pen: Pen, scene: RowsScene, lane: SequenceLane, theme: ThemeN
   const size = Math.round(Math.max(12, Math.min(22, scene.fontSize + 4, spacing / 6)));
   const font = { size, weight: 700 };
   const maxWidth = spacing - 6;
-  const name = fitted(lane.shortName, font, scene.cutName, maxWidth);
+  const name = fitName(lane.shortName, font, scene.cutName, maxWidth);
   const y = plot.y - (isReplay ? 16 : 21 + size / 2);
   const look = { size: 12, anchor: "middle", isCentered: true, maxWidth } as const;
   pen.text(name, x, y, { ...look, ...font, color: palette.ink });

@@ -183,7 +183,7 @@ function paintName(pen: Pen, scene: SequenceScene, lane: SequenceLane, theme: Th
     weight: lane.selected ? 700 : 600,
   };
   const maxWidth = isAcross ? plot.x - 34 : spacing - 8;
-  const name = fitted(lane.shortName, font, scene.cutName, maxWidth);
+  const name = fitName(lane.shortName, font, scene.cutName, maxWidth);
   const look = { ...font, color: PALETTES[theme].ink, isCentered: true, maxWidth };
   if (isAcross) pen.text(name, plot.x - 28, position, { ...look, anchor: "end" });
   else pen.text(name, position, plot.y - 36, { ...look, anchor: "middle" });
@@ -196,7 +196,7 @@ function paintName(pen: Pen, scene: SequenceScene, lane: SequenceLane, theme: Th
 const fits = new Map<string, number>();
 const FITS = 2_000;
 
-export function fitted(name: string, font: TextFont, cut: CutName, available: number): string {
+export function fitName(name: string, font: TextFont, cut: CutName, available: number): string {
   const key = `${font.weight} ${font.size} ${available} ${name}`;
   const known = fits.get(key);
   if (known !== undefined) return cut(name, known);

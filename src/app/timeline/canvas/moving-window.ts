@@ -53,7 +53,7 @@ export class MovingWindow {
     if (playheadTime === undefined && last !== undefined) state.follows = true;
     let window = state.window ?? followed(state, situation);
     // A recording is shown whole, even while it is still being read.
-    if (!hasNow && !state.isPut) window = fullWindow(bounds);
+    if (!hasNow && !state.isMovedByViewer) window = fullWindow(bounds);
     else if (state.follows) {
       window = state.showsAll ? grown(window, situation) : followed(state, situation);
       state.follows = playheadTime === undefined;
@@ -69,7 +69,7 @@ export class MovingWindow {
   set(window: TimeWindow, liveTime: number, showsAll = false): void {
     const state = this.#state();
     state.window = window;
-    state.isPut = true;
+    state.isMovedByViewer = true;
     state.showsAll = showsAll;
     state.follows = isInWindow(window, liveTime) && this.#lastPlayheadTime === undefined;
   }
@@ -90,10 +90,13 @@ export class MovingWindow {
 }
 
 /** A window that ends at the live time. It moves by whole columns, so that nothing flickers. */
-function followed({ isPut, window }: TimelineState, situation: TimelineSituation): TimeWindow {
+function followed(
+  { isMovedByViewer, window }: TimelineState,
+  situation: TimelineSituation,
+): TimeWindow {
   const { bounds, liveTime, columns } = situation;
   const age = clamp(liveTime - bounds.from, LEAST_SPAN_MS, LIVE_SPAN_MS);
-  const span = isPut && window !== undefined ? spanOf(window) : age;
+  const span = isMovedByViewer && window !== undefined ? spanOf(window) : age;
   const column = span / Math.max(1, columns);
   return windowWith(Math.ceil(liveTime / column) * column, 1, span);
 }

@@ -23,7 +23,7 @@ const MARKER_PX = 160;
 /** Around the label of a problem. Its plate leaves the edge of the band free. */
 const PLATE = { edge: 4, before: 12, after: 8 };
 
-export function writeTimeline(
+export function paintTimelineText(
   context: Context,
   scene: TimelineScene,
   palette: Palette,

@@ -10,7 +10,7 @@ import {
 import { type TimelineStrip, type TimelineScene } from "../../../core/picture/timeline/index.ts";
 import { mixPixels, pixelOf } from "../../graph/paint/index.ts";
 import { type Area, type Pixels, fillArea } from "./pixels.ts";
-import { TIMELINE_COLORS, type TimelineColors, writeTimeline } from "./text-painter.ts";
+import { TIMELINE_COLORS, type TimelineColors, paintTimelineText } from "./text-painter.ts";
 
 interface TimelinePainter {
   /** Sizes in CSS pixels; `ratio` is device pixels per CSS pixel. */
@@ -41,7 +41,7 @@ export function createTimelinePainter(canvas: HTMLCanvasElement): TimelinePainte
       const colors = TIMELINE_COLORS[theme];
       drawAll(pixels, scene, palette, colors, scale);
       context?.putImageData(image, 0, 0);
-      if (context !== null) writeTimeline(context, scene, palette, colors, scale);
+      if (context !== null) paintTimelineText(context, scene, palette, colors, scale);
     },
   };
 }

@@ -71,7 +71,7 @@ export interface TimelineState extends TimelineMarks {
   /** Undefined before the first frame. */
   window: TimeWindow | undefined;
   /** The viewer has moved the window. */
-  isPut: boolean;
+  isMovedByViewer: boolean;
   /** The window follows the live time. */
   follows: boolean;
   /** The window shows everything, and grows. */
@@ -125,7 +125,7 @@ export function createTimelineState(
       );
     },
     window: undefined,
-    isPut: false,
+    isMovedByViewer: false,
     follows: true,
     showsAll: false,
     get markers() {

@@ -91,7 +91,7 @@ const isLiveSource = ({ session, time }: AppState): boolean =>
   session?.name.type === "live" && time === undefined;
 
 /** “24 s behind”; for a recording, how much is left. */
-export function Distance() {
+export function TimeBehindLive() {
   const type = useAppStore((state) => state.session?.name.type ?? "live");
   const newMessages = useAppStore((state) => state.time?.newMessages ?? 0);
   const distance = useSampled(

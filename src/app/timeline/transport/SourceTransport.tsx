@@ -11,7 +11,7 @@ import { usePage, useAppStore } from "../../ui/page/index.ts";
 import type { Actions, AppStore, Session } from "../../store/index.ts";
 import type { TimelineStage } from "../canvas/index.ts";
 import { timelineText, timeText } from "../time.text.ts";
-import { Clock, Distance } from "./Clock.tsx";
+import { Clock, TimeBehindLive } from "./Clock.tsx";
 import { ForkButtons, ForkNotice, forkItems, OneTimeButton } from "./Forks.tsx";
 import type { TimeControls } from "./time-controls.ts";
 import { type SourceMenu, Transport, useFittingControls } from "./Transport.tsx";
@@ -62,7 +62,7 @@ export function SourceTransport(props: {
     >
       <div className={`time-where line${isPast ? " is-past" : ""}`}>
         <Clock />
-        <Distance />
+        <TimeBehindLive />
         {type === "simulation" && <ForkNotice />}
       </div>
       <div className="time-back line">
