@@ -8,7 +8,7 @@ import {
   keepInBounds,
   panWindow,
   spanOf,
-  windowHolding,
+  panToShow,
   windowWith,
   zoomWindow,
 } from "../../core/picture/axis/time-window.ts";
@@ -104,8 +104,7 @@ export class ViewWindow {
     } else if (!isLive && this.#playheadTime !== now) {
       // A viewer who moves the playhead wants to see it.
       if (this.isFollowing || !isRunning) this.window = windowShowing(this.window, now);
-      if (this.isFollowing && isRunning)
-        this.window = windowHolding(this.window, now, PLAYING_MARGIN);
+      if (this.isFollowing && isRunning) this.window = panToShow(this.window, now, PLAYING_MARGIN);
     }
     this.#playheadTime = now;
   }

@@ -10,7 +10,7 @@ import {
   paintGlyph,
   paintLabel,
   paintPacket,
-  paintWires,
+  paintSceneLines,
 } from "../graph/paint/index.ts";
 
 /** Screen readers read `title` and `description` out. Any text is safe. */
@@ -22,7 +22,7 @@ export function pictureSvg(scene: Scene, title: string, description: string): st
     description: displayText(description, 400),
   };
   return svgFile(image, (pen) => {
-    paintWires(strokesOf(pen), scene);
+    paintSceneLines(strokesOf(pen), scene);
     paintPackets(pen, scene);
     paintNodes(pen, scene);
   });

@@ -5,7 +5,7 @@ import { CIRCLE_LIMIT } from "../../../core/picture/layout/index.ts";
 import type { Scene } from "../../../core/picture/scene/index.ts";
 import {
   type LookOf,
-  OWN_LOOKS,
+  CUSTOM_LOOKS,
   VOTE_MARKS,
   looksOf,
   voteOfKind,
@@ -88,7 +88,7 @@ function electionEntries(steps: readonly ReplayStep[], lookOf: LookOf): readonly
     messages.some(({ vote }) => vote) || steps.some(({ tallies }) => tallies.length > 0);
   const hasLost = messages.some(({ isLost }) => isLost);
   const words = [...new Set(messages.map(({ details }) => details))]
-    .filter((word) => OWN_LOOKS.includes(lookOf(word)))
+    .filter((word) => CUSTOM_LOOKS.includes(lookOf(word)))
     .map((word) => kindEntry(lookOf(word), word));
   return [...(hasVotes ? VOTE_ENTRIES : []), ...words, ...(hasLost ? [signEntry("lost")] : [])];
 }

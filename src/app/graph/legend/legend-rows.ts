@@ -13,7 +13,7 @@ import { DEFAULT_FLIGHT_MS, EVENT_MS, type Scene } from "../../../core/picture/s
 import {
   GRANTED_VOTE,
   OTHER_KIND,
-  OWN_LOOKS,
+  CUSTOM_LOOKS,
   REFUSED_VOTE,
   looksOf,
 } from "../../../core/picture/theme/index.ts";
@@ -58,7 +58,7 @@ const ORDER = [
     GRANTED_VOTE,
     REFUSED_VOTE,
     ...KNOWN_KINDS,
-    ...OWN_LOOKS.toReversed(),
+    ...CUSTOM_LOOKS.toReversed(),
     OTHER_KIND,
   ]),
 ].toSorted((a, b) => ROUTINE.indexOf(a) - ROUTINE.indexOf(b));

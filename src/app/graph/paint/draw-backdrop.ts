@@ -34,8 +34,8 @@ export function drawBackdrop(
 ): void {
   const strokes = strokesOn(raster, ratio);
   if (scene.edges.count > (isRough ? MANY_IN_MOTION : MANY_EDGES)) {
-    paintWires(strokes, scene, () => drawManyEdges(raster, scene, ratio));
-  } else paintWires(strokes, scene);
+    paintSceneLines(strokes, scene, () => drawManyEdges(raster, scene, ratio));
+  } else paintSceneLines(strokes, scene);
   drawCrosses(raster, scene, cache, ratio);
   drawDepartures(raster, scene, cache, ratio);
   drawNodes(raster, scene, cache, ratio);
@@ -69,7 +69,7 @@ function strokesOn(raster: Raster, ratio: number): Strokes {
 }
 
 /** Paints the nodes' rings, links, edges, arrows, timers, failing links, and a new leader's ring. */
-export function paintWires(strokes: Strokes, scene: Scene, edges = paintEdges): void {
+export function paintSceneLines(strokes: Strokes, scene: Scene, edges = paintEdges): void {
   const palette = PALETTES[scene.theme];
   for (const orbit of scene.orbits) strokes.ellipse(orbit, { stroke: palette.line, width: 1 });
   const faint = { name: "link", stroke: palette.border, ...RESTING_LINK };

@@ -12,7 +12,7 @@ export interface LinePen {
 }
 
 /** The colour multiplied with every alpha, for the pixels at a line's sides. */
-export function rampOf(rgb: number): Uint32Array {
+export function alphaRampOf(rgb: number): Uint32Array {
   const known = ramps.get(rgb);
   if (known !== undefined) return known;
   if (ramps.size >= RAMPS) ramps.clear();
@@ -90,7 +90,7 @@ interface MajorAxisLine {
 function strokeThin(pixels: Uint32Array, path: MajorAxisLine, pen: LinePen): void {
   const { length, breadth, main, side } = path;
   const { begin, end, beginSide, slope } = forwards(path);
-  const ramp = rampOf(pen.rgb);
+  const ramp = alphaRampOf(pen.rgb);
   const strength = Math.min(1, pen.alpha * Math.max(1, pen.width)) * 255;
   const first = Math.max(0, Math.ceil(begin));
   const last = Math.min(length - 1, Math.floor(end));
@@ -130,7 +130,7 @@ function strokeBroad(pixels: Uint32Array, path: MajorAxisLine, pen: LinePen): vo
   const { begin, end, beginSide, slope } = forwards(path);
   const half = (pen.width / 2) * Math.sqrt(1 + slope * slope);
   const strength = pen.alpha * 255;
-  const ramp = rampOf(pen.rgb);
+  const ramp = alphaRampOf(pen.rgb);
   const first = Math.max(0, Math.ceil(begin));
   const last = Math.min(length - 1, Math.floor(end));
   for (let i = first; i <= last; i++) {

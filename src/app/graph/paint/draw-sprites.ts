@@ -29,12 +29,7 @@ export function drawNodes(raster: Raster, scene: Scene, cache: SpriteCache, rati
 }
 
 /** Draws names, the texts on links, leaders, and the selected and hovered nodes on top. */
-export function drawForemost(
-  raster: Raster,
-  scene: Scene,
-  cache: SpriteCache,
-  ratio: number,
-): void {
+export function drawOverlay(raster: Raster, scene: Scene, cache: SpriteCache, ratio: number): void {
   const { nodes } = scene;
   const glyphOf = glyphsOf(scene, cache, PALETTES[scene.theme]);
   let drawn = 0;

@@ -1,6 +1,6 @@
 /** Fills a polygon on a raster, with smooth edges. */
 import { type Point, clamp } from "../../../core/base/index.ts";
-import { rampOf } from "./draw-lines.ts";
+import { alphaRampOf } from "./draw-lines.ts";
 import { type Raster, blendOver } from "./raster.ts";
 import { markTiles } from "./tiles.ts";
 
@@ -57,7 +57,7 @@ export function fillPolygon(
     addSide(x * ratio + 0.5 - left, y1, corner.x * ratio + 0.5 - left, y2, width, height);
     before = corner;
   }
-  blendRows(raster, left, top, stride, height, rampOf(rgb), alpha);
+  blendRows(raster, left, top, stride, height, alphaRampOf(rgb), alpha);
 }
 
 /** Colours the pixels of the box by how much they are covered, and clears `changes`. */

@@ -1,5 +1,5 @@
 export { canvasAsPng, canvasPen, measuredWidth } from "./canvas-pen.ts";
-export { paintWires } from "./draw-backdrop.ts";
+export { paintSceneLines } from "./draw-backdrop.ts";
 export { paintEye, paintGlyph } from "./node-glyph.ts";
 export { nodeLabelOf, paintLabel } from "./node-label.ts";
 export { drawPacketOn, paintCross, paintPacket } from "./packet-glyph.ts";

@@ -7,7 +7,7 @@
 import { PALETTES } from "../../../core/picture/theme/index.ts";
 import type { Scene, SceneLabel } from "../../../core/picture/scene/index.ts";
 import { drawBackdrop } from "./draw-backdrop.ts";
-import { drawForemost, drawPackets } from "./draw-sprites.ts";
+import { drawOverlay, drawPackets } from "./draw-sprites.ts";
 import {
   type BlitListener,
   type Raster,
@@ -130,7 +130,7 @@ export class ScenePainter {
       this.#log.begin();
     }
     if (!withoutPackets) drawPackets(frame, scene, cache, this.#ratio, this.isRough);
-    drawForemost(frame, scene, cache, this.#ratio);
+    drawOverlay(frame, scene, cache, this.#ratio);
     this.#putOnScreen(isWhole);
     copyTiles(frame.tiles, this.#lastTiles);
     this.isBlank = false;

@@ -6,7 +6,7 @@ import {
   type SequenceOrientation,
   outcomeStrokes,
   loopCurve,
-  footRing,
+  noLatencyRing,
   arrowShape,
 } from "../../../core/picture/sequence/index.ts";
 import { type Pen, type Tracer, traceLine } from "../../../core/picture/pen/pen.ts";
@@ -105,7 +105,7 @@ function paintDetailed(pen: Pen, arrows: Arrows, group: ArrowGroup, style: Arrow
   const rings = (path: Tracer): void => {
     for (const n of members) {
       if (!has(arrows, n, ARROW_FLAG.noLatency) || has(arrows, n, ARROW_FLAG.self)) continue;
-      const { x, y, radius } = footRing(arrowShape(arrows, n));
+      const { x, y, radius } = noLatencyRing(arrowShape(arrows, n));
       path.circle(x, y, radius);
     }
   };

@@ -11,7 +11,7 @@ import {
   isInWindow,
   keepInBounds,
   spanOf,
-  windowHolding,
+  panToShow,
   windowOver,
   windowWith,
   zoomWindow,
@@ -130,7 +130,7 @@ export function timelineWindowShowing(
   bounds: TimeBounds,
 ): TimeWindow {
   if (isInWindow(window, at)) return window;
-  return keepInBounds(windowHolding(window, at, WINDOW_MARGIN), bounds, WINDOW_MARGIN);
+  return keepInBounds(panToShow(window, at, WINDOW_MARGIN), bounds, WINDOW_MARGIN);
 }
 
 /** Live, the timeline moves only once a second, because it may stay open all day. */

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { clockText, labelOf, ticksOf } from "./ticks.ts";
+import { clockText, tickLabel, ticksOf } from "./ticks.ts";
 
 describe("the ticks", () => {
   it("are at round instants, far enough from each other, however far the window is zoomed", () => {
@@ -52,8 +52,8 @@ describe("the ticks", () => {
   });
 
   it("round to what they say", () => {
-    expect(labelOf(59_999.96, 1)).toBe("01:00.000");
-    expect(labelOf(7_199_999.9, 1_000)).toBe("2:00:00");
+    expect(tickLabel(59_999.96, 1)).toBe("01:00.000");
+    expect(tickLabel(7_199_999.9, 1_000)).toBe("2:00:00");
   });
 });
 

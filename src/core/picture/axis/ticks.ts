@@ -38,7 +38,7 @@ export function ticksOf(
   const first = Math.ceil((Math.max(0, from) + shift) / step);
   for (let n = first; n * step - shift <= to && ticks.length < MOST; n++) {
     const at = n * step - shift;
-    ticks.push({ at, label: labelOf(at, step, dayShift) });
+    ticks.push({ at, label: tickLabel(at, step, dayShift) });
   }
   return ticks;
 }
@@ -47,7 +47,7 @@ export function ticksOf(
  * Minutes and seconds since the source began, with hours if any; or the time of day, which always
  * has hours. As precise as `step` needs.
  */
-export function labelOf(at: number, step: number, dayShift?: DayShift): string {
+export function tickLabel(at: number, step: number, dayShift?: DayShift): string {
   const digits = step >= 1_000 ? 0 : step >= 100 ? 1 : step >= 10 ? 2 : step >= 1 ? 3 : 4;
   // Rounded first: 59.9996 s must not become “00:60.000”.
   const whole = Math.round((Math.max(0, at + (dayShift ?? 0)) / 1_000) * 10 ** digits);
@@ -62,6 +62,6 @@ export function labelOf(at: number, step: number, dayShift?: DayShift): string {
 
 /** An instant as the page writes it everywhere: to the millisecond, rounded down. */
 export function clockText(at: number, dayShift?: DayShift): string {
-  if (dayShift !== undefined) return labelOf(Math.floor(at + dayShift + DAY), 1, 0);
-  return `${at < 0 ? "−" : ""}${labelOf(Math.abs(Math.floor(at)), 1)}`;
+  if (dayShift !== undefined) return tickLabel(Math.floor(at + dayShift + DAY), 1, 0);
+  return `${at < 0 ? "−" : ""}${tickLabel(Math.abs(Math.floor(at)), 1)}`;
 }

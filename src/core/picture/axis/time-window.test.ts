@@ -6,7 +6,7 @@ import {
   keepInBounds,
   panWindow,
   spanOf,
-  windowHolding,
+  panToShow,
   windowOver,
   windowWith,
   zoomWindow,
@@ -70,8 +70,8 @@ describe("a time window", () => {
 
   it("moves only as far as needed to hold an instant", () => {
     const before = window(0, 1_000);
-    expect(windowHolding(before, 650, 0.3)).toBe(before);
-    expect(windowHolding(before, 720, 0.3)).toEqual(window(20, 1_020));
-    expect(windowHolding(before, 250, 0.3)).toEqual(window(-50, 950));
+    expect(panToShow(before, 650, 0.3)).toBe(before);
+    expect(panToShow(before, 720, 0.3)).toEqual(window(20, 1_020));
+    expect(panToShow(before, 250, 0.3)).toEqual(window(-50, 950));
   });
 });

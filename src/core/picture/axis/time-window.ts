@@ -64,7 +64,7 @@ export function panWindow(window: TimeWindow, share: number): TimeWindow {
 }
 
 /** Moves the window just enough to keep the instant `margin` away from both ends. */
-export function windowHolding(window: TimeWindow, at: number, margin: number): TimeWindow {
+export function panToShow(window: TimeWindow, at: number, margin: number): TimeWindow {
   if (isInWindow(window, at, margin)) return window;
   const span = spanOf(window);
   return windowWith(at, at < window.from + span / 2 ? margin : 1 - margin, span);

@@ -4,7 +4,7 @@ import { worstFirst } from "../../stream/analysis/index.ts";
 import type { Problem } from "../../stream/protocol/index.ts";
 import type { PicturedProblems } from "../scene/index.ts";
 import { composeFailingLinks } from "./failing-links.ts";
-import { isCause, problemLabel } from "./problem-look.ts";
+import { explainsAbsence, problemLabel } from "./problem-look.ts";
 
 /** The same object for the same list; undefined for an empty one. */
 export const picturedProblems = memoizeWeak(pictureProblems);
@@ -19,7 +19,7 @@ function pictureProblems(lasting: readonly Problem[]): PicturedProblems | undefi
   // If a member has several entries, the map keeps the last.
   const lines = problems.toReversed().flatMap((problem) => {
     const explainsDown = problem.effect === "no-vote";
-    const line = { text: problemLabel(problem), explainsDown, hasCause: isCause(problem) };
+    const line = { text: problemLabel(problem), explainsDown, hasCause: explainsAbsence(problem) };
     return problem.members.map((uuid) => [uuid, line] as const);
   });
   return {

@@ -17,6 +17,6 @@ export function problemLabel({ label }: Problem): string {
 }
 
 /** The problem says why a member takes no part, so “!” marks that member instead of “?”. */
-export function isCause({ kind, effect }: Problem): boolean {
+export function explainsAbsence({ kind, effect }: Problem): boolean {
   return effect === "no-vote" && kind !== "unreachable";
 }

@@ -6,7 +6,7 @@ import type { Layout } from "../layout/index.ts";
 import { GRANTED_VOTE, REFUSED_VOTE } from "../theme/index.ts";
 import { type Flight, firstDirection } from "./flights.ts";
 import { newBoard } from "./new-board.ts";
-import { stepCurve, stopAtLine } from "./packet-paths.ts";
+import { stepCurve, stopAtDivider } from "./packet-paths.ts";
 import type { Scene } from "./scene.ts";
 
 /** Puts a step into the scene. Returns a function that gives its flights, beginning at an instant. */
@@ -38,7 +38,7 @@ export const composeStep: StepComposer = (scene, step, layout) => {
   const arrows = shown.map((arrow) => {
     const line =
       arrow.state === "lost" ? scene.divide?.lineBetween(arrow.from, arrow.to) : undefined;
-    return { ...arrow, curve: stopAtLine(arrow.curve, line, true) };
+    return { ...arrow, curve: stopAtDivider(arrow.curve, line, true) };
   });
   scene.arrows = arrows;
   labelStep(newBoard(scene, layout), step, arrows, places);

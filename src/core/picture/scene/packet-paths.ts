@@ -220,14 +220,14 @@ export function layDividedPaths(
   for (const [edge, source] of edges.source.entries()) {
     const line = divide.lineBetween(placed[source] ?? -1, placed[edges.target[edge] ?? 0] ?? -1);
     const isLost = (edges.lastAt[edge] ?? 0) <= divide.since;
-    const { spanX, spanY } = stopAtLine(curveOf(paths, edge), line, isLost);
+    const { spanX, spanY } = stopAtDivider(curveOf(paths, edge), line, isLost);
     paths.spanX[edge] = spanX;
     paths.spanY[edge] = spanY;
   }
 }
 
 /** Scales a curve so that its messages are lost, or end, before the vertical line at `x`. */
-export function stopAtLine(curve: Curve, x: number | undefined, isLost: boolean): Curve {
+export function stopAtDivider(curve: Curve, x: number | undefined, isLost: boolean): Curve {
   if (x === undefined) return curve;
   const way = Math.abs(x - curve.x);
   const reach = Math.abs(pointOn(curve, isLost ? LOST_AT : 1).x - curve.x) || 1;

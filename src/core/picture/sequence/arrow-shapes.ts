@@ -85,6 +85,10 @@ export function outcomeStrokes(
 }
 
 /** The ring at the foot of an arrow without latency. */
-export function footRing({ x1, y1, ux, uy }: ArrowShape): { x: number; y: number; radius: number } {
+export function noLatencyRing({ x1, y1, ux, uy }: ArrowShape): {
+  x: number;
+  y: number;
+  radius: number;
+} {
   return { x: x1 + ux * 6, y: y1 + uy * 6, radius: 2.6 };
 }

@@ -130,7 +130,7 @@ export function createSequenceComposer(eventLog: EventLog): SequenceComposer {
   };
 
   const composeScene = (input: SequenceInput, drawn: Arrows): SequenceScene => {
-    const scene = groundOf(input, drawn);
+    const scene = composeLanesAndAxis(input, drawn);
     const { playheadTime } = input;
     const remarks = composeRemarks(scene, heartbeats);
     if (scene.playhead === undefined) return { ...scene, remarks };
@@ -149,7 +149,10 @@ export function createSequenceComposer(eventLog: EventLog): SequenceComposer {
 }
 
 /** The sequence view without words and messages in flight. */
-export function groundOf(input: SequenceInput, arrows: Arrows = createArrows()): SequenceScene {
+export function composeLanesAndAxis(
+  input: SequenceInput,
+  arrows: Arrows = createArrows(),
+): SequenceScene {
   const { window, size, orientation, order, history, eventLog, selectedNode } = input;
   const { liveTime, playheadTime, dayShift, shortNames } = input;
   const axes = axesOf(input);

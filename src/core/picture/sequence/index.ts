@@ -26,7 +26,13 @@ export {
   parseSearch,
   quotedForSearch,
 } from "./sequence-search.ts";
-export { REPLY_DASH, outcomeStrokes, loopCurve, footRing, arrowShape } from "./arrow-shapes.ts";
+export {
+  REPLY_DASH,
+  outcomeStrokes,
+  loopCurve,
+  noLatencyRing,
+  arrowShape,
+} from "./arrow-shapes.ts";
 export { arrowText, laneText } from "./sequence-text.ts";
 export { type TimeWindow, spanOf } from "../axis/time-window.ts";
 export { type CutName, lettersThatFit } from "../../stream/cluster/index.ts";

@@ -37,7 +37,7 @@ export function composeRemarks(area: WordArea, heartbeats: LastHeartbeats): Lane
     for (const [index, segment] of lane.segments.entries()) {
       const before = lane.segments[index - 1];
       if (!segment.isChange || before === undefined) continue;
-      const text = wordOf(segment.status, before.status);
+      const text = statusChangeText(segment.status, before.status);
       if (text === undefined || !words.addChange(lane, segment, text)) continue;
       if (segment.status !== "candidate" && segment.status !== "pre-candidate") continue;
       if (before.status !== "follower") continue;
@@ -52,7 +52,7 @@ export function composeRemarks(area: WordArea, heartbeats: LastHeartbeats): Lane
   return { words: words.list, silences };
 }
 
-export function wordOf(
+export function statusChangeText(
   status: LaneSegment["status"],
   before: LaneSegment["status"],
 ): string | undefined {

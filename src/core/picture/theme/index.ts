@@ -4,7 +4,7 @@ export { RESTING_LINK, TINT_ALPHA, crossReachOf, crossStroke, headScaleOf } from
 export {
   GRANTED_VOTE,
   OTHER_KIND,
-  OWN_LOOKS,
+  CUSTOM_LOOKS,
   REFUSED_VOTE,
   kindStyle,
   packetPath,

@@ -10,7 +10,13 @@ import {
   knownKindOf,
   requestKindOf,
 } from "../../stream/protocol/index.ts";
-import { GRANTED_VOTE, OTHER_KIND, OWN_LOOKS, REFUSED_VOTE, voteOfKind } from "./message-kind.ts";
+import {
+  GRANTED_VOTE,
+  OTHER_KIND,
+  CUSTOM_LOOKS,
+  REFUSED_VOTE,
+  voteOfKind,
+} from "./message-kind.ts";
 
 /** Returns the name of a text's look, which `kindStyle` takes. */
 export type LookOf = (details: string) => string;
@@ -29,7 +35,7 @@ export const looksOf = memoizeWeak((kinds: EventLog["kinds"]): LookOf => {
   const looks = new Map<string, string>();
   const words: string[] = [];
   const ownLook = (details: string): string => {
-    const look = OWN_LOOKS[words.indexOf(requestKindOf(details))] ?? OTHER_KIND;
+    const look = CUSTOM_LOOKS[words.indexOf(requestKindOf(details))] ?? OTHER_KIND;
     return isReply(details) ? `${look}-reply` : look;
   };
   return (details) => {
@@ -38,7 +44,7 @@ export const looksOf = memoizeWeak((kinds: EventLog["kinds"]): LookOf => {
       const known = knownLook(text);
       const word = requestKindOf(text);
       const isNew = known === undefined && word.trim() !== "" && !words.includes(word);
-      if (isNew && words.length < OWN_LOOKS.length) words.push(word);
+      if (isNew && words.length < CUSTOM_LOOKS.length) words.push(word);
       looks.set(text, known ?? ownLook(text));
     }
     return looks.get(details) ?? knownLook(details) ?? ownLook(details);

@@ -49,7 +49,7 @@ const OWN: readonly Filled[] = [
   { shape: "pentagon", color: { dark: "#eceef2", light: "#1d2129" } },
   { shape: "oval", color: { dark: "#f06bff", light: "#b012c4" } },
 ];
-export const OWN_LOOKS: readonly string[] = OWN.map((_, n) => `own word ${n + 1}`);
+export const CUSTOM_LOOKS: readonly string[] = OWN.map((_, n) => `own word ${n + 1}`);
 
 /** The look of the unknown texts that come after those. */
 export const OTHER_KIND = "other";
@@ -68,7 +68,7 @@ export function kindStyle(details: string): KindStyle {
   // This reply only says that the leader appended the write, which may still be lost.
   if (hollow && request === "write-request") return { ...KNOWN.heartbeat, shape: "dart", hollow };
   if (isKnown(request)) return { ...KNOWN[request], hollow };
-  const own = request === OTHER_KIND ? OTHER : OWN[OWN_LOOKS.indexOf(request)];
+  const own = request === OTHER_KIND ? OTHER : OWN[CUSTOM_LOOKS.indexOf(request)];
   if (own !== undefined) return { ...own, hollow };
   const isGranted = isVoteGranted({ details });
   if (isGranted !== undefined) return isGranted ? kindStyle("request-vote-reply") : REFUSAL;

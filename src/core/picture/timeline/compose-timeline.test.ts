@@ -12,7 +12,7 @@ import { adjacentIncident, timelineIncidentsOf } from "./timeline-incidents.ts";
 import { instantText } from "./instant-text.ts";
 import { ROW_PX } from "./timeline-rows.ts";
 import { CUT_OFF, STATUS_BY_PRIORITY } from "../../history/fold/index.ts";
-import { firstCodeIn } from "./read-timeline.ts";
+import { topPriorityCode } from "./read-timeline.ts";
 
 function states(fixture: TimelineFixture, at: number, all: Readonly<Record<string, string>>): void {
   const nodes = Object.entries(all).map(([uuid, state]) => ({ uuid, commonName: uuid, state }));
@@ -229,7 +229,7 @@ it("marks the lane of a node that is cut off, also in a pixel that it shares", (
   becomes(fixture, 10_000, "node-3", "follower|isolated");
   const { runs } = composed(fixture, 20_000);
   expect([runs.row[runs.count - 1], runs.code[runs.count - 1]]).toEqual([2, follower + CUT_OFF]);
-  expect(firstCodeIn((1 << leader) | (1 << (follower + CUT_OFF)))).toBe(leader + CUT_OFF);
+  expect(topPriorityCode((1 << leader) | (1 << (follower + CUT_OFF)))).toBe(leader + CUT_OFF);
 });
 
 it("writes the time of day where it is known", () => {

@@ -6,7 +6,7 @@ import type { Size } from "../../base/index.ts";
 import { composeBand, withoutOverlap } from "./compose-band.ts";
 import { composeProblemBands } from "./compose-problems.ts";
 import { NO_PROBLEMS, type TimelineProblems } from "./timeline-problems.ts";
-import { type Timeline, firstCodeIn } from "./read-timeline.ts";
+import { type Timeline, topPriorityCode } from "./read-timeline.ts";
 import { STATUS_BY_PRIORITY } from "../../history/fold/index.ts";
 import { type TimelineColumns, columnsOf, forEachRun, xOf } from "./timeline-columns.ts";
 import type { TimelineIncidents } from "./timeline-incidents.ts";
@@ -179,7 +179,7 @@ function composeRuns(
       });
     }
     for (const [x, bits] of codes.entries()) {
-      if (bits !== 0) addRun(runs, left + x, left + x + 1, row, firstCodeIn(bits));
+      if (bits !== 0) addRun(runs, left + x, left + x + 1, row, topPriorityCode(bits));
     }
   }
 }

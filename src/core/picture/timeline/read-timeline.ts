@@ -56,7 +56,7 @@ export class Timeline {
 }
 
 /** The lowest status of several codes, given as bits; cut off if one of them is. */
-export function firstCodeIn(bits: number): number {
+export function topPriorityCode(bits: number): number {
   const cutOff = bits >> CUT_OFF;
   const all = bits | cutOff;
   return 31 - Math.clz32(all & -all) + (cutOff === 0 ? 0 : CUT_OFF);

@@ -1,5 +1,5 @@
 /** Divides a time window into columns of one pixel, and finds the runs of one status in them. */
-import { firstCodeIn } from "./read-timeline.ts";
+import { topPriorityCode } from "./read-timeline.ts";
 import type { Track } from "../../history/fold/index.ts";
 import { type TimeWindow, spanOf } from "../axis/time-window.ts";
 
@@ -50,7 +50,7 @@ export function forEachRun(
     const end = track.lastBefore(begin + (x + 1) * step, index);
     if (end !== index) {
       // Nothing is drawn before the first segment.
-      run(x, x + 1, firstCodeIn(track.codesIn(Math.max(0, index), end)), -1);
+      run(x, x + 1, topPriorityCode(track.codesIn(Math.max(0, index), end)), -1);
       index = end;
       x += 1;
       continue;

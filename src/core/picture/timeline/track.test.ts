@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { forEachRun } from "./timeline-columns.ts";
-import { firstCodeIn } from "./read-timeline.ts";
+import { topPriorityCode } from "./read-timeline.ts";
 import { Track } from "../../history/fold/index.ts";
 
 const changes = fc.array(fc.tuple(fc.nat(9), fc.nat(5)), { maxLength: 400 });
@@ -105,5 +105,5 @@ function received(track: Track<unknown>, from: number, span: number): number {
     const end = index + 1 < track.length ? track.beginOf(index + 1) : Infinity;
     if (track.beginOf(index) < from + span && end > from) bits |= 1 << track.codeOf(index);
   }
-  return bits === 0 ? -1 : firstCodeIn(bits);
+  return bits === 0 ? -1 : topPriorityCode(bits);
 }

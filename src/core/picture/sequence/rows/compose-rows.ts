@@ -4,13 +4,13 @@ import { formatExactOffset } from "../../../history/replay/index.ts";
 import { statusOf } from "../../../stream/cluster/index.ts";
 import { clockText } from "../../axis/ticks.ts";
 import { looksOf } from "../../theme/index.ts";
-import { type SequenceInput, axesOf, groundOf } from "../compose-sequence.ts";
+import { type SequenceInput, axesOf, composeLanesAndAxis } from "../compose-sequence.ts";
 import { laneStatusAt } from "../sequence-lanes.ts";
 import type { SequenceLane, SequenceScene, LaneSegment } from "../sequence-scene.ts";
 import { messageSentence } from "../sequence-text.ts";
 import { type MeasureText, type RowMarks, placeMarks } from "./row-marks.ts";
 import { type SequenceRow, pauseText, repliesText } from "./row.ts";
-import { rowsUntil } from "./stream-rows.ts";
+import { countRowsBegunBy } from "./stream-rows.ts";
 
 export interface RowsInput {
   /** The rows in view. */
@@ -59,7 +59,7 @@ export function rowSizes({ width, height }: Size, zoom: number) {
 }
 
 export function composeRows(input: SequenceInput, view: RowsInput): RowsScene {
-  const { size, orientation, plot, lanes, spacing, cutName } = groundOf(input);
+  const { size, orientation, plot, lanes, spacing, cutName } = composeLanesAndAxis(input);
   const { rows, measure, exporter, outlined } = view;
   const { fontSize, rowHeight } = rowSizes(size, view.zoom);
   const { firstLane } = axesOf(input);
@@ -68,7 +68,7 @@ export function composeRows(input: SequenceInput, view: RowsInput): RowsScene {
   const yOf = (index: number): number => Math.round(plot.y + (index - view.hidden) * rowHeight);
   const isReplay = rows[0]?.step !== undefined;
   const isPast = !isReplay && input.playheadTime < input.liveTime;
-  const begun = isPast ? rowsUntil(rows, input.playheadTime) : Infinity;
+  const begun = isPast ? countRowsBegunBy(rows, input.playheadTime) : Infinity;
   const placed = rows.map((row, index) => {
     const text = rowText(row, input);
     const time = row.step ? formatExactOffset(row.step.offset) : clockText(row.at, input.dayShift);

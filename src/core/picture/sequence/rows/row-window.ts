@@ -4,7 +4,7 @@ import type { Replay, ReplayStep } from "../../../history/replay/index.ts";
 import { type SequenceInput, plotOf } from "../compose-sequence.ts";
 import { type RowsInput, rowSizes } from "./compose-rows.ts";
 import { type SequenceRow, PAUSE_MS, type RowMessages } from "./row.ts";
-import { StreamRows, rowsUntil } from "./stream-rows.ts";
+import { StreamRows, countRowsBegunBy } from "./stream-rows.ts";
 import type { EventLog } from "../../../stream/event-log/index.ts";
 
 export interface RowsFocus {
@@ -38,7 +38,7 @@ export class RowWindow {
     this.#fit = fit;
     const outlined = slowMotion ? this.#showStep(input, slowMotion) : this.#read(input, focus);
     if (isResized && outlined !== undefined) this.#reveal(this.#rows.indexOf(outlined), 0);
-    if (this.#wanted !== undefined) this.#top = rowsUntil(this.#rows, this.#wanted - 0.001);
+    if (this.#wanted !== undefined) this.#top = countRowsBegunBy(this.#rows, this.#wanted - 0.001);
     this.#wanted = undefined;
     // The stream keeps a row free for the pause that lasts, so that nothing jumps when it shows.
     const count = this.#rows.length + (slowMotion ? 0 : 1);
@@ -109,12 +109,12 @@ export class RowWindow {
     const { dropped, rows } = this.#stream;
     this.#stream.read(around);
     this.#top -= this.#stream.dropped - dropped;
-    if (rows !== this.#rows) this.#top = rowsUntil(rows, around) - 1;
+    if (rows !== this.#rows) this.#top = countRowsBegunBy(rows, around) - 1;
     this.#rows = rows;
     this.#replay = undefined;
     this.#shown = playheadTime;
     if (isLed && isLive) this.#top = rows.length;
-    else if (isLed) this.#reveal(rowsUntil(rows, playheadTime) - 1, 0.3);
+    else if (isLed) this.#reveal(countRowsBegunBy(rows, playheadTime) - 1, 0.3);
     return rows[this.#selectedIn(input)];
   }
 

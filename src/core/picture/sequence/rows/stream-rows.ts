@@ -20,7 +20,7 @@ import {
 } from "../../../stream/event-log/index.ts";
 import { statusText } from "../../theme/index.ts";
 import type { EventMatcher } from "../event-matcher.ts";
-import { wordOf } from "../lane-words.ts";
+import { statusChangeText } from "../lane-words.ts";
 import { PAUSE_MS, type SequenceRow, type RowLink, type RowMessages, areAnswered } from "./row.ts";
 
 /** A kind with more messages a second is routine, like heartbeats. */
@@ -304,7 +304,7 @@ export class StreamRows {
 }
 
 /** How many of the rows have begun by that instant. */
-export function rowsUntil(rows: readonly SequenceRow[], at: number): number {
+export function countRowsBegunBy(rows: readonly SequenceRow[], at: number): number {
   return firstIndexWhere(0, rows.length, (index) => {
     const row = rows[index];
     return row === undefined || row.at > at || (row.at === at && row.isPause === true);
@@ -364,7 +364,8 @@ function roleChanges({ before, after }: ClusterChange): SequenceRow["changes"] {
   const term = status === "candidate" || status === "leader" ? after.raft?.term : undefined;
   if (was === status && (term === undefined || term === (before.raft?.term ?? term)))
     return undefined;
-  let text = wordOf(status, was) ?? (status === "follower" ? "follows" : statusText(status));
+  let text =
+    statusChangeText(status, was) ?? (status === "follower" ? "follows" : statusText(status));
   if (term !== undefined) text = `${status === "leader" ? "leads" : "candidate,"} term ${term}`;
   // After a lost connection nobody knows when it changed.
   if (before.isStale) text = `now ${statusText(status)}`;
