@@ -1,7 +1,7 @@
 /** The members of the first card: each one's state and last sign of life. */
 import { type Instant, compareNames, displayText, instant } from "../../../core/base/index.ts";
 import { memberState, problemsByMember } from "../../../core/problems/index.ts";
-import { isCause } from "../../../core/picture/problems/problem-look.ts";
+import { explainsAbsence } from "../../../core/picture/problems/problem-look.ts";
 import {
   type Cluster,
   type ClusterNode,
@@ -73,7 +73,8 @@ export function memberRows(
         status: node.isStale ? "unknown" : statusOf(node),
         state: displayText(memberState(node, problem, isOfMetadata), 120),
         hasProblem: problem !== undefined,
-        isExplained: statusOf(node) === "unknown" && problem !== undefined && isCause(problem),
+        isExplained:
+          statusOf(node) === "unknown" && problem !== undefined && explainsAbsence(problem),
         lastSign: sign && { ...sign, at: instant(sign.at) },
       };
     });
