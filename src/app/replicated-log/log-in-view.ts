@@ -1,6 +1,6 @@
 /** The replicated log at the playhead, or at the current step of slow motion. */
 import { type Instant, instant } from "../../core/base/index.ts";
-import { LATE_MS, type ReplayStep } from "../../core/history/replay/index.ts";
+import { LATE_REPORT_MS, type ReplayStep } from "../../core/history/replay/index.ts";
 import {
   type ReplicatedLogHistory,
   isOpeningNoOp,
@@ -39,7 +39,7 @@ function instantOfStep(
 ): Instant {
   const winner = changes.find(({ status }) => status === "leader")?.node;
   if (winner === undefined) return at;
-  const later = instant(at + LATE_MS);
+  const later = instant(at + LATE_REPORT_MS);
   const logs = history.logsAt(later);
   const run = logs.members.get(winner)?.runs.at(-1);
   if (run === undefined || run.term !== cluster.nodes.get(winner)?.raft?.term) return at;

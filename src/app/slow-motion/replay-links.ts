@@ -1,6 +1,6 @@
 /** Keeps the election or write and its step in the page's address, and opens those of a link. */
 import { instant } from "../../core/base/index.ts";
-import { type ElectionSpan, LATE_MS } from "../../core/history/replay/index.ts";
+import { type ElectionSpan, LATE_REPORT_MS } from "../../core/history/replay/index.ts";
 import type { EntryId } from "../../core/stream/replicated-log/index.ts";
 import { SAMPLE_ELECTION, SAMPLE_PARTITION, readAddress, updateAddress } from "../browser/index.ts";
 import { pageText } from "../ui/page.text.ts";
@@ -127,7 +127,7 @@ function watchLinkedWrite(store: AppStore, entry: EntryId, step: number | undefi
     const last = steps.at(-1);
     if (last === undefined) updateAddress(NO_REPLAY);
     else if (session.name.type === "recording")
-      session.playhead?.seek(instant(Math.min(last.at + LATE_MS, session.liveTime())));
+      session.playhead?.seek(instant(Math.min(last.at + LATE_REPORT_MS, session.liveTime())));
     watchWrite(store, entry, step);
     return true;
   });

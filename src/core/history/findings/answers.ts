@@ -18,7 +18,7 @@ import {
 } from "../../stream/observer/index.ts";
 import { originTraits } from "../../stream/protocol/index.ts";
 import { isOutOfReach } from "../../stream/splits/index.ts";
-import { SEEN } from "./findings.ts";
+import { FINDING_DEFAULTS } from "./findings.ts";
 import {
   type Judgement,
   type Look,
@@ -203,7 +203,7 @@ function silenceOf(
   lastSign: MessageTime | undefined,
 ): ReplicationFinding {
   return {
-    ...SEEN,
+    ...FINDING_DEFAULTS,
     kind: "unreachable",
     detail: "no replies",
     members: [member],
@@ -226,7 +226,7 @@ export function lostMajority(
   const answering = counts.voters - counts.down - missed.length - silences.length;
   if (counts.listed === 0 || answering >= majorityOf(counts)) return undefined;
   return {
-    ...SEEN,
+    ...FINDING_DEFAULTS,
     kind: "no-majority",
     effect: "no-writes",
     detail: "unanswered",

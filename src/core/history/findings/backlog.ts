@@ -1,6 +1,6 @@
 /** The third question of the health rule: has any entry waited 5 s to be committed? */
 import { type MessageTime, REPLICATION_TIMEOUT_MS, elapsed } from "../../stream/observer/index.ts";
-import { SEEN } from "./findings.ts";
+import { FINDING_DEFAULTS } from "./findings.ts";
 import { type Judgement, type Look, PROVEN, UNCHECKED, newestOf } from "./judgement.ts";
 
 /** `ableSince`: since when this leader has had a majority. Earlier waiting is not its fault. */
@@ -21,7 +21,7 @@ export function judgeBacklog({ ledger, leader, now }: Look, ableSince: MessageTi
   const standsStill = elapsed(stillSince, heldAt) >= REPLICATION_TIMEOUT_MS;
   return {
     finding: {
-      ...SEEN,
+      ...FINDING_DEFAULTS,
       kind: "no-commit",
       members: [],
       others: [leader.uuid],

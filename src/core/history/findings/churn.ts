@@ -3,7 +3,7 @@
  * those are is decided by `leader-changes.ts` for a stream, and by each bridge for its polls.
  */
 import { type StreamFinding, churnRuns, holdThatEndsChurn } from "../../problems/index.ts";
-import { Findings, SEEN } from "./findings.ts";
+import { Findings, FINDING_DEFAULTS } from "./findings.ts";
 
 export interface LeaderChange {
   readonly begin: number;
@@ -80,7 +80,7 @@ function findingOf(times: readonly number[]): StreamFinding<"churn"> {
   const from = times[0] ?? 0;
   const forMs = (times.at(-1) ?? from) - from;
   return {
-    ...SEEN,
+    ...FINDING_DEFAULTS,
     kind: "churn",
     members: [],
     from,

@@ -36,7 +36,7 @@ export interface Moment {
 /** The oldest is dropped first. */
 const ENDED_LIMIT = 10_000;
 
-export const SEEN = { count: 1, confidence: "proven", evidence: [] } as const;
+export const FINDING_DEFAULTS = { count: 1, confidence: "proven", evidence: [] } as const;
 
 /** The findings of one detector: those that last, by a key, and those that have ended. */
 export class Findings<Kind extends StreamKind> {

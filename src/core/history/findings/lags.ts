@@ -6,7 +6,7 @@ import { CATCH_UP_LIMIT_MS, GapTrend } from "../../stream/replicated-log/index.t
 import type { Attendance } from "./answers.ts";
 import { isFarBehind } from "./commits.ts";
 import type { Doubt } from "./doubts.ts";
-import { SEEN } from "./findings.ts";
+import { FINDING_DEFAULTS } from "./findings.ts";
 import {
   type Judgement,
   type Look,
@@ -137,7 +137,7 @@ export class Lags {
     const detail = entries > 0 ? transfer : "differs";
     return {
       finding: {
-        ...SEEN,
+        ...FINDING_DEFAULTS,
         kind: "behind",
         members: [node.uuid],
         from: newestOf(lacked.time, attendance.since, attendance.silent).at,

@@ -12,13 +12,13 @@ import {
 import { instant } from "../../base/index.ts";
 import type { StreamFinding } from "../../problems/index.ts";
 import { type Reach, encode } from "../../stream/protocol/index.ts";
-import { SEEN } from "./findings.ts";
-import { toldOnce } from "./one-fault.ts";
+import { FINDING_DEFAULTS } from "./findings.ts";
+import { withoutDuplicateFindings } from "./one-fault.ts";
 
 const answerTo = (name: string) =>
   verdictAt(gunzipSync(readFileSync(`tests/fixtures/exporter-runs/${name}.ndjson.gz`)).toString());
 const finding = (members: string[], from: number, rest: Partial<StreamFinding>): StreamFinding => ({
-  ...SEEN,
+  ...FINDING_DEFAULTS,
   kind: "unreachable",
   members,
   from,
@@ -31,7 +31,7 @@ const SIDES = [
   ["a", "b", "c"],
 ];
 const beginsOf = (splits: StreamFinding[], others: StreamFinding[]) =>
-  toldOnce(
+  withoutDuplicateFindings(
     splits,
     others,
     others.filter(({ detail }) => detail === "no reports"),

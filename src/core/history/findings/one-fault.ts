@@ -9,10 +9,10 @@ import type { StreamFinding } from "../../problems/index.ts";
 import { LINK_MS } from "./unreachable.ts";
 
 /** The next witness needs up to this long to show what the last one did. */
-const HANDOVER_MS = LINK_MS + 1_000;
+const NEXT_WITNESS_MS = LINK_MS + 1_000;
 
 /** `losses`: the times in which members' reports were missing, whether or not `others` has them. */
-export function toldOnce(
+export function withoutDuplicateFindings(
   splits: readonly StreamFinding[],
   others: readonly StreamFinding[],
   losses: readonly StreamFinding[],
@@ -62,7 +62,9 @@ function isContinuedBy(loss: StreamFinding, later: StreamFinding): boolean {
 function leadsInto(loss: StreamFinding, later: StreamFinding): boolean {
   const until = loss.until ?? Infinity;
   return (
-    loss.from < later.from && later.from - until <= HANDOVER_MS && until < (later.until ?? Infinity)
+    loss.from < later.from &&
+    later.from - until <= NEXT_WITNESS_MS &&
+    until < (later.until ?? Infinity)
   );
 }
 

@@ -11,7 +11,7 @@ import { type Message, originTraits } from "../../stream/protocol/index.ts";
 import { SPLIT_NODES_LIMIT } from "../../stream/splits/index.ts";
 import type { Detector } from "./findings.ts";
 import { LeaderChanges } from "./leader-changes.ts";
-import { toldOnce } from "./one-fault.ts";
+import { withoutDuplicateFindings } from "./one-fault.ts";
 import { Replication } from "./replication.ts";
 import { CutLinks, MinorityViews, Splits, UnreachableMembers } from "./unreachable.ts";
 
@@ -121,7 +121,7 @@ export class StreamFindings {
   #gather(absences: readonly StreamFinding[], from: readonly Detector[]): readonly StreamFinding[] {
     const { splits, unreachable } = this.detectors;
     const found = from.flatMap((detector) => (detector === splits ? [] : detector.findings));
-    return toldOnce(splits.findings, [...absences, ...found], unreachable.findings);
+    return withoutDuplicateFindings(splits.findings, [...absences, ...found], unreachable.findings);
   }
 
   /** Asks for a look at once: a source may be idle for long after the message that ends a problem. */

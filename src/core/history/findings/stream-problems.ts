@@ -17,7 +17,7 @@ import {
   STATUS_BY_PRIORITY,
 } from "../fold/index.ts";
 import type { Incident } from "../incidents/index.ts";
-import { SEEN } from "./findings.ts";
+import { FINDING_DEFAULTS } from "./findings.ts";
 import type { StreamFindings } from "./stream-findings.ts";
 import type { UnreachableMembers } from "./unreachable.ts";
 
@@ -97,7 +97,7 @@ function absencesOf(
     const until = index + 1 < track.length ? track.beginOf(index + 1) : undefined;
     const isLate = until !== undefined && lateReturns.has(`${until} ${uuid}`);
     found.push({
-      ...SEEN,
+      ...FINDING_DEFAULTS,
       kind: "unreachable",
       members: [uuid],
       ...(viewer === undefined || viewer === uuid
@@ -119,7 +119,7 @@ function ofIncident(
 ): readonly StreamFinding[] {
   const { begin: from, end: until, beganUnseen = false } = incident;
   const ended = until !== undefined && incident.endedUnseen && { ended: changeBy(until) };
-  const span = { ...SEEN, from, until, began: changeBy(from, !beganUnseen), ...ended };
+  const span = { ...FINDING_DEFAULTS, from, until, began: changeBy(from, !beganUnseen), ...ended };
   if (incident.type === "quorum-lost") {
     const { exporter, lost } = incident;
     const cutOff = lost.flatMap(({ uuid, how }) => (how === "was cut off" ? uuid : []));

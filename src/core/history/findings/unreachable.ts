@@ -19,7 +19,7 @@ import {
 import type { EventLog } from "../../stream/event-log/index.ts";
 import type { Observer } from "../../stream/observer/index.ts";
 import { type EventMessage, isReply, originTraits } from "../../stream/protocol/index.ts";
-import { type Detector, Findings, type Moment, SEEN } from "./findings.ts";
+import { type Detector, Findings, type Moment, FINDING_DEFAULTS } from "./findings.ts";
 
 const LATE_LIMIT = 10_000;
 /** Exporters lose and regain peers one by one, so a partition begins and ends as a few links. */
@@ -53,7 +53,7 @@ export class UnreachableMembers extends Findings<"unreachable"> implements Detec
     const isSilent = after.flags.includes("silent");
     const wasSeen = before?.isStale === false;
     this.put(uuid, {
-      ...SEEN,
+      ...FINDING_DEFAULTS,
       kind: "unreachable",
       // The member may still vote, on the other side of a partition.
       effect: "risk",
@@ -81,7 +81,7 @@ export class MinorityViews extends Findings<"no-majority"> implements Detector {
     if (at - from < LINK_MS) return;
     const about = { members: [], others: [viewer.uuid], from, began: changeBy(from) };
     this.put("", {
-      ...SEEN,
+      ...FINDING_DEFAULTS,
       kind: "no-majority",
       effect: "risk",
       detail: "out of reach",
@@ -128,7 +128,7 @@ export class CutLinks extends Findings<"unreachable"> implements Detector {
         if (leads) this.#ofLeaders.add(key);
         if (this.open.has(key) || at - begin < LINK_MS) continue;
         this.put(key, {
-          ...SEEN,
+          ...FINDING_DEFAULTS,
           kind: "unreachable",
           effect: "risk",
           ...(leads && { detail: "reported" }),
@@ -220,7 +220,7 @@ export class Splits extends Findings<"unreachable"> implements Detector {
     if (split === undefined || sides.flat().length < (same?.sides?.flat().length ?? 0)) return;
     const from = same?.from ?? Math.max(split.since, this.ended.at(-1)?.until ?? 0);
     this.put(SPLIT, {
-      ...SEEN,
+      ...FINDING_DEFAULTS,
       kind: "unreachable",
       members,
       sides,

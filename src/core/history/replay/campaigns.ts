@@ -5,7 +5,7 @@ import { preVoteKindOf } from "../../stream/protocol/index.ts";
 import {
   type ChangeRecord,
   type ElectionRecords,
-  LATE_MS,
+  LATE_REPORT_MS,
   type MessageRecord,
   hasOldTerm,
 } from "./read-election.ts";
@@ -102,7 +102,7 @@ class CampaignFinder {
     const isSame =
       campaign !== undefined &&
       (isNamedByTerm(campaign, term) ||
-        (campaign.candidacy === undefined && at - campaign.first.at < LATE_MS));
+        (campaign.candidacy === undefined && at - campaign.first.at < LATE_REPORT_MS));
     if (campaign === undefined || !isSame) campaign = this.#begin(node, isPreVote, term, change);
     campaign.candidacy ??= change;
     campaign.term ??= term;
@@ -148,7 +148,7 @@ class CampaignFinder {
   /** In logs, a voter's clock may put its answer just before the node's first candidacy. */
   #findReportedLate({ target, isPreVote, at }: MessageRecord, term: number | undefined) {
     const [first] = this.#byNode.get(target) ?? [];
-    const isNear = first?.isPreVote === isPreVote && Math.abs(first.first.at - at) < LATE_MS;
+    const isNear = first?.isPreVote === isPreVote && Math.abs(first.first.at - at) < LATE_REPORT_MS;
     return isNear && mayBeIn(first, term) ? first : undefined;
   }
 
@@ -190,7 +190,9 @@ function mayBeIn(campaign: Campaign, term: number | undefined): boolean {
 function mayAnswer(reply: MessageRecord, request: MessageRecord): boolean {
   // Where a field marks a pre-vote, the reply may lack it.
   const isSameKind = request.isPreVote === reply.isPreVote || !preVoteKindOf(request.details);
-  return isSameKind && (request.isPreVote || !reply.isPreVote) && request.at - reply.at < LATE_MS;
+  return (
+    isSameKind && (request.isPreVote || !reply.isPreVote) && request.at - reply.at < LATE_REPORT_MS
+  );
 }
 
 /** Lowest for the request that the reply most likely answers, in milliseconds. */
@@ -198,10 +200,12 @@ function mismatch(reply: MessageRecord, { request, campaign, isAnswered }: OpenR
   // A busy page receives many seconds at once. Then only the timestamps show that a request came
   // long after the reply. Clocks may differ, so the order of the records must agree.
   const stamped = (reply.ts ?? Infinity) - (request.ts ?? 0);
-  const isLater = request.record > reply.record && stamped < -LATE_MS;
+  const isLater = request.record > reply.record && stamped < -LATE_REPORT_MS;
   const waited = (isLater ? stamped : reply.at - request.at) - (request.latencyMs ?? 0);
   // A reply is seldom reported before its request.
   const distance = waited < 0 ? -10 * waited : waited;
   if (request.latencyMs !== undefined) return distance;
-  return distance + 10 * LATE_MS * (Number(isAnswered) + Number(campaign.term !== reply.term));
+  return (
+    distance + 10 * LATE_REPORT_MS * (Number(isAnswered) + Number(campaign.term !== reply.term))
+  );
 }

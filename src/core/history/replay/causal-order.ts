@@ -10,7 +10,7 @@ import type { ElectionSpan } from "./election-spans.ts";
 import {
   type ChangeRecord,
   type ElectionRecords,
-  LATE_MS,
+  LATE_REPORT_MS,
   type MessageRecord,
   type TimedRecord,
 } from "./read-election.ts";
@@ -61,7 +61,7 @@ export function orderSteps(
     (each) =>
       each === winning ||
       (isInTime(each.first) &&
-        each.first.at >= ledUntil - LATE_MS &&
+        each.first.at >= ledUntil - LATE_REPORT_MS &&
         !isLeftOver(each, records, span)),
   );
   const late = winning && win ? findLateAnswers(winning, win, voters) : new Set<VoteAnswer>();
@@ -82,7 +82,7 @@ export function orderSteps(
   for (const change of records.changes) {
     // A source that polls reports all changes of one poll in any order.
     if (used.has(change) || !(isInTime(change) || change.at === win?.at)) continue;
-    const isShown = isRoleChange(change) && change.at >= span.from - LATE_MS;
+    const isShown = isRoleChange(change) && change.at >= span.from - LATE_REPORT_MS;
     drafts.push({ ...draft(isShown ? "role" : "silent", change.record), changes: [change] });
   }
   return withCauseFirst(
@@ -115,7 +115,7 @@ function draftGaps(
   return gaps.flatMap((end) => {
     const found = changes.filter((change) => {
       const { record, at, before, after } = change;
-      if (record < end.record || at - end.at >= LATE_MS || used.has(change)) return false;
+      if (record < end.record || at - end.at >= LATE_REPORT_MS || used.has(change)) return false;
       return (
         at === end.at ||
         before?.isStale === true ||
@@ -123,7 +123,7 @@ function draftGaps(
       );
     });
     if (
-      end.at < span.from - LATE_MS &&
+      end.at < span.from - LATE_REPORT_MS &&
       !found.some(
         ({ before, after }) =>
           before?.role === "leader" && !(after && hasSameStatus(before, after)),
@@ -160,7 +160,8 @@ function findWinning(campaigns: readonly Campaign[], win: ChangeRecord | undefin
 function isLeftOver(campaign: Campaign, { leader }: ElectionRecords, span: ElectionSpan): boolean {
   const { term = Infinity, candidacy, first, rounds } = campaign;
   if (candidacy !== undefined) return first.at < span.from && term <= (leader?.raft?.term ?? 0);
-  const isEcho = first.at - span.after < LATE_MS && (rounds.length === 0 || first.at < span.from);
+  const isEcho =
+    first.at - span.after < LATE_REPORT_MS && (rounds.length === 0 || first.at < span.from);
   return term === Infinity ? isEcho : term <= (leader?.raft?.term ?? 0);
 }
 
@@ -248,7 +249,7 @@ function draftOtherMessages(
     const last = drafts.at(-1)?.messages ?? [];
     const [first] = last;
     const isSame = first?.source === source && first.details === details && first.target !== target;
-    if (isSame && at - first.at < LATE_MS) last.push(message);
+    if (isSame && at - first.at < LATE_REPORT_MS) last.push(message);
     else drafts.push({ ...draft("message", record), messages: [message] });
   }
   return drafts;
@@ -267,7 +268,8 @@ function attachFollowers(drafts: readonly StepDraft[], changes: readonly ChangeR
     const { term, isPreVote } = each.campaign ?? {};
     for (const { reply } of isPreVote === true ? [] : each.answers) {
       const change = reply.term === term ? followers.get(`${term} ${reply.source}`) : undefined;
-      if (change === undefined || used.has(change) || reply.at - change.at > LATE_MS) continue;
+      if (change === undefined || used.has(change) || reply.at - change.at > LATE_REPORT_MS)
+        continue;
       used.add(change);
       each.changes.push(change);
     }

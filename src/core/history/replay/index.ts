@@ -13,5 +13,5 @@ export {
 export { type ElectionSpan, electionsOfCard, findElectionSpans } from "./election-spans.ts";
 export { replayElection } from "./replay-election.ts";
 export { quoteCandidate } from "./own-words.ts";
-export { LATE_MS } from "./read-election.ts";
-export { withdrawnAmong } from "./withdrawn.ts";
+export { LATE_REPORT_MS } from "./read-election.ts";
+export { recordsLaterLost } from "./later-lost.ts";

@@ -2,7 +2,12 @@
 import { type Instant, firstIndexWhere, groupBy } from "../../base/index.ts";
 import { type EventLog, RECORD } from "../../stream/event-log/index.ts";
 import type { NameOfUuid } from "../incidents/index.ts";
-import { type MessageRecord, classify, readMessage, withLosses } from "./read-election.ts";
+import {
+  type MessageRecord,
+  replayKindOf,
+  readMessage,
+  withLossReportsMerged,
+} from "./read-election.ts";
 import { briefNames, listNames, quote } from "./step-text.ts";
 
 /** A sentence has room for so many different replies, and for so many names with each word. */
@@ -49,7 +54,7 @@ export function quoteCandidate(
   for (let record = end - 1; record >= Math.max(eventLog.first, end - RECORDS_LIMIT); record -= 1) {
     const index = eventLog.indexOf(record);
     if (eventLog.columns.record[index] === RECORD.event) {
-      const kind = classify(eventLog.kinds.textOf(eventLog.columns.kind[index] ?? 0));
+      const kind = replayKindOf(eventLog.kinds.textOf(eventLog.columns.kind[index] ?? 0));
       if (kind !== undefined) messages.push(...readMessage(eventLog, record, kind));
       continue;
     }
@@ -57,7 +62,7 @@ export function quoteCandidate(
     if (note?.type !== "change" || note.change.after?.uuid !== node) continue;
     const { before, after } = note.change;
     if (before?.role !== "candidate" || before.isInactive || before.raft?.term !== after.raft?.term)
-      return quoteExchange(node, withLosses(messages.toReversed()), nameOf);
+      return quoteExchange(node, withLossReportsMerged(messages.toReversed()), nameOf);
   }
   return "";
 }

@@ -46,7 +46,7 @@ export interface ElectionRecords {
 }
 
 /** Each member reports by itself, so a cause may be reported this long after its effect. */
-export const LATE_MS = 1_000;
+export const LATE_REPORT_MS = 1_000;
 /** Candidates may stand this long before the source notices that the leader is gone. */
 const EARLY_MS = 10_000;
 /** Shorter than any election timeout. */
@@ -61,9 +61,9 @@ export function readElection(
   { after, from, to = eventLog.lastAt, winner }: ElectionSpan,
 ): ElectionRecords {
   const first = eventLog.seqAt(instant(Math.max(after, from - EARLY_MS)));
-  const end = eventLog.seqAt(instant(to + LATE_MS));
+  const end = eventLog.seqAt(instant(to + LATE_REPORT_MS));
   const { columns, kinds } = eventLog;
-  const kindsById = Array.from({ length: kinds.size }, (_, id) => classify(kinds.textOf(id)));
+  const kindsById = Array.from({ length: kinds.size }, (_, id) => replayKindOf(kinds.textOf(id)));
   const nodes = new Map(cluster.nodes);
   const [changes, messages]: [ChangeRecord[], MessageRecord[]] = [[], []];
   const gaps: TimedRecord[] = [];
@@ -100,7 +100,7 @@ export function readElection(
     .at(-1);
   const inOrder = {
     changes: withNewTerms(changes.toReversed()),
-    messages: withLosses(messages.toReversed()),
+    messages: withLossReportsMerged(messages.toReversed()),
   };
   return { nodes, ...inOrder, win, leader, hasEvents, gaps };
 }
@@ -127,7 +127,7 @@ function withNewTerms(reports: readonly ChangeRecord[]): readonly ChangeRecord[]
 }
 
 /** A message that is lost on its way is reported a second time, with the same id. */
-export function withLosses(reports: readonly MessageRecord[]): readonly MessageRecord[] {
+export function withLossReportsMerged(reports: readonly MessageRecord[]): readonly MessageRecord[] {
   const messages: MessageRecord[] = [];
   const places = new Map<string, number>();
   for (const report of reports) {
@@ -147,7 +147,7 @@ function isWin({ before, after }: ChangeRecord): boolean {
   return before?.role !== "leader" || before.isInactive || isNewTerm;
 }
 
-export function classify(details: string): MessageRecord["kind"] | undefined {
+export function replayKindOf(details: string): MessageRecord["kind"] | undefined {
   const isKnown = (KNOWN_KINDS as readonly string[]).includes(requestKindOf(details));
   const kind = electionKindOf(details) ?? preVoteKindOf(details);
   return kind ?? (isKnown || isHeartbeat(details) ? undefined : "unknown");

@@ -12,7 +12,12 @@ import { type FoldedPhase, foldPhase, joinFailures } from "./folded-steps.ts";
 import { findHiddenCause } from "./hidden-cause.ts";
 import { findPhases } from "./phases.ts";
 import { ElectionState } from "./election-state.ts";
-import { type ElectionRecords, LATE_MS, type TimedRecord, readElection } from "./read-election.ts";
+import {
+  type ElectionRecords,
+  LATE_REPORT_MS,
+  type TimedRecord,
+  readElection,
+} from "./read-election.ts";
 import { type WordingContext, describeChange, describeStep } from "./step-text.ts";
 
 /** The middle of a longer election is left out. */
@@ -47,7 +52,7 @@ export function replayElection(
     type: "election",
     span,
     title: winner === undefined ? undecided : `How ${nameOf(winner)} was elected`,
-    isComplete: eventLog.lastAt >= (span.to ?? Infinity) + LATE_MS,
+    isComplete: eventLog.lastAt >= (span.to ?? Infinity) + LATE_REPORT_MS,
     steps,
     folded: [...(cause ? [cause] : []), ...joinFailures(phases)],
     sections: createSections(shown, steps, phases, context),
@@ -99,7 +104,7 @@ function createCause(
   const end = new ElectionState(records, drafts, cluster);
   for (const draft of drafts) end.apply(draft);
   const cause = findHiddenCause(eventLog, end.cluster, context.span, context);
-  if (cause === undefined || cause.at > first.at + LATE_MS) return undefined;
+  if (cause === undefined || cause.at > first.at + LATE_REPORT_MS) return undefined;
   const empty = { changes: [], messages: [], requests: [], tallies: [], parts: [] };
   return {
     ...cause,

@@ -1,6 +1,6 @@
 /** The log of each term's leader. It only grows, so messages may show it in any order. */
 import { type TermRun, within } from "../../stream/replicated-log/index.ts";
-import { type Runs, TERMS_LIMIT, merged, runOf } from "./runs.ts";
+import { type Runs, TERMS_LIMIT, mergeRuns, runOf } from "./runs.ts";
 
 export class LeaderLogs {
   /** The run of the leader's own term has no end. */
@@ -17,7 +17,7 @@ export class LeaderLogs {
     const runs = shown
       .filter((run) => run.term < term)
       .concat(runOf(own?.first ?? 0, Infinity, term));
-    this.#byTerm.set(term, merged(this.#byTerm.get(term) ?? [], runs));
+    this.#byTerm.set(term, mergeRuns(this.#byTerm.get(term) ?? [], runs));
     if (this.#byTerm.size > TERMS_LIMIT) this.#byTerm.delete(Math.min(...this.#byTerm.keys()));
   }
 

@@ -28,9 +28,9 @@ import {
   type Runs,
   TERMS_LIMIT,
   agreedIndex,
-  merged,
+  mergeRuns,
   parseLogTerms,
-  ruledOut,
+  conflictingRuns,
   runOf,
 } from "./runs.ts";
 import { MemberSnapshots } from "./snapshots.ts";
@@ -128,7 +128,7 @@ export class RebuiltLogs {
     const lost = [...this.members.values()].flatMap(({ overwritten, overwrittenAt: at }) =>
       at === undefined
         ? []
-        : ruledOut(overwritten, this.committed).map(({ first, last, term }) => ({
+        : conflictingRuns(overwritten, this.committed).map(({ first, last, term }) => ({
             index: first,
             last,
             term,
@@ -160,7 +160,7 @@ export class RebuiltLogs {
     if (lastIndex === undefined || this.members.size > CELL_MEMBERS_LIMIT) return;
     if (raft === before?.raft) return;
     const end = runOf(lastIndex, lastIndex, wholeNumber(raft.lastLogTerm));
-    const shown = merged(parseLogTerms(raft.logTerms, lastIndex), end);
+    const shown = mergeRuns(parseLogTerms(raft.logTerms, lastIndex), end);
     const hasShrunk = lastIndex < (member.lastIndex ?? 0);
     const isRecent = member.proof !== undefined && at - member.proof.at < POLL_DELAY_MS;
     const commitIndex = wholeNumber(committedIn(raft, this.#habits));
@@ -223,7 +223,7 @@ export class RebuiltLogs {
     if (role !== "leader" || term === 0) return;
     if ((lastLogTerm ?? term) < term) this.#leaders.beginsAfter(term, lastIndex);
     this.#leaders.add(term, member.labels);
-    member.labels = merged(member.labels, this.#leaders.of(term, 1, lastIndex));
+    member.labels = mergeRuns(member.labels, this.#leaders.of(term, 1, lastIndex));
   }
 
   /** A candidate's log doesn't change before it wins. */
@@ -246,7 +246,10 @@ export class RebuiltLogs {
     this.#nameSent(call);
     if (last > previous && term >= member.term && member.report?.role !== "out")
       member.incoming = call.isDropped ? undefined : call;
-    this.committed = merged(this.committed, this.#original(this.#leaders.of(term, 1, commitIndex)));
+    this.committed = mergeRuns(
+      this.committed,
+      this.#original(this.#leaders.of(term, 1, commitIndex)),
+    );
     // A call may be reported late, when its sender has crashed or stepped down.
     const { role, raft } = leader.report ?? {};
     const hasLeft = raft?.term === term && (role === "other" || role === "out");
@@ -308,7 +311,7 @@ export class RebuiltLogs {
     if (lastIndex === undefined) return;
     const proven = member.proof?.term === term ? member.proof.index : 0;
     const kept = Math.max(proven, this.#keptIndex(member, shown, this.#leaders.of(term, 1, index)));
-    const isReplaced = ruledOut(labels, shown).length > 0;
+    const isReplaced = conflictingRuns(labels, shown).length > 0;
     const keepsTail = !isReplaced && (kept >= index || labels.at(-1)?.term === term);
     member.labels = continued(labels, keepsTail ? lastIndex : Math.min(kept, index), shown);
     member.lastIndex = isReplaced ? index : Math.max(index, lastIndex);
@@ -328,8 +331,8 @@ export class RebuiltLogs {
     if (runs !== member.runs) {
       const newest = member.labels.at(-1);
       const source = this.#original(this.#leaders.of(newest?.term, 1, newest?.last ?? 0));
-      const whole = merged(source, runs);
-      const gone = ruledOut(member.former, whole);
+      const whole = mergeRuns(source, runs);
+      const gone = conflictingRuns(member.former, whole);
       if (gone.length > 0) {
         member.overwrittenAt = at;
         member.former = within(member.former, 1, (gone[0]?.first ?? 0) - 1);
@@ -340,17 +343,17 @@ export class RebuiltLogs {
           gone,
         ).slice(-TERMS_LIMIT);
       }
-      member.former = merged(member.former, runs);
+      member.former = mergeRuns(member.former, runs);
       member.runs = runs;
     }
     const committed = within(runs, 1, member.commitIndex ?? 0);
-    if (ruledOut(committed, this.committed).length > 0) return false;
-    this.committed = merged(this.committed, committed);
+    if (conflictingRuns(committed, this.committed).length > 0) return false;
+    this.committed = mergeRuns(this.committed, committed);
     return true;
   }
 
   #original(labels: Runs): Runs {
-    return this.#habits.relabelsEntries ? merged([], this.#leaders.original(labels)) : labels;
+    return this.#habits.relabelsEntries ? mergeRuns([], this.#leaders.original(labels)) : labels;
   }
 
   #isCommitGone(): boolean {
@@ -372,9 +375,9 @@ export class RebuiltLogs {
 /** The known entries up to `kept` that fit what is shown now, together with that. */
 function continued(labels: Runs, kept: number, shown: Runs): Runs {
   const held = kept >= (labels.at(-1)?.last ?? 0) ? labels : within(labels, 1, kept);
-  const [conflict] = ruledOut(held, shown);
-  if (conflict === undefined) return merged(held, shown);
-  return merged(within(held, 1, Math.min(conflict.first - 1, agreedIndex(held, shown))), shown);
+  const [conflict] = conflictingRuns(held, shown);
+  if (conflict === undefined) return mergeRuns(held, shown);
+  return mergeRuns(within(held, 1, Math.min(conflict.first - 1, agreedIndex(held, shown))), shown);
 }
 
 /** Whether a report shows the log as it was before the member's last message. */
@@ -385,5 +388,5 @@ function isOutdated(
   end: Runs,
 ): boolean {
   if (proof === undefined || term > proof.term) return false;
-  return lastIndex < proof.index || ruledOut(end, within(labels, 1, proof.index)).length > 0;
+  return lastIndex < proof.index || conflictingRuns(end, within(labels, 1, proof.index)).length > 0;
 }

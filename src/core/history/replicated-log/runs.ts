@@ -11,7 +11,7 @@ export function runOf(first: number, last: number, term: number | undefined): Ru
 }
 
 /** Two parts of one log. An entry between two of one term has that term too. */
-export function merged(known: Runs, shown: Runs): Runs {
+export function mergeRuns(known: Runs, shown: Runs): Runs {
   const isKnown = ({ first, last, term }: TermRun): boolean =>
     known.some((run) => run.term === term && run.first <= first && run.last >= last);
   const news = shown.find((run) => !isKnown(run));
@@ -30,7 +30,7 @@ export function merged(known: Runs, shown: Runs): Runs {
 }
 
 /** The entries of `runs` that can't be in a log that has `others`. */
-export function ruledOut(runs: Runs, others: Runs): Runs {
+export function conflictingRuns(runs: Runs, others: Runs): Runs {
   const found: TermRun[] = [];
   for (const { first, last, term } of runs) {
     const other = others.find((run) => run.term > term || (run.term < term && run.last >= first));

@@ -9,7 +9,7 @@ import {
   termInRuns,
 } from "../../stream/replicated-log/index.ts";
 import { POLL_DELAY_MS, type RebuiltLogs, type RebuiltMember } from "./rebuild-logs.ts";
-import { TERMS_LIMIT, ruledOut, runOf } from "./runs.ts";
+import { TERMS_LIMIT, conflictingRuns, runOf } from "./runs.ts";
 import { WriteRequests } from "./write-requests.ts";
 
 type Single =
@@ -219,7 +219,9 @@ export class WriteWatch {
       };
       return;
     }
-    const others = committed.filter((run) => ruledOut(runOf(index, index, term), [run]).length > 0);
+    const others = committed.filter(
+      (run) => conflictingRuns(runOf(index, index, term), [run]).length > 0,
+    );
     const other = others.find((run) => run.last >= index) ?? others.at(-1);
     if (other === undefined) return;
     const to = { index: Math.max(other.first, Math.min(index, other.last)), term: other.term };

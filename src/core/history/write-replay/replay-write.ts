@@ -15,7 +15,7 @@ import type {
   WriteFacts,
 } from "../../stream/replicated-log/index.ts";
 import type { NameOfUuid } from "../incidents/index.ts";
-import { LATE_MS, type ReplayStep, type WriteReplay } from "../replay/index.ts";
+import { LATE_REPORT_MS, type ReplayStep, type WriteReplay } from "../replay/index.ts";
 import { messagesOfWrite, withLateLosses } from "./write-messages.ts";
 import { WriteState } from "./write-state.ts";
 import { PAUSE_MS, type WriteDraft, draftWrite, latest } from "./write-steps.ts";
@@ -138,7 +138,7 @@ function pastClusters({ eventLog, cluster }: WriteSource, facts: WriteFacts) {
         (change) =>
           change.at > at && change.after?.uuid === member && change.after.role === "follower",
       );
-      if (next?.after && next.at <= at + LATE_MS && nodes.get(member)?.role !== "follower")
+      if (next?.after && next.at <= at + LATE_REPORT_MS && nodes.get(member)?.role !== "follower")
         nodes.set(member, next.after);
     }
     const { origin, nextOrder } = cluster;

@@ -2,7 +2,7 @@
 import { type EventLog, instantOfRecord, isLostAt } from "../../stream/event-log/index.ts";
 import { isReply } from "../../stream/protocol/index.ts";
 import type { LogCall, LogMoment, WriteFacts } from "../../stream/replicated-log/index.ts";
-import { type ReplayStep, type StepMessage, withdrawnAmong } from "../replay/index.ts";
+import { type ReplayStep, type StepMessage, recordsLaterLost } from "../replay/index.ts";
 import type { WriteDraft } from "./write-steps.ts";
 
 export function messagesOfWrite(
@@ -76,7 +76,7 @@ function findMessage(
     ) {
       const isLost =
         isLostAt(eventLog.columns, eventLog.indexOf(record)) ||
-        withdrawnAmong(eventLog, record, record + 1).has(record);
+        recordsLaterLost(eventLog, record, record + 1).has(record);
       return { ...message, record, details: event.details, isLost };
     }
   }

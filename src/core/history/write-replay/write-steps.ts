@@ -5,7 +5,7 @@ import type {
   MemberStep,
   WriteFacts,
 } from "../../stream/replicated-log/index.ts";
-import { LATE_MS, type WriteView } from "../replay/index.ts";
+import { LATE_REPORT_MS, type WriteView } from "../replay/index.ts";
 
 export interface WriteDraft {
   readonly phase: WriteView["phase"];
@@ -44,7 +44,7 @@ function untilApplied(facts: WriteFacts, committed: LogMoment, isOwnTerm: boolea
     isOwnTerm &&
     majority !== undefined &&
     (appended ?? majority.call) !== undefined &&
-    majority.at <= committed.at + LATE_MS;
+    majority.at <= committed.at + LATE_REPORT_MS;
   const copies = copiesOf(facts);
   const early = copies.filter((copy) =>
     isCounted
@@ -124,7 +124,7 @@ function indexIn({ stored }: WriteFacts, copy: MemberStep): number {
 
 /** The copies that were there when the source first showed the entry. */
 export function initialCopies({ appended, stored }: WriteFacts): readonly MemberStep[] {
-  const until = appended ? -Infinity : (stored[0]?.at ?? 0) + LATE_MS;
+  const until = appended ? -Infinity : (stored[0]?.at ?? 0) + LATE_REPORT_MS;
   return stored.filter(({ at, call }) => call === undefined && at <= until);
 }
 

@@ -1,6 +1,6 @@
 /** Composes the arrows of a time range. Reads the event log twice: to count, then to place. */
 import { type Instant, instant } from "../../base/index.ts";
-import { withdrawnAmong } from "../../history/replay/index.ts";
+import { recordsLaterLost } from "../../history/replay/index.ts";
 import { readsAsReply } from "../../stream/protocol/index.ts";
 import {
   type EventLog,
@@ -99,7 +99,7 @@ export class ArrowComposer {
     if (this.#slotOf.length < end - begin) this.#slotOf = new Uint32Array((end - begin) * 2);
     this.#selectedSlot = NO_SLOT;
     this.#matchCount = 0;
-    const withdrawn = withdrawnAmong(eventLog, begin, end);
+    const withdrawn = recordsLaterLost(eventLog, begin, end);
     for (let seq = begin; seq < end; seq++) {
       const index = eventLog.indexOf(seq);
       const i = seq - begin;

@@ -14,7 +14,7 @@ import {
   isVoteGranted,
 } from "../../../../core/stream/protocol/index.ts";
 import type { RecordingEntry } from "../../../../core/stream/recording/index.ts";
-import { LATE_MS } from "../../../../core/history/replay/index.ts";
+import { LATE_REPORT_MS } from "../../../../core/history/replay/index.ts";
 import type { Vote } from "../report.ts";
 
 /** The most nodes and votes. Reading stops there, and at the limits of the history. */
@@ -122,7 +122,7 @@ export class RecordingHistory {
       voters: new Set([target]),
     }));
     if (node?.raft?.term === term && isLeading(node)) ballot.wonAt ??= node.changedAt ?? START;
-    const isLate = this.#at - (ballot.wonAt ?? this.#at) > LATE_MS;
+    const isLate = this.#at - (ballot.wonAt ?? this.#at) > LATE_REPORT_MS;
     if (isLate && originTraits(origin).hasMemberReports) return false;
     ballot.voters.add(source);
     if (ballot.voters.size >= majorityOf(counts)) ballot.wonAt ??= this.#at;

@@ -2,7 +2,7 @@
 import { type EventLog, FAILURE_LOOKBACK, isLostAt } from "../../stream/event-log/index.ts";
 
 /** The numbers of such first reports. It has all from `begin` up to, but not including, `end`. */
-export function withdrawnAmong(eventLog: EventLog, begin: number, end: number): Set<number> {
+export function recordsLaterLost(eventLog: EventLog, begin: number, end: number): Set<number> {
   const withdrawn = new Set<number>();
   const until = Math.min(eventLog.next, end + FAILURE_LOOKBACK);
   for (let seq = begin; seq < until; seq++) {
