@@ -1,6 +1,6 @@
 /** The facts of a cluster at one time: only what its members reported. */
 import { compareNames } from "../../../src/core/base/index.ts";
-import type { DetectedProblem, MemberSettings, Program } from "../../../src/core/problems/index.ts";
+import type { ProblemFinding, MemberSettings, Program } from "../../../src/core/problems/index.ts";
 import type { LinkFault } from "../../../src/core/stream/protocol/index.ts";
 
 /** The leader's view of one member. */
@@ -110,7 +110,7 @@ export interface MemberFacts {
 }
 
 /** A problem as one poll shows it. The tracker decides when it begins and ends. */
-export interface Symptom extends Omit<DetectedProblem, "from" | "until" | "count"> {
+export interface Symptom extends Omit<ProblemFinding, "from" | "until" | "count"> {
   /** Tells apart problems of one kind and the same members. */
   readonly topic?: string;
   /** Identifies a problem whose members may change. */

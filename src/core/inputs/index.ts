@@ -13,7 +13,7 @@ export { InputNotes } from "./notes.ts";
 export { openInputs } from "./open-inputs.ts";
 export { PartCutter, isPlainRecording, openPlainRecording } from "./recording-parts.ts";
 export { binaryRefusal } from "./refusals.ts";
-export { decoded, textsIn, weightOf } from "./texts-in.ts";
+export { decoded, textsIn, bundleWeightOf } from "./texts-in.ts";
 export { NO_TIMES, STEP_MS } from "./to-recording.ts";
 export { decodeText, encodingOf } from "./unpack/encoding.ts";
 export { isArchive } from "./unpack/unpack.ts";

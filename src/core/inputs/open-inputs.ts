@@ -14,7 +14,7 @@ import {
 } from "./input-types.ts";
 import { InputNotes } from "./notes.ts";
 import { limited, recordingOf, wholeLines } from "./recording-parts.ts";
-import { type FoundText, type TextKind, decoded, textsIn, weightOf } from "./texts-in.ts";
+import { type FoundText, type TextKind, decoded, textsIn, bundleWeightOf } from "./texts-in.ts";
 import { CONVERTERS } from "./to-recording.ts";
 
 /** How many texts of an archive are searched for a log or a recording. */
@@ -89,13 +89,13 @@ async function survey(file: NamedBytes, formats: TextFormats, hasLogs: boolean):
   let count = 0;
   try {
     for await (const { name, kind, isInArchive } of textsIn(file, formats, others.skipInArchive)) {
-      count += weightOf(name);
+      count += bundleWeightOf(name);
       if (kind.type === "messages") {
         recordings.push({ file, formats, name, kind });
         if (!isInArchive) break;
       } else if (
         recordings.length === 0 &&
-        (hasLogs || count >= TEXTS_LOOKED_AT || (weightOf(name) === 1 && kind.isLog()))
+        (hasLogs || count >= TEXTS_LOOKED_AT || (bundleWeightOf(name) === 1 && kind.isLog()))
       )
         return { file, type: "logs", recordings, others };
       else others.skipOther(name);

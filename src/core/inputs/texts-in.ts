@@ -59,7 +59,7 @@ async function readBeginning(found: UnpackedFile, formats: TextFormats): Promise
 }
 
 /** How strongly a text suggests a bundle, which has thousands of manifests, each slow to read. */
-export function weightOf(name: string): number {
+export function bundleWeightOf(name: string): number {
   return name.endsWith(".yaml") ? 5 : 1;
 }
 

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { DATA_LOSS } from "./commands.ts";
 import type { Setup } from "./finding.ts";
 import { KINDS, type ProblemKind } from "./kinds.ts";
-import { type DetectedProblem, problemOf } from "./index.ts";
+import { type ProblemFinding, problemOf } from "./index.ts";
 
 const FOUND = {
   members: ["a"],
@@ -29,7 +29,7 @@ const ALL = Object.keys(KINDS) as ProblemKind[];
 function stepOf(
   kind: ProblemKind,
   setup: Partial<Setup> = {},
-  found: Partial<DetectedProblem> = {},
+  found: Partial<ProblemFinding> = {},
 ): string {
   return Object.values(problemOf({ ...FOUND, kind, ...found }, { ...OUTAGE, ...setup }).next).join(
     " ",

@@ -1,11 +1,11 @@
 export { DATA_LOSS } from "./commands.ts";
 export type { GroupNoun, MemberSettings, Particulars, Program, Setup } from "./finding.ts";
 export { churnRuns, holdThatEndsChurn } from "./churn-runs.ts";
-export { withReach } from "./kinds/quota.ts";
+export { withQuotaEffects } from "./kinds/quota.ts";
 export { KINDS, type ProblemKind } from "./kinds.ts";
 export { inAnswerOrder, problemOf } from "./problems.ts";
 export { type StreamFinding, type StreamKind, streamProblemOf } from "./stream-kinds.ts";
-export { type DetectedProblem, THIS_MEMBER, addLogText } from "./word-problem.ts";
+export { type ProblemFinding, THIS_MEMBER, addLogText } from "./word-problem.ts";
 export { sidesOf } from "./sides.ts";
 export { safeStep } from "./safe-step.ts";
 export { type Basis, type When, changeBetween, changeBy } from "./when.ts";

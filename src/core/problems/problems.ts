@@ -3,9 +3,9 @@ import { causesFirst, kindRank } from "../stream/analysis/index.ts";
 import type { Problem } from "../stream/protocol/index.ts";
 import type { Setup } from "./finding.ts";
 import { KINDS } from "./kinds.ts";
-import { type DetectedProblem, wordProblem } from "./word-problem.ts";
+import { type ProblemFinding, wordProblem } from "./word-problem.ts";
 
-export function problemOf(finding: DetectedProblem, setup: Setup): Problem {
+export function problemOf(finding: ProblemFinding, setup: Setup): Problem {
   return wordProblem(finding, setup, KINDS[finding.kind]);
 }
 

@@ -8,7 +8,7 @@ import { NO_MAJORITY } from "./kinds/no-majority.ts";
 import { SPLIT_BRAIN } from "./kinds/recovery.ts";
 import { BEHIND } from "./kinds/timing.ts";
 import { UNREACHABLE } from "./kinds/unreachable.ts";
-import { type DetectedProblem, wordProblem } from "./word-problem.ts";
+import { type ProblemFinding, wordProblem } from "./word-problem.ts";
 
 const STREAM_KINDS = {
   "split-brain": SPLIT_BRAIN,
@@ -22,7 +22,7 @@ const STREAM_KINDS = {
 export type StreamKind = keyof typeof STREAM_KINDS;
 
 /** A problem that was found in a stream. Its kind must be in the table above, to have words. */
-export interface StreamFinding<Kind extends StreamKind = StreamKind> extends DetectedProblem {
+export interface StreamFinding<Kind extends StreamKind = StreamKind> extends ProblemFinding {
   readonly kind: Kind;
 }
 

@@ -8,7 +8,7 @@ import type { ProblemKind } from "./kinds.ts";
 import { changeBetween, changeBy } from "./when.ts";
 import { whenText } from "./when-text.ts";
 
-export interface DetectedProblem extends Occurrence {
+export interface ProblemFinding extends Occurrence {
   readonly kind: ProblemKind;
 }
 
@@ -18,7 +18,7 @@ export const THIS_MEMBER = "this member";
 export const addLogText = (names: string): string => `Add the log of ${names}, if you can get it. `;
 
 export function wordProblem(
-  finding: DetectedProblem,
+  finding: ProblemFinding,
   setup: Setup,
   wording: KindOfProblem,
 ): Problem {
@@ -68,7 +68,7 @@ function startsWithName(text: string, { members, others = [], setup }: Case): bo
   });
 }
 
-function caseOf(finding: DetectedProblem, setup: Setup): Case {
+function caseOf(finding: ProblemFinding, setup: Setup): Case {
   const { members, others = [], from, until, confidence, crashedAt = from } = finding;
   const { began = changeBy(from, true), ended, count, forMs, detail } = finding;
   const { nameOf, time } = setup;

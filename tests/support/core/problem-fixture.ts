@@ -1,5 +1,5 @@
 /** For tests: problems as a source reports them, in Unix time. */
-import { type DetectedProblem, type Setup, problemOf } from "../../../src/core/problems/index.ts";
+import { type ProblemFinding, type Setup, problemOf } from "../../../src/core/problems/index.ts";
 import { type Problem, decode, encode } from "../../../src/core/stream/protocol/index.ts";
 
 /** The source's clock at the instant 0: noon, UTC. */
@@ -18,7 +18,7 @@ const SETUP: Setup = {
 
 /** `from` and `until` count from `NOON`. `members`: one letter each. */
 export function problem(
-  kind: DetectedProblem["kind"],
+  kind: ProblemFinding["kind"],
   members: string,
   from: number,
   until?: number,

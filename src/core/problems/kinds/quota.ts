@@ -8,7 +8,10 @@ import { curl, etcdctl, metric, step, spaceLeft } from "../commands.ts";
 import type { KindOfProblem, Occurrence } from "../finding.ts";
 
 /** One account's limit, or that of a minority of the members, doesn't stop the cluster. */
-export function withReach<Found extends Occurrence>(all: readonly Found[], size: number): Found[] {
+export function withQuotaEffects<Found extends Occurrence>(
+  all: readonly Found[],
+  size: number,
+): Found[] {
   const alike = ({ detail, sender, until = Infinity }: Found): readonly Found[] =>
     all
       .filter((each) => each.detail === detail && each.sender === sender)

@@ -1,6 +1,6 @@
 /** Finds in a history what is wrong with the cluster, or was. */
 import { during, extended, groupBy } from "../../../../core/base/index.ts";
-import { type DetectedProblem, KINDS } from "../../../../core/problems/index.ts";
+import { type ProblemFinding, KINDS } from "../../../../core/problems/index.ts";
 import { LOOP_MS, NOTICE_MS, RETRY_MS } from "../read/times.ts";
 import type { IndexedHistory } from "../history/history.ts";
 import { addReasons } from "./elections/reasons.ts";
@@ -16,7 +16,7 @@ import { findUnreachable } from "./unreachable.ts";
 const ORDER: readonly string[] = Object.keys(KINDS);
 
 /** Faults explain elections, and the elections' causes tell churn from handovers. */
-export function findingsIn(indexed: IndexedHistory): readonly DetectedProblem[] {
+export function findingsIn(indexed: IndexedHistory): readonly ProblemFinding[] {
   const { lookup } = indexed;
   const found = [...withoutNameless(findStated(lookup)), ...findUnreachable(lookup)];
   const single = mostSpecific(
@@ -34,14 +34,14 @@ export function findingsIn(indexed: IndexedHistory): readonly DetectedProblem[] 
 }
 
 /** Lines that don't say whom it happened to are probably about the member that others name. */
-function withoutNameless(findings: readonly DetectedProblem[]): readonly DetectedProblem[] {
+function withoutNameless(findings: readonly ProblemFinding[]): readonly ProblemFinding[] {
   const named = groupBy(findings, ({ kind, members }) => members.length > 0 && kind);
   return findings.filter((each) => each.members[0] ?? !near(named.get(each.kind) ?? [], each)[0]);
 }
 
 /** The same crash again and again is one problem, though the member works in between. */
-export function withCrashLoops(findings: readonly DetectedProblem[]): readonly DetectedProblem[] {
-  const isPastCrash = ({ isFatal, until }: DetectedProblem): boolean =>
+export function withCrashLoops(findings: readonly ProblemFinding[]): readonly ProblemFinding[] {
+  const isPastCrash = ({ isFatal, until }: ProblemFinding): boolean =>
     isFatal === true && until !== undefined;
   const same = groupBy(
     findings.filter(isPastCrash),
@@ -49,7 +49,7 @@ export function withCrashLoops(findings: readonly DetectedProblem[]): readonly D
   );
   const loops = [...same.values()]
     .flatMap((own) => overlapping(own, ({ until = 0 }) => until + LOOP_MS))
-    .map((run): DetectedProblem => {
+    .map((run): ProblemFinding => {
       if (run.length === 1) return run[0];
       const isLowerBound = run.some((each) => each.isLowerBound);
       return {
@@ -64,13 +64,13 @@ export function withCrashLoops(findings: readonly DetectedProblem[]): readonly D
 }
 
 /** A crash from a full disk is not also a crash, a member out of reach and a slow link. */
-function mostSpecific(findings: readonly DetectedProblem[]): readonly DetectedProblem[] {
-  const keepsOut = ({ kind }: DetectedProblem): boolean => KINDS[kind].effect === "no-vote";
-  const rank = (finding: DetectedProblem): number =>
+function mostSpecific(findings: readonly ProblemFinding[]): readonly ProblemFinding[] {
+  const keepsOut = ({ kind }: ProblemFinding): boolean => KINDS[kind].effect === "no-vote";
+  const rank = (finding: ProblemFinding): number =>
     ORDER.indexOf(finding.kind) + (keepsOut(finding) ? 0 : ORDER.length);
   return [...groupBy(findings, ({ members }) => members.join("\n")).values()].flatMap((own) => {
     const kinds = [...groupBy(own, rank)].toSorted(([a], [b]) => a - b);
-    return kinds.reduce((kept: readonly DetectedProblem[], [, ofKind]) => {
+    return kinds.reduce((kept: readonly ProblemFinding[], [, ofKind]) => {
       const mayFollow = keepsOut(ofKind[0]) || ofKind[0].kind === "slow-network";
       const causes = mayFollow ? kept.filter(keepsOut) : [];
       const rest = ofKind.flatMap((finding) =>
@@ -85,14 +85,14 @@ function mostSpecific(findings: readonly DetectedProblem[]): readonly DetectedPr
 }
 
 function near(
-  all: readonly DetectedProblem[],
-  { from, until = Infinity }: DetectedProblem,
-): readonly DetectedProblem[] {
+  all: readonly ProblemFinding[],
+  { from, until = Infinity }: ProblemFinding,
+): readonly ProblemFinding[] {
   return during(all, from - NOTICE_MS, until + NOTICE_MS);
 }
 
 /** What is left of a symptom well before its cause, or after. The cause takes over its links. */
-function outside(symptom: DetectedProblem, cause: DetectedProblem): readonly DetectedProblem[] {
+function outside(symptom: ProblemFinding, cause: ProblemFinding): readonly ProblemFinding[] {
   if (near([cause], symptom).length === 0) return [symptom];
   // The links to a member that has crashed fail too. Those of a rejected one are named already.
   if (!cause.links?.length) Object.assign(cause, { links: symptom.links ?? [] });

@@ -1,6 +1,6 @@
 /** Rules 2 and 11: a cluster is not healthy while a member's last word is that it has no leader. */
 import { displayText } from "../../../../core/base/index.ts";
-import { type DetectedProblem, changeBy } from "../../../../core/problems/index.ts";
+import { type ProblemFinding, changeBy } from "../../../../core/problems/index.ts";
 import { between } from "../history/fact-index.ts";
 import type { LeaderlessView } from "../history/log-history.ts";
 import type { Lookup } from "../history/lookup.ts";
@@ -12,8 +12,8 @@ import { countIn, evidenceOf } from "./evidence.ts";
 /** The members that keep asking for votes beside a leader, and that `known` doesn't explain. */
 export function findLeaderless(
   lookup: Lookup,
-  known: readonly DetectedProblem[],
-): readonly DetectedProblem[] {
+  known: readonly ProblemFinding[],
+): readonly ProblemFinding[] {
   const led = lookup.leadershipAt(lookup.end);
   if (led === undefined) return [];
   const explained = new Set(
@@ -21,7 +21,7 @@ export function findLeaderless(
       until === undefined && (effect === "no-vote" || kind === "unreachable") ? members : [],
     ),
   );
-  return leaderlessAtEnd(lookup).flatMap((view): DetectedProblem | [] => {
+  return leaderlessAtEnd(lookup).flatMap((view): ProblemFinding | [] => {
     const { name } = view.member;
     const from = Math.max(view.from, led.from);
     if (explained.has(name) || view.lastAt - from <= CLOCK_ERROR_MS) return [];
@@ -51,7 +51,7 @@ export function findLeaderless(
 /** A last word that is too little for a problem still rules out "Healthy". Without a full stop. */
 export function doubtOfLeaderless(
   lookup: Lookup,
-  findings: readonly DetectedProblem[],
+  findings: readonly ProblemFinding[],
 ): string | undefined {
   if (findings.some(({ until }) => until === undefined)) return undefined;
   const [view] = leaderlessAtEnd(lookup);

@@ -1,6 +1,6 @@
 /** Finds the problems that show in who led: two at once, many in a row, terms that start again. */
 import { during, mapSome } from "../../../../core/base/index.ts";
-import { type DetectedProblem, churnRuns } from "../../../../core/problems/index.ts";
+import { type ProblemFinding, churnRuns } from "../../../../core/problems/index.ts";
 import { NOTICED_MS, STARTING_MS, CLOCK_ERROR_MS, NOTICE_MS, QUIET_MS } from "../read/times.ts";
 import type { CauseKind, LogLeadership, TimedSign } from "../history/log-history.ts";
 import { lacksLines } from "../read/unread-lines.ts";
@@ -20,9 +20,9 @@ const HANDOVERS: ReadonlySet<CauseKind | undefined> = new Set([
 /** `causes`: the problems of single members. `outages`: the times without a majority. */
 export function findInLeaderships(
   lookup: Lookup,
-  causes: readonly DetectedProblem[],
-  outages: readonly DetectedProblem[],
-): readonly DetectedProblem[] {
+  causes: readonly ProblemFinding[],
+  outages: readonly ProblemFinding[],
+): readonly ProblemFinding[] {
   const forced = causes.filter(({ kind }) => kind === "forced-cluster");
   return [
     ...splits(lookup, forced),
@@ -39,8 +39,8 @@ function winsOf(leaderships: readonly LogLeadership[], lookup: Lookup): readonly
 }
 
 /** A deposed leader that hasn't noticed yet has an older term, and soon steps down. */
-function splits(lookup: Lookup, forced: readonly DetectedProblem[]): readonly DetectedProblem[] {
-  return lookup.leaderships.flatMap((leadership, index): DetectedProblem | [] => {
+function splits(lookup: Lookup, forced: readonly ProblemFinding[]): readonly ProblemFinding[] {
+  return lookup.leaderships.flatMap((leadership, index): ProblemFinding | [] => {
     const { leader, term, from } = leadership;
     const rival = lookup.leaderships
       .slice(Math.max(0, index - 2), index)
@@ -67,8 +67,8 @@ function splits(lookup: Lookup, forced: readonly DetectedProblem[]): readonly De
 }
 
 /** Members that start with data, and yet in an earlier term. */
-function restores(lookup: Lookup, forced: readonly DetectedProblem[]): readonly DetectedProblem[] {
-  return lookup.leaderships.flatMap((leadership, index): DetectedProblem | [] => {
+function restores(lookup: Lookup, forced: readonly ProblemFinding[]): readonly ProblemFinding[] {
+  return lookup.leaderships.flatMap((leadership, index): ProblemFinding | [] => {
     const before = lookup.leaderships[index - 1];
     if (before?.until === undefined || before.until > leadership.from || leadership.isResumed)
       return [];
@@ -105,9 +105,9 @@ function isOperated({ leader, from }: LogLeadership, next: LogLeadership, lookup
 
 function churns(
   lookup: Lookup,
-  causes: readonly DetectedProblem[],
-  outages: readonly DetectedProblem[],
-): readonly DetectedProblem[] {
+  causes: readonly ProblemFinding[],
+  outages: readonly ProblemFinding[],
+): readonly ProblemFinding[] {
   const absences = causes.filter(({ effect }) => effect === "no-vote");
   // Rule 8: an election that belongs to a listed absence, of the leader or a majority, is explained.
   const isExplained = (
@@ -117,7 +117,7 @@ function churns(
     const lostAt = Math.min(until ?? wonAt, wonAt);
     const near = during(absences, lostAt, wonAt + NOTICE_MS).filter((each) => each.from > from);
     // A leader that is back as soon as it is replaced has only stalled, which is how churn looks.
-    const staysAway = ({ members, until: back = Infinity }: DetectedProblem): boolean =>
+    const staysAway = ({ members, until: back = Infinity }: ProblemFinding): boolean =>
       members.includes(leader.name) && back > wonAt + NOTICE_MS;
     return near.some(staysAway) || (near.length > 0 && during(outages, lostAt, wonAt).length > 0);
   };

@@ -1,11 +1,11 @@
 /** Gives the findings of logs their words. Answers and recordings carry the same problems. */
 import { displayText, extended } from "../../../../core/base/index.ts";
 import {
-  type DetectedProblem,
+  type ProblemFinding,
   type Setup,
   inAnswerOrder,
   problemOf,
-  withReach,
+  withQuotaEffects,
 } from "../../../../core/problems/index.ts";
 import type { Lookup } from "../history/lookup.ts";
 import { lastSignOf } from "../history/last-sign.ts";
@@ -23,9 +23,9 @@ export function diagnosisOf({ allGroups, diagnosis }: LogHistory): LogDiagnosis 
   return allGroups ?? diagnosis;
 }
 
-export function diagnosisFrom(all: readonly DetectedProblem[], lookup: Lookup): LogDiagnosis {
+export function diagnosisFrom(all: readonly ProblemFinding[], lookup: Lookup): LogDiagnosis {
   const setup = { ...setupOf(lookup), ...whomToAsk(all, lookup) };
-  const problems = withReach(all, setup.members.length).map((finding) => {
+  const problems = withQuotaEffects(all, setup.members.length).map((finding) => {
     // A member that is added again is a learner at first.
     const isOut = finding.kind === "removed" || finding.kind === "not-a-member";
     const at = isOut ? finding.from : Math.min(finding.until ?? Infinity, lookup.end);
@@ -58,7 +58,7 @@ function mayBeOwnRoute(name: string, lookup: Lookup): boolean {
 }
 
 function whomToAsk(
-  all: readonly DetectedProblem[],
+  all: readonly ProblemFinding[],
   lookup: Lookup,
 ): Pick<Setup, "leaders" | "lastLeader" | "isOut"> {
   const lasting = all.filter(({ until, kind }) => until === undefined && kind !== "behind");

@@ -1,6 +1,6 @@
 /** Finds when too few voters were left, or when members went on asking for votes in vain. */
 import { during } from "../../../../core/base/index.ts";
-import { type DetectedProblem, changeBy } from "../../../../core/problems/index.ts";
+import { type ProblemFinding, changeBy } from "../../../../core/problems/index.ts";
 import { failedAmong } from "../history/attempts.ts";
 import { firstFrom, justAfter, between } from "../history/fact-index.ts";
 import type { TimedSign, Attempt, Period } from "../history/log-history.ts";
@@ -28,8 +28,8 @@ interface Outage extends Period {
 /** `causes`: the problems of single members. */
 export function findNoMajority(
   lookup: Lookup,
-  causes: readonly DetectedProblem[],
-): readonly DetectedProblem[] {
+  causes: readonly ProblemFinding[],
+): readonly ProblemFinding[] {
   // Members that have come back unseen would add up.
   const counted = lookup.history.isInconclusive ? [] : tooFewVoters(lookup, causes);
   const all = [...counted, ...unanswered(lookup, causes)];
@@ -43,12 +43,12 @@ export function findNoMajority(
   });
 }
 
-function lastingAt(causes: readonly DetectedProblem[], at: number): readonly DetectedProblem[] {
+function lastingAt(causes: readonly ProblemFinding[], at: number): readonly ProblemFinding[] {
   return during(causes, at).filter(({ until }) => until !== at);
 }
 
 /** Those that can't vote. Under a leader, a failing link counts only if it is the leader's. */
-function outAt(causes: readonly DetectedProblem[], at: number, lookup: Lookup): readonly string[] {
+function outAt(causes: readonly ProblemFinding[], at: number, lookup: Lookup): readonly string[] {
   const leader = lookup.leadershipAt(at)?.leader.name;
   return lastingAt(causes, at).flatMap(({ kind, effect, members, others = [] }) => {
     if (effect !== "no-vote") return [];
@@ -63,7 +63,7 @@ function leavesTooFew(names: readonly string[], at: number, lookup: Lookup): boo
   return out > 0 && majorityAmong(voters, { out }) === "no";
 }
 
-function tooFewVoters(lookup: Lookup, all: readonly DetectedProblem[]): readonly Outage[] {
+function tooFewVoters(lookup: Lookup, all: readonly ProblemFinding[]): readonly Outage[] {
   const causes = all
     .filter(({ effect }) => effect === "no-vote")
     .toSorted((a, b) => a.from - b.from);
@@ -85,7 +85,7 @@ function tooFewVoters(lookup: Lookup, all: readonly DetectedProblem[]): readonly
     const leader = lookup.leadershipAt(late)?.leader.name;
     if (late - from > limitMs && leader && !outAt(open, from, lookup).includes(leader)) continue;
     // A member that forms a cluster of its own drops the others, but they go on with their leader.
-    const isDropped = ({ kind, others }: DetectedProblem): boolean =>
+    const isDropped = ({ kind, others }: ProblemFinding): boolean =>
       kind === "forced-cluster" && others?.includes(leader ?? "") === true;
     if (during(all, lookup.leadershipAt(late)?.from ?? from, late).some(isDropped)) continue;
     // A cluster that is shut down or restarted as a whole lacks nothing.
@@ -118,7 +118,7 @@ function runningAt(at: number, since: number, lookup: Lookup): readonly string[]
 }
 
 /** Without a known leader, members that have no problem of their own keep saying so. */
-function unanswered(lookup: Lookup, causes: readonly DetectedProblem[]): readonly Outage[] {
+function unanswered(lookup: Lookup, causes: readonly ProblemFinding[]): readonly Outage[] {
   const { views, habits } = lookup.history;
   const own = causes.filter(({ kind, effect }) => kind !== "unreachable" && effect === "no-vote");
   const isSlow = lastingAt(causes, lookup.end).some(({ kind }) => STALLING.has(kind));
@@ -177,7 +177,7 @@ function isOverUnsaid(by: string, lastAt: number, lookup: Lookup): boolean {
 function isOrdinary(
   outage: Outage,
   run: readonly TimedSign[],
-  causes: readonly DetectedProblem[],
+  causes: readonly ProblemFinding[],
   lookup: Lookup,
 ): boolean {
   const { from, until } = outage;
@@ -217,9 +217,9 @@ function staleTerms({ from, until }: Outage, lookup: Lookup): number | undefined
 
 /** The members out of reach that may be why these writers have no majority. */
 function blocking(
-  lasting: readonly DetectedProblem[],
+  lasting: readonly ProblemFinding[],
   writers: readonly string[],
-): readonly DetectedProblem[] {
+): readonly ProblemFinding[] {
   return lasting.filter(({ kind, detail, members }) => {
     // A member that shows only by its elections or its term does get through.
     if (kind !== "unreachable" || detail === "disrupts" || detail === "higher term") return false;
@@ -236,9 +236,9 @@ function shownBy(signs: readonly TimedSign[], attempts: number, hasSteppedDown: 
 
 function findingOf(
   outage: Outage,
-  causes: readonly DetectedProblem[],
+  causes: readonly ProblemFinding[],
   lookup: Lookup,
-): DetectedProblem {
+): ProblemFinding {
   const { from, until, isCounted } = outage;
   const { history } = lookup;
   const signs = between(lookup.signs("no-majority"), from, until);

@@ -1,5 +1,5 @@
 /** Finds which of the history's conditions are problems, and how bad. */
-import { type DetectedProblem, KINDS } from "../../../../core/problems/index.ts";
+import { type ProblemFinding, KINDS } from "../../../../core/problems/index.ts";
 import type { FailingLink } from "../../../../core/stream/protocol/index.ts";
 import { wouldStateTrouble } from "../history/hints.ts";
 import { silenceTells } from "../place/coverage.ts";
@@ -12,7 +12,7 @@ import type { BlamedSign, Condition } from "../history/log-history.ts";
 /** A line that only suggests slowness must come in so many different seconds. */
 const SUGGESTIONS = 3;
 
-export function findStated(lookup: Lookup): readonly DetectedProblem[] {
+export function findStated(lookup: Lookup): readonly ProblemFinding[] {
   const hasFaded = ({ until, fadesAt }: Condition): boolean =>
     until === Infinity && lookup.now > lookup.end && lookup.now >= fadesAt;
   return lookup.history.conditions
@@ -104,7 +104,7 @@ function isReplayed({ kind, from, until, lines }: Condition, lookup: Lookup): bo
     );
 }
 
-function findingOf(condition: Condition, lookup: Lookup): DetectedProblem {
+function findingOf(condition: Condition, lookup: Lookup): ProblemFinding {
   const { kind, member, from, began, until, basis, lines } = condition;
   const stated = lines.filter(({ sign }) => sign.basis === undefined);
   const best = stated.length > 0 ? stated : lines.filter(({ sign }) => sign.basis !== "supporting");

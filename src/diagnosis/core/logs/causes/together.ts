@@ -1,6 +1,6 @@
 /** Joins the findings that have one fault behind them. */
 import { compareNames, during, groupBy } from "../../../../core/base/index.ts";
-import { type DetectedProblem, changeBy } from "../../../../core/problems/index.ts";
+import { type ProblemFinding, changeBy } from "../../../../core/problems/index.ts";
 import { NOTICED_MS, NOTICE_MS, QUIET_MS, REPEAT_MS, RETRY_MS } from "../read/times.ts";
 import { isSilent, lastEnd, overlapping } from "../history/links.ts";
 import type { TimedSign } from "../history/log-history.ts";
@@ -12,16 +12,16 @@ import { between } from "../history/fact-index.ts";
 const REPEATS = 3;
 
 /** A finding, and those that it replaces. */
-type Joined = readonly [whole: DetectedProblem, parts: readonly DetectedProblem[]];
+type Joined = readonly [whole: ProblemFinding, parts: readonly ProblemFinding[]];
 
 /**
  * Rule 12: links that fail together are one problem, and so is a cut that keeps coming back. What
  * only fits the trouble, and began with it, is no cause beside it. `partitionsIn` finds the sides.
  */
 export function together(
-  findings: readonly DetectedProblem[],
+  findings: readonly ProblemFinding[],
   lookup: Lookup,
-): readonly DetectedProblem[] {
+): readonly ProblemFinding[] {
   return [lostEverybody, repeatedCuts].reduce((all, join) => {
     const joined = join(all, lookup);
     const replaced = new Set(joined.flatMap(([, parts]) => parts));
@@ -30,7 +30,7 @@ export function together(
 }
 
 /** A member gets no answer from any of its peers, and no other log says who is at fault. */
-function lostEverybody(findings: readonly DetectedProblem[], lookup: Lookup): readonly Joined[] {
+function lostEverybody(findings: readonly ProblemFinding[], lookup: Lookup): readonly Joined[] {
   const unconfirmed = findings.filter(
     ({ kind, detail, members: [peer], others = [], links = [], from }) =>
       others.length === 1 &&
@@ -52,7 +52,7 @@ function lostEverybody(findings: readonly DetectedProblem[], lookup: Lookup): re
       if (rest.some(({ name }) => lookup.statusAt(name, first.from)?.life !== "absent")) return [];
       const ends = parts.flatMap(({ until }) => until ?? []);
       if (ends.length % parts.length > 0) return [];
-      const whole: DetectedProblem = {
+      const whole: ProblemFinding = {
         ...first,
         kind: "unreachable",
         began: changeBy(first.from),
@@ -65,7 +65,7 @@ function lostEverybody(findings: readonly DetectedProblem[], lookup: Lookup): re
         return [[{ ...whole, ...blamed, detail: "everybody", effect: "risk" }, parts]];
       }
       // The peers may never have run, so nothing points to their witness.
-      const isAlike = ({ detail, effect, until }: DetectedProblem): boolean =>
+      const isAlike = ({ detail, effect, until }: ProblemFinding): boolean =>
         detail === first.detail && effect === first.effect && until === first.until;
       // The first one's address is the one to try.
       return parts.every(isAlike)
@@ -76,14 +76,14 @@ function lostEverybody(findings: readonly DetectedProblem[], lookup: Lookup): re
 }
 
 /** The cluster had a leader until shortly before. Only a leader complains of missing answers. */
-function hadWorked({ kind, from }: DetectedProblem, lookup: Lookup): boolean {
+function hadWorked({ kind, from }: ProblemFinding, lookup: Lookup): boolean {
   const wasLed = (ms: number): boolean => lookup.leadershipAt(from - ms) !== undefined;
   return kind === "slow-network" || [REPEAT_MS, RETRY_MS, NOTICE_MS, 1].some(wasLed);
 }
 
-function repeatedCuts(findings: readonly DetectedProblem[], lookup: Lookup): readonly Joined[] {
+function repeatedCuts(findings: readonly ProblemFinding[], lookup: Lookup): readonly Joined[] {
   const sorted = findings.toSorted((a, b) => a.from - b.from);
-  const isSymptom = ({ kind, confidence, detail }: DetectedProblem): boolean =>
+  const isSymptom = ({ kind, confidence, detail }: ProblemFinding): boolean =>
     kind === "unreachable"
       ? detail !== "stopped" && detail !== "shutdown"
       : kind === "slow-network" || (kind === "slow-disk" && confidence === "probable");
@@ -93,7 +93,7 @@ function repeatedCuts(findings: readonly DetectedProblem[], lookup: Lookup): rea
     const leader = [at, until - 1]
       .map((time) => lookup.leadershipAt(time)?.leader.name ?? name)
       .find((each) => each !== name);
-    const explains = (each: DetectedProblem): boolean =>
+    const explains = (each: ProblemFinding): boolean =>
       !isSymptom(each) &&
       each.kind !== "clock-drift" &&
       each.members.some((one) => one === name || one === leader);
@@ -123,7 +123,7 @@ function repeatedCuts(findings: readonly DetectedProblem[], lookup: Lookup): rea
     const beside = parts.find(({ kind }) => kind !== "unreachable")?.evidence;
     // It is over once the next cut is well overdue.
     const overdue = until + Math.min(QUIET_MS, (3 * (until - from)) / times.length);
-    const whole: DetectedProblem = {
+    const whole: ProblemFinding = {
       kind: "unreachable",
       effect: "risk",
       members,

@@ -1,6 +1,6 @@
 /** Finds the members that were down or out of reach. */
 import { groupBy } from "../../../../core/base/index.ts";
-import { type DetectedProblem, changeBetween, changeBy } from "../../../../core/problems/index.ts";
+import { type ProblemFinding, changeBetween, changeBy } from "../../../../core/problems/index.ts";
 import type { FailingLink } from "../../../../core/stream/protocol/index.ts";
 import { firstFrom } from "../history/fact-index.ts";
 import type { TimedSign } from "../history/log-history.ts";
@@ -11,7 +11,7 @@ import { countIn, evidenceOf } from "./evidence.ts";
 import { isAnswer, lastEnd, overlapping } from "../history/links.ts";
 import { type Absence, blamedFor, partitionsIn } from "./failing-links.ts";
 
-export function findUnreachable(lookup: Lookup): readonly DetectedProblem[] {
+export function findUnreachable(lookup: Lookup): readonly ProblemFinding[] {
   const partitions = partitionsIn(lookup);
   const across = new Set(partitions.flatMap(({ absences }) => absences.map(({ link }) => link)));
   const rest = lookup.history.links.filter((link) => !across.has(link));
@@ -23,7 +23,7 @@ export function findUnreachable(lookup: Lookup): readonly DetectedProblem[] {
     .flatMap((episode) => splitAtDowntime(episode, lookup))
     .flatMap((episode) => findingOf(episode, lookup));
   const split = partitions.flatMap(({ sides, absences }) =>
-    findingOf(absences, lookup, true).map((finding): DetectedProblem => {
+    findingOf(absences, lookup, true).map((finding): ProblemFinding => {
       const [members, others = []] = [sides.slice(0, -1).flat(), sides.at(-1)];
       const detail = absences[0]?.signs.find(({ sign }) => sign.fault !== "closed")?.sign.fault;
       return { ...finding, kind: "unreachable", effect: "no-vote", members, others, sides, detail };
@@ -86,7 +86,7 @@ function findingOf(
   absences: readonly Absence[],
   lookup: Lookup,
   isSplit = false,
-): readonly DetectedProblem[] {
+): readonly ProblemFinding[] {
   const { member = "", from = 0 } = absences[0] ?? {};
   const until = lastEnd(absences);
   const current = absences.filter((absence) => until < Infinity || absence.until === until);
@@ -132,7 +132,7 @@ function findingOf(
     how === undefined
       ? sign.fault === told?.sign.fault && witnesses.includes(by)
       : peer === undefined;
-  const finding: DetectedProblem = {
+  const finding: ProblemFinding = {
     kind: how === "sealed" ? "sealed" : "unreachable",
     members: [member],
     others: isOut || witnesses.length === 0 ? [...new Set([...witnesses, ...others])] : witnesses,
@@ -194,7 +194,7 @@ function additionOf(member: string, from: number, lookup: Lookup): number | unde
   return added && lookup.next(`heard ${member}`, added.at) > from ? added.at : undefined;
 }
 
-function notJoined(finding: DetectedProblem, from: number, lookup: Lookup): DetectedProblem {
+function notJoined(finding: ProblemFinding, from: number, lookup: Lookup): ProblemFinding {
   const lines = lookup
     .signs("added")
     .filter(({ peer, at }) => peer === finding.members[0] && at >= from - CLOCK_ERROR_MS);

@@ -5,7 +5,7 @@ import {
   type NamedBytes,
   InputNotes,
   textsIn,
-  weightOf,
+  bundleWeightOf,
 } from "../../../../core/inputs/index.ts";
 import { exceededLimit } from "../place/members/cluster-limits.ts";
 import { LogReader, type ReadLogs } from "../read/log-reader.ts";
@@ -83,7 +83,7 @@ export async function readLogs(
       if (error.fault === "limit") limit ??= error;
     }
     if (reader.weight > mostFacts) throw new InputError(name, tooManyText(mostFacts), "limit");
-    if (reader.factsFound === before) others += weightOf(name);
+    if (reader.factsFound === before) others += bundleWeightOf(name);
     onRead?.(name, reader.factsFound > before);
   }
   const isUndated = reader.takeUndated();

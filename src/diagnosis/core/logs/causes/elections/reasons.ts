@@ -5,7 +5,7 @@ import { lacksLines } from "../../read/unread-lines.ts";
 import { CLOCK_ERROR_MS, NOTICE_MS, REPEAT_MS, RETRY_MS, NOTICED_MS } from "../../read/times.ts";
 import type { Problem } from "../../../../../core/stream/protocol/index.ts";
 import type { IndexedHistory } from "../../history/history.ts";
-import type { DetectedProblem } from "../../../../../core/problems/index.ts";
+import type { ProblemFinding } from "../../../../../core/problems/index.ts";
 import { diagnosisFrom } from "../log-problems.ts";
 import type { Cause, LossContext } from "./causes.ts";
 import type { PlainElection } from "../../history/elections.ts";
@@ -44,9 +44,9 @@ interface Turn {
 }
 
 /** Changes the elections in place. `findings`: the problems of single members. */
-export function addReasons(indexed: IndexedHistory, findings: readonly DetectedProblem[]): void {
+export function addReasons(indexed: IndexedHistory, findings: readonly ProblemFinding[]): void {
   const { history, lookup } = indexed;
-  const told = (all: DetectedProblem[]) =>
+  const told = (all: ProblemFinding[]) =>
     all.length > 0 ? diagnosisFrom(all, lookup).problems : [];
   const out = findings.filter(({ kind, effect }) => effect === "no-vote" && kind !== "unreachable");
   const faults = told(out);

@@ -1,7 +1,7 @@
 /** Follows the leaders of all Raft groups in one pass over the facts. */
 import { entryOf } from "../../../../../core/base/index.ts";
 import type { IndexedHistory } from "../../history/history.ts";
-import type { DetectedProblem } from "../../../../../core/problems/index.ts";
+import type { ProblemFinding } from "../../../../../core/problems/index.ts";
 import { justAfter } from "../../history/fact-index.ts";
 import {
   NOTICED_MS,
@@ -52,7 +52,7 @@ type ServerEvent = readonly [at: number, type: "ends" | "leaves" | "returns", se
 
 function serverEventsOf(
   lookup: Lookup,
-  findings: readonly DetectedProblem[],
+  findings: readonly ProblemFinding[],
 ): readonly ServerEvent[] {
   const { facts, members, uncovered } = lookup.history;
   const names = members.map(({ name }) => name);
@@ -89,7 +89,7 @@ export class GroupLeaders {
   constructor(
     facts: readonly TimedFact[],
     known: IndexedHistory,
-    findings: readonly DetectedProblem[],
+    findings: readonly ProblemFinding[],
   ) {
     this.#lookup = known.lookup;
     this.#isPartial = mayOutvote(known.lookup);

@@ -1,6 +1,6 @@
 /** What happened to many groups is one problem: of the server that failed, or of their majority. */
 import {
-  type DetectedProblem,
+  type ProblemFinding,
   changeBy,
   type GroupNoun,
 } from "../../../../../core/problems/index.ts";
@@ -23,16 +23,16 @@ const OF_METADATA = "This is about the metadata group.";
 
 /** `found`: of the servers and the metadata group. `quote`: the line, if its text was kept. */
 export function withGroupFindings(
-  found: readonly DetectedProblem[],
+  found: readonly ProblemFinding[],
   leaders: GroupLeaders,
   { noun, hasMetadata }: Pick<AllGroups, "noun" | "hasMetadata">,
   quote: (complaint: GroupComplaint) => readonly Evidence[],
-): readonly DetectedProblem[] {
-  const absorbed = new Set<DetectedProblem>();
-  const stalls = stallsIn(leaders.changes).map(({ from, until, changes }): DetectedProblem => {
-    const meets = (other: DetectedProblem): boolean =>
+): readonly ProblemFinding[] {
+  const absorbed = new Set<ProblemFinding>();
+  const stalls = stallsIn(leaders.changes).map(({ from, until, changes }): ProblemFinding => {
+    const meets = (other: ProblemFinding): boolean =>
       other.from <= until && from <= (other.until ?? Infinity);
-    const endsAlike = (other: DetectedProblem): boolean =>
+    const endsAlike = (other: ProblemFinding): boolean =>
       meets(other) && until < Infinity === (other.until !== undefined);
     const same = found.filter((each) => each.kind === "no-majority" && endsAlike(each));
     for (const each of same) absorbed.add(each);
@@ -65,7 +65,7 @@ export function withGroupFindings(
         .flatMap(quote),
     };
   });
-  const rest = found.flatMap((finding): readonly DetectedProblem[] => {
+  const rest = found.flatMap((finding): readonly ProblemFinding[] => {
     const { kind, effect, members } = finding;
     if (absorbed.has(finding)) return [];
     if (["no-majority", "churn", "split-brain"].includes(kind))
@@ -77,7 +77,7 @@ export function withGroupFindings(
 }
 
 /** A server that is only shut out or cut off still has its replicas. */
-function isDown({ isFatal, detail }: DetectedProblem): boolean {
+function isDown({ isFatal, detail }: ProblemFinding): boolean {
   return isFatal === true || detail === "stopped" || detail === "shutdown";
 }
 
@@ -115,14 +115,14 @@ const TELLING_GROUPS = 3;
 export function silentServers(
   { changes, servers }: GroupLeaders,
   lookup: Lookup,
-  found: readonly DetectedProblem[],
+  found: readonly ProblemFinding[],
   logsStepDown = false,
-): readonly DetectedProblem[] {
+): readonly ProblemFinding[] {
   const stalls = changes.filter(({ state }) => state === "none");
   const waves = [...servers].flatMap(([server, own]) =>
     wavesIn(own.losses).map((wave) => ({ server, wave })),
   );
-  return waves.flatMap(({ server, wave }): readonly DetectedProblem[] => {
+  return waves.flatMap(({ server, wave }): readonly ProblemFinding[] => {
     const { at: from = 0, led = 0 } = wave[0] ?? {};
     const until = lookup.next(`writes ${server}`, from - STARTING_MS);
     const lost = wave.filter(({ at }) => at < until - STARTING_MS).length;
@@ -143,7 +143,7 @@ export function silentServers(
 
 /** How many of the groups that a server led had a new leader without it, and how soon. */
 function failover(
-  { from, until = Infinity }: DetectedProblem,
+  { from, until = Infinity }: ProblemFinding,
   losses: readonly LostLead[],
   { one, many }: GroupNoun,
 ): string | undefined {
