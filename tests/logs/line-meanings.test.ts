@@ -1,6 +1,6 @@
 /** A line says what it means upstream, and no more. */
 import { expect, test } from "vitest";
-import { withReach } from "../../src/core/problems/index.ts";
+import { withQuotaEffects } from "../../src/core/problems/index.ts";
 import { answerTo } from "../support/server/paste-answer.ts";
 
 const A = "a1000000000000a1";
@@ -66,7 +66,7 @@ test.each([
     evidence: [],
   } as const;
   const found = names.split(" ").map((name) => ({ ...full, members: [name] }));
-  expect(withReach(found, size)[0]?.effect).toBe(expected);
+  expect(withQuotaEffects(found, size)[0]?.effect).toBe(expected);
 });
 
 test.each(["k3s", "rke2"])("the data folder shows that etcd belongs to %s", (name) => {
