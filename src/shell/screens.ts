@@ -1,7 +1,7 @@
 /** Says what counts as a screen for the browser's Back and Forward, and brings one back. */
 import type { RunningApp } from "./create-app.ts";
 import {
-  keepHistory,
+  trackScreenHistory,
   readAddress,
   setHash,
   showAddress,
@@ -50,7 +50,7 @@ export class ScreenNavigator {
     const reloaded = window.history.state as Screen | null;
     this.#expected = reloaded?.source;
     this.#home = reloaded?.home;
-    const onChange = keepHistory<Screen>(
+    const onChange = trackScreenHistory<Screen>(
       {
         current: () => this.#current(),
         isSame: (one, other) => keyOf(one) === keyOf(other),

@@ -12,7 +12,7 @@ export {
   withSavedPlace,
   withSource,
 } from "./page-address.ts";
-export { keepHistory, showAddress } from "./screen-history.ts";
+export { trackScreenHistory, showAddress } from "./screen-history.ts";
 export { type Preferences, announcesAlarms, createPreferences } from "./preferences.ts";
 export { type Storages, readStored, readStoredJson, writeStored } from "./storage.ts";
 export { daemonExporters } from "./daemon-exporters.ts";

@@ -23,7 +23,10 @@ export function showAddress(address: string): void {
 }
 
 /** Returns the function to call whenever the screen may have changed. */
-export function keepHistory<Screen>(screens: Screens<Screen>, mayAddEntries: boolean): () => void {
+export function trackScreenHistory<Screen>(
+  screens: Screens<Screen>,
+  mayAddEntries: boolean,
+): () => void {
   const { history, location } = window;
   const read = () => ({ screen: screens.current(), href: location.href, title: document.title });
   let entry = read();

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { readAddress, withSavedPlace } from "./page-address.ts";
-import { addressOfFrame, localBeginningOf, placeInLink } from "./shared-address.ts";
+import { addressOfFrame, localPrefixOf, placeInLink } from "./shared-address.ts";
 
 test.each([
   ["http://127.0.0.1:10101/#lesson=election", "127.0.0.1"],
@@ -10,7 +10,7 @@ test.each([
   ["https://localhost.example/raft.html", undefined],
   ["http://10.0.0.7:10101/", undefined],
 ])("the local beginning of %s is %s", (link, beginning) => {
-  expect(localBeginningOf(link)).toBe(beginning);
+  expect(localPrefixOf(link)).toBe(beginning);
 });
 
 test("a saved classroom keeps the lecture and its step, and no token or exporter", () => {

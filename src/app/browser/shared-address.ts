@@ -5,7 +5,7 @@ import { LECTURE_RUN, readAddress } from "./page-address.ts";
 const OF_LECTURE: ReadonlySet<string> = new Set(["lecture", "run"]);
 
 /** How a link begins that only this computer can open; undefined for any other link. */
-export function localBeginningOf(link: string): string | undefined {
+export function localPrefixOf(link: string): string | undefined {
   const { protocol, hostname } = new URL(link);
   if (protocol === "file:") return protocol;
   return isLoopbackUrl(link) ? hostname : undefined;

@@ -6,7 +6,7 @@ import { performRequest } from "./perform-request.ts";
 import { EmbedReporter } from "./embed-reporter.ts";
 import {
   mayGetLiveData,
-  mayGetAnswers,
+  mayGetResponses,
   isFramedBySameOrigin,
   parseOrigins,
 } from "./trusted-origins.ts";
@@ -66,7 +66,7 @@ function listen(
     else send({ type: about === "ping" ? "pong" : "done", id, about });
   };
   page.addEventListener("message", ({ source, origin: from, data }: MessageEvent<unknown>) => {
-    if (source !== parent || !mayGetAnswers(embeddingPage(from))) return;
+    if (source !== parent || !mayGetResponses(embeddingPage(from))) return;
     const received = readRequest(data);
     if (received === undefined) return;
     const { id, about, request } = received;

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import {
   mayGetLiveData,
-  mayGetAnswers,
+  mayGetResponses,
   isFramedBySameOrigin,
   parseOrigins,
 } from "./trusted-origins.ts";
@@ -25,10 +25,9 @@ describe("who the page around is", () => {
     ["file://", [], false, false],
     ["", [], false, false],
   ])("%s, where %j may frame it: answered %s, hears live %s", (origin, named, answered, live) => {
-    expect([mayGetAnswers(around(origin, named)), mayGetLiveData(around(origin, named))]).toEqual([
-      answered,
-      live,
-    ]);
+    expect([mayGetResponses(around(origin, named)), mayGetLiveData(around(origin, named))]).toEqual(
+      [answered, live],
+    );
   });
 
   test("the server's list", () => {

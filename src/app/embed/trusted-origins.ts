@@ -8,7 +8,7 @@ interface EmbeddingPage {
 }
 
 /** A page without an origin gets no response, because any page could receive it. */
-export function mayGetAnswers({ origin, allowedOrigins, ownOrigin }: EmbeddingPage): boolean {
+export function mayGetResponses({ origin, allowedOrigins, ownOrigin }: EmbeddingPage): boolean {
   if (!/^https?:\/\//.test(origin)) return false;
   return allowedOrigins.length === 0 || origin === ownOrigin || allowedOrigins.includes(origin);
 }

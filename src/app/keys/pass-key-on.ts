@@ -12,7 +12,7 @@ const PARTS = {
 const MOST_FRAMES = 600;
 
 /** The ring is never moved or zoomed, and has no sequence: the operator's view has those. */
-export function isForPicture(event: KeyboardEvent): boolean {
+export function needsOperatorView(event: KeyboardEvent): boolean {
   const action = actionOf(PAGE_KEYS, event) ?? actionOf(GRAPH_KEYS, event) ?? "";
   return ["nextViewMode", "zoomIn", "zoomOut", "fit", "pan", "nudge"].includes(action);
 }

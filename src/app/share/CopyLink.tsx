@@ -10,7 +10,7 @@ import { daemonExporters, readMetaTag, withParameters } from "../browser/index.t
 import { withEachRun, withRun } from "../browser/links.ts";
 import { type ExcerptLink, createExcerptLink } from "../capture/excerpt.ts";
 import { captureOf } from "../capture/capture.ts";
-import { type Shared, asChosen } from "./save-files.ts";
+import { type ShareInput, applyLogLineChoice } from "./save-files.ts";
 import { replayParameters } from "../slow-motion/index.ts";
 import type { AppState } from "../store/index.ts";
 import { type LinkPage, linkPage } from "./link-page.ts";
@@ -128,7 +128,7 @@ const PENDING: SharedLink = { type: "pending" };
  * `goesOn`: the time range follows the live view, and changes every second.
  */
 export function useLink(
-  shared: Pick<Shared, "session" | "timeRange" | "title" | "goesOn" | "hasLines">,
+  shared: Pick<ShareInput, "session" | "timeRange" | "title" | "goesOn" | "hasLines">,
 ): SharedLink {
   const { session, timeRange, title, goesOn, hasLines } = shared;
   const { store } = usePage();
@@ -147,7 +147,7 @@ export function useLink(
     }
     const excerpt = await captureOf(store).excerpt({ from, to, title, loops: true });
     if (excerpt === undefined) return PENDING;
-    const link = await createExcerptLink(asChosen(excerpt, hasLines), page);
+    const link = await createExcerptLink(applyLogLineChoice(excerpt, hasLines), page);
     return sharedLink(link, excerpt.from);
   });
   useEffect(() => {

@@ -10,7 +10,7 @@ import { shareText } from "./export.text.ts";
 import { type SequenceFormat, sequenceSaver } from "../sequence/index.ts";
 import { MenuButton } from "../ui/MenuButton.tsx";
 import { ShareIcon } from "./ShareIcon.tsx";
-import { type Shared, copyReport, saveRecording, saveReport, saveVideo } from "./save-files.ts";
+import { type ShareInput, copyReport, saveRecording, saveReport, saveVideo } from "./save-files.ts";
 import { type ImageKind, saveImage } from "./save-images.ts";
 import type { Jobs } from "./use-job.ts";
 
@@ -23,7 +23,7 @@ const IMAGES = [
 ] as const satisfies readonly { id: string; kind: ImageKind; format: SequenceFormat }[];
 
 interface FileButtonsProps {
-  readonly shared: Shared;
+  readonly shared: ShareInput;
   readonly jobs: Jobs;
   /** A video is about to be recorded: the page plays its time range. */
   readonly onVideo: () => void;

@@ -8,9 +8,9 @@ import { type TimeRange, type TimeRangeName, instantInIncident } from "./time-ra
 import type { AppState, AppStore } from "../store/index.ts";
 import { appStateAt } from "../playback/index.ts";
 import { usePage } from "../ui/page/index.ts";
-import { drawImage, viewOfImage } from "./save-images.ts";
-import type { Shared } from "./save-files.ts";
-import { type SharedTimeRange, openCard } from "./use-time-range.ts";
+import { drawImage, stateOfImage } from "./save-images.ts";
+import type { ShareInput } from "./save-files.ts";
+import { type SharedTimeRange, openedCard } from "./use-time-range.ts";
 
 /** A delay before drawing, so that typing a title stays fast. */
 const FIRST_MS = 100;
@@ -18,16 +18,16 @@ const EVERY_MS = 1_000;
 /** Sharp at the panel's width, also on a screen with small pixels. */
 const RATIO = 0.5;
 
-export function Preview({ shared }: { shared: Shared }) {
+export function Preview({ shared }: { shared: ShareInput }) {
   const canvas = useRef<HTMLCanvasElement>(null);
-  const { store, pictured, composer, title, theme } = shared;
+  const { store, imageState, composer, title, theme } = shared;
   const hasSequence = useStore(sequenceSaver, ({ save }) => save !== undefined);
   useEffect(() => {
     let drawnAt: unknown;
     const draw = (): void => {
       const kind = hasSequence ? "sequence" : "graph";
-      const image = { store, pictured, composer, title, theme };
-      const { session, slowMotion } = viewOfImage(image, kind);
+      const image = { store, imageState, composer, title, theme };
+      const { session, slowMotion } = stateOfImage(image, kind);
       const at = slowMotion ?? session?.playheadTime();
       if (canvas.current === null || at === drawnAt) return;
       drawnAt = at;
@@ -39,7 +39,7 @@ export function Preview({ shared }: { shared: Shared }) {
       window.clearTimeout(first);
       window.clearInterval(next);
     };
-  }, [store, pictured, composer, title, theme, hasSequence]);
+  }, [store, imageState, composer, title, theme, hasSequence]);
   return (
     <div className="share-preview" role="img" aria-label={shareText.preview}>
       <canvas ref={canvas} />
@@ -51,16 +51,16 @@ export function Preview({ shared }: { shared: Shared }) {
  * The instant that an image shows: the one in view, if it is in the time range, else its end. The
  * image of an incident is of the incident itself, not of the seconds around it.
  */
-export function usePictured({ name, timeRange, goesOn }: SharedTimeRange): () => AppState {
+export function useImageState({ name, timeRange, goesOn }: SharedTimeRange): () => AppState {
   const { store } = usePage();
   const { from, to } = timeRange;
   return useMemo(
-    () => createPictured(store, name, { from, to }, goesOn),
+    () => imageStateGetter(store, name, { from, to }, goesOn),
     [store, name, from, to, goesOn],
   );
 }
 
-function createPictured(
+function imageStateGetter(
   store: AppStore,
   name: TimeRangeName,
   { from, to }: TimeRange,
@@ -72,7 +72,7 @@ function createPictured(
     const { session } = state;
     if (session === undefined || state.slowMotion !== undefined) return state;
     const inView = session.playheadTime();
-    const card = name === "incident" ? openCard(state, session) : undefined;
+    const card = name === "incident" ? openedCard(state, session) : undefined;
     const inTimeRange = goesOn || (from <= inView && inView <= to) ? inView : to;
     const at = card === undefined ? inTimeRange : instantInIncident(card, inView, to);
     if (at === inView) return state;

@@ -15,10 +15,10 @@ import { mayHoldBackFiles } from "../capture/file-output.ts";
 import { CopyLink, useLink } from "./CopyLink.tsx";
 import { FileButtons } from "./FileButtons.tsx";
 import { LogLines } from "./LogLines.tsx";
-import { Preview, usePictured } from "./Preview.tsx";
+import { Preview, useImageState } from "./Preview.tsx";
 import { Progress } from "./Progress.tsx";
 import { proposedTitle } from "./proposed-title.ts";
-import { type Shared, saveReplay } from "./save-files.ts";
+import { type ShareInput, saveReplay } from "./save-files.ts";
 import css from "./share.css?inline";
 import { useJobs } from "./use-job.ts";
 import { type SharedTimeRange, useTimeRange } from "./use-time-range.ts";
@@ -68,11 +68,11 @@ function ShareForm({ session, stage }: { session: Session; stage: Stage | undefi
   const timeRange = useTimeRange(session);
   const { name } = timeRange;
   const range = timeRange.timeRange;
-  const pictured = usePictured(timeRange);
+  const imageState = useImageState(timeRange);
   // The title changes only with the time range: nobody can edit a title that keeps changing.
   const proposed = useMemo(
-    () => proposedTitle(pictured(), session, name, range),
-    [pictured, session, name, range],
+    () => proposedTitle(imageState(), session, name, range),
+    [imageState, session, name, range],
   );
   const [typed, setTyped] = useState<string | undefined>(undefined);
   const theme = useTheme();
@@ -86,7 +86,7 @@ function ShareForm({ session, stage }: { session: Session; stage: Stage | undefi
   const shared = {
     store,
     actions,
-    pictured,
+    imageState,
     pageLayout,
     composer,
     session,
@@ -98,7 +98,7 @@ function ShareForm({ session, stage }: { session: Session; stage: Stage | undefi
     hasLines,
   };
   const saveReplayFile = (): void =>
-    jobs.run((control) => saveReplay(shared satisfies Shared, control), {
+    jobs.run((control) => saveReplay(shared satisfies ShareInput, control), {
       title: shareText.replay.running,
     });
   const isRun = session.controls !== undefined;

@@ -8,7 +8,7 @@ import { picturedProblems } from "../../core/picture/problems/pictured-problems.
 import type { Problem } from "../../core/stream/protocol/index.ts";
 import { createPictureFixture } from "../../../tests/support/core/picture-fixture.ts";
 import { problem } from "../../../tests/support/core/problem-fixture.ts";
-import { pictureSvg } from "./graph-svg.ts";
+import { sceneSvg } from "./graph-svg.ts";
 
 const HOSTILE = `<script>alert("1")</script>&\u0000\u202e`;
 
@@ -42,7 +42,7 @@ function picture(first = "leader", problems: readonly Problem[] = []) {
     reducedMotion: false,
     problems: picturedProblems(problems),
   });
-  return { scene, svg: pictureSvg(scene, `A ${HOSTILE}`, "described") };
+  return { scene, svg: sceneSvg(scene, `A ${HOSTILE}`, "described") };
 }
 
 const count = (text: string, part: string): number => text.split(part).length - 1;
@@ -51,7 +51,7 @@ test("a picture has the links that no arrow replaces", () => {
   const fixture = createPictureFixture(["a", "b", "c"]);
   fixture.send(0, "a", "b");
   const { scene } = createSceneComposer(fixture.eventLog)(fixture.at(10));
-  expect(pictureSvg(scene, "", "").match(/class="link"/g)).toHaveLength(2);
+  expect(sceneSvg(scene, "", "").match(/class="link"/g)).toHaveLength(2);
 });
 
 describe("the picture as SVG", () => {

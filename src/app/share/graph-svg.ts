@@ -14,7 +14,7 @@ import {
 } from "../graph/paint/index.ts";
 
 /** Screen readers read `title` and `description` out. Any text is safe. */
-export function pictureSvg(scene: Scene, title: string, description: string): string {
+export function sceneSvg(scene: Scene, title: string, description: string): string {
   const image = {
     size: scene.size,
     background: PALETTES[scene.theme].background,

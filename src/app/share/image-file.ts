@@ -8,7 +8,7 @@ import { logInView } from "../replicated-log/log-in-view.ts";
 import { wantsLog } from "../replicated-log/log-visibility.ts";
 import { LOG_WIDTH, paintLog } from "../replicated-log/paint-log.ts";
 import { captionOf } from "./caption.ts";
-import { pictureSvg } from "./graph-svg.ts";
+import { sceneSvg } from "./graph-svg.ts";
 import { type ImageCaption, captionHeight, captionLayout, paintCaption } from "./paint-caption.ts";
 import { sessionTitle } from "../store/session-title.ts";
 
@@ -77,7 +77,7 @@ export function graphSvg(scene: Scene, state: AppState, title: string): string {
   const description = status === undefined ? "" : `${leadershipSentence(status)}. ${status.quorum}`;
   const name = session === undefined ? "Raftglass" : sessionTitle(session);
   const { size, theme } = scene;
-  const graph = pictureSvg(scene, name, description);
+  const graph = sceneSvg(scene, name, description);
   const wider = { ...size, width: size.width + LOG_WIDTH };
   const svg = wantsLog(state)
     ? extendedSvg(graph, wider, (pen) => paintLog(pen, logInView(state), size, theme))

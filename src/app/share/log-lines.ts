@@ -21,7 +21,7 @@ export function quotedLines(
 }
 
 /** File names and line numbers stay. */
-export const LOG_LINES: Redaction = {
+export const LOG_LINE_REDACTION: Redaction = {
   mayApply: (json) => /evidence|warnings|: \\*"/.test(json),
   text: (_key, text) => withoutQuotation(text),
   object: (_key, object) =>

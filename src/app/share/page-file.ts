@@ -1,9 +1,9 @@
 /**
  * Builds one HTML file with the page in it, which needs no server: a recording that replays, the
- * whole classroom, or the page of an exporter. `STARTER` makes modules of its scripts.
+ * whole classroom, or the page of an exporter. `STARTER_SCRIPT` makes modules of its scripts.
  * The build calls this too, so only `readPageFile` may use the page.
  */
-import { MODULE_PREFIX, STARTER } from "./page-starter.ts";
+import { MODULE_PREFIX, STARTER_SCRIPT } from "./page-starter.ts";
 
 const TEXT_LIMIT = 64_000_000;
 const FILE_LIST = "files.json";
@@ -87,7 +87,7 @@ async function createPage(content: PageContent, load: LoadPageFile): Promise<Blo
     opens,
     `<script type="text/plain" data-file="${LICENSES}">${licenses}</script>`,
     ...[...scripts].map(([path, code]) => storedScript(path, renameImports(code))),
-    `<script nonce="${nonce}" data-entry="${entry.replace("assets/", MODULE_PREFIX)}">${STARTER}`,
+    `<script nonce="${nonce}" data-entry="${entry.replace("assets/", MODULE_PREFIX)}">${STARTER_SCRIPT}`,
     "</script></body></html>\n",
   ];
   return new Blob([html.join("\n")], { type: "text/html" });

@@ -11,7 +11,7 @@ export const MODULE_PREFIX = "raftglass/";
  * This is text, not a function, so that no bundler makes it depend on other code. Its Trusted Types
  * policy, which an exporter's header demands, never leaves the block.
  */
-export const STARTER = `{
+export const STARTER_SCRIPT = `{
 const { nonce, dataset: { entry } } = document.currentScript;
 const rules = { createScript: (text) => text, createScriptURL: (url) => url };
 const policy = globalThis.trustedTypes?.createPolicy("raftglass-start", rules) ?? rules;

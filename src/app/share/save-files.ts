@@ -11,7 +11,7 @@ import type { TimeRange, TimeRangeName } from "./time-range.ts";
 import { incidentExportOf } from "./session-report.ts";
 import { filmTimeRange } from "./film.ts";
 import { filmSteps } from "./step-film.ts";
-import { LOG_LINES } from "./log-lines.ts";
+import { LOG_LINE_REDACTION } from "./log-lines.ts";
 import { StoredRecording } from "../files/open/index.ts";
 import type { Actions, Session, PlaybackControls, AppState, AppStore } from "../store/index.ts";
 import { copyLater } from "./copy-later.ts";
@@ -21,11 +21,11 @@ import { pageFileLoader, recordedRun, saveFile } from "./saving.ts";
 import type { JobControl } from "./use-job.ts";
 
 /** Everything that a file is made of. */
-export interface Shared {
+export interface ShareInput {
   readonly store: AppStore;
   readonly actions: Actions;
   /** The state that an image shows. */
-  readonly pictured: () => AppState;
+  readonly imageState: () => AppState;
   /** The layout of the graph on the page. */
   readonly pageLayout: () => Layout | undefined;
   readonly composer: ImageComposer;
@@ -41,26 +41,28 @@ export interface Shared {
 }
 
 /** The recording with or without its log lines. */
-export function asChosen<Recording extends ReplayRecording>(
+export function applyLogLineChoice<Recording extends ReplayRecording>(
   recording: Recording,
   hasLines: boolean,
 ): Recording {
-  return hasLines ? recording : { ...recording, text: redactRecording(recording.text, LOG_LINES) };
+  return hasLines
+    ? recording
+    : { ...recording, text: redactRecording(recording.text, LOG_LINE_REDACTION) };
 }
 
 /** A live time range is updated only once a second, but a file has everything up to the click. */
-function timeRangeOf({ session, timeRange, goesOn }: Shared): TimeRange {
+function timeRangeOf({ session, timeRange, goesOn }: ShareInput): TimeRange {
   return goesOn ? { ...timeRange, to: session.liveTime() } : timeRange;
 }
 
-export function saveReport(shared: Shared, format: "csv" | "json"): string {
+export function saveReport(shared: ShareInput, format: "csv" | "json"): string {
   const whole = rewriteJson(incidentExportOf(shared.session, timeRangeOf(shared)), SECRETS);
-  const report = shared.hasLines ? whole : rewriteJson(whole, LOG_LINES);
+  const report = shared.hasLines ? whole : rewriteJson(whole, LOG_LINE_REDACTION);
   if (format === "csv") return saveFile("raftglass-episodes.csv", reportCsv(report), "text/csv");
   return saveFile("raftglass-episodes.json", reportJson(report), "application/json");
 }
 
-export async function saveVideo(shared: Shared, control: JobControl): Promise<string> {
+export async function saveVideo(shared: ShareInput, control: JobControl): Promise<string> {
   const { store, actions, title, theme, timeRange } = shared;
   const { onProgress, signal } = control;
   const { slowMotion } = store.getState();
@@ -73,7 +75,10 @@ export async function saveVideo(shared: Shared, control: JobControl): Promise<st
   return saveFile(`raftglass.${film.type.replace("video/", "")}`, film, film.type);
 }
 
-export async function saveReplay(shared: Shared, control: JobControl): Promise<string | undefined> {
+export async function saveReplay(
+  shared: ShareInput,
+  control: JobControl,
+): Promise<string | undefined> {
   const recording = await recordingOf(shared, control, true);
   if (recording === undefined || control.signal.aborted) return undefined;
   const page = await createReplayPage(recording, pageFileLoader(control.signal));
@@ -81,7 +86,7 @@ export async function saveReplay(shared: Shared, control: JobControl): Promise<s
 }
 
 export async function saveRecording(
-  shared: Shared,
+  shared: ShareInput,
   control: JobControl,
 ): Promise<string | undefined> {
   const recording = await recordingOf(shared, control, false);
@@ -90,7 +95,10 @@ export async function saveRecording(
 }
 
 /** Where the browser refuses to copy the report, it is saved. */
-export async function copyReport(shared: Shared, control: JobControl): Promise<string | undefined> {
+export async function copyReport(
+  shared: ShareInput,
+  control: JobControl,
+): Promise<string | undefined> {
   const coming = writeReport(shared, control);
   const [isCopied, report] = await Promise.all([copyLater(coming), coming]);
   if (report === undefined) return undefined;
@@ -100,7 +108,7 @@ export async function copyReport(shared: Shared, control: JobControl): Promise<s
 }
 
 /** The report covers all that is open, whatever time range is chosen. */
-async function writeReport(shared: Shared, control: JobControl): Promise<string | undefined> {
+async function writeReport(shared: ShareInput, control: JobControl): Promise<string | undefined> {
   const { markdownOfLogs, markdownOfRecording } = await shared.actions.loadReportWriter();
   const { logs } = shared.session;
   const timeRange = { from: START, to: shared.session.liveTime() };
@@ -113,7 +121,7 @@ async function writeReport(shared: Shared, control: JobControl): Promise<string 
 
 /** All of a recording or a run is saved line for line; of a live cluster, what is in memory. */
 async function recordingOf(
-  shared: Shared,
+  shared: ShareInput,
   control: JobControl,
   loops: boolean,
 ): Promise<ReplayRecording | undefined> {
@@ -123,10 +131,10 @@ async function recordingOf(
   if (control.signal.aborted) return undefined;
   const stored = run ?? session.recording;
   if (name === "all" && stored !== undefined)
-    return asChosen({ title, text: redactRecording(await stored.text()) }, hasLines);
+    return applyLogLineChoice({ title, text: redactRecording(await stored.text()) }, hasLines);
   const excerpt = await captureOf(store).excerpt({ ...timeRange, title, loops }, run);
   if (excerpt === undefined) throw new Error(shareText.nothing);
-  return asChosen(excerpt, hasLines);
+  return applyLogLineChoice(excerpt, hasLines);
 }
 
 async function storedRun(

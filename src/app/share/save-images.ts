@@ -6,10 +6,10 @@ import type { AppState } from "../store/index.ts";
 import { shareText } from "./export.text.ts";
 import { type SequenceFormat, sequenceSaver } from "../sequence/index.ts";
 import { saveFile } from "./saving.ts";
-import type { Shared } from "./save-files.ts";
+import type { ShareInput } from "./save-files.ts";
 
 export type ImageKind = "graph" | "sequence";
-type ImageDeps = Pick<Shared, "store" | "pictured" | "composer" | "title" | "theme">;
+type ImageDeps = Pick<ShareInput, "store" | "imageState" | "composer" | "title" | "theme">;
 
 export async function saveImage(
   shared: ImageDeps,
@@ -24,8 +24,8 @@ export async function saveImage(
 }
 
 /** The sequence is saved as the page shows it, so its caption is of the instant in view. */
-export function viewOfImage({ store, pictured }: ImageDeps, kind: ImageKind): AppState {
-  return kind === "sequence" ? store.getState() : pictured();
+export function stateOfImage({ store, imageState }: ImageDeps, kind: ImageKind): AppState {
+  return kind === "sequence" ? store.getState() : imageState();
 }
 
 /** Rejects with a sentence where there is nothing to draw. */
@@ -36,7 +36,7 @@ export async function drawImage(
   ratio: number,
 ): Promise<void> {
   const { composer, title, theme } = shared;
-  const state = viewOfImage(shared, kind);
+  const state = stateOfImage(shared, kind);
   if (kind === "sequence") {
     const image = await createImageBitmap(await sequenceFile("png"));
     drawCaptioned(canvas, image, captionOf(state, title), theme);
@@ -49,7 +49,7 @@ export async function drawImage(
 
 async function imageSvg(shared: ImageDeps, kind: ImageKind): Promise<string> {
   const { composer, title, theme } = shared;
-  const state = viewOfImage(shared, kind);
+  const state = stateOfImage(shared, kind);
   if (kind === "graph") {
     const scene = composer.compose(state, theme)?.scene;
     if (scene === undefined) throw new Error(shareText.nothing);

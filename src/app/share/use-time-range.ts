@@ -90,7 +90,7 @@ function chosenTimeRange(state: AppState, session: Session, choice: Choice): Cho
 }
 
 /** The card of the incident that is open, if any. */
-export function openCard(
+export function openedCard(
   { incidentAt, tableCluster }: AppState,
   session: Session,
 ): IncidentCard | undefined {
@@ -116,7 +116,7 @@ function currentTimeRanges(
     last: session.liveTime(),
     at: session.playheadTime(),
     loop: marked,
-    incident: replayed ?? openCard(state, session),
+    incident: replayed ?? openedCard(state, session),
   });
 }
 

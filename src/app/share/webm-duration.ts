@@ -3,7 +3,7 @@
  * long the film will be, and players can't seek without. The format: RFC 8794 (EBML), RFC 9559
  * (Matroska).
  */
-export const ID = {
+export const EBML_ID = {
   head: 0x1a45dfa3,
   docType: 0x4282,
   version: 0x4287,
@@ -31,7 +31,11 @@ export const ID = {
   block: 0xa1,
 } as const;
 /** Their content is read as if it followed them, because their length may be unknown. */
-const CONTAINERS: ReadonlySet<number> = new Set([ID.segment, ID.cluster, ID.blockGroup]);
+const CONTAINERS: ReadonlySet<number> = new Set([
+  EBML_ID.segment,
+  EBML_ID.cluster,
+  EBML_ID.blockGroup,
+]);
 
 /** How long the last frame is shown. */
 const LAST_PICTURE_MS = 33;
@@ -51,16 +55,16 @@ export async function withDuration(film: Blob): Promise<Blob> {
   const { info, lastTime } = readFilm(bytes);
   if (info === undefined || lastTime === undefined) return film;
   const rest = [...elementsIn(bytes, info.content, info.end)]
-    .filter(({ id }) => id !== ID.duration)
+    .filter(({ id }) => id !== EBML_ID.duration)
     .map(({ begin, end }) => bytes.slice(begin, end));
   const duration = new DataView(new ArrayBuffer(11));
-  duration.setUint16(0, ID.duration);
+  duration.setUint16(0, EBML_ID.duration);
   // The length of what follows: a number of 8 bytes.
   duration.setUint8(2, 0x88);
   duration.setFloat64(3, lastTime + LAST_PICTURE_MS);
   const length = rest.reduce((sum, { byteLength }) => sum + byteLength, duration.byteLength);
   const head = new DataView(new ArrayBuffer(8));
-  head.setUint32(0, ID.info);
+  head.setUint32(0, EBML_ID.info);
   // The length in 4 bytes, of which the first bits say so.
   head.setUint32(4, 0x10000000 + length);
   const parts = [film.slice(0, info.begin), head, duration, ...rest, film.slice(info.end)];
@@ -75,10 +79,10 @@ function readFilm(bytes: Uint8Array): { info?: EbmlElement; lastTime?: number } 
   for (const element of elementsIn(bytes, 0, bytes.length)) {
     const { id, content, end } = element;
     // Positions or a length that a longer head would make wrong.
-    if (id === ID.seekHead || (id === ID.segment && end !== Infinity)) return {};
-    if (id === ID.info) info = element;
-    if (id === ID.clusterTime) clusterTime = numberIn(bytes, content, end);
-    if (id !== ID.simpleBlock && id !== ID.block) continue;
+    if (id === EBML_ID.seekHead || (id === EBML_ID.segment && end !== Infinity)) return {};
+    if (id === EBML_ID.info) info = element;
+    if (id === EBML_ID.clusterTime) clusterTime = numberIn(bytes, content, end);
+    if (id !== EBML_ID.simpleBlock && id !== EBML_ID.block) continue;
     // After the track's number: the time since the cluster's, which may be negative.
     const at = content + lengthOfNumber(bytes[content] ?? 0);
     const since = (((bytes[at] ?? 0) << 24) >> 16) + (bytes[at + 1] ?? 0);

@@ -1,6 +1,6 @@
 /** Puts VP8 pictures into a WebM file, as RFC 8794 (EBML) and RFC 9559 (Matroska) describe it. */
 import type { Size } from "../../core/base/index.ts";
-import { ID } from "./webm-duration.ts";
+import { EBML_ID } from "./webm-duration.ts";
 
 export interface EncodedPicture {
   readonly ms: number;
@@ -26,21 +26,28 @@ export function webmFile(pictures: readonly EncodedPicture[], { width, height }:
       clusters.push(cluster);
     }
     const head = Uint8Array.of(FIRST_TRACK, ...bigEndian(ms - cluster.ms, 2), isKey ? KEY_FLAG : 0);
-    cluster.blocks.push(element(ID.simpleBlock, [head, bytes]));
+    cluster.blocks.push(element(EBML_ID.simpleBlock, [head, bytes]));
   }
   const track = element(
-    ID.trackEntry,
-    ...[ID.trackNumber, ID.trackUid, ID.trackType].map((id) => field(id, 1)),
-    field(ID.codec, "V_VP8"),
-    element(ID.video, field(ID.width, width), field(ID.height, height)),
+    EBML_ID.trackEntry,
+    ...[EBML_ID.trackNumber, EBML_ID.trackUid, EBML_ID.trackType].map((id) => field(id, 1)),
+    field(EBML_ID.codec, "V_VP8"),
+    element(EBML_ID.video, field(EBML_ID.width, width), field(EBML_ID.height, height)),
   );
-  const makers = [ID.muxingApp, ID.writingApp].map((id) => field(id, "Raftglass"));
+  const makers = [EBML_ID.muxingApp, EBML_ID.writingApp].map((id) => field(id, "Raftglass"));
   const parts = [
-    element(ID.head, field(ID.docType, "webm"), field(ID.version, 2), field(ID.readVersion, 2)),
-    [bigEndian(ID.segment, 4), Uint8Array.of(UNKNOWN_LENGTH)],
-    element(ID.info, field(ID.nanosecondsPerTick, 1e6), ...makers),
-    element(ID.tracks, track),
-    ...clusters.map(({ ms, blocks }) => element(ID.cluster, field(ID.clusterTime, ms), ...blocks)),
+    element(
+      EBML_ID.head,
+      field(EBML_ID.docType, "webm"),
+      field(EBML_ID.version, 2),
+      field(EBML_ID.readVersion, 2),
+    ),
+    [bigEndian(EBML_ID.segment, 4), Uint8Array.of(UNKNOWN_LENGTH)],
+    element(EBML_ID.info, field(EBML_ID.nanosecondsPerTick, 1e6), ...makers),
+    element(EBML_ID.tracks, track),
+    ...clusters.map(({ ms, blocks }) =>
+      element(EBML_ID.cluster, field(EBML_ID.clusterTime, ms), ...blocks),
+    ),
   ];
   return new Blob(parts.flat(), { type: "video/webm" });
 }

@@ -1,5 +1,5 @@
 /** The report of `raftglass history --markdown`, of what is open. Loaded when it is asked for. */
-import { LOG_LINES } from "../../app/share/log-lines.ts";
+import { LOG_LINE_REDACTION } from "../../app/share/log-lines.ts";
 import { rewriteJson } from "../../core/base/index.ts";
 import {
   type Answer,
@@ -16,11 +16,11 @@ import { asOpened } from "./opened-logs.ts";
 export function markdownOfLogs(shown: SessionLogs, hasLines: boolean): string {
   const logs = asOpened(shown);
   if (hasLines) return markdownOf(answerOf(reportOfLogs(logs.history, logs)));
-  const unread = rewriteJson(logs.unread, LOG_LINES);
+  const unread = rewriteJson(logs.unread, LOG_LINE_REDACTION);
   const answer = answerOf(reportOfLogs(logs.history, { ...logs, unread }));
   const { status, problems, unexplained, members, history } = answer;
   const quoting = { status, problems, unexplained, members, history };
-  return markdownOf({ ...answer, ...rewriteJson(quoting, LOG_LINES) });
+  return markdownOf({ ...answer, ...rewriteJson(quoting, LOG_LINE_REDACTION) });
 }
 
 export function markdownOfRecording(text: string): string {

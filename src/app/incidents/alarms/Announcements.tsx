@@ -6,11 +6,11 @@ import { alarmsText } from "./alarms.text.ts";
 import { WholeNames } from "../../ui/controls/index.ts";
 import { useAppStore } from "../../ui/page/index.ts";
 import { type AlarmState, alarmKey, useAlarmText, useAlarms } from "./alarm-monitor.ts";
-import { isWarning, useAttention } from "./use-explained-line.ts";
+import { isWarning, useAlarmsNeedingAttention } from "./use-explained-line.ts";
 
 export function Announcements({ line }: { line: StatusLine }) {
   const alarms = useAlarms();
-  const first = useAttention().find((alarm) => !isOver(alarm, line));
+  const first = useAlarmsNeedingAttention().find((alarm) => !isOver(alarm, line));
   const hasProblems = useAppStore((state) => allProblems(state).length > 0);
   return (
     <>

@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import { fakePage } from "../../../../tests/support/app/fake-session.ts";
 import { encode } from "../../../core/stream/protocol/index.ts";
-import { describeLoss } from "./use-explained-line.ts";
+import { describeLeaderLoss } from "./use-explained-line.ts";
 
 test("a deleted leader keeps its name", () => {
   const page = fakePage(undefined, 16_384);
@@ -14,5 +14,7 @@ test("a deleted leader keeps its name", () => {
   page.advance(0, encode({ type: "state", nodes }));
   page.advance(5_000, encode({ type: "nodechange", action: "delete", node: { uuid: "uuid-0" } }));
   page.advance(7_000);
-  expect(describeLoss(page.live, page.store.getState().cluster)).toBe("node-0 left the cluster.");
+  expect(describeLeaderLoss(page.live, page.store.getState().cluster)).toBe(
+    "node-0 left the cluster.",
+  );
 });

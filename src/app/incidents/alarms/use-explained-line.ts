@@ -20,12 +20,12 @@ export function useExplainedLine(): ExplainedLine {
   const textOf = useAlarmText();
   const session = useAppStore((state) => state.session);
   const cluster = useAppStore((state) => state.tableCluster);
-  const attention = useAttention();
+  const attention = useAlarmsNeedingAttention();
   const warning = line.trouble === undefined ? attention.find(isWarning) : undefined;
   const alarm = warning && textOf(warning, alarms).title;
   const advice = attention[0] === undefined ? line.advice : textOf(attention[0], alarms).advice;
   const isLeaderless = session !== undefined && line.trouble === "leaderless";
-  const cause = line.cause || (isLeaderless ? describeLoss(session, cluster) : "");
+  const cause = line.cause || (isLeaderless ? describeLeaderLoss(session, cluster) : "");
   return useMemo(
     () => ({ ...line, cause, advice, alarm, warning: alarm ?? line.warning }),
     [line, cause, advice, alarm],
@@ -33,7 +33,7 @@ export function useExplainedLine(): ExplainedLine {
 }
 
 /** Confirmed alarms that need attention, the most urgent first; none while the past is in view. */
-export function useAttention(): readonly Alarm[] {
+export function useAlarmsNeedingAttention(): readonly Alarm[] {
   const { active } = useAlarms();
   const isNow = useAppStore((state) => state.time === undefined);
   return active
@@ -46,7 +46,7 @@ export function isWarning(alarm: Alarm): boolean {
   return kindOf(alarm).severity === "warning";
 }
 
-export function describeLoss(session: Session, cluster: AppState["cluster"]): string {
+export function describeLeaderLoss(session: Session, cluster: AppState["cluster"]): string {
   const incident = incidentAt(session, "leaderless", session.playheadTime());
   if (incident?.type !== "leaderless" || incident.lost === undefined) return "";
   const { uuid, how, transferredTo } = incident.lost;

@@ -6,7 +6,7 @@ import type { Session } from "../../store/index.ts";
 import type { SessionLogs } from "../../store/session-logs.ts";
 import { CardText } from "../cards/CardText.tsx";
 import { MemberList } from "./MemberList.tsx";
-import { QUOTES, Quotes } from "./Quotes.tsx";
+import { QUOTES_LIMIT, Quotes } from "./Quotes.tsx";
 import { problemsText as text } from "./problems.text.ts";
 
 const TEXT_LENGTH = 600;
@@ -40,12 +40,14 @@ export function AnswerSentence(props: { text: string }) {
 /** `title`: above where to read on. */
 export function Warnings({ logs, title }: { logs: SessionLogs; title: string }) {
   const { status, unexplained: { warnings = [], check = "" } = {} } = logs.answer;
-  const quotes = warnings.slice(0, QUOTES).map(({ place, often, text, at = status.at ?? 0 }) => ({
-    ...place,
-    text,
-    note: often,
-    at: logs.instantOf(at),
-  }));
+  const quotes = warnings
+    .slice(0, QUOTES_LIMIT)
+    .map(({ place, often, text, at = status.at ?? 0 }) => ({
+      ...place,
+      text,
+      note: often,
+      at: logs.instantOf(at),
+    }));
   if (check === "") return null;
   return (
     <div className="problem-details">

@@ -7,14 +7,14 @@ import { useActions, useAppStore } from "../../ui/page/index.ts";
 import { Button } from "../../ui/controls/index.ts";
 import { problemsText as text } from "./problems.text.ts";
 
-export const QUOTES = 2;
+export const QUOTES_LIMIT = 2;
 const QUOTE_LENGTH = 240;
 
 /** The first line of each problem, then their second ones. */
 export function quotedIn(problems: readonly Problem[]): readonly Evidence[] {
   const all = [0, 1].flatMap((index) => problems.flatMap(({ evidence }) => evidence[index] ?? []));
   const byLine = new Map(all.toReversed().map((quote) => [keyOf(quote), quote]));
-  return all.filter((quote) => byLine.get(keyOf(quote)) === quote).slice(0, QUOTES);
+  return all.filter((quote) => byLine.get(keyOf(quote)) === quote).slice(0, QUOTES_LIMIT);
 }
 
 function keyOf({ file, line, text: whole, note }: Evidence): string {

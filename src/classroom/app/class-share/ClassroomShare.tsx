@@ -2,11 +2,7 @@
 import { type ReactNode, useState } from "react";
 import { runTextForStudents } from "../../core/simulation/index.ts";
 import { withEachRun, withRun } from "../../../app/browser/links.ts";
-import {
-  addressOfFrame,
-  localBeginningOf,
-  placeInLink,
-} from "../../../app/browser/shared-address.ts";
+import { addressOfFrame, localPrefixOf, placeInLink } from "../../../app/browser/shared-address.ts";
 import { Dialog } from "../../../app/ui/Dialog.tsx";
 import { Button, Icon } from "../../../app/ui/controls/index.ts";
 import { CopyButton } from "../../../app/ui/CopyButton.tsx";
@@ -65,7 +61,7 @@ export function EmbedButton(props: { link?: LinkNow; offersFile?: boolean }) {
 }
 
 function frameWarning(link: string): string | undefined {
-  const beginning = localBeginningOf(link);
+  const beginning = localPrefixOf(link);
   if (beginning !== undefined) return text.embed.isLocal(beginning);
   // Our server names an exporter in every page, and allows frames only on request.
   const has = (name: string): boolean => document.querySelector(`meta[name=${name}]`) !== null;
@@ -75,7 +71,7 @@ function frameWarning(link: string): string | undefined {
 
 /** Nothing, unless the page's links lead to the viewer's own computer. */
 export function LocalLinkWarning() {
-  const beginning = localBeginningOf(window.location.href);
+  const beginning = localPrefixOf(window.location.href);
   return beginning === undefined ? null : <Warning text={text.link.isLocal(beginning)} />;
 }
 
@@ -146,7 +142,7 @@ export function ClassroomShare() {
   const link = useLinkNow();
   const ownLink = (): string => classroomLink(store.getState()) ?? "";
   const isAuthor = link() !== ownLink();
-  const isLocal = localBeginningOf(window.location.href) !== undefined;
+  const isLocal = localPrefixOf(window.location.href) !== undefined;
   return (
     <Dialog
       title={shareText.title}

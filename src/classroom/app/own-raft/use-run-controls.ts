@@ -4,7 +4,7 @@ import type { Instant } from "../../../core/base/index.ts";
 import type { TestRun } from "../../core/own-raft/index.ts";
 import { actionOf } from "../../../app/keys/key-table.ts";
 import { OWN_RAFT_KEYS } from "../../../app/keys/lazy-keys.ts";
-import { isForPicture, passKeyOn } from "../../../app/keys/pass-key-on.ts";
+import { needsOperatorView, passKeyOn } from "../../../app/keys/pass-key-on.ts";
 import { usePage } from "../../../app/ui/page/index.ts";
 import { useTimeControls } from "../../../app/timeline/transport/time-controls.ts";
 import { runTimeKey } from "../../../app/timeline/transport/time-keys.ts";
@@ -40,7 +40,7 @@ export function useRunControls(run: TestRun, toFinding: (by: number) => void): (
     const area = target.matches(".run-strip") ? "controls" : "picture";
     if (name !== undefined) own[name]();
     else if (!runTimeKey(event, area, { ...controls, toggle })) {
-      if (!isForPicture(event)) return;
+      if (!needsOperatorView(event)) return;
       actions.setOperatorView(true);
       passKeyOn(event, "picture");
     }

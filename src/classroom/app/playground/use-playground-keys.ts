@@ -2,7 +2,7 @@
 import { useEffect, useEffectEvent } from "react";
 import { actionOf } from "../../../app/keys/key-table.ts";
 import { PLAYGROUND_KEYS, TIMELINE_KEYS } from "../../../app/keys/lazy-keys.ts";
-import { isForPicture, passKeyOn } from "../../../app/keys/pass-key-on.ts";
+import { needsOperatorView, passKeyOn } from "../../../app/keys/pass-key-on.ts";
 import { usePage } from "../../../app/ui/page/index.ts";
 import { useTimeControls } from "../../../app/timeline/transport/time-controls.ts";
 import { runTimeKey } from "../../../app/timeline/transport/time-keys.ts";
@@ -32,7 +32,7 @@ export function usePlaygroundKeys(projector: ProjectorView, canAct: boolean) {
       return true;
     const isForTimeline =
       isOnStrip && name === undefined && actionOf(TIMELINE_KEYS, event) !== undefined;
-    if (isForTimeline || isForPicture(event)) {
+    if (isForTimeline || needsOperatorView(event)) {
       actions.setOperatorView(true);
       passKeyOn(event, isForTimeline ? "timeline" : "picture");
     } else if (name === undefined) return false;
