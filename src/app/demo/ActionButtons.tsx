@@ -1,4 +1,4 @@
-/** The dock's buttons that act on the demo's cluster. */
+/** The buttons that act on the demo's cluster: write, crash, restart, and split or heal. */
 import type { ReactNode } from "react";
 import { type DemoAction, REAL_ETCD } from "../../core/stream/protocol/index.ts";
 import { shortcutOf } from "../keys/key-table.ts";
@@ -29,7 +29,8 @@ export function ActionButtons({ path }: { path: string }) {
     const { verb, hint, needs } = text[action];
     const obstacle = choices === undefined ? text.unreachable : needs;
     const shortcut = shortcutOf(DEMO_KEYS, action);
-    // With `disabled`, a button would lose the focus as soon as it had done its work.
+    // Uses `aria-disabled`, because a `disabled` button would lose the focus as soon as its own
+    // action made it unavailable.
     return (
       <ActionButton
         action={action}

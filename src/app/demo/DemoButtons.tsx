@@ -10,14 +10,17 @@ import { demoText as text } from "./demo.text.ts";
 
 const ActionButtons = lazyPart(async () => (await import("./ActionButtons.tsx")).ActionButtons);
 
-/** Any stream can claim to be a demo, so the page's server must name it as its own. */
+/**
+ * Whether the page shows the demo that its own server runs. Any stream can claim to be a demo, so
+ * its address must also match the one in the page's meta tag.
+ */
 function showsServedDemo(state: AppState): boolean {
   return (
     isDemo(state) && sourceTitle(state) === hostAndPort(readMetaTag("raftglass-exporter") ?? "")
   );
 }
 
-/** Where the buttons send their actions; undefined if the page has no such buttons. */
+/** The URL path to which the demo's buttons post their actions; undefined if they are not shown. */
 function useActionsPath(): string | undefined {
   const path = readMetaTag("raftglass-demo");
   const isShown = useAppStore((state) => path !== undefined && showsServedDemo(state));
@@ -36,7 +39,7 @@ export function DemoActions() {
   );
 }
 
-/** The buttons come last on the page, so a link at its start leads the keyboard there. */
+/** A skip link that takes keyboard users to the demo's buttons, which come last on the page. */
 export function DemoSkipLink() {
   return (
     useActionsPath() !== undefined && (
@@ -47,13 +50,19 @@ export function DemoSkipLink() {
   );
 }
 
-/** Follows the link without a change of the page's address, which holds the page's options. */
+/**
+ * Focuses the first demo button. The link is not followed, because that would replace the URL's
+ * hash, which holds the page's options.
+ */
 function focusActions(event: { preventDefault(): void }): void {
   event.preventDefault();
   document.querySelector<HTMLElement>(".demo-actions > button")?.focus();
 }
 
-/** The page's server found the exporters' usual port taken. */
+/**
+ * A button that connects to the exporters' usual port. It appears if the demo found that port in
+ * use, perhaps by the exporter of the viewer's own cluster.
+ */
 export function LocalExporterOffer() {
   const actions = useActions();
   const port = readMetaTag("raftglass-offered-port");

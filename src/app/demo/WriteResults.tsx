@@ -1,4 +1,4 @@
-/** Tells what became of the writes to a real cluster, whose results come some time after the click. */
+/** Shows the results of the demo's writes to a real cluster, and polls while one is pending. */
 import { useEffect, useState } from "react";
 import type { DemoWrite } from "../../core/stream/protocol/index.ts";
 import { demoText as text } from "./demo.text.ts";
@@ -7,7 +7,7 @@ import { NO_WRITES, followWrites, writesToShow } from "./followed-writes.ts";
 const ASK_AGAIN_MS = 250;
 
 export function WriteResults(props: {
-  /** Undefined while the demo can't be reached. */
+  /** The writes that the server last listed; undefined while the demo can't be reached. */
   writes: readonly DemoWrite[] | undefined;
   /** Asks the server for the writes again. */
   refresh: () => void;

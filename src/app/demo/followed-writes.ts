@@ -1,10 +1,13 @@
-/** Chooses the writes whose results the page tells. A result stays until the next write. */
+/** Chooses which of the demo's writes have their result shown. It stays until the next write. */
 import type { DemoWrite } from "../../core/stream/protocol/index.ts";
 
 export interface FollowedWrites {
-  /** The server's last answer. */
+  /** The writes that the server listed in its last response. */
   readonly writes?: readonly DemoWrite[];
-  /** The writes that had ended before the newest began, or before this page was opened. */
+  /**
+   * The ids of writes that are no longer shown: they ended before the newest write began, or before
+   * this page was opened.
+   */
   readonly outdated: readonly number[];
 }
 
@@ -17,7 +20,10 @@ export function followWrites(last: FollowedWrites, writes: readonly DemoWrite[])
   return { writes, outdated: before.filter(({ isPending }) => !isPending).map(({ id }) => id) };
 }
 
-/** Two sentences fit on a phone. During a split, each side's write gets one. */
+/**
+ * The writes whose results are shown: the newest committed one and the newest other one. Two
+ * sentences fit on a phone, and during a split each side's write gets one.
+ */
 export function writesToShow({ writes = [], outdated }: FollowedWrites): readonly DemoWrite[] {
   const current = writes.filter(({ id }) => !outdated.includes(id)).toSorted((a, b) => a.id - b.id);
   const unconfirmed = current.findLast(({ isCommitted }) => !isCommitted);

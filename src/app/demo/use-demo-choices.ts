@@ -5,10 +5,17 @@ import type { AppState } from "../store/index.ts";
 import { usePage, useSampled } from "../ui/page/index.ts";
 import { demoText } from "./demo.text.ts";
 
-/** The cluster changed just before the click. The response still lists the choices. */
+/**
+ * The HTTP status for an action that became impossible just before the click. Such a response still
+ * lists the possible actions.
+ */
 const CONFLICT = 409;
 
-/** Changes whenever the choices may have, also while the view is paused. Undefined if offline. */
+/**
+ * A fingerprint of the nodes' live states; undefined while offline. When it changes, the possible
+ * actions are fetched again. It reads the live cluster, so it also changes while the view is
+ * paused.
+ */
 function liveStates({ session }: AppState): string | undefined {
   const observer = session?.journal.observer;
   if (observer?.status?.type !== "open") return undefined;
@@ -17,7 +24,10 @@ function liveStates({ session }: AppState): string | undefined {
   ).join();
 }
 
-/** The choices are undefined while the demo can't be reached. Without an action it only asks. */
+/**
+ * Returns the actions that are possible now (undefined while the demo can't be reached), and a
+ * function that sends one. Called without an action, that function only refreshes the choices.
+ */
 export function useDemoChoices(
   path: string,
 ): readonly [DemoChoices | undefined, (action?: DemoAction) => void] {
@@ -33,7 +43,7 @@ export function useDemoChoices(
           setChoices((await response.json()) as DemoChoices);
         else complain(await response.text());
       };
-      // One at a time, so that a write never overtakes the split before it.
+      // Requests are sent one at a time, so that a write never overtakes the split before it.
       queue.current = queue.current.then(request).catch(() => complain(demoText.unreachable));
     },
     [path, store],

@@ -9,7 +9,7 @@ const TYPED_IN = "textarea, select, input:not([type=checkbox], [type=radio], [ty
 export function useDemoKeys(press: (action: DemoAction) => void): void {
   const onKeyDown = useEffectEvent((event: KeyboardEvent): void => {
     const action = actionOf(DEMO_KEYS, event);
-    // A key that is held down would crash one leader after the other.
+    // Ignore key repeats: a key that is held down would crash one leader after the other.
     if (action === undefined || event.repeat || event.ctrlKey || event.metaKey) return;
     if (document.querySelector("dialog[open], [role=menu]") !== null) return;
     if (document.activeElement?.matches(TYPED_IN) === true) return;

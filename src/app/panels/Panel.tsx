@@ -10,11 +10,11 @@ import { tabAfter } from "./tab-after.ts";
 
 const text = pageText.panels;
 const TABS = ["incidents", "nodes", "events", "protocol"] as const satisfies readonly PanelTab[];
-/** Logs have lines in place of a protocol. */
+/** The tabs for opened log files, which have a tab of log lines instead of the protocol tab. */
 const TABS_OF_LOGS = ["incidents", "nodes", "events", "logs"] as const;
 
 export function Panel(props: { tab: PanelTab; children: ReactNode }) {
-  // The inspector belongs to the nodes.
+  // The inspector has no tab of its own: it opens inside the tab of the nodes.
   const tab = props.tab === "inspector" ? "nodes" : props.tab;
   const hasLogs = useAppStore((state) => state.session?.logs !== undefined);
   const tabs = hasLogs ? TABS_OF_LOGS : TABS;

@@ -1,4 +1,7 @@
-/** Plays, pauses, seeks and steps on a clock: for the page's source, and for two recordings. */
+/**
+ * The base class of the playheads: play, pause, seek and step. One subclass plays the open source,
+ * and another plays two recordings side by side.
+ */
 import type { Instant } from "../../core/base/index.ts";
 import {
   type Loop,
@@ -8,10 +11,13 @@ import {
 } from "../../core/history/playhead/index.ts";
 import type { Playhead } from "../store/index.ts";
 
-/** By itself it plays something that has an end, and no live time to return to. */
+/**
+ * A playhead driven by a clock. By default it plays a fixed time range, so “go live” seeks to the
+ * end. A subclass with a live source overrides that.
+ */
 export abstract class ClockPlayhead implements Playhead {
   protected readonly clock: PlayheadClock;
-  /** The real time in milliseconds. */
+  /** Returns the real (wall-clock) time in milliseconds. */
   protected readonly wall: () => number;
 
   constructor(at: Instant, wall: () => number) {
@@ -27,7 +33,10 @@ export abstract class ClockPlayhead implements Playhead {
   protected abstract nextStep(by: 1 | -1, to: StepUnit): Instant | undefined;
   abstract publish(wall: number): number;
 
-  /** A loop may end where the source ends, and still goes on from there. */
+  /**
+   * Whether forward playback has reached the end of the range. A loop never has, even if it ends
+   * there.
+   */
   protected get isAtEnd(): boolean {
     const { at, speed, loop } = this.clock;
     return speed > 0 && at >= this.range.to && loop === undefined;

@@ -19,11 +19,11 @@ import { PlayheadState } from "./playhead-state.ts";
 
 /** Tables are updated this often, because people can't read faster. */
 const TABLE_UPDATE_MS = 200;
-/** Less often while a recording is read, because rendering them slows that down. */
+/** The tables' interval while a recording is loading, because rendering them slows the loading. */
 const READING_UPDATE_MS = 1_000;
 /** While playing, the store is updated at least this often, so that displayed ages keep up. */
 const AGE_MS = 50;
-/** After a jump, only changes of leader within this many records are announced. */
+/** After a jump forwards, only the leader changes in this many last records are announced. */
 const ANNOUNCED_RECORDS = 1_000;
 
 /** The playhead of the open session; undefined where nothing is open. */
@@ -41,14 +41,17 @@ class PastPlayhead extends ClockPlayhead {
   readonly #live: Session;
   readonly #past: PlayheadState;
   readonly #announcer = createAnnouncer();
-  /** The first record whose change of leader has not been announced. */
+  /** The sequence number of the first record not yet checked for a leader change to announce. */
   #announcedUntil = 0;
   #at: Instant | undefined;
   #tablesUpdatedAt = -Infinity;
   #isDirty = false;
   readonly #simulation: PausedSimulation;
 
-  /** `live`: the live session, which a session of the past replaces in the store. */
+  /**
+   * Enters the past: in the store, replaces the session `live` with a copy whose time and event log
+   * follow this playhead.
+   */
   constructor(store: AppStore, live: Session, wall: () => number) {
     super(live.liveTime(), wall);
     this.#store = store;
@@ -72,7 +75,7 @@ class PastPlayhead extends ClockPlayhead {
   }
 
   override seek(at: Instant): void {
-    // A simulation has to simulate its future first.
+    // To seek beyond the newest instant of a simulation, the simulator must run up to there.
     const { controls } = this.#live;
     if (controls !== undefined && at > this.#live.liveTime()) controls.seek(at);
     else super.seek(at);
@@ -81,7 +84,8 @@ class PastPlayhead extends ClockPlayhead {
   override step(by: 1 | -1, to: StepUnit): boolean {
     const isSimulated = by > 0 && to === "message" && this.#live.controls !== undefined;
     if (!isSimulated || this.nextStep(by, to) !== undefined) return super.step(by, to);
-    // After the last message, a simulation can step on to its next event.
+    // No later message exists yet. Return to the paused simulation, whose own step button runs its
+    // next event.
     this.pauseLive();
     return false;
   }
@@ -132,7 +136,7 @@ class PastPlayhead extends ClockPlayhead {
     return this.#store.getState().session?.playhead === this;
   }
 
-  /** False for a recording, which has an end instead. */
+  /** Whether the source has a live time to return to. A recording has an end instead. */
   get #hasLive(): boolean {
     return this.#live.name.type !== "recording";
   }
@@ -143,7 +147,7 @@ class PastPlayhead extends ClockPlayhead {
     return { from, to: this.#isRead ? this.#live.liveTime() : (Infinity as Instant) };
   }
 
-  /** False while a recording is still being read. */
+  /** Whether the source is fully loaded. It is false only while a recording is being read. */
   get #isRead(): boolean {
     return this.#hasLive || this.#live.journal.observer.status?.type === "ended";
   }
@@ -185,7 +189,8 @@ class PastPlayhead extends ClockPlayhead {
     const state = this.#store.getState();
     const { observed } = past;
     const hasChanged = hasDifference(observed, state);
-    // While a recording is being read, the instant in view may get more messages.
+    // The tables are out of date if the time, the state or the event log changed. The last can
+    // happen even at a fixed instant, while a recording is being read.
     if (at !== this.#at || hasChanged || past.eventLog.next !== state.version) this.#isDirty = true;
     if (at !== this.#at) this.#announceLeaders();
     this.#at = at;
@@ -239,7 +244,7 @@ class PastPlayhead extends ClockPlayhead {
   }
 }
 
-/** Whether any field of `next` has another value. */
+/** Whether any field of `next` differs from that of `last`, or there is no `last`. */
 export function hasDifference<T extends object>(next: T, last: T | undefined): boolean {
   if (last === undefined) return true;
   return Object.keys(next).some(
@@ -247,7 +252,10 @@ export function hasDifference<T extends object>(next: T, last: T | undefined): b
   );
 }
 
-/** Describes the connection while the past is in view. `then`: as it was at that instant. */
+/**
+ * The connection status to show while the past is in view. `then` is the status that the connection
+ * had at that instant.
+ */
 function pastConnection(then: Connection, playing: boolean, speed: number): Connection {
   const badge = badgeOf(playing, speed);
   return {
@@ -272,26 +280,31 @@ class PausedSimulation {
   #last: PastView | undefined;
   #isForking = false;
 
-  /** Does nothing for a source that is no simulation. */
+  /** `live` may be any session. If it is not a simulation, the methods have no effect. */
   constructor(live: Session) {
     this.#live = live;
   }
 
-  /** `past`: the observer's state at the instant in view; `onReady`: the simulation is there. */
+  /**
+   * Makes the simulation continue from the instant in view, and drops what came later. `past` is
+   * the observer's state at that instant. `onReady` is called once the simulation has gone back
+   * there.
+   */
   fork(playsOn: boolean, past: Session["journal"]["observer"], onReady: () => void): void {
     if (this.#isForking) return;
     this.#isForking = true;
     const observer = past.copy();
     const { controls, journal } = this.#live;
     controls?.fork(playsOn, () => {
-      // The simulation has sent a complete state, but only the observer knows since when it holds.
+      // Restore the observer's earlier state. The simulation has sent the nodes' states again, but
+      // not how long each has been in its state.
       journal.observer.copyFrom(observer);
       journal.cut(this.#live.liveTime());
       onReady();
     });
   }
 
-  /** Shows the simulation's true state at the instant in view. */
+  /** Tells the simulation which instant is in view, so that it shows its own state as of then. */
   showPast(at: Instant, playing: boolean): void {
     if (this.#isForking || (at === this.#last?.at && playing === this.#last.playing)) return;
     this.#last = { at, playing };

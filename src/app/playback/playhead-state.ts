@@ -11,7 +11,7 @@ import {
 
 /** The message rate is averaged over this time. */
 const RATE_MS = 2_000;
-/** Over less time a rate would mean nothing. */
+/** The shortest time by which a count is divided. A rate over less time would be mostly noise. */
 const MIN_RATE_MS = 1_000;
 
 type ObservedFields = Pick<
@@ -23,7 +23,7 @@ export class PlayheadState {
   readonly eventLog;
   readonly #live: Session;
   readonly #past: PastObserver<SourceStatus>;
-  /** `RATE_MS` earlier: the messages in between give the rate. */
+  /** The state `RATE_MS` before the playhead. The difference in messages gives the rate. */
   readonly #before: PastObserver<SourceStatus>;
   #at = instant(0);
 
@@ -66,19 +66,19 @@ export class PlayheadState {
     };
   }
 
-  /** Messages after this instant. */
+  /** The number of messages that arrived after the instant in view. */
   get newMessages(): number {
     return this.#live.journal.observer.tally.total - this.observer.tally.total;
   }
 
-  /** Described as if this instant were live. */
+  /** Describes the connection as it was at the instant in view, as if that instant were live. */
   connection(state: AppState): ReturnType<typeof describeConnection> {
-    // The page's present delay says nothing about the past.
+    // Pass only the session's name: how far the page lags behind now says nothing about the past.
     const session = state.session && { name: state.session.name };
     return describeConnection({ ...state, ...this.observed, session }, this.#at);
   }
 
-  /** Valid until the next move: copy it to keep it. */
+  /** The observer as of the instant in view. The next move changes it, so copy it to keep it. */
   get observer() {
     return this.#past.at(this.#at);
   }

@@ -88,7 +88,10 @@ const script = fc
   .array(fc.tuple(fc.nat(400), step), { minLength: 1, maxLength: 60 })
   .map((steps) => {
     let at = 0;
-    return steps.map(([since, wire]): ReceivedText => ({ at: (at += since), wire }));
+    return steps.map(([since, wire]): ReceivedText => {
+      at += since;
+      return { at, wire };
+    });
   });
 const walk = fc.array(
   fc.tuple(fc.nat(MOVES.length - 1), fc.double({ min: 0, max: 1, noNaN: true })),
@@ -192,7 +195,10 @@ describe("what is seen after any walk through time", () => {
     const long = fc.array(burst, { minLength: 1, maxLength: 12 }).map((bursts) => {
       let at = 0;
       return bursts.flatMap(([count, since, wire]): readonly ReceivedText[] => [
-        ...Array.from({ length: count }, () => ({ at: (at += since), wire: BEAT })),
+        ...Array.from({ length: count }, () => {
+          at += since;
+          return { at, wire: BEAT };
+        }),
         { at, wire },
       ]);
     });

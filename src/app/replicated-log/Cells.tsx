@@ -26,7 +26,7 @@ export function Cells({ picture }: { picture: CellsPicture }) {
   const { rows, columns, followed } = picture;
   const propsOf = useCellControls(picture);
   const digits = Math.max(...columns.map((column) => headingOf(column).length));
-  // Cells are keyed by position, so that the focus stays while the log moves on.
+  // Cells are keyed by column, not by log index, so that the focus stays put when the log grows.
   const positions = [...columns.keys()];
   return (
     <div
@@ -68,7 +68,10 @@ export function Cells({ picture }: { picture: CellsPicture }) {
   );
 }
 
-/** Returns each cell's attributes and listeners. The grid is one tab stop. */
+/**
+ * Returns a function that gives each cell its attributes and listeners. The grid is one tab stop,
+ * and the arrow keys move within it.
+ */
 function useCellControls({ rows, followed }: CellsPicture) {
   const { store } = usePage();
   const [stop, setStop] = useState(0);
@@ -86,7 +89,8 @@ function useCellControls({ rows, followed }: CellsPicture) {
   };
   return (cell: Cell, line: number, column: number) => {
     const position = line * COLUMNS + column;
-    // A finger easily misses a row, so an empty cell stands for its column.
+    // A click on an empty cell replays another member's entry in the same column, because a finger
+    // easily misses a row.
     const entry =
       cell.entry ?? cell.overwritten ?? rows.map(({ cells }) => cells[column]?.entry).find(Boolean);
     return {
@@ -116,7 +120,10 @@ function useCellControls({ rows, followed }: CellsPicture) {
   };
 }
 
-/** Contains the cell's visible text in the same order, so that it can be chosen by voice. */
+/**
+ * The cell's accessible name. It contains the visible text in the same order, so that users of
+ * voice control can say what they see.
+ */
 function cellText(cell: Cell, behind: string | undefined): string {
   const { first, last, state, term, name, replaced, isDoomed, isCommitIndex } = cell;
   return [
@@ -133,7 +140,10 @@ function cellText(cell: Cell, behind: string | undefined): string {
     .join(", ");
 }
 
-/** An empty row keeps its height, so that nothing jumps. The cells' labels repeat the brace. */
+/**
+ * The row with the brace and remark below one side of a split. It keeps its height when empty, so
+ * that nothing jumps. Screen readers skip it, because the cells' labels say the same.
+ */
 function BraceRow({ brace }: { brace: Brace | undefined }) {
   return (
     <div className="log-row log-brace" data-kind={brace?.kind} aria-hidden="true">

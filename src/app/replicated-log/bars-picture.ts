@@ -1,4 +1,7 @@
-/** The logs as bars that show who is behind. Positions are shares of the axis, from 0 to 1. */
+/**
+ * Lays out the members' logs as bars that show who is behind. All positions are fractions of the
+ * axis, from 0 to 1.
+ */
 import { type Instant, clamp, duration } from "../../core/base/index.ts";
 import { formatWholeSeconds } from "../../core/stream/analysis/index.ts";
 import type { Problem } from "../../core/stream/protocol/index.ts";
@@ -13,29 +16,31 @@ import {
 import { logText as text } from "./replicated-log.text.ts";
 
 export interface BarRow {
-  /** The index at which the bar ends. */
+  /** The log index at which the bar ends, formatted for display. */
   readonly index: string;
-  /** The words in the bar. Empty if `lack` has them. */
+  /**
+   * The text inside the bar, such as “up to date”. It is empty if `lack` labels the gap instead.
+   */
   readonly standing: string;
   readonly end: number;
-  /** Where the tail begins that nobody has committed. */
+  /** The position at which the uncommitted end of the log begins. */
   readonly tail: number;
   readonly commit: number | undefined;
   readonly lack: LogSentence | undefined;
-  /** The member has the problem `behind`. */
+  /** Whether a problem of the kind `behind` names this member. */
   readonly isWarning: boolean;
 }
 
 export interface BarsPicture extends LogPicture<BarRow> {
   readonly type: "bars";
-  /** The position of "0 behind". */
+  /** The position on the axis at which the bar of an up-to-date member ends. */
   readonly zero: number;
   readonly ticks: readonly { readonly at: number; readonly text: string }[];
 }
 
-/** The shortest bar still has room for its figure. */
+/** The length of the shortest bar, which leaves room for the text inside it. */
 const STUB = 0.3;
-/** A gap that is narrower than this has no room for words. */
+/** The narrowest gap after a bar that has room for a label, as a fraction of the axis. */
 export const MIN_LABELLED_GAP = 0.4;
 const STALLED_MS = 3_000;
 
@@ -46,10 +51,11 @@ export function barsPicture(
   now: Instant,
 ): BarsPicture {
   const { bars, head, commitIndex } = view;
-  // A shorter axis widens the largest gap enough for its words.
+  // If the largest gap is a little too narrow for its label, shorten the axis to widen it.
   const widest = Math.max(0, ...bars.map(({ behind }) => behind)) / view.span;
   const span = widest > 0.4 && widest <= 0.6 ? (3 * view.span) / 5 : view.span;
-  // The few entries in flight get no room of their own, so that healthy bars stand still.
+  // Extend the axis beyond "0 behind" only if a log is far ahead. Making room for the few entries
+  // in flight would make the bars of a healthy cluster jitter.
   const ahead = Math.max(0, ...bars.map(({ end }) => end - head));
   const room = ahead > span / 5 ? Math.ceil((2 * ahead) / span) * (span / 2) : 0;
   const place = (index: number): number =>
@@ -94,7 +100,10 @@ export function barsPicture(
   };
 }
 
-/** Nobody knows whether a member that is down or unheard is still up to date. */
+/**
+ * The text inside a member's bar. A member that is down or not reporting is only “up to date when
+ * last seen”, because its present state is unknown.
+ */
 function standingOf({ behind, endsInOlderTerm }: LogBar, isStale: boolean): string {
   if (behind > 0) return text.behind(behind);
   if (endsInOlderTerm === true) return text.olderTerm;

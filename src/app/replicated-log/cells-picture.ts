@@ -1,4 +1,4 @@
-/** The logs as cells, with what there is to say about them. */
+/** Lays out the members' logs as a grid of cells, and chooses the caption below the grid. */
 import type { WriteView } from "../../core/history/replay/index.ts";
 import {
   type Cluster,
@@ -147,7 +147,7 @@ function braceOf(
       ? undefined
       : { kind, from: Math.min(...found), to: Math.max(...found) };
   };
-  // An entry that the other side may have too says nothing about the split.
+  // Whether the other side certainly lacks this entry. Only such entries show the split's effect.
   const isOnlyHere = ({ entry }: Cell, at: number): boolean =>
     entry !== undefined &&
     rows.every((row) => row.side === side || has(row.cells[at], entry) === false);
@@ -164,7 +164,10 @@ function has(cell: Cell | undefined, { term }: EntryId): boolean | undefined {
   return cell?.entry && cell.entry.term === term;
 }
 
-/** An installed snapshot is the news until the log goes on. */
+/**
+ * The caption about a snapshot. It is shown until the snapshot is installed and a log has grown
+ * beyond it.
+ */
 function snapshotCaption(
   logs: ReplicatedLogs,
   rows: CellsPicture["rows"],
@@ -177,7 +180,10 @@ function snapshotCaption(
   return isOver ? undefined : { lead: snapshot.lead, rest: "" };
 }
 
-/** The members that show an entry under another term than its own, and than another member does. */
+/**
+ * The names of the members that store an entry under a term other than the one it was created in,
+ * while another member has the same entry under a different term.
+ */
 function relabellers(rows: CellsPicture["rows"]): readonly string[] {
   const isRelabelled = ({ entry, term }: Cell, at: number): boolean =>
     entry !== undefined &&
@@ -187,7 +193,7 @@ function relabellers(rows: CellsPicture["rows"]): readonly string[] {
   return rows.filter(({ cells }) => cells.some(isRelabelled)).map(({ name }) => name);
 }
 
-/** A new leader's no-op is the news until the log goes on. */
+/** The caption about a new leader's no-op entry. It is shown while that is the newest entry. */
 function noOpCaption(
   logs: ReplicatedLogs,
   rows: CellsPicture["rows"],
@@ -210,7 +216,7 @@ function captionOf(
   cluster: Cluster,
 ): LogSentence | undefined {
   const { nodes } = cluster;
-  // Of two entries at one index, that of the newer leader comes last.
+  // Sort the cells by index and then by term, so that at one index the newer leader's comes last.
   const cells = rows
     .flatMap((row) => row.cells)
     .toSorted((a, b) => a.first - b.first || (a.entry?.term ?? 0) - (b.entry?.term ?? 0));

@@ -1,4 +1,7 @@
-/** Chooses the indexes in view: the newest, or those from a conflict on, or around a replayed entry. */
+/**
+ * Chooses which log indexes the grid's columns show. These are usually the newest. If logs
+ * conflict, the columns begin at the conflict; during a replay, they surround the replayed entry.
+ */
 import { type ReplicatedLogs, termInRuns } from "../../core/stream/replicated-log/index.ts";
 
 export interface Column {
@@ -27,7 +30,11 @@ export function logColumnsOf(logs: ReplicatedLogs, followed?: number): readonly 
   return Array.from({ length: COLUMNS }, (_, at) => ({ first: start + at, last: start + at }));
 }
 
-/** Two logs begin to differ where a run of one of them begins. */
+/**
+ * The lowest index at which two logs have different terms, or at which an entry was recently
+ * overwritten; Infinity if there is none. Logs can only begin to differ where a run of entries with
+ * one term begins, so only those indexes are checked.
+ */
 function firstConflict({ members }: ReplicatedLogs, newest: number): number {
   const logs = [...members.values()];
   const starts = new Set(logs.flatMap(({ runs }) => runs.map(({ first }) => first)));
@@ -39,7 +46,10 @@ function firstConflict({ members }: ReplicatedLogs, newest: number): number {
   return Math.min(...[...starts].filter(differs), ...repaired.map(({ first }) => first));
 }
 
-/** Entries that look alike in every log share a column. If that isn't enough, the middle is left out. */
+/**
+ * Fits the indexes `from` to `to` into the columns. Adjacent entries that look alike in every log
+ * share a column. If there are still too many columns, the middle ones are left out.
+ */
 function sharedColumns({ members, committed }: ReplicatedLogs, from: number, to: number): Column[] {
   const edges = [...members.values()].flatMap((log) => [
     ...[log.runs, log.labels ?? [], log.overwritten ?? [], committed]
@@ -58,7 +68,9 @@ function sharedColumns({ members, committed }: ReplicatedLogs, from: number, to:
     .toSpliced(COLUMNS / 2, sorted.length - COLUMNS);
 }
 
-/** Long indexes keep only their last digits; the caption has one in full. */
+/**
+ * The heading of a column. A long index is cut to its last digits; the caption gives one in full.
+ */
 export function headingOf({ first, last }: Column): string {
   const end = last < 10_000 ? String(last) : `…${String(last).slice(-3)}`;
   if (first === last) return end;

@@ -19,7 +19,7 @@ export function logInView(state: AppState): LogInView | undefined {
   const step = slowMotion?.replay.steps[slowMotion.step];
   const context = {
     cluster: step?.cluster ?? state.cluster,
-    // During a write's replay, each member keeps its row.
+    // A write's replay doesn't group the rows by side, so that each member keeps its row.
     split: step?.write ? undefined : splitInView(state),
     isLastKnown: step === undefined && (state.isLastKnown || state.greyed),
   };
@@ -32,7 +32,11 @@ export function logInView(state: AppState): LogInView | undefined {
   return barsPicture(view, context, step ? [] : lastingProblems(state), at);
 }
 
-/** The step of a win shows the winner's no-op, which the source may name only a moment later. */
+/**
+ * The instant whose logs are shown for a step of an election. That is the step's own time, except
+ * for the win: there it is slightly later, to include the new leader's no-op entry, which the
+ * source may report a moment afterwards.
+ */
 function instantOfStep(
   { at, changes, cluster }: ReplayStep,
   history: ReplicatedLogHistory,

@@ -26,18 +26,18 @@ export interface LogSentence {
 export interface RowMember {
   readonly uuid: string;
   readonly name: string;
-  /** Its full name and its status. */
+  /** The member's full name and status, for the tooltip and screen readers. */
   readonly label: string;
   readonly status: NodeStatus;
-  /** The member is down or unheard, so its log is as last seen. */
+  /** Whether the member is down or not reporting. Its log is then shown as it was last seen. */
   readonly isStale: boolean;
-  /** Its position among the sides of a split; members of no side come last. */
+  /** The index of the member's side in a split. Members on no side get the highest index. */
   readonly side: number;
   readonly isAfterCut: boolean;
 }
 
 export interface LogPicture<Row> {
-  /** What the numbers in the rows mean. */
+  /** The subtitle that says what the numbers in the rows mean, such as “by commit index”. */
   readonly numbers: string;
   readonly rows: readonly (RowMember & Row)[];
   readonly caption: LogSentence | undefined;
@@ -47,7 +47,7 @@ export interface LogPicture<Row> {
 
 const NAME_LETTERS = 12;
 
-/** In name order, and grouped by side during a split. */
+/** Describes the members for the rows, sorted by name and, during a split, grouped by side. */
 export function orderedMembers(
   uuids: readonly string[],
   context: LogContext,

@@ -3,7 +3,10 @@ import { createStore } from "zustand/vanilla";
 import { readStored, writeStored } from "../browser/index.ts";
 import { type AppState, writeInView } from "../store/index.ts";
 
-/** A window that has room for the graph or the log, but not for both: narrow, low, or nearly both. */
+/**
+ * The media query for a window that fits the graph or the log, but not both: one that is narrow, or
+ * low, or fairly small in both directions.
+ */
 export const SMALL_WINDOW =
   "(max-width: 37.5rem), (max-height: 30rem), (max-width: 56.25rem) and (max-height: 50rem)";
 
@@ -16,9 +19,12 @@ export function setLogFolded(isFolded: boolean): void {
   writeStored("replicated-log", isFolded ? "folded" : "unfolded");
 }
 
-/** The whole session counts, so that seeking doesn't move the graph. */
+/**
+ * Whether the source has reported log indexes at any time. This ignores the playhead, so that
+ * seeking doesn't make the log come and go, which would move the graph.
+ */
 export function hasReplicatedLog({ session }: AppState): boolean {
-  // Log files mention an index only now and then.
+  // Opened log files don't count, because they mention an index only now and then.
   return session !== undefined && session.logs === undefined && session.journal.logTape.hasIndexes;
 }
 

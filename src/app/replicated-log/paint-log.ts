@@ -21,11 +21,11 @@ export const LOG_WIDTH = 520;
 const LEFT = 16;
 const RIGHT = LOG_WIDTH - 24;
 const TOP = 76;
-/** The room for caption and legend. */
+/** The height reserved for the caption and the legend, in pixels. */
 const FOOT = 90;
 const GAP = 10;
 const BRACE = 40;
-/** A lower cell has no room for the entry's name. */
+/** The least height of a cell that shows the entry's name below its term. */
 const TWO_LINES = 34;
 const NAME_SIZE = 11;
 const DASH = [6, 4];
@@ -50,7 +50,9 @@ class LogPainter {
   readonly #colors: Palette;
 
   constructor(pen: Pen, theme: ThemeName) {
-    [this.#pen, this.#theme, this.#colors] = [pen, theme, PALETTES[theme]];
+    this.#pen = pen;
+    this.#theme = theme;
+    this.#colors = PALETTES[theme];
   }
 
   paint(log: LogInView | undefined, height: number): void {
@@ -225,7 +227,7 @@ function cellBox(row: Box, column: number): Box {
   return { ...row, x: row.x + column * pitch, width: pitch - GAP };
 }
 
-/** A rectangle with round corners, inside the box. */
+/** The SVG path of a rounded rectangle that lies `inset` pixels inside the box. */
 function outline({ x, y, width, height }: Box, inset: number): string {
   const across = width - 2 * inset - 8;
   const down = height - 2 * inset - 8;

@@ -5,7 +5,10 @@ import { useActions, useAppStore } from "../ui/page/index.ts";
 import { useMediaQuery } from "../ui/use-media-query.ts";
 import { SMALL_WINDOW, hasReplicatedLog, logSettings, wantsLog } from "./log-visibility.ts";
 
-/** In a narrower window, the panel or the sequence takes the log's place. */
+/**
+ * The media query for a window that fits the log together with the panel or the sequence. In a
+ * narrower one, either of these takes the log's place.
+ */
 const WIDE = "(min-width: 100rem)";
 
 export function useLogVisibility(view: "graph" | "diagram" | "both") {
@@ -25,7 +28,8 @@ export function useLogVisibility(view: "graph" | "diagram" | "both") {
     if (source !== undefined) actions.holdPanelBack(needsPanelsRoom);
   }, [actions, needsPanelsRoom, source]);
   const hasRoom = isWide ? view !== "both" || !hasPanel : view === "graph" && !hasPanel;
-  // Folding is for a log beside the graph. It doesn't keep the log from taking the graph's place.
+  // A small window offers the log instead of the graph even if the viewer has folded it away,
+  // because folding applies only to a log beside the graph.
   const isOnOffer = useAppStore((state) => wantsLog(state, false));
   const isAlone = isSmall && isOnOffer && isChosen && view === "graph";
   const isShown = isSmall ? isAlone : isWanted && hasRoom;

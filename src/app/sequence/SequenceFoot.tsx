@@ -1,4 +1,7 @@
-/** Beside the tools: the selected message, or else what is in view and any error in the search. */
+/**
+ * The status line below the sequence diagram. It shows the selected message, or else a count of the
+ * messages in view and any error in the search.
+ */
 import { useStore } from "zustand";
 import { quotedForSearch } from "../../core/picture/sequence/index.ts";
 import { sequenceText } from "./sequence.text.ts";
@@ -13,7 +16,7 @@ import { setSearchText } from "./sequence-settings.ts";
 interface SequenceFootProps {
   readonly sequence: MountedSequence;
   readonly problem: { readonly id: string; readonly text: string } | undefined;
-  /** Only the picture and the selected message are shown. */
+  /** Whether the page shows only the picture. The line then appears only for a selected message. */
   readonly isBare: boolean;
 }
 

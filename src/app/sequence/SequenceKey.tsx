@@ -21,13 +21,16 @@ import css from "./key.css?inline";
 
 addStyles(css);
 
-/** The list beside the graph has the others. */
+/** The most kinds of message that this legend lists. The graph's legend has the rest. */
 const KIND_LIMIT = 12;
 const LINES = [...NODE_STATUSES, "blind"] as const;
 
 const HEAD = "M17 3.5 24 7 17 10.5Z";
 
-/** The arrows as they are drawn now: rows name a refusal in words, and show no latency. */
+/**
+ * The legend's entries for arrows. With idle time folded there are fewer, because that view writes
+ * a refusal out in words and doesn't show latency.
+ */
 function useArrowItems(): readonly ReactNode[] {
   const isFolded = useSequenceSettings((settings) => settings.isFolded);
   const { request, reply, dropped, refused, latencyUnknown } = sequenceKeyText;
@@ -84,7 +87,7 @@ export function SequenceKey({ id, onClose }: { id: string; onClose: () => void }
   );
 }
 
-/** The kinds of message; a click hides one in the graph and in the sequence. */
+/** Lists the kinds of message. A click hides a kind in both the graph and the sequence. */
 function Kinds() {
   const actions = useActions();
   const eventLog = useAppStore((state) => state.session?.eventLog);

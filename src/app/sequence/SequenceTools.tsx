@@ -25,15 +25,15 @@ const ZOOM_STEP = 1.4;
 
 interface SequenceToolsProps {
   readonly sequence: MountedSequence;
-  /** The element that says what is wrong with the search. */
+  /** The id of the element that shows the search's error, if there is one. */
   readonly problemId: string | undefined;
-  /** The element of the full legend. */
+  /** The full legend: its element's id, whether it is open, and how to toggle it. */
   readonly legend: { readonly id: string; readonly isOpen: boolean; readonly toggle: () => void };
 }
 
 export function SequenceTools({ sequence, problemId, legend }: SequenceToolsProps) {
   const { id, isOpen, toggle } = legend;
-  // A narrow line has no room for the legend's button.
+  // The menu also opens the legend, because a narrow toolbar hides the legend's button.
   const item = { id: "legend", label: sequenceKeyText.open, isChecked: isOpen, onChoose: toggle };
   const isFolded = useSequenceSettings((settings) => settings.isFolded);
   return (

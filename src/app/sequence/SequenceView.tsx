@@ -66,7 +66,10 @@ export function SequenceView() {
   );
 }
 
-/** `isBare`: only the picture is shown. */
+/**
+ * Everything around the canvas: toolbar, legend and status line. With `isBare`, the page shows only
+ * the picture, so the toolbar and the legend are left out.
+ */
 function Surroundings({ sequence, isBare }: { sequence: MountedSequence; isBare: boolean }) {
   const [isLegendOpen, setLegendOpen] = useState(false);
   useReturnFocus(isLegendOpen, passFocusOn);
@@ -98,7 +101,7 @@ function useProblem(sequence: MountedSequence): string | undefined {
   return ASKS_FOR_TERM.test(text) && !hasTerms ? sequenceText.noTerms : undefined;
 }
 
-/** Reads the selected message aloud, which a canvas can't. */
+/** Announces the selected message to screen readers, which can't read the canvas. */
 function SelectedMessageAnnouncement({ sequence }: { sequence: MountedSequence }) {
   const text = useStore(sequence.viewState, ({ selected }) => selected?.text ?? "");
   return (
@@ -128,7 +131,7 @@ async function sequenceFile(
     return { name: "raftglass-diagram.svg", file: new Blob([svg], { type: "image/svg+xml" }) };
   }
   const canvas = document.createElement("canvas");
-  // The first frame of a new painter is complete: it has no older one to scale.
+  // Use a new painter: it has no cached images to stretch, so its first frame is sharp.
   const painter = new SequencePainter(canvas, composer);
   painter.resize(input.size.width, input.size.height, PIXEL_RATIO);
   if (rows) painter.paintRows(rows.scene, style);

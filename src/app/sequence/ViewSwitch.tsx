@@ -16,7 +16,7 @@ import { Button } from "../ui/controls/index.ts";
 const SequenceView = lazyPart(async () => (await import("./SequenceView.tsx")).SequenceView);
 
 interface ViewSwitchProps {
-  /** Links and the key reach "both" even where it has no button. */
+  /** Whether “Both” gets a button. Links and the keyboard can choose that view either way. */
   readonly offersBoth: boolean;
   readonly isHidden: boolean;
   /** The button of another view that can take the graph's place. */
@@ -39,7 +39,7 @@ export function ViewSwitch(props: ViewSwitchProps) {
     switchTo(VIEW_MODES[(index + 1) % VIEW_MODES.length] ?? "graph");
   });
   useEffect(() => {
-    // The style sheet divides the room between graph and sequence.
+    // Put the view mode on the parent element, so that CSS can lay out the graph and the sequence.
     const main = group.current?.parentElement;
     if (main === null || main === undefined) return undefined;
     main.dataset["view"] = viewMode;

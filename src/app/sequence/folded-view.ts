@@ -1,4 +1,7 @@
-/** The sequence with idle time folded: its scene, what it holds, and what is under the pointer. */
+/**
+ * The sequence's folded view, which skips idle time and shows rows instead of a time axis. It
+ * builds the scene, counts the messages in view, and finds what is under the pointer.
+ */
 import type { Point } from "../../core/base/index.ts";
 import {
   type SequenceInput,
@@ -13,7 +16,7 @@ import type { AppState } from "../store/index.ts";
 import { type SequenceTarget, laneTargetUnder } from "./canvas/index.ts";
 import type { ShownMessages } from "./view-state.ts";
 
-/** One view serves one timeline. */
+/** The folded view of one event log. Another event log needs a new instance. */
 export class FoldedView {
   readonly window = new RowWindow();
   /** The rows in view. */

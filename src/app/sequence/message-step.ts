@@ -2,7 +2,10 @@
 import type { EventMatcher } from "../../core/picture/sequence/index.ts";
 import { NO_EDGE, RECORD, type EventLog } from "../../core/stream/event-log/index.ts";
 
-/** `from` itself is skipped. With a `node`, only messages that it sent or received count. */
+/**
+ * Returns the sequence number of the nearest matching message after `from` (before it, if `step` is
+ * -1). With a `node`, only messages that this node sent or received count.
+ */
 export function nextEvent(
   eventLog: EventLog,
   matcher: EventMatcher,

@@ -36,7 +36,7 @@ import {
 } from "./view-state.ts";
 import { ViewWindow, windowShowing } from "./view-window.ts";
 
-/** Live rows are drawn again this often at most, however many messages arrive. */
+/** While time runs, the folded view is redrawn at this interval, however many messages arrive. */
 const ROWS_EVERY_MS = 100;
 
 interface SessionSequence {
@@ -46,7 +46,9 @@ interface SessionSequence {
   readonly folded: FoldedView;
 }
 
-/** The sequence on the page, as the parts around its canvas see it. */
+/**
+ * Owns the sequence's canvas and drawing loop. The toolbar and the input handlers call its methods.
+ */
 export class MountedSequence implements SequenceControls {
   readonly viewState = createSequenceViewStore();
   readonly #updateViewState = viewStateUpdater(this.viewState);
@@ -64,7 +66,7 @@ export class MountedSequence implements SequenceControls {
   /** The selected event, by its sequence number. */
   #selectedEvent: number | undefined;
   #cuts = 0;
-  /** A frame of live rows comes by itself at that time. */
+  /** When the folded view's next redraw is due. Until then, new messages request no frame. */
   #rowsDue = 0;
 
   constructor(host: HTMLElement, store: AppStore, actions: Actions) {
@@ -113,7 +115,7 @@ export class MountedSequence implements SequenceControls {
     this.#ticker.request();
   }
 
-  /** Only the proportional axis has room for everything. */
+  /** Zooms out to the whole history. This leaves the folded view, whose rows can't all fit. */
   showAll(): void {
     setFolded(false);
     this.#moveWindow((bounds) => this.window.showAll(bounds));
@@ -142,7 +144,8 @@ export class MountedSequence implements SequenceControls {
     this.#selectedEvent = seq;
     const event = seq === undefined ? undefined : this.#sequence?.lines.eventLog.eventAt(seq);
     const next = event && windowShowing(this.window.window, event.at);
-    // New rows would push the selected one out of view.
+    // Move the window to the event, which also stops following the live time. The folded view stops
+    // even if the event is visible, because new rows would push it out of view.
     if (next !== undefined && (next !== this.window.window || this.window.isFolded))
       this.#moveWindow((bounds) => this.window.move(next, bounds));
     this.#ticker.request();
@@ -159,7 +162,7 @@ export class MountedSequence implements SequenceControls {
     if (next !== undefined) this.select(next);
   }
 
-  /** All that draws the part in view again, for example into a file. */
+  /** Returns everything needed to draw the visible part again, for example into a file. */
   picture() {
     const state = this.#store.getState();
     const { width, height } = this.#page.size;
@@ -181,13 +184,17 @@ export class MountedSequence implements SequenceControls {
     return this.window.isFolded ? this.#sequence?.folded : undefined;
   }
 
-  /** A viewer who has scrolled away stays at that time when the axis changes. */
+  /**
+   * Applies the folding and orientation settings. If the viewer has scrolled to an earlier time,
+   * the view stays at that time when folding is switched on or off.
+   */
   #applySettings(): void {
     const { isFolded, orientation } = sequenceSettings.getState();
     const { window } = this;
     const folded = this.#sequence?.folded;
     if (folded && isFolded !== window.isFolded && !window.isFollowing) {
-      const [from = 0, to = 0] = [folded.rows[0]?.at, folded.rows.at(-1)?.last];
+      const from = folded.rows[0]?.at ?? 0;
+      const to = folded.rows.at(-1)?.last ?? 0;
       if (isFolded) folded.window.showFrom(window.window.from);
       else window.window = windowOver(from, to, spanOf(window.window));
     }
@@ -215,7 +222,8 @@ export class MountedSequence implements SequenceControls {
       this.#selectedEvent = undefined;
       this.window.isFollowing = true;
     }
-    // The event may have been dropped, and after a cut its number belongs to another one.
+    // Clear the selection if the event log has dropped the event. Also clear it if a simulation
+    // went back in time and cut the log, because the event's number is then used again.
     const isGone = this.#selectedEvent !== undefined && this.#selectedEvent < eventLog.first;
     if (eventLog.cuts !== this.#cuts || isGone) this.#selectedEvent = undefined;
     this.#cuts = eventLog.cuts;

@@ -11,10 +11,10 @@ import type { ViewWindow } from "./view-window.ts";
 export interface SequenceControls {
   readonly viewState: ReturnType<typeof createSequenceViewStore>;
   readonly window: ViewWindow;
-  /** The uuids of the lanes. */
+  /** The uuids of the nodes, in the order of their lanes. */
   readonly order: readonly string[];
   under(at: Point): SequenceTarget | undefined;
-  /** By pixels. */
+  /** Moves the view by this many pixels. */
   pan(byX: number, byY: number): void;
   zoomBy(factor: number, share?: number): void;
   showAll(): void;
@@ -33,10 +33,10 @@ interface SequencePage {
 
 const DOUBLE_CLICK_ZOOM = 1.6;
 const KEY_ZOOM = 1.4;
-/** A key moves the sequence by this part of the view. */
+/** One key press pans the sequence by this fraction of the view. */
 const KEY_PAN = 0.1;
 
-/** Returns the functions that stop listening. */
+/** Listens to the pointer and the keys, and returns the functions that remove the listeners. */
 export function listenToInput(sequence: SequenceControls, page: SequencePage): (() => void)[] {
   return [
     listenToPointer(page.host, pointerIntents(sequence, page), page.scale),

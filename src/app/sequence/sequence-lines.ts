@@ -1,6 +1,7 @@
 /**
- * The sequence's lines, in order, and its search. Both keep their identity until they change,
- * because a new one draws everything again.
+ * Works out the order of the sequence's lanes (one for each node) and the matcher for its search.
+ * Both stay the same objects until their content changes, because a new object causes a full
+ * redraw.
  */
 import { type Instant, displayText, instant } from "../../core/base/index.ts";
 import {
@@ -24,7 +25,7 @@ export class SequenceLines {
   readonly eventLog: EventLog;
   readonly history: EventLogHistory;
   order: readonly string[] = [];
-  /** By uuid: names without what all of them have in common. */
+  /** The nodes' short names by uuid, without the part that all names share. */
   shortNames = shortNodeNames([]);
   readonly #journal: Session["journal"];
   #byName: readonly string[] = [];
@@ -89,10 +90,16 @@ export class SequenceLines {
   }
 }
 
-/** What happened this long before the end of the window counts, so that lanes rarely change. */
+/**
+ * When lanes are ranked, role changes within this time before the window's end count. The time is
+ * long so that the order rarely changes.
+ */
 const COUNTED_MS = 60_000;
 
-/** `byName`: all lanes. `fit`: how many are in view at once. */
+/**
+ * Orders the lanes. `byName` has all uuids in name order, and `fit` lanes are visible at once. If
+ * not all fit, those that `chooseLanes` picks by their status and recent changes come first.
+ */
 export function laneOrder(
   byName: readonly string[],
   { nodes }: NodeTracks,
@@ -113,7 +120,10 @@ export function laneOrder(
   return [...first, ...rest].map(({ uuid }) => uuid);
 }
 
-/** The members during an election. If not all of them fit, those who stand or fail come first. */
+/**
+ * The lanes for a replay: the nodes that were members during it. If not all fit, those that change
+ * to a status other than follower, such as candidate or down, come first.
+ */
 function replayOrder(byName: readonly string[], { steps }: Replay, fit: number): readonly string[] {
   const members = byName.filter((uuid) => steps.some(({ cluster }) => cluster.nodes.has(uuid)));
   if (members.length <= fit) return members;

@@ -8,15 +8,18 @@ export interface SequenceFile {
   readonly file: Blob;
 }
 
-/** Gives undefined while no source is open; rejects if the PNG is too large for the memory. */
+/**
+ * Draws the sequence as a file. It resolves to undefined while no source is open, and rejects if
+ * there is not enough memory for the PNG.
+ */
 export type SequenceSaver = (format: SequenceFormat) => Promise<SequenceFile | undefined>;
 
-/** `save` is undefined while no sequence is on the page. */
+/** Holds the function that saves the sequence; undefined while no sequence is on the page. */
 export const sequenceSaver = createStore<{ readonly save: SequenceSaver | undefined }>()(() => ({
   save: undefined,
 }));
 
-/** Returns a function that withdraws the offer. */
+/** Registers the function that saves the sequence, and returns one that unregisters it. */
 export function offerSequenceSaver(save: SequenceSaver | undefined): () => void {
   sequenceSaver.setState({ save });
   return () => sequenceSaver.setState({ save: undefined });

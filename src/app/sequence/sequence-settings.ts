@@ -1,26 +1,26 @@
 /**
- * The viewer's choices: graph, sequence or both, the search, folding, and the sequence's
- * orientation. The browser remembers the first, and the page's address has the first three.
+ * The viewer's settings for the sequence: the view (graph, sequence or both), the search, folding
+ * and orientation. The browser remembers the view, and the URL holds all but the orientation.
  */
 import { useStore } from "zustand";
 import { createStore } from "zustand/vanilla";
 import { readAddress, readStored, updateAddress, writeStored } from "../browser/index.ts";
 
-/** Links and stored settings call the sequence "diagram". */
+/** Which pictures are shown. Links and stored settings call the sequence "diagram". */
 type ViewMode = "graph" | "diagram" | "both";
 
 interface SequenceSettings {
   readonly viewMode: ViewMode;
-  /** As typed, valid or not. */
+  /** The search as it was typed, whether valid or not. */
   readonly searchText: string;
-  /** Idle time is folded: rows take the place of the proportional axis. */
+  /** Whether idle time is skipped. The sequence then shows rows instead of a time axis. */
   readonly isFolded: boolean;
-  /** `down`: time runs downwards, as it always does in rows. */
+  /** The direction in which time runs. With idle time folded, it is always `down`. */
   readonly orientation: "across" | "down";
 }
 
 export const VIEW_MODES: readonly ViewMode[] = ["graph", "diagram", "both"];
-/** The text may come from a link. */
+/** The longest search text. It is limited here too, because it may come from a link. */
 const MAX_TEXT_LENGTH = 400;
 
 function parseViewMode(word: string | null | undefined): ViewMode | undefined {
@@ -56,7 +56,7 @@ let urlTimer: number | undefined;
 
 export function setSearchText(text: string): void {
   sequenceSettings.setState({ searchText: text.slice(0, MAX_TEXT_LENGTH) });
-  // Browsers limit how often the address may change.
+  // Update the URL only once typing pauses, because browsers limit how often it may change.
   window.clearTimeout(urlTimer);
   urlTimer = window.setTimeout(updateUrl, URL_DELAY_MS);
 }
@@ -71,7 +71,7 @@ export function setFolded(isFolded: boolean): void {
   updateUrl();
 }
 
-/** The defaults leave no trace in the address. */
+/** Writes the settings into the URL, leaving out those that have their default value. */
 function updateUrl(): void {
   const { viewMode, searchText, isFolded } = sequenceSettings.getState();
   updateAddress({

@@ -1,4 +1,7 @@
-/** The state of the sequence that the parts around its canvas show. */
+/**
+ * A small store through which the sequence's canvas tells the toolbar and status line what it
+ * shows.
+ */
 import type { Instant } from "../../core/base/index.ts";
 import {
   type SequenceInput,
@@ -41,7 +44,7 @@ export interface SelectedArrow {
   readonly last: number;
 }
 
-/** The messages in view, in rows or on the axis. */
+/** A summary of the messages in view, which both the folded view and the time axis provide. */
 export interface ShownMessages extends Pick<SequenceViewState, "events" | "leftOut" | "span"> {
   readonly selected: Pick<SelectedArrow, "text" | "repeats" | "first" | "last"> | undefined;
 }
@@ -64,8 +67,9 @@ export function createSequenceViewStore() {
 }
 
 /**
- * Stores what was painted. Returns whether a changed count is waiting for `COUNT_EVERY_MS`, which
- * it does only if `now` is given.
+ * Returns a function that copies what was just painted into the store. If it is given `now`, it
+ * updates the counts at most every `COUNT_EVERY_MS`, and returns true while a new count is held
+ * back.
  */
 export function viewStateUpdater(store: ReturnType<typeof createSequenceViewStore>) {
   let countedAt = -Infinity;
@@ -119,7 +123,8 @@ export function shownOnAxis({ scene, selected, events, leftOut }: PaintedSequenc
   const counts = { events, leftOut, span: spanOf(scene.window) };
   if (selected === undefined) return { ...counts, selected };
   const { arrows, arrow } = selected;
-  const [first = 0, last = 0] = [arrows.first[arrow], arrows.last[arrow]];
+  const first = arrows.first[arrow] ?? 0;
+  const last = arrows.last[arrow] ?? 0;
   const text = arrowText(arrows, arrow, scene);
   return { ...counts, selected: { text, repeats: arrows.repeats[arrow] ?? 1, first, last } };
 }

@@ -20,15 +20,18 @@ import {
   plotOf,
 } from "../../core/picture/sequence/index.ts";
 
-/** Short enough to tell the messages of an election apart, long enough to show its cause. */
+/**
+ * The time in view at first. It is short enough to tell an election's messages apart, and long
+ * enough to show the election's cause.
+ */
 const FIRST_SPAN_MS = 6_000;
 /** With reduced motion the window moves in steps of this length. */
 const REDUCED_MOTION_STEP_MS = 500;
-/** A live window leaves a little room for the messages to come. */
+/** Where the live time lies in the window, from 0 to 1. The rest is room for the next messages. */
 const LIVE_SHARE = 1 - WINDOW_MARGIN;
 /** While playing, the playhead stays this share of the window away from both ends. */
 const PLAYING_MARGIN = 0.3;
-/** At least a tenth of the window shows history. */
+/** The fraction of the window that may lie outside the history when the viewer pans. */
 const OVERHANG = 0.9;
 
 /** Centres the window on an instant unless it is visible already, as it is when a viewer pauses. */
@@ -39,7 +42,7 @@ export function windowShowing(window: TimeWindow, at: Instant): TimeWindow {
 export class ViewWindow {
   window: TimeWindow = windowWith(0, LIVE_SHARE, FIRST_SPAN_MS);
   isFollowing = true;
-  /** Rows are shown instead of the proportional axis. */
+  /** Whether idle time is folded, so that rows are shown instead of a time axis. */
   isFolded = false;
   scrolled = 0;
   orientation: SequenceOrientation = "down";
@@ -65,7 +68,7 @@ export class ViewWindow {
     return laneSpacing(lines, this.plotSize.across, this.orientation);
   }
 
-  /** How many of so many lines are in view at once. */
+  /** How many of `count` lanes are visible at once. */
   lanesThatFit(count: number): number {
     return lanesThatFit(count, this.plotSize.across, this.orientation);
   }
@@ -84,7 +87,7 @@ export class ViewWindow {
     if (line >= 0) this.scrollToLine(line, order.length);
   }
 
-  /** Keeps the last line in view. */
+  /** Limits the scroll position, so that the view doesn't go beyond the first or the last lane. */
   clampScroll(lines: number): void {
     const most = furthestScroll(lines, this.plotSize.across, this.spacing(lines));
     this.scrolled = clamp(this.scrolled, 0, most);
@@ -96,20 +99,24 @@ export class ViewWindow {
     this.scrolled = clamp(this.scrolled, least, line * spacing);
   }
 
-  /** Moves the window along with the playhead at `now`; `isRunning`: time goes by. */
+  /**
+   * Moves the window along with the playhead, which is at `now`. `isRunning` is false while paused,
+   * and `inSteps` is for viewers who prefer reduced motion.
+   */
   follow(now: Instant, isLive: boolean, isRunning: boolean, inSteps: boolean): void {
     if (this.isFollowing && isLive) {
       const at = inSteps ? Math.ceil(now / REDUCED_MOTION_STEP_MS) * REDUCED_MOTION_STEP_MS : now;
       this.window = windowWith(at, LIVE_SHARE, spanOf(this.window));
     } else if (!isLive && this.#playheadTime !== now) {
-      // A viewer who moves the playhead wants to see it.
+      // The playhead has moved in the past: keep it in view, unless the viewer has panned away
+      // during playback.
       if (this.isFollowing || !isRunning) this.window = windowShowing(this.window, now);
       if (this.isFollowing && isRunning) this.window = panToShow(this.window, now, PLAYING_MARGIN);
     }
     this.#playheadTime = now;
   }
 
-  /** Ends following. */
+  /** Shows this window, kept within the bounds, and stops following the playhead. */
   move(window: TimeWindow, bounds: TimeBounds): void {
     this.isFollowing = false;
     this.window = keepInBounds(window, bounds, OVERHANG);
@@ -121,14 +128,17 @@ export class ViewWindow {
     else this.move(next, bounds);
   }
 
-  /** By pixels. Rows scroll by themselves, so only their lanes move here. */
+  /**
+   * Pans by this many pixels. The folded view scrolls its rows itself, so there only the lanes
+   * move.
+   */
   pan(byX: number, byY: number, bounds: TimeBounds): void {
     const [along, across] = this.isAcross ? [byX, byY] : [byY, byX];
     this.scrolled -= across;
     if (along !== 0 && !this.isFolded) this.panTime(-along / this.plotSize.along, bounds);
   }
 
-  /** By a share of the window. */
+  /** Pans along the time axis by a fraction of the window. */
   panTime(share: number, bounds: TimeBounds): void {
     this.move(panWindow(this.window, share), bounds);
   }

@@ -11,7 +11,7 @@ import { slowMotionText as text } from "./slow-motion.text.ts";
 import { leaveSlowMotion, updateReplay } from "./slow-motion.ts";
 
 const STEP_MS = 2_500;
-/** A replay that is not complete is made anew at most this often. */
+/** An unfinished replay is rebuilt at this interval, to add the steps that have arrived since. */
 const UPDATE_MS = 500;
 
 export function StepDock() {
@@ -37,7 +37,7 @@ export function StepDock() {
     toggle: actions.toggleSlowMotion,
     leave: isSharing ? undefined : leave,
   });
-  // The link that is being shared names the step in view.
+  // Playback waits while the share panel is open, because its link names the step in view.
   usePlaying(slowMotion?.isPlaying === true && !isSharing);
   if (slowMotion === undefined) return null;
   const { step, isPlaying } = slowMotion;
@@ -78,7 +78,10 @@ export function StepDock() {
   );
 }
 
-/** The button stays in its place at a step that has no parts, so that nothing jumps. */
+/**
+ * The button that unfolds a step into its parts, or folds them again. At a step without parts it is
+ * disabled rather than removed, so that nothing jumps.
+ */
 function FoldButton(slowMotion: SlowMotion) {
   const { store } = usePage();
   const folding = foldingOf(slowMotion);
@@ -113,7 +116,10 @@ function usePlaying(isPlaying: boolean): void {
   }, [store]);
 }
 
-/** The button that started slow motion is gone. A frame must not take the focus from its page. */
+/**
+ * Focuses the play button, because the button that started slow motion is gone. It does nothing if
+ * the document lacks the focus, so that an embedded page doesn't take it from its host.
+ */
 function takeFocus(button: HTMLElement | null): void {
   if (document.hasFocus()) button?.focus({ preventScroll: true });
 }

@@ -3,7 +3,7 @@ import { WholeNames } from "../ui/controls/index.ts";
 import { useAppStore } from "../ui/page/index.ts";
 import { slowMotionText } from "./slow-motion.text.ts";
 
-/** The badge stands in the sentence's row, where it can't cover the graph. */
+/** The “Slow motion” badge. It is in the sentence's row, where it can't cover the graph. */
 export function SlowMotionBadge() {
   return <span className="slow-badge">{slowMotionText.name}</span>;
 }

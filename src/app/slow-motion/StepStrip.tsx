@@ -49,7 +49,10 @@ function timeText({ offset, parts }: ReplayStep): string {
   return offset >= 0 && end - offset >= 500 ? text.span(offset, end) : text.offset(offset);
 }
 
-/** Shows the button with its neighbours. `scrollIntoView` would also scroll an embedding page. */
+/**
+ * Scrolls the row so that the button and its neighbours are visible. `scrollIntoView` is not used,
+ * because it would also scroll a page that embeds this one.
+ */
 function reveal(row: HTMLElement, { offsetLeft, offsetWidth }: HTMLElement): void {
   const room = row.clientWidth - offsetWidth;
   const margin = Math.min(offsetWidth, room / 2);

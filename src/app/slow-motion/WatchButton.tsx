@@ -10,7 +10,10 @@ import { ELECTION_SAMPLE, PARTITION_SAMPLE, type Sample } from "./samples.ts";
 import { slowMotionText as text } from "./slow-motion.text.ts";
 import { sessionElections, watchElection } from "./slow-motion.ts";
 
-/** The last election that was won by the instant in view, unless a later win was missed. */
+/**
+ * The last election that had been won by the instant in view. It is undefined if a newer leader has
+ * appeared since, whose election was not seen.
+ */
 export function latestElection({ session }: AppState): ElectionSpan | undefined {
   if (session === undefined) return undefined;
   const now = session.playheadTime();
@@ -29,7 +32,10 @@ export function latestElection({ session }: AppState): ElectionSpan | undefined 
 const hasElection = (state: AppState): boolean => latestElection(state) !== undefined;
 const clusterOf = (state: AppState): unknown => state.tableCluster;
 
-/** `short` is for small windows. It must be a part of `full`, which is the button's name. */
+/**
+ * The button's label, and a short form for small windows. `short` must be part of `full`, which is
+ * the button's accessible name.
+ */
 interface WatchLabel {
   readonly full: string;
   readonly short: string;
@@ -37,7 +43,7 @@ interface WatchLabel {
 
 const WATCH: WatchLabel = { full: text.watch, short: text.name };
 
-/** Replays the latest election, if there is one. */
+/** A button that replays the latest election. It is hidden if there is none. */
 export function WatchButton({ label }: { label?: WatchLabel | undefined }) {
   const { store } = usePage();
   const isShown = useSampled(hasElection, Object.is, undefined, clusterOf);
@@ -64,7 +70,10 @@ export function SlowMotionButton({
   );
 }
 
-/** `onOpen`: called first, to close the dialog that has the buttons. */
+/**
+ * The buttons that open the two sample recordings. `onOpen` is called first, so that a dialog with
+ * these buttons can close.
+ */
 export function SampleButtons({ onOpen }: { onOpen?: () => void }) {
   const page = usePage();
   const open = (sample: Sample): void => {

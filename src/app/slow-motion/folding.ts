@@ -1,4 +1,7 @@
-/** Which steps of an election the player shows folded, and how links number them. */
+/**
+ * Folds and unfolds the steps of an election's replay. A folded step stands for several single
+ * steps, its `parts`. Links number the single steps, so a link works however the replay is folded.
+ */
 import type { Replay, ReplayStep } from "../../core/history/replay/index.ts";
 import type { SlowMotion } from "../store/index.ts";
 
@@ -8,12 +11,18 @@ function singlesOf(steps: readonly ReplayStep[]): readonly ReplayStep[] {
   return steps.flatMap((step) => step.parts ?? step);
 }
 
-/** The index of the step in view among the unfolded steps. A cause that is inferred has none. */
+/**
+ * The index that the step in view has once all steps are unfolded. It is undefined for a step that
+ * shows an inferred cause, because no single step lies behind that.
+ */
 export function unfoldedStepIndex({ replay: { steps }, step }: Place): number | undefined {
   return steps[step]?.parts?.length === 0 ? undefined : singlesOf(steps.slice(0, step)).length;
 }
 
-/** Folds a replay, but for the step that would hide the single step with this index. */
+/**
+ * Folds a replay, and returns it with the position of the single step `index`. The group that
+ * contains this step is left unfolded, unless the step is its first and `isUnfolded` is false.
+ */
 export function foldAround(replay: Replay, index: number | undefined, isUnfolded = false): Place {
   if (replay.type === "write") return { replay, step: index ?? 0 };
   const { folded } = replay;

@@ -1,4 +1,4 @@
-/** Keeps the election or write and its step in the page's address, and opens those of a link. */
+/** Writes the current replay and its step into the URL, and opens the replay that a link names. */
 import { instant } from "../../core/base/index.ts";
 import { type ElectionSpan, LATE_REPORT_MS } from "../../core/history/replay/index.ts";
 import type { EntryId } from "../../core/stream/replicated-log/index.ts";
@@ -17,16 +17,20 @@ interface LinkedPage {
   readonly actions: Actions;
 }
 
-/** Recordings round their times. */
+/** How far a link's time may be from an election in a recording, whose times are rounded. */
 const TOLERANCE_MS = 50;
-/** An exporter's past is dated by its arrival, which a page that is loading delays. */
+/**
+ * The same tolerance for a live source. It is larger because past elections are timed by when the
+ * exporter's history arrives, and a page that is still loading receives that late.
+ */
 const LIVE_TOLERANCE_MS = 5_000;
 
 const NO_REPLAY = { election: undefined, write: undefined, step: undefined };
 
 /**
- * An election is named by when it ended: in Unix milliseconds, or without a clock in milliseconds
- * since `start`, the instant at which the linked recording begins. A write is named by its entry.
+ * The URL parameters of the current replay. A write is identified by its entry, and an election by
+ * when it ended. That time is in Unix milliseconds or, if the source has no clock, in milliseconds
+ * since `start`, the instant at which the linked recording begins.
  */
 export function replayParameters({ session, slowMotion }: AppState, start = 0) {
   if (session === undefined || slowMotion === undefined) return NO_REPLAY;
@@ -75,7 +79,7 @@ export function followReplayLinks(page: LinkedPage): void {
 }
 
 interface ReplayLink {
-  /** Names an election. */
+  /** The time at which the linked election ended (see `replayParameters`). */
   readonly time?: number | undefined;
   readonly write?: EntryId | undefined;
   readonly step?: number | undefined;
@@ -102,11 +106,14 @@ function watchLinked(page: LinkedPage, { time, write, step }: ReplayLink): () =>
     : watchWhenRead(page, time, step);
 }
 
-/** `time`: undefined for the source's first election. */
+/**
+ * Starts the replay of the election that ended at `time`, once the source has been read. Without a
+ * `time`, it takes the source's first election.
+ */
 function watchWhenRead({ store }: LinkedPage, time: number | undefined, step: number | undefined) {
   return whenRead(store, (session) => {
     const span = findLinked(session, time);
-    // A simulation has no end by which the election must have come.
+    // In a simulation the election may still be to come, so keep waiting.
     if (span?.to === undefined && session.name.type === "simulation") return false;
     if (span === undefined) updateAddress(NO_REPLAY);
     else if (session.name.type === "recording") session.playhead?.seek(span.to ?? span.from);
@@ -119,7 +126,9 @@ function watchWhenRead({ store }: LinkedPage, time: number | undefined, step: nu
 
 function watchLinkedWrite(store: AppStore, entry: EntryId, step: number | undefined) {
   let isLoading = true;
-  void loadWrites().then(() => (isLoading = false));
+  void loadWrites().then(() => {
+    isLoading = false;
+  });
   return whenRead(store, (session) => {
     if (isLoading) return false;
     const { steps = [] } = loadedWrites()?.writeReplayOf(session, entry) ?? {};
@@ -146,7 +155,7 @@ function whenRead(store: AppStore, open: (session: Session) => boolean): () => v
     if (type === "recording" ? status?.type !== "ended" : !cluster.isDescribed) return;
     if (open(session)) stop();
   };
-  // A recording is read ahead of its playhead, which the store does not notice.
+  // Poll, because the store doesn't change while a recording is read ahead of its playhead.
   const timer = window.setInterval(look, 50);
   const stop = (): void => window.clearInterval(timer);
   look();

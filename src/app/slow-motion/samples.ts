@@ -1,4 +1,7 @@
-/** The recordings of real pfsd daemons. They are scripts, so that a saved classroom has them too. */
+/**
+ * The sample recordings of real pfsd daemons. They are bundled as scripts instead of being fetched,
+ * so that a saved copy of the classroom has them too.
+ */
 import type { EntryId } from "../../core/stream/replicated-log/index.ts";
 import type { Session } from "../store/index.ts";
 import { slowMotionText } from "./slow-motion.text.ts";
@@ -18,7 +21,7 @@ export const PARTITION_SAMPLE: Sample = {
   load: () => import("./pfsd-partition.ndjson?raw"),
 };
 
-/** The partition opens with this write, which host-1 accepted while it was cut off. */
+/** The write that the partition sample replays first. host-1 accepted it while it was cut off. */
 export const LOST_ENTRY: EntryId = { index: 13, term: 1 };
 
 export function isSample(session: Session | undefined, { text }: Sample): boolean {

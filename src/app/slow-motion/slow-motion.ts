@@ -24,7 +24,10 @@ export function replayOf(session: Session, span: ElectionSpan): ElectionReplay |
   return replayElection(session.fullEventLog, cluster, span, memberNames(session, cluster));
 }
 
-/** With `step` it waits there, as it does for a viewer who wants reduced motion. */
+/**
+ * Starts the slow motion of an election. It starts paused if a `step` is given, or if the viewer
+ * prefers reduced motion.
+ */
 export function watchElection(
   store: AppStore,
   span: ElectionSpan | undefined,
@@ -57,14 +60,17 @@ export function watchWrite(store: AppStore, entry: EntryId, step?: number): void
   });
 }
 
-/** Adds what has arrived since: the election may go on, and votes may be reported after the win. */
+/**
+ * Rebuilds an unfinished replay with the messages that have arrived since. The election or write
+ * may still be going on, and votes may be reported after the win.
+ */
 export function updateReplay(store: AppStore): void {
   const { session, slowMotion } = store.getState();
   if (session === undefined || slowMotion === undefined || slowMotion.replay.isComplete) return;
   if (slowMotion.replay.type === "write") {
     const { entry, steps } = slowMotion.replay;
     const replay = loadedWrites()?.writeReplayOf(session, entry);
-    // A replay with a later start has lost its first steps to the limits of memory.
+    // Keep the old replay if the new one starts later: its first messages have left the event log.
     if (replay && replay.steps[0]?.at === steps[0]?.at && !isSame(replay, slowMotion.replay))
       store.getState().replaceReplay(replay);
     return;
@@ -72,7 +78,8 @@ export function updateReplay(store: AppStore): void {
   const { span, steps } = slowMotion.replay;
   const newer = sessionElections(session).find(({ after }) => after === span.after);
   const replay = newer && replayOf(session, newer);
-  // Once steps are left out, a new one would move the step in view.
+  // Take the new replay only if it has more steps. One that has reached its limit leaves steps out,
+  // so taking it would change the step in view.
   if (
     replay !== undefined &&
     replay.steps.length > steps.flatMap((step) => step.parts ?? step).length

@@ -3,14 +3,18 @@ import { useEffect, useLayoutEffect, useRef } from "react";
 import { useAppStore, usePage } from "../ui/page/index.ts";
 import { passFocusOn } from "../ui/pass-focus-on.ts";
 
-/** The sentence's row is rendered anew after slow motion, so its button is another element. */
+/**
+ * Selects the button beside the summary sentence. It must be looked up again after slow motion,
+ * because its row is then rendered anew.
+ */
 const BESIDE_SENTENCE = ".summary .watch-button";
 
 export function useFocusAfterReplay(): void {
   const { store } = usePage();
   const isSlow = useAppStore((state) => state.slowMotion !== undefined);
   const opener = useRef<Element | null>(null);
-  // An effect would come too late: by then the player has taken the focus.
+  // Note the focused element as soon as the store changes. By the time that an effect runs, the
+  // replay's controls have taken the focus.
   useEffect(
     () =>
       store.subscribe((state, before) => {
@@ -20,7 +24,7 @@ export function useFocusAfterReplay(): void {
   );
   useLayoutEffect(() => {
     if (!isSlow) return undefined;
-    // The microtask runs once the page is complete again.
+    // When slow motion ends, wait for a microtask, so that React has put the button back.
     return () => queueMicrotask(() => returnFocus(opener.current));
   }, [isSlow]);
 }

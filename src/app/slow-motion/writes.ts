@@ -1,4 +1,7 @@
-/** The writes of the open source: their replays, and those that the sentence offers. */
+/**
+ * Replays the writes of the open source, and finds what the summary sentence should say about the
+ * logs: lost writes, snapshots, and writes that can't commit.
+ */
 import type { Instant } from "../../core/base/index.ts";
 import type { WriteReplay } from "../../core/history/replay/index.ts";
 import { replayWrite } from "../../core/history/write-replay/index.ts";
@@ -9,7 +12,7 @@ import type { Session } from "../store/index.ts";
 import { replicatedLogOf } from "../store/replicated-log.ts";
 import { memberNames } from "../ui/session-history.ts";
 
-/** A lost write or a snapshot is news for this long after it changed the last log. */
+/** The summary mentions a lost write or a snapshot for this long after it last changed a log. */
 const NEWS_MS = 60_000;
 
 export function writeReplayOf(session: Session, entry: EntryId): WriteReplay | undefined {
@@ -37,7 +40,7 @@ function recentLoss(session: Session, now: Instant): LogNews | undefined {
   const isWrite = (kind = "write"): boolean => kind === "write";
   const news = { at, entry: { index, term }, isAboutEntry: true } as const;
   if (last === index) {
-    // Somebody who has just written would take “an entry” for that write.
+    // Call a no-op by its name, or a viewer who has just written would think that write was lost.
     const other = facts.kind === "no-op" ? "A leader’s no-op" : "An entry";
     const lead = `${isWrite(facts.kind) ? "A write" : other} was lost:`;
     return {
@@ -61,14 +64,17 @@ function recentSnapshot(session: Session, now: Instant): LogNews | undefined {
   return now - at < NEWS_MS ? { lead, rest, at } : undefined;
 }
 
-/** A lost write or a snapshot, whichever is newer. */
+/** The sentence about a recent lost write or a recent snapshot, whichever is newer. */
 export function logNews(session: Session, now: Instant): LogNews | undefined {
   const loss = recentLoss(session, now);
   const snapshot = recentSnapshot(session, now);
   return snapshot && snapshot.at > (loss?.at ?? -Infinity) ? snapshot : loss;
 }
 
-/** The first write that a leader without a majority holds, and whether the other took one too. */
+/**
+ * Finds the first uncommitted write of a leader that has no majority in a split. `hasRival` says
+ * whether the majority's leader has accepted a write too.
+ */
 export function strandedWrite(session: Session, now: Instant, { stranded, working }: SplitLeaders) {
   if (stranded === undefined) return undefined;
   const history = replicatedLogOf(session);

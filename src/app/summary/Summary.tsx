@@ -1,4 +1,7 @@
-/** The row above the picture: one sentence, what to do about it, and the way to the incidents. */
+/**
+ * The row above the picture: a sentence that sums up the cluster, buttons that act on it, and a
+ * button that opens the incidents.
+ */
 import { type CSSProperties, useCallback, useEffect, useRef, useState } from "react";
 import { flushSync } from "react-dom";
 import { shallow } from "zustand/shallow";
@@ -32,12 +35,18 @@ import { type ShownSentence, holdSentence } from "./hold-sentence.ts";
 import { hasLastingProblem, summarize } from "./summarize.ts";
 import { summaryText } from "./summary.text.ts";
 
-/** The history is read each second and when the cluster changes, not for every message. */
+/**
+ * Computes a value from the store each second and when the cluster changes. Reading the history for
+ * every message would cost too much.
+ */
 function useHistory<T>(read: (state: AppState, now: Instant) => T): T {
   return useSampled(read, shallow, undefined, (state) => state.time ?? state.tableCluster);
 }
 
-/** A write can be stranded or lost only in an incident. A snapshot needs none. */
+/**
+ * Whether to load the code that describes writes. It is needed after a snapshot or an incident,
+ * because only during an incident can a write get stuck or be lost.
+ */
 function needsWrites(state: AppState): boolean {
   const tape = state.session?.journal.logTape;
   return tape?.hasIndexes === true && (tape.hasSnapshots || countIncidents(state) > 0);
@@ -76,7 +85,8 @@ export function Summary({ line }: { line: ExplainedLine }) {
     (state) => state.session?.name.type === "live" && state.time === undefined,
   );
   const mayRetry = isLive && line.isUnconfirmed && connection.canRetry;
-  // Present trouble needs the room and the attention, but an election explains a second leader.
+  // During trouble, the button that replays the last election is hidden, to leave room for the
+  // sentence. It stays if the sentence mentions the election, or if there are two leaders.
   const isCalm = !line.isBad && line.problem + line.cause === "";
   const hasRoom = election !== undefined || isCalm || line.trouble === "two-leaders";
   const mayWatch = hasRoom && !line.isUnconfirmed && !isElectionUnseen;
@@ -107,7 +117,7 @@ export function Summary({ line }: { line: ExplainedLine }) {
   );
 }
 
-/** The same row in slow motion. Its longest sentence sets the size of the text for all steps. */
+/** The summary row during slow motion. The longest step's sentence sets the font size for all. */
 export function StepSummary() {
   const steps = useAppStore((state) => state.slowMotion?.replay.steps) ?? [];
   const [longest = ""] = steps
@@ -123,12 +133,18 @@ export function StepSummary() {
   );
 }
 
-/** Rounded, so that the size of the text does not change with each digit. */
+/**
+ * Passes the sentence's length to CSS, which derives the font size from it. The length is rounded
+ * up, so that the size doesn't change with each digit.
+ */
 function sizeFor(sentence: string): CSSProperties {
   return { "--letters": Math.ceil(sentence.length / 20) * 20 } as CSSProperties;
 }
 
-/** Offers another exporter once the watched one is gone: the page retries that one by itself. */
+/**
+ * The button shown when the connection is in trouble. If the watched exporter is gone and another
+ * is known, it offers that one, because the page retries by itself. Otherwise it retries now.
+ */
 function Remedy({ retryLabel }: { retryLabel: string }) {
   const actions = useActions();
   const offer = useSampled((state) =>
@@ -152,7 +168,7 @@ function IncidentsButton() {
   const actions = useActions();
   const count = useHistory(countIncidents);
   const isLasting = useHistory(hasLastingProblem);
-  // The task of an exercise is in the panel.
+  // An exercise opens the panel too, because its task is shown there.
   const isExercise = useAppStore((state) => state.exercise !== undefined);
   useEffect(() => {
     if (isLasting || isExercise) queueMicrotask(() => unfold(() => actions.suggestPanel()));
@@ -168,7 +184,7 @@ function IncidentsButton() {
         // Safari does not focus a clicked button.
         currentTarget.focus();
         unfold(open);
-        // On a phone it opens below the dock.
+        // Scroll to the panel, because on a phone it opens below the time controls.
         document.querySelector(".panel")?.scrollIntoView({ block: "nearest" });
       }}
     >
@@ -179,7 +195,10 @@ function IncidentsButton() {
   );
 }
 
-/** The panel replaces its button, so it takes the focus if that button had it. */
+/**
+ * Opens the panel by calling `open`. The “Incidents” button then disappears, so if it had the
+ * focus, the panel's tab gets it.
+ */
 function unfold(open: () => void): void {
   const hadFocus = document.activeElement?.matches(".to-incidents");
   flushSync(open);

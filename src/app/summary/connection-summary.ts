@@ -6,7 +6,10 @@ import { formatColumnAge } from "../store/format.text.ts";
 import type { Connection, AppState } from "../store/index.ts";
 import { type SummarySentence, summaryText as text } from "./summary.text.ts";
 
-/** Undefined where the connection's own sentence says it better. */
+/**
+ * The sentence for a live connection that is lagging, unreachable or silent. It is undefined if
+ * there is nothing to add to the connection's own status sentence.
+ */
 export function describeSilence(
   state: AppState,
   now: Instant,
@@ -23,7 +26,7 @@ export function describeSilence(
       : { lead: text.gone(text.exporterOf(member)), rest: "" };
   }
   const hasStopped = ["quiet", "silent"].includes(connection.state) && connection.canRetry;
-  // Later frames have arrived, but were not understood.
+  // Don't say that nothing has arrived if later frames did arrive but could not be decoded.
   if (!hasStopped || lastMessageAt === undefined || lastFrameAt !== lastMessageAt) return undefined;
   return {
     lead: text.nothingArrived(formatColumnAge(lastMessageAt, now)),

@@ -1,4 +1,4 @@
-/** Says how the leader in view came to lead, or who wants to, as far as the source showed it. */
+/** The summary's sentences about elections: how the leader was elected, or who is a candidate. */
 import type { Instant } from "../../core/base/index.ts";
 import {
   type Incident,
@@ -18,7 +18,9 @@ export interface ElectionSentence {
   readonly lead: string;
   readonly rest: string;
   readonly at: Instant;
-  /** Otherwise the leader only came into view. */
+  /**
+   * Whether the node was seen to become leader. If false, it was already leading when it was seen.
+   */
   readonly wasSeen: boolean;
   /** The uuid of the old leader, if the sentence says how it was lost. */
   readonly lost?: string;
@@ -49,7 +51,8 @@ export function describeElection(state: AppState, now: Instant): ElectionSentenc
   );
   const wasElected = isLogged === true || kindOf(last).wasElected?.(last) === true;
   const lead = (wasElected ? text.elected : text.seenLeading)(nameOf(winner));
-  // A source that polls may miss the votes, and still show how a follower came to lead.
+  // The change also counts as seen without any votes, if the node was seen before it led. A source
+  // that polls often misses the votes.
   const led = leaderships.findLast(({ uuid, begin }) => uuid === winner && begin <= now);
   const wasSeen = wasElected || (led?.beganUnseen !== true && led?.hasReturned !== true);
   const told = { lead, at, wasSeen };
@@ -65,7 +68,8 @@ export function describeElection(state: AppState, now: Instant): ElectionSentenc
   if (wentDown && lost.uuid === winner)
     return { ...told, rest: `${when}, after it ${text.cameBack}.` };
   const rest = `${when}, after ${who} ${how}.${wentDown && isBack ? ` ${text.isBack(who)}` : ""}`;
-  // What has happened to the old leader since is other news.
+  // Set `lost` only if the old leader's state is unchanged since the election. Otherwise the
+  // summary must describe that node separately.
   const isUnchanged = (old?.absence?.since ?? old?.changedAt ?? 0) <= last.end;
   return { ...told, rest, ...(isUnchanged && { lost: lost.uuid }) };
 }
@@ -74,7 +78,7 @@ function hasRivals({ cluster }: AppState): boolean {
   return assess(cluster).leadership === "several";
 }
 
-/** The election of a second leader, while the first one still claims to lead. */
+/** Describes the election of a second leader while the first one still claims to lead. */
 function describeRival(state: AppState, now: Instant): ElectionSentence | undefined {
   const { session, cluster } = state;
   const { winner, to: at } = latestElection(state) ?? {};
@@ -92,7 +96,10 @@ function describeWhen(state: AppState, at: Instant, now: Instant): string {
   return now - at < 1_000 ? text.justNow : `${formatColumnAge(at, now)} ago`;
 }
 
-/** Empty during the first round. A round has failed once the next one has begun. */
+/**
+ * Says how many rounds of voting have failed in the current outage. A round has failed once the
+ * next has begun, so the text is empty during the first.
+ */
 export function describeFailedRounds({ session }: AppState, now: Instant): string {
   const incident = session && incidentAt(session, "leaderless", now);
   if (incident?.type !== "leaderless" || incident.rounds < 2) return "";
@@ -101,7 +108,10 @@ export function describeFailedRounds({ session }: AppState, now: Instant): strin
   return isCounted ? text.failedRounds(incident.rounds - 1) : "";
 }
 
-/** Quotes the only candidate of a cluster without a leader, if the source has words of its own. */
+/**
+ * Names the only candidate of a leaderless cluster, and quotes the messages that it sends. It is
+ * undefined if the source has no text of its own to quote.
+ */
 export function describeCandidate(
   { session, cluster }: AppState,
   now: Instant,

@@ -1,4 +1,7 @@
-/** Keeps the news of an election or a write in view long enough to be read, unless it may have become false. */
+/**
+ * Keeps a sentence about an election or a write on screen long enough to be read, unless it may no
+ * longer be true.
+ */
 import type { Instant } from "../../core/base/index.ts";
 import { statusOf } from "../../core/stream/cluster/index.ts";
 import { splitInView } from "../graph/stage/index.ts";
@@ -12,13 +15,14 @@ export interface ShownSentence {
   readonly sentence: SummarySentence;
   /** When these words appeared. */
   readonly since: Instant;
-  /** All that it may say of the present. While this is the same, the sentence is still true. */
+  /** A fingerprint of the cluster's state. While that is unchanged, the sentence is still true. */
   readonly facts: string;
 }
 
 /**
- * What to show, now that `next` is the newest sentence. What has happened stays true, so other news
- * can wait for it. A sentence about the present is replaced only because the present has changed.
+ * Chooses between the sentence that is `shown` and the newer one, `next`. A sentence about an
+ * election or a write stays for `HOLD_MS`, unless the cluster's state changes. Any other sentence
+ * is replaced at once.
  */
 export function holdSentence(
   shown: ShownSentence | undefined,
@@ -30,7 +34,7 @@ export function holdSentence(
   const facts = factsOf(state, line);
   if (shown === undefined) return { sentence: next, since: now, facts };
   if (wordsOf(shown.sentence) === wordsOf(next)) return { ...shown, sentence: next, facts };
-  // Whoever moves through time wants the sentence of that instant.
+  // Sentences are held only while live. A viewer who seeks wants the sentence of that instant.
   const isLive = state.session?.name.type === "live" && state.time === undefined;
   const isUnread = now >= shown.since && now - shown.since < HOLD_MS;
   const isNews = shown.sentence.election === "first" || shown.sentence.isAboutEntry === true;
@@ -38,7 +42,9 @@ export function holdSentence(
   return isHeld ? shown : { sentence: next, since: now, facts };
 }
 
-/** A sentence whose ages count up need not be read again. */
+/**
+ * The sentence without ages such as “5 s ago”, so that a ticking age doesn't make it count as new.
+ */
 function wordsOf({ lead, rest }: SummarySentence): string {
   return `${lead} ${rest}`.replaceAll(/just now|\b\d+\s(?:s|min|h)\b(?: ago)?/g, "");
 }

@@ -1,11 +1,14 @@
-/** Says why a node that is drawn as the leader, or that reports to us, has no majority. */
+/** The summary's sentences about a leader, or the node that reports to us, that has no majority. */
 import { absenceClause, minorityOf, viewerOf } from "../../core/stream/analysis/index.ts";
 import { type Cluster, assess, isIsolated } from "../../core/stream/cluster/index.ts";
 import type { ExplainedLine } from "../incidents/alarms/index.ts";
 import { shortLabel } from "../ui/controls/index.ts";
 import { type SummarySentence, summaryText as text } from "./summary.text.ts";
 
-/** The picture shows the node that is cut off as the leader, so the sentence begins with it. */
+/**
+ * The sentence for a leader that is cut off while no other node leads. It begins with that node,
+ * because the graph still draws it as the leader.
+ */
 export function describeCutOffLeader(
   cluster: Cluster,
   { trouble }: ExplainedLine,
@@ -19,7 +22,10 @@ export function describeCutOffLeader(
   };
 }
 
-/** A single node reports so many voters as inactive that the rest are no majority. */
+/**
+ * The sentence for a lost quorum, when the one node that reports to us lists so many voters as
+ * inactive that the rest are no majority.
+ */
 export function describeMinority(
   cluster: Cluster,
   { trouble, headline }: ExplainedLine,

@@ -34,10 +34,13 @@ import {
 import { describeCutOffLeader, describeMinority } from "./majority-summary.ts";
 import { type SummarySentence, summaryText as text } from "./summary.text.ts";
 
-/** `writes` is absent until that code has loaded. */
+/** The app's state, plus the lazily loaded code that describes writes, once it is there. */
 type SummaryState = AppState & { readonly writes?: Writes | undefined };
 
-/** `connection`: as the page shows it; the last failure, while it tries again. */
+/**
+ * Builds the summary sentence for the instant `now`. `line` is the cluster's status line.
+ * `connection` is the status that the page shows, which during a retry is the last failure.
+ */
 export function summarize(
   state: SummaryState,
   now: Instant,
@@ -55,14 +58,16 @@ export function summarize(
   const election = describeElection(state, now);
   const trouble = describeSplit(state, now, line) ?? describeTrouble(state, now, line);
   const rounds = line.trouble === "leaderless" ? describeFailedRounds(state, now) : "";
-  // After the last election, the failed rounds would read as a part of that one.
+  // Mention the failed rounds right after the trouble. If they followed the sentence about the last
+  // election, they would seem to belong to that election.
   const withRounds = trouble && { ...trouble, rest: sentences(trouble.rest, rounds) };
   const news =
     (withRounds && withFreshElection(state, now, line, withRounds, election)) ??
     describeWorking(state, now, line, election) ??
     (line.state === "healthy" ? undefined : { lead: sentences(line.headline), rest: "" });
   const main = news ?? describeCalm(state, line, Boolean(idle || warning));
-  // Our exporter warns only that it leaves messages out, which must not crowd out the news.
+  // Drop the warning of Raftglass's own exporter if there is news. It only ever warns that it
+  // leaves messages out, which matters less.
   const isMinor = news !== undefined && originTraits(state.cluster.origin).includesPeerReports;
   const rest = sentences(
     main.rest,
@@ -74,7 +79,10 @@ export function summarize(
   return { ...main, rest, ...(election?.wasSeen === false && { isElectionUnseen: true }) };
 }
 
-/** A reported problem says more: it names the cause. */
+/**
+ * The sentence about a network split. It is undefined if there is none, or if the source itself
+ * reports a problem, because that report names the cause.
+ */
 function describeSplit(
   state: SummaryState,
   now: Instant,
@@ -87,7 +95,7 @@ function describeSplit(
   const leaders = splitLeaders(split, cluster);
   const { entry, hasRival } = state.writes?.strandedWrite(session, now, leaders) ?? {};
   if (!entry || !hasRival || !leaders.working) {
-    // The sentence that told of the cut stays until the others have a leader.
+    // Keep saying that the leader is cut off until the other side has elected its own.
     const sentence = describeCutOffLeader(cluster, line) ?? splitSentence(split, cluster);
     return { ...sentence, ...(entry && { entry }) };
   }
@@ -95,7 +103,7 @@ function describeSplit(
   return { lead: text.hasSplit, rest, entry, isAboutEntry: true };
 }
 
-/** A later election is the newer news. */
+/** The sentence about a recent lost write or snapshot, unless an election has begun since. */
 function describeLogs(
   { session, writes }: SummaryState,
   now: Instant,
@@ -115,9 +123,9 @@ function describeTrouble(
   const { headline, remark, cause, problem, outlook, trouble } = line;
   const told = state.cluster.origin?.status;
   if (problem === headline) {
-    // The header has all that is wrong, so this adds what is not known.
+    // The page's header already states the problem, so add what the source can't tell.
     const lead = sentences(problem);
-    // The source's warning follows anyway.
+    // An inconclusive source explains itself in its warning, which `summarize` appends.
     if (state.cluster.origin?.inconclusive) return { lead, rest: text.leaderNotKnown };
     const whole = told?.sentence ?? text.leaderNotKnown;
     return { lead, rest: whole.replace(`${lead} `, "") };
@@ -129,7 +137,7 @@ function describeTrouble(
   const { cluster } = state;
   const withoutMajority = describeCutOffLeader(cluster, line) ?? describeMinority(cluster, line);
   if (withoutMajority) return withoutMajority;
-  // A lost majority matters more than what a candidate sends.
+  // Quote a candidate only if the trouble is no leader. A lost majority matters more.
   const candidate = trouble === "leaderless" && describeCandidate(state, now);
   if (candidate) return { ...candidate, lead: sentences(cause, candidate.lead) };
   return {
@@ -138,12 +146,18 @@ function describeTrouble(
   };
 }
 
-/** What the source says of its many Raft groups, which have no single last election. */
+/**
+ * The source's overview of its Raft groups, if it has many. Such a source has no single last
+ * election to mention.
+ */
 function groupsOf({ cluster, session }: AppState): unknown {
   return cluster.origin?.status?.headline ?? session?.logs?.overview;
 }
 
-/** Churn lasts for minutes, and must not hide the elections of that time. */
+/**
+ * Whether the only current problem is churn (frequent elections) that Raftglass detected. Churn
+ * lasts for minutes, so its sentence must not hide the elections of that time.
+ */
 function isOnlyChurn(state: AppState): boolean {
   const lasting = lastingProblems(state);
   return (
@@ -151,14 +165,16 @@ function isOnlyChurn(state: AppState): boolean {
   );
 }
 
-/** An election is news for this long, whatever else is wrong. */
+/** The summary mentions an election for this long, even if something else is wrong. */
 const FRESH_MS = 15_000;
 
 function isFresh(election: ElectionSentence | undefined, now: Instant): boolean {
   return election !== undefined && now - election.at < FRESH_MS;
 }
 
-/** Tells of an election and of what is wrong, the one or the other first. */
+/**
+ * Joins the sentences about an election and about what is wrong. `place` is the election's place.
+ */
 function withElection(
   { lead, rest, wasSeen }: ElectionSentence,
   wrong: SummarySentence,
@@ -170,7 +186,9 @@ function withElection(
   return { lead, rest: sentences(rest, `${wrong.lead} ${wrong.rest}`.trim()), ...offer };
 }
 
-/** Adds a fresh election to the trouble that lasts, the newer of the two first. */
+/**
+ * Adds a recent election to the sentence about ongoing trouble. The newer of the two comes first.
+ */
 function withFreshElection(
   state: AppState,
   now: Instant,
@@ -179,17 +197,22 @@ function withFreshElection(
   election: ElectionSentence | undefined,
 ): SummarySentence {
   const isLeaderInDoubt = line.trouble === "quorum-lost" || line.problem === line.headline;
-  // That both leaders took writes can only be newer.
+  // Leave the election out if the leader is in doubt, if there are many Raft groups, or if the
+  // sentence says that both leaders took writes, which must be newer than the election.
   const isOvertaken = isLeaderInDoubt || trouble.isAboutEntry || groupsOf(state) !== undefined;
   if (election === undefined || !isFresh(election, now) || isOvertaken) return trouble;
-  // If nobody leads now, the winner has been cut off since.
+  // The election comes first only if no problem began after it. If nobody leads now, its winner has
+  // been cut off since, which is newer too.
   const isNewest =
     line.trouble !== "leaderless" &&
     lastingProblems(state).every(({ from }) => from <= election.at);
   return withElection(election, trouble, isNewest ? "first" : "later");
 }
 
-/** The newest of a write, an election and an absence comes first, and an alarm last. */
+/**
+ * The sentence for a cluster that still works. It may mention a lost write or snapshot, the last
+ * election, and absent members. The newest of these comes first, and any alarm after them.
+ */
 function describeWorking(
   state: SummaryState,
   now: Instant,
@@ -199,7 +222,8 @@ function describeWorking(
   const { cluster } = state;
   const { news, newsAt = -Infinity } = describeLogs(state, now) ?? {};
   const election = news ? undefined : lastElection;
-  // A log that ends proves nothing. What logs do show of a member comes as a reported problem.
+  // With log files, no member is called absent here, because a file that ends proves nothing. What
+  // the files do show about a member arrives as a reported problem.
   const members = isFromLogs(cluster) ? [] : [...cluster.nodes.values()];
   const missing = members.filter((node) => absenceOf(node) !== undefined);
   const others = missing.filter(({ uuid }) => uuid !== election?.lost);
@@ -214,7 +238,7 @@ function describeWorking(
       return withElection(election, wrong, isNewest ? "first" : "later");
     }
     const clauses = missingClauses(cluster, missing);
-    // An older absence in front of the news would read as its cause.
+    // Put older absences after the news, because in front of it they would read as its cause.
     if (news && missing.every(({ changedAt }) => (changedAt ?? -Infinity) < newsAt))
       return { ...news, rest: sentences(news.rest, ...clauses, tolerance, alarm) };
     return {
@@ -245,12 +269,16 @@ function absenceOf(node: ClusterNode): string | undefined {
   if (node.isStale) return undefined;
   if (node.isInactive) return "down";
   if (isIsolated(node)) return "cut off";
-  // While the others know its role, only the source has lost sight of it.
+  // Don't call a member unreachable while the others know its role: then only the source has lost
+  // sight of it.
   if (isUnreachable(node) && (node.absence || node.role === "unknown")) return "unreachable";
   return node.absence && "silent";
 }
 
-/** `hasRemark`: another sentence follows. */
+/**
+ * The sentence for when there is nothing to report. It is shorter if `hasRemark` says that another
+ * sentence follows.
+ */
 function describeCalm(
   appState: AppState,
   line: ExplainedLine,
@@ -272,13 +300,17 @@ function sentences(...parts: readonly (string | undefined)[]): string {
 
 const LASTING_MS = 10_000;
 
-/** Whether a live problem has lasted long enough to unfold the panel. A demo stages its own. */
+/**
+ * Whether a live problem has lasted long enough to open the panel automatically. A demo's problems
+ * don't count, because they are caused on purpose.
+ */
 export function hasLastingProblem(state: AppState, now: Instant): boolean {
   const { session, time, slowMotion, cluster } = state;
   if (session?.name.type !== "live" || time !== undefined || slowMotion !== undefined) return false;
   if (cluster.nodes.size === 0 || isDemo(state)) return false;
   const confirmedAt = confirmedTime(session, now);
-  // An idle exporter's last message may be much older than the news of its connection.
+  // Silence counts only while the socket is open. After a disconnect, an idle exporter's last
+  // message may be much older than the disconnect itself.
   const isSilent = state.greyed && state.status?.type === "open";
   if (isSilent && now - (state.lastMessageAt ?? now) >= LASTING_MS) return true;
   return sessionHistory(session).incidents.some((incident) => {

@@ -38,13 +38,16 @@ export const summaryText = {
   risk: (tolerance: string) => `The cluster ${tolerance}.`,
 };
 
-/** Its first words answer, and are bold. */
+/** The sentence above the picture. `lead` gives the answer and is bold; `rest` adds the details. */
 export interface SummarySentence {
   readonly lead: string;
   readonly rest: string;
-  /** Where it tells of an election that was seen. Slow motion is then always on offer. */
+  /**
+   * Set if the sentence mentions an election that was seen: whether that comes first or later. The
+   * slow-motion button is then always shown.
+   */
   readonly election?: "first" | "later";
-  /** The present leader's election was not seen, so there is none to offer. */
+  /** Set if the present leader's election was not seen, so that slow motion can't replay it. */
   readonly isElectionUnseen?: true;
   /** The write to offer in slow motion. */
   readonly entry?: EntryId;

@@ -31,7 +31,9 @@ export function SessionTimeline(props: SessionTimelineProps) {
   return <MountedTimeline {...props} session={session} source={source} format={format} />;
 }
 
-/** Dragging with a finger pans the timeline instead of marking a time range. */
+/**
+ * Whether this is a touch screen, where a drag pans the timeline instead of marking a time range.
+ */
 const hasFinger = (): boolean => window.matchMedia("(pointer: coarse)").matches;
 
 function MountedTimeline(
@@ -61,7 +63,7 @@ function MountedTimeline(
           tabIndex={0}
           role="slider"
           aria-label={timelineText.label}
-          // Set when the timeline is drawn.
+          // A placeholder: `updateSliderAria` sets the real value when the timeline is drawn.
           aria-valuenow={0}
           data-own-keys
         />
@@ -111,7 +113,7 @@ function ZoomButtons({ stage }: { stage: TimelineStage }) {
   );
 }
 
-/** How much of a recording is loaded, once its beginning is shown. */
+/** Shows how much of a recording has loaded, once its first part is on screen. */
 function LoadingProgress() {
   const loading = useAppStore((state) => state.loading);
   return loading?.hasFirstPart === true ? <LoadingBar loading={loading} /> : null;

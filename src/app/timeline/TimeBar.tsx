@@ -1,4 +1,7 @@
-/** The dock below the picture and the panel: one row, which unfolds into the whole timeline. */
+/**
+ * The dock, the bar of time controls at the bottom of the page. It unfolds from one row into the
+ * whole timeline.
+ */
 import { useCallback, useRef, useState } from "react";
 import { DemoActions } from "../demo/DemoButtons.tsx";
 import { Button, Icon } from "../ui/controls/index.ts";
@@ -22,7 +25,8 @@ export function TimeBar() {
   );
   const focus = useCallback((target: HTMLElement) => {
     if (["graph", "sequence", "groups"].includes(target.id)) return "picture";
-    // The demo's buttons share the dock, but an arrow key on them must not leave the present.
+    // The demo's buttons are in the dock, but count as the picture: an arrow key on them must not
+    // seek into the past.
     if (target.closest(".demo-actions") !== null) return "picture";
     return bar.current?.contains(target) === true ? "controls" : undefined;
   }, []);

@@ -55,11 +55,14 @@ export function TimeRangeButtons({ stage }: { stage: TimelineStage }) {
   );
 }
 
-/** A new marker is named at once; then the focus returns to where it was. */
+/**
+ * The field that renames a marker. For a new marker it takes the focus, and gives it back when the
+ * name is done.
+ */
 export function MarkerName(props: {
   name: string;
   isNew?: boolean;
-  /** Without a name the marker is deleted. */
+  /** Renames the marker, or deletes it if `name` is undefined. */
   onRename: (name: string | undefined) => void;
   onSettle?: () => void;
 }) {
@@ -116,7 +119,7 @@ export function MarkerName(props: {
   );
 }
 
-/** An arrow key moves an end by this part of the window; with Shift ten times as far. */
+/** An arrow key moves a grip by this fraction of the window, or ten times as far with Shift. */
 const MOVE = 1 / 200;
 const ARROWS: Readonly<Record<string, 1 | -1>> = {
   ArrowLeft: -1,
@@ -131,7 +134,7 @@ interface GripProps {
   readonly format: (at: Instant, decimals: 1) => string;
 }
 
-/** The ends of the marked time range, which mouse, finger and keys can move. */
+/** The grips at both ends of the marked time range, which mouse, finger and keys can move. */
 export function TimeRangeGrips(props: GripProps) {
   return (
     <>
@@ -142,7 +145,9 @@ export function TimeRangeGrips(props: GripProps) {
 }
 
 function Grip({ end, stage, timeRange, format }: GripProps & { end: TimeRangeEnd }) {
-  /** The pointer's distance from the end, so that a press alone does not move it. */
+  /**
+   * How far from the range's end the grip was pressed, so that the end doesn't jump to the pointer.
+   */
   const offset = useRef(0);
   const x = end === "begin" ? timeRange.x0 : timeRange.x1;
   const isHeld = (event: PointerEvent): boolean =>

@@ -1,4 +1,4 @@
-/** Texts of the transport and of the timeline. */
+/** Texts of the playback controls and of the timeline. */
 import type { Duration, Instant } from "../../core/base/index.ts";
 import { formatDuration } from "../../core/stream/analysis/index.ts";
 import {
@@ -9,7 +9,9 @@ import {
 } from "../store/format.text.ts";
 
 interface ReplacedRun {
-  /** How much of it was dropped; all of it, where it was not forked. */
+  /**
+   * How much of the simulation run was dropped: the part after the fork, or all if there was none.
+   */
   readonly dropped: Duration;
   readonly forkedAt: Instant | undefined;
   readonly actions: number;
@@ -36,7 +38,7 @@ export const timeText = {
   more: "More about time",
 
   speed: "Speed",
-  /** “0.5×”, “20×”; backwards “−1×”. */
+  /** Formats a speed: “0.5×”, “20×”, or “−1×” for backwards. */
   speedValue: (speed: number) =>
     `${speed < 0 ? "−" : ""}${Number(Math.abs(speed).toPrecision(3))}×`,
   playbackSpeed: "Playback speed",
@@ -69,9 +71,9 @@ export const timeText = {
   },
 
   history: "History",
-  /** In binary megabytes, as the memory of a computer is sold. */
+  /** Formats an amount of memory. “MB” means 1,048,576 bytes here, as it usually does for RAM. */
   memory: (bytes: number) => `${formatNumber(Math.round(bytes / 1_048_576))} MB`,
-  /** `lasts`: how long it takes to fill it at the present rate. */
+  /** A choice in the History menu. `lasts` is how long it takes to fill at the present rate. */
   historyLimit: (records: number, bytes: number, lasts: Duration | undefined) =>
     `${timeText.memory(bytes)}: ${formatNumber(records)} messages` +
     (lasts === undefined ? "" : `, about ${formatRoughDuration(lasts)}`),
@@ -89,10 +91,10 @@ export const timelineText = {
   fingerHint: "Tap the timeline to show a moment. Drag to move it.",
   plots: "Plots",
   selection: "Marked time range",
-  /** “14:31:46.2 to 14:31:52.0 · 5.8 s”. */
+  /** Describes a time range: “14:31:46.2 to 14:31:52.0 · 5.8 s”. */
   timeRange: (from: string, to: string, length: Duration) =>
     `${from} to ${to} · ${formatDuration(length)}`,
-  /** While the panel that shares it is open. */
+  /** The label of the marked time range while the share panel is open. */
   toShare: (timeRange: string) => `To share: ${timeRange}`,
   ends: { begin: "Beginning of the time range", end: "End of the time range" },
   zoomToSelection: "Zoom to selection",

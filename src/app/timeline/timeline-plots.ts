@@ -7,7 +7,7 @@ import type { DrawPlots } from "./plots/Plots.tsx";
 
 export const TimelinePlots = lazyPart(async () => (await import("./plots/Plots.tsx")).Plots);
 
-/** Beside the line of all messages: one for each of the most frequent kinds. */
+/** How many of the most frequent kinds of message get their own line, besides that of the total. */
 const KINDS_PLOTTED = 3;
 
 export function drawPlots(draw: DrawPlots | null, drawn: DrawnTimeline): void {

@@ -1,4 +1,4 @@
-/** Gives the timeline the data and the marks of the open source. */
+/** Adapts the open session and the store to the `TimelineSource` that the timeline reads. */
 import { type Instant, START, instant, firstIndexWhere } from "../../core/base/index.ts";
 import type { TimelineRange } from "../../core/picture/timeline/index.ts";
 import type { TimelineSource } from "./canvas/index.ts";
@@ -67,7 +67,7 @@ export async function setLoop(actions: Actions, range: TimelineRange | undefined
 
 const loopOf = ({ begin, end }: TimelineRange) => ({ from: instant(begin), to: instant(end) });
 
-/** The incident whose card is open, with a little time around it. */
+/** The time range of the incident whose card is open, with a little time around it. */
 export function incidentRange(
   session: Session,
   at: Instant | undefined,
@@ -81,7 +81,10 @@ export function incidentRange(
 /** A cluster that was just started or healed may need this long to settle on one leader. */
 const SETTLING_MS = 2_000;
 
-/** Only the time in which all nodes run and reach each other counts against the cluster. */
+/**
+ * Whether the faults that a test injected explain an incident. They do if the incident lasted less
+ * than `SETTLING_MS` while all nodes were running and could reach each other.
+ */
 export function isExpectedInTest(
   incident: Incident,
   faults: readonly TestFault[],

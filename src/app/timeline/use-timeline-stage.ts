@@ -20,7 +20,9 @@ import type { Enqueue } from "./transport/command-queue.ts";
 import { drawPlots } from "./timeline-plots.ts";
 import { incidentRange, setLoop } from "./timeline-source.ts";
 
-/** Live, the timeline moves by itself. */
+/**
+ * How often the timeline is told the playhead's time: rarely while live, when it moves by itself.
+ */
 const LIVE_MS = 1_000;
 const PAST_MS = 100;
 

@@ -43,7 +43,7 @@ function Messages(props: MessagesProps) {
     const filter: FeedFilter = { show, node, timeRange };
     return createFeedIndex(eventLog, filter);
   }, [eventLog, show, node, timeRange]);
-  // This is idempotent, so it is safe to call while rendering.
+  // Adds new records to the index. That is idempotent, so it is safe while rendering.
   index.catchUp(pausedAt);
   return (
     <>
@@ -60,7 +60,10 @@ function Messages(props: MessagesProps) {
   );
 }
 
-/** How much is listed, with a button: to pause, or to list more than an incident. */
+/**
+ * The line above the list. It says what is listed, and has a button that pauses the list or, if the
+ * list is limited to a time range, removes that limit.
+ */
 function ListState(props: MessagesProps & { listed: number }) {
   const { eventLog, listed } = props;
   const actions = useActions();
@@ -72,7 +75,7 @@ function ListState(props: MessagesProps & { listed: number }) {
   const stored = eventLog.next - eventLog.first;
   return (
     <div className="feed-state row muted small">
-      {/* One button for both: it keeps the focus. */}
+      {/* One element serves as “Pause” and as “Show all”, so that it keeps the focus. */}
       <Button
         aria-pressed={isTimeRange ? undefined : isPaused}
         onClick={isTimeRange ? actions.listAllTimes : toggle}
@@ -91,7 +94,7 @@ function ListState(props: MessagesProps & { listed: number }) {
   );
 }
 
-/** For a simulation that was opened far from its beginning. */
+/** Says that early messages are missing, if a simulation was opened far from its beginning. */
 function SkippedNote() {
   const from = useAppStore((state) => state.simulation?.completeFrom);
   const format = useAppStore(instantFormat);
@@ -100,7 +103,7 @@ function SkippedNote() {
 }
 
 const { filters } = eventsText;
-/** A longer list would be useless; any node can still be selected in the picture. */
+/** The most kinds or nodes that a filter offers. Other nodes can still be selected in the graph. */
 const OPTIONS_LIMIT = 200;
 
 type Option = readonly [value: string, text: string];

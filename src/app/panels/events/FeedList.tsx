@@ -30,7 +30,8 @@ export function FeedList(props: {
   useLayoutEffect(() => {
     const element = scroller.current;
     if (element === null || opensAt === undefined || index.records === 0) return;
-    // Near the lower edge: what followed is above it.
+    // Scroll the message at `opensAt` to the lower edge. The newest come first, so the messages
+    // that followed it are then in view above it.
     const bottom = (element.scrollHeight * (index.rowsSince(opensAt) + 1)) / index.records;
     element.scrollTo({ top: bottom - element.clientHeight });
   }, [index, opensAt]);
@@ -83,7 +84,7 @@ export function FeedList(props: {
   );
 }
 
-/** Scrolls by the height of new rows above, so that the line one reads stays in place. */
+/** Scrolls down by the height of newly added rows, so that the row being read stays in place. */
 function useScrollAnchor(
   scroller: { readonly current: HTMLElement | null },
   index: FeedIndex,
@@ -104,7 +105,7 @@ function useScrollAnchor(
 }
 
 const SENTENCE_LENGTH = 240;
-/** A row has room for two such names. */
+/** Node names are cut to this length, so that sender and receiver both fit in a row. */
 const NAME_LENGTH = 13;
 
 /** One record of the list: a message between nodes, or a sentence about a change. */
@@ -191,7 +192,7 @@ function NoteLine({ note, format }: { note: Note; format: FormatInstant }) {
         <StatusGlyph status={statusOf(after)} />
       )}
       <p className="feed-sentence wrap" title={sentence}>
-        {/* A name in Arabic or Hebrew must not turn the sentence around it. */}
+        {/* Fixes the direction, so that a name in Arabic or Hebrew can't reverse the sentence. */}
         <bdi dir="ltr">{sentence}</bdi>
       </p>
     </>

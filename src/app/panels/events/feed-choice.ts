@@ -1,7 +1,10 @@
-/** The filter of the events panel, and its values as options of a `select`. */
+/** Converts the filters of the events panel to and from the values of `select` options. */
 import { type FeedChoice, SELECTED_NODE } from "../../store/index.ts";
 
-/** Kinds and uuids can be any text: their first letter tells them from the other options. */
+/**
+ * Encodes what to show as an option's value: "a" for all, "n" for notes, or "k" and a kind. The
+ * prefix is needed because a kind, like a uuid below, can be any text.
+ */
 export function showToOption(show: FeedChoice["show"]): string {
   return typeof show === "object" ? `k${show.kind}` : show === "notes" ? "n" : "a";
 }

@@ -1,17 +1,17 @@
 /**
- * The records that the events panel lists, as sequence numbers in a flat array. Each record is
- * read once, when it arrives; only another filter reads them again.
+ * An index of the event log's records that pass the events panel's filter, kept as sequence numbers
+ * in a flat array. Each record is checked once, when it arrives. A new filter needs a new index.
  */
 import { type Instant, instant } from "../../../core/base/index.ts";
 import type { Loop } from "../../../core/history/playhead/index.ts";
 import { type Note, RECORD, type EventLog } from "../../../core/stream/event-log/index.ts";
 
 export interface FeedFilter {
-  /** `all`, the `notes` alone, or the events of one kind. */
+  /** What to list: everything, only notes (sentences about changes), or the events of one kind. */
   readonly show: "all" | "notes" | { readonly kind: string };
   /** Only messages to and from this node, and its changes. */
   readonly node: string | undefined;
-  /** Only what happened from one instant to another. */
+  /** If set, only the records in this time range are listed. */
   readonly timeRange?: Loop | undefined;
 }
 
@@ -19,11 +19,11 @@ export interface FeedIndex {
   /** Reads new records, up to `until` while the list is paused. */
   catchUp(until?: number): void;
   readonly records: number;
-  /** All rows ever added: the difference says how far the list moved down. */
+  /** The number of rows added so far. Its growth tells the list how far its rows moved down. */
   readonly added: number;
   /** The sequence number at a row, the newest at row 0. */
   seqAt(row: number): number | undefined;
-  /** How many rows are at that instant or later. */
+  /** The number of rows whose time is `at` or later. */
   rowsSince(at: Instant): number;
 }
 
@@ -76,9 +76,12 @@ export function createFeedIndex(eventLog: EventLog, filter: FeedFilter): FeedInd
       const addedBefore = added;
       const isCut = eventLog.cuts !== cuts;
       if (isCut) {
-        // A simulation went back in time, and gives the numbers after the cut again.
+        // A simulation went back in time and cut off the end of the event log. The sequence numbers
+        // after the cut will be used again, so the index starts over.
         cuts = eventLog.cuts;
-        head = tail = read = 0;
+        head = 0;
+        tail = 0;
+        read = 0;
       }
       const isListed = recordFilter(eventLog, filter);
       forget(eventLog.first);
@@ -91,7 +94,10 @@ export function createFeedIndex(eventLog: EventLog, filter: FeedFilter): FeedInd
   };
 }
 
-/** Made again for each burst of messages: only now may the event log know the kind or the node. */
+/**
+ * Builds the test of whether a record is listed. It is rebuilt at each catch-up, because the event
+ * log assigns a number to the wanted kind or node only when that first occurs.
+ */
 function recordFilter(eventLog: EventLog, { show, node }: FeedFilter) {
   const { kinds, uuids } = eventLog;
   const { record, kind: kindOf, source, target } = eventLog.columns;

@@ -42,7 +42,7 @@ export function InspectorTab({ stage }: { stage: MountedStage | undefined }) {
   );
 }
 
-/** Opens the inspector of the selected node below the table, and goes back to the table. */
+/** The button that switches between the node table and the inspector of the selected node. */
 export function InspectorSwitch({ isOpen }: { isOpen: boolean }) {
   const actions = useActions();
   const name = useAppStore(({ selected, cluster }) => {
@@ -51,7 +51,7 @@ export function InspectorSwitch({ isOpen }: { isOpen: boolean }) {
   });
   if (!isOpen && name === undefined) return null;
   return (
-    // One button for both ways: so it keeps the focus.
+    // The same element switches both ways, so that it keeps the focus.
     <Button
       className={`inspector-switch line${isOpen ? " back" : ""}`}
       onClick={() => actions.setTab(isOpen ? "nodes" : "inspector")}

@@ -80,7 +80,10 @@ function Field({ title, value }: { title: string; value: string | number | boole
   );
 }
 
-/** The flag "running" is not worth a remark. */
+/**
+ * The node's flags and other state words, as listed under “Remarks”. The ordinary flag "running" is
+ * left out.
+ */
 function remarksOn({ flags, otherWords }: ClusterNode): readonly string[] {
   return [...flags.filter((flag) => flag !== "running"), ...otherWords];
 }

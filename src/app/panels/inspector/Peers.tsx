@@ -55,9 +55,9 @@ export function Peers(props: { eventLog: EventLog; uuid: string; cluster: Cluste
 
 interface Peer {
   readonly uuid: string;
-  /** From the node to this peer. */
+  /** The number of messages from the inspected node to this peer. */
   readonly sent: number;
-  /** From this peer to the node. */
+  /** The number of messages from this peer to the inspected node. */
   readonly received: number;
 }
 

@@ -12,7 +12,10 @@ interface NodeRowProps extends NodeRowState {
   readonly columns: readonly NodeColumn[];
 }
 
-/** Renders when what it shows has changed: each message makes new rows of the same content. */
+/**
+ * A table row that renders only when its content changes. The row objects are compared by their
+ * fields, because every message creates new ones, mostly with the same content.
+ */
 export const NodeRowView = memo(
   NodeTableRow,
   ({ row: before, ...oldState }, { row, ...state }) =>
@@ -51,7 +54,7 @@ function NodeTableRow({ row, rowIndex, columns, ...state }: NodeRowProps) {
   );
 }
 
-/** Up and down go from node to node; Tab leaves the table. */
+/** Moves the focus to the previous or next row when the up or down arrow key is pressed. */
 function walk(event: KeyboardEvent<HTMLElement>): void {
   const step = { ArrowDown: 1, ArrowUp: -1 }[event.key];
   const rows = event.currentTarget.closest("tbody");

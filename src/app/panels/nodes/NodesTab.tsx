@@ -1,4 +1,4 @@
-/** The picture as a table: everything that it shows, readable without seeing it. */
+/** The table of nodes. It gives what the graph shows in a form that screen readers can read. */
 import { type CSSProperties, useMemo, useRef, useState } from "react";
 import { type Instant, instant } from "../../../core/base/index.ts";
 import { Button, Icon, SearchField } from "../../ui/controls/index.ts";
@@ -17,9 +17,9 @@ import { type NodeRow, rowsMatching, nodeRates, nodeRows, nodesByName } from "./
 import { nodesText } from "./nodes.text.ts";
 import { useFittedTexts } from "./use-fitted-texts.ts";
 
-/** From this many nodes on there is a search. */
+/** The search field appears once the cluster has this many nodes. */
 const SEARCHED = 10;
-/** Above this, only the rows in view are in the page. */
+/** Up to this many rows are all rendered. In a longer table, only the visible ones are. */
 const WHOLE_LIMIT = 200;
 const USUAL = COLUMN_NAMES.filter((name) => NODE_COLUMNS[name].isExtra !== true);
 
@@ -56,7 +56,7 @@ function useNodeRows(now: Instant): readonly NodeRow[] {
   const eventLog = useAppStore((state) => state.session?.eventLog);
   const version = useEventLogVersion();
   const nodes = useMemo(() => nodesByName(cluster), [cluster]);
-  // The event log is filled in place: each version of it counts as another one.
+  // The event log is mutated in place, so pair it with its version to make `useMemo` see changes.
   const seen = useMemo(() => ({ eventLog, version }), [eventLog, version]);
   return useMemo(() => {
     const rates = seen.eventLog && nodeRates(seen.eventLog, now);
@@ -169,12 +169,12 @@ function ageOf({ changedAt }: NodeRow, now: Instant): string {
   return changedAt === undefined ? "–" : formatColumnAge(changedAt, now);
 }
 
-/** Ages in a table are whole seconds: anything finer would flicker. */
+/** Rounds the time up to the end of its second, so that the ages in the table don't flicker. */
 function wholeSecond(_view: unknown, now: Instant): Instant {
   return instant(Math.floor(now / 1_000) * 1_000 + 999);
 }
 
-/** The place of the rows that are not in the page. */
+/** An empty row that is as high as the rows that are not rendered, to keep the scrollbar right. */
 function Gap({ rows }: { rows: number }) {
   if (rows <= 0) return null;
   const height = `calc(var(--node-row) * ${rows})`;

@@ -1,4 +1,4 @@
-/** The columns of the node table. A new column is one entry here; its order is the table's. */
+/** The columns of the node table, in their order. To add a column, add one entry here. */
 import { keepUnits } from "../../store/format.text.ts";
 import type { ReactNode } from "react";
 import { compareNames, displayText } from "../../../core/base/index.ts";
@@ -12,15 +12,15 @@ import type { NodeRow } from "./node-rows.ts";
 
 const ADDRESS_LENGTH = 120;
 
-/** The state of a row beside the node itself. */
+/** What a row's cells need to know besides the node's own data. */
 export interface NodeRowState {
-  /** Cut to the width of their columns. */
+  /** The name and the address, each cut to the width of its column. */
   readonly fittedName: string;
   readonly fittedAddress: string;
   /** How long ago the node's status changed. */
   readonly age: string;
   readonly isSelected: boolean;
-  /** One row of the table can be reached with Tab; the arrow keys lead to the others. */
+  /** Whether this is the one row that Tab reaches. The arrow keys lead to the others. */
   readonly isTabStop: boolean;
   /** The row may be out of date. */
   readonly isOld: boolean;
@@ -33,9 +33,9 @@ interface NodeTableColumn {
   readonly width: string;
   /** Shown only if the viewer chooses it. */
   readonly isExtra?: true;
-  /** Aligned to the end, and the largest come first: that is what one looks for. */
+  /** The column holds numbers: it is right-aligned, and a first click sorts the largest first. */
   readonly isFigure?: true;
-  /** Absent for the name: the rows come in its order. */
+  /** Sorts by this column. The name column needs none, as the rows are already sorted by name. */
   readonly compare?: (a: NodeRow, b: NodeRow) => number;
   readonly content: (row: NodeRow, state: NodeRowState) => ReactNode;
   readonly tooltip?: (row: NodeRow, format: FormatInstant) => string;
@@ -155,7 +155,7 @@ export type NodeColumn = keyof typeof COLUMNS;
 export const NODE_COLUMNS: Readonly<Record<NodeColumn, NodeTableColumn>> = COLUMNS;
 export const COLUMN_NAMES = Object.keys(COLUMNS) as readonly NodeColumn[];
 
-/** The columns of a row's grid, for the style sheet. */
+/** The value of `grid-template-columns` for a row with these columns. */
 export function gridOf(columns: readonly NodeColumn[]): string {
   return columns.map((name) => NODE_COLUMNS[name].width).join(" ");
 }

@@ -21,7 +21,10 @@ export function nextOrder(order: NodeOrder | undefined, column: NodeColumn): Nod
   return order.descending === first ? { column, descending: !first } : undefined;
 }
 
-/** The rows come by name; sorting is stable, so that equal rows stay by name. */
+/**
+ * Sorts the rows by a column, or groups them if no column is chosen. The rows arrive sorted by name
+ * and the sort is stable, so ties stay in name order.
+ */
 export function sortedLines(
   rows: readonly NodeRow[],
   order: NodeOrder | undefined,
@@ -33,7 +36,7 @@ export function sortedLines(
   return rows.toSorted((a, b) => (descending ? compare(b, a) : compare(a, b)));
 }
 
-/** In the order of the table: nodes that need attention come first. */
+/** The groups of the table, in their order: nodes that need attention come first. */
 type NodeGroup = "down" | "cutOff" | "voters" | "learners" | "undescribed";
 interface GroupHead {
   readonly group: NodeGroup;
@@ -49,7 +52,10 @@ const ORDER = [
   "undescribed",
 ] as const satisfies readonly NodeGroup[];
 
-/** The rows come by name, and stay so in each group. Few nodes that are all well need no groups. */
+/**
+ * Puts the rows into groups, each with a heading. Within a group they stay in name order, except
+ * that leaders come first. If all nodes are in one group, it gets no heading.
+ */
 function groupedLines(rows: readonly NodeRow[]): readonly TableLine[] {
   const groups = new Map<NodeGroup, NodeRow[]>(ORDER.map((group) => [group, []]));
   for (const row of rows) groups.get(groupOf(row))?.push(row);
@@ -66,7 +72,10 @@ function groupedLines(rows: readonly NodeRow[]): readonly TableLine[] {
   });
 }
 
-/** “2 nodes, and 1 not described”: a node that only events mention may not be a member. */
+/**
+ * The table's caption, such as “2 nodes, and 1 not described”. Nodes that only events mention are
+ * counted separately, because they may not be members.
+ */
 export function nodeCountText(rows: readonly NodeRow[]): string {
   const described = rows.filter(({ node }) => node.isDescribed).length;
   return nodesText.caption(described, rows.length - described);

@@ -1,4 +1,4 @@
-/** The rows of the node table, by name. */
+/** Computes the rows of the node table: each node's name, status and message counts. */
 import { type Instant, compareNames, instant } from "../../../core/base/index.ts";
 import { fullName, shortNamesOf } from "../../../core/picture/scene/index.ts";
 import {
@@ -14,12 +14,12 @@ import { RECORD, type EventLog } from "../../../core/stream/event-log/index.ts";
 
 export interface NodeRow {
   readonly node: ClusterNode;
-  /** Without the part that all names share. Safe to display. */
+  /** The name without the part that all names share. It is safe to display. */
   readonly name: string;
   readonly fullName: string;
   readonly status: NodeStatus;
   readonly obstacle: Obstacle | undefined;
-  /** Messages in all, and per second. */
+  /** The node's messages: the totals, and then the rates per second. */
   readonly received: number;
   readonly sent: number;
   readonly receivedRate: number;
@@ -27,7 +27,10 @@ export interface NodeRow {
   readonly changedAt: Instant | undefined;
 }
 
-/** With node-2 before node-10. Separate from `nodeRows`, whose figures change far more often. */
+/**
+ * Sorts the nodes by name, with node-2 before node-10. It is separate from `nodeRows` so that the
+ * nodes aren't sorted again whenever a count changes.
+ */
 export function nodesByName(cluster: Cluster): readonly ClusterNode[] {
   return [...cluster.nodes.values()]
     .map((node) => ({ node, name: nameOf(node) }))
@@ -73,13 +76,13 @@ export function rowsMatching(rows: readonly NodeRow[], text: string): readonly N
 }
 
 interface NodeRates {
-  /** By the number of the node in the event log. */
+  /** Messages per second, indexed by the number that the event log gives each node. */
   readonly received: Float64Array;
   readonly sent: Float64Array;
 }
 
 const SPAN_MS = 5_000;
-/** A flood is measured over a shorter time. */
+/** The most records read for the rates. A flood of messages is thus measured over less time. */
 const RECORDS_READ = 50_000;
 const SHORTEST_MS = 1_000;
 

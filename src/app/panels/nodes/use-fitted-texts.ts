@@ -1,4 +1,7 @@
-/** Cuts names and addresses to their columns: the browser would cut the end, where they differ. */
+/**
+ * Shortens names and addresses to fit their columns. CSS would cut off the end, which is usually
+ * the part in which they differ.
+ */
 import { type RefObject, useLayoutEffect, useMemo, useState } from "react";
 import { shallow } from "zustand/shallow";
 import { shortNamesOf } from "../../../core/picture/scene/index.ts";
@@ -7,7 +10,7 @@ import { useAppStore } from "../../ui/page/index.ts";
 import { type NodeColumn, type NodeRowState, addressOf } from "./node-columns.tsx";
 import type { NodeRow } from "./node-rows.ts";
 
-/** The status and the mark of the data source beside a name, with their gaps in nodes.css. */
+/** The widths in em of the two icons beside a name, including their gaps in nodes.css. */
 const ICON_EM = { status: 1.4, source: 1.5 };
 const CACHED_WIDTHS = 10_000;
 const widths = new Map<string, number>();

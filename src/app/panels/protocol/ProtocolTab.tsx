@@ -1,4 +1,4 @@
-/** Counts of what the exporter sent, for people who write one. */
+/** The protocol tab: counts of what the exporter sent, for people who are writing an exporter. */
 import type { ReactNode } from "react";
 import { protocolText } from "./protocol.text.ts";
 import {
@@ -85,7 +85,7 @@ const text = protocolText.refused;
 const EXCERPT_LENGTH = 2_000;
 const SENTENCE_LENGTH = 300;
 
-/** Refused frames: how many for which reason, and the last ones as they arrived. */
+/** Shows how many frames were refused for each reason, and the text of the latest ones. */
 function Refusals({ counts }: { counts: ProtocolCounts }) {
   const { refused, refusedBy, refusals } = counts;
   return (
@@ -144,7 +144,9 @@ function RefusedFrame({ refusal }: { refusal: NumberedRefusal }) {
   );
 }
 
-/** `plain`: the title is plain English, not a word of the protocol. */
+/**
+ * A labelled count. The label is in monospace, as a word of the protocol, unless `plain` is set.
+ */
 function CountRow(props: { title: string; count: number; plain?: boolean; alarm?: boolean }) {
   return (
     <div className={props.alarm === true ? "fact alarm" : "fact"}>

@@ -1,6 +1,7 @@
 /**
- * Draws the sequence's arrows once, on strips: canvases side by side, each with a part of the time.
- * While the window moves, the strips move, and only new ones are drawn.
+ * Caches the sequence's arrows on strips: off-screen canvases that each cover a slice of time. As
+ * the view moves, the strips are copied to their new positions, and only those that come into view
+ * are drawn.
  */
 import { type Point, instant } from "../../../core/base/index.ts";
 import {
@@ -19,7 +20,10 @@ import { type ArrowStyle, paintArrows } from "./paint-arrows.ts";
 
 interface ArrowStrip extends StripImage {
   readonly arrows: Arrows;
-  /** The event log's next record and last instant when the strip was drawn. */
+  /**
+   * The event log's next sequence number and latest time when the strip was drawn. They tell
+   * whether the strip is out of date.
+   */
   readonly next: number;
   readonly last: number;
   usedAt: number;
@@ -32,9 +36,9 @@ interface StripFrame {
   readonly style: ArrowStyle;
   /** Device pixels per CSS pixel. */
   readonly ratio: number;
-  /** Collects the labels of folded arrows. */
+  /** Collects the labels of arrows that stand for several messages. */
   readonly labels: ArrowLabels;
-  /** The time of day, in milliseconds. */
+  /** The time of this frame, from `performance.now()`. */
   readonly now: number;
 }
 
@@ -44,26 +48,31 @@ interface StripTarget {
   readonly long: number;
   readonly fromMs: number;
   readonly devicePx: number;
-  /** How far the lanes have moved since the first one was at `firstLane`. */
+  /** How far to shift an old image across the lanes, given where its first lane was drawn. */
   readonly shift: (firstLane: number) => number;
 }
 
-/** The width of a strip in divisions: a whole number, so that its edge cuts none. */
+/**
+ * The length of a strip in divisions, the time slots within which repeated messages merge into one
+ * arrow. It is a whole number, so that no division lies on two strips.
+ */
 const DIVISIONS = 8;
-/** Shapes on the edge of a strip are drawn on both. */
+/**
+ * A strip also draws arrows this far beyond its ends, so that those on an edge are on both strips.
+ */
 const PAD_PX = 16;
 /** The number of strips that are kept outside of the window. */
 const SPARE = 6;
 /** With more arrows than this, zooming scales the cached strips, and redraws them once it stops. */
 const HEAVY = 1_500;
 const REST_MS = 90;
-/** The time in each frame for replacing stretched strips. */
+/** How long each frame may spend on redrawing strips that are shown stretched after a zoom. */
 const BUDGET_MS = 5;
 
 export class ArrowStrips {
   #strips = new Map<number, ArrowStrip>();
   readonly #stale = new StaleStrips();
-  /** The inputs of the strips: if one changes, all are drawn again. */
+  /** The values that the cached strips depend on (see `keyOf`). If one changes, all are redrawn. */
   #key: readonly unknown[] = [];
   #scale = 0;
   #firstLane = 0;
@@ -75,7 +84,9 @@ export class ArrowStrips {
   events = 0;
   leftOut = 0;
 
-  /** Some strips are stretched: another frame is needed. */
+  /**
+   * Whether some strips are shown as stretched old images, so that another frame must redraw them.
+   */
   get isRough(): boolean {
     return !this.#stale.isEmpty;
   }
@@ -89,7 +100,7 @@ export class ArrowStrips {
     this.#isAcross = axes.orientation === "across";
     const devicePx = axes.msPerPx / ratio;
     const long = (divisionMs(axes.msPerPx) * DIVISIONS) / devicePx;
-    // Whole device pixels since the source began, so that no strip is blurred.
+    // Positions are rounded to whole device pixels since the source began, so no strip is blurred.
     const begin = Math.round(input.window.from / devicePx);
     const length = Math.round((input.window.to - input.window.from) / devicePx);
     const origin = Math.round(axes.origin * ratio);
@@ -121,7 +132,8 @@ export class ArrowStrips {
     this.#forgetUnused();
     if (!counts.isWhole) return;
     this.#stale.clear();
-    ({ events: this.events, leftOut: this.leftOut } = counts);
+    this.events = counts.events;
+    this.leftOut = counts.leftOut;
   }
 
   under({ x, y }: Point): { readonly arrow: number; readonly arrows: Arrows } | undefined {
@@ -135,7 +147,10 @@ export class ArrowStrips {
     return undefined;
   }
 
-  /** The strip, or older images to be stretched into its place. */
+  /**
+   * Returns strip number `n`, and draws it if it is missing or out of date. During a zoom, or when
+   * the frame has no time left, it may return older images to stretch into its place instead.
+   */
   #strip(
     n: number,
     from: number,
@@ -147,7 +162,8 @@ export class ArrowStrips {
     const { eventLog } = frame.input;
     const devicePx = axes.msPerPx / frame.ratio;
     const known = this.#strips.get(n);
-    // New events can only be later than the old ones.
+    // A cached strip is still valid if no event has arrived since, or if it ends before the last
+    // event that was known then, because new events are always later.
     const isCurrent = known?.next === eventLog.next || (known && known.to <= known.last);
     if (known !== undefined && isCurrent === true) return known;
     if (known === undefined && !(mayDraw && frame.now - this.#zoomedAt > REST_MS)) {
@@ -208,7 +224,10 @@ export class ArrowStrips {
   }
 }
 
-/** Counts events that begin in window and strip: those on a strip's edge are drawn on two. */
+/**
+ * Counts the events of a strip that lie in the window. An arrow on a strip's edge is drawn on two
+ * strips, so it counts only for the one that contains its middle.
+ */
 function eventsIn({ arrows, from, to }: ArrowStrip, window: TimeWindow): number {
   const begin = Math.max(from, window.from);
   const end = Math.min(to, window.to);
@@ -220,7 +239,10 @@ function eventsIn({ arrows, from, to }: ArrowStrip, window: TimeWindow): number 
   return events;
 }
 
-/** `from` and `to` are device pixels since the source began; the canvas of `old` is reused. */
+/**
+ * Draws a strip. `from` and `to` are in device pixels since the source began. The canvas of `old`
+ * is reused.
+ */
 function drawn(
   from: number,
   to: number,
@@ -268,7 +290,7 @@ function keyOf({ input, style, ratio }: StripFrame, axes: SequenceAxes): readonl
 
 export interface StripImage {
   readonly canvas: HTMLCanvasElement;
-  /** In milliseconds since the source began. */
+  /** The time that the image covers, in milliseconds since the source began. */
   readonly from: number;
   readonly to: number;
   /** The position of the first lane when it was drawn, in CSS pixels. */
@@ -278,6 +300,7 @@ export interface StripImage {
 /** The number of zoom levels that are kept. */
 const GENERATIONS = 3;
 
+/** Keeps the strips of earlier zoom levels, to be shown stretched until new ones are drawn. */
 export class StaleStrips {
   #generations: (readonly StripImage[])[] = [];
 
@@ -300,7 +323,7 @@ export class StaleStrips {
     for (const pieces of this.#generations) {
       const inside = pieces.filter((piece) => piece.to > from && piece.from < to);
       let until = from;
-      // A gap of less than a pixel is allowed between two images.
+      // Allow a gap of 1 % of the range between two images, for rounding.
       const slack = (to - from) * 0.01;
       for (const piece of inside)
         if (piece.from <= until + slack) until = Math.max(until, piece.to);

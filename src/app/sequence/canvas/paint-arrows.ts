@@ -66,7 +66,7 @@ interface ArrowGroup {
   readonly members: number[];
 }
 
-/** A group with only this arrow. */
+/** Creates a group with the look of arrow `n`, and that arrow as its only member. */
 function groupOf(arrows: Arrows, n: number, { theme, kindName, lookOf }: ArrowStyle): ArrowGroup {
   const { color, hollow } = kindStyle(lookOf(kindName(arrows.kind[n] ?? 0)));
   const isBold = has(arrows, n, ARROW_FLAG.fold);
@@ -115,7 +115,7 @@ function paintDetailed(pen: Pen, arrows: Arrows, group: ArrowGroup, style: Arrow
   pen.path(rings, { fill: PALETTES[style.theme].background, stroke: color, width: WIDTH });
 }
 
-/** The shaft, or the loop of a message from a node to itself. */
+/** Adds the arrow's line to the path, or a loop if a node sent the message to itself. */
 function traceShaft(
   path: Tracer,
   arrows: Arrows,
@@ -131,14 +131,18 @@ function traceShaft(
   path.lineTo(x2, y2);
 }
 
-/** Each has a square as its head, a larger one for folds. Only a canvas needs this shortcut. */
+/**
+ * Paints arrows as thin lines with square heads, which are larger if an arrow stands for several
+ * messages. This is the canvas's fast path; SVG files always get detailed arrows.
+ */
 function paintHairlines(
   context: CanvasRenderingContext2D,
   arrows: Arrows,
   { color, isBold, members }: ArrowGroup,
   ratio: number,
 ): void {
-  context.strokeStyle = context.fillStyle = color;
+  context.fillStyle = color;
+  context.strokeStyle = color;
   context.lineWidth = 1 / ratio;
   context.beginPath();
   for (const n of members) {
@@ -153,7 +157,7 @@ function paintHairlines(
   }
 }
 
-/** Marks the dropped and refused messages among the arrows `from` up to, but without, `to`. */
+/** Marks the lost and refused messages among the arrows from index `from` to `to` (exclusive). */
 function paintOutcomes(
   pen: Pen,
   arrows: Arrows,

@@ -1,4 +1,4 @@
-/** Paints the sequence with idle time folded, live and in slow motion. */
+/** Paints the sequence's folded view, which has a row for each step instead of a time axis. */
 import {
   type SequenceLane,
   type PlacedRow,
@@ -18,7 +18,7 @@ import { measuredWidth, paintEye } from "../../graph/paint/index.ts";
 import { sequenceText } from "../sequence.text.ts";
 import { type SequenceStyle, fitName, paintLane } from "./paint-sequence.ts";
 
-/** The background is already painted. */
+/** Paints the rows, the lanes and the nodes' names. The caller has painted the background. */
 export function paintRows(pen: Pen, scene: RowsScene, { theme, greyed }: SequenceStyle): void {
   const { size, plot, rows, rowHeight, playheadY } = scene;
   const palette = PALETTES[theme];
@@ -49,11 +49,11 @@ export function paintRows(pen: Pen, scene: RowsScene, { theme, greyed }: Sequenc
   }
 }
 
-/** What lies behind the lanes: a band, or the row's outline and time. */
+/** Paints a row's background: a grey band for folded time, or else its time and any outline. */
 function paintGround(pen: Pen, scene: RowsScene, row: PlacedRow, theme: ThemeName): void {
   const { ink, muted, surface, line } = PALETTES[theme];
   const { y, time, isOutlined } = row;
-  // The time may reach into the room before the first lane.
+  // With widely spaced lanes, the time is set larger and may reach towards the first lane.
   const isRoomy = scene.spacing >= 100 && scene.fontSize >= 16 && time.length < 11;
   const margin = isRoomy ? 4 : 2;
   const box = (height: number, inset = 0) => ({
@@ -89,7 +89,7 @@ function groundOf({ time, isOutlined }: PlacedRow, theme: ThemeName): string {
   return PALETTES[theme][time === "" ? "line" : isOutlined ? "surface" : "background"];
 }
 
-/** Arrows of one row lie on one line. Each sender has a dot. */
+/** Paints a row's arrows, all on one horizontal line, with a dot at each sender. */
 function paintRowArrows(pen: Pen, row: PlacedRow, y: number, unit: number, theme: ThemeName): void {
   const { isReply, icons } = row;
   if (row.arrows.length === 0) return;
@@ -101,7 +101,7 @@ function paintRowArrows(pen: Pen, row: PlacedRow, y: number, unit: number, theme
     const way = to > from ? 1 : -1;
     const gap = (isLost || icons.some(({ x }) => x === to) ? 17 : 8) * unit;
     const tip = to - way * gap;
-    // A message to itself turns round beside its lane.
+    // A message from a node to itself is drawn as a loop beside its lane.
     return {
       from: from === to ? tip + long * 1.6 : from,
       to,
@@ -168,7 +168,10 @@ function paintWord(pen: Pen, row: PlacedRow, word: RowWord, theme: ThemeName): v
   pen.text(text, x, y, { ...font, color: colors[look] });
 }
 
-/** The name, with the role below it unless the rows are a replay, and the eye. */
+/**
+ * Paints a lane's heading: the node's name, its role (except in a replay), and an eye icon if it is
+ * the node whose exporter we watch.
+ */
 function paintName(pen: Pen, scene: RowsScene, lane: SequenceLane, theme: ThemeName): void {
   const { spacing, plot, isReplay } = scene;
   const { position: x, status } = lane;

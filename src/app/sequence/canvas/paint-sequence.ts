@@ -25,9 +25,12 @@ export interface SequenceStyle {
   readonly greyed: boolean;
 }
 
-/** The canvas copies its arrows from strips; an SVG file gives each one a title. */
+/**
+ * Paints the arrows for `paintSequence`. The canvas copies them from cached strips, while an SVG
+ * file draws each one with a title.
+ */
 interface ArrowLayer {
-  /** Returns the labels of folded arrows. */
+  /** Paints all arrows, and returns the labels of those that stand for several messages. */
   paintAll(): readonly ArrowLabel[];
   paintSelected(): void;
 }
@@ -36,10 +39,13 @@ interface ArrowLayer {
 const PAD = 8;
 const ICON_SCALE = 0.7;
 const FLAG = { width: 80, height: 20, corner: 4 };
-/** The middle of the flag: its distance from the left edge, or above the plot. */
+/**
+ * Where the label with the playhead's time is centred: this far from the left edge if time runs
+ * down, or this far above the plot if it runs across.
+ */
 const FLAG_AT = { down: 42, across: 14 } as const;
 
-/** The background is already painted. */
+/** Paints the sequence on its time axis. The caller has painted the background. */
 export function paintSequence(
   pen: Pen,
   scene: SequenceScene,
@@ -64,7 +70,7 @@ export function paintSequence(
   paintPlayhead(pen, scene, theme);
 }
 
-/** The plot up to the live time, where arrows that are still in flight end. */
+/** The area to clip to: the plot up to the live time, which cuts off arrows still in flight. */
 function clipOf({ plot, size, livePosition, orientation }: SequenceScene): SequenceScene["plot"] {
   const length = (from: number, available: number): number =>
     Math.max(0, Math.min(available, livePosition - from) + 2 * PAD);
@@ -74,7 +80,7 @@ function clipOf({ plot, size, livePosition, orientation }: SequenceScene): Seque
     : { x, y: plot.y - PAD, width: size.width, height: length(plot.y, plot.height) };
 }
 
-/** A line over the whole plot, at one position along time. */
+/** Adds a line across all lanes to the path, at the position `at` on the time axis. */
 function traceInstant(path: Tracer, { orientation, plot }: SequenceScene, at: number): void {
   if (orientation === "across") traceLine(path, at, plot.y, at, plot.y + plot.height);
   else traceLine(path, plot.x, at, plot.x + plot.width, at);
@@ -128,7 +134,7 @@ function fadeFuture(pen: Pen, scene: SequenceScene, palette: Palette): void {
   pen.rect(future, palette.background, 0.6);
 }
 
-/** What happens on the lanes: “goes down”, “no heartbeat for 2.8 s”. */
+/** Paints the remarks beside the lanes, such as “goes down” or “no heartbeat for 2.8 s”. */
 function paintRemarks(pen: Pen, { remarks }: SequenceScene, palette: Palette): void {
   const trace = (path: Tracer): void => {
     for (const { x1, y1, x2, y2 } of remarks.silences) traceLine(path, x1, y1, x2, y2);
@@ -138,7 +144,7 @@ function paintRemarks(pen: Pen, { remarks }: SequenceScene, palette: Palette): v
     const { text, x, y, isLeft, status } = word;
     const isRemark = status === undefined || status === "blind";
     const font = { size: 12, weight: isRemark ? 400 : 600 };
-    // Arrows pass behind the word.
+    // Clear the area behind the word, so that arrows don't cross it.
     const [left, right] = wordEdges(word);
     pen.rect({ x: left - 4, y: y - 8, width: right - left + 10, height: 16 }, palette.background);
     pen.text(text, x, y, {
@@ -192,7 +198,7 @@ function paintName(pen: Pen, scene: SequenceScene, lane: SequenceLane, theme: Th
   paintStatusIcon(pen, status, { ...place, scale: Math.min(ICON_SCALE, spacing / 20) }, theme);
 }
 
-/** How many letters of each name fit. Measuring them in every frame would be slow. */
+/** Caches how many letters of each name fit, because measuring them in every frame is slow. */
 const fits = new Map<string, number>();
 const FITS = 2_000;
 
@@ -206,7 +212,7 @@ export function fitName(name: string, font: TextFont, cut: CutName, available: n
   return cut(name, letters);
 }
 
-/** The playhead's line, with its time in a flag, and the messages in flight at that time. */
+/** Paints the playhead's line, a label with its time, and the messages in flight at that time. */
 function paintPlayhead(pen: Pen, scene: SequenceScene, theme: ThemeName): void {
   const { playhead, plot, orientation } = scene;
   if (playhead === undefined) return;

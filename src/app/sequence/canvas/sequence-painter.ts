@@ -1,4 +1,7 @@
-/** Paints the sequence: lanes and labels in every frame, arrows once on strips. */
+/**
+ * Paints the sequence on its canvas. Lanes and labels are drawn in every frame, while the arrows
+ * are copied from cached strips (see `arrow-strips.ts`).
+ */
 import { type Point, instant } from "../../../core/base/index.ts";
 import type { ReplayStep } from "../../../core/history/replay/index.ts";
 import {
@@ -30,11 +33,14 @@ export interface PaintedSequence {
   /** Events in the window, and how many of them are not drawn. */
   readonly events: number;
   readonly leftOut: number;
-  /** Some strips are stretched: another frame is needed. */
+  /** Whether some arrows are shown as stretched old images, so another frame must redraw them. */
   readonly isRough: boolean;
 }
 
-/** An arrow is identified by its first event. `text` describes it in a sentence. */
+/**
+ * What the pointer is on: an arrow (by the sequence number of its first event), a step of a replay,
+ * or a node. `text` describes it in a sentence.
+ */
 export type SequenceTarget =
   | { readonly type: "arrow"; readonly seq: number; readonly text: string }
   | { readonly type: "step"; readonly step: ReplayStep; readonly text: string }
@@ -49,7 +55,7 @@ export function laneTargetUnder(
   return lane && { type: "node", uuid: lane.uuid, text: laneText(lane) };
 }
 
-/** One painter serves one event log. */
+/** Paints the sequence of one event log. Another event log needs a new painter. */
 export class SequencePainter {
   readonly #canvas: HTMLCanvasElement;
   readonly #context: CanvasRenderingContext2D | null;
@@ -58,7 +64,7 @@ export class SequencePainter {
   readonly #selection = createArrows();
   #ratio = 1;
   #last: SequenceScene | undefined;
-  /** The rows that are on the canvas, as JSON. */
+  /** The rows that were last painted, as JSON, to detect when nothing has changed. */
   #paintedRows = "";
 
   constructor(canvas: HTMLCanvasElement, composer: SequenceComposer) {
@@ -87,7 +93,7 @@ export class SequencePainter {
     return { scene, selected, events, leftOut, isRough };
   }
 
-  /** Paints only if something has changed. */
+  /** Paints the view with idle time folded, unless it is the same as in the last frame. */
   paintRows(scene: RowsScene, style: SequenceStyle): void {
     const context = this.#context;
     const ratio = this.#ratio;
@@ -153,7 +159,10 @@ export class SequencePainter {
     });
   }
 
-  /** Composes the arrow of the selected event, which may stand for others too. */
+  /**
+   * Lays out the arrows around the selected event in `#selection`, and returns the index of the one
+   * that contains that event. An arrow may stand for several events.
+   */
   #selectedIn(input: SequenceInput): number | undefined {
     const event = input.selectedEvent;
     const seen = event === undefined ? undefined : input.eventLog.eventAt(event);

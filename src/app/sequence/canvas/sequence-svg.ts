@@ -12,7 +12,10 @@ import { paintArrow, paintSelected } from "./paint-arrows.ts";
 import { type SequenceStyle, paintSequence } from "./paint-sequence.ts";
 import { paintRows } from "./paint-rows.ts";
 
-/** Screen readers read `title` out, and viewers show it. */
+/**
+ * Returns the sequence on its time axis as SVG text. `title` is what screen readers read out and
+ * image viewers show.
+ */
 export function sequenceSvg(scene: SequenceScene, style: SequenceStyle, title: string): string {
   const { arrows, size, kindName, lookOf, orientation } = scene;
   const { theme } = style;

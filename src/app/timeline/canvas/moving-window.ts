@@ -19,10 +19,14 @@ import {
 import type { TimelineRange } from "../../../core/picture/timeline/index.ts";
 import type { TimelineState } from "./timeline-state.ts";
 
-/** Until the viewer moves the window, it shows all of a young source, and then the last minute. */
+/**
+ * The limits of the window's default span, which grows with the source's age from 5 s to a minute.
+ */
 const LEAST_SPAN_MS = 5_000;
 const LIVE_SPAN_MS = 60_000;
-/** A window that shows everything has this much spare space, before it is fitted again. */
+/**
+ * A window that shows everything gets this fraction of spare room, so that it is seldom refitted.
+ */
 const SLACK = 0.1;
 const SHORTEST_MS = 5;
 
@@ -31,7 +35,7 @@ export interface TimelineSituation {
   readonly liveTime: number;
   readonly playheadTime: number | undefined;
   readonly columns: number;
-  /** New time keeps arriving at the end; false for a recording. */
+  /** Whether the source is still running, so that its end moves on. It is false for a recording. */
   readonly hasNow: boolean;
 }
 
@@ -43,7 +47,9 @@ export class MovingWindow {
     this.#state = state;
   }
 
-  /** The current window; repeated calls give the same. */
+  /**
+   * Updates the window for this situation and returns it. Calling it twice gives the same result.
+   */
   at(situation: TimelineSituation): TimeWindow {
     const state = this.#state();
     const { bounds, playheadTime, hasNow } = situation;
@@ -65,7 +71,9 @@ export class MovingWindow {
     return window;
   }
 
-  /** Called when the viewer moves the window. */
+  /**
+   * Sets the window that the viewer chose. It goes on following if the live time is still in it.
+   */
   set(window: TimeWindow, liveTime: number, showsAll = false): void {
     const state = this.#state();
     state.window = window;
@@ -108,7 +116,7 @@ function grown(window: TimeWindow, { bounds, liveTime }: TimelineSituation): Tim
   return fullWindow({ from: bounds.from, to: liveTime + spanOf(whole) * SLACK });
 }
 
-/** The timeline zooms out no further than all of the history. */
+/** Zooms around the position `share` (0 to 1) of the window, at most out to the whole history. */
 export function zoomTimeline(
   window: TimeWindow,
   factor: number,
@@ -133,12 +141,12 @@ export function timelineWindowShowing(
   return keepInBounds(panToShow(window, at, WINDOW_MARGIN), bounds, WINDOW_MARGIN);
 }
 
-/** Live, the timeline moves only once a second, because it may stay open all day. */
+/** The redraw interval while live. It is long, to save power in a page that stays open all day. */
 export const LIVE_MS = 1_000;
-/** The shortest intervals while an earlier time is played, and while a simulation runs fast. */
+/** The shortest redraw intervals: while the past is played, and while a simulation runs fast. */
 const QUICKEST_MS = 40;
 const QUICKEST_LIVE_MS = 100;
-/** Simulated time per real time; a little more than 1, because timers are late. */
+/** Up to this speed, a source counts as running in real time. It is above 1 as timers fire late. */
 const REAL_TIME = 1.5;
 
 /** Computes how long the timeline may sleep. */

@@ -1,7 +1,7 @@
 /** Fills areas of the timeline with patterns, pixel by pixel: the cost depends only on the size. */
 import type { FillPattern } from "../../../core/picture/theme/index.ts";
 
-/** Device pixels; `unit` of them are one CSS pixel, rounded. */
+/** A buffer of device pixels. `unit` is the number of them in one CSS pixel, rounded. */
 export interface Pixels {
   readonly data: Uint32Array;
   readonly width: number;
@@ -9,7 +9,7 @@ export interface Pixels {
   readonly unit: number;
 }
 
-/** `x1` and `y1` are not included. */
+/** A rectangle in device pixels. `x1` and `y1` are exclusive. */
 export interface Area {
   readonly x0: number;
   readonly x1: number;
@@ -17,7 +17,7 @@ export interface Area {
   readonly y1: number;
 }
 
-/** A narrower area can't show its pattern and is filled instead. */
+/** An area narrower than this many CSS pixels is filled solid, as its pattern wouldn't show. */
 const NARROW = 4;
 
 export function fillArea(pixels: Pixels, area: Area, color: number, style: FillPattern): void {
@@ -51,7 +51,9 @@ export function fillArea(pixels: Pixels, area: Area, color: number, style: FillP
   }
 }
 
-/** The middle of the area: its height divided by `divisor`, but at least a pixel. */
+/**
+ * A horizontal stripe through the middle of the area, `1 / divisor` as high but at least a pixel.
+ */
 function middleOf({ x0, x1, y0, y1 }: Area, divisor: number, unit: number): Area {
   const height = Math.max(unit, Math.floor((y1 - y0) / divisor));
   const top = y0 + Math.floor((y1 - y0 - height) / 2);

@@ -12,15 +12,21 @@ import {
 type Context = CanvasRenderingContext2D;
 
 const SIZE = 12;
-/** On a band that stands alone. */
+/** The font size on the band of leaders when the timeline is folded to that band alone. */
 const LARGE_SIZE = 14;
-/** Between a name and its lane. */
+/** The gap between a node's name and its lane, in pixels. */
 const NAME_GAP = 12;
-/** Between two texts of the axis. */
+/** The least gap between two labels on the time axis, in pixels. */
 const TEXT_GAP = 6;
-/** The longest name of a marker: “1240 failed elections”, “m1 crashed: disk full”. */
+/**
+ * The greatest width of a marker's name, in pixels. “1240 failed elections” and “m1 crashed: disk
+ * full” fit.
+ */
 const MARKER_PX = 160;
-/** Around the label of a problem. Its plate leaves the edge of the band free. */
+/**
+ * The spacing of a problem's label, in pixels: the padding `before` and `after` its text, and the
+ * `edge` at the left that its background leaves uncovered.
+ */
 const PLATE = { edge: 4, before: 12, after: 8 };
 
 export function paintTimelineText(
@@ -50,7 +56,7 @@ function font(context: Context, weight = 400, size = SIZE): void {
   context.font = `${weight} ${size}px ${FONT}`;
 }
 
-/** A marker's name may be a sentence, and its beginning matters most: as many words as fit. */
+/** Shortens a marker's name to as many of its first words as fit in `MARKER_PX`. */
 function markerText(context: Context, text: string): string {
   const fits = (short: string): boolean => context.measureText(short).width <= MARKER_PX;
   if (fits(text)) return text;
@@ -75,7 +81,10 @@ function writeNames(context: Context, scene: TimelineScene, palette: Palette): v
   }
 }
 
-/** Writes leaders and incidents on the band. Returns the parts that no label may cover. */
+/**
+ * Writes the labels of leaders and incidents on the timeline's top band. Returns the pixel ranges
+ * that problems' labels must not cover.
+ */
 function writeBand(
   context: Context,
   scene: TimelineScene,
@@ -102,7 +111,10 @@ function writeBand(
   return taken.toSorted((a, b) => a.x0 - b.x0);
 }
 
-/** Writes each problem on a plate in its band. `taken`: of the band of the leaders; sorted. */
+/**
+ * Writes each problem's label, on a filled background, in the problem's band. `taken` has the
+ * sorted pixel ranges of the leaders' band that are already in use.
+ */
 function writeProblems(
   context: Context,
   scene: TimelineScene,
@@ -142,7 +154,7 @@ function findFirstGap(
   return from + width <= within.x1 ? from : undefined;
 }
 
-/** The ends of the marked time range, and of what is repeated. */
+/** Draws a line at both ends of the marked time range and of the playback loop. */
 function drawEnds(context: Context, scene: TimelineScene, palette: Palette): void {
   const { lanes } = scene;
   context.fillStyle = palette.selection;
@@ -153,12 +165,15 @@ function drawEnds(context: Context, scene: TimelineScene, palette: Palette): voi
   }
 }
 
-/** Allows for rounding errors, because the live time is exactly at the right edge. */
+/**
+ * Whether `x` is on the time axis. It allows half a pixel for rounding errors, because the live
+ * time is exactly at the right edge.
+ */
 function isInView({ left, columns }: TimelineScene, x: number): boolean {
   return x > left - 0.5 && x < left + columns + 0.5;
 }
 
-/** Draws lines for pointer, now and playhead; the last one on top. */
+/** Draws vertical lines at the pointer, the live time and the playhead, with the last on top. */
 function drawLines(
   context: Context,
   scene: TimelineScene,
@@ -226,7 +241,9 @@ class AxisWriter {
     for (const { x, text } of ticks) this.#text(x, text, muted);
   }
 
-  /** Below `at`, or beside a text that is already there: often that of the playhead. */
+  /**
+   * Writes a label at `at`. If another label is there, often the playhead's, it goes beside that.
+   */
   #textNear(at: number, text: string, color: string): void {
     if (!isInView(this.#scene, at)) return;
     const reach = this.#context.measureText(text).width / 2 + TEXT_GAP + 1;
@@ -236,7 +253,9 @@ class AxisWriter {
     for (const x of [at, ...beside]) if (this.#text(x, text, color)) return;
   }
 
-  /** Centred below `at`, but within the timeline. Returns whether there was room. */
+  /**
+   * Writes a label centred on `at`, but kept within the timeline. Returns whether there was room.
+   */
   #text(at: number, text: string, color: string, plate?: string, border?: string): boolean {
     const { left, columns, axis } = this.#scene;
     const context = this.#context;
@@ -259,11 +278,11 @@ class AxisWriter {
 
 /** The timeline's colours in addition to the theme's. A test compares them with the page's. */
 export interface TimelineColors {
-  /** The leader's band, behind text in the colour of ink. */
+  /** The background of a leader's bar. Text in the theme's `ink` colour must be readable on it. */
   readonly leaderTint: string;
   readonly now: string;
   readonly grid: string;
-  /** Text on a background in the colour of alarms or of ink. */
+  /** The colour of text on a background in the theme's `alarm` or `ink` colour. */
   readonly onAlarm: string;
   readonly problem: (typeof PROBLEM_COLORS)[ThemeName];
 }

@@ -5,7 +5,10 @@ import type { TimelineScene, TimelineRange } from "../../../core/picture/timelin
 
 export type TimeRangeEnd = "begin" | "end";
 
-/** In CSS pixels from the timeline's left edge; what is out of view is cut off. */
+/**
+ * The marked time range, with the positions of its ends in CSS pixels from the timeline's left
+ * edge. The positions are limited to the visible part.
+ */
 export interface TimeRangeInView extends TimelineRange {
   readonly x0: number;
   readonly x1: number;
@@ -15,7 +18,7 @@ export function isSameRange(a: TimelineRange, b: TimelineRange | undefined): boo
   return a.begin === b?.begin && a.end === b.end;
 }
 
-/** The ends never change places. */
+/** Moves one end of the time range to `at`, but not beyond the other end or the bounds. */
 export function withEndAt(
   timeRange: TimelineRange,
   end: TimeRangeEnd,

@@ -32,8 +32,13 @@ function opened() {
       },
       timeRange: state.timeRange,
       loop: undefined,
-      show: (next) => (window = next),
-      seek: (at) => seeks.push((playheadTime = at)),
+      show: (next) => {
+        window = next;
+      },
+      seek: (at) => {
+        playheadTime = at;
+        seeks.push(at);
+      },
       goLive: () => {
         seeks.push("newest");
         playheadTime = undefined;

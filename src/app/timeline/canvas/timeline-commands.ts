@@ -26,7 +26,9 @@ export type TimelineCommand =
   | { readonly type: "episode"; readonly direction: 1 | -1 }
   | { readonly type: "marker"; readonly direction: 1 | -1 }
   | { readonly type: "mark" }
-  /** The selection: begin or end it at the playhead, zoom to it, repeat it, or drop it. */
+  /**
+   * Acts on the marked time range: sets an edge at the playhead, zooms to it, loops or clears it.
+   */
   | { readonly type: "timeRange"; readonly act: "edge" | "zoom" | "loop" | "drop" }
   /** Moves an end of the time range to an instant, or by a share of the window. */
   | { readonly type: "edge"; readonly end: TimeRangeEnd; readonly at: number }
@@ -44,7 +46,7 @@ export interface CommandTarget {
   /** The range that plays in a loop. */
   readonly loop: TimelineRange | undefined;
   show(window: TimeWindow, showsAll?: boolean): void;
-  /** Moves the playhead; after the newest instant it goes live. */
+  /** Moves the playhead. Seeking to the newest instant or beyond goes live. */
   seek(at: number): void;
   goLive(): void;
   setLoop(loop: TimelineRange | undefined): unknown;
@@ -102,7 +104,10 @@ export function runCommand(command: TimelineCommand, target: CommandTarget): voi
   }
 }
 
-/** Moves the playhead; undefined does nothing. */
+/**
+ * Moves the playhead to `to`, if that is defined, and keeps it in view. A time range that is being
+ * marked by keyboard grows with it.
+ */
 function go(to: number | undefined, target: CommandTarget): void {
   if (to === undefined) return;
   const { state, window, situation } = target;
@@ -116,7 +121,9 @@ function go(to: number | undefined, target: CommandTarget): void {
   target.seek(to);
 }
 
-/** The timeline zooms around the playhead, or around the middle if the playhead is out of view. */
+/**
+ * The position (0 to 1) to zoom around: the playhead, or the middle if the playhead is out of view.
+ */
 function zoomShare(window: TimeWindow, at: number): number {
   return isInWindow(window, at) ? (at - window.from) / spanOf(window) : 0.5;
 }
@@ -132,7 +139,10 @@ function nextName({ markers }: TimelineState): string {
   }
 }
 
-/** Moves an end of the time range. An incident's time range becomes the viewer's own; a loop follows. */
+/**
+ * Moves one end of the time range. If that was an incident's range, the result becomes the marked
+ * range. If the range is playing in a loop, the loop changes with it.
+ */
 function moveEnd(command: Extract<TimelineCommand, { type: "edge" }>, target: CommandTarget): void {
   const { state, timeRange, loop, window, situation } = target;
   if (timeRange === undefined) return;
@@ -150,7 +160,8 @@ function changeTimeRange(action: TimeRangeAction, at: number, target: CommandTar
   const { timeRange, anchor } = state;
   const isMarked = timeRange !== undefined && timeRange.end > timeRange.begin;
   if (action === "edge") {
-    // A selection by keys goes from the anchor to the playhead.
+    // The first key press sets the anchor, and the second marks the range from there to the
+    // playhead.
     state.timeRange = anchor === undefined ? undefined : timeRangeOf(anchor, at);
     state.anchor = anchor === undefined ? at : undefined;
   } else if (action === "drop") {
@@ -165,7 +176,9 @@ function changeTimeRange(action: TimeRangeAction, at: number, target: CommandTar
   target.onChange();
 }
 
-/** An arrow key moves by this part of the window; with Shift ten times as far. */
+/**
+ * An arrow key moves the playhead by this fraction of the window, or ten times as far with Shift.
+ */
 const MOVE = 1 / 100;
 const ZOOM_STEP = 1.5;
 
@@ -195,7 +208,10 @@ export function commandOfKey(key: string, shiftKey: boolean): TimelineCommand | 
   return action && COMMANDS[action];
 }
 
-/** A key that is a command goes no further: the transport has other uses for some of them. */
+/**
+ * Runs the timeline's key commands, and returns a function that stops listening. A handled key
+ * doesn't propagate, because the playback controls use some of the same keys.
+ */
 export function listenToTimelineKeys(
   host: HTMLElement,
   run: (command: TimelineCommand) => void,

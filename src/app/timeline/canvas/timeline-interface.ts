@@ -23,15 +23,17 @@ export interface TimelineDeps {
   seek(at: Instant): void;
   goLive(): void;
   setLoop(loop: TimelineRange | undefined): void;
-  /** Its band was clicked. */
+  /** Called when the viewer clicks a problem on the timeline. */
   openProblem(problem: Problem): void;
-  /** The markers or the selection have changed. */
+  /** Called when the markers or the marked time range have changed. */
   onChange(): void;
-  /** Describes the instant under the pointer; undefined when the pointer has left. */
+  /**
+   * Receives a description of the instant under the pointer; undefined when the pointer has left.
+   */
   onHint(text: string | undefined): void;
-  /** Describes the instant in view; undefined while live. */
+  /** Receives a description of the instant in view; undefined while live. */
   onDescribe(text: string | undefined): void;
-  /** The timeline was drawn: plots below it follow. */
+  /** Called after each frame, so that the plots below the timeline can be drawn to match. */
   onDraw(timeline: DrawnTimeline): void;
 }
 
@@ -44,7 +46,7 @@ export interface DrawnTimeline {
   /** Undefined while live. */
   readonly playheadTime: number | undefined;
   readonly theme: ThemeName;
-  /** In CSS pixels: the timeline's width, and where its time begins. */
+  /** The timeline's width, and the x at which its time axis begins, in CSS pixels. */
   readonly width: number;
   readonly left: number;
   /** The visible part of the marked time range or of the incident. */
@@ -55,7 +57,7 @@ export interface TimelineStage {
   update(props: TimelineProps): void;
   /** Undefined while live. */
   setPlayhead(playheadTime: Instant | undefined): void;
-  /** Says that messages have arrived; a sleeping timeline wakes up soon. */
+  /** Passes on the event log's version. If that has changed, an idle timeline is redrawn soon. */
   setVersion(version: number): void;
   run(command: TimelineCommand): void;
   /** Moves the playhead, but not beyond the ends of the timeline. */

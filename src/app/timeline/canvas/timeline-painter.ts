@@ -1,4 +1,4 @@
-/** Paints the timeline: areas as pixels, then texts and thin lines with the canvas. */
+/** Paints the timeline: first its areas into a pixel buffer, then its texts and thin lines. */
 import { CUT_OFF, STATUS_BY_PRIORITY, withoutCutOff } from "../../../core/history/fold/index.ts";
 import {
   type FillPattern,
@@ -19,7 +19,8 @@ interface TimelinePainter {
 }
 
 export function createTimelinePainter(canvas: HTMLCanvasElement): TimelinePainter {
-  // Pixels written by script belong in memory, not on a graphics card.
+  // `willReadFrequently` keeps the canvas in main memory instead of on the graphics card, which
+  // suits pixels that a script writes.
   const context = canvas.getContext("2d", { alpha: false, willReadFrequently: true });
   let image = new ImageData(1, 1);
   let pixels: Pixels = { data: new Uint32Array(1), width: 1, height: 1, unit: 1 };
@@ -54,12 +55,12 @@ type FillStrip = (
   pattern?: FillPattern,
 ) => void;
 
-/** How high the bar of a leader is; the other roles are thinner, or have a pattern. */
+/** The height of a leader's bar in its lane. The other roles are thinner, or have a pattern. */
 const LANE_PX = 8;
-/** The gold edges of the band: at the beginning of a leader's time, and below it. */
+/** The thickness of the gold edges of a leader's bar in the top band: at its left, and below it. */
 const EDGE_PX = 4;
 const UNDERLINE_PX = 2;
-/** Above the leaders, for a problem with which the cluster still works. */
+/** The height of the line over the leaders' band that marks a problem in a working cluster. */
 const OVERLINE_PX = 3;
 
 function drawAll(
@@ -95,7 +96,7 @@ function drawAll(
   drawProblemFrames(fill, scene, palette, colors);
 }
 
-/** An outline, with a strong edge where the problem begins. */
+/** Outlines each problem, with a thick edge where it begins. */
 function drawProblemFrames(
   fill: FillStrip,
   { problems }: TimelineScene,
@@ -106,7 +107,8 @@ function drawProblemFrames(
   const line = pixelOf(colors.problem.line);
   for (const { x0, x1, y, height, row } of problems) {
     if (row === undefined) {
-      // The strip stays above the leaders' names, unless it is too short to be seen there.
+      // A problem without a row is a thin line above the leaders' names. If it is too brief to be
+      // seen that way, it takes the band's full height.
       const strip = { y, height: x1 - x0 > EDGE_PX ? OVERLINE_PX : height };
       fill(x0 - 1, x1 + 1, { y, height: strip.height + 1 }, pixelOf(palette.surface));
       fill(x0, x1, strip, alarm);
@@ -144,7 +146,10 @@ function drawLanes(fill: FillStrip, { runs, rows }: TimelineScene, palette: Pale
   }
 }
 
-/** Only trouble is a block in a strong colour. */
+/**
+ * Draws the top band, which shows who led. Leaders get a pale tint, so that only trouble stands out
+ * in a strong colour.
+ */
 function drawBand(
   fill: FillStrip,
   { band, lanes, bars }: TimelineScene,

@@ -21,21 +21,21 @@ interface PointedTimeline {
   readonly scene: Pick<TimelineScene, "left" | "columns" | "axis" | "band" | "bars" | "problems">;
   /** Acts on the timeline as it is now, and redraws it. */
   act(action: (target: CommandTarget) => void): void;
-  /** Undefined when the pointer is not over the lanes. */
+  /** Reports where the pointer is; undefined when it is not over the lanes. */
   hover(at: Point | undefined): void;
   openProblem(problem: Problem): void;
 }
 
 /** The longest time between the clicks of a double click. */
 const DOUBLE_CLICK_MS = 1_000;
-/** A click this close to a marker means the marker, in pixels. */
+/** A click within this many pixels of a marker seeks to that marker. */
 const MARKER_REACH = 4;
 
 export function timelineIntents(timeline: PointedTimeline): PointerIntents {
   const { scene } = timeline;
-  /** Where the selection began. */
+  /** The x at which the drag that marks a time range began. */
   let startX = 0;
-  /** When a click last left the live time. */
+  /** When a click last took the view from live into the past. */
   let leftLiveAt = -Infinity;
   const shareOf = (x: number): number => (x - scene.left) / scene.columns;
   const instantOf = (x: number, { window }: CommandTarget): number =>
@@ -69,7 +69,7 @@ export function timelineIntents(timeline: PointedTimeline): PointerIntents {
         if (problem !== undefined) timeline.openProblem(problem);
       }),
     doubleClick() {
-      // If the first click left the live time, that is undone.
+      // If the double click's first click took the view into the past, go back to live.
       if (performance.now() - leftLiveAt < DOUBLE_CLICK_MS)
         timeline.act((target) => target.goLive());
       timeline.act((target) => runCommand({ type: "all" }, target));

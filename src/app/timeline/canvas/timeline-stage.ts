@@ -1,4 +1,6 @@
-/** The timeline in the page: canvas, input and redraws. It sleeps while nothing moves by a pixel. */
+/**
+ * Runs the timeline's canvas: its input and its redraws. It draws nothing while nothing would move.
+ */
 import { type Instant, type Point, instant, clamp } from "../../../core/base/index.ts";
 import { spanOf } from "../../../core/picture/axis/time-window.ts";
 import {
@@ -54,7 +56,9 @@ class MountedTimeline implements TimelineStage {
   readonly #scene: TimelineScene = createTimelineScene();
   readonly #window = new MovingWindow(() => this.state);
   readonly #closers: readonly (() => void)[];
-  /** The instant under it changes while the timeline moves. */
+  /**
+   * The pointer's position. It is kept in pixels, as the instant under it changes when time moves.
+   */
   #pointer: Point | undefined;
   readonly #redrawInterval = new RedrawInterval();
   #props: TimelineProps;
@@ -241,7 +245,7 @@ class MountedTimeline implements TimelineStage {
       timeRange: timeRangeInView(timeRange, this.#scene, scale),
     });
     const next = this.#redrawInterval.next(wall, window, situation);
-    // Live, it changes together with the seconds of the clock.
+    // While live, align the redraws with whole seconds, so that timeline and clock change together.
     const clock = next === LIVE_MS ? liveTime + (dayShift ?? 0) : wall;
     if (next !== undefined) this.#wake(next - (clock % next));
     const pointed = this.#pointer && problemUnder(this.#scene, this.#pointer);
@@ -249,7 +253,7 @@ class MountedTimeline implements TimelineStage {
     this.#deps.onHint(
       hover === undefined ? undefined : describeInstant(state, source, hover, liveTime, pointed),
     );
-    // While time runs, the description changes rarely; a paused one is updated at once.
+    // While live time runs, update the description for screen readers only every `ARIA_EVERY_MS`.
     if (
       playheadTime === undefined &&
       next !== undefined &&
@@ -296,7 +300,10 @@ function describeInstant(
   );
 }
 
-/** The timeline is a slider whose value is the instant in view. Answers the description. */
+/**
+ * Updates the ARIA attributes that present the timeline as a slider, whose value is the instant in
+ * view. Returns the description of that instant.
+ */
 function updateSliderAria(
   host: HTMLElement,
   state: TimelineState,

@@ -28,35 +28,40 @@ export interface TimelineSource {
   readonly history: EventLogHistory;
   /** The cluster at the end of the event log. */
   cluster(): Cluster;
-  /** All that the source reported, by their beginnings; the same list until one changes. */
+  /** All problems, sorted by when they began. It returns the same array until one changes. */
   problems?(): readonly Problem[];
-  /** A test brought it about. */
+  /** Whether an incident is the expected result of a fault that a test injected. */
   readonly isExpected?: (incident: Incident) => boolean;
-  /** For logs of many Raft groups. */
+  /** What the timeline shows of the groups, if the source is log files with many Raft groups. */
   readonly groups?: TimelineGroups | undefined;
   /** Undefined while live. */
   playheadTime(): Instant | undefined;
   /** The first instant that can be shown; the event log may have kept more or less. */
   from?(): Instant;
   liveTime(): Instant;
-  /** Up to when messages confirm the state; later, nobody knows whether an incident lasts. */
+  /**
+   * The last instant at which messages confirmed the state. Whether an incident lasted beyond it is
+   * unknown.
+   */
   confirmedTime?(): Instant;
   /** The first instant to seek to, if another recording begins before this one. */
   readonly begin?: Instant;
-  /** The last instant to seek to: for a simulation that went back it is after `liveTime`. */
+  /** The last instant to seek to. It is after `liveTime` if a simulation has gone back in time. */
   end(): Instant;
-  /** Time goes on at its end; false for a recording. */
+  /** Whether the source is still running, so that its end moves on. It is false for a recording. */
   readonly hasNow: boolean;
-  /** Turns an instant into the time of day, where that is written. */
+  /** The offset that turns an instant into the time of day, if times are shown that way. */
   dayShiftAt?(at: Instant): DayShift;
-  /** What the viewer marked, shared with the page; without it the timeline has its own. */
+  /** The markers and time range that the page shares. If absent, the timeline keeps its own. */
   readonly marks?: TimelineMarks;
-  /** Keeps the state, so that the timeline looks the same when it opens again. */
+  /**
+   * The object on which the timeline's state is stored, so that it looks the same when reopened.
+   */
   readonly owner: Attachments;
 }
 
 interface TimelineMarks {
-  /** Sorted by their instants. */
+  /** The viewer's markers, sorted by time. */
   markers: readonly TimelineMarker[];
   timeRange: TimelineRange | undefined;
 }
@@ -68,23 +73,25 @@ export interface TimelineState extends TimelineMarks {
   readonly incidents: TimelineIncidents;
   readonly problems: TimelineProblems;
   catchUp(source: TimelineSource): void;
-  /** Undefined before the first frame. */
+  /** The time window in view; undefined before the first frame. */
   window: TimeWindow | undefined;
-  /** The viewer has moved the window. */
+  /** Whether the viewer has panned or zoomed. The window then keeps its span. */
   isMovedByViewer: boolean;
   /** The window follows the live time. */
   follows: boolean;
-  /** The window shows everything, and grows. */
+  /** Whether the window shows the whole history, and grows with it. */
   showsAll: boolean;
-  /** The marker whose name can be edited, by its instant. */
+  /** The instant of the chosen marker, whose name can be edited. */
   chosen: number | undefined;
   /** The chosen marker is new: its name gets the focus. */
   isNaming: boolean;
-  /** Where a selection by keys began; it ends at the playhead. */
+  /** The instant at which the viewer began to mark a range by keyboard. It ends at the playhead. */
   anchor: number | undefined;
 }
 
-/** Lasting incidents grow with time: reading them this often is enough. */
+/**
+ * How often the incidents are read again if nothing else has changed. Ongoing ones grow with time.
+ */
 const READ_EVERY_MS = 200;
 
 export function createTimelineState(
@@ -146,7 +153,7 @@ export function createTimelineState(
   };
 }
 
-/** Adds a marker in its place, unless there is one already or too many. */
+/** Inserts a marker in time order, unless that instant has one already or the limit is reached. */
 export function withMarker(
   markers: readonly TimelineMarker[],
   marker: TimelineMarker,
@@ -166,7 +173,7 @@ export function adjacentMarker(
     : markers.findLast((marker) => marker.at < at);
 }
 
-/** A longer name would cover half of the timeline. */
+/** The most characters in a marker's name. A longer one would cover half of the timeline. */
 const NAME_LIMIT = 40;
 
 /** Renames the chosen marker; without a name it is deleted. */

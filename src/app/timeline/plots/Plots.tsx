@@ -21,7 +21,7 @@ const TEXT_EVERY_MS = 500;
 interface PlotsProps {
   readonly ref: Ref<DrawPlots>;
   readonly onSeek: (at: number) => void;
-  /** The plots can be drawn from now on. */
+  /** Called once the plots are mounted and can be drawn. */
   readonly onReady: () => void;
 }
 

@@ -1,4 +1,4 @@
-/** Draws the plots below the timeline with uPlot, in the timeline's time window and together with it. */
+/** Draws the plots below the timeline with uPlot. They share its time window and redraw with it. */
 import uPlot from "uplot";
 import {
   type LookOf,
@@ -14,10 +14,10 @@ export interface PlotsInput {
   readonly plotted: PlotData;
   readonly theme: ThemeName;
   readonly window: TimeWindow;
-  /** In CSS pixels: the timeline's width, and where its time begins. */
+  /** The timeline's width, and the x at which its time axis begins, in CSS pixels. */
   readonly width: number;
   readonly left: number;
-  /** Undefined while live. */
+  /** The playhead's time; undefined while live. */
   readonly playheadTime: number | undefined;
 }
 
@@ -33,7 +33,7 @@ export interface PlotsStage {
   close(): void;
 }
 
-/** In CSS pixels. */
+/** The heights of the two plots, in CSS pixels. */
 const RATES_HEIGHT = 56;
 const ACTIVE_HEIGHT = 40;
 const PADDING: uPlot.Padding = [4, 0, 4, 0];
@@ -111,7 +111,7 @@ function plotIn(host: HTMLElement, { now, deps, height, lines, isFilled }: PlotO
     space: height / 2,
     stroke: () => themed(faint),
     font: `11px ${getComputedStyle(host).fontFamily}`,
-    // Counts have no fractions.
+    // The steps allowed between axis labels. They are whole numbers, because the values are counts.
     incrs: [1, 2, 5, 10, 20, 50, 100, 200, 500, 1_000, 2_000, 5_000, 10_000, 50_000, 100_000],
     grid: { stroke: () => `${themed(faint)}33`, width: 1 },
     ticks: { show: false },
@@ -151,7 +151,7 @@ function windowOf(input: PlotsInput | undefined): uPlot.Range.MinMax {
   return input === undefined ? [0, 1] : [input.window.from, input.window.to];
 }
 
-/** uPlot does not change the data, but its types allow it to. */
+/** Copies the data into mutable arrays. uPlot doesn't change them, but its types require that. */
 function dataOf(at: readonly number[], lines: readonly (readonly (number | null)[])[]) {
   return [[...at], ...lines.map((line) => [...line])] satisfies uPlot.AlignedData;
 }

@@ -3,7 +3,7 @@ import { formatRate } from "../../store/format.text.ts";
 
 type PlotValues = readonly (number | null)[];
 
-/** The value at `step`; without a step, the last one. */
+/** Formats the value at the index `step`, or the last value if no index is given. */
 function valueText(
   values: PlotValues,
   step: number | undefined,

@@ -1,4 +1,7 @@
-/** The time shown, and how far behind it is. A click switches to the time since the start. */
+/**
+ * The clock with the time in view, and how far that is behind live. A click on the clock switches
+ * between the time of day and the time since the start.
+ */
 import { useRef } from "react";
 import { type Instant, instant } from "../../../core/base/index.ts";
 import { formatColumnAge } from "../../store/format.text.ts";
@@ -12,10 +15,12 @@ import {
 import { MenuButton } from "../../ui/MenuButton.tsx";
 import { useActions, useSampled, useAppStore } from "../../ui/page/index.ts";
 
-/** Live, whole seconds are enough: decimals would cost frames all day long. */
+/** How often the clock is updated while live. Showing decimals would cost frames all day long. */
 const LIVE_MS = 1_000;
 const PLAYING_MS = 100;
-/** The last two of three decimals are for screen readers and for copying. */
+/**
+ * How many of the clock's three decimals are invisible. Screen readers and copying still get them.
+ */
 const HIDDEN = 2;
 
 export function Clock() {
@@ -81,7 +86,10 @@ export function Clock() {
   );
 }
 
-/** Side by side, B may begin before A, and the time since the start of A is then negative. */
+/**
+ * Formats the clock's time, which can be negative: of two recordings side by side, the second may
+ * begin before the first, from whose start the time is counted.
+ */
 function clockText(format: FormatInstant, at: Instant, decimals: 0 | 3): string {
   const isNegative = at < 0 && format.dayShiftAt(at) === undefined;
   return isNegative ? `−${format(instant(Math.abs(at)), decimals)}` : format(at, decimals);
@@ -90,7 +98,9 @@ function clockText(format: FormatInstant, at: Instant, decimals: 0 | 3): string 
 const isLiveSource = ({ session, time }: AppState): boolean =>
   session?.name.type === "live" && time === undefined;
 
-/** “24 s behind”; for a recording, how much is left. */
+/**
+ * Shows how far the playhead is behind live (“24 s behind”), or how much of a recording is left.
+ */
 export function TimeBehindLive() {
   const type = useAppStore((state) => state.session?.name.type ?? "live");
   const newMessages = useAppStore((state) => state.time?.newMessages ?? 0);

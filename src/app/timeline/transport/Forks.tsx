@@ -33,7 +33,7 @@ export function ForkButtons() {
   );
 }
 
-/** The same for a menu. */
+/** The actions of `ForkButtons` as menu items, for when the buttons don't fit. */
 export function forkItems({ session, simulation, time }: AppState): readonly MenuItem[] {
   const fork = (): void => session?.playhead?.fork(true);
   if (simulation === undefined) return [];
@@ -44,7 +44,10 @@ export function forkItems({ session, simulation, time }: AppState): readonly Men
   return [{ id: "reopen", label: timeText.reopenRun, onChoose: reopen }];
 }
 
-/** Announces the run that was replaced last; visible only while live. */
+/**
+ * Says which simulation run was replaced last. While the past is in view, only screen readers get
+ * it.
+ */
 export function ForkNotice() {
   const isPast = useAppStore(({ time }) => time !== undefined);
   const last = useLastSavedRun();

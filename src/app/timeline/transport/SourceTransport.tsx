@@ -1,4 +1,4 @@
-/** The transport of the page's source: with its clock, the way back to live, and its menu items. */
+/** The playback controls of the open source, with its clock, “Back to live” and its menu items. */
 import { useRef } from "react";
 import { RecordButton } from "../../capture/RecordButton.tsx";
 import { captureText } from "../../capture/capture.text.ts";
@@ -31,7 +31,7 @@ export function SourceTransport(props: {
   const isPast = useAppStore(({ time }) => time !== undefined);
   const type = useAppStore(({ session }) => session?.name.type);
   const hasPlots = useAppStore((state) => state.showsPlots);
-  // The timeline asks for a new marker's name.
+  // Add markers through the timeline, which then asks for the new marker's name.
   const mark = (): void => timeline?.run({ type: "mark" });
   const menu = (): SourceMenu => ({
     overflow: fitting.record ? [] : [...forkItems(store.getState()), ...recordItems(store)],
@@ -98,9 +98,13 @@ function sourceItems(store: AppStore, actions: Actions): readonly MenuItem[] {
   return [{ id: "restart", label: timeText.restart, onChoose }, historyItem(session)];
 }
 
-/** In messages; each stands for `MEMORY_PER_RECORD`. */
+/**
+ * The history sizes on offer, in messages. Each message is counted as `MEMORY_PER_RECORD` bytes.
+ */
 const CAPACITIES = [65_536, 262_144, 1_048_576, DEFAULT_CAPACITY, 4_194_304] as const;
-/** Over less time a rate would mean nothing. */
+/**
+ * The least history from which the time to fill is estimated. Less would give a meaningless rate.
+ */
 const SHORTEST_RATE_MS = 10_000;
 
 /** Lets the viewer choose how many messages the page keeps. */
@@ -135,7 +139,7 @@ function historyItem(session: Session): MenuItem {
   };
 }
 
-/** At the average rate of what is kept. */
+/** Estimates how long `records` messages take to arrive, at the average rate of the stored ones. */
 function timeToFill(session: Session, records: number): Duration | undefined {
   const { first, next, from } = session.fullEventLog;
   const passed = session.liveTime() - from;

@@ -1,6 +1,6 @@
 /**
- * The row of controls that move through time, for the page's source and for two recordings side by
- * side. Controls that don't fit in the row are in its menu.
+ * The transport: the row of playback controls, used for the open source and for two recordings side
+ * by side. Controls that don't fit in the row are in its menu.
  */
 import { type ReactNode, type RefObject, useLayoutEffect, useState } from "react";
 import { shortcutOf } from "../../keys/key-table.ts";
@@ -13,16 +13,19 @@ import { timeText } from "../time.text.ts";
 import type { TimeControls } from "./time-controls.ts";
 import { TransportButtons } from "./TransportButtons.tsx";
 
-/** A simulation can't run faster. */
+/** The highest speed at which a simulation can run, as a multiple of real time. */
 const MOST_SIMULATED = 100;
-/** The row's width from which each control fits. In rem, so that larger text needs a wider page. */
+/**
+ * The least width of the row at which each control is shown. It is in rem, so that larger text
+ * needs a wider page.
+ */
 const LEAST_WIDTH = { messageSteps: 44, record: 54, speed: 59, loop: 64, mark: 70 } as const;
 
 type FittingControls = Readonly<Record<keyof typeof LEAST_WIDTH, boolean>>;
 
 /** What the page's source adds to the menu. */
 export interface SourceMenu {
-  /** Its controls that don't fit in the row. */
+  /** The source's controls that don't fit in the row. */
   readonly overflow: readonly MenuItem[];
   readonly timeline: readonly MenuItem[];
   readonly source: readonly MenuItem[];
@@ -32,12 +35,12 @@ interface TransportProps {
   readonly ref: RefObject<HTMLDivElement | null>;
   readonly fitting: FittingControls;
   readonly controls: TimeControls;
-  /** Between the buttons that play and the tools. */
+  /** What is shown between the playback buttons and the tools, such as the clock. */
   readonly children: ReactNode;
-  /** Before the menu's button. */
+  /** Extra tools, shown before the menu button. */
   readonly tools?: ReactNode;
   readonly menu?: () => SourceMenu;
-  /** Stepping, speed, loop, markers and the menu are left out. */
+  /** Whether the row is compact. Stepping, speed, loop, markers and the menu are then left out. */
   readonly isFolded?: boolean;
 }
 
@@ -168,7 +171,7 @@ const SPEEDS = [0.001, 0.01, 0.1, 0.2, 0.5, 1, 2, 5, 10, 100, 1_000];
 
 interface SpeedProps {
   readonly time: TimeControls;
-  /** Negative backwards. */
+  /** The present speed, which is negative when playing backwards. */
   readonly speed: number;
   /** The highest speed that is offered. */
   readonly most?: number | undefined;
@@ -203,7 +206,7 @@ function speedGroups({ time, speed, most = Infinity }: SpeedProps): readonly Men
   ];
 }
 
-/** How fast time passes: from a thousandth to a thousand times, and backwards. */
+/** The menu that sets the speed, from a thousandth to a thousand times real time, or backwards. */
 function SpeedMenu(props: SpeedProps) {
   const value = timeText.speedValue(props.speed);
   return (

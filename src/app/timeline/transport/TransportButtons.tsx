@@ -20,12 +20,12 @@ const STEPS = {
 export function TransportButtons(props: {
   time: TimeControls;
   isPlaying: boolean;
-  /** The buttons control a simulation itself, not its past. */
+  /** Whether the buttons run the simulation itself, instead of playing back its past. */
   isLiveSimulation: boolean;
-  /** Nothing has come after the instant in view. */
+  /** Whether the newest instant is in view, so that there is nothing to step forward to. */
   isNewest: boolean;
   hasSteps: boolean;
-  /** There is room for the steps from message to message. */
+  /** Whether there is room for the buttons that step from message to message. */
   hasMessageSteps: boolean;
 }) {
   const { time, isPlaying, isLiveSimulation, isNewest, hasSteps, hasMessageSteps } = props;
@@ -43,7 +43,7 @@ export function TransportButtons(props: {
         icon={icon}
         label={label}
         keys={shortcutOf(TIME_KEYS, action)}
-        // Not `disabled`: it keeps the focus when the newest instant is reached.
+        // Uses `aria-disabled`, so that the button keeps the focus on reaching the newest instant.
         aria-disabled={isDisabled}
         onClick={() => !isDisabled && time.step(by, unit)}
       />
@@ -66,7 +66,7 @@ export function TransportButtons(props: {
       {isLiveSimulation
         ? step("nextMessage", timeText.stepSimulation)
         : hasMessageSteps && step("nextMessage", timeText.nextMessage, isNewest)}
-      {/* A simulation has no next change yet: where there is little room, its next event stays. */}
+      {/* In a narrow row, a live simulation drops this button: it has no next change yet. */}
       {(hasMessageSteps || !isLiveSimulation) && step("nextChange", timeText.nextChange, isNewest)}
     </div>
   );

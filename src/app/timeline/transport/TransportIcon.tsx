@@ -1,4 +1,7 @@
-/** The icons that play and step, in every dock. The first picture does not load them. */
+/**
+ * The icons of the play and step buttons. They are apart from the other icons, so that they stay
+ * out of the bundle that the page loads first.
+ */
 
 const PATHS = {
   first: "M3 3v10M13 3v10L5.5 8z",

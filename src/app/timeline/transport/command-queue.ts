@@ -1,6 +1,6 @@
 /**
- * Runs the transport's commands in order. The playback code is loaded on first use; commands given
- * meanwhile wait for it, and act on the past instead of the live view.
+ * Runs the commands of the playback controls in order. The playback code is loaded on first use.
+ * Commands given meanwhile wait for it, so that they act on the past instead of the live view.
  */
 import type { SourceName, AppStore } from "../../store/index.ts";
 import { timeText } from "../time.text.ts";
@@ -8,11 +8,11 @@ import { timeText } from "../time.text.ts";
 /** Runs a command at once, or once the promise of the one before has settled. */
 export type Enqueue = (run: () => unknown) => void;
 
-/** When the queue is full, a new command replaces the last one. */
+/** The most commands that can wait. When the queue is full, a new command replaces the last one. */
 const MAX_WAITING = 32;
 
 interface QueuedCommand {
-  /** The source that was open then. The command is dropped if another one is opened. */
+  /** The source that was open when the command was given. Opening another one drops the command. */
   readonly source: SourceName | undefined;
   readonly run: () => unknown;
 }
@@ -31,7 +31,8 @@ export function createCommandQueue(store: AppStore): Enqueue {
         await next.run();
       } catch {
         if (isCurrent(next)) store.getState().showError(timeText.pastUnavailable);
-        // The commands after it were meant for the past, which did not load.
+        // Drop this source's waiting commands too: they need the playback code, which failed to
+        // load.
         waiting = waiting.filter((command) => command.source !== source);
       }
     }

@@ -1,13 +1,13 @@
-/** The speeds that keys go through: 1, 2 and 5 of each power of ten, from 1/1000 to 100 times. */
+/** The speeds that the faster and slower keys step through: 0.001, 0.002, 0.005, 0.01 … 100. */
 const POWERS = [0.001, 0.01, 0.1, 1, 10] as const;
 
-/** Simulated per real time, the slowest first. */
+/** The speeds as multiples of real time, the slowest first. */
 export const SPEEDS: readonly number[] = [
   ...POWERS.flatMap((power) => [1, 2, 5].map((digit) => Number((power * digit).toPrecision(1)))),
   100,
 ];
 
-/** The speed some steps faster or slower, within the scale. */
+/** The speed that is `steps` places faster on the scale (slower, if negative), up to its ends. */
 export function speedAfter(speed: number, steps: number): number {
   let nearest = 0;
   SPEEDS.forEach((each, place) => {

@@ -31,11 +31,26 @@ function liveSimulation() {
     store.setState({ time: { ...before, ...change } });
   };
   const playhead = {
-    play: () => (calls.push("play"), time({ playing: true })),
-    pause: () => (calls.push("pause"), time({ playing: false })),
-    seek: (at: number) => (calls.push(`seek ${at}`), time({ playing: false })),
-    setSpeed: (speed: number) => (calls.push(`speed ${speed}`), time({ speed })),
-    step: (by: number, to: string) => (calls.push(`${to} ${by}`), true),
+    play: () => {
+      calls.push("play");
+      time({ playing: true });
+    },
+    pause: () => {
+      calls.push("pause");
+      time({ playing: false });
+    },
+    seek: (at: number) => {
+      calls.push(`seek ${at}`);
+      time({ playing: false });
+    },
+    setSpeed: (speed: number) => {
+      calls.push(`speed ${speed}`);
+      time({ speed });
+    },
+    step: (by: number, to: string) => {
+      calls.push(`${to} ${by}`);
+      return true;
+    },
     goLive: () => {
       calls.push("live");
       store.setState({ session, time: undefined });
@@ -49,7 +64,11 @@ function liveSimulation() {
     return playhead;
   };
   const timeControls = createTimeControls(store, { openPlayhead }, createCommandQueue(store));
-  return { controls: timeControls, calls, arrive: () => (loading.resolve(), flushPromises()) };
+  const arrive = () => {
+    loading.resolve();
+    return flushPromises();
+  };
+  return { controls: timeControls, calls, arrive };
 }
 
 it("controls the simulation itself while it is live", () => {

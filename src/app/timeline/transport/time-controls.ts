@@ -1,4 +1,4 @@
-/** Moves through time: the commands of the transport's buttons and keys. */
+/** The commands behind the playback buttons and keys: play, step, seek, speed, markers and loop. */
 import { useMemo } from "react";
 import { type Instant, clamp, instant } from "../../../core/base/index.ts";
 import type { Loop, StepUnit } from "../../../core/history/playhead/index.ts";
@@ -11,21 +11,21 @@ export interface TimeControls {
   toggle(): void;
   rewind(): void;
   step(by: 1 | -1, to: StepUnit): void;
-  /** Negative plays backwards. */
+  /** Sets the speed. A negative speed plays backwards. */
   setSpeed(speed: number): void;
-  /** By steps of the speed scale. */
+  /** Goes faster by this many steps of the speed scale, or slower if the number is negative. */
   changeSpeed(steps: number): void;
   skip(milliseconds: number): void;
-  /** 0 is the beginning of the history, 1 the newest instant. */
+  /** Seeks to a fraction of the history: 0 is its beginning, and 1 the newest instant. */
   seekFraction(part: number): void;
   goLive(): void;
   toMarker(by: 1 | -1): void;
   mark(): void;
-  /** Repeats the time range, or else the `LOOP_MS` before the playhead; or ends the loop. */
+  /** Ends the loop if there is one. Otherwise loops `timeRange`, or the last `LOOP_MS`. */
   toggleLoop(timeRange?: Loop): void;
 }
 
-/** The controls as functions that may answer with a promise, for the queue to wait for. */
+/** The same controls, but each may return a promise, which the command queue waits for. */
 type Commands = {
   readonly [Name in keyof TimeControls]: (...args: Parameters<TimeControls[Name]>) => unknown;
 };
@@ -44,7 +44,7 @@ export function useTimeControls(): { readonly controls: TimeControls; readonly e
   }, [store, actions]);
 }
 
-/** Every command goes through `enqueue`. */
+/** Creates the playback commands. Each goes through `enqueue`, so that they run in order. */
 export function createTimeControls(
   store: AppStore,
   actions: Pick<Actions, "openPlayhead">,
@@ -136,7 +136,10 @@ function seekCommands(store: AppStore, move: MovePlayhead) {
   };
 }
 
-/** A marker is named by its number, and an instant has only one of the viewer's own. */
+/**
+ * Adds a marker at `at`, or at the playhead, with the next number as its name. It does nothing if
+ * the viewer already has a marker at that instant, or too many markers.
+ */
 export function addMarker(store: AppStore, at?: Instant): void {
   const { session, markers } = store.getState();
   const own = markers.filter(({ recording }) => recording === undefined);
@@ -146,7 +149,10 @@ export function addMarker(store: AppStore, at?: Instant): void {
   store.getState().addMarker(marker);
 }
 
-/** While a simulation is live, the transport controls its own clock instead of a playhead. */
+/**
+ * The simulator's own controls if a simulation is live, and otherwise undefined. The playback
+ * buttons then drive the simulator instead of a playhead.
+ */
 function liveControls({ session, simulation, time }: AppState) {
   return simulation !== undefined && time === undefined ? session?.controls : undefined;
 }
@@ -155,12 +161,12 @@ function playheadTime({ session }: AppState): number {
   return session?.playheadTime() ?? 0;
 }
 
-/** From the beginning of the history to the newest instant. */
+/** The range in which one can seek: from the beginning of the history to the newest instant. */
 function rangeOf({ session, time }: AppState) {
   return { from: time?.from ?? session?.fullEventLog.from ?? 0, to: session?.liveTime() ?? 0 };
 }
 
-/** The nearest instant that the source has. */
+/** Clamps `at` to the range in which one can seek. */
 function within(state: AppState, at: number): Instant {
   const { from, to } = rangeOf(state);
   return instant(clamp(at, from, Math.max(from, to)));

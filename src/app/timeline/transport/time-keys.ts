@@ -10,7 +10,7 @@ import type { TimeControls } from "./time-controls.ts";
 const SKIP_MS = 5_000;
 const FAR_SKIP_MS = 30_000;
 
-/** The area that has the focus; undefined where these keys do not work. */
+/** Says which area the focused element is in; undefined where the playback keys don't work. */
 type FocusAreaOf = (target: HTMLElement) => "picture" | "controls" | undefined;
 
 type TimeKeyActions<Table extends typeof TIME_KEYS | typeof SEEK_KEYS> = Readonly<
@@ -42,13 +42,16 @@ const SEEK_ACTIONS: TimeKeyActions<typeof SEEK_KEYS> = {
   goLive: (time) => time.goLive(),
 };
 
-/** Runs the action of another key, and answers whether there was one. */
+/** Handles a key that is not a playback key, and returns whether it did anything. */
 type OnOtherKey = (event: KeyboardEvent) => boolean;
 const ignore: OnOtherKey = () => false;
 
-/** The functions must stay the same from render to render. */
+/**
+ * Listens for the playback keys on the whole document. The arguments must keep their identity
+ * between renders, or the listeners are added anew each time.
+ */
 export function useTimeKeys(focus: FocusAreaOf, time: TimeControls, onOther = ignore): void {
-  // The keys work as soon as their buttons show.
+  // A layout effect, so that the keys work as soon as their buttons are visible.
   useLayoutEffect(() => {
     const pressed = (event: KeyboardEvent): void => {
       if (event.ctrlKey || event.metaKey || event.altKey || event.defaultPrevented) return;
@@ -60,7 +63,9 @@ export function useTimeKeys(focus: FocusAreaOf, time: TimeControls, onOther = ig
       event.stopPropagation();
     };
     const listening = new AbortController();
-    // Before the stage, where Space inspects a node, but after elements that handle keys.
+    // Keys are normally handled in the capture phase, ahead of the graph, where Space would inspect
+    // a node. For an element with its own keys they are handled while bubbling, so that it goes
+    // first.
     for (const capture of [true, false]) {
       const listener = (event: KeyboardEvent): void => {
         if (hasOwnKeys(event.target) !== capture) pressed(event);
@@ -71,7 +76,7 @@ export function useTimeKeys(focus: FocusAreaOf, time: TimeControls, onOther = ig
   }, [focus, time, onOther]);
 }
 
-/** Answers whether it is a key of time. */
+/** Runs the playback command of this key, and returns whether the key has one. */
 export function runTimeKey(
   event: KeyboardEvent,
   area: "picture" | "controls",
@@ -84,7 +89,10 @@ export function runTimeKey(
   return (seek ?? anywhere) !== undefined;
 }
 
-/** Space presses a button, arrows move a slider, and a text field or a menu takes every key. */
+/**
+ * Whether the focused element needs this key itself: Space presses a button, arrows move a slider,
+ * and a text field or a menu takes every key.
+ */
 function isTakenBy(target: EventTarget | null, key: string): boolean {
   if (!(target instanceof HTMLElement)) return false;
   if (target.closest("[role=menu]") !== null) return true;
@@ -93,7 +101,7 @@ function isTakenBy(target: EventTarget | null, key: string): boolean {
   return target.matches("input, select") && key.length > 1;
 }
 
-/** An element that handles keys by itself has this attribute. */
+/** Whether the element handles keys itself, which it declares with `data-own-keys`. */
 function hasOwnKeys(target: EventTarget | null): boolean {
   return target instanceof HTMLElement && target.matches("[data-own-keys]");
 }
