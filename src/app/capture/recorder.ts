@@ -107,7 +107,9 @@ export class LiveRecorder {
 
   /** One write at a time; it also writes the lines that arrive meanwhile. */
   #write(): Promise<void> {
-    this.#writing ??= this.#writeAll().finally(() => (this.#writing = undefined));
+    this.#writing ??= this.#writeAll().finally(() => {
+      this.#writing = undefined;
+    });
     return this.#writing;
   }
 

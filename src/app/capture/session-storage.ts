@@ -32,7 +32,10 @@ interface Schema extends DBSchema {
 
 export function createIndexedDbStorage(): SessionStorage {
   let opened: Promise<IDBPDatabase<Schema>> | undefined;
-  const database = () => (opened ??= openDB<Schema>("raftglass", 1, { upgrade }));
+  const database = () => {
+    opened ??= openDB<Schema>("raftglass", 1, { upgrade });
+    return opened;
+  };
   return {
     sessions: async () => (await database()).getAll("sessions"),
     chunks: async (id) => (await database()).getAll("chunks", allOf(id)),

@@ -77,7 +77,8 @@ export class SessionWriter {
     if (this.#hasGap) return;
     this.#add(this.#wasOverrun ? line : this.#textOf(line));
     if (this.#letters <= (this.#deps.limits ?? SESSION_LIMITS).waiting) return;
-    this.#hasGap = this.#wasOverrun = true;
+    this.#hasGap = true;
+    this.#wasOverrun = true;
     this.#lines = [];
   }
 

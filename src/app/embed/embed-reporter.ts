@@ -81,7 +81,8 @@ export class EmbedReporter {
     const state = this.#store.getState();
     const { session } = state;
     if (session === undefined) {
-      this.#last = this.#time = undefined;
+      this.#last = undefined;
+      this.#time = undefined;
       return;
     }
     const at = session.playheadTime();

@@ -28,7 +28,9 @@ export function embed({ store, actions, allowedOrigins }: EmbedDeps, page: Windo
   // Only for this frame: the viewer's stored theme stays.
   if (theme === "dark" || theme === "light") store.getState().inheritTheme(theme);
   store.getState().setStageOnly(true);
-  store.subscribe(({ stageOnly }) => stageOnly || store.getState().setStageOnly(true));
+  store.subscribe(({ stageOnly }) => {
+    if (!stageOnly) store.getState().setStageOnly(true);
+  });
   if (page.parent === page) return;
 
   const isOwn = isFramedBySameOrigin(page);

@@ -13,7 +13,10 @@ test.each([
   const state = () => stateOf(["a"], leadsAt(second) ? "leader" : "candidate");
   await waitForCalm(
     () => ({ cluster: reduce(EMPTY_CLUSTER, state(), START), loading: undefined }),
-    () => Promise.resolve(second++),
+    () => {
+      second += 1;
+      return Promise.resolve();
+    },
   );
   expect(second).toBe(expected);
 });

@@ -39,7 +39,8 @@ export async function waitForCalm(
 ): Promise<void> {
   const roles = (): string =>
     [...activity().cluster.nodes.values()].map((node) => statusOf(node)).join();
-  for (let calm = 0, waited = 0; calm < WAIT_S.calm && waited < WAIT_S.most; waited++) {
+  let calm = 0;
+  for (let waited = 0; calm < WAIT_S.calm && waited < WAIT_S.most; waited++) {
     const before = roles();
     await passSecond();
     calm = roles() === before ? calm + 1 : 0;

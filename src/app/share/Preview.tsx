@@ -31,7 +31,9 @@ export function Preview({ shared }: { shared: ShareInput }) {
       const at = slowMotion ?? session?.playheadTime();
       if (canvas.current === null || at === drawnAt) return;
       drawnAt = at;
-      void drawImage(canvas.current, kind, image, RATIO).catch(() => (drawnAt = undefined));
+      void drawImage(canvas.current, kind, image, RATIO).catch(() => {
+        drawnAt = undefined;
+      });
     };
     const first = window.setTimeout(draw, FIRST_MS);
     const next = window.setInterval(draw, EVERY_MS);

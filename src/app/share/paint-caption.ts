@@ -65,7 +65,10 @@ export function captionLayout({
   let y = 4;
   const write = (whole: string, style: CaptionText["style"], mostLines: number): number => {
     const lines = wrapped(displayText(whole, TEXT_LENGTH), style, mostLines);
-    for (const text of lines) texts.push({ x, y: (y += STYLES[style].line), text, style });
+    for (const text of lines) {
+      y += STYLES[style].line;
+      texts.push({ x, y, text, style });
+    }
     return mostLines - lines.length;
   };
   write(title, "title", 3);
@@ -80,7 +83,7 @@ export function captionLayout({
     if (x + width > MARGIN + TEXT_WIDTH) {
       if (isFilm) break;
       x = MARGIN;
-      y = y + line;
+      y += line;
     }
     symbols.push({ ...entry, x, y: y - size / 3 });
     texts.push({ x: x + indent, y, text: entry.text, style: "note" });

@@ -53,7 +53,9 @@ export function useJobs(onDone?: (sentence: string) => void): Jobs {
       const onProgress = (part: number): void => setRunning({ ...job, part });
       void work({ signal: controller.signal, onProgress })
         .then(
-          (sentence) => sentence !== undefined && report(sentence),
+          (sentence) => {
+            if (sentence !== undefined) report(sentence);
+          },
           (error: unknown) => {
             if (controller.signal.aborted) return;
             setFailure(error instanceof Error ? error.message : shareText.failed);

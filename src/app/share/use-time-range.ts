@@ -59,7 +59,9 @@ export function useTimeRange(session: Session): SharedTimeRange {
   return {
     ...chosen,
     choose: (next) => setChoice({ ...choice, name: next }),
-    hold: () => goesOn && mark(timeRange),
+    hold: () => {
+      if (goesOn) mark(timeRange);
+    },
   };
 }
 

@@ -49,7 +49,9 @@ export function useComparison(urls: readonly string[]): ExporterComparison {
     const compare = (): void => setComparison(compareNow(store.getState(), exporters, differences));
     exporters.connectTo(urls);
     compare();
-    const timer = window.setInterval(() => document.hidden || compare(), COMPARE_EVERY_MS);
+    const timer = window.setInterval(() => {
+      if (!document.hidden) compare();
+    }, COMPARE_EVERY_MS);
     return () => window.clearInterval(timer);
   }, [store, exporters, differences, urls]);
   useEffect(() => () => exporters.close(), [exporters]);

@@ -69,13 +69,15 @@ export class DivergenceNavigator {
 
   /** Drops the step and its text, because the viewer has gone to another instant. */
   cancelStep(): void {
-    this.#direction = this.view = undefined;
+    this.#direction = undefined;
+    this.view = undefined;
   }
 
   /** Drops all results, because the recordings or their alignment have changed. */
   reset(): void {
     this.#finder?.close();
-    this.#finder = this.#direction = this.view = undefined;
+    this.#finder = undefined;
+    this.cancelStep();
   }
 
   #update(): void {

@@ -25,7 +25,10 @@ it(
       let at = 0;
       return recording(
         start,
-        steps.map(([since, x, y]): RolesAt => [(at += since), x, y]),
+        steps.map(([since, x, y]): RolesAt => {
+          at += since;
+          return [at, x, y];
+        }),
       );
     };
     const act = fc.tuple(

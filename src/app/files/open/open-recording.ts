@@ -69,7 +69,9 @@ export function createRecordingOpener(deps: RecordingOpenerDeps): RecordingOpene
     openFiles,
     store,
     environment,
-    play: async (title, input) => void (await play(title, input)),
+    play: async (title, input) => {
+      await play(title, input);
+    },
     isWanted: wantedCheck(store),
   });
 

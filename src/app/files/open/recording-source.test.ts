@@ -62,7 +62,10 @@ test("a long one is read in slices, so that the page can handle input", () => {
   let looks = 0;
   const now = environment.now.bind(environment);
   // Each look at the clock costs a little more than a turn.
-  environment.now = () => now() + (looks += 1) * (SLICE_MS + 1);
+  environment.now = () => {
+    looks += 1;
+    return now() + looks * (SLICE_MS + 1);
+  };
   const framesBySlice: number[] = [];
   while (sink.lastStatus?.type !== "ended") {
     const [first] = environment.timers;
@@ -79,7 +82,10 @@ test("each frame of any recording is emitted once, in order, at its instant", ()
   fc.assert(
     fc.property(fc.array(fc.nat(3_000), { minLength: 1, maxLength: 40 }), (gaps) => {
       let at = 0;
-      const ats = gaps.map((gap) => (at += gap));
+      const ats = gaps.map((gap) => {
+        at += gap;
+        return at;
+      });
       const { environment, sink } = opened(frames(...ats));
       environment.pass(1_000);
       expect(sink.frames.map(({ wire }) => wire)).toEqual(ats.map((own) => `frame ${own}`));

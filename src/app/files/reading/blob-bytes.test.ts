@@ -21,7 +21,8 @@ function streamAs(type: "bytes" | undefined, lost = 0): void {
   vi.spyOn(Blob.prototype, "stream").mockImplementation(function (this: Blob) {
     let at = BYTES.length - this.size;
     const pull = (controller: ReadableByteStreamController): void => {
-      const piece = BYTES.slice(at, Math.min(BYTES.length - lost, (at += 300_000)));
+      const piece = BYTES.slice(at, Math.min(BYTES.length - lost, at + 300_000));
+      at += 300_000;
       if (piece.length > 0) return controller.enqueue(piece);
       controller.close();
       controller.byobRequest?.respond(0);

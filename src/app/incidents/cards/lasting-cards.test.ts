@@ -44,7 +44,11 @@ it("takes no source for silent because the clock goes on between two readings", 
   advance(0, state("leader", "follower", "follower"));
   for (let at = 1_000; at <= 4_000; at += 1_000) advance(at, LEADER_DOWN);
   let now = 4_000;
-  const running = { ...live, liveTime: () => instant((now += 0.1)) };
+  const liveTime = () => {
+    now += 0.1;
+    return instant(now);
+  };
+  const running = { ...live, liveTime };
   expect(incidentCards(running, String).map(({ title }) => title)).toEqual(["No leader for 3 s"]);
 });
 

@@ -36,8 +36,9 @@ function shown(...steps: Step[]) {
   const page = fakePage();
   let at = 0;
   for (const step of steps) {
-    if (typeof step === "number") page.advance((at += step));
-    else page.advance((at += 1), encode(step));
+    at += typeof step === "number" ? step : 1;
+    if (typeof step === "number") page.advance(at);
+    else page.advance(at, encode(step));
   }
   return shownIn(page);
 }
