@@ -1,4 +1,4 @@
-/** The button below the incidents that clears the page's past. */
+/** The “Start afresh” button below the incidents, which clears the history shown in this tab. */
 import { Button } from "../ui/controls/index.ts";
 import { useAppStore, usePage } from "../ui/page/index.ts";
 import { afreshText as text } from "./afresh.text.ts";

@@ -1,4 +1,4 @@
-/** The words of Start afresh. */
+/** Texts of the “Start afresh” button. */
 export const afreshText = {
   name: "Start afresh",
   hint: "Clears past incidents, markers and the timeline in this tab",

@@ -1,4 +1,7 @@
-/** Keeps exporters from bringing back the past that the viewer has cleared in this tab. */
+/**
+ * Remembers when the viewer pressed “Start afresh”. Exporters send their last elections (their
+ * "past") on every connection, which would bring the cleared history back.
+ */
 import { isObject } from "../../core/base/index.ts";
 import { pastSince } from "../../core/stream/merge/past-since.ts";
 import type { Frame } from "../../core/stream/protocol/index.ts";
@@ -6,7 +9,10 @@ import { readPast, writePast } from "../../core/stream/relay/index.ts";
 import { readStoredJson } from "../browser/index.ts";
 import { withoutToken } from "../sources/index.ts";
 
-/** By an exporter's URL: the Unix time of the last fresh start, by the source's clock. */
+/**
+ * Maps each exporter's URL to the Unix time, by the source's clock, at which the viewer last
+ * pressed “Start afresh”.
+ */
 export function freshStarts(): Readonly<Record<string, unknown>> {
   const stored = readStoredJson("afresh");
   return isObject(stored) ? stored : {};
@@ -18,7 +24,10 @@ export function freshStartOf(urls: readonly string[]): number {
   return Math.max(0, ...urls.map((url) => Number(starts[withoutToken(url)]) || 0));
 }
 
-/** `urls`: exporters of the frame's cluster. A frame that is no past stays as it is. */
+/**
+ * Removes what the viewer has cleared from a frame that replays past elections. Other frames are
+ * returned unchanged. `urls` are the exporters of the frame's cluster.
+ */
 export function withoutClearedPast(frame: Frame, urls: readonly string[]): Frame {
   const past = readPast(frame.wire);
   const since = past && freshStartOf(urls);

@@ -1,6 +1,7 @@
 /**
- * Clears the past of a live cluster in this page. The connection, the members' states and the
- * detectors go on, so a problem that lasts stays in view, and a recording loses nothing.
+ * Implements “Start afresh”, which clears the history of a live cluster in this tab. The
+ * connection, the members' states and the detectors are kept, so an ongoing problem stays in view,
+ * and a recording in progress loses nothing.
  */
 import { writeStored } from "../browser/index.ts";
 import { withoutToken } from "../sources/index.ts";
@@ -8,7 +9,10 @@ import { freshStarts, withoutClearedPast } from "./fresh-start.ts";
 import type { AppState, AppStore, Session } from "../store/index.ts";
 import { afreshText } from "./afresh.text.ts";
 
-/** Files and followed logs are their past, and a simulation has its own restart. */
+/**
+ * Whether “Start afresh” is offered: only for a connection to exporters. Files and followed logs
+ * would have nothing left to show, and a simulation has its own restart.
+ */
 export function canStartAfresh({ session }: AppState): boolean {
   return session?.exporters !== undefined;
 }
@@ -23,10 +27,10 @@ export function startAfresh(store: AppStore): void {
   session.exporters.trimPast = withoutClearedPast;
   const now = session.liveTime();
   session.fullEventLog.forgetBefore(now);
-  // The journal forgets whole segments, so a new one has to begin here.
+  // The journal can drop only whole segments, so start a new segment at this instant.
   session.journal.cut(now);
   session.journal.enforceLimit();
-  // The history, the figures, the timeline and the alarms are worked out again from what is left.
+  // Drop the cached history, figures, timeline and alarms; they are rebuilt from what is left.
   session.attachments.clear();
   actions.openIncident(undefined);
   actions.setMarkers([]);
@@ -37,10 +41,14 @@ export function startAfresh(store: AppStore): void {
   actions.showNotice(afreshText.done);
 }
 
-/** Stores the time for every exporter of the cluster, since a reload may begin with any of them. */
+/**
+ * Stores the time of this fresh start under every exporter of the cluster, because after a reload
+ * the page may connect to any of them.
+ */
 function remember(session: Session): void {
   const { exporters, problems, journal } = session;
-  // `clockStart` is 0 if the source dates no messages. Then its past has a relay's times.
+  // Use the source's clock if there is one. `clockStart` is 0 if messages carry no timestamps; past
+  // elections are then dated by a relay, so the wall clock is the best match.
   const now = problems?.clockStart ? problems.clockStart + session.liveTime() : Date.now();
   const urls = [
     ...(exporters?.named() ?? []),

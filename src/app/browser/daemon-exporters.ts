@@ -2,8 +2,9 @@
 import { exportersIn } from "../sources/index.ts";
 
 /**
- * `served` begins with the daemon's own address, as the daemon saw it. If the page has another one,
- * a proxy lies between them, and connecting to the peers would go around it.
+ * Returns the exporters to connect to. `served` is the daemon's list, which begins with its own
+ * address as the daemon saw it. If the page's address differs, a proxy lies between them. Only the
+ * page's address is returned then, because connecting to the peers would bypass the proxy.
  */
 export function daemonExporters(served: string | undefined, href: string): string | undefined {
   const [first] = exportersIn(served);

@@ -1,4 +1,7 @@
-/** Builds links to recordings, runs and lectures. The first picture needs none of them. */
+/**
+ * Builds links to recordings, simulation runs and lectures. This is separate from `page-address.ts`
+ * to keep it out of the bundle that loads first.
+ */
 import {
   LECTURE_RUN,
   type Parameter,
@@ -15,7 +18,7 @@ export function addressOfRecording(href: string, recording: string): string {
   return withParameters(address.href, { recording });
 }
 
-/** A link that holds the whole recording. Whoever opens it connects to nothing. */
+/** Returns a link with the whole recording after its `#`. Opening it connects to no exporter. */
 export function withRecording(href: string, compressed: string): string {
   const address = new URL(href);
   address.search = "";
@@ -23,7 +26,7 @@ export function withRecording(href: string, compressed: string): string {
   return address.href;
 }
 
-/** A step of a lesson, such as "election/votes", or a run. */
+/** One item of a lecture: a lesson's step, such as "election/votes", or a simulation run. */
 export type LectureItem = string | { readonly run: string };
 
 export function addressOfLecture(href: string, items: readonly LectureItem[]): string {
@@ -47,12 +50,14 @@ function withLectureRuns(href: string, runs: readonly string[]): string {
   const address = new URL(href);
   address.searchParams.delete("run" satisfies Parameter);
   for (const run of runs) address.searchParams.append("run" satisfies Parameter, run);
-  // A comma and a slash may stand in a query, and are easier to read.
+  // Unescape commas and slashes: they are legal in a query, and easier to read.
   address.search = address.search.replaceAll("%2C", ",").replaceAll("%2F", "/");
   return address.href;
 }
 
-/** Rewrites the text of every run in a link: those of its lecture, and the one after `#`. */
+/**
+ * Applies `rewrite` to every encoded run in a link: those of its lecture, and the one after `#`.
+ */
 export function withEachRun(href: string, rewrite: (text: string) => string): string {
   const { lectureRuns, exercise, run = exercise?.run } = readAddress(href);
   const runs = lectureRuns.map(rewrite);
@@ -60,18 +65,21 @@ export function withEachRun(href: string, rewrite: (text: string) => string): st
   return run === undefined ? link : withRun(link, rewrite(run), exercise?.id);
 }
 
-/** The text of the run in a link, of an exercise or not. */
+/** Returns the encoded simulation run in a `#run=` or `#exercise=` link. */
 export function runInLink(link: string): string | undefined {
   const [, run] = /#(?:run=|exercise=[^/]+\/)(.+)$/.exec(link.trim()) ?? [];
   return run;
 }
 
-/** With `exercise`, whoever opens the link sees the task, too, and if the run has solved it. */
+/**
+ * Returns `href` with a simulation run after its `#`. With `exercise`, the link also opens that
+ * exercise's task, and shows whether the run solves it.
+ */
 export function withRun(href: string, runText: string, exercise?: string): string {
   return `${href.split("#")[0] ?? href}${hashOfRun(runText, exercise)}`;
 }
 
-/** A link to this run alone, even from within a lecture or a frame. */
+/** Returns a link to this run alone, without the page's lecture or embedding parameters. */
 export function addressOfRun(runText: string): string {
   const href = withParameters(window.location.href, {
     lecture: undefined,
@@ -82,14 +90,14 @@ export function addressOfRun(runText: string): string {
 }
 
 /**
- * The page that shows a line of the log behind a live view, which the page's server keeps.
- * Undefined if there is no such log, or the page shows another exporter.
+ * Returns the address of a page that shows one line of the log that the page's server is following.
+ * Undefined if the server follows no log, or if the page is connected to another exporter.
  */
 export function addressOfLogLine(file: string, line: number): string | undefined {
   const path = document.querySelector<HTMLMetaElement>('meta[name="raftglass-log"]')?.content;
   if (path === undefined || readAddress().exporter !== undefined) return undefined;
   const address = new URL(".", document.baseURI);
-  // The address of several logs ends with a slash.
+  // A path that ends with a slash serves several logs, so the file's name is appended.
   const log = path.endsWith("/") ? encodeURIComponent(path + encodeURIComponent(file)) : path;
   address.search = `?recording=${log}&line=${line}`;
   return address.href;

@@ -1,4 +1,7 @@
-/** The page's address: this file and `links.ts` alone know its `?parameters` and what may stand after `#`. */
+/**
+ * Reads and writes the page's URL. Only this file and `links.ts` know its `?parameters` and the
+ * formats that may follow `#`.
+ */
 import { joinAddresses } from "../../core/base/index.ts";
 import { exportersIn, withoutToken } from "../sources/index.ts";
 import type { LessonPlace } from "../store/index.ts";
@@ -26,17 +29,20 @@ export type Parameter =
   | "run"
   | "offline";
 
-/** In a lecture, the place of a run has this in the place of a lesson. */
+/** The lesson id that stands for a simulation run in a lecture: `run/2` is its second run. */
 export const LECTURE_RUN = "run";
 
-/** As `?election=`, it opens the recorded election that comes with the page. */
+/** The value of `?election=` that opens the sample election that comes with the page. */
 export const SAMPLE_ELECTION = "pfsd";
-/** As `?sample=`, it opens the recorded partition. */
+/** The value of `?sample=` that opens the sample recording of a partition. */
 export const SAMPLE_PARTITION = "partition";
 
 type PageAddress = ReturnType<typeof readAddress>;
 
-/** The texts in an address: a link may hold anything. */
+/**
+ * Parses the page's URL into its parameters. Most are unchecked strings, and a link may hold
+ * anything, so callers must validate them.
+ */
 export function readAddress(href = window.location.href) {
   const { searchParams, hash } = new URL(href);
   const parameter = (name: Parameter): string | undefined => searchParams.get(name) ?? undefined;
@@ -46,13 +52,13 @@ export function readAddress(href = window.location.href) {
   const [exercise, exerciseRun] = inHash("exercise")?.split("/") ?? [];
   return {
     exporter: parameter("exporter"),
-    /** Files that open together. */
+    /** The URLs of the files to open together. */
     recordings: searchParams.getAll("recording" satisfies Parameter).filter((url) => url !== ""),
-    /** A line of the log that opens, from 1 on. */
+    /** The log line to open at, counted from 1. */
     line: Number(parameter("line")) || undefined,
-    /** The recordings beside that one. */
+    /** The URLs of the files to show side by side with `recordings`. */
     beside: searchParams.getAll("beside" satisfies Parameter),
-    /** Exporters, separated by commas. */
+    /** The exporters to compare with, separated by commas. */
     compare: parameter("compare"),
     view: parameter("view"),
     find: parameter("find"),
@@ -60,10 +66,10 @@ export function readAddress(href = window.location.href) {
     sample: parameter("sample"),
     election: parameter("election"),
     write: entryIn(parameter("write")),
-    /** The index of a step of that election or write; the address counts from 1. */
+    /** The slow-motion step of that election or write, from 0. The URL counts from 1. */
     step: /^[1-9]\d*$/.test(parameter("step") ?? "") ? Number(parameter("step")) - 1 : undefined,
     isEmbedded: parameter("embed") !== undefined,
-    /** Embedded, the page shows the time bar only on request. */
+    /** Whether an embedded page shows the time bar, which it hides by default. */
     hasTime: parameter("time") !== undefined,
     theme: parameter("theme"),
     offline: parameter("offline"),
@@ -71,18 +77,18 @@ export function readAddress(href = window.location.href) {
     run: inHash("run"),
     lesson: lesson && placeOf(lesson),
     exercise: exercise === undefined ? undefined : { id: exercise, run: exerciseRun },
-    /** Steps of lessons, in the order of a lecture; each once, so that it comes to an end. */
+    /** The steps of a lecture, in order. Duplicates are dropped, or the lecture would loop. */
     lecture: [...new Set((parameter("lecture") ?? "").split(","))].flatMap((place) =>
       place === "" ? [] : placeOf(place.split("/")),
     ),
-    /** The texts of the runs in it, in their order. */
+    /** The encoded simulation runs that the lecture refers to, in order. */
     lectureRuns: searchParams.getAll("run" satisfies Parameter),
     /** Lessons are shown on a projector. */
     isProjected: parameter("projector") !== undefined,
   };
 }
 
-/** "47-3" is entry 47 of term 3. */
+/** Parses a log entry's index and term: "47-3" is entry 47 of term 3. */
 function entryIn(text = "") {
   const [, index, term] = /^(\d{1,16})-(\d{1,16})$/.exec(text) ?? [];
   return index === undefined ? undefined : { index: Number(index), term: Number(term) };
@@ -96,25 +102,31 @@ export function asksForRecording({ recordings, compressedRecording }: PageAddres
   return recordings.length > 0 || compressedRecording !== undefined;
 }
 
-/** The sequence, its search and a frame's timeline are parts of a simulation's operator's view. */
+/**
+ * Whether the URL asks for something that a simulation has only in the operator's view, not in the
+ * playground: the sequence diagram, its search, slow motion, or an embedded timeline.
+ */
 export function asksForOperatorView(address: PageAddress): boolean {
   const { view, find, election, write, isEmbedded, hasTime } = address;
   return (view ?? find ?? election ?? write) !== undefined || (isEmbedded && hasTime);
 }
 
-/** Call it when the viewer chooses the playground, so that its links open there, too. */
+/**
+ * Removes the parameters of the operator's view from the URL. Call it when the viewer switches to
+ * the playground, so that a copied link opens the playground too.
+ */
 export function forgetOperatorView(): void {
   updateAddress({ view: undefined, find: undefined });
 }
 
 type Changes = { readonly [name in Parameter]?: string | undefined };
 
-/** `undefined` removes a parameter. */
+/** Returns `href` with its query parameters changed. A value of `undefined` removes one. */
 export function withParameters(href: string, changes: Changes): string {
   const address = new URL(href);
   for (const [name, value] of Object.entries(changes)) {
     if (value !== undefined) address.searchParams.set(name, value);
-    // Removing what is not there would still write the rest of the query anew.
+    // Delete only a parameter that exists, because `delete` re-encodes the rest of the query.
     else if (address.searchParams.has(name)) address.searchParams.delete(name);
   }
   return address.href;
@@ -124,7 +136,10 @@ export function updateAddress(changes: Changes): void {
   showAddress(withParameters(window.location.href, changes));
 }
 
-/** Puts a run, of an exercise or not, or a lesson's step after `#`; neither leaves nothing. */
+/**
+ * Sets the `#` part of the page's URL to a lesson's step or to a simulation run, which may belong
+ * to an exercise. With neither, the `#` part is removed.
+ */
 export function setHash({
   run,
   lesson,
@@ -140,8 +155,9 @@ export function setHash({
 }
 
 /**
- * The address while `exporter` is open, or nothing that has an address. An exporter is left out
- * when it is `served`, the one that this page's server shows anyway.
+ * Returns the page's URL after a change of source: it names `exporter`, if given, and no longer any
+ * recording or run. `exporter` is left out if it equals `served`, the one that this page's server
+ * opens by default.
  */
 export function withSource(
   href: string,
@@ -161,7 +177,10 @@ export function withSource(
   return address.href;
 }
 
-/** Adds a saved classroom's `place` to an address that names none; a site's parameters stay. */
+/**
+ * Adds `place`, the query and hash at which a saved classroom file starts, to `href`. A URL that
+ * already has a hash or a lecture is returned unchanged. The hosting site's parameters are kept.
+ */
 export function withSavedPlace(href: string, place: string): string {
   const address = new URL(href);
   if (address.hash !== "" || readAddress(href).lecture.length > 0) return href;
@@ -171,7 +190,10 @@ export function withSavedPlace(href: string, place: string): string {
   return address.href;
 }
 
-/** Markdown and chats cut a final `*` off a link, so that a letter stands for it. */
+/**
+ * Returns the `#` part of a link to a simulation run. A final `*` is written as `e`, because
+ * Markdown and chat programs would cut it off the link.
+ */
 export function hashOfRun(runText: string, exercise?: string): string {
   const start = exercise === undefined ? "#run=" : `#exercise=${exercise}/`;
   return `${start}${runText.replace(/\*$/, "e")}`;

@@ -1,4 +1,4 @@
-/** The theme, the last exporters and the nodes' positions, as the browser remembers them. */
+/** Loads and saves the viewer's preferences, such as the theme, recent hosts and node positions. */
 import type { NodePosition } from "../../core/base/index.ts";
 import { parseExporters, withoutToken } from "../sources/index.ts";
 import { type SourceName, type PreferenceStorage, RECENT_LIMIT } from "../store/index.ts";
@@ -13,12 +13,14 @@ export interface Preferences extends PreferenceStorage {
 
 type PreferenceKey = "theme" | "clock" | "recent" | "places" | `panel.${"live" | "files"}`;
 
-/** Clusters whose positions are stored, and nodes of each. */
+/** Node positions are stored for at most this many clusters, and this many nodes of each. */
 const CLUSTERS = 6;
 const NODES = 5_000;
 const UUID_LENGTH = 128;
 
-/** `storages`: those of the window unless given; `{}` stores nothing. */
+/**
+ * Creates preferences backed by `storages`, by default the window's. With `{}` nothing is stored.
+ */
 export function createPreferences(storages?: Storages): Preferences {
   const read = (key: PreferenceKey): unknown => readStoredJson(key, storages);
   const write = (key: PreferenceKey, value: unknown): void =>
@@ -61,7 +63,7 @@ export function createPreferences(storages?: Storages): Preferences {
       if (positions.size === 0) return;
       const all = entriesOf(read("places"));
       const key = keyOf(name);
-      // The cluster saved last is dropped last.
+      // Move this cluster to the end of the list, because the oldest ones are dropped first.
       all.delete(key);
       all.set(key, rowsOf(positions));
       write("places", [...all].slice(-CLUSTERS));
@@ -69,7 +71,7 @@ export function createPreferences(storages?: Storages): Preferences {
   };
 }
 
-/** Alarms call somebody who looks elsewhere, so that a hidden page must go on watching. */
+/** Whether sound or notifications are on for alarms. If so, a hidden tab must keep reconnecting. */
 export function announcesAlarms(storages?: Storages): boolean {
   const settings = readStoredJson("alarms", storages);
   if (typeof settings !== "object" || settings === null) return false;

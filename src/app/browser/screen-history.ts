@@ -1,6 +1,7 @@
 /**
- * The browser's history, by one rule: a click, key or drop that leads to another screen adds one
- * entry. Whatever else changes the screen or the address, such as loading, updates the current one.
+ * Makes the browser's Back and Forward buttons work. A click, key or drop that leads to another
+ * screen adds one history entry. Any other change of the screen or the URL, such as loading,
+ * updates the current entry.
  */
 
 const GESTURES = ["click", "keydown", "change", "submit", "drop", "paste"];
@@ -9,20 +10,26 @@ interface Screens<Screen> {
   /** The screen in view, as plain data: the browser stores it with the entry. */
   current(): Screen;
   isSame(one: Screen, other: Screen): boolean;
-  /** The browser has gone to an entry; one that a link or the address bar made has no screen. */
+  /**
+   * Shows a history entry's screen after Back or Forward. `screen` is undefined for an entry that a
+   * link or the address bar created.
+   */
   show(screen: Screen | undefined): void;
 }
 
 let onAddressChange: (() => void) | undefined;
 
-/** Changes the address line. That alone adds no entry. */
+/** Replaces the URL in the address bar, without adding a history entry. */
 export function showAddress(address: string): void {
   if (address === window.location.href) return;
   window.history.replaceState(window.history.state, "", address);
   onAddressChange?.();
 }
 
-/** Returns the function to call whenever the screen may have changed. */
+/**
+ * Starts keeping the browser's history in step with the screen. Returns a function that must be
+ * called whenever the screen may have changed.
+ */
 export function trackScreenHistory<Screen>(
   screens: Screens<Screen>,
   mayAddEntries: boolean,
@@ -39,13 +46,15 @@ export function trackScreenHistory<Screen>(
     if (screens.isSame(before.screen, entry.screen)) return;
     if (!hasActed || !mayAddEntries) return history.replaceState(entry.screen, "");
     hasActed = false;
-    // The new screen has already written its address and title over those of the old one.
+    // The new screen has already overwritten the old entry's URL and title. Restore them, and then
+    // add the new entry.
     history.replaceState(before.screen, "", before.href);
     document.title = before.title;
     history.pushState(entry.screen, "", entry.href);
     document.title = entry.title;
   };
-  // Opening something takes several changes of address and store, in any order.
+  // Opening something changes the URL and the store several times, in any order. Wait for a
+  // microtask, so that all these changes count as one.
   const settleSoon = (): void => {
     if (!isDue) queueMicrotask(settle);
     isDue = true;

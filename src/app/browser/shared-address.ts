@@ -1,24 +1,30 @@
-/** The addresses under which a step, a lecture or a run is passed on: in a file or a frame. */
+/** Adapts a link to a lesson's step, a lecture or a run for use in a saved file or an iframe. */
 import { isLoopbackUrl } from "../sources/index.ts";
 import { LECTURE_RUN, readAddress } from "./page-address.ts";
 
 const OF_LECTURE: ReadonlySet<string> = new Set(["lecture", "run"]);
 
-/** How a link begins that only this computer can open; undefined for any other link. */
+/**
+ * If only this computer can open the link, returns the part that shows it, such as "file:" or
+ * "localhost". Undefined for any other link.
+ */
 export function localPrefixOf(link: string): string | undefined {
   const { protocol, hostname } = new URL(link);
   if (protocol === "file:") return protocol;
   return isLoopbackUrl(link) ? hostname : undefined;
 }
 
-/** What a saved classroom keeps of a link: never its host, a token or another site's parameters. */
+/**
+ * Returns the part of a link that a saved classroom file keeps: the lecture's parameters and the
+ * hash. The host, a token and other sites' parameters are dropped.
+ */
 export function placeInLink(link: string): string {
   const { searchParams, hash } = new URL(link);
   const query = new URLSearchParams([...searchParams].filter(([name]) => OF_LECTURE.has(name)));
   return `${query.size > 0 ? "?" : ""}${query.toString()}${hash}`;
 }
 
-/** The address of a frame that shows the link's step, and no other step of its lecture. */
+/** Returns the URL for an iframe that shows the link's step, without the rest of its lecture. */
 export function addressOfFrame(link: string): string {
   const address = new URL(link);
   const isRunOfLecture = readAddress(link).lesson?.id === LECTURE_RUN;

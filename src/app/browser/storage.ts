@@ -1,10 +1,13 @@
 /** Stores values in the browser, under keys that only this file knows. It never throws. */
 
-/** Each key without its `raftglass.`: `sessionStorage` lasts as long as the tab is open. */
+/**
+ * Which storage holds each key. Keys are stored with the prefix `raftglass.`, and those in
+ * `sessionStorage` last only as long as the tab.
+ */
 const STORAGE = {
   recent: "localStorage",
   theme: "localStorage",
-  /** How times are written. */
+  /** The time format: local, UTC or elapsed. */
   clock: "localStorage",
   /** Where the viewer has put the nodes. */
   places: "localStorage",
@@ -13,18 +16,21 @@ const STORAGE = {
   "panel.files": "localStorage",
   alarms: "localStorage",
   diagram: "localStorage",
-  /** Whether the viewer has folded or unfolded it. */
+  /** Whether the viewer has folded or unfolded the timeline. */
   timeline: "localStorage",
   "replicated-log": "localStorage",
   plots: "localStorage",
   memory: "localStorage",
   keep: "localStorage",
   offline: "localStorage",
-  /** What the viewer has finished and predicted. */
+  /** The viewer's progress in the lessons, and their answers to the questions. */
   lessons: "localStorage",
   /** The exercises that the viewer has solved. */
   exercises: "localStorage",
-  /** The URL that the viewer last agreed to open in this tab; and the one beside it. */
+  /**
+   * The URL that the viewer last agreed to open in this tab, and the same for the second recording
+   * of a side-by-side comparison.
+   */
   agreed: "sessionStorage",
   "agreed.beside": "sessionStorage",
   /** When the viewer last started afresh in this tab, for each exporter. */
@@ -37,7 +43,7 @@ export type Storages = {
   readonly [name in (typeof STORAGE)[StorageKey]]?: Pick<Storage, "getItem" | "setItem">;
 };
 
-/** `null` where nothing is stored, `undefined` where the browser refuses. */
+/** Reads a stored text. Returns `null` if there is none, and `undefined` if storage is blocked. */
 export function readStored(key: StorageKey, storages?: Storages): string | null | undefined {
   try {
     return (storages ?? window)[STORAGE[key]]?.getItem(`raftglass.${key}`);
@@ -46,7 +52,10 @@ export function readStored(key: StorageKey, storages?: Storages): string | null 
   }
 }
 
-/** `null` for what is missing or not JSON. Anybody can write there: check what it holds. */
+/**
+ * Reads a stored JSON value, or `null` if it is missing or malformed. Callers must validate it,
+ * because anybody can edit the browser's storage.
+ */
 export function readStoredJson(key: StorageKey, storages?: Storages): unknown {
   try {
     return JSON.parse(readStored(key, storages) ?? "null");
@@ -59,6 +68,6 @@ export function writeStored(key: StorageKey, text: string, storages?: Storages):
   try {
     (storages ?? window)[STORAGE[key]]?.setItem(`raftglass.${key}`, text);
   } catch {
-    // Full or forbidden.
+    // The storage is full or blocked, so the value is not saved.
   }
 }

@@ -1,4 +1,7 @@
-/** Keeps a recording whose download the browser may have held back, until the viewer has the file. */
+/**
+ * A dialog that offers to save the last recording again. On a plain http page the browser may have
+ * blocked the download, so the page keeps a copy until the viewer deletes it.
+ */
 import { useState } from "react";
 import { createPortal } from "react-dom";
 import { formatBytes } from "../store/format.text.ts";
@@ -28,7 +31,7 @@ export function HeldRecording(props: { className: string; name: string; file: Bl
       <Button className={className} title={text.hint} onClick={() => setOpen(true)}>
         {text.button}
       </Button>
-      {/* The bar around the button lets no text wrap. */}
+      {/* A portal, so that the dialog doesn't inherit the toolbar's ban on wrapping text. */}
       {isOpen &&
         createPortal(
           <Dialog title={text.title} onClose={() => setOpen(false)}>

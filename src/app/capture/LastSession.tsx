@@ -18,7 +18,7 @@ export function useCapture(): Capture {
   return useMemo(() => captureOf(store), [store]);
 }
 
-/** For the start page, with the choice whether sessions are saved. */
+/** Offers to reopen the last session, and has the checkbox that turns saving sessions on or off. */
 export function LastSession({ onOpened }: { onOpened: () => void }) {
   const capture = useCapture();
   const { lastSession, savesSessions } = useStore(capture.state);
@@ -41,7 +41,7 @@ function LastSessionOffer(props: { session: SavedSession; onOpened: () => void }
   const capture = useCapture();
   const { actions } = usePage();
   const buttons = useRef<HTMLDivElement>(null);
-  // These buttons disappear before the opened session is shown.
+  // Pass the focus on, because these buttons disappear before the opened session is shown.
   usePassFocusOn(buttons);
   const open = async (): Promise<void> => {
     const recording = await capture.openLastSession();
@@ -68,7 +68,8 @@ function LastSessionOffer(props: { session: SavedSession; onOpened: () => void }
         <Button
           className="button small quiet"
           onClick={({ currentTarget }) => {
-            // On the start page there is no play button that could take the focus.
+            // This button is about to disappear, so move the focus to the checkbox. The usual
+            // target, the play button, doesn't exist on the start page.
             currentTarget.closest(".keep-last")?.querySelector("input")?.focus();
             void capture.forgetLastSession();
           }}

@@ -1,4 +1,7 @@
-/** Records a live stream into a file. Shown with every source: capturing begins with it. */
+/**
+ * The button that records a live stream to a file. It is mounted for every source, because mounting
+ * it also starts the page's `Capture`.
+ */
 import { useEffect } from "react";
 import { useStore } from "zustand";
 import { displayText } from "../../core/base/index.ts";
@@ -14,7 +17,7 @@ const HeldRecording = lazyPart(async () => (await import("./HeldRecording.tsx"))
 
 const FILE_NAME_LENGTH = 80;
 
-/** Without `mayStart`, it shows only while it records. */
+/** The Record button, or Stop while recording. If `mayStart` is false, Record is not offered. */
 export function RecordButton(props: { className?: string; mayStart?: boolean }) {
   const { className = "button quiet", mayStart = true } = props;
   const capture = useCapture();
@@ -58,7 +61,7 @@ function StopText({ recorder }: { recorder: LiveRecorder }) {
   return <span className="record-time">{text}</span>;
 }
 
-/** Says what has been saved; a failure shows as the page's error message. */
+/** Shows a notice when a recording has been saved. `Capture` reports failures itself. */
 function useResultNotice(): void {
   const { store } = usePage();
   const capture = useCapture();

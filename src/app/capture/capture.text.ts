@@ -1,4 +1,4 @@
-/** Texts of what is saved of a live stream: a recording, and the last session. */
+/** Texts of the Record button, and of the offer to reopen the last session. */
 import type { Duration } from "../../core/base/index.ts";
 import { formatDuration } from "../../core/stream/analysis/index.ts";
 import { formatBytes, formatCount } from "../store/format.text.ts";

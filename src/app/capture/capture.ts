@@ -1,4 +1,7 @@
-/** Captures the texts of a live source for files, excerpts and the next visit. */
+/**
+ * Captures the frames of a live source for three uses: recording to a file, sharing an excerpt, and
+ * reopening the session on the next visit.
+ */
 import { type StoreApi, createStore } from "zustand/vanilla";
 import { LINE, type RecordingHeader } from "../../core/stream/recording/index.ts";
 import type { StoredRecording } from "../files/open/index.ts";
@@ -22,7 +25,7 @@ import { type FinishedRecording, LiveRecorder } from "./recorder.ts";
 import { type Excerpt, type ExcerptOptions, excerptOf } from "./excerpt.ts";
 
 interface CaptureState {
-  /** Present while a recording is being written. */
+  /** The recorder, while a recording is being written. */
   readonly recorder: LiveRecorder | undefined;
   /** How the last recording ended, until another begins. */
   readonly lastRecording: FinishedRecording | undefined;
@@ -46,7 +49,7 @@ export class Capture {
   #recent = new RecentFrames(false);
   #hasWarned = false;
 
-  /** `storage`: for sessions between visits; without it none is saved. */
+  /** `storage` keeps sessions between visits. Without it, no session is saved. */
   constructor(store: AppStore, clock: CaptureClock, storage?: SessionStorage) {
     this.#store = store;
     this.#clock = clock;
@@ -60,14 +63,17 @@ export class Capture {
     });
   }
 
-  /** Starts writing a file, unless no live source is open or a recording is not saved yet. */
+  /**
+   * Starts recording to a file. Does nothing if no live source is open, or if an earlier recording
+   * is still unsaved.
+   */
   async record(
     choose: (name: string) => Promise<RecordingOutput | undefined> = chooseOutput,
   ): Promise<void> {
     const session = this.#session;
     if (session === undefined || this.hasUnsaved) return;
     const output = await choose(fileName(session, this.#clock.wall()));
-    // The source may have changed while the viewer chose a file.
+    // The viewer may have cancelled, or the source may have changed while they chose a file.
     if (output === undefined) return;
     if (this.#session !== session) return output.close();
     const recorder = new LiveRecorder({
@@ -91,17 +97,17 @@ export class Capture {
     return recorder !== undefined || lastRecording?.heldBack !== undefined;
   }
 
-  /** The viewer has the file of the last recording, or doesn't want it. */
+  /** Drops the page's copy of the last recording, once the viewer no longer needs it. */
   dropLastRecording(): void {
     this.state.setState({ lastRecording: undefined });
   }
 
-  /** A time range of the open source as a recording. Only a simulation has a `run`. */
+  /** Cuts a time range out of the open source. For a simulation, pass its recording as `run`. */
   excerpt(options: ExcerptOptions, run?: StoredRecording): Promise<Excerpt | undefined> {
     return excerptOf(this.#store.getState(), this.#recent, options, run);
   }
 
-  /** The last session as a recording; it is no longer offered. */
+  /** Reads the last session as a recording, and stops offering it. */
   async openLastSession(): Promise<{ title: string; text: string } | undefined> {
     const { lastSession } = this.state.getState();
     this.state.setState({ lastSession: undefined });
@@ -114,7 +120,7 @@ export class Capture {
     if (lastSession !== undefined) await this.#savedSessions?.forget(lastSession.id);
   }
 
-  /** `false` also deletes what has been saved. */
+  /** Turns the saving of sessions on or off. Turning it off also deletes the saved ones. */
   async setSavesSessions(savesSessions: boolean): Promise<void> {
     this.state.setState({ savesSessions, ...(!savesSessions && { lastSession: undefined }) });
     await this.#savedSessions?.choose(savesSessions, this.#session);
@@ -122,13 +128,14 @@ export class Capture {
 
   #listenTo(session: Session | undefined): void {
     void this.stop();
-    // Recordings exist already, and simulations can be repeated.
+    // Only live sources are captured: a recording is a file already, and a simulation can be rerun.
     this.#session = session?.name.type === "live" ? session : undefined;
     this.#markers = this.#store.getState().markers;
     this.#savedSessions?.begin(this.#session);
     this.#recent = new RecentFrames((this.#session?.fullEventLog.next ?? 0) > 0);
     this.#session?.setTap({
-      // What is already in a file stays there; the frames that follow correct it.
+      // When the source takes back frames, only the buffer for excerpts drops them. Lines that are
+      // already in a file stay there, and the frames that follow correct them.
       onCut: (at) => this.#recent.cut(at),
       ...createTap(
         (line) => this.#add(line),
@@ -144,10 +151,13 @@ export class Capture {
     this.state.getState().recorder?.add(line);
   }
 
-  /** Written at the instant at which it is set: earlier lines are in the file already. */
+  /**
+   * Records the markers that the viewer has just added. Each is dated now, even if it marks an
+   * earlier instant, because the lines up to now are already written.
+   */
   #addMarkers(markers: readonly TimeMarker[]): void {
     const session = this.#session;
-    // A renamed marker is not a new one.
+    // Compare by instant, so that a renamed marker doesn't count as new.
     const before = new Set(this.#markers.map(({ at }) => at));
     this.#markers = markers;
     if (session === undefined) return;
@@ -161,7 +171,7 @@ export class Capture {
     return { source, start: Math.round(this.#clock.wall()) };
   }
 
-  /** Once a visit: the next session would fail, too. */
+  /** Warns that the session can't be saved, but only once a visit: later ones would fail too. */
   #warnNotSaved(): void {
     if (!this.#hasWarned) this.#store.getState().showError(NOT_SAVED);
     this.#hasWarned = true;
@@ -178,14 +188,17 @@ const NOT_SAVED =
   "The browser's storage is full, or refuses: what comes from now on is not there any more after " +
   "a reload. “Record” writes it into a file.";
 
-/** `raftglass-host-10100-2026-11-30-140203.ndjson`: a valid name on every system. */
+/**
+ * Returns a file name that is valid on every system, such as
+ * `raftglass-host-10100-2026-11-30-140203.ndjson`.
+ */
 function fileName({ name }: Session, wall: number): string {
   const host = name.type === "live" ? hostAndPort(name.url).replaceAll(/[^\w.]+/g, "-") : name.type;
   const [day = "", time = ""] = new Date(wall).toISOString().split("T");
   return `raftglass-${host}-${day}-${time.slice(0, 8).replaceAll(":", "")}.ndjson`;
 }
 
-/** The capture of this page, which starts with the first call. */
+/** Returns the page's only `Capture`. The first call creates and starts it. */
 export function captureOf(store: AppStore): Capture {
   return store.attachments.getOrCreate(startCapture, store);
 }
@@ -193,7 +206,8 @@ export function captureOf(store: AppStore): Capture {
 function startCapture(store: AppStore): Capture {
   const clock = { ...browserEnvironment(), wall: () => Date.now() };
   const capture = new Capture(store, clock, createIndexedDbStorage());
-  // The browser asks before the page closes, whichever screen is shown by then.
+  // While a recording is unsaved, have the browser ask before it closes the page. This is not in a
+  // component, because it must work on every screen.
   capture.state.subscribe(() => {
     if (capture.hasUnsaved) window.addEventListener("beforeunload", askBeforeClosing);
     else globalThis.removeEventListener?.("beforeunload", askBeforeClosing);

@@ -33,13 +33,16 @@ export interface ExcerptOptions {
 export interface Excerpt {
   readonly text: string;
   readonly title: string;
-  /** Later than requested if the texts before it are gone. */
+  /** Where the excerpt begins. This is later than requested if older frames are no longer kept. */
   readonly from: Instant;
   readonly to: Instant;
   readonly frames: number;
 }
 
-/** `run`: the recording of a simulation, which is not stored anywhere. */
+/**
+ * Cuts a time range out of the open source; undefined if none is open. The frames come from
+ * `recent` for a live source, from `run` for a simulation, and otherwise from the open recording.
+ */
 export async function excerptOf(
   state: AppState,
   recent: RecentFrames,
@@ -60,7 +63,7 @@ export async function excerptOf(
   const past = pastObserver.at(from);
   const stored = run ?? session.recording;
   const all = recentLines ?? (await stored?.between(from, to))?.map(recordedLineOf) ?? [];
-  // The page's own markers, which include those of a recording.
+  // Take the markers from the store, which has both the viewer's and those of a recording.
   const markers = state.markers.map(({ at, name: text }): RecordedLine => ({
     at,
     kind: LINE.marker,
@@ -78,7 +81,8 @@ export async function excerptOf(
     title,
     ...(options.loops === true && { loop: true }),
   };
-  // A problem may have been reported before the time range, or after it.
+  // The opening keyframe carries every problem that overlaps the time range, because the frame that
+  // reported it may lie outside the range.
   const keyframe = keyframeOf(past.cluster, carriedProblems(session.problems, from, { to }));
   return {
     text: excerptText(header, from, openingLines(keyframe, past.status), within),
@@ -111,10 +115,10 @@ const KINDS = { frame: LINE.frame, gap: LINE.gap, marker: LINE.marker } as const
 
 export type ExcerptLink =
   | { readonly fits: true; readonly href: string; readonly bytes: number }
-  /** `limit`: the most bytes that fit. */
+  /** The excerpt is too long for a link, which holds at most `limit` bytes. */
   | { readonly fits: false; readonly bytes: number; readonly limit: number };
 
-/** `page`: the page's address, of which only the location is used. */
+/** Compresses an excerpt into a link to the URL `page`, whose own query and hash are dropped. */
 export async function createExcerptLink({ text }: Excerpt, page: string): Promise<ExcerptLink> {
   const compressed = await deflateText(text);
   const bytes = compressed.length;

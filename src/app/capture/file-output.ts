@@ -8,18 +8,21 @@ export interface RecordingOutput {
   /** Makes what was written survive a crash of the page. */
   commit(): Promise<void>;
   close(): Promise<void>;
-  /** After `close`: the file, if the browser may have held back its download. */
+  /** After `close`, returns the file if the browser may have blocked its download. */
   heldBack?(): Blob | undefined;
 }
 
-/** A file of this size has few enough frames to be played: see `RECORDING_LIMITS`. */
+/** The largest recording on disk, in bytes. It must stay playable: see `RECORDING_LIMITS`. */
 const DISK_LIMIT = 500_000_000;
 const MEMORY_LIMIT = 256_000_000;
-/** A browser that asks where to save the file reads it only after that. */
+/**
+ * How long a download's blob URL stays valid. A browser that asks where to save the file reads the
+ * blob only after the viewer has answered.
+ */
 const READ_WITHIN_MS = 60_000;
 
 function memoryOutput(name: string, save: typeof download = download): RecordingOutput {
-  // Browsers hold blobs outside the memory of scripts, which is scarce.
+  // Collect the bytes as blobs, which browsers keep outside the limited JavaScript heap.
   const parts: Blob[] = [];
   const whole = (): Blob => new Blob(parts, { type: "application/x-ndjson" });
   return {
@@ -40,8 +43,9 @@ function memoryOutput(name: string, save: typeof download = download): Recording
 }
 
 /**
- * Chrome blocks most downloads of a plain http page that is not on loopback, until the user chooses
- * to keep the file. The page never learns what became of it.
+ * Whether the browser may block this page's downloads. Chrome does so for most downloads of a plain
+ * http page that is not on loopback, until the user chooses to keep the file. The page never learns
+ * the outcome.
  */
 export function mayHoldBackFiles(): boolean {
   return "isSecureContext" in globalThis && !globalThis.isSecureContext;
@@ -56,7 +60,10 @@ export function download(name: string, file: Blob): void {
   window.setTimeout(() => URL.revokeObjectURL(url), READ_WITHIN_MS);
 }
 
-/** Browsers replace the real file only when it is closed: so a commit closes and reopens it. */
+/**
+ * Writes to a file that the viewer chose. Browsers update the file on disk only when it is closed,
+ * so `commit` closes and reopens it.
+ */
 async function fileOutput(handle: FileSystemFileHandle): Promise<RecordingOutput> {
   let size = 0;
   let file = await handle.createWritable();
@@ -79,7 +86,10 @@ async function fileOutput(handle: FileSystemFileHandle): Promise<RecordingOutput
 
 type SavePicker = (options: object) => Promise<FileSystemFileHandle>;
 
-/** Lets the viewer choose a file, where the browser can; undefined if they cancel. */
+/**
+ * Asks the viewer where to save a recording; undefined if they cancel. A browser without a file
+ * picker records to memory instead, and downloads the file at the end.
+ */
 export async function chooseOutput(name: string): Promise<RecordingOutput | undefined> {
   const pick: unknown = Reflect.get(window, "showSaveFilePicker");
   if (typeof pick !== "function") return memoryOutput(name);
@@ -88,7 +98,7 @@ export async function chooseOutput(name: string): Promise<RecordingOutput | unde
     return await fileOutput(await (pick as SavePicker)({ suggestedName: name, types }));
   } catch (error) {
     const isRefused = error instanceof DOMException && error.name === "AbortError";
-    // Where choosing is forbidden, as in an embedded page, the file is downloaded.
+    // If the file picker is forbidden, as in an embedded page, fall back to a download.
     return isRefused ? undefined : memoryOutput(name);
   }
 }

@@ -1,17 +1,17 @@
 /**
- * Tells which saved sessions are open in some tab. Browsers give a plain http page no locks, so
- * there the tabs ask each other.
+ * Finds out which saved sessions are still open in some tab. Each tab holds a Web Lock for its
+ * session. Plain http pages have no locks, so there the tabs ask each other over a channel.
  */
 
 const LOCK = "raftglass.session.";
 const CHANNEL = "raftglass.sessions";
-/** The question. Every other message is an answer: the id of an open session. */
+/** The message that asks the other tabs for their sessions. Each replies with a session's id. */
 const WHO_IS_OPEN = "?";
 const ANSWER_WITHIN_MS = 300;
 
 interface OpenSessions {
   readonly ids: ReadonlySet<unknown>;
-  /** False if a busy tab may be missing. */
+  /** False if the tabs had to be asked, because a busy tab may have answered too late. */
   readonly isComplete: boolean;
 }
 

@@ -12,14 +12,17 @@ export interface RecordedLine {
   readonly text: string;
 }
 
-/** A longer binary frame becomes a marker without its content. */
+/** The largest binary frame that is recorded, in bytes. A larger one leaves only a marker. */
 const BINARY_LIMIT = 1_000_000;
 
 function isLost(status: SourceStatus | undefined): boolean {
   return status !== undefined && status.type !== "open" && status.type !== "ended";
 }
 
-/** `status`: that of the connection at the start. */
+/**
+ * Creates a listener that turns a source's frames and connection changes into recorded lines.
+ * `status` is the state of the connection when listening begins.
+ */
 export function createTap(
   onLine: (line: RecordedLine) => void,
   onEnd: () => void,
@@ -35,7 +38,7 @@ export function createTap(
     },
     onStatus(next) {
       if (next.type === "ended") onEnd();
-      // Failed attempts belong to the same gap.
+      // Write a line only when the connection is lost or regained, not for each failed retry.
       if (isLost(next) === lost) return;
       lost = !lost;
       onLine({ at: next.at, kind: LINE.gap, text: lost ? "lost" : "open" });
@@ -43,13 +46,13 @@ export function createTap(
   };
 }
 
-/** The newest state of the cluster, with the problems that last. */
+/** Returns a keyframe: one frame with the cluster's newest state and its ongoing problems. */
 export function liveKeyframe(session: Session): string | undefined {
   const carried = carriedProblems(session.problems, session.liveTime());
   return keyframeOf(session.journal.observer.cluster, carried);
 }
 
-/** The first lines of a recording: the cluster's state, and whether the connection was lost. */
+/** Returns a recording's first lines: the cluster's state, and a gap if the connection is lost. */
 export function openingLines(
   keyframe: string | undefined,
   status: SourceStatus | undefined,
@@ -92,7 +95,7 @@ export class RecentFrames {
       const oldest = this.#lines[this.#first];
       if (oldest === undefined) break;
       this.#size -= oldest.text.length + OVERHEAD;
-      // The list shrinks later; the text must not wait for that.
+      // Release the line's text now, because the array is compacted only now and then.
       this.#lines[this.#first] = FORGOTTEN;
       this.#first += 1;
       this.isTruncated = true;

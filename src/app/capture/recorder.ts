@@ -15,7 +15,10 @@ const WRITE_MS = 1_000;
 const WRITE_SIZE = 1_000_000;
 /** With this many characters waiting, the disk is too slow, and recording stops. */
 const BACKLOG_LIMIT = 64_000_000;
-/** The interval between commits, which may take at most 1 / `COMMIT_SHARE` of the time. */
+/**
+ * The shortest interval between commits to disk. It grows if commits are slow, so that they take at
+ * most 1 / `COMMIT_SHARE` of the time.
+ */
 const COMMIT_MS = 5_000;
 const COMMIT_SHARE = 20;
 
@@ -23,9 +26,9 @@ export interface FinishedRecording {
   readonly name: string;
   readonly bytes: number;
   readonly frames: number;
-  /** A sentence, unless the viewer stopped the recording. */
+  /** Why the recording ended early or could not be written, as a sentence; undefined on success. */
   readonly failure: string | undefined;
-  /** The only copy, if the browser may have held back its download. */
+  /** The file's content, kept if the browser may have blocked its download. */
   readonly heldBack: Blob | undefined;
 }
 
@@ -105,7 +108,7 @@ export class LiveRecorder {
     });
   }
 
-  /** One write at a time; it also writes the lines that arrive meanwhile. */
+  /** Writes the waiting lines. If a write is already running, that one picks them up. */
   #write(): Promise<void> {
     this.#writing ??= this.#writeAll().finally(() => {
       this.#writing = undefined;
@@ -118,7 +121,8 @@ export class LiveRecorder {
     try {
       while (this.#waiting.length > 0) {
         const bytes = this.#encoder.encode(this.#waiting.join(""));
-        // Until now `bytes` counted characters.
+        // `#add` counted these lines in characters. Correct the total now that their bytes are
+        // known.
         this.bytes += bytes.length - this.#waitingLength;
         this.#waiting = [];
         this.#waitingLength = 0;

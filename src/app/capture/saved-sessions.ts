@@ -12,12 +12,16 @@ import type { SavedSession, SessionChunk, SessionStorage } from "./session-stora
 /** The interval between writes, which is the most that a crash can lose. */
 const WRITE_MS = 2_000;
 /**
- * Between these numbers of waiting characters, they are written early so that compressing them
- * delays no frame. Above the second number they arrive too fast for that.
+ * While the number of waiting characters is in this range, they are written early, so that no batch
+ * is so large that compressing it delays the animation. Above the range they arrive too fast for
+ * early writes to help.
  */
 const EARLY_LETTERS = [50_000, 400_000] as const;
 const EARLY_MS = 250;
-/** A tab that was too busy to say that it is open has written its session within this time. */
+/**
+ * A session written this recently may belong to a tab that was too busy to say that it is open. It
+ * is not deleted unless the list of open sessions is known to be complete.
+ */
 const MAY_BE_OPEN_MS = 600_000;
 const CHUNK_BYTES = 64_000_000;
 
@@ -35,7 +39,7 @@ export class SavedSessions {
   #dropTimer = (): void => {};
   #writtenAt = -Infinity;
 
-  /** `onFailure`: the browser's storage refuses, and saving has ended. */
+  /** `onFailure` is called when the browser's storage keeps failing, and saving has stopped. */
   constructor(storage: SessionStorage, clock: CaptureClock, onFailure: () => void) {
     this.#storage = storage;
     this.#clock = clock;
@@ -44,7 +48,7 @@ export class SavedSessions {
 
   get isOn(): boolean {
     const choice = readStored("keep");
-    // A browser that refuses this storage refuses the other one, too.
+    // `undefined` means that localStorage is blocked, and then IndexedDB is blocked too.
     return choice !== "off" && choice !== undefined;
   }
 
@@ -88,7 +92,7 @@ export class SavedSessions {
     }
   }
 
-  /** As a recording; undefined if it is gone. */
+  /** Reads a saved session as a recording; undefined if it can't be read any more. */
   async read(session: SavedSession): Promise<{ title: string; text: string } | undefined> {
     try {
       const text = await readSession(this.#storage, session, decompress);
@@ -102,7 +106,7 @@ export class SavedSessions {
     try {
       await this.#storage.remove(id);
     } catch {
-      // The session is gone, or the storage is.
+      // The session is already deleted, or the storage is unavailable.
     }
   }
 
@@ -136,7 +140,10 @@ async function decompress(compressed: SessionChunk["packed"]): Promise<string | 
   return read.ok ? read.value : undefined;
 }
 
-/** Deletes the older sessions that are over, except those written after `keepsAfter`. */
+/**
+ * Returns the newest saved session that no tab has open. Deletes the older closed ones, except
+ * those written after `keepsAfter`.
+ */
 export async function findLastSession(
   storage: SessionStorage,
   active: ReadonlySet<unknown>,
@@ -148,7 +155,7 @@ export async function findLastSession(
   return last;
 }
 
-/** The text of a recording, up to the first chunk that can't be decompressed. */
+/** Joins a saved session's chunks into a recording, up to the first chunk that is damaged. */
 export async function readSession(
   storage: SessionStorage,
   { id, source, from }: SavedSession,

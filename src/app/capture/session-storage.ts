@@ -13,13 +13,13 @@ export interface SavedSession {
 /** A part of a session: lines of a recording, gzipped. */
 export interface SessionChunk {
   readonly number: number;
-  // Browsers have stored the compressed text under this name, so it must stay.
+  // The compressed text. Sessions that are already stored use this name, so it must not change.
   readonly packed: Uint8Array<ArrayBuffer>;
 }
 
 export interface SessionStorage {
   sessions(): Promise<readonly SavedSession[]>;
-  /** Atomic. `drop`: the numbers of chunks to delete. */
+  /** Saves a chunk and deletes the chunks whose numbers are in `drop`, in one transaction. */
   add(session: SavedSession, chunk: SessionChunk, drop: readonly number[]): Promise<void>;
   chunks(id: string): Promise<readonly SessionChunk[]>;
   remove(id: string): Promise<void>;

@@ -1,6 +1,7 @@
 /**
- * Saves the end of a session in chunks, so that it survives a crash. The chunks from any one that
- * begins with a keyframe up to the last are a recording.
+ * Saves the newest part of a live session in compressed chunks, so that it survives a crash. Some
+ * chunks begin with a keyframe, a full snapshot of the cluster. Playback can start at any of those,
+ * so the chunks before one can be dropped.
  */
 import { type Instant, instant } from "../../core/base/index.ts";
 import { LINE, createLineWriter } from "../../core/stream/recording/index.ts";
@@ -10,11 +11,14 @@ import type { SessionStorage } from "./session-storage.ts";
 const SESSION_LIMITS = {
   bytes: 16_000_000,
   letters: 100_000_000,
-  /** With more characters between two chunks, saving starts over. */
+  /** If more characters than this wait for one chunk, they are dropped and saving starts over. */
   waiting: 8_000_000,
 } as const;
 
-/** Characters between keyframes: a minimum, and a multiple of a keyframe's own size. */
+/**
+ * A keyframe is due after `KEYFRAME_EVERY` characters, or after `KEYFRAME_SHARE` times the last
+ * keyframe's length if that is more.
+ */
 const KEYFRAME_EVERY = 64_000;
 const KEYFRAME_SHARE = 8;
 
@@ -22,7 +26,7 @@ interface SessionWriterDeps {
   readonly storage: SessionStorage;
   readonly id: string;
   readonly source: string;
-  /** The cluster's current state; undefined where nothing is known. */
+  /** Returns a frame with the cluster's current state; undefined if nothing is known yet. */
   readonly keyframe: () => string | undefined;
   readonly now: () => Instant;
   readonly wall: () => number;
@@ -55,12 +59,15 @@ export class SessionWriter {
   #keyframeLength = 0;
   /** Lines are missing: the next chunk does not continue the saved ones. */
   #hasGap = false;
-  /** A flood may overrun the next chunk too, so lines become text only when they are saved. */
+  /**
+   * Whether lines have ever arrived too fast and been dropped. That may happen again, so from then
+   * on lines are formatted only when they are really saved.
+   */
   #wasOverrun = false;
   #writing = false;
   #failures = 0;
   #hadGap = false;
-  /** Lines in the next chunk besides its keyframe. */
+  /** The number of lines in the next chunk, not counting its keyframe. */
   #sinceLines = 0;
 
   constructor(deps: SessionWriterDeps) {
@@ -68,7 +75,7 @@ export class SessionWriter {
     this.#startOver();
   }
 
-  /** Characters that wait for the next chunk. */
+  /** The number of characters that are waiting for the next chunk. */
   get waiting(): number {
     return this.#letters;
   }
@@ -117,7 +124,7 @@ export class SessionWriter {
       this.#chunks = chunks;
       this.#failures = 0;
     } catch {
-      // Full or forbidden: the next chunk can't continue the saved ones.
+      // The storage is full or blocked. This chunk is lost, so the next one must start over.
       this.#hasGap = true;
       this.#lines = [];
       this.#failures += 1;
@@ -139,7 +146,7 @@ export class SessionWriter {
     this.#sinceLines += 1;
   }
 
-  /** Starts a chunk with a keyframe, which needs none of the saved ones. */
+  /** Starts a chunk with a keyframe, so that it can be played without the earlier chunks. */
   #startOver(): void {
     this.#hadGap = this.#hasGap;
     this.#hasGap = false;
@@ -165,7 +172,10 @@ export class SessionWriter {
     this.#sinceLines = 0;
   }
 
-  /** Drops the oldest beyond the limits, so that the rest begins with a keyframe. */
+  /**
+   * Removes the oldest of `chunks` until they fit the limits, and returns the removed ones. The
+   * first chunk that remains always begins with a keyframe.
+   */
   #dropOldest(chunks: WrittenChunk[]): WrittenChunk[] {
     const limits = this.#deps.limits ?? SESSION_LIMITS;
     const dropped: WrittenChunk[] = [];

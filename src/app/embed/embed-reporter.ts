@@ -38,24 +38,24 @@ type EmbedUpdate =
   | {
       readonly type: "state";
       readonly at: number;
-      /** Only trusted pages get reports about a live source. */
+      /** The kind of source. Only trusted pages get reports about a live one. */
       readonly source: "recording" | "simulation" | "live";
       readonly level: string;
       readonly state: DescribedHealth["state"];
-      /** Those that last, causes first. Empty while the state is only last known. */
+      /** The ongoing problems, causes first. Empty while the cluster's state is only last known. */
       readonly problems: readonly Pick<Problem, "kind" | "members" | "from" | "sentence">[];
       readonly sentence: string;
       readonly nodes: readonly {
         readonly uuid: string;
         readonly name: string;
         readonly standing: string;
-        /** Why `standing` is not the whole truth. */
+        /** A caveat to `standing`: what hinders the node, or that its role is only last known. */
         readonly remark?: Obstacle | "last known";
       }[];
     }
   | { readonly type: "ended"; readonly at: number };
 
-/** Changes in one report: after a jump to the end there may be thousands. */
+/** The most changes that one report sends. After a jump to the end there may be thousands. */
 const CHANGES_MOST = 100;
 const NODES_MOST = 200;
 const PROBLEMS_MOST = 20;
@@ -69,7 +69,10 @@ export class EmbedReporter {
   #time: Extract<EmbedUpdate, { type: "time" }> | undefined;
   #eventLog: EventLog | undefined;
   #reportedUntil = 0;
-  /** Level, confirmation and problems as last reported: time alone changes them. */
+  /**
+   * The health as last reported, as a key for comparing. Health can change through the passing of
+   * time alone, so comparing clusters is not enough.
+   */
   #health = "";
 
   constructor(store: AppStore, send: (update: EmbedUpdate) => void) {
@@ -179,7 +182,7 @@ function nodesOf(
   });
 }
 
-/** Pages that embed this one know no pre-candidates. */
+/** Returns a node's status for the embedding API, which reports a pre-candidate as a candidate. */
 function reportedStatus(node: ClusterNode): string {
   const status = statusOf(node);
   return status === "pre-candidate" ? "candidate" : status;

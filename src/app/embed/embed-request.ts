@@ -7,7 +7,9 @@ export const TEXT_LIMIT = 64_000_000;
 const SHORT_LIMIT = 2_048;
 const RUN_LIMIT = 1_000_000;
 const ID_LIMIT = 64;
-/** Beyond this, numbers are not exact to the millisecond. */
+/**
+ * The largest instant that `seek` accepts. Much larger numbers are not exact to the millisecond.
+ */
 const AT_LIMIT = 1e15;
 
 function between(least: number, most: number) {
@@ -50,7 +52,9 @@ const TITLE = v.pipe(
   v.fallback(v.pipe(v.string(), v.nonEmpty()), "a recording"),
   v.transform((title) => displayText(title, 80)),
 );
-/** Anything but an object, such as `true`, asks for the defaults. */
+/**
+ * The options of a simulation to load. Anything but an object, such as `true`, means the defaults.
+ */
 const SIMULATION = v.pipe(
   v.fallback(v.looseObject({}), {}),
   v.object({
@@ -59,7 +63,10 @@ const SIMULATION = v.pipe(
   }),
 );
 
-/** `type` is the name of the field that says what to load, and `value` is its value. */
+/**
+ * What a `load` request can open. `type` is the name of the request's field, such as "lesson", and
+ * `value` is that field's value.
+ */
 const LOAD = v.variant("type", [
   v.object({ ...textTarget("recording", TEXT_LIMIT).entries, title: TITLE }),
   v.object({ type: v.literal("sample") }),
@@ -75,17 +82,20 @@ export type EmbedRequest =
   | v.InferOutput<typeof CONTROL>
   | { readonly type: "load"; readonly load: LoadTarget };
 
-/** Repeated in the response, so that the sender can match the two. */
+/** The sender's id of a request. The response repeats it, so that the sender can match the two. */
 export type RequestId = string | number | undefined;
 
 interface ReceivedRequest {
   readonly id: RequestId;
-  /** The type as it was written; "" if it is not a string. */
+  /** The request's `type` as it was sent, for the response; "" if it is not a string. */
   readonly about: string;
   readonly request: Result<EmbedRequest, string>;
 }
 
-/** Undefined for messages of other scripts, which are not for this page. */
+/**
+ * Parses a posted message as a request. Undefined if it has no `raftglass` field, which means that
+ * it is for some other script.
+ */
 export function readRequest(data: unknown): ReceivedRequest | undefined {
   if (typeof data !== "object" || data === null || !Object.hasOwn(data, "raftglass")) {
     return undefined;
@@ -112,7 +122,7 @@ function parseRequest(message: JsonObject): Result<EmbedRequest, string> {
   return load.ok ? ok({ type: "load", load: load.value }) : load;
 }
 
-/** Fails with the sentence for the first problem. */
+/** Checks `input` against a schema. The error is the message of the first violation. */
 function validate<T>(schema: v.GenericSchema<unknown, T>, input: unknown): Result<T, string> {
   const result = v.safeParse(schema, input, { abortEarly: true });
   return result.success ? ok(result.output) : fail(result.issues[0].message);

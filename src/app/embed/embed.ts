@@ -14,7 +14,7 @@ import {
 interface EmbedDeps {
   readonly store: AppStore;
   readonly actions: Actions;
-  /** `raftglass-embed-from`, as the server wrote it. */
+  /** The origins that may embed this page, from the server's `raftglass-embed-from` meta tag. */
   readonly allowedOrigins: string | undefined;
 }
 
@@ -25,7 +25,7 @@ export function embed({ store, actions, allowedOrigins }: EmbedDeps, page: Windo
   const root = page.document.documentElement;
   root.classList.add("embedded");
   if (hasTime) root.classList.add("embedded-time");
-  // Only for this frame: the viewer's stored theme stays.
+  // Apply the URL's theme to this frame only, without changing the viewer's stored theme.
   if (theme === "dark" || theme === "light") store.getState().inheritTheme(theme);
   store.getState().setStageOnly(true);
   store.subscribe(({ stageOnly }) => {
@@ -78,9 +78,9 @@ function listen(
       ? performRequest(request.value, { store, actions, isSameOrigin })
       : Promise.resolve<string>(request.error);
     void respond(id, about, result);
-    // Before that there was nobody to report to.
+    // Start the regular reports with the first request, which tells us the origin to send them to.
     if (isFirst) page.setInterval(() => reporter.reportChanges(), LOOK_MS);
   });
-  // Any page may read this message.
+  // Announce that the frame is ready. This message holds no data, so any origin may read it.
   parent.postMessage({ raftglass: PROTOCOL, type: "ready" }, "*");
 }

@@ -7,7 +7,7 @@ import type { EmbedRequest, LoadTarget } from "./embed-request.ts";
 interface RequestDeps {
   readonly store: AppStore;
   readonly actions: Actions;
-  /** A page of our own origin may connect without asking the viewer. */
+  /** Whether the embedding page has our origin. If so, it may connect without asking the viewer. */
   readonly isSameOrigin: boolean;
 }
 
@@ -24,7 +24,8 @@ export async function performRequest(
     await actions.seek(instant(request.at));
     return undefined;
   }
-  // A simulation that is live has a speed of its own, and can't go backwards.
+  // Choose what to control: the playhead if there is one, else a running simulation's own controls.
+  // Those can't play backwards, so a playhead is opened for that.
   const isBackwards = request.type === "speed" && request.speed < 0;
   const playhead =
     session.playhead ??
@@ -45,7 +46,7 @@ async function open(
     const parsed = parseExporters(load.value);
     if (!parsed.ok) return parsed.error;
     if (isSameOrigin) return actions.connect(load.value);
-    // The viewer is asked, in the frame: docs/reference/security.md says why.
+    // A page of another origin needs the viewer's consent: see docs/reference/security.md.
     store.getState().askToConfirm(parsed.value);
     return undefined;
   }
@@ -65,10 +66,10 @@ async function open(
   return store.getState().errorMessage;
 }
 
-/** On a slow network, loading and preparing a lesson takes seconds. */
+/** How long to wait for a lesson to open. On a slow network that takes seconds. */
 const LESSON_MS = 30_000;
 
-/** Resolves once the page has opened the step, or has found that it does not exist. */
+/** Opens a lesson's step. Resolves with `undefined` once it is open, or with an error message. */
 function openLesson(
   place: LessonPlace,
   store: AppStore,

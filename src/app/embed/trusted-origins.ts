@@ -1,4 +1,7 @@
-/** Decides what an embedding page may do: it could trick viewers into clicks. */
+/**
+ * Decides what an embedding page may do. It is not trusted by default, because it could trick
+ * viewers into clicking.
+ */
 
 interface EmbeddingPage {
   readonly origin: string;
@@ -7,7 +10,10 @@ interface EmbeddingPage {
   readonly allowedOrigins: readonly string[];
 }
 
-/** A page without an origin gets no response, because any page could receive it. */
+/**
+ * Whether the embedding page's requests are answered. A page without an http(s) origin is refused:
+ * a response to it would have to be posted to "*", which any page could receive.
+ */
 export function mayGetResponses({ origin, allowedOrigins, ownOrigin }: EmbeddingPage): boolean {
   if (!/^https?:\/\//.test(origin)) return false;
   return allowedOrigins.length === 0 || origin === ownOrigin || allowedOrigins.includes(origin);
@@ -17,12 +23,12 @@ export function mayGetLiveData({ origin, ownOrigin, allowedOrigins }: EmbeddingP
   return origin === ownOrigin || allowedOrigins.includes(origin);
 }
 
-/** `raftglass-embed-from`, as the server wrote it. */
+/** Splits the content of the server's `raftglass-embed-from` meta tag into origins. */
 export function parseOrigins(content: string | undefined): readonly string[] {
   return (content ?? "").split(" ").filter((origin) => origin !== "");
 }
 
-/** The embedding page is of our own origin, and not embedded itself. */
+/** Whether the embedding page has our own origin, and is not itself embedded in another page. */
 export function isFramedBySameOrigin({ top, parent, location }: Window): boolean {
   try {
     return parent !== null && top === parent && parent.location.origin === location.origin;

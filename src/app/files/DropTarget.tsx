@@ -5,7 +5,10 @@ import { openFileText } from "./open-file.text.ts";
 import { Icon } from "../ui/controls/index.ts";
 import { type PageContextValue, usePage } from "../ui/page/index.ts";
 
-/** In a comparison it becomes the second recording, if that is still missing. */
+/**
+ * Opens dropped or pasted data. In a side-by-side comparison the data becomes the second recording,
+ * or is refused if there are two already.
+ */
 function open(
   { store, actions }: PageContextValue,
   title: string,
@@ -20,7 +23,8 @@ function open(
 
 export function DropTarget() {
   const [isOver, setOver] = useState(false);
-  // A drag enters a child before it leaves the parent: at depth 0 it has left the page.
+  // The number of nested elements that the drag is in. `dragenter` on a child fires before
+  // `dragleave` on its parent, so 0 means that the drag has left the page.
   const depth = useRef(0);
   const page = usePage();
   useEffect(() => {
@@ -29,7 +33,7 @@ export function DropTarget() {
       depth.current = Math.max(0, depth.current + by);
       setOver(depth.current > 0);
     };
-    // The browser must not open a dropped file itself; text may be dragged into a field.
+    // Stop the browser from opening a dropped file itself, but let text be dragged into a field.
     const allowDrop = (event: DragEvent): void => {
       const hasFiles = event.dataTransfer?.types.includes("Files") === true;
       if (hasFiles || !isField(event.target)) event.preventDefault();
@@ -83,12 +87,15 @@ function isField(target: EventTarget | null): boolean {
   );
 }
 
-/** Must be called while the event is handled: afterwards the browser withholds the files. */
+/**
+ * Lists the dropped files, including those inside dropped folders. Call it during the drop event:
+ * afterwards the browser denies access to them.
+ */
 function droppedFiles({ items, files }: DataTransfer): Promise<readonly OpenedFile[]> {
   const entries = Array.from(items, (item) =>
     item.kind === "file" ? item.webkitGetAsEntry() : null,
   ).filter((entry) => entry !== null);
-  // Files that a page made, or that were copied, have no entry.
+  // Files that a script created, or that were copied, have no file system entry.
   if (entries.length === 0) return Promise.resolve(openedFiles(files));
   return Promise.all(entries.map(filesIn)).then((found) => found.flat());
 }
@@ -105,7 +112,7 @@ async function filesIn(entry: FileSystemEntry): Promise<readonly OpenedFile[]> {
   const reader = (entry as FileSystemDirectoryEntry).createReader();
   const found: OpenedFile[] = [];
   for (;;) {
-    // Browsers give at most a hundred at a time.
+    // `readEntries` returns at most a hundred entries at a time, so repeat until it returns none.
     const some = await new Promise<FileSystemEntry[]>((resolve, reject) =>
       reader.readEntries(resolve, reject),
     );

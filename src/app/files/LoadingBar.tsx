@@ -1,4 +1,4 @@
-/** Shows how much of a recording is loaded, and stops loading. */
+/** A progress bar for a recording that is being loaded, with a button to stop loading. */
 import { displayText } from "../../core/base/index.ts";
 import type { LoadingState } from "../store/index.ts";
 import { openFileText } from "./open-file.text.ts";
@@ -7,7 +7,7 @@ import { Button } from "../ui/controls/index.ts";
 
 const TITLE_LENGTH = 80;
 
-/** Until the first messages of the recording are shown. */
+/** Shows that a recording is being opened, until its first messages are on the page. */
 export function OpeningNotice() {
   const loading = useAppStore((state) => state.loading);
   if (loading === undefined || loading.hasFirstPart) return null;
@@ -31,7 +31,7 @@ export function Opening({ className, loading }: { className?: string; loading: L
 
 export function LoadingBar({ loading }: { loading: LoadingState }) {
   const { loadedBytes, totalBytes } = loading;
-  // The total may be that of the compressed file: then it says nothing.
+  // Ignore a total that is already exceeded: it was the size of the compressed file.
   const total = totalBytes !== undefined && loadedBytes <= totalBytes ? totalBytes : undefined;
   return (
     <div className="read-so-far row muted small">

@@ -1,4 +1,4 @@
-/** The help: keys, the pointer, and the meaning of “observed”. */
+/** The help dialog, which explains the keys, the pointer, and the mark “observed”. */
 import type { KeyTable } from "../keys/key-table.ts";
 import { GRAPH_KEYS, PAGE_KEYS } from "../keys/keys.ts";
 import {
@@ -37,10 +37,13 @@ const TABLES = {
   ownRaft: OWN_RAFT_KEYS,
 };
 
-/** A screen is named after the table of its own keys. */
+/**
+ * The screen from which help was opened. Each is named after its entry in `TABLES`, except the
+ * side-by-side comparison.
+ */
 export type HelpScreen = keyof typeof TABLES | "comparison";
 
-/** The screen's own keys come first. */
+/** Returns the lists of keys that the help shows, beginning with those of the current screen. */
 function listsOf(screen: HelpScreen): readonly KeyList[] {
   if (screen === "comparison") return COMPARISON_HELP;
   const playback = screen === "playground" || screen === "ownRaft" ? TIME_KEYS : [];

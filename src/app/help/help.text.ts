@@ -1,4 +1,4 @@
-/** Texts of the help. What each key does is in the tables of `keys`. */
+/** Texts of the help dialog. The description of each key is in the tables in `app/keys`. */
 export const helpText = {
   title: "Help",
   keys: {

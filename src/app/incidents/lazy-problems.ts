@@ -1,4 +1,4 @@
-/** The cards of diagnosed problems, loaded with the first one: their advice is much text. */
+/** Loads the components that show problems on first use, because their advice is a lot of text. */
 import { lazyParts } from "../ui/lazy-part.tsx";
 
 const part = lazyParts(() => import("./problems/index.ts"));

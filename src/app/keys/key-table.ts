@@ -1,8 +1,9 @@
-/** How a table of keys is read: by the listeners, by the help and by the tooltips. */
+/** Defines the format of a table of keys, and reads such tables for listeners and tooltips. */
 
 /**
- * The keys as the help shows them, what they do, and the action of each `KeyboardEvent.key`:
- * letters in lower case, with "Shift+" or "Alt+" before them where that matters.
+ * A table of keyboard shortcuts. Each row has the keys' labels and their description, both for the
+ * help, and a map from `KeyboardEvent.key` to an action's name. In that map, letters are in lower
+ * case, with "Shift+" or "Alt+" before them where that matters.
  */
 export type KeyTable = readonly (readonly [
   labels: readonly string[],
@@ -10,7 +11,7 @@ export type KeyTable = readonly (readonly [
   actions: Readonly<Record<string, string>>,
 ])[];
 
-/** All four arrow keys for one action. */
+/** Maps all four arrow keys, with a modifier or without, to one action. */
 export const arrows = <Action extends string>(modifier: "" | "Shift+" | "Alt+", action: Action) =>
   Object.fromEntries(
     ["ArrowLeft", "ArrowUp", "ArrowRight", "ArrowDown"].map((key) => [`${modifier}${key}`, action]),
@@ -30,7 +31,7 @@ export function actionOf<Table extends KeyTable>(
   table: Table,
   { key, shiftKey = false, altKey = false }: KeyPress,
 ): KeyAction<Table> | undefined {
-  // Caps Lock changes the letter, not the key.
+  // Compare letters in lower case, so that Caps Lock makes no difference.
   const name = key.length === 1 ? key.toLowerCase() : key;
   const names = [...(shiftKey ? [`Shift+${name}`] : []), altKey ? `Alt+${name}` : name];
   for (const each of names) {
@@ -55,8 +56,8 @@ const ARROWS: Readonly<Record<string, readonly [dx: number, dy: number]>> = {
 };
 
 /**
- * Runs the actions of a table while `host` itself has the focus. An arrow key also says its
- * direction. Returns a function that removes the listener.
+ * Runs the actions of a table while `host` itself has the focus. For an arrow key, the action gets
+ * its direction as `dx` and `dy`. Returns a function that removes the listener.
  */
 export function bindKeys<Table extends KeyTable>(
   host: HTMLElement,

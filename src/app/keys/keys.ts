@@ -1,12 +1,12 @@
 /**
- * The keys of the page and the graph; `lazy-keys.ts` has the others. A new key is one row in the
- * table of the place where it works; a test says if the key is taken. Help and tooltips follow. A
- * component gives an action of the page its function with `usePageKey`; for the other tables the
- * compiler asks for it.
+ * The keyboard shortcuts of the page and the graph; `lazy-keys.ts` has the others. To add a key,
+ * add a row to the table for the place where it works. The help and tooltips are generated from the
+ * tables, and a test fails if the key is taken. Handle an action of `PAGE_KEYS` with `usePageKey`;
+ * for the other tables, the compiler asks for the handler.
  */
 import { type KeyTable, arrows } from "./key-table.ts";
 
-/** Anywhere on the page. */
+/** The keys that work anywhere on the page. */
 export const PAGE_KEYS = [
   [
     ["S"],

@@ -1,7 +1,13 @@
-/** The keys of parts that are loaded on first use: time, timeline, sequence, simulation, comparison. */
+/**
+ * The keyboard shortcuts of the parts that load on first use, such as playback, the timeline, the
+ * sequence diagram, simulations and the comparison.
+ */
 import { type KeyTable, arrows } from "./key-table.ts";
 
-/** With the focus on the graph, the sequence, the transport or the timeline. */
+/**
+ * The playback keys. They work while the graph, the sequence diagram, the playback buttons or the
+ * timeline have the focus.
+ */
 export const TIME_KEYS = [
   [["Space"], "Pause or play", { " ": "toggle" }],
   [[",", "."], "One message back or forward", { ",": "previousMessage", ".": "nextMessage" }],
@@ -17,7 +23,7 @@ export const TIME_KEYS = [
   [["[", "]"], "To the previous or the next marker", { "[": "previousMarker", "]": "nextMarker" }],
 ] as const satisfies KeyTable;
 
-/** With the focus on an entry of the replicated log. */
+/** The keys that work while an entry of the replicated log has the focus. */
 export const LOG_KEYS = [
   [
     ["←", "↑", "→", "↓"],
@@ -41,7 +47,10 @@ const TENTHS = Object.fromEntries(
   Array.from({ length: 10 }, (_, digit) => [String(digit), "seekTenth"]),
 ) as Readonly<Record<string, "seekTenth">>;
 
-/** With the focus on the transport or the timeline, but not on a picture. */
+/**
+ * The keys that seek. They work while the playback buttons or the timeline have the focus, but not
+ * in the graph or the sequence diagram.
+ */
 export const SEEK_KEYS = [
   [["←", "→"], "5 s back or forward; with Shift 30 s", SKIP],
   [["0", "…", "9"], "To that tenth of the history", TENTHS],
@@ -115,7 +124,10 @@ export const SEQUENCE_KEYS = [
   [["Esc"], "Deselect the message, then the node", { Escape: "deselect" }],
 ] as const satisfies KeyTable;
 
-/** In a simulation some keys of time do something else; the menu is a node's. */
+/**
+ * The keys of a simulation. Rows without actions are only for the help: they describe playback
+ * keys, which have a slightly different effect in a simulation.
+ */
 export const SIMULATION_KEYS = [
   [["Space"], "Pause or play", {}],
   [["."], "Let one event happen", {}],
@@ -127,7 +139,7 @@ export const SIMULATION_KEYS = [
   ],
 ] as const satisfies KeyTable;
 
-/** On the page of `raftglass demo`, anywhere outside a field. The letters are the playground's. */
+/** The keys of `raftglass demo`, outside text fields. The letters match the playground's. */
 export const DEMO_KEYS = [
   [["W"], "Write to each leader", { w: "write" }],
   [
@@ -138,7 +150,7 @@ export const DEMO_KEYS = [
   [["X", "H"], "Split the cluster; heal it", { x: "split", h: "heal" }],
 ] as const satisfies KeyTable;
 
-/** In the playground, anywhere outside a text field; beside these, all of `TIME_KEYS`. */
+/** The keys of the playground, outside text fields. All of `TIME_KEYS` work there too. */
 export const PLAYGROUND_KEYS = [
   [["C", "U"], "Crash the server; restart the one that crashed last", { c: "crash", u: "restart" }],
   [["W"], "Write to the server", { w: "write" }],
@@ -158,7 +170,7 @@ export const PLAYGROUND_KEYS = [
   [["Esc"], "Close the side column, undo the choice, leave the projector", { Escape: "leave" }],
 ] as const satisfies KeyTable;
 
-/** In the picture of a test, anywhere; beside these, all of `TIME_KEYS`. */
+/** The keys for viewing a test run of a student's own Raft. All of `TIME_KEYS` work there too. */
 export const OWN_RAFT_KEYS = [
   [
     ["←", "→"],
@@ -173,7 +185,10 @@ export const OWN_RAFT_KEYS = [
   ],
 ] as const satisfies KeyTable;
 
-/** In a lesson, wherever the focus is. Clickers send the page keys, B and the point. */
+/**
+ * The keys of a lesson, wherever the focus is. Page Up, Page Down, B and "." are included because
+ * presentation remotes send them.
+ */
 export const LESSON_KEYS = [
   [
     ["→", "Page Down"],
@@ -193,7 +208,7 @@ export const LESSON_KEYS = [
   [["B", "."], "In projector view, blank the screen", { b: "blank", ".": "blank" }],
 ] as const satisfies KeyTable;
 
-/** In slow motion, wherever the focus is. */
+/** The keys that step through slow motion, wherever the focus is. */
 export const SLOW_MOTION_KEYS = [
   [["→", "Page Down"], "The next step", { ArrowRight: "next", PageDown: "next" }],
   [["←", "Page Up"], "The previous step", { ArrowLeft: "previous", PageUp: "previous" }],
@@ -202,7 +217,7 @@ export const SLOW_MOTION_KEYS = [
   [["Esc"], "Leave slow motion", { Escape: "leave" }],
 ] as const satisfies KeyTable;
 
-/** Two recordings side by side: beside these, all of `TIME_KEYS`. */
+/** The keys for two recordings side by side. All of `TIME_KEYS` work there too. */
 export const COMPARISON_KEYS = [
   [
     ["N"],
@@ -211,7 +226,7 @@ export const COMPARISON_KEYS = [
   ],
 ] as const satisfies KeyTable;
 
-/** `SEEK_KEYS` in the words for two recordings; Esc is the dialog's own. */
+/** `SEEK_KEYS` with help texts for two recordings. Esc has no action: the dialog handles it. */
 export const COMPARISON_SEEK_KEYS = [
   [["←", "→"], "5 s back or forward; with Shift 30 s", SKIP],
   [["0", "…", "9"], "To that tenth of both recordings", TENTHS],

@@ -3,7 +3,7 @@ import { type KeyPress, actionOf } from "./key-table.ts";
 import { GRAPH_KEYS, PAGE_KEYS } from "./keys.ts";
 
 const DRAWN = ":has(canvas[width])";
-/** Each matches once its part listens to keys and has been drawn. */
+/** A selector for each part. It matches only once the part has been drawn and listens to keys. */
 const PARTS = {
   picture:
     ":is([data-view=diagram] #sequence, [data-view]:not([data-view=diagram]) #graph)" + DRAWN,
@@ -11,13 +11,18 @@ const PARTS = {
 };
 const MOST_FRAMES = 600;
 
-/** The ring is never moved or zoomed, and has no sequence: the operator's view has those. */
+/**
+ * Whether a key zooms, moves or switches the picture. The classroom's fixed ring of servers can do
+ * none of that, so such a key has to open the operator's view.
+ */
 export function needsOperatorView(event: KeyboardEvent): boolean {
   const action = actionOf(PAGE_KEYS, event) ?? actionOf(GRAPH_KEYS, event) ?? "";
   return ["nextViewMode", "zoomIn", "zoomOut", "fit", "pan", "nudge"].includes(action);
 }
 
-/** Gives that part the focus as soon as it is there, and presses the key again. */
+/**
+ * Waits until the part `to` is on the page, gives it the focus, and presses the key there again.
+ */
 export function passKeyOn(
   { key, shiftKey = false, altKey = false }: KeyPress,
   to: keyof typeof PARTS,

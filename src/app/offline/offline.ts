@@ -1,5 +1,8 @@
 /// <reference types="vite/client" />
-/** The page as an installed app: its offline copy, and the files that the system passes to it. */
+/**
+ * Lets the page work as an installed app: caches it for offline use, and opens files that the
+ * operating system passes to it.
+ */
 import { statusOf } from "../../core/stream/cluster/index.ts";
 import type { AppState } from "../store/index.ts";
 import { type Storages, readAddress, readStored, writeStored } from "../browser/index.ts";
@@ -7,7 +10,7 @@ import { trustScript } from "../ui/open-worker.ts";
 
 const SCRIPT = "sw.js";
 const POLICY = "raftglass-offline";
-/** Roles must have lasted for `calm` seconds. A cluster that never calms down gets `most`. */
+/** Caching starts once no role has changed for `calm` seconds, or at the latest after `most`. */
 const WAIT_S = { calm: 4, most: 30 };
 
 type Activity = Pick<AppState, "cluster" | "loading">;
@@ -17,7 +20,8 @@ export async function cacheForOffline(
   activity: () => Activity,
   page: Window = window,
 ): Promise<void> {
-  // Embedded, it would be cached for each embedding site; a development server has no build.
+  // Don't cache an embedded page, which would be stored once for each embedding site, nor the
+  // development server's, which has no build.
   if (import.meta.env.DEV || page.top !== page || !("serviceWorker" in page.navigator)) return;
   const { serviceWorker } = page.navigator;
   if (!isOfflineWanted(readAddress(page.location.href).offline, page)) {
@@ -26,13 +30,16 @@ export async function cacheForOffline(
   }
   await waitForCalm(activity, () => new Promise((resolve) => page.setTimeout(resolve, 1_000)));
   const url = new URL(SCRIPT, page.document.baseURI).href;
-  // Private windows and some policies refuse: then the page works only online.
+  // Private windows and some policies refuse service workers. The page then works only online.
   await serviceWorker
     .register(trustScript(POLICY, url), { updateViaCache: "none" })
     .catch(() => undefined);
 }
 
-/** An election, or reading files, needs the processor more than the offline copy does. */
+/**
+ * Waits until no election is going on and no file is being opened. Both need the processor more
+ * urgently than caching does.
+ */
 export async function waitForCalm(
   activity: () => Activity,
   passSecond: () => Promise<unknown>,
@@ -70,7 +77,10 @@ interface LaunchQueue {
   setConsumer(take: (launch: LaunchParams) => void): void;
 }
 
-/** Opens a file that was double-clicked. `failed` gets a sentence if it can't be read. */
+/**
+ * Opens a file that was double-clicked in the operating system. If it can't be read, `failed` is
+ * called with an error message.
+ */
 export function openLaunchedFiles(
   open: (file: File) => Promise<void>,
   failed: (sentence: string) => void,

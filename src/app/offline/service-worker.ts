@@ -1,11 +1,14 @@
-/** The script `sw.js`: caches the page's files, listed by tools/offline-files.ts. */
+/** The service worker, `sw.js`. It caches the page's files, which tools/offline-files.ts lists. */
 
 /** Paths in the page's folder, each with the SHA-256 of its content in Base64. */
 declare const FILES: Readonly<Record<string, string>>;
-/** Differs for each build. */
+/** An id that differs for each build, and names that build's cache. */
 declare const VERSION: string;
 
-/** The types of service workers, which the compiler can't have beside those of pages. */
+/**
+ * The service worker's types are declared here, because TypeScript can't load its own definitions
+ * together with those of the DOM.
+ */
 interface Extendable extends Event {
   waitUntil(work: Promise<unknown>): void;
 }
@@ -32,7 +35,10 @@ const FIRST_SERVER_ERROR = 500;
 /** The pause after each cached file, which leaves the processor to the page. */
 const PAUSE_MS = 50;
 const HASHED = "assets/";
-/** What the server writes into the page is valid for one visit only. */
+/**
+ * Matches the meta tags that the server adds to the page. They are valid for one visit only, so
+ * they are removed before caching.
+ */
 const WRITTEN_IN = /<meta name="raftglass-[a-z-]+" content="[^"]*" \/>/g;
 
 worker.addEventListener("install", (event) => event.waitUntil(cacheAllFiles()));
@@ -52,7 +58,7 @@ worker.addEventListener("fetch", (event) => {
 /** Caches all files of one build or none: a file of another build has another hash. */
 async function cacheAllFiles(): Promise<void> {
   const cache = await caches.open(CACHE);
-  // One at a time, with pauses: without them the live picture comes late for a second.
+  // Fetch one file at a time, with pauses. Otherwise the live graph lags for a second.
   for (const [path, hash] of Object.entries(FILES)) {
     await cacheFile(cache, path, hash);
     await new Promise((resolve) => setTimeout(resolve, PAUSE_MS));
@@ -69,7 +75,7 @@ async function cacheFile(cache: Cache, path: string, hash: string): Promise<void
       : new Uint8Array(await response.arrayBuffer());
   if ((await hashOf(body)) !== hash) throw new Error(`${path} is of another build.`);
   const headers = new Headers(response.headers);
-  // The body is already decoded.
+  // The body is already decompressed, so these two headers no longer apply.
   headers.delete("Content-Encoding");
   headers.delete("Content-Length");
   await cache.put(url, new Response(body, { headers }));
@@ -80,7 +86,7 @@ async function hashOf(bytes: Uint8Array<ArrayBuffer>): Promise<string> {
   return btoa(String.fromCharCode(...hash));
 }
 
-/** No page uses the previous build any more. */
+/** Deletes the caches of earlier builds. It runs on activation, when no page uses them any more. */
 async function deleteOldCaches(): Promise<void> {
   const names = await caches.keys();
   const old = names.filter((name) => name.startsWith(OURS) && name !== CACHE);
@@ -88,7 +94,7 @@ async function deleteOldCaches(): Promise<void> {
   await worker.clients.claim();
 }
 
-/** Does not open the cache, which would create it again, empty, after it was deleted. */
+/** Looks a file up in the cache. It avoids `caches.open`, which would recreate a deleted cache. */
 function cachedFile(path: string): Promise<Response | undefined> {
   return caches.match(new URL(path, folder), { cacheName: CACHE });
 }
@@ -103,7 +109,7 @@ async function networkFirst(request: Request, path: string): Promise<Response> {
     setTimeout(() => resolve(undefined), SERVER_TIMEOUT_MS);
   });
   const answer = await Promise.race([asked.catch(() => undefined), late]);
-  // A proxy whose server has stopped answers with 502 or the like.
+  // Treat a 5xx status as no answer: a proxy sends 502 or the like if its server has stopped.
   const hasAnswered = answer !== undefined && answer.status < FIRST_SERVER_ERROR;
   return hasAnswered ? answer : ((await cachedFile(path)) ?? asked);
 }

@@ -1,4 +1,7 @@
-/** The main button: copies the link, or saves the replay file where a link has no room. */
+/**
+ * The share panel's main button. It copies the link, or saves a replay file if the time range is
+ * too long for a link.
+ */
 import { useEffect, useEffectEvent, useRef, useState } from "react";
 import { isLoopbackUrl } from "../sources/index.ts";
 import { shareText } from "./export.text.ts";
@@ -23,7 +26,7 @@ export function CopyLink(props: { link: SharedLink; isRun: boolean; onReplay: ()
   const { store } = usePage();
   const page = useLinkPage();
   const [refused, setRefused] = useState<string | undefined>(undefined);
-  /** Set if the button was pressed before the link was ready. */
+  /** Hands the link to a waiting copy. Set if the button was pressed before the link was ready. */
   const deliver = useRef<(href: string | undefined) => void>(undefined);
   const href = link.type === "ready" ? link.href : undefined;
   const copy = async (): Promise<void> => {
@@ -86,7 +89,7 @@ function whoCanOpen({ href, needsToken, isDown }: LinkPage): string {
   return isLoopbackUrl(href) ? text.isLocal : text.needsPage(host);
 }
 
-/** Follows the live connection, also while the past is in view. */
+/** Returns the page that a link will open. It follows the live connection, even in the past. */
 function useLinkPage(): LinkPage {
   const href = useSampled((state) => linkPageOf(state).href);
   const needsToken = useSampled((state) => linkPageOf(state).needsToken);
@@ -108,24 +111,28 @@ function linkPageOf({ session }: AppState): LinkPage {
 }
 
 type SharedLink =
-  /** The page itself is a file, to which nobody else has a link. */
+  /** The page was opened from a local file, so a link to it would work for nobody else. */
   | { readonly type: "impossible" }
   | { readonly type: "pending" }
   | { readonly type: "ready"; readonly href: string; readonly from?: number }
-  /** `bytes` is missing if the time range is obviously too long, and was not compressed. */
+  /** Too long for a link. `bytes` is absent if that was obvious without compressing anything. */
   | { readonly type: "too-long"; readonly bytes?: number; readonly limit?: number };
 
-/** A delay, so that typing a title or dragging an end of the time range stays smooth. */
+/**
+ * The link is rebuilt only after this delay, so that typing a title or dragging the time range
+ * stays smooth.
+ */
 const REST_MS = 200;
-/** While the time range goes on with the live view, so does the link. */
+/** How often the link is rebuilt while the time range follows the live view. */
 const EVERY_MS = 1_000;
 /** More messages than this never fit into a link. */
 const MESSAGES_LIMIT = 20_000;
 const PENDING: SharedLink = { type: "pending" };
 
 /**
- * Keeps a link ready, and knows in advance if the time range is too long for one.
- * `goesOn`: the time range follows the live view, and changes every second.
+ * Builds the link in advance, so that it is ready to copy and the panel can say if the time range
+ * is too long for one. If `goesOn`, the time range follows the live view, and the link is rebuilt
+ * every second.
  */
 export function useLink(
   shared: Pick<ShareInput, "session" | "timeRange" | "title" | "goesOn" | "hasLines">,
@@ -133,7 +140,7 @@ export function useLink(
   const { session, timeRange, title, goesOn, hasLines } = shared;
   const { store } = usePage();
   const runText = useAppStore(({ simulation }) => simulation?.runText);
-  // The link opens at the step in view.
+  // Render again when slow motion changes its step, because the link opens at that step.
   useAppStore(({ slowMotion }) => slowMotion);
   const isRun = session.controls !== undefined;
   const [built, setBuilt] = useState<{ key: string; link: SharedLink } | undefined>(undefined);

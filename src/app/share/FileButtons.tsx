@@ -1,4 +1,7 @@
-/** Saves the time range as image, video, replay file or data, and copies the report. */
+/**
+ * The buttons that save the time range as an image, a video, a replay file or data, and the one
+ * that copies the report.
+ */
 import type { ReactNode } from "react";
 import { useStore } from "zustand";
 import { duration, since } from "../../core/base/index.ts";
@@ -25,7 +28,7 @@ const IMAGES = [
 interface FileButtonsProps {
   readonly shared: ShareInput;
   readonly jobs: Jobs;
-  /** A video is about to be recorded: the page plays its time range. */
+  /** Called just before a video is recorded, for which the page plays the time range. */
   readonly onVideo: () => void;
   readonly onReplay: () => void;
 }
@@ -46,7 +49,7 @@ export function FileButtons(props: FileButtonsProps) {
 
 function ImageButton({ shared, jobs }: FileButtonsProps) {
   const hasSequence = useStore(sequenceSaver, ({ save }) => save !== undefined);
-  // What is in view comes first.
+  // Offer the sequence diagram only while the page shows it, and then list it first.
   const images = hasSequence ? IMAGES : IMAGES.filter(({ kind }) => kind === "graph");
   const items = images.map(({ id, kind, format }) => ({
     id,

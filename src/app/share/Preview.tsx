@@ -1,4 +1,4 @@
-/** The image as it will be saved, with its caption. */
+/** A preview of the image as it will be saved, with its caption. */
 import { useEffect, useMemo, useRef } from "react";
 import { useStore } from "zustand";
 import { shareText } from "./export.text.ts";
@@ -15,7 +15,7 @@ import { type SharedTimeRange, openedCard } from "./use-time-range.ts";
 /** A delay before drawing, so that typing a title stays fast. */
 const FIRST_MS = 100;
 const EVERY_MS = 1_000;
-/** Sharp at the panel's width, also on a screen with small pixels. */
+/** The preview's scale. Half size is sharp at the panel's width, even on a high-density screen. */
 const RATIO = 0.5;
 
 export function Preview({ shared }: { shared: ShareInput }) {
@@ -50,8 +50,9 @@ export function Preview({ shared }: { shared: ShareInput }) {
 }
 
 /**
- * The instant that an image shows: the one in view, if it is in the time range, else its end. The
- * image of an incident is of the incident itself, not of the seconds around it.
+ * Returns a function that gives the app's state at the instant that a shared image shows. That is
+ * the instant in view if it is within the time range, and otherwise the range's end. For an
+ * incident it is always within the incident itself, not in the seconds around it.
  */
 export function useImageState({ name, timeRange, goesOn }: SharedTimeRange): () => AppState {
   const { store } = usePage();

@@ -1,9 +1,9 @@
-/** How far a job has come, with a button that stops it, or why it failed. */
+/** Shows a running job's progress with a Stop button, or why the last job failed. */
 import { Button } from "../ui/controls/index.ts";
 import { shareText } from "./export.text.ts";
 import type { Jobs } from "./use-job.ts";
 
-/** In a low window, it appears below the panel's edge. */
+/** Scrolls a new element into view. In a low window it would appear below the panel's edge. */
 function reveal(element: HTMLElement | null): void {
   element?.scrollIntoView({ block: "nearest" });
 }

@@ -1,4 +1,4 @@
-/** The icons of this panel, which are loaded with it. */
+/** The share panel's icons. They are defined here so that they load only with the panel. */
 const PATHS = {
   link: "M6.5 9.5l3-3M7 4.5L8.5 3a3 3 0 0 1 4.3 4.3L11 9M9 11.5L7.5 13a3 3 0 0 1-4.3-4.3L5 7",
   image: "M2 3h12v10H2zM2.5 12L6 9l2 1.5L11 7l3 3M5 5.5v1",

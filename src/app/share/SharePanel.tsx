@@ -1,4 +1,7 @@
-/** Shares what is open: as a link, image, video, replay file, or data. In place of the panel. */
+/**
+ * The panel that shares the open source as a link, an image, a video, a replay file or data. It
+ * replaces the side panel while it is open.
+ */
 import { useCallback, useEffect, useMemo, useRef, useState } from "react";
 import type { Stage } from "../graph/stage/index.ts";
 import { createImageComposer } from "./image-scene.ts";
@@ -30,12 +33,12 @@ const TITLE_LENGTH = 200;
 export function SharePanel({ stage }: { stage: Stage | undefined }) {
   const { actions } = usePage();
   const session = useAppStore((state) => state.session);
-  // Slow motion hides the time bar, which shows confirmations otherwise.
+  // Show notices here during slow motion, which hides the time bar that usually shows them.
   const notice = useAppStore((state) => state.slowMotion && state.notice);
   const panel = useRef<HTMLElement>(null);
   useEffect(() => {
     const element = panel.current;
-    // For the keyboard: Esc closes the panel, Tab goes to what is in it.
+    // Focus the panel, so that Esc closes it and Tab moves into it.
     element?.focus();
     const onKeyDown = (event: KeyboardEvent): void => {
       const isInMenu = event.target instanceof Element && event.target.closest("[role=menu]");
@@ -69,7 +72,8 @@ function ShareForm({ session, stage }: { session: Session; stage: Stage | undefi
   const { name } = timeRange;
   const range = timeRange.timeRange;
   const imageState = useImageState(timeRange);
-  // The title changes only with the time range: nobody can edit a title that keeps changing.
+  // Propose a new title only when the time range changes: a title that keeps changing can't be
+  // edited.
   const proposed = useMemo(
     () => proposedTitle(imageState(), session, name, range),
     [imageState, session, name, range],
@@ -112,13 +116,13 @@ function ShareForm({ session, stage }: { session: Session; stage: Stage | undefi
         maxLength={TITLE_LENGTH}
         onChange={({ currentTarget }) => {
           setTyped(currentTarget.value);
-          // Hold the time range that is being named, however long the viewer types.
+          // Freeze the time range, so that it doesn't move on while the viewer types its title.
           timeRange.hold();
         }}
       />
       <TimeRangeSwitch shared={timeRange} begins={link.type === "ready" ? link.from : undefined} />
       <LogLines session={session} areIncluded={hasLines} onChange={setHasLines} />
-      {/* The key discards a link that was shown for the other choice. */}
+      {/* The key resets the button, which may still show a link made for the other choice. */}
       <CopyLink key={`${hasLines}`} link={link} isRun={isRun} onReplay={saveReplayFile} />
       {mayHoldBackFiles() && <p className="small muted">{shareText.mayAsk}</p>}
       <FileButtons shared={shared} jobs={jobs} onVideo={timeRange.hold} onReplay={saveReplayFile} />
@@ -138,10 +142,13 @@ function useTheme(): ThemeName {
   return isDark ? "dark" : "light";
 }
 
-/** Smaller differences may be due to rounding. */
+/** A link counts as truncated if it begins this much too late. Less may be due to rounding. */
 const LATER_MS = 100;
 
-/** Shows and changes the shared time range. `begins`: where links begin, if older data is gone. */
+/**
+ * Shows and changes the shared time range. `begins` is where the link really begins, which is later
+ * than the range if older messages are gone.
+ */
 function TimeRangeSwitch(props: { shared: SharedTimeRange; begins: number | undefined }) {
   const { shared, begins = 0 } = props;
   const text = shareText.timeRange;

@@ -1,4 +1,4 @@
-/** Words the caption of an image or a video. */
+/** Writes the text of the caption below an image or a video. */
 import { displayText } from "../../core/base/index.ts";
 import type { Scene } from "../../core/picture/scene/index.ts";
 import { NODE_STATUSES, statusText } from "../../core/picture/theme/index.ts";
@@ -14,7 +14,10 @@ import { sessionTitle } from "../store/session-title.ts";
 
 const RECORDS_SEARCHED = 2_000;
 
-/** Adds who leads or what is wrong, unless the title has it. The title may be of another time. */
+/**
+ * Returns an image's caption. It says who leads or what is wrong, unless the title already does.
+ * The title alone is not enough, because it may describe another instant.
+ */
 export function captionOf(appState: AppState, title: string, scene?: Scene): ImageCaption {
   const { slowMotion } = appState;
   const step = slowMotion?.replay.steps[slowMotion.step];
@@ -30,14 +33,19 @@ export function captionOf(appState: AppState, title: string, scene?: Scene): Ima
   return { title, details, ...(!isInTitle && { state }), legend: legendOf(appState, scene) };
 }
 
-/** All frames have the same lines. */
+/**
+ * Returns the caption of a video frame. It always has the same parts, so its height is constant.
+ */
 export function filmCaptionOf(appState: AppState, title: string, scene: Scene): ImageCaption {
   const details = joined([timeText(appState, 1), sourceText(appState)]);
   const state = joined([stateText(appState), lastChangeText(appState)]);
   return { title, details, state, legend: legendOf(appState, scene), isFilm: true };
 }
 
-/** The page's legend, and the roles that no label names: an image has no full legend to open. */
+/**
+ * Returns the page's legend, plus the roles that no node's label names. The reader of an image
+ * can't open the full legend to look those up.
+ */
 function legendOf(state: AppState, scene: Scene | undefined): ImageCaption["legend"] {
   if (scene === undefined || state.session === undefined) return [];
   const { nodes, labels } = scene;
@@ -72,7 +80,10 @@ function stateText(state: AppState): string {
     : leadershipSentence(describeHealth(state, session.playheadTime()));
 }
 
-/** The state without its duration: “No leader”. A state that is only last known stays whole. */
+/**
+ * Returns the state without its duration, such as “No leader”, to look for in a title. A state that
+ * is only last known is returned in full.
+ */
 function stateGist(state: AppState): string {
   const { session } = state;
   if (session === undefined) return "";

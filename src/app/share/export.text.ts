@@ -64,7 +64,7 @@ export const shareText = {
   },
   video: {
     title: "Video",
-    // “1 min 30 s” would wrap in the button.
+    // Long videos are given in seconds, because “1 min 30 s” would wrap in the button.
     text: (format: string, length: Duration) =>
       `${format}, ${length < 10_000 ? formatDuration(length) : `${Math.round(length / 1_000)} s`}`,
     unsupported: "Not in this browser",

@@ -18,9 +18,11 @@ export interface FilmDeps {
   readonly onProgress: (part: number) => void;
 }
 
-/** The longest film, because it is held in memory. */
+/** The longest video. There is a limit because the video is held in memory. */
 const LONGEST_MS = 120_000;
-/** A slow machine plays slower than real time. */
+/**
+ * How far filming may run over `LONGEST_MS`, because a slow machine plays slower than real time.
+ */
 const OVERTIME_MS = 20_000;
 
 /** The part of a time range that fits into a film. */
@@ -28,7 +30,10 @@ export function filmedTimeRange({ from, to }: TimeRange): TimeRange {
   return { from, to: instant(Math.min(to, from + LONGEST_MS)) };
 }
 
-/** `over` ends the film early and keeps what has been recorded. Rejects with a sentence. */
+/**
+ * Plays a time range and records it as a video. Aborting `over` ends the video early, and keeps
+ * what has been recorded. An error's message is worded for the viewer.
+ */
 export function filmTimeRange(
   timeRange: TimeRange,
   deps: FilmDeps,
@@ -37,7 +42,7 @@ export function filmTimeRange(
   return restorePlayheadAfter(deps, () => record(timeRange, deps, over));
 }
 
-/** Filming changes speed and loop, which are restored afterwards. */
+/** Runs `make`, and then restores the playback speed and loop, which filming changes. */
 async function restorePlayheadAfter(
   { store, actions }: FilmDeps,
   make: () => Promise<Blob>,
@@ -60,7 +65,7 @@ async function record(timeRange: TimeRange, deps: FilmDeps, over: AbortSignal): 
   const { from, to } = filmedTimeRange(timeRange);
   const playhead = await actions.openPlayhead();
   if (playhead === undefined) throw new Error("There is nothing to record.");
-  // A loop would jump back before its last frame is drawn.
+  // Turn off looping, or playback would jump back before the last frame is drawn.
   playhead.setLoop(undefined);
   playhead.setSpeed(1);
   playhead.seek(from);
@@ -69,7 +74,7 @@ async function record(timeRange: TimeRange, deps: FilmDeps, over: AbortSignal): 
   const draw = createFrameDrawer(canvas, deps);
   const play = async (): Promise<void> => {
     const began = performance.now();
-    // At the newest instant, playing would start the source itself.
+    // Don't play an empty range: at the newest instant, `play()` would resume the source itself.
     let isAtEnd = from >= to;
     if (!isAtEnd) playhead.play();
     const name = store.getState().session?.name;
@@ -80,7 +85,8 @@ async function record(timeRange: TimeRange, deps: FilmDeps, over: AbortSignal): 
       const isElsewhere = session?.name !== name;
       if (!isElsewhere && !isAtEnd && at >= to) {
         isAtEnd = true;
-        // If the range ends at the newest instant, the picture is live by now and may go on.
+        // Seek back to the end. If that was the newest instant, the view has gone live and would
+        // otherwise move on.
         (await actions.openPlayhead())?.seek(to);
       }
       draw();
@@ -94,7 +100,7 @@ async function record(timeRange: TimeRange, deps: FilmDeps, over: AbortSignal): 
   return recordVideo({ canvas, draw, play }, over);
 }
 
-/** Each call draws the instant in view. */
+/** Returns a function that draws the instant in view, with its caption, onto the video's canvas. */
 function createFrameDrawer(canvas: HTMLCanvasElement, deps: FilmDeps): () => void {
   const { store, composer, theme, title } = deps;
   const graph = document.createElement("canvas");
@@ -115,7 +121,7 @@ function createFrameDrawer(canvas: HTMLCanvasElement, deps: FilmDeps): () => voi
     painter.paint(scene, backdropChanged);
     const layout = captionLayout(filmCaptionOf(state, title, scene));
     if (graphHeight === 0) {
-      // The size stays fixed even if nodes join.
+      // Set the canvas size on the first frame only, so that it stays fixed even if nodes join.
       canvas.width = evenPixels(graph.width);
       graphHeight = (canvas.width * height) / width;
       const whole = graphHeight + captionHeight(layout, canvas.width);

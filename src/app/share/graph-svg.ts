@@ -1,4 +1,4 @@
-/** Writes the graph as an SVG file, with the painters of the canvas. */
+/** Writes the graph as an SVG file, with the same painting functions that draw the canvas. */
 import { type Point, displayText } from "../../core/base/index.ts";
 import { type Pen, type Strokes, traceLine } from "../../core/picture/pen/pen.ts";
 import { svgFile } from "../../core/picture/pen/svg-pen.ts";
@@ -13,7 +13,7 @@ import {
   paintSceneLines,
 } from "../graph/paint/index.ts";
 
-/** Screen readers read `title` and `description` out. Any text is safe. */
+/** Returns a scene as SVG. `title` and `description` are for screen readers, and are escaped. */
 export function sceneSvg(scene: Scene, title: string, description: string): string {
   const image = {
     size: scene.size,
@@ -43,7 +43,10 @@ function strokesOf(pen: Pen): Strokes {
   };
 }
 
-/** In one path, shapes that wind in opposite directions leave a hole where they overlap. */
+/**
+ * Puts a polygon's corners in clockwise order. Within one path, shapes that wind in opposite
+ * directions would leave a hole where they overlap.
+ */
 function clockwise(corners: readonly Point[]): readonly Point[] {
   const area = corners.reduce((sum, to, i) => {
     const from = corners.at(i - 1) ?? to;

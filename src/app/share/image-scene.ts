@@ -17,18 +17,24 @@ import { wantsLog } from "../replicated-log/log-visibility.ts";
 import { LOG_WIDTH } from "../replicated-log/paint-log.ts";
 import { type Session, type AppState, lastingProblems } from "../store/index.ts";
 
-/** The stage in a window of 1280x720. */
+/** The image's size, which is that of the graph in a window of 1280x720. */
 const SIZE: Size = { width: 1_280, height: 500 };
 const BESIDE_LOG: Size = { ...SIZE, width: SIZE.width - LOG_WIDTH };
-/** A step of slow motion. */
+/** The size of an image of a slow-motion step. */
 const STEP_SIZE: Size = { width: 920, height: 516 };
 
 export interface ImageComposer {
-  /** Composes the moment in view. With `elapsedMs` since the last frame, nodes glide. */
+  /**
+   * Composes the scene for `state`. For a video, pass the time since the last frame as `elapsedMs`,
+   * so that nodes glide to their places instead of jumping.
+   */
   compose(state: AppState, theme: ThemeName, elapsedMs?: number): ComposedScene | undefined;
 }
 
-/** `pageLayout` returns the layout of the picture on the page; undefined before its first frame. */
+/**
+ * Creates a composer that copies its node positions from the page's graph. `pageLayout` returns
+ * that graph's layout, or undefined before its first frame.
+ */
 export function createImageComposer(
   pageLayout: () => Layout | undefined,
   { isFilm = false } = {},
@@ -49,7 +55,8 @@ export function createImageComposer(
       const alone = state.slowMotion === undefined ? SIZE : STEP_SIZE;
       const size = !isFilm && wantsLog(state) ? BESIDE_LOG : alone;
       if (copied?.layout.bounds.width !== size.width) copied = undefined;
-      // A video keeps its copy. While nothing moves, only the messages are drawn again.
+      // Copy the page's layout again when it has changed, but not during a video. While the copy
+      // doesn't move, only the messages have to be redrawn.
       if (copied?.page !== page || (copied.version !== page.version && elapsedMs === Infinity)) {
         copied = { page, version: page.version, layout: page.copyTo(size) };
         cameraVersion = undefined;

@@ -1,11 +1,14 @@
-/** Chooses the page that a shared link opens. The daemon that served this one may be dead by now. */
+/**
+ * Chooses which server's page a shared link opens. The daemon that served this page may have died,
+ * so the link points to the member that is being watched now.
+ */
 import { exportersIn, withoutToken } from "../sources/index.ts";
 
 export interface LinkPage {
-  /** It never holds a token that the page's own address doesn't. */
+  /** The page's URL. It holds a token only if this page's own URL does. */
   readonly href: string;
   readonly needsToken: boolean;
-  /** Its daemon doesn't answer, and no other member does. */
+  /** Whether that page is unreachable now: its daemon doesn't answer, nor does any other member. */
   readonly isDown: boolean;
 }
 
@@ -15,7 +18,9 @@ export interface LinkFacts {
   readonly served: string | undefined;
   /** The exporter in view, if the source is live. */
   readonly watched: string | undefined;
-  /** The exporters that its stream lists, which include members that joined later. */
+  /**
+   * The exporters that the stream lists. These include members that joined after the page loaded.
+   */
   readonly listed: readonly string[];
   readonly isConnected: boolean;
 }
@@ -28,7 +33,7 @@ export function linkPage({ href, served, watched, listed, isConnected }: LinkFac
   const isMember =
     watched !== undefined &&
     (members.includes(watched) || (isSameCluster && listed.includes(watched)));
-  // Only a member is known to serve the page.
+  // Keep the current URL unless the watched exporter is a member: only members serve the page.
   if (!isMember) return { href, needsToken, isDown: false };
   const page = watched === members[0] ? href : watched.replace(/^ws/, "http");
   return { href: page, needsToken, isDown: !isConnected };

@@ -4,7 +4,10 @@ import type { SessionLogs } from "../store/session-logs.ts";
 
 const LEFT_OUT = "(log line left out)";
 
-/** Each different line that the source quotes: the report covers it all, whatever the time range. */
+/**
+ * Returns each distinct log line that the source quotes. The time range is ignored, because the
+ * report covers the whole source.
+ */
 export function quotedLines(
   logs: SessionLogs | undefined,
   problems: readonly Problem[] = [],
@@ -20,7 +23,7 @@ export function quotedLines(
   return [...new Set(all.map(({ text }) => text))].filter((text) => text !== LEFT_OUT);
 }
 
-/** File names and line numbers stay. */
+/** A redaction that removes the text of quoted log lines, but keeps file names and line numbers. */
 export const LOG_LINE_REDACTION: Redaction = {
   mayApply: (json) => /evidence|warnings|: \\*"/.test(json),
   text: (_key, text) => withoutQuotation(text),
@@ -30,7 +33,9 @@ export const LOG_LINE_REDACTION: Redaction = {
       : object,
 };
 
-/** A sentence may quote a line too, such as a member's last words. */
+/**
+ * Removes a log line that is quoted inside a sentence, such as a member's last line before a crash.
+ */
 function withoutQuotation(sentence: string): string {
   const from = sentence.indexOf(': "');
   const to = sentence.lastIndexOf('".');

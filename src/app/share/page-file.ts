@@ -1,20 +1,23 @@
 /**
- * Builds one HTML file with the page in it, which needs no server: a recording that replays, the
- * whole classroom, or the page of an exporter. `STARTER_SCRIPT` makes modules of its scripts.
- * The build calls this too, so only `readPageFile` may use the page.
+ * Builds the page as a single HTML file that needs no server: a replay of a recording, the whole
+ * classroom, or an exporter's page. `STARTER_SCRIPT` turns the embedded scripts into modules. The
+ * build runs this code in Node too, so only `readPageFile` may use the DOM.
  */
 import { MODULE_PREFIX, STARTER_SCRIPT } from "./page-starter.ts";
 
 const TEXT_LIMIT = 64_000_000;
 const FILE_LIST = "files.json";
 const LICENSES = "licenses.md";
-/** The page works without these: it reads files by itself. */
+/**
+ * Scripts that are never put into the file: the file-reading worker, two decompressors, and offline
+ * support. Without the worker, the page reads files on its main thread.
+ */
 const NEVER_SAVED = /^assets\/(?:reading-worker|decode-(?:xz|zstd)|offline)-/;
-/** Left out of a replay, unless another of its scripts imports them. */
+/** Scripts that a replay file leaves out, unless one of its other scripts imports them. */
 const NOT_REPLAYED =
   /^assets\/(?:open-)?(?:worker|lesson|embed|simulation|playground|exercise|operator|class|own)/i;
 
-/** “Loading…” is shown until the page has anything else. */
+/** CSS that shows “Loading…” until the app has rendered something. */
 const LOADING_STYLE =
   ".page-loading{padding-top:40vh;text-align:center}.page-loading:not(:only-child){display:none}";
 
@@ -25,14 +28,14 @@ export interface ReplayRecording {
   readonly text: string;
 }
 
-/** Returns the text of one of the page's files. Rejects with a sentence. */
+/** Returns the text of one of the page's files. An error's message is worded for the viewer. */
 export type LoadPageFile = (path: string) => Promise<string>;
 
 interface PageContent {
   readonly title: string;
   readonly hasSimulation: boolean;
   readonly mayConnect?: boolean;
-  /** HTML: the element that says what the page opens. */
+  /** The HTML of the element that tells the page what to open at its start. */
   readonly opens: string;
 }
 
@@ -48,13 +51,19 @@ export async function createReplayPage(
   return createPage({ title, hasSimulation: false, opens }, load);
 }
 
-/** `place`: the query and hash at which it opens; with neither, it opens the playground. */
+/**
+ * Builds the classroom file. `place` is the query and hash at which it opens; if that is empty, it
+ * opens the playground.
+ */
 export function createClassroomPage(place: string, load: LoadPageFile): Promise<Blob> {
   const opens = `<meta name="raftglass-classroom" content="${escapeHtml(place)}" />`;
   return createPage({ title: "Learn Raft", hasSimulation: true, opens }, load);
 }
 
-/** A daemon serves this page, which must keep all its parts when that daemon dies. */
+/**
+ * Builds the page that a daemon serves. It is a single file, so that all its parts keep working
+ * when that daemon dies.
+ */
 export function createExporterPage(load: LoadPageFile): Promise<Blob> {
   return createPage({ title: "Cluster", hasSimulation: true, mayConnect: true, opens: "" }, load);
 }
@@ -93,7 +102,10 @@ async function createPage(content: PageContent, load: LoadPageFile): Promise<Blo
   return new Blob([html.join("\n")], { type: "text/html" });
 }
 
-/** Reads a file back from a page that was built here, so that such a page can save another. */
+/**
+ * Reads one of the files embedded in a single-file page, so that such a page can save another.
+ * Undefined if the page doesn't hold that file.
+ */
 export function readPageFile(page: ParentNode, path: string): string | undefined {
   const stored = [...page.querySelectorAll<HTMLElement>("script[data-file], style[data-file]")];
   if (stored.length === 0) return undefined;
@@ -103,7 +115,10 @@ export function readPageFile(page: ParentNode, path: string): string | undefined
   return text !== undefined && path.endsWith(".js") ? (JSON.parse(text) as string) : text;
 }
 
-/** In ASCII, so that the code survives a site that declares another encoding. */
+/**
+ * Returns a script element that holds a module's code as JSON. It is pure ASCII, so that the code
+ * survives on a site that declares another encoding.
+ */
 function storedScript(path: string, code: string): string {
   const text = escapeScriptText(JSON.stringify(code)).replaceAll(
     /[^ -~]/g,
@@ -112,7 +127,7 @@ function storedScript(path: string, code: string): string {
   return `<script type="application/json" data-file="${path}">${text}</script>`;
 }
 
-/** The scripts among the files, and everything that they import statically. */
+/** Loads the scripts among `files`, and everything that they import statically. */
 async function scriptsOf(
   files: readonly string[],
   load: LoadPageFile,
@@ -130,7 +145,10 @@ async function scriptsOf(
   return found;
 }
 
-/** Imports and workers use names of the import map, because a blob has no folder. */
+/**
+ * Replaces the relative paths of imports and workers with names from the import map. Modules run
+ * from blob URLs, against which relative paths can't be resolved.
+ */
 function renameImports(code: string): string {
   return code
     .replaceAll(/(["'`])\.\/([\w.-]+\.js)\1/g, `$1${MODULE_PREFIX}$2$1`)
@@ -144,7 +162,10 @@ export function escapeHtml(text: string): string {
   return text.replaceAll(/[&<>"']/g, (sign) => `&#${sign.charCodeAt(0)};`);
 }
 
-/** Keeps JSON from ending its script element: `<` occurs only inside JSON strings. */
+/**
+ * Escapes `<`, so that JSON can't close its script element. In JSON, `<` occurs only inside
+ * strings, where the escape means the same.
+ */
 function escapeScriptText(text: string): string {
   return text.replaceAll("<", "\\u003c");
 }

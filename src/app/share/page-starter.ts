@@ -1,15 +1,18 @@
-/** The script that starts a page in one file, from the modules that the file holds as JSON texts. */
+/** The script that starts a single-file page, from the modules that the file holds as JSON. */
 
-/** A module's name in the import map has this in place of its folder. */
+/** Replaces the folder `assets/` in the module names of the import map. */
 export const MODULE_PREFIX = "raftglass/";
 
 /**
- * Modules get `blob:` addresses. A `data:` address is as long as its module, and browsers hash and
- * compare it at every import, which takes seconds. It is used only for workers, which can't start
- * from the blob of a file on the disk, and on a site whose policy refuses an empty trial blob.
+ * The script that gives each embedded module a URL, writes the import map, and loads the entry
+ * module.
  *
- * This is text, not a function, so that no bundler makes it depend on other code. Its Trusted Types
- * policy, which an exporter's header demands, never leaves the block.
+ * Modules get `blob:` URLs, because a `data:` URL is as long as its module, and browsers hash and
+ * compare it at every import, which takes seconds. `data:` is used only for workers, which can't
+ * start from a blob in a local file, and on a site whose policy blocks an empty trial blob.
+ *
+ * The script is a string, not a function, so that no bundler makes it depend on other code. Its
+ * Trusted Types policy, which an exporter's header demands, stays private to its block.
  */
 export const STARTER_SCRIPT = `{
 const { nonce, dataset: { entry } } = document.currentScript;

@@ -1,6 +1,6 @@
 /**
- * Lays out and paints the caption below a shared image: title, time of day, cluster, and the
- * legend. In its units, every image is `CAPTION_WIDTH` wide.
+ * Lays out and paints the caption below a shared image: title, state, time and source, and legend.
+ * The layout is always `CAPTION_WIDTH` wide, and is scaled to the image when painted.
  */
 import { type Point, type Size, displayText } from "../../core/base/index.ts";
 import type { Pen } from "../../core/picture/pen/pen.ts";
@@ -17,12 +17,15 @@ type Entry =
 
 export interface ImageCaption {
   readonly title: string;
-  /** “14:31:49 UTC · pfsd-1” */
+  /** The time and the source, such as “14:31:49 UTC · pfsd-1”. */
   readonly details: string;
-  /** “node-4 leads”, and in a video what happens. */
+  /** The cluster's state, such as “node-4 leads”. A video adds the latest change. */
   readonly state?: string;
   readonly legend: readonly Entry[];
-  /** State and legend have a fixed number of lines, so that all frames have the same height. */
+  /**
+   * Set for a video. State and legend then have a fixed number of lines, so that all frames have
+   * the same height.
+   */
   readonly isFilm?: true;
 }
 
@@ -31,7 +34,7 @@ interface CaptionText extends Point {
   readonly style: keyof typeof STYLES;
 }
 
-/** At the middle of its left edge. */
+/** A symbol of the legend. Its position is the middle of its left edge. */
 type CaptionSymbol = Point & Entry;
 
 interface CaptionLayout {
@@ -101,7 +104,7 @@ export function paintCaption(pen: Pen, layout: CaptionLayout, image: Size, theme
   const palette = PALETTES[theme];
   const area = { x: 0, y: 0, width: CAPTION_WIDTH };
   pen.group({ name: "caption", y: image.height, scale: image.width / CAPTION_WIDTH }, () => {
-    // A little higher than the caption, because a canvas is rounded up to whole pixels.
+    // Make the background a little taller, because a canvas's height is rounded up to whole pixels.
     pen.rect({ ...area, height: layout.height + 4 }, palette.background);
     pen.rect({ ...area, height: 1 }, palette.edge, 0.3);
     for (const { x, y, text, style } of layout.texts) {
@@ -127,7 +130,7 @@ function paintSymbol(pen: Pen, { x, y, ...entry }: CaptionSymbol, theme: ThemeNa
   }
 }
 
-/** Breaks between words where that is possible, and cuts the last line. */
+/** Wraps a text into at most `mostLines` lines, between words if possible. The rest becomes “…”. */
 function wrapped(text: string, style: CaptionText["style"], mostLines: number): readonly string[] {
   let end = 0;
   let width = 0;

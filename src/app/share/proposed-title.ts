@@ -1,4 +1,4 @@
-/** The title that is proposed for a time range: an incident in it, else who leads. */
+/** Proposes a title for a shared time range: an incident in that range, or else who leads. */
 import { LOSS_TEXTS, type NameOfUuid, isOutage } from "../../core/history/incidents/index.ts";
 import { type IncidentCard, incidentCards } from "../incidents/cards/incident-cards.ts";
 import { nodeLabel } from "../ui/controls/index.ts";
@@ -6,7 +6,7 @@ import { type Session, type AppState, leadershipSentence, describeHealth } from 
 import type { TimeRange, TimeRangeName } from "./time-range.ts";
 import { sessionTitle } from "../store/session-title.ts";
 
-/** `state`: the state that an image of the time range shows. */
+/** Returns the proposed title. `state` is the app's state at the instant that the image shows. */
 export function proposedTitle(
   state: AppState,
   session: Session,
@@ -21,14 +21,17 @@ export function proposedTitle(
   );
 }
 
-/** “node-4 went down: no leader for 3.7 s”; undefined where nothing happened. */
+/**
+ * Names the main incident of a time range, as in “node-4 went down: no leader for 3.7 s”. Undefined
+ * if the range has none.
+ */
 export function incidentTitle(
   { from, to }: TimeRange,
   cards: readonly IncidentCard[],
   nameOf: NameOfUuid,
 ): string | undefined {
   const within = cards.filter(({ begin, end = Infinity }) => begin <= to && end >= from);
-  // A node that is down alone matters less than what it caused.
+  // Prefer an outage: it matters more than the failure of the node that caused it.
   const card = within.findLast(isOutage) ?? within.at(-1);
   const [lost] =
     card?.incidents.flatMap((each) => (each.type === "leaderless" && each.lost) || []) ?? [];
@@ -36,7 +39,7 @@ export function incidentTitle(
   const { uuid, how, transferredTo } = lost;
   if (transferredTo !== undefined)
     return `${nameOf(uuid)} handed the lead to ${nameOf(transferredTo)}`;
-  // The title of an outage begins with a word of ours, not with a name.
+  // Lowercasing is safe, because an outage's title never begins with a node's name.
   const title = card.title.charAt(0).toLowerCase() + card.title.slice(1);
   return `${nameOf(uuid)} ${LOSS_TEXTS[how]}: ${title}`;
 }

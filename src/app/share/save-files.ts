@@ -1,4 +1,7 @@
-/** Creates and downloads each kind of file. Each function returns a sentence about the result. */
+/**
+ * Creates and downloads each kind of shared file. Each `save…` function returns the notice to show
+ * to the viewer.
+ */
 import { SECRETS } from "../../core/stream/protocol/index.ts";
 import { redactRecording } from "../../core/stream/recording/index.ts";
 import { START, instant, rewriteJson } from "../../core/base/index.ts";
@@ -20,11 +23,11 @@ import { type ReplayRecording, createReplayPage } from "./page-file.ts";
 import { pageFileLoader, recordedRun, saveFile } from "./saving.ts";
 import type { JobControl } from "./use-job.ts";
 
-/** Everything that a file is made of. */
+/** Everything that is needed to create a shared file: the session, and the viewer's choices. */
 export interface ShareInput {
   readonly store: AppStore;
   readonly actions: Actions;
-  /** The state that an image shows. */
+  /** Returns the app's state at the instant that an image shows. */
   readonly imageState: () => AppState;
   /** The layout of the graph on the page. */
   readonly pageLayout: () => Layout | undefined;
@@ -34,13 +37,13 @@ export interface ShareInput {
   readonly theme: ThemeName;
   readonly name: TimeRangeName;
   readonly timeRange: TimeRange;
-  /** The time range reaches up to now. */
+  /** Whether the time range follows the live view, and so ends now. */
   readonly goesOn: boolean;
   /** Quoted log lines are included. */
   readonly hasLines: boolean;
 }
 
-/** The recording with or without its log lines. */
+/** Returns the recording, with its quoted log lines removed unless `hasLines`. */
 export function applyLogLineChoice<Recording extends ReplayRecording>(
   recording: Recording,
   hasLines: boolean,
@@ -50,7 +53,10 @@ export function applyLogLineChoice<Recording extends ReplayRecording>(
     : { ...recording, text: redactRecording(recording.text, LOG_LINE_REDACTION) };
 }
 
-/** A live time range is updated only once a second, but a file has everything up to the click. */
+/**
+ * Returns the time range to save. One that follows the live view is updated only once a second, so
+ * it is extended to the moment of the click.
+ */
 function timeRangeOf({ session, timeRange, goesOn }: ShareInput): TimeRange {
   return goesOn ? { ...timeRange, to: session.liveTime() } : timeRange;
 }
@@ -66,7 +72,7 @@ export async function saveVideo(shared: ShareInput, control: JobControl): Promis
   const { store, actions, title, theme, timeRange } = shared;
   const { onProgress, signal } = control;
   const { slowMotion } = store.getState();
-  // The film needs its own composer, to see every change while the preview runs too.
+  // Give the video its own composer. It must see every change, and the preview runs meanwhile.
   const composer = createImageComposer(shared.pageLayout, { isFilm: slowMotion === undefined });
   const deps = { store, actions, title, theme, composer, onProgress };
   const film = await (slowMotion === undefined
@@ -94,7 +100,7 @@ export async function saveRecording(
   return saveFile("raftglass-stretch.ndjson", recording.text, "application/x-ndjson");
 }
 
-/** Where the browser refuses to copy the report, it is saved. */
+/** Copies the Markdown report, or downloads it as a file if the browser refuses to copy. */
 export async function copyReport(
   shared: ShareInput,
   control: JobControl,
@@ -107,7 +113,7 @@ export async function copyReport(
     : saveFile("raftglass-report.md", report, "text/markdown");
 }
 
-/** The report covers all that is open, whatever time range is chosen. */
+/** Writes the Markdown report. It covers the whole source, whichever time range is chosen. */
 async function writeReport(shared: ShareInput, control: JobControl): Promise<string | undefined> {
   const { markdownOfLogs, markdownOfRecording } = await shared.actions.loadReportWriter();
   const { logs } = shared.session;
@@ -119,7 +125,10 @@ async function writeReport(shared: ShareInput, control: JobControl): Promise<str
   return logs ? markdownOfLogs(logs, shared.hasLines) : markdownOfRecording(recording?.text ?? "");
 }
 
-/** All of a recording or a run is saved line for line; of a live cluster, what is in memory. */
+/**
+ * Returns the chosen time range as a recording. With "All", a recording or a simulation run is
+ * copied line for line. A live cluster gives only the frames that are still in memory.
+ */
 async function recordingOf(
   shared: ShareInput,
   control: JobControl,
@@ -144,7 +153,7 @@ async function storedRun(
   const run = await recordedRun(controls, control);
   if (run === undefined) return undefined;
   const stored = new StoredRecording(() => run.file);
-  // A long run begins later in its file than on the page.
+  // A long run's file leaves out its beginning, so shift its instants to match the page's.
   stored.first = instant(0 - run.from);
   return stored;
 }

@@ -23,12 +23,17 @@ export async function saveImage(
   return saveFile(name, await canvasAsPng(canvas), "image/png");
 }
 
-/** The sequence is saved as the page shows it, so its caption is of the instant in view. */
+/**
+ * Returns the app's state that an image and its caption show. The sequence diagram is saved as it
+ * is on the page, so it always gets the current state.
+ */
 export function stateOfImage({ store, imageState }: ImageDeps, kind: ImageKind): AppState {
   return kind === "sequence" ? store.getState() : imageState();
 }
 
-/** Rejects with a sentence where there is nothing to draw. */
+/**
+ * Draws an image with its caption. Rejects with a message for the viewer if there is nothing yet.
+ */
 export async function drawImage(
   canvas: HTMLCanvasElement,
   kind: ImageKind,

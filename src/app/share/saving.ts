@@ -1,11 +1,14 @@
-/** What the operator's panel and the classroom's dialog both need to save a file. */
+/** Helpers for saving files, used by both the share panel and the classroom's share dialog. */
 import { download, mayHoldBackFiles } from "../capture/file-output.ts";
 import type { PlaybackControls, RunRecording } from "../store/index.ts";
 import { shareText } from "./export.text.ts";
 import { type LoadPageFile, readPageFile } from "./page-file.ts";
 import type { JobControl } from "./use-job.ts";
 
-/** Returns a sentence that claims only what the page can know. */
+/**
+ * Downloads a file, and returns the notice to show. The notice doesn't say "Saved" if the browser
+ * may have blocked the download.
+ */
 export function saveFile(name: string, content: string | Blob, type: string): string {
   const file = typeof content === "string" ? new Blob([content], { type }) : content;
   download(name, file);
@@ -23,7 +26,9 @@ export function pageFileLoader(signal: AbortSignal): LoadPageFile {
   };
 }
 
-/** Undefined if the viewer stops it. */
+/**
+ * Turns a simulation's run into a recording. Resolves with undefined if the viewer stops the job.
+ */
 export function recordedRun(
   controls: PlaybackControls,
   { signal, onProgress }: JobControl,

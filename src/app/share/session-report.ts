@@ -12,7 +12,7 @@ import type { TimeRange } from "./time-range.ts";
 export function incidentExportOf(session: Session, timeRange: TimeRange): IncidentExport {
   const { fullEventLog, journal } = session;
   const { cluster } = journal.observer;
-  // The history takes an instant only once it is over.
+  // End just after the last message, because the history includes an instant only once it is over.
   const until = instant(Math.max(session.liveTime(), fullEventLog.lastAt + 0.001));
   const { incidents, leaderships, from, losses } = sessionHistory(session);
   const covered = coveredBy(incidents, timeRange, until);
@@ -42,7 +42,10 @@ interface Span {
   readonly end?: Instant;
 }
 
-/** Whole incidents are reported, so that no figure says less of them than was seen. */
+/**
+ * Extends a time range to cover the whole of each incident that it touches, so that no duration in
+ * the report is cut short.
+ */
 function coveredBy(incidents: readonly Span[], timeRange: TimeRange, until: Instant): TimeRange {
   let { from, to } = timeRange;
   for (const incident of incidents) {

@@ -7,7 +7,7 @@ import { VIDEO_WIDTH, evenPixels, nextFrame, recordVideo } from "./video-recorde
 
 export const FILMED_STEP_MS = 4_000;
 
-/** The page stays at its step meanwhile. `over` ends the film early. */
+/** Records the steps as a video, while the page stays at its own step. `over` ends it early. */
 export function filmSteps(
   slowMotion: SlowMotion,
   deps: FilmDeps,
@@ -26,7 +26,7 @@ export function filmSteps(
   };
   const ratio = VIDEO_WIDTH / drawStep(0, 1).width;
   canvas.width = VIDEO_WIDTH;
-  // The longest caption decides.
+  // Make the video as tall as the step with the longest caption.
   canvas.height = evenPixels(Math.max(...steps.map((_, step) => drawStep(step, ratio).height)));
   const context = canvas.getContext("2d");
   if (context === null) throw new Error("Not enough memory for a video.");
@@ -40,7 +40,8 @@ export function filmSteps(
       drawStep(step, ratio);
       const began = performance.now();
       for (let part = 0; part < 1 && !over.aborted;) {
-        // A canvas that is not drawn on gives no frames.
+        // Keep redrawing the same image, because a canvas that isn't drawn on yields no video
+        // frames.
         draw();
         onProgress((step + part) / steps.length);
         await nextFrame();

@@ -1,4 +1,4 @@
-/** Which time is shared: the marked time range, else the open incident, else the last seconds. */
+/** Works out the time ranges that can be shared, and which of them to propose. */
 import { type Instant, clamp, instant } from "../../core/base/index.ts";
 import { type IncidentGroup, mainIncident } from "../../core/history/incidents/index.ts";
 
@@ -7,7 +7,7 @@ export interface TimeRange {
   readonly to: Instant;
 }
 
-/** The first that exists is proposed. */
+/** The kinds of time range, in order of preference: the first one that is available is proposed. */
 export const TIME_RANGE_NAMES = ["marked", "incident", "recent", "all"] as const;
 export type TimeRangeName = (typeof TIME_RANGE_NAMES)[number];
 
@@ -16,7 +16,7 @@ export type TimeRanges = { readonly recent: TimeRange; readonly all: TimeRange }
 };
 
 interface TimeRangeInput {
-  /** What can be shown at all. */
+  /** The first and the last instant that the page has data for. */
   readonly first: Instant;
   readonly last: Instant;
   /** The instant in view. */
@@ -53,7 +53,10 @@ export function proposedTimeRange(timeRanges: TimeRanges): TimeRangeName {
   return TIME_RANGE_NAMES.find((name) => timeRanges[name] !== undefined) ?? "recent";
 }
 
-/** The instant for an image of an incident: `at` if it is within the incident, else one that is. */
+/**
+ * Chooses the instant for an image of an incident. That is `at` if it lies within the incident, and
+ * otherwise the incident's middle, or `last` if it is still going on.
+ */
 export function instantInIncident(group: IncidentGroup, at: Instant, last: Instant): Instant {
   if (group.begin <= at && at < (group.end ?? Infinity)) return at;
   // The title names the main incident, which may begin later than the group.

@@ -1,12 +1,12 @@
-/** Runs what takes a while: one thing at a time, with progress, and a way to stop it. */
+/** Runs slow jobs such as saving a video, one at a time, with progress and a way to stop them. */
 import { useEffect, useState } from "react";
 import { shareText } from "./export.text.ts";
 import { usePage } from "../ui/page/index.ts";
 
 export interface JobControl {
-  /** Aborted when the viewer stops it, or closes the panel. */
+  /** Aborted when the viewer stops the job, or closes the panel. */
   readonly signal: AbortSignal;
-  /** 0 to 1. */
+  /** Reports the job's progress, from 0 to 1. */
   readonly onProgress: (part: number) => void;
 }
 
@@ -19,16 +19,22 @@ interface RunningJob {
 
 export interface Jobs {
   readonly running: RunningJob | undefined;
-  /** Why the last one failed. */
+  /** Why the last job failed, if it did. */
   readonly failure: string | undefined;
-  /** `work` returns a sentence about its success; undefined if it was stopped. */
+  /**
+   * Starts a job, unless one is running. `work` returns the notice to show on success, or undefined
+   * if it was stopped. Without `texts`, the job starts without a progress bar.
+   */
   run(
     work: (control: JobControl) => Promise<string | undefined>,
     texts?: { readonly title: string; readonly stopLabel?: string },
   ): void;
 }
 
-/** `onDone` gets the sentence about a success; without it, the line above the timeline does. */
+/**
+ * Returns a job runner. A job's notice of success goes to `onDone`, or by default to the line above
+ * the timeline.
+ */
 export function useJobs(onDone?: (sentence: string) => void): Jobs {
   const { store } = usePage();
   const [running, setRunning] = useState<RunningJob | undefined>(undefined);

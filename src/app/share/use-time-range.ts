@@ -1,6 +1,7 @@
 /**
- * The time range that is shared. While the panel is open it is marked on the timeline, where its
- * ends can be dragged. What has no end yet, such as the last seconds, goes on with the live view.
+ * Tracks the time range that is shared. While the share panel is open, the range is marked on the
+ * timeline, where its ends can be dragged. A range that ends now, such as the last 10 s, follows
+ * the live view.
  */
 import { useCallback, useLayoutEffect, useState } from "react";
 import { instant } from "../../core/base/index.ts";
@@ -41,7 +42,7 @@ export function useTimeRange(session: Session): SharedTimeRange {
     (state: AppState) => chosenTimeRange({ ...state, incidentAt }, session, choice),
     [session, choice, incidentAt],
   );
-  // Once a second: the last seconds move on even while no message arrives.
+  // Sample once a second, because the last 10 s move on even while no message arrives.
   const chosen = useSampled(read, isSameChoice, undefined, nothing);
   const { name, timeRange, goesOn } = chosen;
   const mark = useCallback((marked: TimeRange) => setChoice({ name: "marked", marked }), []);
@@ -73,7 +74,7 @@ interface Choice {
 function firstChoice(state: AppState, session: Session): Choice {
   const marked = state.slowMotion ? undefined : (state.timeRange ?? state.time?.loop);
   const proposed = proposedTimeRange(currentTimeRanges(state, session, marked));
-  // In the last seconds of logs mostly nothing happened.
+  // For log files propose everything, because usually nothing happened in their last seconds.
   const isLogged = session.name.type === "recording" && session.name.isLogged === true;
   return { name: isLogged && proposed === "recent" ? "all" : proposed, marked };
 }

@@ -1,10 +1,12 @@
 /** The two ways in which browsers turn a canvas into a video, and the choice between them. */
 import { type EncodedPicture, webmFile } from "./webm-file.ts";
 
-/** An encoding records whatever is drawn on its canvas. */
+/** A video that is being encoded. It records whatever is drawn on its canvas. */
 interface Encoding {
   hasPicture(): boolean;
-  /** Rejects with a sentence. */
+  /**
+   * Stops encoding and returns the video file. Rejects if the browser has stopped the recording.
+   */
   finish(): Promise<Blob>;
 }
 
@@ -17,18 +19,20 @@ const WEBM_TYPES = ["video/webm;codecs=vp9", "video/webm;codecs=vp8", "video/web
 const FRAMES_PER_SECOND = 30;
 const BITS_PER_SECOND = 6_000_000;
 const CHUNK_MS = 100;
-/** Players can seek to key pictures. */
+/** The interval between key frames, which are the points that a player can seek to. */
 const KEY_MS = 2_000;
-/** An encoder that is further behind gets fewer pictures. */
+/** Frames are skipped while the encoder has this many waiting, so that a slow one can keep up. */
 const LONGEST_QUEUE = 2;
 const STOPPED = "The browser stopped the recording.";
 
-/** Undefined where the browser can't record any. */
+/** Chooses the video format and its encoder. Undefined if the browser can't record videos. */
 export function videoFormat(): VideoFormat | undefined {
-  // This also sets up WebKitGTK's media library, without which its VideoEncoder crashes the page.
+  // Try MediaRecorder first. Asking it also initialises WebKitGTK's media library, without which
+  // VideoEncoder crashes the page there.
   const webm = WEBM_TYPES.find(canRecord);
   if (webm !== undefined) return { name: "WebM", start: (canvas) => startRecorder(canvas, webm) };
-  // Only secure pages have it. It comes before MP4, which WebKitGTK may offer and then not record.
+  // VideoEncoder exists only on secure pages. Prefer it to MP4, which WebKitGTK may offer and then
+  // fail to record.
   if (typeof VideoEncoder !== "undefined") return { name: "WebM", start: startEncoder };
   if (!canRecord("video/mp4")) return undefined;
   return { name: "MP4", start: (canvas) => startRecorder(canvas, "video/mp4") };
@@ -53,7 +57,7 @@ function startRecorder(canvas: HTMLCanvasElement, mimeType: string): Encoding {
   });
   recorder.start(CHUNK_MS);
   return {
-    // Before the first picture nothing is written, or a single byte of the file's head.
+    // Until its first frame, the recorder writes nothing, or only one byte of the file's header.
     hasPicture: () => parts.some(({ size }) => size > 1),
     async finish() {
       recorder.stop();

@@ -3,7 +3,7 @@ import { videoFormat } from "./video-encoders.ts";
 import { withDuration } from "./webm-duration.ts";
 
 export const VIDEO_WIDTH = 1_280;
-/** A slow machine's encoder needs seconds for its first picture. */
+/** How long to wait for the encoder's first frame, which takes seconds on a slow machine. */
 const FIRST_PICTURE_MS = 20_000;
 
 interface Footage {
@@ -14,7 +14,7 @@ interface Footage {
   readonly play: () => Promise<void>;
 }
 
-/** Rejects with a sentence. */
+/** Records the canvas while `play` runs. An error's message is worded for the viewer. */
 export async function recordVideo(
   { canvas, draw, play }: Footage,
   over: AbortSignal,
@@ -24,7 +24,7 @@ export async function recordVideo(
   draw();
   const encoding = format.start(canvas);
   const began = performance.now();
-  // What plays before the encoder is ready would be missing in the video.
+  // Wait for the encoder's first frame: whatever played before it would be missing from the video.
   const isWaiting = (): boolean =>
     !encoding.hasPicture() && !over.aborted && performance.now() - began < FIRST_PICTURE_MS;
   let whole: Blob;
@@ -41,7 +41,7 @@ export async function recordVideo(
   return format.name === "WebM" ? withDuration(whole) : whole;
 }
 
-/** Encoders need an even width and height. */
+/** Rounds a length up to an even number, because encoders need an even width and height. */
 export function evenPixels(length: number): number {
   return 2 * Math.ceil(length / 2);
 }

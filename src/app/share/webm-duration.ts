@@ -1,7 +1,7 @@
 /**
- * Writes a film's duration into it. A MediaRecorder writes the head of the file before it knows how
- * long the film will be, and players can't seek without. The format: RFC 8794 (EBML), RFC 9559
- * (Matroska).
+ * Writes the duration into a WebM video. A MediaRecorder writes the file's header before it knows
+ * the duration, and players can't seek without one. The format is described in RFC 8794 (EBML) and
+ * RFC 9559 (Matroska).
  */
 export const EBML_ID = {
   head: 0x1a45dfa3,
@@ -30,7 +30,10 @@ export const EBML_ID = {
   blockGroup: 0xa0,
   block: 0xa1,
 } as const;
-/** Their content is read as if it followed them, because their length may be unknown. */
+/**
+ * The elements that the parser steps into instead of skipping, because their length may be unknown.
+ * Their children are yielded as if they were siblings.
+ */
 const CONTAINERS: ReadonlySet<number> = new Set([
   EBML_ID.segment,
   EBML_ID.cluster,
@@ -43,13 +46,16 @@ const LAST_PICTURE_MS = 33;
 interface EbmlElement {
   readonly id: number;
   readonly begin: number;
-  /** Where its content begins. */
+  /** The byte offset at which the element's content begins. */
   readonly content: number;
-  /** Infinity where its length is unknown. */
+  /** The byte offset at which the element ends; Infinity if its length is unknown. */
   readonly end: number;
 }
 
-/** Returns the same film if it has another structure than those of a MediaRecorder. */
+/**
+ * Returns the video with its duration set, or unchanged if it isn't laid out like a
+ * MediaRecorder's.
+ */
 export async function withDuration(film: Blob): Promise<Blob> {
   const bytes = new Uint8Array(await film.arrayBuffer());
   const { info, lastTime } = readFilm(bytes);
@@ -59,31 +65,32 @@ export async function withDuration(film: Blob): Promise<Blob> {
     .map(({ begin, end }) => bytes.slice(begin, end));
   const duration = new DataView(new ArrayBuffer(11));
   duration.setUint16(0, EBML_ID.duration);
-  // The length of what follows: a number of 8 bytes.
+  // 0x88 is the EBML size 8: the value that follows is a float of 8 bytes.
   duration.setUint8(2, 0x88);
   duration.setFloat64(3, lastTime + LAST_PICTURE_MS);
   const length = rest.reduce((sum, { byteLength }) => sum + byteLength, duration.byteLength);
   const head = new DataView(new ArrayBuffer(8));
   head.setUint32(0, EBML_ID.info);
-  // The length in 4 bytes, of which the first bits say so.
+  // Write the length as an EBML size of 4 bytes, which the leading bits 0001 announce.
   head.setUint32(4, 0x10000000 + length);
   const parts = [film.slice(0, info.begin), head, duration, ...rest, film.slice(info.end)];
   return new Blob(parts, { type: film.type });
 }
 
-/** Finds the head, and the time of the last picture in milliseconds. */
+/** Finds the Info element, and the time of the last frame in milliseconds. */
 function readFilm(bytes: Uint8Array): { info?: EbmlElement; lastTime?: number } {
   let info: EbmlElement | undefined;
   let clusterTime = 0;
   let lastTime = -1;
   for (const element of elementsIn(bytes, 0, bytes.length)) {
     const { id, content, end } = element;
-    // Positions or a length that a longer head would make wrong.
+    // Give up if the file stores offsets or a total length: a longer header would make them wrong.
     if (id === EBML_ID.seekHead || (id === EBML_ID.segment && end !== Infinity)) return {};
     if (id === EBML_ID.info) info = element;
     if (id === EBML_ID.clusterTime) clusterTime = numberIn(bytes, content, end);
     if (id !== EBML_ID.simpleBlock && id !== EBML_ID.block) continue;
-    // After the track's number: the time since the cluster's, which may be negative.
+    // A block begins with its track's number. Then comes its time relative to the WebM cluster, as
+    // a signed 16-bit number.
     const at = content + lengthOfNumber(bytes[content] ?? 0);
     const since = (((bytes[at] ?? 0) << 24) >> 16) + (bytes[at + 1] ?? 0);
     lastTime = Math.max(lastTime, clusterTime + since);
@@ -98,7 +105,7 @@ function* elementsIn(bytes: Uint8Array, from: number, to: number): Generator<Ebm
     const sizeLength = lengthOfNumber(bytes[sizeAt] ?? 0);
     const content = sizeAt + sizeLength;
     if (idLength > 4 || sizeLength > 8 || content > to) return;
-    // The first bits tell the length: they belong to an ID, but not to a size.
+    // A number's leading bits give its length. They are part of an ID's value, but not of a size's.
     const id = numberIn(bytes, begin, sizeAt);
     const first = (bytes[sizeAt] ?? 0) - (0x100 >> sizeLength);
     const size = numberIn(bytes, sizeAt + 1, content, first);
@@ -109,7 +116,7 @@ function* elementsIn(bytes: Uint8Array, from: number, to: number): Generator<Ebm
   }
 }
 
-/** How many bytes a number has, by its first one. */
+/** Returns the length in bytes of an EBML number, from the leading zeros of its first byte. */
 function lengthOfNumber(first: number): number {
   return Math.clz32(first) - 23;
 }

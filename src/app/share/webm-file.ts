@@ -13,10 +13,12 @@ type Parts = readonly Uint8Array<ArrayBuffer>[];
 const UNKNOWN_LENGTH = 0xff;
 const FIRST_TRACK = 0x81;
 const KEY_FLAG = 0x80;
-/** A block's time since that of its cluster has 16 bits with a sign. */
+/**
+ * The longest span of a WebM cluster, because a block's time within it is a signed 16-bit number.
+ */
 const CLUSTER_MS = 0x7fff;
 
-/** Like a MediaRecorder's file, it has no duration yet. */
+/** Builds the WebM file. Like a MediaRecorder's, it has no duration: `withDuration` adds that. */
 export function webmFile(pictures: readonly EncodedPicture[], { width, height }: Size): Blob {
   const clusters: { readonly ms: number; readonly blocks: Parts[] }[] = [];
   for (const { ms, isKey, bytes } of pictures) {
@@ -55,7 +57,7 @@ export function webmFile(pictures: readonly EncodedPicture[], { width, height }:
 function element(id: number, ...children: readonly Parts[]): Parts {
   const content = children.flat();
   const length = content.reduce((sum, part) => sum + part.length, 0);
-  // The length takes 4 bytes, of which the first bits say so.
+  // Write the length as an EBML size of 4 bytes, which the leading bits 0001 announce.
   return [bigEndian(id, 4 - (Math.clz32(id) >> 3)), bigEndian(0x10000000 + length, 4), ...content];
 }
 

@@ -1,4 +1,4 @@
-/** An example of a cluster, for the start page: who leads, who is down, and what flies. */
+/** A static drawing of a cluster for the start page, with a leader, a dead node and heartbeats. */
 import { type Point, distance } from "../../core/base/index.ts";
 import { startText } from "./start.text.ts";
 

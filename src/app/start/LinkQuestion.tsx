@@ -10,7 +10,7 @@ import { Button } from "../ui/controls/index.ts";
 const { link } = startText;
 const URL_LENGTH = 200;
 
-/** While something is open. */
+/** Shows the question in a dialog, for when a source is already open. */
 export function LinkQuestionDialog({ url }: { url: string }) {
   const actions = useActions();
   return (
@@ -24,12 +24,12 @@ export function LinkQuestion({ url }: { url: string }) {
   const actions = useActions();
   const title = useId();
   const isRecording = url.startsWith("http");
-  // Each is shortened by itself, so that a long address can't hide the next one.
+  // Shorten each address separately, so that a long one can't hide the next.
   const addresses = isRecording ? [url] : splitAddresses(withoutToken(url));
   const shown = addresses.map((address) => displayText(address, URL_LENGTH)).join(", ");
   const { action, warning, accept } = isRecording ? link.recording : link.exporter;
   const decline = useRef<HTMLButtonElement>(null);
-  // So that Enter, pressed by mistake, connects to nothing.
+  // Focus “Not now”, so that pressing Enter by mistake connects to nothing.
   useEffect(() => decline.current?.focus(), []);
   return (
     <section className="question" aria-labelledby={title}>

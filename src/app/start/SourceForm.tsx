@@ -10,12 +10,13 @@ import { startText } from "./start.text.ts";
 import { LastSession } from "../capture/LastSession.tsx";
 
 const { recording, simulation, lesson } = startText;
-/** A page that was saved as one file may connect to nothing. */
+/** False in a page that was saved as a single file, whose security policy forbids connections. */
 const mayConnect = document.querySelector("style[data-file]") === null;
 
 export function SourceForm({ onOpened }: { onOpened: () => void }) {
   const actions = useActions();
-  // The buttons stay enabled: a disabled one would lose the focus that the opened source gets.
+  // While something opens, the buttons ignore clicks but are not `disabled`. A disabled button
+  // would lose the focus, which it has to pass on to the opened source.
   const [isOpening, setOpening] = useState(false);
   const open = async (action: () => Promise<void>): Promise<void> => {
     if (isOpening) return;
@@ -112,7 +113,7 @@ export function RecordingPicker({ onOpened }: { onOpened: () => void }) {
         aria-label={startText.recording.input}
         onChange={(event) => {
           void open(openedFiles(event.target.files ?? []));
-          // Otherwise choosing the same file again would be no change.
+          // Reset the input, or choosing the same file again would fire no change event.
           event.target.value = "";
         }}
       />

@@ -14,7 +14,10 @@ import { SourceForm } from "./SourceForm.tsx";
 import { ClusterPreview } from "./ClusterPreview.tsx";
 import type { Theme } from "../store/index.ts";
 
-/** The workbench replaces this page by itself once a source is open. */
+/**
+ * The `onOpened` callback has nothing to do: the main view replaces this page once a source is
+ * open.
+ */
 const doNothing = (): void => {};
 
 export function StartPage({ onHelp }: { onHelp: () => void }) {
@@ -62,7 +65,7 @@ export function StartPage({ onHelp }: { onHelp: () => void }) {
 
 const NEXT: Readonly<Record<Theme, Theme>> = { system: "light", light: "dark", dark: "system" };
 
-/** Switches the theme: as the system, light, dark. */
+/** A button that cycles through the themes: system, light, dark. */
 function ThemeButton() {
   const theme = useAppStore((state) => state.theme);
   const actions = useActions();

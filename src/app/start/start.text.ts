@@ -6,7 +6,7 @@ export const startText = {
     `Theme: ${themes[theme]}. Change to ${themes[next]}`,
   headline: "See your Raft cluster at work",
   introduction: "Who leads, what the nodes tell each other, and why the leader changed.",
-  /** The picture beside the choices. */
+  /** Texts of the example cluster that is drawn on the start page. */
   example: {
     description: "Example: node-4 leads, node-5 is down",
     node: (number: number) => `node-${number}`,
@@ -41,7 +41,7 @@ export const startText = {
     start: "Start lesson 1",
   },
   lessons: "Contents",
-  /** A link wants the page to open something from another server. */
+  /** Texts of the question that is asked before a link opens something from another server. */
   link: {
     dialog: "Another source",
     question: "A link wants to",

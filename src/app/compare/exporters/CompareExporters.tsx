@@ -22,7 +22,7 @@ export function CompareExporters() {
   );
   const isPast = useAppStore((state) => state.time !== undefined);
   if (url === undefined) return null;
-  // The section stays as it is when another exporter takes over.
+  // Key by the first exporter, so that the section keeps its state when another one takes over.
   const first = firstUrl ?? url;
   return <ComparisonSection key={first} url={url} firstUrl={first} isPast={isPast} />;
 }
@@ -35,7 +35,7 @@ interface SectionProps {
 
 function ComparisonSection({ url, firstUrl, isPast }: SectionProps) {
   const { urls: chosen, requested } = useStore(exporterChoice);
-  // One of them may have taken over.
+  // Leave out the watched exporter: after a failover it may be one of the chosen ones.
   const urls = useMemo(() => chosen.filter((other) => withoutToken(other) !== url), [chosen, url]);
   const exporters = useAppStore(({ session }) => session?.exporters);
   const [isOpen, setOpen] = useState(urls.length + requested.length > 0);

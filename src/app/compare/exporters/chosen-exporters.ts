@@ -8,15 +8,15 @@ import { readAddress, updateAddress } from "../../browser/index.ts";
 import { parseExporter, withoutToken } from "../../sources/index.ts";
 
 interface ExporterChoice {
-  /** May contain a token. */
+  /** The URLs of the exporters that are being compared. They may contain a secret token. */
   readonly urls: readonly string[];
-  /** From a link; the viewer has not agreed yet. */
+  /** The exporters that a link asks for. The viewer has not agreed to connect to them yet. */
   readonly requested: readonly string[];
   /** The exporter of the page's own source. */
   readonly ownUrl: string | undefined;
 }
 
-/** A link may hold anything, of any length. */
+/** How many characters of `?compare=` are read, because a link can be of any length. */
 const MAX_LENGTH = 4_000;
 const OTHER_EXPORTERS_LIMIT = 8;
 
@@ -26,7 +26,7 @@ export const exporterChoice = createStore<ExporterChoice>()(() => ({
   ownUrl: undefined,
 }));
 
-/** The exporters in the page's address, without those that are not valid. */
+/** Returns the valid exporters that the page's URL lists in `?compare=`. */
 function requestedExporters(): readonly string[] {
   const text = readAddress().compare ?? "";
   let urls: readonly string[] = [];
@@ -37,7 +37,7 @@ function requestedExporters(): readonly string[] {
   return urls;
 }
 
-/** Ends the comparison when the page's own source changes. */
+/** Notes which exporter the page shows. A change to another one ends the comparison. */
 export function setOwnExporter(url: string): void {
   const { ownUrl } = exporterChoice.getState();
   if (ownUrl === url) return;
@@ -56,7 +56,7 @@ export function removeExporter(url: string): void {
   setExporters(exporterChoice.getState().urls.filter((other) => other !== url));
 }
 
-/** Answers the link's question, too. */
+/** Sets the exporters to compare with, also in the page's URL, and dismisses a link's request. */
 export function setExporters(urls: readonly string[]): void {
   exporterChoice.setState({ urls, requested: [] });
   updateAddress({ compare: urls.map(withoutToken).join(",") || undefined });

@@ -16,10 +16,13 @@ import { type Connection, describeConnection } from "../../store/index.ts";
 export class OtherExporters {
   readonly #shared: ClusterExporters | undefined;
   #list: readonly OtherExporter[] = [];
-  /** The watched exporter's own view, since the page shows the merged one. */
+  /**
+   * What the page's own exporter reports by itself. The store can't supply that, because its
+   * cluster may be merged from several exporters.
+   */
   watched: OtherExporter | undefined;
 
-  /** `shared`: the connections that the page's source has to them. */
+  /** `shared` holds the connections of the page's source, which are reused for the comparison. */
   constructor(shared: ClusterExporters | undefined) {
     this.#shared = shared;
   }
@@ -47,9 +50,9 @@ export class OtherExporters {
   }
 }
 
-/** One of them: its connection, and the cluster as it reports it. */
+/** One compared exporter: its connection, and the cluster as that exporter reports it. */
 export class OtherExporter implements Sink {
-  /** May have a secret token: never display it. */
+  /** The exporter's URL. It may contain a secret token, so never display it. */
   readonly url: string;
   readonly #decoder = new FrameDecoder();
   readonly #observer = new Observer<SourceStatus>();
@@ -81,7 +84,7 @@ export class OtherExporter implements Sink {
   }
 
   onCut(): void {
-    // Only a simulation goes back in time.
+    // Nothing to do: an exporter never takes back frames that it has sent.
   }
 
   get cluster(): Cluster {

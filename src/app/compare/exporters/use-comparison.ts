@@ -12,18 +12,18 @@ import { type OtherExporter, OtherExporters } from "./other-exporters.ts";
 import { type Connection, type AppState, connectionOf } from "../../store/index.ts";
 import { usePage, useAppStore } from "../../ui/page/index.ts";
 
-/** More nodes than these are only counted. */
+/** At most this many nodes are compared. The rest are only counted. */
 const NODES_LIMIT = 100;
 const COMPARE_EVERY_MS = 250;
 
 export interface ExporterColumn {
-  /** Empty for the exporter of the page's own source. */
+  /** The exporter's URL; empty in the column of the page's own source. */
   readonly url: string;
   readonly exporter: OtherExporter | undefined;
   readonly connection: Connection;
-  /** Its reports are current, and about this cluster. */
+  /** Whether the exporter's reports are current, and are about the page's cluster. */
   readonly isLive: boolean;
-  /** None of its nodes is in the page's cluster. */
+  /** Whether the exporter reports another cluster, with no node in common with the page's. */
   readonly isOtherCluster: boolean;
 }
 

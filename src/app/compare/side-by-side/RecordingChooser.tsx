@@ -1,4 +1,4 @@
-/** Chooses the second recording; shown in its pane until there is one. */
+/** Lets the viewer choose the second recording. It fills pane B until a recording is open there. */
 import { useMemo } from "react";
 import { useStore } from "zustand";
 import type { PaneApp } from "../../store/index.ts";
@@ -9,7 +9,7 @@ import { ChoiceButton } from "../../ui/controls/index.ts";
 import { LinkQuestion, RecordingPicker } from "../../start/index.ts";
 import { PaneError } from "./RecordingPane.tsx";
 
-/** The pane stays as it is: it shows the recording by itself. */
+/** The `onOpened` callback has nothing to do: the pane shows the recording once it is open. */
 const ignore = (): void => undefined;
 
 export function RecordingChooser({ pane }: { pane: PaneApp }) {

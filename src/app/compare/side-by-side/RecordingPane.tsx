@@ -70,7 +70,7 @@ export function RecordingPane(props: { letter: "A" | "B"; pane: PaneApp; pair: R
   );
 }
 
-/** The time of day, as in the servers' logs; nothing if the recording has none. */
+/** Shows the playhead's time of day, as in the servers' logs; nothing if the recording has none. */
 function TimeOfDay(props: { letter: "A" | "B"; pair: RecordingPair; pane: PaneApp }) {
   const { letter, pair, pane } = props;
   const at = useStore(pair.state, ({ spots }) => spots[letter === "A" ? 0 : 1].at);
@@ -85,7 +85,7 @@ function TimeOfDay(props: { letter: "A" | "B"; pair: RecordingPair; pane: PaneAp
   );
 }
 
-/** The instant on the recording's own clock. */
+/** Shows the playhead's position on this recording's own clock. */
 function OwnClock({ letter, pair }: { letter: "A" | "B"; pair: RecordingPair }) {
   const at = useStore(pair.state, ({ spots }) => spots[letter === "A" ? 0 : 1].at);
   return (
@@ -124,7 +124,7 @@ function healthIn(state: AppState): {
   return health.age === "" ? line : { ...line, lastKnown: leadershipSentence(health) };
 }
 
-/** As many nodes as are compared. */
+/** The most nodes that are listed for screen readers. It is also the most that are compared. */
 const NODE_LIMIT = 200;
 
 /** The nodes and their statuses as a list, for screen readers. */
@@ -149,7 +149,7 @@ function PaneNodes({ letter, pane: { store } }: { letter: "A" | "B"; pane: PaneA
   );
 }
 
-/** The nodes that came first, sorted by name. */
+/** Returns the first `NODE_LIMIT` nodes of the cluster, sorted by name. */
 function firstOf({ nodes }: Cluster) {
   return [...nodes.values()]
     .slice(0, NODE_LIMIT)

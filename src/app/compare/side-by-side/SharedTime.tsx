@@ -1,4 +1,4 @@
-/** The time of both recordings: the page's transport, clock, keys and timeline. */
+/** The playback buttons, clock, keys and timeline that move both recordings together. */
 import { useCallback, useEffect, useMemo, useRef } from "react";
 import { useStore } from "zustand";
 import { displayText, requireValue } from "../../../core/base/index.ts";
@@ -22,14 +22,17 @@ const NAME_LENGTH = 80;
 
 const letterOf = ({ recording }: TimeMarker): string => recording ?? "•";
 
-/** The page's context must hold the pair's store and actions. */
+/**
+ * Renders the shared playback controls. They are the page's usual components, so this must be
+ * inside a `PageProvider` with the pair's store and actions.
+ */
 export function SharedTime({ pair, a }: { pair: RecordingPair; a: PaneApp }) {
   const row = useRef<HTMLDivElement>(null);
   const fitting = useFittingControls(row);
   const { controls, enqueue } = useTimeControls();
   const focus = useCallback((target: HTMLElement) => {
     if (row.current?.closest("dialog")?.contains(target) !== true) return undefined;
-    // In a graph the arrow keys select nodes.
+    // Tell a graph from the controls: in a graph, arrow keys select nodes instead of seeking.
     return target.matches(".stage-host") ? "picture" : "controls";
   }, []);
   const onOtherKey = useCallback(
@@ -41,7 +44,7 @@ export function SharedTime({ pair, a }: { pair: RecordingPair; a: PaneApp }) {
     [pair],
   );
   useTimeKeys(focus, controls, onOtherKey);
-  // The chooser of the second recording had the focus, and is gone.
+  // Focus the play button, because the chooser of recording B had the focus and is now gone.
   useEffect(() => row.current?.querySelector<HTMLElement>(".play")?.focus(), []);
   return (
     <>
@@ -59,7 +62,7 @@ export function SharedTime({ pair, a }: { pair: RecordingPair; a: PaneApp }) {
   );
 }
 
-/** Steps from marker to marker, and names those at the playhead. */
+/** Buttons to the previous and the next marker, and the names of the markers at the playhead. */
 function MarkerRow({ pair, controls }: { pair: RecordingPair; controls: TimeControls }) {
   const { store } = usePage();
   const markers = useAppStore((state) => state.markers);
@@ -93,7 +96,10 @@ function MarkerRow({ pair, controls }: { pair: RecordingPair; controls: TimeCont
   );
 }
 
-/** The timeline of A, whose clock both share, from the earlier beginning to the later end. */
+/**
+ * The shared timeline. It shows recording A on A's clock, but spans both recordings, from the
+ * earlier beginning to the later end.
+ */
 function SharedTimeline({
   pair,
   a,
@@ -119,7 +125,8 @@ function SharedTimeline({
     [store, session, format, pair, from, to],
   );
   const { host, stage } = useTimelineStage({ session, source, enqueue });
-  // The timeline's own keys are for a selection. Without one, Esc closes the dialog.
+  // Esc clears the time range that is selected on the timeline. If there is none, keep the key from
+  // the timeline, so that it closes the dialog.
   const hasTimeRange = useAppStore((state) => state.timeRange !== undefined);
   const keepEscape = (event: Pick<KeyboardEvent, "key" | "stopPropagation">): void => {
     if (event.key === "Escape" && !hasTimeRange) event.stopPropagation();

@@ -113,14 +113,17 @@ function ComparedRecordings(props: { pair: RecordingPair; panes: readonly [PaneA
   );
 }
 
-/** The page as its transport and timeline see it in the dialog: they move both recordings. */
+/**
+ * Returns the page context for the dialog's playback controls and timeline, with actions that move
+ * both recordings.
+ */
 function pageOf(pair: RecordingPair, page: PageContextValue): PageContextValue {
   const actions: Actions = {
     ...page.actions,
     openPlayhead: () => Promise.resolve(pair),
     seek: (at) => Promise.resolve(pair.seek(at)),
     goLive: () => pair.goLive(),
-    // The dialog has no cards.
+    // The dialog has no incident cards to open.
     openIncident: () => undefined,
   };
   return { ...page, store: pair.store, actions };

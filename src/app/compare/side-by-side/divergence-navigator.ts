@@ -1,4 +1,7 @@
-/** Goes to the next or previous instant at which two recordings begin to differ or to agree. */
+/**
+ * Seeks to the next or previous divergence: an instant at which two recordings begin to differ or
+ * to agree.
+ */
 import { type Instant, firstIndexWhere } from "../../../core/base/index.ts";
 import type { Cluster } from "../../../core/stream/cluster/index.ts";
 import {
@@ -11,12 +14,12 @@ import {
 import type { SourceStatus } from "../../sources/index.ts";
 
 export type DivergenceView =
-  /** The recordings are being compared; `percent`: a whole number. */
+  /** The recordings are being compared. `percent` is the progress, as a whole number. */
   | { readonly type: "looking"; readonly percent: number }
   /** A recording is still being read or not aligned yet; the search starts after that. */
   | { readonly type: "unready" }
   | { readonly type: "there"; readonly nth: number; readonly of: number; readonly text: string }
-  /** There is none in that direction; `of`: the total. */
+  /** There is no divergence in the direction `by`. `of` is the total number of divergences. */
   | { readonly type: "none"; readonly by: 1 | -1; readonly of: number };
 
 export interface DivergenceDeps {
@@ -43,7 +46,7 @@ export class DivergenceNavigator {
     this.#scheduler = scheduler;
   }
 
-  /** Goes there at once, or as soon as the recordings have been compared. */
+  /** Seeks to the next (`by` 1) or previous divergence, as soon as the search has finished. */
   step(by: 1 | -1): void {
     this.#direction = by;
     const both = this.#deps.recordings();
@@ -60,14 +63,14 @@ export class DivergenceNavigator {
     this.#update();
   }
 
-  /** Tries a step again that came before both recordings were ready. */
+  /** Repeats a `step` that was requested before both recordings were ready. */
   retryStep(): void {
     const by = this.#direction;
     if (by === undefined || this.view?.type !== "unready") return;
     if (this.#deps.recordings() !== undefined) this.step(by);
   }
 
-  /** Drops the step and its text, because the viewer has gone to another instant. */
+  /** Cancels a pending `step` and clears its result, because the playhead has moved elsewhere. */
   cancelStep(): void {
     this.#direction = undefined;
     this.view = undefined;
@@ -106,7 +109,7 @@ export class DivergenceNavigator {
   }
 }
 
-/** Half of an animation frame: the other half is for the picture. */
+/** How long the search runs at a time: half an animation frame, leaving the rest for drawing. */
 const SLICE_MS = 8;
 
 export interface SliceScheduler {
@@ -123,8 +126,8 @@ export const pageScheduler: SliceScheduler = {
 };
 
 /**
- * Finds all of those instants. It starts when the viewer asks for the first one, and works in
- * slices of `SLICE_MS`, so that no frame is late.
+ * Finds every instant at which the two recordings begin to differ or to agree. It works in slices
+ * of `SLICE_MS`, so that the animation stays smooth.
  */
 export class DivergenceFinder {
   readonly #search: DifferenceSearch<SourceStatus>;
@@ -132,7 +135,7 @@ export class DivergenceFinder {
   readonly #onProgress: () => void;
   #stop: (() => void) | undefined;
 
-  /** `onProgress`: called after each slice, never before the constructor has returned. */
+  /** Starts the search. `onProgress` is called after each slice, never from the constructor. */
   constructor(
     both: readonly [ComparedRecording<SourceStatus>, ComparedRecording<SourceStatus>],
     shiftMs: number,
@@ -149,7 +152,7 @@ export class DivergenceFinder {
     return this.#search.isDone;
   }
 
-  /** 0 to 1. */
+  /** How far the search has come, from 0 to 1. */
   get progress(): number {
     return this.#search.progress;
   }
@@ -184,7 +187,7 @@ export class DivergenceFinder {
 
   #slice(): void {
     const end = this.#scheduler.now() + SLICE_MS;
-    // The clock is read after each change, because one change may affect thousands of nodes.
+    // Check the clock after every change, because a single change may affect thousands of nodes.
     this.#search.read(() => this.#scheduler.now() >= end);
     if (!this.isDone) this.#goOn();
     this.#onProgress();

@@ -13,7 +13,7 @@ import type { Cluster } from "../../../core/stream/cluster/index.ts";
 
 export interface PairView {
   readonly at: Instant;
-  /** The earlier beginning, and the later end. */
+  /** The range that covers both recordings, from the earlier beginning to the later end. */
   readonly from: Instant;
   readonly to: Instant;
   readonly divergence: DivergenceView | undefined;
@@ -38,14 +38,20 @@ export const INITIAL_PAIR_VIEW: PairView = {
 
 type PairDifferences =
   | { readonly type: "same" | "strangers" }
-  /** These recordings have no state: they have not begun, are over, or lost the connection. */
+  /**
+   * The listed recordings have no state at this instant: they have not begun, are over, or had lost
+   * the connection.
+   */
   | { readonly type: "silent"; readonly panes: readonly ("A" | "B")[] }
   | { readonly type: "differ"; readonly texts: readonly string[] };
 
 /** Nodes beyond this number are counted, but not compared. */
 const NODES_LIMIT = 200;
 
-/** `undefined`: the recording has no cluster at this instant. */
+/**
+ * Compares the two recordings' clusters at one instant. An argument is `undefined` if that
+ * recording has no cluster then.
+ */
 export function summarizeDifferences(
   a: Cluster | undefined,
   b: Cluster | undefined,

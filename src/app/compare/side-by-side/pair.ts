@@ -23,7 +23,7 @@ const SUMMARY_MS = 200;
 /** While a recording is being read, the pair is updated this often. */
 const READING_MS = 250;
 const SHIFT_LIMIT_MS = 604_800_000;
-/** For each recording. */
+/** The most markers that are taken from each recording. */
 const MARKERS_LIMIT = 1_000;
 
 type PairTicker = Omit<Ticker, "runNow">;
@@ -42,23 +42,28 @@ const PAGE_TIMERS: PairTimers = {
 
 export class RecordingPair extends ClockPlayhead {
   readonly state;
-  /** What the page's transport needs: a session that spans both recordings, and their markers. */
+  /**
+   * A store for the shared playback controls. It holds a session that spans both recordings, and
+   * the markers of both.
+   */
   readonly store: AppStore;
   readonly #panes: readonly [PaneApp, PaneApp];
   readonly #makeTicker: PairTimers["makeTicker"];
   readonly #divergences: DivergenceNavigator;
   readonly #a: Pane;
   #b: Pane | undefined;
-  /** The shift that the viewer has set; undefined for the computed one. */
+  /** How long after A recording B begins, as set by the viewer; undefined to compute it. */
   #chosenShift: number | undefined;
-  /** Undefined while the pair is closed. */
+  /** Schedules the animation frames. Undefined while the pair is closed. */
   #ticker: PairTicker | undefined;
   #closers: readonly (() => void)[] = [];
   #summaryAt = -Infinity;
-  /** What the markers were last gathered from. */
+  /**
+   * The inputs of the last `#gatherMarkers`, so that it can skip its work if they are unchanged.
+   */
   #markerSources: readonly unknown[] | undefined;
 
-  /** `session`: recording A. B is used as soon as it is open in its pane. */
+  /** `session` is recording A. Recording B is attached as soon as it is open in its pane. */
   constructor(
     panes: readonly [PaneApp, PaneApp],
     session: Session,
@@ -84,7 +89,8 @@ export class RecordingPair extends ClockPlayhead {
   open(): void {
     const { store } = this.#panes[1];
     this.#ticker = this.#makeTicker(() => this.#frame());
-    // The code that opens B starts to play it: the pair takes over after that.
+    // Attach B in a microtask. The code that opens B also starts playing it, and the pair must take
+    // over after that.
     const listen = store.subscribe(({ session }, before) => {
       if (session?.name !== before.session?.name) queueMicrotask(() => this.#attachSecond());
     });
@@ -109,7 +115,8 @@ export class RecordingPair extends ClockPlayhead {
   }
 
   publish(): number {
-    // A pane must not move the clock between its frame and the other's: `#frame` updates both.
+    // Do nothing when a pane asks for an update: moving the clock here would show the two panes at
+    // different instants. `#frame` updates both together.
     return Infinity;
   }
 
@@ -162,7 +169,10 @@ export class RecordingPair extends ClockPlayhead {
     return alignmentOf(this.#a.span, (this.#b ?? this.#a).span);
   }
 
-  /** Undefined while the alignment is not settled, so that B does not jump later. */
+  /**
+   * How long after A recording B begins. Undefined until the alignment is final, so that B does not
+   * jump later.
+   */
   get #shift(): number | undefined {
     const { by, shiftMs } = this.#alignment;
     return this.#b === undefined || by === "unsettled" ? undefined : shiftMs;
@@ -176,7 +186,7 @@ export class RecordingPair extends ClockPlayhead {
     return sharedRange(this.clock.at, this.#a, this.#b, this.#shift);
   }
 
-  /** The nearer step of the two recordings. */
+  /** Returns the nearest message or change in either recording, in the direction `by`. */
   protected nextStep(by: 1 | -1, to: StepUnit): Instant | undefined {
     const { at } = this.clock;
     const shift = this.#shift;
@@ -189,19 +199,20 @@ export class RecordingPair extends ClockPlayhead {
 
   protected advance(): void {
     const end = this.clock.advance(this.wall(), this.range);
-    // The end still moves while a recording is being read; the beginning does not.
+    // Pause at either end of the range, except at the end of a recording that is still loading.
     if (end === "from" || (end === "to" && this.#isRead)) this.clock.pause();
   }
 
   protected show(): void {
     if (this.#ticker === undefined) return;
-    // Before the panes request their frames, so that the clock comes first in each one.
+    // Request our animation frame before the panes request theirs, so that the clock advances
+    // before they draw.
     if (this.clock.isPlaying || !this.#isRead) this.#ticker.request();
     this.#summaryAt = -Infinity;
     this.#update();
   }
 
-  /** Returns whether another frame is needed at once. */
+  /** Runs one animation frame. Returns whether another is needed at once. */
   #frame(): boolean {
     this.#update();
     this.#divergences.retryStep();
@@ -238,7 +249,8 @@ export class RecordingPair extends ClockPlayhead {
     const { at, isPlaying: playing, speed, loop } = this.clock;
     const controlled = { playing, speed, loop, from: this.range.from };
     const ofA = this.#panes[0].store.getState().time;
-    // While playing, the transport's clock ticks by itself; while paused, it has to be woken.
+    // While playing, the displayed clock updates itself. While paused, it updates only when the
+    // store changes, so a move has to be published.
     const shown = this.state.getState();
     const hasMoved = !playing && (at !== shown.at || this.range.to !== shown.to);
     if (ofA !== undefined && (hasMoved || hasDifference(controlled, this.store.getState().time))) {

@@ -22,7 +22,10 @@ import {
 } from "../../store/index.ts";
 import { PlayheadState } from "../../playback/index.ts";
 
-/** Half of a recording's resolution: compensates for rounding when an instant is shifted. */
+/**
+ * Half the resolution of a recording's timestamps. It is added to an instant to make up for
+ * rounding errors from shifting between the two clocks.
+ */
 const GRAIN_MS = 0.000_5;
 
 export class Pane {
@@ -39,7 +42,7 @@ export class Pane {
     this.#past = new PlayheadState(this.#live);
   }
 
-  /** Puts the session into the pane's store. `both`: the playhead that moves both panes. */
+  /** Puts the session into the pane's store, with `both` as the playhead that moves both panes. */
   enter(both: Playhead): void {
     this.#store.getState().showSession({
       ...this.#live,
@@ -74,7 +77,7 @@ export class Pane {
     };
   }
 
-  /** Its journal, for comparing the recordings as a whole. */
+  /** The recording's journal and range, for comparing the two recordings from start to end. */
   get received(): ComparedRecording<SourceStatus> {
     return { journal: this.#live.journal, from: this.from, to: this.to };
   }
@@ -89,7 +92,10 @@ export class Pane {
     return greyed ? undefined : cluster;
   }
 
-  /** `at`: on the recording's own clock; undefined while it is not aligned. */
+  /**
+   * Shows the recording at `at`, on its own clock, and returns where that instant lies in it. `at`
+   * is undefined until the recording is aligned.
+   */
   show(at: number | undefined, isPlaying: boolean, speed: number): LocatedInstant {
     const spot: LocatedInstant =
       at === undefined
@@ -133,8 +139,8 @@ interface RecordingRange {
 }
 
 /**
- * The range of the common clock. Its end waits for a recording that is still being read.
- * `shift` is undefined until B is aligned.
+ * Returns the range of the shared clock, which covers both recordings. While one is still loading,
+ * the range ends where that one has got to. `shift` is undefined until B is aligned.
  */
 export function sharedRange(
   at: Instant,

@@ -12,7 +12,7 @@ export const sideBySideText = {
   recording: (letter: Letter) => `Recording ${letter}`,
   graph: (letter: Letter) => `Cluster graph of ${letter}`,
   graphRole: "graph",
-  /** Keys are between backticks. */
+  /** A hint about the graph's keys. Words between backticks are shown as keys. */
   keys: "`arrows` select a node",
   clock: (letter: Letter) => `Time of ${letter}`,
   nodes: (letter: Letter) => `Nodes of ${letter}`,
@@ -101,12 +101,15 @@ function totalText(count: number): string {
   return `${count.toLocaleString("en")}${count >= DIVERGENCES_LIMIT ? " or more" : ""}`;
 }
 
-/** How far that search is; "" without one. Not for screen readers: it changes all the time. */
+/**
+ * The progress of the search for a divergence; "" if none is running. It is hidden from screen
+ * readers, because it changes all the time.
+ */
 export function searchProgressText(divergence: DivergenceView | undefined): string {
   return divergence?.type === "looking" ? `${divergence.percent} %` : "";
 }
 
-/** Why a pane shows another instant than the playhead's; "" where it shows that one. */
+/** Explains why a pane can't show the playhead's instant; "" if it can. */
 export function outOfRangeText({ where, awayMs }: LocatedInstant): string {
   const far = formatDuration(duration(awayMs));
   return {

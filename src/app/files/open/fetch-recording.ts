@@ -6,7 +6,7 @@ const STALL_MS = 20_000;
 const BEGINNING_BYTES = 65_536;
 const BLOB_BYTES = 4_000_000;
 
-/** `text`: from the address, relative to the page. An error is a complete sentence. */
+/** Checks the URL of a recording, which may be relative to `page`. The error is a full sentence. */
 export function parseRecordingUrl(text: string, page: string): Result<URL, string> {
   const displayUrl = displayText(text, 80);
   if (text.length > URL_LENGTH) {
@@ -48,7 +48,7 @@ export function titleOfUrl({ pathname, host }: URL): string {
 
 type HttpProbe = (url: string, answer: (answered: boolean) => void) => void;
 
-/** `signal`: cancels the request. An error is a complete sentence. */
+/** Starts downloading a recording; `signal` cancels the request. The error is a full sentence. */
 export async function fetchRecording(
   url: URL,
   page: string,
@@ -83,7 +83,10 @@ export async function fetchRecording(
   }
 }
 
-/** Undefined for a compressed response, whose length is not that of the content. */
+/**
+ * Returns the content's length in bytes. Undefined if the header is missing, or if the response is
+ * compressed, because the header then gives the compressed length.
+ */
 function lengthOf(headers: Headers): number | undefined {
   const length = Number(headers.get("content-length") ?? Number.NaN);
   return headers.has("content-encoding") || !(length > 0) ? undefined : length;
@@ -99,7 +102,7 @@ class Download {
   readonly #blobs: Blob[] = [];
   #waiting: Uint8Array<ArrayBuffer>[] = [];
   #waitingBytes = 0;
-  /** Read by `beginning()`, and not yet by `pieces()`. */
+  /** The pieces that `beginning()` has read, and that `pieces()` has yet to yield. */
   readonly #early: Uint8Array[] = [];
 
   constructor(body: NonNullable<Response["body"]>, headers: Headers, control: AbortController) {
@@ -108,7 +111,9 @@ class Download {
     this.#control = control;
   }
 
-  /** At least the first line, or `BEGINNING_BYTES`, or all that there is. */
+  /**
+   * Returns the start of the body, read up to the first line break, `BEGINNING_BYTES` or the end.
+   */
   async beginning(): Promise<string> {
     const decoder = new TextDecoder();
     let text = "";
@@ -122,7 +127,7 @@ class Download {
     return text;
   }
 
-  /** All bytes, once. Throws after the last one if the download is broken. */
+  /** Yields the whole body; call it only once. Throws at the end if the download broke off. */
   async *pieces(onBytes: (length: number) => void): AsyncGenerator<Uint8Array> {
     for (;;) {
       const piece = this.#early.shift() ?? (await this.#read());
@@ -143,7 +148,10 @@ class Download {
     this.#control.abort();
   }
 
-  /** Gives up when no byte arrives for `STALL_MS`; a slow caller does not count. */
+  /**
+   * Reads the next piece; undefined at the end or after a failure. It gives up if no byte arrives
+   * for `STALL_MS`. Time that the caller spends between reads does not count.
+   */
   async #read(): Promise<Uint8Array | undefined> {
     try {
       const { value } = await withStallLimit(this.#control, () => this.#reader.read());
@@ -174,7 +182,10 @@ async function withStallLimit<T>(control: AbortController, wait: () => Promise<T
   }
 }
 
-/** Browsers hide why a request failed, but not whether anything answers. */
+/**
+ * Explains a failed fetch. Browsers hide the reason, so this probes whether the server answers at
+ * all: if it does, CORS must have blocked the request.
+ */
 async function fetchFailureText(url: URL, page: string, probe: HttpProbe): Promise<string> {
   const displayUrl = displayText(url.href, 200);
   const isOurs = url.origin === new URL(page).origin;

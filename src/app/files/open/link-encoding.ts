@@ -2,7 +2,7 @@
 import { type Result, fail, ok } from "../../../core/base/index.ts";
 
 export const LINK_BYTES = 8_000;
-/** The most that we accept from others' links, in characters and decompressed. */
+/** Limits for a link that is opened: its compressed characters, and its decompressed bytes. */
 const COMPRESSED_LIMIT = 64_000;
 const TEXT_LIMIT = 8_000_000;
 
@@ -14,7 +14,7 @@ export async function deflateText(
   return new Uint8Array(await new Response(compressed).arrayBuffer());
 }
 
-/** `limit`: in bytes, because a few bytes can decompress to gigabytes. */
+/** Decompresses a text, and gives up after `limit` bytes: a few bytes can expand to gigabytes. */
 export async function inflateText(
   compressed: Uint8Array<ArrayBuffer>,
   format: CompressionFormat,
@@ -44,7 +44,7 @@ export function toBase64Url(bytes: Uint8Array): string {
   return btoa(binary).replaceAll("+", "-").replaceAll("/", "_").replaceAll("=", "");
 }
 
-/** An error completes the sentence “The recording in the link …”. */
+/** Decodes the recording in a link. The error completes “The recording in the link …”. */
 export async function inflateLink(compressed: string): Promise<Result<string, string>> {
   if (compressed.length > COMPRESSED_LIMIT) return fail("is too long for a link.");
   const bytes = fromBase64Url(compressed);

@@ -9,13 +9,16 @@ export interface LoadingTask {
   readonly signal: AbortSignal;
   totalBytes: number | undefined;
   readonly addBytes: (length: number) => void;
-  /** The first part is on the page. */
+  /** Notes that the first part of the recording is now shown on the page. */
   markFirstPart(): void;
-  /** Calling it twice is harmless. */
+  /** Removes the progress bar. Calling it twice is harmless. */
   end(): void;
 }
 
-/** Stops an earlier recording of which nothing is on the page yet. */
+/**
+ * Starts showing the progress of a recording that is being loaded. If an earlier one is still
+ * loading and nothing of it is shown yet, that one is stopped.
+ */
 export function startLoading(
   store: AppStore,
   clock: Pick<BrowserEnvironment, "timer">,
@@ -32,7 +35,7 @@ export function startLoading(
   let hasFirstPart = false;
   const show = (): void => {
     const now = store.getState().loading;
-    // A newer recording replaces this one.
+    // Show nothing if loading is over, or if a newer recording has taken over the progress bar.
     if (isOver || (published !== undefined && now !== undefined && now !== published)) return;
     published = { title, loadedBytes, totalBytes, hasFirstPart, stop };
     store.getState().showLoading(published);

@@ -15,7 +15,10 @@ import { startLoading } from "./loading-progress.ts";
 import { EntryReader } from "../reading/entry-reader.ts";
 import { StoredRecording } from "./stored-recordings.ts";
 
-/** Starts after the first election, so that new viewers see a cluster at work. */
+/**
+ * The sample recording. It plays from after the first election, so that new viewers see a working
+ * cluster.
+ */
 const SAMPLE = { title: "five nodes, three crashes", start: 7_000 };
 const SAMPLE_FILE = "recordings/five-nodes-three-crashes.ndjson";
 
@@ -25,7 +28,7 @@ export interface FileOpenerDeps extends Pick<RecordingPlayerDeps, "store" | "env
   readonly isWanted: () => boolean;
 }
 
-/** Opens files of any kind together. `AppState.errorMessage` says why if that fails. */
+/** Opens files of any kind together. If that fails, `AppState.errorMessage` says why. */
 type OpenFiles = (
   deps: FileOpenerDeps,
   title: string,
@@ -45,9 +48,12 @@ export interface RecordingOpenerDeps extends RecordingPlayerDeps {
 /** The files that somebody chose, or a text. */
 type OpenedData = string | Blob | readonly OpenedFile[];
 
-/** After a failure the current source stays open, and `AppState.errorMessage` says why. */
+/**
+ * The ways to open a recording. After a failure the current source stays open, and
+ * `AppState.errorMessage` says why.
+ */
 export interface RecordingOpener {
-  /** Files of any kind; several are opened together. */
+  /** Opens a text or files of any kind. Several files are opened together, as one source. */
   openFile(title: string, data: OpenedData): Promise<void>;
   openSample(): Promise<void>;
   /** Opens the recording in an address of this page: `?recording=` or `#recording=`. */
@@ -60,7 +66,7 @@ export function createRecordingOpener(deps: RecordingOpenerDeps): RecordingOpene
   const { showError } = store.getState();
   const play = createRecordingPlayer(deps);
 
-  /** For recordings that are not named in the page's address. */
+  /** Plays a recording that didn't come from the page's URL, and clears the URL's old source. */
   const playFrom = async (title: string, input: RecordingInput, start?: number): Promise<void> => {
     if (await play(title, input, start)) deps.showInAddress(undefined);
   };
@@ -118,13 +124,13 @@ export function createRecordingOpener(deps: RecordingOpenerDeps): RecordingOpene
   };
 }
 
-/** No address has a space in it. */
+/** Joins the URLs with spaces, which a URL never contains. */
 function textOf(urls: readonly URL[]): string {
   return urls.map(({ href }) => href).join(" ");
 }
 
 async function openData(deps: DataOpenerDeps, title: string, data: OpenedData): Promise<void> {
-  // Such a text needs neither the worker nor the code that unpacks and converts.
+  // Play a plain recording directly: it needs neither the worker nor unpacking and converting.
   if (typeof data === "string" && isPlainRecording(data))
     return deps.play(title, inputFromText(data, deps.isWanted));
   const given = typeof data === "string" ? new Blob([data]) : data;
@@ -144,7 +150,11 @@ async function fetchSample(): Promise<string> {
   return answer.text();
 }
 
-/** Any other server would learn of the request, and may be one in the viewer's own network. */
+/**
+ * Whether the URLs may be fetched without asking the viewer: only if they are on the page's own
+ * origin, or already approved. Any other server would learn of the visit, and may be inside the
+ * viewer's private network.
+ */
 function mayFetchUnasked(urls: readonly URL[], approved: string | undefined): boolean {
   const { origin } = new URL(document.baseURI);
   return urls.every((url) => url.origin === origin) || textOf(urls) === approved;
@@ -155,7 +165,10 @@ function titleIn(text: string): string | undefined {
   return first?.type === "header" ? first.header.title : undefined;
 }
 
-/** A single plain recording plays while it arrives; anything else opens once it is downloaded. */
+/**
+ * Downloads and opens files. A single plain recording plays while it arrives; anything else opens
+ * once it is complete.
+ */
 async function openUrls(deps: DataOpenerDeps, urls: readonly URL[]): Promise<void> {
   const { store, environment, play, isWanted } = deps;
   const titles = urls.map(titleOfUrl);
@@ -170,7 +183,8 @@ async function openUrls(deps: DataOpenerDeps, urls: readonly URL[]): Promise<voi
       (href, answer) => void environment.probe(href, answer),
       loading.signal,
     );
-    // The command line lists all files of a folder, also those that it can't read.
+    // Under /opened/ the command line serves all files of a folder, even those that it can't read.
+    // Mark such a file as unreadable, and open the others.
     if (
       !read.ok &&
       urls.length > 1 &&
@@ -205,7 +219,7 @@ async function openUrls(deps: DataOpenerDeps, urls: readonly URL[]): Promise<voi
   await deps.openFiles(deps, title, files);
 }
 
-/** False if reading fails before the end. */
+/** Consumes all bytes. Returns false if reading fails before the end. */
 async function readToEnd(bytes: AsyncIterator<Uint8Array>): Promise<boolean> {
   try {
     while ((await bytes.next()).done !== true);

@@ -10,7 +10,7 @@ import { EntryReader, type EntrySource } from "../reading/entry-reader.ts";
 import { recordingSource } from "./recording-source.ts";
 import { StoredRecording } from "./stored-recordings.ts";
 
-/** Finds the test runs in the frames of a file of printed lines. */
+/** Finds the test runs in a recording that was made from a student's Raft program's output. */
 export interface RunsReader {
   readonly addFrame: (frame: Frame) => void;
   finish(store: AppStore): void;
@@ -28,9 +28,9 @@ export interface RecordingPlayerDeps {
 export interface RecordingInput {
   readonly entries: EntrySource;
   readonly stored: StoredRecording;
-  /** Absent for a text, which is complete. */
+  /** The progress of loading. Absent for a text, which is already complete. */
   readonly loading?: LoadingTask;
-  /** The log files that it was made of. */
+  /** The log files that the recording was converted from, if any. */
   readonly logs?: SessionLogs;
   /** False once the viewer has opened something else. */
   readonly isWanted: () => boolean;
@@ -45,7 +45,10 @@ export function inputFromText(text: string, isWanted: () => boolean): RecordingI
 const TOO_LARGE =
   "It needs more memory than this page uses for a recording: its beginning is not shown.";
 
-/** With a `start` it loops from there. False after a failure: `AppState.errorMessage` says why. */
+/**
+ * Plays a recording, in a loop from `start` if that is given. Resolves with false if it was
+ * cancelled or failed; after a failure `AppState.errorMessage` says why.
+ */
 type PlayRecording = (title: string, input: RecordingInput, start?: number) => Promise<boolean>;
 
 export function createRecordingPlayer({
@@ -95,7 +98,8 @@ export function createRecordingPlayer({
     });
     controller.open(name, source, { recording: stored, logs: input.logs });
     loading?.markFirstPart();
-    // The source is read ahead, so that playback starts at `start` and not at the newest instant.
+    // The recording is read faster than it plays, so open a playhead at `start`. Without one, the
+    // page would show the newest instant that has been read.
     const playhead = openPlayhead(store, environment);
     if (start !== undefined || stored.loops) {
       playhead?.setLoop({ from: instant(start ?? 0), to: Infinity as Instant });

@@ -1,4 +1,7 @@
-/** A recording as a source: read as fast as possible, while the playhead decides what is seen. */
+/**
+ * Turns a recording into a source. Frames are delivered as fast as they can be read, and the
+ * playhead decides which instant is shown.
+ */
 import { type Instant, instant } from "../../../core/base/index.ts";
 import type { RecordingEntry } from "../../../core/stream/recording/index.ts";
 import type { Close, BrowserEnvironment, OpenSource, Sink, Source } from "../../sources/index.ts";
@@ -14,7 +17,7 @@ type RecordingClock = Pick<BrowserEnvironment, "now" | "timer">;
 interface RecordingListeners {
   readonly onFrame?: Sink["onFrame"] | undefined;
   readonly onMarker?: (marker: TimeMarker) => void;
-  /** `ended`: false if the recording was closed before its end. */
+  /** Called when reading stops. `ended` is false if the recording was closed before its end. */
   readonly onEnd?: (ended: boolean) => void;
   /** The Unix time of the first frame, if the recording says it. */
   readonly startedAt?: () => number | undefined;
@@ -34,7 +37,7 @@ function readInto(
   sink: Sink,
   { onFrame, onMarker, onEnd, startedAt }: RecordingListeners,
 ): OpenSource {
-  /** The instant of the first frame, from which the page counts. */
+  /** The recording's timestamp of its first frame, which is instant 0 on the page. */
   let first: Instant | undefined;
   let lastAt = instant(0);
   let isClosed = false;
@@ -76,7 +79,7 @@ function readInto(
         onEnd?.(true);
         return;
       } else {
-        // A chunk that is ready is read in the same slice.
+        // Wait for more text. If it comes before this time slice is used up, go on at once.
         void entries.loadMore().then(() => (clock.now() < until ? readEntries() : scheduleSlice()));
         return;
       }

@@ -8,7 +8,7 @@ import {
 } from "../../../core/stream/recording/index.ts";
 import { blobBytes } from "../reading/blob-bytes.ts";
 
-/** The longest text that the page holds in one piece. */
+/** The most characters that `text()` returns as one string. */
 const TEXT_LIMIT = 256_000_000;
 const RESUME_POINT_DISTANCE = 1_000_000;
 const TOO_LONG = `The recording has more than ${TEXT_LIMIT / 1e6} MB, too much for one page.`;
@@ -20,11 +20,11 @@ export interface ResumePoint extends RecordingPosition {
 }
 
 export class StoredRecording {
-  /** The instant of the first frame, from which the page counts. */
+  /** The recording's timestamp of its first frame, which is instant 0 on the page. */
   first: Instant | undefined;
   /** The Unix time of the recording's instant 0, from its header. */
   start: number | undefined;
-  /** Its header asks to repeat it. */
+  /** Whether the recording's header asks for it to be played in a loop. */
   loops = false;
   /** The recording was made of the lines that a Raft program printed. */
   isPrinted = false;
@@ -32,7 +32,10 @@ export class StoredRecording {
   readonly #convert: (() => AsyncIterable<RecordingPart>) | undefined;
   readonly #resumePoints: ResumePoint[] = [];
 
-  /** `convert`: reads it from the start, if `blob` may be compressed or in another format. */
+  /**
+   * `blob` returns the file. If that may be compressed or in another format, `convert` must read it
+   * from the start as a plain recording.
+   */
   constructor(blob: () => Blob, convert?: () => AsyncIterable<RecordingPart>) {
     this.#blob = blob;
     this.#convert = convert;
@@ -49,7 +52,7 @@ export class StoredRecording {
     return Math.abs(startedAt) <= DATE_LIMIT ? startedAt : undefined;
   }
 
-  /** Fails if it is too long for one text. */
+  /** Returns the whole recording as one string. Rejects if it is longer than `TEXT_LIMIT`. */
   async text(): Promise<string> {
     let text = "";
     for await (const { lines } of this.#parts()) {
@@ -59,7 +62,7 @@ export class StoredRecording {
     return text;
   }
 
-  /** The entries after `from` up to `to`, with the page's instants. */
+  /** Returns the entries after `from` and up to `to`. All instants count from the first frame. */
   async between(from: Instant, to: Instant): Promise<readonly StoredEntry[]> {
     const first = this.first ?? instant(0);
     const point = this.#resumePoints.findLast(({ micros }) => micros / 1_000 <= first + from);
@@ -77,7 +80,10 @@ export class StoredRecording {
     return entries;
   }
 
-  /** Only a plain recording has resume points, and so an offset. */
+  /**
+   * Reads the recording from `byteOffset`, or from its start. Only a plain recording can be read
+   * from an offset, because only it has resume points.
+   */
   #parts(byteOffset?: number): AsyncIterable<RecordingPart> {
     if (byteOffset === undefined && this.#convert !== undefined) return this.#convert();
     return openPlainRecording(blobBytes(this.#blob(), byteOffset)).parts;

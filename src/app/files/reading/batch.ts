@@ -9,12 +9,12 @@ export interface EntryBatch {
   readonly at: Float64Array<ArrayBuffer>;
   /** For each entry the index of its text in `texts`, or `OTHER` if it is not a frame. */
   readonly text: Uint32Array<ArrayBuffer>;
-  /** Each different text of the batch once. */
+  /** The distinct frame texts of this batch, each stored once. */
   readonly texts: readonly string[];
   /** The entries that are not frames, in order. */
   readonly others: readonly RecordingEntry[];
   readonly resumePoints: readonly ResumePoint[];
-  /** Sentences about everything skipped so far. */
+  /** Sentences for the viewer about everything that has been skipped so far. */
   readonly skippedText: string;
   readonly isOver: boolean;
 }

@@ -5,7 +5,7 @@ import type { StoredRecording } from "../open/stored-recordings.ts";
 import { BatchReader, type EntryBatch } from "./batch.ts";
 import type { EntrySource } from "./entry-reader.ts";
 
-/** The batches that the worker reads ahead of the page. */
+/** How many batches the worker reads ahead of the page. */
 const AHEAD = 3;
 
 /** The page's end of the connection to the worker. */

@@ -1,14 +1,23 @@
-/** Reads blobs as the bytes that `core/inputs` takes. */
+/** Reads blobs as streams of bytes, the form in which `core/inputs` takes files. */
 import { InputError, type NamedBytes } from "../../../core/inputs/index.ts";
 import type { OpenedFile } from "../../store/index.ts";
 
-/** Small at first, so that the picture appears soon; then large, for fewer steps. */
+/**
+ * The sizes of the slices in which a blob is read. The first is small, so that the picture appears
+ * soon; the others are large, so that there are few.
+ */
 const SLICE = { first: 262_144, next: 1_048_576 };
-/** The slices that are read at the same time. */
+/** How many slices are read ahead, in parallel. */
 const AHEAD = 4;
-/** So much of a file comes in slices. Chromium reads ahead in a stream by one such part. */
+/**
+ * The first `after` bytes of a file are read in slices, and the rest as a stream, in pieces of
+ * `part` bytes. That is also how far Chromium reads ahead in a stream.
+ */
 const STREAM = { after: 4_194_304, part: 2_097_152 };
-/** Chromium collects a stream that only its own waiting read refers to, and never answers that. */
+/**
+ * Keeps the readers that are in use from being garbage collected. Chromium collects a stream that
+ * only its own pending read refers to, and that read then never resolves.
+ */
 const inUse = new Set<ReadableStreamBYOBReader>();
 
 export async function* blobBytes(blob: Blob, from = 0): AsyncGenerator<Uint8Array> {
@@ -17,7 +26,7 @@ export async function* blobBytes(blob: Blob, from = 0): AsyncGenerator<Uint8Arra
     while (slices.length <= AHEAD && at < blob.size) {
       const end = Math.min(blob.size, at + (at === from ? SLICE.first : SLICE.next));
       const slice = blob.slice(at, end).arrayBuffer();
-      // An error is thrown when this slice's turn comes.
+      // Avoid an unhandled rejection. The error is still thrown when this slice is awaited.
       slice.catch(() => undefined);
       slices.push(slice);
       at = end;
@@ -29,8 +38,9 @@ export async function* blobBytes(blob: Blob, from = 0): AsyncGenerator<Uint8Arra
 }
 
 /**
- * Reads most of a large file as one stream, into `spare` memory. Slices cost four times as much in
- * Chromium: each is requested from another process, and needs new memory in both.
+ * Reads a file. Most of a large one is read as a single stream, into buffers reused from `spare`.
+ * Slices cost four times as much in Chromium: each is requested from another process, and needs new
+ * memory in both.
  */
 async function* fileBytes(blob: Blob, spare: ArrayBufferLike[]): AsyncGenerator<Uint8Array> {
   const isLarge = blob.size > STREAM.after;
@@ -42,7 +52,7 @@ async function* fileBytes(blob: Blob, spare: ArrayBufferLike[]): AsyncGenerator<
   }
   inUse.add(reader);
   try {
-    // Chromium never answers a read at the end.
+    // Stop at the file's size, because in Chromium a read at the end of the stream never resolves.
     for (let at = STREAM.after; at < blob.size; at += STREAM.part) {
       const length = Math.min(STREAM.part, blob.size - at);
       const used = spare.pop();
@@ -55,7 +65,7 @@ async function* fileBytes(blob: Blob, spare: ArrayBufferLike[]): AsyncGenerator<
   }
 }
 
-/** Undefined where a blob's stream can't read into given memory. */
+/** Returns a reader that fills our own buffers; undefined if the browser has none for blobs. */
 function readerInto(blob: Blob): ReadableStreamBYOBReader | undefined {
   const stream = blob.stream();
   try {
@@ -66,7 +76,10 @@ function readerInto(blob: Blob): ReadableStreamBYOBReader | undefined {
   }
 }
 
-/** Parts of one size keep the answer independent of how the bytes arrive. */
+/**
+ * Reads until `memory` is full. Pieces then have a fixed size, so that the result of parsing
+ * doesn't depend on how the bytes happened to arrive.
+ */
 async function filled(memory: ArrayBuffer, reader: ReadableStreamBYOBReader): Promise<Uint8Array> {
   let buffer = memory;
   for (let at = 0; at < buffer.byteLength;) {
@@ -79,8 +92,9 @@ async function filled(memory: ArrayBuffer, reader: ReadableStreamBYOBReader): Pr
 }
 
 /**
- * `onBytes` gets the number of new bytes. The beginning is read twice, but counts once. `spare`:
- * the memory of parts that nothing needs any more.
+ * Wraps a file as named bytes that can be read more than once. `onBytes` reports progress, and
+ * counts each byte once, although the beginning is read twice. `spare` holds buffers that are no
+ * longer needed and can be reused.
  */
 export function namedBytes(
   { name, data, isUnreadable = false }: OpenedFile,

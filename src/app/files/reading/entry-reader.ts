@@ -5,13 +5,18 @@ import { ORIGIN_FRAME } from "../../../core/stream/protocol/index.ts";
 import { type RecordingEntry, RecordingReader } from "../../../core/stream/recording/index.ts";
 import type { StoredRecording } from "../open/stored-recordings.ts";
 
-/** Entries one by one, read here or in a worker. */
+/**
+ * Supplies a recording's entries one by one, whether they are parsed on the page or in a worker.
+ */
 export type EntrySource = Pick<
   EntryReader,
   "begin" | "next" | "loadMore" | "stop" | "close" | "isOver" | "skippedText"
 >;
 
-/** Records from where the recording can be read again. */
+/**
+ * Where the reader notes what it learns: the header's fields, and the positions from which the
+ * recording can be read again.
+ */
 export type RecordingIndex = Pick<
   StoredRecording,
   "start" | "loops" | "isPrinted" | "first" | "addResumePoint"
@@ -26,7 +31,7 @@ const SLICE_MS = 40;
 export class EntryReader {
   isOver = false;
   readonly #reader = new RecordingReader();
-  /** Both are absent for a text, which is complete. */
+  /** The recording and its remaining parts. Both are absent if it was given as a complete text. */
   readonly #recording: OpenedRecording | undefined;
   readonly #parts: AsyncIterator<RecordingPart> | undefined;
   readonly #onEnd: (() => void) | undefined;
@@ -36,12 +41,12 @@ export class EntryReader {
   #readAhead: RecordingEntry[] = [];
   /** Sentences about skipped lines, and about why reading ended early. */
   readonly #problems: string[] = [];
-  /** Why the rest can't be read. */
+  /** Why the rest of the recording can't be read; "" if nothing has failed. */
   #failure = "";
   #isStopped = false;
   #hasText = false;
 
-  /** `onEnd`: no more bytes are needed. */
+  /** `onEnd` is called once no more bytes are needed, so that a download can be cancelled. */
   constructor(from: string | OpenedRecording, stored?: RecordingIndex, onEnd?: () => void) {
     this.#stored = stored;
     this.#onEnd = onEnd;
@@ -53,7 +58,10 @@ export class EntryReader {
     }
   }
 
-  /** Reads up to the first frame. An error is a sentence without its subject, the recording. */
+  /**
+   * Reads up to the first frame. An error, such as "can't be read.", is worded to follow the
+   * recording's title.
+   */
   async begin(): Promise<Result<void, string>> {
     const early: RecordingEntry[] = [];
     let until = performance.now() + SLICE_MS;
@@ -86,7 +94,7 @@ export class EntryReader {
     return fail(UNREADABLE);
   }
 
-  /** Undefined at the end, or until `loadMore()` has brought more text. */
+  /** Returns the next entry. Undefined at the end, or until `loadMore()` has brought more text. */
   next(): RecordingEntry | undefined {
     const early = this.#readAhead.pop();
     if (early !== undefined || this.isOver) return early;
@@ -140,7 +148,7 @@ export class EntryReader {
   #skippedLinesText(isCutOff: boolean): string {
     const count = this.#reader.skippedLines;
     if (count === 0) return this.#problems.join(" ");
-    // The only skipped line is the one in which the bytes ended.
+    // If the only skipped line is a truncated last line, say that the file is cut off instead.
     if (this.#reader.isTruncated && count === 1)
       return isCutOff ? "" : "It is cut off in its last line; it plays up to there.";
     const lines = countOf(count, "line was", "lines were");

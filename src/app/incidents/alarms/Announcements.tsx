@@ -1,4 +1,4 @@
-/** Reads alarms and changes of the cluster's state aloud. */
+/** Announces alarms and changes of the cluster's state to screen readers. */
 import { useState } from "react";
 import { type Alarm, isUrgent } from "../../../core/history/alarms/index.ts";
 import { type StatusLine, allProblems } from "../../store/index.ts";
@@ -22,24 +22,34 @@ export function Announcements({ line }: { line: StatusLine }) {
   );
 }
 
-/** An alarm outlasts its incident a little, but the header must not go on telling of an outage. */
+/**
+ * Whether an outage's alarm is out of date because the status line is no longer bad. Alarms outlast
+ * their incidents a little, but an outage that has ended must not be announced.
+ */
 function isOver({ type }: Alarm, { isBad }: StatusLine): boolean {
   return !isBad && ["leaderless", "quorum-lost", "two-leaders"].includes(type);
 }
 
-/** A text with a running clock would be read aloud every second, or else be out of date. */
+/**
+ * Removes durations such as " for 3 s". A text with a running clock would either be read aloud
+ * every second or be out of date.
+ */
 function withoutDurations(text: string): string {
   return text.replaceAll(/ for(?: \d[\d.]*\s(?:ms|s|min|h|d)\b)+(?: or longer)?/g, "");
 }
 
-/** A count that grows is no news. The digits of a name such as "node-2" are. */
+/**
+ * Removes free-standing numbers, so that a growing count doesn't cause a new announcement. Digits
+ * in a name such as "node-2" are kept.
+ */
 function withoutCounts(text: string): string {
   return text.replaceAll(/(?<!\S)\d[\d.,]*(?!\S)/g, "");
 }
 
 /**
- * The text of a live region. It is `text` as of the last change of `occasion`, so it is read aloud
- * only then, and it is empty once that is out of date: whoever reads the header must not find it.
+ * Returns the text for an ARIA live region. It takes over `text` only when `occasion` changes, so
+ * that it is read aloud only then. If `text` changes in between, the result becomes empty, so that
+ * a screen reader never finds an outdated text in the header.
  */
 function useSpokenText(occasion: string, text: string): string {
   const [said, setSaid] = useState({ occasion, text });
@@ -48,7 +58,10 @@ function useSpokenText(occasion: string, text: string): string {
   return said.text;
 }
 
-/** A source that reports problems is read aloud when the cluster's state or its trouble changes. */
+/**
+ * Announces the cluster's state whenever that state or its cause changes. It is on only once the
+ * source has had problems to report.
+ */
 function StateAnnouncement({ line, isOn }: { line: StatusLine; isOn: boolean }) {
   const { state, headline, cause, problem } = line;
   const why = state === "healthy" ? alarmsText.healthy : cause || problem;
@@ -62,7 +75,7 @@ function StateAnnouncement({ line, isOn }: { line: StatusLine; isOn: boolean }) 
   );
 }
 
-/** Read aloud when it is raised, and again only if its words change. */
+/** Announces an alarm when it is raised, and again only if its words change. */
 function AlarmAnnouncement({ alarm, state }: { alarm: Alarm; state: AlarmState }) {
   const { title, advice } = useAlarmText()(alarm, state);
   const text = alarmsText.announcement(withoutDurations(`${title}. ${advice}`));

@@ -1,4 +1,4 @@
-/** The connection's problem, its cause, and what to do: on top of the incidents. */
+/** The card above the incidents that says what is wrong with the connection, and what to do. */
 import { type Connection, type ConnectionState, connectionOf } from "../../store/index.ts";
 import { ExporterOffers } from "./ExporterOffers.tsx";
 import { alarmsText } from "./alarms.text.ts";
@@ -7,7 +7,7 @@ import { Button } from "../../ui/controls/index.ts";
 import { useConnectionFailure } from "../../ui/use-status-line.ts";
 
 const text = alarmsText.connection;
-/** The header says enough of these. */
+/** The connection states that get no advice, because the header already says enough. */
 const WITHOUT_ADVICE: ReadonlySet<ConnectionState> = new Set([
   "live",
   "connecting",
@@ -17,10 +17,13 @@ const WITHOUT_ADVICE: ReadonlySet<ConnectionState> = new Set([
   "quiet",
 ]);
 
-/** Nothing while there is nothing to say; or no node, for then it stands in the empty picture. */
+/**
+ * Shows advice about a broken connection, and the source's warning if it has one. While no node is
+ * known the advice is left out, because the empty graph shows it instead.
+ */
 export function ConnectionCard() {
   const isEmpty = useAppStore((state) => state.cluster.nodes.size === 0);
-  // The warning can be longer than the summary has room for.
+  // The source's warning is shown in full here, because the summary may be too short for it.
   const warning = useAppStore((state) =>
     state.greyed ? undefined : state.cluster.origin?.warning,
   );
@@ -65,7 +68,10 @@ function NextAttempt(props: { connection: Connection; isRetrying: boolean }) {
   );
 }
 
-/** Apart from the card, because it alone changes every second. */
+/**
+ * Counts down to the next retry. It is a separate component, so that the rest of the card doesn't
+ * render again every second.
+ */
 function Countdown() {
   const seconds = useSampled((state, now) => {
     const { countdownMs } = connectionOf(state, now);

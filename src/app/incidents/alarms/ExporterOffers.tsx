@@ -1,4 +1,7 @@
-/** When the watched exporter is gone: why no other took over, and buttons to try more. */
+/**
+ * Shown when the watched exporter is gone: explains why no other exporter took over, and offers
+ * buttons to try further ones.
+ */
 import { Button } from "../../ui/controls/index.ts";
 import { useSampled, useAppStore } from "../../ui/page/index.ts";
 import { hostAndPort } from "../../sources/index.ts";
@@ -9,7 +12,7 @@ const SENTENCES_LIMIT = 4;
 
 export function ExporterOffers() {
   const exporters = useAppStore((state) => (state.time ? undefined : state.session?.exporters));
-  // As texts, so that nothing is rendered again while they stay the same.
+  // Join the lists into strings, which compare by value, so that unchanged lists cause no render.
   const others = useSampled((state) =>
     describeOtherExporters(state).slice(-SENTENCES_LIMIT).join(" "),
   );

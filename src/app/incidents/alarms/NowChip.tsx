@@ -1,4 +1,7 @@
-/** A trouble of now, while the past is in view: “Now: two leaders ›”. Choosing it goes there. */
+/**
+ * A button such as “Now: two leaders ›”, shown if the live cluster is in trouble while the viewer
+ * looks at the past. Clicking it goes back to live, and opens the incident.
+ */
 import { useRef } from "react";
 import { alarmsText } from "./alarms.text.ts";
 import { usePassFocusOn } from "../../ui/pass-focus-on.ts";

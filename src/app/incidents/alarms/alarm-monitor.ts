@@ -1,4 +1,7 @@
-/** Checks a live cluster for alarms once a second, in the past and in a hidden page, too. */
+/**
+ * Checks a live cluster for alarms once a second, even while the viewer looks at the past or the
+ * tab is hidden.
+ */
 import {
   type Alarm,
   AlarmFold,
@@ -35,7 +38,7 @@ import { useSyncExternalStore } from "react";
 import { usePage, useAppStore } from "../../ui/page/index.ts";
 
 export interface LiveTrouble {
-  /** “two leaders”. */
+  /** The trouble in a few words, such as “two leaders”. */
   readonly text: string;
   readonly begin: Instant;
 }
@@ -44,7 +47,7 @@ export interface AlarmState {
   readonly session: Session | undefined;
   readonly active: readonly Alarm[];
   readonly ended: readonly Alarm[];
-  /** The worst thing now, whatever is in view. */
+  /** The live cluster's worst trouble right now, whichever instant is in view. */
   readonly trouble: LiveTrouble | undefined;
   readonly now: Instant;
   readonly lastMessageAt: Instant;
@@ -79,7 +82,7 @@ export class AlarmMonitor {
 
   readonly get = (): AlarmState => this.#state;
 
-  /** Checks only while there are listeners. */
+  /** Adds a listener. The checks run only while there is at least one. */
   readonly subscribe = (listener: () => void): (() => void) => {
     this.#listeners.add(listener);
     this.#stopChecks ??= checkSteadily(() => this.check());
@@ -139,7 +142,7 @@ export class AlarmMonitor {
     const incidents = alarmingIncidents(sessionHistory(session)).flatMap((incident) =>
       beyondTest(session, incident, now),
     );
-    // The store's connection may be that of the past.
+    // Describe the connection from the live observer: the store may be showing the past.
     const live = { session, status, lastFrameAt, openedAt, lastMessageAt, usualPause };
     const { state, isStale } = describeConnection({ ...this.#store.getState(), ...live }, now);
     const connection =
@@ -161,7 +164,8 @@ export class AlarmMonitor {
   }
 
   #notify({ journal }: Session, alarm: Alarm, now: Instant): void {
-    // The store's cluster may be that of the past, or of when the page was last visible.
+    // Take node names from the live cluster. The store's may be that of the past, or of when the
+    // tab was last visible.
     const { cluster } = journal.observer;
     const text = alarmText(alarm, now, (uuid) => nodeLabel(cluster, uuid));
     const { settings } = this.#state;
@@ -176,7 +180,10 @@ export class AlarmMonitor {
   }
 }
 
-/** Voters that are lost raise no alarm beside the reported problem that explains it. */
+/**
+ * Returns the incidents that may raise an alarm. A lost or endangered quorum is left out if a
+ * problem in the same group explains it, so that one cause raises one alarm.
+ */
 function alarmingIncidents({ incidents, groups }: EventLogHistory): readonly Incident[] {
   const explained = new Set(
     groups.flatMap((group) => (group.incidents.some(isProblem) ? group.incidents : [])),
@@ -188,12 +195,18 @@ function isDemo({ journal }: Session): boolean {
   return originTraits(journal.observer.cluster.origin).isDemo;
 }
 
-/** A demo fails and elects on purpose. A broken rule of Raft is an alarm there too. */
+/**
+ * Whether a demo causes this incident on purpose, as it does crashes and elections, so that it
+ * needs no alarm. Broken rules of Raft and diagnosed problems still raise one.
+ */
 function isStaged(incident: Incident): boolean {
   return incident.type !== "broken-rule" && !isProblem(incident);
 }
 
-/** An outage counts only from when a test has ended its own cuts and crashes. */
+/**
+ * Returns the part of an incident that a Raft test's own crashes and cuts don't explain, which may
+ * be nothing. An outage counts only from when the test has ended those faults.
+ */
 function beyondTest(session: Session, incident: Incident, now: Instant): readonly Incident[] {
   const fault = testFaultAt(session, instant((incident.end ?? now) - 0.001));
   if (fault === undefined || !mayBeCausedByTest(incident)) return [incident];
@@ -202,7 +215,7 @@ function beyondTest(session: Session, incident: Incident, now: Instant): readonl
     : [];
 }
 
-/** Names the current problem in a few words, for the time in which the past is in view. */
+/** Names the live cluster's trouble in a few words, for the chip that is shown in the past. */
 function liveTroubleOf(
   session: Session,
   active: readonly Alarm[],
@@ -235,8 +248,9 @@ function connectionOf(state: ConnectionState, isStale: boolean): AlarmInput["con
 }
 
 /**
- * Checks in a hidden page too, where the page's own timers are slow. The usual timer runs until the
- * worker's script has loaded, and goes on if it can't be.
+ * Calls `check` once a second, and returns a function that stops it. A worker keeps the time,
+ * because browsers slow down a hidden page's timers. A normal timer is used until the worker's
+ * script has loaded, or if it can't be loaded.
  */
 function checkSteadily(check: () => void): () => void {
   const timer = window.setInterval(check, CHECK_EVERY_MS);
@@ -256,14 +270,17 @@ function checkSteadily(check: () => void): () => void {
   };
 }
 
-/** Gives components the current alarms, and the text of each. */
+/** Gives a component the current alarms, and the monitor through which their settings change. */
 export function useAlarms(): AlarmState & { readonly monitor: AlarmMonitor } {
   const { store } = usePage();
   const monitor = store.attachments.getOrCreate(createMonitor, store);
   return { ...useSyncExternalStore(monitor.subscribe, monitor.get), monitor };
 }
 
-/** An unconfirmed alarm has lasted until the last message: nothing is known since. */
+/**
+ * Returns a function that words an alarm. While the source is silent an alarm is unconfirmed, and
+ * its duration counts only up to the last message.
+ */
 export function useAlarmText(): (alarm: Alarm, state: AlarmState) => AlarmText {
   const cluster = useAppStore((state) => state.tableCluster);
   return (alarm, { now, lastMessageAt }) =>
@@ -272,7 +289,7 @@ export function useAlarmText(): (alarm: Alarm, state: AlarmState) => AlarmText {
     );
 }
 
-/** Tells this alarm from a later one of the same type. */
+/** Returns a key that distinguishes this alarm from a later one of the same type. */
 export function alarmKey({ key, begin }: Alarm): string {
   return `${key} ${begin}`;
 }

@@ -1,11 +1,14 @@
-/** The alarm settings in the browser's storage, whose content is checked when it is read. */
+/** Loads and saves the alarm settings in the browser's storage, and validates what it reads. */
 import { MIN_LEADERLESS_MS, MAX_LEADERLESS_MS } from "../../../core/history/alarms/index.ts";
 import { readStoredJson, writeStored } from "../../browser/index.ts";
 
 export interface AlarmSettings {
-  /** How long a cluster may lack a leader before an alarm. Absent: learned from it. */
+  /**
+   * How long a cluster may lack a leader before an alarm is raised. If absent, the threshold is
+   * learned from the cluster's behaviour.
+   */
   readonly patienceMs?: number | undefined;
-  /** A desktop notification, where the browser allows it. */
+  /** Whether an alarm shows a desktop notification, if the browser allows it. */
   readonly notify: boolean;
   readonly sound: boolean;
 }

@@ -1,6 +1,6 @@
 /** Texts of alarms, of their settings, and of a broken connection. */
 export const alarmsText = {
-  /** Before the title of an alarm, while nothing is received. */
+  /** Put before an alarm's title while no messages arrive to confirm it. */
   lastKnown: "Last known: ",
   announcement: (text: string) => `Alarm. ${text}`,
   healthy: "No problems.",
@@ -35,7 +35,7 @@ export const alarmsText = {
   notification: (title: string) => `Raftglass: ${title}`,
 };
 
-/** The cluster's other exporters, when the watched one is gone. */
+/** Texts about the cluster's other exporters, shown when the watched one is gone. */
 export const otherExportersText = {
   offer: (host: string, member?: string) => `Try ${member ? `${member} at ` : ""}${host}`,
   add: (host: string) => `Also watch ${host}`,

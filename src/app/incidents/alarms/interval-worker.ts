@@ -1,4 +1,4 @@
-/** The script of the worker that counts the time for a page: it is sent the interval. */
+/** A worker that acts as a timer: it is sent an interval, and posts a message after each one. */
 self.addEventListener("message", ({ data }: MessageEvent<number>) => {
   setInterval(() => self.postMessage(undefined, { transfer: [] }), data);
 });

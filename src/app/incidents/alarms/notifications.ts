@@ -5,22 +5,25 @@ import { alarmsText } from "./alarms.text.ts";
 type Permission = "granted" | "denied" | "default" | "missing" | "insecure";
 
 /**
- * `missing`: the browser has no notifications. `insecure`: it allows none to a page from http://,
- * where its "denied" is no answer of the user.
+ * Returns whether the page may show notifications. `missing` means that the browser has none.
+ * `insecure` means a plain http page, where the browser says "denied" without asking the user.
  */
 export function notificationPermission(): Permission {
   if (!("Notification" in window)) return "missing";
   return window.isSecureContext ? Notification.permission : "insecure";
 }
 
-/** Call it on a click: otherwise browsers refuse to ask. */
+/** Asks for permission to show notifications. Call it on a click, or browsers refuse to ask. */
 export async function askPermission(): Promise<Permission> {
   return notificationPermission() === "default"
     ? Notification.requestPermission()
     : notificationPermission();
 }
 
-/** Nothing while the page is in view: there the header says it. */
+/**
+ * Shows a desktop notification, unless the page is visible and has the focus. In that case the
+ * header already shows the alarm.
+ */
 export function notify({ title, advice }: AlarmText, tag: string): void {
   if (notificationPermission() !== "granted" || (!document.hidden && document.hasFocus())) return;
   try {
@@ -33,7 +36,7 @@ export function notify({ title, advice }: AlarmText, tag: string): void {
 
 let context: AudioContext | undefined;
 
-/** Call it on a click: browsers play no sound before one. */
+/** Enables the alarm sound. Call it on a click, because browsers play no sound before one. */
 export function allowSound(): void {
   try {
     context ??= new AudioContext();
@@ -50,7 +53,7 @@ const TONES = [
 const TONE_S = 0.18;
 const VOLUME = 0.15;
 
-/** Silent until `allowSound` was called on a click. */
+/** Plays two short tones. They are silent until `allowSound` has been called on a click. */
 export function playAlarmSound(): void {
   if (context?.state !== "running") return;
   for (const { hertz, at } of TONES) {

@@ -1,4 +1,4 @@
-/** The cluster's other exporters: how the named ones are doing, and which else could be tried. */
+/** Describes how the cluster's other exporters are doing, and finds further ones to try. */
 import { nameOf } from "../../../core/stream/cluster/index.ts";
 import { originTraits } from "../../../core/stream/protocol/index.ts";
 import { hostAndPort, validExporters } from "../../sources/index.ts";
@@ -7,14 +7,17 @@ import { otherExportersText } from "./alarms.text.ts";
 
 const OFFERS_LIMIT = 3;
 
-/** One sentence for each named exporter that can't take over. */
+/** Returns a sentence for each other known exporter that can't take over from the watched one. */
 export function describeOtherExporters({ session }: AppState): readonly string[] {
   return [...(session?.exporters?.others() ?? [])].flatMap(([url, state]) =>
     state === "ready" || state === "reserve" ? [] : otherExportersText[state](hostAndPort(url)),
   );
 }
 
-/** These addresses come from the stream, so the page connects to one only after a click. */
+/**
+ * Returns the URLs of further exporters that the viewer could try. They come from the stream, which
+ * is not trusted, so the page connects to one only after a click.
+ */
 export function offerExporters({ session, cluster }: AppState): readonly string[] {
   if (session?.name.type !== "live" || session.exporters === undefined) return [];
   const { url } = session.name;
@@ -23,7 +26,10 @@ export function offerExporters({ session, cluster }: AppState): readonly string[
   return urls.filter((other) => !named.has(hostAndPort(other))).slice(0, OFFERS_LIMIT);
 }
 
-/** The other members' hosts with the watched exporter's port, and never with its token. */
+/**
+ * Guesses the other members' exporters from their hosts and the watched exporter's port. Its token
+ * is never passed on.
+ */
 function guessExporters(
   { nodes, origin }: AppState["cluster"],
   watched: string,

@@ -9,7 +9,10 @@ import { workerOpener } from "../../ui/open-worker.ts";
 
 const openWorker = workerOpener("raftglass-interval", workerUrl);
 
-/** Returns what ends it. Without a worker it is a usual interval. */
+/**
+ * Calls `tick` at each interval, and returns a function that stops it. Falls back to `setInterval`
+ * if the worker can't start.
+ */
 export function steadyInterval(milliseconds: number, tick: () => void): () => void {
   let stop: () => void;
   const startTimer = (): void => {

@@ -1,4 +1,4 @@
-/** Adds to the status what only the history tells: how the leader was lost, and alarms. */
+/** Adds to the status line what only the history knows: how the leader was lost, and alarms. */
 import { useMemo } from "react";
 import { type Alarm, compareUrgency, isUrgent } from "../../../core/history/alarms/index.ts";
 import { LOSS_TEXTS, kindOf } from "../../../core/history/incidents/index.ts";
@@ -10,7 +10,7 @@ import { incidentAt, memberNames } from "../../ui/session-history.ts";
 import { useAlarmText, useAlarms } from "./alarm-monitor.ts";
 
 export interface ExplainedLine extends StatusLine {
-  /** Trouble that comes and goes, such as a node that keeps going down. */
+  /** The title of a warning about recurring trouble, such as a node that keeps going down. */
   readonly alarm?: string | undefined;
 }
 

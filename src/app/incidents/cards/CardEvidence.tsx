@@ -1,4 +1,7 @@
-/** The place on a card for the log lines behind an explanation. The shell says what fills it. */
+/**
+ * A slot on an incident's card for the log lines that back its explanation. The shell supplies the
+ * content, because the viewer must not import the diagnosis.
+ */
 import { type ReactNode, createContext, use } from "react";
 import type { Explanation } from "../../../core/stream/protocol/index.ts";
 

@@ -1,4 +1,7 @@
-/** The cards of all incidents up to now, also while the past is shown: to go there. */
+/**
+ * Lists a card for each incident. While the past is shown, later incidents are listed too, so that
+ * the viewer can jump to them.
+ */
 import { type IncidentGroup, isOutage } from "../../../core/history/incidents/index.ts";
 import { type Session, type AppState, instantFormat, lastConfirmation } from "../../store/index.ts";
 import { needsAnswer } from "../../store/session-logs.ts";
@@ -16,13 +19,16 @@ import { FirstCard } from "../lazy-problems.ts";
 import { type KeyboardEvent, useState } from "react";
 
 const LISTED = 200;
-/** While a recording is read its newest cards keep changing, and rendering them slows that down. */
+/**
+ * How many cards are listed while a recording loads. The newest cards keep changing then, and
+ * rendering many would slow the loading down.
+ */
 const LISTED_WHILE_READING = 10;
-/** Titles of what lasts count whole seconds. */
+/** How often the list is refreshed. Titles of ongoing incidents count whole seconds. */
 const EVERY_MS = 1_000;
 
 export function CardList({ session }: { session: Session }) {
-  // Renders when messages arrive, also while the past is shown.
+  // Subscribe to new messages, so that the list is updated even while the past is shown.
   useEventLogVersion();
   useAppStore((state) => state.time?.newMessages);
   const cluster = useAppStore((state) => state.tableCluster);
@@ -31,7 +37,7 @@ export function CardList({ session }: { session: Session }) {
   const isLive = useAppStore((state) => state.time === undefined);
   // While a source is silent, nobody knows whether the cluster is healthy.
   const isConfirmed = useSampled((state, now) => lastConfirmation(state, now) === undefined);
-  // Renders together with the header, so that both count the same seconds.
+  // Render whenever the header does, so that both show the same number of seconds.
   useStatusLine();
   const most = useSampled(isReading) ? LISTED_WHILE_READING : LISTED;
   const { groups, from } = sessionHistory(session);
@@ -87,7 +93,10 @@ const isReading = ({ session }: AppState): boolean =>
 
 const viewedSession = ({ session, time }: AppState): unknown => time ?? session;
 
-/** Opening a card shows how its incident began, unless that is going on live. */
+/**
+ * Tracks which card is open. Opening one also seeks to the start of its incident, unless that
+ * incident is still going on in a live source.
+ */
 function useOpenCard(session: Session, groups: readonly IncidentGroup[]) {
   const actions = useActions();
   const incidentAt = useAppStore((state) => state.incidentAt);
@@ -109,7 +118,10 @@ const STEPS: Readonly<Record<string, (index: number, count: number) => number>> 
   End: (_, count) => count - 1,
 };
 
-/** `keys`: one for each button, which is in an `h3` of an `ol`, in the order of the list. */
+/**
+ * Makes the cards' buttons one tab stop, with arrow keys to move between them. `keys` has one key
+ * for each button, in order. Each button must be in an `h3` inside an `ol`.
+ */
 function useRovingTabIndex(keys: readonly string[]) {
   const [focused, setFocused] = useState<string | undefined>(undefined);
   const stop = focused !== undefined && keys.includes(focused) ? focused : keys[0];

@@ -1,4 +1,7 @@
-/** A sentence of a card. Sources write its times in UTC, which the page around it may not. */
+/**
+ * Renders a sentence on a card. Sources write times in UTC, so if the page shows local time, "UTC"
+ * is added after each time in the sentence.
+ */
 import { WholeNames } from "../../ui/controls/index.ts";
 import { keepUnits } from "../../store/format.text.ts";
 import { useAppStore } from "../../ui/page/index.ts";

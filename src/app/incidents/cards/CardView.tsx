@@ -1,4 +1,7 @@
-/** A card: what happened, when and why; open, it has the steps, and ways to look closer. */
+/**
+ * An incident's card: what happened, when and why. When open, it also lists the steps, and has
+ * buttons to replay and share the incident.
+ */
 import { type ComponentProps, useId, useMemo, useRef } from "react";
 import {
   type IncidentStep,
@@ -138,17 +141,23 @@ function CardDetails({ card, session, nameOf, elections }: ComponentProps<typeof
   );
 }
 
-/** The last terms of an election that a card tells of, and the last elections that it lists. */
+/**
+ * A card explains at most the last `TERMS` terms of an election, and lists at most the last
+ * `ELECTIONS` elections.
+ */
 const TERMS = 3;
 const ELECTIONS = 50;
 
-/** How the terms of the card's election ended; of several elections, a way to each. */
+/**
+ * Says how each term of the card's election ended. If the card has several elections, shows a
+ * button for each instead, which plays it in slow motion.
+ */
 function Elections(props: { session: Session; elections: readonly ElectionSpan[] }) {
   const { session, elections } = props;
   const { store } = usePage();
   const format = useAppStore(instantFormat);
   const span = elections.length === 1 ? elections[0] : undefined;
-  // A replay reads the event log back from its end: too much for every render.
+  // Memoize the replay: building it reads the event log backwards, too slow for every render.
   const told = useMemo(
     () => (span?.to === undefined ? undefined : replayOf(session, span)),
     [session, span],
@@ -192,7 +201,7 @@ function Step({ step, begin }: { step: IncidentStep; begin: IncidentCard["begin"
   );
 }
 
-/** The actions of a card: play the incident in a loop, or list its messages. */
+/** Plays a card's incident in a loop. */
 async function replay(session: Session, actions: Actions, card: IncidentCard) {
   const loop = timeRangeAround(session, card);
   actions.openIncident(card.begin);
@@ -209,7 +218,7 @@ function showMessages(session: Session, actions: Actions, card: IncidentCard) {
     ...timeRangeAround(session, card),
     opensAt: card.begin,
   });
-  // The card goes, and its button with it.
+  // Switching tabs removes the button that has the focus, so move the focus to the new tab.
   document.querySelector<HTMLElement>('[data-tab="events"]')?.focus();
   actions.setTab("events");
 }

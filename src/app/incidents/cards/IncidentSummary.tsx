@@ -1,4 +1,4 @@
-/** What “Leaders and elections” unfolds. */
+/** The statistics that appear when “Leaders and elections” is unfolded. */
 import type { Duration } from "../../../core/base/index.ts";
 import type { SummaryFigures } from "../../../core/history/figures/index.ts";
 import { formatDuration } from "../../../core/stream/analysis/index.ts";
@@ -14,7 +14,7 @@ addStyles(css);
 
 const { figures: text } = incidentsText;
 
-/** A rate per hour says nothing before. */
+/** The hourly rate is shown only after this much time. Before that it would be meaningless. */
 const HOURLY_AFTER_MS = 60_000;
 
 /** Figures of all incidents up to the playhead: time without a leader, time as leader, traffic. */

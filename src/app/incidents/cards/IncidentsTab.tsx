@@ -1,4 +1,4 @@
-/** The first panel: what happened and why, newest first, and how often. */
+/** The Incidents tab of the side panel: a card for each incident, newest first, and statistics. */
 import type { ReactNode } from "react";
 import { incidentsText } from "../incidents.text.ts";
 import { ConnectionCard } from "../alarms/index.ts";
@@ -9,7 +9,7 @@ import { CardList } from "./CardList.tsx";
 import { LeaderFigures } from "./LeaderFigures.tsx";
 
 interface IncidentsTabProps {
-  /** What a history of logs shows above and below the cards. */
+  /** Extra content above and below the cards, for a session that was made from log files. */
   readonly above: ReactNode;
   readonly below: ReactNode;
   readonly renderEvidence: RenderEvidence;
@@ -22,7 +22,7 @@ export function IncidentsTab({ above, below, renderEvidence }: IncidentsTabProps
   return (
     <>
       <div className="pane cards" role="region" aria-label={incidentsText.title} tabIndex={0}>
-        {/* That logs end is no news. */}
+        {/* Log files get no connection card, because it is normal for them to end. */}
         {logs === undefined ? <ConnectionCard /> : above}
         <EvidenceContext value={renderEvidence}>
           <CardList session={session} />

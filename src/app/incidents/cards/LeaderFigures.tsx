@@ -1,4 +1,7 @@
-/** Folded at the foot: how long there was a leader, who led, and what the messages were. */
+/**
+ * The foldable section “Leaders and elections” below the incidents: how much of the time there was
+ * a leader, how often it changed, and the traffic.
+ */
 import { useEffect, useState } from "react";
 import type { Instant } from "../../../core/base/index.ts";
 import { type SummaryFigures, summaryOf } from "../../../core/history/figures/index.ts";
@@ -10,7 +13,7 @@ import { reportedIn, sessionHistory, sharedHistory } from "../../ui/session-hist
 import { IncidentSummary } from "./IncidentSummary.tsx";
 
 const { figures: text } = incidentsText;
-/** The figures run with the clock. */
+/** How often the figures are refreshed. They change with time even when no message arrives. */
 const EVERY_MS = 1_000;
 const createCache = (): { figures?: SummaryFigures } => ({});
 
@@ -19,13 +22,13 @@ export function LeaderFigures({ session }: { session: Session }) {
   const cluster = useAppStore((state) => state.tableCluster);
   const until = useEventLogVersion();
   const watched = useSampled(lastWatched, Object.is, EVERY_MS);
-  // Nobody knows who led while the source was silent.
+  // Count only up to the last confirmation: nobody knows who led while the source was silent.
   const confirmed = useSampled(lastConfirmation, Object.is, EVERY_MS);
   const now = confirmed !== undefined && confirmed < watched ? confirmed : watched;
   const isSettled = useSettled(session);
   const isPast = session.eventLog !== session.fullEventLog;
   const cache = session.attachments.forPart(session.eventLog).getOrCreate(createCache);
-  // Reading can take long: not while the playhead is dragged.
+  // Reading the history can take long, so keep the cached figures while the playhead is dragged.
   if (cache.figures === undefined || isSettled) {
     const history = isPast
       ? sharedHistory(session, session.eventLog).read({ cluster, until }, now)
@@ -58,17 +61,20 @@ export function LeaderFigures({ session }: { session: Session }) {
   );
 }
 
-/** A source that has ended tells nothing of the time after it. */
+/** Returns the last instant at which the cluster was watched: `now`, or when the source ended. */
 function lastWatched({ status }: AppState, now: Instant): Instant {
   return status?.type === "ended" && status.at < now ? status.at : now;
 }
 
-/** Cut, not rounded: 100 only if nothing is missing. */
+/** Formats a fraction as a percentage. It rounds down, so that "100" really means all. */
 function formatPercent(part: number): string {
   return part >= 1 ? "100" : (Math.floor(part * 1_000) / 10).toFixed(1);
 }
 
-/** A seek over more messages than these reads the figures once the playhead rests. */
+/**
+ * After a seek across this many messages, the figures are recomputed only once the playhead has
+ * rested for `REST_MS`.
+ */
 const LONG_SEEK = 20_000;
 const REST_MS = 200;
 

@@ -1,4 +1,4 @@
-/** Each kind's and each link's share of the messages. */
+/** Tables that show the share of the traffic that each message type and each link has. */
 import { type ReactNode, useState } from "react";
 import type { Cluster } from "../../../core/stream/cluster/index.ts";
 import { type Shares, edgeShares, kindShares } from "../../../core/history/figures/index.ts";

@@ -6,7 +6,10 @@ import { standingOf } from "../../../core/stream/analysis/index.ts";
 import { type Session, lastingDoubt, sessionProblems } from "../../store/index.ts";
 import { sessionHistory } from "../../ui/session-history.ts";
 
-/** Since the last problem ended and the leader is known; undefined if there is a problem now. */
+/**
+ * Returns since when the cluster has had a leader and no problems. Undefined for a recording, and
+ * unless the cluster is known to be healthy now.
+ */
 export function calmSince(session: Session): Instant | undefined {
   const { cluster } = session.journal.observer;
   const { state, spare } = standingOf(
@@ -18,7 +21,8 @@ export function calmSince(session: Session): Instant | undefined {
   if (!isKnown || cluster.origin?.warning !== undefined || session.name.type === "recording")
     return undefined;
   const history = sessionHistory(session);
-  // An abridged past has only votes and roles, so it can't show that nothing was wrong.
+  // The past that an exporter replays has only votes and roles, so it can't prove that nothing was
+  // wrong.
   if (cluster.origin?.abridged) return undefined;
   let since = Math.max(history.from, ledSince(history), cluster.abridgedUntil ?? -Infinity);
   for (const group of history.groups) {
@@ -30,7 +34,10 @@ export function calmSince(session: Session): Instant | undefined {
   return instant(since);
 }
 
-/** Since when a leader is known without a break. A silence is a break, and a handover is none. */
+/**
+ * Returns since when the cluster has had a known leader without a break. A silence of the source
+ * counts as a break, but a planned handover does not.
+ */
 function ledSince({ leaderships, groups, from }: EventLogHistory): Instant {
   const handovers = groups
     .filter(isHandover)

@@ -1,4 +1,7 @@
-/** The groups of a history as cards: their words depend on how fresh the source is. */
+/**
+ * Turns groups of related incidents into cards. A card's words depend on whether the source is
+ * still sending, because nothing may be claimed about a silence.
+ */
 import { type Instant, instant } from "../../../core/base/index.ts";
 import { wasSplitOff } from "../../../core/stream/splits/index.ts";
 import {
@@ -19,20 +22,27 @@ import { mayBeCausedByTest, sessionHistory, sharedHistory } from "../../ui/sessi
 
 export interface IncidentCard extends IncidentGroup {
   readonly key: string;
-  /** “No leader for 3.7 s”. */
+  /** The card's heading, such as “No leader for 3.7 s”. */
   readonly title: string;
-  /** While the title is true: since when. The outage may have begun with another step. */
+  /**
+   * For an ongoing incident, since when its title has been true. That can be later than `begin`,
+   * because the outage may have begun with something else.
+   */
   readonly since: Instant | undefined;
 }
 
-/** Oldest first. A history has thousands of groups: ask only for those that are shown. */
+/**
+ * Returns a card for each group, oldest first. A history can have thousands of groups, so pass only
+ * those that are shown.
+ */
 export function incidentCards(
   session: Session,
   nameOf: NameOfUuid,
   groups: readonly IncidentGroup[] = sessionHistory(session).groups,
 ): readonly IncidentCard[] {
   const known = contextOf(session, nameOf);
-  // A lost connection is known without messages.
+  // A lost connection is timed up to now. Other incidents are timed only as far as messages confirm
+  // them.
   const live = { now: session.liveTime(), nameOf };
   return groups.map((group) => {
     const isBlind = group.incidents.some((incident) => kindOf(incident).severity === "blind");
@@ -45,12 +55,15 @@ export function incidentCards(
   });
 }
 
-/** The first card covers all reported problems that last, and comes before the other cards. */
+/**
+ * Whether this group is shown as the "first card", which covers all ongoing problems and is pinned
+ * above the other cards.
+ */
 export function isFirstCard({ incidents, end }: IncidentGroup): boolean {
   return end === undefined && incidents.some(isProblem);
 }
 
-/** The card of an incident that begins at `at`, or the newest that lasted then. */
+/** Finds the card of the incident that begins at `at`, or else the newest that was ongoing then. */
 export function cardAt<Card extends IncidentGroup>(
   cards: readonly Card[],
   at: Instant,
@@ -75,7 +88,10 @@ export function cardSentence(session: Session, card: IncidentCard, nameOf: NameO
   return `${cause} ${sentence}`.trim();
 }
 
-/** The timed lines of the open card. The last one may say how it is now, if that is known. */
+/**
+ * Returns the steps that an open card lists. A last step without a time says how things are now,
+ * and is dropped while the source is silent.
+ */
 export function cardSteps(
   session: Session,
   card: IncidentCard,
@@ -98,14 +114,15 @@ function contextOf(session: Session, nameOf: NameOfUuid): GroupContext {
 }
 
 function isSilent(session: Session): boolean {
-  // The clock goes on between two readings.
+  // Read the clock only once: two readings would differ, which would look like a silence.
   const now = session.liveTime();
   return confirmedTime(session, now) < now;
 }
 
 /**
- * Until when what lasts is counted: while a source is silent, up to the end of its usual pause. The
- * last message itself would be earlier than what the title has said by then.
+ * Returns the instant up to which ongoing incidents are timed. If the source falls silent, that is
+ * the end of its usual pause. Stopping at the last message instead would make a title's duration
+ * jump backwards.
  */
 function lastKnownTime(session: Session): Instant {
   const { cluster, pace } = session.journal.observer;

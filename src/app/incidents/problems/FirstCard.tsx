@@ -1,4 +1,7 @@
-/** The answer: one card for all problems that last, with the members and what to check next. */
+/**
+ * The "first card", pinned above the incidents. It sums up all ongoing problems, with the state of
+ * the members and what to check next.
+ */
 import { useEffect, useId, useRef } from "react";
 import {
   type IncidentGroup,
@@ -33,10 +36,13 @@ import { problemsText as text } from "./problems.text.ts";
 
 addStyles(css);
 
-/** A card repeats no more links than a graph can show apart. */
+/** The most failing links that are described for screen readers: as many as the graph can show. */
 const LINKS_LIMIT = 40;
 
-/** `isAbovePicture`: the copy that only a phone shows, in place of the one in the panel. */
+/**
+ * Renders the first card. With `isAbovePicture` it is the folded version that a phone shows above
+ * the graph, instead of the one in the side panel.
+ */
 export function FirstCard({ isAbovePicture = false }: { isAbovePicture?: boolean }) {
   const session = useAppStore((state) => state.session);
   if (session === undefined) return null;
@@ -51,7 +57,7 @@ export function FirstCard({ isAbovePicture = false }: { isAbovePicture?: boolean
 }
 
 function Card({ session, isFolded }: { session: Session; isFolded: boolean }) {
-  // The card tells of the newest instant, also while the past is shown.
+  // Subscribe to the newest state: the card describes it even while the past is shown.
   useSampled(allProblems);
   useSampled((appState) => Math.floor((appState.session?.liveTime() ?? 0) / 1_000));
   useAppStore((appState) => appState.tableCluster);
@@ -74,9 +80,11 @@ function Card({ session, isFolded }: { session: Session; isFolded: boolean }) {
   const lasting = reported.map(({ problem }) => problem);
   const { state } = standingOf(cluster, lasting);
   const { status, inconclusive } = cluster.origin ?? {};
-  // The first check and the quoted lines are of what the header names.
+  // Put the problems that the header names first, because the first problems supply the suggested
+  // check and the quoted lines.
   const problems = [...new Set([...causesOf(state, cluster, lasting), ...causesFirst(lasting)])];
-  // Where the state is unknown, a time without a known leader is no outage.
+  // Title the card with the cause instead of the outage if writes fail, or if the state is unknown.
+  // In an unknown state, a time without a known leader is no proof of an outage.
   const isCauseFirst = state === "no-writes" || status?.state === "unknown";
   const first =
     reported.find(({ problem }) => saysAllUnreachable(problem, cluster)) ??
@@ -135,7 +143,10 @@ function JumpButton({ session, card }: { session: Session; card: IncidentGroup }
   );
 }
 
-/** How far a few lines go, and which logs to add. The summary has a source's warning already. */
+/**
+ * Explains why the logs can't tell the cluster's state, and which logs to add. It leaves out a
+ * first sentence that repeats the title, and the source's warning, which the summary shows.
+ */
 function Doubt({ status: { sentence }, title }: { status: ReportedHealth; title: string }) {
   return (
     <AnswerSentence
@@ -144,7 +155,7 @@ function Doubt({ status: { sentence }, title }: { status: ReportedHealth; title:
   );
 }
 
-/** For those who can't see the graph. */
+/** Describes the failing links for screen readers, since the graph shows them only visually. */
 function Links({
   problems,
   nameOf,
@@ -157,7 +168,10 @@ function Links({
   return said.length > 0 && <p className="hidden">{[...new Set(said)].join(" ")}</p>;
 }
 
-/** Where no problem of a member is the cause, the warnings at that time are the best lead. */
+/**
+ * Shows the warnings that were logged at the time. They are the best clue if no member's problem
+ * explains the incident.
+ */
 function Leads({
   card,
   logs,

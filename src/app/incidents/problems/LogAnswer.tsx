@@ -1,4 +1,7 @@
-/** What the terminal says of logs beyond their problems: how much they show, and their warnings. */
+/**
+ * Shows the parts of the logs' diagnosis that are not problems, as the command line prints them:
+ * the state at the end of the logs, and unexplained warnings.
+ */
 import { useId } from "react";
 import { displayText } from "../../../core/base/index.ts";
 import { isOutageState } from "../../../core/stream/analysis/index.ts";
@@ -11,7 +14,7 @@ import { problemsText as text } from "./problems.text.ts";
 
 const TEXT_LENGTH = 600;
 
-/** The first card, where no known problem lasts. */
+/** The first card for logs that show neither a healthy cluster nor a known ongoing problem. */
 export function LogAnswer({ session, logs }: { session: Session; logs: SessionLogs }) {
   const id = useId();
   const { status, unexplained } = logs.answer;
@@ -37,7 +40,7 @@ export function AnswerSentence(props: { text: string }) {
   );
 }
 
-/** `title`: above where to read on. */
+/** Shows what to check next under the heading `title`, and quotes the unexplained warnings. */
 export function Warnings({ logs, title }: { logs: SessionLogs; title: string }) {
   const { status, unexplained: { warnings = [], check = "" } = {} } = logs.answer;
   const quotes = warnings

@@ -1,4 +1,4 @@
-/** Each member's state and last sign of life. */
+/** Lists each member's state and last sign of life on the first card. */
 import { displayText } from "../../../core/base/index.ts";
 import { isFromLogs } from "../../../core/stream/analysis/index.ts";
 import { showsMetadata } from "../../../core/stream/cluster/index.ts";

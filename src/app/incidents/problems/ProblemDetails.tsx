@@ -14,18 +14,23 @@ import { problemsText as text } from "./problems.text.ts";
 addStyles(css);
 
 const STEPS_LIMIT = 12;
-/** A longer word of a command needs more than one line. */
+/** A word of a command that is longer than this may be broken across lines. */
 const LONG_WORD = 24;
 const TEXT_LENGTH = 600;
 
 export function ProblemDetails(props: {
-  /** The first one is checked first. */
+  /** The problems, in the order in which they should be checked. */
   problems: readonly ReportedProblem[];
-  /** The one whose sentence the card has already. */
+  /** The problem whose sentence is already on the card, and so is not repeated. */
   told?: Problem | undefined;
-  /** The quoted lines are folded away with the further steps. */
+  /**
+   * Whether the quoted lines are hidden, along with the further steps, until the viewer unfolds.
+   */
   isFolded?: boolean;
-  /** The first one's sentence is shown at once: it says what became of many Raft groups. */
+  /**
+   * Whether the status covers many Raft groups. The first problem's sentence is then shown without
+   * unfolding, because it says what happened to the groups.
+   */
   isOfGroups?: boolean;
 }) {
   const { problems, told, isFolded = false, isOfGroups = false } = props;
@@ -33,7 +38,8 @@ export function ProblemDetails(props: {
   const steps = problems.slice(0, STEPS_LIMIT);
   const more = steps.length - 1;
   const quotes = quotedIn(problems);
-  // What is over needs no check. A problem whose stream was cut off may still last.
+  // Problems that have ended need no checks, only their quotes. A problem that ended only because
+  // its stream was cut off may still be going on.
   if (problems.every(({ until, cutOff }) => until !== undefined && cutOff !== true))
     return <div className="problem-details">{quotes.length > 0 && <Quotes quotes={quotes} />}</div>;
   const quoted = quotes[0] && (quotes[0].file === undefined ? "API fields" : "log lines");
@@ -85,7 +91,7 @@ function Check(props: { problem: Problem; hasSentence: boolean; hasLink: boolean
       {command !== undefined && (
         <div className="check-command">
           <code translate="no">
-            {/* A line may end between words, not after the dashes of an option. */}
+            {/* One span a word, so that no line breaks after the dashes of an option. */}
             {[...command.matchAll(/\S+/g)].map(({ 0: word, index }) => (
               <Fragment key={index}>
                 {index > 0 && " "}
@@ -101,7 +107,10 @@ function Check(props: { problem: Problem; hasSentence: boolean; hasLink: boolean
   );
 }
 
-/** Anybody can write a recording, so the link says where it leads. */
+/**
+ * A link to a guide for the problem. It names its host, because the URL may come from a recording,
+ * which anybody can write.
+ */
 function Guide({ problem }: { problem: Problem }) {
   const { url } = safeStep(problem.next, problem.confidence);
   if (url === undefined) return null;

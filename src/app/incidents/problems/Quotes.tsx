@@ -1,4 +1,6 @@
-/** The lines of logs, or the fields of an API, that show a problem. A line opens in its file. */
+/**
+ * Quotes the log lines or API fields that show a problem. A click on a line opens its file there.
+ */
 import { displayText } from "../../../core/base/index.ts";
 import { type Evidence, type Problem, originTraits } from "../../../core/stream/protocol/index.ts";
 import { addressOfLogLine } from "../../browser/links.ts";
@@ -10,7 +12,7 @@ import { problemsText as text } from "./problems.text.ts";
 export const QUOTES_LIMIT = 2;
 const QUOTE_LENGTH = 240;
 
-/** The first line of each problem, then their second ones. */
+/** Chooses the lines to quote, without duplicates: each problem's first, then each one's second. */
 export function quotedIn(problems: readonly Problem[]): readonly Evidence[] {
   const all = [0, 1].flatMap((index) => problems.flatMap(({ evidence }) => evidence[index] ?? []));
   const byLine = new Map(all.toReversed().map((quote) => [keyOf(quote), quote]));
@@ -52,7 +54,7 @@ export function Quotes({ quotes, title }: { quotes: readonly Evidence[]; title?:
   );
 }
 
-/** The end of an error says the most, so a long line loses its beginning. */
+/** Shortens a long quote from the front, because the end of an error message says the most. */
 function quoteText({ text: whole, quote = whole }: Evidence): string {
   const cut = quote.length > QUOTE_LENGTH ? "…" : "";
   return `${cut}${displayText(quote.slice(-QUOTE_LENGTH).replaceAll("\t", " "), QUOTE_LENGTH)}`;
@@ -72,7 +74,7 @@ function Place({ quote, logs }: { quote: Evidence; logs: SessionLogs | undefined
       </Button>
     );
   }
-  // The log of a live view opens in a tab of its own: here it would take the view's place.
+  // In a live view, open the log in a new tab. In this tab it would replace the live view.
   const address = addressOfLogLine(file, line);
   return address === undefined ? (
     name

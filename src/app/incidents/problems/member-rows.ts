@@ -1,4 +1,4 @@
-/** The members of the first card: each one's state and last sign of life. */
+/** Builds the rows of the first card's member list: each member's state and last sign of life. */
 import { type Instant, compareNames, displayText, instant } from "../../../core/base/index.ts";
 import { memberState, problemsByMember } from "../../../core/problems/index.ts";
 import { explainsAbsence } from "../../../core/picture/problems/problem-look.ts";
@@ -17,26 +17,29 @@ import type { LastSign, Problem } from "../../../core/stream/protocol/index.ts";
 interface MemberRow {
   readonly uuid: string;
   readonly status: NodeStatus;
-  /** “follower”, “crashed: disk full”. */
+  /** The member's state in words, such as “follower” or “crashed: disk full”. */
   readonly state: string;
   readonly hasProblem: boolean;
-  /** Its role is unknown, and its problem says why. */
+  /** Whether the member's role is unknown, and one of its problems explains why. */
   readonly isExplained: boolean;
-  /** Absent if the source doesn't say. */
+  /** When the member was last seen alive. Undefined if the source doesn't say. */
   readonly lastSign: (LastSign & { readonly at: Instant }) | undefined;
 }
 
 interface MemberRows {
   readonly rows: readonly MemberRow[];
-  /** Members without a row: those that are well, and those for which there is no room. */
+  /** The members without a row: `up` counts healthy ones, `more` affected ones that don't fit. */
   readonly up: number;
   readonly more: number;
 }
 
 interface SignsOfLife {
-  /** From the logs at hand. */
+  /** The members' last signs of life, as found in the open logs. */
   readonly signs: readonly LastSign[];
-  /** The last message of a source that asks its members: those that take part have answered. */
+  /**
+   * When the source last sent a message, unless it reads logs. Members that are taking part count
+   * as having been alive then.
+   */
   readonly polledAt: Instant | undefined;
 }
 
@@ -44,7 +47,7 @@ interface SignsOfLife {
 const ALL_LISTED = 5;
 const ROWS_LIMIT = 12;
 
-/** `problems`: those that last, causes first. */
+/** Returns the rows of the member list. `problems` are the ongoing ones, with causes first. */
 export function memberRows(
   cluster: Cluster,
   problems: readonly Problem[],

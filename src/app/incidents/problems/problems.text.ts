@@ -1,4 +1,4 @@
-/** Texts around what a source says of its problems. */
+/** Headings and labels of the problem cards. The problems' own sentences come from the source. */
 import { formatCount } from "../../store/format.text.ts";
 
 export const problemsText = {
@@ -22,7 +22,7 @@ export const problemsText = {
   copy: "Copy the command",
   moreSteps: (count: number) => formatCount(count, "more step"),
   fewerSteps: "Fewer steps",
-  /** On a phone, the quoted lines are folded away too. */
+  /** The label of the button that unfolds the further steps and the quoted lines on a phone. */
   unfold: (steps: number, quotes: "log lines" | "API fields" | undefined) => {
     const more = formatCount(steps, "more step");
     if (quotes === undefined) return more;
