@@ -69,7 +69,9 @@ export class HeartbeatPace {
 
   copy(): HeartbeatPace {
     const copy = new HeartbeatPace();
-    [copy.isRegular, copy.#pace, copy.#run] = [this.isRegular, this.#pace.copy(), this.#run];
+    copy.isRegular = this.isRegular;
+    copy.#pace = this.#pace.copy();
+    copy.#run = this.#run;
     copy.#isPrinted = this.#isPrinted;
     return copy;
   }

@@ -19,8 +19,11 @@ const cache = new Map<string, CutName>();
 /** Calls `names` only once a name has to be cut. */
 export function nameCutter(names: () => Iterable<string>): CutName {
   let cut: CutName | undefined;
-  return (name, letters) =>
-    name.length <= letters ? name : (cut ??= cachedCutter([...names()]))(name, letters);
+  return (name, letters) => {
+    if (name.length <= letters) return name;
+    cut ??= cachedCutter([...names()]);
+    return cut(name, letters);
+  };
 }
 
 /** The most letters with which the name fits; 0 if even its shortest form is too wide. */
@@ -60,7 +63,8 @@ function createCutter(names: readonly string[]): CutName {
   return (name, letters) => {
     const known = results.get(name) ?? [];
     results.set(name, known);
-    return (known[letters] ??= cut(name, letters));
+    known[letters] ??= cut(name, letters);
+    return known[letters];
   };
 }
 

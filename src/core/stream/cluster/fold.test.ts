@@ -55,7 +55,8 @@ function inBursts(steps: readonly Step[], sizes: readonly number[]): Cluster {
     for (const [message, at] of burst) apply(draft, message, at);
     cluster = closeDraft(draft);
     burst = [];
-    room = sizes[bursts++ % sizes.length] ?? 1;
+    room = sizes[bursts % sizes.length] ?? 1;
+    bursts += 1;
   };
   for (const [at, step] of steps.entries()) {
     if (step === "reconnected" || burst.length >= room) flush();

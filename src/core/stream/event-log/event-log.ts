@@ -176,7 +176,8 @@ class RingEventLog extends RecordRing implements EventLog {
     for (const [edge, last] of lastAt.entries()) {
       if (last > at) lastAt[edge] = NEVER_ARRIVED;
     }
-    while (seq-- > first) {
+    while (seq > first) {
+      seq -= 1;
       const index = this.indexOf(seq);
       const edge = columns.edge[index] ?? NO_EDGE;
       const when = instant(columns.at[index] ?? 0);

@@ -141,12 +141,16 @@ class MessageReader {
 /** Puts other numbers into the template's object. */
 function fill({ fields }: Template, numbers: readonly number[]): object {
   let next = 0;
-  const nextText = (): string => String(numbers[next++]);
+  const nextNumber = (): number | undefined => {
+    next += 1;
+    return numbers[next - 1];
+  };
+  const nextText = (): string => String(nextNumber());
   const copy = (from: Template["fields"]): object => {
     const into: Record<string, unknown> = {};
     for (const name of Object.keys(from)) {
       const value = from[name];
-      if (typeof value === "number") into[name] = numbers[next++];
+      if (typeof value === "number") into[name] = nextNumber();
       else if (name === "logTerms" && typeof value === "string")
         into[name] = value.replaceAll(/\d+/g, nextText);
       else into[name] = typeof value === "object" ? copy(value as Template["fields"]) : value;
@@ -176,7 +180,8 @@ class NumberReader {
     const { bytes } = this.#log;
     let count = 0;
     for (let factor = 1; ; factor *= 0x80) {
-      const byte = bytes[this.#place++] ?? 0;
+      const byte = bytes[this.#place] ?? 0;
+      this.#place += 1;
       if (byte < 0x80) return count + byte * factor;
       count += (byte - 0x80) * factor;
     }

@@ -46,7 +46,9 @@ function merge(main: ArrivedPast, other: ArrivedPast): readonly Frame[] {
       isAwaited: (uuid) =>
         far.hears(uuid) &&
         other.frames.some(({ at }) => at + shift > now && at + shift < now + SKEW_MS),
-      onFrame: (frame) => void frames.push(frame),
+      onFrame: (frame) => {
+        frames.push(frame);
+      },
     },
     START,
   );

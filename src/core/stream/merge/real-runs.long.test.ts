@@ -13,11 +13,11 @@ const idsOf = (messages: readonly Message[]): string[] =>
 function stepsOf({ frames }: MergedRun) {
   let cluster = EMPTY_CLUSTER;
   return frames.flatMap(({ at, wire }) =>
-    decode(wire).flatMap((each) =>
-      each.ok
-        ? { at, message: each.value, cluster: (cluster = reduce(cluster, each.value, at)) }
-        : [],
-    ),
+    decode(wire).flatMap((each) => {
+      if (!each.ok) return [];
+      cluster = reduce(cluster, each.value, at);
+      return { at, message: each.value, cluster };
+    }),
   );
 }
 

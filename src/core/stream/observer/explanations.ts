@@ -19,7 +19,8 @@ export abstract class Reports<Report extends { readonly id: string }> {
   /** In the order of time; their times are instants. The same list until one changes. */
   get list(): readonly Report[] {
     const all = (): Report[] => [...this.#byId.values()].map((each) => each.report);
-    return (this.#list ??= all().toSorted((a, b) => this.beginOf(a) - this.beginOf(b)));
+    this.#list ??= all().toSorted((a, b) => this.beginOf(a) - this.beginOf(b));
+    return this.#list;
   }
 
   get size(): number {

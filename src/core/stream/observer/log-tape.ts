@@ -172,7 +172,8 @@ export class LogTape {
     this.#add(call, 1 + call.entries.length);
     if (call.isDropped || call.last === 0) return;
     const id = (event.id?.length ?? 0) > ID_LIMIT ? undefined : event.id;
-    if (waiting.push({ id, call }) > WAITING_LIMIT) waiting.shift();
+    waiting.push({ id, call });
+    if (waiting.length > WAITING_LIMIT) waiting.shift();
   }
 
   #onReply(

@@ -15,10 +15,12 @@ export class NumberLog {
     this.#reserve(FLOAT_BYTES);
     let rest = count;
     while (rest >= 0x80) {
-      this.bytes[this.length++] = (rest % 0x80) + 0x80;
+      this.bytes[this.length] = (rest % 0x80) + 0x80;
+      this.length += 1;
       rest = Math.floor(rest / 0x80);
     }
-    this.bytes[this.length++] = rest;
+    this.bytes[this.length] = rest;
+    this.length += 1;
   }
 
   /** Any number; short if it is close to `last`, which the reader has to know. */

@@ -78,7 +78,8 @@ export class Observer<Status extends ConnectionStatus = ConnectionStatus> {
     if (this.silentSince(at) !== undefined) {
       this.resumedAt = at;
       // Whether these lasted through the silence is not known.
-      const draft = (this.#draft ??= openDraft(this.#cluster));
+      this.#draft ??= openDraft(this.#cluster);
+      const draft = this.#draft;
       if (draft.leaderlessSince !== undefined) draft.leaderlessSince = at;
       if (draft.noMajoritySince !== undefined) draft.noMajoritySince = at;
     }

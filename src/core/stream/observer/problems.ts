@@ -35,7 +35,8 @@ export class Problems extends Reports<ReportedProblem> {
 
   /** By their beginnings. The same list as the last time, if it has the same problems. */
   lastingAt(at: Instant): readonly ReportedProblem[] {
-    return (this.#lasting = lastingAmong(this.list, at, this.#lasting));
+    this.#lasting = lastingAmong(this.list, at, this.#lasting);
+    return this.#lasting;
   }
 
   /** Nobody will report the end of what lasts now. A new connection repeats what still does. */

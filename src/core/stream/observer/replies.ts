@@ -100,8 +100,10 @@ export class Replies {
   interpret(message: Message, at: Instant, cluster: KnownNodes): readonly Message[] {
     this.now = { at, ts: message.ts };
     const origin = (message.type === "state" && message.origin) || cluster.origin;
-    if (origin !== this.#origin)
-      [this.#origin, this.#showsCalls] = [origin, originTraits(origin).showsRealCalls];
+    if (origin !== this.#origin) {
+      this.#origin = origin;
+      this.#showsCalls = originTraits(origin).showsRealCalls;
+    }
     if (!this.#showsCalls || cluster.nodes.size > JUDGED_NODES_LIMIT) return [message];
     if (message.type === "event") {
       const shown = this.#onEvent(message, cluster);
@@ -150,7 +152,8 @@ export class Replies {
         [...nodes.values()].every((node) => (node.raft?.term ?? 0) <= each.term);
       const mayRun = originTraits(this.#origin).includesPeerReports && !state.isInactive;
       const shownBy = mayRun ? [...this.terms.values()].find(isRecent) : undefined;
-      this.#unreported.set(uuid, (member = { text, state, since: this.now, shownBy }));
+      member = { text, state, since: this.now, shownBy };
+      this.#unreported.set(uuid, member);
     }
     return member.shownBy ? { ...report, ...shownReport(uuid, member, member.shownBy) } : report;
   }
@@ -171,10 +174,14 @@ export class Replies {
     const led = tellsTerm ? this.#termOf(leader, term) : this.terms.get(leader);
     if (led === undefined || !nodes.has(member)) return NONE;
     let exchange = led.exchanges.get(member);
-    if (exchange === undefined) led.exchanges.set(member, (exchange = { calls: [] }));
+    if (exchange === undefined) {
+      exchange = { calls: [] };
+      led.exchanges.set(member, exchange);
+    }
     if (!isReply) {
       led.called = this.now;
-      if (exchange.calls.push(this.now.at) > UNANSWERED_ROUNDS) exchange.calls.shift();
+      exchange.calls.push(this.now.at);
+      if (exchange.calls.length > UNANSWERED_ROUNDS) exchange.calls.shift();
       return NONE;
     }
     if (outcome !== "delivered") return NONE;
@@ -182,7 +189,8 @@ export class Replies {
       led.answered = undefined;
       return NONE;
     }
-    exchange.answered = led.answered = this.now;
+    led.answered = this.now;
+    exchange.answered = this.now;
     if (this.#unreported.size === 0 || this.#isReplaced(led)) return NONE;
     return [leader, member].flatMap((uuid) => {
       const silent = this.#unreported.get(uuid);
@@ -199,8 +207,10 @@ export class Replies {
 
   #termOf(leader: string, term: number): LeaderTerm {
     let led = this.terms.get(leader);
-    if (led === undefined || term > led.term)
-      this.terms.set(leader, (led = { leader, term, since: this.now, exchanges: new Map() }));
+    if (led === undefined || term > led.term) {
+      led = { leader, term, since: this.now, exchanges: new Map() };
+      this.terms.set(leader, led);
+    }
     return led;
   }
 

@@ -34,7 +34,8 @@ export class Tally {
   }
 
   refusal(at: Instant, refusal: DecodeError): void {
-    const number = ++this.#sums.refused;
+    this.#sums.refused += 1;
+    const number = this.#sums.refused;
     this.#ring[(number - 1) % REFUSALS_LIMIT] = { ...refusal, at, number };
     this.#refusedBy.set(refusal.reason, (this.#refusedBy.get(refusal.reason) ?? 0) + 1);
   }

@@ -54,7 +54,10 @@ function split(fields: Fields, numbers: number[]): string {
       key += `${name};`;
     } else if (name === "logTerms" && typeof value === "string") {
       // Its numbers change with every entry.
-      const shape = value.replaceAll(/\d+/g, (digits) => (numbers.push(Number(digits)), "0"));
+      const shape = value.replaceAll(/\d+/g, (digits) => {
+        numbers.push(Number(digits));
+        return "0";
+      });
       key += `${name}=${shape.length}:${shape}`;
     } else if (typeof value === "string") key += `${name}=${value.length}:${value}`;
     else if (typeof value === "boolean") key += `${name}=${value};`;
@@ -69,7 +72,9 @@ function shorten(fields: Fields): Fields {
   for (const name of Object.keys(fields)) {
     const value = fields[name];
     const kept = typeof value === "object" ? shorten(value as Fields) : cut(name, value);
-    if (kept !== value) (short ??= { ...fields })[name] = kept;
+    if (kept === value) continue;
+    short ??= { ...fields };
+    short[name] = kept;
   }
   return short ?? fields;
 }

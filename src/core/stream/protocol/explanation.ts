@@ -84,7 +84,8 @@ export function readExplanation(json: JsonObject): Explanation | undefined {
 }
 
 function readWarning(json: JsonObject): readonly ExplainedWarning[] {
-  const [text = "", count = 1] = [optionalText(own(json, "text")), finite(own(json, "count"))];
+  const text = optionalText(own(json, "text")) ?? "";
+  const count = finite(own(json, "count")) ?? 1;
   return readPlace(json).map((place) => ({ ...place, text, count }));
 }
 

@@ -76,7 +76,8 @@ type Fields = Partial<Record<FieldName, unknown>>;
 
 /** The paper's own name wins. Two other names with different values say nothing. */
 function fieldsOf(payload: JsonObject): Fields {
-  const [exact, others]: [Fields, Fields] = [{}, {}];
+  const exact: Fields = {};
+  const others: Fields = {};
   const take = (key: string, value: unknown): void => {
     const name = meaningOf(key);
     if (name === null) return;

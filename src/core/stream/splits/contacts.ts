@@ -106,7 +106,10 @@ const knownTraits = new WeakMap<EventLog, { seen: string; of: (kind: number) => 
 function kindTraits(eventLog: EventLog): (kind: number) => KindTraits {
   const seen = eventLog.traffic.byKind.map(Math.sign).join();
   let known = knownTraits.get(eventLog);
-  if (known?.seen !== seen) knownTraits.set(eventLog, (known = { seen, of: readTraits(eventLog) }));
+  if (known?.seen !== seen) {
+    known = { seen, of: readTraits(eventLog) };
+    knownTraits.set(eventLog, known);
+  }
   return known.of;
 }
 
@@ -125,5 +128,8 @@ function readTraits({ kinds, traffic }: EventLog): (kind: number) => KindTraits 
     isRepeated: isHeartbeat(name) || /vote/i.test(name),
     needsReply: !isReply(name) && (answered.includes(name) || (showsReplies && needsAnswer(name))),
   });
-  return (kind) => (known[kind] ??= read(nameOf(kind)));
+  return (kind) => {
+    known[kind] ??= read(nameOf(kind));
+    return known[kind];
+  };
 }
