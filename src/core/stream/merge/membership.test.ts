@@ -24,6 +24,16 @@ it.each([
     "a:unreachable b:unreachable c:current|leader d:follower",
   ],
   [
+    "the side with three of four voters over one with half of them",
+    "a:current|follower b:follower c:follower d:unreachable",
+    "a:unreachable b:unreachable d:current|follower e:follower",
+  ],
+  [
+    "the side with most voters over one with more learners",
+    "a:current|follower b:follower c:unreachable x:unreachable|learner y:unreachable|learner",
+    "a:unreachable b:unreachable c:current|follower x:follower|learner y:follower|learner",
+  ],
+  [
     "the leader's own exporter over a follower's",
     "a:current|leader:2 b:follower:2",
     "a:leader:2 b:current|follower:2 c:follower:2",

@@ -1,23 +1,27 @@
 /**
- * Makes one stream of the exporters of one cluster. An exporter sees only the members that it
- * reaches and dies with its member, so a partition or a crash needs several to be shown whole.
+ * Merges the streams of one cluster's exporters into one stream. An exporter sees only the members
+ * that it reaches, and dies with its own member, so it takes several to show a partition or a crash.
+ * With a single exporter, the merger only decodes the frames and passes them on.
  *
- * One exporter is *watched*: users are told about its connection, and while it hears every member
- * its frames pass through untouched. The live streams that are merged with it are the *sources*.
- * `Connections` decides whom to connect to, and `MergedStream` what to pass on.
+ * One exporter is *watched*: users see the status of its connection, and its frames pass through
+ * unchanged while it *hears* every member, which means that it reports a role for each. The *sources*
+ * are the live streams that are being merged. An exporter's *past* is its record of the last
+ * elections. `Connections` decides whom to connect to, and `MergedStream` what to pass on.
  *
- * | state    | what happens                                       | until                          |
- * | -------- | -------------------------------------------------- | ------------------------------ |
- * | greeting | nothing is shown                                   | an exporter sends a message    |
- * | opening  | frames wait for exporters that know more           | they answer, or 1.5 s pass     |
- * | running  | the past is told, and then all news are passed on  | the watched exporter fails     |
- * | bridging | the next exporter is awaited; its past fills in    | it is watched, or 1.5 s pass   |
- * | lost     | users are told; what follows comes after a gap     | any exporter answers           |
+ * | state    | set by       | what happens                        | until                         |
+ * | -------- | ------------ | ----------------------------------- | ----------------------------- |
+ * | greeting | the start    | nothing is shown                    | an exporter sends a message   |
+ * | opening  | `#open`      | frames wait for other exporters     | those answer, or 1.5 s pass   |
+ * | running  | `#begin`     | the past is sent, then live frames  | the watched exporter fails    |
+ * | bridging | a lost link  | we wait for a replacement           | `#failOver`, or 1.5 s pass    |
+ * | lost     | `#review`    | users are told, and a gap begins    | any exporter answers          |
  *
- * Example: a, b and c are named, and a is cut off. The first state of a calls b and c unreachable,
- * so it waits while b is connected. b hears c, so c is not needed. The past comes from b, which saw
- * the election. Then one state shows a as it reports itself, b and c as b reports them, and in
- * `origin.reach` who misses whom. If a dies now, b is watched without a gap.
+ * Example: the user names the exporters of a, b and c. The leader a is cut off, and b has won.
+ * 1. a is watched. Its first state calls b and c unreachable, and is held back while b is connected.
+ * 2. b hears c, so c's exporter is not needed. The past is taken from b, which saw the election.
+ * 3. One merged state shows a as it reports itself, and b and c as b reports them. Its
+ *    `origin.reach` says which exporter can't reach whom, and from that the page draws the split.
+ * 4. If a dies now, b becomes the watched exporter. It was already a source, so there is no gap.
  */
 import { type Instant, START, instant } from "../../base/index.ts";
 import {

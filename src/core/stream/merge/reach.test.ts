@@ -29,3 +29,24 @@ it("ignores whom a removed member misses", () => {
   const streams = [streamOf("a:current|leader"), streamOf("a:unreachable c:current|candidate")];
   expect(new ReachWatch().update(streams, (uuid) => uuid !== "c", 0)).toBeUndefined();
 });
+
+it("reports a learner that is cut off, like any other member", () => {
+  const sides = [
+    streamOf("a:current|leader b:follower x:unreachable|learner"),
+    streamOf("a:unreachable b:unreachable x:current|follower|learner"),
+  ];
+  expect(new ReachWatch().update(sides, anyone, 0)).toEqual([
+    { from: "a", hears: ["a", "b"], misses: ["x"] },
+    { from: "x", hears: ["x"], misses: ["a", "b"] },
+  ]);
+});
+
+it("reports no cut for a member that no exporter hears", () => {
+  const streams = [
+    streamOf("a:current|leader b:follower c:unreachable"),
+    streamOf("a:leader b:current|follower c:unreachable"),
+  ];
+  const watch = new ReachWatch();
+  watch.update(streams, anyone, 0);
+  expect(watch.update(streams, anyone, 3_000)).toBeUndefined();
+});
