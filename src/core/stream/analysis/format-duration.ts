@@ -3,7 +3,7 @@ import { type Duration, duration } from "../../base/index.ts";
 
 export function formatDuration(span: Duration): string {
   const ms = Math.max(0, span);
-  // The limits consider rounding: never “1000 ms” or “60.0 s”.
+  // The thresholds allow for rounding, so that the result is never “1000 ms” or “60.0 s”.
   if (ms < 999.5) return `${Math.round(ms)} ms`;
   if (ms < 59_950) return `${(ms / 1_000).toFixed(1)} s`;
   const seconds = Math.round(ms / 1_000);
@@ -12,7 +12,10 @@ export function formatDuration(span: Duration): string {
   return `${Math.floor(minutes / 60)} h ${minutes % 60} min`;
 }
 
-/** For figures that count: “3 s”, “2 min 5 s”, rounded down; empty within the first second. */
+/**
+ * Formats a running timer in whole seconds, rounded down: “3 s”, “2 min 5 s”. It is empty during
+ * the first second.
+ */
 export function formatWholeSeconds(span: Duration): string {
   const seconds = Math.floor(Math.max(0, span) / 1_000);
   if (seconds === 0) return "";

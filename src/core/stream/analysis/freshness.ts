@@ -1,6 +1,7 @@
 /**
- * Tells how fresh a stream is, compared with its own pace: clusters send 1 to 1,000 a second. Its
- * silence says either that nothing changed, or that nothing is known.
+ * Judges whether a stream is live, quiet or silent. A silence is compared with the stream's own
+ * pace, since clusters send from 1 to 1,000 messages a second. Depending on the source, it means
+ * either that nothing changed or that nothing is known.
  */
 import { type Duration, type Instant, clamp, duration } from "../../base/index.ts";
 import type { Cluster, KnownNodes } from "../cluster/index.ts";
@@ -10,17 +11,26 @@ export type Freshness = "live" | "quiet" | "silent";
 
 /** Messages closer than this are one burst. A pause is the time between bursts. */
 const BURST_MS = 20;
-/** A long burst counts as one pause a second: a steady stream has a pace, too. */
+/**
+ * During a long burst, one pause is recorded per this interval, so that a steady stream has a pace
+ * too.
+ */
 const STEADY_MS = 1_000;
 const PAUSES = 32;
 const ENOUGH = 3;
-/** After so many shorter pauses the longer ones of before are usual no more. */
+/**
+ * The usual pause is at most the longest of this many latest pauses, so that it drops quickly when
+ * the stream speeds up.
+ */
 const LATE_PAUSES = 8;
 
 export class MessagePace {
-  /** The longest usual pause: the 90th percentile of the last `PAUSES`, or less of late. */
+  /**
+   * The longest pause that is normal for this stream: the 90th percentile of the last `PAUSES`, or
+   * less if the latest ones were all shorter.
+   */
   usualPause: Duration | undefined;
-  /** Oldest first. */
+  /** The last pauses in milliseconds, oldest first. */
   #pauses: readonly number[] = [];
   #last: number | undefined;
   #noted = 0;
@@ -44,7 +54,10 @@ export class MessagePace {
     this.#last = undefined;
   }
 
-  /** Takes the usual pause of an observer that has listened longer, until `ENOUGH` are recorded. */
+  /**
+   * Takes over a usual pause that was measured elsewhere, as by a relay. It holds until `ENOUGH`
+   * pauses are recorded here.
+   */
   adopt(usualPause: Duration): void {
     this.usualPause = usualPause;
   }
@@ -84,26 +97,41 @@ export function isFromLogs({
   return originTraits(origin).isLogs;
 }
 
-/** Healthy members may log nothing for hours. But so do members that have all stopped at once. */
+/**
+ * How long logs may be silent before they count as quiet. Healthy members may log nothing for
+ * hours, but members that have all stopped look the same.
+ */
 export const QUIET_LOGS_MS = 90_000;
 
-/** An exporter that gathers sends each second. In this time it may have missed an election. */
+/**
+ * A pause this long is a gap if the exporter includes peer reports. Such an exporter sends every
+ * second, so it was probably frozen, and may have missed an election.
+ */
 const FROZEN_MS = 5_000;
 
-/** Our own sources keep sending, or have their own rules for silence. */
+/**
+ * Whether the source is known to keep sending, or to have its own rules for silence, so that no
+ * heartbeats need to be seen first.
+ */
 export function promisesMessages(origin: Origin | undefined): boolean {
   const { isBridge, includesPeerReports, reportsEachChange, isPrinted } = originTraits(origin);
   return isBridge || includesPeerReports || (reportsEachChange && !isPrinted);
 }
 
-/** The source has described its cluster and has no heartbeats: silence means no change. */
+/**
+ * Whether a silence may just mean that nothing has changed: the source has described its cluster,
+ * and sends no regular heartbeats.
+ */
 export function mayBeIdle(usual: Duration | undefined, cluster?: Cluster): boolean {
   return (
     usual === undefined && cluster?.isDescribed !== false && !promisesMessages(cluster?.origin)
   );
 }
 
-/** Logs have no pace, and are never silent for too long: only their state grows old. */
+/**
+ * Like `freshnessOf`, but allows for the kind of source. An idle source stays live. Logs have no
+ * pace, so they become quiet after a fixed time, and never silent.
+ */
 export function sourceFreshness(
   age: Duration,
   usual: Duration | undefined,
@@ -114,7 +142,10 @@ export function sourceFreshness(
   return age < QUIET_LOGS_MS ? "live" : "quiet";
 }
 
-/** The source has a pace, and is far behind it: anything may have happened meanwhile. */
+/**
+ * Whether a pause is so much longer than the source's usual one that anything may have happened in
+ * it.
+ */
 export function isPauseAGap(
   pause: Duration,
   usual: Duration | undefined,

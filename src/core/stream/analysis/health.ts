@@ -1,6 +1,7 @@
 /**
- * Describes the cluster's health: who leads or what is wrong, how many voters are up, how many more
- * may fail. Computed by us: *observed*. What was not reported is called unknown.
+ * Describes the cluster's health in words: who leads or what is wrong, how many voters are up, and
+ * how many more may fail. Raftglass works this out from the reports, and calls unknown whatever was
+ * not reported.
  */
 import {
   type Duration,
@@ -46,40 +47,62 @@ import {
 
 export interface Health {
   readonly state: ClusterState;
-  /** `unknown`: too little was reported; `bad`: no leader, two, or no majority. */
+  /**
+   * How serious the state is. `unknown`: too little was reported. `bad`: no leader, two leaders, no
+   * majority, or failing writes.
+   */
   readonly level: "unknown" | "good" | "warning" | "bad";
   readonly trouble?: WorstTrouble;
-  /** “node-3 leads”, “No leader for 4.2 s”, “No majority for 12 s”. */
+  /** The main statement: “node-3 leads”, “No leader for 4.2 s”, “No majority for 12 s”. */
   readonly headline: string;
-  /** The same of a state that nothing confirms any more: “node-3 led”; empty if not known. */
+  /**
+   * The headline in the past tense, for when the state is out of date: “node-3 led”. Empty if
+   * unknown.
+   */
   readonly lastKnown: string;
-  /** Since when that node leads; absent if nobody saw it begin. */
+  /** When the leader took over. Absent if that was not seen. */
   readonly ledSince?: Instant;
-  /** The node whose view this is, if others may see it differently. */
+  /**
+   * The name of the one node whose view this is, if other nodes may see the cluster differently.
+   */
   readonly viewer?: string;
-  /** “node-4 went down”; empty if the cluster's present state does not tell. */
+  /**
+   * Why the cluster is in trouble: “node-4 went down”. Empty if its present state doesn't show why.
+   */
   readonly cause: string;
-  /** “c can't join”: what the source reports while writes are not known to fail. */
+  /** A problem that is not known to stop writes: “c can't join”. Empty if there is none. */
   readonly problem: string;
   /** “Health not confirmed: no reply from c has been seen yet”, while evidence is missing. */
   readonly doubt?: string | undefined;
-  /** “node-2 is asking for votes”, “Nothing can be committed”; may be empty. */
+  /**
+   * What is happening or what follows: “node-2 is asking for votes”, “Nothing can be committed”.
+   * May be empty.
+   */
   readonly outlook: string;
   /**
-   * “5 of 5 voters up”, “3 of 5 voters connected”, or “2 of 5 reachable, 3 not known”; empty if no
-   * voter is known.
+   * The count of voters: “5 of 5 voters up”, “3 of 5 voters connected”, or “2 of 5 reachable, 3 not
+   * known”. Empty if no voter is known.
    */
   readonly voters: string;
-  /** “tolerates 2 failures”; empty where that is not known, or there is no majority. */
+  /**
+   * How many voters may fail: “tolerates 2 failures”. Empty if that is unknown, or there is no
+   * majority.
+   */
   readonly tolerance: string;
-  /** All of these, and learners that are down: “5 of 5 voters up · tolerates 2 failures”. */
+  /**
+   * `voters`, `tolerance` and any learners that are down, in one line: “5 of 5 voters up ·
+   * tolerates 2 failures”.
+   */
   readonly quorum: string;
 }
 
 /**
- * For `grace` after losing its leader a cluster is at worst `warning`: elections take time.
- * `write` writes how long something has lasted; nothing, if it returns an empty text.
- * `lasting`: the problems at `now`. `doubt`: why its health is not confirmed then.
+ * Describes the cluster's health at `now`. `lasting` are the problems at that time, and `doubt`
+ * says why health is not confirmed, if it isn't.
+ *
+ * For `grace` after the leader is lost, the level is at worst `warning`, because elections take
+ * time. `write` formats how long a state has lasted; if it returns an empty text, no duration is
+ * shown.
  */
 export function healthOf(
   cluster: Cluster,
@@ -102,7 +125,7 @@ export function healthOf(
   const briefs = briefsOf(causes, cluster);
   if (cluster.origin?.inconclusive) {
     if (lasting.length === 0) return { ...NOTHING_KNOWN, ...LEADER_NOT_KNOWN };
-    // Filtered lines may lack the end of the problem.
+    // Say “last reported”, because filtered logs may lack the line that ended the problem.
     const problem = `Last reported: ${briefs}`;
     const rest = "leader not known";
     const words = { headline: problem, problem, lastKnown: "", voters: rest, quorum: rest };
@@ -117,8 +140,9 @@ export function healthOf(
     const quorum = joined(observed.voters, "health not confirmed");
     return { ...leadership, level: "unknown", tolerance: "", quorum, doubt: reason };
   }
-  // An election or a second leader is news, and says more than what we found beside it.
-  // But a claimant that is known to be cut off may have been replaced, and is not said to lead.
+  // If all problems are our own findings, prefer what the roles show: an election or a second
+  // leader says more. The exception is a claimant that is known to be cut off. It may have been
+  // replaced, so it must not be said to lead.
   const isClaimInDoubt = standing.leaders.length === 0 && assess(cluster).leadership === "one";
   const isToldByRoles =
     observed.outlook !== "" ||
@@ -145,7 +169,8 @@ export function healthOf(
     const span = spanSince(begin as Instant | undefined);
     const orLonger = span && reported?.beganUnseen ? " or longer" : "";
     const headline = bothOf(`${noLeaderText(cluster)}${span}${orLonger}`);
-    // A slow disk somewhere says less than that the leader went down.
+    // If the problems are mere risks, such as a slow disk, prefer a cause like “the leader went
+    // down”.
     const cause = (causes.every(({ effect }) => effect === "risk") && observed.cause) || briefs;
     return { ...outage, ...headline, cause, ...(isElecting && { level: "warning" }) };
   }
@@ -153,9 +178,9 @@ export function healthOf(
   const { voters, tolerance } = observed;
   const told = { ...base, problem: briefs, voters, quorum: joined(briefs, observed.quorum) };
   if (leader !== undefined) return { ...told, ...leadsText(leader), level: "warning", tolerance };
-  // Logs that don't name all members are too few to count by.
+  // If the logs don't name all members, a count of voters would mislead, so ask for more logs.
   const lack = isFromLogs(cluster) && cluster.counts.listed === 0 ? "add more logs" : voters;
-  // What is known comes before what is not.
+  // The headline states the known problem, and “leader not known” comes after it.
   const rest = joined("leader not known", lack);
   return { ...told, headline: briefs, lastKnown: "", voters: rest, quorum: rest };
 }
@@ -170,7 +195,10 @@ function healthOfGroups({ state, headline = "", trouble = "" }: ReportedHealth):
     : { ...told, quorum: "", problem: trouble };
 }
 
-/** What the roles of the nodes say by themselves, with the voters that work. */
+/**
+ * Describes the health that follows from the nodes' roles and the count of working voters, without
+ * naming problems.
+ */
 function observedHealth(
   cluster: Cluster,
   standing: Standing,
@@ -218,12 +246,14 @@ function observedHealth(
   return { ...about, ...leadsText(leader) };
 }
 
-/** A leader that is cut off is still drawn as one, which “No leader” would contradict. */
+/**
+ * Says “No working leader” if a cut-off node is still drawn as leader, and otherwise “No leader”.
+ */
 function noLeaderText(cluster: Cluster): string {
   return assess(cluster).claimants.some(isCutOff) ? "No working leader" : "No leader";
 }
 
-/** The single node that reports to us, `viewer`, has no majority. */
+/** The texts for when `viewer`, the only node that reports to us, reaches no majority. */
 function minorityText(
   cluster: Cluster,
   viewer: string,
@@ -242,7 +272,7 @@ function minorityText(
   };
 }
 
-/** What can be said while absent members leave it open who leads. */
+/** The texts for when it is unknown who leads because members are absent. */
 function absenceText(cluster: Cluster, claimant: ClusterNode | undefined): Partial<Health> {
   if (seesOnlyMinority(cluster.counts)) {
     const outlook = "No majority in reach";
@@ -269,7 +299,10 @@ function leadsText(leader: ClusterNode): Pick<Health, "headline" | "lastKnown" |
   };
 }
 
-/** For texts that begin with a word of ours, and have no verb. */
+/**
+ * Uses one text as both `headline` and `lastKnown`, with a lower-case first letter for the latter.
+ * The text must not begin with a name or have a verb.
+ */
 function bothOf(headline: string): Pick<Health, "headline" | "lastKnown"> {
   return { headline, lastKnown: `${headline.charAt(0).toLowerCase()}${headline.slice(1)}` };
 }
@@ -333,7 +366,8 @@ function votersText({ counts, nodes }: Cluster, isView: boolean): string {
     if (unknown > 0) parts.push(`${unknown} not known`);
     return parts.join(", ");
   }
-  // What a single node can't reach may be up.
+  // Say “in reach” instead of “up” for a single node without a majority: those it can't reach may
+  // be up.
   const isInReach = isView && 2 * up <= voters;
   if (!isInReach && cutOff > 0) {
     const majority = majorityOf(counts);
@@ -343,19 +377,19 @@ function votersText({ counts, nodes }: Cluster, isView: boolean): string {
   return `${up} of ${countOf(voters, "voter")} ${where}`;
 }
 
-/** Some voters run, but do not count. */
+/** Counts the voters for the case that some are running but don't work, such as “2 of 3 voters”. */
 function workingText({ working, lost }: Standing, { counts }: Cluster): string {
   if (counts.listed === 0) return "";
   const known = working + lost < counts.voters ? " known to work" : "";
   return `${working} of ${countOf(counts.voters, "voter")}${known}`;
 }
 
-/** The voters that run, but reach no majority. */
+/** Counts the voters that are running but are cut off. */
 function countCutOff(nodes: Cluster["nodes"]): number {
   return [...nodes.values()].filter((node) => isCutOff(node) && !isLearner(node)).length;
 }
 
-/** “44 of 45 learners up”; empty unless one is down. */
+/** Counts the learners, as in “44 of 45 learners up”. Empty unless one is down. */
 function learnersText({ counts }: Cluster): string {
   const learners = counts.members - counts.voters;
   const up = counts.membersUp - counts.up;

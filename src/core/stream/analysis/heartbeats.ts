@@ -1,22 +1,32 @@
 /**
- * Learns whether a source sends while nothing changes. The Export API doesn't promise that, so only
- * heartbeats make a later silence a fault. Writes and changes of role set no expectation.
+ * Learns whether a source keeps sending while nothing changes, which the Export API doesn't
+ * promise. A silence counts as a fault only after regular heartbeats. Writes and changes of role
+ * don't count, because they may stop at any time.
  */
 import { type Duration, type Instant, duration } from "../../base/index.ts";
 import { type Message, isHeartbeat, originTraits } from "../protocol/index.ts";
 import { MessagePace, promisesMessages } from "./freshness.ts";
 
-/** Heartbeats are regular after so long, and so many, without a pause that is unusual for them. */
+/**
+ * Heartbeats count as regular once they have gone on for `ms`, with at least `pauses` pauses. No
+ * pause may differ from their average by more than the factor `unevenness`.
+ */
 const REGULAR = { ms: 10_000, pauses: 3, unevenness: 5 };
 /** Heartbeats closer than this count as one. */
 const ROUND_MS = 500;
-/** As docs/reference/export-api.md asks of exporters. */
+/** The interval at which docs/reference/export-api.md asks exporters to send a keep-alive. */
 const KEEP_ALIVE_MS = duration(1_000);
 
-/** A pace that has no usual pause until heartbeats have been regular. */
+/**
+ * Measures a stream's pace like `MessagePace`, but gives no usual pause until heartbeats have been
+ * regular.
+ */
 export class HeartbeatPace {
   isRegular = false;
-  /** A program that prints one heartbeat prints them all. */
+  /**
+   * Whether the source is a program's printed lines. One heartbeat is then enough to count as
+   * regular, since a program that prints one prints them all.
+   */
   #isPrinted = false;
   #pace = new MessagePace();
   #run: { from: Instant; last: Instant; pauses: number } | undefined;
@@ -25,7 +35,10 @@ export class HeartbeatPace {
     return this.isRegular ? this.#pace.usualPause : undefined;
   }
 
-  /** For a look that is too short to find heartbeats regular: their pause so far. */
+  /**
+   * The usual pause, or else the average pause so far, for checks that end before heartbeats count
+   * as regular.
+   */
   get likelyPause(): Duration | undefined {
     const { from = 0, last = 0, pauses = 0 } = this.#run ?? {};
     return this.usualPause ?? (pauses > 0 ? duration((last - from) / pauses) : undefined);
@@ -38,7 +51,8 @@ export class HeartbeatPace {
   }
 
   note(message: Message, at: Instant): void {
-    // Until the first line, the source may have called itself logs.
+    // When the source turns out to be printed lines, start again. It may have called itself logs at
+    // first.
     if (message.type === "state" && !this.#isPrinted && originTraits(message.origin).isPrinted) {
       this.#isPrinted = true;
       this.isRegular = false;
@@ -48,7 +62,7 @@ export class HeartbeatPace {
       if (this.learnsFrom(message.details, at)) this.#beat(at);
     } else if (message.type === "state") this.isRegular = promisesMessages(message.origin);
     else if (message.action === "update" && Object.keys(message.node).length === 1) {
-      // A change without fields is sent for no other purpose.
+      // An update with nothing but a uuid is a keep-alive, so the source promises to keep sending.
       this.adopt(this.#pace.usualPause ?? KEEP_ALIVE_MS);
     }
   }

@@ -19,11 +19,17 @@ export interface Narration {
 }
 
 interface Narrator {
-  /** Undefined if a viewer would notice no change. */
+  /** Describes a change in a sentence. Returns undefined if a viewer would notice no difference. */
   describe(change: ClusterChange): Narration | undefined;
-  /** Forgets the last leader: after a new connection its loss explains nothing. */
+  /**
+   * Forgets who led. Call it on a new connection, where an earlier loss of the leader explains
+   * nothing.
+   */
   reset(): void;
-  /** After a silence nobody knows how long an election took. */
+  /**
+   * Forgets how the last leader was lost. Call it after a silence, when the election's duration is
+   * unknown.
+   */
   forgetLoss(): void;
 }
 
@@ -44,12 +50,16 @@ export function createNarrator(): Narrator {
     if (loss === undefined) return "";
     const { uuid, name, how } = loss;
     const loser = uuid === node.uuid ? "it" : name;
-    // The source notices that late: when the leader was lost is not known.
+    // Give no duration: the source notices a silent leader late, so the time of the loss is
+    // unknown.
     if (how === NO_ANSWER) return ` after ${loser} ${how}`;
     return `, ${formatDuration(since(loss.at, at))} after ${loser} ${how}`;
   };
 
-  /** Losing one of two leaders is no loss: demotion and promotion arrive in either order. */
+  /**
+   * Tracks who leads, and how the last leader was lost. Losing one of two leaders doesn't count,
+   * because the reports of the old and the new leader arrive in either order.
+   */
   const follow = ({ at, before, after }: ClusterChange): void => {
     if (after !== undefined && leading.has(after.uuid) && isLeading(after)) return;
     if (before !== undefined && leading.delete(before.uuid) && leading.size === 0) {
@@ -79,7 +89,7 @@ export function createNarrator(): Narrator {
       };
     }
     if (after.role === "leader") {
-      // The node may have led all the time.
+      // If its role was unknown, the node may have led all along, so don't say “became leader”.
       const isFound = before.role === "unknown" && !before.isInactive && loss === undefined;
       const text = isFound ? `${name} leads` : `${name} became leader${cause(at, after)}`;
       return { text, isAboutLeadership: true };
@@ -103,14 +113,18 @@ export function createNarrator(): Narrator {
   };
 }
 
-/** A node was cut off, or can't be reached by the source any more; or that is over. */
+/**
+ * The sentence for a node that became cut off or unreachable, or is in contact again. Undefined for
+ * other changes.
+ */
 function contactText(before: ClusterNode, after: ClusterNode, name: string): string | undefined {
   if (before.isInactive !== after.isInactive) return undefined;
   if (isIsolated(after) !== isIsolated(before)) {
     return isIsolated(after) ? `${name} is cut off from the others` : `${name} is connected again`;
   }
   if (isUnreachable(after) === isUnreachable(before)) return undefined;
-  // If a node does not answer, only others can report its role, and only that it leads.
+  // Others can report only that a silent node leads. If it has any other role, it has answered the
+  // source itself, and is out of contact only with its peers.
   const { role } = isUnreachable(after) ? after : before;
   if (role !== "unknown" && role !== "leader") {
     return isUnreachable(after)
@@ -128,12 +142,12 @@ function lossOf(after: ClusterNode | undefined): string | undefined {
   if (after === undefined) return "left";
   if (after.isInactive) return "went down";
   if (isIsolated(after)) return "was cut off";
-  // Whether it stepped down is not known.
+  // An unreachable leader may or may not have stepped down, so say only that it stopped answering.
   if (isUnreachable(after)) return NO_ANSWER;
   return after.role === "unknown" ? undefined : "stepped down";
 }
 
-/** A ghost was never a member. */
+/** The sentence for a node that has left. A ghost gets none, because it was never a member. */
 function left(before: ClusterNode): Narration | undefined {
   if (!before.isDescribed) return undefined;
   return { text: `${nameOf(before)} left the cluster`, isAboutLeadership: isLeading(before) };
@@ -151,7 +165,7 @@ function joined(after: ClusterNode): Narration {
   };
 }
 
-/** A node that changed while there was no connection: nobody saw when. */
+/** The sentence for a node that changed while there was no connection, at an unknown time. */
 function found(after: ClusterNode): Narration | undefined {
   if (after.role === "unknown" && !after.isInactive) return undefined;
   const role = after.role === "leader" ? "the leader" : `a ${after.role}`;

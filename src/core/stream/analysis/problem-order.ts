@@ -1,7 +1,7 @@
-/** The order in which problems are told. `core/problems` has the words of each kind. */
+/** Sorts problems for display. The wording of each kind of problem is in `core/problems`. */
 import { EFFECTS, type Problem } from "../protocol/index.ts";
 
-/** Causes before their effects. */
+/** All kinds of problem, with causes before their effects. */
 const KIND_ORDER = [
   "forced-cluster",
   "restored",
@@ -32,12 +32,18 @@ const KIND_ORDER = [
 
 export type OrderedKind = (typeof KIND_ORDER)[number];
 
-/** A kind of a newer source counts as a cause. */
+/**
+ * The position of a problem's kind in `KIND_ORDER`. An unknown kind, as from a newer source, gets
+ * -1 and so counts as a cause.
+ */
 export function kindRank({ kind }: Pick<Problem, "kind">): number {
   return KIND_ORDER.indexOf(kind as OrderedKind);
 }
 
-/** Where several members are out, a risk that had lasted a minute by then is no cause. */
+/**
+ * Sorts problems with causes before effects. If several members have lost their vote, a risk that
+ * began over a minute before all of them is unlikely to be the cause, and is moved back.
+ */
 export function causesFirst<Each extends Problem>(problems: readonly Each[]): readonly Each[] {
   const out = problems.filter(({ effect }) => effect === "no-vote");
   const isOld = ({ effect, from }: Problem): boolean =>
@@ -49,13 +55,15 @@ export function causesFirst<Each extends Problem>(problems: readonly Each[]): re
   );
 }
 
-/** By what they do to the cluster; of those that do the same, causes come first. */
+/**
+ * Sorts problems by their effect on the cluster, the worst first. Among equals, causes come first.
+ */
 export function worstFirst<Each extends Problem>(problems: readonly Each[]): readonly Each[] {
   const rank = ({ effect }: Problem): number => EFFECTS.indexOf(effect);
   return causesFirst(problems).toSorted((a, b) => rank(a) - rank(b));
 }
 
-/** While it lasts, writes fail or may be lost. */
+/** Whether writes fail, or may be lost, while this problem lasts. */
 export function stopsWrites({ effect }: Pick<Problem, "effect">): boolean {
   return effect !== "no-vote" && effect !== "risk";
 }

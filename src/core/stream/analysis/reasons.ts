@@ -18,7 +18,10 @@ import { isFromLogs } from "./freshness.ts";
 import { causesFirst, worstFirst } from "./problem-order.ts";
 import type { ClusterState } from "./standing.ts";
 
-/** The worst that is known to be wrong, or is about to be: the type of its incident. */
+/**
+ * The worst thing that is wrong with the cluster, or is about to be. It is also the incident's
+ * type.
+ */
 export type WorstTrouble =
   | "quorum-lost"
   | "leaderless"
@@ -26,7 +29,10 @@ export type WorstTrouble =
   | "quorum-at-risk"
   | "problem";
 
-/** `claimants`: the nodes that claim to lead. Empty if the present state does not tell. */
+/**
+ * Says what caused the trouble, such as “a went down”, or returns an empty text if the present
+ * state doesn't show it. `claimants` are the nodes that claim to lead.
+ */
 export function causeOf(
   trouble: WorstTrouble | undefined,
   { nodes, counts, leaderlessSince }: Cluster,
@@ -46,18 +52,24 @@ export function causeOf(
   return "";
 }
 
-/** The node whose view this is; undefined if it is not that of a single one. */
+/** If the stream shows only one node's view of the cluster, returns that node. */
 export function viewerOf({ nodes, counts }: Cluster): ClusterNode | undefined {
   return counts.exporters === 1 ? [...nodes.values()].find(isSingleExporter) : undefined;
 }
 
 interface Minority {
   readonly inactive: readonly ClusterNode[];
-  /** So many could have elected a leader of their own, out of the viewer's sight. */
+  /**
+   * The inactive voters are a majority, so they may be running out of sight with a leader of their
+   * own.
+   */
   readonly mayBeCutOff: boolean;
 }
 
-/** Of a single node's view without a majority: the inactive voters, if they are the whole reason. */
+/**
+ * Explains why a single node sees no majority, by listing the inactive voters. Undefined unless all
+ * other voters are up.
+ */
 export function minorityOf(cluster: Cluster): Minority | undefined {
   const { counts, nodes } = cluster;
   if (viewerOf(cluster)?.isInactive !== false) return undefined;
@@ -66,17 +78,19 @@ export function minorityOf(cluster: Cluster): Minority | undefined {
   return { inactive, mayBeCutOff: inactive.length >= majorityOf(counts) };
 }
 
-/** “a and b are down”, “3 nodes are cut off”. */
+/** Says that these nodes are in the state `how`: “a and b are down”, “3 nodes are cut off”. */
 export function absenceClause(names: readonly string[], how: string): string {
   const who = names.length > 2 ? `${names.length} nodes` : names.join(" and ");
   return `${who} ${names.length > 1 ? "are" : "is"} ${how}`;
 }
 
-/** A second problem is named if the header has room for both. */
+/**
+ * The most characters for two problems in the header. If they need more, only the first is named.
+ */
 const BOTH_LENGTH = 64;
 const BRIEF_LENGTH = 120;
 
-/** Those of the lasting problems that bring the state about. */
+/** Picks the current problems that cause the cluster's state, the most telling first. */
 export function causesOf(
   state: ClusterState,
   cluster: Cluster,
@@ -84,7 +98,8 @@ export function causesOf(
 ): readonly Problem[] {
   const ofEffect = (wanted: Problem["effect"]): readonly Problem[] =>
     causesFirst(lasting.filter(({ effect }) => effect === wanted));
-  // A bridge shows one group, whose leader works while other groups have none.
+  // If writes fail although the Raft group that a bridge shows has a majority, the cause is other
+  // groups without a leader.
   const isOfOtherGroups =
     state === "no-writes" && !isFromLogs(cluster) && hasMajority(cluster.counts) === "yes";
   const leaderless = isOfOtherGroups ? ofEffect("no-leader") : [];
@@ -98,7 +113,10 @@ export function causesOf(
   return choices.find(({ length }) => length > 0) ?? worstFirst(lasting);
 }
 
-/** The source reaches no member, so its other problems are only what it saw last. */
+/**
+ * Whether the problem says that the source reaches no member. Its other problems are then out of
+ * date.
+ */
 export function saysAllUnreachable(
   { kind, effect, members }: Problem,
   { counts }: Cluster,
@@ -106,11 +124,14 @@ export function saysAllUnreachable(
   return kind === "unreachable" && effect === "risk" && members.length >= counts.members;
 }
 
-/** One clause for the members that are in the same state: “a and c are probably down”. */
+/**
+ * Describes each problem in a clause. Members in the same state share one: “a and c are probably
+ * down”.
+ */
 export function clausesOf(told: readonly Problem[], cluster: Cluster): readonly string[] {
   const nameIn = ({ members: [uuid = "", second], label, brief }: Problem): string | undefined => {
     const node = second === undefined ? cluster.nodes.get(uuid) : undefined;
-    // Where the label is the whole of the clause, it can be said of several.
+    // Only clauses of the form “NAME is LABEL” can be combined.
     return node && brief === `${nameOf(node)} is ${label}` ? nameOf(node) : undefined;
   };
   const alike = groupBy(told, (each) => (nameIn(each) === undefined ? each.brief : each.label));
@@ -122,10 +143,10 @@ export function clausesOf(told: readonly Problem[], cluster: Cluster): readonly 
   });
 }
 
-/** “a's disk is full; c is unreachable”. */
+/** Sums up the problems in one line for the header: “a's disk is full; c is unreachable”. */
 export function briefsOf(told: readonly Problem[], cluster: Cluster): string {
   const briefs = [...clausesOf(told, cluster)];
-  // They begin a sentence, but a name keeps its case.
+  // Capitalise the first clause, unless it may begin with a member's name.
   const begun = capital(briefs[0] ?? "");
   const [one] = told;
   if (
@@ -139,7 +160,10 @@ export function briefsOf(told: readonly Problem[], cluster: Cluster): string {
   return `${named.join("; ")}${more > 0 ? `, and ${countOf(more, "more problem")}` : ""}`;
 }
 
-/** `isView`: it is the view of a single node, which may be cut off itself. */
+/**
+ * Says what the trouble means, or who is campaigning. `isView` is true for the view of a single
+ * node, which may be cut off itself.
+ */
 export function outlookOf(
   trouble: WorstTrouble | undefined,
   { nodes }: Cluster,
@@ -151,7 +175,7 @@ export function outlookOf(
   return trouble === "leaderless" ? candidatesText({ nodes }) : "";
 }
 
-/** Empty if nobody asks for votes. */
+/** Says who is asking for votes. Empty if nobody is. */
 export function candidatesText({ nodes }: Pick<Cluster, "nodes">): string {
   const candidates = [...nodes.values()].filter(
     (node) => isCandidate(node) && !node.isInactive && !node.isStale,
@@ -161,7 +185,10 @@ export function candidatesText({ nodes }: Pick<Cluster, "nodes">): string {
   return `${namesOf(candidates)} ${candidates.length === 1 ? "is" : "are"} asking for votes`;
 }
 
-/** A majority knows the newest term, so that the leader of an older one commits nothing. */
+/**
+ * Says which of several leaders can't commit. A leader of an older term can't, because a majority
+ * knows the newer term.
+ */
 function whoCannotCommit(claimants: readonly ClusterNode[]): string {
   const cutOff = claimants.filter(isIsolated);
   if (cutOff.length === 1) return `${namesOf(cutOff)} is cut off and can't commit`;
@@ -183,7 +210,10 @@ function namesOf(nodes: readonly ClusterNode[]): string {
   return nodes.map(nameOf).join(" and ");
 }
 
-/** “Two leaders: node-1, node-2”, “4 leaders: node-1, node-2 and 2 more”. */
+/**
+ * The headline for several leaders: “Two leaders: node-1, node-2”, “4 leaders: node-1, node-2 and 2
+ * more”.
+ */
 export function leadersText(names: readonly string[]): string {
   const count = names.length === 2 ? "Two" : `${names.length}`;
   const listed =

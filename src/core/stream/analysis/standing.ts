@@ -1,6 +1,6 @@
 /**
- * Says whether a cluster works, from the roles of its nodes and the problems that last. The header,
- * `history` and the report all ask here.
+ * Works out a cluster's *standing*, which is whether it works, from the roles of its nodes and its
+ * current problems. The header, `raftglass history` and the report all use it.
  */
 import {
   type Cluster,
@@ -24,14 +24,14 @@ import { isFromLogs } from "./freshness.ts";
 
 export { type ClusterState, STATES };
 
-/** Writes fail, or may be lost. */
+/** Whether writes fail, or may be lost, in this state. */
 export function isOutageState(state: ClusterState): state is "split" | "no-leader" | "no-writes" {
   return STATES.indexOf(state) < STATES.indexOf("degraded");
 }
 
 /** The evidence for “healthy” that is missing. */
 export interface MissingEvidence {
-  /** Follows “Health not confirmed:”, or “n1 leads, but”. */
+  /** What is missing, as a clause that follows “Health not confirmed:” or “n1 leads, but”. */
   readonly clause: string;
   /** It is not even confirmed that the leader leads. */
   readonly isOfLeader?: boolean;
@@ -42,7 +42,7 @@ export interface Standing {
   readonly leaders: readonly ClusterNode[];
   /** The voters that are known to work: up, joined and caught up. */
   readonly working: number;
-  /** The voters that are known not to. */
+  /** The voters that are known not to work. */
   readonly lost: number;
   /** How many more voters may fail; negative without a majority, undefined if it is not known. */
   readonly spare: number | undefined;
@@ -51,8 +51,8 @@ export interface Standing {
 }
 
 /**
- * The standing needs only the members and their counts. `lasting`: the problems at that instant.
- * `doubt`: the evidence for “healthy” that is missing then.
+ * Works out whether the cluster works. Only its members, counts and origin are read. `lasting` are
+ * the problems at that instant, and `doubt` is the evidence for “healthy” that is missing then.
  */
 export function standingOf(
   cluster: Cluster,
@@ -61,7 +61,8 @@ export function standingOf(
 ): Standing {
   const standing = standingOfGroup(cluster, lasting, doubt);
   const told = cluster.origin?.status;
-  // Only the source knows the Raft groups that the nodes' roles don't show.
+  // For a cluster of many Raft groups, use the source's own verdict: the nodes' roles show only one
+  // group.
   return told?.headline === undefined ? standing : { ...standing, state: told.state };
 }
 
@@ -76,7 +77,7 @@ export function standingOfGroup(
   const out = new Set(lasting.flatMap((each) => (each.effect === "no-vote" ? each.members : [])));
   const answers = [...out].flatMap((uuid) => {
     const node = cluster.nodes.get(uuid);
-    // One that was removed, and goes on asking for votes, is not among the voters.
+    // Skip non-voters. That includes a removed member that goes on asking for votes.
     return !(node?.isDescribed || node?.isPeer) || isLearner(node) ? [] : isTakingPart(node);
   });
   const working = counts.up - answers.filter((answer) => answer === "yes").length;
@@ -96,11 +97,13 @@ export function standingOfGroup(
   const isBlind =
     counts.membersUp + counts.membersDown === 0 &&
     leadership === "unknown" &&
-    // One that may be cut off from its peers still tells the bridge its role.
+    // A member that may be cut off from its peers still reports its role, so the bridge does reach
+    // it.
     !(has("no-leader") && counts.mayLead < counts.voters);
   if ((isBlind && !isFromLogs(cluster)) || cluster.origin?.inconclusive)
     return { state: "unknown", leaders: [], working: 0, lost: 0, spare: undefined };
-  // The leader of the other side may not be shown as a leader.
+  // In a split, add the leaders that the problem names: the other side's may not have the role
+  // here.
   const sides = lasting.flatMap((each) => (each.effect === "split" ? each.members : []));
   const named = sides.flatMap((uuid) => cluster.nodes.get(uuid) ?? []);
   const leaders = has("split") ? [...new Set([...claimants, ...named])] : newestOf(claimants);
@@ -118,7 +121,7 @@ export function standingOfGroup(
   if (seesOnlyMinority(counts)) return { state: "unknown", leaders, ...about };
   const troubles = lasting.length + out.size + counts.membersDown + counts.absent;
   if (troubles > 0 || claimants.length > 1 || hasUnreachableVoter(cluster))
-    // A voter that is in doubt is not known to make up for another failure.
+    // If some voter's health is in doubt, it is unknown how many more may fail.
     return {
       state: "degraded",
       leaders,
@@ -129,18 +132,22 @@ export function standingOfGroup(
   const doubt: MissingEvidence | undefined = clause === undefined ? ownDoubt : { clause };
   if (doubt !== undefined)
     return { state: "unknown", leaders: doubt.isOfLeader ? [] : leaders, doubt, ...about };
-  // Healthy members log nothing, and one that loses its leader says so. But a few lines of one
-  // member may leave out most of a cluster.
+  // Check that a majority follows the leader. In logs, silence is enough, because a member that
+  // loses its leader logs that. But the logs must cover the cluster: a few lines of one member
+  // don't.
   const isFollowed =
     majority === "yes" ||
     (isFromLogs(cluster) &&
       (counts.listed > 0 || (counts.voters > 2 && ![...cluster.nodes.values()].some(lacksLog))));
-  // What is missing from logs may tell of anything.
+  // Incomplete logs never prove health, because the missing part may show anything.
   const isWhole = !isFromLogs(cluster) || cluster.origin?.warning === undefined;
   return { state: isFollowed && isWhole ? "healthy" : "unknown", leaders, ...about };
 }
 
-/** One that is seen to send heartbeats has no `absence`, since it may lead. It is still missed. */
+/**
+ * Whether the source can't reach some voter. `counts.absent` doesn't cover this: an unreachable
+ * voter that is seen sending heartbeats has no `absence`, since it may lead.
+ */
 function hasUnreachableVoter({ nodes, counts, origin }: Cluster): boolean {
   if (counts.mayLead === 0 || !originTraits(origin).hasMemberReports) return false;
   return [...nodes.values()].some(
@@ -148,7 +155,10 @@ function hasUnreachableVoter({ nodes, counts, origin }: Cluster): boolean {
   );
 }
 
-/** A leader that was deposed and hasn't noticed yet has an older term. */
+/**
+ * Keeps the claimants of the newest term, or of no known term. One with an older term was deposed
+ * and hasn't noticed yet.
+ */
 function newestOf(claimants: readonly ClusterNode[]): readonly ClusterNode[] {
   const newest = Math.max(...claimants.map(({ raft }) => raft?.term ?? 0));
   return claimants.filter(({ raft }) => (raft?.term ?? newest) === newest);

@@ -18,10 +18,13 @@ import {
 type CountedNodes = Pick<Cluster, "nodes" | "counts">;
 
 const NONE: readonly ClusterNode[] = [];
-/** Looking for an election reads every node, so larger clusters are left as reported. */
+/** Absences are not evaluated in larger clusters, because that reads every node. */
 const NODES_LIMIT = 200;
 
-/** The absence of a node after a report. `since`: when it began, if it is new. */
+/**
+ * Returns the node's absence after a report, or undefined if it is not absent. A new one begins at
+ * `since`.
+ */
 export function absenceAfter(
   before: ClusterNode,
   after: ClusterNode,
@@ -75,7 +78,10 @@ function changeAbsences({ nodes }: CountedNodes, change: Partial<MemberAbsence>)
   );
 }
 
-/** After a partition, members come back with the newer term of a leader that is still absent. */
+/**
+ * Whether no follower has a newer term than the present leader. After a partition, members may come
+ * back with the newer term of a leader that is still absent.
+ */
 function isLeaderFollowed({ nodes }: CountedNodes): boolean {
   const present = [...nodes.values()].filter((node) => isTakingPart(node) === "yes");
   const term = Math.max(...present.filter(isLeading).map(({ raft }) => raft?.term ?? Infinity));

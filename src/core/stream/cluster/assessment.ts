@@ -15,7 +15,9 @@ import {
 } from "./voter-counts.ts";
 
 export interface Assessment {
-  /** `none`: it is known that nobody leads. */
+  /**
+   * How many nodes lead. `none` means that this is known, and not just that no leader was reported.
+   */
   readonly leadership: "one" | "several" | "none" | "unknown";
   /** All nodes that claim to lead, including those that can't act as leader. */
   readonly claimants: readonly ClusterNode[];
@@ -33,7 +35,10 @@ export function assess(cluster: Cluster): Assessment {
 
 export type CountsAssessment = Omit<Assessment, "claimants">;
 
-/** For readers that keep counts instead of a cluster. `claimants`: how many nodes claim to lead. */
+/**
+ * Like `assess`, for callers that have only the counts. `claimants` is how many nodes claim to
+ * lead.
+ */
 export function assessCounts(counts: VoterCounts, claimants: number): CountsAssessment {
   const leaderless = isLeaderless(counts);
   const majority = hasMajority(counts);
@@ -61,7 +66,7 @@ export type Obstacle = "cut off" | "no majority";
 
 export function obstacleOf(node: ClusterNode, { counts }: Cluster): Obstacle | undefined {
   if (isCutOff(node)) return "cut off";
-  // A single exporter knows only whether it reaches a majority itself.
+  // In a single node's view, “no majority” is known only of that node itself.
   const isAboutIt = counts.exporters === 0 || node.isExporter;
   return isAboutIt && isLeading(node) && hasMajority(counts) === "no" ? "no majority" : undefined;
 }

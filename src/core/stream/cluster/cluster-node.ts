@@ -11,7 +11,10 @@ import {
 import type { Cluster } from "./cluster.ts";
 import { isUnreachable } from "./voter-counts.ts";
 
-/** A member that normally reports its own state has gone silent. See `absences.ts`. */
+/**
+ * The *absence* of a member that normally reports its own state, but is now unreachable or silent.
+ * `absences.ts` decides whether it may still lead.
+ */
 export interface MemberAbsence {
   readonly since: Instant;
   /** The node led until `since`. No successor was seen, and none can have been elected unseen. */
@@ -22,12 +25,18 @@ export interface MemberAbsence {
 
 export interface ClusterNode extends NodeFields {
   readonly uuid: string;
-  /** As the exporter wrote it; may be empty or hostile. Display it with `nameOf`. */
+  /**
+   * The node's name as the exporter wrote it. It may be empty or hostile, so display it with
+   * `nameOf`.
+   */
   readonly commonName: string;
   readonly addr: string;
   /** The last reported role. An inactive node still has one. */
   readonly role: NodeRole | "unknown";
-  /** The reply that ended its lead, until its status changes again. */
+  /**
+   * The reply with a higher term that deposed this leader. It is kept until the node's status
+   * changes again.
+   */
   readonly deposedBy?: HigherTerm | undefined;
   readonly isInactive: boolean;
   readonly isExporter: boolean;
@@ -42,13 +51,18 @@ export interface ClusterNode extends NodeFields {
   readonly isDescribed: boolean;
   /** When an event first named a ghost. */
   readonly namedAt?: Instant;
-  /** A ghost that takes part in replication: it counts as a voter of which nothing is known. */
+  /**
+   * Set for a ghost that takes part in replication. It counts as a voter whose state is unknown.
+   */
   readonly isPeer?: true;
-  /** A leader later reported as `unknown`. It keeps its role until another node seems to lead. */
+  /**
+   * Set for a leader that was later reported as `unknown`. It keeps its role until another node
+   * seems to lead.
+   */
   readonly isDoubted?: true;
   /** The node is in a complete member list: a `state` listed it, or it was added after one. */
   readonly isListed: boolean;
-  /** Reported before the connection was lost, and not again since. */
+  /** The node was last reported before the connection was lost, so its state may be out of date. */
   readonly isStale: boolean;
   /** When its role or activity last changed while we watched; absent if it never did. */
   readonly changedAt?: Instant;
@@ -63,7 +77,7 @@ export interface ClusterNode extends NodeFields {
 /** The estimated size of a node, excluding its strings. */
 const NODE_BYTES = 250;
 
-/** A named entry takes at most as much memory as so many letters. */
+/** The estimated size of one entry in `raft.lastEntries`, as a number of characters. */
 const ENTRY_LETTERS = 128;
 
 export function bytesOfNode(node: ClusterNode): number {
@@ -102,7 +116,7 @@ export function isLeading(node: ClusterNode): boolean {
   return node.role === "leader" && !node.isInactive && !node.isStale;
 }
 
-/** A candidate, or one that first asks whether it could win. */
+/** Whether the node is a candidate, or a pre-candidate, which first asks whether it could win. */
 export function isCandidate({ role }: Pick<ClusterNode, "role">): boolean {
   return role === "candidate" || role === "pre-candidate";
 }

@@ -8,14 +8,14 @@ export interface Cluster {
   readonly nodes: ReadonlyMap<string, ClusterNode>;
   /** The system that the data comes from, if the source says so. */
   readonly origin?: Origin;
-  /** A `state` or `nodechange` arrived on this connection. */
+  /** Whether a `state` or `nodechange` has arrived on this connection. */
   readonly isDescribed: boolean;
   readonly counts: VoterCounts;
   /** When the current leaderless period began. Absent if there is, or may be, a leader. */
   readonly leaderlessSince?: Instant;
   /** When the cluster was first known to have lost its majority. */
   readonly noMajoritySince?: Instant;
-  /** Before this instant the stream had only votes and roles. */
+  /** The end of the stream's abridged past, which has only votes and changes of role. */
   readonly abridgedUntil?: Instant;
   readonly nextOrder: number;
   /** The last members that were removed. They may never learn of it, and go on asking for votes. */
@@ -33,7 +33,7 @@ export interface ClusterChange {
   readonly at: Instant;
   readonly before?: ClusterNode;
   readonly after?: ClusterNode;
-  /** It is from an abridged past, or from the state that ends one. */
+  /** Set if the change comes from an abridged past, or from the `state` that ends that past. */
   readonly isPast?: true;
 }
 

@@ -12,7 +12,10 @@ import {
 } from "./voter-counts.ts";
 import { NODE_FIELDS } from "../protocol/index.ts";
 
-/** Compares what the picture and the sentences show: the role, and whether the node takes part. */
+/**
+ * Whether two states of a node look the same to users: the same role, and equally down, cut off or
+ * unreachable.
+ */
 export function hasSameStatus(a: ClusterNode, b: ClusterNode): boolean {
   return (
     a.role === b.role &&

@@ -1,6 +1,6 @@
 /** Abbreviates names, keeping the parts that distinguish them from each other. */
 
-/** The result is longer than `letters` if the parts that differ need more. */
+/** Abbreviates a name to `letters` characters, or to more if it needs more to stay distinct. */
 export type CutName = (name: string, letters: number) => string;
 
 /** A trie of name parts. Names differ where it branches. */
@@ -13,10 +13,16 @@ const HEAD = 4;
 /** The most letters for the parts that differ. */
 const MOST_NEEDED = 20;
 const CACHED_LISTS = 16;
-/** A cluster changes far more often than its names. */
+/**
+ * The cutters for recent lists of names. They are cached because a cluster changes far more often
+ * than its names do.
+ */
 const cache = new Map<string, CutName>();
 
-/** Calls `names` only once a name has to be cut. */
+/**
+ * Creates a function that abbreviates any of these names. It calls `names` only once a name is too
+ * long.
+ */
 export function nameCutter(names: () => Iterable<string>): CutName {
   let cut: CutName | undefined;
   return (name, letters) => {
@@ -92,7 +98,10 @@ function branchesOf(parts: readonly string[], root: NameTree): readonly number[]
   return branches;
 }
 
-/** Drops the middle if possible, then the end, then whatever is far from the needed parts. */
+/**
+ * Abbreviates a name so that its `needed` parts remain. It tries to drop the middle, then the end,
+ * and finally whatever is far from the needed parts.
+ */
 function cutAround(parts: readonly string[], needed: readonly number[], letters: number): string {
   const all = [...parts.keys()];
   const lengths = parts.map((part) => (/^\d+$/.test(part) ? part.length : 1));
@@ -109,7 +118,10 @@ function cutAround(parts: readonly string[], needed: readonly number[], letters:
   return text.replaceAll(/[.:]?…[.…]*/g, "…");
 }
 
-/** Keeps the needed parts, then adds others while they fit. Each gap costs one letter. */
+/**
+ * Chooses the parts to keep: the needed ones, and then others while they fit. Each “…” takes one
+ * letter.
+ */
 function keptParts(
   lengths: readonly number[],
   needed: readonly number[],

@@ -67,7 +67,10 @@ export function applyReport(
   return after;
 }
 
-/** Whether a state without a role says that the node runs, though it lacks the word `running`. */
+/**
+ * Whether a state without a role implies that the node is running, although it lacks the word
+ * `running`.
+ */
 function impliesRunning(state: NodeState, node: ClusterNode, origin: Origin | undefined): boolean {
   if (isTakingPart(node) !== "unknown" || isUnreachable(node)) return false;
   const words = state.flags.length + state.otherWords.length;
@@ -100,14 +103,17 @@ export function copyFields(from: NodeFields, to: Partial<Record<NodeField, unkno
   }
 }
 
-/** pfsd's unfinished exporter says `unknown` for “no news”, so by default the last role stays. */
+/**
+ * Returns the node's fields that follow from a reported state. `unknown` keeps the last role unless
+ * `isForgotten`, because pfsd's unfinished exporter uses that word for “no news”.
+ */
 function stateFields(
   base: ClusterNode,
   state: NodeState,
   isForgotten: boolean,
 ): Partial<ClusterNode> {
   const { role, isUnknown, isInactive, isExporter, flags, hasSeveralRoles } = state;
-  // A copy, because a slice would hold on to the whole text.
+  // Copy each word: a sliced string would keep the whole state text in memory.
   const otherWords = state.otherWords.map((word) => copyString(word.slice(0, WORD_LIMIT)));
   if (isUnknown && role === undefined && !base.isStale && !isForgotten) {
     return {

@@ -4,7 +4,7 @@ import { type ClusterNode, nameOf } from "./cluster-node.ts";
 import { type CutName, nameCutter } from "./cut-names.ts";
 
 export interface ShortNames {
-  /** By uuid; safe to display. */
+  /** The short name of each node, by uuid. The names are safe to display. */
   readonly names: ReadonlyMap<string, string>;
   /** The common prefix and suffix that were removed from all names. */
   readonly prefix: string;
@@ -13,7 +13,7 @@ export interface ShortNames {
   readonly cut: CutName;
 }
 
-/** A name can be a megabyte long: only its beginning is read. */
+/** How many characters of a name are read. A hostile name can be a megabyte long. */
 const LENGTH_READ = 200;
 /** Names that are no longer than this stay whole. */
 const SHORT_ENOUGH = 12;
@@ -21,7 +21,10 @@ const SHORT_ENOUGH = 12;
 const LONGEST = 24;
 const SEPARATOR = /[\p{Punctuation}\p{Separator}\p{Symbol}]/u;
 
-/** Nodes without a name show the beginning of their uuid, and do not count for the shared part. */
+/**
+ * Shortens the names of these nodes. A node without a name gets the beginning of its uuid, and is
+ * ignored when the shared prefix and suffix are found.
+ */
 export function shortNodeNames(
   nodes: Iterable<Pick<ClusterNode, "uuid" | "commonName">>,
   longest = LONGEST,
@@ -51,7 +54,8 @@ export function shortNodeNames(
     names.set(uuid, short);
     if (short !== rest) uncut.set(short, rest);
   }
-  // Abbreviate the full name: two shortened names may differ only in where they were cut.
+  // To cut further, start from the uncut name: two short names may differ only in where they were
+  // cut.
   const cutFurther: CutName = (name, letters) =>
     name.length <= letters ? name : cut(uncut.get(name) ?? name, letters);
   return { names, prefix, suffix, cut: cutFurther };

@@ -9,7 +9,10 @@ import { copyFields } from "./reported-node.ts";
 
 type KnownCluster = Pick<Cluster, "nodes" | "counts"> & { readonly origin?: Origin | undefined };
 
-/** `origin` is the fallback for a stream without one. `carried` holds the ongoing problems. */
+/**
+ * Encodes the cluster as a `state` frame. `origin` is used if the stream has none, and `carried`
+ * adds the ongoing problems.
+ */
 export function snapshotFrame(
   cluster: KnownCluster,
   origin?: Origin,

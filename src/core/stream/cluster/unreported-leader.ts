@@ -45,7 +45,10 @@ export function revisedBy(
   return isHidden ? [...deposed, withoutRole(node, at)] : deposed;
 }
 
-/** Handles a node that has no reported role but sends a leader's messages. */
+/**
+ * Updates the absent nodes when `leader`, which has no reported role, sends a leader's message. It
+ * is no longer absent, and no other absent node counts as the last leader.
+ */
 function withHiddenLeader({ nodes }: EventContext, leader: ClusterNode): readonly ClusterNode[] {
   return [...nodes.values()].flatMap((node): ClusterNode | [] => {
     const { absence } = node;
@@ -87,8 +90,9 @@ function isNewPeer(
 }
 
 /**
- * A follower that sends what only leaders send, long after the last leader was lost: some exporters
- * don't report each change of leader. A candidate that does so has won, and is reported soon.
+ * Whether a follower that sends a leader's messages has become leader without being reported, as
+ * happens with some exporters. This is assumed once the cluster has had no leader for a while.
+ * Candidates are not checked, because their win is reported soon.
  */
 function isUnreportedLeader(
   { leaderlessSince }: EventContext,

@@ -1,13 +1,17 @@
 /**
- * Counts nodes by what is known of them. Whatever the page says about a cluster follows from these
- * counts: nobody leads, there is a majority, one more may fail. The answer may be `unknown`.
+ * Counts nodes by what is known of them. The page's statements about a cluster follow from these
+ * counts: whether anybody leads, whether there is a majority, and how many more voters may fail.
+ * Each answer may be `unknown`.
  */
 import type { ClusterNode } from "./cluster-node.ts";
 
 export type YesNoUnknown = "yes" | "no" | "unknown";
 
 export interface VoterCounts {
-  /** Described nodes, learners too, and ghosts that take part in replication. */
+  /**
+   * The number of members: described nodes, including learners, and ghosts that take part in
+   * replication.
+   */
   readonly members: number;
   /** Members that are known to take part, and those known to be down or cut off. */
   readonly membersUp: number;
@@ -16,15 +20,15 @@ export interface VoterCounts {
   readonly voters: number;
   readonly up: number;
   readonly down: number;
-  /** Reported as leaders, and not cut off. */
+  /** Nodes that are reported as leaders, and are neither down nor cut off. */
   readonly leaders: number;
-  /** Leaders that were reported `unknown` since. */
+  /** Leaders that were later reported as `unknown`; see `ClusterNode.isDoubted`. */
   readonly doubted: number;
   /** Leaders for which the source doesn't know which followers reply. */
   readonly unasked: number;
   /** Voters whose role is unknown: one of them may lead. */
   readonly mayLead: number;
-  /** Voters with an `absence`, and those of them that are left behind, or led last. */
+  /** Voters with an `absence`. The next two count those with `isLeftBehind` and `isLastLeader`. */
   readonly absent: number;
   readonly leftBehind: number;
   readonly lastLeaders: number;
@@ -63,7 +67,7 @@ export const NO_VOTERS: VoterCounts = {
 
 type MutableCounts = { -readonly [K in keyof VoterCounts]: VoterCounts[K] };
 
-/** Adds a node to the counts, or takes it out with `by` -1. */
+/** Adds a node to the counts if `by` is 1, or removes it if `by` is -1. */
 export function countNode(counts: MutableCounts, node: ClusterNode, by: 1 | -1): void {
   if (node.isListed && !node.isStale) counts.listed += by;
   if (!node.isDescribed) {
@@ -77,7 +81,8 @@ export function countNode(counts: MutableCounts, node: ClusterNode, by: 1 | -1):
   if (takesPart === "no") counts.membersDown += by;
   if (isSingleExporter(node)) counts.exporters += by;
   if (takesPart === "yes" && saysLeaderless(node)) counts.leaderless += by;
-  // A leader that removes itself has no vote, and leads until that is committed.
+  // Count leaders before skipping learners: a leader that removes itself has no vote, but leads
+  // until that is committed.
   if (takesPart === "yes" && node.role === "leader") {
     counts.leaders += by;
     if (isUnasked(node)) counts.unasked += by;
@@ -111,7 +116,7 @@ export function isSingleExporter(node: ClusterNode): boolean {
 export function isTakingPart(node: ClusterNode): YesNoUnknown {
   if (!node.isDescribed || node.isStale) return "unknown";
   if (node.isInactive || isIsolated(node)) return "no";
-  // Others follow a leader, so it is up even if the source can't reach it.
+  // An unreachable node is reported as leader only if others follow it, so it must be up.
   if (isUnreachable(node)) return node.role === "leader" ? "yes" : "unknown";
   const runs = node.role !== "unknown" || node.flags.includes("running") || saysLeaderless(node);
   return runs ? "yes" : "unknown";
@@ -160,7 +165,10 @@ export function hasMajority({ voters, up, down, listed }: VoterCounts): YesNoUnk
   return 2 * (voters - down) > voters ? "unknown" : "no";
 }
 
-/** Too many voters are absent for a majority. They may have formed one among themselves. */
+/**
+ * Whether so many voters are absent that the visible ones have no majority. The absent ones may
+ * have formed one among themselves.
+ */
 export function seesOnlyMinority(counts: VoterCounts): boolean {
   const { voters, down, absent, listed } = counts;
   return listed > 0 && hasMajority(counts) === "unknown" && 2 * (voters - down - absent) <= voters;

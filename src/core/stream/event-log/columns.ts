@@ -17,7 +17,10 @@ export interface EventLogColumns {
   readonly source: Uint16Array;
   readonly target: Uint16Array;
   readonly edge: Uint32Array;
-  /** The number of earlier events on this edge, so that sampling picks the same ones each frame. */
+  /**
+   * The number of earlier events on the same edge. When the graph draws only a sample of the
+   * events, it picks by this number, and so picks the same ones in every frame.
+   */
   readonly ordinal: Uint32Array;
   /** Milliseconds in flight; 0 if unknown. */
   readonly latency: Float32Array;
@@ -26,7 +29,7 @@ export interface EventLogColumns {
 /** The size of one record across all arrays, rounded up. */
 export const RECORD_BYTES = 32;
 
-/** A confirmation is a note that is hidden from lists; see `isConfirmation`. */
+/** The types of record. A confirmation is a note that lists don't show; see `isConfirmation`. */
 export const RECORD = { event: 0, note: 1, confirmation: 2 } as const;
 export const OUTCOME = { delivered: 0, dropped: 1, refused: 2 } as const;
 export const VOTE = { none: 0, granted: 1, refused: 2 } as const;

@@ -6,12 +6,15 @@ import type { Note } from "./notes.ts";
 import type { EventLog } from "./event-log.ts";
 
 export interface EventLogListener {
-  /** Forget everything: reading starts with these members, at the oldest record in memory. */
+  /**
+   * Called when reading starts again at the oldest record in memory. The listener must forget
+   * everything, and begin with these members.
+   */
   onRestart(members: InitialMembers): void;
   onNote(note: Note, seq: number): void;
   /** Reports a period without information, during which the connection stayed open. */
   onSilence?(begin: Instant, end: Instant, seq: number): void;
-  /** `index`: the event's place in the event log's columns. */
+  /** Called for each event. `index` is its place in the event log's columns. */
   onEvent?(index: number, seq: number): void;
 }
 
@@ -23,7 +26,10 @@ export class EventLogCursor {
   /** The next record to read. */
   #seq = -1;
   #cuts: number;
-  /** The cluster at the last restart after a cut; it may be older than the cut. */
+  /**
+   * The cluster that was used to restart after a cut. It may be from before the cut, so the
+   * starting members are checked again once there is a newer cluster.
+   */
   #provisional: Cluster | undefined;
   /** The members at the last restart, as text. */
   #started = "";
@@ -43,7 +49,8 @@ export class EventLogCursor {
     this.#cuts = cuts;
     if (isCut || this.#seq < first) this.restart(snapshot);
     else if (isNewer) {
-      // Reading everything again is slow, and changes nothing if it begins with the same members.
+      // Restart only if the starting members have changed, because reading everything again is
+      // slow.
       const members = initialMembers(this.#eventLog, snapshot);
       if (textOf(members) !== this.#started) this.#restartWith(members);
     }
@@ -91,13 +98,16 @@ export interface ClusterSnapshot {
 }
 
 export interface InitialMembers {
-  /** From this record on, no note is missing. */
+  /** The sequence number at which reading starts. From there on, no note is missing. */
   readonly seq: number;
-  /** The instant of that record; the start of the source if nothing was forgotten. */
+  /** The instant of the record `seq`, or the start of the source if nothing was forgotten. */
   readonly from: Instant;
   readonly nodes: ReadonlyMap<string, ClusterNode>;
 }
 
+/**
+ * Finds the members at the oldest usable record, by undoing the recorded changes in the snapshot.
+ */
 export function initialMembers(
   eventLog: EventLog,
   { cluster, until }: ClusterSnapshot,
@@ -107,7 +117,8 @@ export function initialMembers(
   while (seq > eventLog.first) {
     const isNote = eventLog.columns.record[eventLog.indexOf(seq - 1)] !== RECORD.event;
     const note = isNote ? eventLog.noteAt(seq - 1) : undefined;
-    // Notes are forgotten before events are.
+    // Stop at a forgotten note, whose change can't be undone. Notes are forgotten before events
+    // are.
     if (isNote && note === undefined) break;
     seq -= 1;
     if (note?.type !== "change") continue;
@@ -115,7 +126,7 @@ export function initialMembers(
     if (before !== undefined) nodes.set(before.uuid, before);
     else if (after !== undefined) nodes.delete(after.uuid);
   }
-  // A stale node was up to date at that earlier instant.
+  // Clear `isStale`: a node that is stale now was up to date at that earlier instant.
   for (const [uuid, node] of nodes) nodes.set(uuid, { ...node, isStale: false });
   return { seq, from: instantOfRecord(eventLog, seq), nodes };
 }

@@ -27,7 +27,9 @@ export interface EventLogEvent {
 export interface EventLog {
   /** The most records in memory. */
   readonly capacity: number;
-  /** Rounds up to a power of two, and drops the oldest records if it is smaller. */
+  /**
+   * Sets the capacity, rounded up to a power of two. If it shrinks, the oldest records are dropped.
+   */
   setCapacity(capacity: number): void;
   /** The part of the memory budget that records and notes leave for the journal. */
   readonly spareBytes: number;
@@ -58,12 +60,18 @@ export interface EventLog {
   /** The number of cuts so far. A cut invalidates stored sequence numbers. */
   readonly cuts: number;
   eventAt(seq: number): EventLogEvent | undefined;
-  /** For a vote request, its reply or a handover; meaningless for other records. */
+  /**
+   * The term and other details of a vote request, vote reply or `timeout-now`. The result is
+   * meaningless for other records.
+   */
   voteFactsAt(seq: number): VoteFacts | undefined;
-  /** For a message that failed: the record that had reported it as sent, if there is one. */
+  /**
+   * For the record of a failed message: the sequence number of the earlier record that reported it
+   * as sent, if there is one.
+   */
   sentAs(seq: number): number | undefined;
   noteAt(seq: number): Note | undefined;
-  /** The first record at that instant or later. */
+  /** The sequence number of the first record at `at` or later. */
   seqAt(at: Instant): number;
 }
 
@@ -72,24 +80,26 @@ export interface EventLog {
  * for notes and the journal.
  */
 export const MEMORY_PER_RECORD = 2 * RECORD_BYTES;
-/** 128 MB. */
+/** The default number of records, which gives a memory budget of 128 MB. */
 export const DEFAULT_CAPACITY = 2_097_152;
-/** Kinds and uuids have 16-bit numbers. */
+/** Limits the table of kinds. The ids of kinds and uuids must fit into 16 bits. */
 const KINDS_LIMIT = { count: 4_096, characters: 1_048_576 };
 /** The catch-all kind once `KINDS_LIMIT` is reached, since `details` is free text. */
 export const OTHER_WORDS = "other words";
-/** There is always room for these kinds. */
+/** The kinds that get an id even when the table of kinds is full. */
 export const RESERVED_KINDS: ReadonlySet<string> = new Set([
   OTHER_WORDS,
   ...KNOWN_KINDS.flatMap((kind) => [kind, `${kind}-reply`]),
 ]);
 const UUIDS = { count: 65_536, characters: 16_777_216 };
-/** Longer times in flight count as an hour: the column must stay finite. */
+/** The longest latency that is stored, one hour, so that the 32-bit column can't overflow. */
 const LATENCY_LIMIT = 3_600_000;
 
 const OUTCOMES: readonly DeliveryOutcome[] = ["delivered", "dropped", "refused"];
 
-/** Rounds `capacity` up to a power of two, at least 1,024. */
+/**
+ * Creates an empty event log. `capacity` is rounded up to a power of two, and is at least 1,024.
+ */
 export function createEventLog(capacity: number = DEFAULT_CAPACITY): EventLog {
   return new RingEventLog(capacity);
 }

@@ -1,7 +1,7 @@
 /** Links the report that a message failed to the earlier report, with the same id, that it was sent. */
 import type { EventMessage } from "../protocol/index.ts";
 
-/** The two reports are at most this many records apart. */
+/** How many records before a failure are searched for the report that the message was sent. */
 export const FAILURE_LOOKBACK = 128;
 const MOST = { links: 16_384, idLength: 128 };
 
@@ -9,7 +9,10 @@ export class FailureLinks {
   /** Ring buffers of the latest messages that were sent with an id. */
   readonly #ids = Array.from<string | undefined>({ length: FAILURE_LOOKBACK });
   readonly #seqs = new Float64Array(FAILURE_LOOKBACK);
-  /** When the newer map is full, it replaces the older one. */
+  /**
+   * Maps a failure's sequence number to that of the sending. When `#newer` is full, it replaces
+   * `#older`.
+   */
   #newer = new Map<number, number>();
   #older = new Map<number, number>();
 

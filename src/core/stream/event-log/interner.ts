@@ -1,4 +1,4 @@
-/** Maps texts to small numbers, up to a limit: a million events fit in flat arrays. */
+/** Gives each distinct text a small number, up to a limit, so that events fit into typed arrays. */
 export interface Interner {
   /** The text's number; undefined if the text is new and there is no room. */
   idOf(text: string): number | undefined;

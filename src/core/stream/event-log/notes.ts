@@ -1,4 +1,7 @@
-/** Stores the records that are not events. They are objects, so their memory is tracked. */
+/**
+ * Stores the event log's *notes*: the records of changes to the cluster or the connection. Unlike
+ * events, they are objects of varying size, so their memory is tracked.
+ */
 import type { Instant } from "../../base/index.ts";
 import { type ClusterChange, bytesOfNode } from "../cluster/index.ts";
 
@@ -9,7 +12,9 @@ export type Note =
       readonly change: ClusterChange;
       /** Unix milliseconds by the sender's clock. */
       readonly ts?: number | undefined;
-      /** Empty for a confirmation. */
+      /**
+       * The change in words. It is empty for a change that lists don't show; see `isConfirmation`.
+       */
       readonly sentence: string;
     }
   /** The connection opened, was lost, or ended with the stream. */
@@ -28,9 +33,9 @@ export type Note =
 const NOTE_BYTES = 200;
 
 export class Notes {
-  /** An estimate of their memory. */
+  /** The estimated memory of all notes, in bytes. */
   bytes = 0;
-  /** In insertion order, which is by sequence number. */
+  /** The notes by sequence number, oldest first. */
   readonly #notes = new Map<number, Note>();
 
   set(seq: number, note: Note): void {
@@ -45,7 +50,7 @@ export class Notes {
     this.bytes -= bytesOf(note);
   }
 
-  /** Forgets all notes before that number. */
+  /** Forgets all notes with a sequence number below `seq`. */
   deleteBefore(seq: number): void {
     for (const oldest of this.#notes.keys()) {
       if (oldest >= seq) return;

@@ -12,7 +12,7 @@ export class RecordRing {
   /** The instant of the last record that was forgotten. */
   forgottenAt: Instant | undefined;
   cuts = 0;
-  /** The oldest readable record: neither a cut nor a larger ring brings older ones back. */
+  /** A lower bound for `first`, so that dropped records don't reappear after a cut or a resize. */
   #oldest = 0;
   protected readonly notes = new Notes();
 
@@ -34,7 +34,7 @@ export class RecordRing {
     if (this.columns.at.length > this.capacity) this.#resize(this.capacity);
   }
 
-  /** Takes the next place and returns its index. */
+  /** Allocates the next record, and returns its index in the columns. */
   protected append(at: Instant, record: number): number {
     const { length } = this.columns.at;
     if (this.next >= length && length < this.capacity) this.#resize(length * 2);
@@ -53,7 +53,9 @@ export class RecordRing {
     return index;
   }
 
-  /** Forgets the records before this sequence number, up to that instant. */
+  /**
+   * Forgets the records before `seq`. `at` is the instant up to which the log is then incomplete.
+   */
   protected dropBefore(seq: number, at: Instant): void {
     this.notes.deleteBefore(seq);
     this.#oldest = Math.max(seq, this.first);

@@ -33,9 +33,9 @@ interface TrafficCounter {
    * undefined for a message that was lost on its way.
    */
   countEdge(source: number, target: number, at: Instant | undefined): number;
-  /** Takes an event back that never happened. */
+  /** Removes an event from the counts, when the event log is cut. */
   uncount(source: number, target: number, kind: number, edge: number): void;
-  /** By edge; writable, for events that never happened. */
+  /** The same array as `traffic.edges.lastAt`, but writable, so that a cut can correct it. */
   readonly lastAt: Instant[];
 }
 

@@ -1,4 +1,7 @@
-/** Stores the details of election messages that don't fit the columns, for slow motion. */
+/**
+ * Stores the details of election messages that the event log's columns have no room for. The
+ * slow-motion replay of an election needs them.
+ */
 import { hashOf } from "../../base/index.ts";
 import {
   type EventMessage,
@@ -14,7 +17,9 @@ export interface VoteFacts {
   readonly id?: number | undefined;
   /** Unix milliseconds by the sender's clock. */
   readonly ts?: number | undefined;
-  /** The same on a request and its reply, if the program numbers its calls. */
+  /**
+   * The number of the call, if the program gives one. It is the same on a request and its reply.
+   */
   readonly call?: number | undefined;
   readonly term?: number | undefined;
   readonly lastLog?: LogPosition | undefined;
@@ -22,11 +27,14 @@ export interface VoteFacts {
   readonly isPreVote?: boolean;
 }
 
-/** About 10 MB. Older elections are replayed without terms and reasons. */
+/**
+ * The most messages whose facts are kept, about 10 MB. Older elections are replayed without terms
+ * and reasons.
+ */
 const VOTE_FACTS_LIMIT = 65_536;
 
 export class VoteFactStore {
-  /** By sequence number. The older half is dropped whole, which needs no search. */
+  /** The facts by sequence number, in two halves, so that the older half can be dropped at once. */
   #newer = new Map<number, VoteFacts>();
   #older = new Map<number, VoteFacts>();
 
@@ -47,7 +55,7 @@ export class VoteFactStore {
       const { term, call, lastLog, isGranted, isPreVote } = new ElectionFields(event);
       this.#newer.set(seq, { id, ts, term, call, lastLog, isGranted, isPreVote });
     } else if ((id ?? ts ?? this.at(seq)) !== undefined) {
-      // After a cut, sequence numbers are used again.
+      // Also overwrite old facts under this sequence number, which is used again after a cut.
       this.#newer.set(seq, { id, ts });
     }
     return isVoteGranted(event);

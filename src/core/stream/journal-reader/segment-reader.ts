@@ -1,4 +1,4 @@
-/** Reads the entries of a segment in order, while it may still grow. */
+/** Reads the entries of a journal segment in order. The segment may still be growing. */
 import type { Instant } from "../../base/index.ts";
 import type { DecodeResult, Message, NodeReport } from "../protocol/index.ts";
 import {
@@ -29,7 +29,7 @@ export class SegmentReader<Status extends ConnectionStatus> {
   /** The number of frames before the next entry in the log, if there is one. */
   #logged = 0;
   #hasLogged = false;
-  /** This entry was read, and is later than what was asked for. */
+  /** An entry that was read ahead, and is kept because it is later than the instant asked for. */
   #later: JournalEntry<Status> | undefined;
 
   constructor(segment: JournalSegment<Status>) {
@@ -37,7 +37,7 @@ export class SegmentReader<Status extends ConnectionStatus> {
     this.#messages = new MessageReader(segment.messages);
   }
 
-  /** The next entry up to that instant. */
+  /** Returns the next entry, unless it is later than `until`. */
   next(until: Instant): JournalEntry<Status> | undefined {
     const entry = this.#later ?? this.#read();
     this.#later = entry !== undefined && entry.at > until ? entry : undefined;
@@ -88,7 +88,7 @@ export class SegmentReader<Status extends ConnectionStatus> {
   }
 }
 
-/** Reads what a writer has written, which may still write. */
+/** Reads back the messages of a `MessageWriter`, which may still be adding more. */
 class MessageReader {
   readonly numbers: NumberReader;
   readonly #templates: Templates;
@@ -138,7 +138,7 @@ class MessageReader {
   }
 }
 
-/** Puts other numbers into the template's object. */
+/** Rebuilds an object: it copies the template, and replaces its numbers with `numbers` in order. */
 function fill({ fields }: Template, numbers: readonly number[]): object {
   let next = 0;
   const nextNumber = (): number | undefined => {
@@ -163,7 +163,7 @@ function fill({ fields }: Template, numbers: readonly number[]): object {
 const float = new Float64Array(1);
 const floatBytes = new Uint8Array(float.buffer);
 
-/** Reads a log that may still grow. */
+/** Reads back the numbers of a `NumberLog`, which may still be growing. */
 class NumberReader {
   readonly #log: NumberLog;
   #place = 0;

@@ -1,7 +1,9 @@
 /**
- * Decides which exporters to be connected to: one, and another for each member that no open stream
- * hears. During a cut, the leaders' own exporters are asked too. An exporter without a past can't
- * tell afterwards what happened, so a few of those stand by.
+ * Decides which exporters to connect to: the watched one, and another for each member that no open
+ * stream hears. During a partition, the leaders' own exporters are connected too.
+ *
+ * If the watched exporter keeps no past, a few others stay connected as *standbys*. They could not
+ * say afterwards what happened during a failover.
  */
 import type { Instant, OwnDelay } from "../../base/index.ts";
 import { type Frame, originTraits } from "../protocol/index.ts";
@@ -21,7 +23,7 @@ export interface LinkEvents {
 export interface ConnectionDeps {
   now(): Instant;
   readonly delay?: OwnDelay;
-  /** How long the first exporter is tried alone, if that must be less than usual. */
+  /** How long to wait for the first exporter before trying others, if less than the usual wait. */
   readonly headStartMs?: number;
   /** Connects, and reconnects with growing pauses, until the returned function is called. */
   connect(url: string, events: LinkEvents): () => void;
@@ -41,7 +43,7 @@ interface StreamEvents {
 }
 
 export const CHECK_MS = 250;
-/** Each standby costs as much traffic as the watched exporter. */
+/** The most standbys. Each costs as much traffic as the watched exporter. */
 const STANDBYS = 4;
 /** An exporter that takes longer to accept a connection is not waited for. */
 const HANDSHAKE_MS = 750;
@@ -53,13 +55,13 @@ const LINGER_MS = 5_000;
 const RECONNECT_MS = 12_500;
 
 export class Connections {
-  /** In the order of preference. */
+  /** The URLs of all known exporters, in the order of preference. */
   urls: readonly string[] = [];
   pinned: readonly string[] = [];
   readonly #deps: ConnectionDeps;
   readonly #events: StreamEvents;
   readonly #links = new Map<string, Link>();
-  /** The member behind each exporter that has answered. */
+  /** The uuid of each exporter's own member, by URL, for the exporters that have answered. */
   readonly #members = new Map<string, string | undefined>();
   #campaigns = new Map<string, number>();
   #suspects: readonly ExporterStream[] = [];
@@ -85,7 +87,7 @@ export class Connections {
     return stream.nodes.size === 0 ? "connecting" : "other-cluster";
   }
 
-  /** The time since then, without what this process has lost itself. */
+  /** The time that has passed since `since`, minus the time for which this process was stalled. */
   readonly waited = (since: number): number => {
     const span = this.#deps.now() - since;
     return span - (this.#deps.delay?.lostWithin(span) ?? 0);
@@ -101,7 +103,10 @@ export class Connections {
     );
   }
 
-  /** `wasStalled`: the check comes late, so frames may be waiting to be delivered. */
+  /**
+   * Marks overdue streams as silent. If this check itself runs late (`wasStalled`), their frames
+   * may still be queued, so a stream is marked only if it was overdue at the previous check too.
+   */
   findSilent(wasStalled: boolean): void {
     const { streams } = this;
     const { headStartMs = Infinity } = this.#deps;
@@ -165,7 +170,8 @@ export class Connections {
         const { stream } = link;
         const past = asksPast ? readPast(frame.wire) : undefined;
         if (past === undefined) return this.#events.onFrame(stream, frame);
-        // Followed logs keep revising their past. Their plain stream can be merged.
+        // A source that follows logs keeps revising its past, which can't be merged. Reconnect
+        // without asking for the past.
         if (!isAbridged(past)) return this.open(url, false);
         stream.hasPast = true;
         if (!stream.isAccepted) stream.past = { ...past, arrivedAt: frame.at };
@@ -189,7 +195,10 @@ export class Connections {
     link?.close();
   }
 
-  /** `candidates` are tried in turn, until one of them makes the others unnecessary. */
+  /**
+   * Works out which connections are wanted. `needed` must be open. `candidates` are tried in turn,
+   * `atOnce` at a time, until one of them makes the others unnecessary.
+   */
   #plan(watched: ExporterStream, now: Instant) {
     const others = this.urls.filter((url) => url !== watched.url);
     const needed = [watched.url, ...this.pinned];
@@ -222,7 +231,7 @@ export class Connections {
     return { needed, candidates, atOnce: 1 };
   }
 
-  /** The members of which only their own exporters can tell what we need to know. */
+  /** The members whose own exporters should be connected, because no other has the information. */
   #membersToAsk(
     watched: ExporterStream,
     live: readonly ExporterStream[],
@@ -232,14 +241,17 @@ export class Connections {
     const mayBeCut =
       campaigning.size > 0 ||
       [...watched.unheard].some((uuid) => saysUnreachable(watched.nodes.get(uuid)));
-    // In a cut, whether writes work depends on whom each leader reaches.
+    // During a partition, ask the leaders: whether writes work depends on whom each one reaches.
     const leaders = (mayBeCut ? live : [])
       .flatMap(({ nodes }) => [...nodes.values()])
       .flatMap((node) => (roleOf(node) === "leader" ? node.uuid : []));
     return new Set([...campaigning, ...leaders, ...knownByHearsay(watched)]);
   }
 
-  /** Those that fail go on trying, and don't count. */
+  /**
+   * Picks the first `STANDBYS` usable exporters. Failed ones before them are included, so that they
+   * keep reconnecting, but don't count towards the limit.
+   */
   #standbys(urls: readonly string[]): readonly string[] {
     let count = 0;
     return urls.filter((url) => {
@@ -249,7 +261,10 @@ export class Connections {
     });
   }
 
-  /** Members that keep campaigning beside a leader. Only their own exporters know whom they miss. */
+  /**
+   * Finds the members that stay candidates although there is a leader. They may be cut off, and
+   * only their own exporters know whom they can't reach.
+   */
   #campaigning({ nodes }: ExporterStream, now: Instant): Set<string> {
     const all = [...nodes.values()];
     const hasLeader = all.some((node) => roleOf(node) === "leader");
@@ -263,14 +278,19 @@ export class Connections {
   }
 }
 
-/** The members that lack a term, although this exporter passes on the terms of its peers. */
+/**
+ * The members whose role this exporter knows only by hearsay, although it normally passes on its
+ * peers' own reports.
+ */
 function knownByHearsay(stream: ExporterStream): readonly string[] {
   if (!originTraits(stream.origin).includesPeerReports) return [];
   if (stream.nodes.get(stream.own ?? "")?.raft?.term === undefined) return [];
   return [...stream.nodes.keys()].filter((uuid) => stream.hasHearsayOf(uuid));
 }
 
-/** The member on the exporter's host, if there is exactly one. */
+/**
+ * Guesses an exporter's own member: the one whose address has the URL's host, if there is only one.
+ */
 export function guessMember(url: string, { nodes }: ExporterStream): string | undefined {
   const host = /\/\/(\[.*?\]|[^:/?]*)/.exec(url)?.[1];
   const [member, other] = [...nodes.values()].filter(({ addr }) => addr?.startsWith(`${host}:`));

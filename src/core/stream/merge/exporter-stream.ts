@@ -1,4 +1,7 @@
-/** What one exporter has said on its present connection, and whether its silence means anything. */
+/**
+ * Keeps what one exporter has reported on its current connection, and decides when the exporter has
+ * been silent for too long.
+ */
 import { type Instant, copyString } from "../../base/index.ts";
 import { CLUSTER_LIMIT, copyFields } from "../cluster/index.ts";
 import { Problems } from "../observer/index.ts";
@@ -15,13 +18,15 @@ import type { Past } from "../relay/index.ts";
 
 /** Two exporters are expected to report the same thing within this time. */
 export const SKEW_MS = 2_000;
-/** An exporter that lists its peers sends something every second. */
+/** The longest silence of an exporter that lists its peers, which sends something every second. */
 export const SILENCE_MS = 1_500;
-/** Other exporters may be silent for this long when they should have something to say. */
+/** The longest silence of any other exporter, when there is reason to expect a message from it. */
 const OVERDUE_MS = 2_500;
-/** One that has sent without such a pause for this long is expected to go on. */
+/**
+ * An exporter that has sent for this long, with no pause over `OVERDUE_MS`, is expected to go on.
+ */
 const STEADY_MS = 10_000;
-/** How fast the estimate of a clock's offset follows a clock that falls behind. */
+/** How fast `offset` may grow, in milliseconds per millisecond, so that it follows a slow clock. */
 const DRIFT = 0.01;
 const STATE_LIMIT = 4_096;
 
@@ -29,7 +34,10 @@ export class ExporterStream {
   readonly url: string;
   readonly dialledAt: Instant;
   readonly nodes = new Map<string, NodeReport>();
-  /** The members that it lists without a role. */
+  /**
+   * The members that the exporter lists but doesn't hear: they are down, unreachable or without a
+   * role.
+   */
   readonly unheard = new Set<string>();
   readonly problems = new Problems();
   origin: Origin | undefined;
@@ -38,23 +46,34 @@ export class ExporterStream {
   own: string | undefined;
   openedAt: Instant | undefined;
   lostAt: Instant | undefined;
-  /** When the last message came that was understood. */
+  /** When the last valid message arrived. */
   lastAt: Instant | undefined;
-  /** How long after it was sent that message was read. */
+  /** How much later than usual the last message arrived, judged by its `ts`. */
   lateMs = 0;
-  /** When it came back after a failure or a silence. It then needs time to find its peers. */
+  /**
+   * When the exporter came back after a failure or a silence. It needs some time from then on to
+   * find its peers.
+   */
   returnedAt = -Infinity;
   isSilent = false;
-  /** The exporter lists a member of the cluster that is shown. */
+  /**
+   * Whether the exporter is known to belong to the cluster that is shown: it lists one of its
+   * members.
+   */
   isAccepted = false;
   hasPast = false;
-  /** Its past, until that is used, and when it arrived. */
+  /**
+   * The past that the exporter has sent, with its arrival time. It is cleared once it has been
+   * used.
+   */
   past: (Past & { readonly arrivedAt: Instant }) | undefined;
-  /** Arrival time minus `ts`, for a message that is on time. */
+  /**
+   * Our clock minus the exporter's: the arrival time minus `ts` of a message that was not delayed.
+   */
   offset: number | undefined;
-  /** Another stream has reported a change, and this one has said nothing since. */
+  /** Set if another stream has reported a change, and this stream has sent nothing since. */
   missedChange: { readonly since: Instant; readonly reportedBy: ExporterStream } | undefined;
-  /** Grows with each report of a member. */
+  /** Counts `state` and `nodechange` messages, so that cached results can be invalidated. */
   revision = 0;
   #steadySince = 0;
 
@@ -67,7 +86,7 @@ export class ExporterStream {
     return this.isAccepted && this.lostAt === undefined && !this.isSilent;
   }
 
-  /** Whether the voters that it hears are too few for a majority. */
+  /** Whether the exporter hears too few voters for a majority. */
   get isInMinority(): boolean {
     const voters = [...this.nodes.values()].filter((node) => !saysLearner(node));
     const heard = voters.filter(({ uuid }) => !this.unheard.has(uuid));
@@ -101,12 +120,16 @@ export class ExporterStream {
     else this.#update(message.node);
   }
 
-  /** Whether it should have spoken by now. `waited` gives the time that has passed since then. */
+  /**
+   * Whether the exporter should have sent something by now. `waited(since)` returns how long we
+   * have been listening since that time.
+   */
   isOverdue(others: readonly ExporterStream[], waited: (since: number) => number): boolean {
     const { lastAt, missedChange } = this;
     if (lastAt === undefined) return waited(this.openedAt ?? this.dialledAt) > SILENCE_MS;
     if (originTraits(this.origin).includesPeerReports) return waited(lastAt) > SILENCE_MS;
-    // An exporter that is cut off has news of its own, which this one can't know.
+    // A change that another exporter reported should have come from this one too. That doesn't hold
+    // if the other is cut off, because then this one can't know its news.
     if (
       missedChange &&
       !missedChange.reportedBy.isInMinority &&
@@ -114,7 +137,8 @@ export class ExporterStream {
     )
       return true;
     if (lastAt - this.#steadySince < STEADY_MS || waited(lastAt) <= OVERDUE_MS) return false;
-    // All of them may pause while nobody leads.
+    // A pause is a fault only if another exporter kept sending: all of them may pause while nobody
+    // leads.
     return others.some(
       (other) => (other.lastAt ?? 0) - Math.max(lastAt, other.#steadySince) > OVERDUE_MS,
     );
@@ -166,7 +190,7 @@ export class ExporterStream {
   }
 }
 
-/** The role of a member that the exporter hears; undefined for any other. */
+/** The member's role, or undefined if the report calls it down or unreachable, or names no role. */
 export function roleOf(report: NodeReport | undefined): string | undefined {
   if (report?.state === undefined) return undefined;
   const { role, isInactive, flags } = parseNodeState(report.state);
@@ -195,7 +219,10 @@ function saysLearner(report: NodeReport): boolean {
   return parseNodeState(report.state ?? "").flags.includes("learner");
 }
 
-/** What all exporters should say alike about a member. Its indexes change too often to compare. */
+/**
+ * A member's role and term as one text, for comparing exporters' reports. Indexes are left out,
+ * because they change too often.
+ */
 export function comparableStatus(report: NodeReport | undefined): string {
   const role = roleOf(report);
   return role === undefined ? "unheard" : `${role} ${report?.raft?.term ?? ""}`;

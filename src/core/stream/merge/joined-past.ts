@@ -1,9 +1,9 @@
 /**
  * Joins the pasts of both sides of a partition, by merging them as if they were live.
  *
- * An unwatched exporter sleeps, and then its past keeps reports of its peers that are out of date.
- * So a second past counts only while its exporter calls the first one's member unreachable, and is
- * called so in turn: then both were awake, and saw the same cut.
+ * An exporter without viewers sleeps, so its past may have outdated reports of its peers. The
+ * second past is therefore used only while each exporter calls the other's member unreachable: then
+ * both were awake, and saw the same partition.
  */
 import { type Instant, START, instant } from "../../base/index.ts";
 import { type Frame, decode } from "../protocol/index.ts";
@@ -15,7 +15,10 @@ function misses(stream: ExporterStream, { own = "" }: ExporterStream): boolean {
   return saysUnreachable(stream.nodes.get(own));
 }
 
-/** The frames of the past of `main`, with those of a source from which it is cut off now. */
+/**
+ * Merges the past of `main` with that of a source that is cut off from it. Undefined if there is
+ * none.
+ */
 export function joinPasts(
   main: ExporterStream,
   sources: readonly ExporterStream[],
@@ -34,7 +37,8 @@ function merge(main: ArrivedPast, other: ArrivedPast): readonly Frame[] {
     ...main.frames.map((frame) => ({ ...frame, stream: near })),
     ...other.frames.map(({ at, wire }) => ({ at: instant(at + shift), wire, stream: far })),
   ].toSorted((a, b) => a.at - b.at);
-  // The main exporter may have been restarted, and then the other remembers more.
+  // Keep the other past's earliest frames: it reaches further back if the main exporter was
+  // restarted.
   const begin = main.frames[0]?.at ?? Infinity;
   const frames: Frame[] = all.filter(({ at }) => at < begin).map(({ at, wire }) => ({ at, wire }));
   let now = START;
@@ -42,7 +46,8 @@ function merge(main: ArrivedPast, other: ArrivedPast): readonly Frame[] {
     {
       watched: () => near,
       sources: () => (misses(near, far) && misses(far, near) ? [near, far] : [near]),
-      // The two sides notice a cut at different times.
+      // The two sides notice a partition at different times, so wait for the other side's next
+      // frame.
       isAwaited: (uuid) =>
         far.hears(uuid) &&
         other.frames.some(({ at }) => at + shift > now && at + shift < now + SKEW_MS),
@@ -56,7 +61,7 @@ function merge(main: ArrivedPast, other: ArrivedPast): readonly Frame[] {
     now = frame.at;
     merged.add(stream, frame, decode(frame.wire));
     if (near.origin === undefined) continue;
-    // The states that the merge adds must not repeat a gap.
+    // Remove `afterGap`, or each state that the merge adds would announce the gap again.
     const { afterGap: _, ...origin } = near.origin;
     near.origin = origin;
     merged.review(now);

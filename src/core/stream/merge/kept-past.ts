@@ -12,16 +12,20 @@ import {
 import type { Past } from "../relay/index.ts";
 import { ExporterStream, SILENCE_MS, roleOf } from "./exporter-stream.ts";
 
-/** Begins with a `state`, usually holds one election, and is dropped whole. */
+/**
+ * A part of the past that begins with a `state` and usually holds one election. Old chapters are
+ * dropped whole.
+ */
 interface Chapter {
   readonly frames: { readonly at: number; readonly wire: string }[];
   length: number;
 }
 
+/** The most characters that are kept. */
 export const PAST_LIMIT = 256_000;
-/** An election that never ends is split, so that its beginning can be dropped. */
+/** A longer chapter is split, so that the beginning of an endless election can be dropped. */
 const CHAPTER_LIMIT = PAST_LIMIT / 4;
-/** The state of a larger cluster would fill a chapter. */
+/** No past is kept of clusters with more members, because one `state` would fill a chapter. */
 const MEMBERS_LIMIT = 100;
 /** An election is over when there is a leader, and nothing has changed for this long. */
 const CALM_MS = 5_000;
@@ -35,7 +39,10 @@ export class KeptPast {
   #lastAt = -Infinity;
   #hasGap = false;
 
-  /** Takes over what an exporter knows of the time that was not watched. `now` is its present. */
+  /**
+   * Adds the part of an exporter's past that is newer than what is kept. `now` is the time on our
+   * clock that corresponds to `past.now`.
+   */
   addPast(past: Past, now: number): void {
     for (const frame of past.frames) {
       const at = now - past.now + frame.at;
@@ -66,13 +73,13 @@ export class KeptPast {
     if (isNews && !isState) this.#keep(message, at);
   }
 
-  /** The connection was lost. */
+  /** Marks a gap. Call this when the connection is lost. */
   interrupt(): void {
     this.#markGap();
     this.#stream = new ExporterStream("", START);
   }
 
-  /** Undefined if nothing is kept, or if what has happened since is not known. */
+  /** Returns the past, or undefined if nothing is kept or it doesn't reach up to the present. */
   read(now: number, unixTime: number): Past | undefined {
     const kept = this.#chapters.flatMap(({ frames }) => frames);
     const [first] = kept;
@@ -120,7 +127,10 @@ export class KeptPast {
     );
   }
 
-  /** Only an origin can mark a past as abridged. Bridges and logs repeat their own findings. */
+  /**
+   * Whether a past is kept of this stream. It needs an origin, which carries the mark `abridged`.
+   * Bridges and logs need no past, because they repeat their own findings.
+   */
   #isKept(): boolean {
     const { origin, nodes } = this.#stream;
     // An origin that has only `reach` was added by the merger, and ends with the partition.
@@ -142,7 +152,10 @@ export class KeptPast {
     this.#keep({ ...stream.state(), origin, ...(ts !== undefined && { ts }) }, at);
   }
 
-  /** Leaves out `seq`, whose gaps would mean lost messages. */
+  /**
+   * Appends a message to the last chapter. `seq` is removed, because gaps in it would look like
+   * lost messages.
+   */
   #keep({ seq: _seq, ...message }: Message, at: number): void {
     const chapter = this.#chapters.at(-1);
     if (chapter === undefined || !this.#isKept()) return;

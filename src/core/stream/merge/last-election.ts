@@ -1,10 +1,13 @@
-/** Finds the exporter whose past has the last election: one that was cut off knows only the result. */
+/**
+ * Finds the exporter whose past contains the votes of the last election. An exporter that was cut
+ * off during that election knows only who won.
+ */
 import { decode, electionKindOf } from "../protocol/index.ts";
 import type { Past } from "../relay/index.ts";
 import { type ExporterStream, reportsIn, roleOf } from "./exporter-stream.ts";
 
 interface Terms {
-  /** The lowest term that a member had. */
+  /** The lowest term that any member had during the past. */
   first: number;
   /** The terms in which votes were asked for. */
   readonly voted: Set<number>;
@@ -37,7 +40,10 @@ function lastWinner(streams: readonly ExporterStream[]) {
     .toSorted((a, b) => b.term - a.term)[0];
 }
 
-/** The first stream on the majority's side whose past has votes of the leader's term. */
+/**
+ * Finds the first stream that hears a majority, and whose past has the vote requests of the current
+ * leader's term.
+ */
 export function streamWithLastElection(
   streams: readonly ExporterStream[],
 ): ExporterStream | undefined {
@@ -48,7 +54,11 @@ export function streamWithLastElection(
   );
 }
 
-/** The leader, if it won during the untold past of `watched` and no stream has its votes yet. */
+/**
+ * Returns the leader's uuid if its exporter should be asked for the votes of its election. That is
+ * the case if the election happened during the past of `watched`, which has not been shown yet, and
+ * no open stream has the votes.
+ */
 export function winnerOfMissedElection(
   watched: ExporterStream,
   streams: readonly ExporterStream[],

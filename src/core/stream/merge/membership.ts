@@ -6,10 +6,12 @@
 import { originTraits } from "../protocol/index.ts";
 import { type ExporterStream, roleOf } from "./exporter-stream.ts";
 
-/** Compared from the first number on. The greater one belongs to the newer list. */
+/**
+ * How recent a member list is, as numbers that are compared from left to right. Greater is newer.
+ */
 type ListAge = readonly number[];
 
-/** Working out an age reads every member, so it is kept until the stream reports again. */
+/** Caches `ageOf`, which reads every member, until the stream reports a member again. */
 const knownAges = new WeakMap<ExporterStream, { revision: number; age: ListAge }>();
 
 /** The stream with the newest complete list of members; among equals, the first. */
@@ -28,13 +30,17 @@ export function outsidersAmong(streams: readonly ExporterStream[]): readonly str
 /** Whether the exporter's own member is known to be missing from this list of members. */
 export function isOutsider(stream: ExporterStream, list: ExporterStream): boolean {
   if (stream.own !== undefined) return !list.nodes.has(stream.own);
-  // It was removed before we connected: it marks nobody as itself, and every member is its peer.
+  // An exporter whose member was removed before we connected marks no node as `current`, and lists
+  // an exporter for every member, but not itself.
   const peers = stream.origin?.exporters ?? [];
   const listsItself = peers.some((url) => addressOf(url) === addressOf(stream.url));
   return !stream.isPartial && !listsItself && peers.length >= stream.nodes.size;
 }
 
-/** The host, port and path. Behind a proxy, only the path tells exporters apart. */
+/**
+ * The host, port and path of a URL. The path is included because exporters behind one proxy differ
+ * only in it.
+ */
 export function addressOf(url: string): string {
   return url.replace(/^\w+:\/\/|\?.*/g, "").replace(/\/$/, "");
 }

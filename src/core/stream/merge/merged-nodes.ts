@@ -1,7 +1,10 @@
 /**
- * Chooses whose report of each member is shown: its own exporter's, or else that of one that hears
- * it. Whoever passes on a member's change first is believed, and one that lags never takes a member
- * back. Hearsay counts only while no stream has the member's own report.
+ * Chooses, for each member, which exporter's report is shown. The member's own exporter is
+ * preferred, and then any exporter that hears the member.
+ *
+ * The first exporter to report a change is believed, and an exporter that lags never puts a member
+ * back into an earlier role or term. *Hearsay* is a role that another member claims for it, as when
+ * a follower names its leader. It counts only while no stream has the member's own report.
  */
 import { CLUSTER_LIMIT } from "../cluster/index.ts";
 import type { NodeReport } from "../protocol/index.ts";
@@ -20,8 +23,9 @@ interface ShownNode {
   readonly source: ExporterStream;
   readonly isHearsay: boolean;
   readonly reportedAt: number;
-  /** When its role or term last changed, and what they were before. */
+  /** When the member's role or term last changed. */
   readonly changedAt: number;
+  /** The member's last roles and terms before that change, as `comparableStatus` gives them. */
   readonly earlier: readonly string[];
 }
 
@@ -43,8 +47,9 @@ export class MergedNodes {
   }
 
   /**
-   * The stream to take the member from, or undefined to leave it as it is shown. `speaker` has
-   * just reported a change of the member, or is its own exporter and has just reported it.
+   * Returns the stream whose report of the member should be shown, or undefined to keep what is
+   * shown. `speaker` is the stream whose message prompted the choice: it has reported a change of
+   * the member, or it is the member's own exporter.
    */
   choose(
     uuid: string,
@@ -85,7 +90,8 @@ export class MergedNodes {
     if (shown === undefined || best === undefined) return best;
     const isBeforeWin = precedesWin(best.nodes.get(uuid), shown.report);
     if (at - shown.reportedAt > SKEW_MS && !isBeforeWin) return best;
-    // A stream that has just seen the member return does not lag.
+    // Take `best` at once if no stream hears the member, or if the member has just returned: a
+    // stream that has seen the return does not lag.
     if (!best.hears(uuid) || (roleOf(shown.report) === undefined && speaker?.hears(uuid)))
       return best;
     return ranked.find((stream) => {
@@ -95,7 +101,10 @@ export class MergedNodes {
     });
   }
 
-  /** Whether the report has a role or term that follows those that were shown. */
+  /**
+   * Whether the report has a new role or term: one that is not older than the one shown, and was
+   * not shown before.
+   */
   isNews(report: NodeReport | undefined): boolean {
     const shown = report && this.shown.get(report.uuid);
     if (shown === undefined || comparableStatus(report) === comparableStatus(shown.report))
@@ -105,8 +114,8 @@ export class MergedNodes {
 }
 
 /**
- * Whether a stream has the member's own report, directly or from a peer. Where no exporter gives
- * terms, it can't be told from hearsay, and whoever reports a change first is believed.
+ * Whether any stream has a report that the member made itself, which is recognised by its term. If
+ * no exporter reports terms, this is false, and whoever reports a change first is believed.
  */
 function hasOwnReport(uuid: string, streams: readonly ExporterStream[]): boolean {
   return streams.some(
@@ -128,19 +137,22 @@ function rankOf(stream: ExporterStream, uuid: string): number {
   return saysDown(report) ? 2 : Number(saysUnreachable(report));
 }
 
-/** Whether the member was shown with this role and term before, and has changed since. */
+/** Whether the report repeats an earlier role and term of the member, which has changed since. */
 function wasShown(report: NodeReport | undefined, shown: ShownNode): boolean {
   const status = comparableStatus(report);
   return status !== comparableStatus(shown.report) && shown.earlier.includes(status);
 }
 
-/** A member is a candidate in a term before it leads it, however late that report is read. */
+/**
+ * Whether `report` shows the member as candidate in the term that it leads according to `win`. Such
+ * a report is the older one, however late it arrives.
+ */
 function precedesWin(report: NodeReport | undefined, win: NodeReport): boolean {
   const isSameTerm = (report?.raft?.term ?? NaN) === win.raft?.term;
   return isSameTerm && roleOf(report) === "candidate" && roleOf(win) === "leader";
 }
 
-/** The first of these facts in which the two reports differ decides. */
+/** Whether `report` is older than `than`. Terms are compared first, and then the indexes. */
 function isOlder(report: NodeReport | undefined, than: NodeReport): boolean {
   if (precedesWin(report, than)) return true;
   for (const fact of ["term", "commitIndex", "lastLogIndex", "lastApplied"] as const) {

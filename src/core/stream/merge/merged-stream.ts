@@ -1,4 +1,7 @@
-/** Writes the merged stream: each event once, each member from its best source, and who misses whom. */
+/**
+ * Writes the merged stream. It has each event once, each member as its best source reports it, and
+ * in `origin.reach` which exporter can't reach which member.
+ */
 import { type Instant, START, instant } from "../../base/index.ts";
 import { carriedProblems } from "../observer/index.ts";
 import {
@@ -29,16 +32,21 @@ import { SeenEvents } from "./seen-events.ts";
 interface MergedStreamDeps {
   /** The watched stream, which supplies the origin, the problems, the clock and `current`. */
   watched(): ExporterStream;
-  /** The streams that count now, beginning with the watched one. */
+  /** The streams that are being merged, beginning with the watched one. */
   sources(): readonly ExporterStream[];
   /** Whether an exporter that may hear this member is about to answer. */
   isAwaited(uuid: string): boolean;
   onFrame(frame: Frame, messages: readonly DecodeResult[]): void;
 }
 
-/** Arrival times can't tell clocks apart that differ by less. */
+/**
+ * Exporters' clocks that differ by less count as equal, because arrival times are no more exact.
+ */
 const SAME_CLOCK_MS = 350;
-/** Older parts of a second stream's past would be shown too long after they happened. */
+/**
+ * How far back a second stream's past is used. Older parts would be shown too long after they
+ * happened.
+ */
 const CATCH_UP_MS = 10_000;
 
 export class MergedStream {
@@ -48,7 +56,10 @@ export class MergedStream {
   readonly #nodes = new MergedNodes();
   readonly #reachWatch = new ReachWatch();
   #reach: Origin["reach"];
-  /** A message of the watched stream was left out, so `seq` is too, until a `state` restarts it. */
+  /**
+   * Whether a message of the watched stream was left out or changed. If so, `seq` is omitted until
+   * the next `state`, because a gap in it would look like lost messages.
+   */
   #hasSkipped = false;
   /** No complete list of members has been shown yet. */
   #lacksList = false;
@@ -81,7 +92,7 @@ export class MergedStream {
     for (const message of news) this.#write(message, at, stream);
   }
 
-  /** Shows what follows from a stream having opened, ended or fallen silent. */
+  /** Sends the changes that result when a stream has opened, ended or fallen silent. */
   review(at: Instant): void {
     const sources = this.#deps.sources();
     if (sources.length === 0) return;
@@ -93,13 +104,15 @@ export class MergedStream {
     else for (const change of changes) this.#write({ ...change, ...this.#stamp(at) }, at);
   }
 
-  /** Shows the whole state. `lost` is the member whose exporter was watched until now. */
+  /**
+   * Sends a full `state`. After a failover, `lost` is the member whose exporter was watched before.
+   */
   restate(at: Instant, lost?: string): void {
     const watched = this.#deps.watched();
     this.#settleAll(at);
     const shown = this.#nodes.shown.get(lost ?? "");
     const isUnreported = shown?.source.isLive === false && !watched.nodes.has(shown.report.uuid);
-    // Nobody reports that member any more. It may be up or down.
+    // Nobody reports the lost member any more. It may be up or down, so call it unreachable.
     if (shown !== undefined && (isUnreported || shown.report.state === "unknown"))
       this.#nodes.set({ uuid: shown.report.uuid, state: "unreachable" }, watched, at);
     this.#updateReach(at);
@@ -109,14 +122,14 @@ export class MergedStream {
     );
   }
 
-  /** Says that only votes and changes of role follow, until the next `restate`. */
+  /** Sends a `state` marked `abridged`: only votes and changes of role follow, until `restate`. */
   abridge(): void {
     const { origin, ...state } = this.#state();
     const at = this.lastAt;
     this.#write({ ...state, origin: { ...origin, abridged: true }, ...this.#stamp(at) }, at);
   }
 
-  /** Shows the votes and changes of role in a new stream's past that the others have missed. */
+  /** Sends the votes and changes of role from a new stream's past that have not been shown yet. */
   catchUp(stream: ExporterStream): void {
     const { past } = stream;
     if (past === undefined) return;
@@ -240,7 +253,8 @@ export class MergedStream {
     const list = newestListAmong(sources);
     if (list !== undefined) return list.nodes.has(uuid);
     if (watched.nodes.has(uuid) || !watched.isPartial) return watched.nodes.has(uuid);
-    // Nobody has a complete list, so a member stays until the exporter that named it deletes it.
+    // No exporter has a complete member list, so a member stays until the exporter that named it
+    // deletes it.
     const shown = this.#nodes.shown.get(uuid);
     const isKept = shown?.source.nodes.has(uuid) === true || saysUnreachable(shown?.report);
     return isKept || sources.some(({ nodes }) => nodes.has(uuid));
@@ -254,7 +268,8 @@ export class MergedStream {
   #updateReach(at: Instant): boolean {
     const before = this.#reach;
     const sources = this.#deps.sources();
-    // When the far side's stream pauses, its members keep their roles for a moment, and stay apart.
+    // If the stream from the other side of a partition pauses, its members keep their roles for a
+    // moment. Keep the previous `reach` meanwhile, or the partition would seem to have healed.
     const isStillApart = before?.some(({ from, misses }) => {
       const stream = sources.find(({ own = "" }) => own === from);
       return misses.some(
@@ -286,7 +301,10 @@ export class MergedStream {
     return { type: "nodechange", action, node: this.#marked(report) };
   }
 
-  /** Only the watched exporter's member is `current`. */
+  /**
+   * Adds or removes the word `current` in a report, so that only the watched exporter's member has
+   * it.
+   */
   #marked(report: NodeReport): NodeReport {
     const { uuid, state } = report;
     const isCurrent = uuid === this.#deps.watched().own;
@@ -303,7 +321,10 @@ export class MergedStream {
     return offset === undefined ? {} : { ts: at - offset };
   }
 
-  /** Leaves out `seq`, and moves `ts` from the sender's clock to the watched exporter's. */
+  /**
+   * Sends a message without `seq`, and with `ts` converted from the sender's clock to the watched
+   * exporter's.
+   */
   #write({ seq: _seq, ...message }: Message, at: Instant, sender?: ExporterStream): void {
     const shift = (sender?.offset ?? NaN) - (this.#deps.watched().offset ?? NaN);
     const { ts } = message;

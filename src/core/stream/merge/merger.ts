@@ -1,12 +1,12 @@
 /**
  * Merges the streams of one cluster's exporters into one stream. An exporter sees only the members
- * that it reaches, and dies with its own member, so it takes several to show a partition or a crash.
- * With a single exporter, the merger only decodes the frames and passes them on.
+ * that it reaches, and dies with its own member, so it takes several to show a partition or a
+ * crash. With a single exporter, the merger only decodes the frames and passes them on.
  *
  * One exporter is *watched*: users see the status of its connection, and its frames pass through
- * unchanged while it *hears* every member, which means that it reports a role for each. The *sources*
- * are the live streams that are being merged. An exporter's *past* is its record of the last
- * elections. `Connections` decides whom to connect to, and `MergedStream` what to pass on.
+ * unchanged while it *hears* every member, which means that it reports a role for each. The
+ * *sources* are the live streams that are being merged. An exporter's *past* is its record of the
+ * last elections. `Connections` decides whom to connect to, and `MergedStream` what to pass on.
  *
  * | state    | set by       | what happens                        | until                         |
  * | -------- | ------------ | ----------------------------------- | ----------------------------- |
@@ -17,7 +17,7 @@
  * | lost     | `#review`    | users are told, and a gap begins    | any exporter answers          |
  *
  * Example: the user names the exporters of a, b and c. The leader a is cut off, and b has won.
- * 1. a is watched. Its first state calls b and c unreachable, and is held back while b is connected.
+ * 1. a is watched. Its first state calls b and c unreachable, so it waits until b has answered.
  * 2. b hears c, so c's exporter is not needed. The past is taken from b, which saw the election.
  * 3. One merged state shows a as it reports itself, and b and c as b reports them. Its
  *    `origin.reach` says which exporter can't reach whom, and from that the page draws the split.
@@ -46,33 +46,37 @@ import { addressOf } from "./membership.ts";
 import { MergedStream } from "./merged-stream.ts";
 import { winnerOfMissedElection, streamWithLastElection } from "./last-election.ts";
 
+/** A failover from one watched exporter to another. `from` and `to` are their URLs. */
 export interface Handover {
   readonly from: string;
   readonly to: string;
-  /** Frames follow from this instant on. It may be a few seconds ago. */
+  /** The instant from which the new exporter's frames follow. It may be a few seconds ago. */
   readonly at: Instant;
-  /** No exporter covers the time from then until `at`. */
+  /** Set if there is a gap: no exporter has reported the time from this instant until `at`. */
   readonly gapSince?: Instant;
 }
 
 interface MergerDeps extends ConnectionDeps {
   timer(milliseconds: number, fire: () => void): () => void;
   onFrame(frame: Frame, messages: readonly DecodeResult[]): void;
-  /** What came before the first frame, or before the first after a gap. `at` is its present. */
+  /**
+   * Receives the past that precedes the first frame, or the first frame after a gap. `at` is the
+   * instant on our clock that corresponds to `past.now`.
+   */
   onPast?(past: Past, at: Instant): void;
-  /** Without it, only the past of one side of a partition is told. */
+  /** Joins the pasts of both sides of a partition. If absent, only one side's past is shown. */
   readonly joinPasts?: typeof joinPasts;
-  /** Another exporter is watched from now on. */
+  /** Called when another exporter becomes the watched one. */
   onSwitch?(handover: Handover): void;
-  /** The watched exporter is lost, and no other has taken its place in time. */
+  /** Called when the watched exporter is lost, and no other has taken its place in time. */
   onLost?(): void;
-  /** The watched exporter has listed other exporters. */
+  /** Called with the URLs of the other exporters, when the watched one lists them. */
   onPeers?(urls: readonly string[]): void;
 }
 
 type Arrival = readonly [ExporterStream, Frame, readonly DecodeResult[]];
 
-/** The first state waits for the other side, unless this many characters queue up behind it. */
+/** The most characters that are held back while opening. Beyond that, the frames are passed on. */
 const WAITING_LIMIT = 1_000_000;
 
 export class Merger {
@@ -80,7 +84,7 @@ export class Merger {
   readonly #connections: Connections;
   readonly #decoder = new FrameDecoder();
   #watched: ExporterStream;
-  /** Absent while there is only one exporter. */
+  /** Writes the merged stream. Absent while there is only one exporter. */
   #merged: MergedStream | undefined;
   /** The first frames, held back while the exporters that know more are connecting. */
   #opening: { readonly since: Instant; readonly waiting: Arrival[]; length: number } | undefined;
@@ -112,17 +116,20 @@ export class Merger {
     return this.#watched.isAccepted && this.#watched.lostAt !== undefined && !this.#isLost;
   }
 
-  /** The watched exporter speaks every second, and can tell afterwards what a viewer has missed. */
+  /** Whether the watched exporter sends every second and keeps a past, which can fill in a gap. */
   get canFillGaps(): boolean {
     return this.#watched.hasPast && originTraits(this.#watched.origin).includesPeerReports;
   }
 
-  /** The exporters that have been sources. One that only stood by is not among them. */
+  /** The URLs of the exporters whose streams have been merged. Mere standbys are left out. */
   get mergedUrls(): ReadonlySet<string> {
     return this.#mergedUrls;
   }
 
-  /** `urls` are in the order of preference; `pinned` ones stay connected, however many they are. */
+  /**
+   * Sets the exporters to choose from, in the order of preference. `pinned` ones always stay
+   * connected.
+   */
   setExporters(urls: readonly string[], pinned: readonly string[] = []): void {
     if (this.#isClosed) return;
     const connections = this.#connections;
@@ -133,18 +140,24 @@ export class Merger {
     this.#review();
   }
 
-  /** Gives up the watched exporter for the first other that answers, unless it speaks before. */
+  /**
+   * Switches to the first other exporter that answers, unless the watched one sends something
+   * first.
+   */
   abandon(): void {
     this.#watched.isSilent = true;
   }
 
-  /** The exporters that are not watched. */
+  /** The state of each exporter other than the watched one, by URL. */
   others(): ReadonlyMap<string, ExporterState> {
     const urls = this.#connections.urls.filter((url) => url !== this.watched);
     return new Map(urls.map((url) => [url, this.#connections.stateOf(url)]));
   }
 
-  /** Exporters that the stream lists, that were not named, and that may hear an unreachable member. */
+  /**
+   * Exporters to suggest to the user: the watched one lists them, the user has not named them, and
+   * they may hear a member that is unreachable now.
+   */
   offers(): readonly string[] {
     const watched = this.#watched;
     const sources = this.sources();
@@ -225,7 +238,7 @@ export class Merger {
       this.#peers = peers;
       this.#deps.onPeers?.(peers);
     }
-    // A hidden page's timers may fire only once a minute.
+    // Check on arriving frames too, because a hidden page's timers may fire only once a minute.
     if (merged !== undefined && frame.at - this.#checkedAt >= CHECK_MS) this.#check();
   }
 
@@ -274,7 +287,8 @@ export class Merger {
     const [watched, frame, messages] = first;
     const merged = this.#merged;
     const sources = this.sources();
-    // Where no votes show who saw the last election, the side with a majority knows most.
+    // Take the past from an exporter that saw the last election, or else from one that hears a
+    // majority.
     const pastSource =
       streamWithLastElection(sources) ??
       sources.find(({ past, isInMinority }) => past && !isInMinority) ??
@@ -360,7 +374,8 @@ export class Merger {
     const merged = this.#merged;
     if (merged === undefined || (old.lostAt === undefined && !old.isSilent)) return;
     const now = this.#deps.now();
-    // If all were silent, the old one may be about to speak too, so one that has just returned waits.
+    // If all exporters were silent, the old one may be about to send again too. So an exporter that
+    // has only just returned doesn't replace it yet.
     const mayResume = old.isAccepted && old.lostAt === undefined;
     const live = this.#connections.streams.filter(
       ({ isLive, returnedAt }) => isLive && !(mayResume && now - returnedAt <= SKEW_MS),
@@ -368,12 +383,14 @@ export class Merger {
     const next = live.find(({ isInMinority }) => !isInMinority) ?? live[0];
     if (next === undefined) return;
     const knownUntil = old.isSilent ? merged.lastAt : (old.lostAt ?? now);
-    // Nothing is missing if the next one was already merged at that time, or has it in its past.
+    // There is no gap if the next exporter was already merged when the old one failed, or if its
+    // past covers the time since.
     const wasOpen = (next.openedAt ?? now) <= knownUntil - old.lateMs;
     const wasMerged = wasOpen && (!old.isSilent || this.sources().includes(next));
-    // Frames that were read late have used up the time in which the past would have to be told.
+    // If the old exporter's frames were read late, it is too late to fill in from the past.
     const isCovered = wasMerged || (next.past !== undefined && old.lateMs < SKEW_MS);
-    // Each exporter has its own ids for problems: only a new connection ends those of the old one.
+    // Reported problems force a gap: each exporter has its own ids for them, so the new exporter
+    // could never end the old one's problems.
     const hasGap = this.#isLost || old.problems.size > 0 || !isCovered;
     this.#watched = next;
     this.#isLost = false;

@@ -5,11 +5,11 @@ import type { Past } from "../relay/index.ts";
 import { ExporterStream, SKEW_MS, comparableStatus, reportsIn } from "./exporter-stream.ts";
 
 /**
- * The frames after `since`, an instant of the past, beginning with the state at that time if the
- * past reaches back so far. It is empty if nobody voted and no role changed.
+ * Returns the frames of the past after the instant `since`. They begin with the state at that time,
+ * if the past reaches back so far. The result is empty if nobody voted and no role changed.
  *
- * A past takes time to arrive, so its frames seem a little newer than they are. Near `since`, the
- * last `ts` that the viewer has seen decides.
+ * A past takes time to arrive, so its frames seem a little newer than they are. A frame near
+ * `since` therefore counts as missed only if it is newer than `lastTs`, the viewer's last `ts`.
  */
 export function missedPart(past: Past, since: number, lastTs = -Infinity): readonly Frame[] {
   const stream = new ExporterStream("", START);
@@ -20,7 +20,7 @@ export function missedPart(past: Past, since: number, lastTs = -Infinity): reado
     const wasShown = frame.at < since + SKEW_MS && messages.every(({ ts = NaN }) => ts <= lastTs);
     const isMissed = missed.length > 0 || (frame.at > since && !wasShown);
     if (isMissed && missed.length === 0 && stream.origin !== undefined) {
-      // A gap that the exporter had before that time is not repeated.
+      // Remove `afterGap`, or the new first state would announce an older gap a second time.
       const { afterGap: _, ...origin } = stream.origin;
       missed.push({ at: instant(since), wire: encodeSafely({ ...stream.state(), origin }) });
     }

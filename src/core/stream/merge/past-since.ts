@@ -5,8 +5,8 @@ import type { Past } from "../relay/index.ts";
 import { ExporterStream } from "./exporter-stream.ts";
 
 /**
- * `since` is a Unix time by the source's clock. The frames up to then become one `state`, so that
- * what followed still starts from the members' roles at that time.
+ * Returns the past from `since` on, which is a Unix time by the source's clock. The earlier frames
+ * are replaced by one `state`, so that the rest still starts from the members' roles at that time.
  */
 export function pastSince(past: Past, since: number): Past {
   const stream = new ExporterStream("", START);

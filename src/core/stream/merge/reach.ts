@@ -1,15 +1,26 @@
-/** Finds the exporters that miss a member which another exporter hears. */
+/**
+ * Works out `origin.reach`. It is set when one exporter can't reach a member that another exporter
+ * hears, which is the sign of a partition.
+ */
 import type { Origin } from "../protocol/index.ts";
 import { type ExporterStream, saysDown, saysUnreachable } from "./exporter-stream.ts";
 
-/** Exporters notice that a member has stopped or returned up to this far apart. */
+/**
+ * How long exporters may disagree merely because one notices a crash or a return before the other.
+ */
 const NOTICE_MS = 2_500;
 
 export class ReachWatch {
-  /** Since when an exporter has missed a member that another hears. */
+  /**
+   * When each disagreement began, by the exporter's URL and the uuid of the member that it can't
+   * reach.
+   */
   #disputes = new Map<string, number>();
 
-  /** Whom each exporter reaches, or undefined while all agree. A removed member has no say. */
+  /**
+   * Returns whom each exporter reaches, or undefined while all agree. The exporter of a removed
+   * member is ignored.
+   */
   update(
     streams: readonly ExporterStream[],
     isMember: (uuid: string) => boolean,
@@ -25,7 +36,8 @@ export class ReachWatch {
         if (!isMember(uuid)) continue;
         const report = stream.nodes.get(uuid);
         const hearers = members.filter((other) => other.hears(uuid));
-        // A firewall that rejects connections makes a running member look down.
+        // “Down” counts like “unreachable”: a firewall that rejects connections makes a running
+        // member look down.
         if (hearers.length === 0 || !(saysUnreachable(report) || saysDown(report))) continue;
         const key = `${stream.url} ${uuid}`;
         const isCertain =

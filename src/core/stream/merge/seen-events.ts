@@ -2,13 +2,19 @@
 import type { EventMessage } from "../protocol/index.ts";
 import { type ExporterStream, SKEW_MS } from "./exporter-stream.ts";
 
-/** Equal events: when each was shown, and how many of them each exporter has reported. */
+/**
+ * The occurrences of events that look alike: when each was shown, and how many of them each
+ * exporter has reported.
+ */
 interface Copies {
   readonly times: number[];
   readonly reported: Map<string, number>;
 }
 
-/** Two generations are kept. One ends at the first of these limits. */
+/**
+ * Events are remembered in two generations. When the newer one reaches any of these limits, the
+ * older one is dropped.
+ */
 const GENERATION = { milliseconds: 60_000, events: 50_000, characters: 8_000_000 };
 
 export class SeenEvents {
@@ -28,7 +34,10 @@ export class SeenEvents {
     return this.#young.has(key) || this.#old.has(key);
   }
 
-  /** Returns whether the event is new. One that the same exporter repeats happened again. */
+  /**
+   * Records an event, and returns whether it is new. A copy from another exporter is not new, but a
+   * repeat from the same exporter is: the event has happened again.
+   */
   add(event: EventMessage, { url, openedAt }: ExporterStream, at: number): boolean {
     const key = keyOf(event);
     this.#age(at, key.length);
@@ -67,7 +76,8 @@ export class SeenEvents {
 }
 
 function keyOf({ id, source, target, details, payload = {} }: EventMessage): string {
-  // A payload may be nested too deeply to be written out.
+  // Without an id, use the payload's plain values. Nested ones may be too deep for
+  // `JSON.stringify`.
   const identity = id ?? Object.values(payload).filter((value) => typeof value !== "object");
   return JSON.stringify([source, target, details, identity]);
 }

@@ -9,15 +9,18 @@ import type { Message, NodeReport } from "../protocol/index.ts";
 export interface ReportedTimer {
   readonly reportedAt: Instant;
   readonly timeoutMs: number;
-  /** When it runs out, unless it is restarted. */
+  /** When the timer runs out, unless it is restarted. */
   readonly endsAt: number;
 }
 
-/** With a heartbeat each second, a member's reports cover at least two hours. */
+/**
+ * The most members, and reports per member, that are kept. At one heartbeat a second, the reports
+ * cover at least two hours.
+ */
 const MOST = { members: 32, reports: 16_384 };
 
 export class ElectionTimers {
-  /** By uuid, oldest first. */
+  /** Each member's reported timers, by uuid and oldest first. */
   readonly byMember = new Map<string, ReportedTimer[]>();
 
   add(message: Message, at: Instant): void {

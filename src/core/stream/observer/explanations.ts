@@ -1,4 +1,7 @@
-/** Collects what a source says beside its messages. Of each id the newest counts. */
+/**
+ * Collects the explanations or problems that a source attaches to its messages. A newer one
+ * replaces an older one with the same id.
+ */
 import { type Instant, type JsonObject, rewriteJson } from "../../base/index.ts";
 import { type Explanation, type Message, readExplanation, SECRETS } from "../protocol/index.ts";
 
@@ -12,11 +15,13 @@ export abstract class Reports<Report extends { readonly id: string }> {
   #list: readonly Report[] | undefined;
 
   protected abstract readonly field: "explanations" | "problems";
-  /** With its times as instants: `ts` is the Unix time of the instant `at`. */
+  /** Parses one report, and converts its Unix times to instants. `ts` is the Unix time of `at`. */
   protected abstract read(json: JsonObject, ts: number, at: Instant): Report | undefined;
   protected abstract beginOf(report: Report): number;
 
-  /** In the order of time; their times are instants. The same list until one changes. */
+  /**
+   * All reports, oldest first, with instants as times. It is the same array until a report changes.
+   */
   get list(): readonly Report[] {
     const all = (): Report[] => [...this.#byId.values()].map((each) => each.report);
     this.#list ??= all().toSorted((a, b) => this.beginOf(a) - this.beginOf(b));
@@ -27,7 +32,10 @@ export abstract class Reports<Report extends { readonly id: string }> {
     return this.#byId.size;
   }
 
-  /** `at`: the instant of the message's `ts`. */
+  /**
+   * Adds the reports that a message carries. `at` is the instant that corresponds to the message's
+   * `ts`.
+   */
   add(message: Message, at: Instant): void {
     if (message.type === "event" || message.ts === undefined) return;
     for (const json of message[this.field] ?? []) {

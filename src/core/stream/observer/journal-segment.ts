@@ -1,4 +1,7 @@
-/** The frames from one copy of the observer to the next, with all that changed the cluster. */
+/**
+ * One segment of the journal: a copy of the observer, and the frames that arrived after it.
+ * Replaying the frames on the copy gives the cluster at any instant in the segment.
+ */
 import type { Instant } from "../../base/index.ts";
 import { bytesOfNode } from "../cluster/index.ts";
 import type { DecodeResult } from "../protocol/index.ts";
@@ -9,7 +12,7 @@ import { Templates } from "./templates.ts";
 export interface JournalFrame {
   readonly at: Instant;
   readonly bytes: number;
-  /** Events that change nothing but counts, which are not in `decoded`. */
+  /** The number of events in the frame that changed only counters. They are not in `decoded`. */
   readonly events: number;
   readonly decoded: readonly DecodeResult[];
   readonly isUnderstood: boolean;
@@ -18,40 +21,47 @@ export interface JournalFrame {
 /** A frame, or a new status of the connection. */
 export type JournalEntry<Status> = JournalFrame | { readonly at: Instant; readonly status: Status };
 
-/** A segment ends after so many frames, and after so many nodes to apply when it is read. */
+/** The most frames in a segment, and the most node updates that replaying it may take. */
 const FRAMES_LIMIT = 4_096;
 const NODES_LIMIT = 4_096;
-/** A copy of a large cluster is worth more frames. */
+/**
+ * Each segment starts with a copy of the cluster, so large clusters get longer segments: this many
+ * node updates for each node.
+ */
 const COPY_SHARE = 32;
 const TEMPLATES_LIMIT = 1_000_000;
-/** Estimates of a copy of the observer, and of a place in its map of nodes. */
+/** The estimated sizes of a copy of the observer, and of one entry in its map of nodes. */
 const OBSERVER_BYTES = 3_000;
 const PLACE_BYTES = 50;
-/** An instant, and the length as sent. */
+/** The bytes that each frame takes: 8 for its instant, and 4 for its length. */
 const FRAME_BYTES = 12;
 
-/** The first number of an entry: a new status, or a frame. */
+/**
+ * The code for an entry's type: a new connection status, or a frame that was or wasn't understood.
+ */
 export const STATUS = 0;
 export const UNDERSTOOD = 1;
 const NOT_UNDERSTOOD = 2;
 
 export class JournalSegment<Status extends ConnectionStatus> {
   readonly at: Instant;
-  /** The observer at the beginning. */
+  /** A copy of the observer as it was when the segment began. */
   readonly observer: Observer<Status>;
   /** The number of frames. */
   length = 0;
   readonly messages: MessageWriter;
   #at = new Float64Array(64);
   #bytes = new Uint32Array(64);
-  /** The frames before the last entry of the log. */
+  /** The number of frames that preceded the last entry written to `messages`. */
   #logged = 0;
-  /** Nodes to apply when the segment is read. */
+  /** The number of messages and node updates that replaying the segment takes. */
   #work = 0;
   /** An estimate of the observer's memory. */
   readonly #copyBytes: number;
 
-  /** `previous`: the segment before, with which this one shares what has not changed. */
+  /**
+   * Starts a segment. It shares templates and unchanged nodes with `previous`, the segment before.
+   */
   constructor(at: Instant, observer: Observer<Status>, previous?: JournalSegment<Status>) {
     this.at = at;
     this.observer = observer;
@@ -66,12 +76,15 @@ export class JournalSegment<Status extends ConnectionStatus> {
     this.#copyBytes = bytes;
   }
 
-  /** An estimate of its memory. */
+  /** The estimated memory of the segment, in bytes. */
   get byteSize(): number {
     return this.#copyBytes + this.#addedBytes;
   }
 
-  /** `bytes`: the most that it may have, unless its copy of the observer needs more. */
+  /**
+   * Whether it is time for a new segment. The frames may take up to `bytes`, or as much as the copy
+   * of the observer if that is more.
+   */
   isFull(bytes: number): boolean {
     const { size } = this.observer.cluster.nodes;
     return (
@@ -97,7 +110,8 @@ export class JournalSegment<Status extends ConnectionStatus> {
     if (this.length === this.#at.length) this.#resize(this.length * 2);
     this.#at[this.length] = at;
     this.#bytes[this.length] = bytes;
-    // A frame with just one event that changes nothing is in no log.
+    // The most common frame has one event that changes nothing. Only its time and length are
+    // stored.
     if (events !== 1 || decoded.length > 0) {
       this.#beginEntry();
       const { log } = this.messages;
@@ -113,7 +127,7 @@ export class JournalSegment<Status extends ConnectionStatus> {
     this.#beginEntry();
     this.messages.log.writeCount(STATUS);
     this.messages.addObject({ at, status });
-    // After a new connection all nodes are stale.
+    // Replaying a new connection marks every node as stale, which is one update for each.
     this.#work += 1 + this.observer.cluster.nodes.size;
   }
 

@@ -1,6 +1,6 @@
 /**
- * Logs everything received, with periodic copies of the observer, so that the cluster's state at
- * any earlier instant can be rebuilt.
+ * The *journal* stores everything received, with periodic copies of the observer, so that the
+ * cluster's state at any earlier instant can be rebuilt.
  */
 import { type Instant, requireValue } from "../../base/index.ts";
 import type { DecodeResult } from "../protocol/index.ts";
@@ -8,9 +8,12 @@ import { JournalSegment } from "./journal-segment.ts";
 import { LogTape } from "./log-tape.ts";
 import type { Observer, ConnectionStatus } from "./observer.ts";
 
-/** The event log: it shares one limit with the journal, and both begin at the same instant. */
+/**
+ * What the journal needs of the event log. The two share one memory limit, and forget their oldest
+ * parts together.
+ */
 export interface SharedMemory {
-  /** What the event log leaves to the journal. */
+  /** The bytes of the shared limit that the event log leaves for the journal. */
   readonly spareBytes: number;
   /** Everything after this instant is in memory. */
   readonly from: Instant;
@@ -22,21 +25,24 @@ const UNLIMITED: SharedMemory = {
   from: -Infinity as Instant,
   forgetBefore: () => undefined,
 };
-/** A segment has at most this share of the memory, because whole segments are dropped. */
+/** A segment may take one part in this many of the memory, because segments are dropped whole. */
 const SEGMENT_SHARE = 16;
-/** Frames with one plain event are small, so the limit is checked only around multiples of this. */
+/**
+ * For frames with one event that changes nothing, the memory limit is checked only about once in
+ * this many frames, because they are small.
+ */
 const PLAIN_FRAMES = 64;
 const NOTHING: readonly DecodeResult[] = [];
 
 export class ObserverJournal<Status extends ConnectionStatus = ConnectionStatus> {
-  /** In order; never empty. The last one is still growing. */
+  /** The segments, oldest first. There is always at least one, and the last is still growing. */
   readonly segments: JournalSegment<Status>[] = [];
   /** The live observer, whose frames are logged here. */
   readonly observer: Observer<Status>;
   /** What the messages said about the replicated log. It has a limit of its own. */
   readonly logTape = new LogTape();
   readonly #eventLog: SharedMemory;
-  /** Counts all segments but the last. */
+  /** The estimated memory of all segments but the last, in bytes. */
   #bytes = 0;
   #lastAt = 0 as Instant;
 
@@ -46,12 +52,15 @@ export class ObserverJournal<Status extends ConnectionStatus = ConnectionStatus>
     this.#beginSegment();
   }
 
-  /** An estimate of its memory. */
+  /** The estimated memory of the journal, in bytes. */
   get byteSize(): number {
     return this.#bytes + this.#last.byteSize;
   }
 
-  /** `events`: those that change nothing but counts; `decoded`: everything else in the frame. */
+  /**
+   * Stores a frame. `events` counts its events that changed only counters, and `decoded` has the
+   * rest.
+   */
   addFrame(
     time: Instant,
     bytes: number,
@@ -72,9 +81,9 @@ export class ObserverJournal<Status extends ConnectionStatus = ConnectionStatus>
 
   /** Drops what came after the instant. The next segment starts with the observer as it is now. */
   cut(at: Instant): void {
-    // Frames of the last segment may be later than the cut: readers stop at the next segment. A
-    // segment that starts at the cut is replaced. A simulation may go back to before its start:
-    // then none is left.
+    // Drop the segments that start at or after the cut. That is all of them if a simulation goes
+    // back to before its start. The last remaining segment may keep frames from after the cut,
+    // which does no harm: readers stop where the next segment starts.
     while ((this.segments.at(-1)?.at ?? -Infinity) >= at) this.segments.pop();
     this.#bytes = this.segments.reduce((sum, { byteSize }) => sum + byteSize, 0);
     this.#lastAt = at;
@@ -105,7 +114,9 @@ export class ObserverJournal<Status extends ConnectionStatus = ConnectionStatus>
     return requireValue(this.segments.at(-1), "a journal has a segment");
   }
 
-  /** Time never runs backwards. */
+  /**
+   * Returns `at`, or the latest instant so far if that is later, so that time never runs backwards.
+   */
   #advance(at: Instant): Instant {
     if (at > this.#lastAt) this.#lastAt = at;
     return this.#lastAt;

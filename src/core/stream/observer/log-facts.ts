@@ -16,13 +16,18 @@ interface Timed {
 export interface ReportFact extends Timed {
   readonly type: "report";
   readonly member: string;
-  /** `out`: it is down or unheard, and `raft` is as last seen. */
+  /**
+   * The member's role. `out` means down or unreachable, and `raft` is then the last that was seen.
+   */
   readonly role: "leader" | "candidate" | "other" | "out";
-  /** The term that it leads, or led when it was last heard. */
+  /** The term that the member leads, or led when it was last heard. */
   readonly ledTerm?: number | undefined;
   readonly isVoter: boolean;
   readonly raft: RaftFacts;
-  /** It is out, and `raft` is from before a gap: its log may have changed unseen. */
+  /**
+   * Set if the member is `out` and `raft` dates from before a gap, so its log may have changed
+   * since.
+   */
   readonly isOld?: true;
 }
 
@@ -37,11 +42,14 @@ export interface CallFact extends Timed {
   readonly leader: string;
   readonly member: string;
   readonly term: number;
-  /** The call has the entries after `previous`, up to `last`. */
+  /**
+   * The index just before the call's entries. The call carries the entries from `previous + 1` to
+   * `last`.
+   */
   readonly previous: number;
   readonly previousTerm: number;
   readonly last: number;
-  /** The last of them, as far as the source describes them. */
+  /** The call's last few entries, if the source describes them. */
   readonly entries: readonly SentEntry[];
   readonly commitIndex: number;
   readonly latencyMs: number;
@@ -53,12 +61,15 @@ export interface ReplyFact extends Timed {
   readonly leader: string;
   readonly member: string;
   readonly term: number;
-  /** The member's log agrees with the leader's up to here. A refusal has none. */
+  /** The index up to which the member's log matches the leader's. Undefined for a refusal. */
   readonly matched: number | undefined;
-  /** Where a refusal says that its log ends. */
+  /** For a refusal: the index at which the member says that its log ends. */
   readonly end?: number | undefined;
   readonly call: CallFact | undefined;
-  /** Their ids pair them. Otherwise it may answer another call that ends at the same index. */
+  /**
+   * Whether the reply was matched to its call by id. If not, it may answer another call that ends
+   * at the same index.
+   */
   readonly isPaired: boolean;
 }
 
@@ -76,7 +87,9 @@ export interface SnapshotFact extends Timed {
   readonly leader: string;
   readonly member: string;
   readonly index: number;
-  /** `part`: more calls follow. `whole`: the last or only call. */
+  /**
+   * How far the transfer is: `part` if more calls follow, and `whole` for the last or only call.
+   */
   readonly stage: "part" | "whole" | "refused";
 }
 
@@ -92,7 +105,7 @@ export type ReplicationFact =
 const ID_LIMIT = 128;
 const NO_ENTRIES: readonly SentEntry[] = [];
 
-/** An index or a term. The sum of two is still exact. */
+/** Reads an index or a term: a whole number that is small enough for the sum of two to be exact. */
 export function wholeNumber(value: unknown): number | undefined {
   return typeof value === "number" && Number.isInteger(value) && value >= 0 && value < 2 ** 52
     ? value
@@ -100,8 +113,9 @@ export function wholeNumber(value: unknown): number | undefined {
 }
 
 /**
- * A log that ends in a term has come from that term's leader. So that leader has at least the
- * committed part of it, whatever it last reported itself.
+ * Infers from a member's report how far a leader's log reaches. If the member's log ends in some
+ * term, it came from that term's leader. So that leader has at least the committed part of it,
+ * whatever it last reported itself.
  */
 export function impliedLeaderLog({
   raft,
@@ -163,7 +177,8 @@ export function readCall(
 
 function readEntry(entry: JsonObject, index: number, isSimulated: boolean): SentEntry {
   const { term, id, value, change } = entry;
-  // Recordings of older simulations have no `kind`. In any other source, these fields may mean anything.
+  // Recordings of older simulations have no `kind`, so infer it from `change` and `value`. In any
+  // other source, those two fields may mean anything.
   const kind = change ? "members" : value === "" ? "no-op" : value ? "write" : undefined;
   return {
     index,

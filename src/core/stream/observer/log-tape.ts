@@ -1,6 +1,7 @@
 /**
- * Keeps the newest facts about the replicated log, without an idle cluster's repeats. Logs are
- * rebuilt from them only when somebody looks, so taking in a message stays cheap.
+ * The *tape* keeps the newest facts about the replicated log, and leaves out what an idle cluster
+ * repeats. The members' logs are rebuilt from it only when somebody looks at them, so taking in a
+ * message stays cheap.
  */
 import type { Instant } from "../../base/index.ts";
 import {
@@ -21,36 +22,46 @@ import {
   wholeNumber,
 } from "./log-facts.ts";
 
-/** Reading can begin at any chunk. */
+/**
+ * A part of the tape. It starts with every member's last report, so reading can begin at any chunk.
+ */
 export interface TapeChunk {
   readonly at: Instant;
-  /** The number of facts before it, dropped ones included. */
+  /** The number of facts before this chunk, including those that were dropped. */
   readonly first: number;
-  /** Each member's last report before it. */
+  /** Each member's last report before this chunk. */
   readonly reports: readonly ReportFact[];
   readonly facts: ReplicationFact[];
-  /** The number of reports, facts and entries in it. */
+  /** The chunk's size: the number of its reports, facts and log entries. */
   weight: number;
 }
 
 interface TapedMember {
   report: ReportFact;
-  /** The calls that it hasn't answered, oldest first. */
+  /** The calls that the member has not answered yet, oldest first. */
   waiting: { readonly id: string | undefined; readonly call: CallFact }[];
-  /** The newest call to it, if that was a heartbeat and has been accepted. */
+  /**
+   * The newest call to the member, if that was an accepted heartbeat. Repeats of it are not stored.
+   */
   settled: CallFact | undefined;
-  /** The last that was kept about a snapshot for it. */
+  /** The last stored fact about a snapshot for this member. */
   snapshot?: SnapshotFact;
 }
 
-/** Larger clusters get bars, which need no calls. */
+/**
+ * The most members whose logs are drawn entry by entry. Larger clusters are drawn as bars, so their
+ * calls are not stored.
+ */
 export const CELL_MEMBERS_LIMIT = 9;
-/** About 15 MB, or twice that if every entry has a long label. */
+/**
+ * The most weight of all chunks together: about 15 MB, or twice that if every entry has a long
+ * label.
+ */
 export const TAPE_LIMIT = 100_000;
 const CHUNK_WEIGHT = 2_048;
 const WAITING_LIMIT = 16;
 const ID_LIMIT = 256;
-/** Of a snapshot's many calls, one is kept in this time. */
+/** A snapshot may be sent in many calls. Only one of them is stored per this interval. */
 const SNAPSHOT_PART_MS = 1_000;
 const NO_FACTS = {};
 
@@ -58,7 +69,7 @@ export class LogTape {
   readonly chunks: TapeChunk[] = [];
   /** The number of facts so far. */
   next = 0;
-  /** A cut invalidates what was read before it. */
+  /** The number of cuts so far. When it changes, readers must discard what they have read. */
   cuts = 0;
   /** Whether any member has reported an index. Nothing is kept until then. */
   hasIndexes = false;
@@ -91,7 +102,7 @@ export class LogTape {
     const { details, payload, ts, latencyMs = 0, outcome = "delivered" } = event;
     const isRequest = details === "write-request" || details === "write";
     if (payload === undefined && !isRequest) return;
-    // A program under test may count its entries from 0.
+    // Ignore the calls in printed lines, because a program under test may count its entries from 0.
     if (originTraits(origin).isPrinted) return;
     const source = this.#members.get(event.source);
     const target = this.#members.get(event.target);
@@ -114,7 +125,7 @@ export class LogTape {
     }
   }
 
-  /** Messages may have been missed. */
+  /** Records a gap in the stream, during which messages may have been missed. */
   onGap(at: Instant): void {
     this.#add({ type: "gap", at, ts: undefined });
     this.#gapAt = at;
@@ -128,7 +139,9 @@ export class LogTape {
     }
   }
 
-  /** Drops what came after the instant. A full state follows. */
+  /**
+   * Drops the facts after `at`, and forgets the members. The caller must supply a full state next.
+   */
   cut(at: Instant): void {
     while ((this.chunks.at(-1)?.at ?? -Infinity) > at)
       this.#weight -= this.chunks.pop()?.weight ?? 0;
@@ -167,7 +180,7 @@ export class LogTape {
     const isEmpty = call.last === call.previous;
     if (isEmpty && (call.isDropped || call.last + call.commitIndex === 0)) return;
     if (isEmpty && settled !== undefined && saysTheSame(call, settled)) return;
-    // etcd's heartbeats name no entry, so their replies add nothing.
+    // A heartbeat that names no entry, as in etcd, is settled at once: its reply would add nothing.
     to.settled = call.last === 0 ? call : undefined;
     this.#add(call, 1 + call.entries.length);
     if (call.isDropped || call.last === 0) return;
@@ -250,7 +263,10 @@ export function reportOf(
   return { type: "report", at, ts, member, role, ledTerm, isVoter: !isLearner(node), raft };
 }
 
-/** Only the member itself knows its log. A match index is the leader's word, and stays current. */
+/**
+ * Marks the report of a member that is `out` as old, after a gap. A report with a match index is
+ * not marked, because that index comes from the leader and stays current.
+ */
 function asOld(report: ReportFact): ReportFact {
   const isUnheard = report.role === "out" && report.raft.matchIndex === undefined;
   return isUnheard ? { ...report, isOld: true } : report;

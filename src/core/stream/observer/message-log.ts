@@ -12,18 +12,21 @@ import type { Template, Templates } from "./templates.ts";
 
 const KINDS: ReadonlySet<string> = new Set(KNOWN_KINDS);
 
-/** The first number of each message; from `MESSAGE` on, the place of its template. */
+/**
+ * The code that begins each stored message: a refusal, a `state`, or for any other message
+ * `MESSAGE` plus the index of its template.
+ */
 export const REFUSAL = 0;
 export const STATE = 1;
 export const MESSAGE = 2;
 
-/** A node in the last `state`. */
+/** A node's report or a message as it is stored: the index of its template, and its numbers. */
 interface StoredReport {
   readonly place: number;
   readonly numbers: readonly number[];
 }
 
-/** Estimates of an object without its texts, and of a place in the list of objects. */
+/** The estimated sizes of an object without its strings, and of one slot in `objects`. */
 const OBJECT_BYTES = 200;
 const PLACE_BYTES = 8;
 
@@ -66,14 +69,17 @@ export class MessageWriter {
     return this.log.bytes.length + this.#objectBytes;
   }
 
-  /** Frees what only a writer needs. */
+  /** Frees the memory that is needed only for writing more messages. */
   end(): void {
     this.log.trim();
     this.#last.clear();
     this.#lastNodes = [];
   }
 
-  /** A broken exporter repeats itself: equal refusals are one object. */
+  /**
+   * Stores a refusal. Equal refusals in a row share one object, because a broken exporter repeats
+   * itself.
+   */
   #addRefusal(decoded: Extract<DecodeResult, { ok: false }>): void {
     const { reason, sentence, excerpt } = decoded.error;
     const last = this.#lastRefusal;
@@ -107,7 +113,10 @@ export class MessageWriter {
     }
   }
 
-  /** Nodes that are as in the last `state` are only counted. */
+  /**
+   * Writes the nodes of a `state`. For a series of nodes that are unchanged since the last `state`,
+   * only their count is written.
+   */
   #writeNodes(reports: readonly NodeReport[]): void {
     const nodes = reports.map((report) => this.#store(report));
     this.log.writeCount(nodes.length);
@@ -126,7 +135,10 @@ export class MessageWriter {
   }
 }
 
-/** The last numbers of each template; at first those of the template itself. */
+/**
+ * Remembers the numbers last used with each template, because only differences from them are
+ * stored. At first they are the template's own numbers.
+ */
 export class LastNumbers {
   readonly #numbers = new Map<number, readonly number[]>();
 
@@ -138,7 +150,7 @@ export class LastNumbers {
     this.#numbers.clear();
   }
 
-  /** Returns those before. */
+  /** Stores the template's new numbers, and returns the previous ones. */
   replace(place: number, template: Template, numbers: readonly number[]): readonly number[] {
     const last = this.of(place, template);
     this.#numbers.set(place, numbers);
@@ -146,7 +158,10 @@ export class LastNumbers {
   }
 }
 
-/** What an event says about the cluster: the nodes that it names, its kind and its outcome. */
+/**
+ * Reduces an event to what can change the cluster: the nodes that it names, its kind and its
+ * outcome.
+ */
 function summaryOf({ type, source, target, details, outcome }: EventMessage): EventMessage {
   const kind = KINDS.has(requestKindOf(details)) ? details : isHeartbeat(details) ? "ping" : "";
   return { type, source, target, details: kind, ...(outcome && { outcome }) };

@@ -1,6 +1,8 @@
 /** Stores numbers in as few bytes as they need: one for a small count or a small difference. */
 
-/** Larger differences are written as the number itself. */
+/**
+ * The largest difference that is stored as such. Beyond it, the whole number is stored in 8 bytes.
+ */
 const DIFFERENCE_LIMIT = 2 ** 50;
 export const FLOAT_BYTES = 8;
 const float = new Float64Array(1);
@@ -10,7 +12,7 @@ export class NumberLog {
   bytes = new Uint8Array(64);
   length = 0;
 
-  /** `count`: a whole number, at least 0 and below 2 ** 53. */
+  /** Appends a whole number from 0 to below 2 ** 53, with seven bits in each byte. */
   writeCount(count: number): void {
     this.#reserve(FLOAT_BYTES);
     let rest = count;
@@ -23,7 +25,10 @@ export class NumberLog {
     this.length += 1;
   }
 
-  /** Any number; short if it is close to `last`, which the reader has to know. */
+  /**
+   * Appends any number, as its difference from `last` if possible. The reader must pass the same
+   * `last`.
+   */
   writeNumber(value: number, last: number): void {
     const difference = value - last;
     const isExact = Number.isInteger(difference) && Object.is(last + difference, value);

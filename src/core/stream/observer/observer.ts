@@ -1,6 +1,7 @@
 /**
- * Everything that an observer knows at an instant: the cluster, the connection, counts and pace. A
- * copy goes on from there by itself; that is how an earlier state is rebuilt.
+ * The *observer* holds everything that is known at one instant: the cluster, the connection, the
+ * message counts and the stream's pace. An earlier state is rebuilt by taking a copy from that time
+ * and applying the later messages to it.
  */
 import { HeartbeatPace, isPauseAGap, isFromLogs } from "../analysis/index.ts";
 import { type Duration, type Instant, displayText, since } from "../../base/index.ts";
@@ -23,11 +24,14 @@ import { Replies } from "./replies.ts";
 import { Tally } from "./tally.ts";
 import { SilentMembers } from "./silent-members.ts";
 
-/** The connection's status: `open`, or another word of its source. */
+/** The status of the connection. `type` is `open`, or another word that the source defines. */
 export interface ConnectionStatus {
   readonly type: string;
   readonly at: Instant;
-  /** On the same connection, to a relay: when its exporter sent last, if ever, and its pace. */
+  /**
+   * Set if this is no new connection, but a relay's news about its exporter: when the exporter last
+   * sent something, its usual pause, and whether it sends events.
+   */
   readonly relayed?: {
     readonly lastMessageAt?: Instant;
     readonly usualPause?: Duration;
@@ -43,33 +47,42 @@ export class Observer<Status extends ConnectionStatus = ConnectionStatus> {
   status: Status | undefined;
   lastFrameAt: Instant | undefined;
   openedAt: Instant | undefined;
-  /** The last frame that was understood on the open connection. */
+  /** When the last valid message arrived on the current connection. */
   lastMessageAt: Instant | undefined;
-  /** The end of the last silence in which anything may have happened. */
+  /** When messages resumed after the last silence that counted as a gap. */
   resumedAt: Instant | undefined;
   connections = 0;
-  /** A relay says that its exporter sends events: a late viewer may have seen none. */
+  /**
+   * Whether a relay has said that its exporter sends events. A viewer that joined late may not have
+   * seen any.
+   */
   hasRelayedEvents = false;
   tally = new Tally();
   pace = new HeartbeatPace();
-  /** Not copied: a journal has the changes that these inferred. */
+  /**
+   * Copies of the observer don't get this state, because the journal stores the changes that it
+   * inferred.
+   */
   readonly #silent = new SilentMembers();
   readonly #replies = new Replies();
   #cluster: Cluster = EMPTY_CLUSTER;
   /** Changes since `cluster` was last read. */
   #draft: ClusterDraft | undefined;
 
-  /** A frame arrived, readable or not. */
+  /** Counts a frame, whether or not it can be decoded. */
   onFrame(at: Instant, bytes: number): void {
     this.lastFrameAt = at;
     this.tally.frame(bytes);
   }
 
-  /** The last message, if nothing is known of the time from then to `next`, which comes at `at`. */
+  /**
+   * If the time from the last message until `at` is a gap in which anything may have happened,
+   * returns when the gap began. `next` is the message that arrives at `at`.
+   */
   silentSince(at: Instant, next?: Message): Instant | undefined {
     const { lastMessageAt: last, pace, tally } = this;
     if (next?.type === "state" && next.origin?.afterGap && last !== at) return last;
-    // An exporter without events speaks only when something changes.
+    // An exporter without events sends only when something changes, so its silence is no gap.
     if (last === undefined || !(tally.hasEvents || this.hasRelayedEvents)) return undefined;
     return isPauseAGap(since(last, at), pace.usualPause, this.known) ? last : undefined;
   }
@@ -77,7 +90,7 @@ export class Observer<Status extends ConnectionStatus = ConnectionStatus> {
   onMessage(at: Instant): void {
     if (this.silentSince(at) !== undefined) {
       this.resumedAt = at;
-      // Whether these lasted through the silence is not known.
+      // Restart the outage timers: it is unknown whether the outage lasted through the silence.
       this.#draft ??= openDraft(this.#cluster);
       const draft = this.#draft;
       if (draft.leaderlessSince !== undefined) draft.leaderlessSince = at;
@@ -88,13 +101,16 @@ export class Observer<Status extends ConnectionStatus = ConnectionStatus> {
     else if (!isFromLogs(this.known)) this.pace.record(at);
   }
 
-  /** The event changes nothing but counts. */
+  /** Whether the event changes nothing but counters, so that it need not be applied. */
   saysNothingNew(event: EventMessage, at: Instant): boolean {
     if (this.pace.learnsFrom(event.details, at)) return false;
     return saysNothingNew(this.#draft ?? this.#cluster, event, at);
   }
 
-  /** What to apply for a message that has just arrived: changes that it reveals, then itself. */
+  /**
+   * Returns the messages to apply for one that has just arrived: first the changes inferred from
+   * it, and then the message itself, perhaps amended.
+   */
   interpret(message: Message, at: Instant): readonly Message[] {
     const shown = this.#replies.interpret(message, at, this.known);
     if (shown.length === 1 && message.type === "event") {
@@ -128,7 +144,7 @@ export class Observer<Status extends ConnectionStatus = ConnectionStatus> {
     this.pace.note(message, at);
     if (message.type === "event" && this.saysNothingNew(message, at)) return;
     if (this.silentSince(at, message) !== undefined) this.resumedAt = at;
-    // What a `state` changes after a quiet stretch may have happened at any time in it.
+    // A `state` after an abridged stretch reports changes that may have happened at any time in it.
     const isWaking = message.type === "state" && this.known.origin?.abridged === true;
     if (isWaking) this.lastMessageAt = at;
     this.#draft ??= openDraft(this.#cluster);
@@ -142,7 +158,9 @@ export class Observer<Status extends ConnectionStatus = ConnectionStatus> {
     });
   }
 
-  /** Returns true if everything known is now from an earlier connection. */
+  /**
+   * Records the connection's status. Returns true after a reconnect, which makes all nodes stale.
+   */
   setStatus(next: Status): boolean {
     this.status = next;
     if (next.type !== "open") return false;
@@ -165,7 +183,7 @@ export class Observer<Status extends ConnectionStatus = ConnectionStatus> {
     return true;
   }
 
-  /** Forgets the cluster because its past was cut off; a full state follows. */
+  /** Forgets the cluster, after its history was cut. The caller must supply a full state next. */
   forgetCluster(): void {
     this.#draft = undefined;
     this.#cluster = EMPTY_CLUSTER;
@@ -194,7 +212,10 @@ export class Observer<Status extends ConnectionStatus = ConnectionStatus> {
   }
 }
 
-/** A report of nothing but a node's election timer leaves the cluster as it is. */
+/**
+ * Whether the message reports only a node's election timer, which is not part of the cluster's
+ * state.
+ */
 function isOnlyTimer(message: Message): boolean {
   if (message.type !== "nodechange" || message.action !== "update") return false;
   return message.node.electionTimer !== undefined && Object.keys(message.node).length === 2;

@@ -10,9 +10,9 @@ import {
 } from "../protocol/index.ts";
 import { Reports } from "./explanations.ts";
 
-/** The same time of a source may give two instants that differ by so much. */
+/** The tolerance for rounding errors when a source's time is converted to an instant. */
 const EXACT_MS = 0.01;
-/** Two messages may differ by so much in how long they travel. */
+/** How much the travel times of two messages may differ. */
 const JITTER_MS = 1_000;
 
 export class Problems extends Reports<ReportedProblem> {
@@ -25,7 +25,7 @@ export class Problems extends Reports<ReportedProblem> {
   override add(message: Message, at: Instant): void {
     const { type, ts } = message;
     if (type === "event" || ts === undefined) return;
-    // A recording that is played in a loop has begun again.
+    // Detect a looping recording that has started again: its `ts` jumps back.
     const isRewound = ts < this.#lastTs && ts - at < this.clockStart - JITTER_MS;
     if (type === "state" && isRewound) this.cutOff(at, ts - this.clockStart);
     this.#lastTs = ts;
@@ -33,13 +33,19 @@ export class Problems extends Reports<ReportedProblem> {
     super.add(message, at);
   }
 
-  /** By their beginnings. The same list as the last time, if it has the same problems. */
+  /**
+   * The problems that last at `at`, oldest first. It returns the same array while they don't
+   * change.
+   */
   lastingAt(at: Instant): readonly ReportedProblem[] {
     this.#lasting = lastingAmong(this.list, at, this.#lasting);
     return this.#lasting;
   }
 
-  /** Nobody will report the end of what lasts now. A new connection repeats what still does. */
+  /**
+   * Ends the open problems at `at`, and marks them `cutOff`, because nobody will report their real
+   * end. A new connection reports again those that still last.
+   */
   cutOff(at: Instant, beganAfter = -Infinity): void {
     for (const problem of this.list) {
       const { from, until } = problem;
@@ -51,9 +57,10 @@ export class Problems extends Reports<ReportedProblem> {
   protected read(json: JsonObject, ts: number, at: Instant): Problem | undefined {
     const read = readProblem(json);
     if (read === undefined) return undefined;
-    // In two steps, because the sum of a Unix time and an instant is not exact.
+    // Shift in two steps, because adding an instant to a large Unix time would lose precision.
     const problem = shiftProblem(shiftProblem(read, -ts), at);
-    // Its card is found by its beginning, which must not move each time it is repeated.
+    // Keep the first `from` of a repeated problem, because the page identifies its card by that
+    // time.
     const from = this.get(read.id)?.from ?? Infinity;
     const isRepeated = Math.abs(from - problem.from) < JITTER_MS;
     return isRepeated && from <= (problem.until ?? at) ? { ...problem, from } : problem;
@@ -79,9 +86,9 @@ export function lastingAmong(
 }
 
 /**
- * Repeats problems for a reader that starts mid-stream: a late viewer, or the next file. What a
- * `state` at the instant `at` has to carry: the problems from `since` to `to`. An end after `to` is
- * left out. Empty without any.
+ * Returns the `ts` and `problems` fields for a `state` at `at`, so that a reader who starts there,
+ * such as a late viewer, learns of earlier problems. It includes those that lasted at some time
+ * from `since` to `to`, and omits an end after `to`. Without problems, the result is empty.
  */
 export function carriedProblems(
   source: Problems | undefined,

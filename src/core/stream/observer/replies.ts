@@ -1,6 +1,7 @@
 /**
- * Tracks who answers each leader. Replies outweigh state words: a member that answers is up, and a
- * leader that is answered leads, whether or not the exporter hears from them itself.
+ * Tracks who answers each leader. Replies count for more than a reported `state`: a member that
+ * answers is up, and a leader that gets answers leads, even if the exporter can't reach them
+ * itself.
  */
 import { type Instant, START } from "../../base/index.ts";
 import type { KnownNodes } from "../cluster/index.ts";
@@ -20,7 +21,10 @@ export interface MessageTime {
   readonly ts: number | undefined;
 }
 
-/** Time counts only if it has passed on both clocks: we may be slow, and so may a playback. */
+/**
+ * The time between two messages, by our clock or the source's, whichever shows less. Ours alone
+ * would mislead if this process is slow, or a recording is played slowly.
+ */
 export function elapsed(from: MessageTime, to: MessageTime): number {
   const bySource = (to.ts ?? Infinity) - (from.ts ?? -Infinity);
   return Math.min(to.at - from.at, bySource < -REPLICATION_TIMEOUT_MS ? Infinity : bySource);
@@ -50,17 +54,25 @@ interface Unreported {
   readonly text: string;
   readonly state: NodeState;
   readonly since: MessageTime;
-  /** Replies in this term have given it a role. */
+  /**
+   * Set while the member is shown with a role that was inferred from replies in this leader's term.
+   */
   shownBy?: LeaderTerm | undefined;
 }
 
 /** How long a reply, an entry or a commit may take before that is a problem. */
 export const REPLICATION_TIMEOUT_MS = 5_000;
-/** An exporter that shows only some calls must have shown this many rounds without a reply. */
+/**
+ * With an exporter that shows only some calls, a member is called silent only after this many
+ * rounds of calls without a reply.
+ */
 export const UNANSWERED_ROUNDS = 3;
 /** Replication is not judged in larger clusters. */
 export const JUDGED_NODES_LIMIT = 1_000;
-/** Our exporter gives up on a peer after 2 s, so a reply this recent came during that silence. */
+/**
+ * A reply younger than this shows that a member runs, although it was just reported unreachable.
+ * Our exporter reports that after 2 s of silence, so the reply came during the silence.
+ */
 const RECENT_MS = 1_200;
 /** A dead member's last replies may be reported this long after its death. */
 const LATE_MS = 2_000;
@@ -75,11 +87,11 @@ const IS_REPLY: ReadonlyMap<string, boolean> = new Map([
 const NONE: readonly Message[] = [];
 
 export class Replies {
-  /** By the leader's uuid. A partition has two. */
+  /** The current term of each leader, by its uuid. During a partition there may be two leaders. */
   readonly terms = new Map<string, LeaderTerm>();
-  /** Some exporters report only requests. */
+  /** Whether the stream has shown any reply. Some exporters report only requests. */
   areReported = false;
-  /** The moment of the newest message. */
+  /** The time of the newest message. */
   now: MessageTime = { at: START, ts: undefined };
   readonly #unreported = new Map<string, Unreported>();
   /** The nodes that are reported as leaders, but without a term. */
@@ -96,7 +108,10 @@ export class Replies {
     this.areReported = false;
   }
 
-  /** The message as it is to be applied, after the changes that it reveals. */
+  /**
+   * Returns the messages to apply: first the changes of role inferred from replies, and then the
+   * message itself, perhaps amended.
+   */
   interpret(message: Message, at: Instant, cluster: KnownNodes): readonly Message[] {
     this.now = { at, ts: message.ts };
     const origin = (message.type === "state" && message.origin) || cluster.origin;
@@ -146,7 +161,8 @@ export class Replies {
     }
     let member = this.#unreported.get(uuid);
     if (member?.text !== text) {
-      // A fast cluster replaces a frozen leader while its last replies are still recent.
+      // A recent reply counts only if no node has a newer term: a fast cluster replaces a frozen
+      // leader while the last replies to it are still recent.
       const isRecent = (each: LeaderTerm): boolean =>
         this.#ageOfAnswer(each, uuid) < RECENT_MS &&
         [...nodes.values()].every((node) => (node.raft?.term ?? 0) <= each.term);
@@ -168,7 +184,7 @@ export class Replies {
     if (this.terms.size + this.#unreported.size + this.#termless.size === 0) return NONE;
     const leader = isReply ? target : source;
     const member = isReply ? source : target;
-    // A call tells the term of a leader whose reports don't.
+    // If a leader's own reports have no term, take the term from its calls.
     const isHidden = this.#unreported.size > 0 && this.#unreported.has(leader);
     const tellsTerm = !isReply && term !== undefined && (isHidden || this.#termless.has(leader));
     const led = tellsTerm ? this.#termOf(leader, term) : this.terms.get(leader);
@@ -198,7 +214,8 @@ export class Replies {
       const { isInactive, flags } = silent.state;
       if (isInactive && elapsed(silent.since, this.now) < LATE_MS) return [];
       if (flags.includes("isolated")) return [];
-      // Its predecessor may have answered it, and not have reported its own new role yet.
+      // Wait before showing a new leader: the old one may have answered it, and not yet have
+      // reported that it stepped down.
       if (uuid === leader && elapsed(led.since, this.now) < REPORTED_MS) return [];
       silent.shownBy = led;
       return inferred(shownReport(uuid, silent, led));
@@ -225,7 +242,10 @@ export class Replies {
     return false;
   }
 
-  /** Returns to the source's word for the members whose replies have stopped. */
+  /**
+   * Restores the reported state of members whose role was inferred from replies that have now
+   * stopped.
+   */
   #expire(): readonly Message[] {
     this.#reviewedAt = this.now.at;
     if (this.#unreported.size === 0) return NONE;
@@ -236,7 +256,8 @@ export class Replies {
       const quietMs = this.#ageOfAnswer(shownBy, uuid);
       if (quietMs < REPLICATION_TIMEOUT_MS && !this.#isReplaced(shownBy)) continue;
       member.shownBy = undefined;
-      // From other exporters `unknown` means “no news”, which would keep the role.
+      // From an exporter without peer reports, `unknown` means “no news” and would keep the
+      // inferred role. Use `unasked` instead, which clears it.
       const keepsRole = state.isUnknown && !originTraits(this.#origin).includesPeerReports;
       const node = { uuid, state: keepsRole ? withFlags("unasked", state) : text };
       changes.push(inferred(node, quietMs < Infinity ? Math.max(0, quietMs) : 0));

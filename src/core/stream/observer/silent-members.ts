@@ -27,23 +27,31 @@ import {
 
 interface MemberActivity {
   heardAt: Instant;
-  /** The value of `#busyMs` then. */
+  /** The value of `SilentMembers.#busyMs` at `heardAt`. */
   heardAtBusyMs: number;
-  /** The pace of what it sends as leader. */
+  /** How often the member sends messages as leader. */
   readonly pace: MessagePace;
-  /** The node as it was reported, while it counts as silent. */
+  /**
+   * While the member counts as silent: its last reported state, which is restored when it returns.
+   */
   reported?: ClusterNode | undefined;
-  /** A reply that ends its lead, unless it goes on sending as leader. */
+  /** A reply with a higher term, which deposes this leader unless it goes on sending as leader. */
   deposedBy?: HigherTerm | undefined;
 }
 
-/** A leader that is challenged is silent after so many of its usual pauses, and so much time. */
+/**
+ * When another node campaigns in a newer term, the leader counts as silent if it has sent nothing
+ * for this many of its usual pauses, and for at least `leastMs`.
+ */
 const LEADER_SILENCE = { pauses: 2.5, leastMs: 500 };
 /** Any member is silent once the others have replicated for so long without it. */
 const MEMBER_SILENCE_MS = 5_000;
-/** A longer pause in replication counts only so much: nobody had anything to answer. */
+/**
+ * The most that one pause in replication adds to `#busyMs`. During a pause, members have nothing to
+ * answer.
+ */
 const STEP_MS = 1_000;
-/** Larger clusters are not watched, because each look reads every node. */
+/** Silent members are not detected in larger clusters, because each check reads every node. */
 const NODES_LIMIT = 100;
 const NONE: readonly NodeChangeMessage[] = [];
 
@@ -52,7 +60,10 @@ export class SilentMembers {
   /** A clock that runs only while heartbeats or entries are sent. */
   #busyMs = 0;
   #busyAt = Infinity;
-  /** The stream shows replies to those, so a follower has something to say. */
+  /**
+   * Whether the stream includes replies to heartbeats or entries. Only then can a follower be
+   * missed.
+   */
   #hasReplies = false;
   #hasMessages = false;
 
@@ -62,7 +73,10 @@ export class SilentMembers {
     this.#hasReplies = false;
   }
 
-  /** The changes to apply before the message. */
+  /**
+   * Returns the changes to apply before this message: members that have fallen silent or have
+   * returned.
+   */
   changesBefore(message: Message, at: Instant, cluster: KnownNodes): readonly NodeChangeMessage[] {
     if (cluster.nodes.size > NODES_LIMIT || !originTraits(cluster.origin).hasMemberReports)
       return NONE;
@@ -73,7 +87,8 @@ export class SilentMembers {
     if (message.action === "delete") this.#members.delete(uuid);
     if (message.action === "delete" || state === undefined) return NONE;
     const { role } = parseNodeState(state);
-    // Without a role, it is the source that speaks, and not the member.
+    // A report without a role comes from the source and not from the member, so it is no sign of
+    // life.
     const member = role === undefined ? this.#members.get(uuid) : this.#hear(uuid, at);
     if (member !== undefined) member.reported = undefined;
     if (role === undefined || role === "follower") return NONE;
@@ -83,13 +98,16 @@ export class SilentMembers {
       : silent;
   }
 
-  /** The message as it is to be applied. */
+  /** Returns the message to apply in place of this one; see `#withoutRepeats` and `#dated`. */
   amend(message: Message, at: Instant): Message {
     if (message.type === "event" || this.#members.size === 0) return message;
     return message.type === "state" ? this.#withoutRepeats(message) : this.#dated(message, at);
   }
 
-  /** A source notices late that a leader is gone. Its last heartbeat says when. */
+  /**
+   * Adds to a leader's `nodechange` how long it had been quiet, or which reply deposed it. A source
+   * notices late that a leader is gone, so the last heartbeat gives a better time.
+   */
   #dated(message: NodeChangeMessage, at: Instant): Message {
     const member = this.#members.get(message.node.uuid);
     const { heardAt = at, pace, deposedBy } = member ?? {};
@@ -104,7 +122,10 @@ export class SilentMembers {
     return isKnown ? { ...message, quietMs } : message;
   }
 
-  /** A `state` repeats what a silent member last reported, which is no sign of life. */
+  /**
+   * Reduces a silent member's report in a `state` to its uuid, if it only repeats the last one.
+   * Such a repeat is no sign of life.
+   */
   #withoutRepeats(message: StateMessage): Message {
     const nodes = message.nodes.map((report): NodeReport => {
       const { uuid, state = "", raft } = report;
@@ -121,7 +142,8 @@ export class SilentMembers {
     const { source, details } = event;
     const sender = cluster.nodes.get(source);
     const { isPrinted } = originTraits(cluster.origin);
-    // If an exporter has no term of the sender, the sender does not report itself.
+    // Ignore a sender without a term: it doesn't report to this exporter, so its silence means
+    // nothing.
     if (sender === undefined || (sender.raft?.term === undefined && !isPrinted)) return NONE;
     this.#hasMessages = true;
     const member = this.#hear(source, at);
@@ -135,7 +157,8 @@ export class SilentMembers {
     const step = Math.floor(this.#busyMs / STEP_MS);
     this.#busyMs += Math.min(STEP_MS, Math.max(0, at - this.#busyAt));
     this.#busyAt = at;
-    // An exporter says itself whom it can't reach, and may not see every member's messages.
+    // Look for silent members once a step, and only in printed lines. An exporter reports
+    // unreachable members itself, and may not see every member's messages.
     if (step === Math.floor(this.#busyMs / STEP_MS) || !isPrinted) return NONE;
     return this.#silence(at, cluster, ({ role }, { heardAtBusyMs, pace }) => {
       const isExpected = role === "leader" && pace.usualPause !== undefined;
@@ -154,7 +177,10 @@ export class SilentMembers {
       leader.deposedBy ??= { uuid: source, term, at };
   }
 
-  /** Another node stands or leads in `term`. */
+  /**
+   * Marks older leaders as silent if their messages have stopped, when a node campaigns or leads in
+   * `term`.
+   */
   #silentLeaders(
     term: number | undefined,
     at: Instant,
@@ -169,7 +195,10 @@ export class SilentMembers {
     });
   }
 
-  /** Another node leads in `term`. Without messages, nothing shows whether an older leader runs. */
+  /**
+   * Sets the role of older leaders to unknown when another node leads in `term`. This is only for
+   * printed lines without messages, where nothing shows whether an older leader still runs.
+   */
   #replacedLeaders(
     term: number | undefined,
     at: Instant,
@@ -217,7 +246,10 @@ export class SilentMembers {
   }
 }
 
-/** A silent member has sent something. A leader gets its role back only by acting as one. */
+/**
+ * Returns the change for a silent member that has sent something again. It gets its last role back,
+ * but a leader does so only if the message is one that leaders send.
+ */
 function returnOf(
   member: MemberActivity,
   reported: ClusterNode,

@@ -10,11 +10,11 @@ export class Tally {
   #sums = { frames: 0, bytes: 0, connections: 0, refused: 0 };
   #messages = { state: 0, nodechange: 0, event: 0 };
   #refusedBy = new Map<RefusalReason, number>();
-  /** The refusal numbered `n` is at `(n - 1) % REFUSALS_LIMIT`. */
+  /** The latest refusals, in a ring buffer. Refusal number `n` is at `(n - 1) % REFUSALS_LIMIT`. */
   #ring: NumberedRefusal[] = [];
   readonly #rate = createRate();
 
-  /** All messages that were understood. */
+  /** The number of messages that were understood. */
   get total(): number {
     return this.#messages.state + this.#messages.nodechange + this.#messages.event;
   }
@@ -23,7 +23,7 @@ export class Tally {
     return this.#messages.event > 0;
   }
 
-  /** `bytes`: the frame's length as sent. */
+  /** Counts a frame. `bytes` is its length as sent. */
   frame(bytes: number): void {
     this.#sums.frames += 1;
     this.#sums.bytes += bytes;
@@ -44,7 +44,10 @@ export class Tally {
     this.#sums.connections += 1;
   }
 
-  /** The rate is measured from call to call. */
+  /**
+   * Returns a copy of the counts. Each call also updates the message rate, from the time since the
+   * last.
+   */
   counts(now: Instant, nodes: Iterable<ClusterNode>): ProtocolCounts {
     let contradictions = 0;
     for (const node of nodes) if (node.hasSeveralRoles) contradictions += 1;
@@ -68,14 +71,14 @@ export class Tally {
   }
 }
 
-/** Messages per second, smoothed: recent calls count more. */
+/** Creates a function that turns a growing total into messages per second, as a moving average. */
 function createRate(): (total: number, now: Instant) => number {
   let lastTotal = 0;
   let lastAt = 0;
   let rate = 0;
   return (total, now) => {
     const elapsed = now - lastAt;
-    // After a cut, counting starts again.
+    // Time has gone back because the history was cut, so measure from here.
     if (elapsed < 0) {
       lastTotal = total;
       lastAt = now;

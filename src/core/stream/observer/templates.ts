@@ -4,29 +4,35 @@
  */
 import { copyString, requireValue } from "../../base/index.ts";
 
-/** An object with only texts, numbers, truths and such objects. */
+/** An object whose values are strings, numbers, booleans or objects of the same sort. */
 type Fields = Readonly<Record<string, unknown>>;
 
 export interface Template {
-  /** The first such object. */
+  /** The first object that had this template's field names and strings. */
   readonly fields: Fields;
   readonly numbers: readonly number[];
 }
 
-/** Longer texts are cut: the cluster keeps no more of them. */
+/** The longest string that is stored. The cluster truncates its fields to the same length. */
 const TEXT_LIMIT = 4_096;
-/** As for texts; of a node's state each word counts, however long the others are. */
+/**
+ * The longest word in a node's `state`. A long state is cut word by word, so that one long word
+ * can't push out the roles after it.
+ */
 const WORD_LIMIT = 1_024;
 const WORDS_LIMIT = 64;
 const TEMPLATE_BYTES = 500;
 
 export class Templates {
-  /** An estimate of their memory. */
+  /** The estimated memory of all templates, in bytes. */
   bytes = 0;
   readonly #all: Template[] = [];
   readonly #places = new Map<string, number>();
 
-  /** The place of the object's template; `numbers` gets the object's numbers. */
+  /**
+   * Returns the index of the object's template, adding one if needed. The object's numbers are
+   * appended to `numbers`.
+   */
   placeOf(object: object, numbers: number[]): number {
     const fields = shorten(object as Fields);
     const key = split(fields, numbers);
@@ -44,7 +50,9 @@ export class Templates {
   }
 }
 
-/** Returns names and texts as one key, and appends the numbers. */
+/**
+ * Joins the field names and strings into the template's key, and appends the numbers to `numbers`.
+ */
 function split(fields: Fields, numbers: number[]): string {
   let key = "";
   for (const name of Object.keys(fields)) {
@@ -53,7 +61,7 @@ function split(fields: Fields, numbers: number[]): string {
       numbers.push(value);
       key += `${name};`;
     } else if (name === "logTerms" && typeof value === "string") {
-      // Its numbers change with every entry.
+      // `logTerms` is a string, but its numbers change with every entry, so they are split off too.
       const shape = value.replaceAll(/\d+/g, (digits) => {
         numbers.push(Number(digits));
         return "0";
@@ -66,7 +74,7 @@ function split(fields: Fields, numbers: number[]): string {
   return key;
 }
 
-/** The same object, unless a text is too long. */
+/** Truncates the strings that are too long. Returns the same object if there are none. */
 function shorten(fields: Fields): Fields {
   let short: Record<string, unknown> | undefined;
   for (const name of Object.keys(fields)) {
@@ -86,6 +94,6 @@ function cut(name: string, value: unknown): unknown {
 
 function cutWords(state: string): string {
   const words = state.split("|", WORDS_LIMIT).map((word) => word.trim());
-  // A word must not end with a blank, which its reader would remove.
+  // End a truncated word with “…”. If it ended with a space, `parseNodeState` would trim that off.
   return words.map((w) => (w.length > WORD_LIMIT ? `${w.slice(0, WORD_LIMIT)}…` : w)).join("|");
 }

@@ -1,7 +1,7 @@
 /**
- * Decodes frames from an exporter, in both dialects: the specification's flat events, and the Go
- * exporter's nested ones with empty siblings. See docs/reference/export-api.md. Nothing here
- * throws: each message becomes a `Message` or a `DecodeError`.
+ * Decodes frames from an exporter. An event may be flat, as in the specification, or nested in
+ * `data.event` beside empty fields, as the Go exporter sends it. See docs/reference/export-api.md.
+ * Nothing here throws: each message becomes a `Message` or a `DecodeError`.
  */
 import {
   type JsonObject,
@@ -77,7 +77,8 @@ function decodeMessage(json: unknown, into: DecodeResult[], refuse: Refuse): voi
     into.push(refuse("not-a-message", sentence, json));
     return;
   }
-  // Skip `own`, which is slow under load: `Object.prototype` has none of these names.
+  // Read these fields directly, because `own()` is slow under load. That is safe:
+  // `Object.prototype` has neither name.
   const { type, data } = json;
   if (type !== "event" && type !== "nodechange" && type !== "state") {
     const sentence = (): string =>
@@ -206,7 +207,7 @@ function decodeNodeChange(
     return;
   }
   const problems: Problems = { refusals: [], unlisted: 0 };
-  // The excerpt is the whole message: it has only one node.
+  // Errors quote the whole message, since it has only this one node.
   const refuseIt: Refuse = (reason, sentence) => refuse(reason, sentence, json);
   const node = decodeNode(own(data, "node"), "data.node", problems, refuseIt);
   if (node !== undefined) into.push(ok(explain({ type: "nodechange", action, node }, json)));
@@ -253,7 +254,7 @@ function decodeState(
   const origin = readOrigin(own(data, "origin") ?? own(json, "origin"));
   if (origin !== undefined) message.origin = origin;
   into.push(ok(explain(message, json)));
-  // The readable nodes count; each unreadable one is reported.
+  // The valid nodes were passed on above. Add an error for each invalid one.
   into.push(...problems.refusals);
 }
 
@@ -312,7 +313,9 @@ function decodeNode(
   return node;
 }
 
-/** Like a Raft fact of the wrong type, a timer that can't be is ignored. */
+/**
+ * Reads a node's election timer. Impossible values are ignored, like a Raft fact of the wrong type.
+ */
 function electionTimerOf(json: unknown): ElectionTimerReport | undefined {
   if (!isObject(json)) return undefined;
   const timeoutMs = finite(json["timeoutMs"]) ?? 0;
@@ -331,7 +334,7 @@ interface Refused {
   readonly error: DecodeError;
 }
 
-/** `raw` is the original text or, inside a batch, the parsed message. */
+/** Creates an error with an excerpt of `raw`, the frame's text or one parsed message of a batch. */
 function refused(reason: RefusalReason, sentence: string, raw: unknown): Refused {
   return fail({ reason, sentence: copyString(sentence), excerpt: excerptOf(raw) });
 }

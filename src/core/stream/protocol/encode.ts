@@ -1,7 +1,10 @@
 /** Encodes a message as an exporter would: `decode` gives it back, in either dialect. */
 import type { EventMessage, Message } from "./message.ts";
 
-/** `spec`: the specification's form; `go`: nested, with the Go exporter's empty siblings. */
+/**
+ * The form of a message. `spec` is the specification's. `go` is the Go exporter's, which nests
+ * events and includes unused fields with empty values.
+ */
 export type Dialect = "spec" | "go";
 
 const NO_NODE = { uuid: "", commonName: "", state: "", addr: "" };
@@ -36,7 +39,10 @@ function eventData(message: EventMessage): object {
   return { source, target, details, id, latencyMs, outcome, payload };
 }
 
-/** JSON that could be parsed may be nested too deeply to be written: its free parts are dropped. */
+/**
+ * Like `encode`, but never throws. If the message is nested too deeply for `JSON.stringify`, its
+ * payload, explanations and problems are dropped.
+ */
 export function encodeSafely(message: Message): string {
   try {
     return encode(message);

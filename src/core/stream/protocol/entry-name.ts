@@ -3,7 +3,7 @@ import { type JsonObject, copyString, displayText, isObject } from "../../base/i
 import { finite } from "./read-field.ts";
 
 export interface EntryName {
-  /** `write`, `no-op`, `members` and so on. */
+  /** The kind of entry: `write`, `no-op`, `members` and so on. */
   readonly kind?: string;
   /** The source's own short text, such as `x = 1`. Show it through `displayText`. */
   readonly label?: string;
@@ -15,7 +15,7 @@ export interface NamedEntry extends EntryName {
   readonly term: number;
 }
 
-/** Only so many entries at the end of a message or a report are read. */
+/** The most entries that are read from one message or report, counted from its end. */
 export const ENTRIES_LIMIT = 16;
 const KIND_LIMIT = 32;
 const LABEL_LIMIT = 64;
@@ -29,7 +29,10 @@ export function entryName({ kind, label }: JsonObject): EntryName {
   return name;
 }
 
-/** A missing index or term becomes 0, which no entry has. */
+/**
+ * Reads the last entries of a member's report. A missing index or term becomes 0, which no entry
+ * has.
+ */
 export function namedEntries(list: readonly unknown[]): readonly NamedEntry[] {
   return list
     .slice(-ENTRIES_LIMIT)

@@ -13,7 +13,9 @@ const LIST_LIMIT = 100;
 export interface ExplainedPlace {
   readonly file: string;
   readonly line: number;
-  /** The file has JSON objects without line ends, and `line` counts these. */
+  /**
+   * Set if the file is a series of JSON objects without line breaks. `line` then counts objects.
+   */
   readonly isObject?: true;
 }
 
@@ -21,7 +23,7 @@ export interface Explanation {
   /** A later explanation with the same id replaces this one, or retracts it if it has no type. */
   readonly id: string;
   readonly type: (typeof TYPES)[number];
-  /** Unix time in milliseconds, as `ts` of the message. */
+  /** When it happened, as a Unix time in milliseconds on the same clock as the message's `ts`. */
   readonly at: number;
   /** When the cluster had a leader again, or the member returned. */
   readonly until?: number;
@@ -33,7 +35,9 @@ export interface Explanation {
   readonly candidates: readonly string[];
   /** Who voted for the winner. */
   readonly voters: readonly string[];
-  /** The attempts without a winner, up to the next election that is explained. */
+  /**
+   * The attempts to elect a leader, up to the next explained election, and how many had no winner.
+   */
   readonly tries?: { readonly all: number; readonly failed: number };
   /** The cause, as a sentence. Absent in explanations about a member. */
   readonly reason?: string;
@@ -48,7 +52,7 @@ interface ExplainedWarning extends ExplainedPlace {
   readonly count: number;
 }
 
-/** Returns undefined if a required field is missing. */
+/** Parses one explanation. Returns undefined if a required field is missing. */
 export function readExplanation(json: JsonObject): Explanation | undefined {
   const id = optionalText(own(json, "id"));
   const said = own(json, "type");

@@ -13,7 +13,7 @@ export class FrameDecoder {
     return decoded;
   }
 
-  /** Forgets the texts. */
+  /** Empties the cache of decoded frames. */
   clear(): void {
     this.#known.clear();
   }
@@ -27,7 +27,7 @@ export interface Frame {
 }
 
 const TEXTS_LIMIT = 4_096;
-/** Longer texts hardly ever repeat. */
+/** The longest text that is cached. Longer ones hardly ever repeat. */
 const LENGTH_LIMIT = 1_024;
 
 /**
@@ -35,7 +35,7 @@ const LENGTH_LIMIT = 1_024;
  * recording doesn't, the cache turns itself off.
  */
 export class RecentTexts<Known> {
-  /** Too few texts repeated. */
+  /** Set once the cache has turned itself off, because too few texts repeated. */
   isDisabled = false;
   readonly #known = new Map<string, Known>();
   /** Cache hits since the cache was last emptied. */
@@ -54,7 +54,7 @@ export class RecentTexts<Known> {
       this.isDisabled = this.#found < TEXTS_LIMIT;
       this.clear();
     }
-    // A copy, because a slice would hold on to a whole part of the file.
+    // Copy the key: a sliced string would keep the large text that it was cut from in memory.
     if (!this.isDisabled) this.#known.set(copyString(text), cached);
   }
 

@@ -1,6 +1,7 @@
 /**
- * Where a system is known to depart from the Raft paper, so that its messages mean something else.
- * `docs/reference/pfsd.md` lists pfsd's habits. No other code asks which system a stream is of.
+ * Lists a system's *habits*: the known ways in which it departs from the Raft paper, and which
+ * change what its messages mean. `docs/reference/pfsd.md` describes those of pfsd. Other code asks
+ * for a habit, and never for the name of the system.
  */
 import type { Origin } from "./message.ts";
 import type { RaftFacts } from "./raft-facts.ts";

@@ -20,7 +20,7 @@ export function isReply(details: string): boolean {
   return details.length > REPLY.length && details.endsWith(REPLY);
 }
 
-/** The kind without `-reply`: a request and its reply look alike. */
+/** Removes the suffix `-reply`, so that a request and its reply have the same kind. */
 export function requestKindOf(details: string): string {
   return isReply(details) ? details.slice(0, -REPLY.length) : details;
 }
@@ -49,14 +49,17 @@ const LEADER_KINDS: ReadonlySet<string> = new Set<KnownKind>([
   "timeout-now",
 ]);
 
-/** Only a leader sends this kind. */
+/** Whether only a leader sends this kind of message. */
 export function isLeaderKind(details: string): boolean {
   return LEADER_KINDS.has(details);
 }
 
 const HEARTBEAT = /heart.?beat|append.?entries|keep.?alive|\bping\b/i;
 
-/** Whether an idle cluster sends this kind too. `details` is free text, so spellings vary. */
+/**
+ * Whether the message is a heartbeat or the like, which even an idle cluster sends. `details` is
+ * free text, so spellings vary.
+ */
 export function isHeartbeat(details: string): boolean {
   return HEARTBEAT.test(details);
 }

@@ -21,7 +21,7 @@ export class RaftFields extends ElectionFields {
     return this.fields[name] !== undefined;
   }
 
-  /** The field is there, but is no whole number. */
+  /** Whether the field is present but is not a whole number. */
   isUnreadable(name: FieldName): boolean {
     return this.has(name) && this.number(name) === undefined;
   }
@@ -34,7 +34,7 @@ export class RaftFields extends ElectionFields {
     return positionOf(this.index("prevLogIndex"), this.number("prevLogTerm"));
   }
 
-  /** Where a snapshot ends. */
+  /** The index and term of the last entry in a snapshot. */
   get snapshot(): LogPosition | undefined {
     return positionOf(this.index("lastIncludedIndex"), this.number("lastIncludedTerm"));
   }
@@ -60,7 +60,9 @@ export class RaftFields extends ElectionFields {
     return this.#entries;
   }
 
-  /** The first and the last entry of each term: those between them say nothing more. */
+  /**
+   * The first and the last of `entries` in each term. The entries between them follow from these.
+   */
   get corners(): readonly LogPosition[] {
     this.#corners ??= this.entries.filter(
       ({ term }, n, all) => all[n - 1]?.term !== term || all[n + 1]?.term !== term,
@@ -85,7 +87,7 @@ function termOfEntry(entry: unknown): number | undefined {
   if (!isObject(entry)) return undefined;
   const plain = entry["term"] ?? entry["Term"];
   if (plain !== undefined) return numberOf(plain);
-  // Such as `CommandTerm` or `TermReceived`.
+  // Accept another name with “term” in it, such as `CommandTerm`, if there is only one.
   const keys = Object.keys(entry).filter((key) => /term(?!i)/i.test(key) && !/snapshot/i.test(key));
   return keys.length === 1 ? numberOf(entry[keys[0] ?? ""]) : undefined;
 }

@@ -36,12 +36,12 @@ export function roleText(role: NodeRole): string {
 export interface NodeState {
   /** Absent if the text names no role. */
   readonly role?: NodeRole;
-  /** The node is down. It still has its last role. */
+  /** The node is down. `role` may still hold the last role that it had. */
   readonly isInactive: boolean;
   readonly isExporter: boolean;
   /** The text contains `unknown`: the exporter has no current information about the node. */
   readonly isUnknown: boolean;
-  /** In the order of `NODE_FLAGS`. */
+  /** The flags in the text, in the order of `NODE_FLAGS`. */
   readonly flags: readonly NodeFlag[];
   /** The words that are neither roles nor flags, as written. */
   readonly otherWords: readonly string[];
@@ -54,7 +54,7 @@ const TOKENS_LIMIT = 64;
 const CACHE_LIMIT = 512;
 const CACHED_LENGTH = 128;
 
-// A cluster repeats a handful of texts: the cache makes a flood of `nodechange` cheap.
+// Parsed texts are cached: a cluster repeats only a few, so a flood of `nodechange` stays cheap.
 const cache = new Map<string, NodeState>();
 
 export function parseNodeState(text: string): NodeState {

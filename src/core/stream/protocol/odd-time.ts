@@ -8,8 +8,9 @@ export const ODD_TIME: DecodeError = {
 };
 
 /**
- * False for Unix times of this century in seconds, microseconds or nanoseconds. Smaller numbers
- * pass, since they may be the milliseconds since a program started.
+ * Whether `ts` can be in milliseconds. It is false for Unix times of this century in seconds,
+ * microseconds or nanoseconds. Smaller numbers pass, since they may be the milliseconds since a
+ * program started.
  */
 export function isPlausibleTime(ts: number): boolean {
   return ts < 1e9 || (ts > 5e9 && ts < 1e14);

@@ -22,13 +22,19 @@ interface OriginTraits {
   readonly isSimulation: boolean;
   /** The source is a demo, whose failures are staged. This quiets the page, and changes no finding. */
   readonly isDemo: boolean;
-  /** The nodes report themselves, in order. Bridges and logs work messages out afterwards. */
+  /**
+   * The messages come from the nodes, in order. False for bridges and logs, which infer them
+   * afterwards.
+   */
   readonly isDirect: boolean;
   /** Members report their own state, so a frozen one goes silent. False for simulations. */
   readonly hasMemberReports: boolean;
   /** The exporter collects its peers' reports, as ours does, and sends all that it knows. */
   readonly includesPeerReports: boolean;
-  /** The calls were really made, in real time. Bridges and logs work them out; tests simulate. */
+  /**
+   * The events are Raft calls that were really made, in real time. False if they are inferred, as
+   * by bridges and logs, or simulated, as in tests.
+   */
   readonly showsRealCalls: boolean;
   /** The source reports every change, so silence means that nothing has changed. */
   readonly reportsEachChange: boolean;
@@ -36,7 +42,7 @@ interface OriginTraits {
   readonly maySkipRoles: boolean;
   /** A node that sends Raft's messages may be missing from its list of members. */
   readonly mayOmitMembers: boolean;
-  /** The source may be a Raft under development. This selects words, and no finding. */
+  /** The source may be a Raft under development. This changes only wording, and no finding. */
   readonly isProgram: boolean;
 }
 
@@ -81,9 +87,13 @@ export function originTraits(origin: Origin | undefined): OriginTraits {
   return recentTraits;
 }
 
-/** Our own sources are a closed list of kinds. Any other is an exporter, whatever its name. */
+/**
+ * Works out the traits from the origin's kind. Our own sources have fixed kinds, and any other kind
+ * counts as an ordinary exporter.
+ */
 function deriveTraits({ kind, exporters }: Origin = {}): OriginTraits {
-  // Only an exporter has peers, so one that lists them may even call itself “etcd”.
+  // An origin that lists peers is always an exporter's, even if its kind is a bridge's, such as
+  // “etcd”.
   const includesPeerReports = exporters !== undefined;
   const ownTraits = kind === undefined || includesPeerReports ? undefined : traitsOfOwnKind(kind);
   if (ownTraits !== undefined) return ownTraits;
@@ -102,13 +112,13 @@ function traitsOfOwnKind(kind: string): OriginTraits | undefined {
   return kind.endsWith(" logs") ? LOGS : OWN_KINDS.get(kind);
 }
 
-/** The last answer is kept, because each message asks several times about the same origin. */
+/** Caches the last result of `originTraits`, which is called several times for each message. */
 let recentOrigin: Origin | undefined;
 let recentTraits = deriveTraits(undefined);
 
 /**
- * The origin after a `state` that has none. What describes the source stays, and what described
- * only the time until this `state` ends.
+ * Returns the origin that remains after a `state` that has none. The fields that describe the
+ * source stay. `abridged` and `reach` are dropped, because they hold only until the next `state`.
  */
 export function carriedOverOrigin(origin: Origin | undefined): Origin | undefined {
   if (origin?.abridged === undefined && origin?.reach === undefined) return origin;
@@ -160,7 +170,7 @@ export function readOrigin(json: unknown): Origin | undefined {
   return Object.keys(origin).length > 0 ? origin : undefined;
 }
 
-/** Partitions are not looked for among more members. */
+/** The longest list that is read in `reach`. Partitions are not detected in larger clusters. */
 const REACH_LIMIT = 64;
 
 function firstOf(json: unknown): readonly unknown[] {
@@ -176,7 +186,10 @@ function readReach(json: unknown): readonly Reach[] {
   return isUuid(from) ? [{ from, hears: uuids("hears"), misses: uuids("misses") }] : [];
 }
 
-/** A user name or a query may hold a secret, and the origin is shown and shared. */
+/**
+ * Whether this is a WebSocket URL without a user name or query. Those may hold a secret, and the
+ * origin is shown and shared.
+ */
 function isPlainUrl(url: unknown): url is string {
   return typeof url === "string" && url.length <= LENGTH_LIMIT && /^wss?:\/\/[^\s@?#,]+$/.test(url);
 }

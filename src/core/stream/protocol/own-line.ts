@@ -1,6 +1,7 @@
 /**
- * Reduces a log record to what the program itself wrote. Journals and log stores add command lines,
- * environments and labels, which nobody expects in a quotation. In doubt, only the message stays.
+ * Reduces a log record to what the program itself wrote. The systemd journal and log stores add
+ * command lines, environments and labels, which must not appear in a quotation. If the program's
+ * part can't be identified, only the message is kept.
  */
 import {
   type JsonObject,
@@ -23,7 +24,7 @@ const OWN_HEAD = new RegExp(
   "i",
 );
 const HEAD_LETTERS = 160;
-/** A log shipper may add its fields to the program's own record, so only these are kept. */
+/** The fields of a JSON record that are kept. Any other may have been added by a log shipper. */
 const OWN_FIELD = new RegExp(
   "^(?:@?(?:level|caller|module|timestamp)|ts|time|logger|msg|@message|err|error|alarm|reason|" +
     "took|timeout|term|tally|peer|leader|from|to|address|rtt|bytes|size|taking|message-type|" +
@@ -33,13 +34,16 @@ const OWN_FIELD = new RegExp(
 );
 const DEPTH_LIMIT = 8;
 
-/** `message`: the record's message, maybe without its middle. Secrets are masked. */
+/**
+ * Returns the program's own line within `record`, with secrets masked. `message` is the record's
+ * message, whose middle may have been cut out.
+ */
 export function ownLine(record: string, message: string): string {
   const said = maskSecrets(message);
   const [begin = "", ...rest] = said.split(CUT);
   const search = (value: unknown, depth: number): string | undefined => {
     if (typeof value === "string") {
-      // Truncation may have joined two fields.
+      // Don't parse a shortened text as JSON: the cut may have joined two fields.
       const start = value.includes(CUT) ? -1 : value.indexOf('{"');
       const inner = start < 0 ? undefined : search(parseJson(value.slice(start)), depth + 1);
       return inner ?? lineEndingIn(maskSecrets(value.trimEnd()), begin, rest.at(-1));
@@ -70,13 +74,16 @@ function recordSaying(record: JsonObject, begin: string): string | undefined {
 const TEXT_LIMIT = 4_000;
 const AROUND_CUT = /\S{0,100} … (?:\S+ ?){0,2}/;
 
-/** Older recordings have the whole raw record as the `text` of their evidence. */
+/**
+ * Applies `ownLine` to a problem's evidence. In older recordings, its `text` is the whole raw
+ * record.
+ */
 export function ownEvidence(evidence: JsonObject): JsonObject {
   const { file, text, quote } = evidence;
   if (file === undefined || typeof text !== "string" || typeof quote !== "string") return evidence;
   const record = text.slice(0, TEXT_LIMIT);
   let said = maskSecrets(quote.slice(0, TEXT_LIMIT));
-  // Truncation may have separated a secret from its field name.
+  // Drop the words around the cut, which may have separated a secret from its field name.
   if (maskSecrets(record) !== record) said = said.replace(AROUND_CUT, CUT);
   const own = ownLine(record, said);
   return own === text && said === quote ? evidence : { ...evidence, text: own, quote: said };

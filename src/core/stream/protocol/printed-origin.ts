@@ -2,5 +2,5 @@
 import { encode } from "./encode.ts";
 import { PRINTED_LINES } from "./origin.ts";
 
-/** A `state` without nodes says nothing of the cluster. */
+/** A `state` that only sets the origin. Its empty list of nodes leaves the cluster unchanged. */
 export const ORIGIN_FRAME = encode({ type: "state", nodes: [], origin: { kind: PRINTED_LINES } });

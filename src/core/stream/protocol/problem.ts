@@ -29,20 +29,23 @@ export type LinkFault = (typeof LINK_FAULTS)[number];
 export interface FailingLink {
   readonly from: string;
   readonly to: string;
-  /** Absent if the source doesn't say why. */
+  /** Why the connection fails, if the source says so. */
   readonly fault?: LinkFault;
 }
 
 /** The uuids on each side of a partition. The unaffected side comes last. */
 export type Sides = readonly (readonly string[])[];
 
-/** A line of a log. A bridge quotes a field of the API instead, and has no file or line. */
+/**
+ * A log line that supports a problem. A bridge quotes a field of the system's API instead, and
+ * gives no file or line.
+ */
 export interface Evidence extends Partial<ExplainedPlace> {
   /** The program's own line, without its wrapper and with secrets masked. */
   readonly text: string;
   /**
-   * The message and its key field, verbatim, with “…” for omissions. Absent unless it is shorter
-   * than `text`.
+   * A short form of `text`: the message and its most important field, verbatim, with “…” for
+   * omissions. Absent if it would be no shorter.
    */
   readonly quote?: string;
   readonly at?: number;
@@ -52,9 +55,9 @@ export interface Evidence extends Partial<ExplainedPlace> {
 
 export interface NextStep {
   readonly check: string;
-  /** Read-only, and safe to paste into a shell. */
+  /** A shell command for the check. It changes nothing, and is safe to paste. */
   readonly command?: string;
-  /** The official procedure. */
+  /** A link to the procedure in the system's own documentation. */
   readonly url?: string;
 }
 
@@ -62,7 +65,7 @@ export interface NextStep {
 export interface LastSign {
   readonly member: string;
   readonly at: number;
-  /** The member that heard from it, if the sign is not its own. */
+  /** The other member that heard from `member`, if the sign of life is second-hand. */
   readonly seenBy?: string;
 }
 
@@ -73,11 +76,13 @@ export interface Problem {
   readonly effect: Effect;
   /** The uuids of the affected members, not the witnesses. Empty for the whole cluster. */
   readonly members: readonly string[];
-  /** Unix time in milliseconds, as `ts` of the message. */
+  /**
+   * When the problem began, as a Unix time in milliseconds on the same clock as the message's `ts`.
+   */
   readonly from: number;
-  /** The problem may have begun earlier. */
+  /** Set if the problem may have begun before `from`. */
   readonly beganUnseen?: true;
-  /** Absent while it lasts. */
+  /** When the problem ended. Absent while it lasts. */
   readonly until?: number;
   readonly count: number;
   readonly confidence: "proven" | "probable";
@@ -89,7 +94,7 @@ export interface Problem {
   readonly label: string;
   readonly sentence: string;
   readonly next: NextStep;
-  /** At most two lines. */
+  /** The lines that show the problem, at most two. */
   readonly evidence: readonly Evidence[];
   readonly links: readonly FailingLink[];
   readonly sides?: Sides;
@@ -109,7 +114,7 @@ export interface ReportedProblem extends Problem {
 
 const TEXT_LIMIT = 4_000;
 
-/** Returns undefined if a required field is missing. */
+/** Parses one problem. Returns undefined if a required field is missing. */
 export function readProblem(json: JsonObject): Problem | undefined {
   const { id, kind, sentence, title, brief, label } = textsOf(json, TEXTS);
   const from = finite(own(json, "from"));

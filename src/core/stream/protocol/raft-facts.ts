@@ -1,12 +1,12 @@
 /**
- * Reads the Raft facts that a node may report about itself. A new number is one row in the list
- * here; the compiler asks for its name on the page.
+ * Reads the Raft facts that a node may report about itself. To add a number, list it in
+ * `RAFT_NUMBERS`; the compiler then asks for its label on the page.
  */
 import { isObject } from "../../base/index.ts";
 import { type NamedEntry, namedEntries } from "./entry-name.ts";
 import { finite, own, optionalText } from "./read-field.ts";
 
-/** Named as in Figure 2 of the Raft paper, and listed in display order. */
+/** The numeric facts, in display order. They are named as in Figure 2 of the Raft paper. */
 export const RAFT_NUMBERS = [
   "term",
   "commitIndex",
@@ -25,12 +25,12 @@ export const RAFT_NUMBERS = [
 
 type RaftNumber = (typeof RAFT_NUMBERS)[number];
 
-/** A node reports any subset of them. */
+/** What a node reports about its Raft state. Every field is optional. */
 export interface RaftFacts extends Partial<Readonly<Record<RaftNumber, number>>> {
   readonly votedFor?: string;
   /** The terms of its last entries: `41:3 47:5` is term 3 from index 41, and term 5 from 47. */
   readonly logTerms?: string;
-  /** What its last entries are, for a viewer who has missed their messages. */
+  /** The node's last entries, for a viewer that has missed the messages that carried them. */
   readonly lastEntries?: readonly NamedEntry[];
   /** Its entries up to this index have been replaced by a snapshot. */
   readonly snapshotIndex?: number;
@@ -38,17 +38,21 @@ export interface RaftFacts extends Partial<Readonly<Record<RaftNumber, number>>>
 
 const LOG_TERMS = /^[1-9]\d{0,14}:[1-9]\d{0,14}(?: [1-9]\d{0,14}:[1-9]\d{0,14}){0,15}$/;
 
-/** A log that counts from 0 reports -1 while it is empty. */
+/** The lowest valid number: a log that counts from 0 reports -1 while it is empty. */
 const LOWEST = -1;
 
-/** Parses a node's Raft facts, ignoring fields of the wrong type. It tells of negative numbers. */
+/**
+ * Parses a node's Raft facts, ignoring fields of the wrong type. A number below -1 is left out, and
+ * reported to `onNegative`.
+ */
 export function raftFacts(
   json: unknown,
   onNegative?: (name: RaftNumber) => void,
 ): RaftFacts | undefined {
   if (!isObject(json)) return undefined;
   const facts: { -readonly [K in keyof RaftFacts]: RaftFacts[K] } = {};
-  // `own` is slow under load, and `Object.prototype` has no numbers.
+  // Read the fields directly, because `own()` is slow under load. No inherited property is a
+  // number.
   for (const name of RAFT_NUMBERS) {
     const value = finite(json[name]);
     if (value === undefined) continue;

@@ -11,7 +11,7 @@ export interface LogPosition {
   readonly term: number;
 }
 
-/** An empty log ends here. */
+/** The position at which an empty log ends. */
 const EMPTY: LogPosition = { index: 0, term: 0 };
 
 export function positionOf(index?: number, term?: number): LogPosition | undefined {
@@ -21,7 +21,7 @@ export function positionOf(index?: number, term?: number): LogPosition | undefin
   return position.index > 0 && position.term > 0 ? position : undefined;
 }
 
-/** Also one in quotes. */
+/** Reads a finite number, which may also be written as a string. */
 export function numberOf(value: unknown): number | undefined {
   if (typeof value === "string") return /^-?\d+(?:\.\d+)?$/.test(value) ? Number(value) : undefined;
   return typeof value === "number" && Number.isFinite(value) ? value : undefined;
@@ -31,7 +31,10 @@ const WHOSE = "(?:leaders?|candidates?|cand|follower|voter|sender|peer|server|no
 const INDEX = "(?:index|idx|id)";
 const LOG = "(?:log)?(?:entry)?";
 const SNAPSHOT = "(?:last(?:included?|snapshot)|snapshot(?:last)?)(?:log)?";
-/** By the paper's name: the others, in lower case and without `_` or `-`. */
+/**
+ * For each field's name in the Raft paper, a pattern of the names that programs give it. The
+ * patterns match in lower case, without `_` or `-`.
+ */
 const NAMES = {
   term: `${WHOSE}(?:cur|curr|current)?term(?:id|num|number)?`,
   lastLogIndex: `${WHOSE}last${LOG}${INDEX}`,
@@ -55,7 +58,7 @@ export type FieldName = keyof typeof NAMES;
 const PATTERNS = Object.entries(NAMES).map(
   ([name, others]) => [name as FieldName, new RegExp(`^(?:${others})$`)] as const,
 );
-/** These only hold the fields. */
+/** Names of objects that merely wrap the fields, such as `args` in `{args: {term: 3}}`. */
 const WRAPPER = /^(?:args|reply|body|payload|data|msg|message|header|base\w*)$/i;
 const CACHE_LIMIT = 1_000;
 const meanings = new Map<string, FieldName | null>();
@@ -74,7 +77,10 @@ function meaningOf(key: string): FieldName | null {
 
 type Fields = Partial<Record<FieldName, unknown>>;
 
-/** The paper's own name wins. Two other names with different values say nothing. */
+/**
+ * Collects a payload's fields under their names in the Raft paper. A key with exactly that name
+ * wins. If two other spellings have different values, the field counts as unknown.
+ */
 function fieldsOf(payload: JsonObject): Fields {
   const exact: Fields = {};
   const others: Fields = {};
@@ -89,7 +95,7 @@ function fieldsOf(payload: JsonObject): Fields {
     else {
       const prefix = WRAPPER.test(key) ? "" : key;
       for (const [inner, each] of Object.entries(value)) {
-        // The message's own field wins over one in what it carries.
+        // A top-level field wins over a nested field of the same name.
         if (!Object.hasOwn(payload, prefix + inner)) take(prefix + inner, each);
       }
     }
@@ -102,9 +108,12 @@ export type Shift = number | undefined;
 type IndexName = "prevLogIndex" | "lastLogIndex" | "leaderCommit" | "lastIncludedIndex";
 export type MessageShifts = Readonly<Record<IndexName, Shift>>;
 
-/** How a type without negative numbers says “no entry”. 2^64 - 1 is parsed as 2^64. */
+/**
+ * The values with which programs say “no entry” if they can't use -1: null, or the largest unsigned
+ * integer. JSON parses 2^64 - 1 as 2^64.
+ */
 const NONE: ReadonlySet<unknown> = new Set([null, 2 ** 32 - 1, 2 ** 64]);
-/** What that stands for, in the fields that can name no entry. */
+/** The number that replaces a value in `NONE`, for each field that may say “no entry”. */
 const IF_NONE: Partial<Record<FieldName, number>> = {
   prevLogIndex: -1,
   prevLogTerm: 0,
@@ -113,7 +122,10 @@ const IF_NONE: Partial<Record<FieldName, number>> = {
   leaderCommit: -1,
 };
 
-/** The fields of elections. `RaftFields` adds those of the log, which the first picture doesn't need. */
+/**
+ * Reads the fields of a vote request or reply. The subclass `RaftFields` adds the fields about the
+ * log, which the page loads later.
+ */
 export class ElectionFields {
   readonly #shifts: MessageShifts | undefined;
   protected readonly fields: Fields;
@@ -123,27 +135,30 @@ export class ElectionFields {
     this.fields = fieldsOf(payload);
   }
 
-  /** In the program's own numbering. */
+  /** Reads a whole number as the program wrote it, without shifting indexes. */
   number(name: FieldName): number | undefined {
     const value = numberOf(this.fields[name]);
     if (NONE.has(value ?? this.fields[name]) && name in IF_NONE) return IF_NONE[name];
     return Number.isSafeInteger(value) ? value : undefined;
   }
 
-  /** Counted from 1, as in findings; undefined if the numbering is not settled. */
+  /**
+   * Reads an index, shifted so that the first entry is 1. Undefined while it is unknown whether the
+   * program counts from 0 or 1.
+   */
   index(name: IndexName): number | undefined {
     const index = this.number(name);
     const shift = this.#shifts ? this.#shifts[name] : 0;
     return index === undefined || shift === undefined ? undefined : index + shift;
   }
 
-  /** Programs count terms from 1: 0 is a field that was not set. */
+  /** The message's term. Terms begin at 1, so 0 means that the field was not set. */
   get term(): number | undefined {
     const term = this.number("term") ?? 0;
     return term > 0 ? term : undefined;
   }
 
-  /** The same on a request and its reply. */
+  /** The number of the call, which is the same on a request and its reply. */
   get call(): number | undefined {
     return this.number("call");
   }

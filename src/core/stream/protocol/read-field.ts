@@ -1,11 +1,11 @@
 /**
- * Reads fields of parsed JSON and checks their types. By hand: zod and valibot are as fast, but
- * would make the page larger.
+ * Reads fields of parsed JSON and checks their types. It uses no library: zod and valibot are as
+ * fast, but would make the page larger.
  */
 
 import { type JsonObject } from "../../base/index.ts";
 
-/** An own property only: JSON may have `__proto__`, and `{}` inherits a `constructor`. */
+/** Reads a property, ignoring inherited ones: even `{}` inherits `constructor` and `__proto__`. */
 export function own(object: JsonObject, name: string): unknown {
   return Object.hasOwn(object, name) ? object[name] : undefined;
 }

@@ -18,7 +18,7 @@ export interface Redaction extends JsonRewrite {
 /** The redaction applied to everything that Raftglass writes or sends. */
 export const SECRETS: Redaction = {
   mayApply: (json) => json.includes("quote") || mayHoldSecret(json),
-  // An exporter's past is a list of whole frames.
+  // The field `past` holds whole frames as strings, so each is redacted as a frame.
   text: (key, text) => (key === "past" ? redactFrame(text) : maskField(key, text)),
   object: (key, object) => (key === "evidence" ? ownEvidence(object) : maskTogether(object)),
 };
@@ -39,8 +39,9 @@ function maskTogether(object: JsonObject): JsonObject {
 }
 
 /**
- * `check` compares the commands that nodes apply. One byte of a hash keeps nearly all different
- * ones apart, and is too little to find the secret by.
+ * Masks the secrets in an applied command, and adds one byte of its hash. With that byte,
+ * `raftglass check` can still tell nearly all different commands apart, but nobody can recover the
+ * secret.
  */
 function maskCommand(command: unknown): unknown {
   const masked = rewriteJson(command, { text: SECRETS.text });
@@ -50,7 +51,7 @@ function maskCommand(command: unknown): unknown {
   return { masked, hash: hashOf(whole) & 0xff };
 }
 
-/** Returns the original string if nothing needs redacting. */
+/** Redacts one frame. Returns the original string if nothing needs redacting. */
 export function redactFrame(wire: string, redaction = SECRETS): string {
   if (!redaction.mayApply(wire)) return wire;
   const json = parseJson(wire);

@@ -1,9 +1,9 @@
-/** Parses the status that a source derived from log lines, beyond what its messages show. */
+/** Parses `origin.status`, the verdict on the cluster that a source has derived from log lines. */
 import { displayText, isObject } from "../../base/index.ts";
 import type { LastSign } from "./problem.ts";
 import { finite, own, optionalText } from "./read-field.ts";
 
-/** The worst first. */
+/** The states that a cluster can be in, the worst first. */
 export const STATES = [
   "split",
   "no-leader",
@@ -14,18 +14,23 @@ export const STATES = [
 ] as const;
 export type ClusterState = (typeof STATES)[number];
 
-/** The status is valid until a node changes. Its times are Unix times. */
+/**
+ * A source's own verdict on the cluster. It is valid until a node changes. Times are Unix times.
+ */
 export interface ReportedHealth {
   readonly state: ClusterState;
   readonly sentence: string;
-  /** Absent in older recordings. */
+  /** The members that lead. Absent in older recordings. */
   readonly leaders?: readonly string[] | undefined;
   readonly since?: number | undefined;
   readonly at?: number | undefined;
   readonly lastSigns: readonly LastSign[];
-  /** Present if the status covers many Raft groups. The nodes' roles show only one of them. */
+  /**
+   * The header's text for a cluster of many Raft groups, of which the nodes' roles show only one.
+   * Absent for other clusters.
+   */
   readonly headline?: string | undefined;
-  /** What else is wrong with such a cluster. */
+  /** For a cluster of many Raft groups: what is wrong, beyond what `headline` says. */
   readonly trouble?: string | undefined;
 }
 

@@ -8,7 +8,7 @@ const GRANTED = /^(?:vote.?granted|grant(?:ed)?.?vote)$/i;
 const REFUSED = /^(?:vote.?(?:refused|denied|rejected)|(?:refuse|deny|reject).?vote)$/i;
 const REQUEST = /^(?:request.?vote|vote.?request)$/i;
 const REPLY = /^(?:request.?)?vote.?(?:reply|response)$/i;
-/** Every message is asked, so most must be turned away quickly. */
+/** A quick first test. It runs on every message, and rules out most before the slower patterns. */
 const OF_ELECTION = /vote|now/i;
 
 export function electionKindOf(details: string): ElectionKind | undefined {
@@ -20,7 +20,10 @@ export function electionKindOf(details: string): ElectionKind | undefined {
   return kind === "request-vote" ? "request" : kind === "request-vote-reply" ? "reply" : undefined;
 }
 
-/** Whether pictures show the text as a reply: `isReply`, and other spellings of known replies. */
+/**
+ * Whether a message with these `details` is drawn as a reply. Unlike `isReply`, it also accepts
+ * other spellings of known replies.
+ */
 export function readsAsReply(details: string): boolean {
   return isReply(knownKindOf(details) ?? details) || electionKindOf(details) === "reply";
 }

@@ -17,9 +17,11 @@ export interface RecordingHeader {
   /** Unix time of the instant 0, in milliseconds. */
   readonly start?: number;
   readonly title?: string;
-  /** The recording was made to be seen again and again, from its beginning. */
+  /** Set if the recording is meant to be played in a loop. */
   readonly loop?: true;
-  /** What the logs that it was made of said at their end, unchecked: see `readStatus`. */
+  /**
+   * For a recording made from logs: the cluster's status at their end. `readStatus` validates it.
+   */
   readonly status?: unknown;
 }
 
@@ -29,9 +31,9 @@ export const LINE = {
   frame: "f",
   /** A marker that somebody set, with its label. */
   marker: "m",
-  /** The connection: "open", or "lost" until it is open again. */
+  /** A change of the connection. The text is "lost" or "open". */
   gap: "g",
-  /** A `state` that replaces all before it, for readers who start here. No exporter sent it. */
+  /** A full `state` that the recorder has added, so that a reader can start at this line. */
   keyframe: "k",
   /** A binary frame in Base64; it holds no message. */
   binary: "b",
@@ -46,8 +48,10 @@ export function headerLine(header: RecordingHeader): string {
 
 /**
  * Creates a function that writes lines. Intervals are whole microseconds since the previous line,
- * so that reading, playing and writing again gives the same file. Secrets are masked, unless
- * the lines are only an input in another form: its checks compare the real values.
+ * so that reading, playing and writing again gives the same file.
+ *
+ * Secrets are masked, unless `use` is `input`. Such lines only convert a file for our own checks,
+ * which compare the real values.
  */
 export function createLineWriter(
   use: "output" | "input" = "output",
@@ -62,7 +66,10 @@ export function createLineWriter(
   };
 }
 
-/** Undefined if no node was described yet, and no problem is `carried`. */
+/**
+ * Encodes the cluster and its `carried` problems as a keyframe. Returns undefined if there is no
+ * described node and no problem.
+ */
 export function keyframeOf(
   cluster: Cluster,
   carried: Pick<StateMessage, "ts" | "problems"> = {},
@@ -77,9 +84,12 @@ export function keyframeOf(
  */
 export const RECORDING_LIMITS = {
   bytes: 3_000_000_000,
-  /** Four times the longest frame that `record` keeps. */
+  /** The longest line, in bytes: four times the longest frame that `record` keeps. */
   lineBytes: 268_435_456,
-  /** A converted line may hold the longest frame that is read, with every character escaped. */
+  /**
+   * The longest converted line, in characters: room for the longest frame, with every character
+   * escaped.
+   */
   lineLetters: 101_000_000,
   frames: 10_000_000,
   marks: 10_000,
@@ -87,11 +97,11 @@ export const RECORDING_LIMITS = {
 
 export type RecordingLine =
   | { readonly type: "header"; readonly version: number; readonly header: RecordingHeader }
-  /** `since`: milliseconds after the previous line. */
+  /** A line of a known kind. `since` is in milliseconds after the previous line. */
   | { readonly type: LineKind; readonly since: number; readonly text: string }
   /** An unknown kind: readers skip it. */
   | { readonly type: "other"; readonly since: number }
-  /** `at`: milliseconds after the start. */
+  /** A line in the oldest format. `at` is in milliseconds after the start. */
   | { readonly type: "old"; readonly at: number; readonly wire: string };
 
 const OLD = /^\s*\[\s*([0-9]+(?:\.[0-9]+)?(?:[eE][+-]?[0-9]+)?)\s*,/;
@@ -105,7 +115,8 @@ const BRACKET = 0x5b;
  * belongs to no recording, or was cut off.
  */
 export function readRecordingLine(line: string): RecordingLine | undefined {
-  // A failing JSON.parse takes ten times as long as a successful one.
+  // Reject lines that can't be JSON first: a failing JSON.parse is ten times as slow as a
+  // successful one.
   if (line.charCodeAt(0) !== BRACKET && !BEGINS.test(line)) return undefined;
   const parsed = parseJson(line);
   if (!isList(parsed)) return headerOf(parsed);
@@ -125,7 +136,9 @@ function isKind(kind: string): kind is LineKind {
   return KINDS.has(kind);
 }
 
-/** Cuts the message out of the line instead of encoding it again: it must stay verbatim. */
+/**
+ * Reads a line of the oldest format. The message is cut out of the line, so that it stays verbatim.
+ */
 function oldLine(line: string, at: number): RecordingLine | undefined {
   const head = OLD.exec(line);
   if (head === null) return undefined;

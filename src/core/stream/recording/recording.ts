@@ -11,9 +11,11 @@ import {
 } from "./recording-line.ts";
 
 export const COMPLAINTS_LIMIT = 20;
-/** A file with this many unreadable lines is no recording, or a trap. */
+/** Reading stops after this many unreadable lines: the file is no recording, or is hostile. */
 const SKIPPED_LIMIT = 100_000;
-/** The lines without an entry after which an "idle" one lets the caller check the time. */
+/**
+ * After this many lines without an entry, the reader returns "idle", so that the caller can pause.
+ */
 const IDLE_LINES = 64;
 
 interface TimedEntry<Type> {
@@ -59,7 +61,7 @@ export class RecordingReader {
   skippedLines = 0;
   /** The last line is incomplete. */
   isTruncated = false;
-  /** Nothing more is read, whatever comes. */
+  /** Reading has stopped for good, and further parts are ignored. */
   isDone = false;
   #lines = "";
   #start = 0;
@@ -69,7 +71,7 @@ export class RecordingReader {
   #firstComplaint = "";
   #frames: number;
   #marks = 0;
-  /** In whole microseconds: sums of fractions would drift. */
+  /** The time of the last line, in whole microseconds, because sums of fractions would drift. */
   #micros: number;
   #texts = new FrameLineCache();
 
@@ -83,14 +85,14 @@ export class RecordingReader {
     return { frames: this.#frames, micros: this.#micros };
   }
 
-  /** Takes another part, after `next()` returned undefined. */
+  /** Supplies the next part of the recording. Call it after `next()` has returned undefined. */
   feed(lines: string): void {
     this.#lines = lines;
     // Some editors start a file with a byte-order mark.
     this.#start = this.#number === 0 && lines.startsWith("\u{feff}") ? 1 : 0;
   }
 
-  /** Undefined if the reader needs another part, or is done. */
+  /** Returns the next entry, or undefined if the reader needs another part or is done. */
   next(): RecordingEntry | undefined {
     while (!this.isDone && this.#start < this.#lines.length) {
       if (this.#isEmpty()) continue;
@@ -115,9 +117,12 @@ export class RecordingReader {
     return true;
   }
 
-  /** The last entry, when no more parts come. */
+  /**
+   * Call this after the last part. It returns a final entry if the recording had no frames, or too
+   * many.
+   */
   end(): RecordingEntry | undefined {
-    // Cached texts are slices that hold on to the whole parts.
+    // Drop the cache, whose strings may be slices that keep whole parts of the file in memory.
     this.#texts = new FrameLineCache();
     this.#lines = "";
     this.#start = 0;
@@ -221,7 +226,7 @@ function newerVersionText({ version }: { readonly version: number }): string {
   );
 }
 
-/** Its lines, without their ends. */
+/** Yields the lines of a text, without their line breaks. */
 export function* linesOf(text: string): Generator<string> {
   // Some editors put a byte-order mark first; it is no part of the first line.
   let start = text.startsWith("\u{feff}") ? 1 : 0;

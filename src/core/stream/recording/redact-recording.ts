@@ -2,7 +2,7 @@
 import { type Redaction, SECRETS, redactFrame } from "../protocol/index.ts";
 import { readRecordingLine, LINE } from "./recording-line.ts";
 
-/** Takes any number of whole lines. */
+/** Redacts a part of a recording, which may be any number of whole lines. */
 export function redactRecording(lines: string, redaction = SECRETS): string {
   if (!redaction.mayApply(lines)) return lines;
   return lines
@@ -13,7 +13,7 @@ export function redactRecording(lines: string, redaction = SECRETS): string {
 
 function redactLine(line: string, redaction: Redaction): string {
   const read = readRecordingLine(line.trimStart());
-  // No reader uses a damaged line, and its fields can't be told apart.
+  // Leave a damaged line out: its secrets can't be found reliably, and readers skip it anyway.
   if (read === undefined) return "(a damaged line was left out)";
   if (read.type === LINE.binary) return line;
   if (!("text" in read)) return redactFrame(line.trimStart(), redaction);

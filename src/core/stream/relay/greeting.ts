@@ -1,10 +1,10 @@
 /**
- * Writes a relay's first message to a viewer without the sub-protocol: a `state` like any
- * exporter's, with a leading field that offers the sub-protocol.
+ * Writes a relay's first message to a viewer that has not asked for the relay's WebSocket
+ * sub-protocol. It is an ordinary `state`, with an extra first field that offers the sub-protocol.
  */
 import { type StatePacket, RELAY_PROTOCOL } from "./packet.ts";
 
-/** Only a relay's frame begins with this. */
+/** The first characters of a greeting, by which a viewer recognises a relay. */
 export const GREETING_START = '{"relay":';
 
 export function writeGreeting(packet: Omit<StatePacket, "type" | "why">): string {

@@ -19,14 +19,17 @@ export interface FramesPacket extends StreamPosition {
  */
 export type StateReason = "joined" | "resumed" | "lost" | "slow";
 
-/** How the relay hears its exporter. Relays of older versions don't say it. */
+/** The state of the relay's connection to its exporter. Older relays don't send it. */
 export interface ExporterLink {
   readonly connected: boolean;
   /** Milliseconds since its last frame; absent if none ever came. */
   readonly quietMs?: number;
   /** The usual pause between its frames, in milliseconds; absent until there were a few. */
   readonly usualPauseMs?: number;
-  /** The exporter has sent events, so its silence does not say that nothing changed. */
+  /**
+   * The exporter has sent events. If it falls silent, that is a fault, and not just an idle
+   * cluster.
+   */
   readonly hasEvents?: true;
 }
 
@@ -40,7 +43,9 @@ export interface StatePacket extends StreamPosition {
   readonly exporter?: ExporterLink;
 }
 
-/** Everything up to `seq` was sent: a viewer that receives nothing more misses nothing. */
+/**
+ * Confirms that every frame up to `seq` has been sent, so an idle viewer knows that it missed none.
+ */
 export interface BookmarkPacket extends StreamPosition {
   readonly type: "bookmark";
   readonly exporter?: ExporterLink;
@@ -52,7 +57,9 @@ export type RelayPacket = FramesPacket | StatePacket | BookmarkPacket;
 const FRAMES_LIMIT = 65_536;
 const HEADER_LIMIT = 1_048_576;
 
-/** `lengths` are the lengths of the texts that the sender appends, in UTF-16 units. */
+/**
+ * Writes a frames packet's header. `lengths` are those of the texts that follow, in UTF-16 units.
+ */
 export function writeFramesHeader(first: StreamPosition, lengths: readonly number[]): string {
   const { epoch, seq } = first;
   return `${JSON.stringify({ type: "frames", epoch, seq, lengths })}\n`;
@@ -100,7 +107,7 @@ function packetOf(
   return ok({ type, ...position, why, dropped: count, text, ...exporter });
 }
 
-/** Undefined if the relay doesn't say it. */
+/** Reads the state of the relay's connection to its exporter, if the header has it. */
 function exporterLinkIn({ exporter }: Header): ExporterLink | undefined {
   if (typeof exporter !== "object" || exporter === null) return undefined;
   const { connected, quietMs, usualPauseMs, hasEvents } = exporter as Header;
@@ -139,14 +146,19 @@ function isWhy(why: unknown): why is StateReason {
   return why === "joined" || why === "resumed" || why === "lost" || why === "slow";
 }
 
-/** Frame `seq` of an epoch was the last one received; 0 is before the first frame. */
+/**
+ * A position in a relay's stream. `seq` numbers the last frame received, and is 0 before the first.
+ */
 export interface StreamPosition {
-  /** Numbers start again with a new epoch: when the relay restarts or loses its exporter. */
+  /**
+   * Names one run of `seq` numbers. A new epoch begins when the relay restarts or loses its
+   * exporter.
+   */
   readonly epoch: string;
   readonly seq: number;
 }
 
-/** The position as it stands in `?since=`. */
+/** Formats a position for the URL parameter `since`. */
 export function positionText({ epoch, seq }: StreamPosition): string {
   return `${epoch}:${seq}`;
 }
@@ -162,11 +174,14 @@ export function parsePosition(text: string): StreamPosition | undefined {
 interface PacketReader {
   /** Everything up to here was received; undefined before the first packet. */
   readonly position: StreamPosition | undefined;
-  /** Fails if packets are missing: then the viewer must reconnect from the position it had. */
+  /**
+   * Decodes the next packet. It fails if packets are missing, and the viewer must then reconnect
+   * from `position`.
+   */
   read(wire: string): Result<RelayPacket, string>;
 }
 
-/** `since` is the position from which the viewer resumes. */
+/** Creates a reader for one connection. `since` is the position from which the viewer resumes. */
 export function createPacketReader(since?: StreamPosition): PacketReader {
   let position = since;
   let isFirst = true;
@@ -178,7 +193,8 @@ export function createPacketReader(since?: StreamPosition): PacketReader {
       const read = readPacket(wire);
       if (!read.ok) return read;
       const packet = read.value;
-      // A relay that knows no cluster yet answers a returning viewer with its first position.
+      // Accept a first bookmark of another epoch: a relay that knows no cluster yet sends one to a
+      // returning viewer.
       const begins = isFirst && packet.type === "bookmark" && packet.epoch !== position?.epoch;
       if (!begins && !continues(position, packet)) {
         const here = position === undefined ? "the beginning" : positionText(position);

@@ -1,7 +1,10 @@
-/** Apart from the packets, whose reader the page loads only for a relay. */
+/**
+ * Names the URL parameter that marks a relay. It has its own file, so that the page can use it
+ * without loading the packet reader.
+ */
 
 /**
- * A parameter of the relay's address that says what it is: while the relay knows no cluster, its
- * frames don't.
+ * The URL parameter that marks an address as a relay's. A viewer can't tell that from the frames
+ * while the relay knows no cluster.
  */
 export const RELAY_PARAMETER = "relay";

@@ -1,12 +1,16 @@
 /**
- * The first message of an exporter that knows what came before: it makes the page's history begin
- * there, not with the connection. Sent only to viewers whose address has the parameter `past`.
+ * Reads and writes a *past*: an exporter's first message, with the frames from before the viewer
+ * connected. It lets the page's history begin earlier than the connection. It is sent only to
+ * viewers whose URL has the parameter `past`.
  */
 import { type Instant, instant, isObject, parseJson } from "../../base/index.ts";
 import { type Frame, decode } from "../protocol/index.ts";
 
 export const PAST_PARAMETER = "past";
-/** This value asks only for the last elections, and not for the whole past of followed logs. */
+/**
+ * The value of the parameter `past` that asks only for the last elections, and not for the whole
+ * past of followed logs.
+ */
 export const ELECTIONS_ONLY = "elections";
 
 /** The URL that asks an exporter for its last elections. */
@@ -14,7 +18,7 @@ export function withPast(url: string): string {
   return `${url}${url.includes("?") ? "&" : "?"}${PAST_PARAMETER}=${ELECTIONS_ONLY}`;
 }
 
-/** Whether a server may have answered with this HTTP status because it allows no such query. */
+/** Whether this HTTP status may mean that the server rejects the query that `withPast` adds. */
 export function mayRefuseQuery(status = 0): boolean {
   return status > 0 && status <= 500 && status !== 429;
 }
@@ -22,15 +26,16 @@ export function mayRefuseQuery(status = 0): boolean {
 export interface Past {
   /** The Unix time of instant 0, in milliseconds. */
   readonly start: number;
-  /** The present, as an instant. */
+  /** The instant at which the past was sent. */
   readonly now: Instant;
-  /** In the order of time. */
+  /** The frames, oldest first. */
   readonly frames: readonly Frame[];
-  /** A later message: frames that came since, with the times at which they happened. */
+  /** Set if this message continues an earlier past with the frames that have come since. */
   readonly continues?: true;
   /**
-   * Later lines have shown that it was otherwise. `since`: the first frame is a `state`, and the
-   * frames replace all that came after it. `all`: a viewer that has frames must start again.
+   * Set if later log lines have corrected frames that were already sent. With `since`, the first
+   * frame is a `state`, and these frames replace all that came after it. With `all`, a viewer that
+   * has frames must start again.
    */
   readonly revises?: "since" | "all";
 }
@@ -41,7 +46,10 @@ export function writePast({ frames, ...rest }: Past): string {
   return JSON.stringify({ past: frames.map(({ at, wire }) => [at, wire]), ...rest });
 }
 
-/** Undefined for any other message. Frames that can't be before the present are left out. */
+/**
+ * Parses a past, or returns undefined for any other message. Frames that are out of order or later
+ * than `now` are left out.
+ */
 export function readPast(wire: string): Past | undefined {
   if (!wire.startsWith(BEGINNING)) return undefined;
   const json = parseJson(wire);
@@ -69,7 +77,10 @@ function isTime(value: unknown): value is number {
   return typeof value === "number" && Number.isFinite(value) && value >= 0;
 }
 
-/** Whether it is an exporter's past, which has only elections, and not that of followed logs. */
+/**
+ * Whether the past has only elections, as an exporter's does. The past of followed logs is
+ * complete.
+ */
 export function isAbridged({ frames: [first], continues, revises }: Past): boolean {
   if (continues === true || revises !== undefined) return false;
   if (first === undefined) return true;

@@ -1,6 +1,7 @@
 /**
- * Tells by their ids whether two members hold the same entry, where followers store entries under
- * their own term. A member's entry 10 of term 3 is then the one that it sent or was sent in term 3.
+ * Tells by their ids whether two members hold the same entry. This is needed where followers store
+ * entries under their own term, as in pfsd, so that terms can't be compared. There, a member's
+ * entry 10 of term 3 is the one that it sent or received during term 3.
  */
 import { readCall } from "../observer/index.ts";
 import { START } from "../../base/index.ts";
@@ -15,7 +16,7 @@ export interface HeldEntry {
 
 export type Sameness = "same" | "different" | "unknown";
 
-/** The oldest are dropped first. */
+/** The most entries that each map remembers. The oldest are dropped first. */
 const KEPT_LIMIT = 4_096;
 
 export class EntryIds {
@@ -44,7 +45,10 @@ export class EntryIds {
     }
   }
 
-  /** Entries at different indexes say nothing about each other. */
+  /**
+   * Compares two entries by their ids. The result is `unknown` if an id is missing or the indexes
+   * differ.
+   */
   compare(one: HeldEntry, other: HeldEntry): Sameness {
     const first = this.#idOf(one);
     const second = this.#idOf(other);

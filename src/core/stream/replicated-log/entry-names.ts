@@ -15,7 +15,10 @@ export function nameIn(logs: ReplicatedLogs, entry: EntryId | undefined): EntryN
   return entry && logs.names?.get(nameKey(entry));
 }
 
-/** "x = 1" or "no-op", safe to display. The kind `other` says nothing. */
+/**
+ * An entry's label or else its kind, such as "x = 1" or "no-op", safe to display. The kind `other`
+ * gives no text.
+ */
 export function nameText({ kind, label }: EntryName = {}): string | undefined {
   const text = label?.trim() || (kind === "other" ? undefined : kind?.trim());
   return text ? displayText(text) : undefined;
@@ -34,7 +37,10 @@ export function isOpeningNoOp(logs: ReplicatedLogs, entry: EntryId): boolean {
   return index === 1 || followsOlderTerm;
 }
 
-/** `leader`: the name of the leader of the entry's term, if that is known. */
+/**
+ * Explains a new leader's no-op, or returns undefined for any other entry. `leader` is the name of
+ * the leader of the entry's term, if that is known.
+ */
 export function describeNoOp(
   logs: ReplicatedLogs,
   entry: EntryId,

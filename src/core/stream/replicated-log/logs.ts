@@ -3,7 +3,7 @@ import type { Instant } from "../../base/index.ts";
 import type { EntryName } from "../protocol/index.ts";
 import { type TermRun, termInRuns } from "./term-runs.ts";
 
-/** An entry, by the term of the leader that appended it. */
+/** Identifies an entry by its index and the term of the leader that appended it. */
 export interface EntryId {
   readonly index: number;
   readonly term: number;
@@ -13,32 +13,35 @@ export interface EntryId {
 export interface SentSnapshot {
   readonly leader: string;
   readonly index: number;
-  /** Where the member's log ended before. */
+  /** The member's last index before it got the snapshot. */
   readonly formerEnd: number;
-  /** Absent while it is on its way. */
+  /** When the member installed the snapshot. Absent while it is on its way. */
   readonly installedAt?: Instant;
 }
 
 export interface MemberLog {
-  /** Its entries, by the terms of the leaders that appended them. */
+  /** The member's entries, as runs with the term of the leader that appended them. */
   readonly runs: readonly TermRun[];
   readonly lastIndex: number;
-  /** Its own commit index, which may trail the others' and fall at a restart. */
+  /** The member's own commit index, which may trail the others' and may fall at a restart. */
   readonly commitIndex: number | undefined;
-  /** The terms under which it keeps its entries, where these may differ from `runs`, as in pfsd. */
+  /**
+   * The terms under which the member stores its entries, if they may differ from `runs`, as in
+   * pfsd.
+   */
   readonly labels?: readonly TermRun[];
-  /** Entries that it once had, and that others have replaced. */
+  /** The entries that the member once had, and that were overwritten. */
   readonly overwritten?: readonly TermRun[];
   /** Entries up to this index are in a snapshot. */
   readonly snapshotIndex?: number;
-  /** The snapshot that is on its way to it, or else the last that it installed. */
+  /** The snapshot that is being sent to the member, or else the last one that it installed. */
   readonly sentSnapshot?: SentSnapshot;
-  /** Entries up to this index are on their way to it. */
+  /** The entries up to this index are being sent to the member. */
   readonly incomingIndex?: number;
 }
 
 export interface ReplicatedLogs {
-  /** By uuid. A member whose present log is not known is absent. */
+  /** Each member's log, by uuid. A member whose present log is unknown is left out. */
   readonly members: ReadonlyMap<string, MemberLog>;
   /** The entries that any member has ever committed, as far as their terms are known. */
   readonly committed: readonly TermRun[];
@@ -47,11 +50,14 @@ export interface ReplicatedLogs {
 }
 
 export interface LogSlot {
-  /** `present`: the source gives no commit index. `incoming`: absent, and on its way. */
+  /**
+   * The state of the entry. `present` means stored, where the source gives no commit index.
+   * `incoming` means not stored yet, but on its way.
+   */
   readonly state: "absent" | "incoming" | "snapshot" | "present" | "stored" | "committed";
   /** The term to show, unless it wasn't seen. */
   readonly term: number | undefined;
-  /** The write to replay. */
+  /** The entry in this cell, which identifies the write to replay. */
   readonly entry: EntryId | undefined;
   /** The entry that was here before. */
   readonly overwritten: EntryId | undefined;

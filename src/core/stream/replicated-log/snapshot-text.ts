@@ -6,7 +6,9 @@ interface SnapshotNews extends SentSnapshot {
   readonly rest: string;
 }
 
-/** One that is on its way comes first, and then the one that was installed last. */
+/**
+ * Describes the newest snapshot transfer: one that is under way, or else the one installed last.
+ */
 export function describeSnapshot(
   { members }: ReplicatedLogs,
   nameOf: (uuid: string) => string,

@@ -8,7 +8,7 @@ export interface TermRun {
   readonly term: number;
 }
 
-/** Each change copies the runs: the oldest are dropped. */
+/** The most runs that are kept, because each change copies them all. The oldest are dropped. */
 const RUNS_LIMIT = 300;
 
 export function termInRuns(runs: readonly TermRun[], index: number): number | undefined {
@@ -16,6 +16,7 @@ export function termInRuns(runs: readonly TermRun[], index: number): number | un
   return run !== undefined && run.first <= index ? run.term : undefined;
 }
 
+/** The parts of the runs that lie between the indexes `from` and `to`, inclusive. */
 export function within(runs: readonly TermRun[], from: number, to: number): readonly TermRun[] {
   const found: TermRun[] = [];
   for (const run of runs) {
@@ -27,7 +28,7 @@ export function within(runs: readonly TermRun[], from: number, to: number): read
   return found;
 }
 
-/** `top` wins where both have an entry. */
+/** Combines two lists of runs. Where both have an entry, the term in `top` wins. */
 export function overlay(bottom: readonly TermRun[], top: readonly TermRun[]): readonly TermRun[] {
   const all: TermRun[] = [];
   let next = 1;
@@ -39,6 +40,7 @@ export function overlay(bottom: readonly TermRun[], top: readonly TermRun[]): re
   return joined([...all, ...within(bottom, next, Infinity)]).slice(-RUNS_LIMIT);
 }
 
+/** Joins adjacent runs of the same term into one. */
 export function joined(runs: readonly TermRun[]): readonly TermRun[] {
   const all: TermRun[] = [];
   for (const run of runs) {

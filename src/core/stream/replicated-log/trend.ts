@@ -10,7 +10,7 @@ export interface Gap {
 export const CATCH_UP_LIMIT_MS = 60_000;
 /** A rate is measured over at least this time, because indexes are reported in steps. */
 const SHORTEST_SPAN_MS = 1_000;
-/** The rate that counts is that of this last stretch. */
+/** A member's rate of catching up is measured over this much recent time. */
 const SPAN_MS = 5_000;
 const SAMPLE_MS = 200;
 
@@ -22,15 +22,15 @@ export function willCatchUp(earlier: Gap, later: Gap): boolean {
   return later.entries * span <= gained * CATCH_UP_LIMIT_MS;
 }
 
-/** Keeps one member's recent gaps, for those who have no samples of their own. */
+/** Samples how far one member is behind, for callers that keep no such history themselves. */
 export class GapTrend {
-  /** Oldest first. The first is at least `SPAN_MS` old, once there is such a one. */
+  /** The samples, oldest first. Once there are enough, the first is at least `SPAN_MS` old. */
   readonly #gaps: Gap[] = [];
 
   /** Adds the present gap, and says whether the member is catching up. */
   add(gap: Gap): boolean {
     const gaps = this.#gaps;
-    // The trend of a gap begins with that gap, and not with the calm before it.
+    // Drop the samples while there is no gap, so that they don't distort the trend of the next one.
     if (gap.entries <= 0) gaps.length = 0;
     else if (gap.at - (gaps.at(-1)?.at ?? -Infinity) >= SAMPLE_MS) gaps.push(gap);
     while ((gaps[1]?.at ?? gap.at) <= gap.at - SPAN_MS) gaps.shift();

@@ -1,4 +1,7 @@
-/** What the page reads of a stream's replicated log: cells or bars, and the facts of one write. */
+/**
+ * The types through which the page reads the replicated log: each member's log as cells or as a
+ * bar, and the facts of one write.
+ */
 import type { Instant } from "../../base/index.ts";
 import type { EntryId, ReplicatedLogs } from "./logs.ts";
 
@@ -8,9 +11,12 @@ export interface LogBar {
   readonly commitIndex: number | undefined;
   /** How far `end` is below the highest commit index. */
   readonly behind: number;
-  /** Its last entry has an older term than those who know the commit index, so its length misleads. */
+  /**
+   * The member's last entry has an older term than the logs of the members that know the commit
+   * index. Its entries may be overwritten, so the bar's length misleads.
+   */
   readonly endsInOlderTerm?: boolean;
-  /** At its rate of the last 10 s, it would close the gap within a minute. */
+  /** Whether the member would catch up within a minute, at its rate of the last 10 s. */
   readonly isCatchingUp: boolean;
   /** When `end` last moved, or when it began to be behind. Absent while it isn't behind. */
   readonly stalledSince: Instant | undefined;
@@ -19,7 +25,7 @@ export interface LogBar {
 export interface LogBars {
   /** Which index the bars end at. */
   readonly measure: "lastLogIndex" | "matchIndex" | "commitIndex";
-  /** The leaders first, then the furthest behind; nine at most. */
+  /** At most nine bars: the leaders first, and then the members that are furthest behind. */
   readonly bars: readonly LogBar[];
   /** How many members have an index but no bar. */
   readonly omitted: number;
@@ -56,55 +62,82 @@ export interface LogCall extends MemberMoment {
   readonly isDropped: boolean;
 }
 
-/** `call` is absent if only the member's own report shows it. */
+/**
+ * A member's step in a write, with the call that caused it. `call` is absent if only the member's
+ * own report shows the step.
+ */
 export interface MemberStep extends MemberMoment {
   readonly call?: LogCall | undefined;
 }
 
-/** What was seen of one entry. Each list is in the order of the messages, with a member once. */
+/**
+ * What was seen of one entry on its way through the cluster. Each list is in the order of the
+ * messages, and has each member at most once.
+ */
 export interface WriteFacts extends EntryId {
   /** The leader of the entry's term. */
   readonly leader: string | undefined;
-  /** `write`, `no-op`, `members` and so on, if the source says. */
+  /** The kind of entry, if the source says so: `write`, `no-op`, `members` and so on. */
   readonly kind: string | undefined;
-  /** The source's own text for it, such as `x = 1`. */
+  /** The source's own text for the entry, such as `x = 1`. */
   readonly label: string | undefined;
-  /** The voters when it was first seen. Empty if the source hasn't named all members. */
+  /** The voters when the entry was first seen. Empty if the source hasn't named all members. */
   readonly voters: readonly string[];
-  /** Who passed it to the leader. Absent if requests overlapped. */
+  /** The member that passed the write to the leader. Absent if several requests overlapped. */
   readonly request: MemberMoment | undefined;
-  /** Absent if the entry was there before the stream began. */
+  /** When the leader appended the entry. Absent if that was before the stream began. */
   readonly appended: LogMoment | undefined;
   readonly sends: readonly LogCall[];
-  /** Everybody who has had it, the leader included. With a `call`, the moment is the reply's. */
+  /**
+   * The members that have stored the entry, including the leader. If a step has a `call`, its time
+   * is that of the reply.
+   */
   readonly stored: readonly MemberStep[];
-  /** The one of `stored` that made a majority. That alone doesn't commit it. */
+  /** The step in `stored` that completed a majority. That alone doesn't commit the entry. */
   readonly majority: MemberStep | undefined;
-  /** The first commit index that covered it. `withEntry`: a later leader's entry committed it. */
+  /**
+   * When a commit index first reached the entry. `withEntry` is set if it was committed along with
+   * an entry of a later leader.
+   */
   readonly committed: (MemberMoment & { readonly withEntry: EntryId | undefined }) | undefined;
-  /** The others, as they learnt of the commit. */
+  /** When each of the other members learnt that the entry was committed. */
   readonly learnt: readonly MemberStep[];
   readonly applied: readonly MemberMoment[];
-  /** A conflicting entry was committed, by `member`. `elected`: that entry's leader won its term. */
+  /**
+   * Set if the write was lost, because `member` committed the conflicting entry `to`. `elected` is
+   * when the leader of that entry won its term.
+   */
   readonly lost:
     | (MemberMoment & { readonly to: EntryId; readonly elected: MemberMoment | undefined })
     | undefined;
   /** The first member to refuse the entry's leader because of a newer term. */
   readonly refused: MemberStep | undefined;
-  /** `by` is absent if the log was only cut, or the new term wasn't seen. */
+  /**
+   * The members whose copy of the entry was removed. `by` is the entry that replaced it, unless the
+   * log was only truncated or the new term wasn't seen.
+   */
   readonly overwritten: readonly (MemberStep & { readonly by: EntryId | undefined })[];
 }
 
-/** The first entry of the newest lost run that was overwritten; `at` is its last copy's end so far. */
+/**
+ * The newest series of lost entries that were overwritten, identified by its first entry. `at` is
+ * when a copy of it was last overwritten.
+ */
 export interface LostWrite extends EntryId {
-  /** The index of the run's last entry. */
+  /** The index of the last entry in the series. */
   readonly last: number;
   readonly at: Instant;
 }
 
-/** In the page, `replicatedLogOf(session)` of `app/store/replicated-log.ts` returns one. */
+/**
+ * Gives the members' logs at any instant. The page gets one from `replicatedLogOf(session)` in
+ * `app/store/replicated-log.ts`.
+ */
 export interface ReplicatedLogHistory {
-  /** Returns the same object while nothing changes. Without an instant, it returns the newest. */
+  /**
+   * The cells or bars to show at `at`, or the newest by default. It returns the same object while
+   * nothing changes.
+   */
   viewAt(at?: Instant): LogView;
   /** The logs after that instant or message, even while bars are shown. */
   logsAt(moment: Instant | LogMoment): ReplicatedLogs;

@@ -10,7 +10,10 @@ export interface MemberPath {
   readonly to: number;
   /** When a message last showed that the two are in contact. */
   contactAt: number;
-  /** When messages were sent that Raft repeats, or that were lost: newest first, one a round. */
+  /**
+   * When messages were sent, newest first and once per round. Only lost messages, a leader's
+   * messages, and kinds that Raft repeats are counted.
+   */
   readonly sentAt: number[];
   readonly lostAt: number[];
 }
@@ -27,7 +30,10 @@ export interface Contacts {
 const ROUND_MS = 250;
 const MOST_RECORDS = 100_000;
 
-/** Reads back from `until`, but not beyond a gap in the stream or the reported end of a cut. */
+/**
+ * Collects the contacts between members from `since` to `until`. It reads backwards, and stops
+ * early at a gap in the stream or at the reported end of a cut.
+ */
 export function readContacts(
   eventLog: EventLog,
   members: readonly ClusterNode[],
@@ -77,7 +83,8 @@ export function readContacts(
     if (!isLost && !needsReply) path.contactAt = Math.max(path.contactAt, at);
   }
   const all = [...paths.values()];
-  // A source that reports losses has delivered the rest. Others only say what was sent.
+  // If the source reports lost messages, every other message was delivered and proves contact.
+  // Other sources only say what was sent.
   if (all.some(({ lostAt }) => lostAt.length > 0))
     for (const path of all) path.contactAt = path.passedAt;
   const isWhole = seq < first && seq >= eventLog.first && timeOf(seq) < since;
@@ -89,9 +96,13 @@ function addRound(times: number[], at: number): void {
 }
 
 interface KindTraits {
-  /** Heartbeats, votes and their replies go on for as long as a node runs. */
+  /**
+   * Whether a running node keeps sending this kind, as it does heartbeats, votes and their replies.
+   */
   readonly isRepeated: boolean;
-  /** This source would show the reply, so the message alone proves no contact. */
+  /**
+   * Whether only a reply proves contact, because this source is known to show replies to this kind.
+   */
   readonly needsReply: boolean;
 }
 
@@ -100,7 +111,10 @@ const USUAL_NAMES: Readonly<Record<string, string>> = {
   reply: "request-vote-reply",
 };
 
-/** They change only with the kinds that an event log has. */
+/**
+ * Caches each event log's traits of kinds. They change only when the set of kinds in the log
+ * changes.
+ */
 const knownTraits = new WeakMap<EventLog, { seen: string; of: (kind: number) => KindTraits }>();
 
 function kindTraits(eventLog: EventLog): (kind: number) => KindTraits {
@@ -121,7 +135,8 @@ function readTraits({ kinds, traffic }: EventLog): (kind: number) => KindTraits 
   const seen = traffic.byKind.flatMap((count, kind) => (count > 0 ? nameOf(kind) : []));
   const answered = seen.filter(isReply).map(requestKindOf);
   const showsReplies = answered.some(isHeartbeat);
-  // An idle leader sends entries only to a member that it has lost.
+  // `append-entries` needs a reply too, because an idle leader sends it only to a member that it
+  // has lost.
   const needsAnswer = (name: string): boolean => name === "append-entries" || !isHeartbeat(name);
   const known: KindTraits[] = [];
   const read = (name: string): KindTraits => ({

@@ -2,7 +2,10 @@
 import { memoizeWeak } from "../../base/index.ts";
 import type { Origin, Reach } from "../protocol/index.ts";
 
-/** Exporters that hear a common member are on one side, together with all whom they hear. */
+/**
+ * Groups members into sides. Exporters that hear a common member are on one side, together with all
+ * members that they hear.
+ */
 const joinSides = memoizeWeak((reach: readonly Reach[]) => {
   let sides: readonly ReadonlySet<string>[] = [];
   for (const { hears } of reach) {
@@ -21,7 +24,10 @@ export function areOnOtherSides(origin: Origin | undefined, a: string, b: string
   return sidesByReach(origin).filter((side) => side.has(a) || side.has(b)).length > 1;
 }
 
-/** A partition lies between the two, or their own link is cut. */
+/**
+ * Whether `a` and `b` can't reach each other: they are on different sides, or just their link is
+ * cut.
+ */
 export function isOutOfReach(origin: Origin | undefined, a: string, b: string): boolean {
   const isCut = ({ from, misses }: Reach): boolean =>
     (from === a && misses.includes(b)) || (from === b && misses.includes(a));

@@ -9,7 +9,10 @@ const STEP_MS = 1_000;
 /** Caches how far each search got: the next instant to check, or true once it found the split. */
 const searchCache = memoizeWeak<EventLog, Map<string, number | true>>(() => new Map());
 
-/** The member was on a side without a majority at `at`. The evidence may have come later. */
+/**
+ * Whether the member was on a side without a majority at `at`. Later messages are searched too,
+ * because the evidence takes time to appear.
+ */
 export function wasSplitOff(
   eventLog: EventLog,
   cluster: Cluster,
@@ -19,7 +22,7 @@ export function wasSplitOff(
   if (!canSplit(cluster)) return false;
   const known = searchCache(eventLog);
   const key = `${eventLog.cuts} ${at} ${uuid}`;
-  // Who is down by now says nothing about that time.
+  // Treat all members as running: one that is down now may have been up at that time.
   const members = [...cluster.nodes.values()].flatMap((node) =>
     node.isDescribed ? { ...node, isInactive: false } : [],
   );

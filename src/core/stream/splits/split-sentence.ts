@@ -1,4 +1,7 @@
-/** The sentence that says who is apart from whom. The first picture doesn't need it. */
+/**
+ * Writes the sentence that says who is cut off from whom. It has its own file, so that the page can
+ * load it late.
+ */
 import { compareNames, listOf, plural } from "../../base/index.ts";
 import { type Cluster, majorityOf, nameOf } from "../cluster/index.ts";
 import { commitText } from "./split-text.ts";
@@ -28,7 +31,7 @@ function whoIsApart({ sides, evidence, isInferred }: Split, { nodes, counts }: C
       : `none of its ${sides.length} sides has a majority`;
   const [largest, ...smaller] = sides.toSorted((a, b) => b.voters - a.voters);
   const placed = new Set(sides.flatMap(({ members }) => members));
-  // Nothing is said of a member whose side is unknown.
+  // If some member's side is unknown, name the largest side instead of saying “the others”.
   const isPartial = [...nodes.values()].some(
     ({ uuid, isDescribed, isInactive }) => isDescribed && !isInactive && !placed.has(uuid),
   );

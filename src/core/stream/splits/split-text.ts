@@ -4,7 +4,10 @@ import { formatWholeSeconds } from "../analysis/index.ts";
 import { type Cluster, type ClusterNode, isLeading, nameOf } from "../cluster/index.ts";
 import type { Split } from "./split.ts";
 
-/** "cut for 14 s", or "no messages across" if no cut was reported. Without `at`, it has no age. */
+/**
+ * The label for a split: "cut for 14 s", or "no messages across" if no cut was reported. Without
+ * `at`, the duration is left out.
+ */
 export function cutText(split: Split, at: Instant | undefined): string {
   const { evidence, beganUnseen } = split;
   if (evidence === "no messages" || evidence === "no replies") return `${evidence} across`;
@@ -26,7 +29,8 @@ export function splitLeaders({ sides }: Split, { nodes }: Cluster): SplitLeaders
       .find(isLeading);
   const stranded = leaderOf("minority");
   const working = leaderOf("majority");
-  // A majority has voted in the newer term, so one of any majority refuses the older leader.
+  // The majority's leader can't commit either if its term is the older one: a majority has voted in
+  // the newer term, so every majority has a member that refuses it.
   const isReplaced = (working?.raft?.term ?? Infinity) < (stranded?.raft?.term ?? 0);
   return { stranded, working: isReplaced ? undefined : working };
 }

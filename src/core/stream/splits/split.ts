@@ -19,47 +19,62 @@ import { type Contacts, type MemberPath, readContacts } from "./contacts.ts";
 import { sidesByReach } from "./reach.ts";
 
 interface SplitSide {
-  /** By uuid. */
+  /** The uuids of the members on this side. */
   readonly members: readonly string[];
   readonly voters: number;
-  /** Undefined if that depends on voters whose side is unknown. */
+  /**
+   * Whether this side has a majority. Undefined if that depends on voters whose side is unknown.
+   */
   readonly standing: "majority" | "minority" | undefined;
 }
 
 export interface Split {
-  /** Two or more. A node that is down, or shows no sign of life, is on none. */
+  /** The sides, at least two. A node that is down, or shows no sign of life, is on none of them. */
   readonly sides: readonly SplitSide[];
-  /** Those of the whole cluster. */
+  /** The number of voters in the whole cluster. */
   readonly voters: number;
   /**
-   * `reported`: one side has the nodes said to be cut off, perhaps also from each other. `reach`:
-   * each side's exporter says whom it hears.
+   * What shows the split. With `reported`, the source calls the nodes of one side cut off, perhaps
+   * also from each other. With `reach`, each side's exporter says whom it hears. The other values
+   * say what happens to messages between the sides.
    */
   readonly evidence: "reported" | "reach" | "losses" | "no replies" | "no messages";
-  /** The problem that reports it is not proven. */
+  /** Set if the split comes from a reported problem that is only probable. */
   readonly isInferred?: true;
-  /** The first evidence. */
+  /** The time of the first evidence of the split. */
   readonly since: Instant;
-  /** The split may have begun earlier than that, before what was read. */
+  /** Whether the split may have begun before `since`, earlier than the records that were read. */
   readonly beganUnseen: boolean;
 }
 
-/** Members, by their indexes. */
+/** A group of members, given by their indexes in the list of members. */
 type MemberGroup = readonly number[];
 
+/** How long groups must be seen apart before that counts as a split. */
 const EVIDENCE_MS = 3_000;
-/** pfsd's longest election timeout, and a heartbeat. */
+/**
+ * How long to wait if messages are lost in only one direction: pfsd's longest election timeout,
+ * plus a heartbeat.
+ */
 const ONE_WAY_MS = 7_000;
-/** The last messages before one cut are spread over a heartbeat's interval and its replies. */
+/**
+ * Contacts that ended within this time of each other were ended by the same cut. It allows for a
+ * heartbeat's interval and the replies.
+ */
 const SAME_CUT_MS = 1_500;
-/** Traffic is regular from this many rounds on. */
+/** The fewest rounds of messages within a group that show it to be running. */
 const LEAST_ROUNDS = 3;
-/** A side must have sent something so recently: longer than a slow election timeout. */
+/**
+ * A group counts as a side only if it has sent something within this time, which is longer than a
+ * slow election timeout.
+ */
 export const FRESH_MS = 15_000;
 const WINDOW_MS = 2 * FRESH_MS;
 /** A bridge may report messages this long after it has reported the cut. */
 const REPORT_LAG_MS = 1_000;
-/** The work grows with the square of the nodes. */
+/**
+ * Splits are not detected in larger clusters, because the work grows with the square of the nodes.
+ */
 export const SPLIT_NODES_LIMIT = 64;
 
 export function canSplit({ nodes }: Cluster): boolean {
@@ -67,8 +82,9 @@ export function canSplit({ nodes }: Cluster): boolean {
 }
 
 /**
- * `present`: the cluster as of `at`. Records after that instant are ignored. `needsOnset`: whether
- * to search the whole event log for the beginning of a long split.
+ * Finds the split at `at`, if there is one. `present` is the cluster at that instant, and later
+ * records are ignored. With `needsOnset`, the whole event log is searched for the beginning of a
+ * long split.
  */
 export function splitAt(
   eventLog: EventLog,
@@ -118,7 +134,7 @@ export function splitAt(
 export function freshCutAt(eventLog: EventLog, cluster: Cluster, at: Instant): Split | undefined {
   const members = [...cluster.nodes.values()].filter(({ isDescribed }) => isDescribed);
   const { isBridge, isLogs } = originTraits(cluster.origin);
-  // These two report late, so the order of their reports says nothing.
+  // Bridges and logs report late, so the order of their reports and messages proves nothing.
   if (isBridge || isLogs || !members.some(runsCutOff)) return undefined;
   const contacts = readContacts(eventLog, members, at - ONE_WAY_MS - EVIDENCE_MS, at);
   const since = instant(reportedAt(members, contacts));
@@ -162,7 +178,10 @@ export function splitDuring(eventLog: EventLog, cluster: Cluster, at: Instant): 
   return split !== undefined && split.since <= at ? split : undefined;
 }
 
-/** Messages outrank a report only if they place all its members, and join none that it parts. */
+/**
+ * Whether the groups seen in messages should replace the reported ones. They must include every
+ * reported member, and must not join members that the report separates.
+ */
 function refines(observed: readonly MemberGroup[], reported: readonly MemberGroup[]): boolean {
   const placed = new Set(observed.flat());
   const joinsSides = (group: MemberGroup): boolean =>
@@ -183,7 +202,10 @@ export function groupsApart(
   return lastContact(pathsAcross(groups, paths)) <= since ? groups : [];
 }
 
-/** The usual case, which needs few records: the last messages connect all members that run. */
+/**
+ * A quick test for the usual case, which reads few records: whether the latest messages connect all
+ * running members.
+ */
 function isPlainlyWhole(eventLog: EventLog, members: readonly ClusterNode[], at: Instant): boolean {
   return [2, 16].some((each) =>
     connectsAll(
@@ -218,7 +240,10 @@ function reachedGroups(
   return at - Math.max(from, lastContact(pathsAcross(groups, paths))) > SAME_CUT_MS ? groups : [];
 }
 
-/** Those that the source calls cut off, and the rest; unless messages still pass between them. */
+/**
+ * Returns two groups: the members that the source calls cut off, and the rest. The result is empty
+ * if messages still pass between them, or if it is too early to tell.
+ */
 function reportedGroups(
   members: readonly ClusterNode[],
   contacts: Contacts,
@@ -234,14 +259,18 @@ function reportedGroups(
   const across = pathsAcross(groups, contacts.paths);
   const contactAt = lastContact(across);
   const isApart = contactAt <= since + REPORT_LAG_MS;
-  // Where losses show, a cut may be one way only. An election timeout later, that would show too.
+  // If only one side loses messages, the cut may be one-way. Wait an election timeout, in which the
+  // other side would send something too.
   const losesFrom = (group: MemberGroup): boolean =>
     across.some(({ from, lostAt }) => group.includes(from) && (lostAt[0] ?? -Infinity) >= since);
   const waitMs = groups.filter(losesFrom).length === 1 ? ONE_WAY_MS : EVIDENCE_MS;
   return isApart && (isObserved || at - Math.max(since, contactAt) >= waitMs) ? groups : [];
 }
 
-/** A node without a role may have Raft switched off, or belong to another cluster. */
+/**
+ * Whether the node is running Raft but is cut off. A node without a role doesn't count: it may have
+ * Raft switched off, or belong to another cluster.
+ */
 function runsCutOff(node: ClusterNode): boolean {
   return isIsolated(node) && !node.isInactive && node.role !== "unknown";
 }
@@ -251,8 +280,10 @@ function reportedAt(members: readonly ClusterNode[], { cutOffAt }: Contacts): nu
 }
 
 /**
- * Joins members by their contacts, the newest first. Before each join, the groups have been apart
- * since that contact. Returns the most groups that have all shown it.
+ * Finds the sides from messages alone. It starts with one group per member, and joins groups by
+ * their contacts, the newest first. Before each join, the groups have had no contact since that
+ * time, and are a candidate split. It returns the candidate with the most groups that are all seen
+ * to be apart.
  */
 function observedGroups(
   members: readonly ClusterNode[],
@@ -272,7 +303,8 @@ function observedGroups(
   let best: readonly MemberGroup[] = [];
   let joinedAt = Infinity;
   const judge = (since: number): void => {
-    // A contact that ended along with this one puts nobody on a side.
+    // Skip groups that parted too recently, or at nearly the same time as the last pair that was
+    // joined, which means by the same cut.
     if (at - since < EVIDENCE_MS || joinedAt - since < SAME_CUT_MS) return;
     const alive = groups
       .map((group) => group.filter((index) => runs[index]))
@@ -293,7 +325,10 @@ function observedGroups(
   return best;
 }
 
-/** Messages were lost both ways, or both groups went on at the same time without the other. */
+/**
+ * Whether two groups are seen to be apart after `since`: messages were lost in both directions, or
+ * both groups kept sending at the same time without reaching each other.
+ */
 function areApart(
   a: MemberGroup,
   b: MemberGroup,
