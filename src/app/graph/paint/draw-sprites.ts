@@ -133,12 +133,12 @@ function drawAlike(
   for (let i = 0; i < packets.count; i++) {
     const kind = kinds[i] ?? 0;
     const direction = size === 0 ? 0 : (packets.direction[i] ?? 0);
-    const sprite = (sprites[size === 0 ? kind : kind * DIRECTIONS + direction] ??= cache.packet(
-      scene.lookOf(scene.kindName(kind)),
-      size,
-      DETAIL.least,
-      direction,
-    ));
+    const key = size === 0 ? kind : kind * DIRECTIONS + direction;
+    let sprite = sprites[key];
+    if (sprite === undefined) {
+      sprite = cache.packet(scene.lookOf(scene.kindName(kind)), size, DETAIL.least, direction);
+      sprites[key] = sprite;
+    }
     blit(raster, sprite, (x[i] ?? 0) * ratio, (y[i] ?? 0) * ratio);
   }
 }

@@ -84,7 +84,8 @@ function blendRows(
       from = stride;
       to = 0;
     }
-    for (let x = first, cover = 0; x <= last; x++) {
+    let cover = 0;
+    for (let x = first; x <= last; x++) {
       cover += cells[row * stride + x] ?? 0;
       cells[row * stride + x] = 0;
       if (cover === 0) continue;
@@ -102,12 +103,9 @@ function addSide(x1: number, y1: number, x2: number, y2: number, width: number, 
   // On a steep side one line in each row is enough, except at its ends.
   const isSteep = Math.abs(slope) * SAMPLES <= 1;
   const end = clamp(Math.round(Math.max(y1, y2)), 0, height * SAMPLES) | 0;
-  for (
-    let line = clamp(Math.round(Math.min(y1, y2)), 0, end) | 0, lines = 1;
-    line < end;
-    line += lines
-  ) {
-    lines = isSteep && line % SAMPLES === 0 && line + SAMPLES <= end ? SAMPLES : 1;
+  let line = clamp(Math.round(Math.min(y1, y2)), 0, end) | 0;
+  while (line < end) {
+    const lines = isSteep && line % SAMPLES === 0 && line + SAMPLES <= end ? SAMPLES : 1;
     const x = clamp(x1 + slope * (line + lines / 2 - y1), 0, width);
     const column = x | 0;
     const row = (line / SAMPLES) | 0;
@@ -117,5 +115,6 @@ function addSide(x1: number, y1: number, x2: number, y2: number, width: number, 
     changes[at + 1] = (changes[at + 1] ?? 0) + sign * lines * rest;
     if (column < (firsts[row] ?? 0)) firsts[row] = column;
     if (column >= (lasts[row] ?? 0)) lasts[row] = column + 1;
+    line += lines;
   }
 }

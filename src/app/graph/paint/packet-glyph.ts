@@ -97,7 +97,9 @@ export function drawPacketOn(
   look: PacketLook & { readonly pixelRatio: number },
 ): void {
   const { size, pixelRatio } = look;
-  canvas.width = canvas.height = 2 * Math.ceil(packetReach(size, DETAIL.full) * pixelRatio);
+  const side = 2 * Math.ceil(packetReach(size, DETAIL.full) * pixelRatio);
+  canvas.height = side;
+  canvas.width = side;
   const context = canvas.getContext("2d");
   if (context === null) return;
   context.translate(canvas.width / 2, canvas.height / 2);

@@ -175,7 +175,9 @@ function spriteOf(pixels: Uint32Array, width: number, middleX: number, middleY: 
     const x = (at % width) - middleX;
     const y = Math.floor(at / width) - middleY;
     const isOpaque = pixel >= OPAQUE_PIXEL;
-    const i = isOpaque ? nextOpaque++ : nextClear++;
+    const i = isOpaque ? nextOpaque : nextClear;
+    if (isOpaque) nextOpaque += 1;
+    else nextClear += 1;
     dx[i] = x;
     dy[i] = y;
     alphas[i] = pixel >>> 24;

@@ -102,7 +102,8 @@ export class RecentTraffic {
       const edge = columns.edge[index] ?? NO_EDGE;
       if (edge === NO_EDGE || columns.record[index] !== RECORD.event) continue;
       const kind = columns.kind[index] ?? 0;
-      const log = (this.#kinds[kind] ??= this.#open(kind));
+      this.#kinds[kind] ??= this.#open(kind);
+      const log = this.#kinds[kind];
       if (log.isHidden) continue;
       const at = columns.at[index] ?? 0;
       if (log.canBeRare && this.#beginsRound(log, edge, at)) this.#count(log, kind, at);
@@ -122,7 +123,10 @@ export class RecentTraffic {
       if (isLost) this.lost.push({ seq, edge, kind, at });
       if (focus === "all" || columns.source[index] === focus || columns.target[index] === focus) {
         let used = this.edges.get(edge);
-        if (used === undefined) this.edges.set(edge, (used = new EdgeLog()));
+        if (used === undefined) {
+          used = new EdgeLog();
+          this.edges.set(edge, used);
+        }
         used.add(seq);
       }
     }
@@ -146,7 +150,8 @@ export class RecentTraffic {
   }
 
   #count(log: KindLog, kind: number, at: number): void {
-    const slot = log.count++ % RARE_COUNT;
+    const slot = log.count % RARE_COUNT;
+    log.count += 1;
     const isRare = at - (log.times[slot] ?? -Infinity) >= RECENT_MS;
     if (log.isRare && !isRare) {
       this.rare = this.rare.slice(-MOST.rare).filter((event) => event.kind !== kind);
@@ -203,7 +208,8 @@ class EdgeLog {
   #changedAt = -Infinity;
 
   add(seq: number): void {
-    if (this.#records.push(seq) > 2 * KEPT) this.#records.splice(0, KEPT);
+    this.#records.push(seq);
+    if (this.#records.length > 2 * KEPT) this.#records.splice(0, KEPT);
     this.#use = undefined;
   }
 
@@ -216,7 +222,8 @@ class EdgeLog {
       this.#use = undefined;
       this.#changedAt = changedAt;
     }
-    return (this.#use ??= this.#measure(eventLog, isReply));
+    this.#use ??= this.#measure(eventLog, isReply);
+    return this.#use;
   }
 
   #measure(eventLog: EventLog, isReply: (kind: number) => boolean): EdgeUse {
@@ -241,7 +248,8 @@ class EdgeLog {
       }
       if (at < this.#changedAt && lastAt >= this.#changedAt) continue;
       const kind = columns.kind[seq & mask] ?? 0;
-      const seen = (counts[kind] = (counts[kind] ?? 0) + 1);
+      const seen = (counts[kind] ?? 0) + 1;
+      counts[kind] = seen;
       if (seen === 1) {
         kinds.push(kind);
         if (lastAt - at < EVENT_MS && !isReply(kind)) requests.push(kind);

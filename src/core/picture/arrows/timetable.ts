@@ -80,7 +80,9 @@ export class Timetable {
     const index = seq & (columns.at.length - 1);
     const at = columns.at[index] ?? 0;
     const latency = columns.latency[index] ?? 0;
-    const lane = (this.#byEdge[columns.edge[index] ?? 0] ??= this.#open(columns, index));
+    const edge = columns.edge[index] ?? 0;
+    this.#byEdge[edge] ??= this.#open(columns, index);
+    const lane = this.#byEdge[edge];
     const { back } = lane;
     // If the source reports latencies, messages that really crossed also cross on screen.
     const follows = back !== undefined && (latency === 0 || (isReply && back.arrivesAt <= at));

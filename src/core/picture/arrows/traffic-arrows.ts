@@ -183,8 +183,10 @@ export function labelTraffic(
   // A broadcast needs one label, but each sender of an answer may have its own.
   for (const wish of rare) {
     const senders = written.filter((each) => isAlike(each, wish)).map(({ arrow }) => arrow.from);
-    if (senders.length > 0 && !senders.includes(wish.arrow.from) && spare-- > 0)
+    if (senders.length > 0 && !senders.includes(wish.arrow.from) && spare > 0) {
+      spare -= 1;
       writeOne(wish, [wish]);
+    }
   }
   const others = arrows
     .filter((arrow) => isAskingFor(arrow) && !written.some((label) => label.arrow === arrow))

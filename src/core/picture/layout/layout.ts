@@ -217,7 +217,9 @@ class GlidingLayout {
 
   #setMembers(hasNewPlan: boolean): void {
     for (const [uuid, { at }] of this.#gliders) {
-      if (!this.#nodes.has(uuid) && this.#gliders.delete(uuid)) remember(this.#departed, uuid, at);
+      if (this.#nodes.has(uuid)) continue;
+      this.#gliders.delete(uuid);
+      remember(this.#departed, uuid, at);
     }
     const comeIn = hasNewPlan && this.#gliders.size > 0;
     for (const [uuid, place] of comeIn ? (this.#plan?.places ?? []) : []) {
@@ -227,8 +229,10 @@ class GlidingLayout {
     }
     this.uuids = [...this.#nodes.keys()];
     this.#indexes = new Map(this.uuids.map((uuid, index) => [uuid, index]));
-    const allocate = (): Float32Array<ArrayBuffer> => new Float32Array(this.count);
-    [this.x, this.y, this.radius, this.spacing] = [allocate(), allocate(), allocate(), allocate()];
+    this.x = new Float32Array(this.count);
+    this.y = new Float32Array(this.count);
+    this.radius = new Float32Array(this.count);
+    this.spacing = new Float32Array(this.count);
   }
 
   /** Starts moving every node to its target. The newly `pinned` node jumps there. */
@@ -251,7 +255,9 @@ class GlidingLayout {
     }
     this.pins = new Set(pins.keys());
     this.nameSides = this.uuids.map((uuid) => places.get(uuid)?.nameSide);
-    ({ orbits: this.orbits, dividers: this.dividers, hasNamesBeside: this.hasNamesBeside } = plan);
+    this.orbits = plan.orbits;
+    this.dividers = plan.dividers;
+    this.hasNamesBeside = plan.hasNamesBeside;
     this.#copyOut();
   }
 

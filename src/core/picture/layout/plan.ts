@@ -51,7 +51,8 @@ function planShape(uuids: readonly string[], shape: Shape, size: Size): Plan {
   );
   // A node across the line would seem to be on the other side.
   const onSide = ({ x, y }: Point, side = 0): Point => {
-    const [left = -Infinity, right = Infinity] = [dividers[side - 1], dividers[side]];
+    const left = dividers[side - 1] ?? -Infinity;
+    const right = dividers[side] ?? Infinity;
     return { x: clamp(x, left + COLLISION * radius, right - COLLISION * radius), y };
   };
   const placesWith = (pins: Pins, links: readonly NodePair[], drag?: Drag): Places => {

@@ -107,10 +107,18 @@ class SvgPen implements Pen {
 function traced(trace: Trace): string {
   let d = "";
   trace({
-    moveTo: (x, y) => (d += `M${numbers(x, y)}`),
-    lineTo: (x, y) => (d += `L${numbers(x, y)}`),
-    curveTo: (...points) => (d += `C${numbers(...points)}`),
-    close: () => (d += "Z"),
+    moveTo(x, y) {
+      d += `M${numbers(x, y)}`;
+    },
+    lineTo(x, y) {
+      d += `L${numbers(x, y)}`;
+    },
+    curveTo(...points) {
+      d += `C${numbers(...points)}`;
+    },
+    close() {
+      d += "Z";
+    },
     circle(x, y, radius) {
       const halfTo = (endX: number): string => `A${numbers(radius, radius, 0, 1, 1, endX, y)}`;
       d += `M${numbers(x + radius, y)}${halfTo(x - radius)}${halfTo(x + radius)}Z`;

@@ -58,7 +58,8 @@ export function composeDivide(scene: Scene, picture: DivideInput): Divide | unde
           [side.standing ?? "seen", { size: small, color: isMinority ? alarm : muted }],
         ]
       : [[areDown ? "down" : "side unknown", { size: small, color: muted }]];
-    const [left = 0, right = size.width] = [lines[n - 1], lines[n]];
+    const left = lines[n - 1] ?? 0;
+    const right = lines[n] ?? size.width;
     const anchor = lines.length > 1 ? "middle" : n === 0 ? "end" : "start";
     const x = { start: left + small, middle: (left + right) / 2, end: right - small }[anchor];
     return caption(texts, { x, y: MARGIN }, anchor, Math.max(2 * small, right - left - MARGIN));
@@ -84,7 +85,8 @@ export function composeDivide(scene: Scene, picture: DivideInput): Divide | unde
     isOnASide: (node) => sideOf[node] !== undefined,
     lineBetween(from, to) {
       if (!sideOf[from] || !sideOf[to] || sideOf[from] === sideOf[to]) return undefined;
-      const [own = 0, other = 0] = [columnOf[from], columnOf[to]];
+      const own = columnOf[from] ?? 0;
+      const other = columnOf[to] ?? 0;
       return lines[own < other ? own : own - 1];
     },
     paintLines(strokes) {

@@ -97,7 +97,9 @@ function place(
     packets.kind[n] = vote === VOTE.none ? (columns.kind[index] ?? 0) : VOTE_KINDS + vote;
     const isLoop = paths.loop[edge] === 1;
     if (isLoop || paths.bow !== 0) {
-      ({ x: packets.x[n], y: packets.y[n] } = pointOn(curveOf(paths, edge), progress));
+      const point = pointOn(curveOf(paths, edge), progress);
+      packets.x[n] = point.x;
+      packets.y[n] = point.y;
     } else {
       packets.x[n] = (paths.startX[edge] ?? 0) + (paths.spanX[edge] ?? 0) * progress;
       packets.y[n] = (paths.startY[edge] ?? 0) + (paths.spanY[edge] ?? 0) * progress;

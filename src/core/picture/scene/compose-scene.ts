@@ -188,7 +188,8 @@ class SceneComposer {
     };
     const scene = this.#scene;
     const sweeps = reducedMotion || standsStill || step ? [] : this.#effects.sweeps(at, positionOf);
-    [scene.sweeps, this.#animatedSweeps] = picture.animatesSweeps ? [[], sweeps] : [sweeps, []];
+    scene.sweeps = picture.animatesSweeps ? [] : sweeps;
+    this.#animatedSweeps = picture.animatesSweeps ? sweeps : [];
     scene.departures = step ? [] : this.#effects.departures(at, positionOf);
     return scene.sweeps.length + scene.departures.length;
   }

@@ -249,7 +249,8 @@ describe("causal order", () => {
         const { send, flights } = cluster("ab");
         let at = 0;
         for (const [pause, isBack, details] of events) {
-          send((at += pause), isBack ? "b" : "a", isBack ? "a" : "b", { details });
+          at += pause;
+          send(at, isBack ? "b" : "a", isBack ? "a" : "b", { details });
         }
         const flown = flights();
         for (const [i, { startsAt, durationMs, direction }] of flown.entries()) {

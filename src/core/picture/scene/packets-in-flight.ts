@@ -226,7 +226,8 @@ export class PacketsInFlight {
     for (let edge = 0; edge < lanes; edge++) {
       this.#candidateThinning[edge] = Math.max(0, (this.thinning[edge] ?? 0) - 1);
     }
-    this.#first = this.#last = 0;
+    this.#first = 0;
+    this.#last = 0;
     this.#addCandidates(input, begin, end);
   }
 

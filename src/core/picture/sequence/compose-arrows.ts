@@ -126,7 +126,9 @@ export class ArrowComposer {
     ensureCapacity(arrows, Math.min(this.#matchCount, MAX_ARROWS));
     const total = this.#countArrows(axes.msPerPx, end - begin);
     const share = total > MAX_ARROWS ? (MAX_ARROWS * 0.98 * 2 ** 32) / total : Infinity;
-    arrows.count = arrows.events = arrows.leftOut = 0;
+    arrows.count = 0;
+    arrows.events = 0;
+    arrows.leftOut = 0;
     for (let i = 0; i < end - begin; i++) {
       const slot = this.#slotOf[i] ?? NO_SLOT;
       if (slot === NO_SLOT) continue;
@@ -177,7 +179,8 @@ export class ArrowComposer {
     const source = laneOf[columns.source[index] ?? 0] ?? 0;
     const target = laneOf[columns.target[index] ?? 0] ?? 0;
     const kind = columns.kind[index] ?? 0;
-    const isReply = (this.#isReply[kind] ??= readsAsReply(kinds.textOf(kind)));
+    this.#isReply[kind] ??= readsAsReply(kinds.textOf(kind));
+    const isReply = this.#isReply[kind];
     arrows.kind[n] = kind;
     arrows.repeats[n] = repeats;
     arrows.seq[n] = seq;
@@ -333,7 +336,8 @@ class ArrowFolds {
       this.#slots += 1;
       this.#slotOf[place] = slot;
       this.count[slot] = 1;
-      this.first[slot] = this.last[slot] = at;
+      this.first[slot] = at;
+      this.last[slot] = at;
       this.latency[slot] = latency;
       this.begin[slot] = record;
       if (isNew && this.#groups * 2 > this.#keys.length) this.#widen();

@@ -114,7 +114,7 @@ export function createSequenceComposer(eventLog: EventLog): SequenceComposer {
       const id = uuids.find(uuid);
       if (id !== undefined) lanes[id] = lane;
     }
-    ({ order } = input);
+    order = input.order;
     known = uuids.size;
     return lanes;
   };

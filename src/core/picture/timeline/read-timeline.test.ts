@@ -96,7 +96,10 @@ function messagesOf(messages: readonly (readonly [number, Message])[]): {
   readonly message: Message;
 }[] {
   let at = 0;
-  return messages.map(([pause, message]) => ({ at: (at += pause), message }));
+  return messages.map(([pause, message]) => {
+    at += pause;
+    return { at, message };
+  });
 }
 
 const anyMessages = fc
@@ -153,8 +156,13 @@ function play(fixture: TimelineFixture, steps: readonly Step[], compose: () => v
   let at = 0;
   for (const step of steps) {
     if (step.type === "look") compose();
-    else if (step.type === "cut") fixture.cut((at = Math.max(0, at - step.back)));
-    else fixture.receive({ ...step.happening, at: (at += step.happening.at) });
+    else if (step.type === "cut") {
+      at = Math.max(0, at - step.back);
+      fixture.cut(at);
+    } else {
+      at += step.happening.at;
+      fixture.receive({ ...step.happening, at });
+    }
   }
 }
 

@@ -28,8 +28,10 @@ export function timelineIncidentsOf(
   expects?: (incident: Incident) => boolean,
 ): TimelineIncidents {
   const of = (type: BandLook): TimeRanges => {
-    const [begins, ends]: [number[], number[]] = [[], []];
-    const [includesEnd, isExpected]: [boolean[], boolean[]] = [[], []];
+    const begins: number[] = [];
+    const ends: number[] = [];
+    const includesEnd: boolean[] = [];
+    const isExpected: boolean[] = [];
     const texts: string[] = [];
     for (const incident of incidents) {
       const band = kindOf(incident).band?.(incident);

@@ -54,8 +54,11 @@ function rangesOf(problems: readonly Problem[]): readonly ProblemRange[] {
   const skips = cuts.map((_, piece) => piece);
   const freeFrom = (first: number): number => {
     let piece = first;
-    for (let next = skips[piece]; next !== undefined && next !== piece; next = skips[piece])
-      piece = skips[piece] = skips[next] ?? next;
+    for (let next = skips[piece]; next !== undefined && next !== piece; next = skips[piece]) {
+      const further = skips[next] ?? next;
+      skips[piece] = further;
+      piece = further;
+    }
     return piece;
   };
   // A moment hides nothing, and would be hidden by anything.

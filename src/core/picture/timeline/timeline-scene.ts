@@ -141,8 +141,12 @@ export function addRun(runs: LaneRuns, x0: number, x1: number, row: number, code
 function grow(runs: LaneRuns): void {
   const { x0, x1, row, code } = runs;
   const length = x0.length * 2;
-  (runs.x0 = new Int32Array(length)).set(x0);
-  (runs.x1 = new Int32Array(length)).set(x1);
-  (runs.row = new Uint16Array(length)).set(row);
-  (runs.code = new Uint8Array(length)).set(code);
+  runs.x0 = new Int32Array(length);
+  runs.x0.set(x0);
+  runs.x1 = new Int32Array(length);
+  runs.x1.set(x1);
+  runs.row = new Uint16Array(length);
+  runs.row.set(row);
+  runs.code = new Uint8Array(length);
+  runs.code.set(code);
 }

@@ -247,7 +247,8 @@ export class StreamRows {
     } else if (messages.seq === seq) {
       let next = seq;
       while (next < this.#next && this.#latest[next % FAILURE_LOOKBACK] !== shared) next += 1;
-      [messages.seq, messages.event] = [next, this.#eventLog.eventAt(next) ?? sent];
+      messages.seq = next;
+      messages.event = this.#eventLog.eventAt(next) ?? sent;
     }
   }
 
@@ -261,7 +262,8 @@ export class StreamRows {
   }
 
   #count(kind: number, at: number): KindTraffic {
-    const traffic = (this.#kinds[kind] ??= trafficOf(this.#eventLog.kinds.textOf(kind)));
+    this.#kinds[kind] ??= trafficOf(this.#eventLog.kinds.textOf(kind));
+    const traffic = this.#kinds[kind];
     const second = Math.floor(at / 1_000);
     if (second !== traffic.second) {
       traffic.before = second === traffic.second + 1 ? traffic.count : 0;
@@ -273,9 +275,11 @@ export class StreamRows {
   }
 
   #isOnTime(edge: number, at: number): boolean {
-    const beat = (this.#beats[edge] ??= { at, due: 0 });
+    this.#beats[edge] ??= { at, due: 0 };
+    const beat = this.#beats[edge];
     const isOnTime = at <= beat.due;
-    this.#due = beat.due = at + Math.min((at - beat.at) * JITTER, SHARED_MS);
+    beat.due = at + Math.min((at - beat.at) * JITTER, SHARED_MS);
+    this.#due = beat.due;
     beat.at = at;
     return isOnTime;
   }
