@@ -1,4 +1,4 @@
-/** The tip at the node under the pointer: its full name, its status and its address. */
+/** The tooltip of the node under the pointer, with its full name, status and address. */
 import { useSyncExternalStore } from "react";
 import { displayText } from "../../core/base/index.ts";
 import { fullName, nodeStatusText } from "../../core/picture/scene/index.ts";
@@ -20,7 +20,7 @@ export function NodeTip({ stage }: { stage: StageControls }) {
   });
   if (place === undefined || text === undefined) return null;
   const { x, y, isAbove, room } = place;
-  // It is centred on its node, as far as the edges of the stage allow.
+  // Centre the tooltip on its node, as far as the edges of the stage allow.
   const across = `clamp(0px, ${x}px - 50%, ${room}px - 100%)`;
   const style = { top: y, transform: `translate(${across}, ${isAbove ? "-100%" : "0"})` };
   return (

@@ -1,15 +1,24 @@
-/** Asking for a node's menu on the graph: a right click, a long press, or the menu key. */
+/**
+ * Listens for the gestures that open a node's menu on the graph: a right click, a long press, or
+ * the menu key.
+ */
 import { type Point, distance } from "../../core/base/index.ts";
 import type { StageControls, AppStore } from "../store/index.ts";
 import { actionOf } from "../keys/key-table.ts";
 import { SIMULATION_KEYS } from "../keys/lazy-keys.ts";
 
 const LONG_PRESS_MS = 500;
-/** In pixels: a press this near to a node is on it, and a finger that moves further drags. */
+/**
+ * A press within `REACH` pixels of a node's centre is on that node. A finger that moves more than
+ * `SLIP` pixels is dragging, not pressing.
+ */
 const REACH = 28;
 const SLIP = 10;
 
-/** Selects the node, and calls `open` with its place in the window. Returns a function to stop. */
+/**
+ * On each of those gestures, selects the node and calls `open` with its position in the window.
+ * Returns a function that stops listening.
+ */
 export function listenToNodeMenu(
   store: AppStore,
   stage: StageControls,
@@ -41,7 +50,8 @@ export function listenToNodeMenu(
   };
   on("contextmenu", (event) => {
     event.preventDefault();
-    // A long press and the menu key fire this event too, but not with the right button.
+    // Handle only the right button here. A long press and the menu key fire this event too, but
+    // have their own handlers below.
     if (event.button === 2) openNear(event);
   });
   on("keydown", (event) => {
@@ -49,12 +59,12 @@ export function listenToNodeMenu(
     event.preventDefault();
     openFor(store.getState().selected);
   });
-  // Safari on a phone fires no `contextmenu`.
+  // Detect a long press with a timer, because Safari on a phone fires no `contextmenu`.
   let held: { readonly at: Point; readonly timer: number } | undefined;
   const release = (): void => window.clearTimeout(held?.timer);
   const onLongPress = (at: PointerEvent): void => {
     openNear(at);
-    // The graph must not take the end of this press for a click.
+    // Cancel the press, so that the graph doesn't take its end for a click.
     if (hasOpened)
       host?.dispatchEvent(new PointerEvent("pointercancel", { pointerId: at.pointerId }));
   };

@@ -5,7 +5,7 @@ const nodesAppear = "Nodes appear here when the exporter reports them.";
 
 export const pictureText = {
   name: "Cluster graph",
-  /** Keys are between backticks. */
+  /** The hint about keys. What stands between backticks is shown as a key. */
   keys: "`arrows` select a node `P` pins `+` `−` zoom `0` shows all",
   selection: "Selection",
   selected: (node: string, status: string) => `${node} selected, ${status}`,
@@ -34,7 +34,9 @@ export const pictureText = {
     hindered: "cut off, or no majority",
     innerRing: "inner ring: voters",
     outerRing: "outer ring: learners",
-    /** Undefined if the names in the graph are whole. */
+    /**
+     * Says which prefix and suffix were cut from all names in the graph; undefined if nothing was.
+     */
     names(prefix: string, suffix: string): string | undefined {
       if (prefix === "" && suffix === "") return undefined;
       if (suffix === "") return `All names begin with ${prefix}`;

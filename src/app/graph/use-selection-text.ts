@@ -6,7 +6,10 @@ import { nodeStatusText } from "../../core/picture/scene/index.ts";
 import type { AppStore } from "../store/index.ts";
 import { pictureText } from "./picture.text.ts";
 
-/** Reads the node only once for each selection, because its changes are announced elsewhere. */
+/**
+ * Returns a sentence about the selected node. It is computed only when the selection changes,
+ * because changes of the node itself are announced elsewhere.
+ */
 export function useSelectionText(store: AppStore): string {
   const uuid = useStore(store, ({ selected }) => selected);
   return useMemo(() => {

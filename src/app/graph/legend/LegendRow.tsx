@@ -1,4 +1,7 @@
-/** The row below the graph: the kinds of message in view, what its rings mean, and all names. */
+/**
+ * The legend row below the graph. It explains the kinds of message in view, the rings of a large
+ * cluster, and what was cut from the names.
+ */
 import { useCallback, useId, useRef, useState, useSyncExternalStore } from "react";
 import { hasLearnerRing, shortNamesOf } from "../../../core/picture/scene/index.ts";
 import type { StageControls } from "../../store/index.ts";
@@ -55,7 +58,10 @@ function Entries({ stage }: { stage: StageControls }) {
   return <LegendSigns entries={entries} />;
 }
 
-/** In a small cluster learners stand among the others. */
+/**
+ * Says which ring holds the voters and which the learners. A small cluster has only one ring, and
+ * gets no such note.
+ */
 function Rings() {
   const hasRings = useAppStore(({ cluster }) => hasLearnerRing(cluster));
   if (!hasRings) return null;

@@ -1,4 +1,7 @@
-/** Entries of the legend, each with its sign: in the row below the graph, and in the full one. */
+/**
+ * Renders legend entries, each as a symbol with its text. The row below the graph and the full
+ * legend both use it.
+ */
 import { DataSourceMark, VoteMark } from "../../ui/controls/index.ts";
 import { KindName } from "../../ui/KindName.tsx";
 import { LookSwatch } from "../../ui/KindSwatch.tsx";

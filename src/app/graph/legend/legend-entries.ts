@@ -1,4 +1,7 @@
-/** What the legend explains, below the graph and in a shared image. The rarest comes first. */
+/**
+ * Chooses the entries of the legend, for the row below the graph and for a shared image. The rarest
+ * come first, because a narrow row drops its last entries.
+ */
 import { type Instant, displayText } from "../../../core/base/index.ts";
 import type { ReplayStep } from "../../../core/history/replay/index.ts";
 import { CIRCLE_LIMIT } from "../../../core/picture/layout/index.ts";
@@ -14,7 +17,7 @@ import type { AppState } from "../../store/index.ts";
 import { pictureText } from "../picture.text.ts";
 import { recentKinds } from "./legend-rows.ts";
 
-/** Each is 14 pixels high. */
+/** The symbols of the legend as SVG paths. Each is 14 pixels high. */
 export const SIGNS = {
   link: { width: 30, d: "M1 7h28" },
   reply: { width: 30, d: "M1 7h6m5 0h6m5 0h6m-8-5 8 5-8 5" },
@@ -45,7 +48,10 @@ function voteEntry(vote: Vote): LegendEntry {
   return { type: "vote", vote, text: VOTE_MARKS[vote ?? "unanswered"].text };
 }
 
-/** `kind` is the name of a look. */
+/**
+ * Builds the entry for a kind of message. `kind` is the name of its look, and `name` the text to
+ * show.
+ */
 function kindEntry(kind: string, name: string): LegendEntry {
   const vote = voteOfKind(kind);
   return vote === undefined
@@ -81,7 +87,10 @@ export function legendEntries(
   ].filter((entry) => entry !== false);
 }
 
-/** The same for all steps, so that the row stands still. A step labels its own losses. */
+/**
+ * Returns the entries for an election in slow motion. They cover all its steps, so that the row
+ * doesn't change from step to step.
+ */
 function electionEntries(steps: readonly ReplayStep[], lookOf: LookOf): readonly LegendEntry[] {
   const messages = steps.flatMap((step) => step.messages);
   const hasVotes =

@@ -1,4 +1,7 @@
-/** The kinds of message in the legend: all, or those in view. Replies follow requests. */
+/**
+ * Lists the kinds of message for the legend: all of them for the full legend, and those in view for
+ * the row below the graph.
+ */
 import { KNOWN_KINDS, isReply, requestKindOf } from "../../../core/stream/protocol/index.ts";
 import {
   type EventLog,
@@ -26,7 +29,10 @@ export interface KindCount {
 /** The most kinds that are listed, apart from those that the protocol reserves. */
 export const LEGEND_LIMIT = 200;
 
-/** In the order in which they were first seen: a row that moves is hard to click. */
+/**
+ * Lists the kinds with their counts, each reply after its request. They stay in the order in which
+ * they were first seen, because a row that moves is hard to click.
+ */
 export function legendRows({ kinds, traffic }: EventLog): readonly KindCount[] {
   const groups = new Map<string, KindCount[]>();
   for (let number = 0; number < kinds.size; number += 1) {
@@ -43,7 +49,10 @@ export function legendRows({ kinds, traffic }: EventLog): readonly KindCount[] {
 }
 
 interface RecentKinds {
-  /** Each look with the exporter's word for it. Without replies, in a fixed order. */
+  /**
+   * The name of each look in view, with the exporter's word for it. The order is fixed, and replies
+   * are not listed separately.
+   */
   readonly kinds: readonly (readonly [look: string, word: string])[];
   readonly hasReplies: boolean;
   readonly hasLost: boolean;
@@ -51,7 +60,10 @@ interface RecentKinds {
 
 const RECORDS_READ = 5_000;
 const ROUTINE = ["append-entries", "heartbeat"];
-/** A narrow row drops its end, so routine comes last. So do an exporter's earliest words. */
+/**
+ * The order of the kinds in the legend row. A narrow row drops its last entries, so routine traffic
+ * comes last. For the same reason, an exporter's own kinds are listed newest first.
+ */
 const ORDER = [
   ...new Set([
     "request-vote",
@@ -64,10 +76,10 @@ const ORDER = [
 ].toSorted((a, b) => ROUTINE.indexOf(a) - ROUTINE.indexOf(b));
 
 /**
- * The kinds of message in view: those that colour an arrow, and those that flew just now. Packets
- * come and go too fast for a legend, so a kind stays as long as a single message marks its arrow.
- * Once all arrows have faded or gone, only what still flies is left. `arrows` is undefined for a
- * picture that never has any.
+ * Returns the kinds of message in view: those that colour an arrow, and those that flew just now.
+ * Packets come and go too fast for a legend, so a kind stays listed for `EVENT_MS`. Once all arrows
+ * are grey or gone, only the kinds still in flight are listed. `arrows` is undefined for a picture
+ * that has no arrows at all.
  */
 export function recentKinds(
   eventLog: EventLog,

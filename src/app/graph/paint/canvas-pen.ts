@@ -124,7 +124,7 @@ function cssFont({ size, weight = 400 }: TextFont): string {
   return `${weight} ${size}px ${FONT}`;
 }
 
-/** The sequence paints the same icons in every frame, so each is parsed only once. */
+/** A cache of parsed SVG paths. The sequence view paints the same icons in every frame. */
 const paths = new Map<string, Path2D>();
 const MOST_PATHS = 500;
 
@@ -135,7 +135,7 @@ function parsedPath(d: string): Path2D {
   return path;
 }
 
-/** Rejects if the picture is too large for the browser. */
+/** Encodes a canvas as PNG. The promise is rejected if the picture is too large for the browser. */
 export async function canvasAsPng(canvas: HTMLCanvasElement): Promise<Blob> {
   const blob = await new Promise<Blob | null>((resolve) => canvas.toBlob(resolve, "image/png"));
   if (blob === null) throw new Error("Not enough memory for this image.");

@@ -24,7 +24,10 @@ const MANY_IN_MOTION = 60;
 const EDGE_WIDTHS = [1.25, 1] as const;
 const ARROW_ALPHA = { used: 1, lost: 0.8, unused: 0.3 } as const;
 
-/** Pass `isRough` while the layout or the camera moves, to trade detail for speed. */
+/**
+ * Draws the backdrop into a raster. Pass `isRough` while the layout or the camera moves, to trade
+ * detail for speed.
+ */
 export function drawBackdrop(
   raster: Raster,
   scene: Scene,
@@ -68,7 +71,10 @@ function strokesOn(raster: Raster, ratio: number): Strokes {
   };
 }
 
-/** Paints the nodes' rings, links, edges, arrows, timers, failing links, and a new leader's ring. */
+/**
+ * Paints all of a scene that consists of lines: the rings on which nodes lie, links, wires, arrows,
+ * timers, the lines of a split, failing links, and a new leader's ring.
+ */
 export function paintSceneLines(strokes: Strokes, scene: Scene, edges = paintEdges): void {
   const palette = PALETTES[scene.theme];
   for (const orbit of scene.orbits) strokes.ellipse(orbit, { stroke: palette.line, width: 1 });
@@ -133,7 +139,7 @@ function edgeColor({ theme, greyed }: Scene, level: number): string {
   return PALETTES[theme][greyed || level === EDGE_LEVEL.quiet ? "border" : "edge"];
 }
 
-/** A node that left shrinks until it is gone. */
+/** Draws the nodes that have just left the cluster. Each shrinks until it is gone. */
 function drawDepartures(raster: Raster, scene: Scene, cache: SpriteCache, ratio: number): void {
   const palette = PALETTES[scene.theme];
   for (const { x, y, age } of scene.departures) {

@@ -5,13 +5,16 @@ import { markTiles } from "./tiles.ts";
 export interface LinePen {
   /** Red, green and blue as a pixel without alpha. */
   readonly rgb: number;
-  /** 0 to 1. */
+  /** The opacity, from 0 to 1. */
   readonly alpha: number;
-  /** In pixels of the raster. */
+  /** The line's width, in pixels of the raster. */
   readonly width: number;
 }
 
-/** The colour multiplied with every alpha, for the pixels at a line's sides. */
+/**
+ * Returns a table of the colour premultiplied with each alpha from 0 to 255, for blending the
+ * pixels at a shape's edges. Tables are cached.
+ */
 export function alphaRampOf(rgb: number): Uint32Array {
   const known = ramps.get(rgb);
   if (known !== undefined) return known;
@@ -41,7 +44,8 @@ export function drawLine(
   const cut = clipped(raster, [x1, y1, x2, y2], pen.width);
   if (cut === undefined) return;
   const [ax, ay, bx, by] = cut;
-  // Sides end along the axis, so the corners of a steep line extend this far.
+  // How far the line's pixels can lie from its centre line. Its ends are cut along an axis, so a
+  // diagonal line extends further than half its width.
   const half = pen.width * Math.SQRT1_2 + 1;
   markLine(raster, cut, half);
   const { width, height } = raster;
@@ -71,10 +75,13 @@ export function drawLine(
   else strokeBroad(raster.pixels, path, pen);
 }
 
-/** Up to this width a line is two pixels wide. */
+/** Lines up to this width are drawn by `strokeThin`, which colours two pixels at each step. */
 const THIN = 1.5;
 
-/** A line along its longer axis; `main` and `side` are steps in the buffer. */
+/**
+ * A line described along its longer axis, so that one loop serves flat and steep lines. `main` and
+ * `side` are the steps in the pixel buffer along that axis and across it.
+ */
 interface MajorAxisLine {
   readonly from: number;
   readonly fromSide: number;
@@ -86,7 +93,9 @@ interface MajorAxisLine {
   readonly side: number;
 }
 
-/** Each step colours two pixels, the nearer one more (Wu, 1991). */
+/**
+ * Draws a thin smooth line. Each step colours two pixels, the nearer one more strongly (Wu, 1991).
+ */
 function strokeThin(pixels: Uint32Array, path: MajorAxisLine, pen: LinePen): void {
   const { length, breadth, main, side } = path;
   const { begin, end, beginSide, slope } = forwards(path);
@@ -124,7 +133,7 @@ function forwards({ from, fromSide, to, toSide }: MajorAxisLine): {
   };
 }
 
-/** Colours each pixel by the share that the line covers. */
+/** Draws a wide line, colouring each pixel by how much of it the line covers. */
 function strokeBroad(pixels: Uint32Array, path: MajorAxisLine, pen: LinePen): void {
   const { length, breadth, main, side } = path;
   const { begin, end, beginSide, slope } = forwards(path);
@@ -171,8 +180,9 @@ export function drawHairline(
 }
 
 /**
- * Draws from end to end, both inside the raster. Unlike Bresenham's algorithm the loop has no
- * branch: a processor mispredicts half of them, each at the cost of five pixels.
+ * Draws a line of single pixels between two points inside the raster. Unlike Bresenham's algorithm,
+ * the loop has no branch: a processor would mispredict half of them, each at the cost of five
+ * pixels.
  */
 function walk(
   pixels: Uint32Array,
@@ -191,7 +201,8 @@ function walk(
   const length = isFlat ? across : down;
   const main = isFlat ? stepX : stepY;
   const side = isFlat ? stepY : stepX;
-  // The rise in steps of 1/65,536, rounded down so that it never passes the end.
+  // The slope as a fixed-point number, in 1/65,536. It is rounded down, so that the line never
+  // passes its end.
   const rise = length === 0 ? 0 : (((isFlat ? down : across) / length) * 65_536) | 0;
   let at = ay * width + ax;
   let risen = 32_768;
@@ -215,7 +226,7 @@ export function drawEllipse(
   radiusY: number,
   pen: LinePen,
 ): void {
-  // No side is further than a tenth of a pixel from the curve.
+  // Use enough sides that none is further than a tenth of a pixel from the curve.
   const sides = Math.min(180, Math.max(16, Math.ceil(7 * Math.sqrt(Math.max(radiusX, radiusY)))));
   for (let i = 0; i < sides; i++) {
     const a = (i / sides) * 2 * Math.PI;
@@ -246,12 +257,15 @@ function clipped(raster: Raster, [x1, y1, x2, y2]: LineEnds, margin: number): Li
     } else if (towards < 0) enter = Math.max(enter, clearance / towards);
     else leave = Math.min(leave, clearance / towards);
   }
-  // Also false for NaN.
+  // The comparison is negated so that a line with NaN coordinates is rejected too.
   if (!(enter <= leave)) return undefined;
   return [x1 + enter * dx, y1 + enter * dy, x1 + leave * dx, y1 + leave * dy];
 }
 
-/** Marks the tiles along a line, piece by piece: its bounding box would cover most of them. */
+/**
+ * Marks the tiles that a line touches. It goes piece by piece, because the bounding box of a long
+ * diagonal line would cover most tiles.
+ */
 function markLine(raster: Raster, [ax, ay, bx, by]: LineEnds, half: number): void {
   if (raster.tiles.all) return;
   const pieces = Math.max(1, Math.ceil(Math.hypot(bx - ax, by - ay) / 48));

@@ -1,4 +1,7 @@
-/** Puts sprites on the raster: nodes, packets, and on top the names and important nodes. */
+/**
+ * Draws the parts of a scene that are sprites (small cached images) into the raster: nodes,
+ * packets, and on top of them labels and important nodes.
+ */
 import {
   DIRECTIONS,
   MANY_PACKETS,
@@ -12,7 +15,7 @@ import { DETAIL } from "./packet-glyph.ts";
 import { type Raster, type Sprite, blit } from "./raster.ts";
 import type { SpriteCache } from "./sprite-cache.ts";
 
-/** With more nodes than this, all tiles count as changed. */
+/** With more nodes than this, the whole raster is marked as changed instead of single tiles. */
 const MANY_NODES = 400;
 const FOREMOST_RADIUS = 10;
 const FOREMOST_MOST = 16;
@@ -54,7 +57,10 @@ function isForemost({ nodes }: Scene, i: number): boolean {
   return isPicked || nodes.status[i] === LEADER;
 }
 
-/** Caches the glyphs of one scene by status, flags and radius. */
+/**
+ * Returns a function that gives a node's sprite. Within one scene it caches them by status, flags
+ * and radius.
+ */
 function glyphsOf(
   { nodes, greyed }: Scene,
   cache: SpriteCache,
@@ -62,7 +68,7 @@ function glyphsOf(
 ): (node: number, leastRadius: number) => Sprite {
   const known = new Map<number, Sprite>();
   return (node, leastRadius) => {
-    // Whole pixels, so that a zoom needs few sprites.
+    // Round to whole pixels, so that zooming needs few different sprites.
     const radius = Math.round(Math.max(leastRadius, nodes.radii[node] ?? 0));
     const status = nodes.status[node] ?? 0;
     const flags = (nodes.flags[node] ?? 0) & ~NODE_FLAG.labelAbove;
@@ -74,12 +80,15 @@ function glyphsOf(
   };
 }
 
-/** With more packets than this tails are short. */
+/** With more packets than this, their tails are drawn shorter. */
 const CROWD = 400;
-/** With more packets than this there are no tails while everything moves. */
+/** With more packets than this, they have no tails while the layout or the camera moves. */
 const MANY_IN_MOTION = 300;
 
-/** `isRough`: everything moves, and speed matters more than detail. */
+/**
+ * Draws the packets, with less detail the more there are. Pass `isRough` while the layout or the
+ * camera moves, to trade more detail for speed.
+ */
 export function drawPackets(
   raster: Raster,
   scene: Scene,
@@ -128,7 +137,7 @@ function drawAlike(
   const { packets } = scene;
   const { x, y, kind: kinds } = packets;
   const sprites: (Sprite | undefined)[] = [];
-  // This many packets touch nearly every tile.
+  // Mark the whole raster as changed, since this many packets touch nearly every tile.
   if (packets.count > MANY_PACKETS) raster.tiles.all = true;
   for (let i = 0; i < packets.count; i++) {
     const kind = kinds[i] ?? 0;

@@ -6,25 +6,32 @@ import { markTiles } from "./tiles.ts";
 
 /** Each row of pixels is sampled along this many lines. */
 const SAMPLES = 4;
-/** What one of them adds to a pixel that it covers. */
+/** The coverage that one sample line adds to a pixel; a fully covered pixel has 256. */
 const FULL = 256 / SAMPLES;
 /** Changed tiles are marked once for this many rows. */
 const BAND = 16;
 
-/** By pixel of the polygon's box: how much more it is covered than the one to its left. */
+/**
+ * For each pixel of the polygon's bounding box, its coverage minus that of the pixel to its left.
+ * Summing along a row gives the coverage.
+ */
 let changes = new Int16Array(0);
-/** By row of the box: its first and last change. */
+/** For each row of the bounding box, the first and last column that has an entry in `changes`. */
 let firsts = new Int32Array(0);
 let lasts = new Int32Array(0);
 
-/** `ratio`: pixels for each unit of the corners. Whole numbers are the middles of pixels. */
+/**
+ * Fills a polygon. `ratio` is the number of raster pixels per unit of the corners. Whole
+ * coordinates are the centres of pixels.
+ */
 export function fillPolygon(
   raster: Raster,
   corners: readonly Point[],
   ratio: number,
   { rgb, alpha }: { readonly rgb: number; readonly alpha: number },
 ): void {
-  // Plain loops without arrays: each dash of an arrow is a polygon, in each frame of a drag.
+  // Find the bounding box with a plain loop that allocates nothing. This is hot: each dash of an
+  // arrow is a polygon, in each frame of a drag.
   let minX = Infinity;
   let minY = Infinity;
   let maxX = -Infinity;
@@ -39,7 +46,7 @@ export function fillPolygon(
   const top = Math.max(0, Math.floor(minY * ratio + 0.5));
   const width = Math.min(raster.width, Math.ceil(maxX * ratio + 0.5)) - left;
   const height = Math.min(raster.height, Math.ceil(maxY * ratio + 0.5)) - top;
-  // Written so that NaN is refused, too.
+  // The test is negated so that a polygon with NaN coordinates is rejected too.
   if (!(width > 0 && height > 0)) return;
   const stride = width + 2;
   if (changes.length < stride * height) changes = new Int16Array(stride * height);
@@ -96,11 +103,11 @@ function blendRows(
   }
 }
 
-/** `y1` and `y2` count sample lines. */
+/** Adds one side of the polygon to `changes`. `y1` and `y2` are in sample lines, not pixels. */
 function addSide(x1: number, y1: number, x2: number, y2: number, width: number, height: number) {
   const sign = y2 > y1 ? 1 : -1;
   const slope = (x2 - x1) / (y2 - y1);
-  // On a steep side one line in each row is enough, except at its ends.
+  // A nearly vertical side needs only one sample in each row of pixels, except at its ends.
   const isSteep = Math.abs(slope) * SAMPLES <= 1;
   const end = clamp(Math.round(Math.max(y1, y2)), 0, height * SAMPLES) | 0;
   let line = clamp(Math.round(Math.min(y1, y2)), 0, end) | 0;

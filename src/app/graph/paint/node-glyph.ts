@@ -13,14 +13,14 @@ export interface NodeGlyph {
   readonly status: NodeStatus;
   /** Bits of NODE_FLAG. */
   readonly flags: number;
-  /** In CSS pixels. */
+  /** The node's radius, in CSS pixels. */
   readonly radius: number;
   readonly palette: Palette;
   /** The picture is out of date, so it is drawn in grey. */
   readonly greyed: boolean;
 }
 
-/** Below this radius there is no room for badges. */
+/** A node with a smaller radius than this has no room for the eye or the pin icon. */
 const BADGE_RADIUS = 8;
 
 /** The distance from the middle to the outermost ring. */
@@ -53,7 +53,8 @@ export function paintGlyph(pen: Pen, { status, flags, radius, palette, greyed }:
   if (radius < BADGE_RADIUS) return;
   const ink = status === "leader" ? palette.background : color;
   if ((flags & NODE_FLAG.current) !== 0) {
-    // These two shapes already have a sign in their middle.
+    // Move the eye aside on inactive and unknown nodes, which already have a slash or a “?” in
+    // their middle.
     const isAside = status === "inactive" || status === "unknown";
     const hasWord = saysCurrentInside(status, radius);
     pen.group({ y: hasWord ? -radius * 0.24 : 0 }, () =>

@@ -13,7 +13,10 @@ import {
 } from "../../../core/picture/scene/index.ts";
 import { NODE_STATUSES, PALETTES, termColor } from "../../../core/picture/theme/index.ts";
 
-/** Its size is that of the room for it. */
+/**
+ * A label with its colours, ready to paint. Its width and height are those of the box reserved for
+ * it.
+ */
 export interface NodeLabel extends LabelTexts, Size, Pick<SceneLabel, "anchor"> {
   readonly color: string;
   readonly problemColor: string;
@@ -58,7 +61,7 @@ export function labelReach({ width, height, anchor, size }: NodeLabel): { x: num
 const estimatedWidth = (text: string, { size, weight }: TextFont): number =>
   textWidth(text, size, weight !== undefined);
 
-/** The text's top is at y = 0, its anchor at x = 0. */
+/** Paints a label with its top at y = 0 and its anchor at x = 0. */
 export function paintLabel(pen: Pen, label: NodeLabel, widthOf = estimatedWidth): void {
   const { name, term, size, anchor, plate } = label;
   let top = 0;
@@ -73,14 +76,14 @@ export function paintLabel(pen: Pen, label: NodeLabel, widthOf = estimatedWidth)
   const chip = term === undefined ? undefined : { ...termChip(term, size), color: termColor(term) };
   const beside = chip !== undefined && label.isTermBeside === true ? chip.gap + chip.width : 0;
   const bold = { size, weight: 600, color: label.color };
-  // The name stays next to its node, and the chip goes on its far side.
+  // The name stays next to its node, and the term's box goes on the far side of the name.
   write(name, anchor === "middle" ? -beside / 2 : 0, bold);
   write(label.problem, 0, { size: detailSizeOf(size), color: label.problemColor });
   write(label.detail, 0, { size: detailSizeOf(size), color: label.detailColor });
   if (chip === undefined) return;
   const { width, height } = chip;
   const line = beside === 0 ? width : widthOf(name, bold) + beside;
-  // Half pixels keep its outline sharp.
+  // Offset the term's box by half a pixel, which keeps its edges sharp.
   const x = Math.round(anchor === "end" ? -line : line * (1 + LEFT[anchor]) - width) - 0.5;
   const y = beside === 0 ? top + 2.5 : 0.5;
   pen.rect({ x, y, width, height }, chip.color, 1, 4);

@@ -14,24 +14,35 @@ import { canvasPen } from "./canvas-pen.ts";
 
 const FULL_CIRCLE = 2 * Math.PI;
 
-/** `less` for many packets, `least` while everything moves. */
+/**
+ * The levels of detail of a packet. `less` is for many packets, and `least` for many while the
+ * layout or the camera moves.
+ */
 export const DETAIL = { least: 0, less: 1, full: 2 } as const;
 export type PacketDetail = (typeof DETAIL)[keyof typeof DETAIL];
-/** The length of the tail by detail, in halves of the packet's width. */
+/**
+ * The length of a packet's tail at each level of detail, as a multiple of half the packet's width.
+ */
 const TAILS = [0, 2, 4] as const;
-/** A larger packet flies along an arrow, which shows its direction. */
+/** Packets larger than this have no tail. They fly along an arrow, which shows their direction. */
 const LARGEST_WITH_TAIL = 5.25;
 
 function tailLength(size: number, detail: PacketDetail): number {
   return size > LARGEST_WITH_TAIL ? 0 : size * TAILS[detail];
 }
 
-/** `size` is half the packet's width, in CSS pixels. */
+/**
+ * How far a packet with its tail extends from its centre. `size` is half the packet's width, in CSS
+ * pixels.
+ */
 export function packetReach(size: number, detail: PacketDetail): number {
   return Math.max(size, tailLength(size, detail)) + size + 2;
 }
 
-/** The packet without its tail. A border keeps a filled packet apart from what is below it. */
+/**
+ * Paints a packet without its tail. With `hasBorder`, a filled packet gets an outline that sets it
+ * off from what is below.
+ */
 export function paintPacket(pen: Pen, look: PacketLook, hasBorder: boolean): void {
   const { kind, direction, theme, size } = look;
   const vote = voteOfKind(kind);
@@ -52,7 +63,10 @@ export function paintPacket(pen: Pen, look: PacketLook, hasBorder: boolean): voi
   pen.path(outline, { fill: color[theme] });
 }
 
-/** The reach of a cross, in halves of the packet's width. */
+/**
+ * How far the cross over a lost packet extends from its centre, as a multiple of half the packet's
+ * width.
+ */
 export const CROSS = 1.6;
 
 /** Crosses out a message that was lost. */
@@ -63,7 +77,10 @@ export function paintCross(pen: Pen, theme: ThemeName, size: number): void {
 /** Half the width of a speck, chosen to cover whole pixels. */
 export const SPECK = 1.5;
 
-/** A square of three pixels, for so many packets that only their colours can be told apart. */
+/**
+ * Paints a packet as a speck, a square of three pixels. That is for so many packets that only their
+ * colours can be told apart.
+ */
 export function paintSpeck(pen: Pen, kind: string, theme: ThemeName): void {
   const { hollow, color } = kindStyle(kind);
   const square = (half: number) => ({ x: -half, y: -half, width: 2 * half, height: 2 * half });
@@ -75,11 +92,13 @@ interface PacketLook {
   readonly kind: string;
   readonly direction: number;
   readonly theme: ThemeName;
-  /** Half its width. */
+  /** Half the packet's width. */
   readonly size: number;
 }
 
-/** The packet with its tail, which only a canvas has. */
+/**
+ * Draws a packet with its tail. The tail is a gradient, so this needs a canvas instead of a `Pen`.
+ */
 export function drawPacket(
   context: CanvasRenderingContext2D,
   { kind, direction, theme, size }: PacketLook,
@@ -131,7 +150,7 @@ function drawTail(
   context.globalAlpha = 1;
 }
 
-/** The nearest size whose sides fall between pixels, so that none is half covered. */
+/** Adjusts a square packet's size so that its sides fall between pixels and look sharp. */
 function snappedSquare(size: number): number {
   const share = 0.86;
   return Math.max(0.5, Math.round(size * share - 0.5) + 0.5) / share;

@@ -11,7 +11,7 @@ export interface Raster {
   readonly pixels: Uint32Array;
   /** The tiles that changed since the raster was last shown. */
   readonly tiles: Tiles;
-  /** Called for every sprite. */
+  /** A listener for every sprite that is drawn, so that its pixels can be restored later. */
   readonly log: BlitListener;
 }
 
@@ -25,10 +25,10 @@ const IGNORE_BLITS: BlitListener = { add: () => undefined };
 export interface Sprite {
   readonly count: number;
   readonly opaque: number;
-  /** Offsets from the sprite's middle. */
+  /** Each pixel's offset from the sprite's centre. */
   readonly dx: Int16Array;
   readonly dy: Int16Array;
-  /** Premultiplied with alpha. */
+  /** Each pixel's colour, premultiplied with its alpha. */
   readonly color: Uint32Array;
   readonly alpha: Uint8Array;
   readonly left: number;
@@ -39,14 +39,20 @@ export interface Sprite {
   layout: SpriteLayout;
 }
 
-/** Offsets are `dy * width + dx`. */
+/**
+ * A sprite's pixels, prepared for fast drawing into a raster of one width. Each offset is an index
+ * relative to the sprite's centre: `dy * width + dx`.
+ */
 interface SpriteLayout {
   readonly width: number;
   /** Offset and colour of each opaque pixel. */
   readonly opaque: Int32Array;
-  /** For each other pixel: offset, colour, and the share of the pixel below, in 256ths. */
+  /**
+   * Three numbers for each translucent pixel: its offset, its colour, and how much of the pixel
+   * below shows through, in 256ths.
+   */
   readonly clear: Int32Array;
-  /** Offset and length of each row, gaps included. */
+  /** The offset and length of each row of the sprite, including any gaps in it. */
   readonly rows: Int32Array;
 }
 
@@ -75,7 +81,7 @@ export function pixelOf(hex: string): number {
   return ((0xff << 24) | (blue << 16) | (green << 8) | red) >>> 0;
 }
 
-/** Mixes two opaque pixels; `share` is that of `color`. */
+/** Mixes two opaque pixels. `share` is the weight of `color`, from 0 to 1. */
 export function mixPixels(color: number, under: number, share: number): number {
   const part = (shift: number): number => {
     const a = (color >>> shift) & 0xff;
@@ -101,7 +107,7 @@ export function blit(raster: Raster, sprite: Sprite, atX: number, atY: number): 
   const right = x + sprite.right;
   const top = y + sprite.top;
   const bottom = y + sprite.bottom;
-  // Written so that NaN is refused, too.
+  // Skip a sprite that lies outside the raster. The test is negated so that NaN is skipped too.
   if (!(right >= 0 && bottom >= 0 && left < width && top < height)) return;
   if (!raster.tiles.all) markTiles(raster.tiles, left, top, right, bottom);
   raster.log.add(sprite, x, y);
@@ -145,7 +151,7 @@ function layOut(sprite: Sprite, width: number): SpriteLayout {
   const { count, opaque, dx, dy, color, alpha, top, bottom } = sprite;
   const solid = new Int32Array(opaque * 2);
   const clear = new Int32Array((count - opaque) * 3);
-  // By row: its first pixel, and the one behind its last.
+  // For each row of the sprite, the x of its first pixel and the x just after its last.
   const begins = new Int32Array(bottom - top + 1);
   const ends = new Int32Array(bottom - top + 1);
   for (let i = 0; i < count; i++) {

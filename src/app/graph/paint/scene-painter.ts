@@ -33,7 +33,7 @@ import {
 const CALL_COST_TILES = 40;
 /** Above this share of changed tiles one large copy is faster. */
 const FULL_REDRAW_SHARE = 0.85;
-/** Up to this length a loop is faster than `fill`. */
+/** Up to this many pixels in a row, a loop is faster than `fill`. */
 const SHORT_RUN_PX = 128;
 
 export class ScenePainter {
@@ -46,13 +46,16 @@ export class ScenePainter {
   /** Sprites drawn on the frame above the backdrop. */
   #log = new BlitLog();
   #lastTiles: Tiles = createTiles(1, 1);
-  /** The tiles that the backdrop covers. */
+  /** The tiles in which something of the backdrop is drawn. */
   #groundTiles: Tiles = createTiles(1, 1);
   #isBackdropCurrent = false;
   #sprites: { readonly key: string; readonly cache: SpriteCache } | undefined;
   /** Nothing was painted since the size changed, so the next scene is painted whole. */
   isBlank = true;
-  /** The last scene was moving and has less detail. Paint it again once it rests. */
+  /**
+   * The last scene was moving, and was painted with less detail. The caller should paint it again
+   * once it rests.
+   */
   isRough = false;
   #wasBackdropChanged = false;
 
@@ -62,7 +65,10 @@ export class ScenePainter {
     this.#context = canvas.getContext("2d", { alpha: false, willReadFrequently: true });
   }
 
-  /** Sizes are in CSS pixels; `pixelRatio` is device pixels per CSS pixel. */
+  /**
+   * Resizes the canvas and its buffers. Sizes are in CSS pixels; `pixelRatio` is device pixels per
+   * CSS pixel.
+   */
   resize(width: number, height: number, pixelRatio: number): void {
     this.#ratio = pixelRatio;
     const across = Math.max(1, Math.round(width * pixelRatio));
@@ -87,7 +93,8 @@ export class ScenePainter {
     const y = Math.floor(top * this.#ratio);
     const across = Math.ceil(right * this.#ratio) - x;
     const down = Math.ceil(bottom * this.#ratio) - y;
-    // Even the same size would make the browser allocate the canvas again.
+    // Set the size only if it differs, because any assignment makes the browser allocate the canvas
+    // again.
     if (to.width !== across || to.height !== down) {
       to.width = across;
       to.height = down;
@@ -100,12 +107,18 @@ export class ScenePainter {
     });
   }
 
-  /** Nothing moves any more, so the next change is painted in full detail. */
+  /**
+   * Tells the painter that nothing moves any more, so that the next change is painted in full
+   * detail.
+   */
   rest(): void {
     this.#wasBackdropChanged = false;
   }
 
-  /** Paints the scene. Pass `withoutPackets` when the flight layer displays the packets. */
+  /**
+   * Paints the scene. Pass `withoutPackets` if the packets are shown as animated elements over the
+   * canvas (`stage/flight-layer.ts`).
+   */
   paint(scene: Scene, backdropChanged: boolean, withoutPackets = false): void {
     const frame = this.#frame;
     const cache = this.#cacheFor(scene);
@@ -136,7 +149,7 @@ export class ScenePainter {
     this.isBlank = false;
   }
 
-  /** Each theme and pixel ratio has its own sprites. */
+  /** Returns the sprite cache, and starts a new one if the theme or the pixel ratio has changed. */
   #cacheFor({ theme }: Scene): SpriteCache {
     const key = `${theme} ${this.#ratio}`;
     if (this.#sprites?.key !== key) {
@@ -196,12 +209,13 @@ export class ScenePainter {
   }
 }
 
-/** Above this many sprites, restoring whole tiles is just as fast. */
+/** The most sprites that `BlitLog` records. With more, restoring whole tiles is just as fast. */
 const MOST_LOGGED = 6_000;
 
 /**
- * Logs the sprites drawn since the raster was clean, so that exactly their pixels can be restored:
- * a thousand packets cover a tenth of the tiles that they touch.
+ * Records the sprites drawn over the backdrop, so that exactly their pixels can be restored. That
+ * is faster than restoring tiles: a thousand packets cover only a tenth of the area of the tiles
+ * that they touch.
  */
 class BlitLog implements BlitListener {
   readonly #sprites: Sprite[] = [];
@@ -210,7 +224,7 @@ class BlitLog implements BlitListener {
   #count = 0;
   isComplete = false;
 
-  /** Starts a new log; the raster is clean. */
+  /** Starts a new log. Call it when the raster shows only the backdrop. */
   begin(): void {
     this.#count = 0;
     this.isComplete = true;

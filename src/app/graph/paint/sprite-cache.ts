@@ -20,8 +20,9 @@ const LABELS = 1_000;
 const PACKETS = 4_000;
 const KINDS = 4_096;
 /**
- * The limit for the visible area of all sprites of one sort, in CSS pixels. A pixel takes up to 21
- * bytes, and new names and terms keep coming while the page is open. One picture needs less.
+ * The limit for the total area of each sort of sprite (nodes, labels, packets), in square CSS
+ * pixels. It bounds memory: a pixel takes up to 21 bytes, and new names and terms keep coming while
+ * the page is open. One picture needs less than this.
  */
 const AREA = 1_000_000;
 
@@ -40,7 +41,8 @@ export function createSpriteCache(theme: ThemeName, pixelRatio: number) {
     const known = kindNumbers.get(kind);
     if (known !== undefined) return known;
     if (kindNumbers.size >= KINDS) {
-      // Numbers start again at 0, so the cached sprites would be those of other kinds.
+      // Too many kinds: number them from 0 again. The cached packets go too, because their keys
+      // would now mean other kinds.
       kindNumbers.clear();
       packets.clear();
     }
@@ -72,12 +74,15 @@ export function createSpriteCache(theme: ThemeName, pixelRatio: number) {
           paint(canvasPen(context)),
         ),
       ),
-    /** Crosses out a packet of that size. */
+    /** Returns the cross that is drawn over a lost packet of this size. */
     cross: (size: number): Sprite =>
       crosses.get(size, () =>
         square(size * CROSS + 2, (context) => paintCross(canvasPen(context), theme, size)),
       ),
-    /** Takes the kind's name, because its number differs by timeline. Size 0 gives a speck. */
+    /**
+     * Returns a packet's sprite; size 0 gives a speck. It takes the kind's name, because the kind's
+     * id differs between event logs.
+     */
     packet(kind: string, size: number, detail: PacketDetail, direction: number): Sprite {
       const key =
         ((numberOf(kind) * 64 + Math.round(size * 4)) * 4 + detail) * DIRECTIONS + direction;
@@ -129,7 +134,7 @@ type DrawSprite = (context: CanvasRenderingContext2D) => void;
 const FAINTEST_PIXEL = 10 * 2 ** 24;
 const OPAQUE_PIXEL = 255 * 2 ** 24;
 
-/** Keeps the visible pixels of what `draw` paints within `reach` of (0, 0), in CSS pixels. */
+/** Makes a sprite of what `draw` paints within `reach` CSS pixels of (0, 0). */
 function makeSprite(
   canvas: HTMLCanvasElement,
   reach: { readonly x: number; readonly y: number },
@@ -149,7 +154,10 @@ function makeSprite(
   return spriteOf(new Uint32Array(data.buffer), canvas.width, middleX, middleY);
 }
 
-/** Plain loops: the first picture needs a dozen sprites before the JIT has warmed up. */
+/**
+ * Collects the visible pixels of an image into a sprite. It uses plain loops, because the page
+ * needs a dozen sprites at startup, before the JIT has warmed up.
+ */
 function spriteOf(pixels: Uint32Array, width: number, middleX: number, middleY: number): Sprite {
   let opaque = 0;
   let count = 0;

@@ -21,7 +21,7 @@ export function unmarkAll(tiles: Tiles): void {
   tiles.marked.fill(0);
 }
 
-/** The tiles must have the same size. */
+/** Copies the marks from one grid of tiles to another of the same size. */
 export function copyTiles(from: Tiles, to: Tiles): void {
   to.all = from.all;
   to.marked.set(from.marked);
@@ -51,7 +51,10 @@ export function markTiles(
   }
 }
 
-/** Calls `run`, in pixels, for each row of tiles marked in either, with gaps up to `gap` tiles. */
+/**
+ * Calls `run` for each horizontal run of tiles that are marked in `a` or `b`, with its rectangle in
+ * pixels. A run may include gaps of up to `gap` unmarked tiles.
+ */
 export function eachRun(
   a: Tiles,
   b: Tiles,
@@ -76,8 +79,8 @@ export function eachRun(
 }
 
 /**
- * Calls `block` for blocks that cover all tiles marked in either. Runs below each other are joined
- * while that adds at most `gap` unmarked tiles.
+ * Calls `block` with rectangles, in pixels, that together cover all tiles marked in `a` or `b`.
+ * Runs below each other are joined as long as that adds at most `gap` unmarked tiles.
  */
 export function eachBlock(
   a: Tiles,
@@ -113,7 +116,7 @@ export function eachBlock(
   flush();
 }
 
-/** The share of tiles marked in either, 0 to 1. */
+/** The fraction of the tiles that are marked in `a` or `b`. */
 export function markedShare(a: Tiles, b: Tiles): number {
   if (a.all || b.all) return 1;
   let marked = 0;
@@ -121,7 +124,10 @@ export function markedShare(a: Tiles, b: Tiles): number {
   return a.marked.length === 0 ? 0 : marked / a.marked.length;
 }
 
-/** The first row of pixels with a mark in either, and the row after the last. */
+/**
+ * Returns the first row of pixels that lies in a tile marked in `a` or `b`, and the row after the
+ * last such one.
+ */
 export function markedRows(a: Tiles, b: Tiles): readonly [number, number] {
   if (a.all || b.all) return [0, a.rows * TILE];
   const isMarked = (at: number): boolean => a.marked[at] === 1 || b.marked[at] === 1;

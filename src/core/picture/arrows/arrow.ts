@@ -7,25 +7,27 @@ export interface ArrowLook {
   /** The message kind that determines the arrow's colour. */
   readonly kind: string;
   readonly width: number;
-  /** Dashed, with an open head. */
+  /** A reply's arrow is dashed, and has an open head. */
   readonly isReply: boolean;
   /** An `unused` arrow is grey. A `lost` one is grey too, and ends in a cross. */
   readonly state: "used" | "unused" | "lost";
 }
 
 export interface Arrow extends ArrowLook {
-  /** Indexes of nodes. */
+  /** The indexes of the sending and the receiving node. */
   readonly from: number;
   readonly to: number;
   readonly curve: Curve;
 }
 
 const DASH = { drawn: 7, gap: 5 };
-/** A curve is drawn as straight pieces of this length. */
+/**
+ * A curve is drawn as straight pieces of this many pixels. Loops need shorter ones to look round.
+ */
 const PIECE = { curve: 20, loop: 4 };
-/** A curve with more of a bow needs the pieces of a loop. */
+/** A curve whose `bow` is greater than this is drawn with the short pieces of a loop. */
 const FLAT = 0.1;
-/** From the end of a lost arrow to the middle of its cross. */
+/** The distance from the end of a lost arrow to the middle of its cross, in pixels. */
 const BEFORE_CROSS = 14;
 
 /** Returns the arrow's polygons. `scale` is 1 for large nodes, and less for small ones. */
@@ -51,7 +53,7 @@ export function arrowPolygons(
     const shaft = ribbon(curve, start, end - (head * 0.8) / length, width);
     return [shaft, [tip, at(head, head * 0.45), at(head, -head * 0.45)]];
   }
-  // Each barb is at 30° to the shaft.
+  // A reply's open head consists of two barbs, each at 30° to the shaft.
   const barb = 0.7 + width * 0.7;
   const barbAt = (side: number): Point[] => [
     at(head, side * head * 0.58),

@@ -1,4 +1,7 @@
-/** Finds places for plates, where they cover no node, name or other plate, and few arrows. */
+/**
+ * Finds free places in the graph for plates, which are small drawings such as an arrow's label or a
+ * vote tally. A plate covers no node, name or other plate, and as few arrows as possible.
+ */
 import type { Point } from "../../base/index.ts";
 import type { VoteOutcome } from "../../history/replay/index.ts";
 import { isFree, nameSizeFor } from "../labels/index.ts";
@@ -13,7 +16,7 @@ export interface PlacedPlate extends Plate, Point {
   readonly box: Box;
 }
 
-/** What is in the picture before any plate. */
+/** The parts of the scene that the board needs in order to place and colour plates. */
 interface Ground {
   readonly theme: ThemeName;
   readonly greyed: boolean;
@@ -25,11 +28,16 @@ interface Ground {
 
 interface Wish {
   readonly size: number;
-  /** Gives the colour; by default the arrow's. */
+  /** The kind of message whose colour the label has; by default that of the first arrow. */
   readonly kind?: string;
-  /** The plate may cover other arrows, where they don't pass through its middle. */
+  /**
+   * The label matters so much that it may cover other arrows, unless they pass through its middle.
+   */
   readonly isNeeded?: boolean;
-  /** Its mark stands for the plate on an arrow that is too short. */
+  /**
+   * The vote that the label states. If the arrow is too short for the text, only the vote's mark is
+   * drawn.
+   */
   readonly vote?: VoteOutcome | undefined;
 }
 
@@ -41,9 +49,12 @@ const SEARCH_STEP = 10;
 const FURTHEST = 600;
 /** The length of an arrow's head, in font sizes. */
 const HEAD = 0.8;
-/** Kept free around a plate. */
+/** The space that is kept free around a plate, in pixels. */
 const MARGIN = 3;
-/** Nodes that are smaller than this lie in a crowd, where a plate can't avoid them all. */
+/**
+ * Plates may cover nodes that are smaller than this. Such nodes stand in a crowd, where a plate
+ * can't avoid them all.
+ */
 const CROWDED_REACH = 8;
 
 export function arrowColor(
@@ -68,7 +79,7 @@ export class Board {
   readonly #taken: { readonly box: Box }[];
   #nodes: readonly number[] | undefined;
 
-  /** Begins with the crosses of lost arrows. */
+  /** A new board already holds the crosses of lost arrows, so that no label covers them. */
   constructor(ground: Ground, free: LayoutBounds, taken: readonly { readonly box: Box }[]) {
     const { nodes, arrows, theme, greyed } = ground;
     this.ground = ground;
@@ -102,7 +113,9 @@ export class Board {
     );
   }
 
-  /** The free place nearest to a point. */
+  /**
+   * Returns the free place for a plate that is nearest to a point, or undefined if there is none.
+   */
   nearest(plate: Plate, to: Point, curves: readonly Curve[]): Point | undefined {
     for (let away = SEARCH_STEP; away <= FURTHEST; away += Math.max(SEARCH_STEP, away / 10)) {
       for (let turn = 0; turn < 1; turn += 1 / 32) {
@@ -116,13 +129,16 @@ export class Board {
     return undefined;
   }
 
-  /** Returns inks in decreasing font sizes, to try until one fits. */
+  /** Returns text styles in decreasing font sizes, to try until a plate fits. */
   inks(color: string, largest: number): readonly Ink[] {
     const sizes = [1, 0.82, 0.64].map((by) => Math.max(SMALLEST_FONT, Math.round(largest * by)));
     return [...new Set(sizes)].map((size) => ({ theme: this.ground.theme, color, size }));
   }
 
-  /** Writes on the best of the arrows, and returns it. Without room on any, nothing is written. */
+  /**
+   * Puts a label on the first of the arrows that has room, and returns that arrow. If none has
+   * room, it adds nothing and returns undefined.
+   */
   label(
     arrows: readonly Arrow[],
     plateOf: (ink: Ink) => Plate,
@@ -145,7 +161,10 @@ export class Board {
     return undefined;
   }
 
-  /** Puts the plate where it leaves the arrow's head free. `covered`: the arrows it may lie over. */
+  /**
+   * Looks along the arrow for a free place that leaves its head visible, and puts the plate there.
+   * `covered` says which other arrows the plate may lie over. Returns whether it found a place.
+   */
   #slideAlong(arrow: Arrow, plate: Plate, covered: "none" | "opposite" | "any"): boolean {
     const others = this.ground.arrows.filter(
       ({ state, curve }) => state !== "unused" && curve !== arrow.curve,
@@ -172,7 +191,10 @@ export class Board {
   }
 }
 
-/** A plate is centred on its arrow. It would hide a loop, so it touches that from outside. */
+/**
+ * Returns the centre of a plate at a fraction of its arrow's length. A plate would hide a loop, so
+ * there it is moved to the outside.
+ */
 function spotOn({ curve, state }: Arrow, { width, height }: Plate, share: number): Point {
   const along = state === "lost" ? share * LOST_AT : share;
   const { x, y } = pointOn(curve, along);

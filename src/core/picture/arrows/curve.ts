@@ -3,15 +3,23 @@ import type { Point } from "../../base/index.ts";
 import type { Box } from "../layout/index.ts";
 
 export interface Curve extends Point {
-  /** From start to end. A loop lies around `x` and `y`, and `spanX` is its radius. */
+  /**
+   * The vector from the curve's start to its end. For a loop, `x` and `y` are the centre and
+   * `spanX` is the radius.
+   */
   readonly spanX: number;
   readonly spanY: number;
-  /** How far its middle lies to the right, as a share of its length. */
+  /**
+   * How far the curve's middle lies to the right of the straight line, as a fraction of its length.
+   */
   readonly bow: number;
   readonly isLoop: boolean;
 }
 
-/** `share` is 0 at the start and 1 at the end. A loop runs clockwise from its lowest point. */
+/**
+ * Returns a point on the curve; `share` is 0 at the start and 1 at the end. A loop runs clockwise
+ * from its lowest point.
+ */
 export function pointOn({ x, y, spanX, spanY, bow, isLoop }: Curve, share: number): Point {
   if (isLoop) {
     const angle = share * 2 * Math.PI;
@@ -21,7 +29,7 @@ export function pointOn({ x, y, spanX, spanY, bow, isLoop }: Curve, share: numbe
   return { x: x + spanX * share - spanY * aside, y: y + spanY * share + spanX * aside };
 }
 
-/** The direction at that point, with a length of 1. */
+/** Returns the curve's direction at a fraction of its length, as a unit vector. */
 export function headingOn(curve: Curve, share: number): Point {
   const from = pointOn(curve, share - 0.01);
   const to = pointOn(curve, share + 0.01);
@@ -40,7 +48,7 @@ export function lengthOf({ spanX, spanY, bow, isLoop }: Curve): number {
 /** The sampling step, which is smaller than the height of any text. */
 const STEP = 12;
 
-/** The curve passes through the box, or within `margin` of it. */
+/** Whether the curve passes through the box, or within `margin` of it. */
 export function touches(curve: Curve, { left, top, right, bottom }: Box, margin: number): boolean {
   const length = lengthOf(curve);
   for (let along = 0; ;) {

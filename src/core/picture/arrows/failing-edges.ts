@@ -4,15 +4,20 @@
  */
 import type { EventLog } from "../../stream/event-log/index.ts";
 
-/** So many late failures in a row make an edge a failing one, until this time after the last. */
+/**
+ * An edge counts as failing after `count` messages in a row were reported as sent and then as
+ * failed. It stays so for `ms` after the last failure.
+ */
 const FAILING = { count: 2, ms: 5_000 };
 
 interface LateFailures {
   readonly count: number;
   readonly at: number;
-  /** A message that hasn't failed within this time has arrived. */
+  /**
+   * How long to wait for a report of failure. A message that has none by then counts as delivered.
+   */
   readonly waitMs: number;
-  /** When the first message since then was sent. */
+  /** When the first message after the last failure was sent. */
   sentAt?: number;
 }
 

@@ -1,4 +1,7 @@
-/** What is written on the graph besides names: pills, words, tallies, and the crosses of losses. */
+/**
+ * Builds plates, the small drawings on the graph besides names: plain words, pills (words in a
+ * rounded box), vote marks, and the crosses of lost messages.
+ */
 import { type Size, displayText } from "../../base/index.ts";
 import type { VoteOutcome } from "../../history/replay/index.ts";
 import { textWidth } from "../labels/index.ts";
@@ -11,7 +14,7 @@ export interface Plate extends Size {
   readonly text: string;
   /** A cache key: plates that look the same share it. */
   readonly key: string;
-  /** Paints it around (0, 0). */
+  /** Paints the plate, centred on (0, 0). */
   readonly paint: (pen: Pen) => void;
 }
 
@@ -23,7 +26,9 @@ export interface Ink {
 }
 
 const MOST_LETTERS = 28;
-/** From the middle of a line of text to its baseline, in font sizes. */
+/**
+ * The distance from the middle of a line of text to its baseline, as a multiple of the font size.
+ */
 export const BASELINE = 0.34;
 
 /** An event's `details`, safe to display and short enough for an edge. */
@@ -42,14 +47,14 @@ export function word(text: string, { theme, color, size }: Ink): Plate {
     height: size * 1.3,
     key: `word ${color} ${size} ${text}`,
     paint: (pen) => {
-      // Its arrow must not strike it through.
+      // Clear the background first, so that the arrow doesn't strike through the word.
       pen.rect(ground, PALETTES[theme].background);
       pen.text(text, 0, size * BASELINE, look);
     },
   };
 }
 
-/** A granted vote is filled; all other pills are outlined. */
+/** A text in a rounded box. The box is filled for a granted vote, and outlined otherwise. */
 export function pill(text: string, { theme, color, size }: Ink, vote?: VoteOutcome): Plate {
   const { surface } = PALETTES[theme];
   const mark = vote === undefined ? 0 : size * 1.2;
@@ -74,7 +79,7 @@ export function pill(text: string, { theme, color, size }: Ink, vote?: VoteOutco
   return { text, width, height, key: `pill ${color} ${size} ${vote} ${text}`, paint };
 }
 
-/** What is left of a vote's pill where its text has no room. */
+/** A vote's mark without text, for an arrow that has no room for a pill. */
 export function voteMark(vote: VoteOutcome, { theme, color, size }: Ink): Plate {
   const paint = (pen: Pen): void =>
     paintVoteMark(pen, vote, { x: 0, y: 0, scale: size / 16, color }, theme);
@@ -88,5 +93,5 @@ export function cross(reach: number, color: string): Plate {
   return { text: "", width: 3 * reach, height: 3 * reach, key: `cross ${color} ${reach}`, paint };
 }
 
-/** A smaller node has no room for a fraction. */
+/** The least radius of a node that has room inside for a vote count such as “2/3”. */
 export const FRACTION_RADIUS = 18;

@@ -1,6 +1,6 @@
 /**
- * What was sent up to an instant: the use of each edge, rare events, votes, losses, and the
- * timetable of the packets. While time runs forwards, each record is read once.
+ * Summarises the messages sent up to an instant: how each edge was used, the rare events, votes and
+ * losses, and the timetable of the packets. While time runs forwards, each record is read once.
  */
 import { type Instant, instant } from "../../base/index.ts";
 import { electionKindOf, isHeartbeat, readsAsReply } from "../../stream/protocol/index.ts";
@@ -8,13 +8,22 @@ import { NO_EDGE, isLostAt, RECORD, type EventLog } from "../../stream/event-log
 import { FailingEdges } from "./failing-edges.ts";
 import { Timetable } from "./timetable.ts";
 
-/** A text is rare if it appeared at most this often within `RECENT_MS`. */
+/**
+ * A kind of message is rare if it appeared at most this often within `RECENT_MS`. Rare events get a
+ * label, and their packets are always drawn.
+ */
 const RARE_COUNT = 3;
-/** A broadcast, or the answers to one, counts once: up to so many messages within this time. */
+/**
+ * A round is a broadcast or the answers to one, and counts as one appearance of its kind. It has up
+ * to `messages` messages within `ms`.
+ */
 const ROUND = { messages: 14, ms: 1_000 };
 /** The most records that are read in one call. */
 const READ_AT_ONCE = 50_000;
-/** Above this rate packets leave immediately, so the timetable is skipped. */
+/**
+ * Traffic is a flood above `records` records within `ms`. Packets then leave at once, without a
+ * timetable.
+ */
 const FLOOD = { records: 1_000, ms: 1_000 };
 /** The most events in each list; the oldest are dropped. */
 const MOST = { rare: 32, votes: 32, lost: 200 };
@@ -31,15 +40,15 @@ interface KindLog {
   readonly isReply: boolean;
   readonly isVote: boolean;
   readonly canBeRare: boolean;
-  /** A ring buffer of the kind's latest instants. */
+  /** A ring buffer of the instants at which this kind last appeared. */
   readonly times: number[];
-  /** The edges of its latest round. */
+  /** The edges that this kind's latest round has used. */
   readonly round: number[];
   count: number;
   isRare: boolean;
 }
 
-/** The id of the node whose edges are tracked, or -1 for none. */
+/** Whose edges get arrows: those of all nodes, of the node with this id, or with -1 of none. */
 type Focus = number | "all";
 
 export class RecentTraffic {
@@ -61,7 +70,7 @@ export class RecentTraffic {
     this.eventLog = eventLog;
   }
 
-  /** Returns true if anything may have changed. */
+  /** Reads the event log up to `at`, and returns true if anything may have changed. */
   update(at: Instant, hidden: ReadonlySet<string>, focus: Focus): boolean {
     const { eventLog } = this;
     const end = eventLog.seqAt(instant(at + 0.001));
@@ -110,7 +119,8 @@ export class RecentTraffic {
       const isLost = isLostAt(columns, index);
       if (isLost) this.#failing.noteLoss(this.eventLog, seq, edge, at);
       const isInDoubt = !isLost && this.#failing.noteSent(edge, at);
-      // Votes and rare events are always drawn, since one may be the first to get through.
+      // On a failing edge, a message reported as sent gets no packet, since it probably failed too.
+      // Votes and rare events are drawn anyway: one may be the first to get through.
       if (isInDoubt && !log.isRare && !log.isVote) {
         this.timetable.skip(seq);
         continue;
@@ -133,7 +143,10 @@ export class RecentTraffic {
     this.#end = end;
   }
 
-  /** A round has one sender or one receiver, and uses each edge once. */
+  /**
+   * Whether a message begins a new round of its kind, rather than continuing the last. A round has
+   * one sender or one receiver, and uses each edge once.
+   */
   #beginsRound({ round, times, count }: KindLog, edge: number, at: number): boolean {
     const { source, target } = this.eventLog.traffic.edges;
     const first = round[0];
@@ -142,7 +155,8 @@ export class RecentTraffic {
       (source[first] === source[edge] || target[first] === target[edge]) &&
       at - (times[(count - 1) % RARE_COUNT] ?? 0) < ROUND.ms &&
       !round.includes(edge);
-    // The rest of a larger broadcast counts singly, since its arrows would hide the cluster.
+    // Once a round is full, each further message counts by itself. So a large broadcast is not
+    // rare, and its arrows don't hide the cluster.
     if (goesOn && round.length === ROUND.messages) return true;
     if (!goesOn) round.length = 0;
     round.push(edge);
@@ -178,15 +192,21 @@ export class RecentTraffic {
 /** Traffic is measured over this time, and an edge that is unused for as long turns grey. */
 export const RECENT_MS = 10_000;
 export const GONE_MS = 60_000;
-/** A single event marks its edge for this long. */
+/** How long the arrow of a single event stays highlighted. */
 export const EVENT_MS = 3_000;
 export const THINNEST = 1.5;
 const WIDEST = 7;
-/** This many messages within `RECENT_MS` give an arrow its maximum width. */
+/**
+ * The most messages of an edge that are measured. This many within `RECENT_MS` give an arrow its
+ * maximum width.
+ */
 const KEPT = 400;
 /** An edge counts as broken after this many losses in a row, or if nothing else was sent. */
 const LOSSES = 3;
-/** Among kinds nearly as common, the one seen first wins, so that colours don't flicker. */
+/**
+ * A kind with this fraction of the highest count ties with the commonest one. The kind that was
+ * seen first wins a tie, so that an arrow's colour doesn't flicker.
+ */
 const NEARLY = 0.8;
 
 interface EdgeUse {
@@ -214,8 +234,9 @@ class EdgeLog {
   }
 
   /**
-   * Measured back from the last message, so that silence changes nothing and needs no painting.
-   * `changedAt`: when one of its nodes changed its role. Later messages replace the earlier look.
+   * Returns how the edge was used in the time before its last message. Measuring from there means
+   * that silence changes nothing and needs no painting. `changedAt` is when one of its nodes
+   * changed its role: once there are later messages, only they decide the arrow's kind.
    */
   use(eventLog: EventLog, isReply: (kind: number) => boolean, changedAt: number): EdgeUse {
     if (changedAt !== this.#changedAt) {
@@ -232,7 +253,8 @@ class EdgeLog {
     const mask = columns.at.length - 1;
     const kinds: number[] = [];
     const requests: number[] = [];
-    // A source may report a message as sent, and then as failed. Both records are of a loss.
+    // A source may report a message as sent, and then as failed. This lists the earlier records, so
+    // that they count as losses too.
     const failed: (number | undefined)[] = [];
     let lastAt = -Infinity;
     let count = 0;

@@ -1,4 +1,4 @@
-/** One step of slow motion: its exchange, the texts on it, and the tallies. */
+/** Builds the arrows of one step of slow motion, and places their labels and the vote tallies. */
 import { type Point, distance } from "../../base/index.ts";
 import type { ReplayStep, StepMessage, VoteTally } from "../../history/replay/index.ts";
 import { detailSizeOf } from "../labels/index.ts";
@@ -92,7 +92,8 @@ function placeTally(board: Board, count: VoteTally, step: ReplayStep, places: St
     .map(({ uuid, isInactive }) => ({ index: places.indexOf(uuid) ?? node, isInactive }))
     .filter(({ index }) => index !== node);
   const drawn = arrows.map(({ curve }) => curve);
-  // Avoid the arrows of other steps too, so that the tally doesn't jump between steps.
+  // Collect the arrows that other steps could draw. The tally avoids them too, so that it doesn't
+  // jump between steps.
   const possible = peers
     .filter(({ index, isInactive }) => !isInactive && !places.areApart(node, index))
     .flatMap(({ index }) => [places.curveBetween(node, index), places.curveBetween(index, node)]);
@@ -117,8 +118,8 @@ function placeTally(board: Board, count: VoteTally, step: ReplayStep, places: St
       if (spot !== undefined) return board.put(plate, spot);
     }
   }
-  // Further away, the tally needs the candidate's name. If it still doesn't fit, drop the ballots,
-  // then allow it to cover arrows.
+  // There is no room beside the node. Place the tally further away, with the candidate's name. If
+  // it still doesn't fit, drop the ballots' marks, and then allow it to cover arrows.
   for (const [ballots, curves] of [
     [count.ballots, drawn],
     [[], drawn],

@@ -1,4 +1,7 @@
-/** The plate with a candidate's votes. The first picture doesn't need it. */
+/**
+ * Builds the plate that shows a candidate's votes. It has its own file so that it can be loaded
+ * late, with slow motion.
+ */
 import type { VoteTally } from "../../history/replay/index.ts";
 import { textWidth } from "../labels/index.ts";
 import type { Pen } from "../pen/pen.ts";
@@ -6,10 +9,13 @@ import { paintVoteMark } from "../pen/symbols.ts";
 import { PALETTES } from "../theme/index.ts";
 import { BASELINE, type Ink, type Plate } from "./plates.ts";
 
-/** Above `most` ballots only the text is shown: the marks could not be counted at a glance. */
+/**
+ * How many ballots' marks go in a row, with and without a text above. Above `most` ballots only the
+ * text is shown, since the marks could not be counted at a glance.
+ */
 const BALLOTS = { inRow: 8, inBareRow: 3, most: 24 };
 
-/** A bold text, if any, with a mark for each ballot under it. */
+/** Builds a tally: a bold text, which may be empty, with a mark for each ballot under it. */
 export function tally(text: string, all: VoteTally["ballots"], ink: Ink): Plate {
   const { theme, color, size } = ink;
   const votes = all.length > BALLOTS.most ? [] : all.map(({ vote }) => vote);
@@ -21,7 +27,7 @@ export function tally(text: string, all: VoteTally["ballots"], ink: Ink): Plate 
   const height = line + rows * pitch;
   const paint = (pen: Pen): void => {
     const look = { size, color, weight: 600, anchor: "middle", maxWidth: width } as const;
-    // The line between a split's sides must not strike it through.
+    // Clear the background first, so that the line of a split doesn't strike through the tally.
     if (votes.length > 0)
       pen.rect({ x: -width / 2, y: -height / 2, width, height }, PALETTES[theme].background);
     pen.text(text, 0, (line - height) / 2 + size * BASELINE, look);

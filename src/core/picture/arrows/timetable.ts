@@ -1,25 +1,37 @@
 /**
- * When each packet leaves, and how long it flies. A real call takes a millisecond and its picture
- * much longer, so a packet waits until the preceding one in the other direction has landed.
+ * Schedules when each packet leaves, and how long it flies. A real message takes a millisecond, but
+ * its packet flies much longer. To keep cause before effect, a packet waits until the preceding one
+ * in the other direction has landed.
  */
 import { clamp } from "../../base/index.ts";
 import { isLostAt, type EventLogColumns } from "../../stream/event-log/index.ts";
 
-/** Long enough to follow with the eye. */
+/** The flight time of a message whose latency is unknown: long enough to follow with the eye. */
 export const DEFAULT_FLIGHT_MS = 600;
-/** A packet that had to wait catches up, but takes at least this long. */
+/** The shortest flight time of a packet that hurries because it had to wait. */
 const HURRIED_MS = 200;
 /** The flight time of a routine packet whose reply is waiting for it. */
 const AWAITED_MS = 250;
-/** Two frames, so that every packet can be seen. */
+/**
+ * The shortest flight time for a reported latency: two frames, so that every packet can be seen.
+ */
 const SHORTEST_MS = 34;
-/** Longer flights are drawn as if they took this long. */
+/** The longest flight time. A message with a higher latency is drawn as if it took this long. */
 const LONGEST_MS = 10_000;
-/** Skip an exchange that would be delayed by more than this. */
+/**
+ * A routine request that would have to wait longer than this is not drawn, and neither is its
+ * reply.
+ */
 const LATE_MS = 1_500;
-/** The delay limit for votes and rare events, which only a continuous storm reaches. */
+/**
+ * Votes and rare events may wait this long before they are skipped. Only a continuous storm of them
+ * reaches the limit.
+ */
 const HOPELESS_MS = 10_000;
-/** A lost packet ends at this share of its flight, so its cross is by the node that it misses. */
+/**
+ * A lost packet ends at this fraction of its path, so that its cross is next to the node that it
+ * fails to reach.
+ */
 export const LOST_AT = 0.94;
 /** The timetable remembers this many of the latest records. */
 export const TIMED_RECORDS = 8_192;
@@ -29,12 +41,15 @@ export function flightMsOf(latencyMs: number): number {
   return latencyMs > 0 ? clamp(latencyMs, SHORTEST_MS, LONGEST_MS) : DEFAULT_FLIGHT_MS;
 }
 
-/** The longest time ago at which a packet still in flight can have started. */
+/** The longest time that any packet flies, given the longest latency in the event log. */
 export function longestFlightMs(longestLatencyMs: number): number {
   return Math.max(DEFAULT_FLIGHT_MS, Math.min(longestLatencyMs, LONGEST_MS));
 }
 
-/** Routine packets hurry when there is a queue. Votes and rare events keep more of their time. */
+/**
+ * Returns the flight time of a packet whose latency is unknown. Routine packets hurry when there is
+ * a queue, while votes and rare events (`mustFly`) keep more of their time.
+ */
 function pace(waitMs: number, isAwaited: boolean, mustFly: boolean): number {
   if (mustFly) return Math.max(HURRIED_MS, DEFAULT_FLIGHT_MS - waitMs / 3);
   return Math.max(
@@ -43,14 +58,17 @@ function pace(waitMs: number, isAwaited: boolean, mustFly: boolean): number {
   );
 }
 
-/** One direction between two nodes. */
+/** The state of the traffic in one direction between two nodes. */
 interface Lane {
   /** When the lane's last packet lands on screen, and when it really arrived. */
   landsAt: number;
   arrivesAt: number;
   /** The lane's last request was skipped because it was too late. */
   isSkipping: boolean;
-  /** Its last packet kept another waiting, so the next one probably will. */
+  /**
+   * The lane's last packet kept one in the other direction waiting, so the next one probably will
+   * too.
+   */
   isAwaited: boolean;
   back: Lane | undefined;
 }
@@ -69,13 +87,16 @@ export class Timetable {
     return this.#records[slot] === seq ? (this.#waits[slot] ?? 0) : 0;
   }
 
-  /** Undefined for a record that is not in the timetable. */
+  /** Returns a packet's flight time, or undefined if its record is not in the timetable. */
   flightMs(seq: number): number | undefined {
     const slot = seq & (TIMED_RECORDS - 1);
     return this.#records[slot] === seq ? this.#flights[slot] : undefined;
   }
 
-  /** Takes the events in their order. */
+  /**
+   * Schedules the packet of one event. Events must be added in order. `mustFly` is set for votes
+   * and rare events.
+   */
   add(columns: EventLogColumns, seq: number, isReply: boolean, mustFly: boolean): void {
     const index = seq & (columns.at.length - 1);
     const at = columns.at[index] ?? 0;
@@ -84,7 +105,8 @@ export class Timetable {
     this.#byEdge[edge] ??= this.#open(columns, index);
     const lane = this.#byEdge[edge];
     const { back } = lane;
-    // If the source reports latencies, messages that really crossed also cross on screen.
+    // Whether this packet waits for the opposite one to land. With reported latencies only a reply
+    // does, so that messages that really crossed also cross on screen.
     const follows = back !== undefined && (latency === 0 || (isReply && back.arrivesAt <= at));
     let wait = follows ? Math.max(0, back.landsAt - at) : 0;
     const flightMs = latency > 0 ? flightMsOf(latency) : pace(wait, lane.isAwaited, mustFly);
@@ -106,7 +128,7 @@ export class Timetable {
     this.#plan(seq, wait, flightMs);
   }
 
-  /** The record gets no packet. */
+  /** Marks a record as one whose packet is not drawn. */
   skip(seq: number): void {
     this.#plan(seq, Infinity, DEFAULT_FLIGHT_MS);
   }

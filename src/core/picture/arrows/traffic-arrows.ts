@@ -1,4 +1,6 @@
-/** The arrows that traffic leaves in the graph, and the texts on them. */
+/**
+ * Decides how the arrow on each edge looks after the recent traffic, and which arrows get a label.
+ */
 import type { Instant } from "../../base/index.ts";
 import type { VoteOutcome } from "../../history/replay/index.ts";
 import { isLostAt, VOTE } from "../../stream/event-log/index.ts";
@@ -11,22 +13,34 @@ import { lengthOf } from "./curve.ts";
 import { EVENT_MS, GONE_MS, RECENT_MS, THINNEST, type RecentTraffic } from "./recent-traffic.ts";
 import { edgeText, pill, word } from "./plates.ts";
 
-/** For this long after a node went down or changed its role, others still answer its last messages. */
+/**
+ * For this long after a node went down or changed its role, messages to it count as answers to what
+ * it sent before.
+ */
 const ANSWERED_MS = 1_000;
-/** What is known to be a reply may come later, over a slow network. */
+/**
+ * Like `ANSWERED_MS`, but for messages that are known to be replies. Over a slow network they may
+ * come this late.
+ */
 const LATE_REPLY_MS = 2_000;
 const RARE_WIDTH = 2.5;
 const MOST_RARE_LABELS = 3;
-/** The most arrows that are tried for the one label of a word. */
+/** A kind of message gets one label. This many of its arrows are tried in the search for room. */
 const MOST_TRIED = 6;
-/** The most arrows that are tried for a label while pausing or pointing. */
+/**
+ * The most labels that are tried for the exporter's own kinds, and again for the arrows that the
+ * viewer points at.
+ */
 const MOST_LABELS = 30;
-/** Enough for all directed edges and loops of 15 nodes. More would be indistinguishable. */
+/**
+ * The most arrows that are drawn: enough for all directed edges and loops of 15 nodes. More would
+ * be indistinguishable.
+ */
 const MOST_ARROWS = 225;
 
 export interface EdgeLook extends ArrowLook {
   readonly edge: number;
-  /** The rare events that it shows, the oldest first. */
+  /** The rare events that the arrow shows, oldest first. */
   readonly events: readonly { seq: number; kind: string; vote: VoteOutcome | undefined }[];
 }
 
@@ -34,12 +48,17 @@ interface EdgeFacts {
   readonly isVisible: (edge: number) => boolean;
   /** Returns when the node with this id went down, or -Infinity if it is running. */
   readonly downSince: (node: number) => number;
-  /** Returns when its role or activity last changed, or -Infinity. */
+  /**
+   * Returns when the node last changed its role, went down or came back; -Infinity if it never did.
+   */
   readonly changedAt: (node: number) => number;
   readonly waitMs: (seq: number) => number;
 }
 
-/** The look of each edge, from back to front, and when time alone will change one. */
+/**
+ * Returns how each edge's arrow looks at `at`, ordered from back to front, and the next instant at
+ * which one changes just because time passes.
+ */
 export function edgeLooksAt(
   traffic: RecentTraffic,
   at: Instant,
@@ -65,22 +84,26 @@ export function edgeLooksAt(
       traffic.isReply,
       changed,
     );
-    // What was sent in an earlier role fades once it has landed, and late answers soon after.
+    // An arrow is outdated if its last message belongs to an earlier role of one of its nodes, or
+    // is a late answer to such a message. It then turns grey sooner.
     const isOutdated =
       lastAt < Math.max(changed, changedAt(to) + (hasOnlyReplies ? LATE_REPLY_MS : ANSWERED_MS));
     const fadesAt = isOutdated
       ? changed + (lastAt < changed ? ANSWERED_MS : EVENT_MS)
       : lastAt + RECENT_MS;
-    // The last messages of a node that went down, and the answers to them, go once they have landed.
+    // The last messages of a node that went down, and the answers to them, lose their arrows as
+    // soon as they have landed.
     const isOfTheDead =
       lastAt <= downSince(from) + ANSWERED_MS ||
       (hasOnlyReplies && lastAt <= downSince(to) + LATE_REPLY_MS);
     if (isOfTheDead && !isBefore(lastAt + ANSWERED_MS)) continue;
-    // This keeps those arrows from coming back when the node does.
+    // An edge that was already idle when one of its nodes changed expires early. Otherwise the
+    // arrows removed above would reappear when the node comes back.
     const wasIdle = lastAt + ANSWERED_MS < changed;
     const lasts = from === to || wasIdle ? EVENT_MS : isLost || isOutdated ? RECENT_MS : GONE_MS;
     if (!isBefore(lastAt + lasts)) continue;
-    // A node that went down must not seem to go on sending and receiving.
+    // Grey out the arrows of a node that went down, so that it doesn't seem to go on sending and
+    // receiving.
     const isOver = lastAt <= Math.max(downSince(from), downSince(to) + ANSWERED_MS);
     const state = isLost ? "lost" : !isOver && isBefore(fadesAt) ? "used" : "unused";
     looks.set(edge, {
@@ -136,7 +159,10 @@ interface WantedLabel {
   readonly vote?: VoteOutcome | undefined;
 }
 
-/** Labels the latest rare events, the exporter's own words, and what the viewer `isAskingFor`. */
+/**
+ * Puts labels on arrows: for the latest rare events, for kinds of message that only this exporter
+ * uses, and for the arrows that `isAskingFor` selects.
+ */
 export function labelTraffic(
   board: Board,
   arrows: readonly (Arrow & EdgeLook)[],
@@ -156,7 +182,7 @@ export function labelTraffic(
   const written: WantedLabel[] = [];
   const writeOne = (wish: WantedLabel, among: readonly WantedLabel[]): void => {
     const { kind, vote } = wish;
-    // The answer says more than the name of the reply.
+    // Label a vote with its outcome, such as “granted”, which says more than the reply's name.
     const text = vote === undefined || voteOfKind(kind) ? edgeText(kind) : VOTE_MARKS[vote].text;
     const tried = [
       ...new Set(among.filter((each) => isAlike(each, wish)).map(({ arrow }) => arrow)),
@@ -180,7 +206,8 @@ export function labelTraffic(
   for (const wish of latest) writeOne(wish, rare);
   let spare = MOST_RARE_LABELS - written.length;
   for (const wish of distinct(own).slice(0, MOST_LABELS)) writeOne(wish, own);
-  // A broadcast needs one label, but each sender of an answer may have its own.
+  // A broadcast needs only one label. If labels are left to spare, other senders of the same kind
+  // get their own.
   for (const wish of rare) {
     const senders = written.filter((each) => isAlike(each, wish)).map(({ arrow }) => arrow.from);
     if (senders.length > 0 && !senders.includes(wish.arrow.from) && spare > 0) {
@@ -201,7 +228,7 @@ function isAlike(a: WantedLabel, b: WantedLabel): boolean {
   return a.kind === b.kind && a.vote === b.vote;
 }
 
-/** Keeps the last of those that are alike. */
+/** Removes duplicates: of labels with the same kind and vote, only the last is kept. */
 function distinct(labels: readonly WantedLabel[]): WantedLabel[] {
   return labels.filter((label) => labels.findLast((each) => isAlike(each, label)) === label);
 }

@@ -1,17 +1,17 @@
 /** Chooses round instants along a time axis and formats them. */
 export interface Tick {
-  /** In milliseconds. */
+  /** The tick's instant, in milliseconds. */
   readonly at: number;
   readonly label: string;
 }
 
 /**
- * What to add to an instant for the time of day, in milliseconds; undefined where times are written
- * since the source began.
+ * The milliseconds to add to an instant to get the time of day. Undefined if times are shown as the
+ * time since the source began.
  */
 export type DayShift = number | undefined;
 
-/** Steps between ticks, in milliseconds. */
+/** Units for the steps between ticks, in milliseconds. */
 const SECOND = 1_000;
 const MINUTE = 60_000;
 const HOUR = 3_600_000;
@@ -25,7 +25,10 @@ const STEPS: readonly number[] = MILLISECONDS.concat(
 );
 const MOST = 200;
 
-/** Ticks between two instants, at least `apart` milliseconds from each other; none before 0. */
+/**
+ * Returns round instants between `from` and `to`, at least `apart` milliseconds from each other.
+ * There are none before 0.
+ */
 export function ticksOf(
   from: number,
   to: number,
@@ -44,12 +47,13 @@ export function ticksOf(
 }
 
 /**
- * Minutes and seconds since the source began, with hours if any; or the time of day, which always
- * has hours. As precise as `step` needs.
+ * Formats an instant with as many decimals as ticks `step` apart need. With `dayShift` it gives the
+ * time of day. Otherwise it gives minutes and seconds since the source began, with hours if there
+ * are any.
  */
 export function tickLabel(at: number, step: number, dayShift?: DayShift): string {
   const digits = step >= 1_000 ? 0 : step >= 100 ? 1 : step >= 10 ? 2 : step >= 1 ? 3 : 4;
-  // Rounded first: 59.9996 s must not become “00:60.000”.
+  // Round before splitting into units, so that 59.9996 s doesn't become “00:60.000”.
   const whole = Math.round((Math.max(0, at + (dayShift ?? 0)) / 1_000) * 10 ** digits);
   const seconds = Math.floor(whole / 10 ** digits);
   const two = (value: number): string => String(value).padStart(2, "0");

@@ -14,7 +14,10 @@ export interface TimeBounds {
 
 /** The share of a window that stays empty at an end, so that the end is visible. */
 export const WINDOW_MARGIN = 0.04;
-/** Latencies have a precision of a microsecond at best. */
+/**
+ * The shortest window. Zooming in further is useless, since latencies are precise to a microsecond
+ * at best.
+ */
 const SHORTEST_MS = 1;
 const LONGEST_MS = 7 * 24 * 3_600_000;
 /** A new source is shown as if it had run for this long. */
@@ -24,30 +27,33 @@ export function spanOf({ from, to }: TimeWindow): number {
   return to - from;
 }
 
-/** A window of length `span` that has the instant at `share` of its length. */
+/** Returns a window of length `span` in which the instant `at` lies at the fraction `share`. */
 export function windowWith(at: number, share: number, span: number): TimeWindow {
   const from = at - span * share;
   return { from: instant(from), to: instant(from + span) };
 }
 
-/** `margin`: the share of the window at each end that does not count. */
+/** Whether the instant is in the window, not counting the fraction `margin` at each end. */
 export function isInWindow(window: TimeWindow, at: number, margin = 0): boolean {
   const edge = spanOf(window) * margin;
   return at >= window.from + edge && at <= window.to - edge;
 }
 
-/** A time range with a margin at both ends. */
+/** Returns a window that shows a time range, with a margin at both ends. */
 export function windowOver(from: number, to: number, shortest = SHORTEST_MS): TimeWindow {
   const span = Math.max(shortest, (to - from) / (1 - 2 * WINDOW_MARGIN));
   return windowWith((from + to) / 2, 0.5, span);
 }
 
-/** All of the history. */
+/** Returns a window that shows the whole history. */
 export function fullWindow({ from, to }: TimeBounds): TimeWindow {
   return windowOver(from, Math.max(to, from + SHORTEST_HISTORY_MS));
 }
 
-/** A `factor` above 1 zooms in; the instant at `share` of the window stays where it is. */
+/**
+ * Zooms the window; a `factor` above 1 zooms in. The instant at the fraction `share` of the window
+ * stays where it is.
+ */
 export function zoomWindow(
   window: TimeWindow,
   factor: number,
@@ -71,8 +77,8 @@ export function panToShow(window: TimeWindow, at: number, margin: number): TimeW
 }
 
 /**
- * Lets at most the share `overhang` of the window lie beyond either bound. A window that is longer
- * than the history may also end where the history ends.
+ * Moves the window back if more than the fraction `overhang` of it lies beyond the start or the end
+ * of the history. A window that is longer than the history may also end where the history ends.
  */
 export function keepInBounds(window: TimeWindow, bounds: TimeBounds, overhang: number): TimeWindow {
   const span = spanOf(window);

@@ -1,4 +1,6 @@
-/** The measures of a label, which all follow from the font size of its name. */
+/**
+ * Computes the size of a node's label, which follows from its texts and the font size of the name.
+ */
 import type { Size } from "../../base/index.ts";
 import { textScaleOf } from "../layout/index.ts";
 import { textWidth } from "./text-width.ts";
@@ -7,9 +9,9 @@ export interface LabelTexts {
   readonly name: string;
   /** What is wrong with the node, under its name; may be empty. */
   readonly problem: string;
-  /** Its role; may be empty. */
+  /** The node's role in words; may be empty. */
   readonly detail: string;
-  /** Shown as a chip, beside the name or in a last line. */
+  /** The node's Raft term, shown in a small coloured box beside the name or in a last line. */
   readonly term?: number | undefined;
   readonly isTermBeside?: boolean;
   /** The font size of the name. */
@@ -19,7 +21,7 @@ export interface LabelTexts {
 /** The smallest font size. */
 export const DETAIL_SIZE = 12;
 
-/** In a small cluster, names grow with their nodes. */
+/** The font size of names in a small cluster, which grows with the nodes' radius. */
 export function nameSizeFor(radius: number): number {
   return Math.round(22 * textScaleOf(radius));
 }
@@ -33,7 +35,10 @@ export function lineHeightOf(fontSize: number): number {
   return fontSize + 4 + Math.floor(fontSize / 18);
 }
 
-/** `gap`: between the chip and a name beside it. */
+/**
+ * The text and size of the small box that shows a term. `gap` is its distance from a name beside
+ * it.
+ */
 export function termChip(term: number, nameSize: number) {
   const text = `term ${term}`;
   const size = Math.max(DETAIL_SIZE - 1, Math.round(nameSize * 0.73));

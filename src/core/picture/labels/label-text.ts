@@ -1,4 +1,4 @@
-/** The label of a node: its name, and in a second line what it is. */
+/** Builds the texts of a node's label: its name, and a second line with its role or state. */
 import { type Instant, displayText } from "../../base/index.ts";
 import {
   type Cluster,
@@ -12,8 +12,9 @@ import { statusText } from "../theme/index.ts";
 const SECOND = 1_000;
 
 /**
- * “leader, no majority”, “inactive for 3 s”, “cut off”, “learner”, “follower, last known”. In slow
- * motion no clock runs, so there is no `at`: “inactive, was leader”.
+ * Returns the line under a node's name, such as “leader, no majority”, “inactive for 3 s”, “cut
+ * off” or “follower, last known”. In slow motion no clock runs, so `at` is undefined and no
+ * duration is given: “inactive, was leader”.
  */
 export function detailOf(
   node: ClusterNode,
@@ -24,23 +25,30 @@ export function detailOf(
   const status = statusOf(node);
   if (status === "inactive") return inactiveDetail(node, at, isOld);
   if (isOld || status === "leader") return nodeStatusText(node, cluster, isOld);
-  // The shape shows the role.
+  // The node's shape already shows its role, so “cut off” or “learner” may replace that word.
   const isLearning = status === "follower" && isLearner(node);
   return obstacleOf(node, cluster) ?? (isLearning ? "learner" : statusWord(node));
 }
 
-/** Sentences say “down”. The label has the Export API's word, as the exporter sent it. */
+/**
+ * Returns the line under the name of a node that is down. It says “inactive”, the Export API's word
+ * that the exporter sent, although our sentences say “down”.
+ */
 function inactiveDetail(node: ClusterNode, at: Instant | undefined, isOld: boolean): string {
   const text = "inactive";
   if (isOld) return `${text}, last known`;
   if (at === undefined) return node.role === "leader" ? `${text}, was leader` : text;
   const { changedAt } = node;
   if (changedAt === undefined || changedAt > at) return text;
-  // A death that was not seen may be older. "Or longer" would cover arrows on a phone.
+  // If we didn't see the node go down, it may have been down for longer. “≥” says so; the words “or
+  // longer” would cover arrows on a phone.
   return `${text} for ${node.isFirstSight === true ? "≥\u00a0" : ""}${ageOf(changedAt, at)}`;
 }
 
-/** “follower”, “leader, cut off”, “leader, last known”: where no shape shows the role. */
+/**
+ * Describes a node's status where no shape shows its role, as in a tooltip: “follower”, “leader,
+ * cut off”, “leader, last known”.
+ */
 export function nodeStatusText(node: ClusterNode, cluster: Cluster, isLastKnown: boolean): string {
   const isOld = isLastKnown || node.isStale;
   const text = isOld ? statusText(statusOf(node), true) : statusWord(node);
@@ -48,7 +56,10 @@ export function nodeStatusText(node: ClusterNode, cluster: Cluster, isLastKnown:
   return obstacle === undefined ? text : `${text}, ${obstacle}`;
 }
 
-/** Says why a node has no known role, if the source has told. */
+/**
+ * Returns the word for a node's status. If the source has said why the role is unknown, the word is
+ * “removed” or “unreachable”.
+ */
 function statusWord(node: ClusterNode): string {
   const status = statusOf(node);
   // Only a former member has a name without being described.
@@ -57,13 +68,18 @@ function statusWord(node: ClusterNode): string {
   return isAbsent ? "unreachable" : statusText(status);
 }
 
-/** The time until that line says something else. */
+/**
+ * Returns the milliseconds until the duration in “inactive for 3 s” may change; Infinity if the
+ * node's label has none.
+ */
 export function nextDetailIn(node: ClusterNode, at: Instant): number {
   if (!node.isInactive || node.changedAt === undefined) return Infinity;
   return SECOND - ((((at - node.changedAt) % SECOND) + SECOND) % SECOND);
 }
 
-/** In whole units, so that a running count does not flicker. */
+/**
+ * Formats the time between two instants in whole units, so that a running count doesn't flicker.
+ */
 function ageOf(since: Instant, at: Instant): string {
   const seconds = Math.floor((at - since) / SECOND);
   if (seconds < 60) return `${seconds}\u00a0s`;
@@ -71,7 +87,7 @@ function ageOf(since: Instant, at: Instant): string {
   return `${Math.floor(seconds / 3_600)}\u00a0h`;
 }
 
-/** For the tip that names the node under the pointer. */
+/** The node's name without shortening, or its uuid if it has none. The tooltip shows it. */
 export function fullName(node: ClusterNode): string {
   return displayText(node.commonName.trim() === "" ? node.uuid : node.commonName.trim(), 200);
 }

@@ -1,7 +1,7 @@
 /**
- * Finds a place for each name: outside of the ring, where it covers neither a node nor another name
- * nor a tool. The most important names are placed first, and in a crowd may cover other nodes; the
- * others are left out if there is no room.
+ * Finds a place for each node's label: outside the ring, where it covers no node, other label or
+ * reserved area. The most important labels are placed first, and in a crowd they may cover other
+ * nodes. Less important ones are left out if there is no room.
  */
 import { type Point, type Size, clamp } from "../../base/index.ts";
 import type { CutName } from "../../stream/cluster/index.ts";
@@ -11,27 +11,30 @@ import { textWidth } from "./text-width.ts";
 
 type LabelAnchor = "start" | "middle" | "end";
 
-/** A name beside its node, with the lines under it. */
+/** A placed label: a node's name, with the lines under it. */
 export interface SceneLabel extends LabelTexts {
   readonly node: number;
-  /** Where the text begins, has its middle or ends; and its top. */
+  /** `x` is the start, middle or end of the text, as `anchor` says. `y` is its top. */
   readonly x: number;
   readonly y: number;
   readonly anchor: LabelAnchor;
   readonly isAbove: boolean;
-  /** No other label and no node lies in it. */
+  /** The area that the label takes up. */
   readonly box: Box;
 }
 
 export interface LabelRequest extends LabelTexts {
   readonly node: number;
-  /** Where the layout has kept room for it. */
+  /** The side of the node on which the layout has kept room for the label. */
   readonly side?: Side | undefined;
-  /** Replaces `detail` if the label can keep its side that way. */
+  /** A shorter text that replaces `detail` if the label then fits on `side`. */
   readonly shortDetail?: string | undefined;
-  /** What remains of `detail` as long as the name has room with it. */
+  /**
+   * The part of `detail` that is kept when there is no room for the rest. It is dropped only if the
+   * name wouldn't fit otherwise.
+   */
   readonly leastDetail?: string;
-  /** The viewer picked the node, so its name is shown even if it covers other names. */
+  /** The node is selected or hovered, so its name is shown even if it covers other names. */
   readonly isPicked: boolean;
   /** The name is shown even if it must be cut, or covers nodes whose name is not required. */
   readonly isRequired: boolean;
@@ -42,31 +45,37 @@ export interface LabelRequest extends LabelTexts {
 interface LabelArea {
   readonly size: Size;
   readonly free: LayoutBounds;
-  /** The nodes: middle, and how far each reaches, its ring included. */
+  /** Each node's centre, and the distance from there to its outermost ring. */
   readonly x: Float32Array;
   readonly y: Float32Array;
   readonly reach: Float32Array;
   readonly count: number;
-  /** The middle of the rings. */
+  /** The centre of the rings on which the nodes stand. */
   readonly middle: Point;
   readonly hasNamesBeside: boolean;
   readonly cutName: CutName;
 }
 
 const LINE = lineHeightOf(DETAIL_SIZE);
-/** Between a node and its name. */
+/** The gap between a node and its name, for a font size. */
 const gapFor = (size: number): number => Math.round(size * 0.9 - 5);
-/** Beside the text, on its plate. */
+/** The padding on each side of a label's text, in pixels. */
 const PAD = 3;
 /** How far off centre a name above or below its node may be, at the edge of the picture. */
 const MOST_SHIFT = 24;
-/** Nodes as near as this to the vertical through the middle have their names above or below. */
+/**
+ * A node counts as the top or bottom of its ring if its horizontal distance from the centre is less
+ * than this fraction of its whole distance. Its name then goes above or below it.
+ */
 const UPRIGHT = 0.3;
-/** Nodes up to this reach count as small. */
+/**
+ * A node that extends at most this many pixels from its centre counts as small, and a required name
+ * may cover it.
+ */
 const SMALL_REACH = 11;
 /** Rather than being cut shorter than this, a name may cover a small node. */
 const LEAST_LETTERS = 8;
-/** In the narrowest variant. */
+/** The fewest letters that a name is cut to, when it gets only the width `NARROWEST`. */
 const FEWEST_LETTERS = 5;
 const SMALLEST_FONT = 0.7;
 
@@ -85,7 +94,8 @@ export function placeLabels(requests: readonly LabelRequest[], area: LabelArea):
     const sides = sidesFor(request, area);
     const place = (on: readonly Side[], variants: readonly Variant[], asked = request) =>
       placeLabel(asked, area, { near, required, placed }, on, variants);
-    // A name would rather shrink or be cut than leave its side for one that arrows pass.
+    // Try the side that the layout has reserved first, even with a smaller or cut name, because
+    // arrows pass the other sides.
     const label =
       (side && place([side], ON_KEPT_SIDE)) ??
       (side && place([side], ON_KEPT_SIDE, { ...request, detail: shortDetail })) ??
@@ -106,7 +116,8 @@ function placeLabel(
 ): SceneLabel | undefined {
   const { node, problem, detail, term, leastDetail = "" } = request;
   const least = [{ problem: "", detail: leastDetail, term: undefined }];
-  // The role gives way to the problem before the name moves to another side: the shape shows it.
+  // The lines to try under the name. If there is a problem to show, the term and then the role are
+  // dropped before the label moves to another side. The node's shape shows the role anyway.
   const details = [{ problem, detail, term }];
   if (problem !== "")
     details.push(
@@ -125,14 +136,16 @@ function placeLabel(
     const isObstacle = (node: number): boolean =>
       required.has(node) || (covers === "small" && (area.reach[node] ?? 0) > SMALL_REACH);
     const obstacles = covers === undefined ? near : near.filter(isObstacle);
-    // Between the rings are the wires.
+    // Try the two outer sides first. Only a required name that may be cut also tries the inner
+    // ones, where the wires run.
     for (const side of isWhole === true || !request.isRequired ? sides.slice(0, 2) : sides) {
       const name = cutToFit(request, size, area, side, width);
       if (name === undefined || (isWhole === true && name !== request.name)) continue;
       const isBeside = side === "left" || side === "right";
       for (const below of hasDetail ? (isWhole || font ? details : withoutTerm) : least) {
         for (const isTermBeside of below.term === undefined ? [false] : [isBeside, !isBeside]) {
-          // Spreads are slow, and a moving picture places every name in each frame.
+          // Copy the fields by name, because spreading is slow and a moving picture places every
+          // name in each frame.
           const { problem, detail, term } = below;
           const texts = { node, size, name, problem, detail, term, isTermBeside };
           const label = labelAt(texts, area, side, lines, aside);
@@ -144,7 +157,10 @@ function placeLabel(
   return undefined;
 }
 
-/** The best first: outwards. */
+/**
+ * Returns the sides of a node in the order in which its label tries them: the reserved side, and
+ * then those that face away from the centre.
+ */
 function sidesFor(
   { node, side: kept }: LabelRequest,
   { x, y, middle, hasNamesBeside }: LabelArea,
@@ -162,7 +178,10 @@ function sidesFor(
   );
 }
 
-/** The name, cut if it is wider than `most` or reaches past the edge. */
+/**
+ * Returns the name, cut so that it is at most `most` pixels wide and stays on the stage. Returns
+ * undefined if too few letters would remain.
+ */
 function cutToFit(
   { node, name }: LabelRequest,
   size: number,
@@ -213,7 +232,8 @@ function labelAt(
   const x = Math.round({ left: at - away, right: at + away, above: upright, below: upright }[side]);
   const middle = ys[node] ?? 0;
   const shift = lines * LINE;
-  // Arrows leave the tip of a ring sideways, so a name beside it moves outwards.
+  // At the top or bottom of a ring, arrows leave a node sideways. So a name beside such a node is
+  // moved outwards.
   const isTip = Math.abs(at - center.x) < UPRIGHT * Math.abs(middle - center.y);
   const outwards = isTip
     ? Math.sign(middle - center.y) * Math.max(0, away - size * 0.65 - height / 2)
@@ -233,7 +253,10 @@ function labelAt(
   return { node, x, y, anchor, name, problem, detail, term, isTermBeside, size, box, isAbove };
 }
 
-/** The box lies in the room, and on no tool, nothing placed, and no `near` node but its own. */
+/**
+ * Whether a box lies on the stage and covers nothing: no reserved area, nothing in `placed`, and
+ * none of the `near` nodes except `node`.
+ */
 export function isFree(
   box: Box,
   { free, x, y, reach }: Pick<LabelArea, "free" | "x" | "y" | "reach">,
@@ -278,24 +301,29 @@ interface Variant {
   /** The name's largest width, in pixels. */
   readonly width: number;
   readonly hasDetail?: boolean;
-  /** Its share of the font size that was asked for; without it, the smallest that is tried. */
+  /** The font size, as a fraction of the requested one; `SMALLEST_FONT` by default. */
   readonly font?: number;
-  /** Before a name is cut, both of its outer sides are tried with all of it. */
+  /**
+   * The name must not be cut. Such variants come first, and try only the node's two outer sides.
+   */
   readonly isWhole?: boolean;
-  /** For required names only. */
+  /** The variant is tried only for labels that are required. */
   readonly isRequired?: boolean;
-  /** The nodes that it may cover, unless their name is required. */
+  /** Which other nodes the label may cover. It never covers one whose own name is required. */
   readonly covers?: "small" | "all";
-  /** How much higher or lower it is than usual, in lines of text. */
+  /** How many lines of text the label is moved up or down from its usual place. */
   readonly lines?: number;
-  /** How far it moves along the side of its node, from -1 to 1. */
+  /** How far the label slides along the side of its node, from -1 to 1. */
   readonly aside?: number;
 }
 
 /** Offsets in lines of text, for stacking the names of nodes that lie side by side. */
 const LINES = [0, 1, -1, 2, -2, 3, -3, 4, -4];
 
-/** What is tried for each label, the best first. */
+/**
+ * The ways to fit a label, from the most complete to the most cramped. They are tried in this
+ * order.
+ */
 const VARIANTS: readonly Variant[] = [
   ...[1, 0.85].map((font) => ({ width: Infinity, hasDetail: true, isWhole: true, font })),
   { width: Infinity, hasDetail: true, isWhole: true },
@@ -313,7 +341,7 @@ const VARIANTS: readonly Variant[] = [
   ...LINES.map((lines) => ({ width: 110, isRequired: true, covers: "all", lines }) as const),
 ];
 
-/** What is tried first, on the side where the layout has kept room. */
+/** The variants that are tried first, on the side where the layout has kept room for the label. */
 const ON_KEPT_SIDE: readonly Variant[] = [
   ...[1, 0.85].map((font) => ({ width: Infinity, hasDetail: true, isWhole: true, font })),
   ...[Infinity, 130].map((width) => ({ width, hasDetail: true, font: 0.85 })),

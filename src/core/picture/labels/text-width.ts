@@ -3,10 +3,13 @@
 const NARROW = /[fijlrtI.,:;'|!()[\]\s/\\-]/;
 const WIDE = /[mwMWQGO@%…—]|[\u1100-\u11ff\u2e80-\ua4cf\uac00-\ud7af\uf900-\ufaff\uff00-\uff60]/;
 const SHARE = { narrow: 0.42, usual: 0.66, wide: 1.02, bold: 1.06 };
-/** Labels are measured in each frame of a drag, so the usual letters are looked up. */
+/**
+ * A table of the widths of ASCII characters. It saves regular expressions, since labels are
+ * measured in each frame of a drag.
+ */
 const ASCII = Array.from({ length: 128 }, (_, code) => shareOf(String.fromCodePoint(code)));
 
-/** In pixels. Allows for wide fonts. */
+/** Estimates a text's width in pixels, generously enough for wide fonts. */
 export function textWidth(text: string, size: number, isBold = false): number {
   let width = 0;
   for (const letter of text) width += ASCII[letter.codePointAt(0) ?? 0] ?? shareOf(letter);

@@ -18,7 +18,7 @@ export type NameSide = "above" | "below" | "left" | "right";
 export interface NodePlace extends Point {
   /** The node's radius. */
   readonly radius: number;
-  /** The distance to the next place. */
+  /** The distance to the neighbouring node's place. */
   readonly spacing: number;
   /** The side reserved for the node's label. Set only in small clusters. */
   readonly nameSide?: NameSide | undefined;

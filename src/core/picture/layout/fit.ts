@@ -1,9 +1,15 @@
-/** Fits a shape into the stage, with nodes as large as their labels leave room for. */
+/**
+ * Scales a small cluster's shape to fill the stage, with nodes as large as their labels leave room
+ * for.
+ */
 import { type Point, type Size, clamp, distance } from "../../base/index.ts";
 import type { NameSide } from "./bounds.ts";
 import type { RestingNode, Shape } from "./shape.ts";
 
-/** Five nodes have this radius on a stage of this size. The other measures are for that radius. */
+/**
+ * The reference size: five nodes have this radius on a stage of this width and height. The sizes of
+ * labels and captions below are for that radius.
+ */
 const USUAL = { radius: 42, width: 700, height: 512 };
 /** The space for a label (name, role and term), including its gap to the node. */
 const LABEL = {
@@ -12,13 +18,16 @@ const LABEL = {
   corners: { width: 160, height: 76 },
   stacked: { width: 176, height: 84 },
 };
-/** The captions of a split: above the sides, and below the line. */
+/** The height kept free for a split's captions, above and below the nodes. */
 const CAPTIONS = { top: 56, bottom: 30 };
 /** How far a leader's ring or a candidate's corners extend, in node radii. */
 const REACH = 1.3;
 /** A node's largest radius, relative to the distance to the next one. */
 const SHARE = 0.3;
-/** The nodes of a split are smaller, since each side has only a part of the stage for its arrows. */
+/**
+ * In a split, nodes shrink by this factor, since each side has only a part of the stage for its
+ * arrows.
+ */
 const IN_SPLIT = 0.82;
 const SMALLEST_RADIUS = 4;
 const MAX_DISTORTION = 1.5;
@@ -33,7 +42,9 @@ const MARGIN = 10;
  */
 type Naming = keyof typeof LABEL;
 
-/** Pixels from the middle of the stage = units × `scale` + `shift`. */
+/**
+ * How a shape is mapped to the stage: pixels from the stage's centre = units × `scale` + `shift`.
+ */
 interface Fit {
   readonly scale: Point;
   readonly shift: Point;
@@ -42,10 +53,13 @@ interface Fit {
   readonly nameSides: readonly NameSide[];
 }
 
-/** A node on one axis: its position in units, and the pixels that it needs on either side. */
+/**
+ * A node on one axis: its position in the shape's units, and the pixels that it needs before and
+ * after that.
+ */
 type AxisExtent = readonly [at: number, before: number, after: number];
 
-/** The size of text beside a node of this radius: 1 for names of 22 px. */
+/** The factor by which text grows with a node's radius. At 1, names are 22 px high. */
 export function textScaleOf(radius: number): number {
   return clamp(radius / USUAL.radius, 0.6, 1.3);
 }
@@ -53,15 +67,18 @@ export function textScaleOf(radius: number): number {
 export function fitShape(shape: Shape, size: Size): Fit {
   const stacked = largestFit(shape, size, "stacked");
   if (shape.sideCount > 1 && !shape.nodes.some((node) => ringSize(shape, node) > 5)) return stacked;
-  // Along the top and bottom of a flat ring, a name beside its node would lie on the arrows.
+  // A flat ring keeps its names above and below the nodes, because names beside them would lie on
+  // the arrows.
   if (stacked.scale.x > FLAT * stacked.scale.y) return stacked;
   const beside = largestFit(shape, size, "beside");
-  // A full ring has no room above or below the nodes on its flanks.
+  // A ring of many nodes prefers names beside them: on its left and right there is no room above or
+  // below a node.
   if (shape.sideCount === 1 && shape.nodes.length > 9 && beside.radius >= stacked.radius)
     return beside;
   const worth = ({ scale, radius }: Fit): number => scale.x ** 1.5 * scale.y * radius ** 2;
   const best = worth(beside) > worth(stacked) ? beside : stacked;
-  // On a fuller ring or a narrower stage, the names in the corners would meet those on the flanks.
+  // Names go into the stage's corners only for a ring of up to five nodes on a wide stage.
+  // Otherwise they would collide with the names on the left and right.
   if (shape.sideCount > 1 || shape.nodes.length > 5 || size.width < USUAL.width) return best;
   const corners = largestFit(shape, size, "corners");
   return worth(corners) > worth(best) ? corners : best;
@@ -75,9 +92,11 @@ function largestFit(shape: Shape, size: Size, naming: Naming): Fit {
   const nameSides = nodes.map((node) => nameSideOf(shape, node, naming));
   const growth = Math.sqrt(Math.min(size.width / USUAL.width, size.height / USUAL.height));
   const isRing = shape.sideCount === 1 && nodes.length > 1;
-  // A full ring is stretched further, since its arrows and names need the room.
+  // How much wider than high the shape may be drawn. A ring of many nodes is stretched further,
+  // since its arrows and names need the room.
   const stretch = MAX_DISTORTION * (isRing ? Math.max(1, nodes.length / (FEW + 1)) : 1);
-  // A pair has no height that would limit its width.
+  // Cap the vertical scale. Two nodes side by side have no height, so nothing else would limit it,
+  // nor the width that follows from it.
   const highest = isRing ? size.height / closest : Infinity;
   const share = shape.sideCount > 1 ? IN_SPLIT : nodes.length > 3 ? 1 : 1.1;
   for (let radius = Math.round(USUAL.radius * growth * share); ; radius--) {
@@ -101,14 +120,16 @@ function ringSize({ nodes }: Shape, node: RestingNode): number {
 }
 
 /**
- * Puts the label outside the ring, or beside the top or bottom node of a small ring to save height.
+ * Chooses the side of a node for its label. That is the outside of the ring, except that the top
+ * and bottom nodes of a small ring have it on the right, to save height.
  */
 function nameSideOf(shape: Shape, node: RestingNode, naming: Naming): NameSide {
   const { x, y } = node.outwards;
   const isBeside = naming === "beside" || (naming === "corners" && Math.abs(x) < 0.8);
   const count = ringSize(shape, node);
   const upright = y < -0.01 ? "above" : "below";
-  // On the flanks of a full ring, the neighbours are above and below.
+  // On the left and right of a ring of many nodes, a node's neighbours are above and below it, so
+  // its name must go beside it.
   const isFlanked = count > FEW && Math.abs(y) < 0.6;
   if (Math.abs(x) >= 0.3) return isBeside || isFlanked ? (x < 0 ? "left" : "right") : upright;
   return shape.sideCount === 1 && count > 1 && count <= (isBeside ? FEW : 4) ? "right" : upright;
@@ -126,11 +147,13 @@ function spansOf(
   const text = textScaleOf(radius);
   const isBeside = side === "left" || side === "right";
   const label = LABEL[isBeside ? (naming === "corners" ? naming : "beside") : "stacked"];
-  // On a phone, long labels are shifted or cut rather than shrinking the cluster.
+  // Limit the room for a label by the stage's width. On a phone, long labels are shifted or cut
+  // rather than shrinking the cluster.
   const long = Math.min(label.width * text, width * (isBeside && nodes.length > FEW ? 0.16 : 0.28));
   const halfX = isBeside ? reach : Math.max(reach, long / 2);
   const halfY = isBeside ? Math.max(reach, (label.height * text) / 2) : reach;
-  // A name beside a tip counts on both sides, so that the cluster stays centred.
+  // A name beside the ring's top or bottom node reserves room on both sides, so that the cluster
+  // stays centred.
   const isTip = isBeside && Math.abs(node.outwards.x) < 0.3;
   const fitsBetween = sideCount === 2 && nodes.length <= FEW && width >= 840 * text;
   const bands = sideCount === 1 || fitsBetween ? 0 : text;

@@ -22,9 +22,12 @@ interface Glider {
 /** The size to assume until the stage has been measured. */
 const USUAL_SIZE: Size = { width: 1_280, height: 512 };
 const NO_SIDES: LayoutSides = [];
-/** The limit for saved pins, and for the last positions of nodes that left. */
+/** The most pins that are kept, and the most last positions of nodes that have left. */
 const REMEMBERED = 5_000;
-/** `quick` applies when a node is pinned or dropped, and in large clusters. */
+/**
+ * How long nodes take to glide to new places. `quick` applies when a node is pinned or dropped, and
+ * in large clusters.
+ */
 const GLIDE_MS = { usual: 1_200, quick: 300 };
 /** A new node starts at this multiple of its distance from the centre, and glides in. */
 const ENTRANCE = 1.2;
@@ -34,7 +37,10 @@ export function createLayout(): Layout {
 }
 
 class GlidingLayout {
-  /** Parallel arrays: the node at an index, its position, its radius, and the gap to the next. */
+  /**
+   * Parallel arrays with one entry for each node: its uuid, position, radius, and distance from its
+   * neighbour.
+   */
   uuids: readonly string[] = [];
   x = new Float32Array(0);
   y = new Float32Array(0);
@@ -79,12 +85,16 @@ class GlidingLayout {
     return this.#indexes.get(uuid);
   }
 
-  /** Follows the cluster's members, and the sides of its split; cheap when nothing changed. */
+  /**
+   * Updates the layout for the cluster's members and the sides of its split. This is cheap if
+   * nothing has changed.
+   */
   sync({ nodes }: Cluster, sides = NO_SIDES): void {
     if (nodes === this.#nodes && sides === this.#sides) return;
     this.#nodes = nodes;
     this.#sides = sides;
-    // Pins from an earlier visit come without links.
+    // Pins restored from an earlier visit come without the links for d3-force, so use those between
+    // the members.
     if (this.#links.length === 0 && this.#pins.size > 0) this.#links = memberLinks(nodes, sides);
     const hasNewPlan = this.#planner.update(nodes, sides) || this.#plan === undefined;
     if (hasNewPlan) this.#plan = this.#planner.planIn(this.bounds);
@@ -93,7 +103,9 @@ class GlidingLayout {
     if (hasNewPlan || !isSame) this.#aim();
   }
 
-  /** The size of the stage, which the cluster fills. */
+  /**
+   * Fits the layout to a new size of the stage. The nodes jump to their new places without gliding.
+   */
   resize({ width, height }: Size): void {
     if (width === this.bounds.width && height === this.bounds.height) return;
     this.bounds = { width, height, tools: [] };
@@ -102,7 +114,7 @@ class GlidingLayout {
     this.tick(Infinity);
   }
 
-  /** Advances by that many milliseconds; false when the layout is at rest. */
+  /** Moves the nodes on by `elapsedMs`. Returns false if the layout is at rest. */
   tick(elapsedMs = FRAME_MS): boolean {
     if (this.#drag?.isMoving) {
       this.#simulate(this.#drag, elapsedMs);
@@ -122,12 +134,18 @@ class GlidingLayout {
     return true;
   }
 
-  /** Pins a node at a point. The first pin's `links` apply until no node is pinned. */
+  /**
+   * Pins a node at a point. `links` are the springs that pull other nodes after it; those given
+   * with the first pin apply until no node is pinned.
+   */
   pin(uuid: string, at: Point, links: readonly NodePair[] = []): void {
     if (this.#setPin(uuid, at, links)) this.#aim(uuid);
   }
 
-  /** Pins a node that the pointer holds. Each `tick` then runs the simulation on. */
+  /**
+   * Pins a node that the pointer is dragging. From now on, each `tick` advances the force
+   * simulation.
+   */
   hold(uuid: string, at: Point, links: readonly NodePair[] = []): void {
     if (!this.#setPin(uuid, at, links)) return;
     if (!this.#drag?.isHeld) this.#drag = new Drag((each) => this.positionOf(each));
@@ -135,7 +153,7 @@ class GlidingLayout {
     this.#glide.leftMs = 0;
   }
 
-  /** Lets the simulation cool. The node stays pinned. */
+  /** Ends a drag, and lets the force simulation come to rest. The node stays pinned. */
   release(): void {
     if (this.#drag) {
       this.#drag.isHeld = false;
@@ -152,7 +170,9 @@ class GlidingLayout {
     this.#aim();
   }
 
-  /** Closes the gaps of nodes that left a large cluster. */
+  /**
+   * Spreads a large cluster's nodes evenly again, closing the gaps that departed nodes have left.
+   */
   closeUp(): void {
     if (this.count <= CIRCLE_LIMIT || this.#plan?.places.size === this.count) return;
     this.#planner.slots.assign(this.#nodes);
@@ -166,7 +186,8 @@ class GlidingLayout {
 
   /** The positions of pinned nodes, to be saved. */
   positions(): ReadonlyMap<string, NodePosition> {
-    // Current nodes come last: where the list is cut, the oldest entries go first.
+    // Put the pins of present members last, because a list that is too long loses its first
+    // entries.
     const rank = (uuid: string): number => Number(this.pins.has(uuid));
     const pins = [...this.#pins].toSorted(([a], [b]) => rank(a) - rank(b));
     return new Map(pins.map(([uuid, at]) => [uuid, { ...at, pinned: true }]));
@@ -180,7 +201,10 @@ class GlidingLayout {
     }
   }
 
-  /** A copy with the same slots, pins and links, in another size. Call `sync` to add the nodes. */
+  /**
+   * Copies the layout for a stage of another size, with the same slots, pins and links. Call `sync`
+   * on the copy to add the nodes.
+   */
   copyTo(size: Size): Layout {
     const copy = new GlidingLayout();
     copy.bounds = { ...size, tools: [] };
@@ -193,7 +217,7 @@ class GlidingLayout {
     return copy;
   }
 
-  /** False for a node that is not in the cluster. */
+  /** Records a pin. Returns false, and does nothing, if the node is not in the cluster. */
   #setPin(uuid: string, { x, y }: Point, links: readonly NodePair[]): boolean {
     if (!this.#indexes.has(uuid)) return false;
     if (this.pins.size === 0 || this.#links.length === 0) this.#links = links;
@@ -210,7 +234,8 @@ class GlidingLayout {
     drag.beginFrame(elapsedMs);
     const places = this.#plan?.placesWith(this.#pinsOfMembers(), this.#links, drag);
     for (const [uuid, glider] of this.#gliders) glider.at = places?.get(uuid) ?? glider.at;
-    // Once cool, the nodes glide the last pixels to where a reload or a saved image has them.
+    // When the drag's simulation has come to rest, glide the last pixels to the planned places. A
+    // reload or a saved image then shows the same positions.
     if (drag.isHeld || drag.isMoving) this.#copyOut();
     else this.#aim();
   }

@@ -2,7 +2,9 @@
 import { type Cluster, isCutOff } from "../../stream/cluster/index.ts";
 import type { LayoutSides, NodePair } from "./plan.ts";
 
-/** With more nodes, the links would be a mesh that hides the arrows. */
+/**
+ * A cluster with more nodes than this gets no links, which would form a mesh that hides the arrows.
+ */
 const MOST_NODES = 9;
 
 /** Joins the members that are not known to be down or cut off, within each side of a split. */

@@ -20,19 +20,28 @@ export interface Plan {
   readonly hasNamesBeside: boolean;
   /** The x of each line between two sides, from the left. */
   readonly dividers: readonly number[];
-  /** Where the nodes come to rest; or, during a drag, where they are one frame later. */
+  /**
+   * Returns where the nodes come to rest with these pins. During a drag, it returns where they are
+   * one frame later.
+   */
   placesWith(pins: Pins, links: readonly NodePair[], drag?: Drag): Places;
   /** Converts to units that are independent of the stage's size. */
   toUnits(pixels: Point): Point;
   toPixels(units: Point): Point;
 }
 
-/** Smaller shifts are ignored. */
+/** A node that the forces would move by less than this stays in its place. */
 const LEAST_SHIFT = 2;
-/** Skip collisions above this many nodes, which are drawn as dots. */
+/**
+ * In a cluster larger than this, nodes don't make way for pinned ones. They are only dots at that
+ * size.
+ */
 const COLLISION_LIMIT = 500;
 
-/** `uuids`: in the order of the shape's nodes. */
+/**
+ * Plans a small cluster, by fitting its shape to the stage. `uuids` are in the order of the shape's
+ * nodes.
+ */
 function planShape(uuids: readonly string[], shape: Shape, size: Size): Plan {
   const { scale, shift, radius, hasNamesBeside, nameSides } = fitShape(shape, size);
   const toPixels = ({ x, y }: Point) => ({ x: x * scale.x + shift.x, y: y * scale.y + shift.y });
@@ -49,7 +58,8 @@ function planShape(uuids: readonly string[], shape: Shape, size: Size): Plan {
     { length: shape.sideCount - 1 },
     (_, side) => (Math.max(...xsOf(side)) + Math.min(...xsOf(side + 1))) / 2,
   );
-  // A node across the line would seem to be on the other side.
+  // Keeps a point on its side of a split. A node dragged across the line would seem to belong to
+  // the other side.
   const onSide = ({ x, y }: Point, side = 0): Point => {
     const left = dividers[side - 1] ?? -Infinity;
     const right = dividers[side] ?? Infinity;
@@ -84,7 +94,10 @@ function planShape(uuids: readonly string[], shape: Shape, size: Size): Plan {
   return { places, orbits: [], hasNamesBeside, dividers, placesWith, toUnits, toPixels };
 }
 
-/** Many nodes keep their slots on the ellipses, and only make way for pinned ones. */
+/**
+ * Plans a large cluster. Its nodes keep their slots on the ellipses, and move only to make way for
+ * pinned ones.
+ */
 function planRings(slots: RingSlots, size: Size): Plan {
   const { places: assigned, orbits, hasNamesBeside } = slots.arrange(size);
   const centred = <T extends Point>(at: T): T => ({
@@ -146,15 +159,24 @@ function clearance(a: Pick<Body, "radius">, b: Pick<Body, "radius">): number {
   return COLLISION * (a.radius + b.radius);
 }
 
-/** Empty without a split. Nodes that are on no side stand apart, on the right. */
+/**
+ * The sides of a network split; empty if there is none. Nodes that are on no side stand apart, on
+ * the right.
+ */
 export type LayoutSides = readonly { readonly members: readonly string[] }[];
 
-/** Follows a cluster's members and sides, and plans it for a stage of any size. */
+/**
+ * Tracks a cluster's members and the sides of its split, and makes a `Plan` of them for a stage of
+ * any size.
+ */
 export class Planner {
   slots = new RingSlots();
   /** A small cluster's nodes in the order of their names, and whether each had a name by then. */
   #order: ReadonlyMap<string, boolean> = new Map();
-  /** Undefined for a large cluster. */
+  /**
+   * The shape of a small cluster, with a key for the members and sides that it was made for.
+   * Undefined for a large cluster.
+   */
   #small: { readonly key: string; readonly shape: Shape } | undefined;
 
   copy(): Planner {
@@ -165,7 +187,7 @@ export class Planner {
     return copy;
   }
 
-  /** True when the plan has changed. */
+  /** Takes note of the present members and sides. Returns true if a new plan is needed. */
   update(nodes: Cluster["nodes"], sides: LayoutSides): boolean {
     if (nodes.size > CIRCLE_LIMIT) {
       const wasSmall = this.#small !== undefined;
@@ -175,7 +197,8 @@ export class Planner {
     const order = [...nodes.values()]
       .toSorted(byName)
       .map(({ uuid, commonName }) => [uuid, commonName !== ""] as const);
-    // A node that is only renamed keeps its place.
+    // Reorder only if nodes join, leave or get their first name. A node that is merely renamed
+    // keeps its place.
     if (
       order.length !== this.#order.size ||
       order.some(([uuid, isNamed]) => this.#order.get(uuid) !== isNamed)

@@ -13,7 +13,7 @@ import type { Arrangement, NodePlace, Orbit } from "./bounds.ts";
 
 type Nodes = ReadonlyMap<string, ClusterNode>;
 
-/** A name can be a megabyte long: only its beginning is compared. */
+/** How many characters of a name are compared for sorting. A name can be a megabyte long. */
 const NAME_COMPARED = 64;
 
 interface SlotPlan extends Omit<Arrangement, "places" | "middle"> {
@@ -21,7 +21,7 @@ interface SlotPlan extends Omit<Arrangement, "places" | "middle"> {
 }
 
 export class RingSlots {
-  /** The slot of the current or the last leader. */
+  /** The uuid of the node in the middle, which is the current or the last leader. */
   #middle: string | undefined;
   /** Uuids in slot order. The first leader leaves an empty slot when it moves to the middle. */
   #voters: (string | undefined)[] = [];
@@ -37,7 +37,7 @@ export class RingSlots {
     return copy;
   }
 
-  /** Returns true if any slot has changed. */
+  /** Updates the slots for the present members and leader. Returns true if any slot has changed. */
   update(nodes: Nodes): boolean {
     if (this.#isOutdated(nodes)) {
       this.assign(nodes);
@@ -72,14 +72,14 @@ export class RingSlots {
 
   #isOutdated(nodes: Nodes): boolean {
     for (const uuid of nodes.keys()) if (!this.#all.has(uuid)) return true;
-    // A learner that became a voter.
+    // The slots are also outdated if a node on the learners' ring has become a voter.
     return this.#learners.some((uuid) => {
       const node = uuid === undefined ? undefined : nodes.get(uuid);
       return node !== undefined && isTakingPart(node) === "yes" && !isLearner(node);
     });
   }
 
-  /** The new leader and the last one swap places. */
+  /** Moves a new leader to the middle, and the previous one to its slot. Returns true if it did. */
   #setLeader(nodes: Nodes): boolean {
     const leader = leaderOf(nodes, this.#middle);
     if (leader === undefined || leader === this.#middle) return false;
@@ -92,7 +92,10 @@ export class RingSlots {
   }
 }
 
-/** With several leaders, keeps the previous one or picks the one with the latest term. */
+/**
+ * Chooses the node for the middle: the leader with the highest term. `last`, the previous choice,
+ * stays if it ties or if nobody leads.
+ */
 function leaderOf(nodes: Nodes, last: string | undefined): string | undefined {
   const before = last === undefined ? undefined : nodes.get(last);
   let best: ClusterNode | undefined;
@@ -128,16 +131,22 @@ const MARGIN = {
   wide: { side: 72, top: 36, bottom: 24, name: 32 },
   narrow: { side: 22, top: 24, bottom: 20, name: 22 },
 };
-/** The inner ring leaves room for the leader and its name. */
+/** The least radius of the inner ring, in pixels. It leaves room for the leader and its name. */
 const MIDDLE_REACH = 96;
-/** On a low stage that room shrinks, to keep this much between the inner and the outer ring. */
+/**
+ * The least gap between the inner and the outer ring. On a low stage it takes precedence over
+ * `MIDDLE_REACH`.
+ */
 const RING_GAP = 28;
-/** Rings as a share of the outermost one. */
+/** The sizes of inner rings, as fractions of the outermost ring. */
 const INNER = { few: 0.56, many: 0.5, voters: 0.55 };
 const SECOND_OUTER = 0.8;
 const MOST_RINGS = 80;
 
-/** Many nodes: the leader in the middle, voters on ellipses around it, and learners outside. */
+/**
+ * Arranges a large cluster: the leader in the middle, voters on ellipses around it, and learners
+ * outside.
+ */
 function arrangeRings(voters: number, learners: number, bounds: Size): Arrangement {
   const outermost = ellipseIn(bounds, learners === 0);
   const { x, y } = outermost;
@@ -167,7 +176,10 @@ interface Ring {
   readonly places: readonly NodePlace[];
 }
 
-/** The second ring lies between the first one and the voters. */
+/**
+ * Places the learners on the outermost ring. If there are many, they get further rings between that
+ * one and the voters.
+ */
 function learnerRings(count: number, outermost: Orbit, inner: number): readonly Ring[] {
   if (count <= FEW_LEARNERS) return ringsFor(count, outermost, 1, 1, 0, RADIUS.learner);
   const from = Math.max(SECOND_OUTER, inner + 0.15);
@@ -175,8 +187,9 @@ function learnerRings(count: number, outermost: Orbit, inner: number): readonly 
 }
 
 /**
- * Picks the fewest rings that give each node `spacing`, or else the most spacious arrangement.
- * `from` and `to` limit the rings' sizes, as fractions of the outermost ellipse.
+ * Places `count` nodes on concentric rings. It picks the fewest rings that give each node
+ * `spacing`, or else the most spacious arrangement. `from` and `to` limit the rings' sizes, as
+ * fractions of the outermost ellipse.
  */
 function ringsFor(
   count: number,
@@ -234,7 +247,7 @@ function scaled({ x, y, radiusX, radiusY }: Orbit, share: number): Orbit {
   return { x, y, radiusX: radiusX * share, radiusY: radiusY * share };
 }
 
-/** Steps in which the ellipse is measured. */
+/** The number of straight pieces by which an ellipse's length is approximated. */
 const STEPS = 720;
 
 function perimeterOf(ellipse: Orbit): number {

@@ -1,5 +1,6 @@
 /**
- * Lays out up to `CIRCLE_LIMIT` nodes in simulation units: on one ring, or one per side of a split.
+ * Lays out a small cluster, of up to `CIRCLE_LIMIT` nodes, in the force simulation's units. The
+ * nodes stand on one ring, or during a split on one ring for each side.
  */
 import { type Point, distance, sumOf } from "../../base/index.ts";
 import { type Body, STRENGTH, settle } from "./forces.ts";
@@ -8,13 +9,18 @@ export const CIRCLE_LIMIT = 15;
 
 const RING = 150;
 const TOTAL_CHARGE = -2_500;
-/** A side's ring grows once it has more than ten nodes. `gap` is divided among the dividers. */
+/**
+ * The ring of one side of a split has the radius `ring`, or `perNode` for each node if that is
+ * more. `gap` is the total space between the sides.
+ */
 const SIDE = { ring: 100, perNode: 10, gap: 240 };
 
 export interface RestingNode extends Body {
-  /** The number of its side, from the left. */
+  /** The index of the node's side of a split, counted from the left. */
   readonly side: number;
-  /** The unit vector from the middle of its ring; zero for a node that is alone. */
+  /**
+   * The unit vector from the centre of the node's ring to the node; zero for a node that is alone.
+   */
   readonly outwards: Point;
 }
 
@@ -26,9 +32,12 @@ export interface Shape {
 
 type Slot = Pick<RestingNode, "anchor" | "side" | "outwards">;
 
-/** Nodes are indexed in name order. Nodes on none of the `sides` form an extra, last side. */
+/**
+ * Lays out `count` nodes, indexed in the order of their names. `sides` lists the nodes on each side
+ * of a split; those on none form an extra, last side.
+ */
 export function shapeOf(count: number, sides: readonly (readonly number[])[]): Shape {
-  // Two nodes stand side by side, as text is read and as most stages are shaped.
+  // Turn a ring of two nodes so that they stand side by side, which suits a wide stage.
   const first = count === 2 ? -0.5 : 0;
   const slots =
     sides.length > 1
@@ -36,7 +45,8 @@ export function shapeOf(count: number, sides: readonly (readonly number[])[]): S
       : Array.from({ length: count }, (_, node) => slotAt(onRing(first + node, count), RING, 0, 0));
   const radius = Math.min(40, 120 * Math.sin(Math.PI / Math.max(2, count)));
   const charge = TOTAL_CHARGE / count;
-  // A single ring starts where anchors and charge balance, which speeds up the first picture.
+  // Start a single ring at the size where the pull of the anchors balances the nodes' repulsion.
+  // The simulation then ends sooner, and the page draws earlier.
   const push = (-charge * (count - 1)) / (2 * STRENGTH.anchor * RING ** 2);
   const out = sides.length > 1 ? 1 : 0.5 + Math.sqrt(0.25 + push);
   const bodies = slots.map(({ anchor, side, outwards }) => {
@@ -73,13 +83,13 @@ function slotAt(outwards: Point, ring: number, middle: number, side: number): Sl
   return { anchor: { x: middle + ring * outwards.x, y: ring * outwards.y }, outwards, side };
 }
 
-/** Clockwise from the top of the unit circle. */
+/** The position of node `index` of `count` on the unit circle, clockwise from the top. */
 function onRing(index: number, count: number): Point {
   const angle = (2 * Math.PI * index) / count;
   return count < 2 ? { x: 0, y: 0 } : { x: Math.sin(angle), y: -Math.cos(angle) };
 }
 
-/** Rounded, so that symmetric choices tie on every machine. */
+/** The mean in thousandths. It is rounded, so that symmetric choices tie on every machine. */
 function mean(numbers: readonly number[]): number {
   return Math.round((1_000 * sumOf(numbers)) / numbers.length);
 }

@@ -1,12 +1,15 @@
 /**
- * What the painters draw with, so that each picture is written once. One pen draws on a canvas
- * (app/graph/paint/canvas-pen.ts), the other writes SVG (svg-pen.ts).
+ * The drawing interface that all painters use, so that each picture is written once. One pen draws
+ * on a canvas (app/graph/paint/canvas-pen.ts), the other writes SVG (svg-pen.ts).
  */
 import type { Point, Size } from "../../base/index.ts";
 import { type Palette, type ShapePart, TINT_ALPHA } from "../theme/index.ts";
 
 export interface Pen {
-  /** `shape` is SVG path data, or a function that traces it, which is faster on a canvas. */
+  /**
+   * Draws a shape, given as SVG path data or as a function that traces it. A function is faster on
+   * a canvas.
+   */
   path(shape: string | Trace, look: Look): void;
   rect(rect: Point & Size, fill: string, alpha?: number, cornerRadius?: number): void;
   text(text: string, x: number, y: number, look: TextLook): void;
@@ -33,11 +36,14 @@ export interface Look {
   readonly dash?: readonly number[] | undefined;
   readonly cap?: "butt" | "round";
   readonly join?: "miter" | "round";
-  /** Its class in an SVG file. */
+  /** The shape's class in an SVG file. */
   readonly name?: string;
 }
 
-/** The shapes that the rasteriser can draw without a canvas. Any pen can draw them too. */
+/**
+ * The lines and polygons that our own rasteriser (app/graph/paint) can draw into pixels without a
+ * canvas. A `Pen` can draw them too.
+ */
 export interface Strokes {
   line(ends: LineEnds, look: StrokeLook): void;
   ellipse(ellipse: Point & Readonly<Record<"radiusX" | "radiusY", number>>, look: StrokeLook): void;
@@ -49,7 +55,7 @@ export type LineEnds = readonly [x1: number, y1: number, x2: number, y2: number]
 export interface StrokeLook extends Pick<Look, "strokeAlpha" | "name"> {
   readonly stroke: string;
   readonly width: number;
-  /** For lines only. */
+  /** The dash pattern. It applies to lines, not to ellipses. */
   readonly dash?: readonly [drawn: number, gap: number];
 }
 
@@ -65,7 +71,7 @@ export interface TextLook extends TextFont {
   readonly isCentered?: boolean;
   /** An outline that keeps the text readable on top of lines. */
   readonly halo?: { readonly color: string; readonly width: number };
-  /** A canvas squeezes a wider text; an SVG file leaves it as it is. */
+  /** The text's greatest width. A canvas squeezes a wider text; an SVG file leaves it as it is. */
   readonly maxWidth?: number;
 }
 
@@ -73,7 +79,9 @@ export interface TextLook extends TextFont {
 export interface PenGroup extends Partial<Point> {
   readonly scale?: number;
   readonly clip?: Point & Size;
-  /** In an SVG file: its class, and what screen readers and tooltips say about it. */
+  /**
+   * The group's class in an SVG file, and the title that screen readers and tooltips give it there.
+   */
   readonly name?: string;
   readonly title?: string;
 }

@@ -6,7 +6,9 @@ import type { Look, Pen, PenGroup, TextLook, Trace } from "./pen.ts";
 interface SvgImage {
   readonly size: Size;
   readonly background: string;
-  /** Screen readers read these two out, and viewers show the title. */
+  /**
+   * The image's title and description. Screen readers read both, and image viewers show the title.
+   */
   readonly title: string;
   readonly description: string;
 }
@@ -71,7 +73,7 @@ class SvgPen implements Pen {
     const { size, halo } = look;
     const attributes = {
       x,
-      // Many programs ignore `dominant-baseline`.
+      // Centre the text by moving its baseline, because many programs ignore `dominant-baseline`.
       y: look.isCentered === true ? y + size / 3 : y,
       fill: look.color,
       "font-size": size,
@@ -93,7 +95,8 @@ class SvgPen implements Pen {
     paint();
     const moved = x === 0 && y === 0 ? "" : `translate(${numbers(x, y)})`;
     const scaled = scale === 1 ? "" : ` scale(${scale.toFixed(4)})`;
-    // Named after its rectangle, so that ids stay right when several images share a page.
+    // The clip path's id is made of its rectangle, so that ids don't clash when several images
+    // share a page.
     const id =
       clip && `clip ${numbers(clip.x, clip.y, clip.width, clip.height)}`.replaceAll(" ", "_");
     if (clip !== undefined) outer.push(element("clipPath", { id }, element("rect", { ...clip })));
@@ -138,7 +141,7 @@ function numbers(...values: readonly number[]): string {
     .join(" ");
 }
 
-/** `inner` is XML already. */
+/** Writes an XML element. Attributes are escaped here, but `inner` must already be XML. */
 function element(
   name: string,
   attributes: Readonly<Record<string, string | number | undefined>>,

@@ -12,7 +12,7 @@ import {
 } from "../theme/index.ts";
 import { type Pen, paintPart } from "./pen.ts";
 
-/** At scale 1 the icon fills a box of 20 pixels. */
+/** Paints the icon of a node's status. At scale 1 it fills a box of 20 pixels. */
 export function paintStatusIcon(
   pen: Pen,
   status: NodeStatus,
@@ -27,7 +27,10 @@ export function paintStatusIcon(
   });
 }
 
-/** `size` is about half the symbol's width; `width` is that of its outline. */
+/**
+ * Paints the symbol of a kind of message. `size` is about half the symbol's width, and `width` is
+ * that of its outline.
+ */
 export function paintKindSymbol(
   pen: Pen,
   kind: string,
@@ -42,14 +45,18 @@ export function paintKindSymbol(
   pen.group({ x, y }, () => pen.path(packetPath(shape, size), { fill, stroke, width }));
 }
 
-/** At scale 1 the mark fills a box of 22 pixels. Without `vote`: no answer was seen. */
+/**
+ * Paints the mark of a vote, or of a missing answer if `vote` is undefined. At scale 1 it fills a
+ * box of 22 pixels.
+ */
 export function paintVoteMark(
   pen: Pen,
   vote: "granted" | "refused" | undefined,
   { color, ...place }: Point & { readonly scale: number; readonly color?: string | undefined },
   theme: ThemeName,
 ): void {
-  // The copies of an entry have the same marks as votes, in another colour.
+  // `color` replaces the usual colour of votes, because the same marks also show which members have
+  // stored an entry.
   const tint = (own: string): string => (own === PALETTES[theme].status.candidate && color) || own;
   pen.group(place, () => {
     for (const { d, fill, stroke, width, dash } of VOTE_MARKS[vote ?? "unanswered"].parts) {

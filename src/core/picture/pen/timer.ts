@@ -6,7 +6,7 @@ import type { Strokes } from "./pen.ts";
 /** A whole ring has this many straight pieces, which looks round at any size of a node. */
 const PIECES = 40;
 
-/** `share` is the part of the timeout that is left, from 0 to 1. */
+/** Paints a timer's ring. `share` is the part of the timeout that is left, from 0 to 1. */
 export function paintTimer(
   strokes: Strokes,
   ring: TimerRing & Point,
@@ -18,7 +18,10 @@ export function paintTimer(
   strokes.polygons(arcs(ring, 0, share), { name: "timer", fill: left });
 }
 
-/** One outline for each half of the ring, so that the rasteriser needn't scan the hole between. */
+/**
+ * Returns a part of the ring as polygons, one for each half that it touches. Splitting it saves the
+ * rasteriser from scanning the hole in the middle.
+ */
 function arcs(ring: TimerRing & Point, from: number, to: number): Point[][] {
   const right = from < Math.min(to, 0.5) ? [arc(ring, from, Math.min(to, 0.5))] : [];
   const left = Math.max(from, 0.5) < to ? [arc(ring, Math.max(from, 0.5), to)] : [];

@@ -17,18 +17,24 @@ import { DETAIL_SIZE, isFree, textWidth } from "../labels/index.ts";
 import type { Box, LayoutBounds } from "../layout/index.ts";
 import { PROBLEM_COLORS } from "./problem-look.ts";
 
-/** All links between fifteen members. More can't be told apart, and take long to draw. */
+/**
+ * The most failing links that are drawn: all directed links between 15 members. More can't be told
+ * apart, and take long to draw.
+ */
 const MOST_LINKS = 210;
 /** How far a cross reaches from its middle: a share of the node's radius, within limits. */
 const CROSS = { share: 0.22, least: 4, most: 6 };
-/** With these faults the other member answers, and says no. */
+/** The faults in which the other member answers, but rejects the connection. */
 const REJECTIONS: ReadonlySet<LinkFault | undefined> = new Set([
   "certificate rejected",
   "other cluster",
   "not a member",
 ]);
 
-/** `reported`: those of the worst problem first. */
+/**
+ * Lays out the failing links with their crosses and tags, or returns undefined if there are none to
+ * draw. `reported` must list the links of the worst problem first.
+ */
 export function composeFailingLinks(
   reported: readonly FailingLink[],
   scene: Scene,
@@ -71,15 +77,19 @@ export function composeFailingLinks(
 }
 
 /**
- * A problem outlives its witnesses, and what a member said before it stopped is no longer true. One
- * of unknown role runs: the link is its sign of life.
+ * Whether a reported failure can still be true. The member that reported it must be running, and
+ * for a rejection the other member too: a problem can last longer than they do. A member of unknown
+ * role counts as running, since its report is a sign of life.
  */
 function isWitnessed({ from, to, fault }: FailingLink, { nodes }: Cluster): boolean {
   const runs = (uuid: string): boolean => nodes.get(uuid)?.isInactive === false;
   return runs(from) && (runs(to) || !REJECTIONS.has(fault));
 }
 
-/** Leaves room for the cross. The two directions of a pair each keep `aside` to their right. */
+/**
+ * Shortens a link's line to leave room for the cross, and shifts it `aside` pixels to the right, so
+ * that the two directions of a pair don't overlap.
+ */
 function endsOf([x1, y1, x2, y2]: LineEnds, cross: number, aside: number): LineEnds {
   const length = Math.hypot(x2 - x1, y2 - y1) || 1;
   const alongX = (x2 - x1) / length;
@@ -106,31 +116,44 @@ interface TagSurroundings {
   readonly crosses: readonly SceneStamp[];
   /** How far a cross reaches from its middle. */
   readonly cross: number;
-  /** The link begins or ends at the selected member. */
+  /** Whether a link begins or ends at the selected member. */
   readonly isPicked: (link: SceneLink) => boolean;
 }
 
-/** With more links than this, one for each fault has a tag, and those of the selected member. */
+/**
+ * Up to this many links all get a tag. With more, only one link for each fault does, and the links
+ * of the selected member.
+ */
 const ALL_TAGGED = 4;
-/** How many links of one fault, or of the selected member, are tried. */
+/**
+ * The most links that are tried when looking for room for a fault's tag, or for the selected
+ * member's tags.
+ */
 const MOST_TRIED = 16;
 const LINE = 14;
 const PAD = { x: 6, y: 3 };
-/** Kept free around a tag. */
+/** The space that is kept free around a tag, in pixels. */
 const MARGIN = 2;
-/** Places along a link: the good ones, and the others. */
+/**
+ * Positions for a tag, as fractions of its link's length: first the good ones near the middle, and
+ * then the fallbacks.
+ */
 const MIDDLE_FIRST = [
   [0.5, 0.46, 0.42, 0.58],
   [0.38, 0.34, 0.66, 0.26, 0.74, 0.18, 0.82],
 ];
-/** Where the two directions fail differently, each fault stands near its own cross. */
+/**
+ * Positions for a tag if the two directions fail differently. Each tag then stands near its own
+ * cross.
+ */
 const CROSS_FIRST = [
   [0.74, 0.7, 0.78, 0.66, 0.82, 0.86],
   [0.62, 0.58, 0.54],
 ];
 /**
- * What is tried, the best first. `clear`: how far other links must keep away. On a crossing it is
- * hard to tell which link a tag means, and beside its link it could pass for a neighbour's.
+ * The ways to place a tag, best first: on its link or beside it, and `clear` pixels from other
+ * links. The distance matters because a tag on a crossing, or between two links, could be taken for
+ * the other link's.
  */
 const WAYS: readonly { readonly isBeside: boolean; readonly clear?: number }[] = [
   { isBeside: false, clear: MARGIN },
@@ -145,8 +168,8 @@ interface TagPlate extends Point {
 }
 
 /**
- * Writes faults on the failing links, where they cover no name, node or cross. A fault that finds
- * no room is left out: the card says it too.
+ * Writes each fault on a failing link, as a tag that covers no name, node or cross. A fault that
+ * finds no room is left out, since the problem's card names it too.
  */
 function placeTags(
   links: readonly SceneLink[],
@@ -163,7 +186,7 @@ function placeTags(
   const tag = (link: SceneLink, { isBeside, clear }: (typeof WAYS)[number]): boolean => {
     const back = links.find(({ from, to }) => from === link.to && to === link.from);
     const others = clear === undefined ? [] : links.filter((each) => ![link, back].includes(each));
-    // Beside the link, it just clears the cross.
+    // A tag beside the link keeps just enough distance to clear the cross.
     for (const plate of platesOf(link, back, isBeside ? surroundings.cross + 2 * MARGIN : 0)) {
       const reach = boxOf(plate, clear);
       if (others.some(({ ends }) => passesThrough(ends, reach))) continue;
@@ -179,7 +202,8 @@ function placeTags(
   const tagOneOf = (some: readonly SceneLink[]): boolean =>
     WAYS.some((way) => some.some((link) => tagged.has(link) || tag(link, way)));
 
-  // These come first, so that they stay where they are when a member is selected.
+  // Place one tag for each fault first, so that these tags don't move when selecting a member adds
+  // more.
   for (const fault of new Set(links.map((link) => link.fault)))
     tagOneOf(links.filter((link) => link.fault === fault).slice(0, MOST_TRIED));
   const rest = links.length > ALL_TAGGED ? links.filter(surroundings.isPicked) : links;
@@ -187,7 +211,10 @@ function placeTags(
   return tags;
 }
 
-/** The best first. `back`: the other direction. `gap`: from the link to the plate; 0 for on it. */
+/**
+ * Yields the possible places for a link's tag, best first. `back` is the link in the other
+ * direction. `gap` is the tag's distance from the link, or 0 to put it on the link.
+ */
 function* platesOf(link: SceneLink, back: SceneLink | undefined, gap: number): Generator<TagPlate> {
   const { fault, ends } = link;
   if (fault === undefined) return;
@@ -244,7 +271,7 @@ function tagOf(plate: TagPlate, { theme, greyed }: Scene): LinkTag {
   const { soft, line } = greyed ? { soft: surface, line: border } : PROBLEM_COLORS[theme];
   const color = greyed ? muted : alarm;
   const paint = (pen: Pen): void => {
-    // Half a pixel up and left: (0, 0) is the middle of a pixel, and the outline should be sharp.
+    // Shift by half a pixel to keep the outline sharp, because (0, 0) is the middle of a pixel.
     const left = -(width + 1) / 2;
     const top = -(height + 1) / 2;
     pen.rect({ x: left, y: top, width, height }, line, 1, 6);

@@ -1,4 +1,7 @@
-/** What the graph shows of the problems that last: a line under names, and failing links. */
+/**
+ * Turns ongoing problems into what the graph shows of them: a line under members' names, and
+ * failing links.
+ */
 import { memoizeWeak } from "../../base/index.ts";
 import { worstFirst } from "../../stream/analysis/index.ts";
 import type { Problem } from "../../stream/protocol/index.ts";
@@ -6,17 +9,21 @@ import type { PicturedProblems } from "../scene/index.ts";
 import { composeFailingLinks } from "./failing-links.ts";
 import { explainsAbsence, problemLabel } from "./problem-look.ts";
 
-/** The same object for the same list; undefined for an empty one. */
+/**
+ * Returns what the graph shows of a list of problems, or undefined for an empty list. The result is
+ * cached for each list.
+ */
 export const picturedProblems = memoizeWeak(pictureProblems);
 
 function pictureProblems(lasting: readonly Problem[]): PicturedProblems | undefined {
   if (lasting.length === 0) return undefined;
   const problems = worstFirst(lasting);
-  // The line between two sides stands for the many links that would cross it.
+  // A split gets no failing links. The line between its sides stands for the many that would cross
+  // it.
   const links = problems.flatMap((each) =>
     each.sides && each.members.length > 1 ? [] : each.links,
   );
-  // If a member has several entries, the map keeps the last.
+  // List the worst problem last, so that it wins in the map if a member has several.
   const lines = problems.toReversed().flatMap((problem) => {
     const explainsDown = problem.effect === "no-vote";
     const line = { text: problemLabel(problem), explainsDown, hasCause: explainsAbsence(problem) };

@@ -1,7 +1,10 @@
 /** The camera of the graph: its position and zoom. */
 import { type Point, type Size, clamp } from "../../base/index.ts";
 
-/** The world point in the middle of the screen, and screen pixels per world unit. */
+/**
+ * The point of the layout (the "world") in the middle of the screen, and the zoom in screen pixels
+ * per world unit.
+ */
 export interface Camera {
   readonly x: number;
   readonly y: number;
@@ -10,7 +13,7 @@ export interface Camera {
 
 export const SMALLEST_SCALE = 0.02;
 export const LARGEST_SCALE = 6;
-/** The least space around a node at the edge. */
+/** The least space, in pixels, that `fitCamera` leaves around the centre of an outermost node. */
 const MARGIN = 16;
 
 /** Shows the nodes as they were laid out: they fill the screen. */
@@ -45,7 +48,10 @@ export function zoomCamera(camera: Camera, screen: Size, factor: number, around:
   };
 }
 
-/** The camera that shows all points: the initial one, unless some lie further out. */
+/**
+ * Returns a camera that shows all nodes. It is the initial camera, unless some nodes lie outside of
+ * that view.
+ */
 export function fitCamera(
   x: Float32Array,
   y: Float32Array,
@@ -66,7 +72,8 @@ export function fitCamera(
     top = Math.min(top, (y[i] ?? 0) - margin);
     bottom = Math.max(bottom, (y[i] ?? 0) + margin);
   }
-  // Rings and names shrink less than distances do, so zooming out leaves a border for them.
+  // The zoom at which `needed` pixels fit into `extent`. It leaves a border for the nodes' rings
+  // and names, which shrink less than distances do.
   const scaleFor = (extent: number, needed: number): number =>
     (extent - Math.min(2 * largest, 2 * (needed - extent))) / needed;
   const scale = Math.min(scaleFor(width, right - left), scaleFor(height, bottom - top));
@@ -86,7 +93,7 @@ export function interpolateCamera(from: Camera, to: Camera, share: number): Came
   };
 }
 
-/** True when the difference is too small to be seen. */
+/** Whether two cameras differ so little that the picture looks the same. */
 export function isSameCamera(a: Camera, b: Camera): boolean {
   return (
     Math.abs(a.scale / b.scale - 1) < 0.0005 &&

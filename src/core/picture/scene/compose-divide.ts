@@ -1,4 +1,7 @@
-/** Composes the lines between the sides of a split, and the captions of sides and cut. */
+/**
+ * Composes the picture of a network split: the vertical lines between its sides, a caption above
+ * each side, and one below that describes the cut.
+ */
 import { type Instant, type Point, type Size, clamp } from "../../base/index.ts";
 import type { Cluster } from "../../stream/cluster/index.ts";
 import { type Split, cutText } from "../../stream/splits/index.ts";
@@ -26,10 +29,13 @@ type TextLine = readonly [text: string, look: TextLook];
 /** On a side narrower than this, labels may cross the divider instead of omitting the role. */
 const ROOMY_SIDE = 250;
 const MARGIN = 8;
-/** In font sizes. */
+/** The height of a caption's line, as a multiple of its font size. */
 const LINE_HEIGHT = 1.25;
 
-/** Call after `composeNodes`. Returns undefined until all nodes have reached their sides. */
+/**
+ * Returns the lines and captions of a split. Returns undefined if there is no split, or while nodes
+ * are still gliding to their sides. Call it after `composeNodes`.
+ */
 export function composeDivide(scene: Scene, picture: DivideInput): Divide | undefined {
   const { split, layout, camera, size, at, cluster } = picture;
   if (split === undefined || layout.dividers.length === 0) return undefined;
@@ -105,7 +111,7 @@ function wallsAt(lines: readonly number[], { width, height }: Size): readonly Bo
   return lines.map((x) => ({ left: x - 1, top: 0, right: x + 1, bottom: height }));
 }
 
-/** Lines of text below `top`, squeezed to at most `maxWidth`. */
+/** Builds a caption from lines of text that begin at `top`, squeezed to at most `maxWidth`. */
 function caption(
   texts: readonly TextLine[],
   top: Point,

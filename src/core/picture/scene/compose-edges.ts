@@ -1,12 +1,15 @@
-/** The edges of a large cluster: a line for each pair that exchanged messages within `WIRE_MS`. */
+/**
+ * Composes the wires of a large cluster: a plain line for each pair of nodes that exchanged
+ * messages within `WIRE_MS`.
+ */
 import type { Instant } from "../../base/index.ts";
 import type { Edges, EventLog } from "../../stream/event-log/index.ts";
 import type { PacketsInFlight } from "./packets-in-flight.ts";
 import { EDGE_LEVEL, type Scene, createSceneEdges } from "./scene.ts";
 
-/** A wire is drawn only while messages fly along it, and shortly after. */
+/** How long a wire stays after its last message. */
 const WIRE_MS = 2_000;
-/** The loop of a node that sends to itself disappears with its message. */
+/** How long the loop of a node that sends to itself stays: as long as the message flies. */
 const LOOP_MS = 600;
 
 const THINNEST_FLOW = 3;
@@ -21,10 +24,12 @@ interface EdgeInput {
   readonly flights: PacketsInFlight;
 }
 
-/** The wires of smaller nodes are fainter. */
+/** A wire is drawn fainter if one of its nodes has a smaller radius than this. */
 const QUIET_RADIUS = 10;
 
-/** Returns the instant at which the next edge disappears. */
+/**
+ * Writes the wires into `scene.edges`, and returns the instant at which the next one disappears.
+ */
 export function composeEdges(scene: Scene, input: EdgeInput): Instant {
   const { eventLog, at, pairs, nodeIndexOf, flights } = input;
   const { edges, nodes } = scene;
@@ -59,14 +64,19 @@ export function composeEdges(scene: Scene, input: EdgeInput): Instant {
   return next as Instant;
 }
 
-/** A flow is one step wider for each doubling of the rate. */
+/**
+ * The width of the band that shows how busy a wire is. `fold` is the wire's thinning: one in 2^fold
+ * packets is drawn. So the band is one step wider for each doubling of the rate.
+ */
 function flowWidth(fold: number): number {
   return fold === 0 ? 0 : Math.min(WIDEST_FLOW, THINNEST_FLOW + FLOW_STEP * (fold - 1));
 }
 
 /** Joins the two directed edges between two nodes into a pair, which is drawn as one line. */
 export class NodePairs {
-  /** The pair of each edge. */
+  /**
+   * For each directed edge, the index of its pair in `a` and `b`, which hold the two nodes' ids.
+   */
   readonly pairOf: number[] = [];
   readonly a: number[] = [];
   readonly b: number[] = [];
@@ -93,7 +103,7 @@ export class NodePairs {
   }
 }
 
-/** A hash of everything that is visible of the edges. */
+/** Hashes all that is visible of the wires, so that a caller can tell whether they changed. */
 export function edgeSignature({ edges }: Scene): number {
   let hash = edges.count;
   for (let i = 0; i < edges.count; i++) {

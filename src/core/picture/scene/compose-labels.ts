@@ -25,13 +25,18 @@ import { NODE_STATUSES, statusText } from "../theme/index.ts";
 import { hasLearnerRing, setFlag, shortNamesOf } from "./compose-nodes.ts";
 import { NODE_FLAG, type Scene } from "./scene.ts";
 
-/** With at least this spacing, every label gets a second line. */
+/** Nodes that are at least this many pixels apart have room for their role under the name. */
 const DETAIL_SPACING = 64;
-/** Up to this many nodes all have their roles in words, however small the stage is. */
+/**
+ * In a cluster of up to this many nodes, every label includes the role, however small the stage is.
+ */
 const FEW = 7;
-/** Nodes of this radius have larger names, and second lines in a crowd too. */
+/** In a large cluster, nodes of at least this radius get larger names and may show their role. */
 const LARGE_RADIUS = 20;
-/** Nodes that are closer together than this get a name only if they matter. */
+/**
+ * In a large or zoomed-out cluster, nodes that are fewer pixels apart than this get a label only if
+ * they lead, are in trouble, or are selected or hovered.
+ */
 const LEAST_SPACING = 32;
 /** The most labels to place. More would be unreadable and slow. */
 const MOST = 150;
@@ -39,7 +44,7 @@ const MOST = 150;
 const NAME_SHARE = 0.22;
 const LEADER = NODE_STATUSES.indexOf("leader");
 
-/** What is wrong with a member, under its name. */
+/** The line under a member's name that says what is wrong with it. */
 export interface ProblemLine {
   readonly text: string;
   /** The text is more specific than “down”. */
@@ -48,12 +53,18 @@ export interface ProblemLine {
   readonly hasCause: boolean;
 }
 
-/** The nodes that matter to somebody investigating an outage. */
+/**
+ * Whether the node is down, a candidate or cut off, and so matters to somebody investigating an
+ * outage.
+ */
 function isInTrouble(node: ClusterNode): boolean {
   return node.isInactive || isCandidate(node) || isUnreachable(node) || isIsolated(node);
 }
 
-/** Ranks the labels that are placed after those of leaders and picked nodes. Lowest goes first. */
+/**
+ * The priority of a node's label; the lowest is placed first. Ranks 0 and 1 are taken by leaders
+ * and by selected or hovered nodes.
+ */
 function rankOf(node: ClusterNode, isSingled: boolean): number {
   if (isSingled) return isCandidate(node) ? 2 : 3;
   return isLearner(node) ? 5 : 4;
@@ -63,7 +74,7 @@ function replacesRole(problem: ProblemLine, node: ClusterNode): boolean {
   return statusOf(node) === "unknown" || (node.isInactive && problem.explainsDown);
 }
 
-/** Marks the node whose view the page shows. */
+/** The word that marks the node whose exporter we are connected to. */
 export const CURRENT = "current";
 
 /** Whether “current” fits inside the node, under the eye icon. If not, it follows the role. */
@@ -80,7 +91,11 @@ interface LabelInput {
   readonly problems?: { readonly lines: ReadonlyMap<string, ProblemLine> } | undefined;
 }
 
-/** Returns “current” if it can't be shown inside the node, for example during a vote tally. */
+/**
+ * Returns “current” for the exporting node's label if the word can't be shown inside the node, and
+ * otherwise "". If a vote count is drawn inside the node, this also clears the flag for its eye
+ * icon.
+ */
 function currentWord({ nodes }: Scene, i: number, node: ClusterNode, { step }: LabelInput): string {
   if (!node.isExporter) return "";
   const radius = nodes.radii[i] ?? 0;
@@ -90,14 +105,17 @@ function currentWord({ nodes }: Scene, i: number, node: ClusterNode, { step }: L
   return !hasFraction && saysCurrentInside(statusOf(node), radius) ? "" : CURRENT;
 }
 
-/** The names of a small cluster have one size. Long ones make it smaller, by up to a third. */
+/** The font size that all names of a small cluster share. Long names reduce it by up to a third. */
 function sharedNameSize({ nodes, size }: Scene): number {
   const largest = nameSizeFor(nodes.radius);
   const widest = Math.max(...nodes.name.map((name) => textWidth(name, 1, true)));
   return Math.round(clamp((size.width * NAME_SHARE) / widest, largest * 0.68, largest));
 }
 
-/** Returns the next instant at which a label changes just because time passes. */
+/**
+ * Chooses and places the nodes' labels, as `scene.labels`. Returns the next instant at which a
+ * label changes just because time passes, as “inactive for 3 s” does.
+ */
 export function composeLabels(
   scene: Scene,
   input: LabelInput,
@@ -108,7 +126,7 @@ export function composeLabels(
   const { nodes, size } = scene;
   const isLastKnown = scene.greyed || input.isLastKnown === true;
   const requests: (LabelRequest & { readonly rank: number })[] = [];
-  // In a circle each name has room outside, if it is short enough.
+  // A small cluster stands in a circle, where each name has room on the outside.
   const isCircle = nodes.count <= CIRCLE_LIMIT;
   const showsAllRoles = nodes.count <= FEW && scale >= 1;
   const nameSize = isCircle ? sharedNameSize(scene) : 0;
@@ -131,7 +149,8 @@ export function composeLabels(
     if (hasDetail && step === undefined) next = Math.min(next, at + nextDetailIn(node, at));
     const isOld = isLastKnown || node.isStale;
     const role = hasDetail ? detailOf(node, cluster, step ? undefined : at, isOld) : "";
-    // Without the duration or “current”, which the eye icon shows too.
+    // A shorter second line for tight places. It leaves out the duration, and the word “current”,
+    // which the eye icon shows too.
     const shortRole = hasDetail && node.isInactive && !isOld ? "inactive" : role;
     const keptRole = showsAllRoles ? shortRole : "";
     const hasTerm =

@@ -1,6 +1,6 @@
 /**
- * The faint links between members. They depend on neither time nor traffic, so they never ask for a
- * frame of their own.
+ * Composes the faint links between the members of a small cluster. Links depend on neither time nor
+ * traffic, so they never cause a frame to be drawn.
  */
 import type { Cluster } from "../../stream/cluster/index.ts";
 import type { Split } from "../../stream/splits/index.ts";
@@ -26,7 +26,10 @@ export function restingLinks({ links, arrows, failing }: Scene): readonly Link[]
   return links.filter((link) => !drawn.some((other) => isSamePair(link, other)));
 }
 
-/** The links for d3-force: each pair of nodes that a link or an arrow in use joins, once. */
+/**
+ * Returns the pairs of nodes that d3-force joins with a spring: those with a link, or with an arrow
+ * in use. Each pair is listed once.
+ */
 export function springsOf({ links, arrows }: Scene, { uuids }: Layout): readonly NodePair[] {
   return [...links, ...arrows.filter(({ from, to, state }) => from !== to && state === "used")]
     .filter((link, index, all) => all.findIndex((other) => isSamePair(link, other)) === index)

@@ -14,9 +14,9 @@ import { NODE_FLAG, type Scene, type SceneNodes, createSceneNodes } from "./scen
 
 const SMALLEST_RADIUS = 1.5;
 const LARGEST_RADIUS = 63;
-/** The usual radius while there is no node. */
+/** The value of `nodes.radius` while the cluster is empty. */
 const USUAL_RADIUS = 30;
-/** The share of its radius that a node keeps in a cluster with election timers. */
+/** Nodes shrink by this factor to make room for the rings of election timers. */
 const WITH_TIMERS = 0.9;
 
 interface NodeInput {
@@ -27,7 +27,10 @@ interface NodeInput {
   readonly hovered: string | undefined;
 }
 
-/** `renamed`: the cluster has changed, not only the positions. */
+/**
+ * Writes the nodes into `scene.nodes`. Statuses and names are read again only if `renamed` is set,
+ * which means that the cluster has changed and not just the positions.
+ */
 export function composeNodes(scene: Scene, input: NodeInput, renamed: boolean): void {
   const { layout, camera, cluster } = input;
   const { nodes, size } = scene;
@@ -56,7 +59,10 @@ export function composeNodes(scene: Scene, input: NodeInput, renamed: boolean): 
   if (scene.hasTimers) makeRoomForTimers(nodes);
 }
 
-/** The nodes get smaller, so that their rings take less from the arrows. Names keep their size. */
+/**
+ * Shrinks the nodes, so that their timer rings take less room from the arrows. Names keep their
+ * size.
+ */
 function makeRoomForTimers(nodes: SceneNodes): void {
   for (let i = 0; i < nodes.count; i++) {
     nodes.radii[i] = (nodes.radii[i] ?? 0) * WITH_TIMERS;
@@ -65,12 +71,15 @@ function makeRoomForTimers(nodes: SceneNodes): void {
   }
 }
 
-/** Where the node's election timer goes. Undefined if a node of its status has none. */
+/**
+ * The size of the ring that shows a node's election timer. Only followers and candidates have one.
+ */
 export function timerRingOf(nodes: SceneNodes, index: number): TimerRing | undefined {
   const status = NODE_STATUSES[nodes.status[index] ?? 0] ?? "unknown";
   if (status !== "follower" && !status.endsWith("candidate")) return undefined;
   const radius = nodes.radii[index] ?? 0;
-  // A candidate's corners fit into the usual ring, but another ring around them doesn't.
+  // A candidate's diamond fits into the usual timer ring. If the node is also circled as hindered
+  // or selected, the timer must be larger.
   const hasRing = ((nodes.flags[index] ?? 0) & (NODE_FLAG.hindered | NODE_FLAG.selected)) !== 0;
   return timerRing(radius, hasRing ? radius * STATUS_STYLES[status].reach : radius);
 }
@@ -83,7 +92,10 @@ export function setFlag(nodes: SceneNodes, index: number | undefined, bit: numbe
   if (index !== undefined) nodes.flags[index] = (nodes.flags[index] ?? 0) | bit;
 }
 
-/** Finds the largest node on a ring. The leader in the middle is skipped: it has no spacing. */
+/**
+ * Returns the index of a typical node, whose size the picture is scaled by: the largest one on a
+ * ring. The leader in the middle, whose spacing is infinite, is skipped.
+ */
 function usualNode({ count, radius, spacing }: Layout): number {
   let usual = 0;
   for (let i = 0; i < count; i++) {
@@ -97,7 +109,10 @@ function usualNode({ count, radius, spacing }: Layout): number {
 
 const shortenNames = memoizeWeak((nodes: Cluster["nodes"]) => shortNodeNames(nodes.values()));
 
-/** Computed once for each state of the cluster. */
+/**
+ * The nodes' names without the prefix and suffix that all share. The result is cached for each
+ * state of the cluster.
+ */
 export function shortNamesOf({ nodes }: Cluster): ShortNames {
   return shortenNames(nodes);
 }

@@ -27,10 +27,13 @@ interface PacketInput extends FlightInput {
   readonly areFixed: boolean;
 }
 
-/** Granted and refused votes get kind ids from here on, above any id that an event log uses. */
+/**
+ * Granted and refused votes are drawn as two kinds of their own. Their ids start here, above any id
+ * that an event log uses.
+ */
 const VOTE_KINDS = 8_000;
 
-/** The name of a kind in `ScenePackets`. */
+/** Returns the name for an id in `ScenePackets.kind`. */
 export function packetKindName({ kinds }: EventLog, kind: number): string {
   if (kind < VOTE_KINDS) return kinds.textOf(kind);
   return kind - VOTE_KINDS === VOTE.granted ? GRANTED_VOTE : REFUSED_VOTE;
@@ -51,7 +54,7 @@ export function composePackets(scene: Scene, flights: PacketsInFlight, input: Pa
     Object.assign(scene.packets, createScenePackets(Math.max(256, needed * 2)));
   scene.packets.count = 0;
   place(scene.packets, flights, input, flights.candidates, false);
-  // Votes and rare events fly however busy their edge is.
+  // If thinning has left packets out, add the votes and rare events among them anyway.
   if (drawnCount < inFlight) {
     const kept = [...rare, ...votes].filter(
       ({ seq, edge }) => seq >= input.eventLog.first && input.paths.visible[edge] === 1,
@@ -66,12 +69,16 @@ export function composePackets(scene: Scene, flights: PacketsInFlight, input: Pa
   }
   scene.inFlight = inFlight;
   const drawn = Math.min(drawnCount, MAX_PACKETS);
-  // The page reports when packets are left out, and rounding must not hide that.
+  // If any packet is left out, the ratio is at least 2. Rounding it to 1 would hide the page's note
+  // “1 of N messages shown”.
   scene.packetsPerSymbol =
     drawn < inFlight ? Math.max(2, Math.round(inFlight / Math.max(1, drawn))) : 1;
 }
 
-/** Adds the candidates that thinning has kept, or with `areLeftOut` the others. */
+/**
+ * Appends packets to the scene at their present positions. It takes the candidates that thinning
+ * has kept, or, if `areLeftOut` is set, those that thinning has dropped.
+ */
 function place(
   packets: ScenePackets,
   flights: PacketsInFlight,
@@ -111,7 +118,10 @@ function place(
   packets.count = n;
 }
 
-/** Half the width of a packet, in quarters of a pixel, so that a zoom needs few images. */
+/**
+ * Half the width of a packet, in pixels. It is rounded to a quarter of a pixel, so that zooming
+ * needs few different sprites.
+ */
 export function packetSize({ radius, count }: Scene["nodes"]): number {
   const size = count > CIRCLE_LIMIT ? clamp(radius * 0.175, 3, 5.2) : clamp(radius / 4, 3, 13);
   return Math.round(size * 4) / 4;

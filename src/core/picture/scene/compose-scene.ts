@@ -1,6 +1,7 @@
 /**
- * Composes the scene of the graph from event log, instant, positions and selection. It keeps only
- * caches: what does not change between frames is not computed again.
+ * Composes the scene of the graph from the event log, the instant, the layout and the selection.
+ * The composer's only state is caches, which save computing again what hasn't changed between
+ * frames.
  */
 import { type Instant, type Point, type Size, instant } from "../../base/index.ts";
 import { type Camera, toScreen } from "./camera.ts";
@@ -24,11 +25,17 @@ export interface PictureInput extends TrafficInput {
   readonly theme: ThemeName;
   /** The data is out of date and must not look live. */
   readonly greyed: boolean;
-  /** No message confirms the roles any more: their labels say so before the picture is greyed. */
+  /**
+   * No recent message confirms the roles, so labels say “last known”. This happens before the
+   * picture is greyed.
+   */
   readonly isLastKnown?: boolean;
   /** The problems ongoing at this instant. The object is reused until they change. */
   readonly problems?: PicturedProblems | undefined;
-  /** The split that the layout was synced with. The object is reused until it changes. */
+  /**
+   * The network split that the layout has arranged the nodes for. The object is reused until the
+   * split changes.
+   */
   readonly split?: Split | undefined;
   /** The caller animates the rings around new leaders, so the scene leaves them out. */
   readonly animatesSweeps?: boolean;
@@ -36,23 +43,29 @@ export interface PictureInput extends TrafficInput {
   readonly hasTimers?: boolean;
 }
 
-/** `picture/problems` makes these, and is loaded only for a source that reports any. */
+/**
+ * What the graph shows of ongoing problems. The folder `picture/problems` builds it, and is loaded
+ * only once a source has a problem.
+ */
 export interface PicturedProblems {
-  /** By uuid. */
+  /** The line under the name of each member that has a problem, by uuid. */
   readonly lines: ReadonlyMap<string, ProblemLine>;
-  /** Call after the scene's nodes and labels have been composed. */
+  /** Lays out the failing links. Call it after the scene's nodes and labels have been composed. */
   composeLinks(scene: Scene, picture: PictureInput): FailingLinks | undefined;
 }
 
 export interface ComposedScene {
   readonly scene: Scene;
-  /** Something under the packets has changed. */
+  /** Something other than the packets has changed, so the backdrop must be painted again. */
   readonly backdropChanged: boolean;
   /** Packets are in flight or effects are running: the next frame will differ. */
   readonly isMoving: boolean;
   readonly hasEffects: boolean;
   readonly animatedSweeps: readonly KeyedSweep[];
-  /** The scene shows an election step, whose packets are animated independently of the playhead. */
+  /**
+   * The scene shows a step of slow motion, whose packets are animated independently of the
+   * playhead.
+   */
   readonly isStep: boolean;
   /** Returns the packets as flights, which can be animated without composing each frame. */
   flights(): readonly Flight[];
@@ -60,7 +73,7 @@ export interface ComposedScene {
   readonly nextChangeAt: Instant;
 }
 
-/** One composer serves one event log. */
+/** Returns a function that composes the scene for each frame. It is bound to one event log. */
 export function createSceneComposer(eventLog: EventLog): (picture: PictureInput) => ComposedScene {
   const composer = new SceneComposer(eventLog);
   return (picture) => composer.compose(picture);
@@ -71,7 +84,7 @@ class SceneComposer {
   readonly #scene = createScene();
   readonly #traffic: TrafficComposer;
   readonly #effects = createTransientEffects();
-  /** The index of each drawn node, by the number of its uuid; -1 for others. */
+  /** Maps a node's id in the event log to its index in the scene, or to -1 if it is not drawn. */
   #nodeIndexOf = new Int32Array(0);
   #last: PictureInput | undefined;
   #lastLayout = -1;
@@ -126,7 +139,10 @@ class SceneComposer {
     };
   }
 
-  /** True when the set of drawn nodes has changed. */
+  /**
+   * Rebuilds `#nodeIndexOf` if the known or the drawn nodes have changed, and returns whether it
+   * did.
+   */
   #setNodeIndexes(layout: Layout): boolean {
     const { uuids } = this.#eventLog;
     if (this.#nodeIndexOf.length === uuids.size && this.#lastUuids === layout.uuids) return false;
@@ -156,7 +172,7 @@ class SceneComposer {
       picture.standsStill === last.standsStill &&
       picture.layout.version === this.#lastLayout &&
       picture.at < this.#labelsAt &&
-      // When time runs backwards, a label counts down.
+      // After a seek backwards, durations in labels are too long and must be composed again.
       (this.#labelsAt === Infinity || picture.at >= last.at)
     );
   }
@@ -179,7 +195,10 @@ class SceneComposer {
     this.#scene.failing = picture.problems?.composeLinks(this.#scene, picture);
   }
 
-  /** Returns the number of running effects. */
+  /**
+   * Composes the rings around new leaders and the nodes that are leaving, and returns how many of
+   * them are in the scene.
+   */
   #composeEffects(picture: PictureInput): number {
     const { at, camera, size, layout, reducedMotion, standsStill, step } = picture;
     const positionOf = (uuid: string): Point | undefined => {

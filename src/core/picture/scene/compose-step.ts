@@ -9,7 +9,10 @@ import { newBoard } from "./new-board.ts";
 import { stepCurve, stopAtDivider } from "./packet-paths.ts";
 import type { Scene } from "./scene.ts";
 
-/** Puts a step into the scene. Returns a function that gives its flights, beginning at an instant. */
+/**
+ * Puts a step of slow motion into the scene. Returns a function that gives the flights of its
+ * messages, beginning at an instant.
+ */
 export type StepComposer = (
   scene: Scene,
   step: ReplayStep,
@@ -31,7 +34,8 @@ export const composeStep: StepComposer = (scene, step, layout) => {
   scene.inFlight = 0;
   scene.packetsPerSymbol = 1;
   scene.crosses = [];
-  // A lost message to a member on neither side would seem to get across the cut.
+  // In a split, leave out lost messages to a member that is on neither side. Their arrows would
+  // seem to get across the cut.
   const shown = stepArrows(step, places).filter(
     ({ state, to }) => state !== "lost" || scene.divide?.isOnASide(to) !== false,
   );
@@ -45,7 +49,10 @@ export const composeStep: StepComposer = (scene, step, layout) => {
   return (at) => stepFlights(arrows, at, scene);
 };
 
-/** The messages of a step fly once, from when they are first shown. */
+/**
+ * Returns the flights of the messages that a step sends. They fly once, starting at `at`; a step
+ * with too many has none.
+ */
 function stepFlights(
   arrows: readonly StepArrow[],
   at: Instant,

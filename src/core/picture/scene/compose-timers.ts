@@ -1,6 +1,7 @@
 /**
  * Composes the rings of the election timers. A ring shows only what the source has reported, and
- * only for as long as that report holds. The first picture doesn't need this file.
+ * only for as long as that report holds. This file is loaded late, to keep the page's first
+ * download small.
  */
 import { firstIndexWhere } from "../../base/index.ts";
 import type { ClusterNode } from "../../stream/cluster/index.ts";
@@ -24,12 +25,18 @@ interface ComposedTimers {
   readonly nextAt: number;
 }
 
-/** An empty ring stays this long, so that it doesn't blink before the node is called a candidate. */
+/**
+ * How long a ring stays after its timer has run out. Without this it would vanish just before the
+ * node is reported as a candidate.
+ */
 const EMPTY_MS = 500;
 /** If motion is reduced, a ring runs down in this many steps. */
 const STEPS = 4;
 
-/** Call after the scene has been composed from the same `picture`. */
+/**
+ * Returns the timer rings at the picture's instant. Call it after the scene has been composed from
+ * the same `picture`.
+ */
 export function composeTimers(
   { nodes, hasTimers }: Scene,
   picture: PictureInput,
@@ -56,7 +63,10 @@ export function composeTimers(
   return { rings, nextAt: step === undefined ? nextAt : Infinity };
 }
 
-/** The node's last report, unless the node has changed since, or the timer has run out. */
+/**
+ * The election timer that the node last reported before `at`. Undefined if the node has changed its
+ * role since, or if the timer has run out.
+ */
 function timerAt(timers: ElectionTimers, node: ClusterNode, at: number): ReportedTimer | undefined {
   const reports = timers.byMember.get(node.uuid) ?? [];
   const end = firstIndexWhere(0, reports.length, (n) => (reports[n]?.reportedAt ?? 0) > at);

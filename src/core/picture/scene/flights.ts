@@ -11,9 +11,9 @@ import { type PacketPaths, curveOf, directionIndex } from "./packet-paths.ts";
 import { DIRECTIONS, type Scene } from "./scene.ts";
 
 export interface Flight {
-  /** The number of its record in the event log; negative in slow motion. */
+  /** The message's sequence number in the event log; negative in slow motion. */
   readonly seq: number;
-  /** The name of its look. */
+  /** The name of the packet's colour and shape, for `kindStyle`. */
   readonly kind: string;
   /** Encoded as in `ScenePackets`. For a loop, this is the initial direction. */
   readonly direction: number;
@@ -21,7 +21,7 @@ export interface Flight {
   /** The time until the packet lands or is lost. */
   readonly durationMs: number;
   readonly curve: Curve;
-  /** Where it starts and ends, as shares of the curve. */
+  /** Where the flight starts and ends, as fractions of the curve. */
   readonly from: number;
   readonly to: number;
 }

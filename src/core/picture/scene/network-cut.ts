@@ -1,4 +1,7 @@
-/** Where a network is cut into groups: dashed lines between them, which no connection crosses. */
+/**
+ * Computes the dashed lines that separate the groups of a partitioned network in the classroom's
+ * ring of servers. No line crosses a connection within a group.
+ */
 import { type Point, distance } from "../../base/index.ts";
 
 export interface GroupedNode extends Point {
@@ -11,9 +14,9 @@ interface NetworkCut {
 }
 
 /**
- * One line between two groups; lines that meet between more. Undefined without a cut, and where
- * groups are interleaved, so that no line could separate them. `beyond`: how far the lines
- * reach out of the ring of nodes.
+ * Returns one line between two groups, or lines that meet in the middle between more. Returns
+ * undefined if there is only one group, or if the groups are interleaved so that no line could
+ * separate them. `beyond` is how far the lines extend outside the ring of nodes.
  */
 export function networkCut(nodes: readonly GroupedNode[], beyond: number): NetworkCut | undefined {
   const center = middleOf(nodes);
@@ -30,7 +33,7 @@ export function networkCut(nodes: readonly GroupedNode[], beyond: number): Netwo
     const across = { x: first.x + one.y - other.y, y: first.y + other.x - one.x };
     return { lines: [[between(first, across, -0.5), between(first, across, 0.5)]] };
   }
-  // The groups' own connections are all on the outer side of this point.
+  // The lines meet here, because all connections within a group lie further out than this point.
   const meeting = middleOf(gaps);
   if (gaps.length === 2) {
     const line = [longer(second, first, beyond), longer(first, second, beyond)] as const;

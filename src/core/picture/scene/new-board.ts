@@ -3,7 +3,10 @@ import { Board } from "../arrows/index.ts";
 import type { Layout } from "../layout/index.ts";
 import type { Scene } from "./scene.ts";
 
-/** A board that holds the scene's other texts so far. What is put on it becomes `scene.plates`. */
+/**
+ * Returns a board on which the scene's labels, captions and marks of failing links already take up
+ * room. Whatever is put on the board appears in `scene.plates`.
+ */
 export function newBoard(scene: Scene, { bounds }: Layout): Board {
   const board = new Board(scene, bounds, [...scene.labels, ...(scene.failing?.stamps ?? [])]);
   for (const caption of scene.divide?.captions ?? []) board.put(caption, caption);

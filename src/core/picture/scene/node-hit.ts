@@ -1,11 +1,16 @@
-/** Finds the node under a point, and the next one in a direction. */
+/** Finds nodes in the graph: the one under the pointer, and the one that an arrow key leads to. */
 import { type Point, distance } from "../../base/index.ts";
 import type { SceneNodes } from "./scene.ts";
 
-/** A finger is wider than a small node. */
+/**
+ * A node can be hit from at least this many pixels away, because a finger is wider than a small
+ * node.
+ */
 const REACH = 12;
 
-/** The index of the nearest node within reach. */
+/**
+ * Returns the index of the node nearest to a point, or undefined if none is close enough to be hit.
+ */
 export function nodeUnder(nodes: SceneNodes, at: Point): number | undefined {
   let best: number | undefined;
   let nearest = Math.max(nodes.radius * 1.25, REACH);
@@ -19,7 +24,10 @@ export function nodeUnder(nodes: SceneNodes, at: Point): number | undefined {
   return best;
 }
 
-/** The nearest node up to 70° beside a direction (a unit vector); those straight ahead win. */
+/**
+ * Returns the index of the next node in the direction (`dx`, `dy`), a unit vector. Nodes up to 70°
+ * off that direction count, and those straight ahead are preferred.
+ */
 export function nodeTowards(
   nodes: SceneNodes,
   from: number,

@@ -7,7 +7,10 @@ import { type Curve, LOST_AT, pointOn } from "../arrows/index.ts";
 import { CIRCLE_LIMIT } from "../layout/index.ts";
 import { DIRECTIONS, NODE_FLAG, type Scene, type SceneNodes, type Divide } from "./scene.ts";
 
-/** Paths keep to the right, so that replies pass requests. */
+/**
+ * The shape of a path between two nodes. Paths keep to the right, so that requests and replies
+ * don't overlap.
+ */
 interface PathStyle {
   /** The sideways offset of a path's ends, and their gap to the node, in node radii. */
   readonly aside: number;
@@ -17,17 +20,22 @@ interface PathStyle {
 
 const TRAFFIC_LANE: PathStyle = { aside: 0.2, gap: 0.2, bow: 0.03 };
 const CROWDED_LANE: PathStyle = { aside: 0.2, gap: 0, bow: 0 };
-/** Leaves room for a pill on the arrow. */
+/** Paths in slow motion are further apart, to leave room for a label on each arrow. */
 const STEP_LANE: PathStyle = { aside: 0.35, gap: 0.16, bow: 0.07 };
-/** A step's arrow below this length bends out from between its nodes, to make room for its label. */
+/**
+ * In slow motion, an arrow shorter than `length` pixels bends `aside`, to make room for its label.
+ */
 const SHORT = { length: 70, aside: 20, least: 8 };
-/** In pixels: how near a name may be, and how far the two arrows bend otherwise. */
+/**
+ * If an arrow's middle is within `clear` pixels of a name, the arrows of both directions bend away
+ * from it, by `inner` and `outer` pixels.
+ */
 const DETOUR = { clear: 10, inner: 30, outer: 36 };
-/** Between a node and the end of a wire. */
+/** The gap between a node and the end of a wire, in pixels. */
 const WIRE_GAP = 5;
 /** The radius of a loop, relative to its node's. */
 const LOOP = { share: 0.4, least: 5 };
-/** A direction is worked out when a packet first needs it. */
+/** Marks a path whose direction is not computed yet. That is done when a packet first needs it. */
 const NO_DIRECTION = 255;
 
 export type PacketPaths = ReturnType<typeof createPacketPaths>;
@@ -38,7 +46,7 @@ export function createPacketPaths(capacity = 0) {
     visible: new Uint8Array(capacity),
     startX: new Float32Array(capacity),
     startY: new Float32Array(capacity),
-    /** From start to end; for a loop `spanX` is its radius. */
+    /** The vector from the path's start to its end. For a loop, `spanX` is the radius. */
     spanX: new Float32Array(capacity),
     spanY: new Float32Array(capacity),
     direction: new Uint8Array(capacity),
@@ -49,7 +57,10 @@ export function createPacketPaths(capacity = 0) {
   };
 }
 
-/** `nodeIndexOf`: the index of each drawn node by the number of its uuid, -1 for others. */
+/**
+ * Computes the path of every edge from the nodes' positions. `nodeIndexOf` maps a node's id in the
+ * event log to its index in the scene, or to -1 if it is not drawn.
+ */
 export function updatePacketPaths(
   paths: PacketPaths,
   edges: Edges,
@@ -72,7 +83,10 @@ export function updatePacketPaths(
   }
 }
 
-/** The more arrows fan out from a node, the flatter they must be to stay apart. */
+/**
+ * How much the paths curve. The more arrows fan out from a node, the flatter they must be to stay
+ * apart.
+ */
 function bowOf({ bow }: PathStyle, { count }: SceneNodes): number {
   return bow * Math.min(1, 5 / count);
 }
@@ -88,7 +102,10 @@ export function curveOf(paths: PacketPaths, edge: number): Curve {
   };
 }
 
-/** The path between two nodes in slow motion. Both directions bend away from a name in their way. */
+/**
+ * Returns the path between two nodes in slow motion. If a name is in the way, both directions bend
+ * away from it.
+ */
 export function stepCurve({ nodes, labels }: Scene, from: number, to: number): Curve {
   const curve = unhinderedCurve(nodes, from, to);
   if (from === to || nodes.count > CIRCLE_LIMIT) return curve;
@@ -105,7 +122,7 @@ export function stepCurve({ nodes, labels }: Scene, from: number, to: number): C
   return bent(curve, here < back ? -DETOUR.inner - depth : DETOUR.outer + depth);
 }
 
-/** `aside`: how many pixels its middle lies to the right. */
+/** Bends a curve, so that its middle lies `aside` pixels to the right of the straight line. */
 function bent(curve: Curve, aside: number): Curve {
   return { ...curve, bow: aside / Math.max(SHORT.least, Math.hypot(curve.spanX, curve.spanY)) };
 }
@@ -138,11 +155,12 @@ function setPath(
   const y1 = nodes.y[from] ?? 0;
   const dx = (nodes.x[to] ?? 0) - x1;
   const dy = (nodes.y[to] ?? 0) - y1;
-  // Math.hypot guards against overflow and takes ten times as long.
+  // Not `Math.hypot`, which guards against overflow and takes ten times as long.
   const length = Math.sqrt(dx * dx + dy * dy) || 1;
   const ux = dx / length;
   const uy = dy / length;
-  // Packets fly from rim to rim; where nodes touch, a short path is left.
+  // Packets fly from rim to rim. Limit what is cut off each end, so that a short path remains
+  // between nodes that touch.
   const most = length * 0.42;
   // Among many small nodes arrows end early, so that their heads don't run together.
   const gap = lane.gap * Math.max(nodes.radius, (length * Math.min(10, nodes.count - 5)) / 30);
@@ -168,7 +186,10 @@ function setLoopPath(paths: PacketPaths, edge: number, nodes: SceneNodes, at: nu
   paths.direction[edge] = 0;
 }
 
-/** Puts the loop above the node, or below if its label or the stage's edge is in the way. */
+/**
+ * Returns the circle for a node's messages to itself. It lies above the node, or below if the label
+ * or the stage's edge is in the way.
+ */
 export function loopOf(nodes: SceneNodes, at: number): { x: number; y: number; radius: number } {
   const radius = Math.max(LOOP.least, (nodes.radii[at] ?? 0) * LOOP.share);
   const away = (nodes.reach[at] ?? 0) + radius;
@@ -205,8 +226,8 @@ export function directionIndex(dx: number, dy: number): number {
 const BEFORE_LINE = 20;
 
 /**
- * Lays the paths during a split, so that none crosses a divider. A node on no side has no paths:
- * they would run through the sides in between.
+ * Computes the paths during a network split, so that none crosses a dividing line. A node that is
+ * on no side gets no paths, because they would run through the sides in between.
  */
 export function layDividedPaths(
   paths: PacketPaths,
@@ -226,7 +247,10 @@ export function layDividedPaths(
   }
 }
 
-/** Scales a curve so that its messages are lost, or end, before the vertical line at `x`. */
+/**
+ * Scales a curve so that it stops short of the dividing line at `x`. If `isLost`, the point where
+ * its message is lost stops there; otherwise its end does.
+ */
 export function stopAtDivider(curve: Curve, x: number | undefined, isLost: boolean): Curve {
   if (x === undefined) return curve;
   const way = Math.abs(x - curve.x);

@@ -1,7 +1,7 @@
 /**
  * Finds the packets in flight on each edge and chooses which ones are drawn. A flood can have a
- * hundred thousand in flight, so each frame reads only the records that started or landed since the
- * last one, or all of them where that is not enough.
+ * hundred thousand in flight, so where possible a frame reads only the records that started or
+ * landed since the last frame.
  */
 import type { Instant } from "../../base/index.ts";
 import {
@@ -24,7 +24,10 @@ import type { PacketPaths } from "./packet-paths.ts";
 /** Above this many recent records, replies no longer wait for their requests to land. */
 const ORDERED_RECORDS = 1_024;
 
-/** More packets than this on one edge can't be read: every second, fourth, … is drawn. */
+/**
+ * The most packets that are drawn on one edge. If it has more, only every second, fourth, … is
+ * drawn, which we call thinning.
+ */
 const READABLE = 12;
 /** The most packets that are drawn in all. */
 export const MAX_PACKETS = 20_000;
@@ -40,17 +43,23 @@ export interface FlightInput {
 }
 
 export class PacketsInFlight {
-  /** On each edge one in 2^thinning packets is drawn. */
+  /** For each edge, how strongly it is thinned: one in 2^thinning of its packets is drawn. */
   thinning = new Uint8Array(0);
   inFlight = 0;
   drawnCount = 0;
-  /** When the next packet leaves that is waiting for another. */
+  /**
+   * The next instant at which a waiting packet leaves. A packet waits for the one that it answers
+   * to land.
+   */
   nextDepartureAt = Infinity;
   #isOrdered = false;
   readonly traffic: RecentTraffic;
   /** Packets in flight by edge, drawn or not. */
   #count = new Uint32Array(0);
-  /** The records that survive `#candidateThinning`, stored from `#first` to `#last`. */
+  /**
+   * The sequence numbers of the records that may be drawn, stored from `#first` to `#last`. They
+   * are thinned by `#candidateThinning`, which keeps more than `thinning` does.
+   */
   #candidates = new Float64Array(SMALLEST);
   #first = 0;
   #last = 0;
@@ -60,14 +69,20 @@ export class PacketsInFlight {
   #end = -1;
   #hidden: Uint8Array | undefined;
   #lanesVersion = -1;
-  /** The last lost record. Lost packets land early: while one flies, all records are read. */
+  /**
+   * The sequence number of the last lost message. Lost packets end early, so the counts can't be
+   * updated incrementally while one is in flight.
+   */
   #lastLost = -1;
 
   constructor(traffic: RecentTraffic) {
     this.traffic = traffic;
   }
 
-  /** The records that may be drawn, oldest first; `isThinnedOut` decides. */
+  /**
+   * The sequence numbers of the records that may be drawn, oldest first. `isThinnedOut` decides
+   * which of them are.
+   */
   get candidates(): Float64Array {
     return this.#candidates.subarray(this.#first, this.#last);
   }
@@ -144,7 +159,10 @@ export class PacketsInFlight {
     this.#candidateThinning.set(candidateThinning);
   }
 
-  /** Counts records as in flight (`step` 1) or landed (`step` -1). */
+  /**
+   * Adds the records from `from` to `to` to their edges' counts (`step` 1), or subtracts them
+   * because they have landed (`step` -1).
+   */
   #countRecords(
     { eventLog, at, paths, hidden }: FlightInput,
     from: number,
@@ -201,7 +219,10 @@ export class PacketsInFlight {
     this.drawnCount = drawn;
   }
 
-  /** The candidates include all packets to be drawn, and not too many others. */
+  /**
+   * Whether the list of candidates can be reused: it must include all packets to be drawn, and not
+   * too many others.
+   */
   #areCandidatesEnough(lanes: number): boolean {
     const { thinning } = this;
     const candidateThinning = this.#candidateThinning;
@@ -213,7 +234,10 @@ export class PacketsInFlight {
     return true;
   }
 
-  /** Adds the records that started since, and removes those that have landed. */
+  /**
+   * Updates the candidates: removes the records that have landed, and adds those that started since
+   * the last frame.
+   */
   #moveOn(input: FlightInput, begin: number, end: number): void {
     while (this.#first < this.#last && (this.#candidates[this.#first] ?? 0) < begin) {
       this.#first += 1;
@@ -259,7 +283,9 @@ export class PacketsInFlight {
   }
 }
 
-/** From 0 at the start to 1 when it has landed or is lost. */
+/**
+ * How far a packet has flown at `at`: 0 at its start, and 1 or more once it has landed or is lost.
+ */
 export function flightProgress(
   columns: EventLogColumns,
   index: number,
@@ -275,8 +301,9 @@ function drawnOf(count: number, thinning: number): number {
 }
 
 /**
- * Keeps one in 2^thinning records, spread by the golden ratio: keeping every second one would hide
- * a kind that alternates with another. A record that is kept is kept at every lower thinning, too.
+ * Whether thinning drops a record, given its position among the events of its edge. One in
+ * 2^thinning is kept, picked by a golden-ratio hash, because keeping every second one would hide a
+ * kind that alternates with another. A record that is kept is also kept at every lower thinning.
  */
 export function isThinnedOut(ordinal: number, thinning: number): boolean {
   return thinning !== 0 && Math.imul(ordinal, 0x9e3779b1) >>> (32 - thinning) !== 0;

@@ -10,7 +10,8 @@ import { DEFAULT_FLIGHT_MS } from "../arrows/index.ts";
 const RECORDS_READ = 64;
 
 /**
- * Returns the time from request to reply; Infinity if there is no request or latency is reported.
+ * Returns the time between the reply `seq` and its request. Returns Infinity if the record is no
+ * reply, if no request is found, or if the source reports latencies.
  */
 export function replyDelayMs(eventLog: EventLog, seq: number): number {
   const { columns, kinds } = eventLog;
@@ -33,7 +34,10 @@ export function replyDelayMs(eventLog: EventLog, seq: number): number {
   return Infinity;
 }
 
-/** How long a record waits in the sequence view for its request to land. */
+/**
+ * How long a reply's packet waits in the sequence view until its request has landed; 0 for other
+ * records.
+ */
 export function replyWaitMs(eventLog: EventLog, seq: number): number {
   return Math.max(0, DEFAULT_FLIGHT_MS - replyDelayMs(eventLog, seq));
 }

@@ -21,7 +21,7 @@ export const NODE_FLAG = {
   hindered: 32,
   /** The label is above the node. */
   labelAbove: 64,
-  /** Its role is unknown, and a problem says why. */
+  /** The node's role is unknown, and a problem says why. It shows “!” instead of “?”. */
   explained: 128,
 } as const;
 
@@ -35,10 +35,13 @@ export function createSceneNodes(capacity = 0) {
     /** Index into NODE_STATUSES. */
     status: new Uint8Array(capacity),
     flags: new Uint8Array(capacity),
-    /** Short, and safe to display. */
+    /** The nodes' short names, safe to display. */
     name: [] as string[],
     radii: new Float32Array(capacity),
-    /** How far each node reaches, with the ring of a leader or a timer, and the corners of a candidate. */
+    /**
+     * The distance from each node's centre to its outermost part, such as a leader's ring, a timer
+     * or a candidate's corners.
+     */
     reach: new Float32Array(capacity),
     /** The radius of an ordinary voter. The leader may be larger. */
     radius: 0,
@@ -47,18 +50,20 @@ export function createSceneNodes(capacity = 0) {
   };
 }
 
-/** In a large cluster: one line for each pair of nodes that exchanged messages just now. */
+/**
+ * The wires of a large cluster: one line for each pair of nodes that exchanged messages just now.
+ */
 type SceneEdges = ReturnType<typeof createSceneEdges>;
 
 export function createSceneEdges(capacity = 0) {
   return {
     count: 0,
-    /** Indexes of nodes; equal for a loop. */
+    /** The indexes of the wire's two nodes, which are equal for a loop. */
     from: new Uint32Array(capacity),
     to: new Uint32Array(capacity),
     /** One of EDGE_LEVEL. */
     level: new Uint8Array(capacity),
-    /** The width of the flow that stands for packets left out; 0 where all are drawn. */
+    /** The width of the band that stands for packets that are not drawn; 0 if all are drawn. */
     flow: new Uint8Array(capacity),
   };
 }
@@ -75,7 +80,10 @@ export function createScenePackets(capacity = 0) {
     y: new Float32Array(capacity),
     /** The packet's kind, as an id in the event log's `kinds`. */
     kind: new Uint16Array(capacity),
-    /** The direction of its flight in steps of 1/DIRECTIONS of a circle, clockwise from the right. */
+    /**
+     * The direction of the packet's flight, in steps of 1/DIRECTIONS of a circle, clockwise from
+     * the right.
+     */
     direction: new Uint8Array(capacity),
     /** The packet's sequence number in the event log. */
     seq: new Float64Array(capacity),
@@ -84,9 +92,9 @@ export function createScenePackets(capacity = 0) {
 
 export const DIRECTIONS = 32;
 
-/** A message that was lost just now, where it was lost. */
+/** A cross that briefly marks the place where a message was lost. */
 export interface Cross extends Point {
-  /** As in `ScenePackets`. */
+  /** The lost packet's kind and direction, encoded as in `ScenePackets`. */
   readonly kind: number;
   readonly direction: number;
   readonly since: Instant;
@@ -112,7 +120,7 @@ export interface Link {
 /** A connection that fails: a dashed line that ends in a cross at `to`. */
 export interface SceneLink extends Link {
   readonly fault: string | undefined;
-  /** The cross is around the second end. */
+  /** The two ends of the line. The cross is centred on the second. */
   readonly ends: LineEnds;
 }
 
@@ -121,31 +129,37 @@ export interface SceneStamp extends Point {
   readonly box: Box;
   /** A cache key: stamps that look the same share it. */
   readonly key: string;
-  /** Paints it around (0, 0). */
+  /** Paints the stamp, centred on (0, 0). */
   readonly paint: (pen: Pen) => void;
 }
 
-/** Says why a link fails, on a plate that covers no name, node or cross. */
+/** A small label that says why a link fails. It covers no name, node or cross. */
 export interface LinkTag extends SceneStamp {
   readonly lines: readonly string[];
 }
 
-/** Failing links carry their own painters, so that this code loads only if there are problems. */
+/**
+ * The connections that fail. They bring their own painting functions, so that this code is loaded
+ * only if there are problems.
+ */
 export interface FailingLinks {
   readonly links: readonly SceneLink[];
   readonly tags: readonly LinkTag[];
-  /** The crosses, and the tags. */
+  /** All that is drawn on top of the lines: the crosses and the tags. */
   readonly stamps: readonly SceneStamp[];
   paintLines(strokes: Strokes): void;
 }
 
-/** The lines between the sides of a split. */
+/** What the graph draws for a network split: the lines between the sides, and their captions. */
 export interface Divide {
   /** The lines between the sides. */
   readonly curves: readonly Curve[];
   readonly since: number;
   readonly captions: readonly PlacedPlate[];
-  /** Names keep clear of these: the captions, and the lines if there is room between them. */
+  /**
+   * The areas that names must not cover: the captions, and the lines too unless the sides are
+   * narrow.
+   */
   readonly boxes: readonly Box[];
   /** The next instant at which the split's displayed age changes. */
   readonly nextAt: number;
@@ -163,27 +177,41 @@ export interface Scene {
   nodes: SceneNodes;
   /** Followers and candidates have room around them for the rings of their election timers. */
   hasTimers: boolean;
-  /** Set for the frames in which those rings are painted, instead of being animated elements. */
+  /**
+   * Paints the timer rings. Set only for frames in which they belong on the canvas; otherwise the
+   * page animates them as elements.
+   */
   paintTimers?: ((strokes: Strokes) => void) | undefined;
   labels: readonly SceneLabel[];
   /** The rings on which the nodes lie. */
   orbits: readonly Orbit[];
-  /** Between the members of a small cluster, whether or not they talk. */
+  /**
+   * The faint lines between the members of a small cluster, drawn whether or not they exchange
+   * messages.
+   */
   links: readonly Link[];
   edges: SceneEdges;
-  /** From back to front. In a large cluster only for rare events and the selected node. */
+  /**
+   * The arrows, from back to front. A large cluster has them only for rare events and the selected
+   * node.
+   */
   arrows: readonly Arrow[];
-  /** Texts on arrows, the crosses of lost ones, and tallies. */
+  /**
+   * Small drawings on top of the graph: texts on arrows, the crosses of lost arrows, vote tallies,
+   * and the captions of a split.
+   */
   plates: readonly PlacedPlate[];
-  /** Only in a split. */
+  /** The lines between the sides of a network split, if there is one. */
   divide?: Divide | undefined;
-  /** Absent if none is drawn. */
+  /** The connections that fail, if any are drawn. */
   failing?: FailingLinks | undefined;
   packets: ScenePackets;
   crosses: readonly Cross[];
   sweeps: readonly Sweep[];
   departures: readonly Departure[];
-  /** Packets in flight; each one that is drawn stands for `packetsPerSymbol`. */
+  /**
+   * The number of packets in flight. Each one that is drawn stands for `packetsPerSymbol` of them.
+   */
   inFlight: number;
   packetsPerSymbol: number;
   kindName: (kind: number) => string;

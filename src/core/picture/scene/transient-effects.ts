@@ -19,11 +19,11 @@ interface TransientEffect {
 }
 
 export interface KeyedSweep extends Sweep {
-  /** The same in each frame of one ring. */
+  /** Identifies the ring from one frame to the next. */
   readonly key: string;
 }
 
-/** The ring around a node of that radius, at an age from 0 to 1. */
+/** The radius and opacity of the ring that spreads from a new leader, at an age from 0 to 1. */
 export function sweepLook(nodeRadius: number, age: number): { radius: number; alpha: number } {
   return { radius: nodeRadius * 1.2 + (1 - (1 - age) ** 3) * 70, alpha: 0.8 * (1 - age) };
 }
@@ -39,7 +39,8 @@ export function createTransientEffects() {
     const note = eventLog.noteAt(seq);
     if (note?.type !== "change") return;
     const { at, before, after } = note.change;
-    // Only a change that we have seen counts, not the first description of a node.
+    // A node gets a ring only if we saw it become leader, not if it already led when it was first
+    // described.
     const wasSeen = before !== undefined && before.isDescribed && !before.isStale;
     if (wasSeen && !isLeading(before) && after !== undefined && isLeading(after)) {
       effects.push({ at, node: after, type: "sweep" });
@@ -57,10 +58,11 @@ export function createTransientEffects() {
     effects.filter((effect) => effect.type === type && effect.at <= at && at - effect.at < length);
 
   return {
-    /** Reads the records that are new. */
+    /** Collects the effects of the records that were added since the last call. */
     read(eventLog: EventLog): void {
       if (cuts !== eventLog.cuts) {
-        // Older effects are over.
+        // The log's end was cut off, so start again. Only recent records can still have a running
+        // effect.
         const since = instant(eventLog.lastAt - Math.max(SWEEP_MS, DEPARTURE_MS));
         read = eventLog.seqAt(since);
         effects = [];
@@ -89,7 +91,7 @@ export function createTransientEffects() {
   };
 }
 
-/** One ring for each node, the latest. */
+/** Keeps only the latest effect of each node. */
 function newest(effects: readonly TransientEffect[]): readonly TransientEffect[] {
   return [...new Map(effects.map((effect) => [effect.node.uuid, effect])).values()];
 }

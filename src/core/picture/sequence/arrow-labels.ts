@@ -1,4 +1,7 @@
-/** Places the labels of folded arrows: as many as fit without covering one another. */
+/**
+ * Places labels such as “38 heartbeats” on arrows that stand for several messages. It places as
+ * many as fit without covering one another.
+ */
 import { ARROW_FLAG, type Arrows, type SequenceScene } from "./sequence-scene.ts";
 import { kindCountText } from "./sequence-text.ts";
 import { wordEdges } from "./lane-words.ts";
@@ -11,11 +14,17 @@ export interface ArrowLabel {
 }
 
 const MAX_LABELS = 240;
-/** Fewer repeats need no label: it would say little and hide much. */
+/**
+ * An arrow gets a label only if it stands for at least this many messages. For fewer, a label would
+ * say little and hide much.
+ */
 const MIN_REPEATS = 3;
 const CHARACTER_PX = 6.4;
 const HEIGHT_PX = 14;
-/** The distance from the target's line: there the arrows of one sender are apart. */
+/**
+ * A label's distance from the receiver's lane, in pixels. It goes at that end because one sender's
+ * arrows are furthest apart there.
+ */
 const FROM_TARGET = 15;
 const BESIDE = 6;
 
@@ -38,7 +47,7 @@ export class ArrowLabels {
     }
   }
 
-  /** `dx`, `dy`: the offset of the arrows on the canvas. */
+  /** Labels the folded ones among `arrows`. `dx` and `dy` are the arrows' offset on the canvas. */
   add(arrows: Arrows, dx = 0, dy = 0): void {
     for (let n = 0; n < arrows.count && this.list.length < MAX_LABELS; n++) {
       const isFold = ((arrows.flags[n] ?? 0) & ARROW_FLAG.fold) !== 0;
@@ -59,7 +68,8 @@ export class ArrowLabels {
     const repeats = arrows.repeats[n] ?? 1;
     for (const text of [kindCountText(kindName(arrows.kind[n] ?? 0), repeats), `${repeats}`]) {
       const width = text.length * CHARACTER_PX;
-      // Between upright lanes, a text beyond its arrow would seem to belong to the next pair.
+      // If the lanes are vertical, a label must fit along its arrow. A longer one would seem to
+      // belong to the next pair of lanes.
       const isAlongArrow = orientation !== "across" && x1 !== x2;
       if (isAlongArrow && width > Math.abs(anchor - x1)) continue;
       const x = isAlongArrow ? anchor - (x1 < x2 ? width : 0) : anchor + BESIDE;
@@ -70,7 +80,10 @@ export class ArrowLabels {
     }
   }
 
-  /** False where another label is in the way. */
+  /**
+   * Marks the grid cells under a text as taken. Returns false if one of them is taken already, or
+   * lies outside the view.
+   */
   #reserve(x: number, y: number, characters: number): boolean {
     // A text covers two rows of the grid unless it fits one exactly.
     const top = Math.floor((y - HEIGHT_PX / 2) / HEIGHT_PX);

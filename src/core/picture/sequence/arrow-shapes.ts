@@ -5,19 +5,22 @@ const HEAD_PX = 7;
 const HEAD_HALF = 3.2;
 /** The shaft of a reply is dashed. */
 export const REPLY_DASH = [4, 3] as const;
-/** The tip ends beside the target's line, which is thick while that node leads. */
+/**
+ * An arrow's tip ends this many pixels before the receiver's line, which is thick while that node
+ * leads.
+ */
 const LINE_EDGE = 5;
 /** Height and length of the loop of a message to itself. */
 const LOOP_PX = 15;
 const LOOP_LONG = 14;
 
 interface ArrowShape {
-  /** The shaft, without the part that the head covers. */
+  /** The two ends of the shaft, without the part that the head covers. */
   readonly x1: number;
   readonly y1: number;
   readonly x2: number;
   readonly y2: number;
-  /** The tip and the two corners behind it. */
+  /** The head's triangle: x and y of the tip, and of the two corners behind it. */
   readonly head: readonly [number, number, number, number, number, number];
   /** The unit vector along the arrow. */
   readonly ux: number;
@@ -84,7 +87,7 @@ export function outcomeStrokes(
   return [[x - uy * arm * 1.5, y + ux * arm * 1.5, x + uy * arm * 1.5, y - ux * arm * 1.5]];
 }
 
-/** The ring at the foot of an arrow without latency. */
+/** The small ring near an arrow's start that marks its latency as unknown. */
 export function noLatencyRing({ x1, y1, ux, uy }: ArrowShape): {
   x: number;
   y: number;

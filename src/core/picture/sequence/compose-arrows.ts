@@ -1,4 +1,7 @@
-/** Composes the arrows of a time range. Reads the event log twice: to count, then to place. */
+/**
+ * Composes the sequence view's arrows for a time range. It reads the events twice: first to count
+ * the repeats that are folded into one arrow, and then to place the arrows.
+ */
 import { type Instant, instant } from "../../base/index.ts";
 import { recordsLaterLost } from "../../history/replay/index.ts";
 import { readsAsReply } from "../../stream/protocol/index.ts";
@@ -36,7 +39,7 @@ const LOST_SHARE = 0.5;
 /** Positions of instants (“along” time) and of lanes (“across” it) in the sequence view. */
 export interface SequenceAxes {
   readonly orientation: SequenceOrientation;
-  /** The instant at the position `origin` along time. */
+  /** The instant `from` is drawn at the pixel `origin` of the time axis. */
   readonly from: Instant;
   readonly origin: number;
   readonly msPerPx: number;
@@ -51,7 +54,7 @@ export interface SequenceAxes {
 interface ArrowInput {
   readonly eventLog: EventLog;
   readonly matcher: EventMatcher;
-  /** The lane of each node, by the number of its uuid; -1 if it has none. */
+  /** Maps a node's id in the event log to its lane, or to -1 if it has none. */
   readonly laneOf: Int32Array;
   readonly axes: SequenceAxes;
   readonly range: TimeWindow;
@@ -59,28 +62,35 @@ interface ArrowInput {
   readonly selected: number | undefined;
 }
 
-/** A reply is drawn at least so far after its request, or the two would be one line. */
+/**
+ * The least distance between a request and its reply, in pixels. Without it the two would look like
+ * one line.
+ */
 const REPLY_GAP_PX = 8;
 const NO_SLOT = 0xffff_ffff;
 const KINDS = 8_192;
-/** More than any value of `messageFlags`, and odd, so that the groups hash evenly. */
+/**
+ * The factor that packs a kind and its flags into one number. It exceeds any value of
+ * `messageFlags`, and is odd so that the numbers hash evenly.
+ */
 const FLAG_SETS = 257;
 const HASH = 0x9e3779b1;
 
 export class ArrowComposer {
   readonly #folds = new ArrowFolds();
-  /** The slot of each record; NO_SLOT if it is not drawn. */
+  /** For each record in the range, its slot in `#folds`; `NO_SLOT` if it is not drawn. */
   #slotOf = new Uint32Array(0);
   #selectedSlot = NO_SLOT;
   #matchCount = 0;
-  /** By the number of a kind. */
+  /** Caches whether a kind of message is a reply, by the kind's id. */
   #isReply: boolean[] = [];
 
   compose(arrows: Arrows, input: ArrowInput): void {
     const { eventLog, range, axes } = input;
     const division = divisionMs(axes.msPerPx);
     const reach = eventLog.longestLatency;
-    // Whole divisions: folding must not depend on where the window begins.
+    // Widen the range to whole divisions of time, so that folding doesn't depend on where the
+    // window begins.
     const since = Math.floor((range.from - reach) / division) * division;
     const until = Math.ceil(range.to / division) * division;
     const begin = eventLog.seqAt(instant(since));
@@ -164,7 +174,10 @@ export class ArrowComposer {
     return drawn;
   }
 
-  /** Writes the arrow of one record, or of the whole slot that begins with it. */
+  /**
+   * Writes the next arrow: that of the record `seq`, or, if a slot is given, one for all the events
+   * in that slot.
+   */
   #write(arrows: Arrows, { eventLog, axes, laneOf }: ArrowInput, seq: number, slot: number): void {
     const { columns, kinds } = eventLog;
     const folds = this.#folds;
@@ -245,7 +258,7 @@ function inSight(axes: SequenceAxes, source: number, target: number): boolean {
 
 const MOST_IN_FLIGHT = 500;
 
-/** The instants at which messages in flight at `at` can have started. */
+/** Returns the time range in which the messages that are in flight at `at` can have started. */
 export function flightWindow(eventLog: EventLog, at: Instant): TimeWindow {
   return {
     from: instant(at - longestFlightMs(eventLog.longestLatency) - DEFAULT_FLIGHT_MS),
@@ -253,7 +266,10 @@ export function flightWindow(eventLog: EventLog, at: Instant): TimeWindow {
   };
 }
 
-/** Places the messages in flight on the arrows of `flightWindow`, as far along as in the graph. */
+/**
+ * Returns the positions of the messages in flight at `at`, each as far along its arrow as its
+ * packet is in the graph. `arrows` are those of `flightWindow`.
+ */
 export function messagesInFlight(
   eventLog: EventLog,
   arrows: Arrows,
@@ -282,20 +298,27 @@ export function messagesInFlight(
   return flying;
 }
 
-/** The least width of a division of time; divisions are less than twice as wide. */
+/**
+ * Time is cut into divisions, within which repeats are folded. A division is at least this many
+ * pixels wide, and less than twice that.
+ */
 const DIVISION_PX = 20;
 /** Arrows of one kind on one edge that are closer than this can't be told apart. */
 const READABLE_PX = 6;
 
-/** Divisions double as the window widens, so that a small zoom changes nothing. */
+/**
+ * The length of a division of time at this zoom. It is a power of two, so that a small zoom doesn't
+ * change which arrows are folded.
+ */
 export function divisionMs(msPerPx: number): number {
   return 2 ** Math.ceil(Math.log2(DIVISION_PX * msPerPx));
 }
 
 /**
- * Finds repeats of a kind on an edge that are too close to read, and are drawn as one arrow. Time
- * is divided at fixed instants, so that arrows stay folded while the window moves. The groups of
- * events, by slot: one slot for each kind, edge and outcome in each division.
+ * Groups repeats of a message that are too close together to read, so that they can be drawn as one
+ * arrow, a fold. Each combination of kind, edge and outcome gets a slot in each division of time,
+ * and the arrays are indexed by slot. Divisions begin at fixed instants, so that folds stay the
+ * same while the window moves.
  */
 class ArrowFolds {
   count = new Uint32Array(0);

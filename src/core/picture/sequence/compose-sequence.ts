@@ -1,4 +1,7 @@
-/** Composes the sequence view from event log, window, nodes and search. It keeps only caches. */
+/**
+ * Composes the sequence view from the event log, the time window, the nodes and the search. Its
+ * only state is caches.
+ */
 import { type CutName, nameCutter } from "../../stream/cluster/index.ts";
 import { type DayShift, clockText, ticksOf } from "../axis/ticks.ts";
 import { type Instant, type Size, instant } from "../../base/index.ts";
@@ -39,9 +42,9 @@ export interface SequenceInput {
   readonly selectedEvent: number | undefined;
   readonly liveTime: Instant;
   readonly playheadTime: Instant;
-  /** Turns instants into times of day; without it times count from the beginning. */
+  /** Turns instants into times of day. Without it, times count from the beginning of the source. */
   readonly dayShift?: DayShift;
-  /** By uuid: names without what all of them have in common. */
+  /** The nodes' names by uuid, without the prefix and suffix that all share. */
   readonly shortNames?: ReadonlyMap<string, string>;
   readonly cutName?: CutName;
 }
@@ -86,15 +89,15 @@ export function axesOf(
 }
 
 export interface SequenceComposer {
-  /** The whole sequence view. The scene's arrays are reused. */
+  /** Composes the whole sequence view. The scene's arrays are reused by the next call. */
   compose(input: SequenceInput): SequenceScene;
-  /** The sequence view without arrows. */
+  /** Composes the sequence view without its arrows. */
   composeGround(input: SequenceInput): SequenceScene;
-  /** The arrows of `range`, which may be outside of the window. */
+  /** Writes the arrows of `range` into `arrows`. The range may lie outside the window. */
   composeArrows(arrows: Arrows, input: SequenceInput, axes: SequenceAxes, range: TimeWindow): void;
 }
 
-/** One composer serves one event log. */
+/** Creates a composer that is bound to one event log. */
 export function createSequenceComposer(eventLog: EventLog): SequenceComposer {
   const composer = new ArrowComposer();
   const arrows = createArrows();
@@ -105,7 +108,10 @@ export function createSequenceComposer(eventLog: EventLog): SequenceComposer {
   let order: readonly string[] | undefined;
   let known = 0;
 
-  /** Lanes by the numbers of uuids; computed again only when there are new lanes or uuids. */
+  /**
+   * Maps each node's id in the event log to its lane. The map is rebuilt only when the lanes or the
+   * known nodes change.
+   */
   const lanesOf = (input: SequenceInput): Int32Array => {
     const { uuids } = eventLog;
     if (input.order === order && uuids.size === known) return lanes;
@@ -148,7 +154,10 @@ export function createSequenceComposer(eventLog: EventLog): SequenceComposer {
   };
 }
 
-/** The sequence view without words and messages in flight. */
+/**
+ * Composes the lanes, the time axis and the playhead. The scene has no remarks and no messages in
+ * flight yet.
+ */
 export function composeLanesAndAxis(
   input: SequenceInput,
   arrows: Arrows = createArrows(),
@@ -206,7 +215,10 @@ export function composeLanesAndAxis(
   };
 }
 
-/** “14:31:49.8”: cut, not rounded, so that it never shows a time that has not come. */
+/**
+ * Formats an instant to a tenth of a second: “14:31:49.8”. It is cut, not rounded, so that it never
+ * shows a time that has not come.
+ */
 function tenthsOf(at: Instant, dayShift: DayShift): string {
   return clockText(at, dayShift).slice(0, -2);
 }

@@ -1,17 +1,20 @@
 /**
  * Tests events against a search and the hidden kinds. Each name is tested once and the result kept
- * in flat arrays, so that a hundred thousand events take a moment.
+ * in flat arrays, so that even a hundred thousand events are filtered quickly.
  */
 import type { EventLogHistory } from "../../history/fold/index.ts";
 import { OUTCOME, type EventLog } from "../../stream/event-log/index.ts";
 import { type SequenceSearch, type SearchCondition, termRangeOf } from "./sequence-search.ts";
 
 export interface EventMatcher {
-  /** Tests the kinds and nodes that are new. */
+  /** Tests the kinds and nodes that have appeared since the last call. Call it before `matches`. */
   update(): void;
-  /** `index`: of an event in the event log's columns. */
+  /**
+   * Whether the event at this index of the event log's columns matches the search and is not
+   * hidden.
+   */
   matches(index: number): boolean;
-  /** The term of some node is known. */
+  /** Whether the term of any node is known, which a search by term needs. */
   readonly hasTerms: boolean;
 }
 
@@ -21,11 +24,14 @@ interface MatcherInput {
   readonly hiddenKinds: ReadonlySet<string>;
   /** The displayed name of a node. After a change of names create a new matcher. */
   readonly nameOf: (uuid: string) => string;
-  /** An event has its sender's term at that instant; without a history none matches a term. */
+  /**
+   * Gives the sender's term at the time of an event, for searches by term. Without it, no event
+   * matches a term.
+   */
   readonly history?: EventLogHistory;
 }
 
-/** A condition with its result for each kind and each node, by their numbers. */
+/** A search condition, with its result for each kind and each node, indexed by their ids. */
 interface CompiledCondition {
   readonly condition: SearchCondition;
   /** The terms that match, if the condition is about terms. */
@@ -74,7 +80,10 @@ export function createEventMatcher(input: MatcherInput): EventMatcher {
   };
 }
 
-/** Conditions with the same key are alternatives; each plain word must match. */
+/**
+ * Groups the conditions. An event must match one condition of every group. Conditions with the same
+ * key share a group, and each plain word has its own.
+ */
 function groupsOf(
   conditions: readonly SearchCondition[],
 ): readonly (readonly CompiledCondition[])[] {

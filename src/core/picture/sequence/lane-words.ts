@@ -1,6 +1,6 @@
 /**
- * Says in a word or two what happens on the lanes: “goes down”, “candidate”, “wins”. Only what was
- * received gets a word, and only where it has room.
+ * Writes short remarks beside the lanes of the sequence view: “goes down”, “candidate”, “wins”.
+ * Only changes that the source reported get one, and only where there is room.
  */
 import { type Instant, duration, instant } from "../../base/index.ts";
 import { formatDuration } from "../../stream/analysis/index.ts";
@@ -20,13 +20,19 @@ type WordArea = Pick<SequenceScene, "orientation" | "plot" | "window" | "lanes">
 
 const CHARACTER_PX = 6.8;
 const LINE_PX = 16;
-/** From the middle of a lane to the text beside it. */
+/** The distance from a lane's centre to the text beside it, in pixels. */
 const BESIDE = 12;
-/** From the middle of a lane to the line of a silence. */
+/** The distance from a lane's centre to the line that marks a time without heartbeats. */
 const SILENCE_AT = 8;
-/** Shorter silences, in pixels, have no room for their words. */
+/**
+ * The least length, in pixels, of a line that marks a time without heartbeats. A shorter one has no
+ * room for its text.
+ */
 const LEAST_SILENCE = { down: 64, across: 170 } as const;
-/** The word “candidate” is above the start of a candidacy, so the silence ends before it. */
+/**
+ * The pixels left free between the line of a silence and the start of a candidacy, for the word
+ * “candidate”.
+ */
 const ROOM_FOR_WORD = 24;
 const WORDS_LIMIT = 120;
 
@@ -93,7 +99,7 @@ function silenceOf(
     : { x1: beside, y1: from, x2: beside, y2: to };
 }
 
-/** The words that have room: none covers another one. */
+/** Collects the remarks beside the lanes, and rejects any that would cover another. */
 class WordList {
   readonly list: LaneWord[] = [];
   readonly #area: WordArea;
@@ -106,7 +112,8 @@ class WordList {
     if (this.#area.orientation === "across") {
       return this.#add({ text, x: begin + 6, y: lane.position - BESIDE, isLeft: false, status });
     }
-    // A candidate and a new leader send at once, so their arrows take the room below.
+    // A candidate's word goes above the change, because it sends requests at once and their arrows
+    // take the room below.
     const isAbove = status === "candidate" || status === "pre-candidate";
     const y = begin + (isAbove ? -11 : LINE_PX);
     return this.#add(this.#beside(lane.position, y, text, status));
@@ -126,7 +133,7 @@ class WordList {
     return this.#hasRoom(second) && this.#add(first) && this.#add(second);
   }
 
-  /** To the right of the lane, or to its left where the plot ends. */
+  /** Places a word to the right of a lane, or to its left if it would run out of the plot. */
   #beside(lane: number, y: number, text: string, status: LaneSegment["status"]): LaneWord {
     const { plot } = this.#area;
     const isLeft = lane + BESIDE + text.length * CHARACTER_PX > plot.x + plot.width;
@@ -158,9 +165,11 @@ export function wordEdges({ text, x, isLeft }: LaneWord): readonly [left: number
   return isLeft ? [x - width, x] : [x, x + width];
 }
 
-/** What a leader sends. Each of them restarts the receiver's election timer. */
+/**
+ * The kinds of message that a leader sends. Each of them restarts the receiver's election timer.
+ */
 const FROM_LEADER: readonly KnownKind[] = ["heartbeat", "append-entries", "install-snapshot"];
-/** How many records are read to find one message. */
+/** The most records that are searched for a node's last heartbeat. */
 const RECORDS_READ = 100_000;
 const CACHE_LIMIT = 500;
 
@@ -175,8 +184,9 @@ export class LastHeartbeats {
   }
 
   /**
-   * Undefined if none is known, or if the node changed or the connection was lost since: then
-   * nobody knows what it received.
+   * Returns when the node last heard from a leader before `at`. Returns undefined if no such
+   * message is known, or if the node's status changed or our connection was lost since then, so
+   * that we can't tell what it received.
    */
   before(uuid: string, at: number): Instant | undefined {
     const { cuts } = this.#eventLog;

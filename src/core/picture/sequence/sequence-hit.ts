@@ -22,13 +22,17 @@ export function laneUnder(
   const low = orientation === "across" ? plot.y : plot.x;
   const extent = orientation === "across" ? plot.height : plot.width;
   if (position < low || position > low + extent) return undefined;
-  // Beside the plot the whole row belongs to the name.
+  // Inside the plot only the lane's line can be hit. In the margin with the names, the lane's whole
+  // width counts.
   const reach = isIn(plot, at) ? Math.min(spacing / 2, REACH_PX) : spacing / 2;
   const near = lanes.find((lane) => Math.abs(lane.position - position) <= reach);
   return near?.uuid;
 }
 
-/** The nearest arrow within reach. */
+/**
+ * Returns the index of the arrow nearest to a point, or undefined if none is close enough to be
+ * hit.
+ */
 export function arrowUnder(arrows: Arrows, { x, y }: Point): number | undefined {
   let nearest: number | undefined;
   let nearestDistance = REACH_PX;

@@ -11,10 +11,13 @@ import {
 import type { SequenceLane, LaneSegment, LaneStatus } from "./sequence-scene.ts";
 import type { TimeWindow } from "../axis/time-window.ts";
 
-/** The least and greatest distance between lanes: a name must fit. */
+/** The least and greatest distance between lanes, in pixels. The least leaves room for a name. */
 const NARROWEST: Readonly<Record<"across" | "down", number>> = { across: 11, down: 72 };
 const WIDEST: Readonly<Record<"across" | "down", number>> = { across: 150, down: 640 };
-/** Where all lanes fit at this distance, none has to be scrolled to. */
+/**
+ * Vertical lanes may be as close as this, closer than `NARROWEST`, if all of them then fit without
+ * scrolling.
+ */
 const ALL_FIT = 56;
 
 export function laneSpacing(count: number, extent: number, orientation: "across" | "down"): number {
@@ -23,7 +26,7 @@ export function laneSpacing(count: number, extent: number, orientation: "across"
   return Math.min(WIDEST[orientation], Math.max(NARROWEST[orientation], even));
 }
 
-/** How many of so many lanes are in view at once, each as a whole. */
+/** Returns how many of `count` lanes fit completely into `extent` pixels. */
 export function lanesThatFit(
   count: number,
   extent: number,
@@ -44,9 +47,9 @@ export interface LaneInput {
   readonly begin: number;
   readonly end: number;
   readonly gaps: readonly ObservationGap[];
-  /** Where the tracks begin. */
+  /** The instant from which the history knows the nodes' statuses. */
   readonly tracksFrom: Instant;
-  /** Nothing is known after it. */
+  /** The newest instant of the source. Nothing is known after it. */
   readonly liveTime: Instant;
   readonly playheadTime: Instant;
 }
@@ -72,7 +75,11 @@ export function sequenceLaneOf(
 /** The most segments of one lane; more could not be told apart. */
 const MOST_SEGMENTS = 4_000;
 
-/** `index` is -1 before the track: a member of the oldest record had some status before it. */
+/**
+ * Returns the status in one segment of a node's track. `index` is -1 for the time before the track.
+ * The status is then “unknown” if the node was already a member where the remembered history
+ * begins, and otherwise “absent”.
+ */
 function statusOf(
   { track }: NodeTrack,
   index: number,
@@ -110,9 +117,10 @@ function segmentsOf(node: NodeTrack, input: LaneInput): readonly LaneSegment[] {
     const begin = i < 0 ? window.from : Math.max(beginOf(i), window.from);
     if (begin >= until) break;
     const status = statusOf(node, i, input);
-    // A node's first status is no change: it was so before.
+    // A node's first status is not a change: it had that status before we heard of it.
     const isChange = begin > window.from && i > 0 && statusOf(node, i - 1, input) !== "ghost";
-    // Tracks also tell apart terms, and nodes that are cut off.
+    // Merge the following segments that have the same status. A track also starts a new segment for
+    // a new term, or when the node is cut off.
     while (i >= 0 && beginOf(i + 1) < until && statusOf(node, i + 1, input) === status) i += 1;
     const end = Math.min(beginOf(i + 1), until);
     if (status !== "absent" && end > begin)
@@ -125,7 +133,10 @@ function segmentsOf(node: NodeTrack, input: LaneInput): readonly LaneSegment[] {
   }));
 }
 
-/** Splits a segment at gaps, in which the status is unknown. */
+/**
+ * Appends a segment to `into`, split at the gaps in our connection. During a gap the status is
+ * `blind`.
+ */
 function cutByGaps(
   into: LaneSegment[],
   segment: LaneSegment,
@@ -141,7 +152,7 @@ function cutByGaps(
     if (from > begin) into.push({ ...segment, begin, since: begin, end: from, isChange });
     into.push({ begin: from, since: from, end: to, status: "blind", isChange: false });
     begin = to;
-    // After a gap nobody knows when the status began.
+    // We don't know when the status after a gap began, so it doesn't count as a change.
     isChange = false;
   }
   if (begin < segment.end) into.push({ ...segment, begin, since: begin, isChange });

@@ -1,6 +1,6 @@
 /**
- * The sequence view as data, in CSS pixels: a lane for each node, an arrow for each event. The composer
- * decides what is drawn; canvas, SVG and hit test only read it.
+ * The sequence view as data, in CSS pixels: a lane for each node, an arrow for each event. The
+ * composer decides what is drawn; the canvas, the SVG export and the hit test only read it.
  */
 import type { CutName, NodeStatus } from "../../stream/cluster/index.ts";
 import type { Instant, Size } from "../../base/index.ts";
@@ -8,7 +8,7 @@ import type { DayShift, Tick } from "../axis/ticks.ts";
 import type { TimeWindow } from "../axis/time-window.ts";
 import type { LookOf } from "../theme/index.ts";
 
-/** `absent`: not in the cluster. */
+/** A node's status on its lane. It is `absent` while the node is not in the cluster. */
 export type LaneStatus = NodeStatus | "absent";
 
 /** `across`: time runs to the right; `down`: downwards. */
@@ -25,7 +25,7 @@ export interface Rect {
 export interface LaneSegment {
   readonly begin: number;
   readonly end: number;
-  /** `blind`: there was no connection. */
+  /** The node's status, or `blind` while we had no connection. */
   readonly status: Exclude<LaneStatus, "absent"> | "blind";
   /** The instant at `begin`. */
   readonly since: number;
@@ -37,31 +37,37 @@ export interface SequenceLane {
   readonly uuid: string;
   /** Safe to display. */
   readonly name: string;
-  /** Its name without what all names have in common. */
+  /** The name without the prefix and suffix that all names share. */
   readonly shortName: string;
-  /** Its y where time runs across, its x where time runs down. */
+  /** The lane's y if time runs to the right, or its x if time runs down. */
   readonly position: number;
   readonly segments: readonly LaneSegment[];
-  /** At the playhead. */
+  /** The node's status at the playhead. */
   readonly status: LaneStatus;
   readonly selected: boolean;
 }
 
 /** Bits of `Arrows.flags`. */
 export const ARROW_FLAG = {
-  /** The latency is unknown: the arrow is upright, at the instant of the event. */
+  /**
+   * The latency is unknown, so the arrow is drawn at right angles to the lanes, at the instant of
+   * the event.
+   */
   noLatency: 1,
-  /** It was not delivered, and ends in a cross. */
+  /** The message was not delivered, and its arrow ends in a cross. */
   lost: 2,
-  /** It arrived, and refuses a vote. */
+  /** The message arrived, and refuses a vote. */
   refused: 4,
   reply: 8,
-  /** From a node to itself. */
+  /** The message goes from a node to itself. */
   self: 16,
   /** The arrow stands for several events. */
   fold: 32,
   selected: 64,
-  /** With `lost`: the receiver did not take it. Only the words tell the two apart. */
+  /**
+   * Set together with `lost` if the receiver did not accept the message. The arrow looks the same,
+   * but its description differs.
+   */
   undelivered: 128,
 } as const;
 
@@ -75,24 +81,26 @@ export function createArrows(capacity = 0) {
     y1: new Float32Array(capacity),
     x2: new Float32Array(capacity),
     y2: new Float32Array(capacity),
-    /** The number of its kind in the event log's `kinds`. */
+    /** The id of the arrow's kind in the event log's `kinds`. */
     kind: new Uint16Array(capacity),
     flags: new Uint8Array(capacity),
-    /** The number of events that it stands for. */
+    /** The number of events that the arrow stands for. */
     repeats: new Uint32Array(capacity),
-    /** The sequence number of its first event. */
+    /** The sequence number of the arrow's first event. */
     seq: new Float64Array(capacity),
-    /** The instants of its first and last event. */
+    /** The instants of the arrow's first and last event. */
     first: new Float64Array(capacity),
     last: new Float64Array(capacity),
-    /** Milliseconds in flight, the mean of a fold; 0 if unknown. */
+    /**
+     * The latency in milliseconds, averaged if the arrow stands for several events; 0 if unknown.
+     */
     latency: new Float32Array(capacity),
-    /** Indexes of lanes. */
+    /** The indexes of the sender's and the receiver's lane. */
     source: new Uint32Array(capacity),
     target: new Uint32Array(capacity),
-    /** All matching events, drawn or not. */
+    /** The number of matching events, whether drawn or not. */
     events: 0,
-    /** The events that are not drawn, for lack of space. */
+    /** The number of events that are not drawn, because there are too many arrows. */
     leftOut: 0,
   };
 }
@@ -104,7 +112,7 @@ export interface LaneWord {
   readonly x: number;
   readonly y: number;
   readonly isLeft: boolean;
-  /** Whose colour it has; undefined for a remark. */
+  /** The status whose colour the text has; undefined for a text about missing heartbeats. */
   readonly status: LaneSegment["status"] | undefined;
 }
 
@@ -124,7 +132,7 @@ export interface LaneRemarks {
 export interface FlyingMessage {
   readonly x: number;
   readonly y: number;
-  /** The number of its kind in the event log's `kinds`. */
+  /** The id of the message's kind in the event log's `kinds`. */
   readonly kind: number;
 }
 
@@ -135,7 +143,7 @@ export interface SequenceScene {
   readonly plot: Rect;
   readonly window: TimeWindow;
   readonly lanes: readonly SequenceLane[];
-  /** For a short name that is too wide. */
+  /** Cuts a short name further, if it is still too wide. */
   readonly cutName: CutName;
   readonly spacing: number;
   readonly ticks: readonly (Tick & { readonly position: number })[];
@@ -155,7 +163,7 @@ export interface SequenceScene {
   readonly nameOf: (lane: number) => string;
 }
 
-/** Makes room for so many arrows; the arrays' contents are lost. */
+/** Makes room for `capacity` arrows. If the arrays have to grow, their contents are lost. */
 export function ensureCapacity(arrows: Arrows, capacity: number): void {
   if (arrows.x1.length >= capacity) return;
   Object.assign(arrows, createArrows(Math.max(256, capacity * 2)));

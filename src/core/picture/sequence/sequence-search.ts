@@ -1,6 +1,6 @@
 /**
- * Parses the sequence view's search, such as `kind:append-entries from:node-2` or plain words. A minus in
- * front excludes what matches.
+ * Parses the sequence view's search, such as `kind:append-entries from:node-2` or plain words. A
+ * minus in front of a condition excludes what matches it.
  */
 import { type Result, fail, ok, displayText } from "../../base/index.ts";
 import type { DeliveryOutcome } from "../../stream/protocol/index.ts";
@@ -15,9 +15,9 @@ export interface SequenceSearch {
 }
 
 export interface SearchCondition {
-  /** `word`: part of a kind's or a node's name. */
+  /** What the condition tests. `word` matches any part of a kind's or a node's name. */
   readonly key: SearchKey | "word";
-  /** In lower case. */
+  /** The text to look for, in lower case. */
   readonly text: string;
 }
 
@@ -25,10 +25,13 @@ export const EMPTY_SEARCH: SequenceSearch = { include: [], exclude: [] };
 export const MAX_SEARCH_LENGTH = 400;
 const MAX_CONDITIONS = 32;
 const OUTCOMES: readonly DeliveryOutcome[] = ["delivered", "dropped", "refused"];
-/** A condition: a minus, a key, and a text that may be quoted. */
+/**
+ * Matches one condition: an optional minus, an optional key with a colon, and a text that may be
+ * quoted.
+ */
 const CONDITION = /(-?)(?:([\p{L}]+):)?(?:"([^"]*)("?)|([^\s"]+)|(?=\s|$))/uy;
 
-/** Fails with a sentence for the viewer. */
+/** Parses a search. If it is invalid, the result is a sentence that tells the viewer why. */
 export function parseSearch(text: string): Result<SequenceSearch, string> {
   if (text.length > MAX_SEARCH_LENGTH) {
     return fail(
@@ -96,7 +99,7 @@ function isKey(name: string): name is SearchKey {
   return (SEARCH_KEYS as readonly string[]).includes(name);
 }
 
-/** The text as it is written after a key: quoted if it has to be. */
+/** Returns a text as it must be written after a key in a search, with quotes if it needs them. */
 export function quotedForSearch(text: string): string {
   const plain = text.replaceAll('"', "");
   return /[\s:]|^-|^$/u.test(plain) ? `"${plain}"` : plain;

@@ -4,7 +4,7 @@ import { displayText } from "../../base/index.ts";
 import { statusText } from "../theme/index.ts";
 import { ARROW_FLAG, type Arrows, type SequenceLane } from "./sequence-scene.ts";
 
-/** Kinds with a plural. */
+/** The kinds of message whose names form a plural with “s”. */
 const NOUNS: ReadonlySet<string> = new Set([
   "heartbeat",
   "request-vote",
@@ -14,7 +14,10 @@ const NOUNS: ReadonlySet<string> = new Set([
 ]);
 const KIND_LENGTH = 48;
 
-/** “heartbeat”, “38 heartbeats”, “4 append-entries”, “7 × timeout-now”. */
+/**
+ * Names a kind of message with its count: “heartbeat”, “38 heartbeats”, “4 append-entries”, “7 ×
+ * timeout-now”.
+ */
 export function kindCountText(kind: string, repeats: number): string {
   const name = displayText(kind, KIND_LENGTH);
   if (repeats <= 1) return name;
@@ -28,7 +31,7 @@ interface ArrowNames {
   readonly dayShift: DayShift;
 }
 
-/** One message, or several of a kind. */
+/** The facts that a sentence gives about one message, or about several of one kind. */
 interface MessageFacts {
   readonly kind: string;
   readonly repeats: number;
@@ -36,7 +39,7 @@ interface MessageFacts {
   readonly to: string;
   readonly first: number;
   readonly last: number;
-  /** The mean; 0 if unknown. */
+  /** The mean latency in milliseconds; 0 if unknown. */
   readonly latency: number;
   readonly isLost: boolean;
   readonly isUndelivered: boolean;
@@ -62,7 +65,7 @@ export function arrowText(arrows: Arrows, n: number, names: ArrowNames): string 
   return messageSentence(facts, dayShift);
 }
 
-/** One sentence without a full stop. */
+/** Describes one or several messages in a sentence without a full stop. */
 export function messageSentence(facts: MessageFacts, dayShift: DayShift): string {
   const { kind, repeats, from, to, isLost, isUndelivered, isRefused } = facts;
   const when = `${timeText(facts, dayShift)}, ${latencyText(facts)}`;
@@ -83,7 +86,10 @@ function timeText(facts: MessageFacts, dayShift: DayShift): string {
   return first === last ? `all at ${first}` : `from ${first} to ${last}`;
 }
 
-/** Says when the latency is unknown, so that the position of the arrow is not taken for one. */
+/**
+ * Describes the latency. It says so if that is unknown, so that nobody reads a latency from the
+ * arrow's position.
+ */
 function latencyText({ latency, repeats }: MessageFacts): string {
   if (latency === 0) return "latency unknown";
   return `${repeats > 1 ? "mean " : ""}latency ${shortDuration(latency)} (reported)`;
@@ -94,7 +100,7 @@ function shortDuration(ms: number): string {
   return ms >= 10 ? `${Math.round(ms)} ms` : `${Number(ms.toPrecision(2))} ms`;
 }
 
-/** “node-3, follower”. */
+/** Describes a lane by its node and status: “node-3, follower”. */
 export function laneText({ name, status }: Pick<SequenceLane, "name" | "status">): string {
   return `${name}, ${status === "absent" ? "not in the cluster" : statusText(status)}`;
 }

@@ -5,22 +5,25 @@
 import type { Palette } from "./palette.ts";
 
 export interface TimerRing {
-  /** To the middle of its line. */
+  /** The radius, measured to the middle of the ring's line. */
   readonly radius: number;
   readonly width: number;
 }
 
 /**
- * The ring around a node of that radius. It is about as large as a leader's ring, and leaves room
- * inside for the ring of a node that is cut off or selected. `reach` is how far the node's shape
- * extends, where that is more than its radius.
+ * Returns the size of the timer ring around a node. It is about as large as a leader's ring, and
+ * leaves room inside for the ring of a node that is cut off or selected. `reach` is how far the
+ * node's shape extends, if that is more than its radius.
  */
 export function timerRing(nodeRadius: number, reach = nodeRadius): TimerRing {
   const width = Math.max(2.5, nodeRadius * 0.12);
   return { radius: reach + Math.max(5.5, nodeRadius * 0.19) + width / 2, width };
 }
 
-/** In the page's styles these are `--line` and `--inactive`. */
+/**
+ * The colours of a timer's pale track and of the time that is left. In the page's styles these are
+ * `--line` and `--inactive`.
+ */
 export function timerColors({ line, status }: Palette): { track: string; left: string } {
   return { track: line, left: status.inactive };
 }

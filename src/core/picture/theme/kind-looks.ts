@@ -1,6 +1,7 @@
 /**
- * Decides which look each text of a stream has. All views ask here, and the answer rests only on
- * the order in which the texts first came, so a word keeps its colour everywhere and at any instant.
+ * Decides which look, a colour and a shape, each kind of message in a stream has. All views ask
+ * here. The answer depends only on the order in which the kinds first appeared, so a kind keeps its
+ * look everywhere and at any instant.
  */
 import { memoizeWeak } from "../../base/index.ts";
 import type { EventLog } from "../../stream/event-log/index.ts";
@@ -18,10 +19,16 @@ import {
   voteOfKind,
 } from "./message-kind.ts";
 
-/** Returns the name of a text's look, which `kindStyle` takes. */
+/**
+ * Returns the name of the look for an event's `details`. `kindStyle` turns that name into colour
+ * and shape.
+ */
 export type LookOf = (details: string) => string;
 
-/** A known kind has its own look, however it is spelled. */
+/**
+ * Returns the look of a kind that Raftglass knows, in any of its spellings; undefined for other
+ * kinds.
+ */
 function knownLook(details: string): string | undefined {
   const vote = voteOfKind(details);
   if (vote !== undefined) return vote === "granted" ? GRANTED_VOTE : REFUSED_VOTE;
@@ -30,7 +37,10 @@ function knownLook(details: string): string | undefined {
   return election === "reply" ? "request-vote-reply" : knownKindOf(details);
 }
 
-/** The first unknown words get a look each, which their replies share. The rest look alike. */
+/**
+ * Returns the `LookOf` for an event log's kinds. The first few unknown kinds each get one of
+ * `CUSTOM_LOOKS`, which their replies share. All later ones look alike.
+ */
 export const looksOf = memoizeWeak((kinds: EventLog["kinds"]): LookOf => {
   const looks = new Map<string, string>();
   const words: string[] = [];

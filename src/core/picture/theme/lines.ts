@@ -1,13 +1,15 @@
 /** The measures that the live graph shares with the rings of the classroom. */
 import { clamp } from "../../base/index.ts";
 
-/** How strongly a `tint` covers the surface below it. */
+/** The opacity of a `tint`, the pale fill of a node in the colour of its status. */
 export const TINT_ALPHA = 0.2;
 
-/** A link at rest, in the palette's `border`. */
+/** The style of a link without traffic. Its colour is the palette's `border`. */
 export const RESTING_LINK = { strokeAlpha: 0.7, width: 1.5 } as const;
 
-/** The size of an arrow's head beside nodes of this radius: 1 for large ones. */
+/**
+ * The factor by which an arrow's head is scaled for nodes of this radius. It is 1 for large nodes.
+ */
 export function headScaleOf(radius: number): number {
   return clamp(radius / 42, 0.4, 1.3);
 }

@@ -35,12 +35,15 @@ function isKnown(word: string): word is KnownKind {
   return (KNOWN_KINDS as readonly string[]).includes(word);
 }
 
-/** What the picture calls the replies that state a vote. */
+/** The names of the two looks for replies that grant or refuse a vote. */
 export const GRANTED_VOTE = "vote-granted";
 export const REFUSED_VOTE = "vote-refused";
 const REFUSAL: KindStyle = { ...KNOWN["request-vote"], shape: "minus", hollow: true };
 
-/** For an exporter's own words. No known kind has any of these colours or shapes. */
+/**
+ * The styles for kinds of message that only one exporter uses. No known kind has any of these
+ * colours or shapes.
+ */
 const OWN: readonly Filled[] = [
   { shape: "tag", color: { dark: "#c9a27e", light: "#80552b" } },
   { shape: "triangle", color: { dark: "#a996ff", light: "#6446c2" } },
@@ -51,21 +54,28 @@ const OWN: readonly Filled[] = [
 ];
 export const CUSTOM_LOOKS: readonly string[] = OWN.map((_, n) => `own word ${n + 1}`);
 
-/** The look of the unknown texts that come after those. */
+/** The look that unknown kinds share once all of `CUSTOM_LOOKS` are taken. */
 export const OTHER_KIND = "other";
 const OTHER: Filled = { shape: "tag", color: { dark: "#a3a39b", light: "#6b6b63" } };
 
-/** A kind that states a vote is drawn as the mark of that vote. */
+/**
+ * Returns the vote that a kind's name states, if any. Such a message is drawn as the mark of that
+ * vote.
+ */
 export function voteOfKind(details: string): "granted" | "refused" | undefined {
   const isGranted = isVoteGranted({ details });
   return isGranted === undefined ? undefined : isGranted ? "granted" : "refused";
 }
 
-/** The style of a look from `looksOf`. Any other kind, as in a lesson, gets a hue from its name. */
+/**
+ * Returns the colour and shape for a look's name from `looksOf`. Any other name, as in a lesson,
+ * gets a hue computed from its text.
+ */
 export function kindStyle(details: string): KindStyle {
   const request = requestKindOf(details);
   const hollow = isReply(details);
-  // This reply only says that the leader appended the write, which may still be lost.
+  // The reply to a write request is grey, not green. It only says that the leader appended the
+  // write, which may still be lost.
   if (hollow && request === "write-request") return { ...KNOWN.heartbeat, shape: "dart", hollow };
   if (isKnown(request)) return { ...KNOWN[request], hollow };
   const own = request === OTHER_KIND ? OTHER : OWN[CUSTOM_LOOKS.indexOf(request)];
@@ -82,7 +92,10 @@ export function packetPath(shape: PacketShape, size: number, angle = 0): string 
   return PACKET_PATHS[shape](size, angle);
 }
 
-/** The corners' x. Their y is the same list, a quarter of a turn later. */
+/**
+ * The x of each corner of a shape with four arms. The y values are the same list, shifted by a
+ * quarter of its length.
+ */
 const PLUS = [1.2, 1.2, 0.4, 0.4, -0.4, -0.4, -1.2, -1.2, -0.4, -0.4, 0.4, 0.4];
 const STAR = [1.5, 0.45, 0, -0.45, -1.5, -0.45, 0, 0.45];
 

@@ -10,11 +10,14 @@ export type ThemeName = "light" | "dark";
 
 /** One layer of a node's shape, in the colour of its status. */
 export interface ShapePart {
-  /** A path around the node's middle, or one letter. */
+  /**
+   * The layer's content: `d` is an SVG path around the node's centre, and `letter` a single
+   * character.
+   */
   readonly d?: string;
   readonly letter?: string;
   readonly fill?: "color" | "tint" | "surface" | "background";
-  /** Width of its outline; absent where it has none. */
+  /** The width of the layer's outline; absent if it has none. */
   readonly stroke?: number;
   readonly dash?: readonly [drawn: number, gap: number];
   readonly isRound?: boolean;
@@ -30,38 +33,47 @@ interface LineStyle {
 /** How a run of columns is filled on the timeline. */
 export type FillPattern =
   | "solid"
-  /** A line along its middle. */
+  /** A solid line along the middle of the lane. */
   | "line"
-  /** A thin line of dashes along its middle, or of dots. */
+  /** A thin line of dashes, or of dots, along the middle of the lane. */
   | "dashes"
   | "dots"
-  /** Broad stripes, rising. */
+  /** Broad diagonal stripes that rise to the right. */
   | "stripes"
-  /** Thin lines, falling, far from each other. */
+  /** Thin diagonal lines that fall to the right, far apart. */
   | "hatch"
-  /** Thin lines, rising, close together: for times without a connection, not for a status. */
+  /**
+   * Thin diagonal lines that rise to the right, close together. They mark times without a
+   * connection, not a status.
+   */
   | "close-hatch";
 
 interface StatusStyle {
   readonly text: string;
   readonly color: Readonly<Record<ThemeName, string>>;
-  /** How far the shape reaches, in radii. */
+  /** How far the shape extends from the node's centre, as a multiple of the radius. */
   readonly reach: number;
-  /** The node in the graph, from back to front. `stroke`: the usual width of its lines. */
+  /**
+   * Returns the layers of the node in the graph, from back to front. `stroke` is the usual width of
+   * its lines.
+   */
   readonly shape: (radius: number, stroke: number) => readonly ShapePart[];
-  /** The same beside a text: bold, and at most 20 pixels high. */
+  /**
+   * The layers of the icon that stands beside a text. It is bolder than the shape, and at most 20
+   * pixels high.
+   */
   readonly icon: readonly ShapePart[];
   readonly line: LineStyle;
-  /** How its lane on the timeline is filled. */
+  /** How a lane of the timeline is filled while its node has this status. */
   readonly timelinePattern?: FillPattern;
 }
 
-/** The ring around a leader's disc, in radii. */
+/** The radius of the ring around a leader's disc, as a multiple of the disc's radius. */
 const LEADER_RING = 1.3;
-/** Below this radius there is no room for details. */
+/** A node with a smaller radius than this has no room for a letter inside. */
 const SMALL_RADIUS = 8;
 
-/** In the order of the legend and of the table's column of roles. */
+/** The style of each status. The legend and the node table's column of roles use this order. */
 export const STATUS_STYLES: Readonly<Record<NodeStatus, StatusStyle>> = {
   leader: {
     text: "leader",
@@ -90,7 +102,9 @@ export const STATUS_STYLES: Readonly<Record<NodeStatus, StatusStyle>> = {
     line: { width: 8, dash: [] },
     timelinePattern: "solid",
   },
-  /** A pre-candidate asks first whether it could win. */
+  /**
+   * A pre-candidate is asking whether it could win, before it starts an election (Raft's pre-vote).
+   */
   "pre-candidate": {
     text: "pre-candidate",
     color: { light: "#a23a78", dark: "#dd8fbd" },
@@ -151,7 +165,9 @@ export const STATUS_STYLES: Readonly<Record<NodeStatus, StatusStyle>> = {
     line: { width: 2, dash: [2, 4] },
     timelinePattern: "dots",
   },
-  /** Named by an event, never described: it has no lane on the timeline. */
+  /**
+   * A ghost is a node that events name but no message describes. It has no lane on the timeline.
+   */
   ghost: {
     text: "not described",
     color: { light: "#6f7580", dark: "#878d99" },
@@ -174,7 +190,10 @@ function detail(radius: number, part: ShapePart): readonly ShapePart[] {
   return radius < SMALL_RADIUS ? [] : [part];
 }
 
-/** Around a node that is hindered, in the colour of alarms. It replaces the ring of a leader. */
+/**
+ * The dashed ring around a node that is cut off or leads without a majority. It is painted in the
+ * alarm colour, and replaces a leader's usual ring.
+ */
 export function hinderedRing(status: NodeStatus, radius: number): ShapePart {
   const stroke = Math.max(2, radius / 12);
   const reach = radius * STATUS_STYLES[status].reach;
@@ -182,13 +201,16 @@ export function hinderedRing(status: NodeStatus, radius: number): ShapePart {
   return { d: circlePath(ring), stroke, dash: [stroke * 2.8, stroke * 1.8] };
 }
 
-/** A status that may no longer hold is called the last known one, if it was known. */
+/**
+ * Returns the word for a status. If it may be out of date (`isOld`), “last known” is added, except
+ * to “unknown”.
+ */
 export function statusText(status: NodeStatus, isOld = false): string {
   const { text } = STATUS_STYLES[status];
   return isOld && status !== "unknown" ? `${text}, last known` : text;
 }
 
-/** A node's line in the sequence view. `blind`: there was no connection. */
+/** The style of a node's line in the sequence view. `blind` is for times without a connection. */
 export function lineStyleOf(status: NodeStatus | "blind"): LineStyle {
   return status === "blind" ? { width: 1, dash: [1, 7] } : STATUS_STYLES[status].line;
 }

@@ -10,15 +10,18 @@ export interface Palette {
   readonly ink: string;
   readonly muted: string;
   readonly edge: string;
-  /** The rings on which nodes lie. */
+  /** The colour of the rings on which the nodes of a large cluster lie. */
   readonly line: string;
-  /** The links at rest, and the wires of small nodes. */
+  /** The colour of links without traffic, and of the wires of small nodes. */
   readonly border: string;
   readonly alarm: string;
   readonly good: string;
   readonly selection: string;
   readonly status: Readonly<Record<NodeStatus, string>>;
-  /** A status in words: darker, where its colour is too pale for letters. */
+  /**
+   * The colour of text that names a status. It has more contrast than `status` where that is too
+   * pale for letters.
+   */
   readonly text: Readonly<Record<NodeStatus, string>>;
 }
 
@@ -53,10 +56,16 @@ export const PALETTES: Readonly<Record<ThemeName, Palette>> = {
   },
 };
 
-/** As in the playground, and the same in both themes. A test compares them with its styles. */
+/**
+ * The colours of Raft terms, the same as in the playground and in both themes. A test compares them
+ * with the playground's styles.
+ */
 const TERM_COLORS = "#cbd0c0 #93bcfa #f8b04e #5ba590 #f2f584 #a285dc #c2f7fa #cc8420".split(" ");
 
-/** The ground of a term's chip; its text is the light theme's ink. */
+/**
+ * The background colour of the box that shows a term. The text on it always has the light theme's
+ * ink.
+ */
 export function termColor(term: number): string {
   return TERM_COLORS[(term - 1) % TERM_COLORS.length] ?? PALETTES.light.line;
 }

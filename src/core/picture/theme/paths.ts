@@ -45,7 +45,7 @@ export function crossPath(reach: number): string {
   return `M-${r} -${r}L${r} ${r}M-${r} ${r}L${r} -${r}`;
 }
 
-/** From the lower left to the upper right. */
+/** A diagonal stroke from the lower left to the upper right. */
 export function slashPath(reach: number): string {
   const r = round(reach);
   return `M-${r} ${r}L${r} -${r}`;

@@ -18,7 +18,10 @@ const SURFACE = { light: light.surface, dark: dark.surface };
 const GREY = { light: light.status.inactive, dark: dark.status.inactive };
 const DISC = { d: circlePath(10), width: 2 };
 
-/** Each fills a box of 22 pixels around (0, 0). None is a cross, which always means “lost”. */
+/**
+ * The mark and the word for each outcome of a vote. Each mark fills a box of 22 pixels around (0,
+ * 0). None is a cross, because a cross always means “lost”.
+ */
 export const VOTE_MARKS: Readonly<
   Record<"granted" | "refused" | "unanswered", { text: string; parts: readonly MarkPart[] }>
 > = {

@@ -1,4 +1,7 @@
-/** Composes the band above the lanes: who led, and what was wrong. */
+/**
+ * Composes the band at the top of the timeline, above the nodes' lanes. It shows who led, and what
+ * was wrong.
+ */
 import { duration } from "../../base/index.ts";
 import { formatDuration } from "../../stream/analysis/index.ts";
 import type { Problem } from "../../stream/protocol/index.ts";
@@ -16,7 +19,7 @@ import type { BandBar } from "./timeline-scene.ts";
 
 type NameOfLane = (lane: NodeTrack) => string;
 
-/** The least width, so that no incident is overlooked. */
+/** The least width of an incident's bar, in pixels, so that a short one is not overlooked. */
 const MIN_INCIDENT_PX = 2;
 const MIN_PROBLEM_PX = 4;
 
@@ -25,11 +28,17 @@ interface BandInput {
   /** The problems during which the whole cluster doesn't work. */
   readonly outages: readonly ProblemRange[];
   readonly liveTime: number;
-  /** False for a recording: what lasts at its end has a length that no longer grows. */
+  /**
+   * False for a recording. A problem that lasts to its end is then shown with a length, since that
+   * no longer grows.
+   */
   readonly hasNow: boolean;
 }
 
-/** All x are columns, without the timeline's left margin. `known`: those that messages confirm. */
+/**
+ * Returns the bars of the band. Their x are columns, without the timeline's left margin. `known` is
+ * the part of `columns` that messages have confirmed.
+ */
 export function composeBand(
   timeline: Timeline,
   { incidents, outages, liveTime, hasNow }: BandInput,
@@ -45,7 +54,8 @@ export function composeBand(
   const [blind = [], ...seen] = TIMELINE_INCIDENT_TYPES.map((type) =>
     incidentBars(incidents, type, columns, liveTime),
   );
-  // What a test expects must not cover what it doesn't.
+  // Bars that come first cover later ones. Put the incidents that a test caused on purpose last, so
+  // that they never hide an unexpected one.
   const layers = [false, true].flatMap((isExpected) =>
     seen.map((some) => some.filter(({ type }) => (type === "expected") === isExpected)),
   );
@@ -54,13 +64,17 @@ export function composeBand(
   const ofLeader = problems.filter(({ problem }) => problem && isOfOneLeader(problem));
   const ofCluster = problems.filter(({ problem }) => problem && !isOfOneLeader(problem));
   const twoLeaders = layers.flat().filter(({ type }) => type === "two-leaders");
-  // A problem says why, so it covers the incidents that it causes.
+  // Add the bars in order of precedence. A problem comes before the incidents that it causes,
+  // because it says why they happened.
   for (const some of [blind, ofCluster, withoutOverlap(ofLeader, twoLeaders), ...layers])
     bars.push(...withoutOverlap(some, bars));
   return [...withoutOverlap(leadershipBars(timeline, known, nameOf), bars), ...bars];
 }
 
-/** Too few voters answer one leader. The others may have a majority, and a leader that commits. */
+/**
+ * Whether the problem is only that too few voters answer one leader. The other members may still
+ * have a majority, and a leader that commits.
+ */
 function isOfOneLeader({ kind, effect, confidence }: Problem): boolean {
   return kind === "no-majority" && effect === "no-writes" && confidence === "proven";
 }
@@ -102,7 +116,7 @@ export function problemBars(
   for (let range = ranges[index]; range !== undefined; range = ranges[index]) {
     if (range.begin > begin + last * step) break;
     const { problem } = range;
-    // One that begins at the last instant reaches to the left.
+    // A problem that begins at the very end is moved left, so that its bar has the least width.
     const wanted = Math.min(last - MIN_PROBLEM_PX, Math.floor(xOf(columns, range.begin)));
     const x0 = Math.max(bars.at(-1)?.x1 ?? first, wanted);
     const x1 = Math.min(last, Math.max(x0 + MIN_PROBLEM_PX, Math.ceil(xOf(columns, range.end))));
@@ -112,14 +126,17 @@ export function problemBars(
   return bars;
 }
 
-/** The longest that fits is shown. How long it lasts so far, the header counts. */
+/**
+ * Returns the possible labels of a bar, of which the first that fits is shown. An ongoing incident
+ * gets no duration, because the page's header counts that.
+ */
 function textsOf(text: string, milliseconds: number, isOngoing: boolean): readonly string[] {
   if (isOngoing) return [text];
   const length = formatDuration(duration(milliseconds));
   return [`${text} · ${length}`, text, length];
 }
 
-/** Times with one leader. */
+/** Returns a bar for each period in which exactly one node led. */
 function leadershipBars(
   timeline: Timeline,
   columns: TimelineColumns,
@@ -132,7 +149,8 @@ function leadershipBars(
     const before = bars.at(-1);
     const isNext = before?.x1 === x0;
     if (index < 0) {
-      // A column with several changes continues the leadership, or begins one without a name.
+      // This column holds several changes. It extends the bar before it, or begins a new one that
+      // has no name yet.
       const from = isNext ? (bars.pop() ?? before) : { x0, texts: [] };
       bars.push({ type: "leader", x0: from.x0, x1, texts: from.texts });
       return;
@@ -154,7 +172,10 @@ function leadershipTexts(lane: NodeTrack, at: number, nameOf: NameOfLane): reado
   return term === undefined ? [name] : [`${name} · term ${term}`, name];
 }
 
-/** Cuts the others out of the bars. These are sorted, and don't overlap among themselves. */
+/**
+ * Returns `bars` with the parts that `others` cover cut out. `bars` must be sorted, and must not
+ * overlap each other.
+ */
 export function withoutOverlap(
   bars: readonly BandBar[],
   others: readonly BandBar[],

@@ -1,4 +1,7 @@
-/** Composes the bands of problems: behind their members' lanes, or on the band of the leaders. */
+/**
+ * Composes the coloured bands that show problems on the timeline. A member's problem lies behind
+ * its lane, and one of the whole cluster around the band of leaders.
+ */
 import { type Point, displayText } from "../../base/index.ts";
 import type { Problem } from "../../stream/protocol/index.ts";
 import { problemLabel } from "../problems/problem-look.ts";
@@ -9,12 +12,18 @@ import type { ChosenRow } from "./timeline-rows.ts";
 import type { BandBar, PixelRange, ProblemBand, TimelineScene } from "./timeline-scene.ts";
 
 const BAND_PX = 18;
-/** A narrow band is hit from this far away. */
+/** The pointer hits a band from this many pixels away, so that narrow ones can be hit too. */
 const REACH_PX = 3;
-/** After a label, this much of the lane shows what is under it. */
+/**
+ * The pixels of a lane that must stay visible after a label, to show the status that the label
+ * covers.
+ */
 const SAMPLE_PX = 12;
 
-/** The scene has its rows and bars. `known`: the columns that messages confirm. */
+/**
+ * Returns the bands of the problems in view. The scene must already have its rows and bars. `known`
+ * are the columns that messages have confirmed.
+ */
 export function composeProblemBands(
   scene: TimelineScene,
   { ofMembers, risks }: TimelineProblems,
@@ -44,7 +53,10 @@ export function composeProblemBands(
   return bands;
 }
 
-/** The longest first. “unreachable” alone says little, so it gets its links' one telling fault. */
+/**
+ * Returns the possible labels of a problem's band, longest first. “unreachable” alone says little,
+ * so the fault is added if all its links have the same one.
+ */
 function textsOf(problem: Problem): readonly string[] {
   const label = problemLabel(problem);
   const [fault, ...others] = new Set(problem.links.map((link) => link.fault));
@@ -53,8 +65,9 @@ function textsOf(problem: Problem): readonly string[] {
 }
 
 /**
- * Where a label of that width begins on a lane's band, or undefined if the band is too narrow. It
- * hides no change of the lane, unless the lane keeps changing and most of it still shows.
+ * Returns the x at which a label of this width begins on a lane's band, or undefined if the band is
+ * too narrow. The label avoids covering a change of status. If it can't, it is placed only where it
+ * covers at most a third of the band.
  */
 export function labelStart(
   { runs }: TimelineScene,
@@ -66,7 +79,7 @@ export function labelStart(
     if (runs.row[run] !== row) continue;
     for (const change of [runs.x0[run] ?? 0, runs.x1[run] ?? 0]) {
       if (change >= x1 || change >= from + width + SAMPLE_PX) break;
-      // The band's edge shows a change at its very beginning.
+      // A change at the very beginning of the band may be covered, since the band's edge marks it.
       if (change > x0 + REACH_PX) from = Math.max(from, change);
     }
   }

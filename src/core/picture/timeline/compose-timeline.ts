@@ -23,7 +23,7 @@ import {
 export interface TimelineMarker {
   readonly at: number;
   readonly name: string;
-  /** Side by side: the recording that it comes from. */
+  /** When two recordings are compared, the one that the marker belongs to. */
   readonly recording?: "A" | "B";
 }
 
@@ -32,7 +32,10 @@ export interface TimelineRange {
   readonly end: number;
 }
 
-/** What is shown of the node then comes from others. */
+/**
+ * A time in which a node reported nothing itself, so that what is shown of it comes from other
+ * nodes.
+ */
 export interface NodeGap extends TimelineRange {
   readonly uuid: string;
 }
@@ -44,11 +47,11 @@ export interface TimelineInput {
   readonly window: TimeWindow;
   readonly size: Size;
   readonly liveTime: number;
-  /** Up to when the statuses are known, if the source is silent since. */
+  /** If the source has fallen silent, the last instant at which the statuses were known. */
   readonly confirmedTime?: number | undefined;
-  /** False for a recording, which has an end instead. */
+  /** False for a recording, whose newest instant is its end and not “now”. */
   readonly hasNow?: boolean;
-  /** Undefined while live. */
+  /** The instant in view; undefined while live. */
   readonly playhead?: number | undefined;
   readonly markers: readonly TimelineMarker[];
   readonly timeRange?: TimelineRange | undefined;
@@ -58,29 +61,33 @@ export interface TimelineInput {
   readonly dayShift?: DayShift;
   readonly gaps?: readonly NodeGap[] | undefined;
   readonly groups?: TimelineGroups | undefined;
-  /** By uuid, where names are shortened. */
+  /** The nodes' shortened names, by uuid. */
   readonly shortNames?: ReadonlyMap<string, string> | undefined;
   readonly cutName?: CutName;
 }
 
 const NOT_KNOWN = STATUS_BY_PRIORITY.indexOf("unknown");
-/** On a narrower timeline names get less space. */
+/** A timeline that is narrower than this many pixels gives the names less space. */
 const NARROW = 520;
 const TICKS_APART = 100;
 const BAND_PX = 20;
 const GAP_PX = 4;
 const AXIS_PX = 20;
-/** The lines of now and the playhead reach beyond a band that stands alone. */
+/**
+ * If the band is shown alone, the lines of “now” and of the playhead extend this far above and
+ * below it.
+ */
 const OVERHANG_PX = 2;
 
-/** Without room for an axis, the timeline is only its band. */
+/** Whether the timeline is too low for an axis, and so shows only the band of leaders. */
 const isBandOnly = ({ height }: Size): boolean => height < BAND_PX + GAP_PX + AXIS_PX;
 
 function stripsOf(size: Size): Pick<TimelineScene, "band" | "lanes" | "axis"> {
   const { height } = size;
   if (isBandOnly(size)) {
     const band = { y: OVERHANG_PX, height: height - 2 * OVERHANG_PX };
-    // Markers and time ranges, which otherwise lie on the lanes, lie on the band.
+    // Let `lanes` be the band too, so that markers and time ranges, which are drawn over the lanes,
+    // still show.
     return { band, lanes: band, axis: { y: height, height: 0 } };
   }
   return {
@@ -90,14 +97,17 @@ function stripsOf(size: Size): Pick<TimelineScene, "band" | "lanes" | "axis"> {
   };
 }
 
-/** Names are on the left; the rest has one column for each pixel. */
+/**
+ * Divides the timeline's width: `left` pixels for the names, and one column for each remaining
+ * pixel.
+ */
 export function measureTimeline(size: Size): { readonly left: number; readonly columns: number } {
   const { width } = size;
   const left = isBandOnly(size) ? 0 : width < NARROW ? 68 : 80;
   return { left, columns: Math.max(1, Math.floor(width) - left) };
 }
 
-/** Overwrites the scene and reuses its arrays. */
+/** Composes the timeline into `scene`, overwriting it and reusing its arrays. */
 export function composeTimeline(scene: TimelineScene, view: TimelineInput): void {
   const { timeline, window, size, liveTime, dayShift, shortNames } = view;
   const { incidents, problems = NO_PROBLEMS, hasNow = true } = view;
@@ -144,7 +154,7 @@ export function composeTimeline(scene: TimelineScene, view: TimelineInput): void
   scene.playhead =
     playhead === undefined
       ? undefined
-      : // Tenths: the line above the timeline has the milliseconds.
+      : // Show only tenths of a second; the line above the timeline has the milliseconds.
         { x: x(playhead), text: clockText(playhead, dayShift).slice(0, -2) };
   scene.hoverX = view.hover === undefined ? undefined : x(view.hover);
   scene.markers = view.markers
@@ -188,7 +198,9 @@ function memoryText({ from, isForgotten }: Timeline, dayShift: DayShift): string
   return isForgotten ? `history begins ${clockText(from, dayShift).slice(0, -4)}` : "";
 }
 
-/** The part of the range that is in view. */
+/**
+ * Converts a time range to pixels, clipped to the view. Returns undefined if none of it is visible.
+ */
 function pixelRangeOf(
   range: TimelineRange | undefined,
   x: (at: number) => number,
@@ -204,21 +216,27 @@ function pixelRangeOf(
 
 /** For logs of many Raft groups, band and lanes count leaders instead of naming one. */
 export interface TimelineGroups {
-  /** Beside the band: “streams”. */
+  /** The word beside the band, such as “streams”. */
   readonly label: string;
-  /** The bars of a node's lane, or of the band, from left to right. */
+  /**
+   * Returns the bars of a node's lane from left to right, or those of the band if `uuid` is
+   * undefined.
+   */
   barsOf(
     uuid: string | undefined,
     x: (at: number) => number,
     range: PixelRange,
   ): readonly BandBar[];
-  /** For the line that describes an instant. */
+  /** Describes the groups' leaders at an instant, for the line of text about that instant. */
   leadersAt(at: number): string;
 }
 
 const LANE_PX = 18;
 
-/** `usual`: the bars of the band without groups. Only its problems stay. */
+/**
+ * Returns the bars for logs of many Raft groups. `usual` are the bars that the band would have
+ * without groups; only their problems are kept.
+ */
 function groupBars(
   groups: TimelineGroups,
   usual: readonly BandBar[],

@@ -1,4 +1,7 @@
-/** Describes the cluster at an instant in one line. All of it is *observed*. */
+/**
+ * Describes the cluster at an instant in one line. All of it is inferred by Raftglass from what the
+ * source reported.
+ */
 import { type DayShift, clockText } from "../axis/ticks.ts";
 import { compareNames, countOf, duration, groupBy } from "../../base/index.ts";
 import { formatDuration } from "../../stream/analysis/index.ts";
@@ -19,7 +22,7 @@ const LEADER = STATUS_BY_PRIORITY.indexOf("leader");
 const CANDIDATE = STATUS_BY_PRIORITY.indexOf("candidate");
 const INACTIVE = STATUS_BY_PRIORITY.indexOf("inactive");
 const UNKNOWN = STATUS_BY_PRIORITY.indexOf("unknown");
-/** More nodes are counted instead of named. */
+/** The most nodes that a phrase names. If there are more, it gives their number. */
 const NAMES = 2;
 const MOST_PROBLEMS = 3;
 
@@ -27,11 +30,17 @@ interface InstantInput extends Pick<
   TimelineInput,
   "liveTime" | "confirmedTime" | "problems" | "groups" | "hasNow"
 > {
-  /** Its band is under the pointer, and may be wider than the time that it lasted. */
+  /**
+   * The problem whose band is under the pointer. It is named even if it doesn't last at that
+   * instant, since a band can be wider than its time.
+   */
   readonly pointed?: Problem | undefined;
 }
 
-/** Such as “14:31:49.812 · no leader for 3.0 s · node-4 is down · node-2 is a candidate”. */
+/**
+ * Describes an instant, as in “14:31:49.812 · no leader for 3.0 s · node-4 is down · node-2 is a
+ * candidate”.
+ */
 export function instantText(
   timeline: Timeline,
   incidents: TimelineIncidents,
@@ -47,7 +56,7 @@ export function instantText(
   return [clockText(at, dayShift), ...facts].join(" · ");
 }
 
-/** Why nothing is known of the instant; undefined if something is. */
+/** Says why nothing is known about an instant. Returns undefined if something is known. */
 function blindText(
   timeline: Timeline,
   { gap }: TimelineIncidents,
@@ -63,7 +72,7 @@ function blindText(
 interface NodeAt {
   readonly uuid: string;
   readonly name: string;
-  /** A code without `CUT_OFF`. */
+  /** The node's status as a track code, without `CUT_OFF` added. */
   readonly status: number;
   readonly isCutOff: boolean;
   readonly term: number | undefined;
@@ -98,7 +107,8 @@ function factsAt(
   const leaderless = since === undefined ? undefined : formatDuration(duration(at - since));
   const alike = [...groupBy(problems, problemLabel)].slice(0, MOST_PROBLEMS);
   const told = alike.flatMap(([, some]) => some);
-  // As in the graph, a problem replaces “not known”, and “down” if it says why the member is out.
+  // As in the graph, a member's problem is named instead of “not known”. It also replaces “down” if
+  // it says why the member takes no part.
   const ownOf = ({ uuid }: NodeAt) => told.filter(({ members }) => members.includes(uuid));
   const isUnexplained = (node: NodeAt) => !ownOf(node).some(({ effect }) => effect === "no-vote");
   const isLabelled = (node: NodeAt, words: string) =>
@@ -128,13 +138,13 @@ function factsAt(
   return [
     leaderText(withStatus(LEADER), leaderless, minority !== undefined || !isLed),
     ...(minority === undefined || isMinorityTold ? [] : [minority]),
-    // There may be members that nobody has named.
+    // Say “3 nodes up” and not “all”, because there may be members that nobody has named.
     ...(troubles.length > 0 ? troubles : [`${countOf(nodes.length, "node")} up`]),
     ...(candidates.length > NAMES ? [`${candidates.length} candidates`] : candidates),
   ];
 }
 
-/** The words of their bands, after whom they are about: “etcd-1 crashed: disk full”. */
+/** Names the members that have a problem, followed by its label: “etcd-1 crashed: disk full”. */
 function problemText(timeline: Timeline, label: string, problems: readonly Problem[]): string {
   const uuids = new Set(problems.flatMap(({ members }) => members));
   const names = [...uuids].flatMap((uuid) => timeline.laneOf(uuid)?.name ?? []);
@@ -143,7 +153,10 @@ function problemText(timeline: Timeline, label: string, problems: readonly Probl
   return `${who} ${label}`.trim();
 }
 
-/** Only the incidents know that nobody led: lanes without a leader don't prove it. */
+/**
+ * Says who leads. It says “no leader” only if an incident proves it (`leaderless`). That no lane
+ * shows a leader means just “leader not known”.
+ */
 function leaderText(
   claimants: readonly NodeAt[],
   leaderless: string | undefined,

@@ -1,10 +1,10 @@
-/** Chooses the nodes that get a place of their own where there is no room for all. */
+/** Chooses the nodes that get a lane of their own when there is no room for all. */
 import { CUT_OFF, STATUS_BY_PRIORITY } from "../../history/fold/index.ts";
 
-/** A node in the time in view. */
+/** What happened to a node during the time in view. */
 export interface LaneActivity {
   readonly changes: number;
-  /** The code of a status. */
+  /** The node's status at the end of that time, as a code of `history/fold/node-tracks.ts`. */
   readonly lastStatus: number;
   readonly hasProblem?: boolean;
   /** The node is no longer a member, so it gets only a place that no member needs. */
@@ -13,7 +13,10 @@ export interface LaneActivity {
 
 const LEADER = STATUS_BY_PRIORITY.indexOf("leader");
 
-/** Leaders, those with a problem, those with the most changes, then one that is cut off or down. */
+/**
+ * Picks the `count` most interesting lanes: leaders first, then nodes with a problem, those with
+ * the most changes, and those that are cut off or down.
+ */
 export function chooseLanes<Lane extends LaneActivity>(
   lanes: readonly Lane[],
   count: number,

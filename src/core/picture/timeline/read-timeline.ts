@@ -14,7 +14,7 @@ const NO_MEMBER = (1 << ABSENT) | (1 << GHOST);
 
 export class Timeline {
   readonly history: EventLogHistory;
-  /** Sorted by name. */
+  /** The track of each node that was a member during the known history, sorted by name. */
   lanes: readonly NodeTrack[] = [];
   /** Where the known history begins. */
   from: Instant = START;
@@ -30,7 +30,7 @@ export class Timeline {
     return this.history.tracks.leadership;
   }
 
-  /** There were records before `from`, which are forgotten. */
+  /** Whether there were records before `from`, which have been forgotten. */
   get isForgotten(): boolean {
     return this.history.isForgotten || this.from > this.history.eventLog.begin;
   }
@@ -39,7 +39,10 @@ export class Timeline {
     return this.history.tracks.nodes.get(uuid);
   }
 
-  /** Before `least` nothing can be shown, even if the event log goes back further. */
+  /**
+   * Reads what is new in the history, and updates the lanes. The timeline begins no earlier than
+   * `least`, even if the event log goes back further.
+   */
   catchUp(known: ClusterSnapshot, least = -Infinity as Instant, now?: Instant): void {
     const { tracks, tracksFrom } = this.history.read(known, now);
     const from = instant(Math.max(tracksFrom, least));
@@ -55,7 +58,11 @@ export class Timeline {
   }
 }
 
-/** The lowest status of several codes, given as bits; cut off if one of them is. */
+/**
+ * Picks the code to draw when several fall into one pixel. `bits` has one bit for each code. The
+ * result is the status with the highest priority (the lowest code), marked as cut off if any of
+ * them is.
+ */
 export function topPriorityCode(bits: number): number {
   const cutOff = bits >> CUT_OFF;
   const all = bits | cutOff;

@@ -45,11 +45,12 @@ export function forEachRun(
   let x = first;
   let index = track.indexAt(begin + x * step);
   while (x < last) {
-    // A segment that ends where the column begins is not in it.
+    // Skip the segments that end at or before the start of this column.
     while (index + 1 < track.length && track.beginOf(index + 1) <= begin + x * step) index += 1;
     const end = track.lastBefore(begin + (x + 1) * step, index);
     if (end !== index) {
-      // Nothing is drawn before the first segment.
+      // The column holds several segments. `index` is -1 if it begins before the track, and that
+      // part is ignored.
       run(x, x + 1, topPriorityCode(track.codesIn(Math.max(0, index), end)), -1);
       index = end;
       x += 1;

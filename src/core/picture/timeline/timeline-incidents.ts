@@ -2,18 +2,18 @@
 import { type Instant, firstIndexWhere } from "../../base/index.ts";
 import { type BandLook, type Incident, kindOf } from "../../history/incidents/index.ts";
 
-/** Where several overlap, the first is shown. */
+/** The types of incident in order of precedence: where several overlap, the first is shown. */
 export const TIMELINE_INCIDENT_TYPES = ["gap", "leaderless", "two-leaders", "quorum-lost"] as const;
 
 /** The incidents of one type. They never overlap, so that all arrays are sorted. */
 interface TimeRanges {
   readonly begins: readonly number[];
-  /** Infinity while it lasts. */
+  /** The end of each incident; Infinity while it lasts. */
   readonly ends: readonly number[];
-  /** Only the observation ended there: at that instant the incident still held. */
+  /** Whether the incident still held at its end, because only our observation ended there. */
   readonly includesEnd: readonly boolean[];
   readonly texts: readonly string[];
-  /** A test brought it about: it is shown, but not as an alarm. */
+  /** Whether a test caused the incident on purpose. It is then shown, but not as an alarm. */
   readonly isExpected: readonly boolean[];
 }
 
@@ -21,7 +21,10 @@ export type TimelineIncidents = Readonly<Record<BandLook, TimeRanges>>;
 
 export const NO_INCIDENTS = timelineIncidentsOf([]);
 
-/** The incidents come sorted by their beginning. `until`: where those that last are cut off. */
+/**
+ * Groups incidents by type for the timeline. They must be sorted by their beginning. Ongoing
+ * incidents, except a lost connection, are cut off at `until`.
+ */
 export function timelineIncidentsOf(
   incidents: readonly Incident[],
   until = Infinity,
@@ -37,7 +40,8 @@ export function timelineIncidentsOf(
       const band = kindOf(incident).band?.(incident);
       if (band?.look !== type) continue;
       const { begin, end, cutOff } = incident;
-      // The source's clock may run back a little; these arrays must stay sorted.
+      // Never begin before the previous incident's end. The source's clock may run back a little,
+      // and these arrays must stay sorted.
       begins.push(Math.max(begin, ends.at(-1) ?? begin));
       ends.push(Math.max(end ?? (type === "gap" ? Infinity : until), begins.at(-1) ?? 0));
       includesEnd.push(end === undefined || (cutOff === true && !("endsInDoubt" in incident)));
@@ -59,7 +63,7 @@ export function firstEndingAfter({ ends }: TimeRanges, at: number): number {
   return firstIndexWhere(0, ends.length, (index) => (ends[index] ?? 0) > at);
 }
 
-/** The range around an instant. */
+/** Returns the incident that holds at an instant, if there is one. */
 export function rangeAt(
   ranges: TimeRanges,
   at: number,
@@ -71,7 +75,10 @@ export function rangeAt(
   return isIn ? { begin: begins[index] ?? at, text: texts[index] ?? "" } : undefined;
 }
 
-/** The next beginning of an incident or problem after the instant, or the last before it. */
+/**
+ * Returns the beginning of the next incident or problem after `at`, or with `direction` -1 of the
+ * last one before it.
+ */
 export function adjacentIncident(
   incidents: TimelineIncidents,
   at: number,

@@ -1,22 +1,25 @@
-/** Sorts a source's problems into the rows of the timeline, one at a time in each. */
+/**
+ * Assigns a source's problems to the rows of the timeline. Where problems overlap in a row, the
+ * worst one is shown.
+ */
 import { firstIndexWhere, entryOf } from "../../base/index.ts";
 import { stopsWrites, worstFirst } from "../../stream/analysis/index.ts";
 import type { Problem } from "../../stream/protocol/index.ts";
 
-/** A time in which this problem is the worst of its row. Those of a row are sorted. */
+/** A time in which this problem is the worst in its row. The ranges of a row are sorted by time. */
 export interface ProblemRange {
   readonly begin: number;
-  /** Infinity while it lasts. */
+  /** The end of the range; Infinity while the problem lasts. */
   readonly end: number;
   readonly problem: Problem;
 }
 
 export interface TimelineProblems {
-  /** By their beginnings. Their times are instants. */
+  /** All problems, sorted by their beginning. Their times are instants of the source. */
   readonly list: readonly Problem[];
-  /** By uuid. */
+  /** The ranges of each member's problems, by uuid. */
   readonly ofMembers: ReadonlyMap<string, readonly ProblemRange[]>;
-  /** The whole cluster's problems: those during which it doesn't work, and the others. */
+  /** The problems of the whole cluster. `outages` stop writes, and `risks` don't. */
   readonly outages: readonly ProblemRange[];
   readonly risks: readonly ProblemRange[];
 }
@@ -44,13 +47,17 @@ function endOf({ from, until = Infinity }: Problem): number {
   return Math.max(until, from + MOMENT_MS);
 }
 
-/** Cuts time at every beginning and end, and lets the problems take the pieces, the worst first. */
+/**
+ * Returns the ranges in which each problem is the worst. It cuts time into pieces at every
+ * beginning and end, and lets the problems take the free pieces, the worst first.
+ */
 function rangesOf(problems: readonly Problem[]): readonly ProblemRange[] {
   const cuts = [...new Set(problems.flatMap((each) => [each.from, endOf(each)]))];
   cuts.sort((a, b) => a - b);
   const pieceAt = (at: number) => firstIndexWhere(0, cuts.length, (i) => (cuts[i] ?? 0) >= at);
   const owners = cuts.map((): Problem | undefined => undefined);
-  // Leads past the pieces that are taken, so that many long problems don't each visit them all.
+  // For each piece, a pointer towards the next free one. It saves many long problems from each
+  // visiting all the pieces that are taken.
   const skips = cuts.map((_, piece) => piece);
   const freeFrom = (first: number): number => {
     let piece = first;
@@ -61,7 +68,8 @@ function rangesOf(problems: readonly Problem[]): readonly ProblemRange[] {
     }
     return piece;
   };
-  // A moment hides nothing, and would be hidden by anything.
+  // Problems without a duration choose first. They hide almost nothing, and any other problem would
+  // hide them.
   const lasts = ({ from, until }: Problem): number => Number(from !== until);
   for (const problem of worstFirst(problems).toSorted((a, b) => lasts(a) - lasts(b))) {
     const last = pieceAt(endOf(problem));
@@ -84,7 +92,10 @@ export function firstRangeAfter(ranges: readonly ProblemRange[], at: number): nu
   return firstIndexWhere(0, ranges.length, (index) => (ranges[index]?.end ?? 0) > at);
 }
 
-/** Those that last at the instant, hidden by a worse one or not; the worst first. */
+/**
+ * Returns the problems that last at an instant, worst first, including those that a worse one hides
+ * on the timeline.
+ */
 export function problemsAt({ list }: TimelineProblems, at: number): readonly Problem[] {
   return worstFirst(list.filter((each) => each.from <= at && at < endOf(each)));
 }

@@ -8,9 +8,9 @@ import { type NodeTrack, isMemberCode } from "../../history/fold/index.ts";
 import { type TimelineProblems, firstRangeAfter } from "./timeline-problems.ts";
 import type { TimelineRow, TimelineStrip } from "./timeline-scene.ts";
 
-/** The least height: that of the text beside it. */
+/** The least height of a row, which is that of the name beside it. */
 export const ROW_PX = 13;
-/** Few rows may be higher, so that they fill the timeline. */
+/** The greatest height of a row. Rows grow up to this to fill the timeline. */
 const MAX_ROW_PX = 24;
 
 /** A lane, summed up for the visible window. */
@@ -20,13 +20,16 @@ interface LaneInView extends LaneActivity {
 
 export interface ChosenRow {
   readonly row: TimelineRow;
-  /** One for each look: of nodes that had the same status all the time, one stands for all. */
+  /**
+   * The tracks that are drawn in this row. Of several nodes that had the same status the whole
+   * time, only one is listed.
+   */
   readonly lanes: readonly NodeTrack[];
-  /** Those of its nodes that have a problem in view. */
+  /** The row's nodes that have a problem during the time in view. */
   readonly troubled: readonly NodeTrack[];
 }
 
-/** `nameOf`: the short name of a node, where there is one. */
+/** Returns the rows that fit into `strip`. `nameOf` gives a node's short name, if it has one. */
 export function rowsOf(
   lanes: readonly NodeTrack[],
   columns: TimelineColumns,
@@ -68,7 +71,8 @@ function lanesInView(
 ): readonly LaneInView[] {
   const from = columns.begin + columns.first * columns.step;
   const to = columns.begin + columns.last * columns.step;
-  // All lanes that begin with the connection have no change there.
+  // Find where the earliest lane begins. A lane that begins there was there from the start, so its
+  // appearance doesn't count as a change.
   let begin = Infinity;
   for (const { track } of lanes) begin = Math.min(begin, track.beginOf(0));
   const inView: LaneInView[] = [];

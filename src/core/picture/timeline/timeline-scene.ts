@@ -10,19 +10,19 @@ export interface TimelineStrip {
 }
 
 export interface TimelineRow extends TimelineStrip {
-  /** Safe to display. */
+  /** The text beside the row, safe to display. */
   readonly label: string;
-  /** One node, or all that have no row of their own. */
+  /** Whether the row shows one node, or all the nodes that have no row of their own. */
   readonly type: "node" | "rest";
 }
 
-/** Runs of one status, as parallel arrays that are reused. */
+/** The stretches of the lanes that have one status each, as parallel arrays that are reused. */
 export interface LaneRuns {
   count: number;
   x0: Int32Array;
   x1: Int32Array;
   row: Uint16Array;
-  /** The codes of `history/fold/node-tracks.ts`. */
+  /** The status of each stretch, as a code of `history/fold/node-tracks.ts`. */
   code: Uint8Array;
 }
 
@@ -31,14 +31,17 @@ export interface BandBar {
   readonly type: "leader" | "problem" | "expected" | BandLook;
   readonly x0: number;
   readonly x1: number;
-  /** The first that fits is written, if any does. */
+  /** The possible labels of the bar. The first that fits is written, if any does. */
   readonly texts: readonly string[];
   readonly problem?: Problem;
-  /** Where it lies, if that is on a lane instead. */
+  /** The bar's y and height, if it lies on a lane instead of the band. */
   readonly strip?: TimelineStrip;
 }
 
-/** A problem behind a lane. Without a row it is the whole cluster's, and frames who led. */
+/**
+ * The band of a problem, behind a member's lane. Without `row`, the problem is the whole cluster's,
+ * and is drawn around the band of leaders.
+ */
 export interface ProblemBand extends BandBar, TimelineStrip {
   readonly row?: number;
 }
@@ -53,7 +56,7 @@ export interface PixelRange {
   readonly x1: number;
 }
 
-/** A part of a row where the node itself says nothing. */
+/** A part of a row during which the node reported nothing itself. */
 interface LaneGap extends PixelRange {
   readonly row: number;
 }
@@ -68,19 +71,22 @@ export interface TimelineScene {
   lanes: TimelineStrip;
   axis: TimelineStrip;
   rows: readonly TimelineRow[];
-  /** For a label that is too wide. */
+  /** Cuts a row's label if it is too wide. */
   cutName: CutName;
   runs: LaneRuns;
   gaps: readonly LaneGap[];
-  /** From left to right for each type; none covers another. */
+  /**
+   * The bars of the band. Those of one type are ordered from left to right, and no bar covers
+   * another.
+   */
   bars: readonly BandBar[];
   problems: readonly ProblemBand[];
   ticks: readonly TimelineLabel[];
   /** Where the known history begins. */
   memory: TimelineLabel;
-  /** Nothing has happened yet to the right of it. */
+  /** The x of the newest instant. Nothing is known to the right of it. */
   liveX: number;
-  /** Time goes on there: it is called “now”. */
+  /** Whether the source is live, so that `liveX` is labelled “now”. */
   hasNow: boolean;
   playhead: TimelineLabel | undefined;
   markers: readonly TimelineLabel[];

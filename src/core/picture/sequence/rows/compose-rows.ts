@@ -1,4 +1,7 @@
-/** Composes the rows in view and their lanes, in CSS pixels. Canvas and SVG only read this. */
+/**
+ * Composes the sequence view in its row form, where each message or role change has a row and idle
+ * time is folded. The result is in CSS pixels, and is drawn on a canvas or as SVG.
+ */
 import { type Size, clamp, displayText } from "../../../base/index.ts";
 import { formatExactOffset } from "../../../history/replay/index.ts";
 import { statusOf } from "../../../stream/cluster/index.ts";
@@ -15,23 +18,23 @@ import { countRowsBegunBy } from "./stream-rows.ts";
 export interface RowsInput {
   /** The rows in view. */
   readonly rows: readonly SequenceRow[];
-  /** How much of the first one is scrolled out of view, from 0 to 1. */
+  /** How much of the first row is scrolled out of view, from 0 to 1. */
   readonly hidden: number;
   readonly outlined: SequenceRow | undefined;
   readonly zoom: number;
-  /** The uuid of the node that reports. */
+  /** The uuid of the node whose exporter we are connected to. */
   readonly exporter: string | undefined;
   readonly measure: MeasureText;
 }
 
 export interface PlacedRow extends RowMarks {
-  /** The look of its messages. */
+  /** The name of the colour and shape of the row's messages, for `kindStyle`. */
   readonly look: string;
-  /** Its middle. */
+  /** The y of the row's middle. */
   readonly y: number;
-  /** Empty for a band. */
+  /** The time that is written beside the row; empty for a pause. */
   readonly time: string;
-  /** The row in a sentence. */
+  /** A sentence that describes the row. */
   readonly text: string;
   readonly isOutlined: boolean;
   /** The row comes after the playhead, or it is a step that the search doesn't match. */
@@ -52,7 +55,10 @@ export interface RowsScene extends Pick<
   readonly playheadY: number | undefined;
 }
 
-/** Letters grow with the picture, and rows with their letters. */
+/**
+ * Returns the font size, which grows with the view and the zoom, and the row height that goes with
+ * it.
+ */
 export function rowSizes({ width, height }: Size, zoom: number) {
   const fontSize = Math.round(clamp(width / 56, 13, clamp(height / 34, 18, 26)) * zoom);
   return { fontSize, rowHeight: Math.round(Math.max(28 * zoom, fontSize * 1.78)) };
@@ -137,7 +143,10 @@ function isFilteredOut(
   );
 }
 
-/** A status changes in the middle of a row. The last one lasts to the end of the picture. */
+/**
+ * Rebuilds a lane's segments, so that they follow the rows instead of a time axis. A status changes
+ * in the middle of a row, and the last one lasts to the bottom of the view.
+ */
 function laneAlong(
   lane: SequenceLane,
   rows: readonly SequenceRow[],
@@ -157,7 +166,9 @@ function laneAlong(
   const changes = rows.map((row) => row.changes?.findLast(({ node }) => node === uuid));
   for (const [index, { at, last, step, isPause }] of rows.entries()) {
     const node = step?.cluster.nodes.get(uuid);
-    // The history keeps one status for an instant, and several rows may have the same instant.
+    // Look for a change in this or a later row at the same instant. Several rows can share an
+    // instant, for which the history keeps only one status, so the status before such a change must
+    // come from the change itself.
     const coming = changes.find((one, i) => one && i >= index && (rows[i]?.at ?? 0) <= at);
     const known = laneStatusAt(history, uuid, isPause ? (at + last) / 2 : at);
     const status = node ? statusOf(node) : (coming?.before ?? known);

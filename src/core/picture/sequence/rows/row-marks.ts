@@ -19,16 +19,16 @@ interface RowArea {
 
 export interface RowWord {
   readonly text: string;
-  /** Its middle, and its width with padding. */
+  /** The x of the word's middle, and its width with padding. */
   readonly x: number;
   readonly width: number;
   readonly size: number;
   readonly weight: number;
-  /** A vote is a pill. */
+  /** How the word is styled. A vote's outcome is drawn in a rounded box. */
   readonly look: NodeStatus | VoteOutcome | "kind" | "tally" | "remark";
-  /** The word stands above the arrows, whose ends it would cover. */
+  /** The word is drawn above the arrows, because it would cover their ends if it stood on them. */
   readonly isAbove?: boolean;
-  /** A pill has room for its tick or bar. */
+  /** The vote's box is wide enough to include its tick or bar. */
   readonly hasMark?: boolean;
 }
 
@@ -41,7 +41,10 @@ export interface RowMarks {
 
 type Unplaced = Omit<RowWord, "x">;
 
-/** `text` stands in a band, and in a row whose nodes are all scrolled out of view. */
+/**
+ * Places the arrows, icons and words of a row. `text` is shown instead if the row is a pause, or if
+ * all its nodes are scrolled out of view.
+ */
 export function placeMarks(row: SequenceRow, text: string, area: RowArea): RowMarks {
   const { messages, changes = [], tally } = row;
   const { places, low, high } = area;
@@ -70,7 +73,7 @@ class WordLine {
   readonly words: RowWord[] = [];
   readonly #area: RowArea;
   readonly #icons: RowMarks["icons"];
-  /** The visible ends of all arrows together. */
+  /** The leftmost and rightmost x that the row's arrows reach within the view. */
   readonly #left: number;
   readonly #right: number;
   readonly #small: number;
@@ -91,7 +94,10 @@ class WordLine {
     this.#addInView(word, word.width < spacing ? this.#gapAt(middle) : middle);
   }
 
-  /** On the arrow if that leaves its heads free; otherwise above it. */
+  /**
+   * Adds the label of the row's messages: on the arrow if that leaves the heads visible, and
+   * otherwise above it.
+   */
   addLabel({ event, count, links }: RowMessages, row: SequenceRow): void {
     const spanMs = row.last - row.at;
     const { fontSize, spacing } = this.#area;
@@ -145,7 +151,7 @@ class WordLine {
     for (const { word, x } of options) if (this.#add(word, x)) return;
   }
 
-  /** Midway between the two lanes around a place. */
+  /** Returns the x midway between the two lanes on either side of `x`. */
   #gapAt(x: number): number {
     const { places, spacing } = this.#area;
     const [first = 0] = places.values();

@@ -1,4 +1,7 @@
-/** Which rows are in view: the newest, those at the playhead or step, or where the viewer went. */
+/**
+ * Decides which rows of the sequence view are visible: the newest, those at the playhead or the
+ * step of slow motion, or those that the viewer has scrolled to.
+ */
 import { clamp } from "../../../base/index.ts";
 import type { Replay, ReplayStep } from "../../../history/replay/index.ts";
 import { type SequenceInput, plotOf } from "../compose-sequence.ts";
@@ -14,7 +17,7 @@ export interface RowsFocus {
   readonly slowMotion?: { readonly replay: Replay; readonly step: number } | undefined;
 }
 
-/** One window serves one event log. */
+/** Holds the scroll position and zoom of the rows. An instance is bound to one event log. */
 export class RowWindow {
   #stream: StreamRows | undefined;
   #replay: Replay | undefined;
@@ -40,7 +43,7 @@ export class RowWindow {
     if (isResized && outlined !== undefined) this.#reveal(this.#rows.indexOf(outlined), 0);
     if (this.#wanted !== undefined) this.#top = countRowsBegunBy(this.#rows, this.#wanted - 0.001);
     this.#wanted = undefined;
-    // The stream keeps a row free for the pause that lasts, so that nothing jumps when it shows.
+    // Count one extra row for an ongoing pause, so that nothing jumps when its row appears.
     const count = this.#rows.length + (slowMotion ? 0 : 1);
     this.#top = clamp(this.#top, 0, Math.max(0, count - fit));
     const first = Math.floor(this.#top);
@@ -51,7 +54,7 @@ export class RowWindow {
     return { rows, hidden: this.#top - first, outlined, zoom: this.#zoom };
   }
 
-  /** Returns whether the last row is in view now. */
+  /** Scrolls by a number of pixels, and returns whether the last row is in view now. */
   scroll(pixels: number): boolean {
     this.#top = Math.max(0, this.#top + pixels / this.#rowHeight);
     return this.#top + this.#fit >= this.#rows.length + 1;
@@ -93,13 +96,15 @@ export class RowWindow {
     return row;
   }
 
-  /** Returns the selected row. */
+  /**
+   * Reads new records into rows, follows the playhead if it should, and returns the selected row.
+   */
   #read(
     input: SequenceInput,
     { isFollowing, isLive, isPlaying }: RowsFocus,
   ): SequenceRow | undefined {
     const { eventLog, matcher, playheadTime } = input;
-    // A viewer who moves the playhead wants to see it.
+    // The viewer has moved the paused playhead, so scroll to it even if the view isn't following.
     const isSeeking = !isLive && !isPlaying && playheadTime !== this.#shown;
     const isLed = isFollowing || isSeeking;
     const top = this.#rows[Math.min(Math.floor(this.#top), this.#rows.length - 1)];
@@ -118,7 +123,7 @@ export class RowWindow {
     return rows[this.#selectedIn(input)];
   }
 
-  /** The index of the row that the selected event begins, or shares; -1 if there is none. */
+  /** Returns the index of the row that holds the selected event, or -1 if there is none. */
   #selectedIn({ eventLog, selectedEvent: seq }: SequenceInput): number {
     const event = seq === undefined ? undefined : eventLog.eventAt(seq);
     if (seq === undefined || event === undefined) return -1;
@@ -132,14 +137,20 @@ export class RowWindow {
     );
   }
 
-  /** Keeps a row this share of the view away from both ends. */
+  /**
+   * Scrolls just enough to show a row, with the fraction `margin` of the view between it and either
+   * end.
+   */
   #reveal(index: number, margin: number): void {
     const rows = Math.floor(this.#fit * margin);
     this.#top = clamp(this.#top, index + 1 + rows - this.#fit, index - rows);
   }
 }
 
-/** Gives each single step of slow motion a row, with bands for the pauses between them. */
+/**
+ * Builds the rows of a slow-motion replay: one for each step or part of a step, and one for each
+ * long pause between them.
+ */
 function replayRows(replay: Replay, eventLog: EventLog): readonly SequenceRow[] {
   const steps = replay.steps.flatMap((step) => (step.parts?.length ? step.parts : step));
   const rows: SequenceRow[] = [];
@@ -150,7 +161,7 @@ function replayRows(replay: Replay, eventLog: EventLog): readonly SequenceRow[] 
     if (before !== undefined && at - reached > PAUSE_MS)
       rows.push({ at: reached, last: at, isPause: true, step: before });
     const last = Math.max(at, ...messages.map(({ record }) => eventLog.eventAt(record)?.at ?? at));
-    // The tally stands where it grows.
+    // Show a tally only in a row in which its candidate receives a vote.
     const tally = tallies.find(({ candidate }) =>
       messages.some((one) => one.target === candidate && one.vote === "granted" && !one.isLost),
     );

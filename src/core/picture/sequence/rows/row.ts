@@ -1,4 +1,7 @@
-/** A row of the sequence with idle time folded: messages, role changes, or a pause. */
+/**
+ * Defines a row of the sequence view, and its texts. A row holds messages, role changes, or a pause
+ * that stands for idle time.
+ */
 import { countOf, duration, instant } from "../../../base/index.ts";
 import type { EventLogHistory } from "../../../history/fold/index.ts";
 import type { ReplayStep, RoleChange, VoteTally } from "../../../history/replay/index.ts";
@@ -7,7 +10,7 @@ import type { NodeStatus } from "../../../stream/cluster/index.ts";
 import { RECORD, type EventLogEvent } from "../../../stream/event-log/index.ts";
 import { requestKindOf } from "../../../stream/protocol/index.ts";
 
-/** A longer pause becomes a band. */
+/** Idle time that is longer than this gets a row of its own. */
 export const PAUSE_MS = 500;
 
 export interface RowLink {
@@ -16,9 +19,9 @@ export interface RowLink {
   readonly isLost: boolean;
 }
 
-/** Messages of one kind. */
+/** The messages of a row, which are all of one kind. */
 export interface RowMessages {
-  /** The first one, and its sequence number. */
+  /** The first message, and its sequence number. */
   event: EventLogEvent;
   seq: number;
   readonly isReply: boolean;
@@ -29,20 +32,26 @@ export interface RowMessages {
 }
 
 export interface SequenceRow {
-  /** Its first and last instant. */
+  /** The instants of the row's first and last event. */
   readonly at: number;
   last: number;
   readonly isPause?: true;
   readonly messages?: RowMessages | undefined;
-  /** In a calm stretch, the row of its replies, which is not shown by itself. */
+  /**
+   * The row of replies that has been merged into this one, and is not shown by itself. That happens
+   * when every request is answered for a long time.
+   */
   replies?: SequenceRow;
   readonly changes?: readonly (RoleChange & { readonly before?: NodeStatus })[];
   readonly tally?: VoteTally | undefined;
-  /** In slow motion; a pause has the step before it. */
+  /** The step of slow motion that the row shows. A pause has the step before it. */
   readonly step?: ReplayStep;
 }
 
-/** What is true of a time without rows: the stream may hold records that are not shown. */
+/**
+ * Describes a pause between rows. It is careful not to claim silence if the connection was lost, or
+ * if there were messages that are not shown.
+ */
 export function pauseText(
   { eventLog, tracks }: EventLogHistory,
   { at, last }: SequenceRow,
@@ -59,7 +68,8 @@ export function pauseText(
   }
   const { columns, first, next } = eventLog;
   const timeOf = (seq: number): number => columns.at[eventLog.indexOf(seq)] ?? 0;
-  // A few records often trail the row before, or lead the next one. The silence is between them.
+  // Measure the silence around the middle of the pause, because a few records often lie just after
+  // the previous row or just before the next.
   const middle = eventLog.seqAt(instant((at + last) / 2));
   const from = middle > first ? Math.max(at, timeOf(middle - 1)) : at;
   const to = middle < next ? Math.min(last, timeOf(middle)) : last;
@@ -82,7 +92,7 @@ export function areAnswered(requests: RowMessages, replies: RowMessages): boolea
   return requests.links.every(({ source, target }) => answered.has(`${source} ${target}`));
 }
 
-/** “, 38 replies”; empty unless the row stands for those too. */
+/** Returns a suffix such as “, 38 replies” if the row includes its replies, and otherwise "". */
 export function repliesText({ replies }: SequenceRow): string {
   const count = replies?.messages?.count;
   return count === undefined ? "" : `, ${countOf(count, "reply", "replies")}`;

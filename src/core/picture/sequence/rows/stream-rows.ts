@@ -1,6 +1,7 @@
 /**
- * Reads an event log into rows, as it grows. Each message and role change gets its own row, except
- * routine traffic, which would push all else out of view: its repeats share one.
+ * Turns an event log into the rows of the sequence view, as the log grows. Each message and role
+ * change gets its own row. Only routine traffic, such as heartbeats, shares a row with its repeats,
+ * since it would push all else out of view.
  */
 import { firstIndexWhere } from "../../../base/index.ts";
 import { type ClusterChange, statusOf } from "../../../stream/cluster/index.ts";
@@ -23,32 +24,55 @@ import type { EventMatcher } from "../event-matcher.ts";
 import { statusChangeText } from "../lane-words.ts";
 import { PAUSE_MS, type SequenceRow, type RowLink, type RowMessages, areAnswered } from "./row.ts";
 
-/** A kind with more messages a second is routine, like heartbeats. */
+/** A kind of message that comes more often than this per second is routine, like heartbeats. */
 const READABLE_RATE = 30;
-/** So is an unknown word that came so often on an edge, without a longer pause. */
+/**
+ * An unknown kind of message is routine too, once it has come more than `count` times on one edge
+ * with pauses of at most `pauseMs`. It then stays routine for `lastsMs`.
+ */
 const STEADY = { count: 3, pauseMs: 3_000, lastsMs: 60_000, mostEdges: 256 };
-/** Shared rows last at least this long. After that, they end when their edges change. */
+/**
+ * A row of routine traffic collects repeats for at least this long. After that, it ends when its
+ * set of edges changes.
+ */
 const SHARED_MS = 10_000;
-/** An edge that is unused for so long has fallen silent. The edges are checked once a second. */
+/**
+ * An edge counts as silent when it has been unused for `ms`. The edges are checked every `checkMs`.
+ */
 const SILENT = { ms: 5_000, checkMs: 1_000 };
-/** Beyond so many shared rows, different senders share one too. */
+/**
+ * Each sender of routine traffic has its own row until this many are open. Further senders share
+ * one.
+ */
 const MOST_SHARED = 8;
 const MOST_LINKS = 256;
 /** A heartbeat is on time within this multiple of its last interval. */
 const JITTER = 1.5;
-/** A reply may be reported so long before its request, or after it, and so many rows away. */
+/**
+ * The limits for pairing a reply with its request. It may be reported up to `earlyMs` before the
+ * request or `lateMs` after it, and up to `rows` rows away.
+ */
 const PAIRING = { earlyMs: 100, lateMs: 1_000, rows: 64 };
-/** At most four such pages of rows are in memory. */
+/** Rows are dropped from memory this many at a time, once there are four times as many. */
 const PAGE = 4_000;
 
 interface KindTraffic {
   readonly isHeartbeat: boolean;
   readonly isReply: boolean;
-  /** Only for an unknown word, by edge: when it last came, and how often in a row. */
+  /**
+   * For each edge, when this kind last came and how many times in a row. Tracked only for unknown
+   * kinds.
+   */
   readonly runs: Map<number, { at: number; count: number }> | undefined;
-  /** Until then it is routine on any edge, so that it still is after a change of leader. */
+  /**
+   * Until this instant the kind is routine on every edge, so that it stays routine after a change
+   * of leader.
+   */
   steadyUntil: number;
-  /** The second being counted, its messages, and those of the second before. */
+  /**
+   * The second that is being counted, and this kind's number of messages in it and in the second
+   * before.
+   */
   second: number;
   count: number;
   before: number;
@@ -59,13 +83,13 @@ interface SharedRow {
   readonly messages: RowMessages;
   /** The number of messages on each edge, in the order of the links. */
   readonly edges: Map<number, number>;
-  /** When each edge last carried one, even if that one failed and has left the row. */
+  /** When each edge last carried a message, even one that failed and was taken out of the row. */
   readonly usedAt: Map<number, number>;
 }
 
 export class StreamRows {
   readonly rows: SequenceRow[] = [];
-  /** How many rows came before the first of `rows`. */
+  /** How many rows have been dropped from the start of `rows`. */
   dropped = 0;
   readonly #eventLog: EventLog;
   readonly #matcher: EventMatcher;
@@ -74,20 +98,23 @@ export class StreamRows {
   readonly #shared = new Map<number, SharedRow>();
   /** By edge: the instant of its last heartbeat, and until when the next one is on time. */
   readonly #beats: { at: number; due: number }[] = [];
-  /** A ring buffer with the rows of the latest records. */
+  /**
+   * A ring buffer with the row of each recent record, so that a message can be taken out of its row
+   * if it is later reported as failed.
+   */
   readonly #latest: (SharedRow | undefined)[] = [];
   #next: number;
   #lastAt: number | undefined;
-  /** Until then, waiting for the next heartbeat is no pause. */
+  /** When the next heartbeat is due. Silence until then doesn't count as a pause. */
   #due = 0;
-  /** The instant before which rows were dropped for room. */
+  /** Rows before this instant may have been dropped to save memory. */
   #keptFrom = -Infinity;
   /** When the newest row of replies began. */
   #replyAt = -Infinity;
   #isBlind = false;
   /** The longest silence on an edge of the shared rows, and when it was measured. */
   #silence = { ms: 0, at: -Infinity };
-  /** When to look for a calm stretch next. */
+  /** When `#joinReplies` next looks for rows of requests and replies to merge. */
   #joinAt = 0;
 
   constructor(eventLog: EventLog, matcher: EventMatcher) {
@@ -97,12 +124,18 @@ export class StreamRows {
     this.#next = eventLog.first;
   }
 
-  /** False if it takes a new reader to show that instant with that matcher. */
+  /**
+   * Whether this reader can show the instant with that matcher. If not, the caller must create a
+   * new one.
+   */
   serves(matcher: EventMatcher, at: number): boolean {
     return matcher === this.#matcher && this.#cuts === this.#eventLog.cuts && at >= this.#keptFrom;
   }
 
-  /** Reads what is new, and keeps at least the rows around the instant. */
+  /**
+   * Reads new records into rows. If there are too many rows, those near the instant `around` are
+   * kept.
+   */
   read(around: number): void {
     const eventLog = this.#eventLog;
     const { rows } = this;
@@ -125,7 +158,10 @@ export class StreamRows {
     this.#drop(kept < 0 ? rows.length : kept);
   }
 
-  /** The pause that still lasts, in whole seconds. */
+  /**
+   * Returns a row for the pause since the last row, in whole seconds, or undefined if there is no
+   * such pause yet.
+   */
   pauseUntil(now: number): SequenceRow | undefined {
     const at = this.#lastAt;
     if (at === undefined || this.#next < this.#eventLog.next || now <= this.#due) return undefined;
@@ -139,7 +175,7 @@ export class StreamRows {
     for (const [key, { row }] of this.#shared) if (gone.has(row)) this.#shared.delete(key);
   }
 
-  /** Adds a band if more than `shortest` has passed. */
+  /** Advances to `at`, and adds a row for the pause if more than `shortest` has passed. */
   #passTo(at: number, shortest = PAUSE_MS): void {
     if (this.#lastAt !== undefined && at - this.#lastAt > shortest) {
       this.rows.push({ at: this.#lastAt, last: at, isPause: true });
@@ -198,7 +234,10 @@ export class StreamRows {
     if (at >= this.#joinAt) this.#joinReplies(at);
   }
 
-  /** A stretch in which every node answers takes one row, once its rows can gain no more links. */
+  /**
+   * Merges a row of routine replies into the row of their requests, if every node has answered. It
+   * waits until both rows are too old to gain more links.
+   */
   #joinReplies(at: number): void {
     this.#joinAt = at + SILENT.checkMs;
     const settled = [...this.#shared.values()].filter(({ row }) => row.last - row.at >= SHARED_MS);
@@ -212,7 +251,10 @@ export class StreamRows {
     }
   }
 
-  /** A calm stretch keeps its rows until a node joins in, or stops sending or answering. */
+  /**
+   * Whether a row of routine traffic must end before this message. After `SHARED_MS` it ends when a
+   * new edge appears, or when one of the edges falls silent.
+   */
   #hasEnded(shared: SharedRow, edge: number, at: number): boolean {
     if (at - shared.row.at < SHARED_MS) return false;
     if (!shared.usedAt.has(edge)) return shared.edges.size < MOST_LINKS;
@@ -220,11 +262,12 @@ export class StreamRows {
       const times = [...this.#shared.values()].map(({ usedAt }) => Math.min(...usedAt.values()));
       this.#silence = { ms: at - times.reduce((a, b) => Math.min(a, b)), at };
     }
-    // Replies wait for the next round of requests to begin the new rows.
+    // A row of replies waits twice as long, so that the new rows begin with the next round of
+    // requests.
     return this.#silence.ms > (shared.messages.isReply ? 2 : 1) * SILENT.ms;
   }
 
-  /** A message that turns out to have failed leaves the row that shows it as delivered. */
+  /** Takes a message that turns out to have failed out of the row that shows it as delivered. */
   #withdrawSent(edge: number): void {
     const seq = this.#eventLog.sentAs(this.#next) ?? -1;
     const shared = this.#latest[seq % FAILURE_LOOKBACK];
@@ -252,7 +295,10 @@ export class StreamRows {
     }
   }
 
-  /** Messages share a row if they are alike, and one node sends them or gets them as replies. */
+  /**
+   * Returns the key of the row that a routine message goes into. Messages share a row if they look
+   * alike and have the same sender, or for replies the same receiver.
+   */
   #keyOf(index: number, traffic: KindTraffic): number {
     const { kind, outcome, vote, latency, source, target } = this.#eventLog.columns;
     const result = (outcome[index] ?? 0) * 3 + (vote[index] ?? 0);
@@ -327,7 +373,7 @@ function trafficOf(kind: string): KindTraffic {
   };
 }
 
-/** Counts a message of an unknown word, and returns whether it is routine by now. */
+/** Counts a message of an unknown kind, and returns whether that kind is routine by now. */
 function isSteady(traffic: KindTraffic, edge: number, at: number): boolean {
   const { runs } = traffic;
   if (runs === undefined) return false;
@@ -339,7 +385,10 @@ function isSteady(traffic: KindTraffic, edge: number, at: number): boolean {
   return at < traffic.steadyUntil;
 }
 
-/** At the end; but a request goes before a reply that has just come without one. */
+/**
+ * Returns the index at which to insert a row of messages. That is the end, except that a request
+ * goes before its reply if the reply was reported just before it.
+ */
 function placeOf(rows: readonly SequenceRow[], sent: RowMessages): number {
   const { at, source, target, details } = sent.event;
   if (sent.isReply || sent.links[0]?.isLost === true) return rows.length;
@@ -359,9 +408,12 @@ function placeOf(rows: readonly SequenceRow[], sent: RowMessages): number {
   return rows.length;
 }
 
-/** Undefined unless the status changed, or a candidate or leader has a new term. */
+/**
+ * Describes a change of a node for its row. Returns undefined unless the status changed, or a
+ * candidate or leader has a new term.
+ */
 function roleChanges({ before, after }: ClusterChange): SequenceRow["changes"] {
-  // A node's first status is no change: it was so before.
+  // A node's first description is not a change: it had that status before we heard of it.
   if (before?.isDescribed !== true || after?.isDescribed !== true) return undefined;
   const was = statusOf(before);
   const status = statusOf(after);
@@ -371,7 +423,8 @@ function roleChanges({ before, after }: ClusterChange): SequenceRow["changes"] {
   let text =
     statusChangeText(status, was) ?? (status === "follower" ? "follows" : statusText(status));
   if (term !== undefined) text = `${status === "leader" ? "leads" : "candidate,"} term ${term}`;
-  // After a lost connection nobody knows when it changed.
+  // After a lost connection we don't know when the status changed, so say “now …” instead of naming
+  // an event.
   if (before.isStale) text = `now ${statusText(status)}`;
   return [{ node: after.uuid, status, before: was, text }];
 }
