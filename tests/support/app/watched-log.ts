@@ -7,8 +7,9 @@ import { createEventLog } from "../../../src/core/stream/event-log/index.ts";
 import { type Message, encode } from "../../../src/core/stream/protocol/index.ts";
 
 export function watchLog() {
+  const eventLog = createEventLog();
   const inbox = new Inbox({
-    eventLog: createEventLog(),
+    eventLog,
     store: createAppStore(),
     onArrival: () => undefined,
   });
@@ -16,5 +17,5 @@ export function watchLog() {
   const send = (at: number, ...messages: readonly Message[]): void => {
     for (const message of messages) inbox.onFrame({ at: instant(at), wire: encode(message) });
   };
-  return { inbox, send, history: new JournalLogHistory(inbox.journal) };
+  return { inbox, eventLog, send, history: new JournalLogHistory(inbox.journal) };
 }

@@ -1,4 +1,4 @@
-/** A stranded leader appends an entry whose place is taken already. */
+/** Following one entry: which copy makes the majority, and who commits a rival entry. */
 import { expect, it } from "vitest";
 import { watchLog } from "../../../../tests/support/app/watched-log.ts";
 import { instant } from "../../base/index.ts";
@@ -21,4 +21,27 @@ it("names the leader that committed the rival entry", () => {
     member: "b",
     to: { index: 2, term: 2 },
   });
+});
+
+/** a appends entry 2, and the others store it in this order. Returns who made the majority. */
+function majorityAmong(others: Record<string, string>): string | undefined {
+  const { send, history } = watchLog();
+  const members = Object.entries({ a: "leader", ...others });
+  const raft = { term: 1, lastLogIndex: 1, lastLogTerm: 1, commitIndex: 1 };
+  send(0, { type: "state", nodes: members.map(([uuid, state]) => ({ uuid, state, raft })) });
+  for (const [uuid, state] of members) {
+    const node = { uuid, state, raft: { ...raft, lastLogIndex: 2 } };
+    send(100, { type: "nodechange", action: "update", node });
+  }
+  return history.write({ index: 2, term: 1 })?.majority?.member;
+}
+
+it("needs two copies of three, and three of four", () => {
+  expect(majorityAmong({ b: "follower", c: "follower" })).toBe("b");
+  expect(majorityAmong({ b: "follower", c: "follower", d: "follower" })).toBe("c");
+});
+
+it("counts a learner neither as a copy nor as a voter", () => {
+  const learner = "follower|learner";
+  expect(majorityAmong({ b: learner, c: learner, d: "follower", e: "follower" })).toBe("d");
 });

@@ -1,0 +1,64 @@
+/** The rules by which logs are rebuilt, on the example at the top of `rebuild-logs.ts`. */
+import { expect, it } from "vitest";
+import { watchLog } from "../../../../tests/support/app/watched-log.ts";
+import { instant } from "../../base/index.ts";
+import type { Message } from "../../stream/protocol/index.ts";
+
+function report(uuid: string, state: string, term: number, last: number, commitIndex = 5): Message {
+  const raft = { term, lastLogIndex: last, lastLogTerm: term, commitIndex };
+  return { type: "nodechange", action: "update", node: { uuid, state, raft } };
+}
+
+/** a has appended entries 6 and 7 in term 1, and nobody else has them. */
+function afterTwoWrites() {
+  const { send, history } = watchLog();
+  send(0, report("a", "leader", 1, 5), report("b", "follower", 1, 5));
+  send(100, report("a", "leader", 1, 7));
+  const logOfA = () => history.logsAt(instant(9_000)).members.get("a");
+  return { send, history, logOfA };
+}
+
+/** b leads term 2, and sends a its own entry 6. */
+function rivalEntry(success: boolean): Message[] {
+  const entries = [{ index: 6, term: 2 }];
+  const payload = { term: 2, prevLogIndex: 5, prevLogTerm: 1, entries, leaderCommit: 5 };
+  const reply = { id: "1-reply", details: "append-entries-reply", payload: { term: 2, success } };
+  return [
+    report("b", "leader", 2, 6),
+    { type: "event", source: "b", target: "a", id: "1", details: "append-entries", payload },
+    { type: "event", source: "a", target: "b", ...reply },
+  ];
+}
+
+it("gives an entry between two of one term that term, and leaves earlier ones unknown", () => {
+  expect(afterTwoWrites().logOfA()?.runs).toEqual([{ first: 5, last: 7, term: 1 }]);
+});
+
+it("overwrites a conflicting entry and all after it, when the member accepts a call", () => {
+  const { send, logOfA } = afterTwoWrites();
+  send(200, ...rivalEntry(true));
+  expect(logOfA()).toMatchObject({ lastIndex: 6, overwritten: [{ first: 6, last: 7, term: 1 }] });
+});
+
+it("changes nothing when the member refuses the call", () => {
+  const { send, logOfA } = afterTwoWrites();
+  send(200, ...rivalEntry(false));
+  expect(logOfA()).toMatchObject({ lastIndex: 7, overwritten: [] });
+});
+
+it("calls an overwritten entry lost only once its rival is committed", () => {
+  const { send, history } = afterTwoWrites();
+  send(200, ...rivalEntry(true));
+  expect(history.lastLostWrite()).toBeUndefined();
+  send(300, report("b", "leader", 2, 6, 6));
+  expect(history.lastLostWrite()).toMatchObject({ index: 6, last: 7, term: 1 });
+});
+
+it("makes uncommitted entries unknown if a newer leader may have replaced them unseen", () => {
+  const { send, logOfA } = afterTwoWrites();
+  send(200, report("a", "follower", 2, 9));
+  expect(logOfA()?.runs).toEqual([
+    { first: 5, last: 5, term: 1 },
+    { first: 9, last: 9, term: 2 },
+  ]);
+});
