@@ -29,16 +29,19 @@ import {
   newestOf,
 } from "./judgement.ts";
 
-/** A reply usually comes within this time. Where the exporters have lost each other, it must. */
+/**
+ * A reply usually comes within this time. It is also all the time that a member gets if the
+ * leader's exporter reports it as out of reach.
+ */
 const PROMPT_MS = 2_000;
 
-/** Since when a member could have answered, and when it last did not. */
+/** What is remembered of a member's presence: since when it could answer, and when it failed to. */
 export interface Attendance {
   /** When it was first seen, or came back. */
   readonly since: MessageTime;
-  /** It was down or out of reach before that. */
+  /** The member was down or out of reach before `since`. */
   readonly isBack: boolean;
-  /** Its exporter was out of reach, so it may have been running all along. */
+  /** Only the member's exporter was out of reach, so the member may have been running all along. */
   readonly wasUnreachable?: boolean;
   /** When it last failed to answer; it can't have caught up before that. */
   silent?: MessageTime;
@@ -46,7 +49,10 @@ export interface Attendance {
   recalled?: MessageTime;
   /** When the leader was first seen to call anybody after this member's last answer. */
   asked?: MessageTime;
-  /** When it was last in no later term than the leader, in a stream without replies so far. */
+  /**
+   * When the member was last seen in the leader's term or an earlier one. This stands in for an
+   * answer while the stream has shown no replies.
+   */
   followed?: MessageTime;
 }
 
@@ -85,8 +91,9 @@ export class Answers {
   }
 
   /**
-   * Judges a leader that only others name. They go on naming it for some time after it has stepped
-   * down, so it takes a reply or a commit to confirm it.
+   * Judges whether the leader really leads, if it reports nothing itself. The other members go on
+   * naming a leader for some time after it has stepped down, so it takes a recent reply or commit
+   * to confirm it.
    */
   judgeLeader({ cluster, ledger, leader, since, now }: Look): Judgement {
     const { reportsSince } = ledger.logOf(leader.uuid);
@@ -108,7 +115,8 @@ export class Answers {
     const isJudged = this.#replies.areReported || includesPeerReports;
     const led = isJudged ? this.#replies.terms.get(look.leader.uuid) : undefined;
     if (led === undefined) return () => UNCHECKED;
-    // The calls and replies may all come with the leader's reports, and stop when those do.
+    // An exporter that collects its peers' reports gets the leader's calls along with the leader's
+    // reports. So the calls are known to be complete only while those reports keep coming.
     const seenSince = includesPeerReports && look.ledger.logOf(led.leader).reportsSince;
     if (seenSince) return (node) => this.#judge(node, look, led, { seenSince, dueAt: Infinity });
     const rounds = [...led.exchanges.values()].map(
@@ -123,10 +131,10 @@ export class Answers {
     const member = this.attendanceOf(node);
     const log = ledger.logOf(node.uuid);
     const { calls = [], answered: replied } = led.exchanges.get(node.uuid) ?? {};
-    // Only the leader can make a log grow in its term, so that is an answer too.
+    // Growth of the member's log in this term counts as an answer: only the leader can cause it.
     const grew = log.grew?.term === led.term ? log.grew.time : undefined;
     const answered = replied === undefined ? grew : newestOf(replied, grew);
-    // A member in a later term refuses this leader, whether or not replies are reported.
+    // Without reported replies, assume that the member follows unless it is in a later term.
     const { areReported } = this.#replies;
     if (!areReported && (node.raft?.term ?? 0) <= led.term) member.followed = now;
     const followed = areReported ? undefined : member.followed;
@@ -140,7 +148,8 @@ export class Answers {
     if (led.called && (member.asked?.at ?? -Infinity) <= last.at) member.asked = led.called;
     const asked = newestOf(last, seenSince ? member.recalled : member.asked);
 
-    // pfsd reports calls where they arrive, so an unanswered request may never show.
+    // Judge only a member whose replies the stream would show. Seeing no call to it doesn't settle
+    // that: pfsd reports calls where they arrive, so an unanswered one may never show.
     const reports = node.role !== "unknown" && !isUnreachable(node);
     const isInOtherTerm = (node.raft?.term || led.term) !== led.term;
     const { includesPeerReports } = originTraits(cluster.origin);
@@ -156,11 +165,11 @@ export class Answers {
     const isOverdue = isOutOfReach(cluster.origin, led.leader, node.uuid)
       ? elapsed(newestOf(answered ?? asked, seenSince), now) >= PROMPT_MS
       : elapsed(asked, now) >= REPLICATION_TIMEOUT_MS;
-    // One that went on to a later term while it was away can only refuse this leader.
+    // A member that came back in a later term can only refuse this leader, so don't wait for it.
     const hasLeft =
       seenSince !== undefined && member.isBack && !hasAnswered && (node.raft?.term ?? 0) > led.term;
     const wasSilent = (member.silent?.at ?? -Infinity) > (answered?.at ?? -Infinity);
-    // Only an answer ends a silence, and not the exporters' finding each other again.
+    // A silent member stays silent until it answers, even if its exporter is in reach again.
     const staysSilent =
       seenSince !== undefined &&
       areReported &&
@@ -169,7 +178,8 @@ export class Answers {
     if (staysSilent || hasLeft || (isOverdue && last.at < dueAt)) {
       member.silent = now;
       const sign = node.isExporter ? now : log.sentAt;
-      // Otherwise `last` is only when we began to see this leader, or this member.
+      // The start of the silence is exact only if `last` is something that we saw happen. Otherwise
+      // it is just when we began to watch this leader or this member.
       const sawElection = look.leader.changedAt !== undefined && !look.leader.isFirstSight;
       const isSeen =
         last === answered ||
@@ -190,9 +200,11 @@ export class Answers {
 
 /** How much of the leader's calls the stream shows. */
 interface View {
-  /** Since when it has shown them without a break; absent if it may show only some. */
+  /** Since when the stream has shown all of the leader's calls; absent if it may show only some. */
   readonly seenSince?: MessageTime;
-  /** A member whose last answer is older than this has missed enough rounds. */
+  /**
+   * A member whose last answer is before this instant has missed enough rounds to count as silent.
+   */
   readonly dueAt: number;
 }
 
@@ -214,7 +226,10 @@ function silenceOf(
   };
 }
 
-/** The finding that too few voters answer, given those that are silent. */
+/**
+ * Returns a finding if too few voters answer the leader. `silences` are the findings about the
+ * voters that don't answer.
+ */
 export function lostMajority(
   silences: readonly ReplicationFinding[],
   { cluster: { counts, nodes, origin }, leader, now }: Look,

@@ -3,7 +3,10 @@ import { type MessageTime, REPLICATION_TIMEOUT_MS, elapsed } from "../../stream/
 import { FINDING_DEFAULTS } from "./findings.ts";
 import { type Judgement, type Look, PROVEN, UNCHECKED, newestOf } from "./judgement.ts";
 
-/** `ableSince`: since when this leader has had a majority. Earlier waiting is not its fault. */
+/**
+ * Judges whether the leader commits its entries in time. `ableSince` is since when it has had a
+ * majority; it is not blamed for the time that entries waited before that.
+ */
 export function judgeBacklog({ ledger, leader, now }: Look, ableSince: MessageTime): Judgement {
   const committed = ledger.commits.newest;
   const heldAt = ledger.commitHeldAt(leader, now);

@@ -8,21 +8,25 @@ import { Findings, FINDING_DEFAULTS } from "./findings.ts";
 export interface LeaderChange {
   readonly begin: number;
   readonly uuid: string;
-  /** The leader before it. */
+  /** The uuid of the previous leader. */
   readonly former: string;
 }
 
-/** The oldest is dropped first. */
+/** The most changes in memory; the oldest is dropped first. */
 const CHANGES_LIMIT = 10_000;
 const UNCOUNTED = "Changes that a crash, a cut or a handover explains are not counted.";
 const KEY = "churn";
 
 export class Churn extends Findings<"churn"> {
-  /** Those of the present cluster, oldest first. */
+  /** The changes of leader in the present cluster, oldest first. */
   readonly #changes: LeaderChange[] = [];
-  /** The changes, and the number of findings, of the clusters that it has replaced. */
+  /**
+   * What is kept of earlier clusters at this source: their changes, and how many findings they had.
+   */
   #replaced = { changes: [] as readonly LeaderChange[], findings: 0 };
-  /** The last change of the newest churn, and when that churn is over if no other follows. */
+  /**
+   * For the newest churn: when its last change was, and when it ends unless another change follows.
+   */
   #newest: { readonly lastAt: number; readonly overAt: number } | undefined;
 
   /** The changes of leader that count, oldest first. */
@@ -50,7 +54,7 @@ export class Churn extends Findings<"churn"> {
     this.#review();
   }
 
-  /** Another cluster has taken the place of this one, and is not to blame for its changes. */
+  /** Starts counting from zero, because a new cluster has taken the place of the old one. */
   protected startAnew(): void {
     this.advance(Infinity);
     this.#replaced = { changes: this.changes.slice(-CHANGES_LIMIT), findings: this.ended.length };
@@ -58,7 +62,7 @@ export class Churn extends Findings<"churn"> {
     this.#newest = undefined;
   }
 
-  /** Makes the findings again, because one change may begin a churn, resume it or undo it. */
+  /** Rebuilds the findings from all changes, since one change may begin, resume or undo a churn. */
   #review(): void {
     const runs = churnRuns(this.#changes, ({ begin }) => begin);
     if (runs.length === 0 && this.#newest === undefined) return;

@@ -9,17 +9,27 @@ export interface ObservedCommit<Time> {
 }
 
 interface KeptCommit<Time> extends ObservedCommit<Time> {
-  /** The entry has at least this term, since terms never fall along a log. */
+  /** A lower bound for the entry's term: the last term known at or before it in the log. */
   readonly leastTerm: number;
 }
 
-/** Older commits are thinned out, which only makes a very long lag seem somewhat shorter. */
+/**
+ * Beyond this many commits the older ones are thinned out. That only makes a very long lag seem
+ * somewhat shorter.
+ */
 const COMMITS_LIMIT = 2_000;
-/** Two reports of a busy cluster may be thousands of entries apart, but not this many. */
+/**
+ * A gap of this many entries is a real lag. Two reports of a busy cluster may be thousands of
+ * entries apart, but not this many.
+ */
 const FAR_ENTRIES = 100_000;
+/** A gap of this many entries is a real lag too, if it is more than half of the log. */
 const YOUNG_LOG_ENTRIES = 1_000;
 
-/** For indexes that were polled together: no rate of writes explains this gap. */
+/**
+ * Whether a member lacks more entries than any rate of writes could explain. The two indexes must
+ * have been polled together.
+ */
 export function isFarBehind(has: number, committed: number): boolean {
   const gap = committed - has;
   return gap >= FAR_ENTRIES || (gap >= YOUNG_LOG_ENTRIES && gap > has);
@@ -28,7 +38,7 @@ export function isFarBehind(has: number, committed: number): boolean {
 export class Commits<Time> {
   #list: KeptCommit<Time>[] = [];
 
-  /** The first that was seen. It may have happened long before its `time`. */
+  /** The first commit that was seen. It may have happened long before its `time`. */
   get oldest(): ObservedCommit<Time> | undefined {
     return this.#list[0];
   }
@@ -37,7 +47,10 @@ export class Commits<Time> {
     return this.#list.at(-1);
   }
 
-  /** An index that is already there keeps its time. A lower one drops those above it. */
+  /**
+   * Records that the index was reached. An index that is already recorded keeps its earlier time,
+   * and any higher ones are dropped.
+   */
   add({ index, term, time }: ObservedCommit<Time>): void {
     const list = this.#list;
     while ((list.at(-1)?.index ?? -Infinity) > index) list.pop();
@@ -49,7 +62,7 @@ export class Commits<Time> {
       this.#list = list.filter((_, place) => place % 2 === 0 || place > COMMITS_LIMIT / 2);
   }
 
-  /** The first commit that a log lacks, which ends at that index and in that term. */
+  /** The first commit that is missing from a log whose last entry has this index and term. */
   firstLacked(index: number, term = Infinity): ObservedCommit<Time> | undefined {
     const list = this.#list;
     const next = firstIndexWhere(0, list.length, (place) => {

@@ -3,7 +3,9 @@ import { countOf } from "../../base/index.ts";
 import type { MissingEvidence } from "../../stream/analysis/index.ts";
 import type { Doubt } from "./doubts.ts";
 
-/** `lacks` is “59 entries”. */
+/**
+ * The clause for each reason. `who` is the member's name, and `lacks` is a text like “59 entries”.
+ */
 const CLAUSES = {
   hearsay: (who: string) =>
     `only other members name ${who} as leader, and no reply or new entry confirms it`,

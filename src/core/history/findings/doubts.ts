@@ -1,7 +1,7 @@
 /** The reasons for “Health not confirmed”, and which one held when. */
 import { firstIndexWhere } from "../../base/index.ts";
 
-/** Evidence that a stream usually has, and lacks at the moment. */
+/** A reason why health is not confirmed: evidence that the stream usually has is missing now. */
 export interface Doubt {
   /** `doubt-text.ts` says what each means. */
   readonly reason:
@@ -24,14 +24,17 @@ interface DoubtSpan {
   readonly from: number;
   until: number;
   doubt: Doubt;
-  /** It is shown from this instant on. */
+  /** When the doubt begins to be shown, which may be up to `GRACE_MS` after `from`. */
   readonly shownFrom: number;
 }
 
-/** Most doubts are settled by the next reply. A healthy page waits for that, and doesn't flicker. */
+/**
+ * How long a healthy cluster's new doubt stays hidden. The next reply settles most doubts, and the
+ * page would flicker if it showed each one.
+ */
 const GRACE_MS = 1_000;
 
-/** The oldest is dropped first. */
+/** The most doubts in memory; the oldest is dropped first. */
 const SPANS_LIMIT = 10_000;
 
 /** The doubt of each instant, so that the page can show the past as it showed the present. */
@@ -55,7 +58,8 @@ export class DoubtHistory {
       }
       last.until = at;
     }
-    // After a problem there is no wait, since the page would say “Healthy” in between.
+    // Only a doubt about a healthy cluster is delayed. After a problem, a delay would make the page
+    // say “Healthy” in between.
     const shownFrom = present && last ? last.shownFrom : at + (wasHealthy ? GRACE_MS : 0);
     if (doubt !== undefined) this.#spans.push({ from: at, until: Infinity, doubt, shownFrom });
     if (this.#spans.length > SPANS_LIMIT) this.#spans.shift();

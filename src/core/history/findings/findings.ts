@@ -5,8 +5,8 @@ import type { ClusterChange, KnownNodes } from "../../stream/cluster/index.ts";
 import type { EventMessage, NodeReport } from "../../stream/protocol/index.ts";
 
 /**
- * Watches a stream for one sort of trouble. It extends `Findings`, has those of these methods that
- * it needs, and is listed in `stream-findings.ts`, which calls them.
+ * A detector watches a stream for one sort of trouble. It extends `Findings`, implements the
+ * methods below that it needs, and is listed in `stream-findings.ts`, which calls them.
  */
 export interface Detector {
   readonly version: number;
@@ -29,16 +29,19 @@ export interface Moment {
   readonly cluster: KnownNodes;
   /** When the newest message came. */
   readonly at: Instant;
-  /** The source looks for problems itself, even if it has found none. */
+  /**
+   * Whether the source looks for problems itself, as a bridge does, even if it has found none yet.
+   */
   readonly isLeftToSource: boolean;
 }
 
-/** The oldest is dropped first. */
+/** The most ended findings that a detector keeps; the oldest is dropped first. */
 const ENDED_LIMIT = 10_000;
 
+/** The fields that most findings share: seen once, proven, and with nothing to quote. */
 export const FINDING_DEFAULTS = { count: 1, confidence: "proven", evidence: [] } as const;
 
-/** The findings of one detector: those that last, by a key, and those that have ended. */
+/** The findings of one detector: the open ones, each under a key, and those that have ended. */
 export class Findings<Kind extends StreamKind> {
   /** Grows whenever `findings` changes. */
   version = 0;
@@ -60,7 +63,9 @@ export class Findings<Kind extends StreamKind> {
     this.version += 1;
   }
 
-  /** `last`: what is different about it in hindsight. */
+  /**
+   * Ends the open finding with this key. `last` overrides the fields that hindsight has changed.
+   */
   protected end(key: string, until: number, last?: Partial<StreamFinding<Kind>>): void {
     const finding = this.#open.get(key);
     if (finding === undefined) return;

@@ -9,7 +9,7 @@ export type ReplicationFinding = StreamFinding<
   "unreachable" | "behind" | "no-majority" | "no-commit"
 >;
 
-/** A cluster with a leader, at one moment. */
+/** What the health rule sees in one look: a cluster with a leader, at one moment. */
 export interface Look {
   readonly cluster: KnownNodes;
   readonly ledger: Ledger;
@@ -19,19 +19,23 @@ export interface Look {
   readonly now: MessageTime;
 }
 
+/** An entry that a member stores under another term than the leader does, as happens in pfsd. */
 export interface Relabelled {
   readonly index: number;
-  /** Ids show that it is the same entry. Otherwise only its term does: that of the leader. */
+  /**
+   * Whether ids prove that both have the same entry. If not, that is inferred from the member
+   * having stored it in this leader's term.
+   */
   readonly hasSameId: boolean;
 }
 
 /** The answer to one question, such as whether a member keeps up. `PROVEN` has none of the fields. */
 export interface Judgement {
-  /** There is counter-proof. */
+  /** The problem, if the evidence proves one. */
   readonly finding?: ReplicationFinding;
-  /** Evidence that this stream usually has is missing. */
+  /** Set if evidence that this stream usually has is missing. */
   readonly doubt?: Doubt;
-  /** The stream never has the evidence. */
+  /** Set if this stream never has the evidence to answer the question. */
   readonly isUnchecked?: true;
   /** The member still lacks this many entries, but gains fast enough. */
   readonly catchingUp?: number;
@@ -42,7 +46,10 @@ export interface Judgement {
 export const PROVEN: Judgement = {};
 export const UNCHECKED: Judgement = { isUnchecked: true };
 
-/** After failed calls, hashicorp/raft pauses for up to 10.24 s before it tries a member again. */
+/**
+ * How long a leader may take to resume calling a member that is back. After failed calls,
+ * hashicorp/raft pauses for up to 10.24 s.
+ */
 export const RESUME_MS = 12_000;
 
 export function newestOf(

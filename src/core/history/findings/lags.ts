@@ -22,13 +22,21 @@ import type { LogEnd, MemberLog } from "./member-log.ts";
 /** What is remembered of a member's lag. Neither its restart nor an election resets this. */
 interface Lag {
   trend: GapTrend;
-  /** The trend is that of the time since this interruption. */
+  /** When the member's catching up was last interrupted. `trend` covers only the time since. */
   interruptedAt: number;
-  /** Since when it has had the chance to catch up. It gets that time once, until it gains. */
+  /**
+   * Since when the member has been able to catch up. It gets one grace period from then, and
+   * another only after it has gained on the leader.
+   */
   chance: MessageTime | undefined;
-  /** When it first waited for the leader to resume. It gets that time once, too. */
+  /**
+   * When the member first waited for the leader to resume sending. That wait is excused only once.
+   */
   waited: MessageTime | undefined;
-  /** When it was first sent a snapshot. However many follow, it gets one minute until it gains. */
+  /**
+   * When the member was first sent a snapshot. It has one minute from then to gain on the leader,
+   * however many snapshots follow.
+   */
   firstSnapshot: MessageTime | undefined;
   /** Its longest lag, in milliseconds, since it was found to be behind; absent if it isn't. */
   worstLateMs: number | undefined;
@@ -60,7 +68,9 @@ export class Lags {
     this.#members.delete(uuid);
   }
 
-  /** For a finding that ends: the most entries that the member has lacked, which is then reset. */
+  /**
+   * Returns the most entries that the member has lacked, and resets that. Called as a finding ends.
+   */
   takeWorstGap(uuid: string): number {
     const lag = this.#members.get(uuid);
     if (lag === undefined) return 0;
@@ -77,7 +87,8 @@ export class Lags {
     const lag = entryOf(this.#members, node.uuid, createLag);
     const log = ledger.logOf(node.uuid);
     const entries = committed - end.index;
-    // It can't gain while it is down or silent, or while nobody leads.
+    // Restart the trend after an interruption: a member can't catch up while it is down or silent,
+    // or while nobody leads.
     const interrupted = newestOf(look.since, attendance.since, attendance.silent);
     if (interrupted.at > lag.interruptedAt) lag.trend = new GapTrend();
     lag.interruptedAt = interrupted.at;
@@ -85,13 +96,15 @@ export class Lags {
 
     const relabelled = relabelledEnd(node, end, look);
     const lacked = ledger.commits.firstLacked(end.index, relabelled ? undefined : end.term);
-    // The leader reports match indexes together with its commit index, so no delay explains these.
+    // A huge gap in `matchIndex` counts at once. The leader reports that index together with its
+    // commit index, so a late report can't explain the gap.
     const isFar = end.field === "matchIndex" && isFarBehind(end.index, committed);
-    // The first commit that was seen may be of any age.
+    // Allow less time for the first commit that we saw, because it may have been old by then.
     const allowedMs = lacked === ledger.commits.oldest ? REPORT_DELAY_MS : REPLICATION_TIMEOUT_MS;
     const lateMs = lacked === undefined ? 0 : elapsed(lacked.time, now);
     const keepsUp = lacked === undefined || (!isFar && lateMs < allowedMs);
-    // A steady lag's gap also shrinks whenever writes slow down, but its time does not.
+    // To count as gaining, a member that was behind must also have halved its lag in time. The gap
+    // in entries shrinks by itself whenever writes slow down.
     const isGaining = isShrinking && 2 * lateMs <= (lag.worstLateMs ?? Infinity);
     const isBehind = lag.worstLateMs !== undefined;
     if (keepsUp || isGaining) {
@@ -126,7 +139,7 @@ export class Lags {
       lag.chance = now;
       return doubt("unsent");
     }
-    // A chance that went by while it couldn't hear the leader was none.
+    // The time in which the member didn't answer the leader doesn't count against its grace period.
     lag.chance = newestOf(lag.chance ?? interrupted, attendance.silent);
     const since = newestOf(lacked.time, lag.chance);
     if (!isBehind && !isFar && elapsed(since, heldAt) < REPLICATION_TIMEOUT_MS)
@@ -149,7 +162,10 @@ export class Lags {
   }
 }
 
-/** The member's last entry is a committed one of the leader's, although their terms differ. */
+/**
+ * Returns the member's last entry if that is one of the leader's committed entries, stored under
+ * another term. pfsd's followers store entries under their own term.
+ */
 function relabelledEnd(
   { uuid }: ClusterNode,
   { index, term }: LogEnd,
@@ -161,12 +177,16 @@ function relabelledEnd(
   const leaders = { node: leader.uuid, index, term: rival.term };
   const sameness = ledger.ids.compare({ node: uuid, index, term }, leaders);
   const leadsIn = leader.raft?.term ?? ledger.logOf(leader.uuid).calls?.term;
-  // What it has stored in this leader's term has come from this leader.
+  // Without ids, trust an entry that the member stored in this leader's term: only this leader can
+  // have sent it.
   const isFromLeader = sameness === "unknown" && term === leadsIn;
   return sameness === "same" || isFromLeader ? { index, hasSameId: !isFromLeader } : undefined;
 }
 
-/** A member that is back has been sent no entries yet, and the leader's pause may not be over. */
+/**
+ * Whether a member that is back still waits for its first entries, while the leader may still be
+ * pausing after its failed calls.
+ */
 function awaitsResumption(
   { offeredAt }: MemberLog,
   { isBack, since }: Attendance,
@@ -178,8 +198,9 @@ function awaitsResumption(
 }
 
 /**
- * How a snapshot for the member fares, if one is being sent. Its log doesn't move until it has all
- * of the snapshot, so it is given a minute. After that the answer is a `detail` of its finding.
+ * The state of the snapshot that the member is being sent, if any. Its log doesn't move until it
+ * has the whole snapshot, so the transfer counts as "under way" for a minute. The other two results
+ * become the `detail` of the member's finding.
  */
 function transferOf(
   { snapshot }: MemberLog,

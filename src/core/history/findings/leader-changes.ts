@@ -28,15 +28,21 @@ import { TRANSFER_MS } from "../incidents/incident-detector.ts";
 import { Churn, type LeaderChange } from "./churn.ts";
 import type { Detector, Moment } from "./findings.ts";
 
-/** Sources that poll show no handovers, so each change this quick may be one. */
+/**
+ * In a source that polls, a change of leader this quick counts as a handover. Such sources don't
+ * show the handover's own message.
+ */
 export const HANDOVER_MS = 500;
-/** A member that goes or returns may cost the leader its place this much later. */
+/** For this long after a member goes away or comes back, the leader's fall is put down to that. */
 const AFTERMATH_MS = 10_000;
 /** A source notices within this time that a member has gone. A stall is over sooner, too. */
 const NOTICED_MS = 5_000;
 /** What shows only in replies and indexes takes longer to find. */
 const REVIEW_MS = 15_000;
-/** More changes than these within `REVIEW_MS` are churn, whatever else is wrong. */
+/**
+ * The most recent changes, and findings of each detector, that are searched for an explanation.
+ * More changes than this within `REVIEW_MS` are churn, whatever else is wrong.
+ */
 const REVIEWED_LIMIT = 64;
 
 interface Leader {
@@ -44,7 +50,7 @@ interface Leader {
   readonly term: number | undefined;
   /** When it stopped leading. */
   lostAt?: number;
-  /** A successor that wins until then was handed the lead. */
+  /** Until this instant, a successor's win counts as a handover from this leader. */
   handsOverUntil?: number;
   /** The first member that was in a later term while this one led, with its newest term. */
   rival?: { readonly uuid: string; readonly since: number; term: number };
@@ -62,28 +68,35 @@ export class LeaderChanges extends Churn implements Detector {
   #recent: readonly RecentChange[] = [];
   /** When a member last went away or came back. */
   #disturbedAt = -Infinity;
-  /** Who misses whom, as of the last look. */
+  /** The links that exporters reported as cut at the last look, as one text for comparing. */
   #misses = "";
-  /** The two leaders of the last change that counted. A cluster with neither is a new one. */
+  /**
+   * The new and the former leader of the last change that counted. If both are gone, another
+   * cluster has taken this one's place.
+   */
   #members: readonly string[] = [];
 
-  /** `witnesses`: the detectors that find a member out of reach or behind. They must look first. */
+  /**
+   * `witnesses` are the detectors whose findings can explain a change: those that find a member out
+   * of reach or behind. Their `look` must be called before this detector's.
+   */
   constructor(witnesses: readonly Detector[]) {
     super();
     this.#witnesses = witnesses;
   }
 
-  /** Anything may have happened in a gap, such as a freeze of the member that we watch. */
+  /** Counts a gap in the stream as a disturbance: a member may have frozen or failed unseen. */
   forget(_since: number, until: number): void {
     this.#disturbedAt = until;
   }
 
   onChange({ at, before, after }: ClusterChange, cluster: KnownNodes): void {
-    // A simulation fails and elects on purpose.
+    // Simulations have no churn: their users cause failures and elections on purpose.
     if (originTraits(cluster.origin).isSimulation) return;
     if (before?.isDescribed && isAway(before) !== isAway(after)) {
       this.#onDisturbance(at);
-      // Nothing was heard of it since it led, so it may have been away all that time.
+      // Excuse this member's loss of the lead. Nothing was heard of it since it led, so it may have
+      // been away all that time.
       if (before.role === "leader" || before.absence !== undefined)
         this.#excuse(({ former }) => former === before.uuid, at, REVIEW_MS);
     }
@@ -119,18 +132,19 @@ export class LeaderChanges extends Churn implements Detector {
     this.advance(at);
   }
 
-  /** The node has begun to lead, or is seen to lead again. */
+  /** Handles a node that begins to lead, and counts the change of leader unless it is explained. */
   #onLeader({ uuid, raft }: ClusterNode, at: number, { nodes }: KnownNodes): void {
     const last = this.#leader;
     const term = raft?.term;
-    // An old leader that comes back, and has yet to step down, takes nothing.
+    // Ignore a leader of an older term that comes back and has yet to step down.
     if (uuid !== last?.uuid && (term ?? Infinity) < (last?.term ?? 0)) return;
     this.#leader = { uuid, term };
     if (last === undefined || last.uuid === uuid) return;
     const { lostAt = at, handsOverUntil = -Infinity, rival } = last;
     if (at <= handsOverUntil || isAway(nodes.get(last.uuid))) return;
     if (this.#disturbedAt >= lostAt - AFTERMATH_MS) return;
-    // A rival in reach would have deposed it at once. This one was cut off, and has got through.
+    // Don't count it if a rival was in a later term long before the leader fell. In reach, the
+    // rival would have deposed the leader at once, so it must have been cut off.
     if (rival && lostAt - rival.since >= NOTICED_MS && rival.term <= (term ?? 0)) return;
     const change = { begin: at, uuid, former: last.uuid, lostAt };
     this.#recent = [...this.#recent.slice(1 - REVIEWED_LIMIT), change];
@@ -138,7 +152,7 @@ export class LeaderChanges extends Churn implements Detector {
     this.add(change);
   }
 
-  /** A node that doesn't lead has changed. */
+  /** Handles a change of a node that doesn't lead: it may be the fallen leader, or a rival. */
   #onOther({ uuid, raft }: ClusterNode, at: number): void {
     const leader = this.#leader;
     const term = raft?.term ?? 0;
@@ -150,7 +164,10 @@ export class LeaderChanges extends Churn implements Detector {
     }
   }
 
-  /** The handover explains a win within `withinMs`, which may have been reported first. */
+  /**
+   * Notes a handover by this leader. It explains a win within `withinMs`, even one reported
+   * earlier.
+   */
   #onHandover(uuid: string, at: number, withinMs: number): void {
     const leader = this.#leader;
     if (leader?.uuid === uuid)
@@ -171,7 +188,10 @@ export class LeaderChanges extends Churn implements Detector {
     this.remove(excused);
   }
 
-  /** The members are others, or their terms have gone back, which they never do in one cluster. */
+  /**
+   * Whether another cluster has replaced this one: the last two leaders are no longer members, or
+   * all terms have gone back, which never happens in one cluster.
+   */
   #isNewCluster({ nodes }: KnownNodes): boolean {
     const { uuid = "", term = 0 } = this.#leader ?? {};
     if (this.#members.length > 0 && !this.#members.some((each) => nodes.has(each))) return true;
@@ -189,7 +209,10 @@ export class LeaderChanges extends Churn implements Detector {
   }
 }
 
-/** It has left, is down, or is out of reach. Silence alone may be a stall, and is judged later. */
+/**
+ * Whether the node has left, is down or is out of reach. A node that is only silent may just have
+ * stalled; `staysSilent` judges that later.
+ */
 function isAway(node: ClusterNode | undefined): boolean {
   if (node === undefined || node.isInactive || isIsolated(node)) return true;
   return isUnreachable(node) && !node.flags.includes("silent");
@@ -204,7 +227,10 @@ function staysSilent({ former, begin }: RecentChange, { nodes }: KnownNodes, at:
   return at - begin >= NOTICED_MS && nodes.get(former)?.absence !== undefined;
 }
 
-/** Around the change, the former leader was out of reach or behind, or too few answered it. */
+/**
+ * Whether the finding explains the change: at about that time the former leader was out of reach or
+ * behind, or too few members answered it.
+ */
 function isAboutFormer(finding: StreamFinding, { former, begin, lostAt }: RecentChange): boolean {
   const { kind, members, others = [], from, until = Infinity } = finding;
   const concerned = kind === "no-majority" ? others : members;

@@ -1,17 +1,25 @@
 /**
- * The ledger: one record of a cluster's indexes, to which every witness adds.
+ * The ledger: one record of how far a cluster has committed, and where each member's log ends.
  *
- * No single witness is always there. The leader's reports stop when its exporter is cut off, a
- * follower may have no exporter, and a restart or an election begins each member's story anew. So
- * the ledger keeps three things, whoever told them and whatever has happened since:
+ * The problem is that no single source of these indexes is always there. The leader's reports stop
+ * when its exporter is cut off, a follower may have no exporter, and a restart or an election
+ * resets what a member reports. So the ledger collects indexes from all reports, calls (a leader's
+ * heartbeats and appends) and replies, and keeps three things:
  *
  * - what is committed, and since when: the highest `commitIndex` or `leaderCommit` of anybody;
- * - where each member's log ends: by its own report, or else by its replies and refusals;
+ * - where each member's log ends (`member-log.ts`);
  * - the oldest entry that waits to be committed, and since when.
  *
+ * The end of a member's log is in one of four states:
+ *
+ * - Unknown: nothing has shown it.
+ * - Reported: the source gave an index for the member. While such reports are current, they win.
+ * - Accepted: the member accepted a call, so its log reaches at least that far.
+ * - Refused: it refused a call, so its log agrees with the leader's at most that far.
+ *
  * For example, n1 leads and reports nothing. n2 reports `commitIndex` 517, and n3 refuses a call
- * with `lastLogIndex` 440. The ledger then shows that n3 lacks entry 441, and when n2 first had
- * that committed. It judges nothing; `replication.ts` does.
+ * with `lastLogIndex` 440. The ledger then shows that n3 lacks entry 441, and since when that entry
+ * is known to be committed. Whether that is a problem is decided by `replication.ts`.
  */
 import { type JsonObject, entryOf, isObject } from "../../base/index.ts";
 import {
@@ -40,7 +48,7 @@ import { type LogEnd, MemberLog } from "./member-log.ts";
 
 export type Commit = ObservedCommit<MessageTime>;
 
-/** One member's report may arrive this long after another's that was made at the same time. */
+/** Two members' reports that were made at the same time may arrive this far apart. */
 export const REPORT_DELAY_MS = 2_000;
 
 const createLog = (): MemberLog => new MemberLog();
@@ -49,18 +57,29 @@ export class Ledger {
   /** When the commit index reached each value. */
   commits = new Commits<MessageTime>();
   habits = habitsOf(undefined);
-  /** Kept only where the terms of two entries don't show whether they differ. */
+  /**
+   * The ids of entries. They are kept only for systems like pfsd, in which two copies of one entry
+   * may have different terms.
+   */
   readonly ids = new EntryIds();
   /** Where the newest leader's log ends, by its reports and its calls. */
   leaderEnd: number | undefined;
-  /** That leader has an entry of its own term, and so must commit its whole log. */
+  /**
+   * Whether the newest leader has an entry of its own term. Only then must it commit its whole log.
+   */
   #hasOwnEntry = false;
   /** When a leader's log reached each index, with an entry of that leader's own term. */
   #made = new Commits<MessageTime>();
-  /** The highest commit index so far. It joins `commits` at the next look, to keep that list short. */
+  /**
+   * The highest commit index so far. It is added to `commits` only in `update`, and not at every
+   * message, to keep that list short.
+   */
   #highest: Commit | undefined;
   readonly #logs = new Map<string, MemberLog>();
-  /** The roles whose indexes the source keeps up to date. Some report them only with a new role. */
+  /**
+   * The roles for which the source has been seen to update indexes. Some sources report a node's
+   * indexes only when its role changes.
+   */
   readonly #updatedRoles = new Set<ClusterNode["role"]>();
   #traits = originTraits(undefined);
 
@@ -78,7 +97,8 @@ export class Ledger {
     const { uuid, state, raft } = report;
     if (this.habits.relabelsEntries) this.ids.onReport(report);
     this.logOf(uuid).onReport(raft, state !== undefined, now);
-    // A member that is down may be listed with the figures of a cluster that is gone.
+    // Ignore the commit index of a member that is down: it may be left over from an earlier
+    // cluster.
     if (raft !== undefined && (state === undefined || !parseNodeState(state).isInactive))
       this.#addCommit(committedIn(raft, this.habits), now);
   }
@@ -108,16 +128,20 @@ export class Ledger {
     }
   }
 
-  /** Messages were missed. What was committed stays committed. */
+  /** Drops what rests on replies, because messages were missed. The commits are kept. */
   forget(): void {
     for (const log of this.#logs.values()) log.forgetReplies();
   }
 
-  /** Enters what has come since the last look. `leader`: the newest one, if that is known. */
+  /**
+   * Brings the commits and the end of the leader's log up to date. `leader` is the leader of the
+   * newest term, if that is known.
+   */
   update({ origin, nodes }: KnownNodes, leader: ClusterNode | undefined, now: MessageTime): void {
     this.#traits = originTraits(origin);
     const habits = habitsOf(origin);
-    // The reports of the first state came before its origin was known.
+    // Read the commit indexes again when the system becomes known. The reports of the first `state`
+    // came before its origin, so they were read without that system's habits.
     if (habits !== this.habits)
       for (const { raft, isInactive } of nodes.values())
         if (!isInactive) this.#addCommit(committedIn(raft, habits), now);
@@ -138,7 +162,8 @@ export class Ledger {
     const isAllCommitted = (commitIndex ?? lastLogIndex) === lastLogIndex;
     if (isAllCommitted && lastLogIndex === this.#highest?.index && this.#highest)
       this.commits.add({ ...this.#highest, term: lastLogTerm });
-    // Entries of earlier terms may wait for ever (Raft paper, 5.4.2).
+    // Only a log that ends in the leader's own term counts as waiting for a commit. Entries of
+    // earlier terms may rightly wait for ever (Raft paper, 5.4.2).
     const hasAppended = grew !== undefined && grew.time.at > (leader.changedAt ?? -Infinity);
     const hasTerms = term !== undefined && lastLogTerm !== undefined;
     const isOfOwnTerm = sent?.isOfOwnTerm || (hasTerms ? lastLogTerm === term : hasAppended);
@@ -151,8 +176,9 @@ export class Ledger {
     return this.#logs.get(uuid) ?? createLog();
   }
 
+  /** Where the member's log ends, by the best evidence. Undefined if nothing has shown it. */
   endOf(node: ClusterNode, now: MessageTime): LogEnd | undefined {
-    // A bridge may have old figures of a member.
+    // A bridge may have old values of a member's own indexes, so only its `matchIndex` is trusted.
     return this.logOf(node.uuid).end(
       this.isUpdated(node) ? now : undefined,
       !this.#traits.isBridge,
@@ -164,14 +190,14 @@ export class Ledger {
     return this.#traits.includesPeerReports || this.#updatedRoles.has(role);
   }
 
-  /** The oldest entry that the leader has made and not committed. */
+  /** The oldest entry that the leader has appended and not committed. */
   oldestWaiting(): Commit | undefined {
     const committed = this.commits.newest?.index;
     if (committed === undefined || !this.#hasOwnEntry) return undefined;
     return this.#made.firstLacked(committed);
   }
 
-  /** The newest time at which the leader is known to have committed nothing more. */
+  /** The last time at which the leader's commit index was confirmed, by a report or a call. */
   commitHeldAt(leader: ClusterNode, now: MessageTime): MessageTime | undefined {
     const { report, reportsSince, calls } = this.logOf(leader.uuid);
     const reported = report?.raft.commitIndex === undefined ? undefined : report.time;
@@ -181,7 +207,10 @@ export class Ledger {
       : reported;
   }
 
-  /** A leader has every committed entry. If it lacks one, the cluster was made anew or restored. */
+  /**
+   * Whether the cluster was set up anew or restored from a backup. That shows in a leader that
+   * lacks a committed entry, which Raft otherwise rules out.
+   */
   #hasStartedAnew(leader: ClusterNode, now: MessageTime): boolean {
     const reported = this.endOf(leader, now);
     const end = reported?.field === "lastLogIndex" ? reported : this.#lastCommitOf(leader);
@@ -190,7 +219,10 @@ export class Ledger {
     return lacked !== undefined && elapsed(lacked.time, end.heldAt) >= REPORT_DELAY_MS;
   }
 
-  /** A leader commits only entries of its own term, and with them all that earlier leaders did. */
+  /**
+   * The index to which the leader last raised its commit index in its present term. That covers all
+   * that earlier leaders committed, so it can stand in for the end of the leader's log.
+   */
   #lastCommitOf({ uuid, raft }: ClusterNode): LogEnd | undefined {
     const { advanced } = this.logOf(uuid);
     const index = wholeNumber(advanced?.raft.commitIndex);
@@ -219,7 +251,8 @@ export class Ledger {
       calls.isOfOwnTerm ||= lastTermIn(payload) === term;
     }
     if (!this.#needsReplies(to)) return;
-    // Such a member's success shows only that it has the entry before those of the call.
+    // A pfsd member may answer with success and store nothing. Once it has been caught at that, its
+    // success proves only that it has the entry before those of the call.
     const isDoubted = this.habits.acceptsUnstored && to.hasWithdrawn;
     to.onCall(id, isDoubted ? (wholeNumber(payload["prevLogIndex"]) ?? last) : last);
   }
@@ -234,31 +267,38 @@ export class Ledger {
       if (isOfEntries) from.onAccepted(payload["success"] === true ? index : undefined);
       return;
     }
-    // A member in a later term refuses the leader, whatever its log holds.
+    // Ignore a refusal from a later term: it rejects the leader, and says nothing about the log.
     if ((wholeNumber(payload["term"]) ?? 0) > (to.calls?.term ?? Infinity)) return;
     const hint = endInRefusal(payload) ?? Infinity;
-    // It has accepted this very entry, and refuses only the term under which the leader keeps it.
+    // A pfsd member may refuse an entry that it has already accepted, because it keeps that entry
+    // under another term than the leader does. That is no sign of a shorter log.
     const isOfTerm = hint === Infinity && last !== undefined && from.hasAccepted(last);
     if (this.habits.relabelsEntries && isOfTerm) return;
     const end = Math.min(hint, (last ?? this.#highest?.index ?? Infinity) - 1);
     if (end >= 0 && end < Infinity) from.onRefused(end, now);
   }
 
-  /** Pairing calls with replies takes time, and adds nothing to reports that are always current. */
+  /**
+   * Whether this member's replies must be paired with their calls. That takes time, so it is
+   * skipped for a member whose own reports are always current.
+   */
   #needsReplies({ report, reportsSince }: MemberLog): boolean {
     const isReported = reportsSince !== undefined && report?.raft.lastLogIndex !== undefined;
     return !(isReported && this.#traits.includesPeerReports);
   }
 }
 
-/** A leader that is cut off lacks what was committed in later terms, and may outlast their leaders. */
+/**
+ * Whether a running member is in a later term than this leader. Such a leader may lack committed
+ * entries because it was cut off, which is no sign of a new cluster.
+ */
 function isSuperseded({ raft }: ClusterNode, nodes: KnownNodes["nodes"]): boolean {
   return [...nodes.values()].some(
     (node) => isTakingPart(node) === "yes" && (node.raft?.term ?? 0) > (raft?.term ?? Infinity),
   );
 }
 
-/** The index that shows whether a node gets on. */
+/** The index that shows a node's progress: a leader's commit index, or the end of another's log. */
 function progressOf({ role, raft }: ClusterNode): number | undefined {
   if (role === "leader") return raft?.commitIndex;
   return raft?.lastLogIndex ?? raft?.matchIndex ?? raft?.commitIndex;
@@ -272,7 +312,10 @@ function lastIndexIn(payload: JsonObject): number | undefined {
   return previous === undefined ? undefined : previous + (count ?? 0);
 }
 
-/** The term of that entry, or a lower one if the call doesn't describe it. */
+/**
+ * The term of a call's last entry. If the call doesn't give it, this is `prevLogTerm`, which may be
+ * lower.
+ */
 function lastTermIn(payload: JsonObject): unknown {
   const entries = payload["entries"] ?? payload["lastEntries"];
   const last: unknown = Array.isArray(entries) ? entries.at(-1) : undefined;

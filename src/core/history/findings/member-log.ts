@@ -1,16 +1,19 @@
-/** One member's page in the ledger: what its reports, its replies and its own calls say of its log. */
+/** The ledger's record of one member: what its reports, replies and own calls say of its log. */
 import type { JsonObject } from "../../base/index.ts";
 import { type MessageTime, wholeNumber } from "../../stream/observer/index.ts";
 import type { RaftFacts } from "../../stream/protocol/index.ts";
 
-/** Where a member's log ends, by the best witness. */
+/** Where a member's log ends, by the best evidence. */
 export interface LogEnd {
   readonly index: number;
   /** The term of that entry, if the member has reported it. */
   readonly term?: number | undefined;
-  /** The field that shows it, for the evidence. */
+  /** Where the index comes from: a reported field, or a reply. Findings quote this as evidence. */
   readonly field: "lastLogIndex" | "matchIndex" | "commitIndex" | "accepted" | "refused";
-  /** The log was no longer at this time. Absent if the index is only a lower bound. */
+  /**
+   * The last time at which the log is known to have reached no further than `index`. Absent if the
+   * index is only a lower bound.
+   */
   readonly heldAt?: MessageTime | undefined;
 }
 
@@ -26,23 +29,26 @@ export interface SnapshotTransfer {
 /** What a member has said in its calls as the leader of one term. */
 interface Calls {
   readonly term: number;
-  /** The highest index that it has sent. It has made or stored all entries up to there. */
+  /** The highest index that the leader has sent. Its own log reaches at least that far. */
   last: number;
-  /** That entry is known to be of this term. */
+  /** Whether the entry at `last` is known to be of this term. */
   isOfOwnTerm: boolean;
   /** When a call last carried its commit index. */
   toldCommit?: MessageTime;
 }
 
-/** hashicorp/raft has up to 128 calls under way to one member. */
+/** The most unanswered calls kept for one member. hashicorp/raft has up to 128 under way. */
 const UNANSWERED_LIMIT = 256;
 const ID_LIMIT = 128;
 const REPLY = "-reply";
 
 export class MemberLog {
-  /** Its last report that had indexes. */
+  /** The member's last report that had indexes. */
   report: { readonly raft: RaftFacts; readonly time: MessageTime } | undefined;
-  /** Since when each report of its state has come with facts of its own; absent if the last had none. */
+  /**
+   * Since when all reports of the member's state have included Raft facts, such as its term. Absent
+   * if the last one had none.
+   */
   reportsSince: MessageTime | undefined;
   /** When its reported log last grew, and the term that it was in. */
   grew: { readonly time: MessageTime; readonly term: number | undefined } | undefined;
@@ -54,15 +60,23 @@ export class MemberLog {
   offeredAt: MessageTime | undefined;
   snapshot: SnapshotTransfer | undefined;
   calls: Calls | undefined;
-  /** It has refused entries that it had accepted, and has shown no more of them since. */
+  /**
+   * Whether the member has refused entries that it had accepted before, and not accepted them
+   * again. pfsd does so when it fails to store them.
+   */
   hasWithdrawn = false;
   /** By the call's id, the last index of each call to it that awaits a reply. */
   readonly #unanswered = new Map<string, number>();
   #accepted: LogEnd | undefined;
-  /** It has refused all entries after this one, and has accepted none of them since. */
+  /**
+   * The index after which the member has refused entries. Cleared once it accepts a later entry.
+   */
   #refused: LogEnd | undefined;
 
-  /** `hasState`: the report gives a state, so it would give the member's facts too, if it had them. */
+  /**
+   * Takes in a report about the member. If it has a state (`hasState`) but no Raft facts, the
+   * member's own reports have stopped.
+   */
   onReport(raft: RaftFacts | undefined, hasState: boolean, now: MessageTime): void {
     if (raft === undefined) {
       if (hasState) this.reportsSince = undefined;
@@ -94,7 +108,7 @@ export class MemberLog {
     this.snapshot.hasFailed = payload?.["success"] === false;
   }
 
-  /** It is sent a call that ends at that index. */
+  /** Remembers that the member was sent a call whose last entry has the index `last`. */
   onCall(id: string | undefined, last: number): void {
     if (id === undefined || id.length > ID_LIMIT) return;
     this.#unanswered.set(id, last);
@@ -103,7 +117,7 @@ export class MemberLog {
     this.#unanswered.delete(oldest);
   }
 
-  /** The last index of the call that a reply with this id answers. */
+  /** Returns the last index of the call that this reply answers, and forgets that call. */
   takeCall(replyId: string | undefined): number | undefined {
     if (this.#unanswered.size === 0 || replyId?.endsWith(REPLY) !== true) return undefined;
     const id = replyId.slice(0, -REPLY.length);
@@ -112,9 +126,10 @@ export class MemberLog {
     return last;
   }
 
-  /** It has accepted entries: up to that index, if it is known. */
+  /** Notes that the member has accepted entries, up to `index` if that is known. */
   onAccepted(index: number | undefined): void {
-    // A leader that looks for the end of a log also resends entries that are already there.
+    // Only a success beyond the refused index ends the refusal. A leader that searches for the end
+    // of a log also resends entries that are already there.
     if ((index ?? Infinity) > (this.#refused?.index ?? Infinity)) {
       this.#refused = undefined;
       this.hasWithdrawn = false;
@@ -123,7 +138,9 @@ export class MemberLog {
       this.#accepted = { index, field: "accepted" };
   }
 
-  /** It has refused a call, so its log agrees with the leader's at most up to that index. */
+  /**
+   * Notes that the member has refused a call: its log matches the leader's at most up to `index`.
+   */
   onRefused(index: number, now: MessageTime): void {
     const lowest = Math.min(index, this.#refused?.index ?? Infinity);
     this.#refused = { index: lowest, field: "refused", heldAt: now };
@@ -136,7 +153,10 @@ export class MemberLog {
     return (this.#accepted?.index ?? -1) >= index;
   }
 
-  /** Messages were missed, and among them perhaps the reply that ended its refusals. */
+  /**
+   * Forgets open calls, refusals and snapshots after a gap: the replies that ended them may be
+   * lost.
+   */
   forgetReplies(): void {
     this.#unanswered.clear();
     this.#refused = undefined;
@@ -144,8 +164,9 @@ export class MemberLog {
   }
 
   /**
-   * Its own report is the best witness for as long as that holds. `now` is given if the source
-   * reports each change of this member's indexes; otherwise a report holds only for its own time.
+   * Where the member's log ends. A current report wins; otherwise a newer refusal or a higher
+   * accepted index does. Pass `now` only if the source reports each change of this member's
+   * indexes, which makes the last report current.
    */
   end(now: MessageTime | undefined, trustsOwnIndex: boolean): LogEnd | undefined {
     const reported = this.#reportedEnd(now, trustsOwnIndex);
@@ -163,7 +184,7 @@ export class MemberLog {
     const own = trustsOwnIndex ? wholeNumber(raft.lastLogIndex) : undefined;
     if (own !== undefined)
       return { index: own, term: raft.lastLogTerm, field: "lastLogIndex", heldAt };
-    // A new leader's match indexes are all 0.
+    // A `matchIndex` of 0 says nothing, because a new leader begins with 0 for everybody.
     const matched = wholeNumber(raft.matchIndex);
     if (matched) return { index: matched, field: "matchIndex", heldAt };
     const committed = trustsOwnIndex ? wholeNumber(raft.commitIndex) : undefined;

@@ -1,17 +1,21 @@
 /**
- * Tells one fault once. Several detectors notice a member that is cut off: first its reports stop,
- * then another exporter shows it on the far side, or shows that it doesn't answer the leader. The
- * first finding then ends only because the witness has changed. So the later finding takes the
- * place of the earlier one, and begins when that began.
+ * Merges the findings that describe the same failure. Several detectors notice a member that is cut
+ * off: first its reports stop, then another exporter shows it on the far side of a partition, or
+ * shows that it doesn't answer the leader. The first finding then ends only because better evidence
+ * has come. So the later finding replaces the earlier one, and takes over its beginning.
  */
 import { groupBy } from "../../base/index.ts";
 import type { StreamFinding } from "../../problems/index.ts";
 import { LINK_MS } from "./unreachable.ts";
 
-/** The next witness needs up to this long to show what the last one did. */
+/** A finding continues an earlier one if it begins at most this long after that one ended. */
 const NEXT_WITNESS_MS = LINK_MS + 1_000;
 
-/** `losses`: the times in which members' reports were missing, whether or not `others` has them. */
+/**
+ * Returns the partitions (`splits`) and the `others`, with each failure only once. `losses` are the
+ * findings that a member's reports were missing. They may date the other findings, whether or not
+ * `others` includes them.
+ */
 export function withoutDuplicateFindings(
   splits: readonly StreamFinding[],
   others: readonly StreamFinding[],
@@ -22,7 +26,10 @@ export function withoutDuplicateFindings(
     ({ members }) => members[0],
   );
   const continued = new Set<StreamFinding>();
-  /** Dates a finding by the losses of these members, if each of them has one that it continues. */
+  /**
+   * Moves a finding's beginning back to when the reports of these members stopped, if it continues
+   * such a loss for each of them.
+   */
   const backdated = (finding: StreamFinding, members: readonly string[]): StreamFinding => {
     const earlier = members.flatMap(
       (uuid) => lossesOf.get(uuid)?.findLast((loss) => isContinuedBy(loss, finding)) ?? [],
@@ -33,11 +40,14 @@ export function withoutDuplicateFindings(
     return { ...finding, from: last.from, began: last.began };
   };
   const partitions = splits.map((split) => {
-    // The exporter that lost them may be on either side.
+    // Try the members of both sides, since the exporter that lost reports may be on either.
     const dated = backdated(split, split.members);
     return dated === split ? backdated(split, split.sides?.at(-1) ?? []) : dated;
   });
-  /** The exporter that noticed a cut link first may be that of the member that doesn't answer. */
+  /**
+   * Moves back the beginning of a "no replies" finding. The cut may first have shown as a loss of
+   * the member's reports, or as a loss of the leader's reports at that member's exporter.
+   */
   const backdatedSilence = (silence: StreamFinding): StreamFinding => {
     const dated = backdated(silence, silence.members);
     const mirrored = lossesOf
@@ -54,7 +64,7 @@ export function withoutDuplicateFindings(
 }
 
 function isContinuedBy(loss: StreamFinding, later: StreamFinding): boolean {
-  // A member that led until it was lost can't have failed to answer its successor since then.
+  // A lost leader's later silence keeps its own date: it had no successor to answer at first.
   if (loss.wasLeader === true && later.sides === undefined) return false;
   return leadsInto(loss, later);
 }
@@ -68,7 +78,7 @@ function leadsInto(loss: StreamFinding, later: StreamFinding): boolean {
   );
 }
 
-/** Whether a finding about one member says what a partition of that time says too. */
+/** Whether a finding about one member only repeats what a partition at the same time says. */
 function isPartOf(split: StreamFinding, finding: StreamFinding): boolean {
   const {
     kind,
@@ -84,12 +94,16 @@ function isPartOf(split: StreamFinding, finding: StreamFinding): boolean {
   const overlaps =
     from < (split.until ?? Infinity) &&
     (until === undefined ? split.until === undefined : until > split.from);
-  // If a far member's own side loses it later, that is news, whichever exporter is watched.
+  // Keep the finding if a member of the largest side stops reporting well after the partition
+  // began. That is a new failure, whichever exporter is watched.
   const fellOutLater = detail === "no reports" && !isApart && from > split.from + 2 * LINK_MS;
   return (isApart || isBeyond) && overlaps && !fellOutLater;
 }
 
-/** Leaves out a leader's cut link if Raft's own messages have shown that the member is out. */
+/**
+ * Drops the finding that a leader's link to a member is cut, if Raft's own messages show that
+ * member as unreachable at the same time.
+ */
 function withoutRepeatedLinks(findings: readonly StreamFinding[]): readonly StreamFinding[] {
   const isLeadersLink = ({ detail, links }: StreamFinding): boolean =>
     detail === "reported" && links !== undefined;

@@ -37,7 +37,8 @@ function watch(setup: Setup = {}) {
     send({ type: "nodechange", action: "update", node: { uuid, state, ...(raft && { raft }) } });
   /** A call of `a`, and its reply if one is given. */
   const call = (target: string, details: string, said: JsonObject = {}, reply?: JsonObject) => {
-    const id = String(++ids);
+    ids += 1;
+    const id = String(ids);
     send({ type: "event", id, source: "a", target, details, payload: { term: 1, ...said } });
     if (reply === undefined) return;
     const back = { id: `${id}-reply`, source: target, target: "a", details: `${details}-reply` };

@@ -1,12 +1,17 @@
 /**
- * The health rule for streams. It asks three questions of the ledger: does each member answer the
- * leader (`answers.ts`), does its log keep up (`lags.ts`), and are entries committed in time
- * (`backlog.ts`)? Each has four possible answers:
+ * The health rule for streams. A leader alone doesn't make a cluster healthy, so the rule asks
+ * three questions of the ledger: does each member answer the leader (`answers.ts`), does its log
+ * keep up (`lags.ts`), and are entries committed in time (`backlog.ts`)? Each has four possible
+ * answers:
  *
  * - Proof. If all answers are proofs, the cluster is healthy.
  * - Counter-proof. That is a finding, and only a finding raises an alarm.
  * - Evidence that this stream usually has is missing. That is a doubt: “Health not confirmed”.
  * - The stream never has such evidence. “Healthy” then says that this was not checked.
+ *
+ * For example, c restarts and lacks 499 entries. While the leader has yet to resume sending, that
+ * is a doubt. If c is then offered entries for 5 s and stores none, it is the finding "behind". If
+ * c stores them all, the cluster is healthy again.
  */
 import { changeBetween, changeBy } from "../../problems/index.ts";
 import {
@@ -33,9 +38,11 @@ import { Ledger } from "./ledger.ts";
 export interface Remarks {
   /** The members that lack old entries but gain fast enough, with the number of entries. */
   readonly catchingUp: Map<string, number>;
-  /** The members that keep the leader's last entry under another term, which costs no vote. */
+  /**
+   * The members that store the leader's last entry under another term. They still count as voters.
+   */
   readonly relabelled: Map<string, Relabelled>;
-  /** What is open about members without a vote. It takes nothing from the cluster's health. */
+  /** The doubts about learners. They are shown as notes, and don't affect the cluster's health. */
   readonly ofLearners: Doubt[];
   /** The voters whose replies the stream doesn't show, and those whose log it doesn't show. */
   readonly withoutReplies: string[];
@@ -52,14 +59,14 @@ interface Verdict extends Remarks {
 export class Replication extends Findings<ReplicationFinding["kind"]> {
   readonly ledger = new Ledger();
   readonly doubts = new DoubtHistory();
-  /** Those of the last look; absent if it had no leader to judge. */
+  /** The remarks of the last look; absent if there was no leader to judge. */
   remarks: Remarks | undefined;
   readonly #replies: Replies;
   readonly #answers: Answers;
   readonly #lags = new Lags();
-  /** The last look had a leader, no finding, and no member that was out. */
+  /** Whether the last look found a leader, no problem, and every member up. */
   #wasHealthy = false;
-  /** The first look after the last gap. */
+  /** The time of the first look since the last gap in the stream. */
   #begin: MessageTime | undefined;
   /** The newest leader in its term: since when it is watched, and since when it has a majority. */
   #leadership: { readonly key: string; readonly since: MessageTime; able: MessageTime } | undefined;
@@ -70,7 +77,7 @@ export class Replication extends Findings<ReplicationFinding["kind"]> {
     this.#answers = new Answers(replies);
   }
 
-  /** Messages were missed after `at`, so nothing is known of what lasted then. */
+  /** Ends all open findings and starts afresh, because messages were missed after `at`. */
   forget(at: number): void {
     for (const key of this.open.keys()) this.end(key, at, { ended: changeBetween(at, Infinity) });
     this.#setDoubt(undefined, at);
@@ -99,7 +106,8 @@ export class Replication extends Findings<ReplicationFinding["kind"]> {
   look({ cluster, at, isLeftToSource }: Moment): void {
     if (cluster.origin?.abridged) return this.forget(at);
     const { reportsEachChange, showsRealCalls } = originTraits(cluster.origin);
-    // Logs and printed lines have indexes of different times, and a simulation has its own time.
+    // Skip logs and printed lines, whose indexes date from different times, and simulations, which
+    // run on their own clock.
     if (reportsEachChange) return;
     const { now } = this.#replies;
     const leader = cluster.nodes.size > JUDGED_NODES_LIMIT ? undefined : newestLeader(cluster);
@@ -108,7 +116,7 @@ export class Replication extends Findings<ReplicationFinding["kind"]> {
     this.#begin ??= now;
     const verdict = leader && this.#judge(cluster, leader, now);
     if (leader === undefined) this.#leadership = undefined;
-    // A bridge says itself what it could not check.
+    // Remarks and doubts are only for exporters: a bridge says itself what it could not check.
     this.remarks = showsRealCalls ? verdict : undefined;
     this.#setDoubt(showsRealCalls ? verdict?.doubts[0] : undefined, now.at);
     const found = verdict?.found ?? [];
@@ -127,11 +135,12 @@ export class Replication extends Findings<ReplicationFinding["kind"]> {
     if (doubt !== undefined) verdict.doubts.push(doubt);
     const silentVoters = this.#judgeMembers(look, verdict);
 
-    // Those out of sight may have a leader of their own.
+    // Seeing only a minority counts as lacking a majority: the rest may have a leader of their own.
     const lacksMajority = hasMajority(cluster.counts) === "no" || seesOnlyMinority(cluster.counts);
     const unanswered = lacksMajority ? undefined : lostMajority(silentVoters, look);
     if (unanswered !== undefined) verdict.found.push(unanswered);
-    // Entries that waited for a majority say nothing about the disks.
+    // Judge the backlog only while the leader has a majority. Without one, entries wait however
+    // fast the disks are.
     if (lacksMajority || unanswered !== undefined) leadership.able = now;
     else if (originTraits(cluster.origin).showsRealCalls) {
       const backlog = judgeBacklog(look, leadership.able);
@@ -147,7 +156,7 @@ export class Replication extends Findings<ReplicationFinding["kind"]> {
     const judgeAnswers = this.#answers.judgeMembers(look);
     const silentVoters: ReplicationFinding[] = [];
     for (const node of look.cluster.nodes.values()) {
-      // Their state already says that they are out.
+      // Skip the members that are down or out of sight: their state already shows that.
       const isOut = isTakingPart(node) === "no" || node.absence !== undefined || node.isStale;
       if (node === look.leader || isOut || !node.isDescribed) continue;
       const isVoter = !isLearner(node);
@@ -184,7 +193,8 @@ export class Replication extends Findings<ReplicationFinding["kind"]> {
     for (const [key, { kind, members, others, amount }] of this.open) {
       if (byKey.has(key)) continue;
       const worstGap = kind === "behind" ? this.#lags.takeWorstGap(members[0] ?? "") : 0;
-      // Only the newest leader is judged, so an older one may go on lacking its majority.
+      // A replaced leader that still claims to lead may still lack its majority. Its finding ends
+      // only because the newest leader alone is judged, so that end is marked as inexact.
       const former = kind === "no-majority" ? nodes.get(others?.[0] ?? "") : undefined;
       const mayLast = former !== undefined && former !== leader && isLeading(former);
       this.end(key, at, {
@@ -208,7 +218,10 @@ export class Replication extends Findings<ReplicationFinding["kind"]> {
   }
 }
 
-/** Such a member refuses this leader, whatever its replies seem to say, and soon deposes it. */
+/**
+ * Returns a doubt if a running member is in a later term than the leader. It refuses this leader,
+ * whatever its replies seem to say, and will soon depose it.
+ */
 function laterTermOf(node: ClusterNode, leader: ClusterNode): Doubt | undefined {
   const isLater = (node.raft?.term ?? 0) > (leader.raft?.term || Infinity);
   return isLater && isTakingPart(node) === "yes"
@@ -229,13 +242,18 @@ function emptyVerdict(): Verdict {
   };
 }
 
-/** A finding with the same key continues the one that is open. A lag does so through a snapshot. */
+/**
+ * The key by which a finding continues an open one. A lag's key leaves out the `detail`, so that it
+ * stays one finding while a snapshot is sent.
+ */
 function keyOf({ kind, detail, members, amount }: ReplicationFinding): string {
   const isLag = kind === "behind" && amount !== undefined;
   return `${kind} ${isLag ? "" : detail} ${members[0]}`;
 }
 
-/** Undefined if nobody leads, or if it is not known which of several has the newest term. */
+/**
+ * The leader of the newest term. Undefined if nobody leads, or if the terms don't single one out.
+ */
 function newestLeader({ nodes }: KnownNodes): ClusterNode | undefined {
   const leaders = [...nodes.values()].filter(
     (node) => isLeading(node) && isTakingPart(node) === "yes",

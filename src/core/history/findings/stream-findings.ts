@@ -40,20 +40,28 @@ export type KindsWithoutDetector = MustBeNone<Exclude<StreamKind, DetectedKind |
 
 /** The time between two looks. Each look reads every node, so it can't follow every message. */
 const LOOK_MS = 250;
-/** A cluster this small also gets a look after each new role, and after each report in a problem. */
+/**
+ * Clusters up to this size get extra looks: after each change of a node's status, and after each
+ * report while a finding is open.
+ */
 const FEW_NODES = 15;
-/** Our exporter sends twice a second. After such a pause it was frozen, and has missed replies. */
+/**
+ * A pause this long means that our exporter was frozen and has missed replies. It normally sends
+ * twice a second.
+ */
 const FROZEN_MS = 2_500;
 
 export class StreamFindings {
-  /** By name, for those who need more of a detector than its findings. */
+  /** The detectors by name, for callers that need more of one than its findings. */
   readonly detectors: Detectors;
-  /** The source looks for problems itself, even if it has found none. */
+  /**
+   * Whether the source looks for problems itself, as a bridge does, even if it has found none yet.
+   */
   isLeftToSource = false;
   readonly #all: readonly Detector[];
-  /** All but the one whose findings the members' state words already show. */
+  /** All detectors but `unreachable`, whose findings the members' states already show. */
   readonly #beyondRoles: readonly Detector[];
-  /** Those that read events. Nearly every message is one, so the others are not even asked. */
+  /** The detectors that read events. Nearly every message is an event, so the rest are skipped. */
   readonly #ofEvents: readonly Detector[];
   readonly #observer: Observer;
   #lastMessage: MessageTime | undefined;
@@ -73,13 +81,13 @@ export class StreamFindings {
     return this.#beyondRoles.reduce((sum, { version }) => sum + version, 0);
   }
 
-  /** The findings that the members' state words don't show. */
+  /** The findings that can't be seen from the members' states alone. */
   get beyondRoles(): readonly StreamFinding[] {
     const isOfTest = originTraits(this.#observer.known.origin).reportsEachChange;
     return this.#gather([], this.#beyondRoles).filter(({ sides }) => !(sides && isOfTest));
   }
 
-  /** All findings, given those about members that are down or cut off by their state. */
+  /** All findings, including `absences`: those about members whose state says down or cut off. */
   withRoles(absences: readonly StreamFinding[]): readonly StreamFinding[] {
     return this.#gather(absences, this.#all);
   }
@@ -90,12 +98,12 @@ export class StreamFindings {
     for (const detector of this.#all) detector.onChange?.(change, known);
     const { at, before, after } = change;
     if (before === undefined || after === undefined || hasSameStatus(before, after)) return;
-    // Until the next look, a new leader or a member that is back would pass for healthy.
+    // Look at once, or a new leader or a member that is back would pass for healthy until then.
     if (known.nodes.size <= FEW_NODES) this.#lookAt = at;
     else this.#mayHaveEnded(at, SPLIT_NODES_LIMIT);
   }
 
-  /** Call this once the observer and the event log have the message. */
+  /** Passes a message to the detectors. Call it once the observer and the event log have it. */
   onMessage(message: Message, at: Instant): void {
     this.#noteGap();
     if (message.type === "event") {
@@ -124,7 +132,10 @@ export class StreamFindings {
     return withoutDuplicateFindings(splits.findings, [...absences, ...found], unreachable.findings);
   }
 
-  /** Asks for a look at once: a source may be idle for long after the message that ends a problem. */
+  /**
+   * Asks for an immediate look if a finding is open. This message may have ended the problem, and
+   * the source may then be idle for a long time.
+   */
   #mayHaveEnded(at: Instant, nodesLimit: number): void {
     const isAffordable = this.#observer.known.nodes.size <= nodesLimit;
     if (isAffordable && this.#beyondRoles.some(({ hasOpen }) => hasOpen)) this.#lookAt = at;
@@ -138,7 +149,7 @@ export class StreamFindings {
     const isNewConnection = connections !== this.#connections;
     this.#lastMessage = now;
     this.#connections = connections;
-    // No shorter pause is a silence.
+    // A short pause on the same connection is never a gap.
     if (last === undefined || (now.at - last.at < FROZEN_MS && !isNewConnection)) return;
     const wasFrozen =
       elapsed(last, now) >= FROZEN_MS && originTraits(known.origin).includesPeerReports;

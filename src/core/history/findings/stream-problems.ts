@@ -23,14 +23,14 @@ import type { UnreachableMembers } from "./unreachable.ts";
 
 const INACTIVE = STATUS_BY_PRIORITY.indexOf("inactive");
 const UNKNOWN = STATUS_BY_PRIORITY.indexOf("unknown");
-/** Those that a bridge names as its origin. */
+/** The systems that a bridge can name as its `origin.kind`. */
 const PROGRAMS = ["etcd", "nats", "rabbitmq"] as const;
 
 export function programOf({ origin }: Cluster): Program | undefined {
   return PROGRAMS.find((kind) => kind === origin?.kind?.toLowerCase());
 }
 
-/** What the words of a problem need to know of the cluster. */
+/** Collects what is needed to put a finding into words: names, leaders, voters and addresses. */
 export function setupOf(cluster: Cluster, nameOf: Setup["nameOf"], time: Setup["time"]): Setup {
   const { nodes, counts, origin } = cluster;
   const program = programOf(cluster);
@@ -75,7 +75,10 @@ export function streamProblems(
   ].map((finding) => streamProblemOf(finding, { ...setup, lastLeader }));
 }
 
-/** `viewer`: the one node that reports; whom it calls down, it only can't reach. */
+/**
+ * Makes a finding for each time in which a node's state was down or cut off. `viewer` is set if the
+ * stream is a single node's view; a node that it calls down may only be out of its reach.
+ */
 function absencesOf(
   { uuid, track }: NodeTrack,
   viewer: string | undefined,

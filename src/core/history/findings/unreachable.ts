@@ -22,7 +22,10 @@ import { type EventMessage, isReply, originTraits } from "../../stream/protocol/
 import { type Detector, Findings, type Moment, FINDING_DEFAULTS } from "./findings.ts";
 
 const LATE_LIMIT = 10_000;
-/** Exporters lose and regain peers one by one, so a partition begins and ends as a few links. */
+/**
+ * How long a link must stay cut before it is a finding. Exporters lose and regain their peers one
+ * by one, so a partition looks like a few cut links as it begins and ends.
+ */
 export const LINK_MS = 2_500;
 /** The search for a partition reads the event log, so it runs only once in this time. */
 const SEARCH_MS = 1_000;
@@ -30,11 +33,11 @@ const SPLIT = "split";
 
 /** Collects the times in which a member was frozen or cut off, as far as the source can tell. */
 export class UnreachableMembers extends Findings<"unreachable"> implements Detector {
-  /** The instants and uuids of the deaths that may have happened long before they were reported. */
+  /** The crashes that may have happened long before they were reported, each as "instant uuid". */
   readonly lateDeaths = new Set<string>();
-  /** The same for the returns of members that were down. */
+  /** The restarts that may have happened long before they were reported, each as "instant uuid". */
   readonly lateReturns = new Set<string>();
-  /** The member that exports. It may be the one that is cut off. */
+  /** The uuid of the member whose exporter we watch. It may be the one that is cut off. */
   #viewer: string | undefined;
 
   onChange({ at, before, after, isPast }: ClusterChange): void {
@@ -55,7 +58,7 @@ export class UnreachableMembers extends Findings<"unreachable"> implements Detec
     this.put(uuid, {
       ...FINDING_DEFAULTS,
       kind: "unreachable",
-      // The member may still vote, on the other side of a partition.
+      // This is only a risk: the member may still vote, on the other side of a partition.
       effect: "risk",
       detail: isSilent ? "no messages" : "no reports",
       members: [uuid],
@@ -95,9 +98,9 @@ export class MinorityViews extends Findings<"no-majority"> implements Detector {
  * exporters notice. A leader's link counts while the stream shows no reply that crosses it.
  */
 export class CutLinks extends Findings<"unreachable"> implements Detector {
-  /** By the two ends: since when nothing is known to have crossed the link. */
+  /** For each cut link, by `linkKey`: since when nothing is known to have crossed it. */
   #since = new Map<string, number>();
-  /** The links among them that have a leader at one end. */
+  /** The keys of the cut links that have a leader at one end. */
   readonly #ofLeaders = new Set<string>();
 
   onSent({ source, target, details, outcome = "delivered" }: EventMessage, at: Instant): void {
@@ -117,10 +120,11 @@ export class CutLinks extends Findings<"unreachable"> implements Detector {
     const since = new Map<string, number>();
     this.#ofLeaders.clear();
     for (const { from, misses } of origin?.reach ?? []) {
-      // An abridged past leaves the replies out.
+      // A leader's links aren't judged in an exporter's replayed past, which leaves out the
+      // replies.
       const leads = roleOf(from) === "leader" && origin?.abridged !== true;
       for (const to of leads || follows(from) ? misses.filter(follows) : []) {
-        // A partition is one problem, and is told as that.
+        // Skip the links across a partition: `Splits` reports those as one problem.
         if (areOnOtherSides(origin, from, to)) continue;
         const key = linkKey(from, to);
         const begin = this.#since.get(key) ?? at;
@@ -156,7 +160,7 @@ export class Splits extends Findings<"unreachable"> implements Detector {
   #searchAt = -Infinity;
   /** When the open partition was first found. */
   #foundAt = 0;
-  /** Since when more members are apart than those that it names. */
+  /** Since when members have been cut off that the open finding doesn't name yet. */
   #grownAt: number | undefined;
 
   constructor(observer: Observer, eventLog: EventLog) {
@@ -170,7 +174,7 @@ export class Splits extends Findings<"unreachable"> implements Detector {
   }
 
   look({ cluster: { origin, nodes }, at }: Moment): void {
-    // Where the exporters say whom they reach, the search is cheap.
+    // The search is throttled unless the exporters say whom they reach, which makes it cheap.
     const hasReach = origin?.reach !== undefined;
     if (nodes.size > SPLIT_NODES_LIMIT || (at < this.#searchAt && !hasReach)) return;
     this.#searchAt = hasReach ? at : SEARCH_MS * (Math.floor(at / SEARCH_MS) + 1);
@@ -179,7 +183,7 @@ export class Splits extends Findings<"unreachable"> implements Detector {
 
   /** Looks for a partition now, however recent the last search is. */
   search(cluster: Cluster, at: Instant): void {
-    // Logs show too few of the messages.
+    // Log files show too few messages to find a partition in.
     if (originTraits(cluster.origin).isLogs) return;
     const open = this.open.get(SPLIT);
     const split = splitAt(this.#eventLog, cluster, at, open === undefined);
@@ -187,15 +191,17 @@ export class Splits extends Findings<"unreachable"> implements Detector {
     const apart = open?.members.flatMap((uuid) => cluster.nodes.get(uuid) ?? []) ?? [];
     const isOut = (node: ClusterNode): boolean => !node.isInactive && isTakingPart(node) !== "yes";
     if (split === undefined && apart.length > 0 && apart.every(isOut)) return;
-    // After an abridged past, the messages need a moment to confirm it.
+    // Keep the partition open just after an exporter's replayed past: live messages need a moment
+    // to confirm it.
     const isUnconfirmed = at - (cluster.abridgedUntil ?? -Infinity) < LINK_MS;
     if (split === undefined && isUnconfirmed && cluster.origin?.reach !== undefined) return;
     const sorted = split?.sides.toSorted((a, b) => a.voters - b.voters) ?? [];
     const listed = split ? [...cluster.nodes.keys()] : [];
     const sides = sorted.map(({ members }) => listed.filter((uuid) => members.includes(uuid)));
     const members = sides.slice(0, -1).flat();
-    // Those who join a side later were not cut off before, so they begin a new finding. While a
-    // partition heals, members seem to change sides for a moment, which is left out.
+    // Members that are cut off later begin a new finding, since they were fine until then. That
+    // waits for `LINK_MS`, because members seem to change sides for a moment while a partition
+    // heals.
     const overlaps = open?.members.some((uuid) => members.includes(uuid)) === true;
     const hasGrown =
       overlaps &&
@@ -205,18 +211,19 @@ export class Splits extends Findings<"unreachable"> implements Detector {
     if (this.#grownAt !== undefined && at - this.#grownAt < LINK_MS) return;
     const same = overlaps && !hasGrown ? open : undefined;
     if (same === undefined) {
-      // It has not healed if another takes its place, or if only the past that showed it is over.
+      // Mark the end as unknown if another partition takes this one's place, or if only the
+      // replayed past that showed it is over. Neither shows that it has healed.
       const known = open?.sides?.flat().flatMap((uuid) => cluster.nodes.get(uuid) ?? []) ?? [];
       const mayLast = split !== undefined || (isUnconfirmed && known.some(isOut));
       const until = this.#grownAt ?? at;
-      // An exporter that slept through the healing shows it late.
+      // In or just after a replayed past, the partition may have healed earlier than it shows.
       const isLate = isUnconfirmed || cluster.origin?.abridged === true;
       const ended = mayLast ? changeBetween(until, Infinity) : isLate && changeBy(until);
       this.end(SPLIT, until, { remark: undefined, ...(ended && { ended }) });
       this.#foundAt = at;
       this.#grownAt = undefined;
     }
-    // A member that stops or falls silent is on no side any more, which changes nothing.
+    // Keep the finding as it is if the sides have only lost a member that stopped or fell silent.
     if (split === undefined || sides.flat().length < (same?.sides?.flat().length ?? 0)) return;
     const from = same?.from ?? Math.max(split.since, this.ended.at(-1)?.until ?? 0);
     this.put(SPLIT, {

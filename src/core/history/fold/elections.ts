@@ -9,15 +9,17 @@ export interface Election {
   readonly leadership?: Leadership;
   /** The uuids of the nodes that were seen as candidates. */
   readonly candidates: readonly string[];
-  /** The time without a leader, or with two, that explains it. */
+  /** The incident that the election belongs to: a time without a leader, or with two. */
   readonly incident?: Incident | undefined;
   /** The leader that went down before it, if no time without a leader was seen. */
   readonly downLeader?: string;
-  /** The source reported what led to it. */
+  /** Whether the source reported what led to the election. */
   readonly isCauseKnown: boolean;
 }
 
-/** `leaderships`: by their beginnings. The elections that nobody won come last. */
+/**
+ * Lists the elections, with those that nobody won last. `leaderships` must be sorted by `begin`.
+ */
 export function electionsOf(
   leaderships: readonly Leadership[],
   incidents: readonly Incident[],
@@ -35,7 +37,8 @@ export function electionsOf(
     if (!wasElected(leadership, incident)) return [];
     unmatched.delete(`${at} ${uuid}`);
     if (incident !== undefined) return [{ ...electionIn(incident), leadership }];
-    // No time without a leader is seen between two polls, or while a node's role is unknown.
+    // This win has no leaderless time before it. That time may have passed unseen, between two
+    // polls or while a node's role was unknown.
     const before = leaderships[index - 1];
     if (before?.wentDown === true && (before.end ?? Infinity) <= at)
       return [{ at, leadership, candidates: [], downLeader: before.uuid, isCauseKnown: true }];
@@ -44,11 +47,13 @@ export function electionsOf(
     return [{ at, leadership, candidates: [], incident: overlap, isCauseKnown }];
   });
   const undecided = [...unmatched.values()].filter(
-    // A leader that was missed for a moment faced no election, unless one began then.
+    // If the time ended with a leader, it counts as an election only if a candidacy began within
+    // it. Otherwise the leader was just out of sight for a moment.
     ({ candidacies, winner, begin }) =>
       candidacies.some(({ at }) => winner === undefined || at >= begin),
   );
-  // A node that is cut off may have asked for votes long before the leader was lost.
+  // Date these no earlier than the loss of the leader: a node that is cut off may have asked for
+  // votes long before.
   const open = undecided.map((each) => {
     const election = electionIn(each);
     return election.at < each.begin ? { ...election, at: each.begin } : election;
@@ -57,8 +62,8 @@ export function electionsOf(
 }
 
 /**
- * A cut or a freeze has ended: the old leader steps down, and its successor comes into sight.
- * Either may be reported first, and no election lies between the two.
+ * Whether a moment without a leader is only the end of a cut or a freeze. The old leader then steps
+ * down and its successor comes into sight, in either order, with no election between the two.
  */
 function isReunion(incident: LeaderlessIncident): boolean {
   const { begin, end = Infinity, winner, wasOutOfSight, candidacies } = incident;
@@ -69,7 +74,7 @@ function isReunion(incident: LeaderlessIncident): boolean {
   return (wasOutOfSight === true || isFoundLate) && !hasStood && end - begin <= LATE_ROLE_MS;
 }
 
-/** A leader that is only seen for the first time, or seen again, has won nothing then. */
+/** Whether a leadership began with an election, and not just with the leader coming into sight. */
 function wasElected(
   { uuid, beganUnseen, hasReturned }: Leadership,
   incident: LeaderlessIncident | undefined,

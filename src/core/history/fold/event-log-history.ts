@@ -1,4 +1,4 @@
-/** The history of an event log, read as it grows. Everything on the page reads this one. */
+/** Builds the history of an event log as that grows. All parts of the page share this history. */
 import { type Instant, START, instant, memoizeWeak } from "../../base/index.ts";
 import type { Cluster } from "../../stream/cluster/index.ts";
 import {
@@ -38,20 +38,23 @@ interface Reported {
 
 export class EventLogHistory implements EventLogListener {
   reported: Reported = {};
-  /** Where the tracks begin: the event log forgets changes sooner than messages. */
+  /**
+   * When the nodes' tracks begin. That may be after `from`, because the event log forgets changes
+   * of nodes sooner than messages.
+   */
   tracksFrom: Instant = START;
   readonly eventLog: EventLog;
   readonly losses: LossCounters;
   readonly #cursor: EventLogCursor;
   #fold = new HistoryFold();
   #cluster: Cluster | undefined;
-  /** By the number of a kind: whether it matters to elections. */
+  /** For each kind of message, by its number in the event log: whether it matters to elections. */
   readonly #isOfElection: boolean[] = [];
   /** The numbers of the notes that were read, from `#notesHead` on. */
   #notes: number[] = [];
   #notesHead = 0;
   #first = -1;
-  /** The incidents, and what they were made of. */
+  /** The cached incidents, with the inputs that they were computed from. */
   #made: { readonly of: readonly unknown[]; readonly incidents: readonly Incident[] } | undefined;
   readonly #group = memoizeWeak((incidents: readonly Incident[]) => groupIncidents(incidents));
 
@@ -61,17 +64,22 @@ export class EventLogHistory implements EventLogListener {
     this.#cursor = new EventLogCursor(eventLog, this);
   }
 
-  /** Nothing is known of the time before, or it is forgotten. */
+  /** When the history begins. The time before was never seen, or is forgotten. */
   get from(): Instant {
     return instant(Math.max(this.#cursor.from, this.eventLog.from));
   }
 
-  /** There were records before the tracks begin. */
+  /**
+   * Whether the tracks have lost their beginning, because the event log has dropped old records.
+   */
   get isForgotten(): boolean {
     return this.#first > 0 || this.tracksFrom > this.eventLog.begin;
   }
 
-  /** Another object after the event log was cut, as `series` is. */
+  /**
+   * The nodes' statuses over time. Don't keep this or `series`: both are replaced when the event
+   * log is cut back.
+   */
   get tracks(): NodeTracks {
     return this.#fold.tracks;
   }
@@ -84,7 +92,7 @@ export class EventLogHistory implements EventLogListener {
     return this.#fold.leaderships.list.filter(({ end = Infinity }) => end >= this.from);
   }
 
-  /** By their beginnings; the same list until something changes. */
+  /** The incidents, sorted by `begin`. It is the same list until something changes. */
   get incidents(): readonly Incident[] {
     const { explanations: { list = NONE } = {}, brokenRules = NONE } = this.reported;
     const problems = this.reported.problems?.list ?? NONE;
@@ -93,9 +101,10 @@ export class EventLogHistory implements EventLogListener {
     const { from } = this;
     const of = [fold, fold.version, from, isLogs, list, problems, brokenRules.at(-1)];
     if (this.#made?.of.every((part, index) => part === of[index]) !== true) {
-      // Logs explain each of their elections themselves.
+      // For log files, drop our own changes of leader: the logs report each election themselves.
       const observed = fold.incidents.filter(({ type }) => !isLogs || type !== "leader-change");
-      // An incident without its messages would lead to another instant.
+      // Drop the incidents whose messages are forgotten: going to one would land at another
+      // instant.
       const incidents = withReported(observed, list, brokenRules, problems).filter(
         ({ end = from }) => end >= from,
       );
@@ -109,8 +118,9 @@ export class EventLogHistory implements EventLogListener {
   }
 
   /**
-   * Reads what is new, and takes the last instant as over. Reading twice changes nothing, so
-   * components may call it while rendering. All who share a history pass the same cluster.
+   * Reads all new records, including the changes of the last instant. Reading twice changes
+   * nothing, so components may call it while rendering. All who share a history must pass the same
+   * cluster.
    */
   read(known: ClusterSnapshot, now: Instant = START): this {
     return this.catchUp(

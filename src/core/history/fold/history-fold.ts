@@ -1,7 +1,7 @@
 /**
- * The one place that works out what happened: each node's status over time, who led, and the
- * incidents. Changes of one instant count together: a `state` lists its nodes one after the other,
- * and nothing in between was ever true.
+ * Folds a stream's changes into its history: each node's status over time, who led, and the
+ * incidents. Changes of one instant are judged together, because a `state` lists its nodes one
+ * after the other, and the cluster was never in the states in between.
  */
 import { type Instant, START, instant, extended } from "../../base/index.ts";
 import type { ClusterChange } from "../../stream/cluster/index.ts";
@@ -45,13 +45,16 @@ export class HistoryFold {
   #arrivals: readonly [before: Instant, last: Instant] = [START, START];
   #gap: { readonly seq: number; readonly begin: Instant } | undefined;
 
-  /** `onIncident` is told of each one that ends, also of those that are dropped later. */
+  /**
+   * `onIncident` is called for each incident that ends, so it also sees those that are dropped
+   * later.
+   */
   constructor(onIncident?: (incident: Incident) => void) {
     this.#detectors = WORST_FIRST.flatMap((type) => kindOf({ type }).detector?.(this.#keep) ?? []);
     this.#onIncident = onIncident;
   }
 
-  /** By their beginnings. Ongoing incidents have no end. */
+  /** All incidents, sorted by `begin`. Ongoing ones have no end. */
   get incidents(): readonly Incident[] {
     return [...this.#ended, ...this.ongoing].toSorted(
       (a, b) => a.begin - b.begin || (a.seq ?? 0) - (b.seq ?? 0),
@@ -65,7 +68,7 @@ export class HistoryFold {
     return ongoing;
   }
 
-  /** Something arrived. */
+  /** Notes that a message arrived, which confirms the known state up to that instant. */
   arrive(at: Instant): void {
     const [, last] = this.#arrivals;
     if (at > last) this.#arrivals = [last, at];
@@ -81,7 +84,7 @@ export class HistoryFold {
     this.tracks.change(change);
   }
 
-  /** An event that has an `electionKindOf`. */
+  /** Passes a vote request, a vote or a handover to the detectors of incidents. */
   election(at: Instant, event: ElectionEvent): void {
     const { source, target, details, outcome = "delivered", latencyMs = 0 } = event;
     this.#settle();
@@ -94,7 +97,10 @@ export class HistoryFold {
     }
   }
 
-  /** Nothing came in this time: what lasted is cut off, and begins anew if it still holds. */
+  /**
+   * Notes a time in which the source sent nothing. Ongoing incidents and leaderships end at
+   * `begin`, and begin anew at `end` if they still hold.
+   */
   silence(seq: number, begin: Instant, end: Instant): void {
     this.#settle();
     this.#cutOff(begin);
@@ -103,13 +109,13 @@ export class HistoryFold {
   }
 
   connection(seq: number, at: Instant, state: "open" | "lost" | "ended", knownUntil = at): void {
-    // A silence that ends with the connection confirms nothing.
+    // If a silence ends only because the connection changes, don't resume what the silence ended.
     if (this.#pending?.at === at && this.#pending.changes.length === 0) this.#pending = undefined;
     this.#settle();
     this.version += 1;
     this.tracks.connection(at, state === "open");
     if (state === "open") {
-      // A gap that an exporter's past has filled ends where it began.
+      // A gap of no length is no incident: an exporter's replayed past has filled it.
       if (this.#gap !== undefined && at !== this.#gap.begin)
         this.#keep({ type: "gap", ...this.#gap, end: at });
       this.#gap = undefined;
@@ -119,17 +125,20 @@ export class HistoryFold {
     if (this.#gap !== undefined) return;
     this.#cutOff(knownUntil);
     this.series.setActive(at, undefined);
-    // After the stream has ended, nothing is missed.
+    // Only a lost connection begins a gap. After the stream has ended there is nothing to miss.
     if (state === "lost") this.#gap = { seq, begin: at };
   }
 
-  /** `now` is later than all changes so far. */
+  /** Lets time pass up to `now`, and judges the changes that came before that instant. */
   advance(now: Instant): void {
     if (this.#pending !== undefined && now > this.#pending.at) this.#settle();
     for (const detector of this.#detectors) detector.advance?.(now);
   }
 
-  /** With coarse times, a whole leadership may lie within one instant. */
+  /**
+   * Whether this change ends a leadership that began in the same instant, as happens with coarse
+   * timestamps. Its beginning must then be judged first, or the leadership would be missed.
+   */
   #endsNewLeader({ before, after }: ClusterChange): boolean {
     if (before?.role !== "leader" || before.isDoubted === true) return false;
     const isOver =

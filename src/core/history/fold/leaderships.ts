@@ -1,4 +1,4 @@
-/** Who led from when to when. A leader that is cut off, or has no majority, leads nobody. */
+/** Records who led from when to when. A leader that is cut off or has no majority doesn't count. */
 import { type Instant, instant, extended } from "../../base/index.ts";
 import { type ClusterUpdate, LATE_ROLE_MS, awaitsRole } from "../incidents/index.ts";
 import { seesOnlyMinority } from "../../stream/cluster/index.ts";
@@ -25,7 +25,7 @@ export interface Leadership {
 export const LEADERSHIPS_LIMIT = 10_000;
 
 export class Leaderships {
-  /** How many began with an election, or were seen for the first time. */
+  /** How many leaderships began with an election, or were seen for the first time. */
   elected = 0;
   readonly #ended: Leadership[] = [];
   readonly #open = new Map<string, Leadership>();
@@ -33,11 +33,11 @@ export class Leaderships {
   readonly #unresigned = new Map<string, number | undefined>();
   /** The nodes that claimed to lead when they were first seen, and have had no majority yet. */
   readonly #foundClaiming = new Set<string>();
-  /** The last follower whose messages were ahead of its role, and when. */
+  /** The last follower that sent a leader's messages before it reported that role, and when. */
   #awaited: { readonly uuid: string | undefined; readonly at: Instant } | undefined;
   #wasBlind = false;
 
-  /** By their ends; ongoing leaderships come last. */
+  /** All leaderships, sorted by `end`. Ongoing ones come last. */
   get list(): readonly Leadership[] {
     return [...this.#ended, ...this.#open.values()];
   }
@@ -105,7 +105,8 @@ export class Leaderships {
     else if (!members.leaders.has(uuid))
       this.#end(extended(leadership, node?.role === "unknown" ? { end, cutOff: true } : { end }));
     else if (!canLead) {
-      // A single node that reaches no majority may be cut off itself.
+      // If only another node's view says that the majority is gone, the leader may lead on unseen:
+      // that node may be the one that is cut off.
       const isHearsay = (members.exporter ?? uuid) !== uuid || seesOnlyMinority(members.counts);
       this.#end({ ...leadership, end, ...(isHearsay && { cutOff: true }) });
     } else if (term !== undefined && leadership.term === undefined) {
@@ -130,7 +131,7 @@ export class Leaderships {
       change !== undefined &&
       !wasInSight &&
       (before === undefined || before.role === "unknown" || change.after?.isFirstSight === true);
-    // Only its majority is new: nobody has elected it now.
+    // A node that claimed to lead when first seen, and only now has a majority, wasn't elected now.
     const isOldLeader = change === undefined && !hasReturned && this.#foundClaiming.has(uuid);
     this.#foundClaiming.delete(uuid);
     this.#open.set(uuid, {
@@ -147,8 +148,8 @@ export class Leaderships {
   }
 
   /**
-   * The node has led this term before, and its successor leads by now. Its report is older than the
-   * replies that have shown it as a follower in between.
+   * Whether a claim to lead is out of date: the node has led this term before, and its successor
+   * leads by now. The report is then older than the replies that showed it as a follower.
    */
   #isOldClaim(uuid: string, term: number | undefined): boolean {
     if (term === undefined) return false;
@@ -156,7 +157,10 @@ export class Leaderships {
     return isSucceeded && this.#ended.findLast((each) => each.uuid === uuid)?.term === term;
   }
 
-  /** The leader did not lead on after the source lost sight of it. */
+  /**
+   * Marks the end of the last leadership as certain, now that the majority is known to have gone on
+   * without that leader.
+   */
   #confirmEnd(uuid: string): void {
     const last = this.#ended.at(-1);
     if (last?.uuid !== uuid) return;

@@ -13,7 +13,10 @@ export class LossCounters {
     this.#eventLog = eventLog;
   }
 
-  /** Reads each message only once. Both counts are 0 if the messages are no longer in memory. */
+  /**
+   * Counts a node's messages from `since` to `until`, or until it is reconnected. A repeated call
+   * reads only the new messages. Both counts are 0 if the messages are no longer in memory.
+   */
   readonly count = (uuid: string, since: Instant, until: Instant): MessageLosses => {
     const eventLog = this.#eventLog;
     if (this.#cuts !== eventLog.cuts) this.#counters.clear();

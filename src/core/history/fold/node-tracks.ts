@@ -10,7 +10,9 @@ import {
 } from "../../stream/cluster/index.ts";
 import { Track } from "./track.ts";
 
-/** Where several statuses share a pixel, the lowest is drawn. */
+/**
+ * The rank of each status on the timeline. If several share a pixel, the lowest number is drawn.
+ */
 const PRIORITIES: Readonly<Record<Exclude<NodeStatus, "ghost">, number>> = {
   leader: 0,
   inactive: 1,
@@ -20,17 +22,19 @@ const PRIORITIES: Readonly<Record<Exclude<NodeStatus, "ghost">, number>> = {
   follower: 5,
 };
 
-/** A status's code is its index. */
+/**
+ * The statuses in that order. A track stores a status as its index in this list, called its code.
+ */
 export const STATUS_BY_PRIORITY = (Object.keys(PRIORITIES) as (keyof typeof PRIORITIES)[]).toSorted(
   (a, b) => PRIORITIES[a] - PRIORITIES[b],
 );
-/** The node is not in the cluster. */
+/** The code of a node that is not in the cluster. */
 export const ABSENT: number = STATUS_BY_PRIORITY.length;
-/** Only events have named it, and it takes no part in Raft. */
+/** The code of a node that only events have named, and that takes no part in Raft. */
 export const GHOST = ABSENT + 1;
 /** Added to the code of a node that is cut off. */
 export const CUT_OFF = GHOST + 1;
-/** Codes of `leadership`; the lowest of several in one pixel is drawn. */
+/** The codes of the `leadership` track. If several share a pixel, the lowest is drawn. */
 export const LEADERS = { none: 2, one: 1, several: 0 } as const;
 
 const LEADER = STATUS_BY_PRIORITY.indexOf("leader");
@@ -54,9 +58,9 @@ export function statusCodeOf(node: ClusterNode | undefined): number {
 
 export interface NodeTrack {
   readonly uuid: string;
-  /** The latest one, safe to display. */
+  /** The node's latest name, safe to display. */
   name: string;
-  /** The fact is the term while the node leads. */
+  /** The node's status over time. While it leads, the segment's fact is its term. */
   readonly track: Track<number | undefined>;
   /** The terms that it reported, in any role. */
   readonly terms: Track<number>;
@@ -73,19 +77,20 @@ export interface ObservationGap {
 
 export class NodeTracks {
   readonly nodes = new Map<string, NodeTrack>();
-  /** The fact is the leader's uuid, if there is one leader. */
+  /** How many nodes led over time. While exactly one does, the segment's fact is its uuid. */
   readonly leadership = new Track<string | undefined>();
   gaps: readonly ObservationGap[] = [];
   /** Grows with every change. */
   version = 0;
-  /** Some node has reported a term. */
+  /** Whether any node has reported a term. */
   hasTerms = false;
   #byName: readonly NodeTrack[] | undefined;
 
   get byName(): readonly NodeTrack[] {
-    return (this.#byName ??= [...this.nodes.values()].toSorted(
+    this.#byName ??= [...this.nodes.values()].toSorted(
       (a, b) => compareNames(a.name, b.name) || (a.uuid < b.uuid ? -1 : 1),
-    ));
+    );
+    return this.#byName;
   }
 
   /** The last term that the node had reported by then. */
@@ -127,7 +132,7 @@ export class NodeTracks {
   rename(node: ClusterNode): void {
     const known = this.nodes.get(node.uuid);
     if (known === undefined || known.name === nameOf(node)) return;
-    // A late message makes a ghost of a member that was removed.
+    // Keep the name of a removed member, even if a late message brings it back as a nameless ghost.
     if (!node.isDescribed && known.name !== "") return;
     known.name = nameOf(node);
     this.#byName = undefined;
@@ -142,18 +147,22 @@ export class NodeTracks {
     this.version += 1;
   }
 
-  /** Nothing is known of this time; afterwards all is as it was. */
+  /**
+   * Marks all members as unknown while the source was silent, and restores their statuses after it.
+   */
   silence(begin: Instant, end: Instant): void {
     const last = [...this.nodes.values()].map(({ track }) => {
       const index = track.length - 1;
       return { track, code: track.codeOf(index), term: track.factOf(index) };
     });
-    // Just after the last message, whose changes stay.
+    // Begin 1 ms after the last message, so that its changes are not overwritten.
     this.#markUnknown(Math.min(end, begin + 1) as Instant);
     for (const { track, code, term } of last) track.add(end, code, term);
   }
 
-  /** On a new connection nothing is known until it is reported again. */
+  /**
+   * Begins or ends a gap. On a new connection, every member is unknown until it is reported again.
+   */
   connection(at: Instant, isOpen: boolean): void {
     const last = this.gaps.at(-1);
     const isBlind = last !== undefined && last.end === undefined;

@@ -8,7 +8,7 @@ import { requestKindOf } from "../../stream/protocol/index.ts";
 export const SPANS_LIMIT = 256;
 /** The shortest span; longer ones are two, four, eight … times as long. */
 const MIN_SPAN_MS = 1_000;
-/** Further kinds are counted together. */
+/** The most kinds of message with a count of their own. All further kinds share one. */
 const KINDS = 24;
 export const OTHER_KINDS = "other kinds";
 const NOT_KNOWN = -1;
@@ -27,7 +27,7 @@ export class Series {
   #activeNow = NOT_KNOWN;
   #until = 0;
 
-  /** In order of appearance; the last one may be OTHER_KINDS. */
+  /** The kinds of message, in order of appearance. The last may be `OTHER_KINDS`. */
   get kinds(): readonly string[] {
     return this.#kinds;
   }
@@ -60,7 +60,7 @@ export class Series {
     this.#least(this.#spanOf(at));
   }
 
-  /** Time has passed: the number of active nodes stayed the same until `at`. */
+  /** Lets time pass up to `at`, with the number of active nodes unchanged. */
   advance(at: number): void {
     if (at <= this.#until) return;
     this.#spanOf(at);
@@ -82,7 +82,9 @@ export class Series {
     return this.#kinds.length - 1;
   }
 
-  /** The span that the instant is in; makes room for it. */
+  /**
+   * The index of the span that holds this instant. Spans are merged first if it lies past the last.
+   */
   #spanOf(at: number): number {
     while (at >= this.spanMs * SPANS_LIMIT) this.#fold();
     const span = Math.floor(at / this.spanMs);
@@ -112,7 +114,7 @@ export class Series {
   }
 }
 
-/** Ignores unknown numbers. */
+/** The smaller of two counts, ignoring one that is `NOT_KNOWN`. */
 function least(a: number, b: number): number {
   if (a === NOT_KNOWN) return b;
   return b === NOT_KNOWN ? a : Math.min(a, b);

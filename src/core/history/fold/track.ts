@@ -1,6 +1,7 @@
 /**
- * A value that changes over time, as segments: when each began, a small code, and a fact. Code
- * unions make a range with thousands of changes as cheap as one.
+ * A value that changes over time, such as a node's status, kept as segments. Each segment has a
+ * beginning, a small number (its code) and one more value (its fact). `CodeUnions` tells quickly
+ * which codes occur in a range, even if thousands of changes share one pixel.
  */
 import { firstIndexWhere } from "../../base/index.ts";
 
@@ -23,7 +24,7 @@ export class Track<Fact> {
     return this.#begins[this.#head + index] ?? 0;
   }
 
-  /** -1 if there is no such segment. */
+  /** The code of a segment; -1 if there is no such segment. */
   codeOf(index: number): number {
     return index < 0 ? -1 : (this.#codes[this.#head + index] ?? -1);
   }
@@ -95,12 +96,13 @@ const WIDTH = 1 << BITS;
 export class CodeUnions {
   readonly #rows: number[][] = [[]];
 
-  /** Codes are below 31. */
+  /** Appends a code. It must be below 31, so that it fits a bit of a 32-bit integer. */
   push(code: number): void {
     const bit = 1 << code;
     let index = (this.#rows[0] ?? []).length;
     for (let level = 0; ; level += 1) {
-      const row = (this.#rows[level] ??= []);
+      const row = this.#rows[level] ?? [];
+      this.#rows[level] = row;
       row[index] = (row[index] ?? 0) | bit;
       if (row.length === 1 && this.#rows[level + 1] === undefined) return;
       if (this.#rows[level + 1] === undefined) this.#raise(level);

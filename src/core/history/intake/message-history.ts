@@ -1,6 +1,7 @@
 /**
- * The history of messages that are read once and not stored: for the commands. It takes them in as
- * the page does, and folds each change at once, where the page folds its event log later.
+ * Builds the history of a stream for the commands, which read each message once and don't store it.
+ * Messages go through the same intake as in the page. Each change goes to the `HistoryFold` at
+ * once, whereas the page reads the changes from its event log later.
  */
 import { type Instant, START, instant, ok } from "../../base/index.ts";
 import {
@@ -16,12 +17,18 @@ import { HistoryFold } from "../fold/index.ts";
 import type { Incident } from "../incidents/index.ts";
 import { Intake, type IntakeListener, type IntakeOptions } from "./intake.ts";
 
-/** The search for a partition reads no more events than these, and nothing else reads any. */
+/**
+ * How many records the event log keeps. Only the search for a partition reads them, and it needs no
+ * more.
+ */
 const RECENT_RECORDS = 16_384;
 
 type Options = IntakeOptions & Pick<IntakeListener, "afterMessage">;
 
-/** The default. A check of Raft's rules needs the members' own words, and no detector. */
+/**
+ * The default options: infer nothing and run no detector. A check of Raft's rules needs only what
+ * the members themselves said.
+ */
 const AS_REPORTED: Options = { isLiteral: true, shouldJudge: () => false };
 
 export class MessageHistory {
@@ -35,7 +42,7 @@ export class MessageHistory {
 
   constructor(onIncident?: (incident: Incident) => void, options: Options = AS_REPORTED) {
     const steps: IntakeListener = {
-      onSilence: (since, at) => this.fold.silence(this.#seq++, since, at),
+      onSilence: (since, at) => this.fold.silence(this.#takeSeq(), since, at),
       onChange: (change) => this.#addChange(change),
       afterMessage: (message, at) => this.#addMessage(message, at),
     };
@@ -50,7 +57,9 @@ export class MessageHistory {
     this.observer.setStatus({ type: "open", at: START });
   }
 
-  /** `onChange` is told of each node that the frame changes, once the fold has it. */
+  /**
+   * Takes in one frame. `onChange` is called for each changed node, after the fold has the change.
+   */
   receive(
     frame: readonly DecodeResult[],
     at: Instant,
@@ -68,22 +77,29 @@ export class MessageHistory {
   connection(at: Instant, state: "open" | "lost" | "ended"): void {
     this.#at = at;
     this.observer.setStatus({ type: state, at });
-    this.fold.connection(this.#seq++, at, state);
+    this.fold.connection(this.#takeSeq(), at, state);
     // Events from before a gap say nothing about a partition after it.
     if (state !== "ended") this.intake.eventLog.forgetBefore(at);
   }
 
-  /** Takes the last instant as over. */
+  /** Returns the history so far, including the changes of the last instant. */
   read(): HistoryFold {
     this.fold.advance(instant(this.#at + 0.001));
     return this.fold;
   }
 
+  /** Hands out the next number. The fold uses these to order incidents that begin together. */
+  #takeSeq(): number {
+    const seq = this.#seq;
+    this.#seq += 1;
+    return seq;
+  }
+
   #addChange(change: ClusterChange): void {
     const { at, before, after } = change;
-    if (isNews(change)) this.fold.change(this.#seq++, change);
+    if (isNews(change)) this.fold.change(this.#takeSeq(), change);
     else if (after && after.commonName !== before?.commonName) this.fold.tracks.rename(after);
-    // The search for a partition dates a reported cut by this note.
+    // Record when a node is cut off or reconnected: the search for a partition dates it by this.
     if (before && after && isIsolated(before) !== isIsolated(after))
       this.intake.eventLog.appendNote(at, { type: "change", change, ts: undefined, sentence: "" });
     this.#onChange?.(change);
@@ -98,7 +114,10 @@ export class MessageHistory {
   }
 }
 
-/** What the page keeps in its event log: not a commit index that has moved. */
+/**
+ * Whether a change matters to the history, as a new role does and a new commit index doesn't. The
+ * page keeps the same changes in its event log.
+ */
 function isNews(change: ClusterChange): boolean {
   const { before, after } = change;
   if (before === undefined || after === undefined) return true;

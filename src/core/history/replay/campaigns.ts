@@ -20,7 +20,7 @@ export interface Campaign {
   readonly first: ChangeRecord | MessageRecord;
   /** The report that the node is a candidate. */
   candidacy?: ChangeRecord;
-  /** Its requests by voter. Asking a voter again begins another round. */
+  /** The vote requests of each round, by voter. Asking a voter again begins another round. */
   readonly rounds: Map<string, MessageRecord>[];
   readonly answers: VoteAnswer[];
 }
@@ -36,7 +36,9 @@ interface OpenRequest {
   isAnswered: boolean;
 }
 
-/** A reply is matched among so many requests, and a record among so many campaigns, around it. */
+/**
+ * How many requests or campaigns before and after a record are searched for the one it belongs to.
+ */
 const NEARBY = 8;
 
 export function findCampaigns({ changes, messages }: ElectionRecords): readonly Campaign[] {
@@ -59,8 +61,9 @@ export function findCampaigns({ changes, messages }: ElectionRecords): readonly 
 }
 
 /**
- * The terms in which a node did not vote for itself. A candidate that learns of a higher term may
- * report that term before it reports that it follows, which looks like another candidacy.
+ * Finds the terms in which a node did not vote for itself, each as "term uuid". It was no candidate
+ * in those, even if it looks like one: a candidate that learns of a higher term may report that
+ * term before it reports that it follows.
  */
 function findOtherVotes(changes: readonly ChangeRecord[], messages: readonly MessageRecord[]) {
   const statesVotes = changes.some(({ after }) => after?.raft?.votedFor);
@@ -145,7 +148,10 @@ class CampaignFinder {
     campaign.answers.push({ reply, request: open?.request });
   }
 
-  /** In logs, a voter's clock may put its answer just before the node's first candidacy. */
+  /**
+   * Finds the campaign for a reply that came just before the node's first candidacy. That happens
+   * in log files, where the voter's clock may differ from the candidate's.
+   */
   #findReportedLate({ target, isPreVote, at }: MessageRecord, term: number | undefined) {
     const [first] = this.#byNode.get(target) ?? [];
     const isNear = first?.isPreVote === isPreVote && Math.abs(first.first.at - at) < LATE_REPORT_MS;
@@ -178,7 +184,10 @@ class CampaignFinder {
   }
 }
 
-/** A node stands once in a term, but may ask many times whether it could. */
+/**
+ * Whether the term identifies this campaign. A node is a candidate only once in a term, but may
+ * hold many pre-votes for it.
+ */
 function isNamedByTerm(campaign: Campaign, term: number | undefined): boolean {
   return !campaign.isPreVote && term !== undefined && campaign.term === term;
 }
@@ -188,21 +197,24 @@ function mayBeIn(campaign: Campaign, term: number | undefined): boolean {
 }
 
 function mayAnswer(reply: MessageRecord, request: MessageRecord): boolean {
-  // Where a field marks a pre-vote, the reply may lack it.
+  // If only a payload field marks the request as a pre-vote, its reply may lack that mark.
   const isSameKind = request.isPreVote === reply.isPreVote || !preVoteKindOf(request.details);
   return (
     isSameKind && (request.isPreVote || !reply.isPreVote) && request.at - reply.at < LATE_REPORT_MS
   );
 }
 
-/** Lowest for the request that the reply most likely answers, in milliseconds. */
+/**
+ * Scores how badly a request fits a reply, in milliseconds. The request with the lowest score is
+ * the one that the reply most likely answers.
+ */
 function mismatch(reply: MessageRecord, { request, campaign, isAnswered }: OpenRequest): number {
   // A busy page receives many seconds at once. Then only the timestamps show that a request came
   // long after the reply. Clocks may differ, so the order of the records must agree.
   const stamped = (reply.ts ?? Infinity) - (request.ts ?? 0);
   const isLater = request.record > reply.record && stamped < -LATE_REPORT_MS;
   const waited = (isLater ? stamped : reply.at - request.at) - (request.latencyMs ?? 0);
-  // A reply is seldom reported before its request.
+  // A reply is seldom reported before its request, so that order counts ten times as much.
   const distance = waited < 0 ? -10 * waited : waited;
   if (request.latencyMs !== undefined) return distance;
   return (

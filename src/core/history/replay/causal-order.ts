@@ -26,20 +26,28 @@ export interface StepDraft {
     | "message"
     | "win"
     | "gap";
-  /** Where a gap ends. */
+  /** For a `gap` step, the record at which the stream resumed. */
   readonly end?: TimedRecord;
   /** Steps are sorted by this: the number of a record, or a fraction beside it. */
   position: number;
   readonly campaign?: Campaign | undefined;
   readonly changes: ChangeRecord[];
   readonly messages: readonly MessageRecord[];
-  /** The answers that came after the win, and were not needed for it. */
+  /**
+   * The step's replies with their requests. A `win` has those that came later and weren't needed.
+   */
   readonly answers: readonly VoteAnswer[];
 }
 
-/** With more voters, equal answers share a step. Those that state no vote always do. */
+/**
+ * Up to this many voters, each answer gets a step of its own. With more, equal answers share a
+ * step, as those that state no vote always do.
+ */
 const SINGLE_ANSWERS = 5;
-/** Small enough that a chain of moved steps stays between two records. */
+/**
+ * How far a step's `position` is moved to put it just before another. It is small enough that a
+ * chain of moved steps stays between two records.
+ */
 const JUST = 1 / 16;
 
 export function orderSteps(
@@ -55,7 +63,7 @@ export function orderSteps(
   const loss = records.changes.find(
     (change) => isLossReportedLate(change, records) && isInTime(change),
   );
-  // Attempts under a leader that still worked are no part of this election.
+  // Leave out the campaigns from when the old leader still worked: they are not of this election.
   const ledUntil = span.lost?.deposedBy?.at ?? loss?.after?.absence?.since ?? -Infinity;
   const campaigns = all.filter(
     (each) =>
@@ -91,7 +99,10 @@ export function orderSteps(
   );
 }
 
-/** The leader's last message dates its absence, which the source noticed only later. */
+/**
+ * Whether this change is the old leader's absence, which the source noticed only some time after
+ * the leader's last message.
+ */
 function isLossReportedLate(
   { node, before, after, at }: ChangeRecord,
   { leader }: ElectionRecords,
@@ -102,11 +113,17 @@ function isLossReportedLate(
 function withCauseFirst(drafts: StepDraft[], loss: ChangeRecord | undefined): readonly StepDraft[] {
   const cause = drafts.findIndex(({ kind, changes }) => kind === "role" && changes[0] === loss);
   const first = drafts.findIndex(({ campaign }) => campaign !== undefined);
-  if (first >= 0 && cause > first) drafts.splice(first, 0, ...drafts.splice(cause, 1));
+  if (first >= 0 && cause > first) {
+    const moved = drafts.splice(cause, 1);
+    drafts.splice(first, 0, ...moved);
+  }
   return drafts;
 }
 
-/** What is found after a gap happened at an unknown time in it. Adds those changes to `used`. */
+/**
+ * Makes a step for each gap in the stream. The step takes the changes that were found right after
+ * the gap, since they happened at an unknown time within it. These are added to `used`.
+ */
 function draftGaps(
   { gaps, changes }: ElectionRecords,
   span: ElectionSpan,
@@ -139,7 +156,10 @@ function draft(kind: StepDraft["kind"], position: number, campaign?: Campaign): 
   return { kind, position, campaign, changes: [], messages: [], answers: [] };
 }
 
-/** A member that is only described for the first time, or again after a gap, has not changed. */
+/**
+ * Whether a change deserves a step. Seeing a member for the first time, or again after a gap,
+ * doesn't.
+ */
 function isRoleChange({ before, after }: ChangeRecord): boolean {
   if (before?.isDescribed !== true || before.isStale) return false;
   if (after === undefined) return true;
@@ -156,7 +176,7 @@ function findWinning(campaigns: readonly Campaign[], win: ChangeRecord | undefin
   return own.findLast(({ first }) => first.record < (win?.record ?? 0)) ?? own[0];
 }
 
-/** Messages of the election before were still on their way. */
+/** Whether a campaign belongs to the previous election, whose messages were still on their way. */
 function isLeftOver(campaign: Campaign, { leader }: ElectionRecords, span: ElectionSpan): boolean {
   const { term = Infinity, candidacy, first, rounds } = campaign;
   if (candidacy !== undefined) return first.at < span.from && term <= (leader?.raft?.term ?? 0);
@@ -165,6 +185,9 @@ function isLeftOver(campaign: Campaign, { leader }: ElectionRecords, span: Elect
   return term === Infinity ? isEcho : term <= (leader?.raft?.term ?? 0);
 }
 
+/**
+ * Finds the answers that came after the win, when the winner already had a majority without them.
+ */
 function findLateAnswers({ answers }: Campaign, win: ChangeRecord, voters: number) {
   const granted = new Set([win.node]);
   const late = new Set<VoteAnswer>();
@@ -211,7 +234,10 @@ function lowest(messages: readonly MessageRecord[]): number {
   return messages.reduce((least, { record }) => Math.min(least, record), Infinity);
 }
 
-/** A node that answers in the term in which it stands has stood before it answered. */
+/**
+ * Moves a node's candidacy before its answers to rivals in the same term. A node can't become a
+ * candidate of a term after it has answered in it.
+ */
 function putOwnVotesFirst(drafts: readonly StepDraft[]): void {
   const candidacies = new Map(
     drafts
@@ -226,7 +252,7 @@ function putOwnVotesFirst(drafts: readonly StepDraft[]): void {
   }
 }
 
-/** Handovers, and what candidates send and receive in words that we don't know. */
+/** Makes steps for handovers, and for the messages of unknown kinds that candidates send or get. */
 function draftOtherMessages(
   { messages, win }: ElectionRecords,
   campaigns: readonly Campaign[],
@@ -236,7 +262,8 @@ function draftOtherMessages(
   const isUnderstood = ["request", "reply"].every((kind) => messages.some((m) => m.kind === kind));
   const candidates = new Set([win?.node, ...campaigns.map(({ node }) => node)]);
   const from = campaigns[0]?.first.at ?? span.from;
-  // Beside known votes, a word that was in use before the election is ordinary traffic.
+  // If the stream has vote requests and replies that we know, a kind of message that was already in
+  // use before the election is ordinary traffic, and gets no step.
   const usual = new Set(
     messages.filter(({ at }) => isUnderstood && at < from).map(({ details }) => details),
   );
@@ -255,7 +282,10 @@ function draftOtherMessages(
   return drafts;
 }
 
-/** A voter that follows in the candidate's term does so as it answers. Returns the used changes. */
+/**
+ * Moves a voter's change to follower of the candidate's term into the step in which it answers.
+ * Returns all changes that now belong to a step.
+ */
 function attachFollowers(drafts: readonly StepDraft[], changes: readonly ChangeRecord[]) {
   const used = new Set(drafts.flatMap((each) => each.changes));
   const followers = new Map(

@@ -14,7 +14,7 @@ export interface ElectionSpan {
   /** Absent while the election goes on. */
   readonly to: Instant | undefined;
   readonly winner: string | undefined;
-  /** How the leader before was lost, as its card tells it. */
+  /** How the previous leader was lost, as the incident's card tells it. */
   readonly lost?: LeaderLoss | undefined;
   /** Who voted for the winner, if the source says that beside its messages. */
   readonly voters?: readonly string[] | undefined;
@@ -25,7 +25,10 @@ export function findElectionSpans(history: EventLogHistory): readonly ElectionSp
   return listElections(history.incidents, history);
 }
 
-/** The incidents are the cache key: a history keeps the same list until something changes. */
+/**
+ * Lists the elections of a history. The result is cached by `incidents`, which stays the same list
+ * until something changes.
+ */
 const listElections = memoizeWeak((incidents: readonly Incident[], history: EventLogHistory) => {
   const leaderships = history.leaderships.toSorted((a, b) => a.begin - b.begin);
   const predecessors = new Map(
@@ -71,15 +74,16 @@ const listElections = memoizeWeak((incidents: readonly Incident[], history: Even
 type Outcome = Pick<ElectionSpan, "to" | "winner">;
 
 /**
- * A time without a leader also ends when the old one is reconnected. If another node wins right
- * after that, it may have asked for its votes before.
+ * Whether an election continues the one before it, which ended without a winner just earlier. A
+ * time without a leader also ends when the old leader is reconnected. A node that wins right after
+ * that may have asked for its votes before.
  */
 function isContinued(before: Outcome | undefined, { to, winner }: Outcome): boolean {
   if (before?.to === undefined || before.winner !== undefined) return false;
   return winner !== undefined && to !== undefined && to - before.to <= VOTING_MS;
 }
 
-/** The elections that a card tells of. */
+/** The elections that belong to a group of incidents, which the page shows as one card. */
 export function electionsOfCard(
   { incidents, begin, end }: IncidentGroup,
   spans: readonly ElectionSpan[],
@@ -88,6 +92,6 @@ export function electionsOfCard(
   if (!incidents.some(({ type }) => types.has(type))) return [];
   const firstAfter = (at: number): number =>
     firstIndexWhere(0, spans.length, (index) => (spans[index]?.to ?? Infinity) > at);
-  // Groups that begin together are moved apart by a fraction of a millisecond.
+  // Allow 1 ms, because groups that begin together are moved apart by a fraction of that.
   return spans.slice(firstAfter(begin - 1), firstAfter(end ?? Infinity));
 }

@@ -14,7 +14,7 @@ import type { StepDraft } from "./causal-order.ts";
 import type { VoteOutcome, VoteTally } from "./replay.ts";
 import type { ElectionRecords } from "./read-election.ts";
 
-/** A picture has no room for the tallies of more candidates. */
+/** The most candidates whose tallies are shown. The picture has no room for more. */
 const TALLIES_LIMIT = 15;
 
 export class ElectionState {
@@ -27,7 +27,7 @@ export class ElectionState {
   readonly unjoined = new Set<number | undefined>();
   /** For each campaign: the voters that refused it, and had a more recent log. */
   readonly ahead = new Map<Campaign, string[]>();
-  /** The stream says of at least one reply whether it grants the vote. */
+  /** Whether at least one reply in the stream says if it grants the vote. */
   readonly hasVotes: boolean;
   /** The last entry that each node was seen to have during the election. */
   readonly logs = new Map<string, LogPosition | undefined>();
@@ -49,7 +49,7 @@ export class ElectionState {
 
   apply({ kind, changes, messages, campaign, answers }: StepDraft): void {
     for (const { node, after, record } of changes) {
-      // A later report of this node was moved before this one.
+      // Skip a change if a newer one of this node has been moved before it, and is already applied.
       if (kind !== "win" && record < (this.#lastRecords.get(node) ?? 0)) continue;
       this.#lastRecords.set(node, record);
       this.#cluster = undefined;
@@ -92,14 +92,14 @@ export class ElectionState {
     }
   }
 
-  /** The voter's last entry, if the log of the candidate in that term is behind it. */
+  /** The voter's last entry, if its log is more up to date than that of the candidate of `term`. */
   newerLog({ request, reply }: VoteAnswer, term: number): LogPosition | undefined {
     const theirs = request?.lastLog;
     const its = this.logs.get(reply.source);
     return theirs && its && its.term < term && isBehind(theirs, its) ? its : undefined;
   }
 
-  /** The same object until a member changes. */
+  /** The cluster after the steps so far. It is the same object until a member changes. */
   get cluster(): Cluster {
     const { origin, nextOrder } = this.#base;
     this.#cluster ??= {
@@ -130,11 +130,12 @@ export class ElectionState {
     return this.#votedFor.get(`${term} ${voter}`);
   }
 
-  /** Nobody can have won the term, even if every voter that was not seen to vote did so. */
+  /** Whether nobody can have won the term, even with the votes of all who were not seen to vote. */
   isLost(term: number): boolean {
     const { nodes, counts } = this.cluster;
     const voters = [...nodes.values()].filter(isVoter);
-    // Without a campaign: a candidate that the source did not report.
+    // Whether a campaign can still reach a majority. `undefined` stands for an unreported
+    // candidate.
     const mayWin = (campaign?: Campaign): boolean => {
       const possible = voters.filter(({ uuid, isInactive }) => {
         const chosen = this.votedFor(uuid, term);
@@ -146,7 +147,10 @@ export class ElectionState {
     return counts.listed > 0 && ![undefined, ...(this.byTerm.get(term) ?? [])].some(mayWin);
   }
 
-  /** The candidate's own vote counts only where the term and all voters are known. */
+  /**
+   * Counts a campaign's votes so far. The candidate's own vote is included only if the term and all
+   * voters are known.
+   */
   tally(campaign: Campaign): VoteTally | undefined {
     if (!this.hasVotes) return undefined;
     const { node: candidate, term, isPreVote } = campaign;
@@ -164,7 +168,7 @@ export class ElectionState {
       const text = `${countOf(granted, noun)} seen`;
       return granted === 0 ? undefined : { candidate, term, ballots: answered, granted, text };
     }
-    // The winner had a majority, so the source has missed some of its votes.
+    // If the winner seems to lack a majority, the source has missed some of its votes.
     const isPart = this.#won === campaign && granted < majorityOf(counts);
     const silent = voters.filter((voter) => !votes.has(voter)).map((voter) => ({ voter }));
     return {

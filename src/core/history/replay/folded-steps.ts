@@ -1,4 +1,4 @@
-/** Tells each phase of an election in one step, from what was known at its end. */
+/** Sums up each phase of an election in one folded step, from what was known at the phase's end. */
 import { groupBy, plural } from "../../base/index.ts";
 import type { StepDraft } from "./causal-order.ts";
 import { quoteExchange } from "./own-words.ts";
@@ -23,17 +23,20 @@ export interface FoldedPhase {
 
 interface Failure {
   readonly term: number | undefined;
-  /** Nobody can have won it. */
+  /** Whether it is certain that nobody won the round. */
   readonly isLost: boolean;
   readonly reason: string;
 }
 
-/** So many failed rounds in a row share a step. */
+/** This many failed rounds in a row, or more, share one step. */
 const RUN = 3;
 /** The most sentences after a step's headline. */
 const SENTENCES = 3;
 
-/** `parts`: the phase's single steps. `isOpen`: the election has come only so far. */
+/**
+ * Sums up a phase in one step. `parts` are its single steps, and `isOpen` says that the election is
+ * still in this phase.
+ */
 export function foldPhase(
   phase: Phase,
   parts: readonly [ReplayStep, ...ReplayStep[]],
@@ -56,8 +59,7 @@ function describePhase(phase: Phase, context: WordingContext): Partial<ReplaySte
 }
 
 /**
- * The joined step begins with the first of the steps, and shows the members as the last one leaves
- * them.
+ * Joins steps into one, which has the time of the first and the members and tallies of the last.
  */
 function join(steps: readonly [ReplayStep, ...ReplayStep[]]): ReplayStep {
   const { waited: _, ...first } = steps[0];
@@ -75,7 +77,10 @@ function messagesOf(drafts: readonly StepDraft[]): readonly StepMessage[] {
   return drafts.flatMap(({ messages }) => messages);
 }
 
-/** Two candidates ask each other, and an arrow has room for one message: the answers say more. */
+/**
+ * Chooses the messages that a folded step draws. It leaves out the requests if there are answers:
+ * two candidates ask each other, and an arrow has room for only one message.
+ */
 function exchangeOf(drafts: readonly StepDraft[]): Pick<ReplayStep, "kind" | "messages"> {
   return drafts.some(({ kind }) => kind === "answer")
     ? { kind: "answer", messages: messagesOf(drafts.filter(({ kind }) => kind !== "requests")) }
@@ -86,7 +91,10 @@ function candidatesOf(drafts: readonly StepDraft[]): readonly string[] {
   return [...new Set(drafts.flatMap(({ campaign }) => campaign?.node ?? []))];
 }
 
-/** A member that goes or comes meanwhile must not be folded away. */
+/**
+ * The headlines of the steps in which a member goes down or comes back, or the leader changes its
+ * role. A folded step must still mention these.
+ */
 function newsIn(drafts: readonly StepDraft[], context: WordingContext): readonly string[] {
   return drafts
     .filter(({ kind, changes: [change] }) => {
@@ -123,7 +131,8 @@ function foldRound(
           own.flatMap(({ messages }) => messages),
           nameOf,
         );
-  // A lone candidate may be in the term that the others have yet to decide, or beyond it.
+  // Don't call the round a failure if it is still going on, or if its term is the winner's or
+  // later.
   if (isOpen || (term ?? 0) >= (state.records.win?.after?.raft?.term ?? Infinity)) {
     const label = `${briefNames(candidates, nameOf)} ${stand}`;
     const explanation = sentences([words, "No winner is seen yet.", ...news]);
@@ -212,7 +221,7 @@ function describePreVotes({ drafts }: Phase, context: WordingContext): Partial<R
   };
 }
 
-/** Words steps that say the same as if they were one. */
+/** Describes several steps of the same kind, such as granted votes, as if they were one. */
 function describeEqual(
   drafts: readonly StepDraft[],
   context: WordingContext,

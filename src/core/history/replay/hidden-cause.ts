@@ -10,11 +10,14 @@ import { type StepWording, type WordingContext, termText } from "./step-text.ts"
 
 type Cause = StepWording & { readonly at: Instant };
 
-/** A shorter pause may be the time between two heartbeats. */
+/** A leader counts as silent after this long. A shorter pause may lie between two heartbeats. */
 const SILENCE_MS = 2_500;
 const LOOK_BACK_MS = 15_000;
 
-/** `cluster`: the members at the end of the election. */
+/**
+ * Returns the cause in words, with its time, if one is found. `cluster` has the members as they
+ * were at the end of the election.
+ */
 export function findHiddenCause(
   eventLog: EventLog,
   cluster: Cluster,
@@ -41,7 +44,9 @@ export function findHiddenCause(
   return { at: split.since, label, headline: `${label} from the majority.`, explanation };
 }
 
-/** The leader goes on leading, but its messages to the first candidate have stopped. */
+/**
+ * Finds this cause: the leader still leads, but its messages to the first candidate have stopped.
+ */
 function findSilence(
   eventLog: EventLog,
   leader: ClusterNode,

@@ -10,12 +10,16 @@ import {
 } from "./read-election.ts";
 import { briefNames, listNames, quote } from "./step-text.ts";
 
-/** A sentence has room for so many different replies, and for so many names with each word. */
+/** The most kinds of reply that a sentence quotes, and the most names that it lists for each. */
 const ROOM = 2;
 /** A candidacy that began more records ago is not quoted. */
 const RECORDS_LIMIT = 5_000;
 
-/** `messages`: those since `node` became a candidate. Empty unless it sent exactly one word. */
+/**
+ * Describes a candidate's messages of unknown kinds: "It sent “ask” to b and c, and got “ok” from
+ * b." `messages` are those since `node` became a candidate. The result is empty unless all that it
+ * sent are of one kind.
+ */
 export function quoteExchange(
   node: string,
   messages: readonly MessageRecord[],
@@ -38,7 +42,10 @@ export function quoteExchange(
   return `It sent ${quote(first.details)} to ${names([...askedAt.keys()])}${got && `, and got ${got}`}.`;
 }
 
-/** The same for a node that is a candidate at `now`. Empty if it was not seen to become one. */
+/**
+ * Does what `quoteExchange` does for a node that is a candidate at `now`, with the messages from
+ * the event log. Empty if the node was not seen to become a candidate.
+ */
 export function quoteCandidate(
   eventLog: EventLog,
   node: string,

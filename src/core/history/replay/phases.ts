@@ -6,7 +6,7 @@ export interface Phase {
   readonly kind: "cause" | "pre-vote" | "round" | "request" | "answers" | "win";
   /** The winner's attempt, or else the one that begins the phase. */
   readonly campaign: Campaign | undefined;
-  /** Never empty. The phases keep the steps' order. */
+  /** The steps of the phase, in their order. There is at least one. */
   readonly drafts: readonly StepDraft[];
 }
 
@@ -32,7 +32,9 @@ export function findPhases(drafts: readonly StepDraft[]): readonly Phase[] {
   return [...before, ...last.filter((phase) => phase.drafts.length > 0)];
 }
 
-/** A reply to that attempt, or a message in the source's own words to its candidate. */
+/**
+ * Whether a step answers `attempt`: with a vote, or with a message of an unknown kind to `node`.
+ */
 export function isAnswerTo(
   { kind, campaign, messages: [first] }: StepDraft,
   node: string | undefined,
@@ -58,7 +60,10 @@ function findRounds(drafts: readonly StepDraft[]): Phase[] {
   return phases;
 }
 
-/** A node that returns with an old term stands in it during a later round. */
+/**
+ * Whether a new campaign begins a new phase. One in an older term doesn't: a node that comes back
+ * with an old term may campaign in it during a later round.
+ */
 function beginsPhase(last: Phase | undefined, campaign: Campaign | undefined): boolean {
   if (last?.campaign === undefined || campaign === undefined) return true;
   if (campaign.isPreVote) return false;
@@ -66,7 +71,10 @@ function beginsPhase(last: Phase | undefined, campaign: Campaign | undefined): b
   return !isRoundOf(last, campaign) && (campaign.term ?? Infinity) > (last.campaign.term ?? 0);
 }
 
-/** Without terms, a round lasts until a node stands for the second time, or each has had its turn. */
+/**
+ * Whether a campaign belongs to this round, which usually means to its term. Without terms, a round
+ * lasts until a node campaigns for the second time, or each candidate has had its turn.
+ */
 function isRoundOf(phase: Phase | undefined, { term, node }: Campaign): boolean {
   if (phase?.kind !== "round") return false;
   if (term !== undefined && phase.campaign?.term !== undefined) return term === phase.campaign.term;
@@ -78,8 +86,8 @@ function isRoundOf(phase: Phase | undefined, { term, node }: Campaign): boolean 
 }
 
 /**
- * The node is a candidate no more, or a node that it addressed in the source's own words has
- * replied.
+ * Whether a candidate's attempt is over: it is no longer a candidate, or a node to which it sent a
+ * message of an unknown kind has replied.
  */
 function hasHadTurn(node: string, drafts: readonly StepDraft[]): boolean {
   const last = drafts.flatMap(({ changes }) => changes).findLast((each) => each.node === node);

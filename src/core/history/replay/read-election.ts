@@ -39,7 +39,7 @@ export interface ElectionRecords {
   readonly win: ChangeRecord | undefined;
   /** The leader before the election. */
   readonly leader: ClusterNode | undefined;
-  /** The source reported events of any kind meanwhile. */
+  /** Whether the source reported events of any kind during the election. */
   readonly hasEvents: boolean;
   /** The ends of the times in which the connection was lost or silent. */
   readonly gaps: readonly TimedRecord[];
@@ -49,12 +49,17 @@ export interface ElectionRecords {
 export const LATE_REPORT_MS = 1_000;
 /** Candidates may stand this long before the source notices that the leader is gone. */
 const EARLY_MS = 10_000;
-/** Shorter than any election timeout. */
+/**
+ * Two reports of a candidate within this time are one change. No election timeout is this short.
+ */
 const SAME_CHANGE_MS = 100;
 /** If an outage has more vote messages than this, only its end is read. */
 const MESSAGES_LIMIT = 50_000;
 
-/** `cluster`: the state after the event log's last record. */
+/**
+ * Reads the event log backwards, and undoes each change to find the members before the election.
+ * `cluster` is the state after the event log's last record.
+ */
 export function readElection(
   eventLog: EventLog,
   cluster: Cluster,
@@ -65,7 +70,8 @@ export function readElection(
   const { columns, kinds } = eventLog;
   const kindsById = Array.from({ length: kinds.size }, (_, id) => replayKindOf(kinds.textOf(id)));
   const nodes = new Map(cluster.nodes);
-  const [changes, messages]: [ChangeRecord[], MessageRecord[]] = [[], []];
+  const changes: ChangeRecord[] = [];
+  const messages: MessageRecord[] = [];
   const gaps: TimedRecord[] = [];
   let hasEvents = false;
   let win: ChangeRecord | undefined;
@@ -105,13 +111,16 @@ export function readElection(
   return { nodes, ...inOrder, win, leader, hasEvents, gaps };
 }
 
-/** A candidate raises its term, but a source may report the role before the term. */
+/**
+ * Whether a node has become a candidate but still shows its old term. A candidate always raises its
+ * term, but a source may report the role first.
+ */
 export function hasOldTerm({ before, after }: ChangeRecord): boolean {
   const term = after?.role === "candidate" ? after.raft?.term : undefined;
   return term !== undefined && before?.role !== "candidate" && before?.raft?.term === term;
 }
 
-/** Joins such a role with the term that follows it. */
+/** Joins a candidacy that was reported with the old term to the report of the new term. */
 function withNewTerms(reports: readonly ChangeRecord[]): readonly ChangeRecord[] {
   const changes: ChangeRecord[] = [];
   const places = new Map<string, number>();
@@ -121,12 +130,18 @@ function withNewTerms(reports: readonly ChangeRecord[]): readonly ChangeRecord[]
     const last = changes[place];
     if (last && hasOldTerm(last) && after?.role === "candidate" && at - last.at < SAME_CHANGE_MS)
       changes[place] = { ...last, after };
-    else places.set(node, changes.push(report) - 1);
+    else {
+      places.set(node, changes.length);
+      changes.push(report);
+    }
   }
   return changes;
 }
 
-/** A message that is lost on its way is reported a second time, with the same id. */
+/**
+ * Merges the two reports of a lost message into one. Such a message is reported when it is sent,
+ * and again, with the same id, when it is lost.
+ */
 export function withLossReportsMerged(reports: readonly MessageRecord[]): readonly MessageRecord[] {
   const messages: MessageRecord[] = [];
   const places = new Map<string, number>();
@@ -135,8 +150,10 @@ export function withLossReportsMerged(reports: readonly MessageRecord[]): readon
     const key = JSON.stringify([id, source, target, details]);
     const place = id !== undefined && isLost ? (places.get(key) ?? -1) : -1;
     const sent = messages[place];
-    if (sent === undefined) places.set(key, messages.push(report) - 1);
-    else messages[place] = { ...sent, isLost };
+    if (sent === undefined) {
+      places.set(key, messages.length);
+      messages.push(report);
+    } else messages[place] = { ...sent, isLost };
   }
   return messages;
 }
@@ -147,6 +164,10 @@ function isWin({ before, after }: ChangeRecord): boolean {
   return before?.role !== "leader" || before.isInactive || isNewTerm;
 }
 
+/**
+ * The part that a kind of message plays in an election. It is "unknown" for a kind that we don't
+ * know, and undefined for ordinary traffic such as heartbeats.
+ */
 export function replayKindOf(details: string): MessageRecord["kind"] | undefined {
   const isKnown = (KNOWN_KINDS as readonly string[]).includes(requestKindOf(details));
   const kind = electionKindOf(details) ?? preVoteKindOf(details);

@@ -1,4 +1,24 @@
-/** Makes the steps of one election from an event log. Every step rests on records of the stream. */
+/**
+ * Turns the records of one election into the steps of a slow-motion replay.
+ *
+ * The problem is that an election takes milliseconds, and that each member reports its own part. So
+ * records arrive out of order, and some never do. A replay puts causes before their effects, and
+ * invents nothing: every step rests on records of the stream.
+ *
+ * The election passes through five states:
+ *
+ * 1. Records: the changes of role and the vote messages of that time (`read-election.ts`).
+ * 2. Campaigns: those records, sorted by each candidate's attempt (`campaigns.ts`).
+ * 3. Drafts: steps in causal order, not yet in words (`causal-order.ts`).
+ * 4. Single steps: each draft in words (`step-text.ts`), with the roles and votes that are known
+ *    after it (`election-state.ts`).
+ * 5. Folded steps: one for each phase, such as a failed round (`phases.ts`, `folded-steps.ts`).
+ *
+ * For example, a leads three voters and goes down. The stream then shows b's vote request to c, b
+ * as a candidate in term 2, b as leader, and only then c's vote. The steps are: "a goes down", "b
+ * is a candidate", "b asks c", "c votes yes", "b leads". The candidacy has moved before its
+ * request, and the vote before the win that needed it.
+ */
 import { countOf, duration } from "../../base/index.ts";
 import { formatDuration } from "../../stream/analysis/index.ts";
 import { type Cluster, countVoters } from "../../stream/cluster/index.ts";
@@ -20,13 +40,16 @@ import {
 } from "./read-election.ts";
 import { type WordingContext, describeChange, describeStep } from "./step-text.ts";
 
-/** The middle of a longer election is left out. */
+/** A long election shows only this many steps from its beginning and its end. */
 const FIRST_STEPS = 50;
 const LAST_STEPS = 150;
 
 type TimeOfRecord = (record: TimedRecord | undefined) => number;
 
-/** `cluster`: the state after the event log's last record. Undefined if the records are gone. */
+/**
+ * Makes the replay of one election. `cluster` is the state after the event log's last record.
+ * Returns undefined if the event log no longer has the election's records.
+ */
 export function replayElection(
   eventLog: EventLog,
   cluster: Cluster,
@@ -65,7 +88,10 @@ export function replayElection(
   };
 }
 
-/** Words each step and each phase at its end, when the state holds nothing that came later. */
+/**
+ * Puts the drafts into words, as single steps and as folded phases. Each is worded right after its
+ * last draft is applied, so that it can't mention what came later.
+ */
 function createSteps(
   drafts: readonly StepDraft[],
   shown: readonly StepDraft[],
@@ -74,7 +100,8 @@ function createSteps(
 ) {
   const all = drafts.filter(({ kind }) => kind !== "silent");
   const ends = new Map(findPhases(all).map((phase) => [phase.drafts.at(-1), phase]));
-  const [steps, phases]: [ReplayStep[], FoldedPhase[]] = [[], []];
+  const steps: ReplayStep[] = [];
+  const phases: FoldedPhase[] = [];
   let folded = 0;
   for (const draft of drafts) {
     context.state.apply(draft);
@@ -89,7 +116,10 @@ function createSteps(
   return { steps, phases };
 }
 
-/** A step for the cause, unless the single steps begin with one. Call it before they are applied. */
+/**
+ * Makes a step for the cause of the election, unless the single steps already begin with one. Call
+ * it before any draft is applied to `context.state`.
+ */
 function createCause(
   eventLog: EventLog,
   drafts: readonly StepDraft[],
@@ -122,10 +152,13 @@ function votersAtEnd({ nodes, changes }: ElectionRecords): number {
   return countVoters(members.values()).voters;
 }
 
-/** The record that dates a step. A source may report a role or a silence after it has shown. */
+/**
+ * The record that gives a step its time. That may be earlier than the step's own change, because a
+ * source can report a new role or a silence late.
+ */
 function firstRecord(draft: StepDraft | undefined): TimedRecord | undefined {
   if (draft?.kind === "candidacy") return draft.campaign?.first;
-  // Equal answers that share a step stand in the place of the last.
+  // A step of several equal answers takes the time of the last.
   if (draft?.kind === "answer") return draft.messages.at(-1);
   const [change] = draft?.changes ?? [];
   if (draft?.kind === "gap") return change ?? draft.end;
@@ -158,7 +191,7 @@ function createStep(draft: StepDraft, offsetOf: TimeOfRecord, context: WordingCo
   };
 }
 
-/** A section begins wherever the term changes. Without terms there are none. */
+/** Divides the steps into sections, one for each term. A stream without terms gets none. */
 function createSections(
   drafts: readonly StepDraft[],
   steps: readonly ReplayStep[],
@@ -173,8 +206,9 @@ function createSections(
     const term = isCause ? leader?.raft?.term : kind === "win" ? wonTerm : campaign?.term;
     const title = `${campaign?.isPreVote === true ? "Pre-vote for term" : "Term"} ${term}`;
     if (term === undefined || title === sections.at(-1)?.title) continue;
-    const add = (outcome: string, reason = ""): void =>
-      void sections.push({ first, title, outcome, reason });
+    const add = (outcome: string, reason = ""): void => {
+      sections.push({ first, title, outcome, reason });
+    };
     if (campaign?.isPreVote === true || sections.some((each) => each.title === title)) add("");
     else if (leader !== undefined && term === leader.raft?.term) add(`${nameOf(leader.uuid)} led`);
     else if (term === wonTerm) {
@@ -195,7 +229,10 @@ function createSections(
   return sections;
 }
 
-/** "3 vote requests, 1 granted, 2 refused". No count is 0: the source may not report replies. */
+/**
+ * Sums up the votes: "3 vote requests, 1 granted, 2 refused". A count of 0 is left out, because the
+ * source may just not report replies.
+ */
 function countVotes(drafts: readonly StepDraft[]): string {
   const real = drafts.filter(({ campaign }) => campaign?.isPreVote === false);
   const asked = real.flatMap(({ kind, messages }) => (kind === "requests" ? messages : [])).length;

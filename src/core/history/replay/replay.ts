@@ -1,4 +1,7 @@
-/** An election or a write as steps in causal order. Graph, sequence, log and strip all read it. */
+/**
+ * The types of a replay: an election or a write as steps in causal order. The graph, the sequence
+ * diagram, the replicated log and the strip of steps all draw from them.
+ */
 import type { Instant } from "../../base/index.ts";
 import type { Cluster, NodeStatus } from "../../stream/cluster/index.ts";
 import type { EntryId, ReplicatedLogs } from "../../stream/replicated-log/index.ts";
@@ -25,7 +28,7 @@ export interface StepMessage {
 export interface RoleChange {
   readonly node: string;
   readonly status: NodeStatus;
-  /** "goes down", "candidate, term 2", "follows", "leads term 3". */
+  /** The change in words: "goes down", "candidate, term 2", "follows", "leads term 3". */
   readonly text: string;
 }
 
@@ -33,7 +36,9 @@ export interface RoleChange {
 export interface VoteTally {
   readonly candidate: string;
   readonly term?: number | undefined;
-  /** One for each voter: first those that answered, in order, then those without a `vote`. */
+  /**
+   * One ballot for each voter: first those that answered, in order, then those without a `vote`.
+   */
   readonly ballots: readonly { readonly voter: string; readonly vote?: VoteOutcome }[];
   readonly granted: number;
   /** "2 of 3 votes", or "1 vote seen" for a stream without terms. */
@@ -63,16 +68,21 @@ export interface WriteView {
   readonly term: number;
   /** The members' logs after this step. */
   readonly logs: ReplicatedLogs;
-  /** Two lines for under the logs. Either may be empty. */
+  /** Two lines to show under the logs. Either may be empty. */
   readonly caption: { readonly lead: string; readonly rest: string };
-  /** Only a member's report dates the step, so it may have happened earlier. */
+  /**
+   * Whether the step's time is only that of a member's report, so that it may have happened
+   * earlier.
+   */
   readonly isReported: boolean;
 }
 
 export interface ReplayStep {
   /** An `answer` replies to a vote request; a `message` has a text that we don't know. */
   readonly kind: "role" | "requests" | "answer" | "message" | "write" | "gap";
-  /** The single steps that this one stands for, if it is folded. An inferred cause has none. */
+  /**
+   * For a folded step, the single steps that it sums up. Empty for a cause that was only inferred.
+   */
   readonly parts?: readonly ReplayStep[];
   readonly write?: WriteView;
   /** When the page received the step's first record. */
@@ -88,22 +98,25 @@ export interface ReplayStep {
   readonly messages: readonly StepMessage[];
   /** The requests of an earlier step that these messages answer. */
   readonly requests: readonly StepMessage[];
-  /** One for each node that is a candidate after this step, and for the winner. */
+  /** A tally for each node that is a candidate after this step, and for the winner. */
   readonly tallies: readonly VoteTally[];
-  /** For the strip: "host-2 refuses". */
+  /** The short text for the strip of steps: "host-2 refuses". */
   readonly label: string;
-  /** "host-2 refuses host-3." */
+  /** The step in one sentence: "host-2 refuses host-3." */
   readonly headline: string;
-  /** "It has already voted for itself in term 2."; empty if the stream shows nothing more. */
+  /**
+   * The reason, such as "It has already voted for itself in term 2." Empty if the stream shows
+   * none.
+   */
   readonly explanation: string;
 }
 
 /** The steps of one term, from the step `first` up to the next section. */
 export interface ReplaySection {
   readonly first: number;
-  /** "Term 2" */
+  /** The heading, such as "Term 2". */
   readonly title: string;
-  /** "nobody won" */
+  /** How the term ended, such as "nobody won". */
   readonly outcome: string;
   /** Why it ended so, in a sentence or two; empty if the stream doesn't show it. */
   readonly reason: string;
@@ -114,10 +127,10 @@ export type Replay = ElectionReplay | WriteReplay;
 export interface ElectionReplay extends ReplaySteps {
   readonly type: "election";
   readonly span: ElectionSpan;
-  /** The election in about five steps. The player puts these in the place of the single `steps`. */
+  /** The election summed up in about five steps, which the player can show instead of `steps`. */
   readonly folded: readonly ReplayStep[];
   readonly sections: readonly ReplaySection[];
-  /** "3 vote requests, 1 granted, 2 refused" */
+  /** The votes in numbers: "3 vote requests, 1 granted, 2 refused". */
   readonly votes: string;
 }
 
@@ -128,19 +141,19 @@ export interface WriteReplay extends ReplaySteps {
 }
 
 interface ReplaySteps {
-  /** "How host-2 was elected" */
+  /** The heading, such as "How host-2 was elected". */
   readonly title: string;
   /** What the steps leave out, and what is peculiar to this system. */
   readonly notes: readonly string[];
-  /** No more reports are expected. */
+  /** Whether the replay is final, because no more reports about it are expected. */
   readonly isComplete: boolean;
-  /** Never empty. */
+  /** The single steps, of which there is at least one. */
   readonly steps: readonly ReplayStep[];
-  /** The source has no clock of its own, so times are those of arrival. */
+  /** Whether the times are those of arrival, because the source gave no timestamps. */
   readonly isTimedAsReceived: boolean;
 }
 
-/** "+4.345 s" */
+/** Formats milliseconds as signed seconds: "+4.345 s". */
 export function formatExactOffset(offset: number): string {
   return `${offset < 0 ? "−" : "+"}${(Math.abs(offset) / 1000).toFixed(3)} s`;
 }

@@ -108,7 +108,7 @@ export function listNames(uuids: readonly string[], nameOf: NameOfUuid): string 
   return namesText([...new Set(uuids)].map(nameOf).toSorted(compareNames));
 }
 
-/** One name, or a count: a row of the list has no room for more. */
+/** The name of a single node, or "3 nodes". A step's label has no room for several names. */
 export function briefNames(uuids: readonly string[], nameOf: NameOfUuid): string {
   const { size } = new Set(uuids);
   return size > 1 ? `${size} nodes` : listNames(uuids, nameOf);
@@ -139,7 +139,9 @@ function hasStood(campaign: Campaign, { begun }: ElectionState): boolean {
   return begun.some((one) => one !== campaign && one.node === node && one.isPreVote === isPreVote);
 }
 
-/** Students would otherwise learn this as Raft. */
+/**
+ * Explanations of pfsd's refusals. They name the difference, or students would learn it as Raft.
+ */
 const PFSD_FOLLOWERS =
   "Unlike in the Raft paper, a pfsd follower refuses until it times out itself.";
 const PFSD_LEADERS =
@@ -202,7 +204,10 @@ function describeRequests(
   };
 }
 
-/** `what` is never “It”: a folded step may speak of other nodes just before. */
+/**
+ * Says whom the lost messages don't reach. `what` names the message and is never “It”, because a
+ * folded step may speak of other nodes just before.
+ */
 function explainLosses(what: string, messages: StepDraft["messages"], nameOf: NameOfUuid): string {
   const lost = messages.filter(({ isLost }) => isLost).map(({ target }) => target);
   if (lost.length === 0) return "";
@@ -229,7 +234,7 @@ function describeAnswer(
       draft.answers.map((answer) => explainRefusal(answer, campaign, context)),
     );
     if (others.length > 0) return "";
-    // A log may give a reason that is no part of the reply.
+    // Don't say of log files that no reason is given: they may have one outside the reply.
     if (reason === "")
       return originTraits(state.cluster.origin).isLogs ? "" : "No reason is given.";
     const isWaiting =
@@ -263,7 +268,10 @@ function explainTally(
   return `${own}${name} ${has}${missing > 0 ? `, and needs ${missing} more` : ": a majority"}.`;
 }
 
-/** Continues "It …", in the order in which a voter checks a request. */
+/**
+ * Why a voter refused, as words that follow "It". The reasons are tried in the order in which a
+ * voter checks a request. Empty if the stream shows none.
+ */
 function explainRefusal(
   { reply, request }: VoteAnswer,
   { node, term, isPreVote }: Campaign,

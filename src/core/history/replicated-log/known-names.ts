@@ -2,7 +2,7 @@
 import type { EntryName, NamedEntry } from "../../stream/protocol/index.ts";
 import { type EntryId, nameKey } from "../../stream/replicated-log/index.ts";
 
-/** At least so many are kept, and at most twice as many. */
+/** At least this many names are kept, and at most twice as many. */
 const NAMES_KEPT = 128;
 
 export class KnownNames {
@@ -10,7 +10,7 @@ export class KnownNames {
   /** The copy that was last handed out, until a name changes. */
   #copy: ReadonlyMap<string, EntryName> | undefined;
 
-  /** Later changes leave the returned map as it is. */
+  /** All names, as a copy that later changes don't affect. */
   get all(): ReadonlyMap<string, EntryName> {
     this.#copy ??= new Map(this.#entries);
     return this.#copy;
@@ -20,7 +20,7 @@ export class KnownNames {
     return this.#entries.get(nameKey(entry));
   }
 
-  /** A field that is left out keeps its earlier value. */
+  /** Records an entry's kind and label. A field that is left out keeps its earlier value. */
   add(entry: EntryId, { kind, label }: EntryName): void {
     const key = nameKey(entry);
     const known = this.#entries.get(key);
@@ -32,7 +32,8 @@ export class KnownNames {
     });
     this.#copy = undefined;
     if (this.#entries.size < 2 * NAMES_KEPT) return;
-    // By place in the log, so that a member that catches up doesn't push out the newest.
+    // Keep the names that are last in the log, not those that came last. Otherwise a member that
+    // catches up would push out the newest.
     const sorted = [...this.#entries].toSorted(
       ([, a], [, b]) => a.term - b.term || a.index - b.index,
     );

@@ -27,7 +27,10 @@ const WATCHES_LIMIT = 8;
 
 export class JournalLogHistory<Status extends ConnectionStatus> implements ReplicatedLogHistory {
   readonly #journal: ObserverJournal<Status>;
-  /** The most recently used comes last. The view, a replay and the summary may each have one. */
+  /**
+   * The cached readers, with the most recently used last. The view, a replay and the summary may
+   * each be at another instant, and so need one each.
+   */
   #readers: readonly TapeReader[] = [];
   readonly #watches = new Map<string, { reader: TapeReader; watch: WriteWatch; isOver: boolean }>();
   readonly #past: readonly (readonly [agoMs: number, observer: PastObserver<Status>])[];
@@ -106,7 +109,9 @@ export class JournalLogHistory<Status extends ConnectionStatus> implements Repli
     return new TapeReader(logTape, target, habitsOf(observer.known.origin));
   }
 
-  /** A reader that has read so many facts, unless these are no longer kept. */
+  /**
+   * Returns a reader that has read the first `count` facts; undefined if the tape has dropped them.
+   */
   #readerAt(count: number): TapeReader | undefined {
     if (count <= (this.#journal.logTape.chunks[0]?.first ?? Infinity)) return undefined;
     const usable = this.#readers.filter((each) => each.isShortlyBefore(count));
@@ -116,7 +121,10 @@ export class JournalLogHistory<Status extends ConnectionStatus> implements Repli
     return reader;
   }
 
-  /** The journal reaches further back than the tape, and has the members' indexes. */
+  /**
+   * Works out the bars for an instant that the tape of facts no longer covers. The journal reaches
+   * further back, and has the members' indexes.
+   */
   #progressBeforeTape(at: Instant): ReplicationProgress | undefined {
     if (!this.#journal.logTape.chunks[0]?.first) return undefined;
     const progress = new ReplicationProgress(habitsOf(this.#journal.observer.known.origin));
@@ -132,6 +140,7 @@ export class JournalLogHistory<Status extends ConnectionStatus> implements Repli
   }
 }
 
+/** Whether the logs can be drawn as cells, which needs a small cluster and the terms of entries. */
 function hasCells({ logs: { members } }: TapeReader): boolean {
   if (members.size > CELL_MEMBERS_LIMIT) return false;
   const all = [...members.values()];

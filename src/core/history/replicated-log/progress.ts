@@ -1,4 +1,7 @@
-/** How fast the log grows and who is behind: the bars, and when they replace the cells. */
+/**
+ * Measures how fast the log grows and who is behind. The page draws this as one bar for each member
+ * when the cluster is too busy or too large for a cell for each entry.
+ */
 import type { Instant } from "../../base/index.ts";
 import {
   CELL_MEMBERS_LIMIT,
@@ -13,7 +16,10 @@ import { TERMS_LIMIT } from "./runs.ts";
 
 const MEASURES = ["lastLogIndex", "matchIndex", "commitIndex"] as const;
 export const SAMPLE_MS = 1_000;
-/** More entries a second than this, for `BUSY_MS`, bring bars until `CALM_MS` have been slower. */
+/**
+ * A cluster is busy once it has written more entries a second than this for `BUSY_MS`. It stays
+ * busy until it has been slower for `CALM_MS`.
+ */
 const BUSY_RATE = 5;
 const BUSY_MS = 5_000;
 export const CALM_MS = 30_000;
@@ -32,7 +38,7 @@ export class ReplicationProgress {
   readonly #reports = new Map<string, ReportFact>();
   /** By term: how far its leader's log is known to reach, from what it has sent. */
   readonly #sent = new Map<number, number>();
-  /** Oldest first. The first is at least `TREND_MS` old, once there is such a one. */
+  /** One sample a second, oldest first. They reach back just over `TREND_MS`. */
   #samples: Sample[] = [];
   #stalledSince = new Map<string, Instant>();
   #fastSince: Instant | undefined;
@@ -60,7 +66,7 @@ export class ReplicationProgress {
     const known = this.#reports.get(fact.member);
     const isBare = known && MEASURES.every((name) => fact.raft[name] === undefined);
     this.#reports.set(fact.member, isBare ? { ...fact, raft: known.raft } : fact);
-    // A new leader of that term means that the cluster was made anew.
+    // Forget what an earlier leader of this term has sent: a second one means a new cluster.
     if (fact.role === "leader" && known && known.ledTerm !== fact.ledTerm)
       this.#sent.delete(fact.ledTerm ?? 0);
     if (fact.role !== "out") this.#addSent(impliedLeaderLog(fact));
@@ -139,7 +145,7 @@ export class ReplicationProgress {
 
   #sample(at: Instant): Sample {
     const reports = [...this.#reports.values()];
-    // An index that only the leader has compares nobody.
+    // Prefer an index that the followers have, since one that only the leader has compares nothing.
     const others = reports.filter(({ role }) => role !== "leader");
     const measure = measureOf(others) ?? measureOf(reports) ?? "commitIndex";
     const ends = new Map<string, number>();
@@ -154,7 +160,8 @@ export class ReplicationProgress {
       committed = Math.max(committed, wholeNumber(committedIn(raft, this.#habits)) ?? -1);
       longest = Math.max(longest, end ?? 0);
     }
-    // A restart resets commit indexes, but undoes no commit.
+    // Keep the earlier commit index while some log still reaches it: a restart resets commit
+    // indexes, but undoes no commit.
     const earlier = this.#samples.at(-1)?.commitIndex ?? -1;
     if (earlier <= longest) committed = Math.max(committed, earlier);
     const commitIndex = committed < 0 ? undefined : committed;
@@ -190,7 +197,7 @@ function rateBetween(from: Sample, to: Pick<Sample, "at" | "head">): number {
   return (1_000 * Math.max(0, to.head - from.head)) / Math.max(SAMPLE_MS, to.at - from.at);
 }
 
-/** To 1, 2 or 5 times a power of ten, so that the axis seldom changes. */
+/** Rounds up to 1, 2 or 5 times a power of ten, so that the axis seldom changes. */
 function roundUp(entries: number): number {
   const power = 10 ** Math.floor(Math.log10(entries));
   return power * ([1, 2, 5].find((step) => step * power >= entries) ?? 10);

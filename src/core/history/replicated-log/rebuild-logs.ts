@@ -1,6 +1,23 @@
 /**
- * Rebuilds each member's log from what it reported, sent and accepted. Any message may be missing,
- * so an entry that a newer leader may have replaced unseen becomes unknown again.
+ * Rebuilds each member's log from what it reported, sent and accepted.
+ *
+ * The problem is that no source sends whole logs. A report gives little more than the last entry, a
+ * call gives a few entries, and any message may be missing. Two rules of Raft fill in the rest:
+ * terms never fall along a log, and two logs that share an entry are equal up to there. A log is
+ * kept as runs of entries that have the same term (`runs.ts`).
+ *
+ * Each entry of a member is in one of four states:
+ *
+ * - Unknown: the log reaches that far, but nothing has shown the entry's term. An entry becomes
+ *   unknown again if a newer leader may have replaced it unseen.
+ * - Stored: its term is known, from a report or from a call that the member accepted.
+ * - Committed: it is stored, and a commit index covers it.
+ * - Overwritten: it was seen, and the log now has entries that conflict with it.
+ *
+ * For example, a reports that its log ends with entry 5 of term 1, and later with entry 7 of term
+ * 1. So entry 6 has term 1 too. Then b leads term 2, and a accepts its call with entry 6 of term 2,
+ * which follows entry 5 of term 1. Now a's log ends at 6, and its entries 6 and 7 of term 1 are
+ * overwritten. They count as a lost write once b's entry 6 is committed.
  */
 import { type Instant, entryOf } from "../../base/index.ts";
 import {
@@ -38,25 +55,32 @@ import { MemberSnapshots } from "./snapshots.ts";
 /** A polled report may be this much older than a message that came before it. */
 export const POLL_DELAY_MS = 2_000;
 
+/** What is known of one member's log. */
 export class RebuiltMember {
   report: ReportFact | undefined;
   /** The newest term in which it was seen. */
   term = 0;
   lastIndex: number | undefined;
   commitIndex: number | undefined;
-  /** Its entries' terms, as it keeps them and as their leaders gave them. */
+  /**
+   * The terms under which the member stores its entries. Only in pfsd do they differ from `runs`.
+   */
   labels: Runs = [];
+  /** The terms in which the member's entries were first appended by a leader. */
   runs: Runs = [];
-  /** The entry last seen at each index, even if it is in doubt now. */
+  /**
+   * The entry last seen at each index, even if it is unknown by now. This shows what is
+   * overwritten.
+   */
   former: Runs = [];
   overwritten: Runs = [];
   overwrittenAt: Instant | undefined;
-  /** Messages have shown that it has the log of this term's leader up to `index`. */
+  /** What messages have proved: the member has the log of this term's leader up to `index`. */
   proof: { readonly term: number; readonly index: number; readonly at: Instant } | undefined;
   incoming: CallFact | undefined;
-  /** Nothing of its log has been seen since a gap. */
+  /** Whether nothing of the member's log has been seen since a gap in the stream. */
   isOld = false;
-  /** It accepted entries after this index, and then said that it lacks them. */
+  /** Set if the member accepted entries after this index, and then said that it lacks them. */
   withdrewTo: number | undefined;
   readonly snapshots = new MemberSnapshots();
 }
@@ -96,7 +120,7 @@ export class RebuiltLogs {
     }
   }
 
-  /** `now` decides which entries are still on their way. */
+  /** The logs as they are to be drawn. `now` decides which entries are still on their way. */
   logs(now: Instant): ReplicatedLogs {
     const members = new Map<string, MemberLog>();
     for (const [uuid, member] of this.members) {
@@ -123,7 +147,10 @@ export class RebuiltLogs {
     return { members, committed: this.committed, names: this.names.all };
   }
 
-  /** An overwritten entry may live on elsewhere: it is lost once a conflicting one is committed. */
+  /**
+   * The newest write that is lost: overwritten, and in conflict with a committed entry. Being
+   * overwritten is not enough, since the entry may live on in another log.
+   */
   get lastLostWrite(): LostWrite | undefined {
     const lost = [...this.members.values()].flatMap(({ overwritten, overwrittenAt: at }) =>
       at === undefined
@@ -193,7 +220,10 @@ export class RebuiltLogs {
     }
   }
 
-  /** A leader that died or was cut off may have sent much more than it last reported. */
+  /**
+   * Extends a leader's log by the entries that this report shows to have come from it. A leader
+   * that died or was cut off may have sent much more than it last reported.
+   */
   #extendSender(report: ReportFact): void {
     const sent = impliedLeaderLog(report);
     if (sent === undefined || report.role === "out" || this.members.size > CELL_MEMBERS_LIMIT)
@@ -226,7 +256,10 @@ export class RebuiltLogs {
     member.labels = mergeRuns(member.labels, this.#leaders.of(term, 1, lastIndex));
   }
 
-  /** A candidate's log doesn't change before it wins. */
+  /**
+   * Takes a candidate's last reported log as the log with which it begins to lead. A candidate's
+   * log doesn't change before it wins.
+   */
   #noteWin({ report, labels, lastIndex, term: seenIn }: RebuiltMember, term: number): void {
     if (report?.role !== "candidate" || report.raft.term !== term || seenIn !== term) return;
     if (lastIndex === undefined || lastIndex !== report.raft.lastLogIndex) return;
@@ -250,7 +283,7 @@ export class RebuiltLogs {
       this.committed,
       this.#original(this.#leaders.of(term, 1, commitIndex)),
     );
-    // A call may be reported late, when its sender has crashed or stepped down.
+    // Leave the sender's log alone if it has crashed or stepped down: the call was reported late.
     const { role, raft } = leader.report ?? {};
     const hasLeft = raft?.term === term && (role === "other" || role === "out");
     if (term < leader.term || hasLeft) return;
@@ -268,7 +301,10 @@ export class RebuiltLogs {
       leader.snapshots.index = Math.max(fact.index, leader.snapshots.index);
   }
 
-  /** A refusal shows that the log ends before entries that the member has accepted. */
+  /**
+   * Cuts a member's log back to `end`, if its refusal shows that it lacks entries that it has
+   * accepted. pfsd answers with success even when it fails to store them.
+   */
   #withdraw(member: RebuiltMember, end: number, at: Instant): void {
     if (end >= (member.proof?.index ?? 0)) return;
     member.proof = undefined;
@@ -286,7 +322,8 @@ export class RebuiltLogs {
     if (end !== undefined && this.#habits.acceptsUnstored) this.#withdraw(member, end, at);
     if (call === undefined || matched === undefined) return;
     const { previous } = call;
-    // After a withdrawal, only a report or a call that builds on those entries shows them.
+    // Ignore the success of a member that has taken one back, until a report or the `prevLogIndex`
+    // of an accepted call shows that it has those entries.
     if (Math.max(previous, member.lastIndex ?? 0) <= (member.withdrewTo ?? -1)) return;
     member.withdrewTo = undefined;
     member.isOld = false;
@@ -319,12 +356,18 @@ export class RebuiltLogs {
     member.proof = { term, index: Math.max(index, proven), at };
   }
 
-  /** Up to where its known entries still hold, now that it has `shown` from the log `source`. */
+  /**
+   * The index up to which the member's known entries are still valid, now that it has received the
+   * entries `shown` from a leader whose log is `source`.
+   */
   #keptIndex({ labels, commitIndex = 0 }: RebuiltMember, shown: Runs, source: Runs): number {
     return Math.max(commitIndex, agreedIndex(labels, shown), agreedIndex(labels, source));
   }
 
-  /** Works out what follows from a change. False if it has committed other entries than the rest. */
+  /**
+   * Updates a member's `runs`, its overwritten entries and the committed log after a change.
+   * Returns false if the member has committed entries that conflict with those of the others.
+   */
   #settle(member: RebuiltMember, at: Instant): boolean {
     member.snapshots.onEnd(member.lastIndex ?? 0, at);
     const runs = this.#original(member.labels);
@@ -361,7 +404,10 @@ export class RebuiltLogs {
     return [...this.members.values()].every(({ lastIndex = last }) => lastIndex < last);
   }
 
-  /** Keeps only the newest reports, as when the cluster was set up anew under the same names. */
+  /**
+   * Forgets everything but the newest reports, as when a cluster is set up anew with the same
+   * names.
+   */
   #startOver(): void {
     const reports = [...this.members.values()].flatMap(({ report }) => report ?? []);
     this.members.clear();
@@ -372,7 +418,9 @@ export class RebuiltLogs {
   }
 }
 
-/** The known entries up to `kept` that fit what is shown now, together with that. */
+/**
+ * Joins the entries `shown` to the known ones up to `kept`, dropping any that they put in doubt.
+ */
 function continued(labels: Runs, kept: number, shown: Runs): Runs {
   const held = kept >= (labels.at(-1)?.last ?? 0) ? labels : within(labels, 1, kept);
   const [conflict] = conflictingRuns(held, shown);

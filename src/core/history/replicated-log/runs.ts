@@ -1,22 +1,25 @@
-/** Reasons about runs of terms. All of it rests on one rule: terms never fall along a log. */
+/**
+ * Operations on logs that are kept as runs: ranges of entries with the same term. All of them rest
+ * on the rule that terms never fall along a log.
+ */
 import { type TermRun, overlay, within } from "../../stream/replicated-log/index.ts";
 
 export type Runs = readonly TermRun[];
 
-/** Only the newest terms of a log are kept. */
+/** The most terms that are kept of one log; the oldest are dropped first. */
 export const TERMS_LIMIT = 32;
 
 export function runOf(first: number, last: number, term: number | undefined): Runs {
   return term && first > 0 && first <= last ? [{ first, last, term }] : [];
 }
 
-/** Two parts of one log. An entry between two of one term has that term too. */
+/** Joins two known parts of one log. An entry between two of one term gets that term too. */
 export function mergeRuns(known: Runs, shown: Runs): Runs {
   const isKnown = ({ first, last, term }: TermRun): boolean =>
     known.some((run) => run.term === term && run.first <= first && run.last >= last);
   const news = shown.find((run) => !isKnown(run));
   if (news === undefined) return known;
-  // Usually the newest term has only grown.
+  // A fast path for the usual case, in which only the last run has grown.
   const end = known.at(-1);
   if (news === shown.at(-1) && news.term === end?.term && news.first >= end.first)
     return known.toSpliced(-1, 1, { first: end.first, last: news.last, term: end.term });

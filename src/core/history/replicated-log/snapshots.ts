@@ -7,23 +7,28 @@ import { CATCH_UP_LIMIT_MS, type SentSnapshot } from "../../stream/replicated-lo
 const PART_PAUSE_MS = 5_000;
 
 export class MemberSnapshots {
-  /** Messages have shown that its entries up to here are in a snapshot. */
+  /**
+   * The index up to which the member's entries are in a snapshot, as far as messages have shown.
+   */
   index = 0;
   #coming: { readonly fact: SnapshotFact; readonly formerEnd: number } | undefined;
   #installed: SentSnapshot | undefined;
 
-  /** `lastIndex`: where its log ends. A snapshot that it doesn't need is no news. */
+  /**
+   * Notes a snapshot that is sent to the member, whose log ends at `lastIndex`. One that the member
+   * refuses or doesn't need is not shown.
+   */
   onSent(fact: SnapshotFact, lastIndex: number): void {
     const isNeeded = fact.stage !== "refused" && lastIndex < fact.index;
     this.#coming = isNeeded ? { fact, formerEnd: lastIndex } : undefined;
   }
 
-  /** Whatever was on its way is not seen to arrive. */
+  /** Forgets the snapshot that was on its way, because we won't see it arrive. */
   interrupt(): void {
     this.#coming = undefined;
   }
 
-  /** Its log now ends at this index. */
+  /** Notes where the member's log now ends, which shows whether it has installed the snapshot. */
   onEnd(lastIndex: number, at: Instant): void {
     if (lastIndex < this.index) {
       this.index = 0;
@@ -33,7 +38,8 @@ export class MemberSnapshots {
     const { fact, formerEnd } = this.#coming;
     const { leader, index, stage } = fact;
     this.#coming = undefined;
-    // Otherwise its log has grown by ordinary entries.
+    // Unless the whole snapshot was sent and the log reaches its end, ordinary entries made it
+    // grow.
     if (stage !== "whole" || lastIndex < index) return;
     this.index = index;
     this.#installed = { leader, index, formerEnd, installedAt: at };

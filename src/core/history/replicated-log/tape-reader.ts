@@ -1,11 +1,17 @@
-/** Reads the kept facts forwards from one chunk, and rebuilds logs and progress on its way. */
+/**
+ * Reads the tape (`log-tape.ts`), which keeps the newest facts about the replicated log in chunks.
+ * From any chunk on, it rebuilds the members' logs and their progress.
+ */
 import { type Instant, firstIndexWhere } from "../../base/index.ts";
 import type { ReplicationFact, LogTape } from "../../stream/observer/index.ts";
 import type { Habits } from "../../stream/protocol/index.ts";
 import { CALM_MS, ReplicationProgress, TREND_MS } from "./progress.ts";
 import { type RebuiltLogs, rebuildLogs } from "./rebuild-logs.ts";
 
-/** A jump begins so many chunks early, as a late viewer would, which bounds its cost. */
+/**
+ * A new reader starts this many chunks before its target. It then knows only what a viewer who came
+ * late would know, but the cost of a jump is bounded.
+ */
 const RUN_UP = 2;
 
 export class TapeReader {
@@ -29,7 +35,7 @@ export class TapeReader {
     this.#cuts = tape.cuts;
   }
 
-  /** The tape still goes on where this reader stopped. */
+  /** Whether this reader can go on: the tape has not been cut, and still has the reader's place. */
   get isValid(): boolean {
     const { cuts, chunks } = this.#tape;
     return cuts === this.#cuts && this.next > (chunks[0]?.first ?? 0);

@@ -1,4 +1,4 @@
-/** Ties a leader's new entry to the request that caused it, where only one can have. */
+/** Matches a leader's new entry with the write request that caused it, if only one request fits. */
 import type { Instant } from "../../base/index.ts";
 import type { RequestFact } from "../../stream/observer/index.ts";
 import type { MemberMoment } from "../../stream/replicated-log/index.ts";
@@ -20,10 +20,14 @@ export class WriteRequests {
     const open = this.#openAt(fact.leader, fact.at);
     for (const other of open) other.overlaps = true;
     const request = { fact, moment, isOpen: true, overlaps: open.length > 0 };
-    if (this.#recent.push(request) > REQUESTS_LIMIT) this.#recent.shift();
+    this.#recent.push(request);
+    if (this.#recent.length > REQUESTS_LIMIT) this.#recent.shift();
   }
 
-  /** The leader has appended so many entries. */
+  /**
+   * Closes the oldest open requests, because the leader has appended `count` entries. Returns the
+   * request if there is exactly one entry, and one request from another member that can explain it.
+   */
   take(leader: string, count: number, at: Instant): MemberMoment | undefined {
     const taken = this.#openAt(leader, at).slice(0, count);
     for (const request of taken) request.isOpen = false;

@@ -34,7 +34,7 @@ export class WriteWatch {
   readonly #overwritten = new Map<string, WriteFacts["overwritten"][number]>();
   readonly #calls = new WeakMap<CallFact, LogCall>();
   readonly #requests = new WriteRequests();
-  /** By term, from the entry's own on. */
+  /** When the leader of each later term was first seen, by term. */
   readonly #elected = new Map<number, MemberMoment>();
   /** Where each log ended, for the members that have been heard without a break. */
   readonly #ends = new Map<string, number>();
@@ -89,7 +89,9 @@ export class WriteWatch {
     );
   }
 
-  /** Call this once the logs have the fact. */
+  /**
+   * Notes what a fact shows of the entry. Call it after the rebuilt logs have taken in that fact.
+   */
   add(fact: ReplicationFact, order: number): void {
     if (fact.type === "gap") return this.#ends.clear();
     const moment = {
@@ -107,7 +109,7 @@ export class WriteWatch {
       this.#noteLeader(fact.raft.term ?? 0, moment);
     this.#noteGrowth(member, moment);
     if (fact.type === "call") this.#onCall(fact, moment);
-    // A success that the member has withdrawn was no copy.
+    // Forget the copy of a member that accepted the entry, and then said that it lacks it.
     if (Math.max(member.withdrewTo ?? Infinity, member.lastIndex ?? 0) < this.#entry.index) {
       this.#stored.delete(moment.member);
       this.#learnt.delete(moment.member);
@@ -138,7 +140,10 @@ export class WriteWatch {
   #noteGrowth({ lastIndex, report, term }: RebuiltMember, moment: MemberMoment): void {
     const { member, at } = moment;
     const before = this.#ends.get(member) ?? Infinity;
-    if (lastIndex === undefined || report?.role === "out") return void this.#ends.delete(member);
+    if (lastIndex === undefined || report?.role === "out") {
+      this.#ends.delete(member);
+      return;
+    }
     this.#ends.set(member, lastIndex);
     if (lastIndex <= before || member !== this.#seen.leader || term !== this.#entry.term) return;
     const request = this.#requests.take(member, lastIndex - before, at);
@@ -202,12 +207,15 @@ export class WriteWatch {
     }
   }
 
-  /** `seenIn`: the term of the member that has just spoken. */
+  /**
+   * Notes whether the entry is now committed or lost. `seenIn` is the term of the member that the
+   * current fact comes from.
+   */
   #noteFate(seenIn: number, moment: MemberMoment): void {
     if (this.#seen.committed ?? this.#seen.lost) return;
     const { index, term } = this.#entry;
     const { committed } = this.#logs;
-    // A follower's report may come first, but it is the leader that commits.
+    // Credit the commit to the leader, even if a follower's report shows it first.
     const leader = seenIn === term ? this.#seen.leader : this.#elected.get(seenIn)?.member;
     const commit = { ...moment, member: leader ?? moment.member };
     if (termInRuns(committed, index) === term) {
@@ -229,7 +237,10 @@ export class WriteWatch {
     this.#seen.lost = { ...moment, member, to, elected: this.#elected.get(other.term) };
   }
 
-  /** For a commit that the speaker has missed: a later leader, or else a member that followed one. */
+  /**
+   * Who committed this index in a later term: that term's leader if it is known, or else any member
+   * whose commit index has reached it.
+   */
   #committerOf(index: number): string | undefined {
     const { committed, members } = this.#logs;
     const run = committed.find(({ term, last }) => term > this.#entry.term && last >= index);
@@ -255,7 +266,10 @@ export class WriteWatch {
   }
 }
 
-/** Dates a step by its reply, also if the member's report showed it a moment earlier. */
+/**
+ * Adds the call to a member's step, and gives the step the time of the reply. That holds even if
+ * the member's report showed the step a moment earlier.
+ */
 function attach<Step extends MemberStep>(
   steps: Map<string, Step>,
   reply: MemberMoment,

@@ -1,4 +1,24 @@
-/** Makes the steps of one write from what the stream showed of its entry. */
+/**
+ * Turns what a stream showed of one log entry into the steps of a slow-motion replay.
+ *
+ * The problem is that members report their indexes late and in any order, and that some messages
+ * are never reported. Shown as they came, the reports would have an entry committed before a
+ * majority has it. So `write-watch.ts` collects the facts about the entry, `write-steps.ts` puts
+ * them into Raft's order, `write-state.ts` keeps who has the entry after each step, and
+ * `write-text.ts` words the steps. A step that the source did not show is left out.
+ *
+ * A write is in one of three states, each with its own phases:
+ *
+ * - Committed: passed to the leader, appended, sent, committed, stored by the rest, learnt,
+ *   applied.
+ * - Lost: appended and stored by some; then another leader is elected, a conflicting entry is
+ *   committed ("replaced"), the old leader is refused, and the copies are overwritten.
+ * - Open: neither has been seen yet.
+ *
+ * For example, a leads b and c. It appends entry 2 and sends it to both. b and then c accept it,
+ * and only then a reports `commitIndex` 2. The steps are: appended, sent, committed (at b's reply,
+ * which makes two of three), and stored (c's copy, for which the commit didn't wait).
+ */
 import { type Instant, instant } from "../../base/index.ts";
 import {
   type Cluster,
@@ -29,7 +49,7 @@ interface WriteSource {
   readonly nameOf: NameOfUuid;
 }
 
-/** Returns undefined if nothing is known of the entry. */
+/** Makes the replay of one entry. Returns undefined if nothing is known of the entry. */
 export function replayWrite(entry: EntryId, source: WriteSource): WriteReplay | undefined {
   const { history, eventLog, nameOf } = source;
   const reported = history.write(entry);
@@ -77,7 +97,10 @@ export function replayWrite(entry: EntryId, source: WriteSource): WriteReplay | 
   };
 }
 
-/** What a member did beyond a cut shows only when it is heard again, so that time is only a bound. */
+/**
+ * Whether the member that was elected, or that committed a conflicting entry, was out of sight just
+ * before. What it did shows only when it is heard again, so it may have happened earlier.
+ */
 function wasOutOfSight(
   { phase, moment, acts }: WriteDraft,
   clusterAt: (at: Instant) => Cluster,
@@ -115,7 +138,10 @@ function isCommittedInOwnTerm(
   return seenIn === undefined ? committed.member === leader : seenIn <= term;
 }
 
-/** The members' roles and terms at any instant of the write, by undoing the later changes. */
+/**
+ * Returns a function that gives the members' roles and terms at any instant of the write. It starts
+ * from the present cluster, and undoes the later changes.
+ */
 function pastClusters({ eventLog, cluster }: WriteSource, facts: WriteFacts) {
   const { request, appended, sends, stored, committed, lost } = facts;
   const moments = [request, appended, sends[0], stored[0], committed, lost];
@@ -132,7 +158,8 @@ function pastClusters({ eventLog, cluster }: WriteSource, facts: WriteFacts) {
       if (before) nodes.set(before.uuid, { ...before, isStale: false });
       else if (after) nodes.delete(after.uuid);
     }
-    // A member that accepts a leader's entries follows it, but may report that a moment later.
+    // Show a member that accepts a leader's entries as a follower, even if it reports that role a
+    // moment later.
     for (const { member } of accepting) {
       const next = changes.findLast(
         (change) =>

@@ -48,7 +48,9 @@ function kindOf({ first, last }: LogCall): string {
   return last < first ? "heartbeat" : "append-entries";
 }
 
-/** A source may give either name to a call without entries. */
+/**
+ * Treats "heartbeat" as "append-entries": a source may give either name to a call without entries.
+ */
 function plainKind(details: string): string {
   return details.replace("heartbeat", "append-entries");
 }
@@ -58,7 +60,10 @@ function textOf({ first, last }: LogCall): string {
   return first === last ? `entry ${first}` : `entries ${first}–${last}`;
 }
 
-/** A message that the event log no longer has gets a number that is no record's. */
+/**
+ * Finds a message's record in the event log. If the record is gone, the message gets a negative
+ * number, which no record has.
+ */
 function findMessage(
   eventLog: EventLog,
   { at, order }: LogMoment,

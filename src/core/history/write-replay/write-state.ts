@@ -1,6 +1,7 @@
 /**
  * What the steps of a write have shown so far. Members report their indexes late and in any order,
- * so the followed entry's column goes by the steps, and the rest of the logs by the stream.
+ * so the steps decide who is shown to have the followed entry. All other entries are shown as the
+ * stream reported them.
  */
 import type { EntryName } from "../../stream/protocol/index.ts";
 import {
@@ -19,7 +20,7 @@ export class WriteState {
   readonly facts: WriteFacts;
   /** The members that have the entry. */
   readonly holders = new Set<string>();
-  /** The members that know of its commit. */
+  /** The members that know that the entry is committed. */
   readonly informed = new Set<string>();
   logs: ReplicatedLogs = { members: new Map(), committed: [] };
   #awaiting: ReadonlySet<string> = new Set();
@@ -29,7 +30,9 @@ export class WriteState {
     for (const { member } of initialCopies(facts)) this.holders.add(member);
   }
 
-  /** `reported`: the logs after the step's last message. */
+  /**
+   * Advances the state by one step. `reported` are the rebuilt logs after the step's last message.
+   */
   apply(draft: WriteDraft, reported: ReplicatedLogs): void {
     const { index, term, committed } = this.facts;
     this.#follow(draft);
@@ -42,7 +45,10 @@ export class WriteState {
     this.logs = { ...logs, names: this.#namesWith(reported) };
   }
 
-  /** The followed entry has its name from the first step on, though a later message may give it. */
+  /**
+   * The entries' names, including that of the followed entry. It is named from the first step on,
+   * even if only a later message gave the name.
+   */
   #namesWith({ names }: ReplicatedLogs): ReadonlyMap<string, EntryName> {
     const { kind, label } = this.facts;
     return new Map(names).set(nameKey(this.facts), {
@@ -64,7 +70,7 @@ export class WriteState {
   get tallies(): readonly VoteTally[] {
     const { leader: candidate, voters } = this.facts;
     const { copies: granted, holders } = this;
-    // Too few copies of a committed entry: the source has left some out.
+    // Show no tally if a committed entry seems to lack a majority: the source has missed copies.
     const isPart = this.informed.size > 0 && granted <= voters.length / 2;
     if (!candidate || voters.length === 0 || !holders.has(candidate) || isPart) return [];
     const ballots = [
@@ -97,7 +103,8 @@ export class WriteState {
       !this.holders.has(member) && !isInformed && termInRuns(reported.runs, index) === term;
     const log = isAhead ? (this.logs.members.get(member) ?? upTo(reported, index - 1)) : reported;
     const known = log.commitIndex;
-    // Once the followers have been told, a member that catches up learns with the entry itself.
+    // Hold the followers' commit indexes below the entry until a step tells one of them of the
+    // commit. After that, a member that catches up learns of it together with the entry.
     const limit = committed && this.informed.size <= 1 ? index - 1 : Infinity;
     return {
       ...log,

@@ -15,14 +15,17 @@ export interface WriteDraft {
   readonly acts: readonly MemberStep[];
   /** Calls with the entry that have no answer yet. */
   readonly pending?: readonly LogCall[];
-  /** A commit whose majority was seen, in the entry's own term. */
+  /** Set on a commit in the entry's own term, if the copies that made the majority were seen. */
   readonly isCounted?: boolean;
 }
 
-/** After a pause this long, a member is catching up, and gets a step of its own. */
+/** A member that acts this long after the one before is catching up, and gets a step of its own. */
 export const PAUSE_MS = 2_500;
 
-/** `isOwnTerm`: the commit was first seen in the entry's term. */
+/**
+ * Lists the steps of a write, not yet in words. `isOwnTerm` says that the commit was first seen in
+ * the entry's own term.
+ */
 export function draftWrite(facts: WriteFacts, isOwnTerm: boolean): readonly WriteDraft[] {
   const { request, appended, committed } = facts;
   if (committed && wasAlreadyCommitted(facts))
@@ -89,7 +92,8 @@ function untilOverwritten(facts: WriteFacts): WriteDraft[] {
   const steps = [
     ...spread,
     ...stepOf("elected", lost?.elected ? [lost.elected] : []).filter(isAfterStart),
-    // A deposed leader may append an entry whose place is taken already.
+    // Never date this step before the entry exists: a deposed leader may append at an index where
+    // another entry is already committed.
     ...(lost ? stepOf("replaced", [lost], latest(lost, start)) : []),
     ...stepOf("refused", refused ? [refused] : []).filter(isAfterStart),
     ...stepOf("overwritten", overwritten, overwritten.at(-1)),
@@ -143,6 +147,7 @@ function unanswered(calls: readonly LogCall[], copies: readonly MemberStep[]): r
   return calls.filter((call) => !copies.some(({ member }) => member === call.member));
 }
 
+/** Splits moments into groups wherever more than `PAUSE_MS` lies between two of them. */
 function inWaves<Moment extends LogMoment>(moments: readonly Moment[]): Moment[][] {
   const waves: Moment[][] = [];
   for (const [n, moment] of moments.entries()) {

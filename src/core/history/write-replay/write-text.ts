@@ -1,4 +1,6 @@
-/** The words of a write's steps. They never say what the client was told: no source reports it. */
+/**
+ * Puts a write's steps into words. No step says what the client was told: no source reports that.
+ */
 import { capital, compareNames, displayText, inWords, listOf, plural } from "../../base/index.ts";
 import {
   type EntryId,
@@ -27,7 +29,7 @@ type CommitReason =
       readonly leader: string;
       readonly copies: number;
       readonly voters: number;
-      /** The first of the entries that are committed with it. */
+      /** The lowest index, if several entries are committed together. */
       readonly first?: number;
     }
   | { readonly withIndex: number };
@@ -42,7 +44,10 @@ const KIND_WORDS: ReadonlyMap<string | undefined, string> = new Map([
   ["members", "a change of members"],
 ]);
 
-/** Raft's commit rule: a leader counts the copies only of entries from its own term. */
+/**
+ * Says why an entry is committed: a majority has it, or a later entry commits it too. Both name
+ * Raft's rule that a leader counts the copies only of entries from its own term.
+ */
 export function commitSentence(index: number, reason: CommitReason): Sentence {
   if ("withIndex" in reason)
     return {
@@ -58,7 +63,7 @@ export function commitSentence(index: number, reason: CommitReason): Sentence {
   };
 }
 
-/** "three of five", or "three members" where the voters are unknown. */
+/** A count in words: "three of five", or "three members" if the voters are unknown. */
 function share(count: number, voters: number): string {
   if (voters === 0) return `${inWords(count)} ${plural(count, "member")}`;
   return voters > 9 || count === 0
@@ -66,7 +71,7 @@ function share(count: number, voters: number): string {
     : `${inWords(count)} of ${inWords(voters)}`;
 }
 
-/** No line breaks around the sign of "x = 1". */
+/** Puts an entry's label in quotes, with no line break around the sign of "x = 1". */
 function quoted(label: string): string {
   return `“${displayText(label, QUOTED_LETTERS).replace(" = ", "\u00A0=\u00A0")}”`;
 }
@@ -75,7 +80,10 @@ function plain(label: string, explanation = "", caption?: WriteView["caption"]):
   return { label, headline: `${label}.`, explanation, caption };
 }
 
-/** Has a method for each phase. `state` is the one after the step. */
+/**
+ * Words the steps of a write, with one method for each phase. Apply each step to `state` before
+ * asking for its words.
+ */
 export class WriteWording implements Record<
   WriteView["phase"],
   (draft: WriteDraft, isLast: boolean) => StepWords
@@ -86,11 +94,15 @@ export class WriteWording implements Record<
   readonly #leader: string;
 
   constructor(state: WriteState, nameOf: NameOfUuid) {
-    [this.#state, this.#facts, this.#nameOf] = [state, state.facts, nameOf];
+    this.#state = state;
+    this.#facts = state.facts;
+    this.#nameOf = nameOf;
     this.#leader = state.facts.leader === undefined ? "The leader" : nameOf(state.facts.leader);
   }
 
-  /** For a step without a caption of its own. */
+  /**
+   * The caption for a step that has none of its own. It explains a no-op, and is otherwise empty.
+   */
   plainCaption(): WriteView["caption"] {
     const leader = this.#facts.leader === undefined ? undefined : this.#leader;
     return describeNoOp(this.#state.logs, this.#facts, leader) ?? { lead: "", rest: "" };
@@ -303,7 +315,9 @@ export class WriteWording implements Record<
     return nameIn(this.#state.logs, entry)?.kind === "no-op";
   }
 
-  /** As `#names`, to begin a sentence. A member's name keeps its spelling. */
+  /**
+   * Like `#names`, for the start of a sentence. A count gets a capital; a member's name doesn't.
+   */
   #subject(draft: WriteDraft): string {
     return draft.acts.length > NAMED ? capital(this.#names(draft)) : this.#names(draft);
   }
