@@ -1,4 +1,4 @@
-/** Remembers when an index reached each value, so that lag is measured in time and not in entries. */
+/** Remembers when an index reached each value, so that lag can be measured in time. */
 import { firstIndexWhere } from "../../base/index.ts";
 
 export interface ObservedCommit<Time> {

@@ -29,7 +29,9 @@ export interface Relabelled {
   readonly hasSameId: boolean;
 }
 
-/** The answer to one question, such as whether a member keeps up. `PROVEN` has none of the fields. */
+/**
+ * The answer to one question, such as whether a member keeps up. With no field set, it is a yes.
+ */
 export interface Judgement {
   /** The problem, if the evidence proves one. */
   readonly finding?: ReplicationFinding;

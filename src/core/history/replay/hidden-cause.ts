@@ -1,4 +1,6 @@
-/** Finds the cause of an election where no change of role shows it: a split, a higher term, or silence. */
+/**
+ * Finds an election's cause if no change of role shows it: a partition, a higher term, or silence.
+ */
 import { type Instant, instant, since } from "../../base/index.ts";
 import { formatWholeSeconds } from "../../stream/analysis/index.ts";
 import type { Cluster, ClusterNode } from "../../stream/cluster/index.ts";

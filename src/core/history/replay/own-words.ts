@@ -1,4 +1,4 @@
-/** Quotes what a candidate sent and got back in the source's own words, without interpreting them. */
+/** Quotes what a candidate sent and got back, for sources whose kinds of message we don't know. */
 import { type Instant, firstIndexWhere, groupBy } from "../../base/index.ts";
 import { type EventLog, RECORD } from "../../stream/event-log/index.ts";
 import type { NameOfUuid } from "../incidents/index.ts";

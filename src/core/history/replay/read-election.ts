@@ -1,4 +1,4 @@
-/** Reads the records of one election from the event log, with the members as they were before it. */
+/** Reads one election's records from the event log, and the members as they were before it. */
 import { type Instant, instant } from "../../base/index.ts";
 import { type Cluster, type ClusterNode, isLeading } from "../../stream/cluster/index.ts";
 import {
