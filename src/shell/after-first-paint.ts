@@ -4,7 +4,7 @@ import { LECTURE_RUN, asksForOperatorView, readAddress } from "../app/browser/in
 import { followSideBySide } from "./side-by-side-apps.ts";
 import { followReplayLinks } from "../app/slow-motion/index.ts";
 import { hostAndPort } from "../app/sources/index.ts";
-import type { SourceName } from "../app/store/index.ts";
+import { type AppState, watchedUrl } from "../app/store/index.ts";
 
 interface PageSetupDeps {
   readonly app: RunningApp;
@@ -17,7 +17,7 @@ export async function setUpPage({ app, readMetaTag }: PageSetupDeps): Promise<vo
   const { store, actions } = app;
   const { isEmbedded, compare, line } = readAddress();
   const updateTitle = (): void => {
-    const title = pageTitle(store.getState().session?.name);
+    const title = pageTitle(store.getState());
     // The browser does work for every assignment, even of the same text.
     if (document.title !== title) document.title = title;
   };
@@ -74,7 +74,8 @@ async function setUpOffline({ store, actions }: RunningApp): Promise<void> {
 }
 
 /** Computes the page's title, which names the open source. */
-export function pageTitle(name: SourceName | undefined): string {
+export function pageTitle(state: AppState): string {
+  const name = state.session?.name;
   if (name === undefined) return "Raftglass";
-  return `${name.type === "live" ? hostAndPort(name.url) : name.title} · Raftglass`;
+  return `${name.type === "live" ? hostAndPort(watchedUrl(state) ?? name.url) : name.title} · Raftglass`;
 }

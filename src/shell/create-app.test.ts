@@ -110,10 +110,7 @@ describe("another source", () => {
     expect([environment.alive.length, addresses.at(-1)]).toEqual([0, undefined]);
     environment.pass(5_000);
     expect(state().cluster.nodes.size).toBe(5);
-    expect([state().greyed, pageTitle(state().session?.name)]).toEqual([
-      false,
-      "crashes.ndjson · Raftglass",
-    ]);
+    expect([state().greyed, pageTitle(state())]).toEqual([false, "crashes.ndjson · Raftglass"]);
   });
 
   it("wins over a sample that was asked for before and comes late", async () => {

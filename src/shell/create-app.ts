@@ -150,8 +150,7 @@ function openLive(list: string, app: AppContext): void {
     urls,
     served: trustedExporters(visit),
     trimPast: readStored("afresh") ? loadPastTrimmer() : undefined,
-    // The session is recognised by this object, so it must stay the same.
-    onWatch: (next: string) => void Object.assign(name, { url: withoutToken(next), firstUrl: url }),
+    onWatch: (next: string) => controller.noteTakeover(name, withoutToken(next)),
     onNamed: (named: readonly string[]) => {
       exporters = joinAddresses(named);
       if (!controller.isInBackground(name)) rememberExporters(exporters, app);

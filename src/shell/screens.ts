@@ -97,7 +97,7 @@ export class ScreenNavigator {
   }
 
   #idOf({ name, logs }: Session): string {
-    if (name.type === "live") return name.firstUrl ?? name.url;
+    if (name.type === "live") return name.url;
     // The same logs are opened again for another group or clock.
     const opened = logs?.identity ?? name;
     const known = this.#ids.get(opened);

@@ -8,6 +8,7 @@ import { decode, encode } from "../core/stream/protocol/index.ts";
 import { writePast } from "../core/stream/relay/index.ts";
 import { describeOtherExporters, offerExporters } from "../app/incidents/alarms/other-exporters.ts";
 import { sessionHistory } from "../app/ui/session-history.ts";
+import { watchedUrl } from "../app/store/index.ts";
 
 const urlOf = (host: string): string => `ws://${host}:10100/`;
 const HOSTS = ["a", "b", "c"];
@@ -49,7 +50,7 @@ function watch(hosts: readonly string[], options: AppOptions = {}) {
   };
   const seen = () => {
     environment.pass(300);
-    const { name, eventLog } = session();
+    const { eventLog } = session();
     const seqs = Array.from({ length: eventLog.next }, (_, seq) => seq);
     const changes = seqs.flatMap((seq) => {
       const note = eventLog.noteAt(seq);
@@ -59,7 +60,7 @@ function watch(hosts: readonly string[], options: AppOptions = {}) {
     });
     const leaders = changes.filter(({ after }) => after?.role === "leader");
     return {
-      watched: name.type === "live" && new URL(name.url).hostname,
+      watched: new URL(requireValue(watchedUrl(state()), "a live source")).hostname,
       eyes: [...state().cluster.nodes.values()].flatMap((node) =>
         node.isExporter ? node.uuid : [],
       ),
@@ -106,6 +107,18 @@ describe("several exporters", () => {
     send("b", `[${event("heartbeat")},${deep}]`);
     socket("a")?.close();
     expect(seen()).toMatchObject({ watched: "b", events: 2 });
+  });
+
+  it("tell the store's subscribers of a takeover, and leave the earlier state as it was", () => {
+    const { app, send, socket, state } = watchThree();
+    send("b", event("heartbeat"));
+    const before = state();
+    const told = new Set<string | undefined>();
+    app.store.subscribe((now) => told.add(watchedUrl(now)));
+    socket("a")?.close();
+    expect(told).toContain(urlOf("b"));
+    expect(watchedUrl(before)).toBe(urlOf("a"));
+    expect(state().session?.name).toBe(before.session?.name);
   });
 
   it("stay with an idle one for an hour, and date an election during its freeze truly", () => {

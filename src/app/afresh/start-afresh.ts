@@ -54,7 +54,7 @@ function remember(session: Session): void {
     ...(exporters?.named() ?? []),
     ...(exporters?.others().keys() ?? []),
     ...(journal.observer.cluster.origin?.exporters ?? []),
-    ...(session.name.type === "live" ? [session.name.url] : []),
+    ...(session.name.type === "live" ? [exporters?.watched() ?? session.name.url] : []),
   ];
   const starts = Object.fromEntries(urls.map((url) => [withoutToken(url), Math.round(now)]));
   writeStored("afresh", JSON.stringify({ ...freshStarts(), ...starts }));

@@ -79,9 +79,7 @@ export function announcesAlarms(storages?: Storages): boolean {
 }
 
 function keyOf(name: SourceName): string {
-  return name.type === "live"
-    ? (name.firstUrl ?? name.url)
-    : `${name.type} ${name.title}`.slice(0, 200);
+  return name.type === "live" ? name.url : `${name.type} ${name.title}`.slice(0, 200);
 }
 
 function listOf(json: unknown): readonly unknown[] {

@@ -6,7 +6,7 @@ import { type StoreApi, createStore } from "zustand/vanilla";
 import { LINE, type RecordingHeader } from "../../core/stream/recording/index.ts";
 import type { StoredRecording } from "../files/open/index.ts";
 import { browserEnvironment, hostAndPort } from "../sources/index.ts";
-import type { TimeMarker, Session, AppStore } from "../store/index.ts";
+import { type TimeMarker, type Session, type AppStore, watchedUrl } from "../store/index.ts";
 import {
   RecentFrames,
   type RecordedLine,
@@ -72,7 +72,7 @@ export class Capture {
   ): Promise<void> {
     const session = this.#session;
     if (session === undefined || this.hasUnsaved) return;
-    const output = await choose(fileName(session, this.#clock.wall()));
+    const output = await choose(fileName(this.#sourceOf(session), this.#clock.wall()));
     // The viewer may have cancelled, or the source may have changed while they chose a file.
     if (output === undefined) return;
     if (this.#session !== session) return output.close();
@@ -166,8 +166,13 @@ export class Capture {
     }
   }
 
+  /** The URL of the exporter that is watched now, or the title of a source that has none. */
+  #sourceOf({ name }: Session): string {
+    return name.type === "live" ? (watchedUrl(this.#store.getState()) ?? name.url) : name.title;
+  }
+
   #header(session: Session): RecordingHeader {
-    const source = session.name.type === "live" ? session.name.url : session.name.title;
+    const source = this.#sourceOf(session);
     return { source, start: Math.round(this.#clock.wall()) };
   }
 
@@ -192,8 +197,8 @@ const NOT_SAVED =
  * Returns a file name that is valid on every system, such as
  * `raftglass-host-10100-2026-11-30-140203.ndjson`.
  */
-function fileName({ name }: Session, wall: number): string {
-  const host = name.type === "live" ? hostAndPort(name.url).replaceAll(/[^\w.]+/g, "-") : name.type;
+function fileName(url: string, wall: number): string {
+  const host = hostAndPort(url).replaceAll(/[^\w.]+/g, "-");
   const [day = "", time = ""] = new Date(wall).toISOString().split("T");
   return `raftglass-${host}-${day}-${time.slice(0, 8).replaceAll(":", "")}.ndjson`;
 }

@@ -18,7 +18,7 @@ import {
   toBase64Url,
 } from "../files/open/index.ts";
 import { type SourceStatus, hostAndPort } from "../sources/index.ts";
-import type { AppState } from "../store/index.ts";
+import { type AppState, watchedUrl } from "../store/index.ts";
 import { type RecentFrames, type RecordedLine, openingLines } from "./recorded-line.ts";
 
 export interface ExcerptOptions {
@@ -72,11 +72,12 @@ export async function excerptOf(
   const within = [...all.filter(({ kind }) => kind !== LINE.marker), ...markers]
     .filter(({ at }) => at > from && at <= to)
     .toSorted((a, b) => a.at - b.at);
-  const sourceTitle = name.type === "live" ? hostAndPort(name.url) : name.title;
+  const source = name.type === "live" ? (watchedUrl(state) ?? name.url) : name.title;
+  const sourceTitle = name.type === "live" ? hostAndPort(source) : source;
   const title = options.title || `${((to - from) / 1_000).toFixed(1)} s of ${sourceTitle}`;
   const start = session.unixTimeAt?.(from);
   const header: RecordingHeader = {
-    source: name.type === "live" ? name.url : name.title,
+    source,
     ...(start !== undefined && { start: Math.round(start) }),
     title,
     ...(options.loops === true && { loop: true }),

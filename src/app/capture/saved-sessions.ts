@@ -2,7 +2,7 @@
 import { headerLine } from "../../core/stream/recording/index.ts";
 import { deflateText, inflateText } from "../files/open/index.ts";
 import { readStored, writeStored } from "../browser/index.ts";
-import { type BrowserEnvironment, hostAndPort } from "../sources/index.ts";
+import { type BrowserEnvironment, hostAndPort, withoutToken } from "../sources/index.ts";
 import type { Session } from "../store/index.ts";
 import { type RecordedLine, liveKeyframe } from "./recorded-line.ts";
 import { markOpen, openSessions } from "./open-sessions.ts";
@@ -71,7 +71,7 @@ export class SavedSessions {
     this.#writer = new SessionWriter({
       storage: this.#storage,
       id,
-      source: session.name.url,
+      source: withoutToken(session.exporters?.watched() ?? session.name.url),
       keyframe: () => liveKeyframe(session),
       now: () => session.liveTime(),
       wall: () => this.#clock.wall(),

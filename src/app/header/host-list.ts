@@ -1,12 +1,14 @@
 /** The text of the host field, which never shows a secret token. */
 import { splitAddresses } from "../../core/base/index.ts";
 import { hostAndPort, parseExporters, withoutToken } from "../sources/index.ts";
-import type { AppState } from "../store/index.ts";
+import { type AppState, watchedUrl } from "../store/index.ts";
 
 /** The watched exporter, then the others that were named. Undefined unless the source is live. */
-export function listHosts({ session }: AppState): string | undefined {
-  if (session?.name.type !== "live") return undefined;
-  const urls = new Set([session.name.url, ...(session.exporters?.named() ?? []).map(withoutToken)]);
+export function listHosts(state: AppState): string | undefined {
+  const watched = watchedUrl(state);
+  if (watched === undefined) return undefined;
+  const named = state.session?.exporters?.named() ?? [];
+  const urls = new Set([watched, ...named.map(withoutToken)]);
   return [...urls]
     .map((url) => (url === `ws://${hostAndPort(url)}/` ? hostAndPort(url) : url))
     .join(", ");

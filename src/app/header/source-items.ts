@@ -32,10 +32,7 @@ export function sourceGroups(
   onSource: () => void,
 ): readonly MenuGroup[] {
   const { recent, session } = state;
-  const open =
-    session?.name.type === "live"
-      ? hostAndPort(session.name.firstUrl ?? session.name.url)
-      : undefined;
+  const open = session?.name.type === "live" ? hostAndPort(session.name.url) : undefined;
   const hostsIn = (list: string): string[] => splitAddresses(list).map(hostAndPort);
   const others = recent.filter((url) => hostsIn(url)[0] !== open).slice(0, RECENT);
   const recentItems = others.map((url) => ({

@@ -15,7 +15,7 @@ import { type ExcerptLink, createExcerptLink } from "../capture/excerpt.ts";
 import { captureOf } from "../capture/capture.ts";
 import { type ShareInput, applyLogLineChoice } from "./save-files.ts";
 import { replayParameters } from "../slow-motion/index.ts";
-import type { AppState } from "../store/index.ts";
+import { type AppState, watchedUrl } from "../store/index.ts";
 import { type LinkPage, linkPage } from "./link-page.ts";
 import { ShareIcon } from "./ShareIcon.tsx";
 
@@ -97,14 +97,14 @@ function useLinkPage(): LinkPage {
   return { href, needsToken, isDown };
 }
 
-function linkPageOf({ session }: AppState): LinkPage {
+function linkPageOf(state: AppState): LinkPage {
   const { href } = window.location;
   const isOfDaemon = readMetaTag("raftglass-daemon") !== undefined;
-  const observer = session?.journal.observer;
+  const observer = state.session?.journal.observer;
   return linkPage({
     href,
     served: isOfDaemon ? daemonExporters(readMetaTag("raftglass-exporter"), href) : undefined,
-    watched: session?.name.type === "live" ? session.name.url : undefined,
+    watched: watchedUrl(state),
     listed: observer?.cluster.origin?.exporters ?? [],
     isConnected: observer?.status?.type === "open",
   });

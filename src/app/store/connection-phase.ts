@@ -19,7 +19,7 @@ export type ConnectionFacts = Pick<
   AppState,
   "status" | "lastFrameAt" | "openedAt" | "lastMessageAt" | "usualPause" | "counts"
 > &
-  Partial<Pick<AppState, "cluster">> & {
+  Partial<Pick<AppState, "cluster" | "takeoverUrl">> & {
     readonly session: Pick<Session, "name" | "waited"> | undefined;
   };
 

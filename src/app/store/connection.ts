@@ -16,6 +16,7 @@ import {
   offlineText,
 } from "./connection.text.ts";
 import type { AppState } from "./app-store.ts";
+import { watchedUrl } from "./session.ts";
 
 type Words = Omit<Connection, "isStale">;
 
@@ -71,7 +72,7 @@ function wordsOf(facts: ConnectionFacts, now: Instant): Words {
   if (session.name.type === "simulation") return SIMULATED;
   if (session.name.type === "recording")
     return status?.type === "ended" ? RECORDING_OVER : RECORDING_PLAYS;
-  const { url } = session.name;
+  const url = watchedUrl(facts) ?? session.name.url;
   const host = hostAndPort(url);
   if (status === undefined) return connecting(host, undefined);
   switch (status.type) {

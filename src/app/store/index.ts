@@ -40,6 +40,7 @@ export {
   type TestFault,
   problemsTime,
   testFaultAt,
+  watchedUrl,
 } from "./session.ts";
 export { type FeedChoice, SELECTED_NODE } from "./slices/feed.ts";
 export type { PanelTab } from "./slices/panel.ts";

@@ -38,6 +38,12 @@ interface OpenSource {
   wayBack?: () => void;
 }
 
+/** A live source that is out of view, with the parts of the store that return with it. */
+interface BackgroundSource extends OpenSource {
+  readonly markers: readonly TimeMarker[];
+  takeoverUrl: string | undefined;
+}
+
 export class SessionController {
   readonly #store: AppStore;
   readonly #timer: BrowserEnvironment["timer"];
@@ -48,7 +54,7 @@ export class SessionController {
   readonly #loadRules: LoadRuleChecker;
   readonly #arrivalListeners = new Set<() => void>();
   #shown: OpenSource | undefined;
-  #background: (OpenSource & { readonly markers: readonly TimeMarker[] }) | undefined;
+  #background: BackgroundSource | undefined;
   #cancelPublish: Close | undefined;
   #hasArrival = false;
   #cancelFreshnessCheck: Close | undefined;
@@ -151,6 +157,12 @@ export class SessionController {
     return this.#background?.session.name === name;
   }
 
+  /** Notes that another exporter has taken over in the live source with this name. */
+  noteTakeover(name: SourceName, url: string): void {
+    if (this.#background?.session.name === name) this.#background.takeoverUrl = url;
+    else this.#store.getState().setTakeoverUrl(url);
+  }
+
   /** Replaces the source in view by the one in the background. */
   resume(): void {
     const source = this.#background;
@@ -158,6 +170,7 @@ export class SessionController {
     this.#background = undefined;
     this.closeSource();
     this.#store.getState().setMarkers(source.markers);
+    this.#store.getState().setTakeoverUrl(source.takeoverUrl);
     source.inbox.forceFullUpdate();
     this.#show(source);
   }
@@ -191,7 +204,8 @@ export class SessionController {
     if (source?.wayBack === undefined) source?.close();
     else {
       source.inbox.tap = undefined;
-      this.#background = { ...source, markers: this.#store.getState().markers };
+      const { markers, takeoverUrl } = this.#store.getState();
+      this.#background = { ...source, markers, takeoverUrl };
     }
     this.#shown = undefined;
     this.#cancelPublish?.();

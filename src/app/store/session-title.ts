@@ -5,9 +5,10 @@ import { hostAndPort } from "../sources/index.ts";
 import type { AppState } from "./app-store.ts";
 import type { Session } from "./session.ts";
 
-/** “pfsd-1:10100”, “Three crashes”. */
-export function sessionTitle({ name }: Session): string {
-  return displayText(name.type === "live" ? hostAndPort(name.url) : name.title, 80);
+/** The watched exporter's host, or another source's title: “pfsd-1:10100”, “Three crashes”. */
+export function sessionTitle({ name, exporters }: Session): string {
+  const title = name.type === "live" ? hostAndPort(exporters?.watched() ?? name.url) : name.title;
+  return displayText(title, 80);
 }
 
 export function sourceTitle({ session }: AppState): string {

@@ -16,13 +16,15 @@ import type { SessionLogs } from "./session-logs.ts";
 import type { PlaybackControls } from "./simulation-view.ts";
 import type { Playhead } from "./playhead.ts";
 
-/** What is open: an exporter, a recording, or a simulated cluster. */
+/**
+ * Names what is open: an exporter, a recording, or a simulated cluster. The object is made once
+ * when the source is opened and never changes, so it also serves as the source's id.
+ */
 export type SourceName =
   | {
       readonly type: "live";
-      /** Changes when another exporter takes over; `firstUrl` then holds the original. */
+      /** The exporter that was opened. Another may take over later: see `watchedUrl`. */
       readonly url: string;
-      readonly firstUrl?: string;
       readonly isPrinted?: never;
     }
   | {
@@ -87,6 +89,15 @@ export interface Session extends SourceExtras {
   waited?(from: Instant, now: Instant): Duration;
   retry(): void;
   readonly exporters?: ClusterExporters;
+}
+
+/** The URL of the exporter that is watched now, without its token. Only a live source has one. */
+export function watchedUrl(state: {
+  readonly session: Pick<Session, "name"> | undefined;
+  readonly takeoverUrl?: string | undefined;
+}): string | undefined {
+  const name = state.session?.name;
+  return name?.type === "live" ? (state.takeoverUrl ?? name.url) : undefined;
 }
 
 /** The file behind an open recording, which is read again for excerpts and sharing. */

@@ -3,7 +3,7 @@ import type { Instant } from "../../core/base/index.ts";
 import { isFromLogs } from "../../core/stream/analysis/index.ts";
 import { findMemberAt } from "../incidents/alarms/other-exporters.ts";
 import { formatColumnAge } from "../store/format.text.ts";
-import type { Connection, AppState } from "../store/index.ts";
+import { type Connection, type AppState, watchedUrl } from "../store/index.ts";
 import { type SummarySentence, summaryText as text } from "./summary.text.ts";
 
 /**
@@ -20,7 +20,7 @@ export function describeSilence(
     return undefined;
   if (connection.state === "behind") return { lead: connection.sentence, rest: connection.advice };
   if (connection.state === "unreachable") {
-    const member = findMemberAt(cluster, session.name.url);
+    const member = findMemberAt(cluster, watchedUrl(state) ?? session.name.url);
     return member === undefined
       ? undefined
       : { lead: text.gone(text.exporterOf(member)), rest: "" };

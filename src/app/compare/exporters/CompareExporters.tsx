@@ -9,16 +9,15 @@ import { ComparisonTable } from "./ComparisonTable.tsx";
 import { addExporter, setExporters, setOwnExporter, exporterChoice } from "./chosen-exporters.ts";
 import css from "./compare.css?inline";
 import { Button } from "../../ui/controls/index.ts";
+import { watchedUrl } from "../../store/index.ts";
 
 addStyles(css);
 const { link, form } = exportersText;
 
 export function CompareExporters() {
-  const url = useAppStore(({ session }) =>
-    session?.name.type === "live" ? session.name.url : undefined,
-  );
+  const url = useAppStore(watchedUrl);
   const firstUrl = useAppStore(({ session }) =>
-    session?.name.type === "live" ? session.name.firstUrl : undefined,
+    session?.name.type === "live" ? session.name.url : undefined,
   );
   const isPast = useAppStore((state) => state.time !== undefined);
   if (url === undefined) return null;

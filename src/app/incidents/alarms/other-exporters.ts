@@ -2,7 +2,7 @@
 import { nameOf } from "../../../core/stream/cluster/index.ts";
 import { originTraits } from "../../../core/stream/protocol/index.ts";
 import { hostAndPort, validExporters } from "../../sources/index.ts";
-import type { AppState } from "../../store/index.ts";
+import { type AppState, watchedUrl } from "../../store/index.ts";
 import { otherExportersText } from "./alarms.text.ts";
 
 const OFFERS_LIMIT = 3;
@@ -18,9 +18,10 @@ export function describeOtherExporters({ session }: AppState): readonly string[]
  * Returns the URLs of further exporters that the viewer could try. They come from the stream, which
  * is not trusted, so the page connects to one only after a click.
  */
-export function offerExporters({ session, cluster }: AppState): readonly string[] {
-  if (session?.name.type !== "live" || session.exporters === undefined) return [];
-  const { url } = session.name;
+export function offerExporters(state: AppState): readonly string[] {
+  const { session, cluster } = state;
+  const url = watchedUrl(state);
+  if (url === undefined || session?.exporters === undefined) return [];
   const named = new Set([url, ...session.exporters.others().keys()].map(hostAndPort));
   const urls = validExporters(cluster.origin?.exporters ?? guessExporters(cluster, url));
   return urls.filter((other) => !named.has(hostAndPort(other))).slice(0, OFFERS_LIMIT);

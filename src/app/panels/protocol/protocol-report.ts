@@ -1,13 +1,20 @@
 /** The protocol panel as JSON, for bug reports of people who write an exporter. */
 import type { AppState } from "../../store/index.ts";
 
+/** Names the source. After a takeover, `url` is the watched exporter and `firstUrl` the opened. */
+function sourceOf({ session, takeoverUrl }: AppState): object | undefined {
+  const name = session?.name;
+  if (name?.type !== "live" || takeoverUrl === undefined) return name;
+  return { ...name, url: takeoverUrl, firstUrl: name.url };
+}
+
 export function protocolReport(state: AppState, copiedAt: number): string {
   const { counts, session, cluster } = state;
   const { frames, bytes, messages, connections, rate, contradictions, refused } = counts;
   const report = {
     raftglass: "protocol",
     copiedAt: new Date(copiedAt).toISOString(),
-    source: session?.name,
+    source: sourceOf(state),
     origin: cluster.origin,
     connections,
     frames,

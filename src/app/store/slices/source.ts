@@ -23,6 +23,8 @@ export interface LoadingState {
 
 export interface SourceState {
   readonly session: Session | undefined;
+  /** The exporter that has taken over from the one that was opened. Read it with `watchedUrl`. */
+  readonly takeoverUrl: string | undefined;
   /** Opens the same exporter or files again, for the browser's Back button. */
   readonly reopen: (() => unknown) | undefined;
   readonly simulation: SimulationPlayback | undefined;
@@ -38,6 +40,7 @@ export interface SourceActions {
   showSession: (session: Session) => void;
   /** Resets, in one update, the part of every slice that belongs to the open source. */
   clearSession: () => void;
+  setTakeoverUrl: (url: string | undefined) => void;
   setReopen: (reopen: () => unknown) => void;
   publishSimulation: (simulation: SimulationPlayback) => void;
   showBrokenRules: (brokenRules: readonly Violation[]) => void;
@@ -50,6 +53,7 @@ export interface SourceActions {
 
 const SOURCE_RESET: Omit<SourceState, "loading"> = {
   session: undefined,
+  takeoverUrl: undefined,
   reopen: undefined,
   simulation: undefined,
   hasShownFirstFinding: false,
@@ -74,6 +78,7 @@ export const createSourceSlice: Slice<SourceState & SourceActions> = (set, get) 
       ...SCREEN_RESET,
       ...NOTICES_RESET,
     }),
+  setTakeoverUrl: (takeoverUrl) => set({ takeoverUrl }),
   setReopen: (reopen) => set({ reopen }),
   publishSimulation: (simulation) => set({ simulation }),
   showBrokenRules: (brokenRules) =>
