@@ -3,7 +3,7 @@ import { readAddress, readMetaTag } from "../browser/index.ts";
 import { hostAndPort } from "../sources/index.ts";
 import type { AppState } from "../store/index.ts";
 import { isDemo, sourceTitle } from "../store/session-title.ts";
-import { Button } from "../ui/controls/index.ts";
+import { OverflowButton } from "../ui/OverflowButton.tsx";
 import { lazyPart } from "../ui/lazy-part.tsx";
 import { useActions, useAppStore } from "../ui/page/index.ts";
 import { demoText as text } from "./demo.text.ts";
@@ -71,8 +71,10 @@ export function LocalExporterOffer() {
   if (port === undefined || isShown) return null;
   const watch = (): void => void actions.connect(`ws://${address}/`);
   return (
-    <Button className="button primary" title={text.taken(address)} onClick={watch}>
-      {text.watch(port)}
-    </Button>
+    <OverflowButton
+      className="button primary"
+      title={text.taken(address)}
+      action={{ id: "local-exporter", label: text.watch(port), onChoose: watch }}
+    />
   );
 }

@@ -14,6 +14,7 @@ import { AlarmSettingsDialog } from "../incidents/alarms/AlarmSettingsDialog.tsx
 import { LocalExporterOffer } from "../demo/DemoButtons.tsx";
 import { forgetOperatorView } from "../browser/index.ts";
 import { takeFocus } from "../ui/take-focus.ts";
+import { type OverflowAction, OverflowButton } from "../ui/OverflowButton.tsx";
 
 export function Header(props: {
   line: StatusLine;
@@ -30,6 +31,16 @@ export function Header(props: {
   const showsDemo = useAppStore(isDemo);
   const [dialog, setDialog] = useState<"alarms" | undefined>(undefined);
   const close = (): void => setDialog(undefined);
+  const learn: OverflowAction = {
+    id: "learn",
+    label: headerText.learn,
+    onChoose: () => actions.setListingLessons(true),
+  };
+  const share: OverflowAction = {
+    id: "share",
+    label: headerText.share,
+    onChoose: () => actions.setSharing(!isSharing),
+  };
   return (
     <header className={`header line${stageOnly ? " header-bare" : ""}`}>
       <h1 className={stageOnly ? "hidden" : "brand line"}>
@@ -55,16 +66,12 @@ export function Header(props: {
       ) : (
         <div className="header-end line">
           {showsDemo && <LocalExporterOffer />}
-          <Button className="button header-learn" onClick={() => actions.setListingLessons(true)}>
-            {headerText.learn}
-          </Button>
-          <Button
+          <OverflowButton className="button header-learn" action={learn} />
+          <OverflowButton
             className="button header-share"
             aria-expanded={isSharing}
-            onClick={() => actions.setSharing(!isSharing)}
-          >
-            {headerText.share}
-          </Button>
+            action={share}
+          />
           <MoreMenu
             stage={props.stage}
             onHelp={props.onHelp}
@@ -104,8 +111,10 @@ function OwnRaftButton() {
     actions.setOperatorView(false);
   };
   return (
-    <Button className="button to-playground" ref={takeFocus} onClick={leave}>
-      Back to the test
-    </Button>
+    <OverflowButton
+      className="button to-playground"
+      ref={takeFocus}
+      action={{ id: "back", label: "Back to the test", onChoose: leave }}
+    />
   );
 }

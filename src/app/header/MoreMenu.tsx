@@ -1,5 +1,4 @@
 /** The menu ⋯: settings of the page, and whatever the header has no room for. */
-import { useRef } from "react";
 import { shortcutOf } from "../keys/key-table.ts";
 import { PAGE_KEYS } from "../keys/keys.ts";
 import type { Actions, StageControls, Theme, AppState, AppStore } from "../store/index.ts";
@@ -11,6 +10,7 @@ import type { MenuGroup } from "../ui/MenuList.tsx";
 import { usePage } from "../ui/page/index.ts";
 import { Icon } from "../ui/controls/index.ts";
 import { pictureText } from "../graph/picture.text.ts";
+import { hiddenActions } from "../ui/OverflowButton.tsx";
 
 const text = headerText.more;
 const THEMES: readonly Theme[] = ["system", "light", "dark"];
@@ -23,19 +23,14 @@ interface MoreMenuProps {
 
 export function MoreMenu(props: MoreMenuProps) {
   const { store, actions } = usePage();
-  const place = useRef<HTMLSpanElement>(null);
-  const groups = (): readonly MenuGroup[] => {
-    const state = store.getState();
-    const hidden = hiddenButtons(place.current?.closest("header"));
-    return [
-      ...groupOf(hidden),
-      ...afreshGroups(store),
-      ...zoomGroups(props.stage),
-      ...pageGroups(state, actions, props),
-    ];
-  };
+  const groups = (): readonly MenuGroup[] => [
+    ...overflowGroups(store),
+    ...afreshGroups(store),
+    ...zoomGroups(props.stage),
+    ...pageGroups(store.getState(), actions, props),
+  ];
   return (
-    <span ref={place}>
+    <span>
       <MenuButton name={text.name} title={text.name} className="icon-button" groups={groups}>
         <Icon name="more" />
       </MenuButton>
@@ -43,24 +38,15 @@ export function MoreMenu(props: MoreMenuProps) {
   );
 }
 
-/** The buttons that the style sheet hides, because the page is narrow. */
-function hiddenButtons(header: HTMLElement | null | undefined): readonly HTMLButtonElement[] {
-  const buttons = header?.querySelectorAll<HTMLButtonElement>(":scope button.button") ?? [];
-  // These give way to the demo's actions.
-  const hasActions = document.querySelector(".demo-actions")?.checkVisibility() === true;
-  const displaced = hasActions
-    ? document.querySelectorAll<HTMLButtonElement>(".time-fold, .to-incidents")
-    : [];
-  return [...buttons, ...displaced].filter((button) => !button.checkVisibility());
-}
-
-function groupOf(buttons: readonly HTMLButtonElement[]): readonly MenuGroup[] {
-  if (buttons.length === 0) return [];
-  const items = buttons.map((button) => {
-    const label = button.textContent;
-    return { id: label, label, onChoose: () => button.click() };
-  });
-  return [{ items }];
+/** The actions whose own buttons have no room on a narrow page. */
+function overflowGroups(store: AppStore): readonly MenuGroup[] {
+  // The buttons for the incidents and the timeline make room for the demo's buttons. If they are
+  // hidden for another reason, such as slow motion, their actions don't apply.
+  const showsDemoButtons = document.querySelector(".demo-actions")?.checkVisibility() === true;
+  const items = hiddenActions(store).filter(
+    ({ id }) => showsDemoButtons || (id !== "incidents" && id !== "timeline"),
+  );
+  return items.length === 0 ? [] : [{ items }];
 }
 
 function afreshGroups(store: AppStore): readonly MenuGroup[] {

@@ -34,6 +34,7 @@ import type { AppState, Connection } from "../store/index.ts";
 import { type ShownSentence, holdSentence } from "./hold-sentence.ts";
 import { hasLastingProblem, summarize } from "./summarize.ts";
 import { summaryText } from "./summary.text.ts";
+import { OverflowButton } from "../ui/OverflowButton.tsx";
 
 /**
  * Computes a value from the store each second and when the cluster changes. Reading the history for
@@ -177,21 +178,26 @@ function IncidentsButton() {
     actions.setTab("incidents");
     actions.setPanelOpen(true);
   };
+  const show = (): void => {
+    unfold(open);
+    // Scroll to the panel, because on a phone it opens below the time controls.
+    document.querySelector(".panel")?.scrollIntoView({ block: "nearest" });
+  };
+  const name = pageText.panels.titles.incidents;
   return (
-    <Button
+    <OverflowButton
       className="button to-incidents"
+      action={{ id: "incidents", label: `${name} ${formatNumber(count)}`, onChoose: show }}
       onClick={({ currentTarget }) => {
         // Safari does not focus a clicked button.
         currentTarget.focus();
-        unfold(open);
-        // Scroll to the panel, because on a phone it opens below the time controls.
-        document.querySelector(".panel")?.scrollIntoView({ block: "nearest" });
+        show();
       }}
     >
       <Icon name="panel" />
-      <span className="to-incidents-name">{pageText.panels.titles.incidents}</span>{" "}
+      <span className="to-incidents-name">{name}</span>{" "}
       <span className="incident-count">{formatNumber(count)}</span>
-    </Button>
+    </OverflowButton>
   );
 }
 

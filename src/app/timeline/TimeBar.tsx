@@ -4,7 +4,7 @@
  */
 import { useCallback, useRef, useState } from "react";
 import { DemoActions } from "../demo/DemoButtons.tsx";
-import { Button, Icon } from "../ui/controls/index.ts";
+import { Icon } from "../ui/controls/index.ts";
 import { useActions, useAppStore } from "../ui/page/index.ts";
 import { timelineText, timeText } from "./time.text.ts";
 import type { TimelineStage } from "./canvas/index.ts";
@@ -13,6 +13,7 @@ import { SessionTimeline } from "./SessionTimeline.tsx";
 import { useTimeKeys } from "./transport/time-keys.ts";
 import { SourceTransport } from "./transport/SourceTransport.tsx";
 import { useTimeControls } from "./transport/time-controls.ts";
+import { OverflowButton } from "../ui/OverflowButton.tsx";
 
 export function TimeBar() {
   const bar = useRef<HTMLElement>(null);
@@ -36,15 +37,19 @@ export function TimeBar() {
     <section ref={bar} className={isFolded ? "time is-folded" : "time"} aria-label={timeText.label}>
       <SourceTransport controls={controls} timeline={timeline} isFolded={isFolded} />
       <SessionTimeline enqueue={enqueue} onStage={setTimeline} isFolded={isFolded} />
-      <Button
+      <OverflowButton
         className="button quiet time-fold"
         title={timelineText.foldHint}
         aria-expanded={!isFolded}
-        onClick={() => setTimelineFolded(!isFolded)}
+        action={{
+          id: "timeline",
+          label: timelineText.label,
+          onChoose: () => setTimelineFolded(!isFolded),
+        }}
       >
         {timelineText.label}
         <Icon name="down" />
-      </Button>
+      </OverflowButton>
       <DemoActions />
     </section>
   );

@@ -4,7 +4,7 @@ import { LESSON_KEYS } from "../../../../app/keys/lazy-keys.ts";
 import type { Point } from "../../../../core/base/index.ts";
 import { forgetOperatorView } from "../../../../app/browser/index.ts";
 import { listenToNodeMenu } from "../../../../app/graph/node-menu-gestures.ts";
-import { Button } from "../../../../app/ui/controls/index.ts";
+import { OverflowButton } from "../../../../app/ui/OverflowButton.tsx";
 import { takeFocus } from "../../../../app/ui/take-focus.ts";
 import { MenuList } from "../../../../app/ui/MenuList.tsx";
 import { usePage, useAppStore, useStepKeys } from "../../../../app/ui/page/index.ts";
@@ -37,9 +37,11 @@ export function OperatorTools() {
       <ModifiedMark />
       <LostCaptions />
       {isLecture && <LectureRun />}
-      <Button className="button to-playground" ref={takeFocus} onClick={() => leave(actions)}>
-        {text.back}
-      </Button>
+      <OverflowButton
+        className="button to-playground"
+        ref={takeFocus}
+        action={{ id: "back", label: text.back, onChoose: () => leave(actions) }}
+      />
     </>
   );
 }
