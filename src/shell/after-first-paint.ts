@@ -56,7 +56,9 @@ function followOperatorView({ store, actions }: RunningApp): void {
       actions.setOperatorView(true);
   };
   follow();
-  store.subscribe(({ session }, before) => session?.name !== before.session?.name && follow());
+  store.subscribe(({ session }, before) => {
+    if (session?.name !== before.session?.name) follow();
+  });
 }
 
 /** Caches the page for use without a network, and opens files that the installed app is given. */

@@ -102,11 +102,11 @@ export function createApp(deps: AppDeps): RunningApp {
 
 function openFirstSource(app: AppContext, actions: Actions): void {
   const { recording, run, lesson, exercise } = app;
-  if (recording !== undefined) return void actions.openAddress(recording);
-  if (run !== undefined) return void actions.openRun(run);
-  if (lesson !== undefined) return actions.setLesson(lesson);
-  if (exercise !== undefined) return void actions.openExercise(exercise.id, exercise.run);
-  followVisit(app);
+  if (recording !== undefined) void actions.openAddress(recording);
+  else if (run !== undefined) void actions.openRun(run);
+  else if (lesson !== undefined) actions.setLesson(lesson);
+  else if (exercise !== undefined) void actions.openExercise(exercise.id, exercise.run);
+  else followVisit(app);
 }
 
 /** Watches the exporter that the address or the page's server has named, or asks first. */
@@ -129,12 +129,12 @@ function openLive(list: string, app: AppContext): void {
   const url = withoutToken(first);
   const name = { type: "live" as const, url };
   let exporters = list;
-  const keep = (): void => app.store.getState().setReopen(reopen);
+  const setReopen = (): void => app.store.getState().setReopen(reopen);
   const reopen = (): void => {
     if (!controller.isInBackground(name)) return openLive(exporters, app);
     rememberExporters(exporters, app);
     controller.resume();
-    keep();
+    setReopen();
   };
   if (urls.length === 1 && hasPast(first)) {
     const open = (): void => controller.open({ type: "live", url }, source);
@@ -144,7 +144,8 @@ function openLive(list: string, app: AppContext): void {
       open,
     );
     open();
-    return keep();
+    setReopen();
+    return;
   }
   const options = {
     urls,
@@ -159,7 +160,7 @@ function openLive(list: string, app: AppContext): void {
   controller.open(name, { open: (sink) => new ClusterConnection(options, environment, sink) });
   // A frame has no way back.
   if (!visit.isFramed) controller.keepWhenLeft(reopen);
-  keep();
+  setReopen();
 }
 
 /** Only a tab that has started afresh needs this code. If it can't be loaded, the past returns. */

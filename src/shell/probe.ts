@@ -44,7 +44,8 @@ export function publishProbe({ store, stage }: RunningApp): void {
       return store.getState().session?.isPaused?.() ?? false;
     },
     get names() {
-      return (stage()?.scene?.labels ?? []).map(({ name, box }) => ({ name, ...box }));
+      stage()?.drawIfMoving();
+      return (stage()?.lastScene?.labels ?? []).map(({ name, box }) => ({ name, ...box }));
     },
     placeOf: (uuid) => stage()?.positionOf(uuid),
     idle: () =>

@@ -330,7 +330,8 @@ function realLines(host: string) {
   let at = (JSON.parse(header) as { start: number }).start;
   return lines.map((line) => {
     const [interval, kind, text] = JSON.parse(line) as [number, string, string];
-    return { host, at: (at += interval), kind, text };
+    at += interval;
+    return { host, at, kind, text };
   });
 }
 

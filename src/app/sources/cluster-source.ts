@@ -232,7 +232,8 @@ export class ClusterConnection implements OpenSource, ClusterExporters {
   }
 
   #inOrder(at: Instant): Instant {
-    return (this.#lastAt = instant(Math.max(this.#lastAt, this.#moved(at))));
+    this.#lastAt = instant(Math.max(this.#lastAt, this.#moved(at)));
+    return this.#lastAt;
   }
 
   #moved(at: Instant): Instant {

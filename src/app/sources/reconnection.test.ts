@@ -25,11 +25,21 @@ const ACTS: Record<string, Act> = {
   "wait a moment": (environment) => environment.pass(300),
   wait: (environment) => environment.pass(16_000),
   // Time passes, and no timer fires until later.
-  sleep: (environment) => (environment.time += 3_600_000),
-  "answer http": (environment) => (environment.answersHttp = !environment.answersHttp),
-  deny: (environment) => (environment.permission = "denied"),
-  ask: (environment) => (environment.permission = "prompt"),
-  throw: (environment) => (environment.throws = !environment.throws),
+  sleep: (environment) => {
+    environment.time += 3_600_000;
+  },
+  "answer http": (environment) => {
+    environment.answersHttp = !environment.answersHttp;
+  },
+  deny: (environment) => {
+    environment.permission = "denied";
+  },
+  ask: (environment) => {
+    environment.permission = "prompt";
+  },
+  throw: (environment) => {
+    environment.throws = !environment.throws;
+  },
 };
 
 const PAGES = [

@@ -23,7 +23,10 @@ export function sourceWithPast(
       const moved = (at: Instant): Instant => instant(at + before);
       /** The latest instant passed to the sink. Later calls must not go back in time. */
       let last = 0;
-      const inOrder = (at: number): Instant => instant((last = Math.max(last, at)));
+      const inOrder = (at: number): Instant => {
+        last = Math.max(last, at);
+        return instant(last);
+      };
       const opened = live.open({
         onFrame({ at, wire }) {
           const found = readPast(wire);
@@ -42,7 +45,8 @@ export function sourceWithPast(
           before = Math.max(before, start + found.now - at);
           if (found.revises === "since") {
             if (start < 0) return reopen();
-            sink.onCut(instant((last = start)));
+            last = start;
+            sink.onCut(instant(start));
           }
           for (const frame of found.frames)
             sink.onFrame({ at: inOrder(start + frame.at), wire: frame.wire });

@@ -89,8 +89,6 @@ export interface StageControls {
     | undefined;
   /** The scene painted last. Its arrays are reused for the next frame. */
   readonly lastScene: Scene | undefined;
-  /** The same, but reading it draws a frame first if anything moves. Not for use in rendering. */
-  readonly scene: Scene | undefined;
   subscribe(listener: () => void): () => void;
 }
 

@@ -24,7 +24,10 @@ export class Attachments {
   /** The attachments of a part that the owner may outlive, such as the event log of the past. */
   forPart(part: object): Attachments {
     let attachments = this.#byPart.get(part);
-    if (attachments === undefined) this.#byPart.set(part, (attachments = new Attachments()));
+    if (attachments === undefined) {
+      attachments = new Attachments();
+      this.#byPart.set(part, attachments);
+    }
     return attachments;
   }
 }

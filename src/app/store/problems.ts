@@ -28,7 +28,7 @@ function createObserved(session: Session, findings: StreamFindings): ProblemList
   let lasting = NONE;
   const read = (): readonly ReportedProblem[] => {
     if (version === findings.version) return list;
-    ({ version } = findings);
+    version = findings.version;
     const setup = sessionSetup(session);
     const all = findings.beyondRoles.map((finding): ReportedProblem => {
       const cutOff = finding.ended?.latest === Infinity && ({ cutOff: true } as const);
@@ -41,13 +41,17 @@ function createObserved(session: Session, findings: StreamFindings): ProblemList
       worded.set(finding, problem);
       return problem;
     });
-    return (list = all.toSorted((a, b) => a.from - b.from));
+    list = all.toSorted((a, b) => a.from - b.from);
+    return list;
   };
   return {
     get list() {
       return read();
     },
-    lastingAt: (at) => (lasting = lastingAmong(read(), at, lasting)),
+    lastingAt(at) {
+      lasting = lastingAmong(read(), at, lasting);
+      return lasting;
+    },
   };
 }
 

@@ -93,7 +93,9 @@ export class SessionController {
     const inbox = new Inbox({
       eventLog,
       store: this.#store,
-      onArrival: () => this.isInBackground(name) || this.#handleArrival(),
+      onArrival: () => {
+        if (!this.isInBackground(name)) this.#handleArrival();
+      },
       isLive: name.type === "live",
       clock: name.type === "live" && !hasPast(name.url) ? sourceClock : undefined,
       ...(rules && { listener: rules }),

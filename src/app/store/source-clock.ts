@@ -48,7 +48,8 @@ export class SourceClock {
     this.#lateArrival = -Infinity;
     this.#isDated = false;
     this.#isReal = false;
-    this.#offset = this.#steady = undefined;
+    this.#offset = undefined;
+    this.#steady = undefined;
   }
 
   date(frame: Frame, messages: readonly DecodeResult[]): Frame {

@@ -102,7 +102,9 @@ export class FilesReader {
       if (opened.type === "refused") throw new InputError(opened.name, opened.sentence);
       if (opened.type === "recording") return await this.#begin(opened, files.length === 1);
       this.#logs = await readLogFiles(opened, files, {
-        onUsed: ({ buffer }) => (spare[0] = buffer),
+        onUsed: ({ buffer }) => {
+          spare[0] = buffer;
+        },
         ahead,
       });
       return this.#logs.read;
@@ -124,7 +126,9 @@ export class FilesReader {
       loops: false,
       isPrinted: false,
       first: undefined,
-      addResumePoint: (point) => void (isOnlyFile && points.push(point)),
+      addResumePoint: (point) => {
+        if (isOnlyFile) points.push(point);
+      },
     };
     const entries = new EntryReader(recording, index);
     const result = await entries.begin();
@@ -162,7 +166,9 @@ export const openHere: OpenReadingPort = (onEvent, onFailure) => {
   return {
     send: (request) =>
       void reader.answer(request).catch((error: unknown) => onFailure(String(error))),
-    close: () => (isClosed = true),
+    close() {
+      isClosed = true;
+    },
   };
 };
 

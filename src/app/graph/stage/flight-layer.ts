@@ -169,7 +169,8 @@ export class NameCovers {
   show(labels: readonly Pick<SceneLabel, "box">[], painter: ScenePainter): void {
     for (const cover of this.#covers.splice(labels.length)) cover.remove();
     for (const [index, { box }] of labels.entries()) {
-      const cover = (this.#covers[index] ??= document.createElement("canvas"));
+      const cover = this.#covers[index] ?? document.createElement("canvas");
+      this.#covers[index] = cover;
       painter.copy(box, cover);
       if (!cover.isConnected) this.#layer.append(cover);
     }

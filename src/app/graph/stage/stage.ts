@@ -7,7 +7,14 @@
 import { type Instant, type NodePosition, clamp } from "../../../core/base/index.ts";
 import { type Layout, createLayout } from "../../../core/picture/layout/index.ts";
 import type { Scene } from "../../../core/picture/scene/index.ts";
-import type { Actions, MountedStage, Session, SourceName, AppStore } from "../../store/index.ts";
+import type {
+  Actions,
+  AppState,
+  MountedStage,
+  Session,
+  SourceName,
+  AppStore,
+} from "../../store/index.ts";
 import { GraphCanvas } from "./graph-canvas.ts";
 import { type StageIntents, createIntents, listenToHost } from "./intents.ts";
 import {
@@ -39,6 +46,11 @@ export interface Stage extends MountedStage {
   readonly layout: Layout | undefined;
   /** True when nothing is moving and no frame is pending. */
   readonly isIdle: boolean;
+  /**
+   * Draws a frame at once unless the stage is idle, so that `lastScene` is up to date. That may
+   * update the store, so don't call it while React renders.
+   */
+  drawIfMoving(): void;
   /** Moves the canvas and its overlays to another host element. */
   moveTo(host: HTMLElement): void;
 }
@@ -119,10 +131,8 @@ class CanvasStage implements Stage {
     return this.#ticker.isAsleep && now >= this.#canvas.landsAt;
   }
 
-  get scene(): Scene | undefined {
-    // The browser may have moved packets since the last frame, so compose a fresh scene.
+  drawIfMoving(): void {
     if (!this.isIdle) this.#frame(performance.now());
-    return this.lastScene;
   }
 
   fit(): void {
@@ -206,27 +216,18 @@ class CanvasStage implements Stage {
 
   /** Draws one frame. Returns true if another must follow immediately. */
   #frame(now: number): boolean {
+    // 1. Bring the messages that arrived since the last frame into the store, and read the store.
     this.#deps.publishArrivals();
     const state = this.#deps.store.getState();
     const { session } = state;
-    const { size, reducedMotion, systemTheme } = this.#environment;
+    const { size } = this.#environment;
     if (session === undefined || size.width === 0 || size.height === 0) return false;
     if (isLive(session) && this.#skipsFrame(session.eventLog.next)) return true;
-    const elapsed = clamp(
-      now - this.#lastFrameAt,
-      0,
-      this.#wasSettling ? Infinity : LONGEST_STEP_MS,
-    );
-    this.#lastFrameAt = now;
-    const theme = state.theme === "system" ? systemTheme : state.theme;
-    const surroundings = {
-      size,
-      theme,
-      reducedMotion,
-      hovered: this.hovered,
-      animatesSweeps: isLive(session),
-    };
-    const frame = this.#stagedFor(session).compose(state, surroundings, elapsed);
+
+    // 2. Move the nodes, and describe what is to be drawn.
+    const frame = this.#compose(state, session, now);
+
+    // 3. Paint it, and update what React shows on top of the canvas.
     const at = session.playheadTime();
     const instantInView = { at, isLive: isLive(session), timers: session.timers };
     const isRough = this.#canvas.draw(frame, instantInView, this.#environment);
@@ -234,16 +235,38 @@ class CanvasStage implements Stage {
     this.#placeTip(frame);
     this.#drawnAt = at;
     this.#wasSettling = frame.isSettling;
-    const isPaused = this.#isPaused;
+
+    // 4. Go on while something moves; otherwise sleep.
     const needsFrames = this.#canvas.isFlying ? frame.hasEffects : frame.isMoving;
-    const isMoving = needsFrames && !isPaused;
+    const isMoving = needsFrames && !this.#isPaused;
     if (isMoving || frame.isSettling || isRough) return true;
+    this.#sleep(state, frame, at);
+    return false;
+  }
+
+  #compose(state: AppState, session: Session, now: number): StagedFrame {
+    const longestMs = this.#wasSettling ? Infinity : LONGEST_STEP_MS;
+    const elapsedMs = clamp(now - this.#lastFrameAt, 0, longestMs);
+    this.#lastFrameAt = now;
+    const { size, reducedMotion, systemTheme } = this.#environment;
+    const surroundings = {
+      size,
+      theme: state.theme === "system" ? systemTheme : state.theme,
+      reducedMotion,
+      hovered: this.hovered,
+      animatesSweeps: isLive(session),
+    };
+    return this.#stagedFor(session).compose(state, surroundings, elapsedMs);
+  }
+
+  /** Schedules a frame for when the picture changes by itself, as when an arrow fades. */
+  #sleep(state: AppState, frame: StagedFrame, at: Instant): void {
     this.#canvas.rest();
+    if (this.#isPaused) return;
     const nextAt = Math.min(frame.nextChangeAt, nextSplitAt(state), this.#canvas.timersAt);
     // Playback does not announce its next message, so poll for it.
-    const patience = session.playhead === undefined ? Infinity : PLAYED_MS;
-    if (!isPaused) this.#ticker.requestIn(Math.min(nextAt - at, patience));
-    return false;
+    const longestMs = state.session?.playhead === undefined ? Infinity : PLAYED_MS;
+    this.#ticker.requestIn(Math.min(nextAt - at, longestMs));
   }
 
   get #isPaused(): boolean {

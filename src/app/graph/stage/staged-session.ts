@@ -59,10 +59,12 @@ let pictureOf: typeof picturedProblems | undefined;
 let lastingIn: typeof lastingProblems | undefined;
 
 async function loadProblems(): Promise<void> {
-  [{ picturedProblems: pictureOf }, { lastingProblems: lastingIn }] = await Promise.all([
+  const [pictured, problems] = await Promise.all([
     import("../../../core/picture/problems/pictured-problems.ts"),
     import("../../store/problems.ts"),
   ]);
+  pictureOf = pictured.picturedProblems;
+  lastingIn = problems.lastingProblems;
 }
 
 function hasProblems({ problems, findings }: Session): boolean {
@@ -109,7 +111,7 @@ export function stageSession(
         hasTimers: (session.timers?.byMember.size ?? 0) > 0,
       };
       const composed = compose(picture);
-      ({ scene } = composed);
+      scene = composed.scene;
       return { ...composed, picture, isSettling: isSpreading || isGliding };
     },
     hasOtherProblems: (state) =>

@@ -18,8 +18,9 @@ export class SweepLayer {
   /** `scale`: CSS pixels for each unit of the picture. */
   show({ scene, animatedSweeps }: ComposedScene, at: Instant, scale: number): void {
     for (const [key, ring] of this.#rings) {
-      if (!animatedSweeps.some((sweep) => sweep.key === key) && this.#rings.delete(key))
-        ring.remove();
+      if (animatedSweeps.some((sweep) => sweep.key === key)) continue;
+      this.#rings.delete(key);
+      ring.remove();
     }
     this.endsAt = Math.max(0, ...animatedSweeps.map(({ age }) => at + (1 - age) * SWEEP_MS));
     for (const { key, x, y, age } of animatedSweeps) {

@@ -5,11 +5,12 @@ import { type Ticker, createTicker } from "./ticker.ts";
 class FakeWindow {
   readonly frames = new Map<number, (now: number) => void>();
   readonly timers = new Map<number, { readonly fire: () => void; readonly ms: number }>();
-  #next = 1;
+  #lastHandle = 0;
 
   requestAnimationFrame(frame: (now: number) => void): number {
-    this.frames.set(this.#next, frame);
-    return this.#next++;
+    this.#lastHandle += 1;
+    this.frames.set(this.#lastHandle, frame);
+    return this.#lastHandle;
   }
 
   cancelAnimationFrame(handle: number): void {
@@ -17,8 +18,9 @@ class FakeWindow {
   }
 
   setTimeout(fire: () => void, ms: number): number {
-    this.timers.set(this.#next, { fire, ms });
-    return this.#next++;
+    this.#lastHandle += 1;
+    this.timers.set(this.#lastHandle, { fire, ms });
+    return this.#lastHandle;
   }
 
   clearTimeout(handle: number): void {

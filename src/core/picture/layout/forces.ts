@@ -50,8 +50,44 @@ export function settle(
 ): readonly Point[] {
   const data = bodies.map((body) => datumOf(body));
   simulation.alpha(1).alphaTarget(0).velocityDecay(VELOCITY_DECAY.settling);
-  run(data, charge, springs, TICKS);
+  setForces(data, charge, springs);
+  run(data, TICKS);
   return data.map(({ x, y }) => ({ x, y }));
+}
+
+/** Gives the simulation its nodes and its forces. */
+function setForces(data: Datum[], charge: number, springs: readonly Spring[]): void {
+  // d3 replaces the indexes in a link by nodes, so it gets copies.
+  const links = forceLink<Datum, Spring>(springs.map((spring) => ({ ...spring })));
+  simulation
+    // Drop the last layout's links and collisions, which `nodes` would set up for the new nodes.
+    .force("link", null)
+    .force("collide", null)
+    .nodes(data)
+    // Each node is pulled towards its anchor.
+    .force("x", forceX<Datum>(({ anchor }) => anchor.x).strength(STRENGTH.anchor))
+    .force("y", forceY<Datum>(({ anchor }) => anchor.y).strength(STRENGTH.anchor))
+    // Nodes repel each other. With `theta(0)` d3 computes this exactly, for every pair.
+    .force("charge", charge === 0 ? () => {} : forceManyBody().strength(charge).theta(0))
+    // Linked nodes keep their distance, so a dragged node pulls its neighbours along.
+    .force("link", links.distance(({ length }) => length).strength(STRENGTH.link))
+    // Nodes don't overlap.
+    .force("collide", forceCollide<Datum>(({ radius }) => COLLISION * radius).iterations(2));
+}
+
+/** Ticks until the nodes are at rest, at most `ticks` times. Returns whether they came to rest. */
+function run(data: readonly Datum[], ticks: number): boolean {
+  for (let tick = 0; tick < ticks; tick++) {
+    simulation.tick();
+    if (data.every(({ vx = 0, vy = 0 }) => Math.abs(vx) + Math.abs(vy) < AT_REST)) return true;
+  }
+  return false;
+}
+
+/** Makes a d3 node of a body. The second argument gives it another position and velocity. */
+function datumOf(body: Body, { x, y, vx = 0, vy = 0 }: Point & SimulationNodeDatum = body): Datum {
+  const { anchor, radius, isFixed } = body;
+  return { x, y, vx, vy, anchor, radius, fx: isFixed ? x : null, fy: isFixed ? y : null };
 }
 
 export interface NamedBody extends Body {
@@ -96,33 +132,10 @@ export class Drag {
     const data = [...this.#data.values()];
     simulation.alpha(this.#alpha).alphaTarget(this.isHeld ? 1 : 0);
     simulation.velocityDecay(VELOCITY_DECAY.dragging);
-    const isAtRest = run(data, charge, springs, this.#ticks);
+    setForces(data, charge, springs);
+    const isAtRest = run(data, this.#ticks);
     this.#alpha = simulation.alpha();
     this.isMoving = !isAtRest && this.#alpha > simulation.alphaMin();
     return data.map(({ x, y }) => ({ x, y }));
   }
-}
-
-function datumOf(body: Body, { x, y, vx = 0, vy = 0 }: Point & SimulationNodeDatum = body): Datum {
-  const { anchor, radius, isFixed } = body;
-  return { x, y, vx, vy, anchor, radius, fx: isFixed ? x : null, fy: isFixed ? y : null };
-}
-
-/** Returns true if the bodies came to rest within that many ticks. */
-function run(data: Datum[], charge: number, springs: readonly Spring[], ticks: number): boolean {
-  const links = forceLink<Datum, Spring>(springs.map((spring) => ({ ...spring })));
-  simulation
-    .force("link", null)
-    .force("collide", null)
-    .nodes(data)
-    .force("x", forceX<Datum>(({ anchor }) => anchor.x).strength(STRENGTH.anchor))
-    .force("y", forceY<Datum>(({ anchor }) => anchor.y).strength(STRENGTH.anchor))
-    .force("charge", charge === 0 ? () => {} : forceManyBody().strength(charge).theta(0))
-    .force("link", links.distance(({ length }) => length).strength(STRENGTH.link))
-    .force("collide", forceCollide<Datum>(({ radius }) => COLLISION * radius).iterations(2));
-  for (let tick = 0; tick < ticks; tick++) {
-    simulation.tick();
-    if (data.every(({ vx = 0, vy = 0 }) => Math.abs(vx) + Math.abs(vy) < AT_REST)) return true;
-  }
-  return false;
 }

@@ -76,58 +76,70 @@ export class TrafficComposer {
 
   /** Set `isNew` if nodes or labels changed. Returns true if the backdrop needs repainting. */
   compose(input: TrafficInput, nodeIndexOf: Int32Array, isNew: boolean): boolean {
-    const { at, step, hiddenKinds, layout, selected } = input;
+    const { at, step, layout } = input;
     if (step !== undefined) {
+      // Slow motion draws one exchange instead of the traffic.
       if (isNew) {
         this.#stepFlights = input.composeStep?.(this.#scene, step, layout);
         this.nextChangeAt = Infinity;
       }
       return isNew;
     }
-    const scene = this.#scene;
-    const packets = this.#packets;
-    const eventLog = this.#eventLog;
     if (isNew) this.#layPaths(nodeIndexOf);
-    this.#setHidden(hiddenKinds);
-    const isLarge = layout.count > CIRCLE_LIMIT;
-    const picked = selected === undefined ? undefined : layout.indexOf(selected);
-    const focus = isLarge ? (picked === undefined ? -1 : nodeIndexOf.indexOf(picked)) : "all";
-    const hasNews = packets.traffic.update(at, hiddenKinds, focus);
-    const paths = this.#paths;
-    const hidden = this.#hidden;
-    composePackets(scene, packets, { eventLog, at, paths, hidden, areFixed: input.reducedMotion });
+    this.#setHidden(input.hiddenKinds);
+
+    // 1. Read the new events, and put each packet at its place on the way to its receiver.
+    const hasNews = this.#readEvents(input, nodeIndexOf);
+    composePackets(this.#scene, this.#packets, {
+      eventLog: this.#eventLog,
+      at,
+      paths: this.#paths,
+      hidden: this.#hidden,
+      areFixed: input.reducedMotion,
+    });
+
+    // 2. Join the nodes that have talked lately by arrows. All is redone if time went backwards.
     const isStale = isNew || at < (this.#last?.at ?? 0);
-    const arrowsDiffer = (isStale || hasNews || at >= this.#looksAt) && this.#setLooks(input);
+    const areArrowsDue = isStale || hasNews || at >= this.#looksAt;
+    const arrowsDiffer = areArrowsDue ? this.#setLooks(input) : false;
     if (isNew || arrowsDiffer) this.#composeArrows(input, nodeIndexOf);
-    if (!isLarge) {
-      scene.edges.count = 0;
-      this.#fadesAt = Infinity;
-      this.#hasFlow = false;
-    }
-    const wiresDiffer =
-      isLarge &&
-      (isStale || this.#areWiresDue(input, hasNews)) &&
-      this.#composeWires(at, nodeIndexOf);
-    const { crosses: before } = scene;
-    const { crosses, nextAt } = crossesAt(at, packets, paths, this.#broken);
-    scene.crosses = crosses;
+
+    // 3. In a large cluster, most of that traffic is drawn as plain wires.
+    let wiresDiffer = false;
+    if (layout.count <= CIRCLE_LIMIT) this.#clearWires();
+    else if (isStale || this.#areWiresDue(input, hasNews))
+      wiresDiffer = this.#composeWires(at, nodeIndexOf);
+
+    // 4. Mark lost messages with crosses.
+    const { crosses, nextAt } = crossesAt(at, this.#packets, this.#paths, this.#broken);
+    const crossesDiffer = !areSameCrosses(crosses, this.#scene.crosses);
+    this.#scene.crosses = crosses;
+
     this.#last = input;
     // Wake up for the next measurement too, so that a flow disappears when its traffic stops.
     const wiresAt = Math.min(this.#fadesAt, this.#hasFlow ? this.#flowsAt : Infinity);
-    this.nextChangeAt = Math.min(this.#looksAt, wiresAt, nextAt, packets.nextDepartureAt);
-    return (
-      arrowsDiffer ||
-      wiresDiffer ||
-      crosses.length !== before.length ||
-      crosses.some(({ since, x }, i) => since !== before[i]?.since || x !== before[i].x)
-    );
+    this.nextChangeAt = Math.min(this.#looksAt, wiresAt, nextAt, this.#packets.nextDepartureAt);
+    return arrowsDiffer || wiresDiffer || crossesDiffer;
   }
 
+  /** The packets in flight as whole paths, for the browser to animate. Call `compose` first. */
   flights({ step, at, reducedMotion }: TrafficInput): readonly Flight[] {
     if (step !== undefined) return reducedMotion ? [] : (this.#stepFlights?.(at) ?? []);
     return flightsOf(this.#scene, this.#eventLog, this.#paths, this.#packets, reducedMotion);
   }
 
+  /** Reads the event log up to the instant in view. Returns true if the traffic has changed. */
+  #readEvents(input: TrafficInput, nodeIndexOf: Int32Array): boolean {
+    const { at, hiddenKinds, layout, selected } = input;
+    const { traffic } = this.#packets;
+    if (layout.count <= CIRCLE_LIMIT) return traffic.update(at, hiddenKinds, "all");
+    // A large cluster has no room for all arrows, so the selected node is in focus, or none (-1).
+    const index = selected === undefined ? undefined : layout.indexOf(selected);
+    const focus = index === undefined ? -1 : nodeIndexOf.indexOf(index);
+    return traffic.update(at, hiddenKinds, focus);
+  }
+
+  /** Works out the curve that packets follow from each sender to each of its receivers. */
   #layPaths(nodeIndexOf: Int32Array): void {
     const { edges } = this.#eventLog.traffic;
     this.#pairs.update(edges);
@@ -200,6 +212,12 @@ export class TrafficComposer {
     );
   }
 
+  #clearWires(): void {
+    this.#scene.edges.count = 0;
+    this.#fadesAt = Infinity;
+    this.#hasFlow = false;
+  }
+
   #areWiresDue({ at, isPaused }: TrafficInput, hasNews: boolean): boolean {
     return (
       at >= this.#fadesAt ||
@@ -228,4 +246,11 @@ export class TrafficComposer {
     this.#hasFlow = flow.subarray(0, count).some((width) => width > 0);
     return edgeSignature(scene) !== before;
   }
+}
+
+function areSameCrosses(now: Scene["crosses"], before: Scene["crosses"]): boolean {
+  return (
+    now.length === before.length &&
+    now.every(({ since, x }, i) => since === before[i]?.since && x === before[i].x)
+  );
 }

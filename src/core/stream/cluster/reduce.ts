@@ -5,7 +5,9 @@
  */
 import type { Instant } from "../../base/index.ts";
 import {
+  type EventMessage,
   type Message,
+  type NodeChangeMessage,
   type NodeReport,
   type Origin,
   type StateMessage,
@@ -33,82 +35,12 @@ import {
   isLeaderless,
 } from "./voter-counts.ts";
 
-export interface ClusterDraft {
-  nodes: Map<string, ClusterNode>;
-  origin: Cluster["origin"];
-  isDescribed: boolean;
-  leaderlessSince: Instant | undefined;
-  noMajoritySince: Instant | undefined;
-  abridgedUntil: Instant | undefined;
-  nextOrder: number;
-  removed: Cluster["removed"];
-  /** The source is reporting what happened during a silence. */
-  isCatchingUp?: boolean;
-  readonly counts: { -readonly [K in keyof VoterCounts]: VoterCounts[K] };
-}
-
-export function openDraft(cluster: Cluster): ClusterDraft {
-  return {
-    nodes: new Map(cluster.nodes),
-    origin: cluster.origin,
-    isDescribed: cluster.isDescribed,
-    leaderlessSince: cluster.leaderlessSince,
-    noMajoritySince: cluster.noMajoritySince,
-    abridgedUntil: cluster.abridgedUntil,
-    nextOrder: cluster.nextOrder,
-    removed: cluster.removed,
-    counts: { ...cluster.counts },
-  };
-}
-
-/** Ends the draft; nobody may change it afterwards. */
-export function closeDraft(draft: ClusterDraft): Cluster {
-  const { nodes, isDescribed, nextOrder, origin, counts } = draft;
-  const { leaderlessSince, noMajoritySince, removed, abridgedUntil } = draft;
-  return {
-    nodes,
-    isDescribed,
-    nextOrder,
-    counts: { ...counts },
-    ...(origin !== undefined && { origin }),
-    ...(abridgedUntil !== undefined && { abridgedUntil }),
-    ...(removed !== undefined && { removed }),
-    ...(leaderlessSince !== undefined && { leaderlessSince }),
-    ...(noMajoritySince !== undefined && { noMajoritySince }),
-  };
-}
-
+/** Returns the cluster after a message that arrived at `at`. The given cluster stays as it is. */
 export function reduce(cluster: Cluster, message: Message, at: Instant): Cluster {
   if (message.type === "event" && saysNothingNew(cluster, message, at)) return cluster;
   const draft = openDraft(cluster);
   apply(draft, message, at);
   return closeDraft(draft);
-}
-
-/** Marks all nodes as stale: on a new connection nothing has been reported yet. */
-export function markStale(cluster: Cluster): Cluster {
-  if (cluster === EMPTY_CLUSTER) return cluster;
-  const nodes = new Map<string, ClusterNode>();
-  for (const [uuid, node] of cluster.nodes)
-    nodes.set(uuid, { ...withoutDoubt(node), isStale: true });
-  const counts = countVoters(nodes.values());
-  return { nodes, isDescribed: false, nextOrder: cluster.nextOrder, counts };
-}
-
-/** The cluster as it was before the connection was lost, which made its nodes stale. */
-export function lastKnownCluster(cluster: Cluster): Cluster {
-  if (![...cluster.nodes.values()].some(({ isStale }) => isStale)) return cluster;
-  const nodes = new Map<string, ClusterNode>();
-  for (const [uuid, node] of cluster.nodes) nodes.set(uuid, { ...node, isStale: false });
-  return { ...cluster, nodes, counts: countVoters(nodes.values()) };
-}
-
-/**
- * Whether the message describes any member. An empty `state`, which pfsd sends to each new viewer,
- * does not: a cluster always contains at least the exporting node.
- */
-export function describesNodes(message: Message): boolean {
-  return message.type === "nodechange" || (message.type === "state" && message.nodes.length > 0);
 }
 
 /** Applies one message to the draft, and reports each node that changed. */
@@ -118,7 +50,90 @@ export function apply(
   at: Instant,
   onClusterChange: (change: ClusterChange) => void = () => {},
 ): void {
-  const onChange = (before: ClusterNode | undefined, after: ClusterNode | undefined): void => {
+  const onChange = changeReporter(draft, at, onClusterChange);
+  const lastLeader = message.type === "event" ? undefined : lastLeaderOf(draft);
+  if (describesNodes(message)) draft.isDescribed = true;
+
+  // First, what the message says.
+  if (message.type === "event") applyEvent(draft, message, at, onChange);
+  else if (message.type === "state") applyState(draft, message, at, onChange);
+  else applyNodeChange(draft, message, at, onChange);
+
+  // Then what follows for other nodes: a leader may have been replaced, or a member be missing.
+  if (draft.counts.leaders > draft.counts.doubted) {
+    revise(draft, deposedLeaders(draft, at), onChange);
+  }
+  if (message.type !== "event" && originTraits(draft.origin).hasMemberReports)
+    revise(draft, reviewAbsences(draft, at), onChange);
+
+  // Last, note since when leader or majority are lacking. This waits for the end of the message,
+  // because a half-applied `state` never existed in the cluster.
+  if (isLeaderless(draft.counts) !== "yes") draft.leaderlessSince = undefined;
+  else draft.leaderlessSince ??= (lastLeader ?? lastLeaderOf(draft))?.absence?.since ?? at;
+  if (hasMajority(draft.counts) !== "no") draft.noMajoritySince = undefined;
+  else draft.noMajoritySince ??= at;
+}
+
+/** A `nodechange` adds, updates or deletes one node. */
+function applyNodeChange(
+  draft: ClusterDraft,
+  message: NodeChangeMessage,
+  at: Instant,
+  onChange: OnNodeChange,
+): void {
+  // The source's verdict on the cluster's health was about the state before this change.
+  if (draft.origin?.status !== undefined) {
+    const { status: _, ...origin } = draft.origin;
+    draft.origin = origin;
+  }
+  if (message.action === "delete") {
+    remove(draft, message.node.uuid, onChange);
+    return;
+  }
+  // If the source gave a complete member list, a new node joins that list. Otherwise the list
+  // would be empty once all of its original members had been replaced.
+  const isListed = draft.counts.listed > 0 && !draft.nodes.has(message.node.uuid);
+  const { quietMs, deposedBy } = message;
+  upsert(draft, message.node, { at, isListed, quietMs, deposedBy }, onChange);
+}
+
+/** A `state` replaces the list of nodes, and says which system the stream comes from. */
+function applyState(
+  draft: ClusterDraft,
+  message: StateMessage,
+  at: Instant,
+  onChange: OnNodeChange,
+): void {
+  if (draft.origin?.abridged) draft.abridgedUntil = at;
+  draft.origin = message.origin ? lastingPartOf(message.origin) : carriedOverOrigin(draft.origin);
+  if (describesNodes(message)) replaceNodes(draft, message, at, onChange);
+}
+
+/**
+ * An `event` changes the cluster only if it reveals something, such as a sender that acts as the
+ * leader, or a node that no message has named before.
+ */
+function applyEvent(
+  draft: ClusterDraft,
+  message: EventMessage,
+  at: Instant,
+  onChange: OnNodeChange,
+): void {
+  revise(draft, revisedBy(draft, message, at), onChange);
+  addGhost(draft, message.source, at, onChange);
+  addGhost(draft, message.target, at, onChange);
+}
+
+/** Is called for each node that changed. A new node has no `before`, a removed one no `after`. */
+type OnNodeChange = (before: ClusterNode | undefined, after: ClusterNode | undefined) => void;
+
+/** Returns the function that updates the draft's counts for a changed node, and reports it. */
+function changeReporter(
+  draft: ClusterDraft,
+  at: Instant,
+  onClusterChange: (change: ClusterChange) => void,
+): OnNodeChange {
+  return (before, after) => {
     if (before !== undefined) countNode(draft.counts, before, -1);
     if (after !== undefined) countNode(draft.counts, after, 1);
     const change: ClusterChange =
@@ -128,38 +143,14 @@ export function apply(
     const isPast = draft.origin?.abridged === true || at === draft.abridgedUntil;
     onClusterChange(isPast ? { ...change, isPast } : change);
   };
-  const lastLeader = message.type === "event" ? undefined : lastLeaderOf(draft);
-  if (describesNodes(message)) draft.isDescribed = true;
-  if (message.type === "nodechange" && draft.origin?.status !== undefined) {
-    const { status: _, ...origin } = draft.origin;
-    draft.origin = origin;
-  }
-  if (message.type === "event") {
-    revise(draft, revisedBy(draft, message, at), onChange);
-    addGhost(draft, message.source, at, onChange);
-    addGhost(draft, message.target, at, onChange);
-  } else if (message.type === "state") {
-    if (draft.origin?.abridged) draft.abridgedUntil = at;
-    draft.origin = message.origin ? lastingPartOf(message.origin) : carriedOverOrigin(draft.origin);
-    if (describesNodes(message)) replaceNodes(draft, message, at, onChange);
-  } else if (message.action === "delete") remove(draft, message.node.uuid, onChange);
-  else {
-    // If the source gave a complete member list, a new node joins that list. Otherwise the list
-    // would be empty once all of its original members had been replaced.
-    const isListed = draft.counts.listed > 0 && !draft.nodes.has(message.node.uuid);
-    const { quietMs, deposedBy } = message;
-    upsert(draft, message.node, { at, isListed, quietMs, deposedBy }, onChange);
-  }
-  if (draft.counts.leaders > draft.counts.doubted) {
-    revise(draft, deposedLeaders(draft, at), onChange);
-  }
-  if (message.type !== "event" && originTraits(draft.origin).hasMemberReports)
-    revise(draft, reviewAbsences(draft, at), onChange);
-  // Assess only after the whole message: a half-applied `state` never existed in the cluster.
-  if (isLeaderless(draft.counts) !== "yes") draft.leaderlessSince = undefined;
-  else draft.leaderlessSince ??= (lastLeader ?? lastLeaderOf(draft))?.absence?.since ?? at;
-  if (hasMajority(draft.counts) !== "no") draft.noMajoritySince = undefined;
-  else draft.noMajoritySince ??= at;
+}
+
+/**
+ * Whether the message describes any member. An empty `state`, which pfsd sends to each new viewer,
+ * does not: a cluster always contains at least the exporting node.
+ */
+export function describesNodes(message: Message): boolean {
+  return message.type === "nodechange" || (message.type === "state" && message.nodes.length > 0);
 }
 
 /** A snapshot repeats the origin, and must not repeat the gap. */
@@ -182,8 +173,6 @@ function replaceNodes(
   const context = { at, isListed: partial !== true };
   for (const report of reports) upsert(draft, report, context, onChange);
 }
-
-type OnNodeChange = (before: ClusterNode | undefined, after: ClusterNode | undefined) => void;
 
 function revise(draft: ClusterDraft, nodes: readonly ClusterNode[], onChange: OnNodeChange): void {
   for (const after of nodes) {
@@ -251,4 +240,67 @@ function upsert(
   else if (sameNode(before, after)) return;
   draft.nodes.set(report.uuid, after);
   onChange(before, after);
+}
+
+export interface ClusterDraft {
+  nodes: Map<string, ClusterNode>;
+  origin: Cluster["origin"];
+  isDescribed: boolean;
+  leaderlessSince: Instant | undefined;
+  noMajoritySince: Instant | undefined;
+  abridgedUntil: Instant | undefined;
+  nextOrder: number;
+  removed: Cluster["removed"];
+  /** The source is reporting what happened during a silence. */
+  isCatchingUp?: boolean;
+  readonly counts: { -readonly [K in keyof VoterCounts]: VoterCounts[K] };
+}
+
+export function openDraft(cluster: Cluster): ClusterDraft {
+  return {
+    nodes: new Map(cluster.nodes),
+    origin: cluster.origin,
+    isDescribed: cluster.isDescribed,
+    leaderlessSince: cluster.leaderlessSince,
+    noMajoritySince: cluster.noMajoritySince,
+    abridgedUntil: cluster.abridgedUntil,
+    nextOrder: cluster.nextOrder,
+    removed: cluster.removed,
+    counts: { ...cluster.counts },
+  };
+}
+
+/** Ends the draft; nobody may change it afterwards. */
+export function closeDraft(draft: ClusterDraft): Cluster {
+  const { nodes, isDescribed, nextOrder, origin, counts } = draft;
+  const { leaderlessSince, noMajoritySince, removed, abridgedUntil } = draft;
+  return {
+    nodes,
+    isDescribed,
+    nextOrder,
+    counts: { ...counts },
+    ...(origin !== undefined && { origin }),
+    ...(abridgedUntil !== undefined && { abridgedUntil }),
+    ...(removed !== undefined && { removed }),
+    ...(leaderlessSince !== undefined && { leaderlessSince }),
+    ...(noMajoritySince !== undefined && { noMajoritySince }),
+  };
+}
+
+/** Marks all nodes as stale: on a new connection nothing has been reported yet. */
+export function markStale(cluster: Cluster): Cluster {
+  if (cluster === EMPTY_CLUSTER) return cluster;
+  const nodes = new Map<string, ClusterNode>();
+  for (const [uuid, node] of cluster.nodes)
+    nodes.set(uuid, { ...withoutDoubt(node), isStale: true });
+  const counts = countVoters(nodes.values());
+  return { nodes, isDescribed: false, nextOrder: cluster.nextOrder, counts };
+}
+
+/** The cluster as it was before the connection was lost, which made its nodes stale. */
+export function lastKnownCluster(cluster: Cluster): Cluster {
+  if (![...cluster.nodes.values()].some(({ isStale }) => isStale)) return cluster;
+  const nodes = new Map<string, ClusterNode>();
+  for (const [uuid, node] of cluster.nodes) nodes.set(uuid, { ...node, isStale: false });
+  return { ...cluster, nodes, counts: countVoters(nodes.values()) };
 }

@@ -8,6 +8,52 @@ import type { Problem } from "./problem.ts";
 import type { RaftFacts } from "./raft-facts.ts";
 import type { ReportedHealth } from "./source-status.ts";
 
+export type Message = StateMessage | NodeChangeMessage | EventMessage;
+
+/** All members. A node that is missing here has left. */
+export interface StateMessage extends Explaining {
+  readonly type: "state";
+  readonly nodes: readonly NodeReport[];
+  /** *Optional*: there may be other members, which the sender does not know. */
+  readonly partial?: true;
+  readonly origin?: Origin;
+}
+
+export type NodeChangeAction = "add" | "update" | "delete";
+
+export interface NodeChangeMessage extends Explaining {
+  readonly type: "nodechange";
+  readonly action: NodeChangeAction;
+  readonly node: NodeReport;
+  /** Never on the wire: Raftglass inferred this change. */
+  readonly isInferred?: true;
+  /** Never on the wire: for how long the node had sent nothing. */
+  readonly quietMs?: number;
+  /** Never on the wire: the reply after which the node stopped leading. */
+  readonly deposedBy?: HigherTerm | undefined;
+}
+
+export type DeliveryOutcome = "delivered" | "dropped" | "refused";
+
+/** One message of the cluster travelled from `source` to `target`. */
+export interface EventMessage extends Stamped {
+  readonly type: "event";
+  /** Uuid of the sender. May be unknown. If it is empty, the event is listed but not drawn. */
+  readonly source: string;
+  /** Uuid of the receiver; may be unknown, empty, or the sender itself. */
+  readonly target: string;
+  /** The kind of message: free text, declared by the exporter. */
+  readonly details: string;
+  /** *Optional*: identifies one message of the cluster. */
+  readonly id?: string;
+  /** *Optional*: time in flight in milliseconds. */
+  readonly latencyMs?: number;
+  /** *Optional*: absent means delivered. */
+  readonly outcome?: DeliveryOutcome;
+  /** *Optional*: the message's own fields, for inspection. */
+  readonly payload?: Readonly<Record<string, unknown>>;
+}
+
 /**
  * One node as an exporter describes it. An absent field keeps its previous value.
  *
@@ -105,58 +151,12 @@ interface Explaining extends Stamped {
   readonly problems?: readonly (JsonObject | Problem)[];
 }
 
-/** All members. A node that is missing here has left. */
-export interface StateMessage extends Explaining {
-  readonly type: "state";
-  readonly nodes: readonly NodeReport[];
-  /** *Optional*: there may be other members, which the sender does not know. */
-  readonly partial?: true;
-  readonly origin?: Origin;
-}
-
-export type NodeChangeAction = "add" | "update" | "delete";
-
-export interface NodeChangeMessage extends Explaining {
-  readonly type: "nodechange";
-  readonly action: NodeChangeAction;
-  readonly node: NodeReport;
-  /** Never on the wire: Raftglass inferred this change. */
-  readonly isInferred?: true;
-  /** Never on the wire: for how long the node had sent nothing. */
-  readonly quietMs?: number;
-  /** Never on the wire: the reply after which the node stopped leading. */
-  readonly deposedBy?: HigherTerm | undefined;
-}
-
 /** A member answered its leader with a higher term. */
 export interface HigherTerm {
   readonly uuid: string;
   readonly term: number;
   readonly at: Instant;
 }
-
-export type DeliveryOutcome = "delivered" | "dropped" | "refused";
-
-/** One message of the cluster travelled from `source` to `target`. */
-export interface EventMessage extends Stamped {
-  readonly type: "event";
-  /** Uuid of the sender. May be unknown. If it is empty, the event is listed but not drawn. */
-  readonly source: string;
-  /** Uuid of the receiver; may be unknown, empty, or the sender itself. */
-  readonly target: string;
-  /** The kind of message: free text, declared by the exporter. */
-  readonly details: string;
-  /** *Optional*: identifies one message of the cluster. */
-  readonly id?: string;
-  /** *Optional*: time in flight in milliseconds. */
-  readonly latencyMs?: number;
-  /** *Optional*: absent means delivered. */
-  readonly outcome?: DeliveryOutcome;
-  /** *Optional*: the message's own fields, for inspection. */
-  readonly payload?: Readonly<Record<string, unknown>>;
-}
-
-export type Message = StateMessage | NodeChangeMessage | EventMessage;
 
 /** Why a frame, or one message in a batch, was refused. */
 export type RefusalReason =
