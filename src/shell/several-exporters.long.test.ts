@@ -323,7 +323,7 @@ describe("addresses", () => {
 /** Recordings of three pfsd daemons in one run: each leader is killed, frozen or cut off. */
 function realLines(host: string) {
   const file = new URL(
-    `../../../tests/fixtures/exporter-runs/pfsd-seven-leaders-${host}.ndjson.gz`,
+    `../../tests/fixtures/exporter-runs/pfsd-seven-leaders-${host}.ndjson.gz`,
     import.meta.url,
   );
   const [header = "", ...lines] = gunzipSync(readFileSync(file)).toString().trim().split("\n");
