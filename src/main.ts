@@ -1,6 +1,6 @@
 /**
- * The page's entry point. It opens the source and draws the graph first, then loads React. Live
- * data flows from sources/live.ts through store/inbox.ts to graph/stage/stage.ts.
+ * The page's entry point. It opens the source and draws the graph first, and then loads React.
+ * README.md in this folder follows a message from the socket to the screen.
  */
 import { createApp } from "./shell/create-app.ts";
 import { browserEnvironment } from "./app/sources/index.ts";
@@ -38,7 +38,8 @@ function showInAddress(url: string | undefined): void {
   showAddress(withSource(window.location.href, url, servedExporter));
 }
 
-// The server can't redirect to its files: it does not see a lesson or a run after `#`.
+// The server names the files to open, and the page applies them to an empty address. A redirect
+// wouldn't do, because the server can't see a lesson or a run after `#`.
 const servedQuery = readMetaTag("raftglass-query");
 if (servedQuery !== undefined && window.location.search + window.location.hash === "")
   showAddress(servedQuery);
@@ -69,7 +70,7 @@ const app = createApp({
   exercise: address.exercise,
   setRunInAddress(text) {
     const { lesson, exercise } = app.store.getState();
-    // The address of a lesson's step says which run it is.
+    // In a lesson the address names the step, which already determines the run.
     if (lesson === undefined) setHash({ run: text, exercise });
   },
   goHome(): boolean {

@@ -1,4 +1,4 @@
-/** What shares the stage with the graph: the sequence, the replicated log, and their switch. */
+/** The views that share the graph's area, the sequence and the replicated log, and their switch. */
 import { setLogFolded } from "../app/replicated-log/log-visibility.ts";
 import { useLogVisibility } from "../app/replicated-log/use-log-visibility.ts";
 import { ViewSwitch, setViewMode, useSequenceSettings } from "../app/sequence/index.ts";
@@ -30,7 +30,8 @@ export function Views() {
     <>
       <ViewSwitch
         offersBoth={log.isWide || !log.isAvailable}
-        // A replay in a small frame would have no way to its graph without the switch.
+        // Keep the switch while a write is replayed in a small window: it is the only way to the
+        // graph.
         isHidden={stageOnly && !(log.isSmall && isReplayingWrite)}
         isGraphReplaced={log.isAlone}
         onSwitch={() => log.choose(false)}

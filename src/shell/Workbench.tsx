@@ -48,7 +48,8 @@ export function Workbench(props: { mountStage: (host: HTMLElement) => Stage; onH
   const stageOnly = useAppStore((state) => state.stageOnly);
   const logs = useAppStore(selectOpenedLogs);
   const urlToConfirm = useAppStore((state) => state.urlToConfirm);
-  // The graph shows what we find in an exporter's messages, so no card pushes it off a phone.
+  // Only a problem that the source reports gets a card above the picture. Those that we find are
+  // shown in the graph, and a card would push the graph off a phone's screen.
   const hasProblem = useAppStore((state) =>
     allProblems(state).some(({ until, isObserved }) => until === undefined && !isObserved),
   );
@@ -109,7 +110,7 @@ export function Workbench(props: { mountStage: (host: HTMLElement) => Stage; onH
   );
 }
 
-/** Header and summary read one status, so that both count the same seconds. */
+/** Renders the header and the summary from one status line, so that their times agree. */
 function Top(props: { stage: Stage | undefined; onSource: () => void; onHelp: () => void }) {
   const line = useExplainedLine();
   const isSimulation = useAppStore((state) => state.simulation !== undefined);
@@ -159,11 +160,14 @@ function Tabs({ stage }: { stage: Stage | undefined }) {
   );
 }
 
-/** Follows the link without a change of the page's address, which holds the page's options. */
+/**
+ * Moves the focus to the picture. Following the link would change the page's address, which holds
+ * the page's options.
+ */
 function focusPicture(event: { preventDefault(): void }): void {
   event.preventDefault();
-  // The sequence may take the graph's place: a hidden element ignores the focus.
+  // Try each view that may be in the graph's place. Those that are hidden ignore the focus.
   for (const id of ["sequence", "groups", "graph"]) document.getElementById(id)?.focus();
-  // So may the log, in a small window.
+  // In a small window, the replicated log may be in that place too.
   document.querySelector<HTMLElement>('.log-alone [tabindex="0"]')?.focus();
 }

@@ -8,28 +8,28 @@ import { type AppState, watchedUrl } from "../app/store/index.ts";
 
 interface PageSetupDeps {
   readonly app: RunningApp;
-  /** What the server wrote into the head of the page. */
+  /** Reads a value that the server wrote into the head of the page. */
   readonly readMetaTag: (name: string) => string | undefined;
 }
 
-/** Resolves when the page looks as its address wants it. */
+/** Applies the options in the page's address, and resolves once they are in effect. */
 export async function setUpPage({ app, readMetaTag }: PageSetupDeps): Promise<void> {
   const { store, actions } = app;
   const { isEmbedded, compare, line } = readAddress();
   const updateTitle = (): void => {
     const title = pageTitle(store.getState());
-    // The browser does work for every assignment, even of the same text.
+    // Setting the title costs the browser time, even if the text is the same.
     if (document.title !== title) document.title = title;
   };
   updateTitle();
   store.subscribe(updateTitle);
   if (!isEmbedded) followSideBySide(app);
-  // The comparison that the address asks for is in that tab.
+  // The comparison of exporters that the address asks for is in the Protocol tab.
   if (compare !== undefined) actions.setTab("protocol");
   followOperatorView(app);
   followReplayLinks(app);
   if (line !== undefined) actions.setTab("logs");
-  // A page that was saved with a recording in it.
+  // A page that was saved as a file holds its recording in a script element.
   const saved = document.querySelector<HTMLScriptElement>('script[type="application/x-ndjson"]');
   if (saved !== null) {
     void actions.openRecording(saved.dataset["title"] ?? "a recording", saved.text);
@@ -38,11 +38,14 @@ export async function setUpPage({ app, readMetaTag }: PageSetupDeps): Promise<vo
     const { embed } = await import("../app/embed/embed.ts");
     embed({ store, actions, allowedOrigins: readMetaTag("raftglass-embed-from") });
   }
-  // Not awaited: it takes much longer than the rest.
+  // Don't wait for the offline cache, which takes much longer than the rest.
   void setUpOffline(app);
 }
 
-/** Simulations and tests open in the view that the address asks for; a lesson only in a frame. */
+/**
+ * Shows a simulation or a student's test in the operator's view if the address asks for that. A
+ * lesson's step does so only in an embedded page.
+ */
 function followOperatorView({ store, actions }: RunningApp): void {
   const follow = (): void => {
     const { session, lesson } = store.getState();
@@ -50,7 +53,7 @@ function followOperatorView({ store, actions }: RunningApp): void {
     const isStep = lesson !== undefined && lesson.id !== LECTURE_RUN && !address.isEmbedded;
     if (session?.name.type === "simulation" && !isStep && asksForOperatorView(address))
       actions.setOperatorView(true);
-    // A frame and a comparison have always shown a test in the graph.
+    // An embedded page, a link to an instant and a comparison all show a test in the graph.
     const needsGraph = address.isEmbedded || address.hasTime || address.compare !== undefined;
     if (session?.name.isPrinted && (needsGraph || asksForOperatorView(address)))
       actions.setOperatorView(true);
@@ -71,7 +74,7 @@ async function setUpOffline({ store, actions }: RunningApp): Promise<void> {
     );
     await cacheForOffline(() => store.getState());
   } catch {
-    // The page works without.
+    // The page also works without the offline cache.
   }
 }
 

@@ -44,10 +44,13 @@ export interface AppDeps {
   readonly exercise?: { readonly id: string; readonly run: string | undefined } | undefined;
   /** Puts the open run into the address; not called for one that is too long. */
   readonly setRunInAddress?: (text: string) => void;
-  /** Returns to the screen before the lessons and the playground; false if there was none. */
+  /**
+   * Returns to the screen that was open before the lessons or the playground; false if none was.
+   */
   readonly goHome?: () => boolean;
   /** The address names a recording of pfsd, which opens once the page has loaded. */
   readonly opensLater?: boolean;
+  /** How many events the event log keeps, if the viewer has chosen that. */
   readonly capacity?: number | undefined;
 }
 
@@ -66,6 +69,7 @@ interface AppContext extends AppDeps {
   readonly controller: SessionController;
 }
 
+/** Creates the store and its actions, and opens the source that the page's address names. */
 export function createApp(deps: AppDeps): RunningApp {
   const { environment, preferences, capacity } = deps;
   const store = createAppStore(preferences);
@@ -136,6 +140,7 @@ function openLive(list: string, app: AppContext): void {
     controller.resume();
     setReopen();
   };
+  // Followed logs come from one address, and begin with their whole past.
   if (urls.length === 1 && hasPast(first)) {
     const open = (): void => controller.open({ type: "live", url }, source);
     const source = sourceWithPast(
@@ -158,12 +163,15 @@ function openLive(list: string, app: AppContext): void {
     },
   };
   controller.open(name, { open: (sink) => new ClusterConnection(options, environment, sink) });
-  // A frame has no way back.
+  // Keep watching in the background during a lesson, except in an iframe, which has no way back.
   if (!visit.isFramed) controller.keepWhenLeft(reopen);
   setReopen();
 }
 
-/** Only a tab that has started afresh needs this code. If it can't be loaded, the past returns. */
+/**
+ * Loads the code that hides the history which the viewer has cleared with “Start afresh”. If it
+ * can't be loaded, that history is shown again.
+ */
 function loadPastTrimmer() {
   return import("../app/afresh/fresh-start.ts").then(
     (loaded) => loaded.withoutClearedPast,
@@ -205,7 +213,7 @@ function createSourceActions(app: AppContext) {
     connect(text) {
       const parsed = parseExporters(text);
       if (!parsed.ok) return parsed.error;
-      // The session in the background is that of the most recent exporters.
+      // If these exporters are still being watched in the background, return to that session.
       if (controller.wayBack && parsed.value === store.getState().recent[0]) controller.wayBack();
       else openLive(parsed.value, app);
       return undefined;
@@ -233,7 +241,7 @@ function createSourceActions(app: AppContext) {
   } satisfies Partial<Actions>;
 }
 
-/** Each of these loads its code from the classroom on first use. */
+/** The actions that open simulations. Each loads its code from the classroom on first use. */
 function createSimulationActions(app: AppContext) {
   const { store } = app;
   const load = (open: (teach: typeof simulation) => void): Promise<void> =>
@@ -268,7 +276,7 @@ function createSimulationActions(app: AppContext) {
   } satisfies Partial<Actions>;
 }
 
-/** The code that moves the playhead is loaded on first use. */
+/** The actions that move the playhead. Their code is loaded on first use. */
 function createPlayheadActions({ store, environment }: AppContext) {
   const openPlayhead = async (): Promise<Playhead | undefined> =>
     (await import("../app/playback/index.ts")).openPlayhead(store, environment);

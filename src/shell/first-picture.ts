@@ -6,7 +6,10 @@ import { SMALL_WINDOW, wantsLog } from "../app/replicated-log/log-visibility.ts"
 /** How long to wait for the first nodes before loading the rest of the page anyway. */
 const PATIENCE_MS = 150;
 
-/** Returns a `mountStage` whose first call adopts this graph instead of creating another. */
+/**
+ * Draws the graph into `root`. Returns a `mountStage` for React, whose first call adopts this graph
+ * instead of creating another.
+ */
 export function drawFirstPicture(root: Element, app: RunningApp): RunningApp["mountStage"] {
   const { theme, panelOpen } = app.store.getState();
   if (theme !== "system") document.documentElement.dataset["theme"] = theme;

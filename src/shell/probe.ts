@@ -17,7 +17,7 @@ export interface PageProbe {
   readonly isPaused: boolean;
   /** Where a node is on the stage, in CSS pixels. */
   placeOf(uuid: string): { readonly x: number; readonly y: number } | undefined;
-  /** The names in the picture, and where they are; in CSS pixels with text of the usual size. */
+  /** The nodes' labels and their boxes, in CSS pixels at the default text size. */
   readonly names: readonly NameBox[];
   /** Resolves when nothing moves and everything is drawn. */
   idle(): Promise<void>;

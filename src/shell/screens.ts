@@ -1,4 +1,7 @@
-/** Says what counts as a screen for the browser's Back and Forward, and brings one back. */
+/**
+ * Makes the browser's Back and Forward work: decides which changes of the page count as a new
+ * screen, and restores an earlier screen.
+ */
 import type { RunningApp } from "./create-app.ts";
 import {
   trackScreenHistory,
@@ -9,10 +12,10 @@ import {
 } from "../app/browser/index.ts";
 import type { SourceName, AppState, Session } from "../app/store/index.ts";
 
-/** So many sources can be reopened from memory, with their files or tokens. */
+/** The number of sources whose files or tokens are kept in memory, so that Back can reopen them. */
 const REMEMBERED_SOURCES = 12;
 
-/** What makes different screens of one source. */
+/** The parts of the state that tell apart the screens of one source. */
 const layersOf = (state: AppState) => ({
   exercise: state.exercise,
   isListingLessons: state.isListingLessons,
@@ -22,7 +25,7 @@ const layersOf = (state: AppState) => ({
 });
 
 interface ScreenPlace {
-  /** Undefined on the start page. */
+  /** The open source; undefined on the start page. */
   readonly source: { readonly type: SourceName["type"]; readonly id: string } | undefined;
   /** A step of a lesson, which opens its own simulation. */
   readonly step: string | undefined;
@@ -41,7 +44,9 @@ export class ScreenNavigator {
   readonly #app: RunningApp;
   readonly #ids = new WeakMap<object, string>();
   readonly #openers = new Map<string, () => unknown>();
-  /** The source that is being reopened: it keeps its id, which other entries have too. */
+  /**
+   * The source that is being reopened. It gets its old id, which other history entries refer to.
+   */
   #expected: ScreenPlace["source"];
   #home: Screen["home"];
 
@@ -56,7 +61,7 @@ export class ScreenNavigator {
         isSame: (one, other) => keyOf(one) === keyOf(other),
         show: (screen) => void (screen === undefined ? this.#followLink() : this.#show(screen)),
       },
-      // A frame shares its history with the page around it.
+      // An iframe adds no history entries, because it shares the history of the page around it.
       !readAddress().isEmbedded && window.top === window,
     );
     app.store.subscribe(({ lesson }, before) => {
@@ -98,7 +103,7 @@ export class ScreenNavigator {
 
   #idOf({ name, logs }: Session): string {
     if (name.type === "live") return name.url;
-    // The same logs are opened again for another group or clock.
+    // Logs keep their id when they are reopened for another Raft group or clock.
     const opened = logs?.identity ?? name;
     const known = this.#ids.get(opened);
     if (known !== undefined) return known;
@@ -116,7 +121,7 @@ export class ScreenNavigator {
       this.#openers.delete(old);
   }
 
-  /** The address is already that of the screen. */
+  /** Restores a screen. The page's address has already been set to that screen's. */
   async #show({ source, step, layers, home }: Screen): Promise<void> {
     const { store, actions } = this.#app;
     const { exercise, isListingLessons } = layers;
@@ -140,9 +145,9 @@ export class ScreenNavigator {
     const { href } = window.location;
     this.#expected = source;
     if (source?.type === "simulation") {
-      // Otherwise a run that plays writes itself into the address of the next one.
+      // Stop the open run first, or it would write itself into the address of the next screen.
       this.#app.leave();
-      // A run that was left at once is not in its address yet.
+      // A run that was left immediately has not reached the address, so start it anew.
       return (
         this.#openLink() ?? (exercise ? actions.openExercise(exercise) : actions.openPlayground())
       );
@@ -152,11 +157,11 @@ export class ScreenNavigator {
     this.#app.store.getState().clearSession();
     showAddress(href);
     const reopen = this.#openers.get(source.id);
-    // After a reload only the address is left, and a new visit decides what it may open.
+    // After a reload the way to reopen the source is lost, so load the page from its address.
     return reopen === undefined ? window.setTimeout(() => window.location.reload()) : reopen();
   }
 
-  /** A link within the page, or an edit of what follows `#`. */
+  /** Handles a click on a link within the page, or an edit of the address after `#`. */
   #followLink(): void {
     const { store } = this.#app;
     this.#expected = undefined;

@@ -63,12 +63,15 @@ function followAddress({ store }: Pick<RunningApp, "store">): void {
       store.getState().openSideBySide();
     } else updateAddress({ beside: undefined });
   };
-  // A recording is in the store before the code that opens it has finished: so after that.
+  // Check in a microtask: a recording is in the store before the code that opens it has finished.
   const stop = store.subscribe(() => queueMicrotask(check));
   check();
 }
 
-/** Warns at once, while the viewer is asked about the link, and again after opening cleared it. */
+/**
+ * Warns that a third recording is left out. It warns again once the second is open, because opening
+ * a source clears the error message.
+ */
 function warnAboutThird({ store }: RunningApp): void {
   const warn = (): void => store.getState().showError(TOO_MANY_RECORDINGS);
   warn();
@@ -79,7 +82,10 @@ function warnAboutThird({ store }: RunningApp): void {
   });
 }
 
-/** Changes no address and stores nothing but the URL that the viewer approved in this tab. */
+/**
+ * Creates the app of one pane. It leaves the page's address alone, and stores nothing but the URL
+ * that the viewer approved in this tab.
+ */
 function createPaneApp(recording: string | undefined): RunningApp {
   const app = createApp({
     environment: browserEnvironment(),
@@ -101,7 +107,7 @@ function createPaneApp(recording: string | undefined): RunningApp {
   return app;
 }
 
-/** Closes whatever the app is still opening, too. */
+/** Closes a pane's source, and any source that it is still opening. */
 function closePaneApp({ store, actions }: RunningApp): void {
   store.getState().loading?.stop();
   actions.closeSource();

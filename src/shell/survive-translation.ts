@@ -14,16 +14,18 @@
 const ownChildren = new WeakMap<Node, readonly Node[]>();
 /** The element in which each of those children belongs. */
 const homes = new WeakMap<Node, Node>();
-/** What a text node said before the translator joined its neighbours to it. */
+/** The original text of a text node, before the translator merged its neighbours into it. */
 const ownTexts = new WeakMap<Node, string>();
 
 let observedRoot: Element | undefined;
 let observer: MutationObserver | undefined;
 let isGuarding = false;
-/** Set from when a translator's script inserts an element until it removes the text beside it. */
+/**
+ * The `<font>` that a translator's script has just inserted, until it removes the text beside it.
+ */
 let newFont: Node | undefined;
 
-/** The page itself has no `<font>`. */
+/** Only a translator adds `<font>` elements; the page itself has none. */
 const isFont = (node: Node): boolean => node.nodeName === "FONT";
 const isText = (node: Node): node is Text => node instanceof Text;
 const hasText = (node: Node): boolean => isText(node) || node.textContent !== "";
@@ -43,7 +45,8 @@ function noteTranslation(records: readonly MutationRecord[]): void {
   const before = new Map<Node, Node[]>();
   for (const record of records) {
     const { target, removedNodes } = record;
-    // The root has no text of its own. React empties it, maybe just before the first translation.
+    // Skip the root, which has no text of its own. React empties it, perhaps just before the first
+    // translation, and that must not be undone.
     if (target === observedRoot) continue;
     const isTranslated = addsFont(record) || [...removedNodes].some(hasText);
     if (isTranslated && !ownChildren.has(target)) before.set(target, [...target.childNodes]);
@@ -67,7 +70,10 @@ function undo(record: MutationRecord, children: Node[]): void {
   children.splice(start, addedNodes.length, ...removedNodes);
 }
 
-/** Children that are in their place stay untouched, so that they keep the focus. */
+/**
+ * Puts an element's original children back. Those that are still in place are not moved, so that
+ * they keep the focus.
+ */
 function restore(parent: Node): void {
   const children = ownChildren.get(parent);
   if (children === undefined) return;
@@ -90,12 +96,15 @@ function changeOriginal<T>(node: Node, change: () => T): T {
   // A sentence is translated as a whole, and its inline elements may have been replaced by copies.
   for (let at: Node | null = node; at !== null; at = homes.get(at) ?? at.parentNode) restore(at);
   const result = change();
-  // These are our own changes, which must never be undone.
+  // Discard the records of our own changes, which must never be undone.
   observer?.takeRecords();
   return result;
 }
 
-/** A browser's translator never calls our wrappers, but one that is a script of the page does. */
+/**
+ * Whether a translator is making this change. One that is built into the browser never calls our
+ * wrappers, but one that runs as a script in the page does.
+ */
 function isByTranslator(parent: Node, child: Node): boolean {
   const isBesideNewFont = newFont?.nextSibling === child || newFont?.previousSibling === child;
   newFont = isFont(child) && !isFont(parent) ? child : undefined;

@@ -1,4 +1,6 @@
-/** The formats that the page and the command line open beside the viewer's own. */
+/**
+ * The text formats that the diagnosis and the classroom add: logs, and a student's printed lines.
+ */
 import type { TextFormats } from "../core/inputs/index.ts";
 import { looksLikeLog } from "../diagnosis/core/logs/index.ts";
 import { PRINTED_FORMAT } from "../classroom/core/printed/index.ts";

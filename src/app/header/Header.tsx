@@ -84,7 +84,7 @@ export function Header(props: {
   );
 }
 
-/** A live source may be a simulation: then its stream says so. */
+/** Shows the source's title, and the kind of system that its stream names, such as “simulation”. */
 function SourceName() {
   const title = useAppStore(sourceTitle);
   const kind = useAppStore(originKind);
@@ -102,7 +102,7 @@ function SourceName() {
   );
 }
 
-/** In the operator's view of printed lines: the way back to the picture of the test. */
+/** Leads from the operator's view of a student's test back to the test's own screen. */
 function OwnRaftButton() {
   const actions = useActions();
   const leave = (): void => {

@@ -36,7 +36,7 @@ export function HostField({ line, onSource }: { line: StatusLine; onSource: () =
   );
 }
 
-/** `shown`: the hosts, or the title of a source that has none. */
+/** The text field for the hosts. `shown` is the open hosts, or the title of another source. */
 function HostInput({ shown, isLive }: { shown: string; isLive: boolean }) {
   const { store, actions } = usePage();
   const [draft, setDraft] = useState<{ readonly typed: string; readonly error?: string }>();
@@ -62,8 +62,8 @@ function HostInput({ shown, isLive }: { shown: string; isLive: boolean }) {
         value={typed}
         onChange={({ target }) => setDraft({ typed: target.value })}
         onFocus={({ target }) => draft === undefined && target.select()}
-        // “Live” must not stand beside a host that is not watched. The draft survives a visit to
-        // another window, to copy an address.
+        // Discard the typed text on blur, so that “Live” never stands beside a host that is not
+        // watched. Keep it if the user only switched windows, perhaps to copy an address.
         onBlur={() => document.hasFocus() && setDraft(undefined)}
         onKeyDown={({ key }) => {
           if (key === "Enter") connect();

@@ -15,10 +15,10 @@ import { sourceTitle } from "../store/session-title.ts";
 import { Announcements } from "../incidents/alarms/index.ts";
 import { statusLineText } from "../store/status-line.text.ts";
 
-/** A narrow header sets longer ones smaller. */
+/** A headline with more characters than this gets a smaller font in a narrow header. */
 const LONG_HEADLINE = 40;
 
-/** `isAlone`: no summary stands below it, so it also says why. */
+/** Shows the cluster's status. With `isAlone` no summary is below it, so it adds the reason. */
 export function Status({ line, isAlone }: { line: StatusLine; isAlone: boolean }) {
   const actions = useActions();
   const isSlow = useAppStore((state) => state.slowMotion !== undefined);
@@ -52,7 +52,10 @@ export function Status({ line, isAlone }: { line: StatusLine; isAlone: boolean }
   );
 }
 
-/** In slow motion only a live cluster's present matters besides the step; the playhead doesn't. */
+/**
+ * Returns the headline for slow motion, such as “Replay at 14:31:02”. A cluster that is being
+ * watched live gets none, because the header goes on showing its present state.
+ */
 function nameReplayedMoment(state: AppState): string | undefined {
   const { slowMotion, time, session } = state;
   const step = slowMotion?.replay.steps[slowMotion.step];
@@ -63,7 +66,10 @@ function nameReplayedMoment(state: AppState): string | undefined {
 
 const clusterOf = (state: AppState): unknown => state.tableCluster;
 
-/** With a leader on each side of a split, it matters little how many voters are up. */
+/**
+ * Returns “only X can commit” if a split has left two leaders, and otherwise "". That replaces the
+ * number of voters that are up, which matters little then.
+ */
 function nameCommitter(state: AppState): string {
   const split = splitInView({ ...state, slowMotion: undefined });
   const { stranded, working } = (split && splitLeaders(split, state.cluster)) ?? {};
@@ -74,7 +80,9 @@ function nameCommitter(state: AppState): string {
 
 const DOT = " · ";
 
-/** Each is shown whole or not at all. */
+/**
+ * Shows the short facts beside the headline. One that doesn't fit is hidden rather than cut off.
+ */
 function Facts({ line: { age, facts, risk, isUnconfirmed } }: { line: StatusLine }) {
   const committer = useSampled(nameCommitter, Object.is, undefined, clusterOf);
   const all = committer && !isUnconfirmed ? [committer, risk] : [age, ...facts.split(DOT), risk];
@@ -88,7 +96,10 @@ function Facts({ line: { age, facts, risk, isUnconfirmed } }: { line: StatusLine
   ));
 }
 
-/** What the pill says in the fewest words, screen readers hear exactly: “recording paused”. */
+/**
+ * The badge with the connection's state, such as “Live”. Screen readers get a more exact text, such
+ * as “recording paused”.
+ */
 export function Pill({ line: { pill, tone } }: { line: StatusLine }) {
   const isRecording = useAppStore((state) => state.session?.name.type === "recording");
   const badge = useSampled((state, now) => badgeOf(connectionOf(state, now), isRecording));
@@ -104,7 +115,7 @@ export function Pill({ line: { pill, tone } }: { line: StatusLine }) {
   );
 }
 
-/** Begins with “recording”: one that plays must not sound live. */
+/** The pill's text for screen readers. A recording is called one, so that it never sounds live. */
 function badgeOf({ state, badge }: Connection, isRecording: boolean): string {
   if (!isRecording) return badge;
   return state === "playing"

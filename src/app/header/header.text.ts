@@ -14,7 +14,7 @@ export const headerText = {
     change: "Change source…",
     disconnect: "Disconnect",
     recording: "recording",
-    /** Below the address of a server. */
+    /** Shown with the address of a server that replays a recording. */
     replayed: "plays a recording",
     recordingState: (state: string) => `recording ${state}`,
   },

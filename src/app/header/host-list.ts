@@ -3,7 +3,9 @@ import { splitAddresses } from "../../core/base/index.ts";
 import { hostAndPort, parseExporters, withoutToken } from "../sources/index.ts";
 import { type AppState, watchedUrl } from "../store/index.ts";
 
-/** The watched exporter, then the others that were named. Undefined unless the source is live. */
+/**
+ * Lists the watched exporter, then the others that were named. Undefined unless the source is live.
+ */
 export function listHosts(state: AppState): string | undefined {
   const watched = watchedUrl(state);
   if (watched === undefined) return undefined;
@@ -14,7 +16,7 @@ export function listHosts(state: AppState): string | undefined {
     .join(", ");
 }
 
-/** An address that stays in an edited list keeps its token. */
+/** Adds the hidden tokens back to an edited list of hosts, for each address that was kept. */
 export function restoreTokens({ session }: AppState, typed: string): string {
   const parsed = parseExporters(typed);
   if (!parsed.ok) return typed;

@@ -11,7 +11,7 @@ const TITLE_LENGTH = 80;
 const ORIGIN_LENGTH = 40;
 const RECENT = 5;
 
-/** What the stream says of its own origin: a live one may be a simulation. */
+/** The kind of system that the stream says it comes from, such as “pfsd” or “simulation”. */
 export function originKind({ session, cluster }: AppState): string {
   const kind = session?.name.type === "simulation" ? undefined : cluster.origin?.kind;
   if (kind === "recording" && session?.name.type === "live") return text.replayed;

@@ -16,7 +16,7 @@ export const ADDRESS_LIMIT = 2_000;
 
 const EXAMPLE = "such as 192.168.1.7:10100 or wss://raft.example.org/export";
 const SCHEME = /^([a-z][a-z0-9+.-]*):\/\//i;
-// oxlint-disable-next-line no-control-regex -- no address holds them, and a URL drops some silently
+// oxlint-disable-next-line no-control-regex -- a URL would silently drop control characters
 const SPACE = /[\s\u0000-\u001f\u007f]/;
 
 /**
@@ -93,7 +93,7 @@ function parseHostAndPort(typed: string): Result<string, string> {
   if (number < 1 || number > 65_535) return fail(badPort(port));
   const url = `ws://${host}:${number}/`;
   if (host === "" || !URL.canParse(url)) {
-    // Without the brackets that we may have added.
+    // Quote the host as it was typed, without the IPv6 brackets that `split` may have added.
     const given = typed.includes(host) ? host : typed;
     return fail(
       `“${displayText(given)}” is not a host; write a name or an IP address, ${EXAMPLE}.`,
@@ -114,7 +114,7 @@ function split(typed: string): { host: string; port: string } {
   return { host: typed.slice(0, colon), port: typed.slice(colon + 1) };
 }
 
-/** The host is asked for in each frame, and parsing and masking it is slow. */
+/** Caches the last result of `hostAndPort`, which is called in every frame and is slow. */
 let lastHost = { url: "", host: "" };
 
 /** `host:port` of a URL from `parseExporter`, safe to display. */
@@ -129,7 +129,7 @@ function parseHost(url: string): string {
   return displayText(`${hostname}:${port === "" ? (protocol === "wss:" ? 443 : 80) : port}`, 80);
 }
 
-/** A list from `parseExporters` without secret tokens: only this may be stored or displayed. */
+/** Removes the secret tokens from a list of URLs. Only the result may be stored or displayed. */
 export function withoutToken(list: string): string {
   return joinAddresses(splitAddresses(list).map(removeToken));
 }

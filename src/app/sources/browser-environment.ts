@@ -13,7 +13,7 @@ import {
 } from "./environment.ts";
 import type { Close } from "./source.ts";
 
-/** `mayRest` returns whether the page may stop working while it is hidden. */
+/** Creates the real environment. `mayRest` says whether a hidden page may stop reconnecting. */
 export function browserEnvironment(mayRest = (): boolean => true): BrowserEnvironment {
   const page: PageLocation = { protocol: location.protocol, hostname: location.hostname };
   return {
@@ -38,7 +38,10 @@ const SLEEP_MS = 5_000;
 let sleptMs = 0;
 let lastLead = Infinity;
 
-/** On some systems `performance.now` stands still during sleep, while the cluster goes on. */
+/**
+ * Returns monotonic time that includes the machine's sleep. On some systems `performance.now`
+ * stands still during sleep, while the cluster goes on.
+ */
 function now(): number {
   const awake = performance.now();
   const lead = Date.now() - awake;
@@ -71,7 +74,7 @@ function on(change: EnvironmentChange, listener: () => void): Close {
   return () => target.removeEventListener(type, handle);
 }
 
-/** Longer delays overflow 32 bits and would fire immediately. */
+/** The longest delay for `setTimeout`. A longer one overflows 32 bits and fires immediately. */
 const LONGEST_TIMER_MS = 2 ** 31 - 1;
 
 function timer(milliseconds: number, fire: () => void): Close {
@@ -81,7 +84,7 @@ function timer(milliseconds: number, fire: () => void): Close {
 
 /** The start of a relay's first frame, which no exporter sends. */
 const RELAY_GREETING = '{"relay":';
-/** This many failures mean that something on the way blocks the relay's sub-protocol. */
+/** After this many failed handshakes, a proxy is assumed to block the relay's sub-protocol. */
 const RELAY_FAILURES_LIMIT = 2;
 
 /** Opens a socket. If a relay answers, loads the relay's sub-protocol and switches to it. */
@@ -122,7 +125,7 @@ function openSocket(address: string, handlers: SocketHandlers, memory: RelayMemo
   };
 }
 
-/** Throws if the browser blocks the URL. */
+/** Opens a WebSocket, and returns the function that closes it. Throws if the URL is blocked. */
 function openWebSocket(url: string, handlers: SocketHandlers, protocols: string[] = []): Close {
   const socket = new WebSocket(url, protocols);
   socket.binaryType = "arraybuffer";
@@ -136,7 +139,7 @@ function openWebSocket(url: string, handlers: SocketHandlers, protocols: string[
   };
   socket.addEventListener("message", message, { signal });
   socket.addEventListener("open", () => handlers.onOpen(), { signal });
-  // `error` says no more than the `close` that follows it.
+  // There is no listener for `error`, which says no more than the `close` that follows it.
   socket.addEventListener(
     "close",
     ({ code, wasClean, reason }) =>
@@ -150,13 +153,14 @@ function openWebSocket(url: string, handlers: SocketHandlers, protocols: string[
   };
 }
 
+/** Finds out whether anything answers HTTP at the WebSocket's address. */
 function probe(url: string, answer: (answered: boolean) => void): Close {
   const control = new AbortController();
   const end = timer(PROBE_MS, () => control.abort());
   let isWaiting = true;
   const finish = (answered: boolean): void => {
     end();
-    // The answer itself is not read.
+    // Abort the request, since the response's body is not needed.
     control.abort();
     if (isWaiting) answer(answered);
     isWaiting = false;
@@ -180,8 +184,9 @@ function probe(url: string, answer: (answered: boolean) => void): Close {
 }
 
 /**
- * Chrome 142 has one permission, `local-network-access`; later versions have one for this machine
- * and one for the local network. A browser rejects a name that it does not know.
+ * Asks the browser whether the page may reach this address space. Chrome 142 has one permission,
+ * `local-network-access`; later versions have one for this machine and one for the local network. A
+ * browser rejects a name that it does not know.
  */
 async function permissionFor(target: AddressSpace): Promise<LocalNetworkPermission> {
   // In an insecure context every permission reads "denied", although the user was never asked.
@@ -193,7 +198,7 @@ async function permissionFor(target: AddressSpace): Promise<LocalNetworkPermissi
       const descriptor = { name } as unknown as PermissionDescriptor;
       return (await navigator.permissions.query(descriptor)).state;
     } catch {
-      // Unknown to this browser.
+      // This browser doesn't know the name, so try the next.
     }
   }
   return "unknown";

@@ -1,4 +1,10 @@
-/** The live source of a cluster: the merged stream of its exporters, beginning with their past. */
+/**
+ * The live source of a cluster. It opens a connection (live.ts) to each exporter that the merger
+ * asks for, and passes the merged frames to the sink, which is the page's inbox.
+ *
+ * An exporter may begin with its past: the elections before the page connected. Those frames come
+ * first on the page's timeline, so all later instants are shifted by their duration.
+ */
 import { type Instant, START, instant } from "../../core/base/index.ts";
 import {
   type ExporterState,
@@ -17,10 +23,14 @@ import type { Close, ClusterExporters, OpenSource, Sink, SourceStatus } from "./
 interface ClusterSourceOptions {
   /** The exporters that were named; the first is tried first. */
   readonly urls: readonly string[];
-  /** Exporters named by the daemon that served the page. Their peers need no confirmation. */
+  /**
+   * The exporters named by the daemon that served the page. The other exporters that these list are
+   * trusted too, without asking the user.
+   */
   readonly served: readonly string[];
-  /** Nothing is connected until this has loaded. */
+  /** Resolves to the function that hides cleared history. No connection is opened before that. */
   readonly trimPast?: Promise<ClusterExporters["trimPast"]> | undefined;
+  /** Called when another exporter takes over as the watched one. */
   readonly onWatch: (url: string) => void;
   /** Called when the user adds an exporter. */
   readonly onNamed: (urls: readonly string[]) => void;
@@ -43,12 +53,18 @@ export class ClusterConnection implements OpenSource, ClusterExporters {
   /** The last status and the latest instant passed to the sink. */
   #status: SourceStatus | undefined;
   #lastAt = START;
-  /** The watched exporter's loss, held back while another may continue without a gap. */
+  /**
+   * The status that says that the watched exporter is lost. It is held back while another exporter
+   * may take over without a gap.
+   */
   #loss: SourceStatus | undefined;
   #hasFrames = false;
   #pastMs = 0;
   #lastTs: number | undefined;
-  /** Loads once an exporter turns out to keep a past. Without it, a gap stays a gap. */
+  /**
+   * Fills gaps in the connection from an exporter's past. It is loaded once an exporter turns out
+   * to keep one.
+   */
   #filler: GapFiller | undefined;
   #isLoading = false;
 
@@ -140,6 +156,7 @@ export class ClusterConnection implements OpenSource, ClusterExporters {
     this.#merger.setExporters([...this.#named, ...this.#peers], this.#compared);
   }
 
+  /** Adds the other exporters that the stream lists, if the watched exporter is a trusted one. */
   #learn(urls: readonly string[]): void {
     const { served } = this.#options;
     if (![...served, ...this.#peers].includes(this.#merger.watched)) return;
@@ -149,6 +166,9 @@ export class ClusterConnection implements OpenSource, ClusterExporters {
     this.#update();
   }
 
+  /**
+   * Opens the connection to one exporter for the merger, and returns the function that closes it.
+   */
   #connect(url: string, events: LinkEvents): Close {
     const options = { start: this.#start, asksPast: events.asksPast };
     const source = liveSource(url, this.#environment, options).open({
@@ -193,7 +213,10 @@ export class ClusterConnection implements OpenSource, ClusterExporters {
     this.#filler = loaded && new loaded.GapFiller(this.#sink, this.#environment);
   }
 
-  /** The first past begins the page's history, and a later one fills the gap before it. */
+  /**
+   * Passes an exporter's past to the sink. The first one begins the page's history, and a later one
+   * fills the gap before it.
+   */
   #tellPast(past: Past, at: Instant): void {
     this.#filler?.fill(past, this.#inOrder(at), this.#lastTs);
     const { frames, now } = past;
@@ -231,11 +254,13 @@ export class ClusterConnection implements OpenSource, ClusterExporters {
     else this.#filler.onStatus(this.#status, this.#merger.canFillGaps);
   }
 
+  /** Converts an instant to the page's timeline, never earlier than the last one passed on. */
   #inOrder(at: Instant): Instant {
     this.#lastAt = instant(Math.max(this.#lastAt, this.#moved(at)));
     return this.#lastAt;
   }
 
+  /** Converts an instant of the connection to the page's timeline, which begins with the past. */
   #moved(at: Instant): Instant {
     return instant(at + this.#pastMs);
   }

@@ -8,18 +8,18 @@ import type { Close } from "./source.ts";
 export interface SocketClosed {
   readonly code: number;
   readonly isClean: boolean;
-  /** The reason that the other side gave. Hostile text. */
+  /** The reason that the other side gave for closing. It is untrusted text. */
   readonly closeText: string;
 }
 
-/** Never called before `openSocket` returns, nor after we closed the socket. */
+/** A socket's callbacks. None is called before `openSocket` returns, or after we have closed it. */
 export interface SocketHandlers {
-  /** `link`: the state of a relay's connection to its exporter, if it reports that. */
+  /** The socket has opened. A relay may add `link`, the state of its connection to the exporter. */
   onOpen(link?: ExporterLink): void;
   onText(wire: string): void;
   /** Reports data that could not be decoded or was skipped. `bytes` is its length. */
   onRefusal(refusal: DecodeError, bytes: number, data?: ArrayBuffer): void;
-  /** The state of a relay's connection to its exporter: after each `state`, and on a change. */
+  /** Reports a relay's connection to its exporter, after each `state` and whenever it changes. */
   onExporterLink?(link: ExporterLink): void;
   /** The connection is over, or could not be made. Called once. */
   onClose(how: SocketClosed): void;
@@ -27,7 +27,10 @@ export interface SocketHandlers {
 
 /** What a source knows about a relay, from one connection to the next. */
 export interface RelayMemory {
-  /** A relay has answered: its sub-protocol, which exporters refuse, may be offered. */
+  /**
+   * A relay has answered at this address, so its sub-protocol may be offered. An exporter would
+   * refuse it.
+   */
   isRelay?: boolean;
   /** Handshakes in a row that failed with the sub-protocol. */
   failures?: number;
@@ -36,7 +39,10 @@ export interface RelayMemory {
   asksPast?: boolean;
 }
 
-/** `insecure`: the page was loaded over http://, where browsers neither prompt nor grant. */
+/**
+ * Whether the browser lets the page reach the local network. `insecure` means that the page was
+ * loaded over http://, where browsers neither prompt nor grant.
+ */
 export type LocalNetworkPermission = "granted" | "denied" | "prompt" | "unknown" | "insecure";
 
 /** Changes of the network and of the page's visibility. */
@@ -51,10 +57,11 @@ export interface BrowserEnvironment {
   /** A number in [0, 1). */
   random(): number;
   timer(milliseconds: number, fire: () => void): Close;
+  /** Says how much time the page itself has lost by being busy or stalled. */
   readonly delay: OwnDelay;
   /** Keeps `delay` up to date while the page is visible. */
   measureDelay(): Close;
-  /** Throws if the browser blocks the URL. */
+  /** Opens a WebSocket, and returns the function that closes it. Throws if the URL is blocked. */
   openSocket(url: string, handlers: SocketHandlers, memory: RelayMemory): Close;
   isOnline(): boolean;
   /** The page is hidden and has no background work. */

@@ -1,7 +1,8 @@
 /**
- * Fills a time without a connection from an exporter's past. The page's history can only grow at
- * its end, so it must stay where the last frame left it until that past has come. Every status of
- * the gap is therefore dated at the gap's beginning, and `open` waits for the past or a frame.
+ * Fills a gap in the connection with the past that an exporter sends on reconnecting. The page's
+ * history can only grow at its end, so nothing may be added to it until that past has come. Every
+ * status during the gap is therefore dated at the gap's beginning, and `open` is held back until
+ * the past or a frame arrives.
  */
 import { type Instant, instant } from "../../core/base/index.ts";
 import { joinPasts } from "../../core/stream/merge/joined-past.ts";
@@ -10,11 +11,14 @@ import type { Past } from "../../core/stream/relay/index.ts";
 import type { BrowserEnvironment } from "./environment.ts";
 import type { Close, Sink, SourceStatus } from "./source.ts";
 
-/** A waking exporter takes up to 1 s to greet, and the merger may wait 1.5 s for a second one. */
+/**
+ * How long to wait for the past after reconnecting. A waking exporter takes up to 1 s to send it,
+ * and the merger may wait 1.5 s for a second exporter.
+ */
 const GREETING_MS = 4_000;
 
 export class GapFiller {
-  /** Fills in what one side of a partition has missed. */
+  /** Joins the pasts of several exporters, to fill in what one side of a partition has missed. */
   readonly joinPasts = joinPasts;
   readonly #sink: Sink;
   readonly #environment: BrowserEnvironment;
@@ -28,7 +32,10 @@ export class GapFiller {
     this.#environment = environment;
   }
 
-  /** `mayFill`: the exporter that was watched keeps a past, and is never silent for long. */
+  /**
+   * Passes a status on, backdated or held back during a gap. `mayFill` says that the watched
+   * exporter keeps a past, and is never silent for long.
+   */
   onStatus(status: SourceStatus, mayFill: boolean): void {
     if (status.type !== "open" && mayFill) this.#since ??= this.#sink.knownUntil?.();
     if (this.#since === undefined) this.#sink.onStatus(status);
@@ -40,13 +47,16 @@ export class GapFiller {
       this.#open = status;
       this.#cancelWait = this.#environment.timer(GREETING_MS, () => this.endGap());
     } else {
-      // A relay sends by itself what its viewer has missed.
+      // A relay resends the missed frames by itself, so there is nothing to fill.
       this.endGap();
       this.#sink.onStatus(status);
     }
   }
 
-  /** Tells what the page has missed. `at` is the past's present, and `lastTs` the last one shown. */
+  /**
+   * Passes on the frames of the past that the page has missed. `at` is the instant at which the
+   * past ends, and `lastTs` is the timestamp of the last message before the gap.
+   */
   fill(past: Past, at: Instant, lastTs: number | undefined): void {
     if (this.#since === undefined || this.#open === undefined) return;
     const start = at - past.now;
@@ -63,7 +73,7 @@ export class GapFiller {
     this.#sink.onSwitch?.(at);
   }
 
-  /** Reports the connection that has waited, if there is one. */
+  /** Ends the gap by passing on the `open` status that was held back, if there is one. */
   endGap(): void {
     const open = this.#open;
     if (open === undefined) return;

@@ -20,8 +20,11 @@ import {
 import type { Close, OpenSource, Sink, Source, SourceStatus } from "./source.ts";
 
 interface LiveOptions {
-  /** Frames are timed from this. Pass the same value to connections that share a timeline. */
+  /**
+   * The time from which frames are timed. Connections that share a timeline need the same value.
+   */
   readonly start?: number;
+  /** Asks the exporter for the elections that happened before the page connected. */
   readonly asksPast?: boolean;
 }
 
@@ -37,7 +40,10 @@ export function liveSource(
 
 const nothing: Close = () => undefined;
 
-/** Holds at most one socket, one timer and one diagnosis, as the current phase requires. */
+/**
+ * Carries out the phases that reconnection.ts decides on, and passes each frame to the sink. It
+ * holds at most one socket, one timer and one diagnosis.
+ */
 class LiveConnection {
   readonly #url: string;
   readonly #limits: ConnectionLimits;
@@ -97,7 +103,9 @@ class LiveConnection {
     };
   }
 
-  /** If `status` is given, it is reported instead of the next phase's status. */
+  /**
+   * Moves to the phase that follows an event. A given `status` is reported instead of that phase's.
+   */
   #handle(event: ConnectionEvent, status?: SourceStatus): void {
     if (this.#isClosed) return;
     const before = this.#phase;
@@ -187,7 +195,8 @@ class LiveConnection {
   #inquire(phase: ConnectionPhase): void {
     if (phase.type === "diagnosing") {
       this.#cancelInquiry = diagnose(this.#url, this.#limits, this.#environment, (diagnosis) => {
-        // A server that has never opened a WebSocket for us may allow no query.
+        // If the server answers HTTP but has never accepted our WebSocket, it may reject the query
+        // that asks for the past. So try with and without it in turn.
         const memory = this.#memory;
         if (diagnosis.hasAnswered && !this.#hasOpened && memory.asksPast !== undefined)
           memory.asksPast = !memory.asksPast;

@@ -1,4 +1,7 @@
-/** Decides when to connect, to wait and to give up. How long to wait: `backoff.ts` in core/base. */
+/**
+ * The state machine of a connection: it decides when to connect, to wait and to give up.
+ * `backoff.ts` in core/base says how long to wait.
+ */
 import { type Instant, backoffDelay, duration, later, since } from "../../core/base/index.ts";
 import type { ConnectionLimits } from "./address-space.ts";
 import type { LocalNetworkPermission, SocketClosed } from "./environment.ts";
@@ -7,7 +10,10 @@ import type { BlockedReason, OfflineReason, SourceStatus } from "./source.ts";
 export const CONNECT_MS = duration(10_000);
 /** How long to wait while the browser asks the user for permission. */
 const PERMISSION_MS = duration(60_000);
-/** Longer than a probe takes, so that only a browser that never answers reaches it. */
+/**
+ * How long to wait for the diagnosis of a failure. It is longer than a probe takes, so only a
+ * browser that never answers reaches it.
+ */
 const DIAGNOSIS_MS = duration(4_000);
 /** A connection that closes sooner counts as a failure, so that the backoff keeps growing. */
 const STABLE_MS = duration(5_000);
@@ -15,8 +21,9 @@ const STABLE_MS = duration(5_000);
 const FRESH_MS = duration(2_000);
 
 /**
- * Firefox delays each WebSocket to an address that keeps failing, by up to a minute. So after some
- * failures HTTP is asked first. Now and then a socket is still tried, as HTTP alone may be blocked.
+ * The attempts that begin with an HTTP probe instead of a WebSocket. Firefox delays each WebSocket
+ * to an address that keeps failing, by up to a minute. Now and then a socket is still tried, as
+ * HTTP alone may be blocked.
  */
 const PROBE_FIRST = { from: 5, exceptEvery: 8 };
 
@@ -24,11 +31,14 @@ interface PhaseBase {
   readonly since: Instant;
   /** The number of consecutive attempts, including this one. */
   readonly attempt: number;
-  /** A probe was answered after the last failure, perhaps by an exporter that had just started. */
+  /**
+   * This attempt repeats a failed one at once, because the server then answered an HTTP probe. It
+   * may be an exporter that had only just started.
+   */
   readonly isSecondTry?: true;
 }
 
-/** Waits until `timeoutAt`, or, without one, until the page is visible. */
+/** The pause between attempts. It lasts until `timeoutAt`, or else until the page is visible. */
 interface OfflinePhase extends PhaseBase {
   readonly type: "offline";
   readonly reason: OfflineReason;
@@ -41,7 +51,10 @@ export type ConnectionPhase =
   | (PhaseBase & {
       readonly type: "connecting";
       readonly timeoutAt: Instant;
-      /** `CONNECT_MS` are over: checking whether the browser is asking the user for permission. */
+      /**
+       * The attempt has timed out, and we are checking whether the browser is asking for
+       * permission.
+       */
       readonly isCheckingPermission: boolean;
       readonly asking: boolean;
     })
@@ -74,6 +87,7 @@ export interface ConnectionContext {
   readonly hidden: boolean;
   readonly online: boolean;
   readonly lastFrameAt: Instant | undefined;
+  /** A random number in [0, 1), which varies the wait before the next attempt. */
   readonly chance: number;
   readonly limits: ConnectionLimits;
 }
@@ -131,7 +145,8 @@ const AFTER: { readonly [T in ConnectionPhase["type"]]: Next<ConnectionPhase & {
     }
     const isBack = event.type === "online" || event.type === "visible";
     if (!isBack || networkLostAt === undefined || hidden || !online) return phase;
-    // The page never sends: a connection that died with the network would seem open for hours.
+    // Reconnect unless a frame has come since the network was lost. The page never sends, so a
+    // connection that died with the network would seem open for hours.
     return lastFrameAt !== undefined && lastFrameAt > networkLostAt
       ? trusted
       : connecting(1, context);
@@ -235,8 +250,9 @@ function afterFailure(phase: PhaseBase, context: ConnectionContext): ConnectionP
 }
 
 /**
- * This close code ends the stream only if it comes with a reason. Go's WebSocket packages send it
- * without one whenever a program closes a connection, even to restart.
+ * The close code for a normal end. It ends the stream for good only if it comes with a reason,
+ * because Go's WebSocket packages send it without one whenever a program closes a connection, even
+ * to restart.
  */
 const CLOSED_NORMALLY = 1_000;
 const NO_CODE = 1_005;
@@ -263,7 +279,10 @@ function afterClose(
   );
 }
 
-/** Undefined while the reason of a failure is being diagnosed: viewers still see the attempt. */
+/**
+ * The status to show for a phase. There is none while a failure is being diagnosed, so the page
+ * goes on showing the attempt.
+ */
 export function sourceStatusOf(phase: ConnectionPhase): SourceStatus | undefined {
   const { since: at, attempt } = phase;
   switch (phase.type) {

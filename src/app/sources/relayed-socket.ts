@@ -21,9 +21,15 @@ interface RelayedSocketDeps {
   timer(milliseconds: number, fire: () => void): Close;
 }
 
-/** The relay sends a bookmark every 5 s: after two missing ones the connection is dead. */
+/**
+ * A connection counts as dead after this long without a packet. The relay sends at least a bookmark
+ * every 5 s.
+ */
 export const SILENCE_LIMIT_MS = 12_000;
-/** Shorter than `CONNECT_MS`, so that a failed handshake is counted here first. */
+/**
+ * The time limit for the handshake. It is shorter than `CONNECT_MS`, so that a failed handshake is
+ * counted here first.
+ */
 export const HANDSHAKE_MS = 8_000;
 
 export class RelayedSocket {
@@ -96,7 +102,7 @@ export class RelayedSocket {
   #closed(details: SocketClosed): void {
     this.#cancelTimer();
     if (!this.#isOpen) {
-      // Next time this is treated as a plain exporter.
+      // The handshake failed, so the next attempt treats the address as a plain exporter.
       this.#memory.isRelay = false;
       this.#memory.failures = (this.#memory.failures ?? 0) + 1;
     }
@@ -128,7 +134,9 @@ export class RelayedSocket {
     if (this.#deliver(read.value, wire)) this.#memory.position = this.#reader.position;
   }
 
-  /** False if a handler closed the connection. */
+  /**
+   * Passes a packet's frames to the handlers. Returns false if one of them closed the connection.
+   */
   #deliver(packet: RelayPacket, wire: string): boolean {
     const link = linkIn(packet);
     if (link !== undefined && link.connected !== this.#hasExporter) this.#reportLink(link);
@@ -138,7 +146,8 @@ export class RelayedSocket {
       if (this.#isOver) return false;
       this.#handlers.onText(text);
     }
-    // The relay generates this state, so it does not show that the exporter is alive.
+    // Report the link again: the relay generates this state, so it doesn't show that the exporter
+    // is alive.
     if (packet.type === "state" && link !== undefined && !this.#isOver) this.#reportLink(link);
     return true;
   }
@@ -170,8 +179,8 @@ function linkIn(packet: RelayPacket): ExporterLink | undefined {
 
 function textsIn(packet: FramesPacket | StatePacket): readonly string[] {
   if (packet.type === "frames") return packet.texts;
-  // Before an epoch's first frame all roles are `unknown`. Skip that state after a reconnect, to
-  // keep the last known roles.
+  // Until a relay's exporter has sent its first frame, the relay's state calls all roles `unknown`.
+  // Skip that state after a reconnect, to keep the last known roles.
   return packet.seq === 0 && packet.why !== "joined" ? [] : [packet.text];
 }
 

@@ -3,12 +3,15 @@ import { type Instant, instant } from "../../core/base/index.ts";
 import { PAST_PARAMETER, type Past, readPast } from "../../core/stream/relay/index.ts";
 import type { Source, SourceStatus } from "./source.ts";
 
-/** The exporter at this address was asked for its past. */
+/** Whether the URL asks the exporter for its past. */
 export function hasPast(url: string): boolean {
   return new URL(url).searchParams.has(PAST_PARAMETER);
 }
 
-/** Calls `reopen` when the past that the sink has received is no longer valid. */
+/**
+ * Wraps a live source so that its past is played first, and its live frames follow on the same
+ * timeline. Calls `reopen` when the past that the sink has received is no longer valid.
+ */
 export function sourceWithPast(
   live: Source,
   unixTime: () => number,
@@ -71,6 +74,7 @@ export function sourceWithPast(
   };
 }
 
+/** Returns the status with all its instants converted by `moved`. */
 export function movedStatus(status: SourceStatus, moved: (at: Instant) => Instant): SourceStatus {
   const at = moved(status.at);
   if (status.type === "offline" && status.retryAt !== undefined)

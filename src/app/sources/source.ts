@@ -17,7 +17,7 @@ export interface OpenSource {
   now(): Instant;
   /** The Unix time of instant 0, in milliseconds, where the source itself says it. */
   readonly startedAt?: (() => number | undefined) | undefined;
-  /** How far its instants were moved on, to make room for an exporter's past. */
+  /** The duration of the exporter's past, by which all later instants were shifted. */
   pastMs?(): number;
   /** Whether the source's clock is paused. Absent for sources that can't pause. */
   isPaused?(): boolean;
@@ -30,10 +30,11 @@ export interface OpenSource {
 export interface ClusterExporters {
   /** Gets every frame, and removes from an exporter's past what the viewer has cleared. */
   trimPast?: ((frame: Frame, named: readonly string[]) => Frame) | undefined;
-  /** The clock of what `listen` delivers. */
+  /** The current instant on the clock of the frames that `listen` delivers. */
   connectionTime(): Instant;
   /** The URLs that the user entered, including their tokens. */
   named(): readonly string[];
+  /** The URL of the exporter whose connection the page shows. */
   watched(): string;
   /** Exporters that were not named, and that may hear a member which is unreachable now. */
   offers(): readonly string[];
@@ -48,6 +49,7 @@ export interface ClusterExporters {
   listen(url: string, sink: Sink): Close;
 }
 
+/** Receives all that a source sends. The page's sink is the inbox. */
 export interface Sink {
   /** Receives a text frame, with its `messages` if the source has already decoded them. */
   onFrame(frame: Frame, messages?: readonly DecodeResult[]): void;
@@ -65,7 +67,7 @@ export interface Sink {
   onCut(at: Instant): void;
 }
 
-/** A second listener beside the sink. */
+/** A second listener that gets a copy of what the sink receives, in order to record it. */
 export type Tap = Omit<Sink, "onCut"> & Partial<Pick<Sink, "onCut">>;
 
 /** Why there is no connection, as far as a browser can tell. */
@@ -122,7 +124,7 @@ export type SourceStatus =
       /** When the next attempt starts; absent while the page is hidden. */
       readonly retryAt?: Instant;
       readonly attempt: number;
-      /** The reason that the exporter gave. Hostile text. */
+      /** The reason that the exporter gave for closing. It is untrusted text. */
       readonly closeText?: string;
       readonly code?: number;
     }

@@ -14,7 +14,9 @@ export interface OpenedFile {
   readonly isUnreadable?: boolean;
 }
 
-/** Without any of these, S1 leads five servers and three entries are committed. */
+/**
+ * Where the playground starts. By default S1 leads five servers and three entries are committed.
+ */
 export interface PlaygroundStart {
   /** The text of a run to continue by hand, from `at` or from its end. */
   readonly run?: string | undefined;
@@ -61,7 +63,7 @@ export interface Actions extends StoreActions {
   retry(): void;
   /** Answers the question about `AppState.urlToConfirm`. */
   confirmUrl(connect: boolean): void;
-  /** Pauses at the instant in view, and returns what moves it; undefined if nothing is open. */
+  /** Pauses at the instant in view, and returns the playhead; undefined if nothing is open. */
   openPlayhead(): Promise<Playhead | undefined>;
   /** Shows an instant and pauses there. A simulation can also go to a future one. */
   seek(at: Instant): Promise<void>;
@@ -69,7 +71,7 @@ export interface Actions extends StoreActions {
   loadReportWriter(): Promise<ReportWriter>;
 }
 
-/** What the graph's canvas offers the controls that lie on it. */
+/** What the graph offers to React's controls, such as the zoom buttons and the tooltip. */
 export interface StageControls {
   fit(): void;
   zoomBy(factor: number): void;
@@ -83,7 +85,7 @@ export interface StageControls {
   readonly packetsPerSymbol: number;
   /** The node under the pointer. */
   readonly hovered: string | undefined;
-  /** Where a tip about that node goes: above or below this point, on a stage `room` wide. */
+  /** Where the hovered node's tooltip goes: above or below this point, on a stage `room` wide. */
   readonly tipPlace:
     | { readonly x: number; readonly y: number; readonly isAbove: boolean; readonly room: number }
     | undefined;

@@ -1,7 +1,7 @@
-/** Feeds the live region for screen readers: the newest sentence, at most one in `PAUSE_MS`. */
+/** Paces the announcements for screen readers: only the newest is read, at most one in 2 s. */
 interface Announcer {
   say(sentence: string): void;
-  /** The sentence that is due, and the milliseconds until a waiting one is. */
+  /** Returns the sentence to announce now, if any, and the milliseconds until the next is due. */
   due(now: number): { readonly text: string | undefined; readonly nextMs: number };
 }
 

@@ -28,7 +28,7 @@ import {
 } from "./slices/selection.ts";
 import { type SourceActions, type SourceState, createSourceSlice } from "./slices/source.ts";
 
-/** What selectors read. */
+/** The store's whole state, which selectors read. */
 export interface AppState
   extends
     SourceState,
@@ -41,7 +41,7 @@ export interface AppState
     NoticesState,
     PreferencesState {}
 
-/** The only ways to change it. */
+/** The store's actions, which are the only ways to change its state. */
 export interface StoreActions
   extends
     SourceActions,
@@ -54,6 +54,7 @@ export interface StoreActions
     NoticesActions,
     PreferencesActions {}
 
+/** The function that creates one part of the store, as in zustand's “slices” pattern. */
 export type Slice<Part> = StateCreator<AppState & StoreActions, [], [], Part>;
 
 /** The store has no `setState`: call an action, as in `store.getState().select(uuid)`. */
@@ -62,7 +63,7 @@ export interface AppStore extends Omit<StoreApi<AppState & StoreActions>, "setSt
   readonly attachments: Attachments;
 }
 
-/** Without `storage`, the viewer's preferences are neither loaded nor saved. */
+/** Joins all slices. Without `storage`, the viewer's preferences are neither loaded nor saved. */
 export function combineSlices(storage?: PreferenceStorage): Slice<AppState & StoreActions> {
   return (...api) => ({
     ...createSourceSlice(...api),

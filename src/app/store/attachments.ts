@@ -15,13 +15,16 @@ export class Attachments {
     return this.#byFactory.get(create) as Value;
   }
 
-  /** Everything is created anew when it is next asked for. */
+  /** Forgets all objects, so that each is created anew when it is next asked for. */
   clear(): void {
     this.#byFactory.clear();
     this.#byPart = new WeakMap();
   }
 
-  /** The attachments of a part that the owner may outlive, such as the event log of the past. */
+  /**
+   * Returns separate attachments that live only as long as `part`, such as one event log of a
+   * session.
+   */
   forPart(part: object): Attachments {
     let attachments = this.#byPart.get(part);
     if (attachments === undefined) {

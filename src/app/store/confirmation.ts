@@ -1,4 +1,4 @@
-/** Whether messages still confirm the state in view, and until when they did. */
+/** Decides whether recent messages still confirm the state in view, and when they last did. */
 import { type Instant, since } from "../../core/base/index.ts";
 import { isFromLogs, mayBeIdle, sourceFreshness } from "../../core/stream/analysis/index.ts";
 import type { Cluster } from "../../core/stream/cluster/index.ts";
@@ -6,7 +6,7 @@ import { isPictureStale } from "./connection-phase.ts";
 import type { AppState } from "./app-store.ts";
 import type { Session, SourceName } from "./session.ts";
 
-/** Logs and simulations report only changes, so their silence leaves the state valid. */
+/** Whether the source's state stays valid in silence. Logs and simulations report only changes. */
 function needsNoConfirmation(name: SourceName | undefined, cluster: Cluster): boolean {
   if (name?.type !== "recording") return name?.type === "simulation";
   return name.isLogged === true || isFromLogs(cluster);
@@ -24,7 +24,7 @@ export function confirmedTime(session: Session, now = session.liveTime()): Insta
     : arrivedAt;
 }
 
-/** How much of the state in view is out of date at that instant. */
+/** Says whether the picture is greyed out at `now`, and whether its state is only “last known”. */
 export function outdatedAt(
   state: AppState,
   now: Instant,
@@ -43,10 +43,12 @@ export function lastConfirmation(state: AppState, now: Instant): Instant | undef
   return isConfirmed && !isPictureStale(state, now) ? undefined : arrivedAt;
 }
 
-/** Mention silence after this long, since a hanging exporter could have missed an election. */
+/** An idle exporter's silence is mentioned after this long: it may hang and miss an election. */
 const IDLE_MS = 4_000;
 
-/** The last message of an exporter without heartbeats, once it is old enough to mention. */
+/**
+ * When an exporter without heartbeats last sent a message, if that is long enough ago to mention.
+ */
 export function idleSince(state: AppState, now: Instant): Instant | undefined {
   const { session, usualPause, cluster, lastMessageAt = now } = state;
   if (session?.name.type !== "live" || !mayBeIdle(usualPause, cluster)) return undefined;

@@ -23,7 +23,9 @@ export type ConnectionFacts = Pick<
     readonly session: Pick<Session, "name" | "waited"> | undefined;
   };
 
-/** A connection that is open. `from` is when its last message came, or else when it opened. */
+/**
+ * The phase of an open connection. `from` is when its last message came, or else when it opened.
+ */
 export interface OpenPhase {
   /**
    * `waiting`: no message has come yet. `never-understood`: only frames that can't be read have.
@@ -40,7 +42,7 @@ export function isPictureStale(state: AppState, now: Instant): boolean {
   return state.time?.connection.isStale ?? isStaleAt(state, now);
 }
 
-/** Judges these facts as if `now` were live. */
+/** Whether the picture is out of date, given these facts about the connection at `now`. */
 export function isStaleAt(facts: ConnectionFacts, now: Instant): boolean {
   const { session, status, cluster, usualPause, lastMessageAt = now } = facts;
   // A simulation is never stale, even while its clock is paused.
@@ -59,7 +61,7 @@ export function isStaleAt(facts: ConnectionFacts, now: Instant): boolean {
   return freshness === "silent" && (type === "receiving" || type === "unread");
 }
 
-/** `statusAt`: when the source said that it is open. */
+/** Works out the phase of an open connection. `statusAt` is when the source reported it open. */
 export function openPhaseOf(facts: ConnectionFacts, statusAt: Instant, now: Instant): OpenPhase {
   const { lastMessageAt, usualPause, session, counts } = facts;
   const openedAt = facts.openedAt ?? statusAt;
@@ -71,7 +73,7 @@ export function openPhaseOf(facts: ConnectionFacts, statusAt: Instant, now: Inst
   return { type: isRefused ? "never-understood" : "waiting", freshness, from };
 }
 
-/** Only messages that are understood count. */
+/** The phase of a connection whose last understood message came at `from`. */
 function receivingPhase(
   { usualPause, lastFrameAt, cluster, session }: ConnectionFacts,
   from: Instant,
@@ -88,12 +90,13 @@ function receivingPhase(
   if (cluster !== undefined && isFromLogs(cluster)) return { type: "logs", freshness, from };
   if (stillSends) return { type: "unread", freshness, from };
   const waited = session?.waited?.(from, now) ?? age;
-  // The page's own delay is most of the silence, and the rest is usual.
+  // The page is behind if its own stalls explain most of the silence, and the rest is a usual
+  // pause.
   const isBehind = waited < age / 2 && freshnessOf(waited, usualPause) === "live";
   return { type: isBehind ? "behind" : "receiving", freshness, from };
 }
 
-/** Only the relay itself has spoken on this connection, and it knows the state of no node. */
+/** Whether only a relay's greeting has come on this connection, with the state of no node in it. */
 function isOnlyGreeted(
   { status, lastMessageAt, cluster }: ConnectionFacts,
   openedAt: Instant,

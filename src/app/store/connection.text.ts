@@ -9,7 +9,7 @@ export type ConnectionState =
   /** A recording or a simulation, which is never called live. */
   | "playing"
   | "past"
-  /** The page itself is late with its messages. */
+  /** The page is too busy to keep up with the messages. */
   | "behind"
   | "quiet"
   | "silent"
@@ -74,7 +74,7 @@ export const connectionText = {
   maySayNothing: "Some exporters say nothing until something changes in the cluster.",
   exporterSilent: (host: string, age: Duration) =>
     `The relay at ${host} answers, but its exporter has sent nothing for ${inSeconds(age)}.`,
-  /** Behind a relay, which connects to its exporter again by itself. */
+  /** The advice for a silent exporter behind a relay. The relay reconnects to it by itself. */
   checkExporter:
     "The exporter may have nothing to say or be dead: check its process and its host. The page " +
     "goes on by itself once it sends again.",
@@ -89,7 +89,9 @@ const OFFLINE = { state: "offline", badge: "offline" } as const;
 const UNREACHABLE = { state: "unreachable", badge: "unreachable" } as const;
 const ENABLE_EXPORT = "is pfsd running with -enable-export?";
 
-/** `hasAnswered` says whether the exporter has answered earlier in this session. */
+/**
+ * Says why there is no connection. `hasAnswered`: the exporter answered earlier in this session.
+ */
 export function offlineText(
   status: OfflineStatus,
   host: string,
@@ -173,7 +175,7 @@ const OFFLINE_TEXTS: Record<OfflineReason, OfflineTextOf> = {
   }),
 };
 
-/** Browsers hide certificate errors from pages, so that the viewer has to look. */
+/** Advice to check the certificate of a wss:// address. Browsers hide such errors from pages. */
 function certificate(url: string): string {
   if (!url.startsWith("wss:")) return "";
   return " The browser must trust its certificate, too: open the address with https:// in a tab.";
@@ -183,7 +185,7 @@ function closing({ code, closeText }: OfflineStatus): string {
   return `${code === undefined ? "" : ` with code ${code}`}${quoted(closeText)}`;
 }
 
-/** The exporter's own reason, safe to display. */
+/** Quotes the exporter's reason for closing, in a form that is safe to display. */
 function quoted(closeText: string | undefined): string {
   return closeText === undefined || closeText === ""
     ? ""

@@ -25,7 +25,7 @@ export function connectionOf(state: AppState, now: Instant): Connection {
   return state.time?.connection ?? describeConnection(state, now);
 }
 
-/** Describes these facts as if `now` were live. */
+/** Describes the connection from these facts, treating `now` as the present. */
 export function describeConnection(facts: ConnectionFacts, now: Instant): Connection {
   return { ...wordsOf(facts, now), isStale: isStaleAt(facts, now) };
 }
@@ -149,7 +149,7 @@ function connected(phase: OpenPhase, hasRelay: boolean, host: string, now: Insta
   return { ...common, sentence, advice: text.checkExporter, canRetry: false };
 }
 
-/** Connected, without a message yet. */
+/** The words for a connection that is open, but has brought no message yet. */
 function waiting(
   { freshness, from }: OpenPhase,
   hasRelay: boolean,

@@ -6,7 +6,7 @@ export function formatAge(age: Duration): string {
   return `${formatRoughDuration(age)} ago`;
 }
 
-/** A span in one unit, rounded down, so that it never claims more than has passed. */
+/** Writes a duration in one unit, rounded down, so that it never claims more than has passed. */
 export function formatRoughDuration(age: Duration): string {
   const seconds = Math.max(0, age) / 1_000;
   if (seconds < 10) return `${(Math.floor(seconds * 10) / 10).toFixed(1)} s`;
@@ -16,7 +16,7 @@ export function formatRoughDuration(age: Duration): string {
   return `${Math.floor(seconds / 86_400)} d`;
 }
 
-/** Whole units only, for columns where tenths would flicker: “8 s”, “3 min”. */
+/** Writes an age in whole units, for columns where tenths would flicker: “8 s”, “3 min”. */
 export function formatColumnAge(earlier: Instant, now: Instant): string {
   const age = since(earlier, now);
   return age < 10_000 ? `${Math.floor(Math.max(0, age) / 1_000)} s` : formatRoughDuration(age);
@@ -49,7 +49,7 @@ export function formatTimeOfDay(unixTime: number, isUtc: boolean, decimals: Deci
   return `${parts.map(twoDigits).join(":")}${fraction(ms, decimals)}`;
 }
 
-/** “UTC”, “UTC+1”, “UTC−3:30”, “log time”; “since start” if the time of day is unknown. */
+/** Names the time zone: “UTC”, “UTC+1”, “log time”, or “since start” if no time of day is known. */
 export function zoneName(unixTime: number | undefined, isUtc: boolean, isLogTime = false): string {
   if (unixTime === undefined) return "since start";
   if (isLogTime) return "log time";
@@ -64,7 +64,9 @@ function twoDigits(value: number): string {
   return String(value).padStart(2, "0");
 }
 
-/** Cut, not rounded: a time that has not come yet is never shown. */
+/**
+ * Writes the decimals of a second. They are cut off, since rounding up could show a future time.
+ */
 function fraction(ms: number, decimals: Decimals): string {
   if (decimals === 0) return "";
   return `.${String(ms % 1_000)

@@ -1,4 +1,4 @@
-/** The cluster's health as the header, exports and embedding pages say it. */
+/** Describes the cluster's health for the header, for exported files and for embedding pages. */
 import { type Duration, type Instant, since } from "../../core/base/index.ts";
 import {
   type Health,
@@ -19,14 +19,17 @@ export interface DescribedHealth extends Health {
   readonly age: string;
 }
 
-/** “node-3 leads”, or “Last known, 14.0 s ago: node-3 led”. */
+/** Says who leads: “node-3 leads”, or “Last known, 14.0 s ago: node-3 led”. */
 export function leadershipSentence({ age, headline, lastKnown, viewer }: DescribedHealth): string {
   const state =
     age === "" || lastKnown === "" ? headline : statusLineText.health.lastKnownAgo(age, lastKnown);
   return viewer === undefined ? state : `${state}, ${statusLineText.health.asSeenBy(viewer)}`;
 }
 
-/** When nothing came for longer than usual, only the last known leader is still said. */
+/**
+ * Describes the cluster's health at `now`. If the source has been silent for longer than usual, the
+ * health is unknown, and only the last known leader is named.
+ */
 export function describeHealth(
   state: AppState,
   now: Instant,

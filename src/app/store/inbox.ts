@@ -35,9 +35,9 @@ import type { AppStore } from "./app-store.ts";
 /** Receives each message that was understood. */
 export interface MessageListener {
   onMessage(message: Message, at: Instant): void;
-  /** Messages may have been missed. */
+  /** Called when messages may have been missed, as after a reconnect. */
   onGap(): void;
-  /** All that came after this instant is dropped. */
+  /** Called when the source discards everything after this instant. */
   onCut(at: Instant): void;
 }
 
@@ -46,7 +46,9 @@ interface InboxDeps {
   readonly store: AppStore;
   readonly onArrival: () => void;
   readonly listener?: MessageListener;
-  /** A live source is watched for hours, so its tables are updated less often. */
+  /**
+   * Whether the source is live. It may be watched for hours, so its tables are updated less often.
+   */
   readonly isLive?: boolean;
   /** Corrects the times of frames that arrive late. Absent if the source dates its frames. */
   readonly clock?: SourceClock | undefined;
@@ -62,7 +64,9 @@ export class Inbox implements Sink {
   readonly problems: Problems;
   readonly findings: StreamFindings;
   readonly timers = new ElectionTimers();
-  /** Gets every frame afterwards, to record the raw text that the inbox doesn't keep. */
+  /**
+   * A second listener that gets every frame, to record the raw text that the inbox doesn't keep.
+   */
   tap: Tap | undefined;
   readonly #intake: Intake<SourceStatus>;
   readonly #observer: Observer<SourceStatus>;
@@ -87,7 +91,7 @@ export class Inbox implements Sink {
       onChange: (change) => this.#addChange(change),
       afterMessage: (message, at) => this.#afterMessage(message, at),
     };
-    // A simulation states its faults, and may be rewound.
+    // The detectors skip a simulation, which reports its own faults and may be rewound.
     const shouldJudge = (): boolean => this.#observer.known.origin?.kind !== "simulation";
     this.#intake = new Intake(eventLog, steps, { shouldJudge });
     this.#observer = this.#intake.observer;
@@ -102,7 +106,9 @@ export class Inbox implements Sink {
     this.#clock = clock;
   }
 
-  /** Pass `decoded` if the frame has already been decoded. */
+  /**
+   * Takes in one frame. A live source passes `decoded`, because the merger has decoded it already.
+   */
   onFrame(arrived: Frame, decoded = this.#decoder.decode(arrived.wire)): void {
     const frame = this.#clock?.date(arrived, decoded) ?? arrived;
     const { at } = frame;
@@ -158,7 +164,8 @@ export class Inbox implements Sink {
 
   onSwitch(at: Instant): void {
     this.#clock?.restart(at);
-    // Two exporters may report the same messages in a different order, which breaks no rule.
+    // Treat the switch as a gap: two exporters may report the same messages in a different order,
+    // which must not count as a broken rule of Raft.
     this.#listener?.onGap();
   }
 
@@ -200,6 +207,7 @@ export class Inbox implements Sink {
     if (message.type === "state") this.#isRestoring = false;
   }
 
+  /** Adds a note to the event log that nothing came for a while, or that the page was behind. */
   #noteSilence(silentSince: Instant, at: Instant): void {
     this.#narrator.forgetLoss();
     this.journal.logTape.onGap(at);
@@ -209,7 +217,7 @@ export class Inbox implements Sink {
     this.#eventLog.appendNote(at, { type: "connection", at, state: "open", silentSince, sentence });
   }
 
-  /** The length in UTF-8. Nearly all frames are ASCII, and many are repeated. */
+  /** Returns a frame's length in UTF-8. It is cheap for ASCII, and cached for repeated frames. */
   #bytesOf(wire: string): number {
     const known = this.#lengths.get(wire);
     if (known !== undefined) return known;
@@ -223,6 +231,7 @@ export class Inbox implements Sink {
     this.#onArrival();
   }
 
+  /** Adds a node's change to the event log as a sentence, and announces a change of leader. */
   #addChange(change: ClusterChange): void {
     this.journal.logTape.onChange(change, this.#ts);
     const sentence = this.#narrator.describe(change);

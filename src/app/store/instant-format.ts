@@ -4,15 +4,18 @@ import { formatElapsed, formatTimeOfDay, zoneName } from "./format.text.ts";
 import type { AppState } from "./app-store.ts";
 
 export interface FormatInstant {
-  /** “14:31:49.8” with one decimal. None by default. */
+  /** Writes an instant, such as “14:31:49.8” with one decimal. By default it has no decimals. */
   (at: Instant, decimals?: 0 | 1 | 3): string;
-  /** What stands beside the time: “UTC+1”; “since start” where no time of day is known. */
+  /** The label beside the time: “UTC+1”, or “since start” where no time of day is known. */
   readonly zone: string;
-  /** What to add to the instant for the time of day; undefined where none is written. */
+  /** The milliseconds to add to an instant to get the written time of day, if one is written. */
   dayShiftAt(at: Instant): number | undefined;
 }
 
-/** Returns the same function for the same session and format, so it can serve as a selector. */
+/**
+ * Returns the function that writes instants. It is the same one for the same session and format, so
+ * this can serve as a selector.
+ */
 export function instantFormat({ session, timeFormat }: FormatChoice): FormatInstant {
   return formatsOf(session ?? NO_SESSION, session)[timeFormat];
 }
@@ -28,7 +31,7 @@ const formatsOf = memoizeWeak((_key: object, session: AppState["session"]) => ({
 function createFormat({ session, timeFormat }: FormatChoice): FormatInstant {
   const unixTimeOf = (at: Instant): number | undefined => {
     if (timeFormat === "elapsed") return undefined;
-    // Followed logs are placed on our clock, and their messages keep the written times.
+    // Followed logs without a time zone are shown by their own timestamps, not by our clock.
     const start = session?.name.type === "live" && isAsWritten() && session.problems?.clockStart;
     return start ? Math.round(start + at) : session?.unixTimeAt?.(at);
   };
@@ -48,7 +51,7 @@ function createFormat({ session, timeFormat }: FormatChoice): FormatInstant {
     return unixTime - at - zoneMs;
   };
   return Object.defineProperties(write, {
-    // A recording says its time only once its header is read.
+    // This is a getter, because a recording's time is known only once its header has been read.
     zone: {
       get(): string {
         const unixTime = session === undefined ? undefined : unixTimeOf(session.liveTime());

@@ -3,7 +3,7 @@ import { joinAddresses, splitAddresses } from "../../core/base/index.ts";
 import { exportersIn, isLoopbackUrl, parseExporters, withoutToken } from "../sources/index.ts";
 
 export interface PageVisit {
-  /** `?exporter=` of the address. Like every URL here, it may be a list. */
+  /** The address's `?exporter=`. Like every URL here, it may be a list of several. */
   readonly requestedExporter: string | undefined;
   readonly servedExporter: string | undefined;
   /** Sec-Fetch-Site of the request for the page, where the server reports it. */
@@ -11,7 +11,7 @@ export interface PageVisit {
   readonly referrer: string;
   readonly ownOrigin: string;
   readonly recent: readonly string[];
-  /** What the viewer approved last in this tab: a reload does not ask again. */
+  /** The URL that the viewer last approved in this tab, so that a reload does not ask again. */
   readonly approvedUrl: string | undefined;
   /** Another page embeds this one, and may trick the viewer into a click. */
   readonly isFramed: boolean;
@@ -52,8 +52,8 @@ function decideUnframedVisit(visit: PageVisit): VisitDecision {
   if (!parsed.ok) return { type: "wait", errorMessage: parsed.error };
   const approved = new Set([...served, ...exportersIn(visit.approvedUrl)]);
   const earlier = new Set(recent.flatMap(splitAddresses));
-  // Typed, bookmarked or reloaded. Anything but the viewer's own machine and earlier exporters may
-  // be a link from a chat, which a browser can't tell from typing.
+  // Even an address that seems typed may be a link from a chat, which a browser can't tell from
+  // typing. So it connects unasked only to the viewer's own machine and to earlier exporters.
   const isTyped = !isFromElsewhere(visit) && !isFromNowhere(visit);
   const isAllowed = (url: string): boolean =>
     approved.has(url) || (isTyped && (isLoopbackUrl(url) || earlier.has(url)));
@@ -61,14 +61,17 @@ function decideUnframedVisit(visit: PageVisit): VisitDecision {
   return { type: splitAddresses(url).every(isAllowed) ? "connect" : "ask", url };
 }
 
-/** Some exporters serve only the newest viewer, so a link from another site has to ask. */
+/**
+ * Whether a link on another site opened the page. Then the page asks before it connects, because
+ * some exporters serve only their newest viewer.
+ */
 function isFromElsewhere({ fetchSite, referrer, ownOrigin }: PageVisit): boolean {
   if (fetchSite === "cross-site" || fetchSite === "same-site") return true;
   if (referrer === "") return false;
   return !URL.canParse(referrer) || new URL(referrer).origin !== ownOrigin;
 }
 
-/** Without a server that reports it, a link that hides its origin looks like typing. */
+/** Whether nothing says how the page was opened. It may then be a link that hides its origin. */
 function isFromNowhere({ fetchSite, referrer }: PageVisit): boolean {
   return fetchSite === undefined && referrer === "";
 }

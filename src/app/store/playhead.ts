@@ -3,6 +3,7 @@ import type { Instant } from "../../core/base/index.ts";
 import type { Loop, StepUnit } from "../../core/history/playhead/index.ts";
 import type { Connection } from "./connection.text.ts";
 
+/** The state of playback while an earlier instant is in view. */
 export interface TimeView {
   readonly playing: boolean;
   /** Played time per real time; negative backwards. */
@@ -18,15 +19,18 @@ export interface Playhead {
   play(): void;
   pause(): void;
   seek(at: Instant): void;
-  /** 0.001 to 1,000; negative backwards. 1 again once the picture is live. */
+  /** Sets the speed, from 0.001 to 1,000; negative plays backwards. Going live resets it to 1. */
   setSpeed(speed: number): void;
-  /** Pauses at the next or previous such instant; returns whether there is one. */
+  /** Pauses one step of that unit later or earlier. Returns false if there is no such step. */
   step(by: 1 | -1, to: StepUnit): boolean;
   setLoop(loop: Loop | undefined): void;
   goLive(): void;
   /** Goes to the newest instant; a simulation pauses there. */
   pauseLive(): void;
-  /** Continues a simulation from here; `playsOn`: by default if the past was playing forwards. */
+  /**
+   * Continues a simulation from the instant in view, as a new run. `playsOn` says whether it then
+   * plays; by default it does if the past was playing forwards.
+   */
   fork(playsOn?: boolean): void;
   /** Updates the store; returns the milliseconds until the next update. `wall`: real time. */
   publish(wall: number): number;
@@ -35,6 +39,8 @@ export interface Playhead {
 export interface TimeMarker {
   readonly at: Instant;
   readonly name: string;
-  /** Side by side: the recording that it comes from. The viewer's own markers have none. */
+  /**
+   * The recording that the marker comes from, if two are side by side. The viewer's own have none.
+   */
   readonly recording?: "A" | "B";
 }

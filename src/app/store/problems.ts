@@ -20,7 +20,10 @@ type ProblemList = Pick<Problems, "list" | "lastingAt">;
 
 const NONE: readonly ReportedProblem[] = [];
 
-/** The findings in words. A member that is plainly down is shown by its state instead. */
+/**
+ * Turns the detectors' findings into problems with words. A member that is simply down is left out,
+ * because its state already shows that.
+ */
 function createObserved(session: Session, findings: StreamFindings): ProblemList {
   const worded = new WeakMap<StreamFinding, ReportedProblem>();
   let version = 0;
@@ -55,7 +58,10 @@ function createObserved(session: Session, findings: StreamFindings): ProblemList
   };
 }
 
-/** Sentences give times in UTC, as those of bridges and commands do. */
+/**
+ * What the sentences about problems need to know of the session: its system, names and times. Times
+ * are written in UTC, as bridges and commands write them.
+ */
 export function sessionSetup(session: Session): Setup {
   const { cluster } = session.journal.observer;
   const format = instantFormat({ session, timeFormat: "utc" });

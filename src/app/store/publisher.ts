@@ -11,7 +11,10 @@ import type { Observation, Tables } from "./slices/cluster.ts";
 
 /** The interval between updates of tables; people can't read faster. */
 const TABLE_UPDATE_MS = 200;
-/** The interval while a live cluster is unchanged, since each update costs a frame. */
+/**
+ * The interval between updates of tables while a live cluster is unchanged. It is longer, since
+ * each update costs a frame.
+ */
 const LIVE_UPDATE_MS = 1_000;
 
 export class Publisher {
@@ -37,7 +40,7 @@ export class Publisher {
     this.#isDirty = true;
   }
 
-  /** Something has changed that the tables should show soon, though the cluster is the same. */
+  /** Has the tables updated soon, for a change outside the cluster, such as a reported problem. */
   markChanged(): void {
     this.#hasChange = true;
   }
@@ -70,7 +73,7 @@ export class Publisher {
         this.#publishedAt = wall;
       }
     } else if (isDue && !isPaused && this.#isCounting()) {
-      // Updates go on after the last message until the rate is 0.
+      // No frame has come, but the message rate is still falling to 0, so update the counts.
       this.#publishedAt = wall;
       const { tally, cluster } = this.#intake.observer;
       this.#store.getState().publishCounts(tally.counts(now, cluster.nodes.values()));

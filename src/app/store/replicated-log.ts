@@ -1,4 +1,7 @@
-/** A session's replicated log. Load this late, once `session.journal.logTape.hasIndexes`. */
+/**
+ * Gives access to a session's replicated log. Import this file on demand, once
+ * `session.journal.logTape.hasIndexes` is true, to keep it out of the first picture.
+ */
 import { JournalLogHistory } from "../../core/history/replicated-log/index.ts";
 import type { ReplicatedLogHistory } from "../../core/stream/replicated-log/index.ts";
 import type { Session } from "./session.ts";

@@ -1,6 +1,6 @@
 /**
- * Finds broken rules of Raft in what a session receives. The rules are loaded when a message has
- * said a term for the first time: most exporters never do.
+ * Finds broken rules of Raft in what a session receives. The checker is loaded only when a message
+ * first mentions a term, because most exporters never do.
  */
 import type { Instant } from "../../core/base/index.ts";
 import type { Violation } from "../../core/history/violations/violation.ts";
@@ -13,7 +13,10 @@ export interface RuleChecker {
   add(message: Message, at: Instant): void;
 }
 
-/** The checker adds to both lists. Without `found` it checks no rules. */
+/**
+ * Loads the checker, which appends broken rules to `found` and a test's injected faults to
+ * `faults`. Without `found` it checks no rules.
+ */
 export type LoadRuleChecker = (
   found: Violation[] | undefined,
   faults: TestFault[],
@@ -24,22 +27,24 @@ interface Received {
   readonly at: Instant;
 }
 
-/** So many messages wait while the rules are loaded. Missing ones break no rule. */
+/**
+ * The most messages that are queued while the checker loads. Dropping more causes no false alarm.
+ */
 const WAITING_LIMIT = 100_000;
 
 export class RuleWatch implements MessageListener {
-  /** In the order of their time. */
+  /** The broken rules found so far, oldest first. */
   readonly found: Violation[] = [];
   readonly testFaults: TestFault[] = [];
   #rules: RuleChecker | undefined;
-  /** Defined while the rules are loaded. */
+  /** The messages that wait for the checker. It is defined only while the checker is loading. */
   #waiting: Received[] | undefined;
-  /** The last state has the nodes' names. */
+  /** The last `state` before the checker was needed, from which it will learn the nodes' names. */
   #lastState: Received | undefined;
   readonly #loadChecker: LoadRuleChecker;
   readonly #isChecked: boolean | undefined;
 
-  /** `isChecked`: whoever reads the source checks the rules, and twice would take twice as long. */
+  /** `isChecked` says that the source's reader checks the rules, so they aren't checked twice. */
   constructor(loadChecker: LoadRuleChecker, isChecked?: boolean) {
     this.#loadChecker = loadChecker;
     this.#isChecked = isChecked;
@@ -53,13 +58,13 @@ export class RuleWatch implements MessageListener {
     else if (message.type === "state") this.#lastState = { message, at };
   }
 
-  /** What was shown may have changed unseen. */
+  /** Resets the checker, because the cluster may have changed while messages were missed. */
   onGap(): void {
     this.#rules?.rules?.reset();
     this.#waiting = this.#waiting && [];
   }
 
-  /** All that came after this instant is dropped. */
+  /** Forgets the broken rules after this instant, which the source has discarded. */
   onCut(at: Instant): void {
     const kept = this.found.findLastIndex((violation) => violation.at <= at) + 1;
     this.found.length = kept;

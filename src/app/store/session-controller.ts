@@ -1,6 +1,9 @@
 /**
- * Opens and closes the source in view, and brings what it sends into the store. One live session
- * may go on in the background, where it receives messages but leaves the store alone.
+ * Opens and closes the source in view, and decides when what it has sent reaches the store: at the
+ * start of the graph's next frame, or by a timer if no frame comes.
+ *
+ * One live session may go on in the background, where it receives messages but leaves the store
+ * alone.
  */
 import { type Instant, WallClock, instant } from "../../core/base/index.ts";
 import { DEFAULT_CAPACITY, createEventLog } from "../../core/stream/event-log/index.ts";
@@ -20,18 +23,22 @@ import { Attachments } from "./attachments.ts";
 import type { TimeMarker } from "./playhead.ts";
 import type { Session, SourceExtras, SourceName } from "./session.ts";
 
+/** How often to check whether the source has been silent for so long that the picture is stale. */
 const FRESHNESS_MS = 1_000;
 /** Publish after this long if no animation frame comes (paused, hidden page, no graph). */
 const PUBLISH_WITHOUT_FRAME_MS = 250;
 
-/** A viewer can choose an event log of up to 256 MB. A recording may exceed that, to stay whole. */
+/**
+ * The most events that an event log keeps. A viewer can choose up to 256 MB; a recording gets more,
+ * so that it stays whole.
+ */
 const MAX_CAPACITY = 4_194_304;
 const RECORDING_CAPACITY = 16_777_216;
 
 interface OpenSource {
   readonly session: Session;
   readonly inbox: Inbox;
-  /** Tells a live source's clock the time of day. */
+  /** Notes the current time of day, so that a live source's instants can be written as such. */
   readonly setClock: () => void;
   readonly close: Close;
   /** Shows the source again. Only a source that has this goes on in the background. */
@@ -72,7 +79,8 @@ export class SessionController {
     this.#unixTime = () => environment.unixTime();
     this.#timer = (milliseconds, fire) => environment.timer(milliseconds, fire);
     this.#capacity = Math.min(MAX_CAPACITY, capacity || DEFAULT_CAPACITY);
-    // Without a stage, no animation frame moves the playhead.
+    // Start publishing when playback starts: without a graph, no animation frame moves the
+    // playhead.
     store.subscribe(({ time }, before) => {
       if (time?.playing === true && before.time?.playing !== true) this.#publishIn(0);
     });
@@ -131,7 +139,7 @@ export class SessionController {
       setTap: (tap: Tap) => {
         inbox.tap = tap;
       },
-      // The time of a simulated cluster is its own.
+      // A simulated cluster has no time of day.
       ...(name.type !== "simulation" && { unixTimeAt }),
       isPaused: () => opened.isPaused?.() ?? false,
       waited: (from, now) => sourceClock.waited(from, now),
@@ -146,7 +154,10 @@ export class SessionController {
     this.#show({ session, inbox, setClock, close });
   }
 
-  /** Lets the source in view go on while a simulation or a sample takes its place. */
+  /**
+   * Marks the source in view to go on in the background when a simulation or a sample takes its
+   * place. `wayBack` is the function that shows it again.
+   */
   keepWhenLeft(wayBack: () => void): void {
     if (this.#shown !== undefined) this.#shown.wayBack = wayBack;
   }

@@ -6,7 +6,7 @@ import type { Actions } from "./actions.ts";
 import type { StatusLine } from "./status-line.ts";
 import type { AppState } from "./app-store.ts";
 
-/** A message or a change that is shown. */
+/** A message or a node's change that the page shows, and whose log line can be looked up. */
 export interface ShownFact {
   readonly at: Instant;
   /** The node that sent the message, or changed. */
@@ -25,13 +25,13 @@ export type LogLinePlace = Explanation["evidence"][number];
 
 interface LogWarning {
   readonly text: string;
-  /** “212 times”. */
+  /** How often the warning was logged, in words: “212 times”. */
   readonly often: string;
   readonly place: LogLinePlace;
   readonly at: number | undefined;
 }
 
-/** The parts of the terminal's answer that need the lines, and so are in no recording. */
+/** The parts of the command line's diagnosis that need the log lines, which a recording lacks. */
 export interface LogsAnswer {
   readonly status: Pick<ReportedHealth, "state" | "sentence"> & { readonly at: number | undefined };
   readonly members: readonly {
@@ -49,7 +49,9 @@ export interface LogsAnswer {
 }
 
 export interface SessionLogs {
-  /** Stays the same while the same files are shown with another Raft group or clock. */
+  /**
+   * Identifies the files. It stays the same when they are shown with another Raft group or clock.
+   */
   readonly identity: object;
   readonly answer: LogsAnswer;
   /** Lines about Raft that could not be read. */
@@ -58,15 +60,18 @@ export interface SessionLogs {
   /** The periods for which a member's own log has no lines. */
   readonly gaps: readonly NodeGap[];
   readonly isUndated: boolean;
-  /** The page's instant of a time in the answer. */
+  /** Converts a time in `answer` to an instant on the page's timeline. */
   readonly instantOf: (at: number) => Instant;
-  /** Opens the line that says what is shown. */
+  /** Opens the log line that a message or a change was read from. */
   readonly showLineOf: (actions: Actions, fact: ShownFact) => Promise<void>;
   /** Opens the panel of log lines, at the quoted one if there is one. */
   readonly showQuote: (actions: Actions, quote?: Evidence) => Promise<void>;
 }
 
-/** Logs that don't show a healthy cluster get the first card, even without a known problem. */
+/**
+ * Whether the logs need a card with their diagnosis, even without a known problem. They do unless
+ * they show a healthy cluster.
+ */
 export function needsAnswer(logs: SessionLogs | undefined): logs is SessionLogs {
   return logs !== undefined && logs.answer.status.state !== "healthy";
 }

@@ -15,7 +15,7 @@ export function sourceTitle({ session }: AppState): string {
   return session === undefined ? "" : sessionTitle(session);
 }
 
-/** The exporter calls itself a simulation or a real etcd, as those of `npm start` do. */
+/** Whether the live source says that it is a demo, like the simulation or etcd of `npm start`. */
 export function isDemo({ session, cluster }: AppState): boolean {
   return session?.name.type === "live" && originTraits(cluster.origin).isDemo;
 }

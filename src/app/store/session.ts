@@ -47,8 +47,8 @@ export interface SourceExtras {
 }
 
 /**
- * The session object is replaced when the viewer looks at the past. To tell whether the same source
- * is still open, compare `name` by identity.
+ * An open source, with all that it has sent. This object is replaced when the viewer looks at the
+ * past, so to tell whether the same source is still open, compare `name` by identity.
  */
 export interface Session extends SourceExtras {
   readonly name: SourceName;
@@ -71,7 +71,7 @@ export interface Session extends SourceExtras {
   readonly explanations?: Explanations;
   /** The problems that the source reports. It changes in place; read it with `allProblems`. */
   readonly problems?: Problems;
-  /** What we find wrong ourselves, if the source reports nothing. `allProblems` reads it too. */
+  /** The problems that our detectors find. `allProblems` uses them if the source reports none. */
   readonly findings?: StreamFindings;
   /** The election timers that the source reports. It grows in place. */
   readonly timers?: ElectionTimers;
@@ -79,7 +79,7 @@ export interface Session extends SourceExtras {
   readonly brokenRules?: readonly Violation[];
   /** Faults that a test injected, oldest first. It grows in place. */
   readonly testFaults?: readonly TestFault[];
-  /** Absent while the picture is live. */
+  /** Moves through the past. It is absent while the picture is live. */
   readonly playhead?: Playhead;
   /** The Unix time of an instant in milliseconds, if it is known. */
   unixTimeAt?(at: Instant): number | undefined;
@@ -104,7 +104,7 @@ export function watchedUrl(state: {
 interface RecordingFile {
   /** The Unix time of the first frame. */
   readonly startedAt: number | undefined;
-  /** Whether its header asks for it to be repeated. */
+  /** Whether the recording's header asks for it to be played in a loop. */
   readonly loops: boolean;
   text(): Promise<string>;
   between(
@@ -116,7 +116,9 @@ interface RecordingFile {
 /** What a test has done to its own cluster from `at` on. The resulting trouble raises no alarm. */
 export interface TestFault {
   readonly at: Instant;
-  /** “The test has crashed S1.”; empty once all nodes run and reach each other. */
+  /**
+   * What the test did: “The test has crashed S1.” Empty once all nodes run and reach each other.
+   */
   readonly cause: string;
 }
 

@@ -7,7 +7,7 @@ export const silenceText = {
   nothingCame: (age: Duration) => `Nothing came for ${inSeconds(age)}`,
 };
 
-/** In whole seconds, so that the sentence changes seldom. */
+/** Writes a duration in whole seconds, so that a sentence with it changes only once a second. */
 export function inSeconds(age: Duration): string {
   const seconds = Math.floor(age / 1_000);
   return seconds < 60 ? `${seconds} s` : formatDuration(duration(seconds * 1_000));

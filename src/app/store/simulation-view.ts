@@ -1,4 +1,7 @@
-/** What the transport, sharing and embedding know of a simulation. The rest is in `classroom/app`. */
+/**
+ * The types by which the playback controls, sharing and embedding use a simulation. The simulation
+ * itself is in `classroom/app`.
+ */
 import type { Instant } from "../../core/base/index.ts";
 import type { Close } from "../sources/index.ts";
 
@@ -6,11 +9,15 @@ export interface SimulationPlayback {
   readonly playing: boolean;
   /** Simulated time per real time; 0.001 to 100. */
   readonly speed: number;
-  /** How far it has been simulated. After a step back, the instant in view is earlier. */
+  /**
+   * The instant up to which the run is simulated. After a step back, the one in view is earlier.
+   */
   readonly end: Instant;
   /** The run so far as text for the address, `#run=…`; undefined if it is too long. */
   readonly runText: string | undefined;
-  /** From here on the event log is complete; earlier messages were skipped, in part or all. */
+  /**
+   * The instant from which the event log is complete. Some or all earlier messages were skipped.
+   */
   readonly completeFrom: Instant;
   /** Runs that were replaced by another one, newest first; at most 10. */
   readonly savedRuns: readonly SavedRun[];
@@ -40,7 +47,7 @@ export type JobEvent<Progress, Outcome> =
 export interface RunRecording {
   readonly file: Blob;
   readonly messages: number;
-  /** Later than the run's beginning if that did not fit. */
+  /** Where the recording begins. That is after the run's beginning if the whole run did not fit. */
   readonly from: Instant;
   readonly until: Instant;
   readonly limits: { readonly messages: number; readonly bytes: number };
@@ -59,10 +66,12 @@ export interface PlaybackControls {
   fork(playsOn: boolean, done: () => void): void;
   /** Opens the end of a saved run, and saves the current one. */
   openSavedRun(id: number): void;
-  /** The text of a run as it is shared: captions open in the student's view. */
+  /** Converts a run's text for sharing, so that its captions open in the student's view. */
   readonly runTextForStudents: (text: string) => string;
   setSpeed(speed: number): void;
   chooseMessage(id: number | undefined): void;
-  /** Writes the run so far as a recording, with progress from 0 to 1; the result cancels it. */
+  /**
+   * Writes the run so far as a recording, with progress from 0 to 1. Returns a function to cancel.
+   */
   record(listener: JobListener<number, RunRecording>): Close;
 }

@@ -1,7 +1,7 @@
 /**
- * Dates late frames by their `ts`: a busy tab or a stalled network delivers at once what happened
- * over many seconds. A recording that is played slowly has timestamps that would mislead, so a source's
- * clock counts only while it is known to run like ours.
+ * Corrects the time of frames that arrive late, by their `ts`. A busy tab or a stalled network
+ * delivers at once what happened over many seconds. The source's clock is trusted only while it is
+ * known to run like ours, because the timestamps of a slowly played recording would mislead.
  */
 import {
   type Duration,
@@ -31,7 +31,9 @@ export class SourceClock {
   /** When the last late frame really arrived. */
   #lateArrival = -Infinity;
   #isDated = false;
-  /** The source's clock has agreed with our time of day, so it is no recording's. */
+  /**
+   * The source's clock has agreed with our time of day, so the source is not replaying a recording.
+   */
   #isReal = false;
   #lastArrival = 0;
   /** The offset of the first frame after the last long pause. */
@@ -42,7 +44,7 @@ export class SourceClock {
     this.#unixTime = unixTime;
   }
 
-  /** No later frame is dated before that instant. */
+  /** Forgets what is known of the source's clock. No later frame will be dated before `at`. */
   restart(at: Instant): void {
     this.#last = at;
     this.#lateArrival = -Infinity;
@@ -68,7 +70,9 @@ export class SourceClock {
     return duration(span - this.#lostWithin(span));
   }
 
-  /** How much of the pause before the newest frame was the source's own. */
+  /**
+   * How much of the pause before the newest frame was the source's silence, not the page's delay.
+   */
   pause(from: Instant, at: Instant): Duration {
     return this.#isDated ? since(from, at) : this.waited(from, at);
   }
@@ -87,10 +91,11 @@ export class SourceClock {
     if (Math.abs(offset - (this.#steady?.offset ?? Infinity)) > STEADY.withinMs)
       this.#steady = { offset, since: arrival };
     else if (arrival - (this.#steady?.since ?? arrival) >= STEADY.forMs) {
-      // A starved page may be late by a steady amount, which is no change of the source's clock.
+      // The offset has been steady for a while, so adopt it, unless the frames are just steadily
+      // late. That happens when the page is short of processor time.
       const isLate = offset - (this.#offset ?? offset) >= LATE_MS;
-      // A backlog may also build up without a stall, and then only the time of day shows it.
-      // But a delay that came with a pause, and has neither shrunk nor grown since, is none: the
+      // Frames may also queue up without a stall of the page, and then only the time of day shows
+      // it. But a delay that began with a pause and has stayed the same since is no backlog: the
       // source's clock stood still, or ours was set forward, which looks like sleep.
       const isBacklog =
         this.#isReal && !isRecent && Math.abs(offset - this.#resumedOffset) > NOW_MS;
@@ -99,7 +104,7 @@ export class SourceClock {
     if (this.#offset === undefined) return arrival;
     this.#offset = Math.min(this.#offset, offset);
     const at = ts + this.#offset;
-    // Its clock was set back, or a recording has begun again.
+    // Stop trusting the source's clock if it was set back, or a recording has begun again.
     if (at < this.#last - NOW_MS) this.#offset = undefined;
     return this.#offset === undefined || arrival - at < LATE_MS
       ? arrival

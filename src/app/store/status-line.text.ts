@@ -5,13 +5,13 @@ export const statusLineText = {
     now: "Now: ",
     replaying: (time: string) => `Replay at ${time}`,
     since: (time: string) => `since ${time}`,
-    /** For a state that no message confirms any more. */
+    /** The headline for a state that no message confirms any more. */
     lastKnown: (state: string) => `Last known: ${state}`,
     asOf: (age: string) => `as of ${age} ago`,
     lastKnownAgo: (age: string, state: string) => `Last known, ${age} ago: ${state}`,
     asSeenBy: (node: string) => `as ${node} sees it`,
     quiet: "Longer than usual. An election may be under way.",
-    /** Too little has come to know what is usual. */
+    /** Replaces `quiet` when too few messages have come to know the usual pause. */
     quietSince: "Nothing since. An election may be under way.",
     mayElect: "An election may be under way.",
     notConnected: "Not connected",

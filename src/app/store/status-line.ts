@@ -22,37 +22,37 @@ import { testFaultAt } from "./session.ts";
 
 export interface StatusLine {
   readonly state: ClusterState;
-  /** “Live”, “24 s ago”, “No data”. */
+  /** The text of the connection's badge: “Live”, “24 s ago”, “No data”. */
   readonly pill: string;
   readonly tone: "live" | "past" | "broken" | "plain";
-  /** “node-4 leads”, “No leader for 3 s”. */
+  /** The main statement: “node-4 leads”, “No leader for 3 s”. */
   readonly headline: string;
-  /** A remark on the headline, for those who want to know. */
+  /** Whose view the headline is, for its tooltip: “as node-2 sees it”. May be empty. */
   readonly remark: string;
   readonly isBad: boolean;
-  /** Something is wrong now, or where the logs end: only this tints the header. */
+  /** Whether the header turns red: something is wrong now, or at the end of the logs. */
   readonly isAlarm: boolean;
-  /** “since 14:31:02”; there is not always room for it. */
+  /** Since when the leader has led: “since 14:31:02”. It is left out where there is no room. */
   readonly since: string;
-  /** “node-4 went down.”; empty if the state in view does not tell. */
+  /** What caused the state: “node-4 went down.” Empty if that is not known. */
   readonly cause: string;
-  /** “c can't join”, before the sentence: what is wrong in a cluster that may still work. */
+  /** What is wrong in a cluster that may still work: “c can't join”. It precedes `sentence`. */
   readonly problem: string;
   /** All that is known beyond the headline, for a header that stands alone. */
   readonly sentence: string;
-  /** The figures of it: “5 of 5 voters up · tolerates 2 failures”. */
+  /** The figures beside the headline: “5 of 5 voters up · tolerates 2 failures”. */
   readonly facts: string;
-  /** “Nothing can be committed”; may be empty. */
+  /** What the state means for writes: “Nothing can be committed”. May be empty. */
   readonly outlook: string;
-  /** “tolerates no more failures”; may be empty. */
+  /** Says that the majority is at risk: “tolerates no more failures”. May be empty. */
   readonly risk: string;
-  /** “12 s ago”, of a present state that no message confirms. */
+  /** The age of a live state that no message confirms any more: “12 s ago”. */
   readonly age: string;
   /** The connection is broken or silent, and the sentence says that. */
   readonly isUnconfirmed: boolean;
   /** The end of the sentence, if it warns: “tolerates no more failures”. */
   readonly warning: string;
-  /** What to do about it, for the sentence's title. */
+  /** What to do about a broken connection, for the sentence's tooltip. */
   readonly advice: string;
   /** Why the cluster's health is not confirmed, if it isn't. */
   readonly doubt?: string | undefined;
@@ -63,7 +63,7 @@ export interface StatusLine {
 
 const { health: text, pill } = statusLineText;
 
-/** `connection`: as the page shows it; the last failure, while it tries again. */
+/** Builds the status line. While the page reconnects, pass the last failure as `connection`. */
 export function statusLineOf(state: AppState, now: Instant, connection: Connection): StatusLine {
   const health = describeHealth(state, now, isStill(state) ? formatDuration : formatWholeSeconds);
   const isBroken = isNow(state) && connection.isStale && connection.state !== "playing";
@@ -110,12 +110,12 @@ function isTrouble({ trouble, state }: DescribedHealth): boolean {
   return trouble !== undefined && trouble !== "quorum-at-risk";
 }
 
-/** The state in view is the present one, or that in which a diagnosed recording ends. */
+/** Whether the state in view is the latest: the live one, or the end of a diagnosed recording. */
 function isLastWord(state: AppState, now: Instant, { trouble }: DescribedHealth): boolean {
   const { session, cluster } = state;
   if (session?.name.type !== "recording") return isNow(state) && session?.name.type === "live";
   const isRead = session.journal.observer.status?.type === "ended";
-  // The time of the last line and that of its message are rounded differently.
+  // Allow 1 ms, because the times of the last log line and of its message are rounded differently.
   const isAtEnd = isRead && session.liveTime() - now < 1;
   return isAtEnd && (trouble === "problem" || isFromLogs(cluster));
 }
@@ -141,7 +141,7 @@ function headlineOf(state: AppState, health: DescribedHealth, isBroken: boolean)
     : text.lastKnown(health.lastKnown);
 }
 
-/** No message confirms the state in view, though the page is, or was, connected. */
+/** The sentence for a state that no message confirms, though the page is, or was, connected. */
 function unconfirmedText(state: AppState, now: Instant): string {
   const { session, status, usualPause } = state;
   const isLost = status !== undefined && status.type !== "open";
@@ -153,7 +153,7 @@ function unconfirmedText(state: AppState, now: Instant): string {
       (state.cluster.origin?.warning ? "" : connectionText.quietLogs)
     );
   if (!isNow(state) || session?.name.type === "recording") {
-    // Here the pill does not say that nothing came.
+    // In the past or in a recording, the pill doesn't mention the silence, so the sentence does.
     const age = since(lastConfirmation(state, now) ?? now, now);
     const nothing = `${silenceText.nothingCame(age)}.`;
     return freshnessOf(age, usualPause) === "quiet" ? `${nothing} ${text.mayElect}` : nothing;
@@ -173,7 +173,7 @@ function ageText(state: AppState, now: Instant, { lastKnown }: DescribedHealth):
   // The pill says how long logs have been quiet.
   const isQuietLog = state.status?.type === "open" && isFromLogs(state.cluster);
   const age = isLive && !isQuietLog ? wholeAge(lastConfirmation(state, now) ?? now, now) : "";
-  // Two lengths of time side by side would read as one.
+  // If the headline has a duration too, write “as of 12 s ago”, or the two would read as one.
   return age && (/ for .*\d/.test(lastKnown) ? text.asOf(age) : pill.ago(age));
 }
 
@@ -185,7 +185,10 @@ function sentenceOf(health: DescribedHealth): string {
   return cause === "" ? quorum : "";
 }
 
-/** An exporter without heartbeats may also be frozen, so the header says how old its word is. */
+/**
+ * Adds “no change for 12 s” to the sentence if an exporter without heartbeats is silent. It may be
+ * idle, but it may also be frozen.
+ */
 function withIdleTime(sentence: string, state: AppState, now: Instant): string {
   const lastMessageAt = idleSince(state, now);
   if (lastMessageAt === undefined) return sentence;
@@ -195,7 +198,10 @@ function withIdleTime(sentence: string, state: AppState, now: Instant): string {
     : `${sentence} · ${idle}`;
 }
 
-/** Omits “since” after a reconnect: the leader may have changed meanwhile. */
+/**
+ * Says since when the leader has led, unless the page has reconnected since and may have missed a
+ * change.
+ */
 function sinceText(state: AppState, health: DescribedHealth): string {
   const { trouble, ledSince } = health;
   if (ledSince === undefined || isTrouble(health) || trouble === "problem") return "";
@@ -231,7 +237,7 @@ function pillOf(
 /** After this time the pill says how old the newest line of the logs is. */
 const QUIET_MS = 15_000;
 
-/** The states that are not listed here show “No data” or “Not connected”. */
+/** The pill for each state of the connection. Those not listed show “No data” or “Offline”. */
 const PILLS: Readonly<Partial<Record<ConnectionState, Pick<StatusLine, "pill" | "tone">>>> = {
   live: { pill: pill.live, tone: "live" },
   behind: { pill: pill.behind, tone: "plain" },
@@ -239,7 +245,7 @@ const PILLS: Readonly<Partial<Record<ConnectionState, Pick<StatusLine, "pill" | 
   ended: { pill: pill.ended, tone: "plain" },
 };
 
-/** “12 s”, “3 min”; empty within the first second. */
+/** Writes an age in whole units: “12 s”, “3 min”. It is empty within the first second. */
 function wholeAge(earlier: Instant, now: Instant): string {
   const age: Duration = since(earlier, now);
   return age < 1_000 ? "" : formatColumnAge(earlier, now);

@@ -22,7 +22,9 @@ import {
 } from "../../diagnosis/app/reading/read-log-files.ts";
 import type { SideRequest } from "../../diagnosis/app/reading/side-workers.ts";
 
-/** First "open"; then "batch" for a recording, or "choose" for logs. */
+/**
+ * What the page asks the reader: first "open", then "batch" for a recording or "choose" for logs.
+ */
 export type ReadingRequest =
   | { readonly type: "open"; readonly files: readonly OpenedFile[] }
   | { readonly type: "batch" }
@@ -31,7 +33,7 @@ export type ReadingRequest =
 /** The answer to each type of request. Answers come in the order of the requests. */
 export interface ReadingAnswers {
   readonly open: ReadingStart | LogsRead | FilesRefused;
-  /** Requests after the last batch get no answer. */
+  /** The next entries of a recording. Requests after the last batch get no answer. */
   readonly batch: EntryBatch;
   readonly choose: PlayableHistory;
 }
@@ -41,14 +43,14 @@ export type ReadingEvent =
   | ReadingAnswers[keyof ReadingAnswers]
   | { readonly type: "progress"; readonly length: number };
 
-/** The files are a recording: the result of `EntryReader.begin`, and what is known by then. */
+/** The answer to "open" if the files are a recording: what reading its beginning has shown. */
 interface ReadingStart extends Pick<RecordingIndex, "start" | "loops" | "isPrinted"> {
   readonly type: "recording";
   readonly result: Result<void, string>;
   readonly first: Instant | undefined;
 }
 
-/** `sentence`: which file, and why. */
+/** The answer to "open" if the files can't be opened. `sentence` says which file, and why. */
 export interface FilesRefused {
   readonly type: "refused";
   readonly sentence: string;
@@ -59,7 +61,7 @@ export interface ReadingPort {
   close(): void;
 }
 
-/** `onFailure`: the reader has crashed, for a reason in the browser's words. */
+/** Starts a reader of files. If it crashes, `onFailure` gets the browser's error message. */
 export type OpenReadingPort = (
   onEvent: (event: ReadingEvent) => void,
   onFailure: (reason: string) => void,
@@ -118,7 +120,10 @@ export class FilesReader {
     }
   }
 
-  /** `isOnlyFile`: only then do offsets say where to find a line again. */
+  /**
+   * Starts reading a recording. Resume points are offsets into a file, so they are kept only if the
+   * recording is a single file.
+   */
   async #begin(recording: OpenedRecording, isOnlyFile: boolean): Promise<ReadingStart> {
     const points: ResumePoint[] = [];
     const index: RecordingIndex = {
@@ -138,7 +143,10 @@ export class FilesReader {
   }
 }
 
-/** `points`: filled while the entries are read; each batch takes the new ones. */
+/**
+ * Yields a recording's entries in batches. `points` fills up while the entries are read, and each
+ * batch takes the new ones.
+ */
 async function* batchesOf(entries: EntryReader, points: ResumePoint[]): AsyncGenerator<EntryBatch> {
   const batches = new BatchWriter();
   for (;;) {
@@ -159,7 +167,7 @@ async function* batchesOf(entries: EntryReader, points: ResumePoint[]): AsyncGen
 export const openHere: OpenReadingPort = (onEvent, onFailure) => {
   let isClosed = false;
   const reader = new FilesReader((event) => {
-    // The error ends the reading.
+    // Throwing stops a reader that is still at work after the port was closed.
     if (isClosed) throw new Error("closed");
     onEvent(event);
   });
@@ -172,7 +180,7 @@ export const openHere: OpenReadingPort = (onEvent, onFailure) => {
   };
 };
 
-/** Reads files again that were found to be a recording, as far as they could be played. */
+/** Reads a recording's files a second time. A damaged file ends where playing it ended. */
 export async function* readAgain(files: readonly OpenedFile[]): AsyncGenerator<RecordingPart> {
   const opened = await openInputs(
     files.map((file) => namedBytes(file)),

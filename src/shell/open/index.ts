@@ -1,4 +1,4 @@
-/** Gives the viewer's opener the readers of logs and of a student's tests. */
+/** Creates the opener of files, with the readers that the diagnosis and the classroom add. */
 import {
   type RecordingOpener,
   type RecordingOpenerDeps,
@@ -13,7 +13,10 @@ export function createOpener(
   return createRecordingOpener({ ...deps, openFiles, loadRunsReader });
 }
 
-/** A saved replay lacks the picture of a test, and shows the operator's view. */
+/**
+ * Loads the reader of a student's test runs. A page that was saved as a file lacks that code, and
+ * shows the test in the operator's view instead.
+ */
 function loadRunsReader(): Promise<RunsReader | undefined> {
   return import("../../classroom/app/own-raft/own-raft-runs.ts").then(
     ({ createRunsReader }) => createRunsReader(),

@@ -6,7 +6,7 @@ import { playLogs } from "../../diagnosis/app/play-logs.ts";
 import type { OpenedFile } from "../../app/store/index.ts";
 import { readFiles } from "./read-files.ts";
 
-/** The files belong together. If they can't be opened, `AppState.errorMessage` says why. */
+/** Opens the files as one source. If that fails, `AppState.errorMessage` says why. */
 export async function openFiles(
   { store, environment, play, isWanted }: FileOpenerDeps,
   title: string,
@@ -27,7 +27,7 @@ export async function openFiles(
   if (notes.length > 0) store.getState().showError(`${displayText(title, 80)}: ${notes.join(" ")}`);
 }
 
-/** Files with the same name would be mistaken for one member's log. */
+/** Numbers files that have the same name, which would be mistaken for one member's log. */
 function withOwnNames(files: readonly OpenedFile[]): readonly OpenedFile[] {
   const counts = new Map<string, number>();
   return files.map(({ name, ...file }) => {

@@ -21,7 +21,7 @@ type FilesRead =
 
 type Progress = Pick<LoadingTask, "addBytes" | "signal">;
 
-/** Undefined once the viewer has stopped loading. */
+/** Reads the files, and says what they hold. Returns undefined if the viewer stops the loading. */
 export async function readFiles(
   files: readonly OpenedFile[],
   task: Progress,
@@ -30,11 +30,14 @@ export async function readFiles(
   const openWorker = await open;
   const read = openWorker && (await readThrough(openWorker, files, task));
   if (read !== undefined || task.signal.aborted) return read;
-  // Without a worker the page reads them itself.
+  // No worker has started, so the page reads the files itself.
   return readThrough((await import("./file-reader.ts")).openHere, files, task);
 }
 
-/** Loaded on its own, because the worker's script has no address in a page without workers. */
+/**
+ * Loads the code that starts the worker. It is a separate module, because the worker's script has
+ * no address in a page without workers.
+ */
 function loadReadingWorker(): Promise<OpenReadingPort | undefined> {
   if (typeof Worker === "undefined") return Promise.resolve(undefined);
   return import("./port-to-worker.ts").then(
@@ -43,7 +46,10 @@ function loadReadingWorker(): Promise<OpenReadingPort | undefined> {
   );
 }
 
-/** Undefined if the viewer stops loading, or the worker does not start. */
+/**
+ * Reads the files through one port. Returns undefined if the viewer stops the loading, or the
+ * worker does not start.
+ */
 async function readThrough(
   open: OpenReadingPort,
   files: readonly OpenedFile[],
@@ -93,7 +99,9 @@ class Reading {
     }
   }
 
-  /** Undefined if the reader has crashed, or is closed before it answers. */
+  /**
+   * Sends a request. Resolves to its answer, or to undefined if the reader crashes or is closed.
+   */
   ask<Request extends ReadingRequest>(
     request: Request,
   ): Promise<ReadingAnswers[Request["type"]] | undefined> {

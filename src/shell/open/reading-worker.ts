@@ -1,4 +1,6 @@
-/** The script of the worker that reads files, and of those that it starts to read some of them. */
+/**
+ * The script of the worker that reads files. The side workers that it starts run this script too.
+ */
 import { FilesReader, type ReadingRequest } from "./file-reader.ts";
 import {
   type SideRequest,
@@ -16,6 +18,6 @@ self.addEventListener("message", ({ data }: MessageEvent<ReadingRequest | SideRe
     data.type === "aside"
       ? readAside(data, (event) => self.postMessage(event, { transfer: [] }))
       : reader.answer(data);
-  // An unexpected error reaches the page.
+  // Report an unexpected error, so that the page hears of it through the worker's `error` event.
   answer.catch(reportError);
 });

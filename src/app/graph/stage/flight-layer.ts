@@ -1,6 +1,6 @@
 /**
- * Packets as elements above the canvas, each with one animation of `transform`. The browser's
- * compositor moves them: while they fly, no script runs and no canvas is drawn.
+ * Shows packets as elements above the canvas, each with one animation of `transform`. The browser's
+ * compositor moves them, so no script runs and no canvas is drawn while they fly.
  */
 import type { Instant } from "../../../core/base/index.ts";
 import { CIRCLE_LIMIT } from "../../../core/picture/layout/index.ts";
@@ -36,13 +36,19 @@ interface FlyingPacket extends PacketElement {
   readonly path: string;
 }
 
-/** Above this many packets the canvas is cheaper. A five-node heartbeat round has 8. */
+/**
+ * The most packets that are shown as elements; more are cheaper to paint on the canvas. A round of
+ * heartbeats among five nodes has 8.
+ */
 const MOST = 12;
-/** A lower limit for switching to elements, so that a steady stream does not switch often. */
+/**
+ * The most packets at which painting gives way to elements. It is below `MOST`, so that a steady
+ * stream does not switch back and forth.
+ */
 const MOST_AT_ONCE = 8;
 /** A curve is approximated by straight segments between these fractions of its length. */
 const WAYPOINTS = [0, 0.25, 0.5, 0.75, 1];
-/** Parks an element outside the stage, where it is clipped. */
+/** A transform that parks an unused element outside the stage, where it is clipped. */
 const AWAY = "translate(-99rem)";
 
 /**
@@ -58,7 +64,7 @@ export class FlightLayer {
   #flying = new Map<number, FlyingPacket>();
   /** Unused elements, kept for the next packet that looks the same. */
   readonly #resting: PacketElement[] = [];
-  /** When the last live packet lands. */
+  /** The instant at which the last packet of live traffic arrives. */
   landsAt = 0;
 
   constructor(canvas: HTMLCanvasElement) {
@@ -146,7 +152,10 @@ function createKeyframes(
   return areFixed ? { transform, opacity: [1, 0] } : { transform };
 }
 
-/** The texts that a packet may pass under. Each cover costs the compositor time in every frame. */
+/**
+ * Returns the texts that a packet may cross, which need a copy above the packets. Others are left
+ * out, because each copy costs the compositor time in every frame.
+ */
 export function textsInTheWay(scene: Scene): readonly Pick<SceneLabel, "box">[] {
   const texts = [...scene.labels, ...scene.plates, ...(scene.failing?.tags ?? [])];
   if (scene.nodes.count > CIRCLE_LIMIT) return texts;

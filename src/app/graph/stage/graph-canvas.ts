@@ -59,7 +59,7 @@ export class GraphCanvas {
     return this.#timers?.nextAt ?? Infinity;
   }
 
-  /** Returns true if the frame was painted with reduced detail and needs repainting. */
+  /** Draws a frame. Returns true if it was painted with reduced detail and needs repainting. */
   draw(
     frame: StagedFrame,
     { at, isLive, timers }: DrawnInstant,

@@ -23,7 +23,7 @@ export interface StageIntents extends Omit<PointerIntents, "zoom">, Omit<KeyInte
   zoom(factor: number, around?: Point): void;
 }
 
-/** World units by which a key moves a node. */
+/** How far an arrow key moves a node, in pixels at zoom 1. */
 const NUDGE = 16;
 const DOUBLE_CLICK_ZOOM = 1.6;
 /** A click on a pinned node waits this long for the second click that would unpin it. */
@@ -128,7 +128,7 @@ function createMoveIntents(deps: IntentDeps, clicks: Clicks): MoveIntents {
 
 type SelectIntents = Omit<StageIntents, keyof MoveIntents>;
 
-/** Shows the details of the node that was clicked, unless something else has the panel's place. */
+/** Shows the clicked node's details, unless the side panel is hidden or replaced. */
 function inspectClicked({ store, actions }: IntentDeps): void {
   const { selected, stageOnly, slowMotion, isSharing } = store.getState();
   const hasPanel = !stageOnly && slowMotion === undefined && !isSharing;
@@ -186,7 +186,7 @@ interface KeyIntents {
 const ZOOM_STEP = 1.25;
 const PAN_PX = 48;
 
-/** The keys of the stage. They work only while the stage itself has the focus. */
+/** Binds the graph's keys. They work only while the stage itself has the focus. */
 export function listenToKeys(host: HTMLElement, intents: KeyIntents): () => void {
   return bindKeys(host, GRAPH_KEYS, {
     selectTowards: (dx, dy) => intents.selectTowards(dx, dy),

@@ -1,9 +1,9 @@
-/** Watches what the page decides for a canvas: size, theme, pixel ratio and reduced motion. */
+/** Watches the settings that affect a canvas: its size, theme, pixel ratio and reduced motion. */
 import { type Size, clamp } from "../../../core/base/index.ts";
 import type { ThemeName } from "../../../core/picture/theme/index.ts";
 
 export interface PageEnvironment {
-  /** In units of the picture: CSS pixels at the default text size. */
+  /** The canvas's size in units of the picture. A unit is a CSS pixel at the default text size. */
   readonly size: Size;
   /** Device pixels for each unit. */
   readonly pixelRatio: number;
@@ -24,7 +24,7 @@ function scaleOfText(): number {
   return clamp(size / USUAL_TEXT || 1, 0.5, 4);
 }
 
-/** Calls `changed` when any of these changes. */
+/** Returns the host's current environment, and calls `changed` whenever a part of it changes. */
 export function watchPage(host: HTMLElement, changed: () => void): PageEnvironment {
   const listening = new AbortController();
   const { signal } = listening;

@@ -1,6 +1,6 @@
 /**
- * Turns mouse, pen, touch and wheel events into intents, for the graph, the sequence and the timeline.
- * Positions are in units of the picture.
+ * Turns mouse, pen, touch and wheel events into intents such as drag, pan and zoom. The graph, the
+ * sequence and the timeline all use it. Positions are in units of the picture.
  */
 import { type Point, distance } from "../../../core/base/index.ts";
 
@@ -10,7 +10,7 @@ interface PointerPress {
 }
 
 export interface PointerIntents {
-  /** Says what a drag from there does: an item is dragged, the ground (the default) is panned. */
+  /** Starts a drag, and says what it moves: an item, or the ground (the default), which pans. */
   grab?(at: Point, press: PointerPress): "item" | "ground";
   drag?(to: Point): void;
   drop?(): void;
@@ -32,7 +32,10 @@ const WHEEL_SPEED = 0.0016;
 /** Pixels for each unit of `deltaMode`: pixels, lines and pages. */
 const WHEEL_UNITS = [1, 18, 400];
 
-/** `scale`: CSS pixels for each unit of the picture. */
+/**
+ * Listens to the pointer on `host` until the result is called. `scale` gives the CSS pixels for
+ * each unit of the picture.
+ */
 export function listenToPointer(
   host: HTMLElement,
   intents: PointerIntents,
@@ -87,7 +90,7 @@ function isGround(event: Event): boolean {
   return event.target === event.currentTarget || event.target instanceof HTMLCanvasElement;
 }
 
-/** One finger drags or pans, two pinch. */
+/** Tracks the pointers that are down, and tells a click from a drag or a two-finger pinch. */
 class Gesture {
   readonly #intents: PointerIntents;
   readonly #down = new Map<number, Point>();
@@ -105,7 +108,7 @@ class Gesture {
     return this.#down.has(id);
   }
 
-  /** False for a third finger, which is ignored. */
+  /** Notes that a pointer went down. Returns false for a third finger, which is ignored. */
   press(id: number, at: Point, press: PointerPress): boolean {
     if (this.#down.size >= 2) return false;
     if (this.#down.size === 0) {
@@ -126,7 +129,7 @@ class Gesture {
     this.#down.set(id, to);
   }
 
-  /** `at` is undefined when the browser cancelled the pointer: that is no click. */
+  /** Ends a press with a click or a drop. If the browser cancelled it, `at` is undefined. */
   release(id: number, at: Point | undefined): void {
     if (!this.#down.delete(id)) return;
     if (this.#down.size > 0) {
@@ -143,7 +146,7 @@ class Gesture {
 
   #drag(from: Point, to: Point): void {
     if (this.#start === undefined) return;
-    // The first step of a drag includes the way that could still have been a click.
+    // The first step of a drag is measured from the press, so that no movement is lost.
     const last = this.#isDragging ? from : this.#start;
     if (!this.#isDragging) {
       if (distance(to, last) < (this.#press.isFinger ? FINGER_DRAG_DISTANCE : DRAG_DISTANCE))

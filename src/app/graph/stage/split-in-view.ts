@@ -1,4 +1,7 @@
-/** The split in view, worked out once for graph, sentence and images. */
+/**
+ * Finds the network partition (split) at the instant in view. The result is cached, so that the
+ * graph, the summary and saved images all show the same one.
+ */
 import { type Instant, instant, memoizeWeak } from "../../../core/base/index.ts";
 import type { ReplayStep } from "../../../core/history/replay/index.ts";
 import { type Cluster, hasSameStatus, isCutOff } from "../../../core/stream/cluster/index.ts";
@@ -14,12 +17,12 @@ import type { Problem } from "../../../core/stream/protocol/index.ts";
 import type { EventLog } from "../../../core/stream/event-log/index.ts";
 import { type AppState, type Session, type SlowMotion, problemsTime } from "../../store/index.ts";
 
-/** While time runs, the event log is read this often. */
+/** While time runs, the event log is searched for a split at most this often. */
 const READ_MS = 500;
 
 interface SplitReading {
   readonly split: Split | undefined;
-  /** The same, or else a cut that the source has just reported. */
+  /** What the graph draws: `split`, or else a cut that the source has only just reported. */
   readonly drawn: Split | undefined;
   readonly cluster: Cluster;
   readonly problems: readonly Problem[] | undefined;
@@ -35,7 +38,11 @@ const splitOfStep = memoizeWeak(({ cluster, at }: ReplayStep, eventLog: EventLog
   splitDuring(eventLog, cluster, at),
 );
 
-/** An election keeps the split of its end. A write may begin in one that only a later step shows. */
+/**
+ * Finds the split to show in slow motion. All steps of an election show the split at its end. A
+ * step of a write also looks at later steps, because a split may become evident only after it
+ * began.
+ */
 function splitOfReplay({ replay: { type, steps }, step }: SlowMotion, eventLog: EventLog) {
   const rest = steps.slice(type === "write" ? step : -1);
   return rest
@@ -43,13 +50,13 @@ function splitOfReplay({ replay: { type, steps }, step }: SlowMotion, eventLog: 
     .find((split) => split !== undefined && split.since <= (rest[0]?.at ?? 0));
 }
 
-/** The same object until it changes. */
+/** Returns the split at the instant in view, if any. It is the same object until it changes. */
 export function splitInView(state: AppState): Split | undefined {
   const { session, cluster, slowMotion } = state;
   if (session === undefined || !canSplit(cluster)) return undefined;
   if (slowMotion !== undefined) return splitOfReplay(slowMotion, session.fullEventLog);
   const { eventLog } = session;
-  // A source that has gone quiet neither ends a split nor prolongs it.
+  // If the source has gone quiet, judge at its last event: silence says nothing about a split.
   const at = state.greyed || state.isLastKnown ? eventLog.lastAt : session.playheadTime();
   const cache = cacheOf(session);
   const { last } = cache;
@@ -65,7 +72,10 @@ export function splitInView(state: AppState): Split | undefined {
   return split;
 }
 
-/** The split that the graph draws. Unlike the sentences, it doesn't wait to see a reported cut. */
+/**
+ * Returns the split that the graph draws. The graph shows a cut as soon as the source reports it,
+ * while the sentences wait until the traffic confirms it.
+ */
 export function drawnSplit(state: AppState): Split | undefined {
   const { session, cluster, slowMotion } = state;
   const split = splitInView(state);

@@ -55,7 +55,7 @@ export interface Stage extends MountedStage {
   moveTo(host: HTMLElement): void;
 }
 
-/** Caps the first animation step after the loop has slept, so that nodes don't jump. */
+/** The longest step of an animation after the loop has slept, so that nodes don't jump. */
 const LONGEST_STEP_MS = 50;
 /** How often the picture polls for new messages during playback. */
 const PLAYED_MS = 50;
@@ -273,6 +273,7 @@ class CanvasStage implements Stage {
     return this.#deps.store.getState().session?.isPaused?.() ?? false;
   }
 
+  /** Keeps the painted scene, and tells the controls if something that they show has changed. */
   #setScene(scene: Scene): void {
     this.lastScene = scene;
     const { packetsPerSymbol } = scene;
@@ -283,7 +284,10 @@ class CanvasStage implements Stage {
     this.#notify();
   }
 
-  /** A node that is being dragged has no tip, which would cost a render for each frame. */
+  /**
+   * Positions the hovered node's tooltip. A dragged node has none, because React would have to
+   * render it in every frame.
+   */
   #placeTip({ scene: { nodes, size }, picture: { layout }, backdropChanged }: StagedFrame): void {
     const index = layout.isDragging ? undefined : layout.indexOf(this.hovered ?? "");
     const hadTip = this.tipPlace !== undefined;
@@ -293,6 +297,9 @@ class CanvasStage implements Stage {
     this.#notify();
   }
 
+  /**
+   * Returns the session's layout, camera and scene composer, and creates them for a new session.
+   */
   #stagedFor(session: Session): StagedSession {
     const last = this.#staged;
     if (last?.session === session) return last;

@@ -36,7 +36,7 @@ export interface StagedSession {
   fit(): void;
   /** Pins a node. In a small cluster it pulls along the nodes that it is linked to. */
   pin(uuid: string, at: Point): void;
-  /** The same for a node that is being dragged, until `layout.release`. */
+  /** Pins a node that is being dragged, and keeps the forces running until `layout.release`. */
   hold(uuid: string, at: Point): void;
   isRearranged(): boolean;
   nodeUnder(at: Point): string | undefined;
@@ -54,7 +54,10 @@ export interface StagedFrame extends ComposedScene {
   readonly isSettling: boolean;
 }
 
-/** Loaded when a source first has a problem; the graph omits problems until then. */
+/**
+ * The functions that put problems into the picture. They are loaded when a source first has a
+ * problem, and the graph omits problems until then.
+ */
 let pictureOf: typeof picturedProblems | undefined;
 let lastingIn: typeof lastingProblems | undefined;
 
@@ -71,7 +74,7 @@ function hasProblems({ problems, findings }: Session): boolean {
   return (problems?.size ?? 0) + (findings?.version ?? 0) > 0;
 }
 
-/** Calls `redraw` once the code that draws problems has loaded. */
+/** Prepares a session for drawing. `redraw` is called once the code for problems has loaded. */
 export function stageSession(
   session: Session,
   { layout, viewport }: Pick<StagedSession, "layout" | "viewport">,

@@ -1,4 +1,4 @@
-/** The ring around a new leader as an animated element, so that it needs no painted frames. */
+/** Shows the ring that expands around a new leader. The browser animates it, without repainting. */
 import type { Instant } from "../../../core/base/index.ts";
 import { type ComposedScene, SWEEP_MS, sweepLook } from "../../../core/picture/scene/index.ts";
 import { PALETTES } from "../../../core/picture/theme/index.ts";
@@ -15,7 +15,7 @@ export class SweepLayer {
     this.#canvas = canvas;
   }
 
-  /** `scale`: CSS pixels for each unit of the picture. */
+  /** Adds, moves and removes rings to match the scene. `scale` is CSS pixels per picture unit. */
   show({ scene, animatedSweeps }: ComposedScene, at: Instant, scale: number): void {
     for (const [key, ring] of this.#rings) {
       if (animatedSweeps.some((sweep) => sweep.key === key)) continue;

@@ -13,7 +13,7 @@ export interface Ticker {
 /** `setTimeout` overflows at 2^31 ms, so longer delays are capped. */
 const LONGEST_MS = 2_000_000_000;
 
-/** `frame` returns true if the next frame is needed at once. */
+/** Creates a loop around `frame`, which returns true if the next frame is needed at once. */
 export function createTicker(frame: (now: number) => boolean): Ticker {
   let handle: number | undefined;
   let timer: number | undefined;
@@ -59,7 +59,10 @@ export function createTicker(frame: (now: number) => boolean): Ticker {
   };
 }
 
-/** About 5,000 messages a second, of which the graph shows only a sample anyway. */
+/**
+ * This many new events in one frame count as a flood. That is about 5,000 messages a second, of
+ * which the graph shows only a sample anyway.
+ */
 const FLOOD_PER_FRAME = 80;
 const FRAMES_PER_PICTURE = 3;
 

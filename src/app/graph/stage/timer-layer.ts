@@ -10,12 +10,13 @@ import { PALETTES, type ThemeName, timerColors } from "../../../core/picture/the
 import type { ElectionTimers } from "../../../core/stream/observer/index.ts";
 import type { StagedFrame } from "./staged-session.ts";
 
-/** The two halves take this long together, and their speed fits that to the timeout. */
+/** The nominal length of a ring's animation. Its playback rate stretches it to the real timeout. */
 const LENGTH_MS = 1_000;
 /**
- * The left half turns first, and then shrinks away, since its edge would stay as a hairline. The
- * right one waits with a delay, because an animation that waits costs nothing. A half is the top
- * and right border of a circle, so at 45° it fills the right window.
+ * The animations of a ring's two halves. The left half turns first, and then shrinks away, since
+ * its edge would stay as a hairline. The right one waits with a delay, because an animation that
+ * waits costs nothing. A half is the top and right border of a circle, so at 45° it fills the right
+ * window.
  */
 const HALVES = {
   left: {
@@ -52,8 +53,9 @@ export class TimerLayer {
   }
 
   /**
-   * While the nodes move, the canvas is painted anyway, and that costs less than moving elements.
-   * Then this shows none, and returns the function that paints the rings.
+   * Shows the timers as elements. While the nodes move, it hides the elements and returns a
+   * function that paints the rings instead: the canvas is being painted anyway, and that is
+   * cheaper.
    */
   show(frame: StagedFrame, timers: ElectionTimers, view: TimerView): Scene["paintTimers"] {
     const { scene, picture, isSettling } = frame;
@@ -95,7 +97,7 @@ export class TimerLayer {
 class Ring {
   readonly #element = document.createElement("div");
   readonly #animations: readonly Animation[];
-  /** What was last set, because each change of a style or an animation costs the browser time. */
+  /** The values set last. Unchanged ones are skipped, since each update costs the browser time. */
   readonly #last = { look: "", place: "", time: "" };
 
   constructor(layer: HTMLElement) {

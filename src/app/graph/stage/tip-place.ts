@@ -1,12 +1,15 @@
-/** Finds the place for the tip of the node under the pointer. */
+/** Finds the place for the tooltip of the node under the pointer. */
 import type { Size } from "../../../core/base/index.ts";
 import type { SceneNodes } from "../../../core/picture/scene/index.ts";
 import type { StageControls } from "../../store/index.ts";
 
-/** Between the node and its tip. */
+/** The gap between a node and its tooltip. */
 const GAP = 6;
 
-/** Labels lie outside the ring of nodes, so the tip goes inside, where it also has room. */
+/**
+ * Puts the tooltip above or below the node, towards the middle of the stage. There it has room, and
+ * doesn't cover the labels outside the ring of nodes.
+ */
 export function tipPlaceOf(
   nodes: SceneNodes,
   index: number,

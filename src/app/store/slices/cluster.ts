@@ -1,4 +1,8 @@
-/** The cluster and its connection at the instant in view. The inbox publishes them here. */
+/**
+ * The part of the store that holds the cluster and its connection, at the instant in view. The
+ * reducer runs outside the store, for every message; publisher.ts puts its latest result here.
+ * React components select from this state, and the graph reads it in each frame.
+ */
 import type { Duration, Instant } from "../../../core/base/index.ts";
 import { type Cluster, EMPTY_CLUSTER } from "../../../core/stream/cluster/index.ts";
 import { NO_COUNTS, type ProtocolCounts } from "../../../core/stream/observer/index.ts";
@@ -7,10 +11,13 @@ import type { Slice } from "../app-store.ts";
 
 /** What the graph and the header show, as soon as it changes. */
 export interface Observation {
+  /** The reducer's result. It is replaced whenever a node changes, and never changed in place. */
   readonly cluster: Cluster;
+  /** The state of the connection, such as connecting, open or offline. */
   readonly status: SourceStatus | undefined;
   /** When the last frame arrived, understood or not, on any connection of this session. */
   readonly lastFrameAt: Instant | undefined;
+  /** When the current connection was opened. */
   readonly openedAt: Instant | undefined;
   /** When the last message was understood on the current connection. */
   readonly lastMessageAt: Instant | undefined;
@@ -20,8 +27,12 @@ export interface Observation {
 
 /** What lists and tables show. It is updated only a few times a second. */
 export interface Tables {
+  /** The same as `cluster`, but updated less often. */
   readonly tableCluster: Cluster;
-  /** The number of the event log's next event. The log grows in place, so watch this instead. */
+  /**
+   * The number of the event log's next event. Events are not in the store: their log grows in
+   * place, and a component that lists them selects this number to be rendered again.
+   */
   readonly version: number;
   readonly counts: ProtocolCounts;
 }
@@ -36,12 +47,13 @@ interface Staleness {
 export interface ObservedState extends Observation, Tables, Staleness {}
 
 export interface ObservedActions {
-  /** The tables are included when they are due. */
+  /** Stores the newest cluster and connection, and the tables too if they are due for an update. */
   publishObservation: (observation: Observation & Partial<Tables>) => void;
   publishCounts: (counts: ProtocolCounts) => void;
   setStaleness: (staleness: Staleness) => void;
 }
 
+/** The state before any message has come. Opening another source returns to it. */
 export const CLUSTER_RESET: ObservedState = {
   cluster: EMPTY_CLUSTER,
   status: undefined,

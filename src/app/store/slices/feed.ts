@@ -12,7 +12,7 @@ export interface FeedChoice {
 }
 
 interface FeedTimeRange extends Loop {
-  /** The list is scrolled to this instant, where the incident began. */
+  /** The instant to which the list is scrolled at first: the beginning of the incident. */
   readonly opensAt?: Instant;
 }
 

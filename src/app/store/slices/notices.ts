@@ -18,7 +18,7 @@ export interface NoticesActions {
   showError: (message: string) => void;
   dismissError: () => void;
   showNotice: (notice: string) => void;
-  /** Passing `undefined` clears the hint, unless another picture has set it since. */
+  /** Sets the hint. `undefined` clears it, unless another picture has set it since. */
   setHint: (picture: Picture, text: string | undefined) => void;
   announce: (sentence: string) => void;
 }

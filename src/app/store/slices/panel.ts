@@ -23,13 +23,13 @@ export interface PanelActions {
   setTab: (tab: PanelTab) => void;
   /** Shows the selected node's details. */
   showInspector: () => void;
-  /** Folds the panel again if it was unfolded only for those details. */
+  /** Folds the panel again if it was unfolded only to show a node's details. */
   leaveInspector: () => void;
   /** Folds or unfolds the panel, and remembers that for this kind of source. */
   setPanelOpen: (isOpen: boolean) => void;
   /** Unfolds the panel, unless the viewer has folded it. */
   suggestPanel: () => void;
-  /** While the replicated log needs its room, the panel is unfolded only on request. */
+  /** Keeps the panel from unfolding by itself, while the replicated log needs the room. */
   holdPanelBack: (isHeld: boolean) => void;
   /** Unfolds the panel for files and folds it otherwise, unless the viewer chose differently. */
   fitPanelTo: (source: SourceName) => void;
@@ -46,6 +46,7 @@ export function createPanelSlice(storage?: PreferenceStorage): Slice<PanelState 
   const chosen = { live: storage?.loadPanelOpen("live"), files: storage?.loadPanelOpen("files") };
   let kind: keyof typeof chosen | undefined;
   let isHeldBack = false;
+  // The page, not the viewer, decided to unfold the panel, so the page may fold it again.
   let isUnasked = false;
   let isOnlyForInspector = false;
   return (set, get) => ({
@@ -77,7 +78,7 @@ export function createPanelSlice(storage?: PreferenceStorage): Slice<PanelState 
     },
     suggestPanel() {
       if (get().panelOpen || chosen[kind ?? "live"] === false) return;
-      // Opening an exercise asks for its task, which is in the panel.
+      // An exercise's task is in the panel, so opening an exercise counts as asking for the panel.
       isUnasked = get().exercise === undefined;
       if (!isUnasked || !isHeldBack) set({ tab: "incidents", panelOpen: true });
     },

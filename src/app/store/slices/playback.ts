@@ -20,10 +20,12 @@ export function writeInView({ slowMotion }: PlaybackState): WriteView | undefine
 }
 
 export interface PlaybackState {
-  /** Undefined while the picture is live. */
+  /** The state of playback; undefined while the picture is live. */
   readonly time: TimeView | undefined;
   readonly slowMotion: SlowMotion | undefined;
-  /** Draws a step. Slow motion brings it along when it starts, since both are loaded late. */
+  /**
+   * Draws a step of slow motion. It is set when slow motion starts, since its code is loaded late.
+   */
   readonly composeStep?: StepComposer;
 }
 
@@ -72,7 +74,7 @@ export const createPlaybackSlice: Slice<PlaybackState & PlaybackActions> = (set,
   endSlowMotion: () => set({ slowMotion: undefined }),
 });
 
-/** Slow motion stops playing at its last step. */
+/** Returns slow motion at this step. It stops playing at the last one. */
 function atStep(replay: Replay, step: number, isPlaying: boolean): SlowMotion {
   const last = replay.steps.length - 1;
   return { replay, step: Math.min(step, last), isPlaying: isPlaying && step < last };

@@ -12,7 +12,7 @@ export interface PreferenceStorage {
   saveTheme(theme: Theme): void;
   loadTimeFormat(): TimeFormat;
   saveTimeFormat(format: TimeFormat): void;
-  /** Undefined until the viewer has folded or unfolded the panel for this kind of source. */
+  /** Whether the viewer left the panel open for this kind of source; undefined if never chosen. */
   loadPanelOpen(kind: "live" | "files"): boolean | undefined;
   savePanelOpen(kind: "live" | "files", isOpen: boolean): void;
   loadTimelineFolded(): boolean | undefined;
@@ -26,7 +26,7 @@ export interface PreferenceStorage {
 export interface PreferencesState {
   readonly theme: Theme;
   readonly timeFormat: TimeFormat;
-  /** Undefined until the viewer has folded or unfolded the timeline. */
+  /** Whether the timeline is folded; undefined until the viewer has chosen. */
   readonly isTimelineFolded: boolean | undefined;
   readonly showsPlots: boolean;
   /** Exporters opened before, newest first. */

@@ -6,7 +6,7 @@ import type { AppStore, Slice } from "../app-store.ts";
 export interface LessonPlace {
   /** A run in a lecture has the id "run", and its number, counted from 1, as the step. */
   readonly id: string;
-  /** Empty for the first step. */
+  /** The step's id; empty for the first step. */
   readonly step: string;
   /** Opens the step at its question, or answered at its end, instead of at its start. */
   readonly part?: "question" | "end";
@@ -22,7 +22,7 @@ export interface PaneApp {
 }
 
 interface SideBySide {
-  /** The left pane shows the page's recording. Absent until both have been created. */
+  /** The apps of the two panes, once both exist. The left one shows the page's recording. */
   readonly panes?: readonly [PaneApp, PaneApp];
 }
 
@@ -34,7 +34,7 @@ export interface ScreenState {
   /** “Learn Raft” covers the page. */
   readonly isListingLessons: boolean;
   readonly lesson: LessonPlace | undefined;
-  /** Becomes the same object as `lesson` once the step's simulation is ready. */
+  /** The step whose simulation is ready. It is the same object as `lesson` once that has loaded. */
   readonly openedStep: LessonPlace | undefined;
   /** The id of the exercise that the open simulation belongs to. */
   readonly exercise: string | undefined;
@@ -62,7 +62,9 @@ export interface ScreenActions {
   restoreScreen: (saved: SavedScreen) => void;
 }
 
-/** A lesson outlasts its source, because each of its steps opens a simulation. */
+/**
+ * The fields that are reset with the source. `lesson` is not, since each step opens a new source.
+ */
 export const SCREEN_RESET = { isOperatorView: false, exercise: undefined };
 
 export const createScreenSlice: Slice<ScreenState & ScreenActions> = (set) => ({

@@ -28,7 +28,7 @@ export interface SourceState {
   /** Opens the same exporter or files again, for the browser's Back button. */
   readonly reopen: (() => unknown) | undefined;
   readonly simulation: SimulationPlayback | undefined;
-  /** The playhead jumps to the first finding once, and then keeps the viewer's place. */
+  /** Whether the playhead has jumped to the first finding. It does so only once for each source. */
   readonly hasShownFirstFinding: boolean;
   /** An exporter or recording that another site linked to, until the viewer approves it. */
   readonly urlToConfirm: string | undefined;

@@ -31,15 +31,15 @@ import {
 } from "../../stream/protocol/index.ts";
 import { StreamFindings } from "../findings/index.ts";
 
-/** Its methods are called in this order. */
+/** Lets the caller follow each message through the intake. The methods are called in this order. */
 export interface IntakeListener {
-  /** Nothing is known of the time from `since` to this frame. */
+  /** The source was silent from `since` until this frame, so nothing is known of that time. */
   onSilence?(since: Instant, at: Instant): void;
-  /** The cluster is still as it was before the message. */
+  /** Is called while the cluster is still as it was before the message. */
   beforeMessage?(message: Message, at: Instant): void;
   /** The message has added, changed or removed a node. */
   onChange?(change: ClusterChange): void;
-  /** The message has taken all its steps. */
+  /** Is called once the message has been applied, kept and judged. */
   afterMessage?(message: Message, at: Instant): void;
 }
 
@@ -52,11 +52,11 @@ export interface IntakeOptions {
 
 /** What a frame did to the observer. The page's journal keeps it, to rebuild the past. */
 export interface Receipt {
-  /** At least one of its messages could be read. */
+  /** At least one of the frame's messages could be read. */
   isUnderstood: boolean;
   /** What was applied, in order: its messages, the changes that they revealed, and refusals. */
   readonly applied: DecodeResult[];
-  /** The number of its events that changed nothing. These are not in `applied`. */
+  /** The number of the frame's events that changed nothing. These are not in `applied`. */
   plainEvents: number;
 }
 
@@ -110,11 +110,15 @@ export class Intake<Status extends ConnectionStatus = ConnectionStatus> {
     return receipt;
   }
 
-  /** An exporter's `ts` in the wrong unit would stop the clock of the health rule, so it is dropped. */
+  /**
+   * Removes a `ts` that can't be a time in milliseconds, such as one in seconds. It would stop the
+   * clock by which the cluster's health is judged.
+   */
   #withoutOddTime(message: Message, at: Instant, receipt: Receipt): Message {
     if (message.ts === undefined || isPlausibleTime(message.ts)) return message;
     const origin = (message.type === "state" && message.origin) || this.observer.known.origin;
-    // Logs may really be of 1970, and a source's own problems are dated relative to `ts`.
+    // Keep an odd `ts` in two cases: logs may really be dated 1970, and a source's own problems are
+    // dated relative to `ts`.
     const isNeeded = message.type !== "event" && (message.problems ?? message.explanations);
     if (isNeeded || !originTraits(origin).showsRealCalls) return message;
     if (!this.hasOddTimes) this.#tellObserver(fail(ODD_TIME), at, receipt);
@@ -129,8 +133,9 @@ export class Intake<Status extends ConnectionStatus = ConnectionStatus> {
   }
 
   /**
-   * A message may reveal more than it says. For example, a reply shows that its sender is up,
-   * though the source calls it unknown. Such changes are applied first, as messages of their own.
+   * Applies a message to the cluster, with whatever else it reveals. For example, a reply shows
+   * that its sender is up, though the source calls it unknown. Such changes are applied first, as
+   * messages of their own.
    */
   #apply(message: Message, at: Instant, receipt: Receipt): void {
     const { observer } = this;
@@ -162,7 +167,7 @@ export class Intake<Status extends ConnectionStatus = ConnectionStatus> {
     return this.#options.shouldJudge?.() ?? true;
   }
 
-  /** The observer applies a message to the cluster, and counts a refusal. */
+  /** Passes a message or a refusal to the observer, and notes it in the receipt. */
   #tellObserver(decoded: DecodeResult, at: Instant, receipt: Receipt): void {
     this.observer.apply(decoded, at, this.#onChange);
     receipt.applied.push(decoded);

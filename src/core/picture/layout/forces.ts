@@ -1,4 +1,8 @@
-/** Runs d3-force's simulation: to its end for a new layout, and frame by frame during a drag. */
+/**
+ * Finds the nodes' positions with d3-force. For a new layout, `settle` runs the simulation to its
+ * end at once, and layout.ts then lets the nodes glide to the result. While the user holds a node,
+ * a `Drag` runs the simulation frame by frame.
+ */
 import {
   type SimulationNodeDatum,
   forceCollide,
@@ -10,10 +14,12 @@ import {
 } from "d3-force";
 import { type Point, clamp } from "../../base/index.ts";
 
-/** A node at its starting position. */
+/** A node as the simulation sees it. `x` and `y` are where it starts. */
 export interface Body extends Point {
+  /** The point that the node is pulled towards, such as its place on the ring. */
   readonly anchor: Point;
   readonly radius: number;
+  /** The node is pinned or held, so no force moves it. */
   readonly isFixed?: boolean;
 }
 
@@ -24,25 +30,32 @@ interface Spring {
   readonly length: number;
 }
 
-/** The space that a node keeps free, in radii. */
+/** The radius that a node keeps free of others, as a multiple of its drawn radius. */
 export const COLLISION = 1.4;
+/** The most ticks for one layout. d3 cools down in this many by default. */
 const TICKS = 300;
 /** Stop below this speed: the remaining ticks would move a node by less than one unit. */
 const AT_REST = 0.01;
-/** A drag has d3's own friction, with which the nodes swing a little. */
+/** The friction. During a drag it is d3's default, with which the nodes swing a little. */
 const VELOCITY_DECAY = { settling: 0.6, dragging: 0.4 };
 export const FRAME_MS = 17;
 export const STRENGTH = { anchor: 0.1, link: 0.05 };
 
 type Datum = Body & SimulationNodeDatum;
 
-/** Shared by all layouts, because each new simulation starts a timer. */
+/**
+ * The one simulation that all layouts share, because d3 starts a timer for each new one. It is
+ * stopped, and only `run` ticks it.
+ */
 const simulation = forceSimulation<Datum>()
   .stop()
-  // d3 uses randomness only to separate nodes at the same point.
+  // d3 uses randomness only to separate nodes at the same point. A constant keeps it repeatable.
   .randomSource(() => 0.75);
 
-/** The same input always gives the same positions. */
+/**
+ * Returns the positions at which the bodies come to rest. A negative `charge` makes them repel each
+ * other. The same input always gives the same positions.
+ */
 export function settle(
   bodies: readonly Body[],
   charge: number,
@@ -109,13 +122,19 @@ export class Drag {
     this.positionOf = positionOf;
   }
 
-  /** A late frame gets several ticks, so that the nodes are as fast on a slow machine. */
+  /**
+   * Sets how many ticks this frame gets. A late frame gets several, so that the nodes move as fast
+   * on a slow machine.
+   */
   beginFrame(elapsedMs: number): void {
     this.#ticks = clamp(Math.round(elapsedMs / FRAME_MS), 1, TICKS);
     this.isMoving = false;
   }
 
-  /** Runs on from the last frame. A body that took no part in it starts where it is drawn. */
+  /**
+   * Continues the simulation from the last frame, and returns the new positions. A body that was
+   * not in the last frame starts where it is drawn.
+   */
   advance(
     bodies: readonly NamedBody[],
     charge: number,

@@ -1,5 +1,9 @@
 /**
- * Composes the traffic in the scene: packets, arrows, wires, their labels, and crosses for losses.
+ * Turns the recent events into the graph's edges. It reads the event log, and writes to the scene:
+ * a packet for each message in flight, an arrow between nodes that have talked, and a cross where a
+ * message was lost. A large cluster gets plain lines, called wires, in place of most arrows.
+ *
+ * It runs in every frame, so it redoes only the parts that may have changed.
  */
 import type { Instant } from "../../base/index.ts";
 import type { ReplayStep } from "../../history/replay/index.ts";
@@ -29,18 +33,23 @@ export interface TrafficInput {
   readonly selected: string | undefined;
   readonly hovered: string | undefined;
   readonly hiddenKinds: ReadonlySet<string>;
-  /** Packets stay at the middle of their path. */
+  /** The user prefers reduced motion, so packets stay at the middle of their path. */
   readonly reducedMotion: boolean;
   /** The clock is paused: every change must be drawn at once. */
   readonly isPaused?: boolean;
   /**
-   * For a picture that stands still. All arrows are labelled, and there is no ring around a new
-   * leader, which would look like a status.
+   * The picture is paused or shows one step. Then all arrows are labelled, and a new leader gets no
+   * expanding ring, which would look like a status.
    */
   readonly standsStill?: boolean;
-  /** Slow motion: only this exchange is drawn. `cluster` must be that of the step. */
+  /**
+   * The step in view during slow motion. Only its messages are drawn, and `cluster` must be the
+   * step's.
+   */
   readonly step?: ReplayStep | undefined;
-  /** Draws that exchange. It comes with slow motion, so that the first picture needn't load it. */
+  /**
+   * Draws `step`. Slow motion supplies this function, so that the first picture needn't load it.
+   */
   readonly composeStep?: StepComposer | undefined;
 }
 
@@ -55,9 +64,11 @@ export class TrafficComposer {
   readonly #packets: PacketsInFlight;
   readonly #pairs = new NodePairs();
   #paths = createPacketPaths(0);
+  /** For each kind of message, by its id in the event log: 1 if the user has hidden it. */
   #hidden = new Uint8Array(0);
   #last: TrafficInput | undefined;
   #looks: readonly EdgeLook[] = [];
+  /** The edges whose arrows are drawn as lost. */
   #broken: ReadonlySet<number> = new Set();
   #stepFlights: ReturnType<StepComposer> | undefined;
   /** When the next arrow changes its appearance. */
@@ -74,7 +85,13 @@ export class TrafficComposer {
     this.#packets = new PacketsInFlight(new RecentTraffic(eventLog));
   }
 
-  /** Set `isNew` if nodes or labels changed. Returns true if the backdrop needs repainting. */
+  /**
+   * Updates the scene's traffic for the instant in view. Returns true if the backdrop, which is all
+   * but the packets, needs repainting.
+   *
+   * `nodeIndexOf` maps a node's id in the event log to its index in the scene. `isNew` says that
+   * nodes or labels have changed since the last call.
+   */
   compose(input: TrafficInput, nodeIndexOf: Int32Array, isNew: boolean): boolean {
     const { at, step, layout } = input;
     if (step !== undefined) {
@@ -161,7 +178,7 @@ export class TrafficComposer {
     }
   }
 
-  /** True when the arrows look different. */
+  /** Works out each arrow's look, such as used, unused or lost. Returns true if any has changed. */
   #setLooks({ at, cluster }: TrafficInput): boolean {
     const before = this.#looks;
     const packets = this.#packets;
@@ -183,6 +200,7 @@ export class TrafficComposer {
     return looks.length !== before.length || looks.some((look, i) => !isSameLook(look, before[i]));
   }
 
+  /** Puts the arrows and their labels into the scene. */
   #composeArrows(input: TrafficInput, nodeIndexOf: Int32Array): void {
     const { layout, selected, hovered, standsStill = false } = input;
     const { source, target, lastAt } = this.#eventLog.traffic.edges;
@@ -192,7 +210,8 @@ export class TrafficComposer {
       to: nodeIndexOf[target[look.edge] ?? 0] ?? 0,
       curve: curveOf(this.#paths, look.edge),
     }));
-    // An arrow from before the split would seem to cross the cut.
+    // Leave out arrows between the sides of a split that were last used before it: they would
+    // suggest that messages still get across.
     const { divide } = this.#scene;
     const arrows = all.filter(
       ({ from, to, state, edge }) =>
@@ -202,7 +221,8 @@ export class TrafficComposer {
     );
     this.#scene.arrows = arrows;
     this.#broken = new Set(arrows.filter(({ state }) => state === "lost").map(({ edge }) => edge));
-    // The labels of a dragged node would hop from place to place.
+    // The arrows of a selected or hovered node get labels, except during a drag, when the labels
+    // would hop from place to place.
     const isPicked = (node: number): boolean =>
       !layout.isDragging && [selected, hovered].includes(layout.uuids[node]);
     labelTraffic(
@@ -228,7 +248,7 @@ export class TrafficComposer {
     );
   }
 
-  /** True when the wires look different. */
+  /** Puts the wires into the scene. Returns true if they look different now. */
   #composeWires(at: Instant, nodeIndexOf: Int32Array): boolean {
     const scene = this.#scene;
     const eventLog = this.#eventLog;

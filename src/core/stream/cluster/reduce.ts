@@ -1,7 +1,9 @@
 /**
  * The reducer: applies messages to the cluster's state, as docs/reference/export-api.md specifies.
- * `reduce` is the pure form. For a burst, a `ClusterDraft` copies the map of nodes once instead of
- * once per message, so that 20,000 changes a second stay cheap.
+ *
+ * `reduce` is the usual pure form. It opens a draft (a copy that may be changed), calls `apply`,
+ * and closes the draft. The observer takes those steps itself, and keeps one draft open for a whole
+ * burst of messages. That copies the nodes only once, so 20,000 changes a second stay cheap.
  */
 import type { Instant } from "../../base/index.ts";
 import {
@@ -153,12 +155,16 @@ export function describesNodes(message: Message): boolean {
   return message.type === "nodechange" || (message.type === "state" && message.nodes.length > 0);
 }
 
-/** A snapshot repeats the origin, and must not repeat the gap. */
+/**
+ * Returns the origin without `afterGap`. The stored origin is sent again in snapshots of the
+ * cluster, which must not report the gap a second time.
+ */
 function lastingPartOf(origin: Origin): Origin {
   const { afterGap, ...lasting } = origin;
   return afterGap ? lasting : origin;
 }
 
+/** Adds or updates the nodes of a `state`, and removes all others unless its list is partial. */
 function replaceNodes(
   draft: ClusterDraft,
   { nodes: reports, partial }: StateMessage,
@@ -174,6 +180,7 @@ function replaceNodes(
   for (const report of reports) upsert(draft, report, context, onChange);
 }
 
+/** Stores new versions of these nodes, and reports each change. */
 function revise(draft: ClusterDraft, nodes: readonly ClusterNode[], onChange: OnNodeChange): void {
   for (const after of nodes) {
     const before = draft.nodes.get(after.uuid);
@@ -182,6 +189,7 @@ function revise(draft: ClusterDraft, nodes: readonly ClusterNode[], onChange: On
   }
 }
 
+/** Adds a ghost: a placeholder for a node that an event names, but no message has described. */
 function addGhost(draft: ClusterDraft, uuid: string, at: Instant, onChange: OnNodeChange): void {
   if (uuid === "" || draft.nodes.has(uuid)) return;
   if (draft.counts.ghosts >= GHOST_LIMIT || draft.nodes.size >= CLUSTER_LIMIT) return;
@@ -192,6 +200,7 @@ function addGhost(draft: ClusterDraft, uuid: string, at: Instant, onChange: OnNo
   onChange(undefined, ghost);
 }
 
+/** The fields of a node about which nothing is known yet. */
 const BLANK = {
   commonName: "",
   addr: "",
@@ -217,6 +226,7 @@ function remove(draft: ClusterDraft, uuid: string, onChange: OnNodeChange): void
   onChange(before, undefined);
 }
 
+/** Adds the reported node, or updates it if it is known. */
 function upsert(
   draft: ClusterDraft,
   report: NodeReport,
@@ -242,6 +252,7 @@ function upsert(
   onChange(before, after);
 }
 
+/** A copy of the cluster that messages change in place. `Cluster` describes the fields. */
 export interface ClusterDraft {
   nodes: Map<string, ClusterNode>;
   origin: Cluster["origin"];
@@ -270,7 +281,7 @@ export function openDraft(cluster: Cluster): ClusterDraft {
   };
 }
 
-/** Ends the draft; nobody may change it afterwards. */
+/** Turns the draft into a cluster. The two share their nodes, so don't use the draft again. */
 export function closeDraft(draft: ClusterDraft): Cluster {
   const { nodes, isDescribed, nextOrder, origin, counts } = draft;
   const { leaderlessSince, noMajoritySince, removed, abridgedUntil } = draft;

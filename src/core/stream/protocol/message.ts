@@ -1,6 +1,9 @@
 /**
- * The messages of the Export API, version 0.1, decoded. Source: docs/reference/export-api.md. An exporter
- * may leave out the fields marked *optional*; Raftglass never fills them in.
+ * The messages of the Export API, version 0.1, after decoding. There are three: `state` lists the
+ * nodes, `nodechange` changes one of them, and `event` says that one node sent something to
+ * another. docs/reference/export-api.md specifies them.
+ *
+ * An exporter may leave out the fields marked *optional*; Raftglass never fills them in.
  */
 import type { Instant, JsonObject } from "../../base/index.ts";
 import type { Explanation } from "./explanation.ts";
@@ -10,7 +13,7 @@ import type { ReportedHealth } from "./source-status.ts";
 
 export type Message = StateMessage | NodeChangeMessage | EventMessage;
 
-/** All members. A node that is missing here has left. */
+/** Lists all members of the cluster. A node that is missing from the list has left. */
 export interface StateMessage extends Explaining {
   readonly type: "state";
   readonly nodes: readonly NodeReport[];
@@ -21,13 +24,14 @@ export interface StateMessage extends Explaining {
 
 export type NodeChangeAction = "add" | "update" | "delete";
 
+/** Says that one node has joined, changed or left. */
 export interface NodeChangeMessage extends Explaining {
   readonly type: "nodechange";
   readonly action: NodeChangeAction;
   readonly node: NodeReport;
   /** Never on the wire: Raftglass inferred this change. */
   readonly isInferred?: true;
-  /** Never on the wire: for how long the node had sent nothing. */
+  /** Never on the wire: for how long the node had been silent when the change was noticed. */
   readonly quietMs?: number;
   /** Never on the wire: the reply after which the node stopped leading. */
   readonly deposedBy?: HigherTerm | undefined;
@@ -35,7 +39,7 @@ export interface NodeChangeMessage extends Explaining {
 
 export type DeliveryOutcome = "delivered" | "dropped" | "refused";
 
-/** One message of the cluster travelled from `source` to `target`. */
+/** Says that a Raft message, such as a heartbeat, travelled from `source` to `target`. */
 export interface EventMessage extends Stamped {
   readonly type: "event";
   /** Uuid of the sender. May be unknown. If it is empty, the event is listed but not drawn. */
@@ -75,10 +79,11 @@ export interface NodeReport {
   readonly electionTimer?: ElectionTimerReport;
 }
 
+/** A node's election timer, which the graph draws as a ring around the node. */
 export interface ElectionTimerReport {
-  /** The timeout that the node has drawn. */
+  /** The election timeout that the node has chosen at random. */
   readonly timeoutMs: number;
-  /** From 0 to `timeoutMs`. */
+  /** The time until the timer fires, from 0 to `timeoutMs`. */
   readonly leftMs: number;
 }
 
@@ -86,7 +91,10 @@ export interface ElectionTimerReport {
 export type NodeFields = Omit<NodeReport, "uuid" | "state" | "raft" | "electionTimer">;
 export type NodeField = keyof NodeFields;
 
-/** Decoding, the reducer, snapshots and the inspector all follow this table. */
+/**
+ * The type of each plain field. Decoding, the reducer, snapshots and the inspector all follow this
+ * table, so none of them needs code for a new field.
+ */
 export const NODE_FIELD_TYPES: { readonly [Name in NodeField]: FieldType<NodeFields[Name]> } = {
   commonName: "string",
   addr: "string",
@@ -109,34 +117,42 @@ export interface Origin {
   readonly warning?: string;
   /** The source's timestamps had no time zone and were read as UTC. */
   readonly zoneAssumed?: true;
-  /** The times of the logs have no year, so answers give none. */
+  /** The timestamps in the logs had no year, so dates are written without one. */
   readonly yearAssumed?: true;
   /** The logs are not enough to determine the state; `warning` says why. */
   readonly inconclusive?: true;
+  /** The source's own verdict on the cluster's health. */
   readonly status?: ReportedHealth | undefined;
   /** A clause that says why a brief check could not confirm that the cluster is healthy. */
   readonly doubt?: string;
-  /** What else was assumed of the logs, such as a year, and what could not be read. */
+  /** Sentences about other assumptions that were made in reading logs, and about unread parts. */
   readonly notes?: readonly string[];
   /** The WebSocket URLs of the cluster's other exporters. */
   readonly exporters?: readonly string[];
-  /** Until the next `state`, only votes and roles are told, so a pause is no silence. */
+  /**
+   * Marks replayed history, which lasts until the next `state`. It holds only votes and roles, so a
+   * pause in it doesn't mean that the cluster was silent.
+   */
   readonly abridged?: true;
   /** The sender has missed what happened since its previous message. */
   readonly afterGap?: true;
-  /** In a merged stream, while one exporter misses a member that another one hears. */
+  /**
+   * Who can reach whom. A merged stream has this while one exporter misses a member that another
+   * one hears.
+   */
   readonly reach?: readonly Reach[];
 }
 
-/** Whom one member's exporter reaches. Members go by their uuids. */
+/** Lists the members that one exporter hears, and those that it misses, by their uuids. */
 export interface Reach {
-  /** Empty if the exporter marks no node as `current`. */
+  /** The exporter's own member. Empty if the exporter marks no node as `current`. */
   readonly from: string;
-  /** Itself included. */
+  /** The members that the exporter hears, including its own. */
   readonly hears: readonly string[];
   readonly misses: readonly string[];
 }
 
+/** The fields that every message may have. */
 interface Stamped {
   /** *Optional*: when it happened, Unix time in milliseconds by the sender's clock. */
   readonly ts?: number;
@@ -144,6 +160,7 @@ interface Stamped {
   readonly seq?: number;
 }
 
+/** The fields in which a `state` or `nodechange` may carry the source's own diagnosis. */
 interface Explaining extends Stamped {
   /** *Optional*: what happened and why, read by `readExplanation`. */
   readonly explanations?: readonly (JsonObject | Explanation)[];
@@ -151,7 +168,7 @@ interface Explaining extends Stamped {
   readonly problems?: readonly (JsonObject | Problem)[];
 }
 
-/** A member answered its leader with a higher term. */
+/** Describes the reply in which a member told its leader of a higher term. */
 export interface HigherTerm {
   readonly uuid: string;
   readonly term: number;
