@@ -58,7 +58,12 @@ function send(request: ExporterRequest): Promise<Sent> {
   if (request.type === "blast") return blast(request.messages, request.batch);
   if (request.type === "flood") return flood(request.perSecond, request.batch, request.seconds);
   if (request.type === "stamped") return stamped(request.perSecond, request.seconds);
-  if (request.type === "writes") return eachSecond(request.seconds, () => writeTexts(++lastIndex));
+  if (request.type === "writes") {
+    return eachSecond(request.seconds, () => {
+      lastIndex += 1;
+      return writeTexts(lastIndex);
+    });
+  }
   return eachSecond(request.seconds, heartbeatTexts);
 }
 

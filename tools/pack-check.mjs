@@ -117,7 +117,9 @@ const stopDemo = (signal) =>
     : process.kill(-demo.pid, signal);
 let running = true;
 // The program holds the pipe too: closed is when both are gone.
-const ended = once(demo, "close").finally(() => (running = false));
+const ended = once(demo, "close").finally(() => {
+  running = false;
+});
 process.once("exit", () => running && stopDemo("SIGKILL"));
 const [line] = await once(demo.stdout.setEncoding("utf8"), "data");
 const exporter = /ws:\/\/\S+/.exec(line)?.[0];

@@ -94,9 +94,15 @@ function encodeFrames(frames, width, height) {
     const data = deflateSync(rows, { level: 9 });
     const delay = bigEndian(2, Math.round(ms), 1_000);
     chunks.push(
-      chunk("fcTL", bigEndian(4, sequence++, across, down, left, top), delay, Buffer.of(0, 1)),
-      number === 0 ? chunk("IDAT", data) : chunk("fdAT", bigEndian(4, sequence++), data),
+      chunk("fcTL", bigEndian(4, sequence, across, down, left, top), delay, Buffer.of(0, 1)),
     );
+    sequence += 1;
+    if (number === 0) {
+      chunks.push(chunk("IDAT", data));
+    } else {
+      chunks.push(chunk("fdAT", bigEndian(4, sequence), data));
+      sequence += 1;
+    }
   }
   return Buffer.concat([...chunks, chunk("IEND")]);
 }

@@ -32,7 +32,9 @@ if (stage !== null) {
     .backgroundColor("#15171c")
     // Pointer handling costs a second, hidden canvas, so it is on only where it is needed.
     .enablePointerInteraction(dragged !== null)
-    .onNodeDrag(() => (stage.dataset["dragged"] = "yes"))
+    .onNodeDrag(() => {
+      stage.dataset["dragged"] = "yes";
+    })
     .cooldownTicks(dragged === null ? 0 : Infinity)
     .nodeRelSize(22)
     .nodeColor(() => "#5ab4e8")

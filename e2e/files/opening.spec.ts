@@ -121,13 +121,17 @@ test("a link that holds a recording shows it, and connects to nothing @smoke", a
   await expect(raftglass.badge).toHaveText("live");
   const { attempts } = exporter;
   // Into a page that is open, and into a new one.
-  await page.evaluate((hash) => (window.location.hash = hash), `#recording=${compressed}`);
+  const goToHash = (to: string): Promise<void> =>
+    page.evaluate((hash) => {
+      window.location.hash = hash;
+    }, to);
+  await goToHash(`#recording=${compressed}`);
   await expect(source(page)).toContainText("two nodes");
   await page.reload();
   await raftglass.tab(pageText.panels.titles.nodes);
   await expect(raftglass.names).toHaveText(["node-1", "node-2"]);
   await expect(raftglass.badge).toContainText("recording");
   expect(exporter.attempts).toBe(attempts);
-  await page.evaluate((hash) => (window.location.hash = hash), `#recording=${compressed.slice(9)}`);
+  await goToHash(`#recording=${compressed.slice(9)}`);
   await expect(page.getByRole("alert")).toContainText("The recording in the link is not whole");
 });

@@ -94,7 +94,8 @@ export async function watched(
     await timeline.press("*");
     // Two frames: later ones tell of a later present, but what is shown stays.
     await page.clock.runFor(34);
-    [from, present] = [await valueOf("min"), await valueOf("max")];
+    from = await valueOf("min");
+    present = await valueOf("max");
     span = (present - from) / (1 - 2 * MARGIN);
   };
   await showAll();

@@ -64,7 +64,9 @@ export async function runCommandLine(
   installed: Installation,
 ): Promise<number> {
   let code: number = EXIT.done;
-  const program = createProgram(io, installed, (exitCode) => (code = exitCode));
+  const program = createProgram(io, installed, (exitCode) => {
+    code = exitCode;
+  });
   try {
     const commands = program.commands.map((command) => command.name());
     await program.parseAsync(withDefaultCommand(words, commands), { from: "user" });

@@ -15,7 +15,10 @@ function listen(): {
     first: (signal) => calls.push(signal),
     second: (code) => calls.push(code),
   });
-  return { from, calls, end, at: (ms) => (now = ms) };
+  const at = (ms: number): void => {
+    now = ms;
+  };
+  return { from, calls, end, at };
 }
 
 it("asks to stop first and stops at once then, with the shell's code", () => {

@@ -59,7 +59,10 @@ function markupIn(markdown: string): string {
   let fence: string | undefined;
   const outside = markdown.split("\n").filter((line) => {
     const [, ticks, rest] = /^ {0,3}(`{3,})([^`]*)$/.exec(line) ?? [];
-    if (fence === undefined) return (fence = ticks) === undefined;
+    if (fence === undefined) {
+      fence = ticks;
+      return fence === undefined;
+    }
     if (ticks?.startsWith(fence) === true && rest?.trim() === "") fence = undefined;
     return false;
   });

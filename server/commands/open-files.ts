@@ -67,7 +67,9 @@ export async function openFiles(
         ahead,
         onUnpacked,
         // New memory for each block costs more than reading it, and makes the collector run.
-        onUsed: ({ buffer }) => (spare[0] = buffer),
+        onUsed: ({ buffer }) => {
+          spare[0] = buffer;
+        },
       });
       stop.throwIfAborted();
       const { logs } = read;

@@ -168,7 +168,9 @@ describe("raftglass record", () => {
 
   it("replaces an old file when the first frame has come, and not before", async () => {
     let viewer: WebSocket | undefined;
-    const { url } = await exporter((came) => (viewer = came));
+    const { url } = await exporter((came) => {
+      viewer = came;
+    });
     const folder = await folderOf({ "run.ndjson": "a precious night\n".repeat(100) });
     const file = join(folder, "run.ndjson");
     const waiting = startCommand(["record", url, "-o", file, "--force"]);

@@ -82,7 +82,10 @@ async function showInput(flags: ShowFlags, folder: string, io: Io): Promise<Exit
       return await serveFiles([input.file], flags, folder, io);
     let arrival: number | undefined;
     const lines = new AnyLines(() => arrival ?? Date.now());
-    for await (const part of textOf(storedBlocks(input, (at) => (arrival = at)))) lines.add(part);
+    const blocks = storedBlocks(input, (at) => {
+      arrival = at;
+    });
+    for await (const part of textOf(blocks)) lines.add(part);
     arrival = undefined;
     return await showLines(flags, folder, io, lines, { file: input.file, rest: input.rest });
   } catch (error) {

@@ -120,7 +120,10 @@ describe("the greeting", () => {
 
   it("is the source's own, where it has one, even before anything was played", () => {
     let said = 0;
-    const hub = createHub(undefined, () => `greeting ${++said}`);
+    const hub = createHub(undefined, () => {
+      said += 1;
+      return `greeting ${said}`;
+    });
     const one = viewerThat(true);
     const two = viewerThat(true);
     hub.join(one);

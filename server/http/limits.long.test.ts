@@ -278,7 +278,10 @@ describe("what a viewer sends", () => {
     await new Promise((resolve) => socket.once("data", resolve));
     const whole = frame(TEXT, "x".repeat(100));
     let sent = 0;
-    const dripping = setInterval(() => socket.write(whole.subarray(sent, ++sent)), 5);
+    const dripping = setInterval(() => {
+      socket.write(whole.subarray(sent, sent + 1));
+      sent += 1;
+    }, 5);
     expect(await gone).toBeLessThan(5_000);
     clearInterval(dripping);
     expect(sent).toBeLessThan(whole.length);

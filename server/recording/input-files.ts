@@ -84,7 +84,8 @@ export async function* blocksOf(
   try {
     stored ??= openStored(file);
     for await (const block of stored.blocksAhead(spare)) {
-      onBytes((read += block.length));
+      read += block.length;
+      onBytes(read);
       yield block;
       stop.throwIfAborted();
     }

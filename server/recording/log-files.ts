@@ -44,7 +44,8 @@ async function filesIn(root: string): Promise<readonly FoundFile[] | undefined> 
   const top = await realpath(root);
   const found: FoundFile[] = [];
   const seen = new Set<string>();
-  const [plain, links]: [string[], string[]] = [[root], []];
+  const plain = [root];
+  const links: string[] = [];
   const skip = (path: string, message: string, fault: InputError["fault"]): void =>
     void found.push({ path, refusal: { message, fault } });
   const visit = async (path: string, isLink: boolean): Promise<void> => {

@@ -15,7 +15,9 @@ function playOn(clock: ManualClock, frames: readonly Frame[], loop: boolean): [P
   const schedule = createFrameSchedule(frames, { speed: 1, loop, start: duration(0) });
   const stop = startPlayback(schedule, clock, {
     onFrame: ({ wire }) => played.frames.push([clock.now(), wire]),
-    onEnd: () => (played.ended += 1),
+    onEnd: () => {
+      played.ended += 1;
+    },
   });
   return [played, stop];
 }
@@ -151,7 +153,11 @@ describe("a schedule", () => {
     fc.assert(
       fc.property(gaps, fc.double({ min: 0, max: 1, noNaN: true }), (lengths, part) => {
         let at = 0;
-        const frames = scheduledFrames(...lengths.map((gap) => (at += gap)));
+        const times = lengths.map((gap) => {
+          at += gap;
+          return at;
+        });
+        const frames = scheduledFrames(...times);
         const start = duration(Math.floor(part * at));
         const schedule = createFrameSchedule(frames, { speed: 1, loop: true, start });
         const skipped = schedule.skippedCount;

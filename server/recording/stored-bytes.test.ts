@@ -6,7 +6,9 @@ it("reads ahead into memory that was given back, never into a block that is in u
   const stored = createTemporary();
   const bytes = randomBytes(17_000_000);
   stored.write(bytes);
-  const [spare, used, copies]: [ArrayBufferLike[], ArrayBufferLike[], Buffer[]] = [[], [], []];
+  const spare: ArrayBufferLike[] = [];
+  const used: ArrayBufferLike[] = [];
+  const copies: Buffer[] = [];
   for await (const block of stored.blocksAhead(spare)) {
     copies.push(Buffer.from(block));
     spare.push(block.buffer);

@@ -56,7 +56,8 @@ export class StoredBytes {
     }
     let next = this.#blockAt(0, spare.pop());
     try {
-      for (let at = 0, block = await next; block.length > 0; block = await next) {
+      let at = 0;
+      for (let block = await next; block.length > 0; block = await next) {
         at += block.length;
         next = this.#blockAt(at, spare.pop());
         // Its error is thrown when its turn comes.

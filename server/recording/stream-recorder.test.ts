@@ -19,8 +19,12 @@ it("hangs up on a bridge whose first word can't be written", async () => {
     title: "etcd, 1 member",
     facts: { at: instant(0), members: [] },
     complaints: [],
-    watch: () => (isWatched = true),
-    close: () => (isWatched = false),
+    watch: () => {
+      isWatched = true;
+    },
+    close: () => {
+      isWatched = false;
+    },
   };
   const recorder = new StreamRecorder({
     connect: (handlers) => connectToBridge(bridge, handlers),

@@ -53,7 +53,11 @@ async function read(
       },
     };
   };
-  const ahead = new ReadAhead(sized, { most, start, now: () => (now += stepMs) }, () => {});
+  const tick = (): number => {
+    now += stepMs;
+    return now;
+  };
+  const ahead = new ReadAhead(sized, { most, start, now: tick }, () => {});
   const opened = await openInputs(
     sized.map(({ name }) => named(name)),
     TEXT_FORMATS,

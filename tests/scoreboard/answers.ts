@@ -78,7 +78,8 @@ export async function ask(build: Build, files: Files, needsText = false): Promis
   const folder = mkdtempSync(join(tmpdir(), "raftglass-score-"));
   const targets = [...new Set(Object.keys(files).map((path) => path.split("/")[0]!))];
   const print = async (form: { json?: true; markdown?: true }): Promise<string> => {
-    const [out, err]: [string[], string[]] = [[], []];
+    const out: string[] = [];
+    const err: string[] = [];
     await build(
       targets,
       { for: 0, ...form },

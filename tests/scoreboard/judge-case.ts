@@ -69,7 +69,8 @@ function* ofLeaders(truth: CaseTruth, { leaders }: Said): Generator<Mark> {
   if (truth.leaders !== undefined) yield ofList(leaderships, truth.leaders.split(","));
   if (last !== undefined) yield ofList(leaderships.slice(-last.length), last);
   for (const { term, until, untilLatest = until } of leaders) {
-    const [end = "the end", latest] = [untilLatest?.slice(11, 19), truth.endsBy?.[String(term)]];
+    const end = untilLatest?.slice(11, 19) ?? "the end";
+    const latest = truth.endsBy?.[String(term)];
     if (latest !== undefined && end > latest) yield ["leader", "false", `term ${term} to ${end}`];
   }
 }

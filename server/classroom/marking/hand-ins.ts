@@ -165,9 +165,11 @@ function fromList(all: readonly LinkedLine[]): HandIns {
   const header = lines[headerAt];
   const [usual, columns] = (header && headerIn(header)) ?? [separatorIn(sample), []];
   const linkColumn = (cellsIn(sample.text, usual ?? ",") ?? []).findIndex((c) => c.includes(LINK));
-  const [handIns, skipped]: [HandIn[], number[]] = [[], []];
+  const handIns: HandIn[] = [];
+  const skipped: number[] = [];
   for (let at = headerAt + 1; at < lines.length; at++) {
-    const [line = sample, next] = [lines[at], lines[at + 1]];
+    const line = lines[at] ?? sample;
+    const next = lines[at + 1];
     const isLinked = line.links.length > 0;
     const separator = header || !isLinked ? usual : separatorIn(line);
     const row = separator === undefined ? undefined : rowAt(lines, at, separator);

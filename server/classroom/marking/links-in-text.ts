@@ -67,9 +67,11 @@ function restored(line: string): string {
       // A `*` stands for one character of the list after the address, `**A` for two, and so on.
       const signs = Buffer.from(taken, "base64url").toString();
       let used = 0;
-      return address.replace(/\*(?:\*([\w-]))?/g, (_star, length?: string) =>
-        signs.slice(used, (used += length === undefined ? 1 : BASE_64.indexOf(length) + 2)),
-      );
+      return address.replace(/\*(?:\*([\w-]))?/g, (_star, length?: string) => {
+        const from = used;
+        used += length === undefined ? 1 : BASE_64.indexOf(length) + 2;
+        return signs.slice(from, used);
+      });
     })
     .replace(PROOFPOINT_2, (_, address: string) =>
       unescaped(address.replaceAll("-", "%").replaceAll("_", "/")),

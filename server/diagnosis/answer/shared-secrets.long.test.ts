@@ -81,7 +81,8 @@ it.each([...Object.keys({ ...FORMS, ...BY_HOST }), "clean"])(
     const random = seededRandom(seed);
     const chance = randomFrom(seed + 1);
     // A log may be too damaged to be quoted at all, and then it doesn't count.
-    for (let [masked, tries] = [0, 1]; masked < shortOrLong(1, 30); tries += 1) {
+    let masked = 0;
+    for (let tries = 1; masked < shortOrLong(1, 30); tries += 1) {
       expect(tries).toBeLessThan(20 + 10 * masked);
       const padding = (): string => "very ".repeat(random.oneOf([0, 0, random.below(50)]));
       const printed = random.oneOf(PRINTED_SECRETS).replaceAll("§", SECRET);

@@ -14,8 +14,12 @@ it("a bridge is recorded like an exporter: first a state, then changes", () => {
     title: "etcd, 1 member",
     facts: { at: instant(0), members: [{ ...member, role: "follower", term: 1 }] },
     complaints: [],
-    watch: (learned) => (report = learned),
-    close: () => (open = false),
+    watch: (learned) => {
+      report = learned;
+    },
+    close: () => {
+      open = false;
+    },
   };
   const calls: string[] = [];
   const close = connectToBridge(bridge, {

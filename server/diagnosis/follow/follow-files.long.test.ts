@@ -245,7 +245,9 @@ describe("following", () => {
     log.write(30_000);
     const sink = new RecordingSink();
     let longest = 0;
-    sink.onAdd = (lines) => (longest = Math.max(longest, lines.length));
+    sink.onAdd = (lines) => {
+      longest = Math.max(longest, lines.length);
+    };
     await sink.follow((say) => followFiles([{ path: log.path }], say));
     expect(sink.logs[log.path] === log.text).toBe(true);
     expect(longest).toBeLessThan(BLOCK_BYTES + 100);

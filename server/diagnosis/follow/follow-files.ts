@@ -76,7 +76,8 @@ async function followHost(host: string, options: MachineOptions, started: OnStar
         return started(
           fail("Following HOST:PATH needs ssh, which is not in PATH. Install OpenSSH."),
         );
-      if ((failures += 1) === 1) sink.lose(host, error.message);
+      failures += 1;
+      if (failures === 1) sink.lose(host, error.message);
       if (!hasAdvised && NEEDS_ANSWER.test(error.message)) {
         say(`Raftglass can't answer ssh's prompts. Make "ssh ${host}" work without one.`);
         hasAdvised = true;

@@ -247,7 +247,9 @@ class ClusterStates {
 
   after(count: number): StateMessage {
     let last = EMPTY_CLUSTER;
-    this.#read(count, count, (cluster) => (last = cluster));
+    this.#read(count, count, (cluster) => {
+      last = cluster;
+    });
     return snapshotOf(last);
   }
 

@@ -68,9 +68,15 @@ async function askForKind(
       const base = new URL(url).pathname.replace(/\/$/, "");
       for (const kind of BRIDGE_KINDS) {
         const answer = await client.request({ path: `${base}${kind.marks.path}` });
-        if (!answer.ok) return void failures.set(url, answer.error);
+        if (!answer.ok) {
+          failures.set(url, answer.error);
+          return;
+        }
         const { status, text } = answer.value;
-        if (kind.marks.text.test(text)) return resolve(kind);
+        if (kind.marks.text.test(text)) {
+          resolve(kind);
+          return;
+        }
         const other = { text: "another kind of server answers" };
         failures.set(url, [200, 404].includes(status) ? other : statusFailure(status, text));
       }

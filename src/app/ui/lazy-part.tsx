@@ -12,10 +12,12 @@ export function lazyPart<Props extends object>(
 ): (props: Props) => ReactNode {
   let Loaded: ComponentType<Props> | undefined;
   let loading: Promise<void> | undefined;
-  const begin = (): Promise<void> =>
-    (loading ??= load().then((component) => {
+  const begin = (): Promise<void> => {
+    loading ??= load().then((component) => {
       Loaded = component;
-    }));
+    });
+    return loading;
+  };
   return (props) => {
     const [cause, setCause] = useState<string | undefined>(undefined);
     const [, setLoaded] = useState(() => {

@@ -45,7 +45,8 @@ export class LineFile {
 
   /** The lines from `from` to `to` inclusive, as far as they exist. */
   async between(from: number, to: number): Promise<readonly LogLine[]> {
-    await (this.#counted ??= this.#countLines());
+    this.#counted ??= this.#countLines();
+    await this.#counted;
     const begin = Math.max(1, from);
     const end = Math.min(to, this.#lines);
     if (begin > end) return [];

@@ -147,7 +147,10 @@ export class StandInApiServer {
       return refuse(400, "BadRequest", "previous terminated container not found");
     const since = Date.parse(searchParams.get("sinceTime") ?? "1970-01-01T00:00:00Z");
     response.write(lines.filter((line) => Date.parse(line.split(" ")[0] ?? "") >= since).join(""));
-    if (searchParams.get("follow") !== "true") return void response.end();
+    if (searchParams.get("follow") !== "true") {
+      response.end();
+      return;
+    }
     container.streams.add(response);
     response.on("close", () => container.streams.delete(response));
   }

@@ -143,11 +143,16 @@ export class FakeScheduler {
     this.#lookMs = lookMs;
   }
 
-  readonly now = (): number => (this.#now += this.#lookMs);
+  readonly now = (): number => {
+    this.#now += this.#lookMs;
+    return this.#now;
+  };
 
   readonly later = (act: () => void): (() => void) => {
     this.#next = act;
-    return () => (this.#next = undefined);
+    return () => {
+      this.#next = undefined;
+    };
   };
 
   get isWaiting(): boolean {

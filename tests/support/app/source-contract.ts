@@ -38,7 +38,9 @@ export const CONTRACT: readonly SourcePromise[] = [
       let early = 0;
       const open = source.open({
         ...sink,
-        onFrame: () => (early += sink.lastStatus?.type === "open" ? 0 : 1),
+        onFrame: () => {
+          if (sink.lastStatus?.type !== "open") early += 1;
+        },
       });
       sendFrames();
       assert(early === 0, `${early} frames came before the status said open`);

@@ -70,7 +70,7 @@ class RandomFaultRun {
     const id = 1 + this.#draw(5);
     if (kind < 55) this.#deliver();
     else if (kind < 72) for (const each of this.#ids) this.#give(each, { type: "tick", count: 1 });
-    else if (kind < 83) this.#give(id, { type: "propose", value: String(this.#count++) });
+    else if (kind < 83) this.#propose(id);
     else if (kind < 86) this.#read(id);
     else if (kind < 89) this.#change(id);
     else if (kind < 90)
@@ -103,8 +103,15 @@ class RandomFaultRun {
     if (this.#queue.length > 200) this.#queue = this.#queue.slice(-100);
   }
 
+  #propose(id: number): void {
+    const value = String(this.#count);
+    this.#count += 1;
+    this.#give(id, { type: "propose", value });
+  }
+
   #read(id: number): void {
-    const context = `r${this.#count++}`;
+    const context = `r${this.#count}`;
+    this.#count += 1;
     this.#reads.set(context, this.#committed.length);
     this.#give(id, { type: "read", context });
   }

@@ -97,7 +97,8 @@ export class ExportedRaft {
     { exports = true, token = "", program = "member" } = {},
   ): Promise<RaftMember> {
     const builder = this.#builder;
-    await (builder.#built ??= builder.go("build", "-o", "member", "member"));
+    builder.#built ??= builder.go("build", "-o", "member", "member");
+    await builder.#built;
     const child = spawn(join(this.folder, program), exports ? [id] : [id, "off"], {
       env: { ...process.env, EXPORT_TOKEN: token },
       stdio: ["pipe", "pipe", "inherit"],

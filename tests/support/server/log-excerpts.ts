@@ -17,8 +17,11 @@ export function excerptsOf(logs: LogLines): (chance: () => number) => LogLines {
     const count = 2 + Math.floor(chance() ** 2 * 11);
     const from = Math.floor(chance() * Math.max(0, all.length - count));
     const excerpt: Record<string, string[]> = {};
-    for (const { host, text } of all.slice(from, from + count))
-      (excerpt[`${host}.log`] ??= []).push(text);
+    for (const { host, text } of all.slice(from, from + count)) {
+      const file = `${host}.log`;
+      excerpt[file] ??= [];
+      excerpt[file].push(text);
+    }
     return excerpt;
   };
 }

@@ -18,7 +18,10 @@ export class LogWriter {
   }
 
   write(count = 1): void {
-    const line = (): string => `2026/01/31 12:00:00 [INFO]  raft: Zeile ${(this.#lines += 1)} ✓\n`;
+    const line = (): string => {
+      this.#lines += 1;
+      return `2026/01/31 12:00:00 [INFO]  raft: Zeile ${this.#lines} ✓\n`;
+    };
     const lines = Array.from({ length: count }, line).join("");
     fs.writeSync(this.#file, lines);
     this.text += lines;

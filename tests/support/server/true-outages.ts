@@ -93,7 +93,10 @@ function timedLines(file: string, log: string): readonly TimedLine[] {
 
 export function byFile(lines: readonly TimedLine[]): LogLines {
   const logs: Record<string, string[]> = {};
-  for (const { file, text } of lines) (logs[file] ??= []).push(text);
+  for (const { file, text } of lines) {
+    logs[file] ??= [];
+    logs[file].push(text);
+  }
   return logs;
 }
 

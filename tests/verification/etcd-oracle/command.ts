@@ -62,7 +62,8 @@ async function compareScripts(
     const report = await waiting.shift();
     if (report === undefined) continue;
     console.log(report);
-    if (++differences < MAX_DIFFERENCES) continue;
+    differences += 1;
+    if (differences < MAX_DIFFERENCES) continue;
     // There are enough differences; the remaining results no longer matter.
     for (const other of waiting) other.catch(() => {});
     break;

@@ -118,7 +118,8 @@ function compareFiles(files: readonly string[], program: string): Compared {
       else if (ours.deviates) deviations++;
       continue;
     }
-    if (++differences > MAX_REPORTED) continue;
+    differences += 1;
+    if (differences > MAX_REPORTED) continue;
     console.log(`DIFFERENCE in ${basename(file)} after its command ${difference.step + 1}:`);
     console.log(readFileSync(file, "utf8"));
     console.log(`ours:\n${difference.ours}`);

@@ -23,7 +23,7 @@ export function chooseMessages(
   const one = fitting[nth % fitting.length];
   if (one === undefined) return { taken: [], rest: flight };
   // There may be a copy of the message in flight. Only the counted one is removed.
-  let count = nth % fitting.length;
-  const rest = flight.filter((message) => !fits(message) || count-- !== 0);
+  const places = flight.flatMap((message, place) => (fits(message) ? [place] : []));
+  const rest = flight.filter((_, place) => place !== places[nth % fitting.length]);
   return { taken: [one], rest };
 }

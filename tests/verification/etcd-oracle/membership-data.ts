@@ -38,7 +38,8 @@ export class MembershipData {
 
   /** The output of the stanza's command in etcd's format. */
   output({ command, args, input }: Stanza): string {
-    const lastIndex = this.lastIndex++;
+    const { lastIndex } = this;
+    this.lastIndex += 1;
     const changes = parseChanges(input);
     if (!changes.ok) return changes.error;
     const autoLeave = args.some(({ key, values }) => key === "autoleave" && values[0] === "true");

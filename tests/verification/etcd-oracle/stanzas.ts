@@ -37,13 +37,15 @@ export function parseStanzas(text: string): Result<readonly Stanza[], LineError>
     const start = at;
     let directive = "";
     // A backslash at the end continues the line.
-    do directive = directive.replace(/\\$/, " ") + (lines[at++] ?? "").trim();
-    while (directive.endsWith("\\") && at < lines.length && !directive.startsWith("#"));
+    do {
+      directive = directive.replace(/\\$/, " ") + (lines[at] ?? "").trim();
+      at += 1;
+    } while (directive.endsWith("\\") && at < lines.length && !directive.startsWith("#"));
     if (directive === "" || directive.startsWith("#")) continue;
     const parsed = parseDirective(directive);
     if (!parsed.ok) return fail({ line: start + 1, sentence: parsed.error });
     const input: string[] = [];
-    while (at < lines.length && lines[at] !== "----") input.push(lines[at++] ?? "");
+    for (; at < lines.length && lines[at] !== "----"; at += 1) input.push(lines[at] ?? "");
     const { expected, next } = readExpected(lines, at + 1);
     const inputText = input.join("\n").trim();
     stanzas.push({ line: start + 1, ...parsed.value, input: inputText, expected });
@@ -62,11 +64,13 @@ function readExpected(
   if (lines[at] === "----") {
     at++;
     while (at < lines.length && !(lines[at] === "----" && lines[at + 1] === "----")) {
-      expected.push(lines[at++] ?? "");
+      expected.push(lines[at] ?? "");
+      at += 1;
     }
     at += 2;
   } else {
-    while (at < lines.length && (lines[at] ?? "").trim() !== "") expected.push(lines[at++] ?? "");
+    for (; at < lines.length && (lines[at] ?? "").trim() !== ""; at += 1)
+      expected.push(lines[at] ?? "");
   }
   return { expected: expected.map((line) => `${line}\n`).join(""), next: at };
 }
@@ -99,7 +103,10 @@ function closingOf(text: string): number {
   let depth = 0;
   for (let i = 0; i < text.length; i++) {
     if (text[i] === "(") depth++;
-    else if (text[i] === ")" && --depth === 0) return i + 1;
+    else if (text[i] === ")") {
+      depth--;
+      if (depth === 0) return i + 1;
+    }
   }
   return -1;
 }

@@ -179,7 +179,8 @@ export function studentsOf(exercise: Exercise): (seed: number) => PlayedRun {
       action: undefined,
     }));
 
-    const [facts, actions]: [WorldFact[], TimedAction[]] = [[...startFacts], [...start.actions]];
+    const facts: WorldFact[] = [...startFacts];
+    const actions: TimedAction[] = [...start.actions];
     const onFact = (fact: WorldFact): void => void facts.push(fact);
     let world = startWorld;
     for (const planned of [...kept, ...presses].toSorted((a, b) => a.at - b.at)) {

@@ -29,7 +29,8 @@ function* moments({ run, facts }: PlayedRun): Generator<[WorldFact, readonly Ser
   for (let id = 1; id <= run.setup.voters; id++) servers.push({ id, status: "running" });
   for (const fact of facts) {
     if ("host" in fact) {
-      const server = (servers[fact.host - 1] ??= { id: fact.host, status: "running" });
+      const server = servers[fact.host - 1] ?? { id: fact.host, status: "running" };
+      servers[fact.host - 1] = server;
       if (fact.type === "stepped") server.node = fact.output.node;
       if (fact.type === "wrote") server.disk = fact.disk;
       if (fact.type === "status") server.status = fact.status;

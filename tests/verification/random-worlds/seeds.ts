@@ -33,8 +33,10 @@ export async function checkSeeds(
     const worker = new Worker(new URL(bundle));
     await new Promise<void>((resolve, reject) => {
       const give = (): void => {
-        if (next < from + seeds) worker.postMessage({ seed: next++, steps }, []);
-        else resolve();
+        if (next < from + seeds) {
+          worker.postMessage({ seed: next, steps }, []);
+          next += 1;
+        } else resolve();
       };
       worker.on("error", reject);
       worker.on("message", (checked: SeedResult) => {

@@ -31,17 +31,20 @@ export class InternedParts {
   readonly #mirroredMessages: number[] = [];
 
   mirroredNode(checked: NumberedNode): NumberedNode {
-    return (this.#mirroredNodes[checked.number] ??= this.node(mirroredSeen(checked)));
+    const { number } = checked;
+    this.#mirroredNodes[number] ??= this.node(mirroredSeen(checked));
+    return this.#mirroredNodes[number];
   }
 
   mirroredHistory(history: NumberedHistory): NumberedHistory {
-    return (this.#mirroredHistories[history.number] ??= this.history(mirroredHistory(history)));
+    const { number } = history;
+    this.#mirroredHistories[number] ??= this.history(mirroredHistory(history));
+    return this.#mirroredHistories[number];
   }
 
   mirroredMessage(number: number): number {
-    return (this.#mirroredMessages[number] ??= this.numberOf(
-      mirroredMessage(this.message(number)),
-    ));
+    this.#mirroredMessages[number] ??= this.numberOf(mirroredMessage(this.message(number)));
+    return this.#mirroredMessages[number];
   }
 
   node(checked: CheckedNode): NumberedNode {

@@ -7,8 +7,8 @@ export class PriorityQueue {
   #lowest = 0;
 
   put(number: number, priority: number): void {
-    const waiting = (this.#waiting[priority] ??= []);
-    waiting.push(number);
+    this.#waiting[priority] ??= [];
+    this.#waiting[priority].push(number);
     this.#lowest = Math.min(this.#lowest, priority);
   }
 

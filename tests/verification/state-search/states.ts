@@ -48,9 +48,13 @@ export class States {
     const priority = this.#priorityOf(world, depth);
     let count = 0;
     for (const other of sets) {
-      if (!this.#messages.holds(messages, other)) sets[count++] = other;
-      // It has not been visited yet, and no longer needs to be.
-      else if ((this.#priorities[other] ?? 0) >= priority) this.#contained.add(other);
+      if (!this.#messages.holds(messages, other)) {
+        sets[count] = other;
+        count += 1;
+      } else if ((this.#priorities[other] ?? 0) >= priority) {
+        // It has not been visited yet, and no longer needs to be.
+        this.#contained.add(other);
+      }
     }
     sets.length = count;
     sets.push(this.length);

@@ -27,8 +27,10 @@ export class Contacts {
       for (const other of world.hosts) {
         const pair = pairOf(id, other.id);
         // The connections of a dead process end at once.
-        if (hasEnded(other)) this.#talkedAt[pair] = this.#heardAt[pair] = -Infinity;
-        else if (id === other.id || canTalk(world, id, other.id)) {
+        if (hasEnded(other)) {
+          this.#talkedAt[pair] = -Infinity;
+          this.#heardAt[pair] = -Infinity;
+        } else if (id === other.id || canTalk(world, id, other.id)) {
           this.#talkedAt[pair] = ms;
           this.#hear(pair, ms, HEARTBEATS);
         } else if (canSend(world, other.id, id)) {

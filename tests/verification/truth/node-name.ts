@@ -5,7 +5,9 @@ const names: string[] = [];
 
 /** Empty for nobody. */
 export function nameOf(id: NodeId): string {
-  return id === NOBODY ? "" : (names[id] ??= `node-${id}`);
+  if (id === NOBODY) return "";
+  names[id] ??= `node-${id}`;
+  return names[id];
 }
 
 /** Finds the node that a name stands for. */

@@ -48,7 +48,9 @@ export class RelayView implements ClusterObserver {
       connect: (_url, handlers) => {
         this.#connection = handlers;
         this.#isOpen = false;
-        return () => (this.#connection = undefined);
+        return () => {
+          this.#connection = undefined;
+        };
       },
       onFrame: (bytes) => hub.addFrame(bytes),
       onLeftOut: () => hub.leaveOutFrame(),

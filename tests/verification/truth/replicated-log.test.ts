@@ -106,7 +106,8 @@ interface Viewer {
 
 function watchRun(seed: number, viewer: Viewer): Truth {
   const rules = seed % 2 ? "paper" : "etcd";
-  const run = (RUNS[seed] ??= randomRun(seed, STEPS, { rules, invariants: [] }).run);
+  RUNS[seed] ??= randomRun(seed, STEPS, { rules, invariants: [] }).run;
+  const run = RUNS[seed];
   const truth = new Truth();
   const random = randomFrom(seed);
   const reporter = new ClusterReporter({ logEvery: 20_000 });

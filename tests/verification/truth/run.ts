@@ -70,8 +70,10 @@ async function watchWorlds(
     });
     await new Promise<void>((resolve, reject) => {
       const give = (): void => {
-        if (next < from + worlds) worker.postMessage(next++, []);
-        else resolve();
+        if (next < from + worlds) {
+          worker.postMessage(next, []);
+          next += 1;
+        } else resolve();
       };
       worker.on("error", reject);
       worker.on("message", (world: readonly Score[]) => {

@@ -50,13 +50,13 @@ describe("etcd's API is called", () => {
     expect(member.grpc.connections()).toBe(1);
   });
 
-  it.each<[string, (member: FakeMember) => void]>([
-    ["is refused", ({ grpc }) => (grpc.answer = () => ({ code: 12, details: "unknown service" }))],
-    ["is swallowed", ({ grpc }) => (grpc.answer = () => "never")],
-    ["answers with something else", ({ grpc }) => (grpc.answer = () => Buffer.from("hello"))],
-  ])("through the gateway where gRPC %s", async (_how, change) => {
+  it.each<[string, FakeMember["grpc"]["answer"]]>([
+    ["is refused", () => ({ code: 12, details: "unknown service" })],
+    ["is swallowed", () => "never"],
+    ["answers with something else", () => Buffer.from("hello")],
+  ])("through the gateway where gRPC %s", async (_how, answer) => {
     const member = await single();
-    change(member);
+    member.grpc.answer = answer;
     const client = clientOf(member);
     for (let count = 0; count < 3; count += 1)
       expect(await statusOf(client)).toMatchObject(EXPECTED);

@@ -257,7 +257,10 @@ describe("user and password", () => {
         ? list(request, body)
         : { status: 400, json: { code: 3, message: "etcdserver: user name is empty" } },
     );
-    return { member, expire: () => (token = "second.2") };
+    const expire = (): void => {
+      token = "second.2";
+    };
+    return { member, expire };
   }
 
   it("give a token for what wants one, and no other question carries the password", async () => {

@@ -100,11 +100,15 @@ function decompressing(raw: ReadAt): ReadAt {
   let start = 0;
   let held = Buffer.alloc(0);
   return async (offset, length) => {
-    if (pieces === undefined || offset < start)
-      [pieces, start, held] = [gunzipped(raw), 0, Buffer.alloc(0)];
+    if (pieces === undefined || offset < start) {
+      pieces = gunzipped(raw);
+      start = 0;
+      held = Buffer.alloc(0);
+    }
     for (;;) {
       const skipped = Math.min(offset - start, held.length);
-      [start, held] = [start + skipped, held.subarray(skipped)];
+      start += skipped;
+      held = held.subarray(skipped);
       if (held.length >= length) return held.subarray(0, length);
       const next = await pieces.next();
       if (next.done === true) return held;

@@ -39,8 +39,9 @@ export function localFiles(): FileAccess {
     async pin(path) {
       const file = await open(path, READING).catch(() => undefined);
       if (file === undefined) return undefined;
+      pinCount += 1;
       // No path has this character.
-      const pin = `\0${(pinCount += 1)}`;
+      const pin = `\0${pinCount}`;
       pins.set(pin, file);
       return pin;
     },

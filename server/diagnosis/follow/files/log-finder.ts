@@ -79,7 +79,8 @@ export class LogFinder {
       return;
     }
     const skipped = await this.#examine([...all].filter(([log]) => !this.#logs.has(log)));
-    if (skipped.length > 0 && (this.#skipNotes += 1) <= SKIP_NOTES) {
+    if (skipped.length > 0) this.#skipNotes += 1;
+    if (skipped.length > 0 && this.#skipNotes <= SKIP_NOTES) {
       const names = skipped.map((path) => displayText(this.#files.paths.relative(folder, path)));
       const more = names.length - SKIPPED_LISTED;
       const list =

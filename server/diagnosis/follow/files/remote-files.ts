@@ -171,7 +171,8 @@ export class SshShell {
     while (!end.startsWith(mark)) {
       const piece = await this.#ssh.next(PROGRAM_TIMEOUT_MS);
       if (piece === undefined) throw new ProgramError("the host closed the connection");
-      if ((length += piece.length) > REPLY_LIMIT) throw new ProgramError("its reply is too long");
+      length += piece.length;
+      if (length > REPLY_LIMIT) throw new ProgramError("its reply is too long");
       pieces.push(piece);
       end = (end + piece.subarray(-mark.length - 1).toString("latin1")).slice(-mark.length - 1);
     }

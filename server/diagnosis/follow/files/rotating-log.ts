@@ -180,7 +180,8 @@ export class RotatingLog {
     // A new segment must wait for all earlier ones, including any that were just rotated.
     if (!(await this.#isStill(listed)) || !(await read(0, head.length)).equals(head)) return false;
     this.segments.at(-1)?.end();
-    const output = (this.#output ??= this.#around.open(this.#path));
+    this.#output ??= this.#around.open(this.#path);
+    const output = this.#output;
     const segment = new LogSegment(file.id, (lines) => {
       if (lines !== "") output.add(lines);
     });

@@ -42,7 +42,8 @@ export async function listContainers(
   try {
     const words = ["get", "pods", `--selector=${query.selector}`, "--output=json"];
     for await (const piece of kubectl(words, query, stop, PROGRAM_TIMEOUT_MS)) {
-      if ((length += piece.length) > LIST_LIMIT_BYTES) return fail(tooMany(query));
+      length += piece.length;
+      if (length > LIST_LIMIT_BYTES) return fail(tooMany(query));
       pieces.push(piece);
     }
     const list: unknown = JSON.parse(String(Buffer.concat(pieces)));
@@ -116,7 +117,11 @@ async function* kubectl(
   const program = startProgram("kubectl", [...words, ...scope], stop);
   program.input.end();
   try {
-    for (let piece; (piece = await program.next(patienceMs)) !== undefined;) yield piece;
+    let piece = await program.next(patienceMs);
+    while (piece !== undefined) {
+      yield piece;
+      piece = await program.next(patienceMs);
+    }
   } finally {
     program.kill();
   }

@@ -36,7 +36,8 @@ export class PastState {
   }
 
   end(): void {
-    this.view = this.status = undefined;
+    this.view = undefined;
+    this.status = undefined;
   }
 
   /** The status in view. Captions, and so the link, can be edited while that is a past one. */

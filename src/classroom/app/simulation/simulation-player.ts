@@ -350,7 +350,8 @@ class RequestQueue {
 
   /** Returns the request's number, which is higher than all before. */
   send(request: EngineRequest, onResponse: (response: EngineResponse) => void): number {
-    this.#waiting.set(++this.#last, onResponse);
+    this.#last += 1;
+    this.#waiting.set(this.#last, onResponse);
     this.#port.send({ number: this.#last, request });
     return this.#last;
   }
@@ -382,7 +383,8 @@ class ReplacedRuns {
     if (run.until === 0) return;
     const from = forkedAt === undefined ? -1 : simulatedTimeOf(forkedAt);
     const actionCount = run.actions.filter(({ at }) => at > from).length;
-    const saved = { id: ++this.#ids, run, forkedAt, until: instantOf(run.until), actionCount };
+    this.#ids += 1;
+    const saved = { id: this.#ids, run, forkedAt, until: instantOf(run.until), actionCount };
     this.list = [saved, ...this.list].slice(0, SAVED_RUN_LIMIT);
   }
 }

@@ -32,7 +32,8 @@ export function createSimulation(start: RunStart, deps: SimulationDeps): Simulat
     return close;
   };
   const open: Source["open"] = (sink) => {
-    const opened = (player = new SimulationPlayer(start, deps, sink));
+    const opened = new SimulationPlayer(start, deps, sink);
+    player = opened;
     return {
       now: () => opened.now,
       isPaused: () => !opened.isPlaying,

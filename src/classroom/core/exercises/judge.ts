@@ -63,7 +63,8 @@ export class Judge {
   #judgement: Judgement | undefined;
 
   constructor(exercise: Exercise) {
-    this.#current = this.#exercise = exercise;
+    this.#exercise = exercise;
+    this.#current = exercise;
     this.#start = startOf(exercise);
     this.#world = createWorld(exercise.setup);
     this.#watch = exercise.goal();

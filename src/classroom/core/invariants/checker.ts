@@ -348,7 +348,8 @@ function candidateAndVoter(
   let index = Math.min(voter.commitIndex, lastIndex(voter.log), history.lastCommitted);
   let committed = history.committed.get(index);
   while (committed !== undefined && committed.inTerm > reached) {
-    committed = history.committed.get(--index);
+    index -= 1;
+    committed = history.committed.get(index);
   }
   if (committed === undefined || index <= candidate.log.snapshot.index) return undefined;
   if (holds(candidate.log, index, committed.entry.term)) return undefined;

@@ -88,7 +88,8 @@ function forgetOldest(memories: Map<number, unknown>): void {
   if (memories.size <= MAX_ENTRIES) return;
   let left = MAX_ENTRIES / 2;
   for (const key of memories.keys()) {
-    if (left-- <= 0) return;
+    if (left <= 0) return;
+    left -= 1;
     memories.delete(key);
   }
 }

@@ -105,12 +105,15 @@ export class PrintedLineReader {
   }
 
   #newCluster(): PrintedCluster {
-    return new PrintedCluster(() => (this.leftOut += 1));
+    return new PrintedCluster(() => {
+      this.leftOut += 1;
+    });
   }
 
   #begin(line: PrintedLine): readonly string[] {
     this.#terms.clear();
-    this.#leader = this.#repeat = undefined;
+    this.#leader = undefined;
+    this.#repeat = undefined;
     this.#cluster = this.#newCluster();
     return [...this.#cluster.frames(line), ...this.flush()];
   }

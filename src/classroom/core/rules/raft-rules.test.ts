@@ -264,7 +264,8 @@ describe("no rule is broken", () => {
       const world = createWorld(setupOf({ seed, autopilot: autopilotFor(PACES.paper) }));
       rules.add(reporter.state(world), instant(0));
       let events = 0;
-      for (let now = world, second = 1; second <= 60; second += 1) {
+      let now = world;
+      for (let second = 1; second <= 60; second += 1) {
         ({ world: now } = advance(now, seconds(second), { onFact: reporter.onFact }));
         for (const message of reporter.takeMessages(now)) {
           events += 1;

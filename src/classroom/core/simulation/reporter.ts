@@ -115,7 +115,10 @@ export class ClusterReporter {
     this.#hosts = world.hosts;
     if (type === "lost") return this.#onLost(fact.packet, fact.reason, at);
     this.#releasePacket();
-    if (type === "sent") return void (this.#lastSent = fact.packet);
+    if (type === "sent") {
+      this.#lastSent = fact.packet;
+      return;
+    }
     this.#reportDeferred(world, at);
     const isChange = type === "stepped" && fact.before.membership !== fact.output.node.membership;
     if (type === "acted" || isChange) {
@@ -238,7 +241,8 @@ export class ClusterReporter {
   #stamp(at: Microseconds): { ts?: number; seq?: number } {
     const { plain = false, startedAt } = this.#options;
     if (plain) return {};
-    const seq = ++this.#seq;
+    this.#seq += 1;
+    const seq = this.#seq;
     return startedAt === undefined ? { seq } : { seq, ts: startedAt + inMilliseconds(at) };
   }
 }

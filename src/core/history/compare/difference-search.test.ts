@@ -142,7 +142,10 @@ const RECORDED: fc.Arbitrary<Recorded> = fc
   )
   .map(([steps, rest]) => {
     let at = 0;
-    const came = steps.map(([after, wire]) => ({ at: (at += after), wire }));
+    const came = steps.map(([after, wire]) => {
+      at += after;
+      return { at, wire };
+    });
     return { came, to: at + rest };
   });
 
@@ -170,7 +173,10 @@ describe("the divergences of two recordings", () => {
         const walk = search(a, b, 0);
         let last = 0;
         for (let steps = 0; !walk.isDone;) {
-          walk.read(() => (steps += 1) % most === 0);
+          walk.read(() => {
+            steps += 1;
+            return steps % most === 0;
+          });
           expect(walk.progress).toBeGreaterThanOrEqual(last);
           last = walk.progress;
         }

@@ -55,7 +55,10 @@ class Grouping {
     else if (severity === "outage") this.#addOutage(incident);
     else this.#open(incident);
     // Nobody knows whether what came after it is the same outage.
-    if (severity === "blind") this.#outage = this.#atRisk = undefined;
+    if (severity === "blind") {
+      this.#outage = undefined;
+      this.#atRisk = undefined;
+    }
   }
 
   #addFailure(incident: Incident): void {

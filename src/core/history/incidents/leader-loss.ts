@@ -89,7 +89,9 @@ export class LastLoss {
   }
 
   reset(): void {
-    this.transfer = this.#last = this.#minority = undefined;
+    this.transfer = undefined;
+    this.#last = undefined;
+    this.#minority = undefined;
   }
 }
 

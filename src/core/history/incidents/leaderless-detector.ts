@@ -134,7 +134,10 @@ export function createLeaderlessDetector(
       return open === undefined ? [] : [{ ...incidentOf(open), ...awaited?.ending }];
     },
     reset() {
-      open = suspected = unproved = ended = undefined;
+      open = undefined;
+      suspected = undefined;
+      unproved = undefined;
+      ended = undefined;
       awaited = undefined;
       leaders = [];
       ledTerm = 0;
@@ -411,7 +414,8 @@ class ElectionRounds {
     const byVoter = entryOf(this.#requests, uuid, () => new Map<string, VoteRequests>());
     for (const requests of byVoter.values()) {
       requests.old += Math.max(0, requests.sent - requests.answered);
-      requests.sent = requests.answered = 0;
+      requests.sent = 0;
+      requests.answered = 0;
       requests.answeredAt = undefined;
     }
     if (this.#round.has(uuid) || this.#rounds === 0) {

@@ -52,7 +52,8 @@ export class Scene {
   }
 
   startWriting(): void {
-    const writing = (this.#writing = { isOver: false });
+    const writing = { isOver: false };
+    this.#writing = writing;
     this.#writing.done = this.#write(writing);
   }
 

@@ -28,7 +28,8 @@ interface MovingPartsProps extends RingProps {
 function flightsOf({ state, layout }: MovingPartsProps) {
   const indexOf = new Map(state.nodes.map(({ uuid }, index) => [uuid, index]));
   return state.inFlight.flatMap((message) => {
-    const [from = -1, to = -1] = [indexOf.get(message.from), indexOf.get(message.to)];
+    const from = indexOf.get(message.from) ?? -1;
+    const to = indexOf.get(message.to) ?? -1;
     const start = layout.servers[from];
     const end = layout.servers[to];
     if (!start || !end || !reaches(state, state.nodes[from], state.nodes[to])) return [];

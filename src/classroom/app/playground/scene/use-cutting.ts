@@ -35,7 +35,8 @@ export function useCutting(state: SimulationState, layout: RingLayout) {
     return groups === undefined ? [] : [{ type: "partition", groups }];
   };
   const end = (): void => {
-    setLine((from.current = undefined));
+    from.current = undefined;
+    setLine(undefined);
     setAim(undefined);
   };
   const handlers = {

@@ -31,7 +31,10 @@ function followWords(store: AppStore, onWords: (words: Words) => void): () => vo
   const update = (impossible?: TimedExplanation): void => {
     const { time, exercise } = store.getState();
     const simulation = simulationOf(store.getState());
-    if (simulation === undefined) return void (shown = undefined);
+    if (simulation === undefined) {
+      shown = undefined;
+      return;
+    }
     const { state, refusal, explanations } = simulation;
     const now = performance.now();
     shown = nextShown(shown, simulation, now);

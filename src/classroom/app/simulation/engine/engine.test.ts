@@ -28,8 +28,10 @@ const RUN: Run = {
 function engine() {
   const own = new Engine({ advance: 100, seek: 500, reported: 200 });
   let number = 0;
-  const once = (request: EngineRequest): EngineResponse =>
-    own.handle({ number: ++number, request });
+  const once = (request: EngineRequest): EngineResponse => {
+    number += 1;
+    return own.handle({ number, request });
+  };
   return {
     once,
     /** Repeats the request until it is complete, as the player does. */

@@ -130,7 +130,9 @@ export class Engine {
     this.#history.captions = run.captions ?? [];
     this.#history.cover = run.cover;
     this.#reporter = new ClusterReporter(WITH_TIME);
-    this.#longSeek = this.#monitor = this.#earlierViolation = undefined;
+    this.#longSeek = undefined;
+    this.#monitor = undefined;
+    this.#earlierViolation = undefined;
     this.#monitorRules();
     this.#discardAfter = -1;
     this.#pushState();

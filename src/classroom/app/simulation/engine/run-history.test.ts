@@ -63,8 +63,8 @@ it("advances to the same result with any budget", () => {
   fc.assert(
     fc.property(fc.integer({ min: 1, max: 700 }), (budget) => {
       const sliced = new RunHistory(SETUP);
-      let slices = 0;
-      while (!sliced.forward(5_000_000, budget)) expect(slices++).toBeLessThan(50_000);
+      for (let slices = 0; !sliced.forward(5_000_000, budget); slices += 1)
+        expect(slices).toBeLessThan(50_000);
       expect(sliced.world).toEqual(whole.world);
     }),
     { numRuns: 10 },

@@ -46,7 +46,8 @@ export function requestOnce(
   request: Pick<Operation, "kind" | "key" | "value">,
 ): string | undefined {
   if (!isAlive(hostOf(draft, node))) return `${nameOfHost(draft, node)} does not run.`;
-  const id = draft.nextClient++;
+  const id = draft.nextClient;
+  draft.nextClient += 1;
   const client = { id, randomState: 0, dueAt: 0, sequence: 1, attempts: 0, isOneOff: true };
   draft.clients.push(client);
   const operation = { client: id, sequence: 1, ...request, node, called: draft.now };

@@ -20,7 +20,8 @@ function operation(
   returned?: number,
 ): Operation {
   const times = returned === undefined ? { called } : { called, returned };
-  return { client: 1, sequence: ++sequence, kind, key: "x", value, node: 1, ...times };
+  sequence += 1;
+  return { client: 1, sequence, kind, key: "x", value, node: 1, ...times };
 }
 
 test.each<readonly [string, readonly Operation[]]>([

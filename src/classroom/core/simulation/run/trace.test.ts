@@ -15,7 +15,8 @@ describe("a trace", () => {
     let facts = 0;
     const onFact: typeof traced.onFact = (fact, world) => {
       traced.onFact(fact, world);
-      if (++facts % 100 === 0) traced.hash();
+      facts += 1;
+      if (facts % 100 === 0) traced.hash();
       silent.onFact(fact, world);
     };
     advance(createWorld(setupOf()), seconds(1), { onFact });

@@ -84,7 +84,10 @@ export class PropertyMonitor {
 
   #note({ id, disk }: Host, node: RaftNode | undefined): Mutable<CheckedNode> {
     let known = this.#nodes.find((each) => each.id === id);
-    if (known === undefined) this.#nodes.push((known = { id, node, disk, hasLostDisk: false }));
+    if (known === undefined) {
+      known = { id, node, disk, hasLostDisk: false };
+      this.#nodes.push(known);
+    }
     known.node = node;
     known.disk = disk;
     return known;

@@ -54,7 +54,9 @@ export function ownHost(draft: WorldDraft, id: NodeId): HostDraft {
   const host = requireValue(draft.hosts[index], "a host of this world");
   if (draft.owned[id] === true) return host;
   draft.owned[id] = true;
-  return (draft.hosts[index] = { ...host });
+  const copy = { ...host };
+  draft.hosts[index] = copy;
+  return copy;
 }
 
 /** Ends the process: it loses its memory, and the write that it waits for. */

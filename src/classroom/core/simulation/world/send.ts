@@ -69,7 +69,9 @@ function newPacket(draft: WorldDraft, message: RaftMessage): NetworkPacket {
   const arrivesAt = inOrder
     ? Math.max(now + delay, ahead?.arrivesAt ?? 0)
     : now + delay * random.between(1, STRAGGLING);
-  return { id: network.nextId++, message, sentAt: now, arrivesAt, inOrder };
+  const id = network.nextId;
+  network.nextId += 1;
+  return { id, message, sentAt: now, arrivesAt, inOrder };
 }
 
 function lostAtOnce(

@@ -144,7 +144,8 @@ function detector(
       return open === undefined ? [] : [open];
     },
     reset() {
-      open = transfer = undefined;
+      open = undefined;
+      transfer = undefined;
       wasKnown = false;
     },
   };

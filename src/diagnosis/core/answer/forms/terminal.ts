@@ -138,12 +138,18 @@ function wrapped(text: string, lead: string, indent = blank(lead)): readonly str
 
 function filled(words: readonly string[], lead: string, indent: string): readonly string[] {
   const lines: string[] = [];
-  for (let from = 0, to = 1; from < words.length; from = to++) {
+  let from = 0;
+  while (from < words.length) {
     const start = from === 0 ? lead : indent;
     let width = start.length + (words[from]?.length ?? 0);
-    while (to < words.length && (width += 1 + (words[to]?.length ?? 0)) <= COLUMNS) to += 1;
+    let to = from + 1;
+    for (; to < words.length; to += 1) {
+      width += 1 + (words[to]?.length ?? 0);
+      if (width > COLUMNS) break;
+    }
     // Joined, it is one string in memory, not a tree of its parts.
     lines.push([start, words.slice(from, to).join(" ")].join(""));
+    from = to;
   }
   return lines;
 }

@@ -150,7 +150,8 @@ function unanswered(lookup: Lookup, causes: readonly ProblemFinding[]): readonly
       : Math.min(heard, lookup.next(`follower ${by}`, lastAt));
     const again = Math.min(elected, lastAt + REPEAT_MS, found + NOTICE_MS);
     if ((signs[index + 1]?.at ?? Infinity) < again) continue;
-    const run = signs.slice(first, (first = index + 1));
+    const run = signs.slice(first, index + 1);
+    first = index + 1;
     const isOver = elected > lastAt + REPEAT_MS && isOverUnsaid(by, lastAt, lookup);
     const from = run[0]?.at ?? 0;
     const until = Math.min(elected, found, isOver ? lastAt : Infinity);

@@ -24,7 +24,8 @@ export function findUnreachable(lookup: Lookup): readonly ProblemFinding[] {
     .flatMap((episode) => findingOf(episode, lookup));
   const split = partitions.flatMap(({ sides, absences }) =>
     findingOf(absences, lookup, true).map((finding): ProblemFinding => {
-      const [members, others = []] = [sides.slice(0, -1).flat(), sides.at(-1)];
+      const members = sides.slice(0, -1).flat();
+      const others = sides.at(-1) ?? [];
       const detail = absences[0]?.signs.find(({ sign }) => sign.fault !== "closed")?.sign.fault;
       return { ...finding, kind: "unreachable", effect: "no-vote", members, others, sides, detail };
     }),

@@ -130,8 +130,10 @@ export class ReadAhead<File extends SizedFile> {
       thread.send(file);
     };
     const thread = this.#threads.start((event) => {
-      if (event.type === "progress")
-        return this.#onProgress(name, (read += event.length), event.length);
+      if (event.type === "progress") {
+        read += event.length;
+        return this.#onProgress(name, read, event.length);
+      }
       settle?.(event.type === "read" ? event.log : undefined);
       settle = undefined;
       if (event.type === "read") next();

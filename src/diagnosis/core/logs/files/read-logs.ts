@@ -187,7 +187,8 @@ type TextSink = ReturnType<LogReader["open"]>;
 /** Holds the parts of a text until `probe` accepts some of its lines. Only then it calls `open`. */
 function sieve(probe: (lines: Uint8Array) => boolean, open: () => TextSink): TextSink {
   const held: Uint8Array[] = [];
-  let [length, rest]: [number, Uint8Array] = [0, new Uint8Array()];
+  let length = 0;
+  let rest: Uint8Array = new Uint8Array();
   let sink: TextSink | undefined;
   const shows = (part: Uint8Array): boolean => {
     for (let at = 0; at < part.length; at += PROBED_BYTES) {

@@ -29,7 +29,8 @@ export function attemptsOf(
     const { at } = place;
     const term = stage === "pre-vote" ? undefined : place.term;
     if (own.attempt !== undefined) settle(own.attempt, leaders, at);
-    all.push((own.attempt = { at, candidate: member.name, term, stage, outcome: "open", place }));
+    own.attempt = { at, candidate: member.name, term, stage, outcome: "open", place };
+    all.push(own.attempt);
   };
   facts.forEach((timed) => {
     const { fact, owner, term, at } = timed;
@@ -131,8 +132,10 @@ export function failedRuns<Election extends Contest>(history: {
     if (each === won) open = undefined;
     if (each === won) continue;
     const restart = timeAfter(starts, open?.lastAt ?? at);
-    if (open === undefined || restart <= at || at - open.lastAt > gapMs)
-      runs.push((open = { at, lastAt: at, elections: [], attempts: [] }));
+    if (open === undefined || restart <= at || at - open.lastAt > gapMs) {
+      open = { at, lastAt: at, elections: [], attempts: [] };
+      runs.push(open);
+    }
     open.lastAt = at;
     if ("outcome" in each) open.attempts.push(each);
     else open.elections.push(each);

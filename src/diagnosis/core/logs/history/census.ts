@@ -34,7 +34,8 @@ export function censusAt(history: LogHistory, time: number): Cluster {
   };
   const latest = new Map<StatusKind["member"], number>();
   let leaderlessSince: Instant | undefined;
-  for (let index = 0, end = firstChangeAfter(statuses, time); index < end; index += 1) {
+  const end = firstChangeAfter(statuses, time);
+  for (let index = 0; index < end; index += 1) {
     const { member } = statuses.kinds[index] as StatusKind;
     const at = statuses.times[index] as number;
     const before = latest.get(member);

@@ -38,7 +38,9 @@ export class Doubts extends Map<LogMember, Doubt> {
   suspect(member: LogMember, at: number, address: string): void {
     this.add(member, at, true);
     const doubt = this.get(member);
-    if (doubt !== undefined) (doubt.hosts ??= new Set()).add(hostOf(address));
+    if (doubt === undefined) return;
+    doubt.hosts ??= new Set();
+    doubt.hosts.add(hostOf(address));
   }
 
   /**

@@ -138,7 +138,8 @@ export function firstFrom(sorted: readonly Moment[], time: number): number {
     if ((sorted[middle]?.at ?? time) >= time) to = middle;
     else from = middle + 1;
   }
-  return (lastFound[length % lastFound.length] = from);
+  lastFound[length % lastFound.length] = from;
+  return from;
 }
 
 /** The same for leaderships, by their beginnings. */

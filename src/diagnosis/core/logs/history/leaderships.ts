@@ -167,7 +167,8 @@ class LeadershipReader {
     for (const other of this.#open) if (other.leadership.leader === owner) other.end(at);
     open.follow(owner, at);
     state.side = this.#states.of(leader).side;
-    state.isAlone = this.#states.of(leader).isAlone = false;
+    this.#states.of(leader).isAlone = false;
+    state.isAlone = false;
   }
 
   /** Undefined if the member is only hearing late of a former leader. */

@@ -200,8 +200,10 @@ export class Lookup {
       return besideElections(facts).filter(({ fact }) => eventOf(fact) === event);
     const [kind, ...words] = event.split(" ");
     const who = words.join(" ");
-    if (kind === "heard" || kind === "hears")
-      return (this.#heard ??= this.#contacts()).get(event) ?? [];
+    if (kind === "heard" || kind === "hears") {
+      this.#heard ??= this.#contacts();
+      return this.#heard.get(event) ?? [];
+    }
     if (kind === "complains") return signs.filter(({ by }) => by === who);
     const one = members.find(({ name }) => name === who);
     if (one === undefined) return [];

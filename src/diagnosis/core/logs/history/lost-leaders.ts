@@ -45,7 +45,10 @@ export function leadersBefore(
     while (isEarlier(leaderships[next])) next += 1;
     const latest = leaderships[next - 1];
     const failed = latest === seen ? elections[place - 1] : undefined;
-    if (latest !== seen) before = seen = latest;
+    if (latest !== seen) {
+      seen = latest;
+      before = latest;
+    }
     const { until = Infinity } = before ?? { until: -Infinity };
     const isSkipped = term > ((failed ?? before)?.term ?? Infinity) + 1;
     const isLate =

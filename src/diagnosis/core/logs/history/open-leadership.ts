@@ -44,7 +44,8 @@ export class OpenLeadership {
     this.leadership = leadership;
     this.doubts = new Doubts(sources.habits);
     this.#sources = sources;
-    this.#witnessedAt = this.confirmedAt = leadership.from;
+    this.confirmedAt = leadership.from;
+    this.#witnessedAt = leadership.from;
     const { habits, roster } = sources;
     // If followers don't name their leader, their silence only shows that they have one.
     if (habits.namesLeader || leadership.leader.files.length === 0) return;
@@ -213,7 +214,8 @@ export class OpenLeadership {
       ...[...roster.present].map((member) => lives.downtimeAt(member, since)?.at ?? from),
     );
     this.end(Math.min(lostAt + NOTICED_MS, at, this.doubts.first()), Infinity);
-    return (this.isAbandoned = true);
+    this.isAbandoned = true;
+    return true;
   }
 
   #dismiss(member: LogMember, at: number): void {
@@ -247,7 +249,8 @@ export class OpenLeadership {
   /** `latest` is infinite if it may have led on, though nobody confirms it. */
   end(at: number, latest = at, lacksLines = false): void {
     const uncovered = this.#uncoveredBefore(at);
-    const earliest = (this.leadership.until = Math.max(this.leadership.from, uncovered ?? at));
+    const earliest = Math.max(this.leadership.from, uncovered ?? at);
+    this.leadership.until = earliest;
     const end = { earliest, latest: Math.max(earliest, latest) };
     this.leadership.end = lacksLines || uncovered !== undefined ? { ...end, isInGap: true } : end;
   }

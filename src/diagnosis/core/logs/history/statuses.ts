@@ -74,8 +74,12 @@ export function statusesOf(
     const until = facts[index + 1]?.at ?? Infinity;
     if (until === at) return;
     if (at > 0) reader.tell(at);
-    for (; next < instants.length && (instants[next] as number) < until; next += 1)
-      if ((instants[next] as number) > at) reader.tell((at = instants[next] as number));
+    for (; next < instants.length && (instants[next] as number) < until; next += 1) {
+      if ((instants[next] as number) > at) {
+        at = instants[next] as number;
+        reader.tell(at);
+      }
+    }
   });
   const { statuses, voters, known } = reader;
   const views = [...known.all.values()].flatMap(({ views }) => views.all);
@@ -192,7 +196,8 @@ class StatusReader {
     let kind = kinds.find(({ status }) => isAlike(status, state));
     if (kind === undefined) {
       const { term: _, ...status } = state;
-      kinds.push((kind = { member, status }));
+      kind = { member, status };
+      kinds.push(kind);
     }
     this.statuses.times.push(at);
     this.statuses.kinds.push(kind);
@@ -222,11 +227,9 @@ class StatusReader {
   }
 
   #advance(at: number): void {
-    for (
-      let next;
-      (next = this.#leaders[this.#nextLeadership]) && next.from <= at;
-      this.#nextLeadership++
-    ) {
+    for (; this.#nextLeadership < this.#leaders.length; this.#nextLeadership++) {
+      const next = this.#leaders[this.#nextLeadership];
+      if (next === undefined || next.from > at) break;
       if (next.isAlone === true) continue;
       this.#open.push(next);
       this.known.of(next.leader).isAlone = false;

@@ -175,10 +175,14 @@ function withProcessStarts(facts: readonly TimedFact[], habits: Habits): readonl
       const first = firstOfStart(all, length, timed, isLate ? bootMsOf(timed, facts) : undefined);
       const started = factRecord(timed, owner, { type: "started" });
       if (first < length) started.at = (all[first] as TimedFact).at;
-      all.copyWithin(first + 1, first, length++);
+      all.copyWithin(first + 1, first, length);
+      length += 1;
       all[first] = started;
     }
-    if (fact.type !== "started") all[length++] = timed;
+    if (fact.type !== "started") {
+      all[length] = timed;
+      length += 1;
+    }
   });
   all.length = length;
   return all;

@@ -54,7 +54,7 @@ export class OwnViews {
     const losesAnother = fact.lost !== undefined && this.open?.hasSteppedDown === true;
     const pauseMs = losesAnother ? CLOCK_ERROR_MS : wasLed || hasSteppedDown ? RETRY_MS : Infinity;
     if (at - lastAt > pauseMs) this.end(lastAt);
-    const view = (this.open ??= {
+    this.open ??= {
       member: owner,
       from: at,
       isSeen: this.#hadLeader && !skips,
@@ -62,7 +62,8 @@ export class OwnViews {
       until: Infinity,
       lostLeader: undefined,
       hasSteppedDown,
-    });
+    };
+    const view = this.open;
     if (this.all.at(-1) !== view) this.all.push(view);
     view.lastAt = at;
     if (fact.lost === undefined || at - view.from > CLOCK_ERROR_MS) return;

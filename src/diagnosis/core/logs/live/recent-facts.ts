@@ -83,7 +83,8 @@ export class RecentFacts {
     this.#facts = facts;
     for (const fact of facts) this.#writers.set(clusterWriterOf(fact), fact);
     const placed = { members, facts, ...signsOf(logs, members, facts, signsSince) };
-    return (this.#evidence = { ...this.#evidence, ...placed, clocks: new Map(sameClocks) });
+    this.#evidence = { ...this.#evidence, ...placed, clocks: new Map(sameClocks) };
+    return this.#evidence;
   }
 
   /**

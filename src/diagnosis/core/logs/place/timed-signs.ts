@@ -122,7 +122,8 @@ function neighboursAmong(
       own.sort((a, b) => placeOf(a) - placeOf(b));
   let after = 0;
   return (sign) => {
-    const [own = [], line] = [writers.get(writerOf(sign)), placeOf(sign)];
+    const own = writers.get(writerOf(sign)) ?? [];
+    const line = placeOf(sign);
     // Mostly it follows the sign before.
     if (after > own.length || placeOf(own[after - 1] ?? sign) > line) after = 0;
     after = firstIndexWhere(after, own.length, (index) => placeOf(own[index] ?? sign) > line);

@@ -44,7 +44,8 @@ export class ClockWatch {
     const step = this.#bytes < SMALL.until ? SMALL.sampleBytes : SAMPLE_BYTES;
     this.#bytes += bytes.length;
     let line: UnwrappedLine | undefined;
-    for (let from = 0, end = 0; from < bytes.length && !this.#isOver; from = end) {
+    let end = 0;
+    for (let from = 0; from < bytes.length && !this.#isOver; from = end) {
       // With the first line, these are the samples of `LatestLines`.
       end = nextSample(bytes, from, from && step, line);
       const start = lineBefore(bytes, end);

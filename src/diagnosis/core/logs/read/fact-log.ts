@@ -139,15 +139,18 @@ export class FactLog {
     this.facts.push(record);
     if (group !== undefined) this.#groups.add(group);
     if (term === this.#lastElection) return;
-    if (fact.type === "role" ? fact.role !== "follower" : fact.type === "follows" && fact.leader)
-      this.#elections.add((this.#lastElection = term ?? -this.facts.length));
+    if (fact.type === "role" ? fact.role !== "follower" : fact.type === "follows" && fact.leader) {
+      this.#lastElection = term ?? -this.facts.length;
+      this.#elections.add(this.#lastElection);
+    }
   }
 
   /** Undefined unless several write to this source. A line without a signature follows the last. */
   #productOf(source: string, { found, text, line }: CandidateLine): string | undefined {
     if (found?.system.name === "hashicorp/raft") {
       const known: Partial<Repeat> = line.repeat ?? {};
-      this.#noticeProduct(source, (known.product ??= productIn(text)));
+      known.product ??= productIn(text);
+      this.#noticeProduct(source, known.product);
     }
     return this.#shared.has(source) ? this.products.get(source) : undefined;
   }

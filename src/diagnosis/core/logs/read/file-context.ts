@@ -78,7 +78,8 @@ export class FileContext {
     const isSameTime = known?.year === year && known.zoneMs === zoneMs;
     const isSameWriter = known?.writerKey === writerKey && known?.module === module;
     if (isSameTime && isSameWriter && known.prefixWords === prefixWords) return known;
-    return (this.#habits = { year, zoneMs, prefixWords, writerKey, module });
+    this.#habits = { year, zoneMs, prefixWords, writerKey, module };
+    return this.#habits;
   }
 
   unwrap(text: string, year = this.year): UnwrappedLine {
@@ -134,7 +135,8 @@ export class FileContext {
     if (status !== null && (this.hasYear || status[3] !== undefined)) return this.unwrap("");
     const journal = JOURNAL.exec(text) ?? status;
     if (journal !== null) {
-      this.year = this.#firstYear = Number(journal[2]);
+      this.#firstYear = Number(journal[2]);
+      this.year = this.#firstYear;
       const at = timestampAt(journal[1] ?? "", this.year)?.time.at;
       // A unit's lines may be older than its last change.
       this.#journalBegin = at && status ? at - MOST_OF_A_YEAR_MS / 2 : at;
@@ -222,7 +224,8 @@ export class FileContext {
     this.#hasLookedAhead = true;
     const at = [...this.#linesAfter(around)].find(({ time }) => time && !time.lacks)?.time?.at;
     if (at === undefined) return undefined;
-    this.year = this.#firstYear = Number(writeLogTime(at).slice(0, 4));
+    this.#firstYear = Number(writeLogTime(at).slice(0, 4));
+    this.year = this.#firstYear;
     this.hasYear = true;
     return at;
   }
@@ -241,9 +244,12 @@ export class FileContext {
     }
     const earlier = this.unwrap(before.slice(before.lastIndexOf("\n") + 1));
     // A paste may begin with lines that have no time.
-    const isFirst = (this.#last ?? earlier.time) === undefined && this.#undated++ < BANNER_LINES;
+    const isUndated = (this.#last ?? earlier.time) === undefined;
+    const isFirst = isUndated && this.#undated < BANNER_LINES;
+    if (isUndated) this.#undated += 1;
     const letters = isBanner ? BANNER_LETTERS : NEAR_LETTERS;
-    let [first, own]: (UnwrappedLine | undefined)[] = [];
+    let first: UnwrappedLine | undefined;
+    let own: UnwrappedLine | undefined;
     for (const line of isFirst || isBanner || isNewestFirst
       ? this.#linesAfter(around, letters)
       : []) {
@@ -261,7 +267,8 @@ export class FileContext {
   #usualZone(first: string, { later }: LinesAround): UsualZone {
     const texts = [first, ...later(NEAR_LETTERS).split(/\n+/, BANNER_LINES)];
     const lines = groupBy(texts, (text) => this.unwrap(text).time?.hasZone);
-    const [zoned = [], local = []] = [lines.get(true), lines.get(false)];
+    const zoned = lines.get(true) ?? [];
+    const local = lines.get(false) ?? [];
     return { hasZone: zoned.length >= local.length, offsetMs: offsetIn(zoned[0] ?? "") ?? 0 };
   }
 

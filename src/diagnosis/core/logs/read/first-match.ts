@@ -37,7 +37,8 @@ export function firstMatch<Line extends Row>(
   if (message.length > REMEMBERED.letters) return search(table, message);
   const memory = memoryOf(table);
   const { known } = memory;
-  const misses = (memory.misses += 1);
+  memory.misses += 1;
+  const { misses } = memory;
   const isPatient = misses < REMEMBERED.patience;
   if (!isPatient && misses % REMEMBERED.seldom !== 0) return search(table, message);
   const remembered = known.get(message) as Match<Line> | false | undefined;

@@ -11,7 +11,9 @@ export function looksLikeLog(beginning: string): boolean {
   let lines = "";
   const blocks = new FileBlocks({
     isWhole: false,
-    onBlock: (block) => (lines += block.text(0, block.bytes.length)),
+    onBlock: (block) => {
+      lines += block.text(0, block.bytes.length);
+    },
     onHeader: () => undefined,
     heldBack: () => "",
   });

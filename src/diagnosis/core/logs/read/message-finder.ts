@@ -66,7 +66,8 @@ export class MessageFinder {
    */
   learnFrom(block: LineBlock, rename: (before: string | undefined, host: string) => void): void {
     const isSmall = this.#isBegun && block.bytes.length < BLOCK_BYTES;
-    const isWorthIt = !isSmall || this.#smallBlocks++ < SMALL_BLOCKS;
+    const isWorthIt = !isSmall || this.#smallBlocks < SMALL_BLOCKS;
+    if (isSmall) this.#smallBlocks += 1;
     if (!isWorthIt || this.#context.writerKey || this.#sample.length > SAMPLE.most) return;
     const lines = only(block.found.marked, ({ marks }) => (marks & MARK.raft) !== 0);
     const step = Math.ceil(lines.length / (this.#isBegun ? SAMPLE.later : SAMPLE.first));
@@ -184,7 +185,8 @@ function maskFound(
 export function hasRaftWords(line: UnwrappedLine, text: string): boolean {
   const { message, fields } = line.unmasked ?? line;
   const known: Partial<Statement> = line.alike ?? {};
-  return (known.hasRaftWords ??= RAFT_WORDS.test(isOwnRecord(fields) ? message : text));
+  known.hasRaftWords ??= RAFT_WORDS.test(isOwnRecord(fields) ? message : text);
+  return known.hasRaftWords;
 }
 
 /** A module called Raft does, in whatever words: those of a newer version, perhaps. */
@@ -252,10 +254,11 @@ export function hasPagerMark({ message }: UnwrappedLine): boolean {
 export function isTruncatedLine(line: UnwrappedLine): boolean {
   const { message, isCut } = line.unmasked ?? line;
   const known: Partial<Statement> = line.alike ?? {};
-  return (known.isTruncatedLine ??=
+  known.isTruncatedLine ??=
     isCut ||
     message.endsWith(CUT_MARK) ||
-    ((message.includes('="') || message.includes("{")) && LEFT_OPEN.test(message)));
+    ((message.includes('="') || message.includes("{")) && LEFT_OPEN.test(message));
+  return known.isTruncatedLine;
 }
 
 function messageAt(text: string, place: number): string {

@@ -63,8 +63,11 @@ export function* recordingParts(
   let marked = 0;
   const lines: string[] = [];
   const markBefore = (time: number): void => {
-    for (let next; (next = markers[marked]) && next.at < time; marked += 1)
+    for (; marked < markers.length; marked += 1) {
+      const next = markers[marked];
+      if (next === undefined || next.at >= time) break;
       lines.push(lineOf(instant(next.at - start), LINE.marker, next.text));
+    }
   };
   yield headerLine({ source: kind, start, status: isShared ? status : undefined });
   for (const { at, message } of frames) {
@@ -117,8 +120,9 @@ function withProblems(
   return mapChanges(messages, (change, nextAt) => {
     const first = next;
     while (next < byTime.length && justAfter(byTime[next]?.[1].from ?? 0) <= nextAt) next += 1;
+    count += 1;
     // An empty list in the first says that problems were looked for.
-    if (count++ > 0 && next === first) return change;
+    if (count > 1 && next === first) return change;
     const own = byTime.slice(first, next).toSorted(([a], [b]) => a - b);
     return { ...change, message: { ...change.message, problems: own.map(([, each]) => each) } };
   });

@@ -41,8 +41,10 @@ export function* messagesOf(
   let next = 0;
   for (let index = 0; index <= count; index += 1) {
     const at = index < count ? (statuses.times[index] as number) : Infinity;
-    for (let fact = facts[next]; fact !== undefined && fact.at < at; fact = facts[++next])
+    for (let fact = facts[next]; fact !== undefined && fact.at < at; fact = facts[next]) {
       for (const message of ballotsIn(fact, history)) yield { at: fact.at, message };
+      next += 1;
+    }
     if (index < count && at !== start) yield { at, message: changeOf(statuses, index) };
   }
 }

@@ -276,7 +276,8 @@ export function unheard({ leader, at, index }: LossContext): Cause | undefined {
 export function fellSilent({ leader, at, index, history }: LossContext): Cause | undefined {
   // A log that we can't fetch may well continue, and a follower has nothing to log.
   if (history.coverage.get(leader.name)?.lacks === "unfetched") return undefined;
-  const [end = Infinity, last] = [history.ends.get(leader), index.last(leader, at)];
+  const end = history.ends.get(leader) ?? Infinity;
+  const last = index.last(leader, at);
   if (end >= at || last === undefined || last.fact.role === "follower") return undefined;
   const detail = `its log ends at ${timeOfDay(end, last.time)}`;
   return befell(leader, "unreachable", "inferred", "stopped or was cut off", [last], detail);

@@ -68,7 +68,8 @@ export function addReasons(indexed: IndexedHistory, findings: readonly ProblemFi
   elections.forEach((election, place) => {
     const { at, winner, candidates } = election;
     const turn: Turn = { election, before: lost[place] };
-    const cause = (turn.cause = allStarted(turn, sources) ?? causeOf(turn, previous, sources));
+    const cause = allStarted(turn, sources) ?? causeOf(turn, previous, sources);
+    turn.cause = cause;
     // A member with a problem asks in vain; a leader with one is replaced.
     const reason = cause
       ? reasonOf(cause, election, sources)

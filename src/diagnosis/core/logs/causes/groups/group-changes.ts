@@ -96,7 +96,11 @@ export class GroupLeaders {
     const events = serverEventsOf(known.lookup, findings);
     let next = 0;
     for (const timed of facts) {
-      for (let event; (event = events[next]) && event[0] <= timed.at; next++) this.#befall(event);
+      for (; next < events.length; next++) {
+        const event = events[next];
+        if (event === undefined || event[0] > timed.at) break;
+        this.#befall(event);
+      }
       this.#add(timed, known.members);
     }
     for (const event of events.slice(next)) this.#befall(event);
@@ -112,7 +116,8 @@ export class GroupLeaders {
     const server = this.#server(name);
     if (type === "returns") {
       server.returnedAt = at;
-      if (--server.out > 0) return;
+      server.out -= 1;
+      if (server.out > 0) return;
       for (const [group, change] of server.left)
         if (group.last === change && change?.complaint === undefined)
           this.#set(group, { at, state: "led", leader: name });
@@ -228,13 +233,15 @@ export class GroupLeaders {
       last?.leader === undefined ? last?.former : { name: last.leader, until: what.at };
     if (last?.leader !== undefined && last.leader !== what.leader) {
       const { led, losses } = this.#server(last.leader);
-      losses.push((group.loss = { at: what.at, led: led.size, ledAt: Infinity }));
+      group.loss = { at: what.at, led: led.size, ledAt: Infinity };
+      losses.push(group.loss);
       led.delete(group);
     }
     if (what.leader !== undefined) {
       this.#server(what.leader).led.add(group);
       if (group.loss && what.place) group.loss.ledAt = what.at;
-      group.tries = group.loss = undefined;
+      group.tries = undefined;
+      group.loss = undefined;
       const hasLeft = this.#lookup.statusAt(former?.name ?? "", what.at)?.why === "shutdown";
       group.deposed = hasLeft || last?.complaint ? undefined : former?.name;
     }

@@ -67,13 +67,16 @@ export function clockRunsOf(
     const clock = clockOf(timed);
     const { jumps, part: before } = clock;
     // Where one member's log follows another's, the first lines can't be attributed.
-    if (before && timed.member === undefined && (shared ??= sharedSources(facts)).has(timed.source))
-      return before.run;
+    if (before && timed.member === undefined) {
+      shared ??= sharedSources(facts);
+      if (shared.has(timed.source)) return before.run;
+    }
     let part = before;
     const mayJump = before !== undefined && (before.last > time.at || jumps?.length !== 0);
     const jump = mayJump ? jumpBefore(timed, before, jumps) : undefined;
     if (part === undefined || jump !== undefined) {
-      const isSet = jump !== undefined && !isOlder((rests ??= restsOf(facts))[index], jump.before);
+      if (jump !== undefined) rests ??= restsOf(facts);
+      const isSet = jump !== undefined && !isOlder(rests?.[index], jump.before);
       if (jump !== undefined && !isSet) onOlder({ ...jump.place, byMs: jump.byMs });
       const next = isSet
         ? { member: owner, jump: { ...jump, before: jump.before.run } }

@@ -77,13 +77,15 @@ class Signs {
     );
     const others = entryOf(this.#tallies, first.run, () => new Map<ClockRun, Tallies>());
     const tallies = entryOf(others, second.run, (): Tallies => ({}));
-    const tally = (tallies[type] ??= { count: 0, least: Infinity });
+    tallies[type] ??= { count: 0, least: Infinity };
+    const tally = tallies[type];
     // The closest bound says most, and the event that both logged most nearly at once.
     const least = differences.reduce(
       (best, each) => Math.min(best, type === "after" ? each : Math.abs(each)),
       tally.least,
     );
-    if (++tally.count > ENOUGH && least === tally.least && type !== "drift") return;
+    tally.count += 1;
+    if (tally.count > ENOUGH && least === tally.least && type !== "drift") return;
     tally.least = least;
     const one = first.logged.time;
     const other = second.logged.time;

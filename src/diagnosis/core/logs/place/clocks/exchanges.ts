@@ -20,7 +20,8 @@ type Sent = Readonly<Record<"requested" | "voted", (number | undefined)[]>>;
 /** Returns a function that numbers the terms of all groups. Most follow their like. */
 function rounds(): (term: number, group: string | undefined) => number {
   const all = new Map<number | string, number>();
-  let [lastKey, round]: [number | string, number] = ["", 0];
+  let lastKey: number | string = "";
+  let round = 0;
   return (term, group) => {
     const key = group === undefined ? term : `${term} ${group}`;
     if (key === lastKey) return round;
@@ -57,7 +58,8 @@ export function exchangesOf({ facts, named }: Members): Exchanges {
     if (sent === undefined || before === undefined || before.owner === owner) return;
     all.sent[count] = sent;
     all.received[count] = received;
-    all.mostMs[count++] = logged.time.at + vaguenessOf(logged) - before.time.at;
+    all.mostMs[count] = logged.time.at + vaguenessOf(logged) - before.time.at;
+    count += 1;
   });
   return {
     sent: all.sent.subarray(0, count),

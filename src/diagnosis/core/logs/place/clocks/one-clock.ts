@@ -28,8 +28,13 @@ export function timed(
     const at = clock.at - raw > JUMP_MS ? raw : Math.max(raw, clock.at);
     const stage = own.at === at ? Math.max(own.stage, stageOf(fact)) : stageOf(fact);
     if ((at - before.at || stage - before.stage) < 0) starts.push(index);
-    fact.at = clock.at = own.at = before.at = at;
-    return (own.stage = before.stage = stage);
+    before.at = at;
+    own.at = at;
+    clock.at = at;
+    fact.at = at;
+    before.stage = stage;
+    own.stage = stage;
+    return stage;
   });
   return inOrder(all, stages, starts);
 }

@@ -25,7 +25,8 @@ export function outerStepsOf(
     jumps.flatMap((jump) => {
       const own = sources.get(`${file}\n${jump.host ?? ""}`);
       if (own === undefined) return [];
-      const [first, last = first] = [own[0], own.at(-1)];
+      const first = own[0];
+      const last = own.at(-1) ?? first;
       // A few facts around a step back look newest first, and have been turned.
       const isBetween = !isAfterJump(first.line, jump) && isAfterJump(last.line, jump);
       return isBetween ? [] : { file, line: Math.abs(jump.line), byMs: jump.byMs };

@@ -54,7 +54,10 @@ function formOf(pattern: RegExp, between: string): LineForm {
     const time = VERBOSE.exec(text)?.[1];
     if (text === between || time !== undefined || fields.length > FIELDS_LIMIT) finish();
     const { line } = placer;
-    if (time !== undefined) return void fields.push({ key: "time", indent: 0, line, text: time });
+    if (time !== undefined) {
+      fields.push({ key: "time", indent: 0, line, text: time });
+      return;
+    }
     const [, spaces = "", name, value = ""] = pattern.exec(text) ?? [];
     const last = fields.at(-1);
     const indent = spaces.length;

@@ -99,7 +99,10 @@ export class FileBlocks {
       text = this.#waiting + part;
       this.#waiting = "";
       const isDue = !this.#reader.isWhole && /[\r\n]/.test(text.trimStart());
-      if (!isDue && !isLast && text.length <= BEGINNING) return void (this.#waiting = text);
+      if (!isDue && !isLast && text.length <= BEGINNING) {
+        this.#waiting = text;
+        return;
+      }
       this.#cutter = this.#begin(text.slice(0, BEGINNING));
     }
     const lines = this.#waiting + this.#inForm(this.#cutter.add(text));

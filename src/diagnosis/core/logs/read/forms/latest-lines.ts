@@ -52,7 +52,8 @@ export class LatestLines {
   }
 
   #takeLastOf(host: string, text: string): void {
-    for (let [from, misses] = [text.length, 0]; from > 0 && misses < MISSES_LIMIT; misses += 1) {
+    let from = text.length;
+    for (let misses = 0; from > 0 && misses < MISSES_LIMIT; misses += 1) {
       const at = text.lastIndexOf(host, from - 1);
       if (at < 0) return;
       from = text.lastIndexOf("\n", at) + 1;
@@ -67,7 +68,10 @@ export class LatestLines {
     const best = new Map<string | undefined, { readonly at: number; readonly index: number }>();
     const ends: number[] = [];
     let line: (UnwrappedLine & LastLine) | undefined;
-    for (let [end, step, misses] = [0, 0, 0]; end < bytes.length;) {
+    let end = 0;
+    let step = 0;
+    let misses = 0;
+    while (end < bytes.length) {
       end = nextSample(bytes, end, step, line);
       [line] = this.#linesIn(bytes.subarray(lineBefore(bytes, end), end));
       misses = line === undefined ? misses + 1 : 0;

@@ -148,7 +148,10 @@ export class TimeSteps {
     this.#lines += 1;
     this.earliest = Math.min(this.earliest, time.at);
     const last = this.#last.get(host);
-    if (last === undefined) return void this.#last.set(host, { time, isInside });
+    if (last === undefined) {
+      this.#last.set(host, { time, isInside });
+      return;
+    }
     const { at, precisionMs } = last.time;
     const hasOtherClock = isInside !== last.isInside;
     last.time = time;

@@ -22,8 +22,11 @@ export function oldestFirst(
       : lines;
   });
   let next = 0;
-  const isAsBefore = (own: readonly LoggedFact[]): boolean =>
-    own === asRead.get(own[0]?.file ?? "") && own.at(-1) === facts[(next += own.length) - 1];
+  const isAsBefore = (own: readonly LoggedFact[]): boolean => {
+    if (own !== asRead.get(own[0]?.file ?? "")) return false;
+    next += own.length;
+    return own.at(-1) === facts[next - 1];
+  };
   return files.every(isAsBefore) ? facts : ([] as LoggedFact[]).concat(...files);
 }
 

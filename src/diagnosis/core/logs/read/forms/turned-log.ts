@@ -38,7 +38,8 @@ export class TurnedLog {
     if (this.#direction === undefined && this.#held === undefined && length >= SAMPLE.bytes)
       this.#decide(block);
     if (this.#direction === "forward") return this.#take(block, before);
-    const held = (this.#held ??= { texts: [], before, bytes: 0 });
+    this.#held ??= { texts: [], before, bytes: 0 };
+    const held = this.#held;
     held.texts.push(block.text(0, length));
     held.bytes += length;
     if (held.bytes > HELD_BYTES) this.#direction = "forward";

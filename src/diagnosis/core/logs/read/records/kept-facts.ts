@@ -18,7 +18,9 @@ export function keptOf(fact: LogFact | KeptFact, likely?: KnownFact[], place = 0
   if (likely === undefined) return knownOf(fact).kept;
   const last = likely[place];
   if (last !== undefined && isSameFact(last.told, fact)) return last.kept;
-  return (likely[place] = knownOf(fact)).kept;
+  const known = knownOf(fact);
+  likely[place] = known;
+  return known.kept;
 }
 
 function knownOf(told: KeptFact): KnownFact {
@@ -27,7 +29,8 @@ function knownOf(told: KeptFact): KnownFact {
   for (const known of all) if (isSameFact(known.told, told)) return known;
   const { term: _, ...fields } = told as KeptFact & { readonly term?: number };
   const known = { told, kept: Object.assign(blankOf(told.type), fields) };
-  if (++added % RECENT.inAll === 0) recent.clear();
+  added += 1;
+  if (added % RECENT.inAll === 0) recent.clear();
   recent.set(key, [known].concat(all.slice(0, RECENT.perKey - 1)));
   return known;
 }

@@ -22,7 +22,8 @@ export class Page {
   /** `sent`: one from another thread, whose arrays it takes over. */
   constructor(sent?: Page) {
     this.lines = sent?.lines ?? new Uint32Array(PAGE_ROWS);
-    this.aligned = this.written = sent?.written ?? new Float64Array(PAGE_ROWS);
+    this.written = sent?.written ?? new Float64Array(PAGE_ROWS);
+    this.aligned = this.written;
     this.groups = sent?.groups?.map(sharedName);
   }
 }
@@ -50,10 +51,15 @@ export function store(logged: LoggedLine, writer: unknown): StoredLine {
   // A page that was handed to another thread has no room left.
   if (openPage === undefined || openPage.rows >= openPage.lines.length) openPage = new Page();
   const page = openPage;
-  const row = page.rows++;
+  const row = page.rows;
+  page.rows += 1;
   page.lines[row] = logged.line;
-  page.written[row] = page.aligned[row] = time.at;
-  if (group !== undefined) (page.groups ??= Array.from({ length: PAGE_ROWS }))[row] = group;
+  page.aligned[row] = time.at;
+  page.written[row] = time.at;
+  if (group !== undefined) {
+    page.groups ??= Array.from({ length: PAGE_ROWS });
+    page.groups[row] = group;
+  }
   return { origin: originOf(logged, time, page, writer), row };
 }
 

@@ -96,7 +96,10 @@ export class AlikeLines {
     const others = models.get(hash) ?? [];
     // A field of this statement is new each time, such as a duration.
     const isInVain = others.length === LIMITS.perHash && !others.some(({ isUsed }) => isUsed);
-    if (isInVain && ++this.#inVain % LIMITS.retry !== 0) return;
+    if (isInVain) {
+      this.#inVain += 1;
+      if (this.#inVain % LIMITS.retry !== 0) return;
+    }
     this.#credit -= CREDIT.model;
     const model = modelOf(text, line, block.bytes.subarray(from, to));
     if (model === undefined) return;
@@ -173,12 +176,14 @@ function hashOf(view: DataView, from: number, to: number): number {
 
 /** From the end, where lines with one hash differ. */
 function hasBits(bits: Int32Array, view: DataView, from: number, to: number): boolean {
-  for (let index = bits.length - 2, at = to - 4; index >= 0; index -= 2, at = from + 2 * index) {
+  let at = to - 4;
+  for (let index = bits.length - 2; index >= 0; index -= 2) {
     const four = view.getInt32(at, true);
     const same = bits[index] as number;
     // Six signs share their upper bits with the digits, but not once 6 is added.
     const raised = four + (~same & 0x06060606);
     if ((four & same) !== bits[index + 1] || ((four ^ raised) & same) !== 0) return false;
+    at = from + 2 * (index - 2);
   }
   return true;
 }

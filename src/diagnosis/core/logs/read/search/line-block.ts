@@ -83,7 +83,10 @@ let shared: WeakRef<WordSearch> | undefined;
 /** Its tables take 8 MB, and are freed when no open file holds it. */
 export function wordSearch(): WordSearch {
   let search = shared?.deref();
-  if (search === undefined) shared = new WeakRef((search = new WordSearch(allWords())));
+  if (search === undefined) {
+    search = new WordSearch(allWords());
+    shared = new WeakRef(search);
+  }
   return search;
 }
 
@@ -112,7 +115,8 @@ const subsetsOf = memoizeWeak((): (readonly LogSystem[])[] => []);
 
 /** Those of the systems whose words a line has. */
 export function systemsMarked(marks: number, among: readonly LogSystem[]): readonly LogSystem[] {
-  return (subsetsOf(among)[marks & ALL_SYSTEMS] ??= among.filter(
-    (system) => (marks & (1 << SYSTEMS.indexOf(system))) !== 0,
-  ));
+  const subsets = subsetsOf(among);
+  const key = marks & ALL_SYSTEMS;
+  subsets[key] ??= among.filter((system) => (marks & (1 << SYSTEMS.indexOf(system))) !== 0);
+  return subsets[key];
 }

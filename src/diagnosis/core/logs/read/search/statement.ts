@@ -36,7 +36,10 @@ export class Statement extends AlikeMessages {
     if (repeats === undefined) return undefined;
     this.#lines += 1;
     let repeat = repeats.get(message);
-    if (repeat === undefined) repeats.set(message, (repeat = new Repeat()));
+    if (repeat === undefined) {
+      repeat = new Repeat();
+      repeats.set(message, repeat);
+    }
     if (repeats.size > REPEATS_LIMIT) {
       this.#repeats = this.#lines > 3 * REPEATS_LIMIT ? new Map() : undefined;
       this.#lines = 0;

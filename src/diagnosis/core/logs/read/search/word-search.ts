@@ -71,7 +71,10 @@ export class WordSearch {
       for (const { byte, same } of ALIKE) next[row + byte] = next[row + same] ?? 0;
     };
     let state = 0;
-    for (const each of queue) fill(each, ROW * state++);
+    for (const each of queue) {
+      fill(each, ROW * state);
+      state += 1;
+    }
     this.#scan = createScanner({ next, trap });
     this.#marks = marks;
   }

@@ -45,9 +45,12 @@ export class Fingerprints {
       const at = Math.min(next, end);
       let a = view.getInt32(from + at, true);
       let b = view.getInt32(last.from + at, true);
-      for (; a !== b; a >>= 8, b >>= 8)
+      while (a !== b) {
         if ((a & 255) !== (b & 255) && (counts[a & 255] === 1 || counts[b & 255] === 1))
           return false;
+        a >>= 8;
+        b >>= 8;
+      }
     }
     return true;
   }

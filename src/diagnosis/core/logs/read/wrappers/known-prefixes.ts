@@ -105,7 +105,8 @@ function openBrackets(state: Unwrapping, year: number): boolean {
   const [, stamp = "", message, rest = ""] = BRACKETS.exec(state.message) ?? [];
   if (message === undefined) return false;
   const fields: Record<string, string> = {};
-  for (let pair; (pair = BRACKETED_PAIR.exec(rest));) fields[pair[1] ?? ""] = pair[2] ?? "";
+  for (let pair = BRACKETED_PAIR.exec(rest); pair !== null; pair = BRACKETED_PAIR.exec(rest))
+    fields[pair[1] ?? ""] = pair[2] ?? "";
   state.time = timestampAt(stamp, year)?.time;
   state.fields = fields;
   state.message = message;

@@ -198,7 +198,8 @@ function cutHarness(state: Unwrapping, year: number): void {
     if (time === undefined || !inner.isInside) continue;
     const labels = [...state.labels, ...labelsIn(prefix, "harness"), ...inner.labels];
     setTime(state, time);
-    return void Object.assign(state, { message, fields, pid, labels });
+    Object.assign(state, { message, fields, pid, labels });
+    return;
   }
 }
 

@@ -125,14 +125,18 @@ export class DocumentReader {
       if (open?.kind === "object" && open.nextKey === undefined) this.#close();
       if (this.#stack.length >= DEPTH_LIMIT) this.end();
       const kind = token === "[" ? "list" : "object";
-      return void this.#stack.push({ key, kind, parts: [], nextKey: undefined, letters: 0 });
+      this.#stack.push({ key, kind, parts: [], nextKey: undefined, letters: 0 });
+      return;
     }
     const value = valueOf(token);
     const isKey = open?.kind === "object" && open.nextKey === undefined;
     const part = isKey ? undefined : plainPart(key, value, this.#line);
     const isAside = !part?.message.rank || open?.key === "cmd";
     if (isAside && token.includes(" ") && RAFT_WORDS.test(token)) this.doubts.add("aside");
-    if (isKey) return void (open.nextKey = typeof value === "string" ? value : token);
+    if (isKey) {
+      open.nextKey = typeof value === "string" ? value : token;
+      return;
+    }
     if (value && /^(?:next|after$|recordsM)/i.test(key)) {
       const path = [...this.#stack.map((each) => each.key), key].join(".");
       if (NEXT_PAGE.test(path)) this.doubts.add("page");

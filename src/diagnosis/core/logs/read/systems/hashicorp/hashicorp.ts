@@ -54,7 +54,8 @@ function line(
 function pairsIn(message: string): ReadonlyMap<string, string> {
   const pairs = new Map<string, string>();
   // `matchAll` would copy the pattern each time.
-  for (let pair; (pair = PAIR.exec(message));) pairs.set(pair[1] ?? "", pair[2] ?? pair[3] ?? "");
+  for (let pair = PAIR.exec(message); pair !== null; pair = PAIR.exec(message))
+    pairs.set(pair[1] ?? "", pair[2] ?? pair[3] ?? "");
   return pairs;
 }
 
