@@ -1,4 +1,4 @@
-/** A modal dialog, made of the browser's own element. */
+/** A modal dialog, built on the browser's `<dialog>` element. */
 import { type ReactNode, useId, useLayoutEffect, useRef } from "react";
 import { pageText } from "./page.text.ts";
 import { IconButton } from "./controls/index.ts";
@@ -6,19 +6,21 @@ import { IconButton } from "./controls/index.ts";
 export function Dialog(props: {
   title: string;
   className?: string;
-  /** Beside the title. */
+  /** Content to show beside the title. */
   head?: ReactNode;
   onClose: () => void;
   children: ReactNode;
 }) {
   const element = useRef<HTMLDialogElement>(null);
   const title = useId();
-  // Closed before React removes it: otherwise the focus would not return to where it was.
+  // Opens the dialog on mount. A layout effect closes it before React removes the element;
+  // otherwise the browser would not return the focus to where it was.
   useLayoutEffect(() => {
     const dialog = element.current;
     if (dialog === null) return undefined;
     dialog.showModal();
-    // Not the first button: whoever opens a form wants to fill it in.
+    // Focus the first text field, so that the user can type at once. By default the browser would
+    // focus the first button.
     dialog.querySelector<HTMLElement>("input[type=text], [data-focus-first]")?.focus();
     return () => dialog.close();
   }, []);
@@ -32,7 +34,7 @@ export function Dialog(props: {
         event.preventDefault();
         onClose();
       }}
-      // A click outside closes it, in browsers that support this.
+      // A click outside the dialog closes it, in browsers that support `closedby`.
       closedby="any"
     >
       <div className="dialog-body">

@@ -1,9 +1,12 @@
-/** Why something could not be done, until the viewer dismisses it. */
+/** Shows the store's error message until the user dismisses it. */
 import { pageText } from "./page.text.ts";
 import { useActions, useAppStore } from "./page/index.ts";
 import { IconButton } from "./controls/index.ts";
 
-/** `returnFocus`: the button goes away, and something else must get the focus. */
+/**
+ * Renders the error with a button to dismiss it. That button disappears when it is clicked, so
+ * `returnFocus` is called to move the focus elsewhere.
+ */
 export function ErrorMessage(props: { className?: string; returnFocus: () => void }) {
   const actions = useActions();
   const errorMessage = useAppStore((state) => state.errorMessage);

@@ -1,4 +1,4 @@
-/** A kind of message, as the exporter names it, made safe to display. */
+/** Shows the name of a kind of message. The name comes from the exporter, so it is sanitised. */
 import { displayText } from "../../core/base/index.ts";
 import { pageText } from "./page.text.ts";
 

@@ -1,10 +1,10 @@
-/** The symbol of a kind of message, as in the picture. */
+/** A small icon for a kind of message, with the shape and colour that it has in the graph. */
 import type { CSSProperties } from "react";
 import { kindStyle, looksOf, packetPath, voteOfKind } from "../../core/picture/theme/index.ts";
 import { VoteMark } from "./controls/index.ts";
 import { useAppStore } from "./page/index.ts";
 
-/** Fills the icon's 14 pixels. */
+/** The packet's size, chosen so that it fills the 14-pixel icon. */
 const PACKET_SIZE = 4;
 
 export function KindSwatch({ kind }: { kind: string }) {

@@ -1,4 +1,7 @@
-/** The time of something shown. In a history of logs, it opens the line that says so. */
+/**
+ * Shows a timestamp. If the session was made from log files, the timestamp is a button that opens
+ * the log line from which it comes.
+ */
 import type { ReactNode } from "react";
 import type { ShownFact } from "../store/session-logs.ts";
 import { pageText } from "./page.text.ts";
@@ -21,7 +24,10 @@ export function LogTime({ className, children, ...fact }: LogTimeProps) {
   );
 }
 
-/** Opens the log line behind a fact. Undefined if the source was not made of logs. */
+/**
+ * Returns a function that opens the log line behind a fact, or undefined if the session was not
+ * made from log files.
+ */
 export function useLogLine(): ((fact: ShownFact) => void) | undefined {
   const actions = useActions();
   const logs = useAppStore((state) => state.session?.logs);

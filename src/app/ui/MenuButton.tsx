@@ -5,7 +5,7 @@ import { type MenuGroup, MenuList } from "./MenuList.tsx";
 export function MenuButton(props: {
   /** The accessible name of the button and its menu, since `children` may be only an icon. */
   name: string;
-  /** A function is called only while the menu is open. */
+  /** The menu's items. If this is a function, it is called only while the menu is open. */
   groups: readonly MenuGroup[] | (() => readonly MenuGroup[]);
   className?: string;
   title?: string;
@@ -23,9 +23,11 @@ export function MenuButton(props: {
         aria-expanded={opener !== undefined}
         aria-label={name}
         title={title}
-        // Otherwise the menu would close as it loses the focus, and the click would open it again.
+        // Keep the focus in the open menu when its button is pressed. Otherwise the menu would
+        // close as it loses the focus, and the click would open it again.
         onMouseDown={(event) => opener && event.preventDefault()}
-        // The button keeps the focus while the menu's code is loading.
+        // While the menu's code is still loading, the button has the focus, so it must handle the
+        // keys that close the menu.
         onKeyDown={({ key }) => (key === "Escape" || key === "Tab") && close()}
         onClick={({ currentTarget }) => {
           currentTarget.focus();

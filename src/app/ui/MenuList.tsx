@@ -1,4 +1,4 @@
-/** Describes an open menu. The code that shows it is loaded when the first one opens. */
+/** The types of a menu, and a wrapper that loads the menu's code when the first one opens. */
 import type { RefObject } from "react";
 import type { Point } from "../../core/base/index.ts";
 import { lazyPart } from "./lazy-part.tsx";
@@ -9,7 +9,7 @@ export interface MenuItem {
   readonly hint?: string | undefined;
   /** The shortcut, written beside the label. */
   readonly keys?: string | undefined;
-  /** Present where one of several is chosen, or something is on or off. */
+  /** Whether the item has a check mark. Set only for toggles and for choices among several. */
   readonly isChecked?: boolean;
   readonly onChoose?: () => void;
   readonly submenu?: readonly MenuGroup[];
@@ -23,10 +23,10 @@ export interface MenuGroup {
 export interface MenuListProps {
   readonly name: string;
   readonly groups: readonly MenuGroup[];
-  /** The menu's button, or a point in the window. */
+  /** Where the menu opens: at its button, or at a point in the window. */
   readonly at: RefObject<HTMLElement> | Point;
   readonly onClose: () => void;
-  /** Gives the focus back, unless the viewer has moved it elsewhere. */
+  /** Returns the focus to what opened the menu. Not called if the user has clicked elsewhere. */
   readonly returnFocus: () => void;
 }
 

@@ -6,7 +6,10 @@ import type { MenuGroup, MenuListProps } from "./MenuList.tsx";
 import { Icon } from "./controls/index.ts";
 
 const FIRST_ITEM = { position: "first", alwaysUpdate: true } as const;
-/** The window confines the menu, and not the panel around its button. */
+/**
+ * A stand-in element with the window's size. The menu is kept within it, rather than within the
+ * panel around its button.
+ */
 const WINDOW = {
   current: {
     getBoundingClientRect: () =>
@@ -15,17 +18,18 @@ const WINDOW = {
 };
 const LOOK = { menuClassName: "menu", overflow: "auto", gap: 4 } as const;
 
-/** Keys belong to the menu from the moment in which it shows. */
+/** Focuses the menu as soon as it is mounted, so that no key press goes to the page instead. */
 const focusAtOnce = (menu: HTMLElement | null): void => menu?.focus({ preventScroll: true });
 
 export function OpenMenu({ name, groups, at, onClose, returnFocus }: MenuListProps) {
   const close = (): void => {
-    // While the menu exists, a pending effect of a hovered item could take the focus back.
+    // Unmount the menu before returning the focus. While it is mounted, a pending effect of a
+    // hovered item could take the focus back.
     flushSync(onClose);
     returnFocus();
   };
   const onKeyDown = (event: KeyboardEvent): void => {
-    // The page has shortcuts on the same keys.
+    // Keep the menu's keys from reaching the page, which has shortcuts on the same keys.
     event.stopPropagation();
     if (event.key !== "Escape" && event.key !== "Tab") return;
     event.preventDefault();

@@ -21,7 +21,8 @@ export function PanelCover(props: {
       event.stopImmediatePropagation();
       close();
     };
-    // Before all other listeners: Esc also clears the selection, and leaves slow motion.
+    // Listen in the capture phase, so that Esc only closes this cover. Other listeners would also
+    // clear the selection or leave slow motion.
     window.addEventListener("keydown", onKey, { capture: true });
     const unsubscribe = store.subscribe((now, before) => {
       const wantsPanel =

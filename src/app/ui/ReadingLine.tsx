@@ -1,4 +1,7 @@
-/** The line above the timeline. Whatever the page has to say is there, and covers nothing. */
+/**
+ * The line of text above the timeline. Hints, notices and errors appear here rather than in
+ * pop-ups, so that they cover no data.
+ */
 import { type ReactNode, useLayoutEffect, useRef, useState } from "react";
 import { Dialog } from "./Dialog.tsx";
 import { Button, IconButton } from "./controls/index.ts";
@@ -7,11 +10,11 @@ import { pageText } from "./page.text.ts";
 import { useActions, useAppStore } from "./page/index.ts";
 
 export function ReadingLine(props: {
-  /** What it says while there is nothing else. */
+  /** The text to show while there is no hint, notice or error. */
   text: string;
-  /** What can be done with what it says. */
+  /** Buttons that belong to the text. */
   children?: ReactNode;
-  /** At its right end. */
+  /** Controls at the right end of the line. */
   tools?: ReactNode;
 }) {
   const pointed = useAppStore((state) => state.hint?.text);
@@ -34,7 +37,7 @@ export function ReadingLine(props: {
   );
 }
 
-/** Why something could not be done, in one line; what does not fit there opens in a dialog. */
+/** Shows an error in one line. If it doesn't fit, a button opens the full text in a dialog. */
 function ErrorText({ text }: { text: string }) {
   const actions = useActions();
   const all = useRef<HTMLDivElement>(null);
@@ -45,7 +48,7 @@ function ErrorText({ text }: { text: string }) {
   useLayoutEffect(() => {
     const element = line.current;
     if (element === null) return undefined;
-    // An observer calls back once at the start, too.
+    // A ResizeObserver also calls back once at the start, which gives the first measurement.
     const observer = new ResizeObserver(() => setCut(element.scrollWidth > element.clientWidth));
     observer.observe(element);
     return () => observer.disconnect();

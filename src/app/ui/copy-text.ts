@@ -14,7 +14,7 @@ function copyBySelection(text: string): boolean {
   area.value = text;
   area.className = "hidden";
   const focused = document.activeElement;
-  // Everything outside an open dialog is inert.
+  // Put the textarea inside an open dialog, if any: nothing outside it can be selected.
   (document.querySelector("dialog[open]") ?? document.body).append(area);
   area.select();
   // oxlint-disable-next-line typescript/no-deprecated -- the only way without https

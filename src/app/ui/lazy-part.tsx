@@ -1,7 +1,7 @@
 /**
- * Loads a screen when it is first shown. What most visits show is imported statically instead.
- * React's Suspense would show the loaded part only once no other update is pending, which never
- * happens on a slow machine with a busy cluster.
+ * Loads a component's code when it is first shown. What most visits need is imported statically
+ * instead. We don't use React's Suspense, because it shows the loaded component only once no other
+ * update is pending, which never happens on a slow machine with a busy cluster.
  */
 import { Component, type ComponentType, type ReactNode, useEffect, useState } from "react";
 import { describeFailure, reportFailure } from "../browser/index.ts";
@@ -44,7 +44,10 @@ export function lazyPart<Props extends object>(
   };
 }
 
-/** For a screen of several components: returns the function that picks one of them. */
+/**
+ * Like `lazyPart`, for a module with several components. Returns a function that makes a lazy
+ * component of one of them.
+ */
 export function lazyParts<Screen>(load: () => Promise<Screen>) {
   return <Props extends object>(pick: (screen: Screen) => ComponentType<Props>) =>
     lazyPart(() => load().then(pick));
@@ -58,7 +61,10 @@ function Missing({ cause }: { cause: string }) {
   );
 }
 
-/** Keeps the rest of the page alive. React logs the exception. */
+/**
+ * Shows a message in place of children that throw, so that the rest of the page keeps working.
+ * React itself logs the exception.
+ */
 export class ErrorBoundary extends Component<{ children: ReactNode }, { cause?: string }> {
   override state: { cause?: string } = {};
 

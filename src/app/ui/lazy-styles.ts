@@ -4,7 +4,7 @@
  */
 const added = new Set<string>();
 
-/** Sheets that are added later win, unless their `place` is "first". */
+/** Adds a style sheet, once. It overrides those added earlier, unless `place` is "first". */
 export function addStyles(css: string, place: "first" | "last" = "last"): void {
   if (added.has(css)) return;
   added.add(css);

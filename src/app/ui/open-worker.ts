@@ -1,4 +1,7 @@
-/** Starts scripts as workers, by Trusted Types policies that the server's security policy names. */
+/**
+ * Starts web workers. The server's content security policy requires their script URLs to come from
+ * a Trusted Types policy that it names.
+ */
 interface ScriptPolicy {
   createScriptURL(url: string): string;
 }
@@ -6,7 +9,10 @@ interface TrustedTypes {
   createPolicy(name: string, rules: ScriptPolicy): ScriptPolicy;
 }
 
-/** Returns `script` as a trusted URL. Once for each `name`: browsers allow no second policy. */
+/**
+ * Returns `script` as a trusted URL, by creating the Trusted Types policy `name`. Call it only once
+ * for each name, because browsers refuse a second policy with the same name.
+ */
 export function trustScript(name: string, script: string): string {
   const createScriptURL = (url: string): string => {
     if (url !== script) throw new TypeError(`This is not the script of ${name}.`);
@@ -19,7 +25,7 @@ export function trustScript(name: string, script: string): string {
 /** Called when the worker fails; the reason is in the browser's words. */
 type WorkerErrorListener = (reason: string) => void;
 
-/** `name` is the name of the Trusted Types policy. */
+/** Returns a function that starts `script` as a worker. `name` is its Trusted Types policy. */
 export function workerOpener(
   name: string,
   script: string,

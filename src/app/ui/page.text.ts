@@ -1,4 +1,4 @@
-/** Texts of the page's frame, and of parts that all areas use. */
+/** Texts of the page's overall layout, and of components that all features share. */
 import { missingBecause } from "./missing.text.ts";
 
 export const pageText = {
@@ -30,8 +30,8 @@ export const pageText = {
   showLogLine: "Show the log line",
   copied: "Copied",
   copyRefused: "The browser refused to copy",
-  /** In place of the name of a node that is not known. */
+  /** Shown in place of a node's name if its uuid is empty. */
   noNode: "nobody",
-  /** In place of an empty kind of message. */
+  /** Shown in place of a message's kind if that is empty. */
   noKind: "no word",
 };

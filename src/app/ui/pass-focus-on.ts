@@ -1,10 +1,10 @@
 /**
- * When a focused part disappears, the play button gets the focus. Otherwise it would fall to the
- * body, where the playback keys do nothing.
+ * Moves the focus to the play button when a focused element disappears. Otherwise the focus would
+ * fall to the body, where the playback keys do nothing.
  */
 import { type RefObject, useEffect, useLayoutEffect } from "react";
 
-/** The play button was not loaded yet: it takes the focus when it appears. */
+/** True if the play button should have got the focus, but had not been loaded yet. */
 let isWaiting = false;
 
 export function usePassFocusOn(part: RefObject<HTMLElement | null>): void {
@@ -25,7 +25,7 @@ export function passFocusOn(): void {
   playButton?.focus({ preventScroll: true });
 }
 
-/** For the part that holds the play button. */
+/** Focuses the play button on mount, if `passFocusOn` was called before the button existed. */
 export function useReceiveFocus(): void {
   useEffect(() => {
     if (isWaiting && document.activeElement === document.body) passFocusOn();

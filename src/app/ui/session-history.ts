@@ -1,4 +1,4 @@
-/** The history of the open source, and the ways from it to an instant. */
+/** Gives components the history of the current session, and moves the playhead to incidents. */
 import { type Instant, START, instant, memoizeWeak } from "../../core/base/index.ts";
 import { EventLogHistory } from "../../core/history/fold/index.ts";
 import {
@@ -22,22 +22,25 @@ import {
   sessionSetup,
 } from "../store/index.ts";
 
-/** An incident is shown from so long before its beginning to so long after its end. */
+/** How much time to show before an incident's beginning and after its end. */
 const AROUND_MS = 2_000;
 
 const createHistory = (eventLog: EventLog) => new EventLogHistory(eventLog);
 
-/** The history that all readers of an event log share, so that each record is folded only once. */
+/** Returns the history of an event log. All callers share it, so each record is read only once. */
 export function sharedHistory(session: Session, eventLog = session.fullEventLog): EventLogHistory {
   return session.attachments.forPart(eventLog).getOrCreate(createHistory, eventLog);
 }
 
-/** What a history adds to the incidents that it finds itself. */
+/**
+ * Returns what the session knows besides its event log, such as problems and explanations. The
+ * history merges these with the incidents that it detects itself.
+ */
 export function reportedIn(session: Session): EventLogHistory["reported"] {
   return { ...session, problems: sessionProblems(session) };
 }
 
-/** All that happened up to now, wherever the playhead is. */
+/** Returns the session's history up to the newest message, wherever the playhead is. */
 export function sessionHistory(session: Session): EventLogHistory {
   const { fullEventLog, journal } = session;
   const history = sharedHistory(session);
@@ -48,7 +51,10 @@ export function sessionHistory(session: Session): EventLogHistory {
   );
 }
 
-/** The problems at the instant in view as `status` lists them, with members that are plainly down. */
+/**
+ * Returns the problems that are ongoing at `at`, as the `status` command would list them. That
+ * includes members that are simply down.
+ */
 export function listedProblems(state: AppState, at: Instant): readonly Problem[] {
   const { session } = state;
   if (session?.findings?.isLeftToSource !== false || session.name.type === "simulation")
@@ -62,7 +68,8 @@ export function listedProblems(state: AppState, at: Instant): readonly Problem[]
 const problemsOfHistory = memoizeWeak(
   (all: readonly Incident[], history: EventLogHistory, session: Session, found: StreamFindings) => {
     const { tracks, leaderships } = history;
-    // What the end of a stream cuts off still lasted at its last message.
+    // An incident that is cut off was still ongoing at the last message. Extend it by 1 ms, so that
+    // it counts as ongoing at that instant.
     const incidents = all.map((each) =>
       each.cutOff ? { ...each, end: instant((each.end ?? 0) + 1) } : each,
     );
@@ -76,7 +83,10 @@ const problemsOfHistory = memoizeWeak(
   },
 );
 
-/** Short names. Only the history still has the name of a member that was removed. */
+/**
+ * Returns a function that gives a member's short name. For a member that was removed, it takes the
+ * name from the history, since the cluster no longer has it.
+ */
 export function memberNames(session: Session, cluster: Cluster): NameOfUuid {
   const { tracks } = sessionHistory(session);
   return (uuid) =>
@@ -84,7 +94,7 @@ export function memberNames(session: Session, cluster: Cluster): NameOfUuid {
     shortLabel(cluster, uuid);
 }
 
-/** The newest incident of that type that lasts at that instant; of problems, the worst. */
+/** Returns the newest incident of a type that is ongoing at `at`; for problems, the worst one. */
 export function incidentAt(
   session: Session,
   wanted: Incident["type"],
@@ -96,32 +106,35 @@ export function incidentAt(
   return worstProblem(lasting) ?? lasting.at(-1);
 }
 
-/** A cut or a crash explains it. Nothing excuses two leaders in one term. */
+/**
+ * Whether a test that cuts the network or crashes nodes could have caused this incident. Two
+ * leaders in the same term never qualify: they break Raft, whatever the test did.
+ */
 export function mayBeCausedByTest(incident: Incident): boolean {
   if (incident.type === "two-leaders") return incident.inDifferentTerms === true;
   return incident.type === "flapping" || ["outage", "risk"].includes(kindOf(incident).severity);
 }
 
-/** From a little before the incident to a little after it, as far as there is anything. */
+/** Returns the time range of a group of incidents plus a margin, within the session's bounds. */
 export function timeRangeAround(
   session: Session,
   { begin, end, incidents: [first] = [] }: Pick<IncidentGroup, "begin"> & Partial<IncidentGroup>,
 ): { readonly from: Instant; readonly to: Instant } {
   const newest = session.liveTime();
-  // A change of leader is dated to the end of its election.
+  // A change of leader is dated to the end of its election, so start at the first candidacy.
   const stoodAt = first?.type === "leader-change" ? first.candidacies[0]?.at : undefined;
   const from = instant(Math.max(firstMessageAt(session), (stoodAt ?? begin) - AROUND_MS));
   return { from, to: instant(Math.min(newest, (end ?? newest) + AROUND_MS)) };
 }
 
-/** Shows how an incident began: a little before its cause, paused, with its card open. */
+/** Opens an incident's card, and pauses the playhead a little before the incident began. */
 export function jumpToStart(actions: Actions, begin: Instant, session?: Session): void {
   actions.openIncident(begin);
   const from = session === undefined ? begin - AROUND_MS : timeRangeAround(session, { begin }).from;
   void actions.seek(instant(Math.max(START, from)));
 }
 
-/** The instant of the oldest record that says something of the cluster. */
+/** The instant of the oldest record that is about the cluster, not about the connection. */
 function firstMessageAt({ fullEventLog }: Session): Instant {
   let { first } = fullEventLog;
   while (fullEventLog.noteAt(first)?.type === "connection") first += 1;

@@ -1,6 +1,9 @@
-/** For the button that leads back from the operator's view. */
+/** Moves the focus to the button that leads from the operator's view back to the playground. */
 
-/** The button that opened this view is gone. A frame leaves the focus to the page around it. */
+/**
+ * A ref callback that focuses the button if nothing else has the focus, as happens when the button
+ * that opened this view disappears. An iframe never takes the focus from the page around it.
+ */
 export function takeFocus(button: HTMLElement | null): void {
   if (document.hasFocus() && document.activeElement === document.body) button?.focus();
 }

@@ -1,4 +1,4 @@
-/** Whether a media query holds, for components. */
+/** A hook that returns whether a media query matches, and renders again when that changes. */
 import { useCallback, useSyncExternalStore } from "react";
 
 export function useMediaQuery(query: string): boolean {

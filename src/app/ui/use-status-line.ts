@@ -35,8 +35,9 @@ function isSameLine(a: StatusLine, b: StatusLine): boolean {
 }
 
 /**
- * Why the last attempt to connect failed; undefined unless the page is retrying. The reason stays
- * in view because an attempt can take ten seconds, and the pause between two less than one.
+ * Returns why the last attempt to connect failed, while the page is trying again; otherwise
+ * undefined. An attempt can take ten seconds and the pause between two less than one, so a reason
+ * that was shown only in the pauses could hardly be read.
  */
 export function useConnectionFailure(): Connection | undefined {
   const connection = useConnection();
@@ -46,7 +47,7 @@ export function useConnectionFailure(): Connection | undefined {
   const isClosed = connection.countdownMs !== undefined;
   const isSame = failure?.source === source && failure?.connection.sentence === connection.sentence;
   if (isClosed && !isSame) setFailure({ source, connection });
-  // Once it is connected it waits for the first message, and tries no more.
+  // The retrying is over once the socket is open, even if no message has arrived yet.
   const isOver = isOpen || (connection.state !== "connecting" && !isClosed);
   if (isOver && failure !== undefined) setFailure(undefined);
   const isOld = isOver || connection.state !== "connecting" || failure?.source !== source;

@@ -31,7 +31,7 @@ export type ActionName = keyof typeof SIGNS;
 
 interface ActionButtonProps extends ComponentProps<typeof Button> {
   readonly action: ActionName;
-  /** Its key, as `shortcutOf` names it. */
+  /** The button's keyboard shortcut, in the form that `shortcutOf` returns. */
   readonly shortcut: string;
 }
 

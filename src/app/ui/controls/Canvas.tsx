@@ -1,4 +1,4 @@
-/** The focusable element that holds a canvas, with a description of its keys. */
+/** A focusable container for a canvas, with a hint that describes its keyboard controls. */
 import { type HTMLAttributes, useCallback, useId } from "react";
 
 interface CanvasProps<Mounted> extends HTMLAttributes<HTMLDivElement> {
@@ -6,7 +6,10 @@ interface CanvasProps<Mounted> extends HTMLAttributes<HTMLDivElement> {
   onMounted: (mounted: Mounted | undefined) => void;
 }
 
-/** `mount` and `onMounted` must be the same functions on every render; `children` name the keys. */
+/**
+ * Calls `mount` with the container element, and closes the result on unmount. `children` is the
+ * hint about keys. `mount` and `onMounted` must be stable, or each render would mount again.
+ */
 export function Canvas<Mounted extends { close(): void }>(props: CanvasProps<Mounted>) {
   const { mount, onMounted, children, ...more } = props;
   const hint = useId();

@@ -1,12 +1,12 @@
-/** Named facts and figures, and the mark of those that Raftglass derived itself. */
+/** Labelled values for description lists, and the mark of values that Raftglass inferred. */
 import type { ReactNode } from "react";
 import { pageText } from "../page.text.ts";
 
-/** A fact with its name, in a list of several. */
+/** A label and its value, as one item of a `<dl>`. */
 export function Fact(props: {
   title: string;
   observed?: boolean;
-  /** The text has a line of its own. */
+  /** Whether the value gets a line of its own. */
   wide?: boolean;
   children: ReactNode;
 }) {
@@ -21,7 +21,7 @@ export function Fact(props: {
   );
 }
 
-/** A large figure with its name, in a list of several. */
+/** A label and a large number, as one item of a `<dl>`. */
 export function Tile({ title, children }: { title: string; children: ReactNode }) {
   return (
     <div className="tile">
@@ -31,7 +31,7 @@ export function Tile({ title, children }: { title: string; children: ReactNode }
   );
 }
 
-/** Marks a figure that Raftglass derived itself, and no exporter reported. */
+/** Marks a value that Raftglass inferred itself, rather than one that an exporter reported. */
 export function Observed({ why = pageText.observedHint }) {
   return (
     <span className="observed" title={why}>

@@ -26,7 +26,7 @@ interface SelectProps extends Omit<ComponentProps<"select">, "onChange"> {
   onChoice?: (value: string) => void;
 }
 
-/** A list to choose from. Each option is a value and its text. */
+/** A drop-down list. Each option is a pair of a value and its text. */
 export function Select({ options, onChoice, ...more }: SelectProps) {
   return (
     <select className="field" onChange={({ target }) => onChoice?.(target.value)} {...more}>

@@ -56,7 +56,7 @@ export function Icon({ name }: { name: IconName }) {
   );
 }
 
-/** The mark of Raftglass: a leader and two followers. */
+/** The Raftglass logo: a leader and two followers. */
 export function Logo() {
   return (
     <svg className="mark" viewBox="0 0 32 32" aria-hidden="true" focusable="false">

@@ -1,4 +1,4 @@
-/** A text whose parts between backticks are code or keys. */
+/** Renders a text, and wraps each part between backticks in `<code>` or `<kbd>`. */
 export function MarkedText({ text, as: Mark }: { text: string; as: "code" | "kbd" }) {
   return text.split("`").map((part, index) =>
     index % 2 === 0 ? (

@@ -1,4 +1,4 @@
-/** A node's name, safe to display, also of a node that has left the cluster. */
+/** Shows a node's sanitised name, or its shortened uuid if the node is not in the cluster. */
 import { displayText } from "../../../core/base/index.ts";
 import { type Cluster, nameOf } from "../../../core/stream/cluster/index.ts";
 import { pageText } from "../page.text.ts";

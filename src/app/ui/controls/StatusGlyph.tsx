@@ -27,7 +27,7 @@ export function StatusGlyph({ status }: { status: NodeStatus }) {
   );
 }
 
-/** The small eye of the node that exports: the one we hear from. */
+/** A small eye icon that marks the node whose exporter we are connected to. */
 export function DataSourceMark({ label }: { label?: string }) {
   const said = label === undefined ? { "aria-hidden": true } : { role: "img", "aria-label": label };
   return (

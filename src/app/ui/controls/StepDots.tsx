@@ -1,9 +1,9 @@
 /** A row of dots for the steps of a lesson or of slow motion. */
 
-/** With more steps, a dot stands for several. */
+/** The most dots in a row. If there are more steps, each dot stands for several. */
 const DOTS_LIMIT = 16;
 
-/** Without `isDone`, the steps before the current one are done. */
+/** Shows progress as dots. By default, the steps before the current one count as done. */
 export function StepDots(props: {
   count: number;
   current?: number;

@@ -1,4 +1,4 @@
-/** The mark of a vote, as in the pictures. Without `vote` it means that no answer was seen. */
+/** The icon of a granted or refused vote. Without `vote`, it shows that no reply was seen. */
 import { type ThemeName, VOTE_MARKS } from "../../../core/picture/theme/index.ts";
 
 const cssColor = (color?: Readonly<Record<ThemeName, string>>): string =>

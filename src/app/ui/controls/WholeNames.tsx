@@ -1,6 +1,7 @@
 /**
- * A sentence whose names, addresses and commands survive translation, and in which no line ends at
- * the hyphen of a short name such as "host-2". They are inline, so the sentence is translated whole.
+ * Renders a sentence so that the browser's translation leaves its names, addresses and commands
+ * alone, and no line breaks at the hyphen of a short name such as "host-2". Those parts are inline
+ * spans, so the rest is still translated as one sentence.
  */
 import { useAppStore } from "../page/index.ts";
 import { writtenNames } from "./short-names.ts";

@@ -13,7 +13,7 @@ export function shortLabel(cluster: Cluster, uuid: string): string {
   return shortNamesOf(cluster).names.get(uuid) ?? nodeLabel(cluster, uuid);
 }
 
-/** The header has room for two of these, also on a phone. */
+/** The longest name in the header, in characters. Two such names fit even on a phone. */
 const LONGEST_IN_HEADER = 12;
 
 const shortenNames = memoizeWeak((nodes: Cluster["nodes"]): Cluster["nodes"] => {
@@ -25,7 +25,7 @@ const shortenNames = memoizeWeak((nodes: Cluster["nodes"]): Cluster["nodes"] => 
   return new Map([...nodes].map(([uuid, node]) => [uuid, rename(node)]));
 });
 
-/** The same cluster, for the header's sentences about its nodes. */
+/** Returns a copy of the cluster whose nodes have names short enough for the header. */
 export function withShortNames(cluster: Cluster): Cluster {
   return { ...cluster, nodes: shortenNames(cluster.nodes) };
 }
@@ -35,13 +35,14 @@ let lastNames: ReadonlySet<string> = new Set();
 const collectNames = memoizeWeak((nodes: Cluster["nodes"], cluster: Cluster) => {
   const all = [...nodes.values(), ...shortenNames(nodes).values()].map(nameOf);
   const names = new Set([...all, ...shortNamesOf(cluster).names.values()]);
-  // Nodes change far more often than their names, and a new set would render every sentence again.
+  // Keep the previous set if the names are the same. Nodes change far more often than their names,
+  // and a new set would make React render every sentence again.
   if (names.size !== lastNames.size || [...names].some((name) => !lastNames.has(name)))
     lastNames = names;
   return lastNames;
 });
 
-/** Every way in which a sentence may write a node's name. */
+/** Returns all forms of the nodes' names that a sentence may contain: full and shortened. */
 export function writtenNames(cluster: Cluster): ReadonlySet<string> {
   return collectNames(cluster.nodes, cluster);
 }

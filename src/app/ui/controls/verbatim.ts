@@ -5,13 +5,13 @@
 
 export interface TextPart {
   readonly text: string;
-  /** Where it begins in the sentence. */
+  /** The offset of this part in the sentence. */
   readonly start: number;
-  /** `hyphenated`: an ordinary word, but no line should end in it. */
+  /** `verbatim` must not be translated. `hyphenated` may be, but no line should break in it. */
   readonly type: "prose" | "hyphenated" | "verbatim";
 }
 
-/** A quotation, or a word without the punctuation and the possessive around it. */
+/** Matches a quotation, or a word without the punctuation around it. */
 const WORD = /“[^“”]{1,120}”|[^\s(“"]*[^\s(“".,;:!?)”]/g;
 const POSSESSIVE = /['’]s$/;
 const VERBATIM = [
@@ -22,10 +22,10 @@ const VERBATIM = [
   /^--?[a-z]|:\/\/|^\/\w|[a-z\]]:\d+$|^\d+(?:\.\d+){3}/i,
 ];
 const HYPHENATED = /^\S{1,12}-\S{1,8}$/;
-/** A name is looked for in up to so many words. */
+/** The most words that a node's name may have and still be recognised. */
 const NAME_WORDS = 4;
 
-/** The parts join to the same text. */
+/** Splits a sentence into prose and parts that need protection. Joined, they equal `text`. */
 export function splitVerbatim(text: string, names: ReadonlySet<string>): readonly TextPart[] {
   const words = [...text.matchAll(WORD)].map(({ 0: word, index }) => ({
     start: index,

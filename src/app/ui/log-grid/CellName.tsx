@@ -1,4 +1,7 @@
-/** The second line of a cell: "no-op" or "x = 1". A narrow cell may hide a write's key. */
+/**
+ * The second line of a log cell, which names the entry: "no-op" or "x = 1". The "x = " has its own
+ * span, so that a narrow cell can hide it.
+ */
 
 const EQUALS = " = ";
 

@@ -1,4 +1,4 @@
-/** One index of one member's log. */
+/** A cell of the log grid: what one member's log holds at one index. */
 import type { ComponentProps } from "react";
 import { termClass } from "../term-class.ts";
 import type { CellLook } from "./cell-look.ts";

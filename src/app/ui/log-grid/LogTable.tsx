@@ -1,4 +1,4 @@
-/** The members' logs on every screen: a row for each member, and a column for each index. */
+/** The grid of replicated logs: a row for each member, and a column for each index. */
 import { Fragment, type ReactNode } from "react";
 import type { NodeStatus } from "../../../core/stream/cluster/index.ts";
 import { addStyles } from "../lazy-styles.ts";
@@ -10,9 +10,9 @@ addStyles(css);
 export interface TableRow {
   readonly key: string | number;
   readonly status: NodeStatus;
-  /** The row in words. */
+  /** A description of the row for screen readers. */
   readonly label: string;
-  /** Follows the member's shape. */
+  /** The content of the row's header, after the member's icon. */
   readonly head: ReactNode;
   readonly cells: ReactNode;
   /** Draws a network cut above the row, with this text. */
@@ -25,7 +25,10 @@ export function LogTable(props: {
   corner: ReactNode;
   headings: ReactNode;
   rows: readonly TableRow[];
-  /** The parent is an ARIA grid, whose cells are read one by one. Otherwise each row is an image. */
+  /**
+   * Whether the parent is an ARIA grid, so that screen readers read the cells one by one. Otherwise
+   * they treat each row as one image.
+   */
   isGrid?: boolean;
 }) {
   const { isGrid = false } = props;

@@ -1,4 +1,4 @@
-/** The shape of a server: its role, as everywhere in Raftglass. */
+/** Draws a server in SVG. Its shape shows its role, as in the live graph. */
 import type { NodeStatus } from "../../../core/stream/cluster/index.ts";
 import {
   STATUS_STYLES,
@@ -12,7 +12,7 @@ export function ServerShape(props: {
   radius: number;
   x?: number;
   y?: number;
-  /** The width of its lines, if not that of the live graph. */
+  /** The width of the outline. The default is the width that the live graph uses. */
   stroke?: number;
 }) {
   const { status, radius, x = 0, y = 0, stroke = shapeStroke(radius) } = props;
@@ -34,7 +34,7 @@ export function ServerShape(props: {
     ));
 }
 
-/** The same shape as a standalone icon, at the head of a log. */
+/** A server's shape as a standalone icon, such as at the start of a log's row. */
 export function ServerIcon({ status }: { status: NodeStatus }) {
   return (
     <svg className="server-icon" viewBox="-22 -22 44 44" aria-hidden="true" focusable="false">

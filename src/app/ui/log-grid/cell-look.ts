@@ -1,8 +1,9 @@
 /** What a cell of a log shows, on any screen and in exported images. */
 export interface CellLook {
   /**
-   * Entries are `committed`, `open` (not committed), or `stored` if that is unknown; `asked` hides
-   * it for a question. An `unseen` index may or may not have an entry.
+   * What the log has at this index. An entry is `committed`, `open` (not committed), `stored` (not
+   * known which) or `asked` (a lesson asks the student which). Without an entry, the index is in
+   * the `snapshot`, `absent`, `coming` (an entry is on its way) or `unseen` (not known).
    */
   readonly state:
     | "committed"

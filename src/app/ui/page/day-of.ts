@@ -1,8 +1,8 @@
-/** The date of an instant, in a source that lasts for days: a time alone would be ambiguous. */
+/** Adds a date to timestamps when a session spans days, where a time alone would be ambiguous. */
 import type { Instant } from "../../../core/base/index.ts";
 import type { FormatInstant, Session } from "../../store/index.ts";
 
-/** “01-05 ”; empty where all times are of one day, or none is known. */
+/** Returns month and day, as “01-05 ”, or "" if the session has only one day or no known date. */
 export function dayOf(format: FormatInstant, at: Instant, session: Session | undefined): string {
   const shift = format.dayShiftAt(at);
   if (shift === undefined || session === undefined) return "";

@@ -22,12 +22,18 @@ export function useActions(): Actions {
   return usePage().actions;
 }
 
-/** `selector` must return the same object for the same state. */
+/**
+ * Subscribes to a part of the store. `selector` must return the same object for the same state, or
+ * React would render without end.
+ */
 export function useAppStore<T>(selector: (state: AppState) => T): T {
   return useStore(usePage().store, selector);
 }
 
-/** Renders the component again when the event log has grown, which happens in place. */
+/**
+ * Renders the component again when the event log has grown. The log is changed in place, so
+ * selecting the log itself would show no change.
+ */
 export function useEventLogVersion(): number {
   return useAppStore((state) => state.version);
 }

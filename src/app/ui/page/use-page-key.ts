@@ -3,7 +3,7 @@ import { useEffect, useEffectEvent } from "react";
 import { type KeyAction, actionOf } from "../../keys/key-table.ts";
 import { PAGE_KEYS } from "../../keys/keys.ts";
 
-/** While `run` is undefined, the key is left to other listeners. */
+/** Binds the key of `action` to `run`. While `run` is undefined, other listeners get the key. */
 export function usePageKey(action: KeyAction<typeof PAGE_KEYS>, run: (() => void) | undefined) {
   const onKeyDown = useEffectEvent((event: KeyboardEvent): void => {
     if (run === undefined || actionOf(PAGE_KEYS, event) !== action) return;
@@ -15,7 +15,7 @@ export function usePageKey(action: KeyAction<typeof PAGE_KEYS>, run: (() => void
   });
   useEffect(() => {
     const listener = (event: KeyboardEvent): void => onKeyDown(event);
-    // Before the stage, where Esc clears the selection.
+    // Listen in the capture phase, to get Esc before the graph uses it to clear the selection.
     document.addEventListener("keydown", listener, { capture: true });
     return () => document.removeEventListener("keydown", listener, { capture: true });
   }, []);

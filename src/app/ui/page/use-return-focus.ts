@@ -1,7 +1,7 @@
 /** Gives the focus back to the button that opened a part, when the part is closed. */
 import { useLayoutEffect, useRef } from "react";
 
-/** `fallback`: where the focus goes if that button is gone. */
+/** Restores the focus when `isOpen` turns false. Calls `fallback` if the opener is gone. */
 export function useReturnFocus(isOpen: boolean, fallback: () => void): void {
   const opener = useRef<Element | null>(null);
   useLayoutEffect(() => {
@@ -11,7 +11,7 @@ export function useReturnFocus(isOpen: boolean, fallback: () => void): void {
     }
     const button = opener.current;
     opener.current = null;
-    // If it was closed with a button elsewhere, the focus stays there.
+    // Leave the focus alone if another element has it, such as the button that closed the part.
     if (button === null || document.activeElement !== document.body) return;
     if (button instanceof HTMLElement) button.focus();
     if (document.activeElement === document.body) fallback();

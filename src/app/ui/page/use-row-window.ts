@@ -1,15 +1,15 @@
 /**
- * The rows of a long list that are in view. All have one height, so that they are computed and
- * not measured: a list of 262,144 rows costs as much as one of 30.
+ * Finds the visible rows of a long list, so that only those are rendered. All rows have the same
+ * height, so none needs measuring: a list of 262,144 rows costs as much as one of 30.
  */
 import { type RefObject, useCallback, useLayoutEffect, useState } from "react";
 
-/** Before the first measurement: more rows than most screens show. */
+/** The rows to render before the list is first measured: more than most screens show. */
 const INITIAL = { from: 0, to: 40, rowPx: 24 };
 
 /**
- * `rowHeight` names the custom property, in rem, by which the style sheet sizes the rows. Call
- * `measure` when the list scrolls; `rowPx` is a row's height in CSS pixels.
+ * Returns the range of rows to render, and `rowPx`, a row's height in CSS pixels. `rowHeight` names
+ * the CSS custom property, in rem, that sets this height. Call `measure` when the list scrolls.
  */
 export function useRowWindow(
   scroller: RefObject<HTMLElement | null>,
@@ -29,7 +29,7 @@ export function useRowWindow(
   useLayoutEffect(() => {
     const element = scroller.current;
     if (element === null) return undefined;
-    // An observer calls back once at the start, too.
+    // A ResizeObserver also calls back once at the start, which gives the first measurement.
     const observer = new ResizeObserver(measure);
     observer.observe(element);
     return () => observer.disconnect();
@@ -46,7 +46,7 @@ function rowPixels(element: Element, rowHeight: string): number {
   const rems = Number.parseFloat(getComputedStyle(element).getPropertyValue(rowHeight));
   const rem = Number.parseFloat(getComputedStyle(document.documentElement).fontSize);
   const pixels = rems * rem;
-  // Without the style sheet there is no height, and the list would be endless.
+  // Use a default height if the style sheet is missing; otherwise the range would be infinite.
   return pixels > 0 ? pixels : INITIAL.rowPx;
 }
 
@@ -56,9 +56,9 @@ interface RowRange {
   readonly to: number;
 }
 
-/** More rows at each end, so that a flick of the wheel shows no gap. */
+/** Extra rows to render above and below the visible ones, so that fast scrolling shows no gap. */
 const MARGIN = 8;
-/** Ranges begin at multiples of this, so that scrolling by a pixel renders nothing. */
+/** Ranges begin at multiples of this number, so that scrolling by a pixel causes no render. */
 const STRIDE = 4;
 
 /** Computes which rows of a list are in view, when all have the same height. */

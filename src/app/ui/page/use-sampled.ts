@@ -7,14 +7,17 @@ import { type Instant, START } from "../../../core/base/index.ts";
 import { type Connection, type AppState, connectionOf } from "../../store/index.ts";
 import { usePage } from "./page-context.ts";
 
-/** Each tick wakes the page, all day long. */
+/** The default time between ticks. It is long because each tick wakes the page, all day long. */
 const SAMPLE_EVERY_MS = 1_000;
 
 function playheadTime(state: AppState): Instant {
   return state.session?.playheadTime() ?? START;
 }
 
-/** By interval. All components tick together, so that their changes are drawn in one frame. */
+/**
+ * The callbacks that wait for a tick, keyed by interval. They share one timer, so that all
+ * components update in the same frame.
+ */
 const waiting = new Map<number, Set<() => void>>();
 
 function requestTick(tick: () => void, state: AppState, everyMs: number): void {
@@ -29,7 +32,10 @@ function requestTick(tick: () => void, state: AppState, everyMs: number): void {
   window.setTimeout(tickAll, nextTickIn(state, everyMs));
 }
 
-/** During a live outage, ticks follow its seconds: the picture counts the same ones. */
+/**
+ * Returns the milliseconds until the next tick. While a live cluster has no leader, ticks fall on
+ * whole seconds of that outage, so that texts count in step with the graph.
+ */
 function nextTickIn(state: AppState, everyMs: number): number {
   const since = state.cluster.leaderlessSince;
   const isLive = state.session?.name.type === "live" && state.time === undefined;
@@ -37,7 +43,10 @@ function nextTickIn(state: AppState, everyMs: number): number {
   return Math.ceil(everyMs - (elapsed % everyMs)) + 1;
 }
 
-/** `dependsOn`: a part of the state, if other changes do not matter. */
+/**
+ * Returns `read(state, now)`, computed again on each tick and each change of the state. Pass
+ * `dependsOn` to select a part of the state if changes to the rest don't matter.
+ */
 export function useSampled<T>(
   read: (state: AppState, now: Instant) => T,
   isSame: (a: T, b: T) => boolean = Object.is,
@@ -52,7 +61,8 @@ export function useSampled<T>(
       const tick = (): void => {
         const before = clocks;
         const state = store.getState();
-        // The present moves on while the playhead is paused, even if the source sends nothing.
+        // Keep ticking while either clock moves. The live time advances even while the playhead is
+        // paused and the source sends nothing.
         clocks = `${playheadTime(state)} ${state.session?.liveTime()}`;
         if (clocks !== before) start();
         if (last.current !== undefined) last.current.read = undefined;
@@ -79,7 +89,8 @@ export function useSampled<T>(
     const state = store.getState();
     const source = dependsOn(state);
     const before = last.current;
-    // The value must not change between ticks: React would render a fast simulation without end.
+    // Return the cached value until the next tick or change of state. If each call read the clock
+    // anew, React would render a fast simulation without end.
     if (before?.read === read && before.source === source) return before.value;
     const next = read(state, playheadTime(state));
     const value = before !== undefined && isSame(before.value, next) ? before.value : next;
@@ -90,12 +101,12 @@ export function useSampled<T>(
 
 interface Sample<T> {
   readonly value: T;
-  /** Undefined after a tick: the value has to be computed again. */
+  /** The function that computed `value`. A tick clears it, to have the value computed again. */
   read: unknown;
   readonly source: unknown;
 }
 
-/** The connection's status in words. Renders only when they change. */
+/** Returns the connection's status as text. Renders again only when that text changes. */
 export function useConnection(): Connection {
   return useSampled(connectionOf, isSameText);
 }

@@ -1,4 +1,7 @@
-/** The keys of lessons and slow motion, wherever the focus is, so that a clicker works. */
+/**
+ * Handles the keys that step through lessons and slow motion. They work wherever the focus is, so
+ * that a presenter's remote control works.
+ */
 import { useEffectEvent, useLayoutEffect } from "react";
 import { type KeyAction, type KeyTable, actionOf } from "../../keys/key-table.ts";
 
@@ -9,7 +12,7 @@ type StepKeys<Table extends KeyTable> = Readonly<
   Partial<Record<KeyAction<Table> & string, ((key: string) => void) | undefined>>
 >;
 
-/** `only`: the keys to take, where the others have a use of their own. */
+/** Binds the keys in `table` to `actions`. If `only` is given, all other keys are ignored. */
 export function useStepKeys<Table extends KeyTable>(
   table: Table,
   actions: StepKeys<Table>,
@@ -22,17 +25,18 @@ export function useStepKeys<Table extends KeyTable>(
     if (act === undefined || event.ctrlKey || event.metaKey || event.altKey) return;
     if (document.querySelector("dialog[open], [role=menu]") !== null) return;
     if (document.activeElement?.matches(TYPED_IN) === true) return;
-    // Space presses the focused control, but for the button that has just started the step.
+    // Leave Space to a focused button or list. The exception is a lesson's button for the next
+    // step, which still has the focus from starting this one.
     const control = document.activeElement?.matches("button:not(.lesson-onward), select");
     if (event.key === " " && control === true) return;
     act(event.key);
     event.preventDefault();
     event.stopPropagation();
   });
-  // Before the browser draws: a key pressed as soon as the buttons are there counts.
+  // A layout effect adds the listener before the first paint, so that no early key is lost.
   useLayoutEffect(() => {
     const listener = (event: KeyboardEvent): void => onKeyDown(event);
-    // On the window, it comes before the playground's keys.
+    // A capturing listener on the window runs before the playground's own key listeners.
     window.addEventListener("keydown", listener, { capture: true });
     return () => window.removeEventListener("keydown", listener, { capture: true });
   }, []);

@@ -174,7 +174,8 @@ function sheetParts({ lesson, steps }: LessonPlan): readonly SheetPart[] {
     const hasRecap = planned !== first && step.continuesFrom === undefined;
     const paragraphs = planned.paragraphs.slice(hasRecap ? 1 : 0);
     const state = focusedOn(prediction.about ?? [], simulationState(world));
-    // Other messages are what a server does next, which is what many questions ask.
+    // Hide all messages except the requests that a question is about. The others show what a server
+    // does next, so they would give the answer away.
     const inFlight = state.inFlight.filter(
       ({ kind }) =>
         kind === "request-vote" || (kind === "append-entries" && prediction.about !== undefined),

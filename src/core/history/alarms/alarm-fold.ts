@@ -1,8 +1,8 @@
 /**
  * Raises and ends alarms. An alarm is raised once its incident has lasted long enough, and ends
- * after `END_AFTER_MS` without it. Time alone raises none: only messages confirm that an incident
- * lasts. While none arrive, alarms are unconfirmed; once the picture is stale, the lost connection
- * is itself an alarm.
+ * once the incident has been over for `END_AFTER_MS`. Only messages confirm that an incident goes
+ * on, so the passing of time alone raises none. While no messages arrive, active alarms are marked
+ * as unconfirmed; once the state is stale, the lost connection raises an alarm of its own.
  */
 import { type Duration, type Instant, instant, since } from "../../base/index.ts";
 import { type Incident, INCIDENT_KINDS, kindOf } from "../incidents/index.ts";
@@ -18,9 +18,9 @@ export interface AlarmInput {
    * ended: there is nothing to watch.
    */
   readonly connection: "live" | "quiet" | "stale" | "none";
-  /** The last message that was understood. */
+  /** When the last valid message arrived. */
   readonly lastMessageAt: Instant | undefined;
-  /** A shorter time without a leader is no alarm. */
+  /** How long the cluster must be without a leader before an alarm is raised. */
   readonly leaderlessThreshold: Duration;
 }
 
@@ -29,19 +29,22 @@ interface AlarmUpdate {
   readonly ended: readonly Alarm[];
 }
 
-/** An incident that returns sooner continues the same alarm. */
+/**
+ * How long an incident must be over before its alarm ends. If the incident returns sooner, the same
+ * alarm continues.
+ */
 export const END_AFTER_MS = 2_000;
 /** The most ended alarms in memory; the oldest is dropped first. */
 export const ALARMS_LIMIT = 200;
 
 export class AlarmFold {
   readonly #active = new Map<string, Alarm>();
-  /** When the incident of an active alarm ended. */
+  /** By the key of an active alarm, when its incident ended. */
   readonly #cleared = new Map<string, { readonly at: Instant; readonly cutOff?: true }>();
   readonly #ended: Alarm[] = [];
   #last: Instant;
   #staleSince: Instant | undefined;
-  /** The last message before the current pause, or before the one that has just ended. */
+  /** The time of the last message before the current, or just ended, pause in the stream. */
   #pausedAt: Instant | undefined;
 
   /** Ignores incidents that ended before `from`. */
@@ -74,20 +77,20 @@ export class AlarmFold {
     } else if (connection === "none") {
       for (const alarm of this.active) end({ ...withConfirmation(alarm), end: now, cutOff: true });
     } else {
-      // Incidents that were due before the pause count as seen in time.
+      // The stream has paused, but alarms that were due by its last message are still raised.
       if (connection === "quiet")
         this.#checkIncidents(situation, lastMessageAt ?? now, raised, end);
       this.#pausedAt = lastMessageAt ?? now;
       this.#markUnconfirmed(now, end);
       if (connection === "stale") this.#raiseLost(situation, raised);
     }
-    // While the state is stale, `#last` stays: after a reconnect, incidents since then are
-    // checked.
+    // Don't advance `#last` while the state is stale, so that the incidents of that time are
+    // checked after a reconnect.
     if (connection !== "stale") this.#last = now;
     return { raised, ended };
   }
 
-  /** `until`: messages confirm the state up to this instant. */
+  /** Raises, updates and ends alarms to match the incidents, which messages confirm to `until`. */
   #checkIncidents(
     { now, incidents, leaderlessThreshold }: AlarmInput,
     until: Instant,
@@ -102,20 +105,22 @@ export class AlarmFold {
       const rule = kindOf(incident).alarm;
       if (rule === undefined || type === LOST || (over ?? Infinity) < this.#last) continue;
       const key = rule.key === undefined ? type : `${type} ${rule.key(incident)}`;
-      // An incident that returns later is a new alarm, however rarely this is called.
+      // If the previous incident with this key ended long enough ago, end its alarm first. This one
+      // then gets a new alarm, however rarely `update` is called.
       this.#endCleared(key, begin, end);
       const active = this.#active.get(key);
       if (active !== undefined) this.#active.set(key, alarmOf(incident, active));
       else {
         const raisedAt = instant(begin + rule.afterMs(incident, leaderlessThreshold));
         if (raisedAt > (over ?? until) || raisedAt > until) continue;
-        // The incident began and ended unseen during the pause.
+        // Raise no alarm for an incident that became due and ended while the stream was paused.
         if (over !== undefined && over <= until && raisedAt > (this.#pausedAt ?? until)) continue;
         const alarm = alarmOf(incident, { key, begin, raisedAt });
         this.#active.set(key, alarm);
         raised.push(alarm);
       }
-      // An incident that returns at once was never away, even if it is better or worse.
+      // Note whether the incident is still ongoing. A later one with the same key overrides this,
+      // so an incident that returns at once, even better or worse, counts as unbroken.
       if (over === undefined || over > until) seen.add(key);
       else {
         seen.delete(key);
@@ -124,7 +129,8 @@ export class AlarmFold {
     }
     for (const alarm of this.active) {
       const { key } = alarm;
-      // Only its incident confirms an alarm: the message that ends it, or puts it in doubt, can't.
+      // An alarm is confirmed only while its incident is ongoing. A message that ends the incident,
+      // or leaves it in doubt, doesn't confirm the alarm.
       if (seen.has(key)) {
         this.#active.set(key, withConfirmation(alarm));
         this.#cleared.delete(key);
@@ -135,7 +141,7 @@ export class AlarmFold {
     }
   }
 
-  /** Ends the alarm if its incident had been away for `END_AFTER_MS` by then. */
+  /** Ends the alarm if its incident has been over for `END_AFTER_MS` at the instant `by`. */
   #endCleared(key: string, by: Instant, end: (alarm: Alarm) => void): void {
     const alarm = this.#active.get(key);
     const cleared = this.#cleared.get(key);
@@ -175,7 +181,10 @@ export class AlarmFold {
   }
 }
 
-/** A source that is silent for too long is as good as lost, so no incident raises this alarm. */
+/**
+ * The key and type of the alarm for a lost connection. It is raised by a stale state rather than by
+ * a `gap` incident, because a source that stays silent for too long counts as lost, too.
+ */
 const LOST = "gap";
 
 type Raising = Pick<Alarm, "key" | "begin" | "raisedAt" | "isUnconfirmed">;

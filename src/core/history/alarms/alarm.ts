@@ -1,4 +1,4 @@
-/** An alarm is an incident that has lasted long enough: its kind says how long. */
+/** An alarm is an incident that has lasted long enough. Each kind of incident says how long. */
 import { type Duration, type Instant, duration, median, since } from "../../base/index.ts";
 import { formatWholeSeconds } from "../../stream/analysis/index.ts";
 import {
@@ -10,12 +10,15 @@ import {
   kindOf,
 } from "../incidents/index.ts";
 
-/** If the incident returns at once, the alarm goes on as the newer one, with its first `begin`. */
+/**
+ * An incident that has raised an alarm. If the incident ends and returns at once, the alarm takes
+ * on the newer incident's fields, but keeps its first `begin`.
+ */
 export type Alarm = Incident & {
   /** Identifies the alarm: there can be several of one kind, for different nodes. */
   readonly key: string;
   readonly raisedAt: Instant;
-  /** Nothing confirms it: the source is quiet, the connection is lost, or it is no longer known. */
+  /** Set if we can't tell whether the incident goes on, such as while the source is silent. */
   readonly isUnconfirmed?: true;
 };
 
@@ -29,7 +32,10 @@ export function isUrgent(alarm: Alarm): boolean {
   return kindOf(alarm).alarm?.isUrgent(alarm) === true;
 }
 
-/** `now`: the newest instant; for an unconfirmed alarm, the last message's. */
+/**
+ * Returns an alarm's title and advice. Its duration is counted up to `now`, which for an
+ * unconfirmed alarm should be the time of the last message.
+ */
 export function alarmText(alarm: Alarm, now: Instant, nameOf: NameOfUuid): AlarmText {
   const lasted = formatWholeSeconds(incidentDuration(alarm, now));
   const span = lasted === "" ? "" : ` for ${lasted}`;
@@ -38,18 +44,18 @@ export function alarmText(alarm: Alarm, now: Instant, nameOf: NameOfUuid): Alarm
 
 export const MIN_LEADERLESS_MS = 3_000;
 export const MAX_LEADERLESS_MS = 600_000;
-/** Used until an election or a timeout was seen. */
+/** The threshold for a missing leader until an election or an election timeout has been seen. */
 const DEFAULT_LEADERLESS_MS = 10_000;
 /** The threshold is this many times the usual duration. */
 const FACTOR = 2;
-/** Only the newest elections count: the cluster may have changed. */
+/** How many recent elections are used. Older ones are ignored: the cluster may have changed. */
 const ELECTIONS = 31;
 
 /**
- * Derives from past elections how long a cluster may lack a leader before an alarm is raised, for
- * viewers whose alarm settings do not say it. `electionTimeouts`: as the nodes report them, in
- * milliseconds. `usualPause`: between messages, since an election can't be seen faster than the
- * cluster sends. Returns whole seconds.
+ * Returns how long a cluster may lack a leader before an alarm is raised, unless the user has set
+ * that. It is twice the usual election, or twice the longest of `electionTimeouts` (in ms) if that
+ * is more, rounded up to whole seconds. It is also at least twice `usualPause`, the time between
+ * messages, since an election can't be seen faster than the cluster sends.
  */
 export function learnedLeaderlessThreshold(
   incidents: readonly Incident[],

@@ -3,22 +3,28 @@ import { formatDuration } from "../../stream/analysis/index.ts";
 import { type Instant, duration, instant } from "../../base/index.ts";
 
 export interface RecordingSpan {
-  /** Its beginning in Unix milliseconds; undefined if it does not say. */
+  /** When the recording begins, in Unix milliseconds; undefined if it does not say. */
   readonly start: number | undefined;
   /** The length of the part that is loaded. */
   readonly lengthMs: number;
-  /** All of it is loaded. */
+  /** Whether the whole recording is loaded. */
   readonly isRead: boolean;
 }
 
 export interface Alignment {
-  /** `unsettled`: more must be loaded to know whether they overlap. */
+  /**
+   * How the recordings are aligned: by time of day (`wall`), at their `beginnings`, or by the
+   * user's `hand`. `unsettled` means that more must be loaded to know whether they overlap.
+   */
   readonly by: "wall" | "beginnings" | "hand" | "unsettled";
-  /** How much later than A recording B begins; negative if earlier, 0 while unsettled. */
+  /** How much later recording B begins than A; negative if earlier, and 0 while unsettled. */
   readonly shiftMs: number;
 }
 
-/** By wall time if they overlap, else by their beginnings. Once settled, it never changes. */
+/**
+ * Aligns two recordings by time of day if they overlap, and otherwise at their beginnings. Once the
+ * result is no longer `unsettled`, loading more doesn't change it.
+ */
 export function alignmentOf(a: RecordingSpan, b: RecordingSpan): Alignment {
   if (a.start !== undefined && b.start !== undefined) {
     const shiftMs = b.start - a.start;
@@ -50,11 +56,14 @@ export interface LocatedInstant {
   readonly where: "before" | "within" | "after" | "unread" | "unsettled";
   /** The nearest instant in the recording, on its own clock. */
   readonly at: Instant;
-  /** The distance to its beginning or end; 0 within. */
+  /** How far the instant is before the recording's beginning or after its end; 0 if within. */
   readonly awayMs: number;
 }
 
-/** `at` is on the recording's clock, `from` to `to` is loaded; `isRead`: that is all of it. */
+/**
+ * Finds whether `at`, on the recording's own clock, lies before, within or after the loaded range
+ * `from` to `to`. `isRead` says whether that range is the whole recording.
+ */
 export function locateInstant(at: number, from: number, to: number, isRead = true): LocatedInstant {
   if (at < from) return { where: "before", at: instant(from), awayMs: from - at };
   if (at > to) {

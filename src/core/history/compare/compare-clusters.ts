@@ -18,23 +18,26 @@ export interface ReportedStatus {
 
 export interface NodeComparison {
   readonly uuid: string;
-  /** Safe to display. */
+  /** The node's name, safe to display. */
   readonly name: string;
-  /** By exporter; undefined if it reports nothing of the node. */
+  /** What each exporter reports of the node; undefined for one that reports nothing of it. */
   readonly reports: readonly (ReportedStatus | undefined)[];
   readonly differs: boolean;
 }
 
 export interface ClusterComparison {
-  /** In natural order by name, up to the limit. */
+  /** The compared nodes, sorted by name. Those beyond the limit are counted in `omittedNodes`. */
   readonly nodes: readonly NodeComparison[];
   readonly omittedNodes: number;
-  /** The names of the leaders, by exporter; undefined if it does not know who leads. */
+  /** For each exporter, the names of the leaders; undefined if it does not know who leads. */
   readonly leaders: readonly (readonly string[] | undefined)[];
   readonly leadersDiffer: boolean;
 }
 
-/** `clusters`: by exporter; undefined for one without a current state. */
+/**
+ * Compares the clusters that several exporters report, listing at most `most` nodes. An item of
+ * `clusters` is undefined if that exporter has no current state.
+ */
 export function compareClusters(
   clusters: readonly (Cluster | undefined)[],
   most: number,
@@ -80,7 +83,10 @@ function lineOf(node: ClusterNode, clusters: readonly (Cluster | undefined)[]): 
   };
 }
 
-/** `isDescribed`: the exporter has described its members, so others are missing. */
+/**
+ * Returns a node's status and term for comparing, or undefined if they are not known. If the
+ * exporter has listed its members (`isDescribed`), a node that it lacks counts as `missing`.
+ */
 export function reportedStatusOf(
   node: ClusterNode | undefined,
   isDescribed: boolean,
@@ -90,7 +96,7 @@ export function reportedStatusOf(
   const status = statusOf(node);
   if (status === "ghost" || status === "unknown") return undefined;
   const term = node.raft?.term;
-  // An inactive node's term is out of date.
+  // Leave out the term of an inactive node, since it is out of date.
   return term === undefined || status === "inactive" ? { status } : { status, term };
 }
 
@@ -105,12 +111,12 @@ function nameIn(nodes: ReadonlyMap<string, ClusterNode>, uuid: string): string {
   return node === undefined ? nameOf({ uuid, commonName: "" }) : nameOf(node);
 }
 
-/** An exporter that reports nothing contradicts nobody. */
+/** Whether the exporters' values differ. An exporter that reports nothing is ignored. */
 function haveDifferences(words: readonly (string | number | undefined)[]): boolean {
   return new Set(words.filter((word) => word !== undefined)).size > 1;
 }
 
-/** A shorter difference is settling. */
+/** A difference younger than this counts as settling: one exporter may just be lagging. */
 export const SETTLING_MS = 500;
 
 export interface Difference {

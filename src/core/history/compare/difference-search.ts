@@ -1,6 +1,7 @@
 /**
- * Finds the instants at which two recordings begin to differ, differ in another way, or agree
- * again. It walks once over the changes of both, in short steps.
+ * Finds the divergences of two recordings, A and B: the instants at which they begin to differ,
+ * differ in another way, or agree again. It reads the changes of both once, and can be paused so
+ * that it doesn't block the page.
  */
 import { type Instant, instant } from "../../base/index.ts";
 import type {
@@ -24,7 +25,7 @@ export interface ComparedRecording<Status extends ConnectionStatus> {
 }
 
 export interface Divergence {
-  /** On the clock of A. */
+  /** When the difference changed, on the clock of recording A. */
   readonly at: Instant;
   /** The first few nodes whose difference changed. */
   readonly uuids: readonly string[];
@@ -35,22 +36,22 @@ export interface Divergence {
 /** The search stops at this many divergences. */
 export const DIVERGENCES_LIMIT = 100_000;
 const NAMED = 3;
-/** Half the precision of a recording: changes within it count as one instant. */
+/** Changes this close together count as one instant. It is half of a recording's precision. */
 const GRAIN_MS = 0.000_5;
 
 export class DifferenceSearch<Status extends ConnectionStatus> {
-  /** In order of time. */
+  /** The divergences found so far, in order of time. */
   readonly found: Divergence[] = [];
   isDone = false;
   readonly #tracker = new DifferenceTracker();
   readonly #readers: readonly [ChangeReader<Status>, ChangeReader<Status>];
   readonly #shift: number;
-  /** The range that both recordings have. */
+  /** The time range that both recordings cover, on the clock of A. */
   readonly #from: number;
   readonly #to: number;
   #at: number;
 
-  /** `shiftMs`: how much later than A recording B begins. */
+  /** `shiftMs` is how much later recording B begins than A. */
   constructor(a: ComparedRecording<Status>, b: ComparedRecording<Status>, shiftMs: number) {
     this.#readers = [
       new ChangeReader(0, a.journal, this.#tracker),
@@ -91,7 +92,7 @@ export class DifferenceSearch<Status extends ConnectionStatus> {
     return inA <= inB ? [0, inA] : [1, inB];
   }
 
-  /** Call this when all changes of the instant are read. */
+  /** Records a divergence if the differences have changed. Call it after an instant's changes. */
   #compare(): void {
     if (this.#readers.some(({ isLost }) => isLost)) return;
     const change = this.#tracker.takeChanges();
@@ -107,7 +108,7 @@ export class DifferenceSearch<Status extends ConnectionStatus> {
   }
 }
 
-/** The connection is lost, or the stream has ended: the state is out of date. */
+/** The status of a lost connection or an ended stream, in which the state is out of date. */
 const LOST = "offline";
 
 /** Feeds the tracker with one recording's changes, and skips its other messages. */
@@ -177,7 +178,7 @@ class TrackedCluster extends MemberRoles {
   isDescribed = false;
 }
 
-/** The uuids of nodes whose difference has changed, and whether that of the leaders has. */
+/** The nodes whose difference has changed, and whether the difference in leaders has too. */
 interface DifferenceChange {
   readonly uuids: readonly string[];
   readonly hasLeaderChange: boolean;
@@ -186,14 +187,14 @@ interface DifferenceChange {
 const SAME = "";
 
 /**
- * Tracks where two recordings disagree. A change re-compares only the node it affects. A recording
- * that reports nothing of a node contradicts nobody: the last difference stays.
+ * Tracks where two recordings disagree. A change compares only the affected node again. While one
+ * recording reports nothing of a node, the last known difference for that node is kept.
  */
 class DifferenceTracker {
   readonly #clusters = [new TrackedCluster(), new TrackedCluster()] as const;
-  /** The number of nodes that both have. */
+  /** The number of nodes that both recordings have. */
   #shared = 0;
-  /** By node, the two statuses that differ. */
+  /** For each node that differs, a text with its two statuses, used to notice changes. */
   readonly #differences = new Map<string, string>();
   #leaderDifference = SAME;
   readonly #changed = new Set<string>();
@@ -245,7 +246,7 @@ class DifferenceTracker {
     return hasLeaderChange || uuids.length > 0 ? { uuids, hasLeaderChange } : undefined;
   }
 
-  /** Undefined if one recording reports nothing of the node. */
+  /** Describes how a node differs: `SAME` if it doesn't, undefined if one side doesn't know. */
   #differenceOf(uuid: string): string | undefined {
     const [a, b] = this.#clusters;
     const nodes = [a.nodes.get(uuid), b.nodes.get(uuid)] as const;

@@ -3,7 +3,7 @@ import type { Divergence } from "./difference-search.ts";
 import { listOf, countOf } from "../../base/index.ts";
 import type { NodeComparison, ClusterComparison, ReportedStatus } from "./compare-clusters.ts";
 
-/** Further differences are only counted. */
+/** The most differences that are listed. Any further ones are only counted. */
 const LISTED_LIMIT = 6;
 /** The most names in one difference. */
 const NAMES = 3;
@@ -51,7 +51,10 @@ function leaderTexts({ leaders: [a, b], leadersDiffer }: ClusterComparison): rea
   return [`${listed(a)} ${a.length > 1 ? "lead" : "leads"} in A, ${listed(b)} in B`];
 }
 
-/** A new leader is mentioned once, not again for both nodes. */
+/**
+ * Whether a node's role needs a text of its own. Leader against follower needs none if the leaders
+ * differ, because the text about the leaders already says so.
+ */
 function hasRoleDifference({ reports: [a, b] }: NodeComparison, leadersDiffer: boolean): boolean {
   if (a === undefined || b === undefined || a.status === b.status) return false;
   const roles = new Set([a.status, b.status]);
@@ -73,7 +76,7 @@ function roleOf(report: ReportedStatus | undefined): string {
   return STATUS_TEXTS[report.status] ?? `a ${report.status}`;
 }
 
-/** Groups nodes with the same two terms. */
+/** Describes differing terms, with one text for all nodes that have the same pair of terms. */
 function termTexts(lines: readonly NodeComparison[]): readonly string[] {
   const names = new Map<string, string[]>();
   for (const { name, reports } of lines) {

@@ -8,7 +8,10 @@ interface PlotKind {
 }
 
 export interface PlotData {
-  /** Each step's begin, then the last one's end (in source ms): the last values are there twice. */
+  /**
+   * The x values, in ms of the source's clock: the beginning of each step, and then the end of the
+   * last one. To match, each list of y values repeats its last value.
+   */
   readonly at: readonly number[];
   /** Messages a second, of all kinds; null without a connection. */
   readonly perSecond: readonly (number | null)[];
@@ -18,10 +21,10 @@ export interface PlotData {
   readonly active: readonly (number | null)[];
 }
 
-/** A step that has run for less than this part of its length is left out: its rate would jump. */
+/** The least fraction of a step that must have passed to plot it. Earlier, its rate would jump. */
 const SHORTEST_PART = 0.5;
 
-/** From `from` to `now`, with at most `mostKinds` kinds. */
+/** Returns the lines to plot from `from` to `now`, with at most `mostKinds` kinds of message. */
 export function plotDataOf(series: Series, from: number, now: number, mostKinds: number): PlotData {
   const { spanMs } = series;
   const spans: number[] = [];
@@ -43,7 +46,7 @@ export function plotDataOf(series: Series, from: number, now: number, mostKinds:
     return total;
   });
   const active = spans.map((span) => series.active(span) ?? null);
-  // Neither messages nor active nodes: there was no connection.
+  // A step with neither messages nor a count of active nodes had no connection.
   const isObserved = (index: number): boolean => (totals[index] ?? 0) > 0 || active[index] !== null;
   const rate = (count: number, index: number): number | null =>
     isObserved(index) ? count / (seconds[index] ?? 1) : null;
@@ -59,7 +62,7 @@ export function plotDataOf(series: Series, from: number, now: number, mostKinds:
   };
 }
 
-/** The numbers of the most frequent kinds, in that order. */
+/** Returns the indexes of the most frequent kinds of message, the most frequent first. */
 function mostFrequent(series: Series, spans: readonly number[], most: number): readonly number[] {
   const counts = series.kinds.map((_, kind) => {
     let count = 0;

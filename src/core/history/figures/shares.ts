@@ -15,11 +15,11 @@ export interface Shares<T> {
   readonly total: number;
 }
 
-/** A request and its reply are one kind. */
+/** Returns the `most` most frequent kinds of message. A reply counts as its request's kind. */
 export function kindShares({ traffic, kinds }: EventLog, most: number): Shares<string> {
   const counts = new Map<string, number>();
   for (const [kind, count] of traffic.byKind.entries()) {
-    // Kinds without messages leave holes.
+    // The array is sparse: a kind without messages has an undefined count.
     if (!(count > 0)) continue;
     const name = requestKindOf(kinds.textOf(kind));
     counts.set(name, (counts.get(name) ?? 0) + count);
@@ -27,7 +27,7 @@ export function kindShares({ traffic, kinds }: EventLog, most: number): Shares<s
   return sharesOf([...counts], most);
 }
 
-/** Edges are directed, and given by the uuids of their ends. */
+/** Returns the `most` busiest edges. An edge is directed, and given by the uuids of its ends. */
 export function edgeShares(
   { traffic, uuids }: EventLog,
   most: number,

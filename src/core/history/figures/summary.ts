@@ -14,16 +14,19 @@ import type { Incident } from "../incidents/index.ts";
 export interface SummaryFigures {
   readonly incidents: IncidentFigures;
   readonly leadership: LeadershipFigures;
-  /** The part of the time with a leader, 0 to 1; undefined if it is not known of all of it. */
+  /** The fraction of the time with a leader, 0 to 1; undefined if too much of it is unknown. */
   readonly ledPart: number | undefined;
-  /** Whether somebody led is known of none of the time. */
+  /** True if there is no time at all for which we know whether the cluster had a leader. */
   readonly isUnknown: boolean;
 }
 
-/** Whether somebody led must be known of so much of the time. */
+/** `ledPart` is given only if we know for this fraction of the time whether there was a leader. */
 const KNOWN_PART = 0.99;
 
-/** Up to `now`, from which the source is silent until `silentUntil`. */
+/**
+ * Sums up the history up to `now`. If the source has been silent from then until `silentUntil`,
+ * that time counts as watched but unknown.
+ */
 export function summaryOf(
   history: EventLogHistory,
   now: Instant,
@@ -32,20 +35,22 @@ export function summaryOf(
   const { from, leaderships } = history;
   const list = history.incidents.filter(({ begin }) => begin <= now);
   const incidents = incidentFigures(list, from, now);
-  // A single node that reaches no majority can't tell whether somebody leads.
+  // The times that are known to have had no leader. A lost majority doesn't count if only one node
+  // reports it: that node may be cut off while the others have a leader.
   const unled = list.filter(
     (one) =>
       one.type === "leaderless" || (one.type === "quorum-lost" && one.exporter === undefined),
   );
   const led = coveredDuration(leaderships, from, now);
   const known = led + coveredDuration(unled, from, now);
-  // Nothing is said of the time before the first report.
+  // The time before the first leadership or incident is normally left out of the figures.
   const firstAt = Math.min(...[...leaderships, ...list].map(({ begin }) => Math.max(begin, from)));
-  // "All the time" would also speak of the time in which the first leader was awaited.
+  // If no time without a leader was seen, count from the first reported role instead. Otherwise we
+  // would claim a leader "all the time" although the first one was awaited for a while.
   const countedFrom = led === known ? firstRoleAt(history, firstAt) : firstAt;
   const watched = incidents.watched - (countedFrom - from) + (silentUntil - now);
   const leadership = leadershipFigures(leaderships, now, incidents.watched);
-  // A leader was lost, and nothing says for how long.
+  // True if a leader was lost, but we don't know how long the cluster was without one.
   const isUntimed =
     (incidents.leaderless.total === 0 && incidents.leaderless.times + leadership.changes > 0) ||
     (led === known && leaderships.some(({ wentDown }) => wentDown === true));
@@ -69,12 +74,12 @@ function firstRoleAt({ eventLog, from }: EventLogHistory, latest: number): numbe
 }
 
 interface IncidentFigures {
-  /** The time with a connection. */
+  /** How long there was a connection to the source. */
   readonly watched: Duration;
   readonly leaderless: {
     readonly total: Duration;
     readonly longest: Duration;
-    /** Counts only times whose end was seen; absent if there is none. */
+    /** The median of the times whose end was seen; absent if there is none. */
     readonly median?: Duration;
     readonly times: number;
   };
@@ -116,9 +121,9 @@ export function incidentFigures(
 interface LeadershipFigures {
   readonly changes: number;
   readonly changesPerHour: number;
-  /** Counts only leaderships whose end was seen; absent if there is none. */
+  /** The median length of the leaderships whose end was seen; absent if there is none. */
   readonly median?: Duration;
-  /** Includes ongoing leaderships. */
+  /** The length of the longest leadership, including ongoing ones. */
   readonly longest?: Duration;
 }
 
@@ -137,7 +142,7 @@ function coveredDuration(
   return duration(covered);
 }
 
-/** `watched`: the time with a connection. */
+/** Counts changes of leader and measures leaderships. `watched` is the time with a connection. */
 export function leadershipFigures(
   leaderships: readonly Leadership[],
   now: Instant,

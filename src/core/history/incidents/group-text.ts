@@ -1,4 +1,4 @@
-/** Says of a group of incidents what happened and why: in a title, a sentence and timed steps. */
+/** Writes the card for a group of incidents: a title, a sentence on the cause, and timed steps. */
 import { type Instant, duration } from "../../base/index.ts";
 import { formatDuration, stopsWrites } from "../../stream/analysis/index.ts";
 import type { Explanation } from "../../stream/protocol/index.ts";
@@ -19,8 +19,9 @@ import { worstProblem } from "./incident-group.ts";
 const OUTAGES = WORST_FIRST.filter((type) => INCIDENT_KINDS[type].severity === "outage");
 
 /**
- * What the group is named after: a reported outage, else the worst of the outages that lasted long
- * enough to matter, else the worst reported problem.
+ * Returns the incident that gives the group its title. The first choice is a reported problem that
+ * stops writes. Next comes the worst kind of outage that lasted at least half as long as the
+ * longest kind, then the worst reported problem, and last the incident with the fewest voters up.
  */
 export function mainIncident({ incidents }: IncidentGroup, now: Instant): Incident | undefined {
   const reported = worstProblem(incidents);
@@ -44,7 +45,7 @@ function totalDuration(incidents: readonly Incident[], now: Instant): number {
   return total;
 }
 
-/** The leader asked another node to take over, and that one did. */
+/** Whether the group is only a leadership transfer, without a lost majority or a problem. */
 export function isHandover({ incidents }: IncidentGroup): boolean {
   return (
     incidents.some((incident) => kindOf(incident).isHandover?.(incident) === true) &&
@@ -52,12 +53,15 @@ export function isHandover({ incidents }: IncidentGroup): boolean {
   );
 }
 
-/** Several elections in a row that nobody is known to have won. */
+/** Whether the group consists of several elections in a row without a known winner. */
 function isEpisode({ incidents }: IncidentGroup): boolean {
   return incidents.length > 1 && incidents.every(({ type }) => type === "election");
 }
 
-/** Writes failed, two led, or nothing is known. A node that is down alone is no outage. */
+/**
+ * Whether writes failed, two nodes led, or the connection was lost during the group. A node that is
+ * merely down is no outage, and neither is a leadership transfer.
+ */
 export function isOutage(group: IncidentGroup): boolean {
   const isBad = (incident: Incident): boolean =>
     isProblem(incident)
@@ -78,7 +82,7 @@ export function groupTitle(
     : kindOf(main).title(main, spanText(group, main, now, isSilent), nameOf);
 }
 
-/** Since when the title has been true without a break; undefined if it is over, or had one. */
+/** Returns since when the title has been true; undefined if that is over or was interrupted. */
 export function titleSince(group: IncidentGroup, now: Instant): Instant | undefined {
   const main = mainIncident(group, now);
   if (main === undefined || main.end !== undefined) return undefined;
@@ -90,19 +94,23 @@ function incidentsInTitle({ incidents }: IncidentGroup, main: Incident): readonl
   return incidents.filter(
     (incident) =>
       incident.type === main.type &&
-      // With one node back, fewer are down than the title says.
+      // Count only the time in which exactly as many voters were down as the title says.
       votersUp(incident) === votersUp(main),
   );
 }
 
-/** “ for 3.7 s”; whole seconds while it lasts, and nothing in the first one. */
+/**
+ * Returns the duration for a title, such as “ for 3.7 s”. An ongoing incident gets whole seconds,
+ * and no duration during its first second.
+ */
 function spanText(group: IncidentGroup, main: Incident, now: Instant, isSilent: boolean): string {
   const same = incidentsInTitle(group, main);
   const lasted = totalDuration(same, now);
   const isPart = same.some(({ cutOff, beganUnseen }) => cutOff === true || beganUnseen === true);
   if (roundsToZero(duration(lasted))) return "";
   const isOver = same.every(({ end }) => end !== undefined);
-  // If it may have been both longer and shorter, there is no bound to give.
+  // If the end was not seen, the duration is an upper bound. If the incident may also have lasted
+  // longer, it is no bound at all, so say nothing.
   if (same.some(({ endedUnseen }) => endedUnseen))
     return isPart || !isOver ? "" : ` for ${formatDuration(duration(lasted))} or less`;
   if (isOver) return durationPhrase("for", duration(lasted), isPart);
@@ -119,7 +127,10 @@ export function groupExplanations({ incidents }: IncidentGroup): readonly Explan
   return incidents.flatMap(({ explanations = [] }) => explanations).toSorted((a, b) => a.at - b.at);
 }
 
-/** The source's own reason comes before what the messages show. */
+/**
+ * Says what happened in a group and why. If the source explains the election itself, its reason is
+ * preferred to what we infer from messages.
+ */
 export function groupSentence(group: IncidentGroup, context: GroupContext): string {
   const explanations = groupExplanations(group);
   const [first] = explanations;
@@ -129,7 +140,7 @@ export function groupSentence(group: IncidentGroup, context: GroupContext): stri
   if (main === undefined) return "";
   const tell = (incident: Incident): string =>
     kindOf(incident).sentence(incident, { ...context, group });
-  // The title covers all elections of the group, so the last one says how it ended.
+  // The title covers all elections of the group, so describe the last one too: it is the outcome.
   const later = group.incidents.slice(group.incidents.indexOf(main) + 1).filter(hasVotes);
   const last = later.at(-1);
   if (last === undefined || !hasVotes(main)) return tell(main);
@@ -142,7 +153,7 @@ function hasVotes(incident: Incident) {
   return incident.type === "leaderless" || incident.type === "leader-change";
 }
 
-/** The most lines of a card; the least important ones are left out. */
+/** The most steps that a card shows. Beyond that, the least important ones are left out. */
 const STEPS_LIMIT = 5;
 
 export function groupSteps(group: IncidentGroup, nameOf: NameOfUuid): readonly IncidentStep[] {
@@ -170,7 +181,7 @@ export function groupSteps(group: IncidentGroup, nameOf: NameOfUuid): readonly I
   return distinct;
 }
 
-/** An incident by itself, as a row of a report. */
+/** Returns the title and sentence of a single incident, for its row in an exported report. */
 export function incidentRow(
   incident: Incident,
   context: GroupContext,

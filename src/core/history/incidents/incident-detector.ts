@@ -1,4 +1,4 @@
-/** What a detector of incidents is told. */
+/** The interface of an incident detector, and the updates that it receives. */
 import type { Instant } from "../../base/index.ts";
 import { type ClusterChange, isUnreachable } from "../../stream/cluster/index.ts";
 import type { MemberRoles } from "./members.ts";
@@ -7,7 +7,7 @@ import type { MemberRoles } from "./members.ts";
 export interface ClusterUpdate {
   readonly seq: number;
   readonly at: Instant;
-  /** The last record before that: until then the earlier state was confirmed. */
+  /** The time of the last record before this update. The earlier state held until then. */
   readonly confirmedAt: Instant;
   readonly members: MemberRoles;
   readonly changes: readonly ClusterChange[];
@@ -19,38 +19,42 @@ export interface SeenVote {
   readonly source: string;
   readonly target: string;
   readonly isAnswer: boolean;
-  /** Undefined if it was lost or refused. */
+  /** When the message arrives; undefined if it was lost or refused. */
   readonly arrivesAt: Instant | undefined;
 }
 
-/** A leader asked a node to take over. */
+/** A leadership transfer: the leader `source` asked `target` to take over. */
 export interface Transfer {
   readonly at: Instant;
   readonly source: string;
   readonly target: string;
 }
 
-/** A leader that hands over steps down within an election timeout, or not at all. */
+/**
+ * How long after a transfer request a change of leader is attributed to it. A leader that hands
+ * over steps down within an election timeout, or not at all.
+ */
 export const TRANSFER_MS = 10_000;
 
 export interface IncidentDetector<Found> {
   update(moment: ClusterUpdate): void;
   vote?(vote: SeenVote): void;
   transfer?(transfer: Transfer): void;
-  /** Time has passed without a change. */
+  /** Called when time has passed without a change in the cluster. */
   advance?(now: Instant): void;
-  /** What may still change. An incident with an end is waiting for a late report. */
+  /** The incidents that are not final yet. One that has an end is waiting for a late report. */
   readonly ongoing: readonly Found[];
-  /** Forgets ongoing incidents: nobody will see their end. */
+  /** Forgets the ongoing incidents. Called when their end can no longer be seen. */
   reset(): void;
 }
 
-/** A source that polls reports a role this long after the messages that show it, at most. */
+/** The longest delay with which a polling source reports a role that messages already show. */
 export const LATE_ROLE_MS = 1_000;
 
 /**
- * A follower has lost its role, though it is in sight. That happens when it sends a leader's
- * messages: it has won between two polls, and its own report is about to say so.
+ * Whether a follower's role has just become unknown although the node is reachable. That happens
+ * when it starts to send a leader's messages: it has won an election between two polls, and its own
+ * report is about to say so.
  */
 export function awaitsRole({ before, after }: ClusterChange): boolean {
   if (before?.role !== "follower" || before.isStale || after?.role !== "unknown") return false;

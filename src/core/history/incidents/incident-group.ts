@@ -9,17 +9,18 @@ import { stopsWrites, worstFirst } from "../../stream/analysis/index.ts";
 /** Incidents that are less than this apart are steps of one outage. */
 const JOIN_MS = 1_000;
 
-/** Oldest first. `incidents`: by their beginnings. */
+/** Groups the incidents, and returns the groups with the oldest first. */
 export function groupIncidents(incidents: readonly Incident[]): readonly IncidentGroup[] {
   const grouping = new Grouping();
-  // Within one instant the outage comes first: the node that went down is a part of it.
+  // Among incidents of one instant, sort the outage first, so that the node that went down then
+  // joins the outage's group.
   const isAtRisk = ({ type }: Incident): number => (type === "quorum-at-risk" ? 1 : 0);
   const sorted = incidents.toSorted((a, b) => a.begin - b.begin || isAtRisk(a) - isAtRisk(b));
   for (const incident of sorted) grouping.add(incident);
   const groups = withProblemGroups(grouping.groups, sorted.filter(isProblem)).toSorted(
     (a, b) => a.begin - b.begin,
   );
-  // No two begin together: a card is found by the instant at which its group begins.
+  // Give each group a distinct beginning, because a card is identified by that instant.
   for (const [index, group] of groups.entries()) {
     const before = groups[index - 1];
     if (before !== undefined && group.begin <= before.begin) {
@@ -35,11 +36,11 @@ type MutableGroup = { -readonly [K in keyof IncidentGroup]: IncidentGroup[K] } &
 
 class Grouping {
   readonly groups: MutableGroup[] = [];
-  /** The last time without a leader, with two, or without a majority. */
+  /** The latest group with an outage: no leader, two leaders, or no majority. */
   #outage: MutableGroup | undefined;
   /** The last group with a quorum at risk, and that incident. */
   #atRisk: { readonly group: MutableGroup; readonly incident: QuorumIncident } | undefined;
-  /** The last elections in a row that nobody is known to have won. */
+  /** The latest group of consecutive elections without a known winner. */
   #failures: MutableGroup | undefined;
 
   add(incident: Incident): void {
@@ -54,7 +55,7 @@ class Grouping {
     if (incident.type === "quorum-at-risk") this.#addAtRisk(incident);
     else if (severity === "outage") this.#addOutage(incident);
     else this.#open(incident);
-    // Nobody knows whether what came after it is the same outage.
+    // After a lost connection, start new groups: we can't tell whether the same outage goes on.
     if (severity === "blind") {
       this.#outage = undefined;
       this.#atRisk = undefined;
@@ -81,18 +82,22 @@ class Grouping {
     this.#outage = group;
   }
 
-  /** The outage that lasts at that instant, or ended just before it. */
+  /** Returns the outage that is ongoing at `begin`, or ended just before it. */
   #outageNear(begin: Instant): MutableGroup | undefined {
     const outage = this.#outage;
     if (outage?.end === undefined) return outage;
-    // A cluster that has elected its first leader has begun: what fails then is another story.
+    // The wait for a cluster's first leader is its start-up. A failure right after that is a
+    // separate outage, so it doesn't join this group.
     const isBeginning = outage.incidents.every(
       (incident) => incident.type === "leaderless" && incident.lost === undefined,
     );
     return !isBeginning && since(outage.end, begin) < JOIN_MS ? outage : undefined;
   }
 
-  /** Nodes went down just before, one after the other: the first steps of this outage. */
+  /**
+   * Returns the group of nodes that went down in quick succession just before `begin`, if there is
+   * one. Those failures are the first steps of the same outage.
+   */
   #startedAtRisk(begin: Instant): MutableGroup | undefined {
     const { group } = this.#atRisk ?? {};
     const begins = group?.incidents.map((incident) => incident.begin) ?? [];
@@ -104,7 +109,7 @@ class Grouping {
     const last = this.#atRisk;
     const isNext = last !== undefined && last.incident.end === incident.begin;
     let group = this.#outageNear(incident.begin);
-    // When a node is back, fewer are down: that is no new incident.
+    // If a node has come back while others are still down, continue the same group.
     if (isNext && incident.spare > last.incident.spare) group ??= last.group;
     const started = group === undefined ? this.#startedAtRisk(incident.begin) : undefined;
     if (started !== undefined) started.end = incident.end;
@@ -125,13 +130,16 @@ function laterOf(a: Instant | undefined, b: Instant): Instant | undefined {
   return a === undefined ? undefined : instant(Math.max(a, b));
 }
 
-/** Only the newest problems take in other groups: each is compared with each. */
+/**
+ * How many of the newest groups of problems may absorb observed groups. The number is limited
+ * because each of them is compared with every observed group.
+ */
 const HOSTS_LIMIT = 500;
 
 /**
- * Adds one group for all ongoing problems, and one for each that has ended. They absorb the
- * observed groups about the same trouble, so that it is reported once. `observed`: the groups of
- * all other incidents. `problems`: by their beginnings.
+ * Adds one group for all ongoing problems, and one for each problem that has ended. These absorb
+ * the observed groups about the same trouble, so that it is shown only once. `observed` are the
+ * groups of all other incidents, and `problems` are sorted by their beginnings.
  */
 function withProblemGroups(
   observed: readonly IncidentGroup[],
@@ -145,7 +153,8 @@ function withProblemGroups(
   const hosts = all.slice(-HOSTS_LIMIT).toReversed();
   const lastOutage = observed.findLast(hasOutage);
   const rest = observed.filter((group) => {
-    // A stream that ends cuts off the outage, but not the problems.
+    // The ongoing problems also absorb an unfinished last outage. That includes one that the end of
+    // the stream has cut off, since problems stay ongoing then.
     const isOpen = group === lastOutage && group.incidents.some(isUnfinished);
     const host =
       hosts.find(({ own }) => own.some((problem) => explains(problem, group))) ??
@@ -159,7 +168,7 @@ function withProblemGroups(
 function groupOf(own: readonly ProblemIncident[], taken: readonly IncidentGroup[]): IncidentGroup {
   const incidents = [...own, ...taken.flatMap((group) => group.incidents)];
   const main = worstProblem(own) as ProblemIncident;
-  // A cause may have lasted for hours: the group begins where the outage does.
+  // The group begins with its outage, because the problem behind it may be hours older.
   const outages = taken.filter(hasOutage);
   const begins = [...outages, ...(outages.length === 0 || stopsWrites(main.problem) ? [main] : [])];
   return {

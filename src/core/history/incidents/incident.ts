@@ -1,4 +1,4 @@
-/** What every incident has, and what a kind of incident has to say. `kinds.ts` lists the kinds. */
+/** The fields that all incidents share, and the interface of a kind. `kinds.ts` lists the kinds. */
 import type { Duration, Instant } from "../../base/index.ts";
 import type { NodeStatus } from "../../stream/cluster/index.ts";
 import type { Explanation } from "../../stream/protocol/index.ts";
@@ -8,80 +8,86 @@ export interface IncidentBase {
   /** The sequence number of its first record in the event log, if it was found there. */
   readonly seq?: number;
   readonly begin: Instant;
-  /** Absent while it is ongoing. */
+  /** When the incident ended; absent while it is ongoing. */
   readonly end?: Instant;
-  /** Its real end is unknown: the connection was lost or silent, or the stream ended. */
+  /** Set if the real end is unknown: the connection was lost or silent, or the stream ended. */
   readonly cutOff?: true;
-  /** The incident may have begun earlier. */
+  /** Set if the beginning was not seen, so the incident may have begun before `begin`. */
   readonly beganUnseen?: true;
-  /** The incident may have ended earlier. */
+  /** Set if the end was noticed late, so the incident may have ended before `end`. */
   readonly endedUnseen?: true;
-  /** What the source says about it, such as the reasons in logs. Their times are instants. */
+  /** The source's own explanations, such as reasons from logs, timed on the same clock. */
   readonly explanations?: readonly Explanation[];
 }
 
-/** The file of each kind adds its own type here. */
+/** Maps each type name to its incident. Each file in `kinds/` adds one by module augmentation. */
 export interface IncidentsByType {}
 export type IncidentType = keyof IncidentsByType;
 export type Incident = IncidentsByType[IncidentType];
 
 /** Incidents that belong together. The page shows a card for each group. */
 export interface IncidentGroup {
-  /** By their beginnings. */
+  /** The group's incidents, sorted by their beginnings. */
   readonly incidents: readonly Incident[];
   readonly begin: Instant;
-  /** Absent while it lasts. */
+  /** When the group ended; undefined while it is ongoing. */
   readonly end: Instant | undefined;
 }
 
 export interface IncidentKind<Own> {
   /**
-   * `outage`: nobody leads, or two do; outages close together are one group. `risk`: a step towards
-   * an outage, or back. `blind`: nothing is known. `warning` and `news` each stand alone.
-   * `reported`: the source's own diagnosis, which takes in the groups that it explains.
+   * Decides how incidents of this kind are grouped.
+   * - `outage`: no leader, two leaders or no majority. Outages close together form one group.
+   * - `risk`: a step towards an outage, or back from one.
+   * - `blind`: the connection is lost, so nothing is known.
+   * - `warning` and `news`: each incident stands alone.
+   * - `reported`: a problem that the source reports. It absorbs the groups that it explains.
    */
   readonly severity: "outage" | "risk" | "blind" | "warning" | "news" | "reported";
-  /** Absent if the source reports these incidents, or another kind's detector finds them. */
+  /** Creates the detector. Absent if the source or another kind's detector finds this kind. */
   detector?(onIncident: (incident: Incident) => void): IncidentDetector<Incident>;
-  /** `span`: “ for 3.7 s”, or empty. */
+  /** The title of the incident's card. `span` is its duration, as “ for 3.7 s”, or empty. */
   title(incident: Own, span: string, nameOf: NameOfUuid): string;
-  /** What happened and why. Only what the source reported is a cause. */
+  /** Says what happened and why. It must not give a cause that the source didn't report. */
   sentence(incident: Own, story: SentenceContext): string;
-  /** The timed lines of its card. */
+  /** The steps that the incident's card lists, each with its time. */
   steps?(incident: Own, story: Pick<SentenceContext, "group" | "nameOf">): readonly RankedStep[];
-  /** Its row in a report, where that says more than its card. */
+  /** The incident's row in an exported report. By default, `title` and `sentence` are used. */
   row?(incident: Own, now: Instant, nameOf: NameOfUuid): { title: string; sentence: string };
-  /** Its mark on the timeline: it takes the look of one of the four, and has a text of its own. */
+  /** The band that marks the incident on the timeline: one of four looks, and a label. */
   band?(incident: Own): { readonly look: BandLook; readonly text: string };
-  /** Where to read more. */
+  /** A link to further reading. */
   link?(incident: Own): { readonly url: string; readonly text: string };
-  /** The leader asked another node to take over, and that one did. */
+  /** Whether the leader asked another node to take over, and that node did. */
   isHandover?(incident: Own): boolean;
-  /** Its winner is known to have been elected then, and did not just come into view. */
+  /** Whether the new leader was elected in this incident, rather than only seen again. */
   wasElected?(incident: Own): boolean;
-  /** Absent if it never needs attention. */
+  /** When and how this kind raises an alarm; absent if it never does. */
   readonly alarm?: AlarmRule<Own>;
 }
 
 export type BandLook = "gap" | "leaderless" | "two-leaders" | "quorum-lost";
 
 export interface AlarmRule<Own> {
-  /** In a few words: “no majority”. */
+  /** The alarm's name in a few words, such as “no majority”. */
   readonly brief: string;
-  /** How long it must last. `leaderlessMs`: how long this cluster may lack a leader. */
+  /**
+   * How long the incident must last to raise the alarm. `leaderlessMs` is how long this cluster may
+   * be without a leader.
+   */
   afterMs(incident: Own, leaderlessMs: number): number;
   /** Tells apart alarms of this kind that can be active at once. */
   key?(incident: Own): string;
-  /** Something fails or can't be observed; other alarms are warnings. */
+  /** Whether the alarm is urgent: something fails or can't be observed. Others are warnings. */
   isUrgent(incident: Own): boolean;
-  /** `span`: “ for 12 s”, or empty. */
+  /** The alarm's title and advice. `span` is its duration, as “ for 12 s”, or empty. */
   text(incident: Own, span: string, nameOf: NameOfUuid): AlarmText;
 }
 
 export interface AlarmText {
-  /** “No leader for 12 s”. */
+  /** The headline, such as “No leader for 12 s”. */
   readonly title: string;
-  /** What it means, and what to check first. */
+  /** What the alarm means, and what to check first. */
   readonly advice: string;
 }
 
@@ -91,12 +97,12 @@ export type NameOfUuid = (uuid: string) => string;
 export interface GroupContext {
   /** The newest instant that messages confirm. */
   readonly now: Instant;
-  /** No message has come since then: whether an incident lasts is not known. */
+  /** True if the source has been silent since `now`, so ongoing incidents may be over. */
   readonly isSilent?: boolean;
-  /** A test had cut the network or crashed nodes, so no other cause needs to be looked for. */
+  /** True if a test had cut the network or crashed nodes, so no other cause need be suggested. */
   readonly isByTest?: boolean;
   readonly nameOf: NameOfUuid;
-  /** Messages to and from a node since that instant, and until it was connected again. */
+  /** Counts the messages to and from a node between two instants, and how many were lost. */
   readonly lossesOf?: (uuid: string, since: Instant, until: Instant) => MessageLosses;
   /** Whether messages show that the node was on a side without a majority at that instant. */
   readonly wasSplitOff?: ((uuid: string, at: Instant) => boolean) | undefined;
@@ -104,7 +110,7 @@ export interface GroupContext {
 
 export interface MessageLosses {
   readonly total: number;
-  /** Dropped or refused, by the exporter's own words. */
+  /** How many of the messages the exporter reported as dropped or refused. */
   readonly lost: number;
 }
 
@@ -113,7 +119,7 @@ export interface SentenceContext extends GroupContext {
 }
 
 export interface IncidentStep {
-  /** Absent for what is true now. */
+  /** When the step happened; absent for a step that describes the present. */
   readonly at?: Instant;
   /** The status of the node that the step is about. */
   readonly status?: NodeStatus;
@@ -123,9 +129,12 @@ export interface IncidentStep {
 }
 
 export interface RankedStep extends IncidentStep {
-  /** A card with too many steps leaves out the lowest ranks. Without a rank it always stays. */
+  /**
+   * The step's importance. A card with too many steps drops rank 1 first, and never drops a step
+   * without a rank.
+   */
   readonly rank?: 1 | 2 | 3;
-  /** The step says that what came next was not seen, which a later step would contradict. */
+  /** Marks the step “what came next was not seen”, which is dropped if a later step exists. */
   readonly isOpenEnd?: true;
 }
 

@@ -11,7 +11,10 @@ import { PROBLEM } from "./kinds/problem.ts";
 import { QUORUM_AT_RISK, QUORUM_LOST } from "./kinds/quorum.ts";
 import { TWO_LEADERS } from "./kinds/two-leaders.ts";
 
-/** The worst first: it names a group, and its alarm is shown. */
+/**
+ * All kinds of incident, the worst first. The order decides which incident gives a group its title,
+ * and which alarm is shown first.
+ */
 export const INCIDENT_KINDS: {
   readonly [Type in IncidentType]: IncidentKind<IncidentsByType[Type]>;
 } = {

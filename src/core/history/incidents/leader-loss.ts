@@ -1,4 +1,4 @@
-/** How a leader was lost: remembered while it is not known whether another leads, and in words. */
+/** Finds out how a leader was lost, remembers that for the next incident, and describes it. */
 import { type Instant, since } from "../../base/index.ts";
 import { isIsolated, isUnreachable, seesOnlyMinority } from "../../stream/cluster/index.ts";
 import type { HigherTerm } from "../../stream/protocol/index.ts";
@@ -8,28 +8,31 @@ import type { NodeLoss } from "./members.ts";
 import { lossText, unreportedCause } from "./phrases.ts";
 
 export interface LeaderLoss extends NodeLoss {
-  /** Present if that was before the incident began. */
+  /** When the leader was lost; set only if that was before the incident began. */
   readonly at?: Instant;
-  /** The leader asked this node to take over, and when. */
+  /** The node that the leader asked to take over, at `askedAt`. */
   readonly transferredTo?: string;
   readonly askedAt?: Instant;
-  /** The leader reported a higher term when it stepped down. */
+  /** The higher term that the leader reported when it stepped down. */
   readonly higherTerm?: number;
   readonly deposedBy?: HigherTerm;
 }
 
 /** How a time without a leader began. */
 export interface Beginning {
-  /** Absent if no leader was seen before. */
+  /** How the previous leader was lost; absent if none was seen. */
   readonly lost?: LeaderLoss;
   readonly beganUnseen?: true;
-  /** No loss was seen, though Raftglass was watching before. */
+  /** Set if no leader's loss was seen, although Raftglass was already watching. */
   readonly isMidStream?: true;
 }
 
-/** An older loss explains nothing: others may have led since. */
+/** How long the loss of a leader can explain an incident. After that, others may have led. */
 const EXPLAINS_MS = 60_000;
-/** pfsd misses its leader sooner. A node that was silent for longer may have stood still. */
+/**
+ * The longest time that a node needs to notice a lost contact; pfsd misses its leader sooner. A
+ * node that was silent for longer may have been suspended.
+ */
 const NOTICES_MS = 7_000;
 /** The first reports of all nodes arrive within this time. */
 const FIRST_REPORTS_MS = 1_000;
@@ -38,17 +41,18 @@ export class LastLoss {
   transfer: Transfer | undefined;
   #last: { readonly lost: LeaderLoss; readonly at: Instant } | undefined;
   #firstAt: Instant | undefined;
-  /** The last time in which the leader had only a minority in sight. */
+  /** The latest period in which the leader could reach only a minority. */
   #minority: { readonly from: Instant; readonly until?: Instant } | undefined;
 
-  /** `leader`: the one before this update. */
+  /** Notes whether and how `leader`, who led before this update, has been lost. */
   update(leader: string | undefined, update: ClusterUpdate): void {
     const { at, members } = update;
     if (members.counts.members > 0) this.#firstAt ??= at;
     if (leader === undefined) return;
     const lost = members.leaders.has(leader) ? undefined : lossOf(leader, update, this.transfer);
     const { from, until = at } = this.#minority ?? {};
-    // The old leader learns only now that the others have long replaced it.
+    // A leader that steps down just after it reached only a minority was really lost when that
+    // began. It learns only now that the others have replaced it.
     const wasApart =
       (lost?.how === "stepped down" || lost?.how === "was deposed") &&
       from !== undefined &&
@@ -63,7 +67,7 @@ export class LastLoss {
     else if (from !== undefined) this.#minority = { from, until };
   }
 
-  /** A loss explains one incident. */
+  /** Returns the last loss if it is recent, and forgets it, so that it explains one incident. */
   take(at: Instant): LeaderLoss | undefined {
     const last = this.#last;
     this.#last = undefined;
@@ -71,12 +75,12 @@ export class LastLoss {
     return last.at === at ? last.lost : { at: last.at, ...last.lost };
   }
 
-  /** How a time without a leader began, which is known from this update on. */
+  /** Returns how the time without a leader began that this update reveals. Uses up the loss. */
   takeBeginning({ at, confirmedAt, changes, members }: ClusterUpdate): Beginning {
     const lost = this.take(at);
-    // A leader's silence shows only after a timeout.
+    // A leader's silence is noticed only after a timeout, so the real beginning was earlier.
     if (lost?.how === "stopped answering") return { lost: { at, ...lost }, beganUnseen: true };
-    // A leader that went out of sight may have led on.
+    // A leader that merely went out of sight may still have led, so that doesn't count as a loss.
     if (lost !== undefined && lost.how !== "went out of sight") {
       const wasFrozen = members.exporter !== undefined && since(confirmedAt, at) > NOTICES_MS;
       const isLate = wasFrozen || members.get(lost.uuid)?.isFirstSight === true;
@@ -84,7 +88,7 @@ export class LastLoss {
     }
     if (since(this.#firstAt ?? at, at) > FIRST_REPORTS_MS)
       return { beganUnseen: true, isMidStream: true };
-    // A cluster in term 0 has only just begun.
+    // A cluster in term 0 has just started, so we have seen the beginning. Otherwise we missed it.
     return changes.every(({ after }) => after?.raft?.term === 0) ? {} : { beganUnseen: true };
   }
 
@@ -111,7 +115,8 @@ export function lossOf(
     return { uuid, how: node.absence ? "fell silent" : "went out of sight" };
   const change = changes.find(({ before, after }) => before !== undefined && after?.uuid === uuid);
   const term = node.raft?.term ?? 0;
-  // Beside a still newer term, or after a time unseen, it is not known which term deposed it.
+  // Name the leader's new term as the cause only if it is the newest term of all, and we saw the
+  // change. Otherwise another term may have deposed it.
   const isCause =
     term > (change?.before?.raft?.term ?? Infinity) &&
     node.isFirstSight !== true &&
@@ -124,7 +129,7 @@ export function lossOf(
   };
 }
 
-/** What happened to a leader or another voter. */
+/** The words for each way in which a leader or another voter can be lost. */
 export const LOSS_TEXTS: Readonly<Record<NodeLoss["how"], string>> = {
   "went inactive": "went down",
   "was cut off": "was cut off",
@@ -151,7 +156,7 @@ export function deposalText({ uuid, term }: HigherTerm, nameOf: NameOfUuid): str
   return `${nameOf(uuid)} answered it with the higher term ${term}`;
 }
 
-/** “a, the leader, went down.” */
+/** Describes a leader's loss in a short sentence, such as “a, the leader, went down.” */
 export function lossSummary(
   { uuid, how, transferredTo, deposedBy }: LeaderLoss,
   nameOf: NameOfUuid,

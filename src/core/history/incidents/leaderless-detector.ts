@@ -19,22 +19,24 @@ import {
 import { type Beginning, LastLoss, type LeaderLoss, lossOf } from "./leader-loss.ts";
 
 interface VoteCounts {
-  /** Vote requests, and replies that arrived, as seen. */
+  /** How many vote requests were seen, and how many replies were seen to arrive. */
   votesAsked: number;
   votesAnswered: number;
 }
 
-/** Each member reports by itself, so the votes for a winner may come this long after its win. */
+/** How long after a win its votes may still be reported. Each member reports separately. */
 const LATE_VOTE_MS = 1_000;
 
-/** No leader: from the loss of one (or from the first message) to the next election won. */
+/**
+ * A time without a leader: from the loss of one, or the first message, until an election is won.
+ */
 export interface LeaderlessIncident extends IncidentBase, Beginning, Readonly<VoteCounts> {
   readonly type: "leaderless";
-  /** In order; a node may be a candidate several times. */
+  /** The candidacies in order of time. A node may be a candidate several times. */
   readonly candidacies: readonly Candidacy[];
   /**
-   * The fewest rounds that explain the candidacies: two of one node belong to different rounds, and
-   * each term that the nodes report began with one.
+   * The fewest rounds of voting that explain the candidacies. Two candidacies of one node belong to
+   * different rounds, and each reported term began with a round.
    */
   readonly rounds: number;
   readonly winner?: string;
@@ -42,11 +44,11 @@ export interface LeaderlessIncident extends IncidentBase, Beginning, Readonly<Vo
   readonly hasReturned?: true;
   /** The winner was out of sight until it was seen to lead. */
   readonly wasOutOfSight?: true;
-  /** The node that reports this, if it is just one: others may have a leader. */
+  /** Set if this is the view of a single node. The other nodes may then have a leader. */
   readonly exporter?: string;
 }
 
-/** Another node leads; for how long none did is not known. It ends when it begins. */
+/** A change of leader where the time without one is unknown, so `end` equals `begin`. */
 export interface LeaderChangeIncident extends IncidentBase, Readonly<VoteCounts> {
   readonly type: "leader-change";
   readonly lost: LeaderLoss;
@@ -65,12 +67,18 @@ export function createLeaderlessDetector(
   onIncident: (incident: LeaderlessIncident | LeaderChangeIncident) => void,
 ): IncidentDetector<LeaderlessIncident> {
   let open: OngoingElection | undefined;
-  /** This election began when the leader fell silent, and counts once the others have left it. */
+  /**
+   * A possible election that began when the leader fell silent. It becomes `open` once it is clear
+   * that the other nodes no longer follow that leader.
+   */
   let suspected: OngoingElection | undefined;
-  /** What is seen of elections while a node of unknown role may lead. */
+  /** Collects candidacies and votes while we can't tell whether some node leads. */
   let unproved: OngoingElection | undefined;
   let ended: LeaderlessIncident | LeaderChangeIncident | undefined;
-  /** A node seems to have won `open`. Unless its role is reported in time, this is the end. */
+  /**
+   * Set while a node seems to have won the `open` election, but has not reported its role. If that
+   * report doesn't come by `until`, the incident is closed with `ending`.
+   */
   let awaited: { readonly until: number; readonly ending: Ending } | undefined;
   let leaders: readonly string[] = [];
   let ledTerm = 0;
@@ -166,7 +174,8 @@ function afterAbsence(
       ?.after ?? {};
   if (leader === undefined || absence === undefined) return undefined;
   const lost = lossOf(leader, update, undefined);
-  // Unless its last message is known, the source has noticed it late.
+  // If the absence is dated to this very update, the leader's last message is unknown, and the
+  // leader was really lost earlier.
   const isLate = absence.since === update.at;
   return (
     lost &&
@@ -190,7 +199,10 @@ function judgeSuspicion(
   return leaderless === "yes" || isWon ? "yes" : "no";
 }
 
-/** Undefined once it is known who leads, or that nobody does. */
+/**
+ * Returns the election in which to collect votes while it is unclear whether a node leads. Returns
+ * undefined once it is known who leads, or that nobody does.
+ */
 function unprovedAfter(
   update: ClusterUpdate,
   before: OngoingElection | undefined,
@@ -258,7 +270,11 @@ type Ending = Pick<
   "end" | "winner" | "hasReturned" | "wasOutOfSight" | "cutOff"
 >;
 
-/** A leader of an old term has not won now, unless it was seen to: a lone candidate runs ahead. */
+/**
+ * Returns the fields that end an incident when `winner` appears as leader. A leader of an older
+ * term than `newestTerm` has not won now, so it is not named as winner. The exception is one that
+ * we saw win, since the newer term may be that of a lone candidate that ran ahead.
+ */
 function endingWith(winner: string, update: ClusterUpdate, newestTerm: number): Ending {
   const { at: end, members, changes } = update;
   const hasWon = changes.some(({ before }) => before?.uuid === winner && isCandidate(before));
@@ -275,7 +291,7 @@ function endingWith(winner: string, update: ClusterUpdate, newestTerm: number): 
   };
 }
 
-/** Since when each candidate is one: it may have begun before the leader was lost. */
+/** Since when each node has been a candidate. That may be before the leader was lost. */
 type Candidates = Map<string, Omit<Candidacy, "uuid">>;
 
 function followCandidates(
@@ -290,7 +306,8 @@ function followCandidates(
       candidates.delete(uuid);
       rounds?.stopCandidacy(uuid);
     } else if (!candidates.has(uuid) || (rounds === undefined && newTermOf(change) !== undefined)) {
-      // Only a node's last attempt under a leader can belong to the next election.
+      // While there is a leader, keep only a node's latest candidacy: no earlier one can belong to
+      // the next election.
       const term = newTermOf(change);
       candidates.set(uuid, { at, ...(term !== undefined && { term }) });
     }
@@ -298,12 +315,12 @@ function followCandidates(
   if (rounds === undefined) return;
   for (const [uuid, candidacy] of candidates) {
     const { role, raft } = members.get(uuid) ?? {};
-    // A pre-candidate still has the old leader's term, which is no round.
+    // Pass no term for a pre-candidate: it still has the old leader's term, which is no new round.
     rounds.becomeCandidate({ uuid, ...candidacy }, role === "candidate" ? raft?.term : undefined);
   }
 }
 
-/** The term, if it is reported with this change; a node's earlier report may be out of date. */
+/** Returns the node's term if this change altered it. An unchanged term may be out of date. */
 function newTermOf({ before, after }: ClusterChange): number | undefined {
   const term = after?.raft?.term;
   return term === before?.raft?.term ? undefined : term;
@@ -316,7 +333,7 @@ export interface Candidacy {
   readonly term?: number;
 }
 
-/** The most candidacies in one incident; later ones only count. */
+/** The most candidacies that one incident lists. Later ones still count towards its rounds. */
 const CANDIDACIES_LIMIT = 1_000;
 
 /** A candidate's vote requests to one voter. */
@@ -326,7 +343,7 @@ interface VoteRequests {
   /** Requests of this round that arrived, and the replies to them. */
   sent: number;
   answered: number;
-  /** The first answer that can't belong to an earlier round. */
+  /** When the first reply arrived that can't belong to an earlier round. */
   answeredAt: Instant | undefined;
 }
 
@@ -345,16 +362,17 @@ class ElectionRounds {
   readonly #open = new Set<string>();
   /** The candidates of the current round. */
   #round = new Set<string>();
-  /** By node: how often it stood. */
+  /** How often each node has been a candidate. */
   readonly #attempts = new Map<string, number>();
   #rounds = 0;
   #firstTerm = Infinity;
   #lastTerm = -Infinity;
 
-  /** Never too high. Too low if rounds can't be distinguished. */
+  /** The number of rounds. It is a lower bound, since rounds can't always be told apart. */
   get count(): number {
     if (this.#firstTerm === Infinity) return this.#rounds;
-    // Nodes may stand in one term at different times, so their order would count it twice.
+    // Count by terms where they are known. Nodes may campaign in one term at different times, so
+    // counting by their order could count that term twice.
     return Math.max(this.#lastTerm - this.#firstTerm + 1, ...this.#attempts.values());
   }
 
@@ -363,16 +381,16 @@ class ElectionRounds {
     return this.#lastTerm;
   }
 
-  /** The node was reported as candidate; `term`: the last one that it reported. */
+  /** Notes that a node was reported as candidate. `term` is the last term that it reported. */
   becomeCandidate(candidacy: Candidacy, term: number | undefined): void {
     if (!this.#open.has(candidacy.uuid)) this.#begin(candidacy);
     if (term === undefined) return;
-    // The terms below that of the first candidate began before this election.
+    // Count from the first candidate's term, since lower terms began before this election.
     if (this.#firstTerm === Infinity) this.#firstTerm = term;
     this.#lastTerm = Math.max(this.#lastTerm, term);
   }
 
-  /** A request counts as a candidacy even if it is lost; then it is never answered. */
+  /** Notes a vote request. Even a lost one shows a candidacy, but no reply is expected to it. */
   requestVote(uuid: string, target: string, at: Instant, arrives: boolean): void {
     const answeredAt = this.#requests.get(uuid)?.get(target)?.answeredAt ?? Infinity;
     if (!this.#open.has(uuid) || at >= answeredAt) this.#begin({ uuid, at });
@@ -383,7 +401,7 @@ class ElectionRounds {
     else byVoter?.set(target, { old: 0, sent: 1, answered: 0, answeredAt: undefined });
   }
 
-  /** The reply of the voter `uuid` reaches the candidate `target` at this instant. */
+  /** Notes that the reply of the voter `uuid` reaches the candidate `target` at `at`. */
   receiveVote(uuid: string, target: string, at: Instant): void {
     const requests = this.#requests.get(target)?.get(uuid);
     if (requests === undefined) return;
@@ -395,7 +413,7 @@ class ElectionRounds {
     }
   }
 
-  /** Whoever stood behind a cut that still lasts had no part in the election that was won. */
+  /** Drops the candidacies of nodes that are still cut off: they had no part in the election. */
   dropCutOff({ nodes }: ClusterUpdate["members"]): void {
     this.candidacies = this.candidacies.filter(({ uuid }) => {
       const node = nodes.get(uuid);

@@ -30,7 +30,7 @@ export interface NodeLoss {
 }
 
 export class MemberRoles {
-  /** All that claim to lead, and those of them that are not cut off. */
+  /** `claimants` are all nodes that claim to lead; `leaders` are those that are not cut off. */
   readonly claimants = new Set<string>();
   readonly leaders = new Set<string>();
   readonly nodes = new Map<string, ClusterNode>();
@@ -40,25 +40,25 @@ export class MemberRoles {
     return this.#counts;
   }
 
-  /** What the header says of the same cluster. */
+  /** The cluster's health, judged by the same rules as in the page's header. */
   get assessment(): CountsAssessment {
     return assessCounts(this.#counts, this.claimants.size);
   }
 
-  /** The active voters; undefined while it is not known of all whether they are up. */
+  /** The number of active voters; undefined while the state of any voter is unknown. */
   get active(): number | undefined {
     const { voters, up, down } = this.#counts;
     return voters > 0 && up + down === voters ? up : undefined;
   }
 
-  /** The node that reports what it sees, if there is just one. */
+  /** The uuid of the exporting node, if all that we know is that one node's view. */
   get exporter(): string | undefined {
     if (this.#counts.exporters !== 1) return undefined;
     for (const [uuid, node] of this.nodes) if (isSingleExporter(node)) return uuid;
     return undefined;
   }
 
-  /** The first voters that are known to be down or cut off. */
+  /** Returns up to `limit` voters that are known to be down or cut off. */
   lostVoters(limit: number): readonly NodeLoss[] {
     const lost: NodeLoss[] = [];
     for (const [uuid, node] of this.nodes) {
@@ -69,7 +69,7 @@ export class MemberRoles {
     return lost;
   }
 
-  /** The first voters of which it is not known whether they take part. */
+  /** Returns up to `limit` voters of which we don't know whether they are up and connected. */
   unknownVoters(limit: number): readonly string[] {
     if (this.active !== undefined) return [];
     return [...this.nodes.values()]
@@ -96,7 +96,7 @@ export class MemberRoles {
     mark(this.leaders, uuid, claims && !isIsolated(after));
   }
 
-  /** After a new connection nothing is up to date. */
+  /** Marks all nodes as out of date, as they are after a reconnect. */
   markStale(): void {
     for (const [uuid, node] of this.nodes) {
       this.apply(uuid, { after: { ...node, isStale: true } });

@@ -8,12 +8,17 @@ import { electionIncident } from "./kinds/election.ts";
 import { memberIncident } from "./kinds/member-event.ts";
 import { problemIncident } from "./kinds/problem.ts";
 
-/** No more elections are under way when an outage begins. */
+/** How many elections that began before an outage are checked for overlap with it. */
 const UNDER_WAY = 10;
-/** The same time of a log may give two instants that differ by so much. */
+/**
+ * The tolerance for comparing instants: one timestamp of a log may give two that differ this much.
+ */
 const EXACT_MS = 0.01;
 
-/** An outage carries its elections; all else is an incident of its own. Lists are by time. */
+/**
+ * Attaches each reported election to its outage, and makes incidents of all other reports. The
+ * given lists and the result are sorted by time.
+ */
 export function withReported(
   observed: readonly Incident[],
   explanations: readonly Explanation[],

@@ -1,6 +1,6 @@
 /**
- * An event log that ends at the playhead. It grows when the playhead moves forwards and is cut when
- * it moves back, so that readers of a growing event log can read it.
+ * A read-only view of the event log that ends at the playhead. It grows when the playhead moves
+ * forwards and is cut when it moves back, so code written for the live log can show the past.
  */
 import { type Instant, assert, instant, firstIndexWhere } from "../../base/index.ts";
 import type { EventLog } from "../../stream/event-log/index.ts";
@@ -42,7 +42,7 @@ export function createPastEventLog(whole: EventLog): PastEventLog {
       return next;
     },
     get lastAt() {
-      // The last record up to there may be the last one that was forgotten.
+      // The playhead is before all records that are still in memory, so use the log's start.
       if (next <= whole.first) return whole.from;
       return instant(whole.columns.at[whole.indexOf(next - 1)] ?? 0);
     },

@@ -30,7 +30,7 @@ export class PastObserver<Status extends ConnectionStatus> {
     return this.#journal.segments[0]?.at ?? (0 as Instant);
   }
 
-  /** The oldest instant with a node to show. A connection is open before its first state comes. */
+  /** The oldest instant with a node to show. Just after connecting, the cluster is still empty. */
   get firstNodeAt(): Instant {
     const [segment] = this.#journal.segments;
     if (segment === undefined || this.#journal.observer.cluster.nodes.size === 0) return this.from;
@@ -39,7 +39,7 @@ export class PastObserver<Status extends ConnectionStatus> {
     return this.#firstNode.at;
   }
 
-  /** Read it at once: the next call changes the same object. */
+  /** Returns the observer as it was at `at`. Don't keep it: the next call may change it. */
   at(at: Instant): Observer<Status> {
     const segment = this.#segmentAt(at);
     if (this.#reading?.segment !== segment || at < this.#at) {

@@ -1,4 +1,7 @@
-/** Counts the traffic up to an instant, starting at the nearest of the checkpoints it stores. */
+/**
+ * Counts the messages up to the playhead. It stores checkpoints of the counts, so that a seek only
+ * has to count from the nearest one.
+ */
 import { type Instant, instant } from "../../base/index.ts";
 import {
   NO_EDGE,
@@ -9,12 +12,12 @@ import {
   NEVER_ARRIVED,
 } from "../../stream/event-log/index.ts";
 
-/** Records between two checkpoints; more if there are many edges. */
+/** The number of records between two checkpoints. It is raised if there are many edges. */
 const STEP = 16_384;
 const EDGES_A_STEP = 8;
 
 interface CountsAt {
-  /** Up to, not including, this record. */
+  /** The counts cover all records before this sequence number. */
   next: number;
   readonly byKind: number[];
   readonly sent: number[];
@@ -26,7 +29,7 @@ interface CountsAt {
 export class PastTraffic implements TrafficCounts {
   readonly #whole: EventLog;
   #counts: CountsAt = { next: 0, byKind: [], sent: [], received: [], count: [], lastAt: [] };
-  /** In order, at least `#step` records apart. */
+  /** Saved counts in order of time, about `#step` records apart. */
   #checkpoints: CountsAt[] = [];
   #step = STEP;
   #cuts = -1;
@@ -65,7 +68,7 @@ export class PastTraffic implements TrafficCounts {
       this.#counts = copyOf(nearest);
     }
     while (this.#counts.next < next) this.#add();
-    // Edges whose first event came later.
+    // Add empty counts for edges whose first message comes after the playhead.
     const { count, lastAt } = this.#counts;
     for (let edge = count.length; edge < this.#whole.traffic.edges.source.length; edge += 1) {
       count.push(0);
@@ -73,7 +76,10 @@ export class PastTraffic implements TrafficCounts {
     }
   }
 
-  /** Counts what the event log has forgotten: all traffic minus the records in memory. */
+  /**
+   * Starts afresh with one checkpoint at the oldest record in memory. Its counts are those of the
+   * records already dropped: all traffic minus the records in memory.
+   */
   #begin(): void {
     const { traffic, first, next, cuts } = this.#whole;
     this.#cuts = cuts;
@@ -100,7 +106,7 @@ export class PastTraffic implements TrafficCounts {
       this.#begin();
       return;
     }
-    // The first one may be older than some of the edges.
+    // The first checkpoint may lack newer edges, so take the list of edges from the second.
     const lastAt = after.count.map((_, edge) => before.lastAt[edge] ?? NEVER_ARRIVED);
     const counts = { ...copyOf(after), next: first, lastAt };
     for (let seq = first; seq < after.next; seq += 1) this.#count(counts, seq, -1);

@@ -45,7 +45,7 @@ export class PlayheadClock {
     this.#speed = speed < 0 ? -size : size;
   }
 
-  /** `wall`: the viewer's clock in milliseconds. */
+  /** Starts playing. `wall` is the current wall-clock time in milliseconds. */
   play(wall: number): void {
     this.#isPlaying = true;
     this.#wall = wall;
@@ -59,7 +59,10 @@ export class PlayheadClock {
     this.#at = at;
   }
 
-  /** Moves the playhead up to now. Returns the end that it has reached while playing. */
+  /**
+   * Moves the playhead by the wall-clock time since the last call, times the speed. If playback has
+   * reached an end of `reach`, returns which one.
+   */
   advance(wall: number, reach: SeekableRange): "from" | "to" | undefined {
     const passed = this.#isPlaying ? (wall - this.#wall) * this.#speed : 0;
     this.#wall = wall;
@@ -82,10 +85,13 @@ export class PlayheadClock {
   }
 }
 
-/** `message`: any record; `change`: of a node or the connection. One instant is one step. */
+/**
+ * What a step of the playhead stops at: any record (`message`), or only a `change` of a node or of
+ * the connection. Records of the same instant count as one step.
+ */
 export type StepUnit = "message" | "change";
 
-/** The nearest such instant after (`by` 1) or before (`by` -1) `at`. */
+/** Returns the instant of the next step after `at`, or before it if `by` is -1. */
 export function stepFrom(
   eventLog: EventLog,
   at: Instant,

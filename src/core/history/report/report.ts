@@ -14,7 +14,7 @@ import type { Leadership } from "../fold/index.ts";
 
 export interface IncidentExport {
   readonly source: string;
-  /** Nothing is known of the time before. */
+  /** The start of the reported time. Nothing is known of the time before it. */
   readonly from: Instant;
   readonly until: Instant;
   readonly incidents: readonly Incident[];
@@ -22,11 +22,11 @@ export interface IncidentExport {
   readonly nameOf: NameOfUuid;
   readonly lossesOf: NonNullable<GroupContext["lossesOf"]>;
   readonly wasSplitOff?: GroupContext["wasSplitOff"];
-  /** Date and time of day, ISO 8601; undefined where nobody knows it. */
+  /** Returns an instant's date and time in ISO 8601, or undefined if the source gives none. */
   readonly dateAt: (at: Instant) => string | undefined;
 }
 
-/** New columns come last: scripts may count them. */
+/** The columns of the CSV file. Add new ones at the end, since scripts may rely on positions. */
 const COLUMNS = [
   "type",
   "begin_ms",
@@ -38,7 +38,7 @@ const COLUMNS = [
   "cause",
 ];
 
-/** One line for each incident and each leadership, by their beginnings. */
+/** Returns CSV with a line for each incident and each leadership, sorted by their beginnings. */
 export function reportCsv(report: IncidentExport): string {
   const { incidents, leaderships, until, nameOf } = report;
   const causes = causesOf(report);
@@ -90,7 +90,7 @@ export function reportJson(report: IncidentExport): string {
     figures: { ...figures, tenures: leadershipFigures(leaderships, until, figures.watched) },
     episodes: incidents.map((incident) => ({
       ...incident,
-      // The sequence number means nothing to a reader, and `cause` says the rest.
+      // Leave out these fields: `seq` means nothing to a reader, and `cause` sums up the others.
       seq: undefined,
       explanations: undefined,
       violation: undefined,
@@ -107,7 +107,7 @@ export function reportJson(report: IncidentExport): string {
   return `${JSON.stringify(json, undefined, 2)}\n`;
 }
 
-/** What the card of its outage says of each incident. */
+/** Maps each incident to the sentence on its group's card, which is exported as its cause. */
 function causesOf({ incidents, until: now, nameOf, lossesOf, wasSplitOff }: IncidentExport) {
   const causes = new Map<Incident, string>();
   for (const group of groupIncidents(incidents)) {
@@ -125,7 +125,7 @@ function round(value: number): number {
   return Math.round(value * 1_000) / 1_000;
 }
 
-/** Spreadsheets read such texts as formulas, and nodes can have any name. */
+/** Matches text that a spreadsheet would run as a formula. A node's name could be such a text. */
 const FORMULA = /^[=+\-@\t\r]/;
 
 function cell(text: string): string {

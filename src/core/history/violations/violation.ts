@@ -32,7 +32,7 @@ export type RuleKind =
   | "failed-elections"
   | "stalled";
 
-/** A message that came, or what it said of one node. */
+/** A piece of proof: a received event, or what a message reported about one node. */
 export interface MessageEvidence {
   readonly at: Instant;
   readonly message: EventMessage | NodeReport;
@@ -40,12 +40,15 @@ export interface MessageEvidence {
 
 export interface Violation {
   readonly kind: RuleKind;
-  /** `wrong`: the messages prove it. `noted`: it costs no safety, or may have another cause. */
+  /**
+   * `wrong`: the messages prove a bug. `noted`: it does no harm to safety, or it may have another
+   * cause than a bug.
+   */
   readonly level: "wrong" | "noted";
   readonly title: string;
   /** What to look for in the program. */
   readonly advice: string;
-  /** When the last of the proof came. */
+  /** When the last message of the proof arrived. */
   readonly at: Instant;
   readonly sentence: string;
   /** The uuids of the nodes concerned. */
@@ -55,10 +58,13 @@ export interface Violation {
   readonly proof: readonly MessageEvidence[];
 }
 
-/** The extended version, to which the sections belong. */
+/** The URL of the extended Raft paper, to which the section numbers refer. */
 export const RAFT_PAPER = "https://raft.github.io/raft.pdf";
 
-/** `names`: how the sentence calls a node, by uuid. `level`: if not that of its kind. */
+/**
+ * Reports a violation. `sentence` builds its description, given a function that names a node by its
+ * uuid. `level` overrides the default level of that kind of rule.
+ */
 export type OnViolation = (
   kind: RuleKind,
   nodes: readonly string[],
@@ -69,10 +75,7 @@ export type OnViolation = (
 
 const LENGTH = 160;
 
-/**
- * Writes the message that proves something as one line of text. `nameOf`: how a node is called; by
- * its uuid if absent.
- */
+/** Formats a piece of proof as one line of text. Without `nameOf`, nodes go by their uuids. */
 export function evidenceText(
   { message }: MessageEvidence,
   nameOf: (uuid: string) => string = (uuid) => uuid,
@@ -81,7 +84,7 @@ export function evidenceText(
     const { source, target, details, payload = {} } = message;
     const fields = Object.entries(rewriteJson(payload, { text: maskField }))
       .filter(([name]) => name !== "call" && name !== "instance")
-      // Long lists would push the numbers out.
+      // Put lists last. The line is truncated, and a long list would push the numbers out.
       .toSorted(([, a], [, b]) => Number(Array.isArray(a)) - Number(Array.isArray(b)))
       .map(([name, value]) => `${name} ${fieldText(value)}`);
     const what =

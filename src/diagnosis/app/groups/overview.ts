@@ -51,7 +51,10 @@ export function overviewOf(history: LogHistory, groups: AllGroups): GroupsOvervi
 const TALLIES_KEPT = 4;
 const talliesOf = memoizeWeak((_groups: AllGroups) => new Map<number, GroupTally>());
 
-/** The header and the stage ask many times between two changes. */
+/**
+ * Returns the tally of all groups after `count` changes. The last few results are cached, because
+ * the header and the stage ask many times between two changes.
+ */
 export function cachedGroupTally(groups: AllGroups, count: number): GroupTally {
   const kept = talliesOf(groups);
   const tally = kept.get(count) ?? tallyAfter(groups, count);

@@ -1,4 +1,4 @@
-/** A rule of Raft that the messages show broken, with those that prove it. */
+/** The incident for a broken rule of Raft. Its steps are the messages that prove it. */
 import { RAFT_PAPER, type Violation, evidenceText } from "../../violations/violation.ts";
 import type { IncidentBase, IncidentKind } from "../incident.ts";
 

@@ -47,7 +47,10 @@ export function electionIncident(explanation: Explanation): ElectionIncident {
   };
 }
 
-/** The reason first, if the source knows it. `last`: of several elections in a row. */
+/**
+ * Describes an election's reason and outcome, with the reason first if the source knows it. For
+ * several elections in a row, the reason comes from `first` and the outcome from `last`.
+ */
 export function electionSentence(first: Explanation, last = first): string {
   const { reason = "", confidence } = first;
   const inTerm = last.term === undefined ? "" : ` in term ${last.term}`;

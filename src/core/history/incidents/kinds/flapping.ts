@@ -65,7 +65,8 @@ function detector(
     update({ seq, at, changes }) {
       advance(at);
       for (const { before, after } of changes) {
-        // If it went down while the connection was lost, nobody saw when.
+        // Count only nodes that we saw go down, not those that did so while the connection was
+        // lost.
         if (before === undefined || before.isStale || before.isInactive || !after?.isInactive)
           continue;
         const outages = outagesByNode.get(after.uuid) ?? { seq, begin: at, lastAt: at, times: 0 };

@@ -1,4 +1,4 @@
-/** There was no connection: nobody knows what happened meanwhile. */
+/** The incident for a time without a connection, in which the cluster could not be observed. */
 import type { IncidentBase, IncidentKind } from "../incident.ts";
 
 interface GapIncident extends IncidentBase {
@@ -21,7 +21,7 @@ export const GAP: IncidentKind<GapIncident> = {
   band: () => ({ look: "gap", text: "no connection" }),
   alarm: {
     brief: "no data",
-    // Many connections are back sooner.
+    // Wait before raising the alarm, since many connections come back within two seconds.
     afterMs: () => 2_000,
     isUrgent: () => true,
     text: (_, span) => ({

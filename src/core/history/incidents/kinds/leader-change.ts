@@ -1,4 +1,7 @@
-/** Another node leads, and for how long none did is not known. Found with `leaderless`. */
+/**
+ * The incident for a change of leader where the time without a leader is unknown. The detector in
+ * `leaderless-detector.ts` finds it.
+ */
 import type { IncidentKind, RankedStep } from "../incident.ts";
 import { lossSteps, lossSummary } from "../leader-loss.ts";
 import type { LeaderChangeIncident } from "../leaderless-detector.ts";
@@ -24,7 +27,7 @@ export const LEADER_CHANGE: IncidentKind<LeaderChangeIncident> = {
     const { lost, begin: at, winner: node } = incident;
     const text = `${nameOf(node)} ${wasElected(incident) ? "becomes leader" : "is seen to lead"}`;
     const won: RankedStep = { at, status: "leader", text, rank: 3, node };
-    // The source notices late that a node does not answer: when that began is not known.
+    // Leave out the step for a leader that went silent: we don't know when its silence began.
     const isLate = lost.how === "stopped answering" || lost.how === "fell silent";
     const loss = isLate ? [] : lossSteps(lost, lost.at ?? at, nameOf);
     return [...loss, ...candidacySteps(incident, nameOf), won];
@@ -33,7 +36,7 @@ export const LEADER_CHANGE: IncidentKind<LeaderChangeIncident> = {
   isHandover: ({ lost, winner }) => lost.transferredTo === winner,
 };
 
-/** Otherwise the winner may have led all the time, cut off from the others. */
+/** Whether the winner was seen to campaign. If not, it may have led all along, out of sight. */
 function wasElected({ candidacies, votesAsked, winner }: LeaderChangeIncident): boolean {
   return votesAsked > 0 && candidacies.some(({ uuid }) => uuid === winner);
 }

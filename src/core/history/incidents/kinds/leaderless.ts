@@ -1,4 +1,4 @@
-/** Nobody leads: from the loss of a leader to the next election won. */
+/** The incident for a time without a leader: from the loss of one until an election is won. */
 import { type Instant, countOf, duration, plural, since } from "../../../base/index.ts";
 import { formatDuration } from "../../../stream/analysis/index.ts";
 import {
@@ -50,15 +50,18 @@ export const LEADERLESS: IncidentKind<LeaderlessIncident> = {
   },
 };
 
-/** A leader that is cut off still claims to lead, which “No leader” would contradict. */
+/** Says “No working leader” if the old one is cut off, because that one still claims to lead. */
 function headline({ lost }: LeaderlessIncident): string {
   return lost?.how === "was cut off" ? "No working leader" : "No leader";
 }
 
-/** A source may need so long to learn that a leader which stopped answering is down. */
+/** How long a source may need to learn that a leader which stopped answering is down. */
 const JUST_LOST_MS = 6_000;
 
-/** Otherwise the winner may have led all the time, and is only seen again. */
+/**
+ * Whether the winner was elected during this incident. If not, it may have led all along, and has
+ * only come back into sight.
+ */
 function wasElected(incident: LeaderlessIncident): boolean {
   const { begin, winner, lost, beganUnseen, hasReturned, candidacies } = incident;
   if (candidacies.some(({ uuid }) => uuid === winner)) return true;
@@ -114,7 +117,7 @@ function electionText(
     voters?.type !== "quorum-at-risk"
       ? ""
       : ` ${voters.active} of ${voters.voters} voters are up: they can elect one by themselves.`;
-  // The others may have a leader of whom it has not heard.
+  // If only one node reports this, say so: the others may have a leader that it hasn't heard of.
   const nothing = exporter === undefined ? "Nothing" : `As ${nameOf(exporter)} sees it, nothing`;
   return `${nothing} can be committed until there is a new one.${tried}${up}`;
 }
@@ -170,12 +173,12 @@ function termText({ term }: Candidacy): string {
 function nowText({ candidacies, votesAsked, votesAnswered }: LeaderlessIncident): string {
   if (votesAnswered > 0 && votesAnswered <= votesAsked)
     return `${votesAnswered} of ${votesAsked} vote requests answered`;
-  // The source may not report replies, or have its own word for them.
+  // Don't claim that no request was answered: the source may omit replies or name them otherwise.
   if (votesAsked > 0) return `${countOf(votesAsked, "vote request")} sent`;
   return candidacies.length === 0 ? "nobody has started an election yet" : "no leader yet";
 }
 
-/** “node-3 won after 8.2 s”. */
+/** The title of the incident's row in a report, such as “node-3 won after 8.2 s”. */
 function rowTitle(incident: LeaderlessIncident, now: Instant, nameOf: NameOfUuid): string {
   const { winner, end, cutOff, beganUnseen } = incident;
   const lasted = incidentDuration(incident, now);

@@ -1,4 +1,4 @@
-/** What the source says has happened to a member: it restarted, lost contact, joined or left. */
+/** The incident for a member that started, restarted, lost contact, joined or left. */
 import { duration, instant } from "../../../base/index.ts";
 import { formatDuration } from "../../../stream/analysis/index.ts";
 import { nameOf } from "../../../stream/cluster/index.ts";
@@ -12,7 +12,9 @@ interface MemberIncident extends IncidentBase {
   readonly type: "member-event";
   readonly event: MemberEventType;
   readonly node: string;
-  /** Present if it joined: it may have had only an address then, and a name later. */
+  /**
+   * Set for a member that joined, to look up its name later: at first it may have only an address.
+   */
   readonly uuid?: string;
 }
 
@@ -22,7 +24,7 @@ declare module "../incident.ts" {
   }
 }
 
-/** After the member's name: in the title, and in the sentence. */
+/** For each event, the words that follow the member's name in the title and in the sentence. */
 const WORDS: Readonly<Record<MemberEventType, readonly [string, string]>> = {
   started: ["started", "was started"],
   restarted: ["restarted", "was started again"],
@@ -47,7 +49,10 @@ function nameIn({ node, uuid }: MemberIncident, names: NameOfUuid): string {
   return uuid === undefined ? node : names(uuid);
 }
 
-/** Finds changes of the complete list of members, if a member exports it. Logs tell their own. */
+/**
+ * Detects members that join or leave, if a member's exporter gives the complete list of them. Logs
+ * need no detector, since they report these events as explanations.
+ */
 function detector(onIncident: (incident: MemberIncident) => void): IncidentDetector<never> {
   let hasExporter = false;
   let wasListed = false;
@@ -62,7 +67,8 @@ function detector(onIncident: (incident: MemberIncident) => void): IncidentDetec
         const who = { node: nameOf(node), ...(isAdded && { uuid: node.uuid }) };
         onIncident({ type: "member-event", seq, begin: at, end: at, event, ...who });
       }
-      // An update without changes ends a silence: what the source reports next is older.
+      // An update without changes marks the end of a silence. Ignore the next changes of the list,
+      // because they happened at some unknown time before.
       wasListed = members.counts.listed > 0 && changes.length > 0;
     },
     ongoing: [],
@@ -74,7 +80,8 @@ function detector(onIncident: (incident: MemberIncident) => void): IncidentDetec
 
 export function memberIncident(event: MemberEventType, explanation: Explanation): MemberIncident {
   const { at, until = at, node = "" } = explanation;
-  // Until a restart, its log may have gone on with lines that are not about Raft.
+  // Date a restart to the end of the gap in its log. The member may have been running until then,
+  // logging lines that are not about Raft.
   const begin = instant(event === "restarted" ? until : at);
   return {
     type: "member-event",

@@ -25,10 +25,11 @@ export const PROBLEM: IncidentKind<ProblemIncident> = {
   sentence,
   alarm: {
     brief: "a problem",
-    // Restarted members are back sooner.
+    // Wait before raising the alarm, since a member that merely restarts is back sooner.
     afterMs: () => 2_000,
     key: ({ problem }) => problem.id,
-    // Members that the source can't reach may still work, but nobody sees it.
+    // A mere risk is not urgent, except for unreachable members: they may still work, but nobody
+    // can see whether they do.
     isUrgent: ({ problem }) => problem.effect !== "risk" || problem.kind === "unreachable",
     text: ({ problem }) => ({
       title: displayText(problem.title, TITLE_LENGTH),
@@ -37,7 +38,10 @@ export const PROBLEM: IncidentKind<ProblemIncident> = {
   },
 };
 
-/** The source's title is in the present tense, so an ended problem goes by its label. */
+/**
+ * Returns the card's title. The source's own title is in the present tense, so a problem that has
+ * ended uses its short label instead.
+ */
 function title({ problem, begin, end }: ProblemIncident, span: string, nameOf: NameOfUuid): string {
   const own = displayText(problem.title, TITLE_LENGTH);
   if (end === undefined) return own;

@@ -1,4 +1,4 @@
-/** The majority is lost, or at risk: only one more node may fail, or none. */
+/** The incidents for a lost majority, and for one at risk: at most one more node may fail. */
 import type { ClusterChange, CountsAssessment } from "../../../stream/cluster/index.ts";
 import type {
   AlarmText,
@@ -14,20 +14,20 @@ import { namesText, unseenEndStep } from "../phrases.ts";
 
 export interface QuorumIncident extends IncidentBase {
   readonly type: "quorum-at-risk" | "quorum-lost";
-  /** How many more nodes may fail: 1 or 0. 0 without a majority. */
+  /** How many more nodes may fail: 1 or 0. It is also 0 if the majority is already lost. */
   readonly spare: number;
-  /** The fewest active voters, and the number of voters. */
+  /** The number of active voters at the incident's worst moment, out of `voters`. */
   readonly active: number;
   readonly voters: number;
   /** The active voters when it ended; absent if that is not known. */
   readonly activeAfter?: number;
-  /** A report cut the incident off: by then it was already unknown whether it still held. */
+  /** Set if the incident ended only because a report left it unknown whether it still held. */
   readonly endsInDoubt?: true;
-  /** The voters that were down or cut off then; at most `LOST_LIMIT`. */
+  /** The voters that were down or cut off at the worst moment; at most `LOST_LIMIT`. */
   readonly lost: readonly NodeLoss[];
-  /** The voters of which that was not known; at most `LOST_LIMIT`, absent if none. */
+  /** The voters whose state was unknown then; at most `LOST_LIMIT`, and absent if none. */
   readonly unknown?: readonly string[];
-  /** The node that reports this, if it is just one: it may itself be cut off. */
+  /** Set if all this is the view of a single node, which may itself be the one cut off. */
   readonly exporter?: string;
 }
 
@@ -38,7 +38,7 @@ declare module "../incident.ts" {
   }
 }
 
-/** Restarted nodes are back sooner. */
+/** How long to wait before raising an alarm. A node that merely restarts is back sooner. */
 const ALARM_AFTER_MS = 2_000;
 
 export const QUORUM_LOST: IncidentKind<QuorumIncident> = {
@@ -48,7 +48,7 @@ export const QUORUM_LOST: IncidentKind<QuorumIncident> = {
   steps: (incident, { nameOf }) => quorumSteps(incident, true, nameOf),
   band: ({ exporter }) => ({
     look: "quorum-lost",
-    // A single node that reaches none may be cut off itself.
+    // A single node that reaches no majority may itself be cut off, so claim less.
     text: exporter === undefined ? "no majority" : "no majority in reach",
   }),
   alarm: {
@@ -130,22 +130,24 @@ function detector(
 }
 
 /**
- * Whether a member went down or came back some time before a past shows it. An exporter finds a
- * death late if it slept, and a return only once it has found the member's new address.
+ * Whether this change probably happened earlier than reported. That concerns the history that an
+ * exporter replays to a new viewer: the exporter notices a death late if it was suspended, and a
+ * return only once it has found the member's new address.
  */
 function isSeenLate({ before, after, isPast }: ClusterChange): boolean {
   if (isPast !== true || before === undefined || after === undefined) return false;
   return before.isInactive ? !after.isInactive : after.isInactive && after.isFirstSight === true;
 }
 
-/** Everybody but learners has a vote, as in the health line. */
+/** Returns whether the majority is lost or at risk. As in the header, learners don't count. */
 function problemOf({
   counts,
   assessment: { majority, spare },
 }: MemberRoles): QuorumProblem | undefined {
   if (majority === "no") return { type: "quorum-lost", spare: 0 };
   if (spare === undefined) return undefined;
-  // One or two nodes can never spare one; three active nodes can spare just one.
+  // Report a risk only if the cluster tolerates fewer failures than usual. One or two nodes never
+  // tolerate any, and three healthy nodes tolerate just one.
   const isLess = spare === 0 ? counts.voters > 2 : spare === 1 && counts.down > 0;
   return isLess ? { type: "quorum-at-risk", spare } : undefined;
 }
@@ -156,7 +158,7 @@ function votersOf(members: MemberRoles): Pick<QuorumIncident, "active" | "lost" 
   return { active: members.counts.up, lost, ...(unknown.length > 0 && { unknown }) };
 }
 
-/** The assessment says whether there is such a problem. */
+/** Whether the assessment can tell if this type of problem exists, either way. */
 function isKnown({ type }: QuorumProblem, known: CountsAssessment | undefined): boolean {
   if (known === undefined) return false;
   return type === "quorum-lost" ? known.majority !== "unknown" : known.spare !== undefined;
@@ -182,7 +184,7 @@ function sentence(incident: QuorumIncident, story: SentenceContext): string {
   return `${first} The cluster ${isOver ? "tolerated" : "tolerates"} ${failures}.`;
 }
 
-/** Marks the leader whose loss began the outage. */
+/** Returns a naming function that adds “(the leader)” to the node whose loss began the outage. */
 function withLeader({ begin }: QuorumIncident, { group, nameOf }: SentenceContext): NameOfUuid {
   const last = group.incidents
     .filter((each) => each.type === "leaderless")
@@ -190,7 +192,7 @@ function withLeader({ begin }: QuorumIncident, { group, nameOf }: SentenceContex
   return (uuid) => (uuid === last?.lost?.uuid ? `${nameOf(uuid)} (the leader)` : nameOf(uuid));
 }
 
-/** “a and b are down, c is cut off, the state of d is not known”. */
+/** Lists the missing voters: “a and b are down, c is cut off, the state of d is not known”. */
 function lostText({ lost, unknown }: QuorumIncident, nameOf: NameOfUuid, isOver = false): string {
   const [is, are] = isOver ? ["was", "were"] : ["is", "are"];
   const parts = ["down", "cut off"].flatMap((how) => {
@@ -204,13 +206,16 @@ function lostText({ lost, unknown }: QuorumIncident, nameOf: NameOfUuid, isOver 
   return parts.join(", ");
 }
 
-/** “2 of 5 voters”. Those that are not known may be up. */
+/** Returns “2 of 5 voters”, with “at most” if the state of some voters is unknown. */
 function votersLeft({ active, voters, lost, unknown }: QuorumIncident): string {
   const left = unknown === undefined ? active : `at most ${voters - lost.length}`;
   return `${left} of ${voters} voters`;
 }
 
-/** What the active voters are, if “up” would call the others down. */
+/**
+ * Returns a word for the active voters, such as “connected”, where a plain “up” would wrongly imply
+ * that the others are down. Undefined if “up” is right.
+ */
 function activeAs({ lost, unknown }: QuorumIncident): string | undefined {
   const word = lost.some(({ how }) => how === "was cut off") ? "connected" : undefined;
   return unknown === undefined ? word : `known to be ${word ?? "up"}`;
@@ -221,7 +226,10 @@ function howLost(lost: readonly NodeLoss[]): string {
   return [...causes].toSorted().toReversed().join(" or ");
 }
 
-/** `isWorse`: more are down than before, not fewer. */
+/**
+ * Returns the steps for the card. The step that says who is down is included only if `isWorse`: the
+ * incident began because nodes went down, not because one came back.
+ */
 function quorumSteps(
   incident: QuorumIncident,
   isWorse: boolean,

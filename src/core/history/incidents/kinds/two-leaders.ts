@@ -1,4 +1,4 @@
-/** Several nodes claim to lead. In different terms Raft allows that for a moment. */
+/** The incident for several nodes that claim to lead. Raft allows that in different terms. */
 import { type Instant, since } from "../../../base/index.ts";
 import { leadersText } from "../../../stream/analysis/index.ts";
 import { type ClusterChange, isCandidate } from "../../../stream/cluster/index.ts";
@@ -14,21 +14,21 @@ import { roundsToZero, namesText, lossText, lossesIn, unreportedCause } from "..
 
 interface TwoLeadersIncident extends IncidentBase {
   readonly type: "two-leaders";
-  /** In the order in which they became leaders. */
+  /** The uuids of the leaders, in the order in which they became leaders. */
   readonly leaders: readonly string[];
-  /** The first of them led before, was away, and still claimed to lead when it came back. */
+  /** Set if the first leader had been away, and still claimed to lead when it came back. */
   readonly hasReturned?: true;
-  /** One of them already led when it could be reached again. */
+  /** Set if one of the leaders was unreachable, and already led when it was reached again. */
   readonly wasOutOfSight?: true;
   /** The first leader asked this node to take over. */
   readonly transferredTo?: string;
-  /** The term, if all of them claim the same one. */
+  /** The term, if all leaders claim the same one. */
   readonly sameTerm?: number;
-  /** Each of them is known to claim another term. */
+  /** Set if all leaders are known to claim different terms. */
   readonly inDifferentTerms?: true;
-  /** The last of them that was seen to win an election, and when. */
+  /** The last of the leaders that was seen to win an election, and when it won. */
   readonly elected?: { readonly uuid: string; readonly at: Instant };
-  /** The one that still leads after it. */
+  /** The node that still leads after the incident. */
   readonly remaining?: string;
 }
 
@@ -49,7 +49,7 @@ export const TWO_LEADERS: IncidentKind<TwoLeadersIncident> = {
   steps: (incident, { nameOf }) => twoLeadersSteps(incident, nameOf),
   band: ({ leaders }) => ({
     look: "two-leaders",
-    // They may have claimed it one after the other.
+    // Give no number above two, since the nodes may not all have claimed to lead at once.
     text: leaders.length > 2 ? "several leaders" : "two leaders",
   }),
   wasElected: ({ elected, remaining }) => elected !== undefined && elected.uuid === remaining,
@@ -69,8 +69,9 @@ export const TWO_LEADERS: IncidentKind<TwoLeadersIncident> = {
 };
 
 /**
- * One change of the cluster takes several reports. Claims that overlap for no measurable time only
- * show the order of those, unless they are for the same term.
+ * Whether the incident is really an ordinary change of leader. Such a change takes several reports,
+ * and the new leader's may come first. Claims that overlap for no measurable time show only that
+ * order, unless they are for the same term.
  */
 function isOneChange({
   begin,
@@ -90,7 +91,7 @@ function detector(
   let transfer: Transfer | undefined;
   /** The newest term in which each node said that it leads. */
   const terms = new Map<string, number>();
-  /** Before this update it was known who claims to lead, or that nobody does. */
+  /** Whether it was known before this update who claims to lead, or that nobody does. */
   let wasKnown = false;
   const askedAt = new Map<string, Instant>();
   return {
@@ -156,23 +157,29 @@ function successorAmong(leaders: ReadonlySet<string>, transfer: Transfer | undef
   return leaders.has(transfer.source) && leaders.has(transfer.target) ? transfer.target : undefined;
 }
 
-/** An older vote request may belong to another election. */
+/** How long before a win a vote request counts as part of the same election. */
 const CAMPAIGN_MS = 3_000;
 
-/** A node in sight begins to lead, and was a candidate or has just asked for votes. */
+/**
+ * Whether this change is an election win: a reachable node begins to lead, after it was a candidate
+ * or has just asked for votes.
+ */
 function isWin({ at, before, after }: ClusterChange, askedAt: ReadonlyMap<string, Instant>) {
   if (after?.role !== "leader" || before === undefined || before.role === "leader") return false;
   if (before.isStale || before.isInactive || before.absence) return false;
   return isCandidate(before) || at - (askedAt.get(after.uuid) ?? -Infinity) <= CAMPAIGN_MS;
 }
 
-/** A claim that was withdrawn at once, while the leader stayed. */
+/** Whether a second claim was withdrawn at once, and the existing leader stayed. */
 function changesNothing(incident: TwoLeadersIncident): boolean {
   const { leaders, hasReturned, remaining } = incident;
   return isOneChange(incident) && remaining === leaders[hasReturned ? 1 : 0];
 }
 
-/** The leader that was down and led before the others: a node that is down keeps its role. */
+/**
+ * Returns the former leader among these changes that has come back and still claims to lead. It is
+ * recognised by its older term or, without terms, by the role that it kept while it was down.
+ */
 function returnedLeader(
   changes: readonly ClusterChange[],
   leaders: ReadonlySet<string>,
@@ -187,7 +194,9 @@ function returnedLeader(
   return back?.after?.uuid;
 }
 
-/** So many messages must be lost before that explains anything. */
+/**
+ * A node was probably cut off if it had at least this many messages, and lost this part of them.
+ */
 const PROBABLE = { messages: 5, part: 0.8 };
 
 function sentence(incident: TwoLeadersIncident, story: SentenceContext): string {
