@@ -1,4 +1,7 @@
-/** Several addresses of exporters as one text. A path or a query may contain commas, too. */
+/**
+ * Splits and joins a list of exporters' addresses. Commas separate the addresses, but the path or
+ * query of a URL may contain commas too.
+ */
 import { type Result, fail, ok } from "./result.ts";
 
 export const ADDRESSES_LIMIT = 256;
@@ -13,6 +16,7 @@ export function splitAddresses(text: string): readonly string[] {
   return addresses.map((address) => address.trim()).filter((address) => address !== "");
 }
 
+/** Whether the text after a comma is a new address, or still part of the previous URL. */
 function beginsAddress(part: string, previous: string): boolean {
   const path = /^\s*\w+:\/\/[^/?#]*(.*)/.exec(previous)?.[1] ?? "";
   if (path === "" || /^\s/.test(part)) return true;
@@ -21,7 +25,7 @@ function beginsAddress(part: string, previous: string): boolean {
   return path === "/" && /^[^/?]+:\d+$/.test(part);
 }
 
-/** `splitAddresses` gives these URLs back. */
+/** Joins URLs so that `splitAddresses` gives them back, with spaces if commas are ambiguous. */
 export function joinAddresses(urls: readonly string[]): string {
   const text = urls.join(",");
   return splitAddresses(text).length === urls.length ? text : urls.join(", ");

@@ -5,13 +5,16 @@
  */
 import { type Duration, duration } from "./instant.ts";
 
-/** The article has no minimum, but draws near zero would hammer an exporter that refuses. */
+/** The shortest delay. Full jitter has none, but delays near zero would hammer the exporter. */
 export const MIN_DELAY_MS = 250;
 export const MAX_DELAY_MS = 15_000;
-/** More doublings would only overflow: the ceiling is MAX_DELAY_MS long before. */
+/** The delay doubles at most this often. It reaches `MAX_DELAY_MS` long before that. */
 const MAX_DOUBLINGS = 10;
 
-/** After `failures` failed attempts in a row (from 1). `chance` is a number in [0, 1). */
+/**
+ * Returns the delay after `failures` failed attempts in a row, counted from 1. `chance` is a random
+ * number in [0, 1).
+ */
 export function backoffDelay(failures: number, chance: number): Duration {
   const doublings = Math.min(MAX_DOUBLINGS, Math.max(0, failures));
   const ceiling = Math.min(MAX_DELAY_MS, MIN_DELAY_MS * 2 ** doublings);

@@ -8,7 +8,8 @@ export function firstIndexWhere(
   test: (index: number) => boolean,
 ): number {
   let from = low;
-  // Steps that double: a caller that starts within a list walks along it, and the index is near.
+  // If the search starts within the list, first narrow the range with steps that double. Such
+  // callers walk along the list, so the index that they want is usually near `low`.
   let step = low === 0 ? high + 1 : 1;
   while (from + step <= high && !test(from + step - 1)) {
     from += step;

@@ -11,8 +11,8 @@ export function compareNames(a: string, b: string): number {
 const DIGITS = /^\d{1,15}$/;
 
 /**
- * Most names in a cluster differ only in a number at the end. Comparing those needs no collator,
- * which is slow to create and would delay the first picture.
+ * Returns the numbers at the end of two names, if the names differ in nothing else. That is true of
+ * most names in a cluster, and saves creating a collator, which would delay the first picture.
  */
 function numbersAtEnd(a: string, b: string): readonly [number, number] | undefined {
   const isNumber = (text = ""): boolean => DIGITS.test(text);

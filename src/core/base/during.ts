@@ -1,9 +1,9 @@
-/** Finds what went on at some time, among many things that last a while. */
+/** Finds the items of a long list, such as incidents, whose time spans overlap a given time. */
 import { memoizeWeak } from "./memoize-weak.ts";
 
 interface Span {
   readonly from: number;
-  /** Absent while it lasts. */
+  /** The end of the span; absent if it has not ended yet. */
   readonly until?: number | undefined;
 }
 
@@ -19,8 +19,9 @@ const buildOutline = memoizeWeak((all: readonly Span[]) =>
 );
 
 /**
- * Those that touch this time, in their order. It is quick if neighbours in the list are mostly
- * near in time. The list must not change afterwards.
+ * Returns the items whose spans overlap the time from `from` to `to`, in their order. The search is
+ * quick if neighbours in the list are mostly near in time. The list must not change afterwards,
+ * because its outline is cached.
  */
 export function during<Item extends Span>(all: readonly Item[], from: number, to = from): Item[] {
   const touches = (span: Span): boolean => span.from <= to && from <= (span.until ?? Infinity);

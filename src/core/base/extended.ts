@@ -1,6 +1,7 @@
 /**
- * `{ ...base, ...more }` for code that runs very often. Node 20 gives each object that begins with
- * a spread and gains a key a shape of its own, which is slow to make, to keep and to read.
+ * Does the same as `{ ...base, ...more }`, but faster, for code that runs very often. Node 20
+ * creates a new hidden class for each object that begins with a spread and then gains a key, which
+ * makes such objects slow to create, to keep and to read.
  */
 export function extended<Base extends object, const More extends object>(
   base: Base,

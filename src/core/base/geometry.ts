@@ -1,10 +1,10 @@
-/** Points and sizes in a plane. The variable's name says which plane: world or screen. */
+/** Points and sizes in two dimensions. World and screen coordinates share these types. */
 export interface Point {
   readonly x: number;
   readonly y: number;
 }
 
-/** Where a node lies. Pinned: the viewer put it there. */
+/** A node's place in the graph. `pinned` is true if the user dragged it there. */
 export interface NodePosition extends Point {
   readonly pinned: boolean;
 }

@@ -1,4 +1,4 @@
-/** Parses and rewrites JSON, and recognises its objects, whose fields are still to be checked. */
+/** Parses JSON without throwing, tells objects from other values, and rewrites texts in JSON. */
 
 export type JsonObject = Readonly<Record<string, unknown>>;
 
@@ -6,7 +6,7 @@ export function isObject(value: unknown): value is JsonObject {
   return typeof value === "object" && value !== null && !Array.isArray(value);
 }
 
-/** Undefined for text that is not JSON. */
+/** Parses JSON. Returns undefined if the text is not JSON. */
 export function parseJson(text: string): unknown {
   try {
     return JSON.parse(text);
@@ -15,17 +15,20 @@ export function parseJson(text: string): unknown {
   }
 }
 
-/** `key`: of the field with the value or its list; in a command line, the option before it. */
+/**
+ * The callbacks of `rewriteJson`. `key` is the name of the field that holds the value, or that
+ * holds its list. In a list like `["--token", "abc"]`, it is the option before the value.
+ */
 export interface JsonRewrite {
   readonly text: (key: string, text: string) => string;
   /** Called before the object's fields are rewritten. */
   readonly object?: (key: string, object: JsonObject) => JsonObject;
 }
 
-/** `JSON.parse` accepts any depth, and the stack doesn't. What is deeper becomes null. */
+/** Values nested deeper than this become null: `JSON.parse` accepts them, but our stack can't. */
 const DEPTH_LIMIT = 200;
 
-/** Whatever doesn't change stays the very same object. */
+/** Rewrites all strings and objects in a JSON value. Unchanged parts are not copied. */
 export function rewriteJson<Json>(json: Json, rewrite: JsonRewrite): Json {
   const visit = (key: string, value: unknown, depth: number): unknown => {
     if (typeof value === "string") return rewrite.text(key, value);

@@ -1,9 +1,12 @@
 /** Groups, sums and medians of lists. */
 
-/** A list that grows item by item leaves twice its size as garbage. From here on that matters. */
+/**
+ * From this length on, `groupBy` counts the groups' sizes first. An array that grows item by item
+ * leaves twice its size as garbage, which matters for long lists.
+ */
 const LONG = 20_000;
 
-/** `Map.groupBy`, which Node 20 lacks. */
+/** Groups items by a key, like `Map.groupBy`, which Node 20 lacks. */
 export function groupBy<Item, Key>(
   items: Iterable<Item>,
   keyOf: (item: Item) => Key,
@@ -19,7 +22,7 @@ export function groupBy<Item, Key>(
   return groups;
 }
 
-/** Counts first, and then makes each group in its final size. */
+/** `groupBy` for long lists: counts the items of each group, then allocates it only once. */
 function groupCounted<Item, Key>(
   items: readonly Item[],
   keyOf: (item: Item) => Key,
@@ -32,7 +35,7 @@ function groupCounted<Item, Key>(
   let number = 0;
   items.forEach((item, index) => {
     const key = keyOf(item);
-    // Neighbours mostly have the same key.
+    // Skip the lookup if the key is that of the previous item, as it usually is.
     if (index === 0 || key !== lastKey) number = entryOf(numbers, key, nextNumber);
     lastKey = key;
     groupAt[index] = number;
@@ -41,9 +44,11 @@ function groupCounted<Item, Key>(
   const lists = sizes.map((size) => items.slice(0, size));
   sizes.fill(0);
   items.forEach((item, index) => {
-    // The last value of a byte stands for all later groups.
+    // `groupAt` stores one byte for each item, so groups from number 255 on are looked up again.
     const own = (groupAt[index] === 255 ? numbers.get(keyOf(item)) : groupAt[index]) as number;
-    (lists[own] as Item[])[(sizes[own] as number)++] = item;
+    const filled = sizes[own] as number;
+    (lists[own] as Item[])[filled] = item;
+    sizes[own] = filled + 1;
   });
   const groups = new Map<Key, [Item, ...Item[]]>();
   numbers.forEach((own, key) => groups.set(key, lists[own] as [Item, ...Item[]]));
@@ -77,7 +82,7 @@ export function only<Item>(
   return items.every(keeps) ? items : items.filter(keeps);
 }
 
-/** Like `map`, without the undefined results. `flatMap` takes several times as long. */
+/** Like `map`, but drops undefined results. `flatMap` would take several times as long. */
 export function mapSome<Item, Result>(
   items: readonly Item[],
   map: (item: Item, index: number) => Result | undefined,
@@ -86,20 +91,28 @@ export function mapSome<Item, Result>(
   let length = 0;
   items.forEach((item, index) => {
     const result = map(item, index);
-    if (result !== undefined) results[length++] = result;
+    if (result === undefined) return;
+    results[length] = result;
+    length += 1;
   });
   results.length = length;
   return results as Result[];
 }
 
-/** `Map.getOrInsertComputed`, which Node 20 lacks. */
+/**
+ * Returns the value for a key, after creating and storing it if it is missing. This is
+ * `Map.getOrInsertComputed`, which Node 20 lacks.
+ */
 export function entryOf<Key, Value>(
   map: { get(key: Key): Value | undefined; set(key: Key, value: Value): unknown },
   key: Key,
   make: () => NoInfer<Value>,
 ): Value {
   let value = map.get(key);
-  if (value === undefined) map.set(key, (value = make()));
+  if (value === undefined) {
+    value = make();
+    map.set(key, value);
+  }
   return value;
 }
 

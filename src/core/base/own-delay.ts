@@ -3,11 +3,14 @@
  * listen then, so that time must not count towards a source's silence.
  */
 
-/** How often `OwnDelay.tick` is to be called. */
+/** The interval at which the owner must call `OwnDelay.tick`. */
 export const DELAY_TICK_MS = 400;
-/** A longer time between two ticks is a stall. */
+/** If two ticks are further apart than this, the process counts as having stalled. */
 const STALL_MS = 750;
-/** Each stall ends in a chance to listen, so even a process that is always late notices silence. */
+/**
+ * This much of each stall does not count as lost, because the process reads its sockets after it.
+ * So even a process that is always late notices a silent source in the end.
+ */
 const CREDIT_MS = 50;
 const STALLS_LIMIT = 512;
 
@@ -30,7 +33,10 @@ export class OwnDelay {
     this.#tickedAt = now;
   }
 
-  /** Measures nothing until the next tick. A hidden tab has slow timers, but gets its messages. */
+  /**
+   * Stops measuring until the next tick. This is for a hidden tab, whose timers are slow although
+   * its messages arrive on time.
+   */
   pause(): void {
     this.#tickedAt = undefined;
   }

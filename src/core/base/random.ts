@@ -11,7 +11,10 @@ export function randomFrom(seed: number): () => number {
   };
 }
 
-/** The same generator as plain data: the next state, and a value from 0 to 2^32 - 1. */
+/**
+ * One step of the generator, for callers that store its state themselves. Returns the next state,
+ * and a value from 0 to 2^32 - 1.
+ */
 export function nextRandom(state: number): readonly [state: number, value: number] {
   const next = (state + 0x6d2b79f5) | 0;
   let mixed = Math.imul(next ^ (next >>> 15), 1 | next);

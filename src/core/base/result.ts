@@ -17,7 +17,7 @@ export function assert(condition: unknown, message: string): asserts condition {
   if (!condition) throw new Error(`Assertion failed: ${message}`);
 }
 
-/** Returns the value where the surrounding code guarantees that there is one. */
+/** Returns a value that must be defined. If it isn't, that is a bug, and an assertion fails. */
 export function requireValue<T>(value: T | undefined, message: string): T {
   assert(value !== undefined, message);
   return value;

@@ -1,13 +1,16 @@
-/** Rings: arrays whose length is a power of two, where number `n` is at `n & (length - 1)`. */
+/**
+ * Helpers for ring buffers. Their length is a power of two, so the item with the sequence number
+ * `n` is stored at `n & (length - 1)`.
+ */
 interface RingArray {
   readonly length: number;
   [index: number]: number;
   set(from: ArrayLike<number>): void;
 }
 
-/** Copies the numbers from `first` up to, not including, `next` into a ring of another length. */
+/** Copies the items `first` to `next - 1` into a ring buffer of another length. */
 export function copyRing(from: RingArray, into: RingArray, first: number, next: number): void {
-  // The ring has not wrapped yet.
+  // If neither ring wraps around, all items keep their places and can be copied at once.
   if (next <= from.length && into.length > next) into.set(from);
   else
     for (let n = Math.max(first, next - into.length); n < next; n += 1) {

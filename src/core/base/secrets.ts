@@ -1,6 +1,6 @@
 /**
- * Masks passwords, tokens and keys in any text: docs/reference/security.md has the rules. It takes linear
- * time, because each search is either bounded or consumes what it has read.
+ * Masks passwords, tokens and keys in any text, by the rules in docs/reference/security.md. This
+ * takes linear time, because each search is either bounded or consumes what it has read.
  */
 
 export const MASK = "***";
@@ -9,12 +9,12 @@ const PASSWORD = "pass(?:word|wd|phrase)?|pwd";
 const KEY_KINDS =
   "api|access|account|secret|private|encrypt(?:ion)?|gossip|unseal|recovery|master|root|" +
   "signing|shared|licen[sc]e|auth|client|session|ssh|tls|keystore|hmac";
-/** How the name of a secret ends. */
+/** The endings that mark a name as that of a secret, as in `db_password` or `authToken`. */
 const NAMES =
   `${PASSWORD}|tokens(?=\\\\*"|=")|token|secret(?:[-_ ]?id)?|` +
   `encrypt|credentials?|creds|cookie(?: hash)?|jwt|` +
   String.raw`auth(?:orization)?|bearer|sig(?:nature)?|key(?:[-_]data| \d{1,2})?`;
-/** A name, what separates it from its value, and what opens that value. */
+/** Matches a secret's name, the separator after it, and the bracket or quote before its value. */
 const NAMED = new RegExp(
   String.raw`(${NAMES})(?:\\{0,8}["']{1,2}(?:>>)?)?` +
     String.raw`([ \t]{0,40}(?:=>|[=:,]|%3D|\\{1,4}u003d)[ \t]{0,40}| is |[ \t]{1,8})` +
@@ -24,13 +24,16 @@ const NAMED = new RegExp(
 const IS_PASSWORD = new RegExp(`^(?:${PASSWORD})$`, "i");
 const KEY_KIND = new RegExp(`(?:${KEY_KINDS})[-_. ]?$`, "i");
 const SCHEME = /^(?:Basic|Bearer|Token|Negotiate|ApiKey) /i;
-/** A switch, or what is masked already. */
+/** Matches values that are no secret: those like `true` or `none`, and those already masked. */
 const NO_SECRET = new RegExp(
   "^(?:true|false|null|nil|none|undefined|simple|<?(?:hidden|redacted|nil)>?|[*]{3})" +
     String.raw`(?![^\s"'\\,;:&)}\]>”])`,
   "i",
 );
-/** In “failed to read password: permission denied”, an error follows the name. */
+/**
+ * Matches the start of an error message. In “failed to read password: permission denied”, the text
+ * after the name is an error and not a secret.
+ */
 const ERROR = new RegExp(
   "^(?:no|not|permission|invalid|failed|error|open|read|dial|rpc|context|connection|unable|" +
     "cannot|missing|required|expired|unexpected|authentication|access|EOF|x509|tls|i/o|Gossip)" +
@@ -43,19 +46,19 @@ const RANDOM = /^(?=[\w+/.=-]{0,40}?(?:\d|[a-z][A-Z]))\w[\w+/.=-]{15}/;
 const BASE64_KEY = /^(?:[A-Za-z\d+/]{22}==|[A-Za-z\d+/]{43}=)/;
 const NEAR = 80;
 
-/** Secrets in addresses. The first group stays. */
+/** Patterns for secrets in addresses. The first group of each is kept, and the rest is masked. */
 const ADDRESSES = [
-  // A port is no password.
+  // `scheme://user:password@host`. A number after the colon may be a port instead.
   /(:\\?\/\\?\/[^\s:/"[]{0,128}:)(?!\d{1,5}[/,;\\])(?:(?!:\/\/)[^\s"]){1,2000}(?=@[\w[])/g,
-  // The line was cut off before the `@`.
+  // The same, in a line that was cut off before the `@`.
   /(:\/\/[\w.-]{1,128}:)(?!PORT|port)[A-Za-z][^\s"/@]{3,200}$/g,
   // NATS and Git take a token in place of a user.
   /((?<!ssh):\\?\/\\?\/)[^\s:/",@]{1,2000}(?=@[\w[][^\s:/"]{0,253}(?::\d|[\s/"]|$))/g,
-  // Without a scheme, only the port tells an address from an Erlang node or a mailbox.
+  // `user:password@host:port`. The port is required, to spare Erlang nodes and mail addresses.
   /((?<![\w.:/@-])[\w.-]{1,64}:)(?!\\*\/|\d{1,5}[,;/])[^\s:",]{3,128}(?=@(?:[\w.-]{1,253}|\[[\da-f:]{2,45}\]):\d{2,5}\b)/g,
   /(\w:)[^\s:"/]{1,128}(?=@(?:tcp|unix)\()/g,
 ];
-/** Secrets that are known by their form. The first group stays. */
+/** Patterns for secrets that need no name to be recognised. The first group of each is kept. */
 const FORMS = [
   ...ADDRESSES,
   /((?:--user[= ]| -u |_USER=)\\?["']?[\w.@-]{1,64}:)(?!\/\/|\d{1,5}\b)[^\s"'\\]+/g,
@@ -68,7 +71,7 @@ const FORMS = [
   /()\b(?:s\.(?=[a-zA-Z]{0,23}\d)[a-zA-Z\d]{24}|S[UAO][A-Z2-7]{56})\b/g,
 ];
 
-/** Every text with a secret has one of these, also when it is escaped as JSON. */
+/** A quick filter for `mayHoldSecret`: words that stand near a secret, even in escaped JSON. */
 const HINT = new RegExp(
   "pass|pwd|token|secret|encrypt|cred|cookie|jwt|auth|bearer|sig|key|eyJ|k10|amqp_|" +
     String.raw`[-_]user| -u |etcd\.io\/\w{16}|\/acl\/|hv[sbr]\.|@(?:tcp|unix|\[|[\w.-]{1,253}:\d)`,
@@ -77,12 +80,12 @@ const HINT = new RegExp(
 const USER_IN_URL = /:\\{0,8}\/\\{0,8}\/[^\s"/:@]*(?:@|:(?!\d{1,5}[\s/,;"\\]))/;
 const BARE_TOKEN = /\bs\.\w{24}|S[UAO][A-Z2-7]{56}/;
 
-/** An address has an escaped `:` or `@`, or escaped slashes after its scheme. */
+/** Matches an escaped `:` or `@`, or the escaped slashes after a URL's scheme. */
 const ESCAPED = /(?:%(?:25){0,3}|\\u00|\\x|&#x)(?:3A|40)|&#(?:58|64)|:(?:%2|\\[\\ux]|&#)/i;
-/** One character. It may be `:`, `/` or `@` as URLs, JSON, JavaScript or HTML escape them. */
+/** Matches one character, or the escape for `:`, `/` or `@` in a URL, JSON, JavaScript or HTML. */
 const CHARACTER = /(?:%(?:25){0,3}|\\{1,8}(?:u00|x)|&#x)(3A|2F|40);?|&#(58|47|64);|\\{1,8}\/|[^]/gi;
 
-/** A quick test, which nearly all lines and frames fail. */
+/** Whether a text may hold a secret. This is quick, and false for nearly all lines and frames. */
 export function mayHoldSecret(text: string): boolean {
   return HINT.test(text) || BARE_TOKEN.test(text) || USER_IN_URL.test(text) || ESCAPED.test(text);
 }
@@ -91,7 +94,10 @@ export function maskSecrets(text: string): string {
   return mayHoldSecret(text) ? maskNamed(maskForms(text)) : text;
 }
 
-/** Masks only what its form gives away, such as a password in a URL. Names can mislead. */
+/**
+ * Masks only the secrets that are recognised by their form, such as a password in a URL. Use it
+ * where a word like “token” may be an innocent part of the text.
+ */
 export function maskForms(text: string): string {
   const masked = FORMS.reduce((rest, form) => rest.replace(form, `$1${MASK}`), text);
   return ESCAPED.test(masked) ? ADDRESSES.reduce(maskEscaped, masked) : masked;
@@ -114,10 +120,13 @@ function maskEscaped(text: string, form: RegExp): string {
   return masked + text.slice(done);
 }
 
-/** Nodes whose ids only read like a name with its secret must not become one node. */
+/**
+ * The fields that hold a node's id. An id may look like a name with a secret, such as `token:a1`.
+ * Masking such ids would turn several nodes into one.
+ */
 const ID_FIELD = /^(?:uuid|source|target|votedFor|node|members|from|to)$/;
 
-/** For the value of a field, whose name may say that all of it is secret. */
+/** Masks a field's value: all of it if the name is a secret's, or else the secrets within it. */
 export function maskField(name: string, value: string): string {
   if (ID_FIELD.test(name) && !/[\s=]/.test(value)) return maskForms(value);
   if (!HINT.test(name)) return maskSecrets(value);
@@ -128,7 +137,7 @@ export function maskField(name: string, value: string): string {
 }
 
 interface NamedValue {
-  /** The text just before the ending of the name. */
+  /** The text before the matched `name`, such as `db_` in `db_password`. */
   readonly before: string;
   readonly name: string;
   readonly separator: string;
@@ -137,11 +146,12 @@ interface NamedValue {
   readonly value: string;
 }
 
+/** Masks the values that follow a secret's name, as in `password=…`. */
 function maskNamed(text: string): string {
   let masked = "";
   let done = 0;
   NAMED.lastIndex = 0;
-  for (let found; (found = NAMED.exec(text));) {
+  for (let found = NAMED.exec(text); found !== null; found = NAMED.exec(text)) {
     const [, name = "", separator = "", bracket = "", quote = ""] = found;
     const before = text.slice(Math.max(0, found.index - NEAR), found.index);
     const start = NAMED.lastIndex;
@@ -154,20 +164,22 @@ function maskNamed(text: string): string {
     const to = quote === "" ? bareEnd(text, from, named, bracket) : quotedEnd(text, from, quote);
     if (to === from) continue;
     masked += text.slice(done, from) + MASK;
-    done = NAMED.lastIndex = to;
+    done = to;
+    NAMED.lastIndex = to;
   }
   return masked + text.slice(done);
 }
 
+/** Whether the value after a name like “key” or “token” really is a secret. */
 function isSecret({ before, name, separator, isQuoted, value }: NamedValue): boolean {
   const isOption = /(?:^|[\s"'[])--?(?:[\w.]+-)*(?:set)?$/.test(before);
   const isParameter = /(?:[?&]|u0026)[\w-]*$/.test(before);
   const sign = separator.trim();
-  // As in “bypass”.
+  // These short names don't count at the end of a longer word, such as “bypass”.
   if (/^(?:pass|sig|auth)$/.test(name) && /[a-z]$/.test(before)) return false;
   if (/^(?:key|cred|pwd)/i.test(name) && PATH.test(value)) return false;
   if (/^sig/i.test(name)) return (isParameter && sign === "=") || RANDOM.test(value);
-  // Most keys are those of a key-value store.
+  // A plain “key” with a short value is usually a key of a key-value store, and no secret.
   if (
     /^key$/i.test(name) &&
     !/\w[-_.]?$/.test(before) &&
@@ -177,23 +189,23 @@ function isSecret({ before, name, separator, isQuoted, value }: NamedValue): boo
     return false;
   if (/^key/i.test(name) && !isOption && !isParameter && !KEY_KIND.test(before))
     return BASE64_KEY.test(value) || (name === "KEY" && sign === "=");
-  // An Erlang tuple, or a list of arguments.
+  // After a comma, the value is secret only in a list of arguments or in an Erlang tuple.
   if (sign === ",") return isOption ? isQuoted : /\{(?:<<\\*")?[\w-]*$/.test(before);
   if (sign === "" || sign === "is")
     return isOption && sign === ""
       ? !value.startsWith("-") && !/^(?:and|or|flag|must|to|was|of|on|in) /.test(value)
       : RANDOM.test(value) || (isQuoted && !PATH.test(value) && !/^auth/i.test(name));
-  // In “token= next=1”, it is empty.
+  // In “token= next=1”, the token is empty, and what follows is the next field.
   if (separator === "= " && !isQuoted) return !/^[\w.-]+=[^=\s]/.test(value);
   if (sign !== ":" || isQuoted) return true;
   const isPassword = IS_PASSWORD.test(name);
-  // The name of a host or node may end like a secret's, before its port or number.
+  // In “auth:8200”, the name is that of a host or node, and the value is its port or number.
   if (separator === ":") return isPassword || !(SHORT_NAME.test(value) || value.startsWith("{"));
   const isProse = !isPassword && !/[\w-]$/.test(before) && WORD.test(value);
   return !isProse && !ERROR.test(value) && !PATH.test(value);
 }
 
-/** Where a value without quotation marks ends. */
+/** Patterns for the end of an unquoted value, by where the value stands. */
 const ENDS = {
   word: /\s|\\{0,8}"|[,;)}\]>']{1,8}(?=\s|\\{0,8}"|$)|\},|$/g,
   parameter: /[\s&'>]|\\{0,8}"|: |$/g,
@@ -210,7 +222,7 @@ function bareEnd(text: string, from: number, named: NamedValue, bracket: string)
   return end.exec(text)?.index ?? text.length;
 }
 
-/** A value that is never closed was cut off, and lasts to the end. */
+/** Finds the closing quote. Without one the text was cut off, and the value lasts to its end. */
 function quotedEnd(text: string, from: number, quote: string): number {
   const closing = quote === "“" ? "”" : quote;
   let at = text.indexOf(closing, from);

@@ -1,8 +1,11 @@
-/** Takes the folders off the names of files, for what is shared: folders may name a user. */
+/** Removes the folders from file names before they are shared, since a path may name a user. */
 
 const FOLDERS_LIMIT = 4;
 
-/** By path. Files of the same name keep as many folders as tell them apart. */
+/**
+ * Maps each path to its short name. If two files have the same name, all keep as many folders as it
+ * takes to tell them apart, up to a limit.
+ */
 export function shortNames(paths: readonly string[]): ReadonlyMap<string, string> {
   const files = [...new Set(paths)];
   let parts = 1;

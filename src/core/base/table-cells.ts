@@ -1,11 +1,11 @@
 /** Splits a row of a table into its cells: CSV, TSV, or drawn with bars. */
 
-/** Not the bar behind the time and level of etcd's older lines. */
+/** Matches a bar between cells, but not the one that old etcd prints after the log level. */
 const CELL_BAR = /(?<= )(?<!\.\d{6} [A-Z] )\|(?= )/;
 
 /**
- * Undefined if a quoted cell goes on in the next line. `isPadded`: there may be spaces around
- * quoted cells.
+ * Returns the cells of a row, or undefined if a quoted cell continues on the next line. `isPadded`
+ * allows spaces before a quoted cell.
  */
 export function cellsIn(row: string, separator: string, isPadded = true): string[] | undefined {
   if (separator === "|")

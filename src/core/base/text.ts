@@ -7,23 +7,23 @@ import { maskSecrets } from "./secrets.ts";
 
 const INVISIBLE = new RegExp(
   [
-    // Controls, halves of pairs, line and paragraph separators, annotations.
+    // Control characters, lone surrogates, line and paragraph separators, and annotation marks.
     String.raw`[\p{Control}\p{Surrogate}\u2028\u2029\ufff9-\ufffb]`,
-    // Ignorable when shown, by Unicode: soft hyphen, zero-width and bidi controls, fillers,
-    // joiners, tags; variation selectors too, except behind a pictograph, where they are an emoji.
+    // Characters that Unicode calls ignorable: the soft hyphen, zero-width and bidi controls,
+    // fillers, joiners, tags and variation selectors. A selector that is part of an emoji stays.
     String.raw`(?!(?<=\p{Extended_Pictographic})[\ufe0e\ufe0f])\p{Default_Ignorable_Code_Point}`,
-    // A Braille cell without dots, which no rule of Unicode counts as a space.
+    // The empty Braille cell, which looks like a space but is in none of the classes above.
     String.raw`\u2800`,
   ].join("|"),
   "gu",
 );
 
-/** Marks that pile up on one letter paint over their neighbours: three may stay. */
+/** Matches more than three combining marks on one letter, which would paint over nearby text. */
 const PILED_MARKS = /(\p{Mark}{3})\p{Mark}+/gu;
 
 /**
- * The text as one line that a terminal prints without obeying it. Where `displayText` puts a mark,
- * this writes the JavaScript and JSON escape, so that JSON text keeps its meaning.
+ * Escapes control and invisible characters, so that a terminal prints the text on one line and
+ * obeys no escape sequence in it. They become `\uXXXX`, so that JSON text keeps its meaning.
  */
 export function terminalText(text: string): string {
   return text.replace(INVISIBLE, (hidden) =>
@@ -31,10 +31,13 @@ export function terminalText(text: string): string {
   );
 }
 
-/** Only the `@` behind it shows that part of a URL is a password. */
+/**
+ * How far beyond the cut `displayText` looks for secrets. A password in a URL is recognised only by
+ * the `@` after it, which may lie in the part that is cut off.
+ */
 const SECRET_LETTERS = 256;
 
-/** The text, safe to display, with at most `most` UTF-16 units before the ellipsis. */
+/** Makes a text safe to display, and cuts it off with an ellipsis after `most` UTF-16 units. */
 export function displayText(text: string, most = 64): string {
   // Cut first: scanning 1 MB for a label would be slow.
   const masked = maskSecrets(text.slice(0, most + SECRET_LETTERS));

@@ -1,12 +1,12 @@
 /** Maps a source's instants to the time of day, also across corrections of the machine's clock. */
 import type { Instant } from "./instant.ts";
 
-/** Smaller differences are measuring noise, and would shift every time shown. */
+/** A smaller change of the clock is ignored as noise, so that the times shown don't jitter. */
 const TOLERANCE_MS = 100;
 const CORRECTIONS_LIMIT = 1_000;
 
 interface Correction {
-  /** The first instant that it holds for. */
+  /** The instant from which this correction applies. */
   readonly from: Instant;
   /** The Unix time of instant 0. */
   readonly start: number;
@@ -15,7 +15,9 @@ interface Correction {
 export class WallClock {
   readonly #corrections: Correction[] = [];
 
-  /** Says that it is `unixTime` now; call it every second or so while the source is open. */
+  /**
+   * Records that the instant `now` is `unixTime`. Call it about every second for an open source.
+   */
   set(now: Instant, unixTime: number): void {
     const start = unixTime - now;
     const last = this.#corrections.at(-1);

@@ -1,4 +1,4 @@
-/** Files before and after they are opened, and the error of one that can't be. */
+/** The types of files before and after they are opened, and the error for an unreadable file. */
 
 /** A file or any other source of bytes. Each iteration starts at the first byte. */
 export interface NamedBytes {
@@ -8,13 +8,13 @@ export interface NamedBytes {
 
 /** A text file, perhaps in an archive. Read or skip it before asking for the next one. */
 export interface InputText {
-  /** With the archives around it: `must-gather.tar.gz/namespaces/…/current.log`. */
+  /** Its path, including the archives around it: `must-gather.tar.gz/namespaces/…/current.log`. */
   readonly name: string;
   /** The name of the opened file that holds it. */
   readonly file: string;
-  /** In UTF-8. */
+  /** The text's bytes, in UTF-8. */
   readonly parts: AsyncIterable<Uint8Array>;
-  /** The file holds exactly this text, in UTF-8. */
+  /** Whether the file holds these very bytes, so that nothing was unpacked or recoded. */
   readonly isPlain: boolean;
 }
 
@@ -25,13 +25,18 @@ export type Converter = (
   name: string,
 ) => AsyncGenerator<string>;
 
-/** The lines that a Raft program prints about itself, among other output. */
+/**
+ * Recognises and converts the lines that a Raft program prints about itself, among other output.
+ */
 export interface PrintedFormat {
   readonly recognises: (beginning: string) => boolean;
   readonly convert: Converter;
 }
 
-/** The formats that only the diagnosis and the classroom know. */
+/**
+ * The formats that the diagnosis and the classroom add. The caller passes them in, because the
+ * viewer's core must not import those products.
+ */
 export interface TextFormats {
   readonly looksLikeLog: (beginning: string) => boolean;
   readonly printed?: PrintedFormat;
@@ -40,20 +45,20 @@ export interface TextFormats {
 /** Whole lines of a recording; only the last part may lack its line end. */
 export interface RecordingPart {
   readonly lines: string;
-  /** Where they begin in the file. Absent if the file does not hold exactly these lines. */
+  /** The lines' byte offset in the file. Absent if they were unpacked or converted. */
   readonly byteOffset?: number;
 }
 
-/** What was left out or converted, as sentences. Complete when everything is read. */
+/** Notes for the user on what was skipped or converted. They are complete once all is read. */
 interface WithNotes {
   readonly notes: readonly string[];
-  /** What was skipped may have held messages, or lines of logs. */
+  /** Whether something was skipped that may have held messages or log lines. */
   readonly lacksLines: boolean;
 }
 
 export interface OpenedRecording extends WithNotes {
   readonly type: "recording";
-  /** The file is truncated. Known when everything is read. */
+  /** Whether the file is truncated. This is known only once all parts are read. */
   readonly isCutOff: boolean;
   readonly parts: AsyncIterable<RecordingPart>;
 }
@@ -67,17 +72,20 @@ export interface RefusedInput {
   readonly type: "refused";
   /** The file that is refused. */
   readonly name: string;
-  /** What it looks like, and what to do. */
+  /** Tells the user what the file seems to be, and what to do instead. */
   readonly sentence: string;
 }
 
-/** Reading the parts and texts can still fail with an `InputError`. */
+/** The result of opening files. Reading its parts or texts can still throw an `InputError`. */
 export type OpenedInput = OpenedRecording | LogTexts | RefusedInput;
 
 /**
- * `cut-off`: what came before can be used. `unreadable`: others in the same archive can be read.
- * `no-log`: the same, and no lines of a log are lost with it. `limit`: nothing more is read.
- * `no-raft`: it was read to its end, and tells nothing.
+ * How bad an `InputError` is:
+ * - `cut-off`: the file ends early, but what came before can be used.
+ * - `unreadable`: this file can't be read, but others in its archive can.
+ * - `no-log`: the same, but the file is not a log, so no log lines are lost.
+ * - `limit`: a limit was exceeded, and nothing more is read.
+ * - `no-raft`: the file was read to its end, and says nothing about Raft.
  */
 type InputFault = "cut-off" | "unreadable" | "no-log" | "limit" | "no-raft";
 
@@ -87,17 +95,17 @@ export const DAMAGED = "It is damaged, and can't be unpacked to its end.";
 /** Why a file can't be read, or not to its end. */
 export class InputError extends Error {
   readonly fault: InputFault;
-  /** The file that it is about, with the archives around it. */
+  /** The path of the file, including the archives around it. */
   readonly file: string;
 
-  /** `sentence`: for the user; its subject is `file`. */
+  /** `sentence` is shown to the user, and may call the file “it”. */
   constructor(file: string, sentence: string, fault: InputFault = "unreadable") {
     super(sentence);
     this.file = file;
     this.fault = fault;
   }
 
-  /** What follows the file's name when the user is told. */
+  /** The message for the user, to be put after the file's name. */
   get refusal(): string {
     return `${this.fault === "no-raft" ? "gives no answer" : "can't be opened"}. ${this.message}`;
   }

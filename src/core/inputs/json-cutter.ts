@@ -1,6 +1,7 @@
 /**
- * Cuts JSON into its values while it arrives: one a line, printed over many lines, or in one list.
- * A list yields its elements, but `[0,"f","…"]` is one value: a line of a recording.
+ * Cuts a stream of JSON text into its top-level values. They may stand one on a line, be
+ * pretty-printed, or be the elements of one list. A list like `[0,"f","…"]` is not cut up, because
+ * it is a line of a recording.
  */
 import { RECORDING_LIMITS } from "../stream/recording/index.ts";
 
@@ -10,16 +11,16 @@ const LINE_END = 0x0a;
 const OPENING = new Set([0x5b, 0x7b]);
 const CLOSING = new Set([0x5d, 0x7d]);
 const LIST = /\[\s*(?=[[{])/y;
-/** A list of lists or objects; what comes next is not here yet. */
+/** Matches a `[` at the end of the text so far. Only the next part shows if it opens a list. */
 const UNDECIDED = /\[\s*$/y;
-/** A longer value is not a message, and is skipped. */
+/** The longest value, in characters. A longer one can't be a message, and is skipped. */
 const VALUE_LIMIT = RECORDING_LIMITS.lineLetters;
 export const LONG_VALUE = `A JSON value of more than ${VALUE_LIMIT / 1e6} MB was skipped.`;
 
 export class JsonCutter {
-  /** What follows the end of the list, if only that is cut. */
+  /** With `isOneList`, the text after the end of the list, once that end is reached. */
   rest: string | undefined;
-  /** A value was too long. */
+  /** Whether a value was skipped because it was too long. */
   hasSkipped = false;
   #text = "";
   #at = 0;
@@ -30,7 +31,7 @@ export class JsonCutter {
   #isInString = false;
   readonly #isOneList: boolean;
 
-  /** `isOneList`: the text begins within a list, and ends with it. */
+  /** With `isOneList`, the text begins inside a list, and cutting stops where that list ends. */
   constructor(isOneList = false) {
     this.#isOneList = isOneList;
     this.#isInList = isOneList;
@@ -41,7 +42,7 @@ export class JsonCutter {
     this.#at -= this.#start ?? this.#at;
     if (this.#start !== undefined) this.#start = 0;
     if (this.#text.length > VALUE_LIMIT) {
-      // Its brackets are still counted, to find its end.
+      // Drop the overlong value, but go on counting its brackets to find its end.
       this.hasSkipped = true;
       this.#start = undefined;
       if (this.#depth === 0) this.#at = this.#text.length - part.length;
@@ -77,7 +78,7 @@ export class JsonCutter {
     this.#start = undefined;
   }
 
-  /** False if it continues in the next part. */
+  /** Moves past the current string. Returns false if the string continues in the next part. */
   #skipString(): boolean {
     for (; this.#at < this.#text.length; this.#at += 1) {
       const sign = this.#text.charCodeAt(this.#at);
@@ -91,7 +92,7 @@ export class JsonCutter {
         if (this.#at + 1 >= this.#text.length) return false;
         this.#at += 1;
       } else if (sign === LINE_END) {
-        // No string has a line end: the value was cut off, and the next begins here.
+        // A JSON string can't hold a line end, so this value was cut off. Start afresh here.
         this.#forget();
         return true;
       }

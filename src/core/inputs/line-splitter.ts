@@ -1,7 +1,7 @@
 /** Splits text that arrives in parts into lines, and skips those that are too long to keep. */
 import { copyString, countOf } from "../base/index.ts";
 
-/** For the lines that a Raft program prints. */
+/** The default for the longest line, in characters. It suits what a Raft program prints. */
 const LINE_LIMIT = 1_000_000;
 
 export class LineSplitter {
@@ -20,14 +20,14 @@ export class LineSplitter {
     return this.#rest?.length ?? 0;
   }
 
-  /** Says what was skipped, if anything was. */
+  /** A sentence for the user about the skipped lines; undefined if there were none. */
   get note(): string | undefined {
     if (this.skipped === 0) return undefined;
     const lines = countOf(this.skipped, "line");
     return `Skipped ${lines} longer than the limit of ${this.#limit / 1e6} MB.`;
   }
 
-  /** The lines that this part completes, without their ends. A skipped line is empty. */
+  /** Returns the lines that this part completes, without line ends. A skipped line is empty. */
   add(part: string): readonly string[] {
     const pieces = part.split("\n");
     const last = pieces.pop() ?? "";
@@ -37,12 +37,12 @@ export class LineSplitter {
       this.#rest = "";
       return line;
     });
-    // A slice would hold on to the whole part.
+    // Copy the unfinished line, because a slice would keep the whole part in memory.
     this.#append(pieces.length > 0 ? copyString(last) : last);
     return lines;
   }
 
-  /** The last line, if it has no line end. */
+  /** Call this at the end of the text. Returns the last line if no line end followed it. */
   end(): readonly string[] {
     return this.held > 0 ? this.add("\n") : [];
   }

@@ -2,23 +2,23 @@
 import { countOf, displayText } from "../base/index.ts";
 import { InputError } from "./input-types.ts";
 
-/** A folder may have thousands of files that are not logs. */
+/** The notes name only this many skipped files, since a folder may have thousands of them. */
 const NAMED_LIMIT = 3;
-/** By its name it was never meant to be a log. */
+/** Matches file extensions that belong to neither a log nor an archive. */
 const OTHER_NAME = /\.(?!txt|out|err|(?:nd)?json|csv|t?[gx]z|t?zst|zip|tar)[a-z]+$/i;
 
 export class InputNotes {
-  /** A file is truncated. */
+  /** Whether a file turned out to be truncated. */
   isCutOff = false;
   readonly #sentences = new Set<string>();
-  /** By the name of each file that may have held a log: what became of it. */
+  /** For each unreadable file that may have held a log, the sentence that says what went wrong. */
   readonly #lost = new Map<string, string>();
   readonly #skipped: string[] = [];
   readonly #archived = { count: 0, first: "" };
   #others = 0;
   #lacksMessages = false;
 
-  /** Something was skipped that may have held messages, or lines of logs. */
+  /** Whether something was skipped that may have held messages or log lines. */
   get lacksLines(): boolean {
     return this.#lost.size > 0 || this.#lacksMessages;
   }
@@ -40,24 +40,28 @@ export class InputNotes {
     ];
   }
 
-  /** `isLoss`: it tells of messages that could not be read. */
+  /** Adds a note. `isLoss` is true if the note is about messages that could not be read. */
   readonly add = (sentence: string, isLoss = false): void => {
     this.#sentences.add(sentence);
     this.#lacksMessages ||= isLoss;
   };
 
+  /** Notes that a file was skipped because of this error. */
   skip({ file, message, fault }: InputError): void {
     if (fault === "no-log" && OTHER_NAME.test(file) && !file.includes(".log")) this.#others += 1;
     else if (fault === "no-log") this.skipOther(file, message);
     else if (!this.#lost.has(file)) this.#lost.set(file, skippedText(file, message));
   }
 
-  /** A file with which no lines of a log are lost. */
+  /** Notes that a file was skipped which held no log lines, so that nothing is lost. */
   skipOther(file: string, why = ""): void {
     this.#skipped.push(skippedText(file, why));
   }
 
-  /** A support archive has hundreds of files that are no logs. They share one sentence. */
+  /**
+   * Notes that a file in an archive was skipped. Files that are not logs are only counted, because
+   * a support archive has hundreds of them.
+   */
   readonly skipInArchive = (error: InputError): void => {
     if (error.fault !== "no-log") return this.skip(error);
     this.#archived.count += 1;
@@ -68,7 +72,7 @@ export class InputNotes {
     this.#lost.set(file, `${nameOf(file)} was read only in part. ${message}`);
   }
 
-  /** Yields what comes before a file is cut off. */
+  /** Passes the parts on. If the file is truncated, it sets `isCutOff` instead of throwing. */
   async *untilCutOff<Part>(parts: AsyncIterable<Part>): AsyncGenerator<Part> {
     try {
       yield* parts;
@@ -87,7 +91,7 @@ function nameOf(file: string): string {
   return file === "-" ? "stdin" : displayText(file, 200);
 }
 
-/** `fate`: what became of the others. */
+/** Keeps the first few sentences, and sums up the rest in one that ends with `fate`. */
 function firstOf(sentences: readonly string[], fate: (count: number) => string): readonly string[] {
   const more = sentences.length - NAMED_LIMIT;
   if (more <= 0) return sentences;

@@ -24,15 +24,19 @@ const SEVERAL_RECORDINGS =
   "Several recordings open together only if each continues where another ended. " +
   "Open one, then put another beside it with Compare.";
 
+/** What a first look at a file has found in it. */
 interface Survey {
   readonly file: NamedBytes;
   readonly type: "recordings" | "logs" | "others";
   readonly recordings: readonly FoundRecording[];
-  /** What else its archives hold, if it is opened as a recording. */
+  /** Notes on the other files in its archives, which are shown if it is opened as a recording. */
   readonly others: InputNotes;
 }
 
-/** Reads only the beginning of each file; the rest is read on demand. */
+/**
+ * Opens files as one recording or as logs, or refuses them. It reads only the beginning of each
+ * file; the rest is read on demand.
+ */
 export async function openInputs(
   files: readonly NamedBytes[],
   formats: TextFormats,
@@ -76,13 +80,16 @@ export async function openInputs(
   }
 }
 
-/** Rethrows errors that are not about a file's content, such as those of a disk. */
+/** Turns an `InputError` into a refusal. Other errors, such as a disk's, are thrown again. */
 function refusalOf(error: unknown): RefusedInput {
   if (!(error instanceof InputError)) throw error;
   return { type: "refused", name: error.file, sentence: error.message };
 }
 
-/** `hasLogs`: an earlier file is a log, so any text may be taken for one. */
+/**
+ * Finds out whether a file holds recordings, logs or neither. `hasLogs` says that an earlier file
+ * is a log; any plain text then counts as one too, without the slow check.
+ */
 async function survey(file: NamedBytes, formats: TextFormats, hasLogs: boolean): Promise<Survey> {
   const recordings: FoundRecording[] = [];
   const others = new InputNotes();
@@ -110,7 +117,7 @@ async function survey(file: NamedBytes, formats: TextFormats, hasLogs: boolean):
   throw new InputError(file.name, sentence, others.lacksLines ? "unreadable" : "no-log");
 }
 
-/** Undefined if they are not the parts of one recording. */
+/** Sorts recordings by their start. Returns undefined unless they are parts of one recording. */
 function partsInOrder(found: readonly FoundRecording[]): readonly FoundRecording[] | undefined {
   const headerOf = ({ kind }: FoundRecording): RecordingHeader => kind.header ?? {};
   const startOf = (part: FoundRecording): number => headerOf(part).start ?? Number.NaN;
@@ -166,7 +173,7 @@ async function* textsOf(
   }
 }
 
-// Reads the parts of a recording one after the other, as the lines of one recording.
+// The rest of this file reads the parts of a recording in turn, and joins their lines.
 
 interface FoundRecording {
   readonly file: NamedBytes;
@@ -177,7 +184,7 @@ interface FoundRecording {
 
 type RecordingParts = AsyncGenerator<RecordingPart>;
 
-/** `found`: in the order of their times. Fails if not even the first part can be read. */
+/** Opens recordings, sorted by time, as one. Throws if not even the first can be read. */
 async function openRecordings(
   found: readonly FoundRecording[],
   notes: InputNotes,
@@ -223,7 +230,7 @@ async function* recordingLines(
   }
 }
 
-/** The gap or overlap that two parts may have: the clock may have been adjusted in between. */
+/** Two parts may be apart or overlap by this much, since the clock may have been adjusted. */
 const TOLERANCE_MS = 2_000;
 
 async function* joined(found: readonly FoundRecording[], notes: InputNotes): RecordingParts {
@@ -252,7 +259,11 @@ async function* joined(found: readonly FoundRecording[], notes: InputNotes): Rec
 
 const KEYFRAME = `"${LINE.keyframe}"`;
 
-/** Without the header; after a gap, the keyframe is what a viewer gets on reconnecting. */
+/**
+ * Prepares the first lines of a later part for joining, by dropping its header. If time is missing
+ * before it, a gap is inserted, and its keyframe becomes an ordinary frame, like the state that a
+ * viewer gets on reconnecting.
+ */
 function continuedLines(lines: string, missing: number): string {
   const own = lines.slice(lines.indexOf("\n") + 1);
   if (missing <= TOLERANCE_MS) return own;
@@ -269,7 +280,7 @@ class LineClock {
     return this.#micros / 1_000;
   }
 
-  /** Whole lines. */
+  /** Adds the intervals of these lines, which must be whole. */
   add(lines: string): void {
     for (let at = 0; at < lines.length;) {
       const comma = lines.indexOf(",", at);

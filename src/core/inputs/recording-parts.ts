@@ -1,4 +1,7 @@
-/** Reads a recording in parts of whole lines. Nothing here needs an unpacker or a log parser. */
+/**
+ * Reads a recording in parts of whole lines. This file imports no unpacker and no log parser, so a
+ * plain recording opens without loading them.
+ */
 import { RECORDING_LIMITS, readRecordingLine } from "../stream/recording/index.ts";
 import type { OpenedRecording, RecordingPart } from "./input-types.ts";
 import { InputNotes } from "./notes.ts";
@@ -6,7 +9,7 @@ import { joinBytes } from "../base/index.ts";
 
 const LINE_END = 0x0a;
 const LINE_MB = Math.floor(RECORDING_LIMITS.lineBytes / 1e6);
-/** Stands for a line that is too long. The complaint about that line quotes it. */
+/** Replaces a line that is too long. The user sees it quoted in the error about that line. */
 const LONG_LINE = `(longer than the limit of ${LINE_MB} MB for a line)`;
 
 /** How much of a text is looked at to recognise it. */
@@ -15,12 +18,12 @@ export const BEGINNING = { bytes: 65_536, lines: 20 } as const;
 /** Whether a text is a recording that needs no conversion. Only its beginning counts. */
 export function isPlainRecording(text: string): boolean {
   const lines = text.slice(0, BEGINNING.bytes).split("\n", BEGINNING.lines);
-  // An archive that is not compressed shows the lines of its files, after a binary header.
+  // Rule out a tar archive, in which the lines of a recording would follow a binary header.
   if (lines[0]?.includes("\0") === true) return false;
   return lines.some((line) => readRecordingLine(line) !== undefined);
 }
 
-/** For bytes that are known to be a plain recording. */
+/** Opens bytes that are already known to be a recording which needs no conversion. */
 export function openPlainRecording(bytes: AsyncIterable<Uint8Array>): OpenedRecording {
   const notes = new InputNotes();
   return recordingOf(limited(wholeLines(bytes, 0), notes), notes);
@@ -45,7 +48,7 @@ export function recordingOf(
   };
 }
 
-/** Ends at the size limit, or where the bytes are cut off. `notes` says which. */
+/** Passes parts on until the size limit, or until the file is cut off, and notes which it was. */
 export async function* limited(
   parts: AsyncIterable<RecordingPart>,
   notes: InputNotes,
@@ -61,7 +64,10 @@ export async function* limited(
   }
 }
 
-/** `start`: the offset of the first byte in the file, if the file holds exactly these lines. */
+/**
+ * Cuts bytes into parts of whole lines. `start` is the offset of the first byte in the file; leave
+ * it out if the bytes were unpacked or recoded.
+ */
 export async function* wholeLines(
   bytes: AsyncIterable<Uint8Array>,
   start?: number,
@@ -103,7 +109,7 @@ export class PartCutter {
     }
   }
 
-  /** The last line, if it has no line end. */
+  /** Call this at the end of the text. Yields the last line if no line end followed it. */
   *end(): Generator<RecordingPart> {
     if (this.#unfinished.length > 0) yield this.#part(joinBytes(this.#unfinished));
   }

@@ -1,14 +1,14 @@
-/** Says what kind of file it is that can't be opened, and what to do instead. */
+/** Recognises files that can't be opened, and tells the user what they are and what to do. */
 // oxlint-disable no-control-regex -- binary files begin with them
 
 export interface FileRefusal {
   readonly sentence: string;
-  /** The file may hold a log. */
+  /** Whether a log may be inside the file, as in an archive of an unsupported format. */
   readonly hidesLog?: boolean;
 }
 
 interface KnownFile extends FileRefusal {
-  /** The first bytes as Latin-1 text. */
+  /** Matches the file's first bytes, read as Latin-1 text. */
   readonly begins: RegExp;
 }
 
@@ -61,14 +61,14 @@ const WEB_PAGE =
   "This is a web page (HTML), perhaps a login page in place of the file. " +
   "Sign in there, and download the file again.";
 const UNKNOWN = "This is not a text file. Open a recording, or the logs of a cluster's members.";
-/** Control characters that no text has; a log may have colours, tabs and form feeds. */
+/** Control characters that suggest a binary file. Logs may have colours, tabs and form feeds. */
 const CONTROLS = /[\0-\x06\x0e-\x1a]/g;
 const CONTROLS_SHARE = 0.02;
 
-/** Undefined if it may be a text. `head`: its first bytes. */
+/** Refuses an empty or binary file by its first bytes. Returns undefined if it may be text. */
 export function binaryRefusal(head: Uint8Array): FileRefusal | undefined {
   if (head.length === 0) return { sentence: EMPTY };
-  // A spread is much slower.
+  // `Reflect.apply` is much faster here than spreading the bytes into the call.
   const text = String(Reflect.apply(String.fromCharCode, undefined, head.subarray(0, 512)));
   const known = BINARY.find(({ begins }) => begins.test(text));
   if (known !== undefined) return known;
@@ -76,12 +76,12 @@ export function binaryRefusal(head: Uint8Array): FileRefusal | undefined {
   return controls > text.length * CONTROLS_SHARE ? { sentence: UNKNOWN } : undefined;
 }
 
-/** Office documents are zip archives; their first file says so. */
+/** Refuses a zip archive that is an office document, which the name of its first file shows. */
 export function officeRefusal(firstFile: string): string | undefined {
   return /^(?:\[Content_Types\]\.xml|_rels\/|mimetype$)/.test(firstFile) ? OFFICE : undefined;
 }
 
-/** For a text that is neither a recording nor a log. */
+/** Refuses a text that is blank or a web page. Returns undefined for any other. */
 export function textRefusal(beginning: string): string | undefined {
   if (beginning.trim() === "") return EMPTY;
   return /^\s*(?:<!--.*?-->\s*)?<(?:!doctype html|html|head)\b/is.test(beginning)

@@ -1,4 +1,4 @@
-/** The texts within a file, each recognised by its beginning. */
+/** Finds the texts in a file or an archive, and recognises each one's format by its beginning. */
 import { isObject, parseJson } from "../base/index.ts";
 import { LINE, type RecordingHeader, readRecordingLine } from "../stream/recording/index.ts";
 import { InputError, type NamedBytes, type TextFormats } from "./input-types.ts";
@@ -9,17 +9,20 @@ import { ByteReader } from "./unpack/byte-reader.ts";
 import { toUtf8 } from "./unpack/encoding.ts";
 import { type OnSkip, type UnpackedFile, unpack } from "./unpack/unpack.ts";
 
-/** Its bytes are UTF-8 without a byte-order mark, whatever the file's encoding. */
+/** A text that was found. Its `content` is UTF-8 without a byte-order mark, whatever the file's. */
 export interface FoundText {
   readonly name: string;
   readonly kind: Exclude<TextKind, { type: "refused" }>;
   readonly content: ByteReader;
-  /** Where the text begins in the file, if the file holds exactly these bytes. */
+  /** The text's byte offset in the file; undefined if it had to be unpacked or recoded. */
   readonly start: number | undefined;
   readonly isInArchive: boolean;
 }
 
-/** Tells `onSkip` of the files in archives that are no texts. If `file` is none, it fails. */
+/**
+ * Yields each text in a file. Binary files in an archive are reported to `onSkip`. If `file` itself
+ * is neither a text nor an archive, this throws an `InputError`.
+ */
 export async function* textsIn(
   file: NamedBytes,
   formats: TextFormats,
@@ -41,9 +44,9 @@ async function readBeginning(found: UnpackedFile, formats: TextFormats): Promise
   const { bytes, start } = await toUtf8(found.content);
   const content = new ByteReader(bytes);
   const head = (await content.peek(BEGINNING.bytes)).subarray(0, BEGINNING.bytes);
-  // If it is empty because it can't be read, this fails.
+  // A file also looks empty if reading it failed. In that case `read` throws the real error.
   if (head.length === 0) await content.read();
-  // The last character may be incomplete.
+  // Decode as a stream, because the head may end in the middle of a character.
   const beginning = new TextDecoder().decode(head, { stream: true });
   const refusal = start === undefined ? undefined : binaryRefusal(head);
   const kind: TextKind = refusal ? { type: "refused", ...refusal } : textKindOf(beginning, formats);
@@ -58,12 +61,15 @@ async function readBeginning(found: UnpackedFile, formats: TextFormats): Promise
   };
 }
 
-/** How strongly a text suggests a bundle, which has thousands of manifests, each slow to read. */
+/**
+ * How much a file counts towards the limits on files that are not logs. A YAML file counts more,
+ * because a support bundle has thousands of manifests, and each is slow to read.
+ */
 export function bundleWeightOf(name: string): number {
   return name.endsWith(".yaml") ? 5 : 1;
 }
 
-/** The text in parts of any length. */
+/** Decodes UTF-8 bytes as they arrive, into strings of any length. */
 export async function* decoded(
   bytes: AsyncIterable<Uint8Array> | Iterable<Uint8Array>,
 ): AsyncGenerator<string> {
@@ -72,9 +78,9 @@ export async function* decoded(
   yield decoder.decode();
 }
 
-// Recognises a text by its beginning.
+// The rest of this file recognises a text's format by its beginning.
 
-/** How a text holds what an exporter sent. */
+/** The formats in which a file can hold an exporter's messages. */
 export type MessageForm =
   /** Our recording, which is read as it is. */
   | "recording"
@@ -97,14 +103,14 @@ export type TextKind =
       /** The recording continues where another recording ended. */
       readonly isContinuation?: boolean;
     }
-  /** Asking takes a while. */
+  /** Any other text. `isLog` is a function because the check is slow, and often not needed. */
   | { readonly type: "text"; readonly isLog: () => boolean }
   | ({ readonly type: "refused" } & FileRefusal);
 
 const REPLAY_PAGE = /^\s*<[^]*?<title>[^<]*\bRaftglass<\/title>/;
 const HAR = /^\s*\{\s*"log"\s*:\s*\{/;
 const EVENT = /^data: ?([[{].*)$/m;
-/** A message that is longer than the beginning. */
+/** Matches the start of a message that is too long to be parsed from the file's beginning. */
 const LONG_MESSAGE = /^\s*\[?\s*\{[^]{0,200}?"type"\s*:\s*"(?:state|nodechange|event)"/;
 const ROW = /^\[\d{10}[\d.]*,/;
 const LONG_LINE = /^\[\s*[\d.]+\s*,\s*(?:"[a-z]"\s*,\s*"|[[{])/;
@@ -120,7 +126,7 @@ function textKindOf(beginning: string, { looksLikeLog, printed }: TextFormats): 
     const isContinuation = next?.type === LINE.keyframe;
     return { type: "messages", form: "recording", header: read.header, isContinuation };
   }
-  // A store's rows may begin with a number too.
+  // Rows exported from a log store may begin with `[` and a number, like a recording's lines.
   if (ROW.test(beginning) && !/"type\\?":/.test(beginning) && looksLikeLog(beginning))
     return { type: "text", isLog: () => true };
   if (read !== undefined || LONG_LINE.test(beginning))
@@ -136,14 +142,14 @@ function textKindOf(beginning: string, { looksLikeLog, printed }: TextFormats): 
   return { type: "text", isLog: () => looksLikeLog(beginning) };
 }
 
-/** A message of the Export API, or several in a list. */
+/** Whether the text is a message of the Export API, or a list that begins with one. */
 export function isExportMessage(text: string): boolean {
   const json = parseJson(text);
   const first: unknown = Array.isArray(json) ? json[0] : json;
   return isObject(first) && /^(?:state|nodechange|event)$/.test(String(first["type"]));
 }
 
-/** A line of a recording that was pretty-printed over several lines. */
+/** Whether the text is a line of a recording, even if it was pretty-printed over several lines. */
 function isRecordingValue(text: string): boolean {
   return readRecordingLine(JSON.stringify(parseJson(text)) ?? "") !== undefined;
 }

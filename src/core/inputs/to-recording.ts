@@ -35,7 +35,7 @@ async function* fromJson(texts: Texts, note: Note): AsyncGenerator<string> {
   for await (const text of texts) {
     let lines = "";
     for (const value of cutter.add(text)) {
-      // Recordings are printed over many lines, too.
+      // The value may be a pretty-printed line of a recording. If so, put it back on one line.
       const line = isExportMessage(value) ? undefined : JSON.stringify(parseJson(value));
       const isLine = line !== undefined && readRecordingLine(line) !== undefined;
       lines += isLine ? `${line}\n` : frame(value);
@@ -54,7 +54,7 @@ async function* fromEvents(texts: Texts, note: Note): AsyncGenerator<string> {
   const take = (line: string): string => {
     const more = DATA.exec(line)?.[1]?.trimEnd();
     if (more !== undefined) data = data === "" ? more : `${data}\n${more}`;
-    // An empty line ends an event. One that never ends is cut into frames that are refused.
+    // An empty line ends an event. An overlong event is passed on early, for the decoder to refuse.
     if (data === "" || (line.trim() !== "" && data.length <= FRAME_LIMIT)) return "";
     const whole = data;
     data = "";
@@ -143,14 +143,17 @@ async function* messagesInHar(
   if (!connections.hasMessages) throw new InputError(name, NO_MESSAGES);
 }
 
-/** Joins connections that follow each other; what was between them is a gap. */
+/** Turns a HAR file's successive connections into one recording, with gaps between them. */
 class HarConnections {
   readonly #write = createLineWriter("input");
   readonly #note: (sentence: string, isLoss?: boolean) => void;
   /** Unix time of the first and of the last message, in milliseconds. */
   #start: number | undefined;
   #last = 0;
-  /** Whether the current connection is to an exporter, and after the one before. */
+  /**
+   * Whether to keep the current connection: it must be to an exporter, and begin after the previous
+   * one. Undefined until its first message.
+   */
   #isWanted: boolean | undefined;
 
   constructor(note: (sentence: string, isLoss?: boolean) => void) {
@@ -165,7 +168,7 @@ class HarConnections {
     this.#isWanted = undefined;
   }
 
-  /** `value`: a message as the browser saved it. */
+  /** Converts one WebSocket message, as the browser saved it, into lines of a recording. */
   linesOf(value: string): string {
     const json = parseJson(value);
     const { type, time, opcode, data } = isObject(json) ? json : {};

@@ -1,14 +1,17 @@
 /** Decides which changes of leader are churn, for streams, bridges and logs alike. */
 
-/** So many leader changes within this time are churn. */
+/** Churn is at least `CHANGES` changes of leader within `WITHIN_MS`. */
 const CHANGES = 3;
 const WITHIN_MS = 900_000;
-/** Churn is over once a leader has held so many times as long as the last ones, within limits. */
+/**
+ * Churn is over once a leader has stayed `times` as long as the `lastLeaders` usually did. The time
+ * required lies between `leastMs` and `mostMs`.
+ */
 const HOLD = { times: 3, lastLeaders: 9, leastMs: 10_000, mostMs: 300_000 };
 
 /**
- * How long a leader must hold to end the churn whose changes came at these times. It goes by the
- * median, so that one calm spell in the churn doesn't keep the alarm on for minutes.
+ * Returns how long a leader must stay in office to end churn, given the times of the changes. It
+ * uses the median time in office, so that one calm spell doesn't keep the alarm on for minutes.
  */
 export function holdThatEndsChurn(times: readonly number[]): number {
   const last = times.slice(-HOLD.lastLeaders - 1);
@@ -17,7 +20,10 @@ export function holdThatEndsChurn(times: readonly number[]): number {
   return Math.min(HOLD.mostMs, Math.max(HOLD.leastMs, HOLD.times * usual));
 }
 
-/** The runs of churn among the changes of leader that nothing explains, in the order of time. */
+/**
+ * Groups changes of leader into periods of churn, and drops those that belong to none. Pass only
+ * the changes that nothing explains, sorted by time.
+ */
 export function churnRuns<Change>(
   changes: readonly Change[],
   timeOf: (change: Change) => number,

@@ -1,21 +1,26 @@
 /**
- * The read-only commands and official pages that next steps name. People paste these commands into
- * a root shell, and their paths and addresses come from logs: what is not plain stays a
- * placeholder. Each must work during the outage: it asks a member that is up, and needs a leader
- * only if one is known.
+ * Builds the read-only commands, and names the official pages, that next steps suggest.
+ *
+ * People paste these commands into a root shell, and the paths and addresses in them come from
+ * logs. So a value with unusual characters is replaced by a placeholder. Each command must also
+ * work during the outage: it asks a member that is up, and needs a leader only if one is known.
  */
 import type { NextStep } from "../stream/protocol/index.ts";
 import type { Case, Program, Setup } from "./finding.ts";
 
-/** No shell gives these characters a meaning between single quotes. */
+/**
+ * Matches a path that is safe in a command: no shell interprets these characters in single quotes.
+ */
 const PLAIN_PATH = /^[\w./][\w@+=:,./ -]{0,300}$/;
 const HOST = String.raw`(?:\w[\w.-]{0,252}|\[[\da-f:]{2,45}\])`;
 const ADDRESS = new RegExp(String.raw`^(?:[a-z]+:\/\/)?(${HOST}):(\d{1,5})\/?$`, "i");
 const ORIGIN = new RegExp(String.raw`^https?:\/\/${HOST}:\d{1,5}$`, "i");
 const ETCD_DOCS = "https://etcd.io/docs/v3.6/";
-/** k3s and RKE2 serve etcd's metrics there, without TLS. */
+/** The address at which k3s and RKE2 serve etcd's metrics, without TLS. */
 const LOCAL_METRICS = "http://127.0.0.1:2381";
-/** `--bootstrap-controller` came only with 3.7. */
+/**
+ * Kafka's quorum tool. It uses `--bootstrap-server`, as `--bootstrap-controller` needs Kafka 3.7.
+ */
 const KAFKA_QUORUM = "kafka-metadata-quorum.sh --bootstrap-server HOST:PORT describe";
 
 function word(text: string): string {
@@ -26,7 +31,7 @@ export function path(value: string | undefined, placeholder: string): string {
   return value !== undefined && PLAIN_PATH.test(value) ? word(value) : placeholder;
 }
 
-/** A command that takes the member's data folder. */
+/** Appends the member's data folder to a command, or `DATA` if that is unknown or unsafe. */
 export function onData(command: string, { settings }: Case): string {
   return `${command} ${path(settings.dataDir, "DATA")}`;
 }
@@ -41,7 +46,10 @@ export function lookUp(address: string | undefined): string {
   return `getent hosts ${host}`;
 }
 
-/** The members that can answer, these first. If all are out, any may be back by now. */
+/**
+ * Returns the members that a command can ask, beginning with `first`. If all are out, it returns
+ * them all, since any may be back by now.
+ */
 function askable({ members, isOut }: Setup, first: readonly string[] = []): readonly string[] {
   const up = [...new Set([...first, ...members])].filter((uuid) => isOut?.(uuid) !== true);
   return up.length > 0 ? up : members;
@@ -57,34 +65,46 @@ function get(urls: readonly string[], page: string): string {
   return `curl -sS ${words.includes("[") ? "-g " : ""}${words}`;
 }
 
-/** `page`: a path of ours, such as `/metrics`. By default it asks the leader, which knows most. */
+/**
+ * Builds a `curl` command for a fixed path such as `/metrics`. Unless `asked` names members, it
+ * asks the leader, which knows most.
+ */
 export function curl({ setup }: Case, page: string, asked: readonly string[] = []): string {
   if (setup.embedder === "k3s" || setup.embedder === "rke2") return get([LOCAL_METRICS], page);
   const [url] = urlsOf(setup, asked[0] ? asked : askable(setup, setup.leaders), "clientUrl");
   return get([url ?? (setup.program === "nats" ? "HOST:8222" : "URL")], page);
 }
 
-/** Where the product comes with it. `--endpoints` is fatal in a shell that has the variable. */
+/**
+ * Builds an `etcdctl` command, or returns undefined if the product doesn't come with that tool. The
+ * endpoints go into a variable, because `--endpoints` fails if the shell has that variable too.
+ */
 export function etcdctl({ setup }: Case, rest: string, asked = askable(setup)): string | undefined {
   if (setup.program !== "etcd" || (setup.embedder ?? "openshift") !== "openshift") return undefined;
   const urls = urlsOf(setup, asked, "clientUrl").join(",");
   return `ETCDCTL_ENDPOINTS=${word(urls || "URLS")} etcdctl ${rest}`;
 }
 
-/** One for each side. etcd's peer port answers even if the member has never found a leader. */
+/**
+ * Builds a command that fetches etcd's member list from one member of each side. It uses the peer
+ * port, which answers even if the member has never found a leader.
+ */
 function ownLists(setup: Setup, ...sides: readonly (readonly string[])[]): string {
   const urls = sides.map((side) => urlsOf(setup, side, "peerUrl")[0] ?? "PEER_URL");
   return get([...new Set(urls)], "/members");
 }
 
-/** Kafka's `meta.properties` has the ids of the cluster, the node and the directory. */
+/** For Kafka, a command that shows the stored ids of the cluster, the node and the directory. */
 export function storedIds({ setup }: Case): string | undefined {
   return setup.program === "kafka" ? "cat DATA/meta.properties" : undefined;
 }
 
 type Commands = Partial<Record<Program, (found: Case) => string | undefined>>;
 
-/** Only a leader answers those of `withLeader`. */
+/**
+ * Makes a function that picks the command for the cluster's program. The commands in `withLeader`
+ * need a leader, and are preferred if there is one.
+ */
 function commandOf(always: Commands, withLeader: Commands = {}) {
   return (found: Case): string | undefined => {
     const { program, leaders = [], process } = found.setup;
@@ -107,9 +127,9 @@ const STATUS: Commands = {
   ovsdb: () => "ovs-appctl -t SOCKET cluster/status DATABASE",
 };
 
-/** Which servers hold each of many Raft groups. */
+/** The command that shows which servers hold each of a cluster's many Raft groups. */
 export const replicaList = commandOf({
-  // A server lists only the streams that it holds.
+  // Ask a server that holds the stream, since each lists only its own.
   nats: (found) => curl(found, "/jsz?streams=true&config=true", holdersOf(found)),
   rabbitmq: () => "rabbitmq-queues quorum_status QUEUE",
   redpanda: () => "rpk topic describe TOPIC -p",
@@ -140,7 +160,7 @@ export const memberList = commandOf(
   },
 );
 
-/** How far each member has got. */
+/** The command that shows how far each member has got in the log. */
 export const progress = commandOf(
   {
     ...STATUS,
@@ -162,7 +182,7 @@ export const clusterIds = commandOf({
   tikv: () => "pd-ctl -u PD_URL cluster",
 });
 
-/** Where it is not named after the product. */
+/** The name of each program's process, if it differs from the program's name. */
 const PROCESSES: Partial<Record<Program, string>> = {
   nats: "nats-server",
   rabbitmq: "beam",
@@ -175,19 +195,21 @@ function processOf({ process, program }: Setup): string | undefined {
   return process ?? (program && PROCESSES[program]) ?? program;
 }
 
-/** A program whose name is not known is found by its port. */
+/** The command that shows if the server runs. If its name is unknown, it lists the open ports. */
 export function processList({ setup }: Case): string {
   const name = processOf(setup);
   return name === undefined ? "ss -ltnp" : `pgrep -a ${name}`;
 }
 
-/** It works while the server is down. */
+/** The command that prints the server's version. It works even while the server is down. */
 export function version({ setup }: Case): string | undefined {
   const name = setup.embedder === "rke2" ? "rke2" : processOf(setup);
   return name === undefined || ["beam", "java"].includes(name) ? undefined : `${name} --version`;
 }
 
-/** One of etcd's metrics; the status of other programs. */
+/**
+ * The command that reads one of etcd's metrics. Other programs get their status command instead.
+ */
 export function metric(found: Case, name: string, asked?: readonly string[]): string | undefined {
   if (found.setup.program !== "etcd") return status(found);
   return `${curl(found, "/metrics", asked)} | grep ${name}`;
@@ -204,7 +226,7 @@ const RECOVERY: Partial<Record<string, string>> = {
   nats: "https://docs.nats.io/running-a-nats-service/nats_admin/jetstream_admin/disaster_recovery",
 };
 
-/** How each system copes with failures, for a step without a page of its own. */
+/** Each system's page on how it copes with failures. Steps without a link of their own get it. */
 export const BACKGROUND: Partial<Record<string, string>> = {
   etcd: `${ETCD_DOCS}faq/`,
   consul: "https://developer.hashicorp.com/consul/docs/concept/consensus",
@@ -213,13 +235,19 @@ export const BACKGROUND: Partial<Record<string, string>> = {
   nats: "https://docs.nats.io/running-a-nats-service/configuration/clustering/jetstream_clustering",
 };
 
-/** A product that embeds etcd manages its members and certificates in its own way. */
+/**
+ * Returns the link to a page of etcd's manual, if it applies. A product that embeds etcd manages
+ * members and certificates in its own way, so only the page on tuning applies to it.
+ */
 export function etcdPage(setup: Setup, page = ""): string | undefined {
   const applies = setup.embedder === undefined || page.startsWith("tuning/");
   return setup.program === "etcd" && page && applies ? `${ETCD_DOCS}${page}` : undefined;
 }
 
-/** These procedures can lose data, so a majority must be known to be gone, not just leaderless. */
+/**
+ * Returns the link to the official recovery procedure. That can lose data, so it is given only if a
+ * majority is known to be gone; the lack of a leader is not enough.
+ */
 function recoveryPage({ setup, confidence, isMajorityGone }: Case): string | undefined {
   const out = setup.members.filter((uuid) => setup.isOut?.(uuid) && !setup.isLearner(uuid));
   const isGone = 2 * out.length >= (setup.voters ?? Infinity);
@@ -227,7 +255,7 @@ function recoveryPage({ setup, confidence, isMajorityGone }: Case): string | und
   return RECOVERY[setup.embedder ?? setup.process ?? setup.program ?? ""];
 }
 
-/** What a command needs; the first that fits. */
+/** Hints on what a command needs in order to run. The first whose pattern matches is added. */
 const NEEDS: readonly (readonly [RegExp, string])[] = [
   [/(?:https:\S+|PEER_URL)\/members/, " With TLS, give curl a peer certificate."],
   [/https:\/\//, " Use your usual certificate options."],
@@ -245,7 +273,10 @@ export function step(check: string, command?: string, url?: string): NextStep {
 
 export const DATA_LOSS = "It can lose data.";
 
-/** A step whose procedure is destructive. `then`: “If it is gone for good”. */
+/**
+ * Builds a step that also points to the recovery procedure, if a majority is known to be gone.
+ * `then` is the condition for following it, such as “If it is gone for good”.
+ */
 export function riskyStep(found: Case, check: string, then: string, command?: string): NextStep {
   const url = recoveryPage(found);
   const procedure =

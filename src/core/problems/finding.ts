@@ -1,4 +1,8 @@
-/** What logs or a bridge have found, before it has words; and what a kind of problem must say. */
+/**
+ * The types from which a problem is made. Logs, a bridge or a detector find an `Occurrence`.
+ * `Setup` adds what is known of the cluster, and the two make a `Case`. The `KindOfProblem` turns
+ * that case into sentences and a next step.
+ */
 import type {
   Effect,
   Evidence,
@@ -11,9 +15,9 @@ import type {
 } from "../stream/protocol/index.ts";
 import type { When } from "./when.ts";
 
-/** What a kind may say about one occurrence. Each kind's file explains those that it reads. */
+/** Optional details of one occurrence. The file of each kind explains those that it reads. */
 export interface Particulars {
-  /** A few words, of the kind's own list or from the source. */
+  /** A keyword from the kind's own list, or a few words quoted from the source. */
   readonly detail?: string | undefined;
   readonly address?: string | undefined;
   readonly otherAddress?: string | undefined;
@@ -21,9 +25,9 @@ export interface Particulars {
   readonly sender?: string | undefined;
   readonly amount?: number | undefined;
   readonly forMs?: number | undefined;
-  /** The line says that the member has no vote. */
+  /** Whether the log line says that the member has no vote. */
   readonly isLearner?: boolean | undefined;
-  /** The member's process died of it. */
+  /** Whether the member's process died of the problem. */
   readonly isFatal?: boolean | undefined;
 }
 
@@ -33,50 +37,55 @@ export interface GroupNoun {
   readonly many: string;
 }
 
+/** The Raft groups that a problem affects, in a cluster that has many. */
 export interface AffectedGroups {
   readonly names: readonly string[];
   /** The number of all groups, where the source lists them. */
   readonly total?: number;
   readonly noun: GroupNoun;
-  /** Servers that have a replica of one of them. */
+  /** The servers that have a replica of an affected group. */
   readonly holders?: readonly string[];
   /** The cluster's metadata group is affected too. */
   readonly hasMetadata: boolean;
 }
 
-/** Members go by their uuids. */
+/** One occurrence of a problem: who, when and on what evidence. Members are given by uuid. */
 export interface Occurrence extends Particulars {
-  /** Those it happened to. Empty if it is the whole cluster, or nobody knows whom. */
+  /**
+   * The members that have the problem. Empty if the whole cluster has it, or if they are unknown.
+   */
   readonly members: readonly string[];
-  /** The other members involved: those who reject it, can't reach it, or were left out. */
+  /** The other members involved, such as those that reject or can't reach the `members`. */
   readonly others?: readonly string[];
   readonly from: number;
-  /** Absent while it lasts. */
+  /** When the problem ended; absent while it lasts. */
   readonly until?: number | undefined;
-  /** The limits of `from` and `until`, where no line is the event itself. */
+  /** The bounds of the true beginning and end, if no log line gives their exact times. */
   readonly began?: When | undefined;
   readonly ended?: When | undefined;
-  /** The first crash, which may come well after the problem began. */
+  /** The time of the first crash, which may come well after the problem began. */
   readonly crashedAt?: number | undefined;
-  /** It ended because the member was dropped from the member list. */
+  /** Whether the problem ended because the member was dropped from the member list. */
   readonly hasLeft?: boolean;
   readonly count: number;
-  /** The real count may be higher. */
+  /** Whether the real `count` may be higher. */
   readonly isLowerBound?: boolean | undefined;
   readonly confidence: "proven" | "probable";
-  /** So many voters are known to be down, not just out of reach, that no majority is left. */
+  /**
+   * Whether so many voters are known to be down, not just out of reach, that no majority is left.
+   */
   readonly isMajorityGone?: boolean | undefined;
   /** The leader that a candidate had stopped hearing from. */
   readonly lostLeader?: string | undefined;
   /** The leader that had stepped down because too few answered it. */
   readonly steppedDown?: string | undefined;
-  /** The member led until then. */
+  /** Whether the member was the leader when the problem began. */
   readonly wasLeader?: boolean;
-  /** Where it differs from that of the kind. */
+  /** The effect on the cluster, if it is not the usual one for this kind of problem. */
   readonly effect?: Effect | undefined;
-  /** In a cluster with many Raft groups. */
+  /** The affected groups, in a cluster with many Raft groups. */
   readonly groups?: AffectedGroups;
-  /** A sentence to follow that of its kind. */
+  /** An extra sentence, which is appended to the problem's own. */
   readonly remark?: string | undefined;
   readonly evidence: readonly Evidence[];
   readonly links?: readonly FailingLink[];
@@ -104,13 +113,13 @@ export type Program =
   | "tikv"
   | "ovsdb";
 
-/** As the source gives them, so any of them may be hostile. */
+/** A member's paths and addresses. They come from the source unchecked, and may be hostile. */
 export interface MemberSettings {
   readonly dataDir?: string;
   readonly peerCertificate?: string;
-  /** Where it answers clients or monitoring: `http://10.0.0.1:2379`. */
+  /** Where the member answers clients or monitoring, such as `http://10.0.0.1:2379`. */
   readonly clientUrl?: string;
-  /** `10.0.0.1:2380`. */
+  /** Where its peers reach the member, such as `10.0.0.1:2380`. */
   readonly peerAddress?: string;
   readonly peerUrl?: string;
   /** Where it listens for its peers, which they may know by another address. */
@@ -123,85 +132,93 @@ export interface Setup {
   readonly process?: "k3s" | "pd-server" | "pfsd" | "bao" | "rqlited";
   /** The product that runs etcd, and has its own tools and procedures. */
   readonly embedder?: "k3s" | "rke2" | "pd" | "openshift";
-  /** Those known to lead a majority when the source ends. */
+  /** The members that are known to lead a majority at the end of the input. */
   readonly leaders?: readonly string[];
   /** The last member that was elected, whether or not it still leads. */
   readonly lastLeader?: string | undefined;
-  /** It is down or shut out when the source ends, so a command shouldn't ask it. */
+  /** Whether a member is down or shut out at the end, so that a command shouldn't ask it. */
   readonly isOut?: (uuid: string) => boolean;
   readonly program: Program | undefined;
   readonly members: readonly string[];
-  /** Absent if the source doesn't name all members. */
+  /** The number of voters; undefined if the source doesn't name all members. */
   readonly voters: number | undefined;
-  /** Safe to display. */
+  /** Returns a member's name, made safe to display. */
   readonly nameOf: (uuid: string) => string;
   readonly isLearner: (uuid: string) => boolean;
-  /** Its log would help, and is not among the inputs. */
+  /** Whether a member's log is missing from the input, and would help. */
   readonly lacksLog: (uuid: string) => boolean;
   readonly settingsOf: (uuid: string) => MemberSettings;
-  /** “09:14:52”. */
+  /** Formats a time for a sentence, such as “09:14:52”. */
   readonly time: (at: number) => string;
-  /** Its lines have no times, so sentences give none. */
+  /** Whether the log lines have no times. Sentences then give none either. */
   readonly isUndated?: boolean;
 }
 
-/** A finding with the parts that most sentences need. */
+/** A finding together with ready-made phrases, from which a kind builds its sentences. */
 export interface Case extends Occurrence {
   readonly setup: Setup;
-  /** “etcd-3”, “a and b”, “the learner d”; “a member” if nobody knows which. */
+  /** Names the `members`: “etcd-3”, “a and b”, “the learner d”, or “a member” if unknown. */
   readonly who: string;
-  /** The same, with “, the leader,” if it led until then. */
+  /** Like `who`, followed by “, the leader,” if the member led when the problem began. */
   readonly whoLed: string;
   /** The names of `others`; empty without any. */
   readonly them: string;
   /** The first member's settings. */
   readonly settings: MemberSettings;
-  /** “at 09:14:52”. */
+  /** When the problem began, or first caused a crash: “at 09:14:52”. */
   readonly at: string;
-  /** “since 09:11:40”, “from 09:11:40 to 09:12:03”. */
+  /** How long the problem has lasted: “since 09:11:40”, or “from 09:11:40 to 09:12:03”. */
   readonly when: string;
-  /** “probably ”, or empty. */
+  /** “probably ” if the problem is only inferred, and empty if it is proven. */
   readonly probably: string;
-  /** “has probably been”, “was”. */
+  /** The verb in the right tense and confidence, such as “has probably been” or “was”. */
   readonly been: string;
-  /** “3 times, first at 09:14:52”; `at` if it happened once. */
+  /** How often it happened: “3 times, first at 09:14:52”, or the same as `at` if only once. */
   readonly often: string;
-  /** `forMs` in words, and `detail` in quotes after a colon. Either may be empty. */
+  /** `forMs` as a duration in words; empty without it. */
   readonly span: string;
+  /** A colon and `detail` in quotation marks; empty without a detail. */
   readonly quoted: string;
   /** Picks the words for a problem that lasts, or for one that has ended. */
   readonly tense: (lasts: string, ended: string) => string;
 }
 
-/** The title is needed only where it differs from the brief. */
+/** The texts that a kind writes for a problem. `title` defaults to `brief`. */
 export type ProblemWords = Pick<Problem, "brief" | "label" | "sentence"> & { title?: string };
 
+/** Describes one kind of problem: how to read it from logs, its words and its next step. */
 export interface KindOfProblem {
   readonly effect: Effect;
   /**
-   * How logs show that it is over. `rejoined`: the member takes part again. `said`: only a line
-   * says so. `quiet`: it has not happened for five minutes. `moment`: it has no duration.
+   * How logs show that the problem is over:
+   * - `rejoined`: the member takes part again.
+   * - `said`: only a line that says so ends it.
+   * - `quiet`: it has not happened for five minutes.
+   * - `moment`: it is a single event without a duration.
    */
   readonly ends: "rejoined" | "said" | "quiet" | "moment";
-  /** A restart ends it too: if it is still so, the new process says so. */
+  /** A restart also ends the problem, because the new process would log it again if it lasted. */
   readonly endsWithProcess?: true;
   /**
-   * Whom its lines blame. `named`: the member that they are about. `odd end`: both ends of a link
-   * log it, and one is at odds with the rest. `locked out`: the one that all others refuse.
-   * Absent: no line states it, and it is worked out from the history.
+   * Which member has the problem, given the log lines that state it:
+   * - `named`: the member that the lines are about.
+   * - `odd end`: both ends of a link log it; the one that is at odds with the rest has it.
+   * - `locked out`: the member that all others refuse.
+   * - `cluster`: no single member.
+   * Absent if no line states this kind, so that it is worked out from the history.
    */
   readonly blames?: "named" | "odd end" | "locked out" | "cluster";
-  /** It is a rejection, which makes a link fail in this way. */
+  /** For a kind in which members reject each other: how the links between them fail. */
   readonly fault?: LinkFault;
-  /** It is logged again and again, so the first line at hand may not be its beginning. */
+  /** The problem is logged again and again, so the first line at hand may not be its beginning. */
   readonly repeats?: true;
-  /** Healthy members log it for a moment while one of them starts. */
+  /** Healthy members also log this problem for a moment, while one of them starts. */
   readonly mayPass?: true;
-  /** Beside another problem of its member it is an effect; before or after, a problem by itself. */
+  /** While its member has another problem, this one counts as a mere effect of that. */
   readonly mayBeEffect?: true;
   /** The page of etcd's manual that its next steps link to. */
   readonly etcdPage?: string;
   words(found: Case): ProblemWords;
-  /** Where to look. Never a command that changes anything. */
+  /** Says what to check next. A command in it must never change anything. */
   next(found: Case): NextStep;
 }

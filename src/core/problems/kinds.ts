@@ -1,4 +1,4 @@
-/** The kinds of problem. A new one has words in `kinds`, a line here and a place in the order. */
+/** Lists all kinds of problem. CONTRIBUTING.md says how to add one. */
 import type { OrderedKind } from "../stream/analysis/index.ts";
 import { BEHIND, CLOCK_DRIFT, OVERLOADED, SLOW_DISK, SLOW_NETWORK } from "./kinds/timing.ts";
 import { CANNOT_LEAD, CRASH, SEALED } from "./kinds/process.ts";
@@ -13,7 +13,9 @@ import { NOT_JOINED } from "./kinds/not-joined.ts";
 import { QUOTA } from "./kinds/quota.ts";
 import { UNREACHABLE } from "./kinds/unreachable.ts";
 
-/** Where several kinds fit one trouble, the first says the most. */
+/**
+ * The kinds by name. Where several fit the same trouble, the earliest here is the most specific.
+ */
 export const KINDS = {
   "forced-cluster": FORCED_CLUSTER,
   restored: RESTORED,

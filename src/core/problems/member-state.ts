@@ -1,4 +1,4 @@
-/** A member's role and its problem, in a few words. */
+/** Describes a member's role and its problem in a few words, for tables of members. */
 import {
   type ClusterNode,
   type NodeStatus,
@@ -20,7 +20,7 @@ const ROLES: Readonly<Record<NodeStatus, string>> = {
   ghost: "not known",
 };
 
-/** The problem that describes each member: its part in a split, or else the first of its own. */
+/** Picks one problem to show for each member: a split brain, or else its first in the list. */
 export function problemsByMember(lasting: readonly Problem[]): ReadonlyMap<string, Problem> {
   const found = new Map<string, Problem>();
   for (const problem of lasting)
@@ -29,7 +29,10 @@ export function problemsByMember(lasting: readonly Problem[]): ReadonlyMap<strin
   return found;
 }
 
-/** `problem`: that of `problemsByMember`. `isOfMetadata`: it has other groups too. */
+/**
+ * Describes a member, such as “follower, slow disk”. `problem` is its entry in `problemsByMember`.
+ * `isOfMetadata` says that the role is that in the metadata group of a cluster with many groups.
+ */
 export function memberState(
   node: ClusterNode,
   problem: Problem | undefined,

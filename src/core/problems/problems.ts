@@ -1,4 +1,4 @@
-/** Makes problems of findings of any kind, and puts them in the order of an answer. */
+/** Turns findings of any kind into problems, and sorts problems for an answer. */
 import { causesFirst, kindRank } from "../stream/analysis/index.ts";
 import type { Problem } from "../stream/protocol/index.ts";
 import type { Setup } from "./finding.ts";
@@ -9,12 +9,12 @@ export function problemOf(finding: ProblemFinding, setup: Setup): Problem {
   return wordProblem(finding, setup, KINDS[finding.kind]);
 }
 
-/** Those that last come first, causes before their effects; then those that ended, by time. */
+/** Sorts problems: first the lasting ones, causes before effects, then the ended ones by time. */
 export function inAnswerOrder(problems: readonly Problem[]): readonly Problem[] {
   const lasting = problems.filter(({ until }) => until === undefined);
   const ended = problems.filter(({ until }) => until !== undefined);
   ended.sort((a, b) => a.from - b.from || kindRank(a) - kindRank(b));
-  // A cause that was noticed late still comes before its effect.
+  // If a member's failure was noticed only during a lack of majority, list it first, as the cause.
   for (const [index, cause] of ended.entries()) {
     const before = ended[index - 1];
     if (before?.kind !== "no-majority" || cause.from >= (before.until ?? 0)) continue;

@@ -1,13 +1,16 @@
 /**
- * A next step that arrives in a recording or from an exporter is somebody else's text. Its command
- * is shown only if it has the form of one in `commands.ts`, and its address only if it is https.
+ * Checks a next step that comes from a recording or an exporter, and so can't be trusted. Its
+ * command is shown only if it has the form of one in `commands.ts`, and its link only if it is
+ * https.
  */
 import type { NextStep } from "../stream/protocol/index.ts";
 
 const HOST = String.raw`(?:\w[\w.-]*|\[[\da-fA-F:]+\])`;
 const ORIGIN = String.raw`(?:https?:\/\/${HOST}:\d+|URLS?|PEER_URL|HOST:8222)`;
 
-/** A word with brackets is a pattern to the shell, unless it is quoted. */
+/**
+ * Matches a shell word. One with brackets must be quoted, or the shell would take it for a glob.
+ */
 const word = (form: string): string => String.raw`(?:(?!\S*\[)${form}|'${form}')`;
 
 const PATH = String.raw`(?:[\w./][\w@+=:,./-]*|'[\w./][\w@+=:,./ -]*')`;
@@ -16,7 +19,7 @@ const ORIGINS = `${ORIGIN}(?:,${ORIGIN})*`;
 const FLAG = word(`--endpoints=${ORIGINS}`);
 const ETCDCTL = `(?:etcdctl ${FLAG}|ETCDCTL_ENDPOINTS=${word(ORIGINS)} etcdctl)`;
 
-/** Also those that earlier releases wrote into recordings. */
+/** The forms of all our commands, including those that earlier releases wrote into recordings. */
 const FORMS = [
   String.raw`curl -sS?(?: -g)?(?: ${PAGE}){1,2}(?: \| grep \w+| -i \| grep -i cluster-id)?`,
   `${ETCDCTL} (?:endpoint status|endpoint hashkv|member list|alarm list)(?: -w (?:table|json))?`,
@@ -45,12 +48,16 @@ const FORMS = [
 const OWN_COMMAND = new RegExp(`^(?:${FORMS.join("|")})$`);
 const HTTPS = /^https:\/\/[a-z\d][a-z\d.-]*(?::\d+)?(?:\/[\w./#?=&%~+-]*)?$/i;
 
-/** Earlier releases advised it whenever a majority seemed to be missing. */
+/**
+ * Matches the advice to follow a recovery procedure. Earlier releases gave it whenever a majority
+ * seemed to be missing, so old recordings may have it without proof.
+ */
 const RECOVERY = / If (?:(?!\. ).){1,300}, follow the official procedure\. It can lose data\./;
 
 /**
- * The step without a command that is not one of ours, and without any other kind of address.
- * Rule 6: a problem that is only probable is no reason for a procedure that can lose data.
+ * Removes from a step any command that is not one of ours, and any link that is not https. If the
+ * problem is only probable, it also removes advice that can lose data (Rule 6 of
+ * docs/reference/diagnosis-rules.md).
  */
 export function safeStep(
   { check, command = "", url = "" }: NextStep,

@@ -1,11 +1,11 @@
-/** Tells from failing links how a cluster has split. */
+/** Works out the sides of a partition from the links that fail. */
 import { compareNames } from "../base/index.ts";
 import type { FailingLink, Sides } from "../stream/protocol/index.ts";
 
 /**
- * The sides of a partition among `members`, the smallest first. Every link between two sides fails,
- * in at least one direction. Undefined if the members still hang together, if only through a third.
- * Leave out members that are down: each would be a side of its own.
+ * Returns the sides of a partition among `members`, the smallest first. Every link between two
+ * sides fails in at least one direction. Returns undefined if all members are still connected, even
+ * if only through a third. Don't pass members that are down: each would be a side of its own.
  */
 export function sidesOf(
   members: readonly string[],

@@ -1,4 +1,7 @@
-/** The kinds of problem that messages can show. The live page loads the words of no others. */
+/**
+ * The kinds of problem that can be found in an exporter's stream. They are listed apart from
+ * `KINDS`, so that the live page need not load the words of all the others.
+ */
 import type { Problem } from "../stream/protocol/index.ts";
 import type { KindOfProblem, Setup } from "./finding.ts";
 import type { ProblemKind } from "./kinds.ts";

@@ -1,23 +1,27 @@
-/** How exactly a source dates a conclusion, and how firmly it supports it. */
+/** Types for how exactly a conclusion is dated, and how firmly the source supports it. */
 
-/** A change happened within these limits. Either may be infinite; they are equal if it is exact. */
+/** The bounds of when a change happened. Either may be infinite; equal bounds are an exact time. */
 export interface When {
   readonly earliest: number;
   readonly latest: number;
 }
 
-/** A line says it, or it follows from several lines, or a line only fits it. */
+/**
+ * The support for a conclusion: a log line states it, it is inferred from several lines, or a line
+ * only hints at it.
+ */
 export type Basis = "stated" | "inferred" | "hinted";
 
 /**
- * Rule 3: a change lies between the last evidence of the old state and the first of the new. It is
- * exact only if the line is the event: a win, a shutdown, a connection that closes.
+ * Dates a change between the last evidence of the old state and the first of the new (Rule 3 of
+ * docs/reference/diagnosis-rules.md). The time is exact only with `isEvent`, when the log line is
+ * the event itself: a win, a shutdown, a connection that closes.
  */
 export function changeBetween(lastOld: number, firstNew: number, isEvent = false): When {
   return { earliest: isEvent ? firstNew : Math.min(lastOld, firstNew), latest: firstNew };
 }
 
-/** For a change with no evidence of the old state. */
+/** Dates a change that happened at `firstNew` or earlier, with no evidence of the old state. */
 export function changeBy(firstNew: number, isEvent = false): When {
   return changeBetween(-Infinity, firstNew, isEvent);
 }

@@ -8,11 +8,12 @@ import type { ProblemKind } from "./kinds.ts";
 import { changeBetween, changeBy } from "./when.ts";
 import { whenText } from "./when-text.ts";
 
+/** A problem that was found in logs, by a bridge or in a stream, before it has words. */
 export interface ProblemFinding extends Occurrence {
   readonly kind: ProblemKind;
 }
 
-/** The writer of a few lines that don't say who wrote them. */
+/** The name for the member that wrote a log, if its lines don't say who that was. */
 export const THIS_MEMBER = "this member";
 
 export const addLogText = (names: string): string => `Add the log of ${names}, if you can get it. `;
@@ -54,12 +55,12 @@ export function wordProblem(
   };
 }
 
-/** A time that is left out leaves a space. */
+/** Removes the stray space that remains in a sentence where an unknown time was left out. */
 function withoutGaps(sentence: string): string {
   return sentence.replaceAll(/ (?=[ ,:]|\.(?: |$))/g, "");
 }
 
-/** Names keep their case, also at the beginning of a sentence. */
+/** Whether the text begins with a member's name, which must not be capitalised. */
 function startsWithName(text: string, { members, others = [], setup }: Case): boolean {
   return [...members, ...others].some((uuid) => {
     const name = setup.nameOf(uuid);
@@ -68,6 +69,7 @@ function startsWithName(text: string, { members, others = [], setup }: Case): bo
   });
 }
 
+/** Adds to a finding the phrases that most sentences need, such as who and when. */
 function caseOf(finding: ProblemFinding, setup: Setup): Case {
   const { members, others = [], from, until, confidence, crashedAt = from } = finding;
   const { began = changeBy(from, true), ended, count, forMs, detail } = finding;

@@ -4,12 +4,12 @@ import type { ByteReader } from "./byte-reader.ts";
 import { oneStream } from "./decoder.ts";
 import { createInflater } from "./inflate.ts";
 
-// Reads the files of a zip archive one after the other, while its bytes arrive. Libraries need the
+// Zip. We read the files one after the other while the bytes arrive. Libraries either need the
 // whole archive, or guess where a file ends.
 
 export interface ArchivedFile {
   readonly name: string;
-  /** Must be read to the end before the next file. */
+  /** The file's content. It must be read to the end before the next file is asked for. */
   readonly bytes: Bytes;
 }
 
@@ -20,29 +20,33 @@ const FILE = 0x04034b50;
 /** The signatures of the central directory, which follows the files. */
 const LIST = new Set([0x02014b50, 0x08064b50, 0x06054b50]);
 const ENCRYPTED = 1;
-/** The sizes follow the file, because they were not known before. */
+/** This flag says that a data descriptor, with the checksum and sizes, follows the file. */
 const SIZES_FOLLOW = 8;
 const STORED = 0;
 const DEFLATED = 8;
-/** bzip2, zstd and xz: such a file is stored as their programs write it. */
+/** The methods bzip2, zstd and xz. Such an entry is passed on as an ordinary compressed file. */
 const WRAPPED = new Set([12, 93, 95]);
+/** The signature of a data descriptor. */
 const SIZES = 0x08074b50;
-/** Their signature, the checksum, and the low 32 bits of the first size. */
+/** The length of a data descriptor's signature, checksum and the low 32 bits of its first size. */
 const SIZE_END = 12;
 const ZIP64 = 0xffff_ffff;
-/** With and without a signature, with sizes of 32 and of 64 bits. */
+/** The possible lengths of a data descriptor: with or without a signature, in 32 or 64 bits. */
 const SIZES_BYTES = [16, 24, 12, 20];
 
 const ALTERED = "It is damaged: its checksum is wrong.";
 const PASSWORD = "It is protected by a password. Unpack it first.";
 const OTHER_METHOD = "Its compression method is not supported. Unpack it first.";
 
-/** An empty archive begins with its end. */
+/** Whether the bytes begin with a zip file header, or with the end record of an empty archive. */
 export function isZip([p, k, a, b]: Uint8Array): boolean {
   return p === 0x50 && k === 0x4b && ((a === 3 && b === 4) || (a === 5 && b === 6));
 }
 
-/** `archive`: its name, for the sentences. `counted`: wraps what is decompressed. */
+/**
+ * Yields the files of a zip archive. `archive` is its name, for error messages. Decompressed bytes
+ * pass through `counted`, which enforces the limits.
+ */
 export async function* zipFiles(
   zip: ByteReader,
   archive: string,
@@ -83,7 +87,10 @@ export async function* zipFiles(
   }
 }
 
-/** A stored file of unknown size ends at the signature that is followed by the size so far. */
+/**
+ * Reads an uncompressed file of unknown size. It ends at the first data descriptor whose size
+ * equals the number of bytes read so far.
+ */
 async function* untilSizes(zip: ByteReader, name: string): Bytes {
   for (let size = 0; ;) {
     const next = await zip.peek(SIZE_END);
@@ -102,7 +109,7 @@ async function* untilSizes(zip: ByteReader, name: string): Bytes {
   }
 }
 
-/** In large archives the size is in an extra field after the name. */
+/** Returns a file's compressed size. A Zip64 archive has it in an extra field after the name. */
 function sizeOf(size: number, extra: Uint8Array): number {
   if (size !== ZIP64) return size;
   const view = viewOf(extra);
@@ -113,7 +120,7 @@ function sizeOf(size: number, extra: Uint8Array): number {
   return size;
 }
 
-/** Returns the checksum, which comes with them. */
+/** Reads the data descriptor after a file, and returns the checksum in it. */
 async function takeSizes(zip: ByteReader, name: string): Promise<number> {
   const next = await zip.peek(28);
   if (next.length < SIZE_END) zip.failCutOff(name);
@@ -128,11 +135,12 @@ async function takeSizes(zip: ByteReader, name: string): Promise<number> {
 let crcTable: Int32Array | undefined;
 
 function crc32(bytes: Uint8Array, before: number): number {
-  const table = (crcTable ??= Int32Array.from({ length: 256 }, (_, byte) => {
+  crcTable ??= Int32Array.from({ length: 256 }, (_, byte) => {
     let crc = byte;
     for (let bit = 0; bit < 8; bit += 1) crc = (crc >>> 1) ^ (crc & 1 ? 0xedb88320 : 0);
     return crc;
-  }));
+  });
+  const table = crcTable;
   let crc = ~before;
   for (let at = 0; at < bytes.length; at += 1)
     crc = (crc >>> 8) ^ (table[(crc ^ (bytes[at] ?? 0)) & 0xff] ?? 0);
@@ -143,17 +151,17 @@ function viewOf(bytes: Uint8Array): DataView {
   return new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
 }
 
-// Reads the files of a tar archive one after the other, while its bytes arrive. Libraries either
-// don't say that an archive is cut off, or drop what came just before the cut.
+// Tar. We read the files one after the other while the bytes arrive. Libraries either don't report
+// that an archive is cut off, or drop what came just before the cut.
 
 export const TAR_HEADER_BYTES = 512;
 const FOLDER = "5";
-/** The types that describe later files: GNU's long name and link, and pax's headers. */
+/** The entry types that describe later files: GNU's long name and link, and pax's headers. */
 const ABOUT = "LKxg";
 const ABOUT_LIMIT = 1_048_576;
 const CHECKSUM = { from: 148, to: 156 } as const;
 
-/** By the checksum of the first header: old archives have no signature. */
+/** Recognises a tar header by its checksum, because old archives have no signature. */
 export function isTar(head: Uint8Array): boolean {
   if (head.length < TAR_HEADER_BYTES || head[0] === 0) return false;
   const { from, to } = CHECKSUM;
@@ -165,14 +173,17 @@ export function isTar(head: Uint8Array): boolean {
   return Number.parseInt(written, 8) === sum;
 }
 
-/** `archive`: its name, for the sentences. Links and devices are files without bytes. */
+/**
+ * Yields the files of a tar archive. `archive` is its name, for error messages. Links and devices
+ * come as empty files.
+ */
 export async function* tarFiles(tar: ByteReader, archive: string): AsyncGenerator<ArchivedFile> {
   let next: { name?: string | undefined; size?: string | undefined } = {};
   for (;;) {
     const header = await tar.take(TAR_HEADER_BYTES);
     if (header.length < TAR_HEADER_BYTES) tar.failCutOff(archive);
     if (header.every((byte) => byte === 0)) {
-      // The end, unless another archive was appended.
+      // A block of zeros ends the archive, unless another archive was appended to it.
       await tar.skipZeros();
       if ((await tar.peek(1)).length === 0) return;
       continue;
@@ -187,7 +198,7 @@ export async function* tarFiles(tar: ByteReader, archive: string): AsyncGenerato
       if (type === "L") next.name = text.split("\0", 1)[0];
       if (type === "x") next = { name: PAX_PATH.exec(text)?.[1], size: PAX_SIZE.exec(text)?.[1] };
     } else {
-      // The map of a sparse file's holes may go on in further blocks. The holes are left out.
+      // Skip any further blocks of a sparse file's map of holes. The holes are not filled in.
       for (let more = type === "S" ? header[482] : 0; more === 1;)
         more = (await tar.take(TAR_HEADER_BYTES))[504];
       const name = next.name ?? nameIn(header);
@@ -207,13 +218,13 @@ function fieldOf(header: Uint8Array, from: number, length: number): string {
   return text;
 }
 
-/** POSIX has a second field for the folder of a long name. */
+/** Reads a file's path. POSIX keeps the folder of a long path in a second field. */
 function nameIn(header: Uint8Array): string {
   const folder = fieldOf(header, 257, 6) === "ustar" ? fieldOf(header, 345, 155) : "";
   return (folder === "" ? "" : `${folder}/`) + fieldOf(header, 0, 100);
 }
 
-/** In octal digits; from 8 GiB on, in base 256. */
+/** Reads a file's size, which is written in octal digits, or from 8 GiB on in base 256. */
 function sizeIn(header: Uint8Array): number {
   if (header[124] !== 0x80) return Number.parseInt(fieldOf(header, 124, 12).trim() || "0", 8);
   return header.subarray(125, 136).reduce((size, byte) => 256 * size + byte, 0);

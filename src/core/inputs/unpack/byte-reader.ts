@@ -1,6 +1,6 @@
 /**
- * Reads a stream of bytes in pieces of any length, and can look ahead. If the stream fails, what
- * came before is read first.
+ * Reads a stream of bytes in pieces of any length, and can look ahead. If the stream fails, the
+ * error is thrown only after the bytes before it have been read.
  */
 import { joinBytes } from "../../base/index.ts";
 import { TRUNCATED, InputError } from "../input-types.ts";
@@ -17,7 +17,7 @@ export class ByteReader {
     this.#parts = bytes[Symbol.asyncIterator]();
   }
 
-  /** The next `length` bytes, or more, which stay to be read. Fewer only at the end. */
+  /** Returns at least the next `length` bytes without consuming them, or fewer at the end. */
   async peek(length: number): Promise<Uint8Array> {
     if (this.#next.length >= length || this.#isOver) return this.#next;
     const parts = [this.#next];
@@ -30,7 +30,7 @@ export class ByteReader {
     return this.#next;
   }
 
-  /** The next piece, at most `most` bytes long. Empty only at the end. */
+  /** Consumes the next piece, of at most `most` bytes. It is empty only at the end. */
   async read(most = Infinity): Promise<Uint8Array> {
     while (this.#next.length === 0 && !this.#isOver) this.#next = await this.#read();
     if (this.#next.length === 0 && this.#failure !== undefined) throw this.#failure.error;
@@ -46,7 +46,7 @@ export class ByteReader {
     return bytes;
   }
 
-  /** Returns how many there were. */
+  /** Skips zero bytes, and returns how many there were. */
   async skipZeros(): Promise<number> {
     for (let count = 0; ;) {
       const next = await this.peek(1);
@@ -63,7 +63,9 @@ export class ByteReader {
     for (let piece = await this.read(); piece.length > 0; piece = await this.read()) yield piece;
   }
 
-  /** The next `length` bytes, in pieces. If there are fewer, `file` is cut off. */
+  /**
+   * Yields the next `length` bytes in pieces. If there are fewer, it throws that `file` is cut off.
+   */
   async *exactly(length: number, file: string): AsyncGenerator<Uint8Array, void> {
     for (let left = length; left > 0;) {
       const piece = await this.read(left);
@@ -73,7 +75,7 @@ export class ByteReader {
     }
   }
 
-  /** For bytes that end too early: throws the error that ended them, if there was one. */
+  /** Call this if the bytes end too early. Throws the stream's own error, or else “cut off”. */
   failCutOff(file: string): never {
     if (this.#failure !== undefined) throw this.#failure.error;
     throw new InputError(file, TRUNCATED, "cut-off");

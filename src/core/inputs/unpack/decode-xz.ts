@@ -1,7 +1,7 @@
 /**
- * Decodes xz with XZ Embedded, as xz-decompress compiles it. The package's stream class is not
- * used: it ignores all streams after the first, and its lock never lets an xz in an xz be read.
- * So its version is pinned.
+ * Decodes xz with XZ Embedded, which the package xz-decompress compiles to WebAssembly. The
+ * package's stream class ignores all streams after the first, and deadlocks on an xz file inside
+ * another. We therefore call its internals, which is why its version is pinned.
  */
 import * as library from "xz-decompress";
 import type { Decoder, DecoderStep } from "./decoder.ts";
@@ -21,7 +21,10 @@ interface XzLoader {
 
 /** The 32-bit fields of a context: the size of its buffers, then a `struct xz_buf`. */
 const FIELD = { size: 0, input: 1, used: 2, output: 4, written: 5 } as const;
-/** By `enum xz_ret`: the limit of 64 MiB for the dictionary, and unknown checks and filters. */
+/**
+ * Maps `enum xz_ret` to a status. Unsupported are dictionaries above 64 MiB, and unknown checks and
+ * filters. A code that is not listed means damaged data.
+ */
 const STATUS: Readonly<Record<number, DecoderStep["status"]>> = {
   0: "more",
   1: "end",
@@ -31,13 +34,13 @@ const STATUS: Readonly<Record<number, DecoderStep["status"]>> = {
   6: "unsupported",
 };
 
-/** Each decoder has its own memory, which is collected with it. */
+/** Creates a decoder with its own WebAssembly memory, which is garbage-collected with it. */
 export async function createDecoder(): Promise<Decoder> {
   const loader = library.XzReadableStream as unknown as XzLoader;
   await loader["_getModuleInstance"]();
   const xz = loader["_moduleInstance"].exports;
   let context = xz.create_context();
-  // A view ends when the memory grows.
+  // Make a new view each time, because a view becomes invalid when the memory grows.
   const view = (): DataView => new DataView(xz.memory.buffer, context);
   const get = (field: number): number => view().getUint32(4 * field, true);
   return (input) => {

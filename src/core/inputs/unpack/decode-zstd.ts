@@ -1,6 +1,7 @@
 /**
- * Decodes zstd with its reference library, as zstddec compiles it. The package's own loop is not
- * used: it can't wait for bytes, and never ends on damaged ones. So its version is pinned.
+ * Decodes zstd with the reference library, which the package zstddec compiles to WebAssembly. The
+ * package's own loop can't wait for bytes, and never ends on damaged ones. We therefore call its
+ * internals, which is why its version is pinned.
  */
 import { ZSTDDecoder } from "zstddec/stream";
 import type { Decoder, DecoderStep } from "./decoder.ts";
@@ -13,9 +14,9 @@ interface ZstdExports {
 }
 
 const BUFFER_BYTES = 131_072;
-/** The offsets in a `ZSTD_inBuffer` or `ZSTD_outBuffer`; our bytes follow it. */
+/** The offsets of the fields of a `ZSTD_inBuffer` or `ZSTD_outBuffer`. Our data follows them. */
 const FIELD = { start: 0, size: 4, position: 8, bytes: 16 } as const;
-/** `ZSTD_ErrorCode`: a window above 128 MiB, a missing dictionary, too little memory. */
+/** The `ZSTD_ErrorCode`s for a window above 128 MiB, a missing dictionary and too little memory. */
 const UNSUPPORTED = new Set([16, 32, 64]);
 
 /** Makes `init` resolve to the module, which the package compiles only once. */
@@ -25,7 +26,7 @@ class ZstdLoader extends ZSTDDecoder {
   }
 }
 
-/** Each decoder has its own memory, which is collected with it. */
+/** Creates a decoder with its own WebAssembly memory, which is garbage-collected with it. */
 export async function createDecoder(): Promise<Decoder> {
   const module = await (new ZstdLoader().init() as unknown as Promise<WebAssembly.Module>);
   const imports = { env: { emscripten_notify_memory_growth: (): void => {} } };
@@ -34,7 +35,7 @@ export async function createDecoder(): Promise<Decoder> {
   const context = zstd.ZSTD_createDCtx();
   const from = zstd.malloc(FIELD.bytes + BUFFER_BYTES);
   const to = zstd.malloc(FIELD.bytes + BUFFER_BYTES);
-  // A view ends when the memory grows.
+  // Make a new view each time, because a view becomes invalid when the memory grows.
   const view = (): DataView => new DataView(zstd.memory.buffer);
   const reset = (buffer: number, size: number): void => {
     view().setUint32(buffer + FIELD.start, buffer + FIELD.bytes, true);
@@ -53,7 +54,7 @@ export async function createDecoder(): Promise<Decoder> {
   };
 }
 
-/** `result`: how many bytes the frame still needs, or a negated error code. */
+/** Interprets zstd's result: the number of bytes still needed, or a negated error code. */
 function statusOf(result: number): DecoderStep["status"] {
   if (result >= 0) return result === 0 ? "end" : "more";
   return UNSUPPORTED.has(-result) ? "unsupported" : "damaged";

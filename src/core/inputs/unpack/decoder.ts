@@ -5,9 +5,12 @@ import type { ByteReader } from "./byte-reader.ts";
 export interface DecoderStep {
   /** How many bytes of the input it took. */
   readonly used: number;
-  /** The output's length is bounded, however well the input is compressed. */
+  /** The decompressed bytes. Their length is bounded, however well the input is compressed. */
   readonly output: Uint8Array;
-  /** `end`: of one stream; the next step begins another. `unsupported`: by the decoder. */
+  /**
+   * `end` means that one stream is complete, and the next step begins another. `unsupported` means
+   * that the stream uses options which this decoder lacks.
+   */
   readonly status: "more" | "end" | "damaged" | "unsupported";
 }
 
@@ -17,7 +20,7 @@ const UNSUPPORTED =
   "It was compressed with unusual options, such as a very large window or a SHA-256 check. " +
   "Unpack it first.";
 
-/** Leaves what follows the stream to be read. `name`: for error messages. */
+/** Decompresses one stream, and leaves the bytes after it unread. `name` is for errors. */
 export async function* oneStream(
   compressed: ByteReader,
   decode: Decoder,
@@ -34,7 +37,7 @@ export async function* oneStream(
   }
 }
 
-/** Streams may be concatenated, and padded with zeros. */
+/** Decompresses all streams of a file. They may be concatenated, and padded with zeros. */
 export async function* allStreams(
   compressed: ByteReader,
   decode: Decoder,

@@ -7,11 +7,14 @@ const MARK_BYTES = 3;
 
 interface Utf8Text {
   readonly bytes: AsyncIterable<Uint8Array>;
-  /** Where the text begins, after a byte-order mark or zeros; undefined in another encoding. */
+  /** The text's byte offset, after a byte-order mark or zeros; undefined if it was recoded. */
   readonly start: number | undefined;
 }
 
-/** By its byte-order mark, or else by the zeros in every second byte of Latin UTF-16. */
+/**
+ * Detects a text's encoding by its byte-order mark. Without one, UTF-16 is recognised by the zero
+ * in every second byte of Latin text.
+ */
 export function encodingOf(head: Uint8Array): TextEncodingName {
   const [a, b] = head;
   if (a === 0xff && b === 0xfe) return "utf-16le";
@@ -25,14 +28,15 @@ export function encodingOf(head: Uint8Array): TextEncodingName {
   return pairs > 1 && odd === 0 && even > pairs / 2 ? "utf-16be" : "utf-8";
 }
 
-/** A whole text, without its mark. */
+/** Decodes a whole text in its detected encoding, and drops the byte-order mark. */
 export function decodeText(bytes: Uint8Array): string {
   return new TextDecoder(encodingOf(bytes.subarray(0, 256))).decode(bytes);
 }
 
 export async function toUtf8(text: ByteReader): Promise<Utf8Text> {
   const head = await text.peek(256);
-  // logrotate's copytruncate leaves a hole of zeros if the writer did not open the log to append.
+  // Skip leading zeros. logrotate's copytruncate leaves them if the writer did not open the log in
+  // append mode.
   if (head.length >= 256 && head.subarray(0, 256).every((byte) => byte === 0))
     return { start: await text.skipZeros(), bytes: text.pieces() };
   const encoding = encodingOf(head);

@@ -10,7 +10,7 @@ import {
 } from "pako";
 import type { Decoder } from "./decoder.ts";
 
-/** zlib's numbers for these two forms. */
+/** The `windowBits` that make zlib expect gzip, or raw deflate. */
 const WINDOW_BITS = { gzip: 31, deflate: -15 } as const;
 const PIECE_BYTES = 262_144;
 
@@ -30,7 +30,7 @@ export function createInflater(form: keyof typeof WINDOW_BITS): Decoder {
     stream.avail_out = room.length;
     const code = zlibInflate(stream, Z_SYNC_FLUSH);
     const step = { used: stream.next_in, output: room.subarray(0, stream.next_out) };
-    // Without room or bytes there is nothing to do, which is not an error.
+    // `Z_BUF_ERROR` only means that zlib needs more input or more room, so it is no error.
     if (code === Z_OK || code === Z_BUF_ERROR) return { ...step, status: "more" };
     stream = undefined;
     return { ...step, status: code === Z_STREAM_END ? "end" : "damaged" };

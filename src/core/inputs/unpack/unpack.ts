@@ -1,4 +1,4 @@
-/** Finds the files within a file: unpacked, and taken out of nested archives. */
+/** Yields the files inside a file, by decompressing it and opening nested archives. */
 import { InputError, type NamedBytes } from "../input-types.ts";
 import { officeRefusal } from "../refusals.ts";
 import {
@@ -15,19 +15,22 @@ import { type Decoder, allStreams } from "./decoder.ts";
 import { createInflater } from "./inflate.ts";
 
 export const UNPACK_LIMITS = {
-  /** All that is decompressed, at all levels together. */
+  /** The most bytes that may be decompressed, at all levels of nesting together. */
   bytes: 20_000_000_000,
   files: 100_000,
-  /** Archives in archives. Each may be compressed, and so may the innermost file. */
+  /** How deeply archives may be nested. Each may be compressed, and so may the innermost file. */
   depth: 8,
-  /** Up to here a file may grow at any rate: xz packs a line that repeats 7,000 times. */
+  /** Up to this size, any compression ratio is allowed: xz packs a repeated line 7,000 to 1. */
   freeBytes: 1_000_000_000,
-  /** Beyond that, at this one. gzip packs a line that repeats 516 times at most; zeros, 1,030. */
+  /**
+   * The highest compression ratio allowed beyond `freeBytes`, which stops decompression bombs. gzip
+   * packs a repeated line at most 516 to 1, but zeros 1,030 to 1.
+   */
   growth: 600,
 } as const;
 
 interface Compression {
-  /** The first bytes as Latin-1 text. */
+  /** Matches the file's first bytes, read as Latin-1 text. */
   readonly begins: RegExp;
   readonly open: () => Promise<Decoder>;
 }
@@ -41,7 +44,7 @@ const COMPRESSIONS: readonly Compression[] = [
     begins: /^(?:\x28\xb5\x2f\xfd|[\x50-\x5f]\x2a\x4d\x18)/,
     open: async () => (await import("./decode-zstd.ts")).createDecoder(),
   },
-  // Many binary files begin with a small number, but few go on with text.
+  // Docker's framed logs. Text must follow the header, since many binary files begin like it.
   { begins: /^[\x01\x02]\0{5}..[\t\n\x1b -~]{8}/s, open: () => Promise.resolve(createUnframer()) },
 ];
 
@@ -50,7 +53,7 @@ function compressionOf(head: Uint8Array): Compression | undefined {
   return COMPRESSIONS.find(({ begins }) => begins.test(text));
 }
 
-/** `head`: its first bytes. */
+/** Whether a file is compressed or an archive, judging by its first bytes. */
 export function isArchive(head: Uint8Array): boolean {
   return compressionOf(head) !== undefined || isZip(head) || isTar(head);
 }
@@ -65,7 +68,10 @@ export interface UnpackedFile {
 /** Called for each file in an archive that is skipped. */
 export type OnSkip = (error: InputError) => void;
 
-/** Each file can be read until the next one is asked for. Fails with an `InputError`. */
+/**
+ * Yields the files inside a file, or the file itself if it is not packed. Each can be read only
+ * until the next one is asked for. Throws an `InputError` if the file is damaged or too large.
+ */
 export function unpack(
   { name, bytes }: NamedBytes,
   onSkip: OnSkip,
@@ -85,7 +91,7 @@ export function unpack(
 
 type UnpackLimits = Readonly<Record<keyof typeof UNPACK_LIMITS, number>>;
 type UnpackedFiles = AsyncGenerator<UnpackedFile>;
-/** Fails beyond the limits. */
+/** Adds to one of the totals, and throws if that exceeds a limit. */
 type Count = (key: "compressed" | "bytes" | "files", more: number) => void;
 
 interface Surroundings {
@@ -120,7 +126,7 @@ async function* filesIn({ name, bytes }: NamedBytes, around: Surroundings): Unpa
   }
 }
 
-/** Fails beyond the limit: an archive can hold a copy of itself. */
+/** Goes one layer deeper. Throws beyond the limit, since an archive can hold a copy of itself. */
 function within(
   around: Surroundings,
   layer: "archives" | "compressions",
@@ -151,7 +157,8 @@ async function* filesOf(
     if (office !== undefined) throw new InputError(archive, office, "no-log");
     isFirst = false;
     around.count("files", 1);
-    // Without `return`, so that a reader that stops early leaves the rest.
+    // This iterator has no `return`, so a reader that stops early can't close `bytes`. The rest of
+    // the file must still be skipped below.
     const rest = { [Symbol.asyncIterator]: () => ({ next: () => bytes.next() }) };
     const file = { name: `${archive}/${name}`, bytes: rest };
     try {
@@ -160,12 +167,12 @@ async function* filesOf(
       skip(error);
     }
     try {
-      // The next file begins where this one ends.
+      // Skip what is left of this file, to get to the next one.
       while ((await bytes.next()).done !== true);
     } catch (error) {
       skip(error);
     }
-    // A file's reader may have got the limit's error, and gone on.
+    // Check the limits again: the file's reader may have caught their error and gone on.
     around.count("files", 0);
   }
 }
@@ -202,6 +209,7 @@ function growthText({ freeBytes, growth }: UnpackLimits): string {
 
 const HEADER_BYTES = 8;
 
+/** Creates a decoder that strips the headers from Docker's frames, and leaves their text. */
 function createUnframer(): Decoder {
   let header: number[] = [];
   let left = 0;
@@ -214,13 +222,18 @@ function createUnframer(): Decoder {
       if (left > 0) {
         const text = input.subarray(used, used + left);
         output.set(text, written);
-        used = used + text.length;
-        written = written + text.length;
-        left = left - text.length;
-      } else if (header.push(input[used++] ?? 0) === HEADER_BYTES) {
+        used += text.length;
+        written += text.length;
+        left -= text.length;
+        continue;
+      }
+      header.push(input[used] ?? 0);
+      used += 1;
+      if (header.length === HEADER_BYTES) {
         const view = new DataView(Uint8Array.from(header).buffer);
         isSound = [1, 2].includes(view.getUint32(0, true));
-        [header, left] = [[], view.getUint32(4)];
+        left = view.getUint32(4);
+        header = [];
       }
     }
     const isBetween = used > 0 && left === 0 && header.length === 0;

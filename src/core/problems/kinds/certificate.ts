@@ -1,6 +1,7 @@
 /**
- * The others reject a member's peer certificate. `detail`: a key of `WHY`, or `distrusts` if it is
- * the member that rejects theirs. `otherAddress`: the name that it lacks.
+ * The problem that other members reject a member's peer certificate. `detail` is a key of `WHY`,
+ * `distrusts` if the member rejects their certificates instead, or `plain` if only one side uses
+ * TLS. `otherAddress` is the name that the certificate lacks.
  */
 import { curl, memberList, path, step } from "../commands.ts";
 import type { KindOfProblem } from "../finding.ts";
@@ -13,11 +14,14 @@ const WHY = new Map<string | undefined, string>([
   ["usage", " It isn't issued for both server and client use."],
 ]);
 
-/** An authority that was created anew has the old one's name, so the issuer looks right. */
+/**
+ * Verifies a certificate against a CA. Reading the issuer is not enough, because a CA that was
+ * created anew has the old one's name.
+ */
 const VERIFY = "openssl verify -CAfile CA_FILE";
 const show = (options: string): string => `openssl x509 -noout ${options} -in`;
 const ALL = ["the certificate", show("-issuer -dates -ext subjectAltName,extendedKeyUsage")];
-/** What to check, and the command that shows it. */
+/** For each `detail`, what to check and the command that shows it. */
 const SHOWN = new Map<string | undefined, readonly string[]>([
   ["authority", ["the certificate against the others' CA", VERIFY]],
   ["expired", ["the certificate's issuer and dates", show("-issuer -dates")]],

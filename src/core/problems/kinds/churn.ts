@@ -1,7 +1,10 @@
 /**
- * Leaders keep changing. `count`: the wins, within `forMs`; `amount`: those that changed the leader.
- * `others`: the member whose slow disk probably caused them, or with `detail: "cuts"` those that
- * kept being cut off. `lostLeader`: it won each time.
+ * The problem that leaders keep changing. It reads these fields of a finding:
+ * - `count`: the elections won within `forMs`.
+ * - `amount`: how many of them changed the leader.
+ * - `others`: the member whose slow disk probably caused them. With `detail: "cuts"`, the members
+ *   that kept being cut off.
+ * - `lostLeader`: the leader, if the same one was re-elected each time.
  */
 import { metric, step } from "../commands.ts";
 import type { KindOfProblem } from "../finding.ts";

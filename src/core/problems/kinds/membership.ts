@@ -17,7 +17,7 @@ export const REMOVED: KindOfProblem = {
       `is${at && `; that shows ${at}`}.` +
       (detail === "or demoted" ? " A demotion to non-voter looks the same." : ""),
   }),
-  // NATS keeps its routes to a server that was removed.
+  // For NATS, `memberList` shows the routes, which still include a removed server.
   next: (found) =>
     step(
       "See who the members are now.",
@@ -28,8 +28,8 @@ export const REMOVED: KindOfProblem = {
 const TWO_IDS = /^\w{1,40} and \w{1,40}$/;
 
 /**
- * A member has another cluster's id or name, so the others refuse it. `detail`: both ids, or the
- * error, which is quoted as evidence anyway.
+ * A member has another cluster's id or name, so the others refuse it. `detail` holds the two ids,
+ * or else the error. Only the ids go into the sentence, since the error is quoted as evidence.
  */
 export const OTHER_CLUSTER: KindOfProblem = {
   effect: "no-vote",
@@ -39,7 +39,7 @@ export const OTHER_CLUSTER: KindOfProblem = {
   repeats: true,
 
   words: ({ who, them, others = [], tense, when, probably, detail = "" }) => ({
-    // Of two members, either may be the odd one.
+    // If only two members disagree, either may be the wrong one, so blame neither.
     brief:
       others.length === 1
         ? `${who} and ${them} ${probably}belong to different clusters`
@@ -54,16 +54,20 @@ export const OTHER_CLUSTER: KindOfProblem = {
   next: (found) => step("Compare the cluster's name or id on each member.", clusterIds(found)),
 };
 
-/** What is wrong with its own settings, and what to compare. */
+/**
+ * For a `detail` that blames the server's own settings: what is wrong, and what to compare with.
+ */
 const OWN = new Map<string | undefined, readonly [string, string]>([
   ["id", ["a node id other than that of its data", "the id in its data folder"]],
   ["voters", ["a list of voters other than the cluster's", "that of the other servers"]],
 ]);
 
 /**
- * A server acts as a member, but the member list doesn't have it. `detail: "count"`: the lists
- * differ in length; `unlisted`: it says so itself; `or behind`: those who say so may lag; or a
- * key of `OWN`.
+ * A server acts as a member, but is not in the member list. `detail` may say more:
+ * - `count`: its list and the cluster's differ in length.
+ * - `unlisted`: the server says so itself.
+ * - `or behind`: the members that say so may have an outdated list.
+ * - A key of `OWN`: its own settings are wrong.
  */
 export const NOT_A_MEMBER: KindOfProblem = {
   effect: "no-vote",
@@ -144,10 +148,13 @@ function mismatchOf(found: Case): string {
 }
 
 /**
- * The member list and a member disagree on its address. `address`: that of the list;
- * `otherAddress`: its own. `detail: "taken"`: its messages reach the server that logs it;
- * `answers`: a third one; `two`: the gossip has its name at both addresses; `sole voter`: it needs
- * one vote, and doesn't get it; `foreign`: it can't listen on it.
+ * The member list and a member disagree on its address. `address` is the one in the list, and
+ * `otherAddress` the one that the member uses. `detail` may say more:
+ * - `taken`: messages for it arrive at the server that logs the problem.
+ * - `answers`: a third server answers at its address.
+ * - `two`: the gossip has its name at both addresses.
+ * - `sole voter`: it needs only one vote, and doesn't get it.
+ * - `foreign`: it can't listen on the address.
  */
 export const WRONG_ADDRESS: KindOfProblem = {
   effect: "no-vote",
@@ -158,7 +165,7 @@ export const WRONG_ADDRESS: KindOfProblem = {
   etcdPage: "op-guide/runtime-configuration/",
 
   words(found) {
-    // The list may be right, and the server at that address may have an old id.
+    // For `taken`, don't blame the list: the server at that address may just have an old id.
     const brief =
       found.detail === "taken"
         ? `messages for ${found.who} arrive at another server`

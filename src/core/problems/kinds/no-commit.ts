@@ -1,6 +1,7 @@
 /**
- * Entries wait for over 5 s: the commit index stands still, or with the `detail` “slow” it only
- * creeps on. `others`: the leader. `amount`: the entries.
+ * The problem that entries wait for over 5 s to be committed. The commit index stands still, or
+ * with `detail: "slow"` advances too slowly. `others` holds the leader, and `amount` is the number
+ * of waiting entries.
  */
 import { countOf, plural } from "../../base/index.ts";
 import { progress, step } from "../commands.ts";

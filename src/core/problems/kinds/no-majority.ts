@@ -1,9 +1,13 @@
 /**
- * Too few voters are left to elect a leader or to commit. `others`: the members that still run.
- * `count`: failed elections. `detail`: `votes`, `refused`, `stepped down`, `stalls` or `no leader`
- * if that is all that the source shows, `behind` if a voter lags, `unanswered` if a leader gets
- * too few replies, `out of reach` if an exporter hears too few, or a whole sentence. `amount`:
- * the terms since the last entry.
+ * The problem that too few voters are left to elect a leader or to commit. `others` are the members
+ * that still run, `count` is the number of failed elections, and `amount` the number of terms since
+ * the last entry. `detail` says what the source shows:
+ * - `votes`, `refused`: `others` ask for votes, and nobody wins or they are refused.
+ * - `stepped down`, `stalls`, `no leader`: they stepped down, time out, or know no leader.
+ * - `behind`: a voter lags.
+ * - `unanswered`: a leader gets too few replies.
+ * - `out of reach`: an exporter hears too few members.
+ * - Any other text is a whole sentence, and is shown as it is.
  */
 import { countOf, displayText, listOf, plural } from "../../base/index.ts";
 import type { NextStep } from "../../stream/protocol/index.ts";
@@ -33,7 +37,7 @@ export const NO_MAJORITY: KindOfProblem = {
       voters === undefined
         ? "a majority of the voters"
         : `${Math.floor(voters / 2) + 1} of the ${countOf(voters, "voter")}`;
-    // Lines that begin in the middle of it show only some of the tries.
+    // If the logs begin in the middle of the outage, they show only some of the elections.
     const least = found.began?.earliest === -Infinity ? " at least" : "";
     const times = count > 1 ? `${least} ${count.toLocaleString("en")} times` : "";
     const has = tense(others.length === 1 ? "has" : "have", "");
@@ -51,7 +55,8 @@ export const NO_MAJORITY: KindOfProblem = {
       ["stalls", `requests of ${them} ${tense("time", "timed")} out before they are committed`],
       ["no leader", `${them} ${tense(`${has} had`, "had")} no leader ${tense(when, "then")}`],
     ]).get(detail ?? "");
-    // Those that ran at the end of an outage may have been down for most of it.
+    // Name `others` only while the outage lasts: afterwards, they may have been down for most of
+    // it.
     const reach =
       others.length === 0
         ? `too few ${tense("are", "were")} ${probably}running`
@@ -70,7 +75,7 @@ export const NO_MAJORITY: KindOfProblem = {
       ? displayText(detail, 300)
       : `a leader needs ${needs}${shown && `, and ${shown}`}`;
     const lost = beginningOf(found);
-    // The members without a log may have a majority among themselves.
+    // Sometimes only `others` are known to lack a majority: members without a log may have one.
     const isOwn = (found.effect === "risk" || detail === "unanswered") && them !== "";
     const had = isOwn ? `${them} ${probably}lacked a` : `there was ${probably}no`;
     const past = tense("", `${had} majority ${when}: `);
@@ -94,7 +99,7 @@ export const NO_MAJORITY: KindOfProblem = {
           `its disk and the network to it ${found.at}.`,
         status(found),
       );
-    // No line says why the others don't answer.
+    // No log line says why the other members don't answer, so list the usual causes.
     const reach =
       `See that the other members run, and that ${found.them} can reach their peer ports at the ` +
       `addresses in the member list: check DNS, firewall and certificates. ${slow}`;
@@ -117,9 +122,10 @@ function beginningOf({ lostLeader, steppedDown, detail, setup: { nameOf } }: Cas
 }
 
 /**
- * Some of a cluster's many Raft groups have no majority. `others`: the servers that are out; if it
- * is only probable, those that say so. `detail`: `no leader` if a bridge sees only that; `amount`
- * is then the most groups that had none at once.
+ * Words the problem that some of a cluster's many Raft groups have no majority. `others` are the
+ * servers that are out or, if the problem is only probable, the servers that report it. `detail` is
+ * `no leader` if a bridge sees no more than that; `amount` is then the most groups that lacked one
+ * at once.
  */
 function groupWords(found: Case, groups: AffectedGroups): ProblemWords {
   const { them, others = [], tense, when, confidence, amount = 0 } = found;
@@ -132,7 +138,7 @@ function groupWords(found: Case, groups: AffectedGroups): ProblemWords {
       ? [counted, `: ${listOf([...quoted, `${names.length - NAMED} more`])}`]
       : [listOf([...metadata, ...quoted]), ""];
   const may = `may ${tense("have", "have had")}`;
-  // An election may be all that they lack.
+  // Groups without a leader may just be holding an election, so don't say “no majority”.
   if (found.detail === "no leader") {
     const { length } = names;
     const all = `${total.toLocaleString("en")} ${noun.many}`;
@@ -165,7 +171,7 @@ function groupWords(found: Case, groups: AffectedGroups): ProblemWords {
   const label = { title, label: title };
   if (confidence === "probable") {
     const reports = plural(others.length, "reports", "report");
-    // Of the metadata group a server may say only that it has no leader.
+    // About the metadata group, a server may have said only that it has no leader.
     const lack = hasMetadata ? "no leader or no quorum" : "no quorum";
     const said = `${them} ${tense(reports, "reported")} ${lack} for ${which}`;
     const rest = `The servers without a log ${may} a majority.`;

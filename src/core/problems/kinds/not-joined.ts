@@ -1,13 +1,16 @@
 /**
- * A server has not become part of the cluster. `detail: "added"`: the others have added it;
- * `listed`: the same, at a time that is not known; `alone`: it knows no members; `bootstrap`: it
- * has begun a cluster of its own; `cookie`: RabbitMQ rejects it; otherwise the error of its
- * attempts.
+ * The problem that a server has not become part of the cluster. `detail` is one of these, or else
+ * the error of its attempts to join:
+ * - `added`: the others have added it.
+ * - `listed`: the same, but at an unknown time.
+ * - `alone`: it knows no other members.
+ * - `bootstrap`: it has begun a cluster of its own.
+ * - `cookie`: RabbitMQ rejects its Erlang cookie.
  */
 import { lookUp, memberList, processList, status, step, version } from "../commands.ts";
 import type { Case, KindOfProblem } from "../finding.ts";
 
-/** What to check, by the error. */
+/** What to check, by the error of the attempt to join. The first pattern that matches counts. */
 const CHECKS: readonly (readonly [RegExp, string])[] = [
   [
     /member ID arg|member_id/,
@@ -101,7 +104,7 @@ function failureOf({ detail, at, when, tense, until, setup, hasLeft, quoted }: C
   }
   const was = tense("has been", "was");
   if (detail === "listed") return `${was} in the member list ${when} without joining`;
-  // It may never have tried to join.
+  // A server that is alone may never have tried to join, so don't say that it failed to.
   if (detail === "alone")
     return `${was} in no Raft cluster ${when}: its Raft ${tense("knows", "knew")} no other members`;
   return `${tense("hasn't been able to", "couldn't")} join ${when}${quoted}`;
@@ -114,7 +117,7 @@ function commandOf(found: Case): string | undefined {
   if (detail.includes("version incompatib")) return version(found);
   if (/file lock|flocked/.test(detail)) return processList(found);
   if (/ALPN|sealed|raft challenge|bootstrap init/.test(detail)) return status(found);
-  // No member list shows a wrong secret or setting.
+  // Suggest no command for a wrong secret or setting, since the member list wouldn't show it.
   const isSetting = /cookie|keys|encrypt|expect |tls config|token|value mism|datacenter|auth|seal/i;
   return isSetting.test(detail) ? undefined : memberList(found);
 }

@@ -2,7 +2,7 @@
 import { processList, step, version, onData, status } from "../commands.ts";
 import type { Case, KindOfProblem } from "../finding.ts";
 
-/** What to check, by a member's last words. */
+/** What to check after a crash: a pattern for the last error, the advice, and perhaps a command. */
 const CHECKS: readonly (readonly [RegExp, string, ((found: Case) => string | undefined)?])[] = [
   [/already in use/, "see which process has the port", () => "ss -ltnp"],
   [
@@ -64,8 +64,8 @@ const CHECKS: readonly (readonly [RegExp, string, ((found: Case) => string | und
 ];
 
 /**
- * A member died of something that no other kind explains. `detail`: its last words, or `at start`.
- * `isFatal` is false if only its Raft has stopped.
+ * A member died of something that no other kind explains. `detail` is its last error, or `at start`
+ * if it failed to start. `isFatal` is false if only its Raft has stopped.
  */
 export const CRASH: KindOfProblem = {
   effect: "no-vote",
@@ -118,7 +118,7 @@ export const SEALED: KindOfProblem = {
     ),
 };
 
-/** A server wins the election, and then fails to set up a leader's work. `detail`: its error. */
+/** A server wins the election, but then fails to start working as leader. `detail` is its error. */
 export const CANNOT_LEAD: KindOfProblem = {
   effect: "risk",
   ends: "quiet",

@@ -1,13 +1,18 @@
 /**
- * The data has outgrown its configured limit, so writes are refused. `detail`: `disk` or `memory`
- * if the limit is on what a member has left, `replica` if that disk stops only the groups that
- * depend on it, `account` if it is the limit of the account `sender`.
+ * The problem that data has outgrown its configured limit, so that writes are refused. `detail`
+ * says which limit, if it is not the database's quota:
+ * - `disk`, `memory`: a member has too little of it left.
+ * - `replica`: like `disk`, but it stops only the groups that depend on this member.
+ * - `account`: the limit of the account named in `sender`.
  */
 import { displayText } from "../../base/index.ts";
 import { curl, etcdctl, metric, step, spaceLeft } from "../commands.ts";
 import type { KindOfProblem, Occurrence } from "../finding.ts";
 
-/** One account's limit, or that of a minority of the members, doesn't stop the cluster. */
+/**
+ * Lowers the effect to `risk` for quotas that don't stop the whole cluster: that of one account,
+ * and those that only a minority of the `size` members has reached. An account is listed only once.
+ */
 export function withQuotaEffects<Found extends Occurrence>(
   all: readonly Found[],
   size: number,
@@ -64,7 +69,7 @@ export const QUOTA: KindOfProblem = {
       return compare("the account's storage", curl(found, "/jsz?accounts=true"));
     if (found.setup.program === "nats")
       return compare("the storage in use", curl(found, "/jsz", found.members));
-    // Unlike `alarm list`, the status needs no majority.
+    // Suggest `endpoint status`, because unlike `alarm list` it works without a majority.
     return step(
       "Look at the database's size. Writes resume once it is compacted and defragmented, or the " +
         "quota is raised, and the NOSPACE alarm is disarmed.",

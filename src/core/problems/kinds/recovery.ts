@@ -1,8 +1,8 @@
-/** The kinds of problem that come of giving a cluster a new beginning. */
+/** The kinds of problem that follow a recovery: a forced cluster, a restore, and a split brain. */
 import { memberList, step, status } from "../commands.ts";
 import type { KindOfProblem } from "../finding.ts";
 
-/** Somebody replaced the member list by hand. `others`: those who were left out. */
+/** Somebody replaced the member list by hand. `others` are the members that were left out. */
 export const FORCED_CLUSTER: KindOfProblem = {
   effect: "risk",
   ends: "moment",
@@ -29,8 +29,8 @@ const SIGNS = new Map<string | undefined, string>([
 ]);
 
 /**
- * The cluster was restored from a snapshot. `detail: "terms"`: its terms start again; `"id"`: only
- * its id shows it.
+ * The cluster was restored from a snapshot. `detail` says how that shows: `terms` if the terms
+ * start again, or `id` if only the cluster's id has changed.
  */
 export const RESTORED: KindOfProblem = {
   effect: "risk",
@@ -47,7 +47,7 @@ export const RESTORED: KindOfProblem = {
     step("See that all members agree on the leader and the last index.", status(found)),
 };
 
-/** Two sides each have a working leader. `others`: the one that was forced to form a cluster. */
+/** Two sides each have a working leader. `others` holds any member that forced a new cluster. */
 export const SPLIT_BRAIN: KindOfProblem = {
   effect: "split",
   ends: "said",

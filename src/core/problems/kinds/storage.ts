@@ -2,7 +2,10 @@
 import { step, etcdctl, status, onData, spaceLeft, storedIds } from "../commands.ts";
 import type { KindOfProblem, Case } from "../finding.ts";
 
-/** A member has no space left for its data. `detail: "switched off"`: only that is known of it. */
+/**
+ * A member has no space left for its data. `detail: "switched off"` means that the only sign is
+ * that NATS switched JetStream off.
+ */
 export const DISK_FULL: KindOfProblem = {
   effect: "no-vote",
   ends: "rejoined",
@@ -33,8 +36,9 @@ export const DISK_FULL: KindOfProblem = {
 };
 
 /**
- * A member's data is damaged. `detail: "differs"`: it can be read, but differs from that of the
- * others; `entries`: its log lacks entries that it needs; `snapshot`: one can't be restored.
+ * A member's data is damaged. `detail` is `differs` if the data is readable but differs from that
+ * of the others, `entries` if its log lacks entries that it needs, or `snapshot` if a snapshot
+ * can't be restored.
  */
 export const CORRUPT: KindOfProblem = {
   effect: "no-vote",
@@ -87,7 +91,7 @@ function lossText({ who, at, probably, isFatal, often, detail }: Case): string {
     return `${who}'s directory id differs from the listed one: it was probably formatted anew.`;
   if (detail === "mixed")
     return `${who}'s own files disagree on the cluster's id: some were probably wiped or replaced.`;
-  // The line that shows it may come long after the loss.
+  // Say when the loss showed, not when it happened: the log line may come much later.
   const shows = at && `; that shows ${at}`;
   if (detail === "running") return `files of ${who} ${probably}vanished while it ran${shows}.`;
   const then = isFatal === true ? `, and crashed ${often}` : shows;
@@ -95,9 +99,11 @@ function lossText({ who, at, probably, isFatal, often, detail }: Case): string {
 }
 
 /**
- * A member lacks entries that the others know it to have. `detail`: `running` if it lost its
- * files while it ran, `unformatted` if it may never have had any, `reformatted` if its storage
- * has a new id, `mixed` if two parts of it have different ones.
+ * A member has lost entries that the others know it had. `detail` may say more:
+ * - `running`: its files vanished while it ran.
+ * - `unformatted`: it may never have had any data.
+ * - `reformatted`: its storage has a new id.
+ * - `mixed`: two parts of its storage have different ids.
  */
 export const LOST_DATA: KindOfProblem = {
   effect: "no-vote",

@@ -9,8 +9,9 @@ const SLOW = new Map<string | undefined, string>([
 ]);
 
 /**
- * A member's disk is slow. `forMs`: its longest write. `detail`: what was late instead, if no line
- * measures the disk; a key of `SLOW` if only answers to clients were.
+ * A member's disk is slow, and `forMs` is its longest write. If no log line measures the disk,
+ * `detail` names what was late instead, such as `heartbeat`. It is a key of `SLOW` if only answers
+ * to clients were late.
  */
 export const SLOW_DISK: KindOfProblem = {
   effect: "risk",
@@ -62,8 +63,8 @@ export const SLOW_DISK: KindOfProblem = {
 };
 
 /**
- * A member has more work than it can do. `forMs`: the longest time that it didn't answer.
- * `detail: "drops"`: a queue overflows.
+ * A member has more work than it can do. `forMs` is the longest time for which it didn't answer.
+ * `detail: "drops"` means that it drops messages because a queue is full.
  */
 export const OVERLOADED: KindOfProblem = {
   effect: "risk",
@@ -93,8 +94,8 @@ export const OVERLOADED: KindOfProblem = {
 const ALIKE = "A slow link, an overloaded member and a stopped one look the same.";
 
 /**
- * Messages to a member arrive, but late. `detail: "unanswered"`: the source says only that replies
- * are overdue, and not that they came; `dropped`: only that they pile up at their sender.
+ * Messages to a member arrive late. With `detail: "unanswered"`, the source says only that replies
+ * are overdue. With `dropped`, it says only that messages pile up at their sender.
  */
 export const SLOW_NETWORK: KindOfProblem = {
   effect: "risk",
@@ -141,10 +142,14 @@ export const SLOW_NETWORK: KindOfProblem = {
 };
 
 /**
- * A follower lacks so much of the log that it can't help to commit. `amount`: entries. `detail`:
- * `snapshot` while one is sent, `failing` if that fails, `resend` if it asks for entries again,
- * `unusable` if it can't load a snapshot, `refused` if it gets no vote because of its log,
- * `differs` if its log is as long as the leader's but ends in another term.
+ * A follower lacks so much of the log that it can't help to commit. `amount` is the number of
+ * entries that it lacks. `detail` may say more:
+ * - `snapshot`: it is being sent a snapshot.
+ * - `failing`: sending the snapshot fails.
+ * - `unusable`: it can't load the snapshot.
+ * - `resend`: it asks for entries again.
+ * - `refused`: it gets no votes because of its log.
+ * - `differs`: its log is as long as the leader's, but ends in another term.
  */
 export const BEHIND: KindOfProblem = {
   effect: "no-vote",
@@ -172,7 +177,7 @@ export const BEHIND: KindOfProblem = {
       amount === undefined
         ? "behind"
         : `${amount.toLocaleString("en")} ${plural(amount, "entry", "entries")} behind`;
-    // Lines that name nobody may be about several members.
+    // Give a count only for a named member: lines that name nobody may be about several.
     const times = count > 1 && members.length > 0 ? ` ${count} times` : "";
     const snapshot = new Map([
       ["failing", `: sending it a snapshot failed${times}`],

@@ -1,13 +1,17 @@
 /**
- * A member does not answer, and nothing says why. `detail`: a fault of its links, `stopped` if its
- * log ends too, or `shutdown`; `down` or `cut off` if the source says just that; `disrupts` if it
- * only shows by its elections, `higher term` if by its term. From a bridge: `unanswered` if only
- * the bridge is known to miss it, `all` if no member answers the bridge. From live sources:
- * `no reports` if its reports have stopped, `no messages` if it fell silent, `no replies` if it
- * doesn't answer the leader in `others`, `reported` if only the exporter in `others` says so.
- * With `sides`, it is a partition; with `times`, a cut that keeps coming back. `everybody`: it
- * lost all `others` at once, and only its own log tells of it. Several `members` without
- * `sides` or `times`: one witness has lost them together, and they may never have run.
+ * The problem that a member does not answer, and nothing says why. `detail` says what was seen:
+ * - A key of `FAULTS`: how connections to the member fail.
+ * - `stopped`: its log ends too. `shutdown`: it was told to stop.
+ * - `down`, `cut off`: the source says just that.
+ * - `disrupts`, `higher term`: only its elections, or its term, show that it lost the leader.
+ * - `everybody`: it lost all `others` at once, and only its own log tells of that.
+ * - `unanswered`: only the bridge is known to miss it. `all`: no member answers the bridge.
+ * - `no reports`, `no messages`: in a live stream, its reports or its messages have stopped.
+ * - `no replies`: it doesn't answer the leader, which is in `others`.
+ * - `reported`: only the exporter in `others` says that it is unreachable.
+ *
+ * A finding with `sides` is a partition, and one with `times` is a cut that keeps coming back.
+ * Several `members` without either were lost together by one other member, and may never have run.
  */
 import { displayText, groupBy, listOf, plural } from "../../base/index.ts";
 import type { NextStep } from "../../stream/protocol/index.ts";
@@ -38,12 +42,13 @@ const FAULTS = new Map<string | undefined, readonly [lasts: string, ended: strin
 
 /** A server that is told to stop usually exits within this time. */
 const EXITED_MS = 5_000;
+/** A server that still runs this long after it was told to stop may be hanging. */
 const HUNG_MS = 60_000;
 const HOUR_MS = 3_600_000;
 const LOOPBACK = /^(?:127\.[\d.]+|localhost|\[::1\]):\d+$/;
 const ROUTABLE = /^(?!127\.)[\d.]+:\d+$/;
 
-/** A side of a large cluster is named by its first members. */
+/** Names the members of one side of a partition, or only the first three of a large side. */
 function sideText(side: readonly string[], { setup }: Case): string {
   const names = side.map(setup.nameOf);
   return listOf(names.length > 5 ? [...names.slice(0, 3), `${names.length - 3} more`] : names);
@@ -89,7 +94,7 @@ function repeatWords({ times, count, who, members, setup }: Case): ProblemWords 
   };
 }
 
-/** Where no connection is known to fail. */
+/** Words the cases in which no connection is known to fail. Returns undefined for all others. */
 function indirectWords(found: Case): ProblemWords | undefined {
   const { who, them, when, at, tense, detail, count } = found;
   if (detail === "higher term") {
@@ -143,7 +148,7 @@ function indirectWords(found: Case): ProblemWords | undefined {
   return { brief: `${who} doesn't answer`, label: "no answer", sentence };
 }
 
-/** Where no single connection is known to fail. */
+/** The next step if no single connection is known to fail. Returns undefined otherwise. */
 function indirectStep(found: Case): NextStep | undefined {
   const { who, detail, sides, setup } = found;
   const near = sides?.[0]?.[0];
@@ -189,7 +194,10 @@ function indirectStep(found: Case): NextStep | undefined {
   );
 }
 
-/** Behind a mapping of ports that is sound, so it is only mentioned. */
+/**
+ * A sentence for a member that listens on another port than the others dial. It only mentions the
+ * difference, which is harmless if ports are mapped.
+ */
 function portText({ address, settings, links = [], detail }: Case): string {
   const [dialled, own] = [address, settings.listenAddress].map((each) => each?.split(":").at(-1));
   const isRefused = detail !== "shutdown" && links.some(({ fault }) => fault === "refused");
@@ -197,7 +205,7 @@ function portText({ address, settings, links = [], detail }: Case): string {
   return displayText(` It was set to listen on port ${own}, but the others dial ${dialled}.`, 200);
 }
 
-/** Only a member whose log was read can have told of the loss. */
+/** Names the members that reported the loss. Only those whose logs were read can have done so. */
 function witnessText({ others = [], setup }: Case): string {
   const names = others.filter((name) => !setup.lacksLog(name)).map(setup.nameOf);
   if (names.length === 0) return "another member has";
@@ -264,10 +272,10 @@ export const UNREACHABLE: KindOfProblem = {
     const one = address === undefined || address === who ? "it" : displayText(address, 100);
     const to = length > 1 ? "them" : one;
     const were = length > 1 ? been.replace("has", "have").replace("was", "were") : been;
-    // Neither missed heartbeats nor a reported state say what becomes of connections.
+    // Say nothing about connections if the evidence is only missed heartbeats or a reported state.
     const isSilent = detail === "reported" || (found.probably !== "" && !FAULTS.has(detail));
     const how = isSilent ? "" : `: connections to ${to} ${tense(lasts, ended)}`;
-    // Only some members have lost it.
+    // Say from whom it is unreachable if only some members have lost it.
     const from =
       (effect === "risk" || found.others?.length === 1) && them !== "" ? ` from ${them}` : "";
     return {
