@@ -1,7 +1,7 @@
 /**
- * Where a source's frames enter the page. The inbox decodes each at once, and passes it to the
- * `Intake`, as the commands do. It adds what only the page needs: the journal for looking back, the
- * sentences of the event list, and updates of the store.
+ * Where a source's frames enter the page. The inbox decodes each at once, unless the merger has
+ * done so, and passes it to the `Intake`, as the commands do. It adds what only the page needs: the
+ * journal for looking back, the sentences of the event list, and updates of the store.
  *
  * It has no queue: while the page is busy, the socket's own back-pressure slows the exporter down,
  * so that a flood can't fill the memory.

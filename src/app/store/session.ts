@@ -127,8 +127,9 @@ export function testFaultAt(session: Session | undefined, at: Instant): TestFaul
 }
 
 /**
- * The instant whose problems are in view. Without a connection it is that of the last frame, and
- * `AppState.isLastKnown` is set.
+ * Returns the instant for which the page shows the cluster's problems. That is `now` if the
+ * connection is open and has delivered a message. Otherwise it is when the source last sent
+ * anything, since nothing is known of the time after that.
  */
 export function problemsTime(
   state: {

@@ -1,4 +1,7 @@
-/** The ledger's record of one member: what its reports, replies and own calls say of its log. */
+/**
+ * Tracks what is known of one member's log: from the member's reports, from its replies, and from
+ * the requests that it sends as the leader. ledger.ts keeps one such record for each member.
+ */
 import type { JsonObject } from "../../base/index.ts";
 import { type MessageTime, wholeNumber } from "../../stream/observer/index.ts";
 import type { RaftFacts } from "../../stream/protocol/index.ts";

@@ -63,8 +63,10 @@ export function withoutDuplicateFindings(
   return [...partitions, ...withoutRepeatedLinks(rest.filter((each) => !continued.has(each)))];
 }
 
+/** Whether `later` is the same failure as `loss`, the finding that a member's reports stopped. */
 function isContinuedBy(loss: StreamFinding, later: StreamFinding): boolean {
-  // A lost leader's later silence keeps its own date: it had no successor to answer at first.
+  // If the lost member was the leader, only a partition continues the loss. A "no replies" finding
+  // can't date from then, because there was no other leader to reply to until one was elected.
   if (loss.wasLeader === true && later.sides === undefined) return false;
   return leadsInto(loss, later);
 }

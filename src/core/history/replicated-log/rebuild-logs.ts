@@ -322,8 +322,9 @@ export class RebuiltLogs {
     if (end !== undefined && this.#habits.acceptsUnstored) this.#withdraw(member, end, at);
     if (call === undefined || matched === undefined) return;
     const { previous } = call;
-    // Ignore the success of a member that has taken one back, until a report or the `prevLogIndex`
-    // of an accepted call shows that it has those entries.
+    // Don't trust a successful reply from a member that once accepted entries and then turned out
+    // to lack them (see `#withdraw`). Trust it again when its log is known to reach beyond
+    // `withdrewTo`, from its own report or from the `prevLogIndex` of a call that it accepts.
     if (Math.max(previous, member.lastIndex ?? 0) <= (member.withdrewTo ?? -1)) return;
     member.withdrewTo = undefined;
     member.isOld = false;

@@ -21,7 +21,10 @@ import {
 } from "../arrows/index.ts";
 import type { PacketPaths } from "./packet-paths.ts";
 
-/** Above this many recent records, replies no longer wait for their requests to land. */
+/**
+ * In light traffic, the packet of a reply waits until the packet of its request has arrived. This
+ * is the limit of light traffic, in recent records of the event log. Above it no packet waits.
+ */
 const ORDERED_RECORDS = 1_024;
 
 /**

@@ -122,10 +122,11 @@ function beginningOf({ lostLeader, steppedDown, detail, setup: { nameOf } }: Cas
 }
 
 /**
- * Words the problem that some of a cluster's many Raft groups have no majority. `others` are the
- * servers that are out or, if the problem is only probable, the servers that report it. `detail` is
- * `no leader` if a bridge sees no more than that; `amount` is then the most groups that lacked one
- * at once.
+ * Writes the texts for a cluster with many Raft groups, some of which have no majority.
+ *
+ * `found.others` are the servers that are out. If the problem is only probable, they are the
+ * servers that report it. `found.detail` is `no leader` if a bridge knows only that the groups have
+ * no leader. `found.amount` is then the largest number of groups that had none at the same time.
  */
 function groupWords(found: Case, groups: AffectedGroups): ProblemWords {
   const { them, others = [], tense, when, confidence, amount = 0 } = found;

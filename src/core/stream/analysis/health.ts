@@ -300,8 +300,9 @@ function leadsText(leader: ClusterNode): Pick<Health, "headline" | "lastKnown" |
 }
 
 /**
- * Uses one text as both `headline` and `lastKnown`, with a lower-case first letter for the latter.
- * The text must not begin with a name or have a verb.
+ * Returns a headline, such as “No majority”, with the form that follows “Last known:” once the
+ * state is out of date. That form only has its first letter in lower case. So the headline must not
+ * begin with a node's name, nor have a verb, which would need the past tense.
  */
 function bothOf(headline: string): Pick<Health, "headline" | "lastKnown"> {
   return { headline, lastKnown: `${headline.charAt(0).toLowerCase()}${headline.slice(1)}` };

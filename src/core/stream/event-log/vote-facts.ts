@@ -55,7 +55,8 @@ export class VoteFactStore {
       const { term, call, lastLog, isGranted, isPreVote } = new ElectionFields(event);
       this.#newer.set(seq, { id, ts, term, call, lastLog, isGranted, isPreVote });
     } else if ((id ?? ts ?? this.at(seq)) !== undefined) {
-      // Also overwrite old facts under this sequence number, which is used again after a cut.
+      // An event without a payload has only an id and a time to store. Store even empty facts if
+      // this sequence number has old ones: `EventLog.cut` drops records and reuses their numbers.
       this.#newer.set(seq, { id, ts });
     }
     return isVoteGranted(event);

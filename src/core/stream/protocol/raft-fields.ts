@@ -5,7 +5,7 @@
 import { type JsonObject, isObject } from "../../base/index.ts";
 import type { EventMessage } from "./message.ts";
 
-/** An entry's place in a log. Both numbers are at least 1. */
+/** An entry's place in a log. Both numbers are at least 1, or both are 0 for an empty log. */
 export interface LogPosition {
   readonly index: number;
   readonly term: number;
