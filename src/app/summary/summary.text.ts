@@ -44,7 +44,7 @@ export interface SummarySentence {
   readonly rest: string;
   /**
    * Set if the sentence mentions an election that was seen: whether that comes first or later. The
-   * slow-motion button is then always shown.
+   * slow-motion button then stays even during trouble, unless the state is unconfirmed.
    */
   readonly election?: "first" | "later";
   /** Set if the present leader's election was not seen, so that slow motion can't replay it. */

@@ -72,8 +72,9 @@ function formatPercent(part: number): string {
 }
 
 /**
- * After a seek across this many messages, the figures are recomputed only once the playhead has
- * rested for `REST_MS`.
+ * In a source with at least this many messages, a seek is long if it goes back, or passes a
+ * multiple of this number. The figures are then recomputed only once the playhead has rested for
+ * `REST_MS`.
  */
 const LONG_SEEK = 20_000;
 const REST_MS = 200;
