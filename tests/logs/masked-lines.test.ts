@@ -7,6 +7,7 @@ import { ANY_SYSTEM, SYSTEMS } from "../../src/diagnosis/core/logs/read/systems/
 import { shortOrLong } from "../support/core/long.ts";
 import { PRINTED_SECRETS } from "../support/core/printed-secrets.ts";
 import { readLines, terminalTextOf } from "../support/server/log-samples.ts";
+import { answerTo } from "../support/server/paste-answer.ts";
 
 const TIME = "2026-01-05T10:00:08.400Z";
 const SECRET = "zQzQzQzQzQzQzQzQzQ";
@@ -81,3 +82,13 @@ it(
     fc.assert(property, { numRuns: shortOrLong(150, 5_000) });
   },
 );
+
+it.each([
+  ["NATS", "[1] 2026/01/05 10:00:08.400000 [FTL] Can't start JetStream: no answer from"],
+  ["Consul", `${TIME} [ERROR] agent: Error starting agent: error=Failed to start Consul server:`],
+])("a crash of %s is quoted without the password of an escaped address", (_, start) => {
+  const line = `${start} http://10.0.0.9/a?to=tcp%3A%2F%2Froot%3A${SECRET}%4010.0.0.8`;
+  const problems = JSON.stringify(answerTo(line).problems);
+  expect(problems).toContain("root%3A***%4010.0.0.8");
+  expect(problems).not.toContain(SECRET);
+});

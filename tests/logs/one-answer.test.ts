@@ -147,6 +147,19 @@ describe("a leader's work", () => {
     expect([...leaders][0]).toContain("or earlier to the end of the logs");
   });
 
+  test("shows who probably led etcd", () => {
+    const late = JSON.stringify({
+      level: "warn",
+      ts: time(10),
+      caller: "etcdserver/raft.go:416",
+      msg:
+        "leader failed to send out heartbeat on time; took too long, " +
+        "leader is overloaded likely from slow disk",
+      to: B,
+    });
+    expect(answerTo({ a: [late] }).status.sentence).toContain("a was probably the leader");
+  });
+
   test("shows no leader once its writer has another role", () => {
     expect(answerTo({ s1: [enters(9, 1, "follower"), replicates] }).status.leaders).toEqual([]);
     expect(answerTo({ s1: [replicates, enters(20, 1, "follower")] }).status.leaders).toEqual([]);
