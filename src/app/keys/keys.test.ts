@@ -42,7 +42,7 @@ test("the demo's keys are the playground's, and do nothing else on the live page
 });
 
 test("each key of the whole page has a component that acts", () => {
-  const folder = new URL("../", import.meta.url);
+  const folder = new URL("../../", import.meta.url);
   const components = readdirSync(folder, { recursive: true, encoding: "utf8" })
     .filter((path) => path.endsWith(".tsx"))
     .map((path) => readFileSync(new URL(path, folder), "utf8"))
