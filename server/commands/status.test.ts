@@ -28,6 +28,17 @@ describe("the status of logs", () => {
     expect(out).toMatch(/^This member crashed.*\n {2}stdin:1 .*\nNext: .* dmesg -T\n.*not known/s);
   });
 
+  it("can't tell, and blames no warning, before the first election is due", async () => {
+    const lines = [
+      '[INFO]  nomad.raft: initial configuration: index=1 servers="[{Suffrage:Voter ID:s1 Address:192.0.2.1:4647}]"',
+      '[INFO]  nomad.raft: entering follower state: follower="Node at 192.0.2.1:4647 [Follower]"',
+      "[WARN]  client: failed to fingerprint a kernel feature",
+    ].map((line) => `2026-03-09T10:00:00.000Z ${line}`);
+    const { code, out } = await piped(["==> Starting Nomad agent...", ...lines, ""].join("\n"));
+    expect([code, out]).toEqual([3, expect.stringMatching(/^No leader yet/)]);
+    expect(out).not.toContain("fingerprint");
+  });
+
   it.each([[[]], [["--json"]], [["--markdown"]]])("has no secret or escape: %j", async (words) => {
     const { out } = await piped(fatal("\u001b[2J https://me:hunter22@host"), ...words);
     expect(out).toContain("crashed");

@@ -171,7 +171,7 @@ export function shortAnswerOf(answer: Answer, isLive: boolean): ShortAnswer {
     return { verdict, headline: status.sentence, cause: open, ...lead, others, limits };
   }
   const rest = lasting.filter((each) => each !== first);
-  const addLog = addLogText(listOf(first.members.filter((name) => unlogged.includes(name))));
+  const addLog = addLogText(first.members.filter((name) => unlogged.includes(name)));
   const next = { ...first.next, check: first.next.check.replace(addLog, "") };
   const evidence = first.evidence[0] ?? rest.find((each) => !isCause(each))?.evidence[0];
   const common = { verdict, evidence, next };
@@ -210,7 +210,11 @@ function unloggedText(names: readonly string[]): string {
 }
 
 /** A problem that lasts is wrong whoever leads, unless it is that nobody answers Raftglass. */
-function verdictOf({ status, members, files }: Answer, lasting: readonly Problem[]): Verdict {
+function verdictOf(
+  { status, members, files, unexplained }: Answer,
+  lasting: readonly Problem[],
+): Verdict {
+  if (unexplained?.isStarting) return "unknown";
   if (status.state !== "unknown") return status.state === "healthy" ? "healthy" : "wrong";
   const isBlind = lasting.some(
     ({ kind, members: lost, evidence }) =>
@@ -224,8 +228,8 @@ function verdictOf({ status, members, files }: Answer, lasting: readonly Problem
 
 /** Without a recognised problem, the most telling warning and where to read on. */
 function leadIn(found: Answer["unexplained"]): Pick<ShortAnswer, "evidence" | "next"> {
-  const { warnings = [], check = "", lasts } = found ?? {};
-  const warning = warnings.find(({ isOver }) => !isOver && lasts !== false);
+  const { warnings = [], check = "", lasts, isStarting } = found ?? {};
+  const warning = warnings.find(({ isOver }) => !isOver && lasts !== false && !isStarting);
   return {
     evidence: warning && { ...warning.place, text: warning.text },
     next: check === "" ? undefined : { check },

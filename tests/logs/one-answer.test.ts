@@ -88,6 +88,14 @@ describe("a late candidacy", () => {
     expect(told(answer)[0]).toMatch(/in term 3\. Candidates: s2\.$/);
   });
 
+  test("counts with its own term", () => {
+    const answer = answerTo({
+      s1: [3, 5, 6].map((term, at) => enters(30 + 2 * at, 1, "candidate", `term=${term}`)),
+      s2: [enters(0, 2, "candidate", "term=3"), ...wins(3, 2, 4)],
+    });
+    expect(told(answer).join(" ")).toContain("3 times, in terms 3 to 6");
+  });
+
   test("is an election of its own if its term is still the latest", () => {
     const answer = answerTo({
       a: [became(0, A, "candidate", 3)],
@@ -180,6 +188,30 @@ describe("a removed member is no voter", () => {
     ["a follower starts with its old list", { ...logs, s2: [...starts(0, 2), ...starts(322, 2)] }],
   ])("when %s", (_, given) => {
     expect(answerTo(given).about).toContain("2 voters");
+  });
+
+  test("when a follower of etcd starts with its old list", () => {
+    const C = "c3000000000000c3";
+    const lists = (second: number, own: string, ...ids: string[]): string =>
+      etcd(
+        second,
+        `${own} switched to configuration voters=(${ids.map((id) => BigInt(`0x${id}`)).join(" ")})`,
+      );
+    const removal = {
+      level: "info",
+      ts: time(60),
+      msg: "removed member",
+      "local-member-id": A,
+      "removed-remote-peer-id": C,
+    };
+    const a = [
+      lists(0, A, A, B, C),
+      became(2, A, "leader", 2),
+      lists(60, A, A, B),
+      JSON.stringify(removal),
+    ];
+    const b = [lists(0, B, A, B, C), etcd(70, "starting an etcd server"), lists(70, B, A, B, C)];
+    expect(answerTo({ a, b }).about).toContain("2 voters");
   });
 
   test("until it is added again", () => {

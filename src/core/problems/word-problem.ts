@@ -16,7 +16,10 @@ export interface ProblemFinding extends Occurrence {
 /** The name for the member that wrote a log, if its lines don't say who that was. */
 export const THIS_MEMBER = "this member";
 
-export const addLogText = (names: string): string => `Add the log of ${names}, if you can get it. `;
+export function addLogText(names: readonly string[]): string {
+  if (names.length > 1) return `Add the logs of ${listOf(names)}, if you can get them. `;
+  return `Add the log of ${listOf(names)}, if you can get it. `;
+}
 
 export function wordProblem(
   finding: ProblemFinding,
@@ -28,9 +31,9 @@ export function wordProblem(
   const { brief, title = brief, label, sentence } = wording.words(found);
   const page = etcdPage(setup, wording.etcdPage) ?? BACKGROUND[setup.program ?? ""];
   const { url = page, ...next } = wording.next(found);
-  const missing = listOf(members.filter(setup.lacksLog).map(setup.nameOf));
+  const missing = members.filter(setup.lacksLog).map(setup.nameOf);
   const mayBeClient = kind === "certificate" && confidence === "probable";
-  const addLog = missing === "" || mayBeClient ? "" : addLogText(missing);
+  const addLog = missing.length === 0 || mayBeClient ? "" : addLogText(missing);
   const begun = (text: string): string => (startsWithName(text, found) ? text : capital(text));
   return {
     id: `${kind} ${members.join(" ")} ${Math.round(from)}`,

@@ -184,7 +184,11 @@ function ofFailures(run: FailedRun<ReportElection>, report: Report): Episode {
   const count = attempts.length || elections.reduce((sum, it) => sum + (it.tries?.all ?? 1), 0);
   const isOne = !isEpisode(run) && count <= Math.max(1, names.length);
   if (first !== undefined && isOne) return ofElection(first, news);
-  const terms = elections.flatMap(({ term }) => term ?? []).toSorted((a, b) => a - b);
+  // A late candidacy is counted, but belongs to no election.
+  const votes = attempts.filter(({ stage }) => stage === "vote");
+  const terms = [...elections, ...votes]
+    .flatMap(({ term }) => term ?? [])
+    .toSorted((a, b) => a - b);
   const lowest = terms[0];
   const highest = terms.at(-1);
   const inTerms = lowest === highest ? "" : `, in terms ${lowest} to ${highest}`;

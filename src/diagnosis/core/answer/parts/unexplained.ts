@@ -30,6 +30,8 @@ interface AnswerWarning {
 }
 
 export interface Unexplained {
+  /** The logs end before the first election is due, so the lack of a leader is no fault yet. */
+  readonly isStarting?: true;
   /** What has no recognised cause. Absent without visible trouble. */
   readonly sentence?: string;
   /** The trouble lasts to the end. */
@@ -65,6 +67,7 @@ export function unexplainedIn(report: Report, status: AnswerStatus): Unexplained
       warnings: [],
       ...ofAll(frequentWarnings(logs), clock),
       check: IS_STARTING,
+      isStarting: true,
     };
   const usual = hasOneMember(report) ? USUAL_ALONE : USUAL;
   const trouble = troubleIn(report, status);

@@ -121,7 +121,10 @@ export class Roster {
     } else if (fact.type === "removed" && this.#lists.size > 0) {
       // The list without it may be the first that this log has.
       const member = this.#named(fact.other);
-      if (this.#configurations.get(owner)?.has(member) === false) this.present.delete(member);
+      if (this.#configurations.get(owner)?.has(member) === false) {
+        this.present.delete(member);
+        this.#removers.set(member, owner);
+      }
     } else if (this.#lists.size > 0) return;
     else if (fact.type === "removed") this.present.delete(this.#named(fact.other));
     else if (fact.type === "added") this.present.add(this.#named(fact.other));
