@@ -159,15 +159,15 @@ export class Answers {
       (reports && (includesPeerReports || isInOtherTerm));
     if (!wouldShow) return UNCHECKED;
 
+    // A member that came back in a later term can only refuse this leader, so don't wait for it.
+    const hasLeft =
+      seenSince !== undefined && member.isBack && !hasAnswered && (node.raft?.term ?? 0) > led.term;
     const isPaused = member.isBack && !member.recalled && calledAt > (answered?.at ?? -Infinity);
-    if (isPaused && elapsed(member.since, now) < RESUME_MS)
+    if (isPaused && !hasLeft && elapsed(member.since, now) < RESUME_MS)
       return { doubt: { reason: "uncalled", member: node.uuid } };
     const isOverdue = isOutOfReach(cluster.origin, led.leader, node.uuid)
       ? elapsed(newestOf(answered ?? asked, seenSince), now) >= PROMPT_MS
       : elapsed(asked, now) >= REPLICATION_TIMEOUT_MS;
-    // A member that came back in a later term can only refuse this leader, so don't wait for it.
-    const hasLeft =
-      seenSince !== undefined && member.isBack && !hasAnswered && (node.raft?.term ?? 0) > led.term;
     const wasSilent = (member.silent?.at ?? -Infinity) > (answered?.at ?? -Infinity);
     // A silent member stays silent until it answers, even if its exporter is in reach again.
     const staysSilent =

@@ -307,6 +307,17 @@ it("doesn't count a member that comes back in a later term towards the majority"
   expect(run(1, () => report("a", "leader", log(1)), []).state).toBe("no-writes");
 });
 
+it("doesn't wait for a call to a member that comes back in a later term", () => {
+  const { run, report, call } = watch();
+  run(2);
+  report("c", "unreachable");
+  run(8, () => report("a", "leader", log(1)), ["b"]);
+  // As in one batch, the call and the return have the same time.
+  call("c", "heartbeat", {});
+  report("c", "follower", { ...log(1), term: 9 });
+  expect(run(1, () => report("a", "leader", log(1)), ["b"]).state).toBe("degraded");
+});
+
 it("promises no tolerance that rests on a voter in doubt", () => {
   const others = { b: "follower", c: "follower", d: "follower", e: "follower" };
   const { run, report, call } = watch({ others });
