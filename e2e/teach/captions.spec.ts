@@ -132,6 +132,30 @@ test("a clicker leads through a lecture's runs in the operator's view", async ({
   await click("PageUp", 1, "00:20.000");
 });
 
+test("PageUp returns to the caption that was just left, before the simulator has answered", async ({
+  plain,
+}) => {
+  const { page } = plain;
+  // Holds back each request to the simulator, as a busy machine does.
+  await page.addInitScript(() => {
+    globalThis.Worker = class extends globalThis.Worker {
+      override postMessage(message: unknown): void {
+        setTimeout(() => super.postMessage(message, []), 1_000);
+      }
+    };
+  });
+  const run = encodeURIComponent(`${SETUP}*,5400000,!!5000000,'First'*,!5050000,'Second'**e`);
+  await plain.visit(`?view=both&lecture=election/crash,run/1&run=${run}#lesson=run/1`);
+  const item = said(page, lessonText.stepOf(2, 2)).first();
+  await expect(item).toBeVisible();
+  await expect(playhead(page)).toHaveText("00:05.000");
+  await page.keyboard.press("PageDown");
+  await playhead(page).filter({ hasText: "00:05.050" }).waitFor();
+  await page.keyboard.press("PageUp");
+  await expect(playhead(page)).toHaveText("00:05.000");
+  await expect(item).toBeVisible();
+});
+
 test("a clicker passes the introduction without leaving the lecture", async ({ plain }) => {
   const { page } = plain;
   await plain.visit("?lecture=reads/leader,introduction,election/crash#lesson=introduction");

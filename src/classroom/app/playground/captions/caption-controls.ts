@@ -2,6 +2,7 @@
 import { duration, since } from "../../../../core/base/index.ts";
 import { decodeRun } from "../../../core/simulation/index.ts";
 import { readAddress } from "../../../../app/browser/index.ts";
+import type { AppState } from "../../../../app/store/index.ts";
 import type { PageContextValue } from "../../../../app/ui/page/index.ts";
 import { addMarker } from "../../../../app/timeline/transport/time-controls.ts";
 import { finishedStep, placeInLecture } from "../../lessons/index.ts";
@@ -31,29 +32,20 @@ export function captionControls({ store, actions }: PageContextValue) {
       controls()?.playFor(duration(since(session.liveTime(), instantOf(to))));
     }
   };
-  const go = (moveOf: typeof moveOn, item: "next" | "before"): void => {
+  const go = (moveOf: (state: AppState) => Move, item: "next" | "before"): void => {
     const now = store.getState();
-    const simulation = simulationOf(now);
     const isOpening = now.lesson !== undefined && now.openedStep !== now.lesson;
     // A press must not skip captions that are about to appear.
     if (isOpening && hasCaptions(readAddress().lectureRuns[Number(now.lesson.step) - 1])) return;
-    const move =
-      simulation === undefined || isOpening
-        ? undefined
-        : moveOf(
-            simulation.script,
-            simulatedTimeOf(simulation.state.at),
-            stopOf(now),
-            simulation.playing,
-          );
+    const move = isOpening ? undefined : moveOf(now);
     const place =
       placeInLecture(now.lesson)[item] ?? (item === "before" ? finishedStep(now) : undefined);
     if (move !== undefined) perform(move);
     else if (place !== undefined) actions.setLesson(place);
   };
   return {
-    goOn: () => go(moveOn, "next"),
-    goBack: () => go(moveBack, "before"),
+    goOn: () => go(onwardMove, "next"),
+    goBack: () => go(backwardMove, "before"),
     choose: (choice: number): void => {
       const stop = stopOf(store.getState());
       if (stop?.state !== "asking" || stop.caption.question?.choices[choice] === undefined) return;
@@ -74,6 +66,25 @@ export function captionControls({ store, actions }: PageContextValue) {
       openSide("caption");
     },
   };
+}
+
+/** Starts from the state in view, so that no caption is passed before it has appeared. */
+function onwardMove(state: AppState): Move {
+  const simulation = simulationOf(state);
+  if (simulation === undefined) return undefined;
+  const at = simulatedTimeOf(simulation.state.at);
+  return moveOn(simulation.script, at, stopOf(state), simulation.playing);
+}
+
+/**
+ * Starts from the clock. The state follows it only a few times a second, so it may still be that of
+ * the caption which the run has just left, and going back from there would skip that caption.
+ */
+function backwardMove(state: AppState): Move {
+  const simulation = simulationOf(state);
+  if (simulation === undefined || state.session === undefined) return undefined;
+  const at = simulatedTimeOf(state.session.playheadTime());
+  return moveBack(simulation.script, at, stopOf(state));
 }
 
 export function showAnswer(store: PageContextValue["store"]): void {
