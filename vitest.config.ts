@@ -9,7 +9,7 @@ if (process.env["RAFTGLASS_SEED"] === "random")
 
 const ALL = "{src,server,tests,tools}/**/*.test.{ts,tsx}";
 const LONG = "{src,server,tests,tools}/**/*.long.test.ts";
-const COMPUTING = /^(src\/(\w+\/)?core|tests\/(logs|scoreboard|verification))\//;
+const COMPUTING = /^(src\/(\w+\/)?core|tests\/(findings|logs|scoreboard|verification))\//;
 
 function testFiles(mode: string): string[] {
   if (mode === "quick") return [ALL, `!${LONG}`];

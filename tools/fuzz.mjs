@@ -158,7 +158,7 @@ console.log(
     `and ${sent.messages} of an exporter in ${seconds.toFixed(0)} s, seed ${SEED}: ` +
     `${targets.length} servers served all the while, with at most ${Math.round(most / 1e6)} MB.`,
 );
-const TESTS = ["tests/logs/fuzzed-logs", "src/core/inputs/unpack"];
+const TESTS = ["tests/logs/fuzzed-logs", "tests/logs/archives"];
 const logs = spawnSync("npx", ["vitest", "run", "--reporter=dot", ...TESTS], {
   stdio: "inherit",
   env: {

@@ -23,6 +23,7 @@ const FORMS = [
 interface Import {
   readonly folder: string;
   readonly code: string;
+  readonly isTest?: boolean;
 }
 
 /** Each folder imports each file, in each form. */
@@ -38,9 +39,9 @@ function refusedAmong(imports: readonly Import[]): readonly Import[] {
   const root = mkdtempSync(join(tmpdir(), "raftglass-layers-"));
   onTestFinished(() => rmSync(root, { recursive: true }));
   copyFileSync(LAYERS, join(root, ".oxlintrc.json"));
-  for (const [index, { folder, code }] of imports.entries()) {
+  for (const [index, { folder, code, isTest }] of imports.entries()) {
     mkdirSync(join(root, folder), { recursive: true });
-    writeFileSync(join(root, folder, `case-${index}.ts`), code);
+    writeFileSync(join(root, folder, `case-${index}${isTest ? ".test" : ""}.ts`), code);
   }
   const { stdout } = spawnSync(process.execPath, [LINTER, "--format", "json"], {
     cwd: root,
@@ -51,7 +52,7 @@ function refusedAmong(imports: readonly Import[]): readonly Import[] {
   };
   const refusals = diagnostics.filter(({ code }) => code?.includes("no-restricted-imports"));
   return imports.filter((_, index) =>
-    refusals.some(({ filename }) => filename.endsWith(`case-${index}.ts`)),
+    refusals.some(({ filename }) => filename.includes(`case-${index}.`)),
   );
 }
 
@@ -65,6 +66,16 @@ it("refuses imports from the viewer into the classroom and the diagnosis", () =>
     ...importsOf(["server/relay"], SERVERS),
   ];
   expect(refusedAmong(imports)).toEqual(imports);
+});
+
+it("refuses them in the tests of the viewer too, which may import their fixtures", () => {
+  const inTests = (files: readonly string[]): readonly Import[] =>
+    importsOf(["src/core/stream", "src/app/graph", "src/app/store"], files).map((each) => ({
+      ...each,
+      isTest: true,
+    }));
+  const refused = inTests(PRODUCTS);
+  expect(refusedAmong([...refused, ...inTests(["tests/support/core/a.ts"])])).toEqual(refused);
 });
 
 it("refuses imports between those two, of an entry point, and of a later stage", () => {

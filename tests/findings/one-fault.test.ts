@@ -2,18 +2,18 @@
 import { readFileSync } from "node:fs";
 import { gunzipSync } from "node:zlib";
 import { expect, it } from "vitest";
-import { mergeRun } from "../../../../tests/support/pfsd-runs.ts";
-import { verdictAt } from "../../../../tests/support/verdicts.ts";
+import { mergeRun } from "../support/pfsd-runs.ts";
+import { verdictAt } from "../support/verdicts.ts";
 import {
   RecordingHistory,
   answerOf,
   reportOfRecording,
-} from "../../../diagnosis/core/answer/index.ts";
-import { instant } from "../../base/index.ts";
-import type { StreamFinding } from "../../problems/index.ts";
-import { type Reach, encode } from "../../stream/protocol/index.ts";
-import { FINDING_DEFAULTS } from "./findings.ts";
-import { withoutDuplicateFindings } from "./one-fault.ts";
+} from "../../src/diagnosis/core/answer/index.ts";
+import { instant } from "../../src/core/base/index.ts";
+import type { StreamFinding } from "../../src/core/problems/index.ts";
+import { type Reach, encode } from "../../src/core/stream/protocol/index.ts";
+import { FINDING_DEFAULTS } from "../../src/core/history/findings/findings.ts";
+import { withoutDuplicateFindings } from "../../src/core/history/findings/one-fault.ts";
 
 const answerTo = (name: string) =>
   verdictAt(gunzipSync(readFileSync(`tests/fixtures/exporter-runs/${name}.ndjson.gz`)).toString());

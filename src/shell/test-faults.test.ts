@@ -1,10 +1,11 @@
+/** The faults that a student's test causes on purpose raise no alarm. */
 import { afterEach, expect, it, vi } from "vitest";
-import { startLiveApp } from "../../../../tests/support/app/app-fixture.ts";
-import { PrintedLineReader } from "../../../classroom/core/printed/index.ts";
-import { ORIGIN_FRAME } from "../../../core/stream/protocol/index.ts";
-import { cardSentence, incidentCards } from "../cards/incident-cards.ts";
-import { AlarmMonitor } from "./alarm-monitor.ts";
-import { connectionOf, statusLineOf } from "../../store/index.ts";
+import { startLiveApp } from "../../tests/support/app/app-fixture.ts";
+import { PrintedLineReader } from "../classroom/core/printed/index.ts";
+import { ORIGIN_FRAME } from "../core/stream/protocol/index.ts";
+import { cardSentence, incidentCards } from "../app/incidents/cards/incident-cards.ts";
+import { AlarmMonitor } from "../app/incidents/alarms/alarm-monitor.ts";
+import { connectionOf, statusLineOf } from "../app/store/index.ts";
 
 afterEach(() => vi.unstubAllGlobals());
 

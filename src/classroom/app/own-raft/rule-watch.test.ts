@@ -1,8 +1,9 @@
+/** The viewer's watch for broken rules, with the classroom's finder. */
 import { expect, it, vi } from "vitest";
-import { instant } from "../../core/base/index.ts";
-import { decode } from "../../core/stream/protocol/index.ts";
-import { loadRuleFinder } from "../../classroom/app/own-raft/load-rule-finder.ts";
-import { RuleWatch } from "./rule-watch.ts";
+import { instant } from "../../../core/base/index.ts";
+import { decode } from "../../../core/stream/protocol/index.ts";
+import { loadRuleFinder } from "./load-rule-finder.ts";
+import { RuleWatch } from "../../../app/store/rule-watch.ts";
 
 const event = (source: string, target: string, details: string, payload: object): object => ({
   type: "event",

@@ -1,13 +1,13 @@
 /** The graph of the demo, beside the truth of its simulation. */
 import { expect, test } from "vitest";
-import { watchDemo } from "../../../../tests/support/app/demo-fixture.ts";
-import { simulatedPage } from "../../../../tests/support/app/split-fixture.ts";
-import { timeoutOf } from "../../../classroom/core/simulation/world/host.ts";
-import { stageSession } from "./staged-session.ts";
-import { createLayout } from "../../../core/picture/layout/index.ts";
-import { composeTimers } from "../../../core/picture/scene/compose-timers.ts";
-import { drawnSplit, splitInView } from "./split-in-view.ts";
-import { createViewport } from "./viewport.ts";
+import { watchDemo } from "../../tests/support/app/demo-fixture.ts";
+import { simulatedPage } from "../../tests/support/app/split-fixture.ts";
+import { timeoutOf } from "../classroom/core/simulation/world/host.ts";
+import { stageSession } from "../app/graph/stage/staged-session.ts";
+import { createLayout } from "../core/picture/layout/index.ts";
+import { composeTimers } from "../core/picture/scene/compose-timers.ts";
+import { drawnSplit, splitInView } from "../app/graph/stage/split-in-view.ts";
+import { createViewport } from "../app/graph/stage/viewport.ts";
 
 const SURROUNDINGS = {
   size: { width: 760, height: 512 },

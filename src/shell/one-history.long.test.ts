@@ -2,22 +2,22 @@
 import { readFileSync } from "node:fs";
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { replaysIn } from "../../../tests/support/app/exporter-runs.ts";
-import { fakePage } from "../../../tests/support/app/fake-session.ts";
-import { etcdLine } from "../../../tests/support/app/logs-fixture.ts";
-import { type LogLines, readLines, sampleLogs } from "../../../tests/support/server/log-samples.ts";
-import { byFile, trueOutages } from "../../../tests/support/server/true-outages.ts";
-import { instant } from "../../core/base/index.ts";
-import { MessageHistory } from "../../core/history/intake/index.ts";
-import { groupExplanations } from "../../core/history/incidents/index.ts";
-import { reportCsv } from "../../core/history/report/report.ts";
-import { explanationsOf, historyOf, recordingText } from "../../diagnosis/core/logs/index.ts";
-import { decode } from "../../core/stream/protocol/index.ts";
-import { incidentExportOf } from "./session-report.ts";
-import { cardSentence, incidentCards } from "../incidents/cards/incident-cards.ts";
-import { sessionHistory } from "../ui/session-history.ts";
-import { shortOrLong } from "../../../tests/support/core/long.ts";
-import { parseRecording } from "../../../tests/support/core/parse-recording.ts";
+import { replaysIn } from "../../tests/support/app/exporter-runs.ts";
+import { fakePage } from "../../tests/support/app/fake-session.ts";
+import { etcdLine } from "../../tests/support/app/logs-fixture.ts";
+import { type LogLines, readLines, sampleLogs } from "../../tests/support/server/log-samples.ts";
+import { byFile, trueOutages } from "../../tests/support/server/true-outages.ts";
+import { instant } from "../core/base/index.ts";
+import { MessageHistory } from "../core/history/intake/index.ts";
+import { groupExplanations } from "../core/history/incidents/index.ts";
+import { reportCsv } from "../core/history/report/report.ts";
+import { explanationsOf, historyOf, recordingText } from "../diagnosis/core/logs/index.ts";
+import { decode } from "../core/stream/protocol/index.ts";
+import { incidentExportOf } from "../app/share/session-report.ts";
+import { cardSentence, incidentCards } from "../app/incidents/cards/incident-cards.ts";
+import { sessionHistory } from "../app/ui/session-history.ts";
+import { shortOrLong } from "../../tests/support/core/long.ts";
+import { parseRecording } from "../../tests/support/core/parse-recording.ts";
 
 function opened(lines: LogLines) {
   const logs = readLines(lines);

@@ -1,8 +1,9 @@
+/** Who leads when a program prints its messages, but not its roles. */
 import { expect, it } from "vitest";
-import { instant } from "../../base/index.ts";
-import { frameInLine } from "../../../classroom/core/printed/index.ts";
-import { decode } from "../protocol/index.ts";
-import { EMPTY_CLUSTER, assess, reduce } from "./index.ts";
+import { instant } from "../../../core/base/index.ts";
+import { frameInLine } from "./index.ts";
+import { decode } from "../../../core/stream/protocol/index.ts";
+import { EMPTY_CLUSTER, assess, reduce } from "../../../core/stream/cluster/index.ts";
 
 /** What is known after a program has printed these lines. */
 function known(...lines: readonly object[]) {

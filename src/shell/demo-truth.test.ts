@@ -1,11 +1,11 @@
 /** What the page says of the demo, held against the simulator's world. */
 import { expect, it } from "vitest";
-import { watchDemo } from "../../../tests/support/app/demo-fixture.ts";
-import { requireValue } from "../../core/base/index.ts";
-import { isCut, leaderOf } from "../../classroom/core/simulation/index.ts";
-import { splitInView } from "../graph/stage/index.ts";
-import { connectionOf, statusLineOf } from "../store/index.ts";
-import { summarize } from "./summarize.ts";
+import { watchDemo } from "../../tests/support/app/demo-fixture.ts";
+import { requireValue } from "../core/base/index.ts";
+import { isCut, leaderOf } from "../classroom/core/simulation/index.ts";
+import { splitInView } from "../app/graph/stage/index.ts";
+import { connectionOf, statusLineOf } from "../app/store/index.ts";
+import { summarize } from "../app/summary/summarize.ts";
 
 const numbersIn = (text = "") => [...text.matchAll(/node-(\d+)/g)].map(([, id]) => Number(id));
 

@@ -4,9 +4,14 @@ import {
   RecordingHistory,
   answerOf,
   reportOfRecording,
-} from "../../../diagnosis/core/answer/index.ts";
-import { type JsonObject, instant } from "../../base/index.ts";
-import { type Message, type Origin, type RaftFacts, encode } from "../../stream/protocol/index.ts";
+} from "../../src/diagnosis/core/answer/index.ts";
+import { type JsonObject, instant } from "../../src/core/base/index.ts";
+import {
+  type Message,
+  type Origin,
+  type RaftFacts,
+  encode,
+} from "../../src/core/stream/protocol/index.ts";
 
 const OURS = { kind: "hashicorp/raft", exporters: [] };
 const log = (index: number, term = 1) => ({

@@ -4,9 +4,9 @@ import {
   RecordingHistory,
   answerOf,
   reportOfRecording,
-} from "../../../diagnosis/core/answer/index.ts";
-import { instant } from "../../base/index.ts";
-import { type Message, type Origin, encode } from "../../stream/protocol/index.ts";
+} from "../../src/diagnosis/core/answer/index.ts";
+import { instant } from "../../src/core/base/index.ts";
+import { type Message, type Origin, encode } from "../../src/core/stream/protocol/index.ts";
 
 const HOUR = 3_600_000;
 

@@ -1,18 +1,19 @@
+/** A recording's entries, read in parts, and read again once the recording is open. */
 import { gzipSync } from "node:zlib";
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { fileOf } from "../../../../tests/support/core/index.ts";
-import { openPlainRecording } from "../../../core/inputs/index.ts";
-import { instant } from "../../../core/base/index.ts";
+import { fileOf } from "../../../tests/support/core/index.ts";
+import { openPlainRecording } from "../../core/inputs/index.ts";
+import { instant } from "../../core/base/index.ts";
 import {
   type RecordingEntry,
   createLineWriter,
   headerLine,
   readRecording,
-} from "../../../core/stream/recording/index.ts";
-import { EntryReader, type EntrySource } from "./entry-reader.ts";
-import { readFiles } from "../../../shell/open/read-files.ts";
-import type { StoredRecording } from "../open/stored-recordings.ts";
+} from "../../core/stream/recording/index.ts";
+import { EntryReader, type EntrySource } from "../../app/files/reading/entry-reader.ts";
+import { readFiles } from "./read-files.ts";
+import type { StoredRecording } from "../../app/files/open/stored-recordings.ts";
 
 /** A reader of the bytes in parts of that length. With an `error`, they end with it. */
 function readerOf(bytes: Uint8Array, length: number, error?: Error): EntryReader {

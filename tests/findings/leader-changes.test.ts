@@ -4,9 +4,9 @@ import {
   RecordingHistory,
   answerOf,
   reportOfRecording,
-} from "../../../diagnosis/core/answer/index.ts";
-import { instant } from "../../base/index.ts";
-import { type Message, type Reach, encode } from "../../stream/protocol/index.ts";
+} from "../../src/diagnosis/core/answer/index.ts";
+import { instant } from "../../src/core/base/index.ts";
+import { type Message, type Reach, encode } from "../../src/core/stream/protocol/index.ts";
 
 /** Three members, of which the first leads. The first two take turns, and the third looks on. */
 function watch() {
