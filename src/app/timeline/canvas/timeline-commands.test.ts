@@ -2,12 +2,7 @@ import { describe, expect, it } from "vitest";
 import { spanOf, windowWith } from "../../../core/picture/axis/time-window.ts";
 import { createEventLog } from "../../../core/stream/event-log/index.ts";
 import { runCommand, commandOfKey } from "./timeline-commands.ts";
-import {
-  MARKER_LIMIT,
-  createTimelineState,
-  renameChosenMarker,
-  withMarker,
-} from "./timeline-state.ts";
+import { createTimelineState, renameChosenMarker } from "./timeline-state.ts";
 import { EventLogHistory } from "../../../core/history/fold/index.ts";
 
 /** A timeline over ten minutes, with the keys as its only input. */
@@ -128,13 +123,6 @@ describe("the keys", () => {
 });
 
 describe("markers", () => {
-  it("are bounded, and one instant has one", () => {
-    let markers = withMarker([], { at: 5, name: "a" });
-    expect(withMarker(markers, { at: 5, name: "b" })).toBe(markers);
-    for (let at = 0; at < 1_000; at += 1) markers = withMarker(markers, { at, name: "" });
-    expect(markers).toHaveLength(MARKER_LIMIT);
-  });
-
   it("are renamed, in as many letters as there is room for, and removed", () => {
     const { press, state } = opened();
     press("m");

@@ -14,7 +14,8 @@ import {
   zoomTimeline,
 } from "./moving-window.ts";
 import { type TimeRangeEnd, isSameRange, withEndAt } from "./time-range.ts";
-import { type TimelineState, adjacentMarker, withMarker } from "./timeline-state.ts";
+import type { TimelineState } from "./timeline-state.ts";
+import { adjacentMarker, newMarker } from "../markers.ts";
 import { type KeyAction, actionOf } from "../../keys/key-table.ts";
 import { TIMELINE_KEYS } from "../../keys/lazy-keys.ts";
 
@@ -86,12 +87,15 @@ export function runCommand(command: TimelineCommand, target: CommandTarget): voi
       target.onChange();
       return;
     }
-    case "mark":
-      state.markers = withMarker(state.markers, { at, name: nextName(state) });
+    case "mark": {
+      const marker = newMarker(state.markers, at);
+      if (marker !== undefined)
+        state.markers = [...state.markers, marker].toSorted((a, b) => a.at - b.at);
       state.chosen = at;
       state.isNaming = true;
       target.onChange();
       return;
+    }
     case "settle":
       state.chosen = undefined;
       target.onChange();
@@ -130,13 +134,6 @@ function zoomShare(window: TimeWindow, at: number): number {
 
 function timeRangeOf(a: number, b: number): TimelineRange {
   return { begin: Math.min(a, b), end: Math.max(a, b) };
-}
-
-/** The first number that no marker has as its name. */
-function nextName({ markers }: TimelineState): string {
-  for (let number = 1; ; number += 1) {
-    if (!markers.some(({ name }) => name === `${number}`)) return `${number}`;
-  }
 }
 
 /**

@@ -66,8 +66,6 @@ interface TimelineMarks {
   timeRange: TimelineRange | undefined;
 }
 
-export const MARKER_LIMIT = 100;
-
 export interface TimelineState extends TimelineMarks {
   readonly timeline: Timeline;
   readonly incidents: TimelineIncidents;
@@ -151,26 +149,6 @@ export function createTimelineState(
     isNaming: false,
     anchor: undefined,
   };
-}
-
-/** Inserts a marker in time order, unless that instant has one already or the limit is reached. */
-export function withMarker(
-  markers: readonly TimelineMarker[],
-  marker: TimelineMarker,
-): readonly TimelineMarker[] {
-  if (markers.length >= MARKER_LIMIT || markers.some(({ at }) => at === marker.at)) return markers;
-  return [...markers, marker].toSorted((a, b) => a.at - b.at);
-}
-
-/** The next marker after the instant, or the last one before it. */
-export function adjacentMarker(
-  markers: readonly TimelineMarker[],
-  at: number,
-  direction: 1 | -1,
-): TimelineMarker | undefined {
-  return direction === 1
-    ? markers.find((marker) => marker.at > at)
-    : markers.findLast((marker) => marker.at < at);
 }
 
 /** The most characters in a marker's name. A longer one would cover half of the timeline. */

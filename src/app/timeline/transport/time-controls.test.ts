@@ -11,7 +11,7 @@ import type {
 } from "../../store/index.ts";
 import { fakeSession } from "../../../../tests/support/app/fake-session.ts";
 import { createCommandQueue } from "./command-queue.ts";
-import { createTimeControls } from "./time-controls.ts";
+import { addMarker, createTimeControls } from "./time-controls.ts";
 import { flushPromises, createDeferred } from "../../../../tests/support/app/fake-promise.ts";
 
 /** A live simulation whose playhead is there once `arrive` is called. */
@@ -124,4 +124,13 @@ it("repeats all where that is less, and nothing where nothing is", () => {
   expect(looped(1_000, 1_000, 3_000)).toEqual([[1_000, 3_000], "play"]);
   expect(looped(3_000, 1_000, 3_000)).toEqual([[1_000, 3_000], "play"]);
   expect(looped(1_000, 1_000, 1_000)).toEqual([]);
+});
+
+it("doesn't repeat a marker's name after another marker was removed", () => {
+  const store = createFakeStore({ session: fakeSession(() => instant(9_000)) });
+  addMarker(store, instant(1_000));
+  addMarker(store, instant(2_000));
+  store.getState().removeMarker(instant(1_000));
+  addMarker(store, instant(3_000));
+  expect(store.getState().markers.map(({ name }) => name)).toEqual(["2", "3"]);
 });

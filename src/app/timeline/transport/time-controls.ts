@@ -4,6 +4,7 @@ import { type Instant, clamp, instant } from "../../../core/base/index.ts";
 import type { Loop, StepUnit } from "../../../core/history/playhead/index.ts";
 import { usePage } from "../../ui/page/index.ts";
 import type { Actions, Playhead, AppState, AppStore } from "../../store/index.ts";
+import { adjacentMarker, newMarker } from "../markers.ts";
 import { type Enqueue, createCommandQueue } from "./command-queue.ts";
 import { speedAfter } from "./speed-scale.ts";
 
@@ -34,7 +35,6 @@ type Commands = {
 type MovePlayhead = (action: (playhead: Playhead) => void) => Promise<void> | undefined;
 
 const LOOP_MS = 5_000;
-const OWN_MARKERS_LIMIT = 100;
 
 export function useTimeControls(): { readonly controls: TimeControls; readonly enqueue: Enqueue } {
   const { store, actions } = usePage();
@@ -126,27 +126,20 @@ function seekCommands(store: AppStore, move: MovePlayhead) {
     },
     goLive: () => store.getState().session?.playhead?.goLive(),
     toMarker: (by: 1 | -1) => {
-      const now = playheadTime(store.getState());
-      const { markers } = store.getState();
-      const marker =
-        by > 0 ? markers.find(({ at }) => at > now) : markers.findLast(({ at }) => at < now);
+      const state = store.getState();
+      const marker = adjacentMarker(state.markers, playheadTime(state), by);
       return marker && move((playhead) => playhead.seek(marker.at));
     },
     mark: () => addMarker(store),
   };
 }
 
-/**
- * Adds a marker at `at`, or at the playhead, with the next number as its name. It does nothing if
- * the viewer already has a marker at that instant, or too many markers.
- */
+/** Adds a marker at `at`, or at the playhead, if `newMarker` allows one there. */
 export function addMarker(store: AppStore, at?: Instant): void {
   const { session, markers } = store.getState();
-  const own = markers.filter(({ recording }) => recording === undefined);
-  if (session === undefined || own.length >= OWN_MARKERS_LIMIT) return;
-  const marker = { at: at ?? session.playheadTime(), name: `${own.length + 1}` };
-  if (own.some(({ at }) => at === marker.at)) return;
-  store.getState().addMarker(marker);
+  if (session === undefined) return;
+  const marker = newMarker(markers, at ?? session.playheadTime());
+  if (marker !== undefined) store.getState().addMarker(marker);
 }
 
 /**
