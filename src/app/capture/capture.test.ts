@@ -163,7 +163,7 @@ describe("a session that can't be saved for the next visit", () => {
     // Compression is the browser's own, and takes its time.
     await vi.waitFor(() => {
       round();
-      expect(store.getState().errorMessage).toMatch(/storage is full, or refuses: .*Record/);
+      expect(store.getState().errorMessage).toMatch(/storage is full or blocked, .*Record/);
     }, 60_000);
     store.getState().dismissError();
     for (let n = 0; n < 12; n += 1) round();

@@ -190,8 +190,8 @@ export class Capture {
 }
 
 const NOT_SAVED =
-  "The browser's storage is full, or refuses: what comes from now on is not there any more after " +
-  "a reload. “Record” writes it into a file.";
+  "The browser's storage is full or blocked, so new messages may be lost when you reload the " +
+  "page. Use “Record” to save them to a file.";
 
 /**
  * Returns a file name that is valid on every system, such as

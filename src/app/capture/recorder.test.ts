@@ -82,7 +82,10 @@ test("a full disk ends it, in words, and what is there stays", async () => {
   say(2_000);
   await pass(1_000);
   expect(ends).toMatchObject([
-    { failure: "The recording could not be written any further: No space left on device." },
+    {
+      failure:
+        "The recording was stopped because the file couldn't be written: No space left on device.",
+    },
   ]);
   expect(parseRecording(output.text).ok).toBe(true);
 });
@@ -94,7 +97,7 @@ test("so does its limit, and the file holds every line before that", async () =>
   await pass(1_000);
   expect(ends).toHaveLength(1);
   expect(ends[0]?.failure).toBe(
-    "The recording has 1 MB, as much as this page keeps; it was stopped and downloaded.",
+    "The recording was stopped and downloaded at 1 MB, which is the most that this page can hold.",
   );
   say(9_000);
   await settled();
@@ -111,7 +114,7 @@ test("a disk that can't keep up ends it before the memory is full", { tags: "lon
   for (let count = 0; count < 200; count += 1) say(1_000 + count, "x".repeat(500_000));
   go();
   await expect.poll(() => ends.length).toBe(1);
-  expect(ends[0]?.failure).toMatch(/^The disk is slower than the stream/);
+  expect(ends[0]?.failure).toMatch(/^The recording was stopped because the disk can't keep up/);
   expect(output.text.length).toBeLessThan(70_000_000);
   expect(parseRecording(output.text).ok).toBe(true);
 });

@@ -142,17 +142,17 @@ export class LiveRecorder {
   }
 
   #fail(error: unknown): void {
-    const why = error instanceof Error ? error.message.replace(/\.$/, "") : "the reason is unknown";
-    this.#failure = `The recording could not be written any further: ${why}.`;
+    const why = error instanceof Error ? `: ${error.message.replace(/\.$/, "")}` : "";
+    this.#failure = `The recording was stopped because the file couldn't be written${why}.`;
   }
 }
 
 const TOO_SLOW =
-  "The disk is slower than the stream, so the recording was stopped; it holds what came before.";
+  "The recording was stopped because the disk can't keep up. The file holds what came before.";
 
 function fullOf({ limit, where }: RecordingOutput): string {
   const size = `${Math.round(limit / 1e6)} MB`;
   return where === "disk"
-    ? `The recording has ${size}, more than which can't be played; it was stopped.`
-    : `The recording has ${size}, as much as this page keeps; it was stopped and downloaded.`;
+    ? `The recording was stopped at its limit of ${size}, so that the file can still be played.`
+    : `The recording was stopped and downloaded at ${size}, which is the most that this page can hold.`;
 }
