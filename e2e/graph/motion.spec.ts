@@ -16,8 +16,7 @@ test("an arrow is there for a minute after its last message", async ({
   raftglass,
   exporter,
 }) => {
-  await raftglass.show(exporter.address);
-  await raftglass.idle();
+  await raftglass.showAtRest(exporter.address);
   const pixels = () => raftglass.canvas.evaluate((canvas: HTMLCanvasElement) => canvas.toDataURL());
   const empty = await pixels();
   await clock.stop();
@@ -37,9 +36,7 @@ test("where motion is reduced a packet stands on its way, and fades", async ({
   raftglass,
   exporter,
 }) => {
-  await page.emulateMedia({ reducedMotion: "reduce" });
-  await raftglass.show(exporter.address);
-  await raftglass.idle();
+  await raftglass.showAtRest(exporter.address, { reducedMotion: "reduce" });
   const flights = await recordFlights(page);
   exporter.send(event(FIRST, SECOND, "write-request"));
   await expect.poll(flights).toEqual([{ together: 1, places: 1, lastOpacity: "0" }]);
@@ -68,8 +65,7 @@ test("a new leader sweeps a ring, and a node that left fades", async ({
   raftglass,
   exporter,
 }) => {
-  await raftglass.show(exporter.address);
-  await raftglass.idle();
+  await raftglass.showAtRest(exporter.address);
   // Neither ends while the clock stands, however few frames this machine draws in a second.
   await clock.stop();
   const handover = [node(1, "current|follower"), node(2, "leader")];

@@ -29,9 +29,7 @@ test("a timer runs without a painted frame, and stands still in a pause", async 
   raftglass,
   exporter,
 }) => {
-  await raftglass.show(exporter.address);
-  await raftglass.complete();
-  await raftglass.idle();
+  await raftglass.showAtRest(exporter.address);
   await expect(page.locator(".election-timer")).toHaveCount(0);
   await expect(page.getByText("election timer")).toHaveCount(0);
   exporter.send(timer(0.6));
@@ -66,8 +64,7 @@ test("with reduced motion a ring doesn't turn, and it goes when the stream ends"
   raftglass,
   exporter,
 }) => {
-  await page.emulateMedia({ reducedMotion: "reduce" });
-  await raftglass.show(exporter.address);
+  await raftglass.showAtRest(exporter.address, { reducedMotion: "reduce" });
   exporter.send(timer(0.4));
   await expect.poll(() => ringOf(page)).toBe("paused 50");
   await exporter.kill();

@@ -117,6 +117,13 @@ export class Raftglass {
     await this.complete();
   }
 
+  /** Like `show`, and then waits until the picture stands still. */
+  async showAtRest(exporter: string, media?: { reducedMotion: "reduce" }): Promise<void> {
+    if (media !== undefined) await this.page.emulateMedia(media);
+    await this.show(exporter);
+    await this.idle();
+  }
+
   /** Waits for the parts that come late: a server may stop after that. */
   async complete(): Promise<void> {
     await expect(this.page.getByRole("region", { name: "Time", exact: true })).toBeVisible();

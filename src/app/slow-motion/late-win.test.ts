@@ -1,23 +1,14 @@
 /** The replay of an election that is won just after the old leader is reconnected. */
 import { expect, test } from "vitest";
-import { fakePage } from "../../../tests/support/app/fake-session.ts";
+import { change, pageOfThree } from "../../../tests/support/app/three-members.ts";
 import { requireValue } from "../../core/base/index.ts";
-import { encode } from "../../core/stream/protocol/index.ts";
 import { replayOf, sessionElections } from "./slow-motion.ts";
 
-const change = (uuid: string, state: string, term: number): string =>
-  encode({ type: "nodechange", action: "update", node: { uuid, state, raft: { term } } });
 const message = (source: string, target: string, details: string): string =>
   JSON.stringify({ type: "event", data: { event: { source, target, details } } });
 
 test.each([7_900, 7_500])("shows the votes from before a repair at %i ms", (repairedAt) => {
-  const page = fakePage(undefined, 16_384);
-  const nodes = ["a", "b", "c"].map((uuid) => ({
-    uuid,
-    state: uuid === "a" ? "leader" : "follower",
-    raft: { term: 1 },
-  }));
-  page.advance(0, encode({ type: "state", nodes }));
+  const page = pageOfThree();
   page.advance(4_000, change("a", "leader|isolated", 1));
   page.advance(7_000, change("b", "candidate", 2));
   page.advance(7_010, message("b", "c", "request-vote"));

@@ -1,23 +1,13 @@
 /** What the page says while the leader is cut off, and the others fail to elect one. */
 import { expect, it } from "vitest";
-import { fakePage } from "../../../tests/support/app/fake-session.ts";
+import { change, pageOfThree } from "../../../tests/support/app/three-members.ts";
 import { instant, requireValue } from "../../core/base/index.ts";
-import { encode } from "../../core/stream/protocol/index.ts";
 import { incidentCards } from "../incidents/cards/incident-cards.ts";
 import { connectionOf, statusLineOf } from "../store/index.ts";
 import { summarize } from "./summarize.ts";
 
-const change = (uuid: string, state: string, term: number): string =>
-  encode({ type: "nodechange", action: "update", node: { uuid, state, raft: { term } } });
-
 function afterCut() {
-  const page = fakePage(undefined, 16_384);
-  const nodes = ["a", "b", "c"].map((uuid) => ({
-    uuid,
-    state: uuid === "a" ? "leader" : "follower",
-    raft: { term: 1 },
-  }));
-  page.advance(0, encode({ type: "state", nodes }));
+  const page = pageOfThree();
   page.advance(2_000, change("a", "follower", 1));
   page.advance(2_500, change("b", "candidate", 2));
   page.advance(3_000, change("b", "leader", 2));
