@@ -221,11 +221,11 @@ function liveTroubleOf(
   active: readonly Alarm[],
   isStale: boolean,
 ): LiveTrouble | undefined {
+  const { cluster, pace } = session.journal.observer;
   const brief = (type: Incident["type"], begin: Instant): LiveTrouble => ({
-    text: kindOf({ type }).alarm?.brief ?? "",
+    text: kindOf({ type }).alarm?.brief(cluster) ?? "",
     begin,
   });
-  const { cluster, pace } = session.journal.observer;
   const at = confirmedTime(session);
   if (isStale) return brief("gap", at);
   if (isDemo(session) || testFaultAt(session, at)?.cause) return undefined;
@@ -233,8 +233,9 @@ function liveTroubleOf(
   const grace = silenceLimits(pace.usualPause).quiet;
   const { trouble, level, state, problem } = healthOf(cluster, at, grace, () => "", lasting);
   if (trouble === "problem") {
-    const text = isOutageState(state) ? alarmsText.now.states[state] : problem;
-    return { text, begin: incidentAt(session, trouble, at)?.begin ?? at };
+    const begin = incidentAt(session, trouble, at)?.begin ?? at;
+    if (state === "no-leader") return brief("leaderless", begin);
+    return { text: isOutageState(state) ? alarmsText.now.states[state] : problem, begin };
   }
   if (trouble !== undefined && (level === "bad" || trouble === "quorum-at-risk"))
     return brief(trouble, incidentAt(session, trouble, at)?.begin ?? at);

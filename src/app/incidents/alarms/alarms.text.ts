@@ -7,7 +7,7 @@ export const alarmsText = {
   handsOver: (from: string, to: string) => `${from} is handing the lead to ${to}.`,
   now: {
     chip: (trouble: string) => `Now: ${trouble}`,
-    states: { split: "two leaders", "no-leader": "no leader", "no-writes": "writes fail" },
+    states: { split: "two leaders", "no-writes": "writes fail" },
     hint: "Shows what happens now",
   },
   connection: {

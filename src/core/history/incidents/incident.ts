@@ -1,6 +1,6 @@
 /** The fields that all incidents share, and the interface of a kind. `kinds.ts` lists the kinds. */
 import type { Duration, Instant } from "../../base/index.ts";
-import type { NodeStatus } from "../../stream/cluster/index.ts";
+import type { Cluster, NodeStatus } from "../../stream/cluster/index.ts";
 import type { Explanation } from "../../stream/protocol/index.ts";
 import type { IncidentDetector } from "./incident-detector.ts";
 
@@ -69,8 +69,8 @@ export interface IncidentKind<Own> {
 export type BandLook = "gap" | "leaderless" | "two-leaders" | "quorum-lost";
 
 export interface AlarmRule<Own> {
-  /** The alarm's name in a few words, such as “no majority”. */
-  readonly brief: string;
+  /** The alarm's name in a few words, such as “no majority”, given the cluster as it is now. */
+  brief(cluster: Cluster): string;
   /**
    * How long the incident must last to raise the alarm. `leaderlessMs` is how long this cluster may
    * be without a leader.

@@ -46,6 +46,8 @@ export interface LeaderlessIncident extends IncidentBase, Beginning, Readonly<Vo
   readonly wasOutOfSight?: true;
   /** Set if this is the view of a single node. The other nodes may then have a leader. */
   readonly exporter?: string;
+  /** When it began, a node that was cut off still claimed to lead. */
+  readonly hadCutOffLeader?: true;
 }
 
 /** A change of leader where the time without one is unknown, so `end` equals `begin`. */
@@ -60,6 +62,7 @@ interface OngoingElection extends Beginning, VoteCounts {
   readonly seq: number;
   readonly begin: Instant;
   readonly exporter: string | undefined;
+  readonly hadCutOffLeader?: true;
   readonly rounds: ElectionRounds;
 }
 
@@ -156,12 +159,20 @@ export function createLeaderlessDetector(
 }
 
 function beginElection(
-  { seq, members: { exporter } }: ClusterUpdate,
+  { seq, members: { exporter, claimants, leaders } }: ClusterUpdate,
   begin: Instant,
   began: Beginning,
 ): OngoingElection {
-  const rounds = new ElectionRounds();
-  return { seq, begin, ...began, exporter, rounds, votesAsked: 0, votesAnswered: 0 };
+  return {
+    seq,
+    begin,
+    ...began,
+    ...(claimants.size > leaders.size && { hadCutOffLeader: true }),
+    exporter,
+    rounds: new ElectionRounds(),
+    votesAsked: 0,
+    votesAnswered: 0,
+  };
 }
 
 /** The election that may follow, if the only leader has just become absent. */

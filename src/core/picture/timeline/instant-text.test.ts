@@ -42,7 +42,10 @@ function atEnd(messages: readonly Message[]) {
 describe("the line above the timeline", () => {
   it.each([
     [{ a: "leader", b: "follower", c: "follower|isolated" }, "a leads · c is cut off"],
-    [{ a: "leader|isolated", b: "follower", c: "follower" }, "no leader for 500 ms · a is cut off"],
+    [
+      { a: "leader|isolated", b: "follower", c: "follower" },
+      "no working leader for 500 ms · a is cut off",
+    ],
     [
       { a: "leader|isolated", b: "unreachable", c: "unreachable" },
       "a claims to lead · a is cut off · 2 of 3 not known",
@@ -99,7 +102,7 @@ describe("the line above the timeline", () => {
       expect({
         one: / leads/.test(line),
         several: / leaders: /.test(line),
-        none: /no leader/.test(line),
+        none: /no (working )?leader/.test(line),
         noMajority: /no majority/.test(line),
         isAllUp: / up\b/.test(line),
       }).toEqual({

@@ -4,7 +4,7 @@
  */
 import { type DayShift, clockText } from "../axis/ticks.ts";
 import { compareNames, countOf, duration, groupBy } from "../../base/index.ts";
-import { formatDuration } from "../../stream/analysis/index.ts";
+import { formatDuration, noLeaderText } from "../../stream/analysis/index.ts";
 import { type TimelineIncidents, rangeAt } from "./timeline-incidents.ts";
 import type { Problem } from "../../stream/protocol/index.ts";
 import { problemLabel } from "../problems/problem-look.ts";
@@ -169,7 +169,8 @@ function leaderText(
     const more = claimants.length - NAMES;
     return `${claimants.length} leaders: ${names.join(", ")}${more > 0 ? ` and ${more} more` : ""}`;
   }
-  if (leaderless !== undefined) return `no leader for ${leaderless}`;
+  if (leaderless !== undefined)
+    return `${noLeaderText(claimants.some(({ isCutOff }) => isCutOff)).toLowerCase()} for ${leaderless}`;
   const [only] = claimants;
   if (only === undefined) return "leader not known";
   const verb = only.isCutOff || isMinority ? "claims to lead" : "leads";

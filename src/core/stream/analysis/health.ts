@@ -24,6 +24,7 @@ import {
 } from "../cluster/index.ts";
 import type { ReportedProblem, ReportedHealth } from "../protocol/index.ts";
 import { formatDuration } from "./format-duration.ts";
+import { noLeaderTextOf } from "./no-leader-text.ts";
 import {
   type WorstTrouble,
   absenceClause,
@@ -168,7 +169,7 @@ export function healthOf(
     const isElecting = mayElect && observed.level === "warning";
     const span = spanSince(begin as Instant | undefined);
     const orLonger = span && reported?.beganUnseen ? " or longer" : "";
-    const headline = bothOf(`${noLeaderText(cluster)}${span}${orLonger}`);
+    const headline = bothOf(`${noLeaderTextOf(cluster)}${span}${orLonger}`);
     // If the problems are mere risks, such as a slow disk, prefer a cause like “the leader went
     // down”.
     const cause = (causes.every(({ effect }) => effect === "risk") && observed.cause) || briefs;
@@ -234,7 +235,7 @@ function observedHealth(
   }
   if (trouble === "two-leaders") return { ...about, ...bothOf(leadersText(claimants.map(nameOf))) };
   if (trouble === "leaderless") {
-    const headline = `${noLeaderText(cluster)}${spanSince(cluster.leaderlessSince)}`;
+    const headline = `${noLeaderTextOf(cluster)}${spanSince(cluster.leaderlessSince)}`;
     return { ...about, ...bothOf(headline), ...(viewer && { viewer: nameOf(viewer) }) };
   }
   const [leader] = claimants;
@@ -244,13 +245,6 @@ function observedHealth(
     return { ...about, outlook, ...unknownLeaderText(cluster), ...absenceText(cluster, leader) };
   }
   return { ...about, ...leadsText(leader) };
-}
-
-/**
- * Says “No working leader” if a cut-off node is still drawn as leader, and otherwise “No leader”.
- */
-function noLeaderText(cluster: Cluster): string {
-  return assess(cluster).claimants.some(isCutOff) ? "No working leader" : "No leader";
 }
 
 /** The texts for when `viewer`, the only node that reports to us, reaches no majority. */

@@ -27,6 +27,7 @@ export {
   minorityOf,
   viewerOf,
 } from "./reasons.ts";
+export { noLeaderText, noLeaderTextOf } from "./no-leader-text.ts";
 export { createNarrator } from "./narrate.ts";
 export {
   MessagePace,

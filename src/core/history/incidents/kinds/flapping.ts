@@ -24,7 +24,7 @@ export const FLAPPING: IncidentKind<FlappingIncident> = {
     `It went down ${times} times, each within a minute of the last.` +
     (isByTest ? "" : " Look at its process, and at the network to it."),
   alarm: {
-    brief: "a node keeps going down",
+    brief: () => "a node keeps going down",
     afterMs: () => 0,
     key: ({ uuid }) => uuid,
     isUrgent: () => false,

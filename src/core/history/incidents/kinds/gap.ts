@@ -20,7 +20,7 @@ export const GAP: IncidentKind<GapIncident> = {
       : "The connection to the exporter was lost: what happened is not known.",
   band: () => ({ look: "gap", text: "no connection" }),
   alarm: {
-    brief: "no data",
+    brief: () => "no data",
     // Wait before raising the alarm, since many connections come back within two seconds.
     afterMs: () => 2_000,
     isUrgent: () => true,

@@ -1,6 +1,6 @@
 /** The incident for a time without a leader: from the loss of one until an election is won. */
 import { type Instant, countOf, duration, plural, since } from "../../../base/index.ts";
-import { formatDuration } from "../../../stream/analysis/index.ts";
+import { formatDuration, noLeaderText, noLeaderTextOf } from "../../../stream/analysis/index.ts";
 import {
   type Candidacy,
   type LeaderlessIncident,
@@ -37,7 +37,7 @@ export const LEADERLESS: IncidentKind<LeaderlessIncident> = {
   wasElected,
   isHandover: ({ lost, winner }) => winner !== undefined && lost?.transferredTo === winner,
   alarm: {
-    brief: "no leader",
+    brief: (cluster) => noLeaderTextOf(cluster).toLowerCase(),
     afterMs: (_, leaderlessMs) => leaderlessMs,
     isUrgent: () => true,
     text: (incident, span, nameOf) => ({
@@ -50,9 +50,9 @@ export const LEADERLESS: IncidentKind<LeaderlessIncident> = {
   },
 };
 
-/** Says “No working leader” if the old one is cut off, because that one still claims to lead. */
-function headline({ lost }: LeaderlessIncident): string {
-  return lost?.how === "was cut off" ? "No working leader" : "No leader";
+/** The words for the whole incident. They stay the same if a cut-off leader steps down during it. */
+function headline({ lost, hadCutOffLeader }: LeaderlessIncident): string {
+  return noLeaderText(lost?.how === "was cut off" || hadCutOffLeader === true);
 }
 
 /** How long a source may need to learn that a leader which stopped answering is down. */

@@ -24,7 +24,7 @@ export const PROBLEM: IncidentKind<ProblemIncident> = {
   title,
   sentence,
   alarm: {
-    brief: "a problem",
+    brief: () => "a problem",
     // Wait before raising the alarm, since a member that merely restarts is back sooner.
     afterMs: () => 2_000,
     key: ({ problem }) => problem.id,

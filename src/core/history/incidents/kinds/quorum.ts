@@ -52,7 +52,7 @@ export const QUORUM_LOST: IncidentKind<QuorumIncident> = {
     text: exporter === undefined ? "no majority" : "no majority in reach",
   }),
   alarm: {
-    brief: "no majority",
+    brief: () => "no majority",
     afterMs: () => ALARM_AFTER_MS,
     isUrgent: () => true,
     text: lostAlarm,
@@ -68,7 +68,7 @@ export const QUORUM_AT_RISK: IncidentKind<QuorumIncident> = {
   steps: (incident, { group, nameOf }) =>
     quorumSteps(incident, incident === group.incidents[0], nameOf),
   alarm: {
-    brief: "no more failures tolerated",
+    brief: () => "no more failures tolerated",
     afterMs: () => ALARM_AFTER_MS,
     key: ({ spare }) => `${spare}`,
     isUrgent: ({ spare }) => spare === 0,

@@ -56,7 +56,7 @@ export const TWO_LEADERS: IncidentKind<TwoLeadersIncident> = {
   isHandover: ({ transferredTo, remaining }) =>
     remaining !== undefined && transferredTo === remaining,
   alarm: {
-    brief: "two leaders",
+    brief: () => "two leaders",
     afterMs: () => 1_000,
     isUrgent: () => true,
     text: ({ leaders }, _, nameOf) => ({
