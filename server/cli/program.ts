@@ -1,38 +1,18 @@
-/** Declares the command line: all commands, their options and help. */
+/** Puts the command line together, and declares `show`, `serve`, `play` and `relay`. */
 import { existsSync } from "node:fs";
-import { type Command, CommanderError, InvalidArgumentError, Option } from "commander";
-import {
-  BRIDGE_NAMES,
-  addBridge,
-  addOptionsOfAllKinds,
-  addRecordBridge,
-  addRecordingOptions,
-  toBridgeCommand,
-} from "./bridge-command.ts";
-import type { CheckFlags } from "../commands/check.ts";
-import type { DoctorFlags } from "../commands/doctor.ts";
-import type { HistoryFlags } from "../commands/history.ts";
-import type { PfsdFlags } from "../commands/pfsd.ts";
+import { type Command, CommanderError, Option } from "commander";
+import { addBridge, addRecordBridge, toBridgeCommand } from "./bridge-command.ts";
 import type { PlayFlags } from "../commands/play.ts";
-import type { RecordFlags } from "../commands/record.ts";
 import type { RelayFlags } from "../commands/relay.ts";
 import type { PageFlags } from "../commands/serve-page.ts";
 import type { FollowFlags } from "../commands/show.ts";
-import type { SimFlags } from "../commands/sim.ts";
 import { hideSecrets } from "../http/address.ts";
 import {
-  CHECK_EXAMPLES,
-  DOCTOR_EXAMPLES,
   EXAMPLES,
-  HISTORY_EXAMPLES,
-  PFSD_EXAMPLES,
   PLAY_EXAMPLES,
-  RECORD_EXAMPLES,
   RELAY_EXAMPLES,
   SERVE_EXAMPLES,
   SHOW_EXAMPLES,
-  SIM_EXAMPLES,
-  STATUS_EXAMPLES,
   installHint,
 } from "../shared/help.ts";
 import {
@@ -52,10 +32,11 @@ import {
   allowFreePorts,
 } from "../shared/listen-options.ts";
 import * as read from "../shared/option-parsers.ts";
-import type { StatusFlags } from "../commands/status.ts";
-import { addClusterOptions, addDemo } from "./demo-command.ts";
+import { addDemo } from "./demo-command.ts";
 import { EnvironmentCommand } from "./environment-command.ts";
 import { expandWildcards } from "./wildcards.ts";
+import { addCheck, addDoctor, addHistory, addRecord, addStatus } from "./reading-commands.ts";
+import { addPfsd, addSim, fromGoFlags } from "./simulation-commands.ts";
 
 /** Runs the command that `words` name. Its code is loaded only then: help appears at once. */
 export async function runCommandLine(
@@ -239,182 +220,5 @@ function addRelay(program: Command, { io, installed, ended }: CommandContext): v
   command.addHelpText("after", RELAY_EXAMPLES).action(async (url: string, flags: RelayFlags) => {
     const { relay } = await import("../commands/relay.ts");
     ended(await relay(url, flags, installed.pageFolder, io));
-  });
-}
-
-// Declares `record`, `check`, `status`, `history` and `doctor`: their options and help.
-
-function addRecord(program: Command, { io, ended }: CommandContext): void {
-  const command = program
-    .command("record")
-    .description("record what an exporter sends")
-    .argument(
-      "<URL...>",
-      "one or more exporters of a cluster: host, host:port, ws://…",
-      read.exporters,
-    )
-    .option(
-      "--bridge <kind>",
-      `a cluster without an exporter: ${BRIDGE_NAMES.join(", ")} (see --bridge KIND --help)`,
-      refuseUnknownBridge,
-    );
-  addRecordingOptions(command);
-  command.addHelpText("after", RECORD_EXAMPLES).action(async (url: string, flags: RecordFlags) => {
-    const { record } = await import("../commands/record.ts");
-    ended(await record(url, flags, io));
-  });
-}
-
-const LISTEN_S = 10;
-
-function addCheck(program: Command, { io, ended }: CommandContext): void {
-  program
-    .command("check")
-    .description("report what is wrong in a recording, or in an exporter's stream")
-    .argument("<FILE|URL...>", "a recording (- reads it from stdin), or ws://…; several files")
-    .option("--for <seconds>", "how long to listen to an exporter", read.span, LISTEN_S)
-    .option("--json", "print one JSON object")
-    .addHelpText("after", CHECK_EXAMPLES)
-    .action(async (targets: readonly string[], flags: CheckFlags) => {
-      const { checkAll } = await import("../commands/check.ts");
-      ended(await checkAll(targets, flags, io));
-    });
-}
-
-function addHistory(program: Command, { io, ended }: CommandContext): void {
-  const command = program
-    .command("history")
-    .description("say what is wrong, what to check next, and who led when")
-    .argument("[WHAT...]", "logs, folders, archives, a recording, - for stdin, or exporters")
-    .option("--for <seconds>", "how long to listen to an exporter", read.span, LISTEN_S);
-  addAnswerOptions(command);
-  command
-    .addHelpText("after", HISTORY_EXAMPLES)
-    .action(async (files: readonly string[], flags: HistoryFlags) => {
-      const { history } = await import("../commands/history.ts");
-      ended(await history(files, flags, io));
-    });
-}
-
-function addStatus(program: Command, { io, ended }: CommandContext): void {
-  const command = program
-    .command("status")
-    .description("say in a few lines what is wrong now, and what to check next")
-    .argument("[WHAT...]", "whatever history takes, or URLs of etcd, NATS or RabbitMQ")
-    .option("--for <seconds>", "how long to watch a running cluster (default: 1 to 7)", read.span);
-  addAnswerOptions(command);
-  addOptionsOfAllKinds(command);
-  command
-    .addHelpText("after", STATUS_EXAMPLES)
-    .action(async (targets: readonly string[], flags: StatusFlags) => {
-      const { status } = await import("../commands/status.ts");
-      ended(await status(targets, flags, io));
-    });
-}
-
-function addAnswerOptions(command: Command): void {
-  command
-    .option("--json", "print one JSON object")
-    .option("--markdown", "print a report for pasting into an issue")
-    .option("--group <name>", "one Raft group of many: a stream, a queue")
-    .option("-o, --output <file>", "write it as a recording, too; .gz compresses it")
-    .option("--force", "overwrite the file");
-  addKubectlOptions(command);
-}
-
-const DOCTOR_WAIT_S = 5;
-
-function addDoctor(program: Command, { io, ended }: CommandContext): void {
-  program
-    .command("doctor")
-    .description("test an exporter step by step, and say what to do")
-    .argument("<URL>", "the exporter: host, host:port, ws://…", read.exporter)
-    .option("--origin <origin>", "the Origin to send, such as https://a.org", read.origin)
-    .option("--wait <seconds>", "how long a step waits for the exporter", read.span, DOCTOR_WAIT_S)
-    .option("--second-client", "test if a second viewer takes the stream away")
-    .option("--json", "print one JSON object")
-    .addHelpText("after", DOCTOR_EXAMPLES)
-    .action(async (url: string, flags: DoctorFlags) => {
-      const { doctor } = await import("../commands/doctor.ts");
-      ended(await doctor(url, flags, io));
-    });
-}
-
-/** Runs only for an unknown kind, because known kinds have their own commands. */
-function refuseUnknownBridge(): never {
-  throw new InvalidArgumentError(`Known are: ${BRIDGE_NAMES.join(", ")}.`);
-}
-
-// Declares the commands that simulate a cluster without a page: `pfsd` and `sim`.
-
-const STEPS = 10_000;
-
-function addPfsd(program: Command, { io, ended }: CommandContext): void {
-  const command = program
-    .command("pfsd")
-    .description("behave like pfsd, the daemon that defined the Export API")
-    .option("--enable-export", "export what happens; without it nothing listens");
-  addExportPortOption(command);
-  command
-    .option("--go-dialect", "send messages as the daemon's Go code does")
-    .option("--no-first-state", "send no state when a viewer connects")
-    .option("--empty-first-state", "send a state without nodes when a viewer connects")
-    .option("--unknown-states", "report the state of every node as unknown")
-    .option("--silent-after-election", "send nothing more once the first leader is gone")
-    .option("--send-nothing", "accept viewers and send them nothing, as the public build does")
-    .option("--close-normally", "close with code 1000 and no reason when it is stopped")
-    .option("--one-viewer", "serve the newest viewer only; the others stay connected")
-    .option("--freeze-on-stall", "stand still while a viewer does not read")
-    .option("--require-origin", "refuse clients that send no Origin")
-    .option("--no-pong", "answer no ping");
-  addClusterOptions(command);
-  addListenOptions(command);
-  command.addHelpText("after", PFSD_EXAMPLES).action(async (flags: PfsdFlags) => {
-    const { pfsd } = await import("../commands/pfsd.ts");
-    ended(await pfsd(flags, io));
-  });
-}
-
-function addSim(program: Command, { io, ended }: CommandContext): void {
-  const command = program
-    .command("sim")
-    .description("run a simulated cluster without a page, and check Raft's properties")
-    .option("--steps <number>", "how many events a run has", read.steps, STEPS);
-  addClusterOptions(command);
-  const none: readonly string[] = [];
-  command
-    .addOption(
-      new Option("--faults <ids>", "rules to switch off, with commas between them")
-        .argParser(read.commaSeparated)
-        .default(none, "none"),
-    )
-    .addOption(
-      new Option("--rules <name>", "figure-2: the Raft paper's; paper: those with etcd's RPCs")
-        .choices(["etcd", "figure-2", "paper"])
-        // The hash of a seed has always been that of etcd's rules.
-        .default("etcd"),
-    )
-    .option("--list-faults", "print the rules that can be switched off")
-    .option(
-      "--judge <file>",
-      "judge exercises: names and links in a list, CSV or mail; - reads stdin",
-    )
-    .option("--json", "print one JSON object instead of the hash")
-    .addHelpText("after", SIM_EXAMPLES)
-    .action(async (flags: SimFlags) => {
-      const { sim } = await import("../commands/sim.ts");
-      ended(await sim(flags, io));
-    });
-}
-
-/** Go's long options may have one dash, and `=false` switches one off. Returns our own style. */
-export function fromGoFlags(words: readonly string[]): readonly string[] {
-  return words.flatMap((word) => {
-    const long = /^--?([a-z][a-z-]+)(=.*)?$/.exec(word);
-    if (long === null) return [word];
-    const [, name = "", value = ""] = long;
-    if (name !== "enable-export" || value === "") return [`--${name}${value}`];
-    if (/^=(1|t|true)$/i.test(value)) return [`--${name}`];
-    return /^=(0|f|false)$/i.test(value) ? [] : [`--${name}${value}`];
   });
 }

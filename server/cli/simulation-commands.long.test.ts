@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { FAULTS } from "../../src/classroom/core/raft/index.ts";
 import { MAX_NODES as MOST_SIMULATED } from "../../src/classroom/core/simulation/index.ts";
-import { fromGoFlags } from "./program.ts";
+import { fromGoFlags } from "./simulation-commands.ts";
 import { MAX_NODES_OPTION } from "../shared/option-parsers.ts";
 import { folderOf } from "../../tests/support/server/temporary.ts";
 import { addressIn, runCommand, startCommand } from "../../tests/support/server/run-command.ts";

@@ -3,14 +3,7 @@
  * how many more may fail. Raftglass works this out from the reports, and calls unknown whatever was
  * not reported.
  */
-import {
-  type Duration,
-  type Instant,
-  displayText,
-  duration,
-  since,
-  countOf,
-} from "../../base/index.ts";
+import { type Duration, type Instant, displayText, duration, since } from "../../base/index.ts";
 import {
   type Assessment,
   type Cluster,
@@ -18,8 +11,6 @@ import {
   assess,
   nameOf,
   seesOnlyMinority,
-  isCutOff,
-  isLearner,
   majorityOf,
 } from "../cluster/index.ts";
 import type { ReportedProblem, ReportedHealth } from "../protocol/index.ts";
@@ -45,6 +36,7 @@ import {
   isOutageState,
   standingOf,
 } from "./standing.ts";
+import { learnersText, toleranceText, votersText, workingText } from "./voters-text.ts";
 
 export interface Health {
   readonly state: ClusterState;
@@ -346,54 +338,4 @@ function unknownLeaderText(cluster: Cluster): Pick<Health, "headline" | "lastKno
   return isOfKnown && !isFromLogs(cluster)
     ? bothOf(`None of ${counts.voters} known nodes leads`)
     : LEADER_NOT_KNOWN;
-}
-
-function votersText({ counts, nodes }: Cluster, isView: boolean): string {
-  const { voters, up, down, listed } = counts;
-  if (voters === 0) return "";
-  const unknown = voters - up - down;
-  const cutOff = down === 0 ? 0 : countCutOff(nodes);
-  if (listed === 0 || unknown > 0) {
-    const word = cutOff > 0 ? "connected" : "reachable";
-    const parts = [`${up} of ${voters} ${listed === 0 ? "known nodes " : ""}${word}`];
-    if (down > cutOff) parts.push(`${down - cutOff} down`);
-    if (cutOff > 0) parts.push(`${cutOff} cut off`);
-    if (unknown > 0) parts.push(`${unknown} not known`);
-    return parts.join(", ");
-  }
-  // Say “in reach” instead of “up” for a single node without a majority: those it can't reach may
-  // be up.
-  const isInReach = isView && 2 * up <= voters;
-  if (!isInReach && cutOff > 0) {
-    const majority = majorityOf(counts);
-    return up === 0 ? `No group has ${majority} voters` : `${up} of ${voters} voters connected`;
-  }
-  const where = isInReach ? "in reach" : "up";
-  return `${up} of ${countOf(voters, "voter")} ${where}`;
-}
-
-/** Counts the voters for the case that some are running but don't work, such as “2 of 3 voters”. */
-function workingText({ working, lost }: Standing, { counts }: Cluster): string {
-  if (counts.listed === 0) return "";
-  const known = working + lost < counts.voters ? " known to work" : "";
-  return `${working} of ${countOf(counts.voters, "voter")}${known}`;
-}
-
-/** Counts the voters that are running but are cut off. */
-function countCutOff(nodes: Cluster["nodes"]): number {
-  return [...nodes.values()].filter((node) => isCutOff(node) && !isLearner(node)).length;
-}
-
-/** Counts the learners, as in “44 of 45 learners up”. Empty unless one is down. */
-function learnersText({ counts }: Cluster): string {
-  const learners = counts.members - counts.voters;
-  const up = counts.membersUp - counts.up;
-  const isOneDown = counts.membersDown > counts.down;
-  return isOneDown ? `${up} of ${countOf(learners, "learner")} up` : "";
-}
-
-function toleranceText({ spare, lost }: Standing): string {
-  if (spare === undefined || spare < 0) return "";
-  const more = lost > 0 ? " more" : "";
-  return `tolerates ${spare === 0 ? "no" : spare}${more} failure${spare === 1 ? "" : "s"}`;
 }

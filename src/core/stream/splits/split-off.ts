@@ -2,7 +2,8 @@
 import { type Instant, instant, memoizeWeak } from "../../base/index.ts";
 import { type Cluster, isLearner, majorityOf } from "../cluster/index.ts";
 import type { EventLog } from "../event-log/index.ts";
-import { FRESH_MS, canSplit, groupsApart } from "./split.ts";
+import { FRESH_MS } from "./observed-groups.ts";
+import { canSplit, groupsApart } from "./split.ts";
 
 const STEP_MS = 1_000;
 

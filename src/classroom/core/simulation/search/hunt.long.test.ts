@@ -4,7 +4,7 @@ import { INVARIANTS } from "../../invariants/index.ts";
 import { FAULTS } from "../../raft/index.ts";
 import { decodeRun, encodeRun } from "../run/run-text.ts";
 import { SCRIPTS, hunt, randomRun, simplifyRun, violationIn } from "./hunt.ts";
-import { playScript } from "./scripts.ts";
+import { playScript } from "./play-script.ts";
 
 const BUDGET = { seeds: 60, steps: 2_500 };
 /** Allows for slow machines. */

@@ -12,14 +12,8 @@ import { RandomGenerator, randomStateFor } from "../world/random-generator.ts";
 import { milliseconds } from "../world/time.ts";
 import { type World, leaderOf } from "../world/world.ts";
 import { PropertyMonitor } from "./monitor.ts";
-import {
-  ELECTION_SCRIPTS,
-  type FailureScript,
-  LOG_SCRIPTS,
-  MEMBERSHIP_SCRIPTS,
-  type PlayedRun,
-  playScript,
-} from "./scripts.ts";
+import { type FailureScript, type PlayedRun, playScript } from "./play-script.ts";
+import { ELECTION_SCRIPTS, LOG_SCRIPTS, MEMBERSHIP_SCRIPTS } from "./scripts.ts";
 
 export interface FoundViolation {
   /** Ends where the property is violated. */

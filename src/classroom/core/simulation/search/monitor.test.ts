@@ -8,7 +8,7 @@ import { setupOf } from "../run/setup.ts";
 import { milliseconds, seconds } from "../world/time.ts";
 import { hostOf } from "../world/world.ts";
 import { PropertyMonitor } from "./monitor.ts";
-import { SCRIPT_PACE } from "./scripts.ts";
+import { SCRIPT_PACE } from "./play-script.ts";
 import { violationIn } from "./hunt.ts";
 
 function runOf(voters: number, until: number, scenes: readonly (readonly [number, Action])[]): Run {

@@ -1,6 +1,7 @@
 /** Short scripts for the rules whose violations random runs find too, but in ways hard to follow. */
 import type { HostActionType } from "../actions/action.ts";
-import { type FailureScript, type ScriptedAction, partitionAt, writes } from "./scripts.ts";
+import type { FailureScript, ScriptedAction } from "./play-script.ts";
+import { partitionAt, writes } from "./scripts.ts";
 
 function on(at: number, type: HostActionType, node: number): ScriptedAction {
   return [at, { type, node }];

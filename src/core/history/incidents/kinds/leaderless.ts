@@ -1,11 +1,8 @@
 /** The incident for a time without a leader: from the loss of one until an election is won. */
 import { type Instant, countOf, duration, plural, since } from "../../../base/index.ts";
 import { formatDuration, noLeaderText, noLeaderTextOf } from "../../../stream/analysis/index.ts";
-import {
-  type Candidacy,
-  type LeaderlessIncident,
-  createLeaderlessDetector,
-} from "../leaderless-detector.ts";
+import type { Candidacy } from "../election-rounds.ts";
+import { type LeaderlessIncident, createLeaderlessDetector } from "../leaderless-detector.ts";
 import {
   type IncidentKind,
   type IncidentStep,

@@ -1,0 +1,28 @@
+/** The result of one step of `raftglass doctor`, and the lines that print it. */
+
+export interface DoctorStep {
+  readonly step:
+    | "name"
+    | "port"
+    | "certificate"
+    | "handshake"
+    | "first frame"
+    | "dialect"
+    | "ping"
+    | "second client"
+    | "no origin";
+  /** `noted`: Raftglass can handle it. `bad`: it can't. */
+  readonly verdict: "good" | "noted" | "bad";
+  /** A sentence. */
+  readonly found: string;
+  /** A sentence: what to do. */
+  readonly advice?: string;
+}
+
+/** The length of the longest name of a step. */
+const STEP_WIDTH = 13;
+
+export function linesOf({ verdict, step, found, advice }: DoctorStep): readonly string[] {
+  const line = `${verdict.padEnd(5)}  ${step.padEnd(STEP_WIDTH)}  ${found}`;
+  return advice === undefined ? [line] : [line, `${" ".repeat(5 + 2 + STEP_WIDTH)}  → ${advice}`];
+}

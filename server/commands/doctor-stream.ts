@@ -1,0 +1,175 @@
+/** The doctor's steps over a WebSocket: the first frame, the dialect, pings and other clients. */
+import { countOf, displayText, duration } from "../../src/core/base/index.ts";
+import { formatDuration } from "../../src/core/stream/analysis/index.ts";
+import { type Message, decode } from "../../src/core/stream/protocol/index.ts";
+import { type ExporterProbe, type ProbeResult, openProbe } from "../exporter/exporter-probe.ts";
+import type { DoctorStep } from "./doctor-step.ts";
+
+export async function checkFirstFrame(probe: ExporterProbe, waitMs: number): Promise<DoctorStep> {
+  const began = performance.now();
+  await probe.waitUntil(() => probe.frameCount > 0, waitMs);
+  const [first] = probe.frames;
+  if (first === undefined) return nothingCame(probe, waitMs);
+  const after = formatDuration(duration(performance.now() - began));
+  if (typeof first === "number") {
+    return bad(
+      `Received a binary frame of ${first} bytes.`,
+      "Messages must be sent in text frames.",
+    );
+  }
+  const [decoded] = decode(first);
+  if (decoded === undefined) return bad("Received an empty batch.", "Send a state first.");
+  if (!decoded.ok) {
+    const { sentence } = decoded.error;
+    return bad(sentence, "docs/reference/export-api.md describes the messages.");
+  }
+  const { value } = decoded;
+  if (isEmptyState(value)) {
+    return {
+      step: "first frame",
+      verdict: "noted",
+      found: `A state without nodes, after ${after}.`,
+      advice: "Nodes will appear as later messages mention them.",
+    };
+  }
+  if (value.type === "state") {
+    const nodes = countOf(value.nodes.length, "node");
+    const found = `A state with ${nodes}, after ${after}.`;
+    return { step: "first frame", verdict: "good", found };
+  }
+  const what = value.type === "event" ? "an event" : "a nodechange";
+  return {
+    step: "first frame",
+    verdict: "noted",
+    found: `The first message is ${what}, not a state.`,
+    advice: "Nodes appear as messages mention them. raftglass relay sends new viewers a state.",
+  };
+}
+
+function isEmptyState(message: Message): boolean {
+  return message.type === "state" && message.nodes.length === 0;
+}
+
+function nothingCame({ closedWith }: ExporterProbe, waitMs: number): DoctorStep {
+  if (closedWith !== undefined) {
+    const found = `It closed the connection with ${closedWith} before sending anything.`;
+    return bad(found, "Check the exporter's log.");
+  }
+  return {
+    step: "first frame",
+    verdict: "noted",
+    found: `Received nothing in ${formatDuration(duration(waitMs))}.`,
+    advice:
+      "The cluster may be idle: try a longer --wait. If a viewer has stopped reading, it " +
+      "blocks pfsd: close that viewer.",
+  };
+}
+
+function bad(found: string, advice: string): DoctorStep {
+  return { step: "first frame", verdict: "bad", found, advice };
+}
+
+/** Waits for an event, at most `waitMs`, and describes the exporter's format. */
+export async function checkDialect(probe: ExporterProbe, waitMs: number): Promise<DoctorStep> {
+  const texts = (): readonly string[] => probe.frames.filter((text) => typeof text === "string");
+  await probe.waitUntil(() => texts().some((text) => /"type"\s*:\s*"event"/.test(text)), waitMs);
+  const decoded = texts().flatMap((text) => decode(text));
+  const messages = decoded.flatMap((item) => (item.ok ? [item.value] : []));
+  const refused = decoded.length - messages.length;
+  const words = [styleOf(texts()), ...extrasOf(messages)].join(", ");
+  const count = countOf(messages.length, "message");
+  if (refused > 0) {
+    const found = `${words}; ${refused} of ${decoded.length} messages can't be understood.`;
+    const advice = "raftglass check lists them, with the reasons.";
+    return { step: "dialect", verdict: "bad", found, advice };
+  }
+  if (messages.every(isEmptyState)) {
+    const advice = "The cluster may be idle: try a longer --wait.";
+    return {
+      step: "dialect",
+      verdict: "noted",
+      found: `No node is mentioned in ${count}.`,
+      advice,
+    };
+  }
+  return { step: "dialect", verdict: "good", found: `${words}, in ${count}.` };
+}
+
+function styleOf(texts: readonly string[]): string {
+  const siblings = texts.some((text) => /"(node|event)":\{"(uuid|source)":""/.test(text));
+  const nested = texts.some((text) => /"event":\{"source":"[^"]/.test(text));
+  if (nested || siblings) return "The Go exporter's (events nested, empty siblings)";
+  return "As specified (events flat)";
+}
+
+function extrasOf(messages: readonly Message[]): readonly string[] {
+  const origin = messages.flatMap((one) => (one.type === "state" ? (one.origin ?? []) : []))[0];
+  return [
+    ...(messages.some(({ ts }) => ts !== undefined) ? ["with timestamps"] : []),
+    ...(messages.some(({ seq }) => seq !== undefined) ? ["with sequence numbers"] : []),
+    ...(origin?.kind === undefined ? [] : [`from ${displayText(origin.kind, 40)}`]),
+  ];
+}
+
+const PING_MS = 2_000;
+
+export async function checkPing(probe: ExporterProbe): Promise<DoctorStep> {
+  const took = await probe.ping(PING_MS);
+  if (took !== undefined) {
+    return { step: "ping", verdict: "good", found: `It answered after ${Math.round(took)} ms.` };
+  }
+  return {
+    step: "ping",
+    verdict: "noted",
+    found: `No reply to a ping in ${PING_MS / 1_000} s (some exporters never reply).`,
+    advice: "Raftglass needs no replies. A proxy in front of it must not require them either.",
+  };
+}
+
+/** Checks whether the first viewer still gets frames when there is a second. */
+export async function checkSecondClient(
+  first: ExporterProbe,
+  opened: ProbeResult,
+  waitMs: number,
+): Promise<DoctorStep> {
+  const step = "second client";
+  if ("problem" in opened) {
+    const advice = "It serves only one viewer: put raftglass relay in front of it.";
+    return { step, verdict: "noted", found: opened.problem.found, advice };
+  }
+  const second = opened.probe;
+  const before = first.frameCount;
+  // The second viewer's first frame is a state, which doesn't count.
+  await Promise.all([
+    first.waitUntil(() => first.frameCount > before, waitMs),
+    second.waitUntil(() => second.frameCount > 1, waitMs),
+  ]);
+  second.close();
+  if (first.frameCount > before) {
+    return { step, verdict: "good", found: "Both viewers receive the stream." };
+  }
+  if (second.frameCount > 1) {
+    const found = "The second viewer took over the stream: it serves one at a time.";
+    return { step, verdict: "noted", found, advice: "Put raftglass relay in front of it." };
+  }
+  const found = "Inconclusive: neither viewer received anything.";
+  return { step, verdict: "noted", found, advice: "Try with a longer --wait." };
+}
+
+export async function checkWithoutOrigin(url: string, stop: AbortSignal): Promise<DoctorStep> {
+  const opened = await openProbe(url, undefined, stop);
+  if ("probe" in opened) {
+    opened.probe.close();
+    return {
+      step: "no origin",
+      verdict: "good",
+      found: "It also accepts clients without an Origin header.",
+    };
+  }
+  return {
+    step: "no origin",
+    verdict: "noted",
+    found: `It requires an Origin header: ${opened.problem.found}`,
+    advice: "Raftglass sends one. Other clients must do the same.",
+  };
+}

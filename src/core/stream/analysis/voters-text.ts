@@ -1,0 +1,56 @@
+/** Says how many voters and learners are up, and how many more voters may fail. */
+import { countOf } from "../../base/index.ts";
+import { type Cluster, isCutOff, isLearner, majorityOf } from "../cluster/index.ts";
+import type { Standing } from "./standing.ts";
+
+/** Counts the voters, as in “5 of 5 voters up”. `isView` says that only one node reports. */
+export function votersText({ counts, nodes }: Cluster, isView: boolean): string {
+  const { voters, up, down, listed } = counts;
+  if (voters === 0) return "";
+  const unknown = voters - up - down;
+  const cutOff = down === 0 ? 0 : countCutOff(nodes);
+  if (listed === 0 || unknown > 0) {
+    const word = cutOff > 0 ? "connected" : "reachable";
+    const parts = [`${up} of ${voters} ${listed === 0 ? "known nodes " : ""}${word}`];
+    if (down > cutOff) parts.push(`${down - cutOff} down`);
+    if (cutOff > 0) parts.push(`${cutOff} cut off`);
+    if (unknown > 0) parts.push(`${unknown} not known`);
+    return parts.join(", ");
+  }
+  // Say “in reach” instead of “up” for a single node without a majority: those it can't reach may
+  // be up.
+  const isInReach = isView && 2 * up <= voters;
+  if (!isInReach && cutOff > 0) {
+    const majority = majorityOf(counts);
+    return up === 0 ? `No group has ${majority} voters` : `${up} of ${voters} voters connected`;
+  }
+  const where = isInReach ? "in reach" : "up";
+  return `${up} of ${countOf(voters, "voter")} ${where}`;
+}
+
+/** Counts the voters for the case that some are running but don't work, such as “2 of 3 voters”. */
+export function workingText({ working, lost }: Standing, { counts }: Cluster): string {
+  if (counts.listed === 0) return "";
+  const known = working + lost < counts.voters ? " known to work" : "";
+  return `${working} of ${countOf(counts.voters, "voter")}${known}`;
+}
+
+/** Counts the voters that are running but are cut off. */
+function countCutOff(nodes: Cluster["nodes"]): number {
+  return [...nodes.values()].filter((node) => isCutOff(node) && !isLearner(node)).length;
+}
+
+/** Counts the learners, as in “44 of 45 learners up”. Empty unless one is down. */
+export function learnersText({ counts }: Cluster): string {
+  const learners = counts.members - counts.voters;
+  const up = counts.membersUp - counts.up;
+  const isOneDown = counts.membersDown > counts.down;
+  return isOneDown ? `${up} of ${countOf(learners, "learner")} up` : "";
+}
+
+/** Says how many voters may fail. Empty if that is unknown, or there is no majority. */
+export function toleranceText({ spare, lost }: Standing): string {
+  if (spare === undefined || spare < 0) return "";
+  const more = lost > 0 ? " more" : "";
+  return `tolerates ${spare === 0 ? "no" : spare}${more} failure${spare === 1 ? "" : "s"}`;
+}

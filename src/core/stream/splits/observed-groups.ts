@@ -1,0 +1,117 @@
+/** Finds the groups of members that have no contact with each other, from their messages alone. */
+import type { Instant } from "../../base/index.ts";
+import { type ClusterNode, isUnreachable } from "../cluster/index.ts";
+import type { MemberPath } from "./contacts.ts";
+
+/** A group of members, given by their indexes in the list of members. */
+export type MemberGroup = readonly number[];
+
+/** How long groups must be seen apart before that counts as a split. */
+export const EVIDENCE_MS = 3_000;
+/**
+ * Contacts that ended within this time of each other were ended by the same cut. It allows for a
+ * heartbeat's interval and the replies.
+ */
+export const SAME_CUT_MS = 1_500;
+/** The fewest rounds of messages within a group that show it to be running. */
+const LEAST_ROUNDS = 3;
+/**
+ * A group counts as a side only if it has sent something within this time, which is longer than a
+ * slow election timeout.
+ */
+export const FRESH_MS = 15_000;
+
+/**
+ * Finds the sides from messages alone. It starts with one group per member, and joins groups by
+ * their contacts, the newest first. Before each join, the groups have had no contact since that
+ * time, and are a candidate split. It returns the candidate with the most groups that are all seen
+ * to be apart.
+ */
+export function observedGroups(
+  members: readonly ClusterNode[],
+  paths: readonly MemberPath[],
+  at: Instant,
+): readonly MemberGroup[] {
+  const sentAt = members.map(() => -Infinity);
+  for (const path of paths) {
+    sentAt[path.from] = Math.max(sentAt[path.from] ?? 0, path.sentAt[0] ?? -Infinity);
+  }
+  const hasSent = (index: number, since: number): boolean => (sentAt[index] ?? since) > since;
+  const runs = members.map((node, index) => {
+    const isInDoubt = isUnreachable(node) || node.flags.includes("silent");
+    return !node.isInactive && (!isInDoubt || hasSent(index, at - EVIDENCE_MS));
+  });
+  let groups: MemberGroup[] = members.map((_, index) => [index]);
+  let best: readonly MemberGroup[] = [];
+  let joinedAt = Infinity;
+  const judge = (since: number): void => {
+    // Skip groups that parted too recently, or at nearly the same time as the last pair that was
+    // joined, which means by the same cut.
+    if (at - since < EVIDENCE_MS || joinedAt - since < SAME_CUT_MS) return;
+    const alive = groups
+      .map((group) => group.filter((index) => runs[index]))
+      .filter((group) => group.some((index) => hasSent(index, Math.max(since, at - FRESH_MS))));
+    if (alive.length < Math.max(2, best.length)) return;
+    if (alive.every((a, i) => alive.slice(0, i).every((b) => areApart(a, b, paths, since))))
+      best = alive;
+  };
+  const contacts = paths.filter(({ contactAt }) => contactAt > -Infinity);
+  for (const { from, to, contactAt } of contacts.toSorted((a, b) => b.contactAt - a.contactAt)) {
+    const joined = groups.filter((group) => group.includes(from) || group.includes(to));
+    if (joined.length < 2) continue;
+    judge(contactAt);
+    joinedAt = contactAt;
+    groups = [...groups.filter((group) => !joined.includes(group)), joined.flat()];
+  }
+  judge(-Infinity);
+  return best;
+}
+
+/**
+ * Whether two groups are seen to be apart after `since`: messages were lost in both directions, or
+ * both groups kept sending at the same time without reaching each other.
+ */
+function areApart(
+  a: MemberGroup,
+  b: MemberGroup,
+  paths: readonly MemberPath[],
+  since: number,
+): boolean {
+  const times = (from: MemberGroup, to: MemberGroup, key: "sentAt" | "lostAt"): number[][] =>
+    paths
+      .filter((path) => from.includes(path.from) && to.includes(path.to))
+      .map((path) => path[key].filter((at) => at > since))
+      .filter((rounds) => rounds.length > 0);
+  const there = times(a, b, "lostAt");
+  const back = times(b, a, "lostAt");
+  const losses = [...there, ...back];
+  if (there.length > 0 && back.length > 0) return newest(losses) - oldest(losses) >= EVIDENCE_MS;
+  const activity = (own: MemberGroup, other: MemberGroup): number[][] => [
+    ...times(own, other, "sentAt"),
+    ...times(own, own, "sentAt").filter((rounds) => rounds.length >= LEAST_ROUNDS),
+  ];
+  const both = [activity(a, b), activity(b, a)];
+  return Math.min(...both.map(newest)) - Math.max(...both.map(oldest)) >= EVIDENCE_MS;
+}
+
+export function pathsAcross(
+  groups: readonly MemberGroup[],
+  paths: readonly MemberPath[],
+): readonly MemberPath[] {
+  const sideOf = new Map(groups.flatMap((group) => group.map((index) => [index, group] as const)));
+  return paths.filter(
+    ({ from, to }) => sideOf.has(from) && sideOf.has(to) && sideOf.get(from) !== sideOf.get(to),
+  );
+}
+
+export function lastContact(paths: readonly MemberPath[]): number {
+  return Math.max(...paths.map(({ contactAt }) => contactAt));
+}
+
+function newest(lists: readonly (readonly number[])[]): number {
+  return Math.max(...lists.map((times) => times[0] ?? -Infinity));
+}
+
+export function oldest(lists: readonly (readonly number[])[]): number {
+  return Math.min(...lists.map((times) => times.at(-1) ?? Infinity));
+}
