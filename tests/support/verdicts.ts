@@ -33,7 +33,7 @@ type Recording = string | Iterable<RecordingEntry>;
  * The verdict at each of `times`, which must rise; by default at each whole second. Times before
  * the first message are left out, and the list ends with the first time after the last line.
  *
- * The recording is read once. Each verdict makes the detectors look once more than they would have
+ * The recording is read once. Each verdict makes the detectors scan once more than they would have
  * done, so a problem may be found a moment earlier than in `verdictAt`.
  */
 export function verdictsOf(

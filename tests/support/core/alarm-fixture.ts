@@ -1,6 +1,6 @@
 /** A cluster that tests feed with messages, and its alarms. */
 import { duration, instant } from "../../../src/core/base/index.ts";
-import { AlarmFold, type AlarmInput } from "../../../src/core/history/alarms/index.ts";
+import { AlarmTracker, type AlarmInput } from "../../../src/core/history/alarms/index.ts";
 import { createClusterFixture } from "./cluster-fixture.ts";
 
 export const LEADERLESS_MS = 5_000;
@@ -8,12 +8,12 @@ export const THREE_NODES = { a: "leader", b: "follower", c: "follower" };
 
 export function createAlarmFixture() {
   const cluster = createClusterFixture();
-  const fold = new AlarmFold(instant(0));
+  const tracker = new AlarmTracker(instant(0));
   let connection: AlarmInput["connection"] = "live";
   let lastMessageAt = 0;
   return {
     cluster,
-    fold,
+    tracker,
     link(next: AlarmInput["connection"], at = lastMessageAt): void {
       connection = next;
       lastMessageAt = at;
@@ -24,10 +24,14 @@ export function createAlarmFixture() {
         lastMessageAt: instant(lastMessageAt),
         leaderlessThreshold: duration(LEADERLESS_MS),
       };
-      return fold.update({ now: instant(now), incidents: cluster.incidentsUntil(now), ...input });
+      return tracker.update({
+        now: instant(now),
+        incidents: cluster.incidentsUntil(now),
+        ...input,
+      });
     },
     get types(): readonly string[] {
-      return fold.active.map(({ type }) => type);
+      return tracker.active.map(({ type }) => type);
     },
   };
 }

@@ -4,7 +4,7 @@
  */
 import {
   type Alarm,
-  AlarmFold,
+  AlarmTracker,
   type AlarmInput,
   alarmText,
   isUrgent,
@@ -58,7 +58,7 @@ export interface AlarmState {
 const CHECK_EVERY_MS = 1_000;
 
 const createMonitor = (store: AppStore) => new AlarmMonitor(store);
-const createFold = () => new AlarmFold(START);
+const createTracker = () => new AlarmTracker(START);
 
 export class AlarmMonitor {
   readonly #store: AppStore;
@@ -109,10 +109,10 @@ export class AlarmMonitor {
       }
       return;
     }
-    const fold = session.attachments.getOrCreate(createFold);
+    const tracker = session.attachments.getOrCreate(createTracker);
     const { learnedThreshold, ...input } = this.#inputOf(session);
-    const update = fold.update(input);
-    const { active, ended } = fold;
+    const update = tracker.update(input);
+    const { active, ended } = tracker;
     const { now, lastMessageAt = now } = input;
     const trouble = liveTroubleOf(session, active, input.connection === "stale");
     const isOther = this.#state.session?.fullEventLog !== session.fullEventLog;

@@ -3,7 +3,7 @@ import { expect, it } from "vitest";
 import { fakePage } from "../../../../tests/support/app/fake-session.ts";
 import { NOON, problem, stateWith } from "../../../../tests/support/core/problem-fixture.ts";
 import { duration, instant } from "../../../core/base/index.ts";
-import { AlarmFold, alarmText, isUrgent } from "../../../core/history/alarms/index.ts";
+import { AlarmTracker, alarmText, isUrgent } from "../../../core/history/alarms/index.ts";
 import { incidentRow } from "../../../core/history/incidents/index.ts";
 import { sessionHistory } from "../../ui/session-history.ts";
 import { calmSince } from "./calm-since.ts";
@@ -93,7 +93,7 @@ it("that no member answers is an alarm and a row of a report, and its text stays
   const now = instant(4_000);
   const leaderlessThreshold = duration(5_000);
   const input = { now, incidents, lastMessageAt: now, leaderlessThreshold };
-  const { raised } = new AlarmFold(instant(0)).update({ ...input, connection: "live" });
+  const { raised } = new AlarmTracker(instant(0)).update({ ...input, connection: "live" });
   const rows = incidents.map((incident) => incidentRow(incident, { now, nameOf: String }));
   const title = "x\ufffd\ufffdy";
   expect(raised.map((alarm) => alarmText(alarm, now, String).title)).toEqual([title]);

@@ -93,11 +93,11 @@ function drawAll(
   for (const band of scene.problems) fill(band.x0, band.x1, band, pixelOf(colors.problem.soft));
   drawLanes(fill, scene, palette);
   drawBand(fill, scene, palette, colors);
-  drawProblemFrames(fill, scene, palette, colors);
+  drawProblemOutlines(fill, scene, palette, colors);
 }
 
 /** Outlines each problem, with a thick edge where it begins. */
-function drawProblemFrames(
+function drawProblemOutlines(
   fill: FillStrip,
   { problems }: TimelineScene,
   palette: Palette,

@@ -8,13 +8,13 @@ import {
   createAlarmFixture,
 } from "../../../../tests/support/core/index.ts";
 import { type Alarm, alarmText, isUrgent, learnedLeaderlessThreshold } from "./alarm.ts";
-import { ALARMS_LIMIT, END_AFTER_MS } from "./alarm-fold.ts";
+import { ALARMS_LIMIT, END_AFTER_MS } from "./alarm-tracker.ts";
 
 const FIVE = { ...THREE_NODES, d: "follower", e: "follower" };
 
 describe("alarms", () => {
   it("are raised after the threshold without a leader, and end when one stays", () => {
-    const { cluster, fold, pass } = createAlarmFixture();
+    const { cluster, tracker, pass } = createAlarmFixture();
     cluster.state(0, THREE_NODES);
     cluster.become(1_000, "a", "follower");
     expect(pass(5_900).raised).toEqual([]);
@@ -25,19 +25,19 @@ describe("alarms", () => {
     cluster.become(8_000, "b", "leader");
     expect(pass(8_500).ended).toEqual([]);
     expect(pass(10_100).ended).toMatchObject([{ type: "leaderless", begin: 1_000, end: 8_000 }]);
-    expect(fold.active).toEqual([]);
-    expect(fold.ended).toHaveLength(1);
+    expect(tracker.active).toEqual([]);
+    expect(tracker.ended).toHaveLength(1);
   });
 
   it("go on when their condition returns at once", () => {
-    const { cluster, fold, pass } = createAlarmFixture();
+    const { cluster, tracker, pass } = createAlarmFixture();
     cluster.state(0, THREE_NODES);
     cluster.become(1_000, "a", "follower");
     pass(7_000);
     cluster.become(8_000, "b", "leader");
     cluster.become(9_000, "b", "follower");
     expect(pass(9_500)).toEqual({ raised: [], ended: [] });
-    expect(fold.active).toMatchObject([{ begin: 1_000 }]);
+    expect(tracker.active).toMatchObject([{ begin: 1_000 }]);
   });
 
   it("include two leaders, but not for the moment that Raft allows", () => {
@@ -63,7 +63,7 @@ describe("alarms", () => {
     expect(pass(9_500).raised).toMatchObject([{ type: "quorum-lost", active: 2, voters: 5 }]);
     expect(fixture.types).toEqual(["quorum-lost"]);
     expect(risk !== undefined && isUrgent(risk)).toBe(false);
-    expect(fixture.fold.active.every(isUrgent)).toBe(true);
+    expect(fixture.tracker.active.every(isUrgent)).toBe(true);
   });
 
   it("include a node that keeps going down", () => {
@@ -77,12 +77,12 @@ describe("alarms", () => {
     expect(pass(6_000).raised).toMatchObject([{ type: "flapping", uuid: "b", times: 3 }]);
     pass(100_000);
     pass(103_000);
-    expect(fixture.fold.ended.map(({ key }) => key).toSorted()).toEqual(["flapping b"]);
+    expect(fixture.tracker.ended.map(({ key }) => key).toSorted()).toEqual(["flapping b"]);
   });
 
   it("are never raised from a stale state, and active ones become unconfirmed", () => {
     const fixture = createAlarmFixture();
-    const { cluster, fold, pass } = fixture;
+    const { cluster, tracker, pass } = fixture;
     cluster.state(0, THREE_NODES);
     cluster.become(1_000, "b", "inactive");
     pass(3_500);
@@ -90,18 +90,18 @@ describe("alarms", () => {
     fixture.link("stale", 4_000);
     expect(pass(5_000).raised).toEqual([]);
     expect(pass(20_000).raised).toMatchObject([{ type: "gap", begin: 4_000 }]);
-    expect(fold.active).toMatchObject([
+    expect(tracker.active).toMatchObject([
       { type: "quorum-at-risk", isUnconfirmed: true },
       { type: "gap" },
     ]);
     fixture.link("live");
     expect(pass(21_000).ended).toMatchObject([{ type: "gap", end: 21_000 }]);
-    expect(fold.active.some(({ isUnconfirmed }) => isUnconfirmed)).toBe(false);
+    expect(tracker.active.some(({ isUnconfirmed }) => isUnconfirmed)).toBe(false);
   });
 
   it("that the loss of the connection cut off end there, and how is not known", () => {
     const fixture = createAlarmFixture();
-    const { cluster, fold, pass } = fixture;
+    const { cluster, tracker, pass } = fixture;
     cluster.connection(0, "open");
     cluster.state(0, { ...THREE_NODES, a: "follower" });
     pass(6_000);
@@ -113,11 +113,11 @@ describe("alarms", () => {
     cluster.state(20_000, THREE_NODES);
     fixture.link("live");
     pass(20_500);
-    expect(fold.ended).toMatchObject([
+    expect(tracker.ended).toMatchObject([
       { type: "gap", end: 20_500 },
       { type: "leaderless", begin: 0, end: 7_000, cutOff: true },
     ]);
-    expect(fold.active).toEqual([]);
+    expect(tracker.active).toEqual([]);
   });
 
   it("end with the stream", () => {
@@ -129,7 +129,7 @@ describe("alarms", () => {
   });
 
   it("are remembered up to ALARMS_LIMIT after their end", () => {
-    const { cluster, fold, pass } = createAlarmFixture();
+    const { cluster, tracker, pass } = createAlarmFixture();
     cluster.state(0, THREE_NODES);
     for (let n = 0; n < ALARMS_LIMIT + 10; n += 1) {
       cluster.become(n * 20_000 + 1_000, "a", "follower");
@@ -137,8 +137,8 @@ describe("alarms", () => {
       cluster.become(n * 20_000 + 9_000, "a", "leader");
       pass(n * 20_000 + 12_000);
     }
-    expect(fold.ended.filter(({ type }) => type === "leaderless").length).toBeGreaterThan(100);
-    expect(fold.ended).toHaveLength(ALARMS_LIMIT);
+    expect(tracker.ended.filter(({ type }) => type === "leaderless").length).toBeGreaterThan(100);
+    expect(tracker.ended).toHaveLength(ALARMS_LIMIT);
   });
 
   it("are the same however often one looks", { tags: "long" }, () => {
@@ -162,9 +162,9 @@ describe("alarms", () => {
           for (const { cluster } of [seldom, often]) cluster.become(at, "a", state);
           if (look) seldom.pass(at);
         }
-        const alarmsOf = ({ fold, pass }: ReturnType<typeof createAlarmFixture>): unknown => {
+        const alarmsOf = ({ tracker, pass }: ReturnType<typeof createAlarmFixture>): unknown => {
           pass(at + 60_000);
-          return [...fold.ended, ...fold.active]
+          return [...tracker.ended, ...tracker.active]
             .filter(({ type }) => type === "leaderless")
             .map(({ begin, raisedAt, end }) => ({ begin, raisedAt, end }));
         };
@@ -178,7 +178,7 @@ describe("alarms", () => {
     fc.assert(
       fc.property(moves, (steps) => {
         const fixture = createAlarmFixture();
-        const { cluster, fold } = fixture;
+        const { cluster, tracker } = fixture;
         cluster.state(0, THREE_NODES);
         let at = 0;
         for (const [wait, leads] of steps) {
@@ -194,7 +194,9 @@ describe("alarms", () => {
           else if ((end ?? at) - begin >= LEADERLESS_MS) expected.push({ begin, end });
         }
         fixture.pass(at);
-        const all = [...fold.ended, ...fold.active].filter(({ type }) => type === "leaderless");
+        const all = [...tracker.ended, ...tracker.active].filter(
+          ({ type }) => type === "leaderless",
+        );
         expect(all.map(({ begin, end }) => ({ begin, end }))).toEqual(expected);
       }),
     );

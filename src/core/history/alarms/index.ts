@@ -7,4 +7,4 @@ export {
   isUrgent,
   learnedLeaderlessThreshold,
 } from "./alarm.ts";
-export { AlarmFold, type AlarmInput } from "./alarm-fold.ts";
+export { AlarmTracker, type AlarmInput } from "./alarm-tracker.ts";

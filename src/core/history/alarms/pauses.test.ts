@@ -23,7 +23,7 @@ describe("alarms", () => {
   it("are not raised by a pause that a new leader ends, however long it was", () => {
     for (const between of [[], [["stale", 30_000] as const]]) {
       const fixture = createAlarmFixture();
-      const { cluster, fold, pass } = fixture;
+      const { cluster, tracker, pass } = fixture;
       cluster.state(0, THREE_NODES);
       cluster.become(1_000, "a", "follower");
       fixture.link("quiet", 1_000);
@@ -36,7 +36,7 @@ describe("alarms", () => {
       fixture.link("live", 31_000);
       expect(pass(31_500).raised).toEqual([]);
       expect(pass(34_500).raised).toEqual([]);
-      expect([...fold.active, ...fold.ended]).toEqual([]);
+      expect([...tracker.active, ...tracker.ended]).toEqual([]);
       // The next one is reported as ever.
       cluster.become(40_000, "b", "follower");
       fixture.link("live", 45_500);
@@ -46,22 +46,22 @@ describe("alarms", () => {
 
   it("are unconfirmed during such a pause, and go on when it ends", () => {
     const fixture = createAlarmFixture();
-    const { cluster, fold, pass } = fixture;
+    const { cluster, tracker, pass } = fixture;
     cluster.state(0, THREE_NODES);
     cluster.become(1_000, "a", "follower");
     fixture.link("live", 6_900);
     pass(7_000);
     fixture.link("quiet");
     expect(pass(10_000)).toEqual({ raised: [], ended: [] });
-    expect(fold.active).toMatchObject([{ type: "leaderless", isUnconfirmed: true }]);
+    expect(tracker.active).toMatchObject([{ type: "leaderless", isUnconfirmed: true }]);
     fixture.link("live", 11_000);
     expect(pass(11_000)).toEqual({ raised: [], ended: [] });
-    expect(fold.active).toEqual([expect.not.objectContaining({ isUnconfirmed: true })]);
+    expect(tracker.active).toEqual([expect.not.objectContaining({ isUnconfirmed: true })]);
   });
 
   it("are not confirmed by a message that ends their condition after the pause", () => {
     const fixture = createAlarmFixture();
-    const { cluster, fold, pass } = fixture;
+    const { cluster, tracker, pass } = fixture;
     cluster.state(0, THREE_NODES);
     cluster.become(1_000, "a", "follower");
     fixture.link("live", 6_900);
@@ -71,38 +71,40 @@ describe("alarms", () => {
     cluster.become(11_000, "b", "leader");
     fixture.link("live", 11_000);
     pass(11_500);
-    expect(fold.active).toMatchObject([{ type: "leaderless", isUnconfirmed: true }]);
+    expect(tracker.active).toMatchObject([{ type: "leaderless", isUnconfirmed: true }]);
     expect(pass(13_500).ended).toMatchObject([{ type: "leaderless", end: 11_000 }]);
   });
 
   it("are unconfirmed as soon as their condition is no longer known", () => {
-    const { cluster, fold, pass } = createAlarmFixture();
+    const { cluster, tracker, pass } = createAlarmFixture();
     cluster.state(0, THREE_NODES);
     cluster.become(1_000, "b", "inactive");
     expect(pass(3_500).raised).toMatchObject([{ type: "quorum-at-risk", active: 2 }]);
     cluster.become(4_000, "c", "unreachable");
     pass(4_500);
-    expect(fold.active).toMatchObject([{ type: "quorum-at-risk", isUnconfirmed: true }]);
+    expect(tracker.active).toMatchObject([{ type: "quorum-at-risk", isUnconfirmed: true }]);
     cluster.become(5_000, "c", "follower");
     expect(pass(5_500)).toEqual({ raised: [], ended: [] });
-    expect(fold.active).toEqual([expect.not.objectContaining({ isUnconfirmed: true })]);
+    expect(tracker.active).toEqual([expect.not.objectContaining({ isUnconfirmed: true })]);
   });
 
   it("that were due at the last message are raised late, and unconfirmed", () => {
     const fixture = createAlarmFixture();
-    const { cluster, fold, pass } = fixture;
+    const { cluster, tracker, pass } = fixture;
     cluster.state(0, THREE_NODES);
     cluster.become(1_000, "a", "follower");
     cluster.requestVote(8_000, "b", "a");
     fixture.link("quiet", 8_000);
     expect(pass(60_000).raised).toHaveLength(1);
-    expect(fold.active).toMatchObject([{ type: "leaderless", begin: 1_000, isUnconfirmed: true }]);
+    expect(tracker.active).toMatchObject([
+      { type: "leaderless", begin: 1_000, isUnconfirmed: true },
+    ]);
   });
 
   it("whose condition had ended by the last message end during the pause", () => {
     for (const link of ["quiet", "stale"] as const) {
       const fixture = createAlarmFixture();
-      const { cluster, fold, pass } = fixture;
+      const { cluster, tracker, pass } = fixture;
       cluster.state(0, THREE_NODES);
       cluster.become(1_000, "a", "follower");
       pass(7_000);
@@ -116,7 +118,7 @@ describe("alarms", () => {
       fixture.link("live", 20_000);
       cluster.requestVote(20_000, "b", "a");
       expect(pass(20_100).raised).toEqual([]);
-      expect(fold.ended.filter(({ type }) => type === "leaderless")).toHaveLength(1);
+      expect(tracker.ended.filter(({ type }) => type === "leaderless")).toHaveLength(1);
     }
   });
 
@@ -133,7 +135,7 @@ describe("alarms", () => {
     fc.assert(
       fc.property(moves, (steps) => {
         const fixture = createAlarmFixture();
-        const { cluster, fold, pass } = fixture;
+        const { cluster, tracker, pass } = fixture;
         cluster.state(0, THREE_NODES);
         let lastMessageAt = 0;
         let leaderlessFrom: number | undefined;
@@ -149,7 +151,7 @@ describe("alarms", () => {
             const isKnown = leaderlessFrom !== undefined && now - leaderlessFrom >= LEADERLESS_MS;
             if (leaderless.length > 0) expect([link, isKnown || isDue]).toEqual(["live", true]);
             isDue = false;
-            const present = fold.active.filter(({ isUnconfirmed, type }) => {
+            const present = tracker.active.filter(({ isUnconfirmed, type }) => {
               return isUnconfirmed === undefined && type !== "gap";
             });
             if (link !== "live") expect(present).toEqual([]);

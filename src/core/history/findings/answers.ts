@@ -21,7 +21,7 @@ import { isOutOfReach } from "../../stream/splits/index.ts";
 import { FINDING_DEFAULTS } from "./findings.ts";
 import {
   type Judgement,
-  type Look,
+  type Scan,
   type ReplicationFinding,
   PROVEN,
   RESUME_MS,
@@ -95,7 +95,7 @@ export class Answers {
    * naming a leader for some time after it has stepped down, so it takes a recent reply or commit
    * to confirm it.
    */
-  judgeLeader({ cluster, ledger, leader, since, now }: Look): Judgement {
+  judgeLeader({ cluster, ledger, leader, since, now }: Scan): Judgement {
     const { reportsSince } = ledger.logOf(leader.uuid);
     const { oldest, newest } = ledger.commits;
     const hasWitnesses = this.#replies.areReported || newest !== undefined;
@@ -109,25 +109,25 @@ export class Answers {
     return isConfirmed ? PROVEN : { doubt: { reason: "hearsay", member: leader.uuid } };
   }
 
-  /** Returns the function that judges each member at this look. */
-  judgeMembers(look: Look): (node: ClusterNode) => Judgement {
-    const { includesPeerReports } = originTraits(look.cluster.origin);
+  /** Returns the function that judges each member at this scan. */
+  judgeMembers(scan: Scan): (node: ClusterNode) => Judgement {
+    const { includesPeerReports } = originTraits(scan.cluster.origin);
     const isJudged = this.#replies.areReported || includesPeerReports;
-    const led = isJudged ? this.#replies.terms.get(look.leader.uuid) : undefined;
+    const led = isJudged ? this.#replies.terms.get(scan.leader.uuid) : undefined;
     if (led === undefined) return () => UNCHECKED;
     // An exporter that collects its peers' reports gets the leader's calls along with the leader's
     // reports. So the calls are known to be complete only while those reports keep coming.
-    const seenSince = includesPeerReports && look.ledger.logOf(led.leader).reportsSince;
-    if (seenSince) return (node) => this.#judge(node, look, led, { seenSince, dueAt: Infinity });
+    const seenSince = includesPeerReports && scan.ledger.logOf(led.leader).reportsSince;
+    if (seenSince) return (node) => this.#judge(node, scan, led, { seenSince, dueAt: Infinity });
     const rounds = [...led.exchanges.values()].map(
       ({ calls }) => calls.at(-UNANSWERED_ROUNDS) ?? 0,
     );
     const dueAt = Math.max(0, ...rounds);
-    return (node) => this.#judge(node, look, led, { dueAt });
+    return (node) => this.#judge(node, scan, led, { dueAt });
   }
 
-  #judge(node: ClusterNode, look: Look, led: LeaderTerm, { seenSince, dueAt }: View): Judgement {
-    const { cluster, ledger, now } = look;
+  #judge(node: ClusterNode, scan: Scan, led: LeaderTerm, { seenSince, dueAt }: View): Judgement {
+    const { cluster, ledger, now } = scan;
     const member = this.attendanceOf(node);
     const log = ledger.logOf(node.uuid);
     const { calls = [], answered: replied } = led.exchanges.get(node.uuid) ?? {};
@@ -141,7 +141,7 @@ export class Answers {
     const calledAt = calls.at(-1) ?? -Infinity;
     if (member.isBack && calledAt > member.since.at) member.recalled ??= now;
 
-    const begin = newestOf(look.since, member.since);
+    const begin = newestOf(scan.since, member.since);
     const hasAnswered = (answered?.at ?? -Infinity) >= Math.max(led.since.at, member.since.at);
     const last = newestOf(begin, answered, followed, seenSince);
     // Where only some calls show, the time in which nobody was called doesn't count.
@@ -174,18 +174,18 @@ export class Answers {
       seenSince !== undefined &&
       areReported &&
       wasSilent &&
-      (member.silent?.at ?? 0) >= look.since.at;
+      (member.silent?.at ?? 0) >= scan.since.at;
     if (staysSilent || hasLeft || (isOverdue && last.at < dueAt)) {
       member.silent = now;
       const sign = node.isExporter ? now : log.sentAt;
       // The start of the silence is exact only if `last` is something that we saw happen. Otherwise
       // it is just when we began to watch this leader or this member.
-      const sawElection = look.leader.changedAt !== undefined && !look.leader.isFirstSight;
+      const sawElection = scan.leader.changedAt !== undefined && !scan.leader.isFirstSight;
       const isSeen =
         last === answered ||
         last === followed ||
         (last === member.since && member.isBack && !member.wasUnreachable) ||
-        (last === look.since && sawElection);
+        (last === scan.since && sawElection);
       const silence = silenceOf(node.uuid, led.leader, last, sign);
       return { finding: { ...silence, began: changeBy(last.at, isSeen) } };
     }
@@ -232,7 +232,7 @@ function silenceOf(
  */
 export function lostMajority(
   silences: readonly ReplicationFinding[],
-  { cluster: { counts, nodes, origin }, leader, now }: Look,
+  { cluster: { counts, nodes, origin }, leader, now }: Scan,
 ): ReplicationFinding | undefined {
   if (silences.length === 0) return undefined;
   const missed = [...nodes.values()].filter(

@@ -1,13 +1,13 @@
 /** The third question of the health rule: has any entry waited 5 s to be committed? */
 import { type MessageTime, REPLICATION_TIMEOUT_MS, elapsed } from "../../stream/observer/index.ts";
 import { FINDING_DEFAULTS } from "./findings.ts";
-import { type Judgement, type Look, PROVEN, UNCHECKED, newestOf } from "./judgement.ts";
+import { type Judgement, type Scan, PROVEN, UNCHECKED, newestOf } from "./judgement.ts";
 
 /**
  * Judges whether the leader commits its entries in time. `ableSince` is since when it has had a
  * majority; it is not blamed for the time that entries waited before that.
  */
-export function judgeBacklog({ ledger, leader, now }: Look, ableSince: MessageTime): Judgement {
+export function judgeBacklog({ ledger, leader, now }: Scan, ableSince: MessageTime): Judgement {
   const committed = ledger.commits.newest;
   const heldAt = ledger.commitHeldAt(leader, now);
   const { leaderEnd } = ledger;

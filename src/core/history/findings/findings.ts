@@ -19,7 +19,7 @@ export interface Detector {
   /** One node has sent a message to another. */
   onSent?(event: EventMessage, at: Instant): void;
   /** Judges the cluster as it is now. This is called a few times a second while messages arrive. */
-  look?(moment: Moment): void;
+  scan?(moment: Moment): void;
   /** Messages were missed in this time: the source was silent, or this is a new connection. */
   forget?(since: Instant, until: Instant): void;
 }

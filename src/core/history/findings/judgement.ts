@@ -9,8 +9,8 @@ export type ReplicationFinding = StreamFinding<
   "unreachable" | "behind" | "no-majority" | "no-commit"
 >;
 
-/** What the health rule sees in one look: a cluster with a leader, at one moment. */
-export interface Look {
+/** What the health rule sees in one scan: a cluster with a leader, at one moment. */
+export interface Scan {
   readonly cluster: KnownNodes;
   readonly ledger: Ledger;
   readonly leader: ClusterNode;

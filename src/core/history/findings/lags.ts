@@ -9,7 +9,7 @@ import type { Doubt } from "./doubts.ts";
 import { FINDING_DEFAULTS } from "./findings.ts";
 import {
   type Judgement,
-  type Look,
+  type Scan,
   type Relabelled,
   PROVEN,
   RESUME_MS,
@@ -79,8 +79,8 @@ export class Lags {
     return worstGap;
   }
 
-  judge(node: ClusterNode, attendance: Attendance, look: Look): Judgement {
-    const { ledger, now } = look;
+  judge(node: ClusterNode, attendance: Attendance, scan: Scan): Judgement {
+    const { ledger, now } = scan;
     const end = ledger.endOf(node, now);
     const committed = ledger.commits.newest?.index;
     if (end === undefined || committed === undefined) return UNCHECKED;
@@ -89,12 +89,12 @@ export class Lags {
     const entries = committed - end.index;
     // Restart the trend after an interruption: a member can't catch up while it is down or silent,
     // or while nobody leads.
-    const interrupted = newestOf(look.since, attendance.since, attendance.silent);
+    const interrupted = newestOf(scan.since, attendance.since, attendance.silent);
     if (interrupted.at > lag.interruptedAt) lag.trend = new GapTrend();
     lag.interruptedAt = interrupted.at;
     const isShrinking = lag.trend.add({ at: now.at, entries });
 
-    const relabelled = relabelledEnd(node, end, look);
+    const relabelled = relabelledEnd(node, end, scan);
     const lacked = ledger.commits.firstLacked(end.index, relabelled ? undefined : end.term);
     // A huge gap in `matchIndex` counts at once. The leader reports that index together with its
     // commit index, so a late report can't explain the gap.
@@ -169,7 +169,7 @@ export class Lags {
 function relabelledEnd(
   { uuid }: ClusterNode,
   { index, term }: LogEnd,
-  { ledger, leader }: Look,
+  { ledger, leader }: Scan,
 ): Relabelled | undefined {
   if (!ledger.habits.relabelsEntries || term === undefined) return undefined;
   const rival = ledger.commits.firstLacked(index, term);

@@ -68,7 +68,7 @@ export class LeaderChanges extends Churn implements Detector {
   #recent: readonly RecentChange[] = [];
   /** When a member last went away or came back. */
   #disturbedAt = -Infinity;
-  /** The links that exporters reported as cut at the last look, as one text for comparing. */
+  /** The links that exporters reported as cut at the last scan, as one text for comparing. */
   #misses = "";
   /**
    * The new and the former leader of the last change that counted. If both are gone, another
@@ -78,7 +78,7 @@ export class LeaderChanges extends Churn implements Detector {
 
   /**
    * `witnesses` are the detectors whose findings can explain a change: those that find a member out
-   * of reach or behind. Their `look` must be called before this detector's.
+   * of reach or behind. Their `scan` must be called before this detector's.
    */
   constructor(witnesses: readonly Detector[]) {
     super();
@@ -117,7 +117,7 @@ export class LeaderChanges extends Churn implements Detector {
     if (details === "timeout-now") this.#onHandover(source, at, TRANSFER_MS);
   }
 
-  look({ cluster, at }: Moment): void {
+  scan({ cluster, at }: Moment): void {
     if (this.#isNewCluster(cluster)) this.#forgetCluster(cluster);
     const misses = missesOf(cluster.origin);
     if (misses !== this.#misses) this.#onDisturbance(at);

@@ -30,11 +30,11 @@ import { Answers, lostMajority } from "./answers.ts";
 import { judgeBacklog } from "./backlog.ts";
 import { type Doubt, DoubtHistory } from "./doubts.ts";
 import { Findings, type Moment } from "./findings.ts";
-import type { Look, Relabelled, ReplicationFinding } from "./judgement.ts";
+import type { Scan, Relabelled, ReplicationFinding } from "./judgement.ts";
 import { Lags } from "./lags.ts";
 import { Ledger } from "./ledger.ts";
 
-/** What one look has shown besides problems. */
+/** What one scan has shown besides problems. */
 export interface Remarks {
   /** The members that lack old entries but gain fast enough, with the number of entries. */
   readonly catchingUp: Map<string, number>;
@@ -59,14 +59,14 @@ interface Verdict extends Remarks {
 export class Replication extends Findings<ReplicationFinding["kind"]> {
   readonly ledger = new Ledger();
   readonly doubts = new DoubtHistory();
-  /** The remarks of the last look; absent if there was no leader to judge. */
+  /** The remarks of the last scan; absent if there was no leader to judge. */
   remarks: Remarks | undefined;
   readonly #replies: Replies;
   readonly #answers: Answers;
   readonly #lags = new Lags();
-  /** Whether the last look found a leader, no problem, and every member up. */
+  /** Whether the last scan found a leader, no problem, and every member up. */
   #wasHealthy = false;
-  /** The time of the first look since the last gap in the stream. */
+  /** The time of the first scan since the last gap in the stream. */
   #begin: MessageTime | undefined;
   /** The newest leader in its term: since when it is watched, and since when it has a majority. */
   #leadership: { readonly key: string; readonly since: MessageTime; able: MessageTime } | undefined;
@@ -103,7 +103,7 @@ export class Replication extends Findings<ReplicationFinding["kind"]> {
     this.ledger.onSent(event, this.#replies.now);
   }
 
-  look({ cluster, at, isLeftToSource }: Moment): void {
+  scan({ cluster, at, isLeftToSource }: Moment): void {
     if (cluster.origin?.abridged) return this.forget(at);
     const { reportsEachChange, showsRealCalls } = originTraits(cluster.origin);
     // Skip logs and printed lines, whose indexes date from different times, and simulations, which
@@ -129,21 +129,21 @@ export class Replication extends Findings<ReplicationFinding["kind"]> {
     const key = `${leader.raft?.term} ${leader.uuid}`;
     if (this.#leadership?.key !== key) this.#leadership = { key, since: now, able: now };
     const leadership = this.#leadership;
-    const look = { cluster, ledger: this.ledger, leader, since: leadership.since, now };
+    const scan = { cluster, ledger: this.ledger, leader, since: leadership.since, now };
     const verdict = emptyVerdict();
-    const { doubt } = this.#answers.judgeLeader(look);
+    const { doubt } = this.#answers.judgeLeader(scan);
     if (doubt !== undefined) verdict.doubts.push(doubt);
-    const silentVoters = this.#judgeMembers(look, verdict);
+    const silentVoters = this.#judgeMembers(scan, verdict);
 
     // Seeing only a minority counts as lacking a majority: the rest may have a leader of their own.
     const lacksMajority = hasMajority(cluster.counts) === "no" || seesOnlyMinority(cluster.counts);
-    const unanswered = lacksMajority ? undefined : lostMajority(silentVoters, look);
+    const unanswered = lacksMajority ? undefined : lostMajority(silentVoters, scan);
     if (unanswered !== undefined) verdict.found.push(unanswered);
     // Judge the backlog only while the leader has a majority. Without one, entries wait however
     // fast the disks are.
     if (lacksMajority || unanswered !== undefined) leadership.able = now;
     else if (originTraits(cluster.origin).showsRealCalls) {
-      const backlog = judgeBacklog(look, leadership.able);
+      const backlog = judgeBacklog(scan, leadership.able);
       if (backlog.finding !== undefined) verdict.found.push(backlog.finding);
       if (backlog.doubt !== undefined) verdict.doubts.push(backlog.doubt);
       verdict.isBacklogUnchecked = backlog.isUnchecked === true;
@@ -152,13 +152,13 @@ export class Replication extends Findings<ReplicationFinding["kind"]> {
   }
 
   /** Adds what is found about each member to the verdict, and returns the voters' silences. */
-  #judgeMembers(look: Look, verdict: Verdict): readonly ReplicationFinding[] {
-    const judgeAnswers = this.#answers.judgeMembers(look);
+  #judgeMembers(scan: Scan, verdict: Verdict): readonly ReplicationFinding[] {
+    const judgeAnswers = this.#answers.judgeMembers(scan);
     const silentVoters: ReplicationFinding[] = [];
-    for (const node of look.cluster.nodes.values()) {
+    for (const node of scan.cluster.nodes.values()) {
       // Skip the members that are down or out of sight: their state already shows that.
       const isOut = isTakingPart(node) === "no" || node.absence !== undefined || node.isStale;
-      if (node === look.leader || isOut || !node.isDescribed) continue;
+      if (node === scan.leader || isOut || !node.isDescribed) continue;
       const isVoter = !isLearner(node);
       const answers = judgeAnswers(node);
       if (answers.finding !== undefined) {
@@ -166,11 +166,11 @@ export class Replication extends Findings<ReplicationFinding["kind"]> {
         if (isVoter) silentVoters.push(answers.finding);
         continue;
       }
-      const lag = this.#lags.judge(node, this.#answers.attendanceOf(node), look);
+      const lag = this.#lags.judge(node, this.#answers.attendanceOf(node), scan);
       if (lag.finding !== undefined) verdict.found.push(lag.finding);
       if (lag.catchingUp !== undefined) verdict.catchingUp.set(node.uuid, lag.catchingUp);
       if (lag.relabelled !== undefined) verdict.relabelled.set(node.uuid, lag.relabelled);
-      const doubt = laterTermOf(node, look.leader) ?? lag.doubt ?? answers.doubt;
+      const doubt = laterTermOf(node, scan.leader) ?? lag.doubt ?? answers.doubt;
       if (doubt !== undefined) (isVoter ? verdict.doubts : verdict.ofLearners).push(doubt);
       if (isVoter && answers.isUnchecked) verdict.withoutReplies.push(node.uuid);
       if (isVoter && lag.isUnchecked) verdict.withoutLog.push(node.uuid);
@@ -182,7 +182,7 @@ export class Replication extends Findings<ReplicationFinding["kind"]> {
     if (this.doubts.set(doubt, at, this.#wasHealthy)) this.version += 1;
   }
 
-  /** Opens or updates what was found at this look, and ends all other findings. */
+  /** Opens or updates what was found at this scan, and ends all other findings. */
   #keep(
     found: readonly ReplicationFinding[],
     { nodes }: KnownNodes,

@@ -38,10 +38,10 @@ type MustBeNone<Kinds extends never> = Kinds;
  */
 export type KindsWithoutDetector = MustBeNone<Exclude<StreamKind, DetectedKind | "split-brain">>;
 
-/** The time between two looks. Each look reads every node, so it can't follow every message. */
-const LOOK_MS = 250;
+/** The time between two scans. Each scan reads every node, so it can't follow every message. */
+const SCAN_MS = 250;
 /**
- * Clusters up to this size get extra looks: after each change of a node's status, and after each
+ * Clusters up to this size get extra scans: after each change of a node's status, and after each
  * report while a finding is open.
  */
 const FEW_NODES = 15;
@@ -66,7 +66,7 @@ export class StreamFindings {
   readonly #observer: Observer;
   #lastMessage: MessageTime | undefined;
   #connections = 0;
-  #lookAt = -Infinity;
+  #scanAt = -Infinity;
 
   constructor(observer: Observer, eventLog: EventLog) {
     this.#observer = observer;
@@ -98,8 +98,8 @@ export class StreamFindings {
     for (const detector of this.#all) detector.onChange?.(change, known);
     const { at, before, after } = change;
     if (before === undefined || after === undefined || hasSameStatus(before, after)) return;
-    // Look at once, or a new leader or a member that is back would pass for healthy until then.
-    if (known.nodes.size <= FEW_NODES) this.#lookAt = at;
+    // Scan at once, or a new leader or a member that is back would pass for healthy until then.
+    if (known.nodes.size <= FEW_NODES) this.#scanAt = at;
     else this.#mayHaveEnded(at, SPLIT_NODES_LIMIT);
   }
 
@@ -113,17 +113,17 @@ export class StreamFindings {
       for (const report of message.type === "state" ? message.nodes : [message.node])
         for (const detector of this.#all) detector.onReport?.(report);
       // News of who reaches whom may begin or end a partition.
-      if (message.type === "state" && message.origin?.reach) this.#lookAt = at;
+      if (message.type === "state" && message.origin?.reach) this.#scanAt = at;
       this.#mayHaveEnded(at, FEW_NODES);
     }
-    if (at >= this.#lookAt) this.look(at);
+    if (at >= this.#scanAt) this.scan(at);
   }
 
   /** Brings the findings up to date with the newest message, which came at `at`. */
-  look(at: Instant): void {
-    this.#lookAt = at + LOOK_MS;
+  scan(at: Instant): void {
+    this.#scanAt = at + SCAN_MS;
     const moment = { cluster: this.#observer.known, at, isLeftToSource: this.isLeftToSource };
-    for (const detector of this.#all) detector.look?.(moment);
+    for (const detector of this.#all) detector.scan?.(moment);
   }
 
   #gather(absences: readonly StreamFinding[], from: readonly Detector[]): readonly StreamFinding[] {
@@ -133,12 +133,12 @@ export class StreamFindings {
   }
 
   /**
-   * Asks for an immediate look if a finding is open. This message may have ended the problem, and
+   * Asks for an immediate scan if a finding is open. This message may have ended the problem, and
    * the source may then be idle for a long time.
    */
   #mayHaveEnded(at: Instant, nodesLimit: number): void {
     const isAffordable = this.#observer.known.nodes.size <= nodesLimit;
-    if (isAffordable && this.#beyondRoles.some(({ hasOpen }) => hasOpen)) this.#lookAt = at;
+    if (isAffordable && this.#beyondRoles.some(({ hasOpen }) => hasOpen)) this.#scanAt = at;
   }
 
   /** Tells the detectors if messages may have been missed before the newest one. */

@@ -76,7 +76,7 @@ export class UnreachableMembers extends Findings<"unreachable"> implements Detec
 export class MinorityViews extends Findings<"no-majority"> implements Detector {
   #since: number | undefined;
 
-  look({ cluster: { counts, nodes }, at }: Moment): void {
+  scan({ cluster: { counts, nodes }, at }: Moment): void {
     const viewer = seesOnlyMinority(counts) && [...nodes.values()].find((node) => node.isExporter);
     this.#since = viewer ? (this.#since ?? at) : undefined;
     const from = this.#since;
@@ -111,7 +111,7 @@ export class CutLinks extends Findings<"unreachable"> implements Detector {
     this.end(key, at);
   }
 
-  look({ cluster: { origin, nodes }, at }: Moment): void {
+  scan({ cluster: { origin, nodes }, at }: Moment): void {
     const roleOf = (uuid: string): string | undefined => {
       const node = nodes.get(uuid);
       return node !== undefined && isTakingPart(node) === "yes" ? node.role : undefined;
@@ -173,7 +173,7 @@ export class Splits extends Findings<"unreachable"> implements Detector {
     if (this.hasOpen && before && after && !hasSameStatus(before, after)) this.#searchAt = at;
   }
 
-  look({ cluster: { origin, nodes }, at }: Moment): void {
+  scan({ cluster: { origin, nodes }, at }: Moment): void {
     // The search is throttled unless the exporters say whom they reach, which makes it cheap.
     const hasReach = origin?.reach !== undefined;
     if (nodes.size > SPLIT_NODES_LIMIT || (at < this.#searchAt && !hasReach)) return;

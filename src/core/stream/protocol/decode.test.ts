@@ -44,7 +44,7 @@ describe("state", () => {
     ]);
   });
 
-  it("keeps duplicates: the fold lets the later one win", () => {
+  it("keeps duplicates: the reducer lets the later one win", () => {
     const nodes = [{ uuid: "a" }, { uuid: "a", state: "leader" }];
     expect(messagesOf({ type: "state", data: { nodes } })).toEqual([{ type: "state", nodes }]);
   });

@@ -43,7 +43,7 @@ function observedProblems(recording: RecordingHistory, { time }: AnswerClock): r
   const { history, findings, nameOf, end } = recording;
   const { cluster } = history.observer;
   const { incidents, tracks } = history.read();
-  findings.look(end);
+  findings.scan(end);
   findings.detectors.splits.search(cluster, end);
   const past = { incidents, tracks, leaderships: leadershipsIn(recording) };
   return streamProblems(findings, past, cluster, setupOf(cluster, nameOf, time));

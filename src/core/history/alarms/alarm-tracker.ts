@@ -37,7 +37,7 @@ export const END_AFTER_MS = 2_000;
 /** The most ended alarms in memory; the oldest is dropped first. */
 export const ALARMS_LIMIT = 200;
 
-export class AlarmFold {
+export class AlarmTracker {
   readonly #active = new Map<string, Alarm>();
   /** By the key of an active alarm, when its incident ended. */
   readonly #cleared = new Map<string, { readonly at: Instant; readonly cutOff?: true }>();
