@@ -45,3 +45,12 @@ it("counts a learner neither as a copy nor as a voter", () => {
   const learner = "follower|learner";
   expect(majorityAmong({ b: learner, c: learner, d: "follower", e: "follower" })).toBe("d");
 });
+
+it("counts all voters of the first state for an entry that is older than the stream", () => {
+  const { send, history } = watchLog();
+  const raft = { term: 1, lastLogIndex: 1, lastLogTerm: 1, commitIndex: 0 };
+  const members = Object.entries({ a: "leader", b: "follower", c: "follower", d: "learner" });
+  send(0, { type: "state", nodes: members.map(([uuid, state]) => ({ uuid, state, raft })) });
+  send(100, { type: "nodechange", action: "add", node: { uuid: "e", state: "follower", raft } });
+  expect(history.write({ index: 1, term: 1 })?.voters).toEqual(["a", "b", "c"]);
+});

@@ -38,6 +38,7 @@ export class WriteWatch {
   readonly #elected = new Map<number, MemberMoment>();
   /** Where each log ended, for the members that have been heard without a break. */
   readonly #ends = new Map<string, number>();
+  #firstSeenAt: number | undefined;
 
   constructor(entry: EntryId, logs: RebuiltLogs) {
     this.#entry = entry;
@@ -116,6 +117,7 @@ export class WriteWatch {
     }
     this.#noteCopy(member, moment);
     if (this.#stored.size === 0) return;
+    this.#noteVoters(fact.at);
     this.#noteFate(fact.type === "call" ? fact.term : member.term, moment);
     this.#noteCommit(member, moment);
     if (fact.type === "reply") this.#onReply(fact, moment);
@@ -195,9 +197,6 @@ export class WriteWatch {
     const { member } = moment;
     const held = termInRuns(runs, index);
     if (held === term && !this.#stored.has(member)) {
-      this.#seen.voters ??= [...this.#logs.members].flatMap(([uuid, { report }]) =>
-        report?.isVoter ? uuid : [],
-      );
       this.#stored.set(member, moment);
     } else if (held !== term && termInRuns(overwritten, index) === term) {
       const known = this.#overwritten.get(member);
@@ -205,6 +204,19 @@ export class WriteWatch {
       if (known === undefined || (!known.by && moment.at - known.at < POLL_DELAY_MS))
         this.#overwritten.set(member, { ...(known ?? moment), by });
     }
+  }
+
+  /**
+   * Notes the voters when the entry is first seen. An entry from before the stream shows in the first
+   * report of a `state`, so the other reports of that instant count too.
+   */
+  #noteVoters(at: number): void {
+    const isSameState = at === this.#firstSeenAt && this.#seen.appended === undefined;
+    if (this.#firstSeenAt !== undefined && !isSameState) return;
+    this.#firstSeenAt = at;
+    this.#seen.voters = [...this.#logs.members].flatMap(([uuid, { report }]) =>
+      report?.isVoter ? uuid : [],
+    );
   }
 
   /**
