@@ -87,3 +87,14 @@ test("an address that is not known may need TLS", () => {
   expect(stepOf("restored", { settingsOf: () => ({}) })).toContain("With TLS");
   expect(stepOf("restored")).not.toContain("TLS");
 });
+
+test.each<Partial<ProblemFinding>>([
+  { sides: [["a"], ["b", "c"]] },
+  { detail: "cut off" },
+  { detail: "no replies" },
+  { detail: "timed out" },
+])("advice to try a port says that an open one proves nothing: %j", (found) => {
+  expect(stepOf("unreachable", {}, found)).toMatch(
+    /open port doesn't prove that messages pass. nc -vz/,
+  );
+});

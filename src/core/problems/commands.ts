@@ -255,17 +255,21 @@ function recoveryPage({ setup, confidence, isMajorityGone }: Case): string | und
   return RECOVERY[setup.embedder ?? setup.process ?? setup.program ?? ""];
 }
 
-/** Hints on what a command needs in order to run. The first whose pattern matches is added. */
-const NEEDS: readonly (readonly [RegExp, string])[] = [
+/**
+ * Hints on what a command needs in order to run, or on what its result doesn't prove. The first
+ * whose pattern matches is added.
+ */
+const HINTS: readonly (readonly [RegExp, string])[] = [
   [/(?:https:\S+|PEER_URL)\/members/, " With TLS, give curl a peer certificate."],
   [/https:\/\//, " Use your usual certificate options."],
   [/URLS?\b|HOST:8222/, " With TLS, add your certificate options."],
   [/^kafka-metadata/, " The tool comes with Kafka 3.3 and later."],
+  [/^nc /, " An open port doesn't prove that messages pass."],
 ];
 
 export function step(check: string, command?: string, url?: string): NextStep {
   return {
-    check: check + (NEEDS.find(([words]) => words.test(command ?? ""))?.[1] ?? ""),
+    check: check + (HINTS.find(([words]) => words.test(command ?? ""))?.[1] ?? ""),
     ...(command !== undefined && { command }),
     ...(url !== undefined && { url }),
   };
