@@ -131,3 +131,28 @@ describe("the status of an address", () => {
     expect(await runCommand(["status", host, "--for=2"])).toMatchObject({ code: 0, err: "" });
   });
 });
+
+it("has room to say what an open port doesn't prove, in a split", async () => {
+  const states = ["leader", "follower", "follower", "follower|isolated", "follower|isolated"];
+  const nodes = states.map((state, at) => ({ uuid: `etcd-${at + 1}`, state }));
+  const { out } = await piped(`${JSON.stringify({ type: "state", data: { nodes } })}\n`);
+  expect(out.replaceAll("\n", " ")).toMatch(/doesn't prove that messages pass\. +nc -vz/);
+});
+
+describe("a source's own words in the status", () => {
+  const nodes = ["leader", "follower", "follower"].map((state, at) => ({ uuid: `n${at}`, state }));
+  const statusWith = async (origin: object): Promise<string> => {
+    const { out } = await piped(`${JSON.stringify({ type: "state", data: { nodes, origin } })}\n`);
+    return out.replaceAll("\n", " ");
+  };
+
+  it.each([
+    [{ warning: "The picture is incomplete." }, " up. The picture is incomplete. "],
+    [{ warning: "NTP is not checked" }, " up. NTP is not checked. "],
+    [{ warning: "n1 has given up." }, " up. But n1 has given up. "],
+    [{ doubt: "N1 serves no clients yet" }, "n0 leads, but N1 serves no clients yet. "],
+    [{ doubt: "The disks were not checked." }, "n0 leads. The disks were not checked. "],
+  ])("keep their case, and only a clause follows “but”: %j", async (origin, words) => {
+    expect(await statusWith(origin)).toContain(words);
+  });
+});

@@ -131,7 +131,7 @@ export interface ClusterFacts {
   readonly program?: Program;
   /** Replaces the name in the origin: a cluster that is restored gets a new id. */
   readonly name?: string;
-  /** What the bridge checks only rarely, or not at all, in this cluster. */
+  /** A sentence that says what the bridge checks only rarely, or not at all, in this cluster. */
   readonly warning?: string;
   /** A clause that says why it is too early to call the cluster healthy. */
   readonly unchecked?: string;

@@ -88,7 +88,7 @@ it("a stream without a leader is a problem after 3 s, and until it has one", asy
 
 it("a long list is read rarely, which is said, but at once when the servers change", async () => {
   const { cluster, after } = watched(2_000_000);
-  expect((await after(50)).warning).toBe("streams are checked only every 100 s");
+  expect((await after(50)).warning).toBe("Streams are checked only every 100 s.");
   expect(cluster.read).toBe(2_000_000);
   Object.assign(cluster, { leader: "", metaLeader: "n2" });
   expect((await after(5)).symptoms).toHaveLength(1);
@@ -105,5 +105,5 @@ it("servers that keep changing are not read more than the budget allows", async 
 
 it("says that a list which is too long was not checked", async () => {
   const { warning } = await watched(Infinity).after(1);
-  expect(warning).toBe("a server's streams can't be checked: its response is too large");
+  expect(warning).toBe("A server's streams can't be checked: its response is too large.");
 });

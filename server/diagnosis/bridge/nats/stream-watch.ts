@@ -97,9 +97,9 @@ export function createStreamWatch(
     },
     facts() {
       const pauses = Math.ceil(bytes / CALM.rate / NOTED_PAUSE_MS);
-      const rarely = `streams are checked only every ${(pauses * NOTED_PAUSE_MS) / 1_000} s`;
+      const rarely = `Streams are checked only every ${(pauses * NOTED_PAUSE_MS) / 1_000} s.`;
       const warning =
-        failure === "" ? pauses > 1 && rarely : `a server's streams can't be checked: ${failure}`;
+        failure === "" ? pauses > 1 && rarely : `A server's streams can't be checked: ${failure}.`;
       const hasStreams = servers.some((server) => server.overview()?.streamCount);
       const unchecked =
         leaderless.size > confirmed().length

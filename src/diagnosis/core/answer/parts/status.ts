@@ -215,7 +215,7 @@ function healthy(found: StatusCase): StatusWords {
   const { origin } = report.cluster;
   const warning =
     report.isOfLogs || originTraits(origin).includesPeerReports ? undefined : origin?.warning;
-  const but = warning === undefined ? "" : ` But ${warning.replace(/\.$/, "")}.`;
+  const but = warning === undefined ? "" : ` ${warningSentence(warning)}`;
   // A cluster's first leader has term 2.
   const beginsLate = report.logs?.habits.sharesAlarms && report.logs.leaders[0]?.term !== 2;
   const unseen = beginsLate ? " Logs may not show an older alarm." : "";
@@ -224,11 +224,23 @@ function healthy(found: StatusCase): StatusWords {
   return { sentence, since };
 }
 
+/**
+ * A source's warning as a sentence. Its case is kept, since it may begin with a name, so “But” can
+ * only go before one that begins in lower case.
+ */
+function warningSentence(warning: string): string {
+  const sentence = displayText(warning, 400).replace(/[^.?!…]$/, "$&.");
+  return /^\p{Ll}/u.test(sentence) ? `But ${sentence}` : sentence;
+}
+
 /** Why a leader doesn't show that the cluster is healthy. */
 function unconfirmed(leader: string, report: Report): string {
   const { cluster, isOfLogs, standing } = report;
   const { origin, nodes } = cluster;
   const doubt = displayText(standing.doubt?.clause ?? "", 400);
+  // A source may give a whole sentence in place of a clause.
+  if (doubt.endsWith("."))
+    return `Health not confirmed: ${leader} leads. ${warningSentence(doubt)}`;
   if (doubt !== "") return `Health not confirmed: ${leader} leads, but ${doubt}.`;
   if (!isOfLogs) return `${leader} claims to lead, but no majority is known to follow it.`;
   const more =
