@@ -83,6 +83,37 @@ test("cells name their entries, and their labels contain what they show", async 
   expect(await axeFinds(page, "label-content-name-mismatch")).toEqual([]);
 });
 
+test("a name that doesn't fit its cell can be read whole without a mouse", async ({
+  page,
+  raftglass,
+  exporter,
+}) => {
+  const labels = [
+    "/app/config/colour = a rather long value, in more than one line",
+    "W".repeat(64),
+  ];
+  const lastEntries = labels.map((label, at) => ({ index: 3 + at, term: 1, label }));
+  exporter.greeting = [
+    state(...FIVE.map((node) => ({ ...node, raft: { ...raft(4, 3), lastEntries } }))),
+  ];
+  await raftglass.open(exporter.address);
+  const log = logOf(page);
+  await log.locator('[tabindex="0"]').press("ArrowRight");
+  await page.keyboard.press("ArrowRight");
+  await page.keyboard.press("Enter");
+  await expect(log.getByText(`Entry 3: ${labels[0]}`)).toBeInViewport({ ratio: 1 });
+
+  await page.setViewportSize({ width: 390, height: 664 });
+  await log
+    .getByRole("row")
+    .first()
+    .getByRole("gridcell", { name: /^entry 4,/ })
+    .click();
+  const whole = log.getByText(`Entry 4: ${labels[1]}`);
+  await expect(whole).toBeInViewport({ ratio: 1 });
+  expect(await whole.evaluate((line) => line.scrollWidth - line.clientWidth)).toBe(0);
+});
+
 test("it shares its room with the panel, folds away, and stays out of embeds", async ({
   page,
   raftglass,

@@ -44,8 +44,8 @@ function nameOfRequest(data: Buffer): EntryName {
     if (field === 2) return nameOfOldRequest(data);
     if (field === 4) return nameOfPut(body);
     if (field === 5) return nameOfDelete(body);
-    if (field === 1_300) return named("set-up", `version ${textIn(body, 1)}`);
-    if (field === 1_301) return named("set-up", `${textIn(bytesIn(body, 2), 1)} is up`);
+    if (field === 1_300) return named("set-up", `v${textIn(body, 1)}`);
+    if (field === 1_301) return named("set-up", `${textIn(bytesIn(body, 2), 1)} up`);
     if (field >= AUTH.first && field <= AUTH.last) return { kind: "auth" };
     const plain = PLAIN_REQUESTS.get(field);
     if (plain !== undefined) return plain;
@@ -69,11 +69,11 @@ function nameOfDelete(request: Buffer): EntryName {
 /** Up to 3.5, members announce themselves and their version in the form of etcd 2. */
 function nameOfOldRequest(request: Buffer): EntryName {
   const path = textIn(request, 3);
-  if (path === "/0/version") return named("set-up", `version ${textIn(request, 4)}`);
+  if (path === "/0/version") return named("set-up", `v${textIn(request, 4)}`);
   if (!/^\/0\/members\/\w+\/attributes$/.test(path)) return OTHER;
   const attributes = parseJson(textIn(request, 4));
   const name = isObject(attributes) ? attributes["name"] : undefined;
-  return named("set-up", typeof name === "string" ? `${name} is up` : undefined);
+  return named("set-up", typeof name === "string" ? `${name} up` : undefined);
 }
 
 function textIn(message: Buffer, field: number): string {

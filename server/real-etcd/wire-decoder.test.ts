@@ -30,7 +30,7 @@ it.each(VERSIONS)("names the entries of etcd %s, without the password", (version
     .flatMap(({ entries }) => entries.map(nameOfEntry))
     .map(({ kind, label }) => label ?? kind);
   const put = `größe = ${"v".repeat(52)}…`;
-  const own = ["no-op", "etcd-1 is up", "add learner"];
+  const own = ["no-op", "etcd-1 up", "add learner"];
   const users = ["x = 1", put, "delete x", "txn", "lease granted", "lease revoked", "auth"];
   expect(names).toEqual(expect.arrayContaining([...own, ...users]));
   expect(names.join()).not.toMatch(/sesame|other/);

@@ -31,6 +31,7 @@ export function LogPane() {
   const rows = picture?.rows ?? [];
   const braces = rows.filter((row) => "endsSide" in row).length;
   const hasHint = picture?.type === "cells" && picture.followed === undefined;
+  const wholeName = picture?.type === "cells" ? picture.wholeName : undefined;
   const sizes = {
     "--rows": rows.length,
     "--braces": braces,
@@ -50,6 +51,7 @@ export function LogPane() {
         <small>{hasHint ? text.hint : picture?.note}</small>
       </p>
       <p className="log-legend">
+        {wholeName !== undefined && <b translate="no">{wholeName}</b>}
         {picture?.legend.map((name) => (
           <span key={name}>
             {SIGNS[name]} {text.legend[name]}

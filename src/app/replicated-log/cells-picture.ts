@@ -55,6 +55,8 @@ export interface CellsPicture extends LogPicture<CellRow> {
   readonly columns: readonly Column[];
   /** The index of the entry that is being replayed. */
   readonly followed: number | undefined;
+  /** Names that entry in full. A cell has room for a few letters, and its tooltip needs a mouse. */
+  readonly wholeName: string | undefined;
 }
 
 const STATES = {
@@ -74,6 +76,7 @@ export function cellsPicture(
 ): CellsPicture {
   const { cluster, split } = context;
   const followed = write?.entry.index;
+  const name = nameText(nameIn(logs, write?.entry));
   const columns = logColumnsOf(logs, followed);
   const uuids = [...(cluster.nodes.size > MOST_ROWS ? logs.members : cluster.nodes).keys()];
   const rows = orderedMembers(uuids.slice(0, MOST_ROWS), context).map((member) => ({
@@ -88,6 +91,7 @@ export function cellsPicture(
     numbers: text.numbers.term,
     columns,
     followed,
+    wholeName: write && name && text.named(write.entry.index, name),
     rows: rows.map((row, at) => {
       const side = hasBraces && row.side !== rows[at + 1]?.side && split.sides[row.side];
       return side ? { ...row, endsSide: true, brace: braceOf(rows, row.side, side.standing) } : row;

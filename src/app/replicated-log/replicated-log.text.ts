@@ -34,6 +34,7 @@ export const logText = {
   entries,
   term: (term: number | undefined) => `term ${term ?? "unknown"}`,
   overwrote: (term: number) => `an entry of term ${term} was overwritten here`,
+  named: (index: number, name: string) => `Entry ${index}: ${name}`,
   snapshot: "snapshot",
   hint: "Click an entry to follow it in slow motion.",
   nothing: "No entries have been reported yet.",
