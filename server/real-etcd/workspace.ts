@@ -1,9 +1,10 @@
 /**
  * The cluster's temporary folder and its processes, none of which may outlive this process. No
  * code of ours runs after a SIGKILL, so a watchdog process holds a pipe from us. The system closes
- * that pipe however we end, and the watchdog then kills the members and removes the folder.
+ * that pipe however we end, and the watchdog then kills the members and removes the folder. In
+ * case the watchdog is killed too, Linux is also asked to kill each member when we end.
  */
-import { type ChildProcess, spawn } from "node:child_process";
+import { type ChildProcess, execFile, spawn } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { mkdtemp, rm, statfs } from "node:fs/promises";
 import { tmpdir } from "node:os";
@@ -38,6 +39,9 @@ lines.on("close", () => {
   require("node:fs").rm(process.env.FOLDER, { recursive: true, force: true, maxRetries: 10 }, () => {});
 });`;
 
+/** With these options, util-linux's `setpriv` becomes a program that is killed when we end. */
+const DIE_WITH_US = ["--pdeathsig", "KILL", "--"];
+
 /** So much of the end of a member's log is kept, to say why it has ended. */
 const LOG_LENGTH = 32_768;
 
@@ -58,6 +62,7 @@ export interface Workspace {
 }
 
 export async function openWorkspace(members: number): Promise<Result<Workspace, string>> {
+  const hasSetpriv = await canSetDeathSignal();
   const made = await makeFolder(members);
   if (!made.ok) return made;
   const folder = made.value;
@@ -80,7 +85,9 @@ export async function openWorkspace(members: number): Promise<Result<Workspace, 
   return ok({
     folder,
     run(program, flags) {
-      const member = runMember(program, flags);
+      const member = hasSetpriv
+        ? runMember("setpriv", [...DIE_WITH_US, program, ...flags])
+        : runMember(program, flags);
       running.add(member);
       tellWatchdog();
       void member.ended.then(() => {
@@ -97,6 +104,15 @@ export async function openWorkspace(members: number): Promise<Result<Workspace, 
       // Somebody may have killed the watchdog.
       await rm(folder, { recursive: true, force: true, maxRetries: 10 });
     },
+  });
+}
+
+/** It is tried, because BusyBox's `setpriv` and older ones lack the option. */
+function canSetDeathSignal(): Promise<boolean> {
+  if (process.platform !== "linux") return Promise.resolve(false);
+  return new Promise((resolve) => {
+    const options = { env: etcdEnvironment() };
+    execFile("setpriv", [...DIE_WITH_US, "true"], options, (error) => resolve(error === null));
   });
 }
 
