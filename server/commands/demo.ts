@@ -30,7 +30,11 @@ export function demo(
     const director = new DemoDirector();
     const schedule = demoSchedule(world.now, chaos, director);
     const options = { world, schedule, speed, version, guard, listenOn, waitsForViewer: true };
-    const opened = await openSimulationExporter({ ...options, ...demoReporting(world) });
+    const opened = await openSimulationExporter({
+      ...options,
+      ...demoReporting(world),
+      remarkOn: (node) => director.remarkOn(node),
+    });
     if (!opened.ok) return opened;
     return ok({
       ...opened.value,

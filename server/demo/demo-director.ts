@@ -19,17 +19,21 @@ export interface DemoStage {
   writes?(): readonly DemoWrite[];
 }
 
+const SCRIPTED_CRASH = "crashed by the demo’s script";
+
 export class DemoDirector {
   #isScripted = true;
   /** Every member that has crashed, the latest first. */
   #crashed: readonly number[] = [];
+  /** The members that the script has crashed, and nobody has restarted since. */
+  readonly #victims = new Set<number>();
 
   *untilFirstAction(script: Iterable<ScriptLine>): Iterable<ScriptLine> {
     for (const { atMs, steps } of script) {
       if (!this.#isScripted) return;
       yield {
         atMs,
-        steps: (cluster) => (this.#isScripted ? this.#noteCrashes(steps(cluster)) : []),
+        steps: (cluster) => (this.#isScripted ? this.#noteCrashes(steps(cluster), "script") : []),
       };
     }
   }
@@ -37,7 +41,12 @@ export class DemoDirector {
   /** The user has killed or frozen this member without the buttons. That ends the script too. */
   onInterference(node: number): void {
     this.#isScripted = false;
-    this.#noteCrashes([{ type: "crash", node }]);
+    this.#noteCrashes([{ type: "crash", node }], "user");
+  }
+
+  /** A remark for the state of a member that is down, so that a staged crash passes for no fault. */
+  remarkOn(node: number): string | undefined {
+    return this.#victims.has(node) ? SCRIPTED_CRASH : undefined;
   }
 
   controlsFor(stage: DemoStage): DemoControls {
@@ -57,7 +66,7 @@ export class DemoDirector {
         const plan = this.#plans(stage.cluster())[action];
         if (plan.length === 0) return false;
         this.#isScripted = false;
-        stage.perform(this.#noteCrashes(plan));
+        stage.perform(this.#noteCrashes(plan, "user"));
         return true;
       },
     };
@@ -80,9 +89,14 @@ export class DemoDirector {
     return this.#crashed.map((id) => memberOf(cluster, id)).find((member) => member?.isDown);
   }
 
-  #noteCrashes(steps: readonly DemoStep[]): readonly DemoStep[] {
-    for (const step of steps)
-      if (step.type === "crash") this.#crashed = [...new Set([step.node, ...this.#crashed])];
+  #noteCrashes(steps: readonly DemoStep[], by: "script" | "user"): readonly DemoStep[] {
+    for (const step of steps) {
+      if (step.type === "resume-all") this.#victims.clear();
+      if (step.type === "restart") this.#victims.delete(step.node);
+      if (step.type !== "crash") continue;
+      this.#crashed = [...new Set([step.node, ...this.#crashed])];
+      if (by === "script") this.#victims.add(step.node);
+    }
     return steps;
   }
 }

@@ -36,6 +36,8 @@ export interface ReporterOptions {
   readonly version: string;
   /** False if the members are connected directly, so that their messages are not seen. */
   readonly seesMessages: boolean;
+  /** A word to add to the state of a member that is down. */
+  readonly remarkOn: (member: Member) => string | undefined;
   readonly onMessage: (message: Message) => void;
   /** Called once for each reason why the picture is incomplete. */
   readonly onWarning: (sentence: string) => void;
@@ -210,7 +212,9 @@ export class ClusterReporter {
 
   #describe(member: Member): NodeReport {
     const { uuid, place, condition, state } = member;
-    const node = { uuid, commonName: place.name, addr: place.clientUrl.replace("http://", "") };
+    const node = { uuid, commonName: place.name, addr: place.advertisedUrl.replace("http://", "") };
+    const remark = condition === "down" ? this.#options.remarkOn(member) : undefined;
+    if (remark !== undefined) return { ...node, state: `${WITHOUT_ROLE.down}|${remark}` };
     if (condition !== "up") return { ...node, state: WITHOUT_ROLE[condition] };
     const flag = this.#isCutOff(member) ? "|isolated" : "";
     if (state.role === undefined) return { ...node, state: WITHOUT_ROLE.up + flag };

@@ -49,6 +49,8 @@ export interface EtcdClusterOptions {
   readonly onWarning?: (sentence: string) => void;
   /** A member has ended or was frozen, and not through this cluster's `crash`. */
   readonly onInterference?: (member: Member) => void;
+  /** A word to add to the state of a member that is down, such as who has crashed it. */
+  readonly remarkOn?: (member: Member) => string | undefined;
 }
 
 /** Resolves once there is a leader, and every member serves clients. */
@@ -156,7 +158,7 @@ export class EtcdCluster {
 
   /** For `openEtcdCluster`. `ports`: two for each member. Resolves with why it failed, if it did. */
   async start(ports: readonly number[]): Promise<string | undefined> {
-    const { size, isDirect = false, onMessage, onWarning } = this.#options;
+    const { size, isDirect = false, onMessage, onWarning, remarkOn } = this.#options;
     const entries = new KnownEntries(size);
     for (let number = 1; number <= size; number += 1) {
       const [clientPort = 0, peerPort = 0] = ports.slice(2 * number - 2);
@@ -168,6 +170,7 @@ export class EtcdCluster {
       entries,
       version: this.program.version,
       seesMessages: !isDirect,
+      remarkOn: (member) => remarkOn?.(member),
       onMessage: (message) => this.#phase !== "closed" && onMessage?.(message),
       onWarning: (sentence) => onWarning?.(sentence),
     });

@@ -13,7 +13,9 @@ import { type EtcdCluster, type EtcdClusterOptions, openEtcdCluster } from "./et
 import { EtcdStage } from "./etcd-stage.ts";
 
 export interface EtcdDemoOptions
-  extends Omit<EtcdClusterOptions, "onInterference">, Pick<ExporterOptions, "guard" | "listenOn"> {
+  extends
+    Omit<EtcdClusterOptions, "onInterference" | "remarkOn">,
+    Pick<ExporterOptions, "guard" | "listenOn"> {
   /** The script begins with the first viewer. `none` leaves the cluster to the caller. */
   readonly script: "failures" | "writes" | "none";
 }
@@ -39,6 +41,7 @@ export async function openEtcdDemo(options: EtcdDemoOptions): Promise<Result<Etc
     ...options,
     onMessage,
     onInterference: ({ number }) => director.onInterference(number),
+    remarkOn: ({ number }) => director.remarkOn(number),
   });
   if (!started.ok) return started;
   const cluster: EtcdCluster = started.value;

@@ -4,6 +4,7 @@ import { once } from "node:events";
 import { existsSync, readFileSync, readdirSync, readlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it, onTestFinished } from "vitest";
+import { WebSocket } from "ws";
 import { createDemoClient } from "../../server/diagnosis/bridge/etcd/demo-client.ts";
 import { openEtcdCluster } from "../../server/real-etcd/etcd-cluster.ts";
 import type { Message } from "../../src/core/stream/protocol/index.ts";
@@ -22,10 +23,13 @@ function runs(pid: number): boolean {
   return existsSync(stat) && !readFileSync(stat, "utf8").includes(") Z ");
 }
 
+function childrenOf(pid: number): readonly number[] {
+  return readFileSync(`/proc/${pid}/task/${pid}/children`, "utf8").trim().split(" ").map(Number);
+}
+
 /** The process and those of its children that `killall node` would hit. The children come first. */
 function nodeProcessesOf(pid: number): readonly number[] {
-  const children = readFileSync(`/proc/${pid}/task/${pid}/children`, "utf8").trim().split(" ");
-  const family = [...children.map(Number), pid];
+  const family = [...childrenOf(pid), pid];
   return family.filter((each) => readlinkSync(`/proc/${each}/exe`) === process.execPath);
 }
 
@@ -44,6 +48,8 @@ it("follows a lost write, a freeze, a kill and bytes that it can't decode", asyn
   const old = cluster.leader!;
   const shown = () => cluster.state().nodes.find(({ uuid }) => uuid === old.uuid);
   const labels = () => shown()?.raft?.lastEntries?.map(({ label }) => label);
+  // Advice calls this address the peer port.
+  expect(`http://${shown()?.addr}`).toBe(old.place.advertisedUrl);
   expect((await old.client!.put("x", "kept")).ok).toBe(true);
   await old.client!.put("password", "correct horse");
   await old.client!.put("/app/api_key", 'ab"cd, ef');
@@ -104,6 +110,35 @@ it.concurrent.for(["SIGINT", "SIGKILL"] as const)(
     await expect.poll(() => pids.filter(runs)).toEqual([]);
   },
 );
+
+it("leaves no member running if the watchdog is killed too", async () => {
+  const child = demo(await freeFolder(), "--etcd", "--nodes=1");
+  const [line] = (await once(child.stdout, "data")) as [Buffer];
+  const { members } = JSON.parse(String(line)) as { members: [{ pid: number }] };
+  const [{ pid }] = members;
+  onTestFinished(() => void (runs(pid) && process.kill(pid, "SIGKILL")));
+  const watchdogs = childrenOf(child.pid!).filter((each) => each !== pid);
+  expect(watchdogs).toHaveLength(1);
+  // A member that runs might end by itself, when it next writes to its closed log.
+  process.kill(pid, "SIGSTOP");
+  process.kill(watchdogs[0]!, "SIGKILL");
+  child.kill("SIGKILL");
+  await expect.poll(() => runs(pid)).toBe(false);
+});
+
+it.each([["--etcd"], ["--speed=4"]])("demo %s says whom its script has crashed", async (option) => {
+  const child = demo(await freeFolder(), option, "--nodes=1");
+  const [line] = (await once(child.stdout, "data")) as [Buffer];
+  const { exporter } = JSON.parse(String(line)) as { exporter: string };
+  const socket = new WebSocket(exporter);
+  onTestFinished(() => socket.terminate());
+  let stream = "";
+  socket.on("message", (frame: Buffer) => {
+    stream += String(frame);
+  });
+  await expect.poll(() => stream).toContain('"inactive');
+  expect(stream).toContain('"inactive|crashed by the demo’s script"');
+});
 
 it("says once that the disk is full, however many members that ends", async () => {
   const etcd = join(await freeFolder(), "etcd");

@@ -24,7 +24,7 @@ function startDemo(nodes: number, chaos = true) {
   });
   const leader = () => leaderOf(simulation.world());
   const entries = () => simulation.world().hosts.flatMap(({ raft }) => raft.log.entries);
-  return { ...director.controlsFor(simulatedStage(simulation)), clock, leader, entries };
+  return { ...director.controlsFor(simulatedStage(simulation)), director, clock, leader, entries };
 }
 
 it.each([
@@ -63,6 +63,18 @@ it("restarts the last crashed member first, and then leaves the cluster alone", 
     lastCrashed: first,
   });
   expect(leader()?.raft.log).toEqual(log);
+});
+
+it.each(["script", "button"])("blames the script only until the %s restarts the member", (by) => {
+  const { clock, perform, director, leader } = startDemo(5);
+  const first = leader()!.id;
+  clock.advance(17_000);
+  expect(director.remarkOn(first)).toBe("crashed by the demo’s script");
+  if (by === "button") perform("restart");
+  clock.advance(3_000);
+  expect(director.remarkOn(first)).toBeUndefined();
+  const second = leader()!.id;
+  expect([perform("crash"), director.remarkOn(second)]).toEqual([true, undefined]);
 });
 
 it("goes on writing without chaos, also after an impossible action", () => {

@@ -83,6 +83,8 @@ interface SimulationMessageOptions extends Pick<
   readonly keepsAlive?: boolean;
   /** Leaves out the `write` event from a node to itself, which the new entry makes redundant. */
   readonly omitsClients?: boolean;
+  /** A word to add to the state of a node that is down, such as who has crashed it. */
+  readonly remarkOn?: (node: number) => string | undefined;
   /** Simulated time per real time. */
   readonly speed: number;
 }
@@ -90,14 +92,20 @@ interface SimulationMessageOptions extends Pick<
 const KEEP_ALIVE_MS = 1_000;
 
 export function createSimulationMessages(world: World, options: SimulationMessageOptions) {
-  const { dialect = "spec", speed, ...reporting } = options;
+  const { dialect = "spec", speed, remarkOn, ...reporting } = options;
   const forReporter = { ...reporting, startedAt: 0 };
   const reporter = new ClusterReporter(forReporter);
   // Counts as sent, because every new viewer gets the current state.
   const uuid = reporter.state(world).nodes[0]?.uuid;
   let sentAt: number | undefined;
-  const written = (message: Message, { now }: World, wallMs: number): string => {
-    const specified = options.plain === true ? inSpecification(message) : message;
+  const written = (message: Message, { now, hosts }: World, wallMs: number): string => {
+    const withRemark = (node: NodeReport): NodeReport => {
+      const host = node.state === "inactive" && hosts.find(({ name }) => name === node.commonName);
+      const remark = host && remarkOn?.(host.id);
+      return remark ? { ...node, state: `inactive|${remark}` } : node;
+    };
+    const remarked = remarkOn === undefined ? message : withNodes(message, withRemark);
+    const specified = options.plain === true ? inSpecification(remarked) : remarked;
     const said = options.unknownStates === true ? withNodes(specified, unknownNode) : specified;
     return encode(inRealTime(said, { now: inMilliseconds(now), wallMs, speed }), dialect);
   };
