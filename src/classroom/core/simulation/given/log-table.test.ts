@@ -150,8 +150,11 @@ test.each([
 test.each([
   ["Figure 7\nS1: 1 1\nS2: 1", 'Line 1 is skipped, with "Figure 7".'],
   ["S1,1,1\n,,\nS2,1,\n,,", "Lines 2 and 4 are skipped."],
-  ["1,1\n,\n1,", "Line 2 is skipped. Write a dash for an empty log."],
-  ["Übung 3\nAnn 1 1\nBob 1 1", "Line 1 is read as a log. Delete any that is a title."],
+  ["1,1\n,\n1,1", "Line 2 is skipped. Write a dash for an empty log."],
+  [
+    "Übung 3\nAnn 1 1\nBob 1 1",
+    "Line 1 is read as a log. Delete any that is a title or a page number.",
+  ],
   ["Pos,1,2\nS1,1,2\nS2,1", 'Line 1 is read as a log. If it has the indexes, call it "index".'],
   ["S1: 1 2\nS2: 1", ""],
   [
@@ -161,3 +164,37 @@ test.each([
 ])("the note on %j tells what was skipped or assumed", (text, note) => {
   expect(readLogTable(text)).toMatchObject({ value: { note } });
 });
+
+const NAMED = "S1: 1 1 2\nS2: 1 1\nS3: 1";
+
+test.each(["7", "\f  12", "1234", "[7]", "(7)", "7 / 12", "7,,,"])(
+  "the page number %j around named logs is skipped",
+  (number) => {
+    for (const text of [`${NAMED}\n\n${number}`, `${number}\n${NAMED}`]) {
+      expect(read(text)).toBe(NAMED);
+      expect(JSON.stringify(readLogTable(text))).toContain("is skipped");
+    }
+  },
+);
+
+test.each([
+  [`${NAMED}\n1`, 4],
+  [`1 2 3\n${NAMED}\n7 8`, 5],
+  [`${NAMED}\n7 | 12`, 4],
+  [`${NAMED}\n—`, 4],
+  [`${NAMED}\nCS 244 307`, 4],
+  ["S1: 1 1\n7\nS3: 1 1\nS4: 1", 2],
+  ["1 1 2\n1 1\n1 1\n7", 4],
+  ["1 1 2\n7\n1 1\n1 1", 2],
+  ["leader 1 1\n(a) 1 1\n(b) 1\np. 7", 4],
+])("what may be a log or a footer in %j is read as a log, and named", (text, line) => {
+  const note = `Line ${line} is read as a log. Delete any that is a title or a page number.`;
+  expect(readLogTable(text)).toMatchObject({ value: { logs: { length: 4 }, note } });
+});
+
+test.each(["1 1 2 / 1 / 1", "1 2\nS1: 1 1\nS2: 1", "1\nS1: 1\nS2: 1", "1: 1 1\n2: 1\n3:"])(
+  "no line of %j is taken for a page number",
+  (text) => {
+    expect(readLogTable(text)).toMatchObject({ value: { note: "" } });
+  },
+);

@@ -61,9 +61,11 @@ export function readLogTable(text: string): Result<NamedLogs & { note: string },
   if (!read.ok) return read;
   const { logs } = read.value;
   const names = servers.map(({ name }, at) => name || `S${at + 1}`);
-  const twice = names.find((name, at) => names.indexOf(name) < at);
-  if (twice !== undefined) return fail(`Two servers are called ${twice}. Give each its own name.`);
   const doubts = [indexHint(layout.value), titleHint(doubtful), read.value.note];
+  const twice = names.find((name, at) => names.indexOf(name) < at);
+  if (twice !== undefined) {
+    return fail(sentences([`Two servers are called ${twice}. Give each its own name.`, ...doubts]));
+  }
   const broken = brokenRuleIn(logs, names);
   if (broken !== undefined) return fail(sentences([broken, ...doubts]));
   const crashed = servers.flatMap(({ remarks }, server) =>
@@ -114,7 +116,7 @@ function layoutOf({ rows, borders }: PastedTable): Result<Layout, string> {
     ),
     header,
     titles: rows.filter((row) => row !== header && !servers.includes(row)),
-    doubtful: rows.filter((row, at) => kinds[at] === "doubtful" || inside.includes(row)),
+    doubtful: servers.filter((row) => kinds[rows.indexOf(row)] !== "log"),
   });
 }
 
@@ -218,7 +220,7 @@ function indexHint({ servers, header }: Layout): string | false {
 function titleHint(doubtful: readonly PastedRow[]): string | false {
   if (doubtful.length === 0) return false;
   const read = plural(doubtful.length, "is read as a log", "are read as logs");
-  return `${linesOf(doubtful)} ${read}. Delete any that is a title.`;
+  return `${linesOf(doubtful)} ${read}. Delete any that is a title or a page number.`;
 }
 
 function skippedNotes(

@@ -24,12 +24,16 @@ const CAPTION = new RegExp(
   "iu",
 );
 
+/** One number on its own, as in "7", "(7)" or "p. 7". Before a colon it is a name. */
+const PAGE_NUMBER = /^[^\p{L}\d:]*(?:[pS]\. ?)?\d+[^\p{L}\d:]*$/u;
+
 /** The kind of each row. Rows of indexes count as logs here. */
 export function kindsOf(rows: readonly PastedRow[]): readonly RowKind[] {
   const sure = rows.filter((row) => !isLabelled(row) && isPlainlyLog(row, rows));
   const kinds = rows.map((row): RowKind => {
     if (isHeading(row)) return "title";
-    if (isLabelled(row) || sure.includes(row)) return "log";
+    if (isLabelled(row)) return "log";
+    if (sure.includes(row)) return kindAmongLogs(row, sure);
     // One log alone doesn't show how the table is written.
     const models = sure.length > 1 ? sure : rows.filter((each) => canBeModel(each, row, sure));
     const isAbove = sure.length > 0 && sure.every((each) => rows.indexOf(each) > rows.indexOf(row));
@@ -76,6 +80,25 @@ function isPlainlyLog(row: PastedRow, rows: readonly PastedRow[]): boolean {
   if (remarks.some((remark) => CRASHED.test(remark))) return true;
   const numbers = words.filter((word) => /^\d{1,3}(?!\d)/.test(word)).length;
   return numbers > 1 && 2 * numbers > words.length;
+}
+
+/** A page's number or footer can have the form of a log, and only the other logs cast doubt on it. */
+function kindAmongLogs(row: PastedRow, logs: readonly PastedRow[]): RowKind {
+  const isIndexes = (each: PastedRow): boolean =>
+    each === logs[0] && each.name === "" && each.words.length > 1 && countsUp(each.words);
+  const others = logs.filter((each) => each.line !== row.line && !isIndexes(each));
+  if (logs.every(({ line }) => line === row.line)) return "log";
+  const areNamed = others.length > 1 && others.every(({ name }) => name !== "");
+  if (logs.every(({ line, text }) => line !== row.line || PAGE_NUMBER.test(text))) {
+    const mayFit = others.some(({ words }) => words[0] === row.words[0]);
+    // Above logs of one entry each, it is their row of indexes.
+    const mayBeIndex = row === logs[0] && others.every(({ words }) => words.length <= 1);
+    return row.name === "" && areNamed && !mayFit && !mayBeIndex ? "title" : "doubtful";
+  }
+  if (row.name === "") return areNamed ? "doubtful" : "log";
+  // A footer such as "CS 244 7" stands out where the servers have no names, or those of a series.
+  const isRegular = (each: PastedRow): boolean => each.name === "" || hasServerName(each, logs);
+  return row.mark === "space" && !isRegular(row) && others.every(isRegular) ? "doubtful" : "log";
 }
 
 function canBeModel(model: PastedRow, row: PastedRow, sure: readonly PastedRow[]): boolean {
