@@ -220,7 +220,8 @@ describe("RabbitMQ", () => {
     expect(problems.map(({ title }) => title)).toContain("Probably no majority");
     expect(status).toMatchObject({
       state: "no-leader",
-      sentence: "Neither queue has a known leader. There is probably no majority.",
+      sentence:
+        "Both queues have probably lost their majority. Nothing can be written without a majority.",
     });
   });
 

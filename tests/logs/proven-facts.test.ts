@@ -90,7 +90,44 @@ describe("a leader whose majority has shut down", () => {
     const logs = { "2.log": rabbit("mq2", "09:40:00"), "3.log": rabbit("mq3", "09:40:30") };
     const answer = answerIn(logs);
     expect(answer.problems.map(({ kind }) => kind)).toContain("no-majority");
-    expect(JSON.stringify(answer)).toContain("Raftglass found has no known leader");
+    expect(answer.status.sentence).toBe(
+      "The one queue that Raftglass found has probably lost its majority, and so has the " +
+        "metadata group. Nothing can be written without a majority.",
+    );
+  });
+
+  test("says nothing of the majority of a queue that only one of them holds", () => {
+    const other = (line: string): string => line.replaceAll("orders", "mail");
+    const third = rabbit("mq3", "09:40:30");
+    const logs = {
+      "2.log": rabbit("mq2", "09:40:00"),
+      "3.log": third.toSpliced(4, 0, other(third[3]!)),
+    };
+    expect(answerIn(logs).status.sentence).toMatch(
+      /^1 of 2 queues has probably lost its majority.* 1 more has no known leader\.$/,
+    );
+  });
+
+  test("leads no region of TiKV", () => {
+    const tikv = (store: number, stopsAt: string): readonly string[] => {
+      const line = (time: string, text: string): string =>
+        `[2026/02/10 ${time}.100 +00:00] [INFO] [raft.rs:1] ${text}`;
+      const role = store === 1 ? "leader" : "follower";
+      const roles = [10, 20].map((region) =>
+        line(
+          "09:00:06",
+          `["became ${role} at term 6"] [term=6] [raft_id=${region + store}] [region_id=${region}]`,
+        ),
+      );
+      const stop = line(stopsAt, '["receive signal SIGTERM, stopping server..."]');
+      return [...roles, store === 1 ? line(stopsAt, '["compaction finished"]') : stop];
+    };
+    const logs = {
+      "kv1.log": tikv(1, "09:41:00"),
+      "kv2.log": tikv(2, "09:40:00"),
+      "kv3.log": tikv(3, "09:40:30"),
+    };
+    expect(answerIn(logs).status.sentence).toMatch(/^Both regions have probably lost their maj/);
   });
 
   test("doesn't lead etcd", () => {

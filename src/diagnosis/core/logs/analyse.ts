@@ -13,7 +13,7 @@ import type { ReadLogs } from "./read/log-reader.ts";
 import { findingsIn, withCrashLoops } from "./causes/diagnose.ts";
 import { quoted } from "./causes/evidence.ts";
 import { systemNamed } from "./read/systems/index.ts";
-import { GroupLeaders } from "./causes/groups/group-changes.ts";
+import { GroupLeaders, holdersIn } from "./causes/groups/group-changes.ts";
 import { withGroupFindings, silentServers } from "./causes/groups/group-findings.ts";
 import { doubtOfLeaderless } from "./causes/leaderless-members.ts";
 import { diagnosisFrom } from "./causes/log-problems.ts";
@@ -112,11 +112,13 @@ export function analyse(
   const found = [...stated, ...silentServers(first, lookup, stated, naming.logsStepDown)];
   const leaders = found.length === stated.length ? first : new GroupLeaders(facts, indexed, found);
   const nouns = [...new Set(kinds.values())].toSorted().toReversed();
+  const lacksMajority = found.some(({ kind }) => kind === "no-majority");
   const groups = {
     noun: { one: nouns.join(" or "), many: nouns.map((noun) => `${noun}s`).join(" and ") },
     count: kinds.size,
     hasMetadata,
     changes: leaders.changes,
+    holders: holdersIn(lacksMajority ? facts : [], indexed.members),
     untriedFrom: untriedWinIn(evidence.facts, lookup.end),
   };
   const kept = groupBy(logs.signs, ({ sign, file, line }) => sign.group && `${line} ${file}`);

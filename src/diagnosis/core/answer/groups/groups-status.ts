@@ -21,11 +21,12 @@ const DOUBTS = { "ends soon": ENDS_TOO_SOON, "one server": "these lines are from
 
 /** `lasting`: causes before their effects. */
 export function groupsStatusOf(
-  { groups, tally, state, since = 0, metadata, doubt }: GroupsStanding,
+  standing: GroupsStanding,
   cluster: Cluster,
   lasting: readonly Problem[],
   time: (at: number) => string,
 ): Record<"headline" | "sentence" | "trouble", string> {
+  const { groups, tally, state, since = 0, metadata, doubt, stranded } = standing;
   const warning = displayText(cluster.origin?.warning ?? "", 400);
   if (cluster.origin?.inconclusive) {
     const sentence = `${knownFirst(cluster, lasting)}Leaders not known. ${warning}`;
@@ -44,6 +45,7 @@ export function groupsStatusOf(
   );
   const clauses = [...clausesOf(told, cluster).slice(0, 2), ofMetadata ?? []].flat();
   const trouble = listOf(clauses) || (doubt ? DOUBTS[doubt] : "");
+  if (none.length === 0 && stranded.length > 0) return { ...strandedWords(standing), trouble };
   const worst = none.length > 0 ? none : unknown;
   const leader = none.length > 0 ? "leader" : "known leader";
   const subject = partText(worst.length || total, total, groups);
@@ -73,6 +75,24 @@ export function groupsStatusOf(
     capital(ofMetadata ?? told.find(({ kind }) => kind === "no-majority")?.brief ?? ""),
   ];
   return { headline, sentence: `${sentences.filter(Boolean).join(". ")}.`, trouble };
+}
+
+/** No group has said that it lacks a majority, but most of the servers that hold some are down. */
+function strandedWords(standing: GroupsStanding): Record<"headline" | "sentence", string> {
+  const { groups, tally, metadata, stranded } = standing;
+  const { length } = stranded;
+  const lost = `${plural(length, "has", "have")} probably lost ${plural(length, "its", "their")}`;
+  const headline = capital(`${partText(length, tally.total, groups)} ${lost} majority`);
+  const also = metadata?.state === "no-leader" ? ", and so has the metadata group" : "";
+  const more = tally.unknown.length - length;
+  const led = tally.total - tally.unknown.length;
+  const sentences = [
+    `${headline}${also}`,
+    "Nothing can be written without a majority",
+    more > 0 && `${more.toLocaleString("en")} more ${plural(more, "has", "have")} no known leader`,
+    led > 0 && `${led.toLocaleString("en")} ${plural(led, "has", "have")} a leader`,
+  ];
+  return { headline, sentence: `${sentences.filter(Boolean).join(". ")}.` };
 }
 
 /** “2 of 60 streams”, “all 60 streams”. One group alone is said to be all that was found. */

@@ -8,8 +8,14 @@ import {
 import { type Cluster, lacksLog, isTakingPart } from "../../../../core/stream/cluster/index.ts";
 import type { Problem } from "../../../../core/stream/protocol/index.ts";
 import { censusAt } from "../history/census.ts";
-import { type AllGroups, type GroupTally, tallyAt } from "../history/all-groups.ts";
+import {
+  type AllGroups,
+  type GroupChange,
+  type GroupTally,
+  tallyAt,
+} from "../history/all-groups.ts";
 import { type LogHistory, historyEnd } from "../history/log-history.ts";
+import { majorityAmong } from "../history/majority.ts";
 import { possibleWriters } from "../place/members/possible-writers.ts";
 import { viewsAt } from "../history/views.ts";
 import { placeIn } from "../read/forms/turned-log.ts";
@@ -70,6 +76,8 @@ export interface GroupsStanding {
   readonly state: ClusterState;
   readonly since: number | undefined;
   readonly metadata: Standing | undefined;
+  /** Those of the groups without a known leader that have probably lost their majority. */
+  readonly stranded: readonly GroupChange[];
   /** Why leaders for all groups don't show that the cluster is healthy. */
   readonly doubt: "ends soon" | "one server" | undefined;
 }
@@ -90,7 +98,8 @@ export function groupsStandingOf(
   const writers = [...cluster.nodes.values()].filter((node) => !lacksLog(node));
   const alone = hasMetadata || writers.length > 1 ? undefined : "one server";
   const doubt = wins.some((at) => at >= untriedFrom) ? "ends soon" : alone;
-  const found = { groups, tally, metadata, doubt } as const;
+  const stranded = strandedAmong(unknown, groups, cluster, lasting);
+  const found = { groups, tally, metadata, doubt, stranded } as const;
   if (cluster.origin?.inconclusive) return { ...found, state: "unknown", since: undefined };
   const states = new Set([
     ...(metadata ? [metadata.state] : shared.map(({ effect }) => effect)),
@@ -104,6 +113,25 @@ export function groupsStandingOf(
   const ends = [...wins, ...groups.problems.flatMap(({ until }) => until ?? [])];
   const calm = state === "healthy" ? ends.reduce((a, b) => Math.max(a, b)) : undefined;
   return { ...found, state, since: first?.at ?? lasting[0]?.from ?? calm };
+}
+
+/**
+ * Rule 6: the servers that are down count against the groups that they hold. A replica may have
+ * moved without a line, so this is said only while the servers as a whole lack a majority too.
+ */
+function strandedAmong(
+  leaderless: readonly GroupChange[],
+  { holders }: AllGroups,
+  { nodes }: Cluster,
+  lasting: readonly Problem[],
+): readonly GroupChange[] {
+  if (!lasting.some(({ kind, effect }) => kind === "no-majority" && effect === "no-leader"))
+    return [];
+  return leaderless.filter(({ group }) => {
+    const own = [...(holders.get(group) ?? [])];
+    const out = own.filter((name) => nodes.get(name)?.isInactive).length;
+    return majorityAmong({ count: own.length, isWhole: false }, { out }) === "no";
+  });
 }
 
 interface Witnesses {

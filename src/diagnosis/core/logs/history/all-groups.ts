@@ -36,6 +36,8 @@ export interface AllGroups {
   readonly changes: readonly GroupChange[];
   /** From this time on, a group has a leader that may already have been deposed without a word. */
   readonly untriedFrom: number | undefined;
+  /** For each group, the servers known to hold it. Empty if the servers never lack a majority. */
+  readonly holders: ReadonlyMap<string, ReadonlySet<string>>;
   /** The problems of the servers, the metadata group and these groups, in an answer's order. */
   readonly problems: readonly Problem[];
   readonly lastSigns: readonly LastSign[];

@@ -14,7 +14,7 @@ import {
 import type { TimedFact } from "../../history/log-history.ts";
 import type { Members } from "../../place/members/members.ts";
 import { type Lookup, mayOutvote } from "../../history/lookup.ts";
-import type { GroupChange, GroupComplaint } from "../../history/all-groups.ts";
+import type { AllGroups, GroupChange, GroupComplaint } from "../../history/all-groups.ts";
 
 /** So many rounds without a winner are no ordinary election. */
 const ROUNDS = 3;
@@ -74,6 +74,17 @@ function serverEventsOf(
       events.push([from, "leaves", name], [until, "returns", name]);
   }
   return events.filter(([at]) => at <= lookup.end).toSorted(([a], [b]) => a - b);
+}
+
+/** A server holds a group if it has logged a line of that group, or is named as its leader. */
+export function holdersIn(facts: readonly TimedFact[], { named }: Members): AllGroups["holders"] {
+  const holders = new Map<string, Set<string>>();
+  for (const { fact, owner, group = "" } of facts) {
+    const own = entryOf(holders, group, () => new Set<string>());
+    own.add(owner.name);
+    if (fact.leader !== undefined) own.add(named(fact.leader).name);
+  }
+  return holders;
 }
 
 export class GroupLeaders {
