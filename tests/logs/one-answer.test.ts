@@ -263,3 +263,35 @@ test("a leader that one follower has lost is not lost by the others", () => {
   });
   expect(answer.problems[0]?.sentence).toContain("its log ends, and b has lost it");
 });
+
+describe("a member that stands long after another began to is told at its own time", () => {
+  const TIMES = [60, 66, 72, 78, 84];
+  const triesIn = ({ history }: Answer) =>
+    history.episodes.flatMap(({ at, sentences }) => {
+      const [tried] = /^.* tried to get elected [^.]*/.exec(sentences.at(-1) ?? "") ?? [];
+      return tried === undefined ? [] : `${new Date(at).toISOString().slice(11, 19)} ${tried}`;
+    });
+
+  test("in etcd", () => {
+    const answer = answerTo({
+      a: TIMES.map((second, index) => became(second, A, "candidate", 3 + index)),
+      b: [became(0, B, "follower", 2), became(80, B, "candidate", 3)],
+    });
+    expect(triesIn(answer)).toEqual([
+      "09:01:00 a tried to get elected 5 times, in terms 3 to 7, until the logs end",
+      "09:01:20 b tried to get elected once, in term 3",
+    ]);
+  });
+
+  test.each([
+    [63, ["09:01:00 s1 and s2 tried to get elected 7 times"]],
+    [79, ["09:01:00 s1 tried to get elected 5 times", "09:01:19 s2 tried to get elected 2 times"]],
+  ])("in Consul, from second %i", (from, expected) => {
+    const stands = (id: number, times: readonly number[]): readonly string[] => [
+      ...starts(0, id),
+      ...times.map((second, index) => enters(second, id, "candidate", `term=${3 + index}`)),
+    ];
+    const answer = answerTo({ s1: stands(1, TIMES), s2: stands(2, [from, from + 4]) });
+    expect(triesIn(answer).map((each) => each.split(",")[0])).toEqual(expected);
+  });
+});

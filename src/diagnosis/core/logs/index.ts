@@ -26,6 +26,7 @@ export { unwrap } from "./read/wrappers/unwrap.ts";
 export { diagnosisOf } from "./causes/log-problems.ts";
 export {
   type FailedRun,
+  byFirstAttempt,
   failedCount,
   failedRuns,
   isEpisode,

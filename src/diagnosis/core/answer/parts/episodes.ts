@@ -2,6 +2,7 @@
 import { countOf, during, groupBy, listOf } from "../../../../core/base/index.ts";
 import {
   type FailedRun,
+  byFirstAttempt,
   failedCount,
   failedRuns,
   firstFrom,
@@ -52,7 +53,10 @@ export function answerHistoryIn(report: Report): AnswerHistory {
       return last ? { ...win, at: last.at, reason: "", evidence: linesOf([last], report) } : win;
     });
   const runs = all.filter(({ at }) => at < (churnOf(at)?.from ?? Infinity));
-  const failures = runs.map((run) => ofFailures(run, report));
+  const failures = runs
+    .flatMap(byFirstAttempt)
+    .map((run) => ofFailures(run, report))
+    .toSorted((a, b) => a.at - b.at);
   const episodes = [
     ...[...groupBy(wins, ({ at }) => churnOf(at))].flatMap(([churn, own]) =>
       churn === undefined ? own.map((win) => ofWin(win, report)) : ofChurn(churn, own, report),
@@ -183,7 +187,7 @@ function ofFailures(run: FailedRun<ReportElection>, report: Report): Episode {
   const news = leaderNamed(report, "announced", at, next);
   const count = attempts.length || elections.reduce((sum, it) => sum + (it.tries?.all ?? 1), 0);
   const isOne = !isEpisode(run) && count <= Math.max(1, names.length);
-  if (first !== undefined && isOne) return ofElection(first, news);
+  if (first !== undefined && elections.length > 0 && isOne) return ofElection(first, news);
   // A late candidacy is counted, but belongs to no election.
   const votes = attempts.filter(({ stage }) => stage === "vote");
   const terms = [...elections, ...votes]
@@ -191,7 +195,8 @@ function ofFailures(run: FailedRun<ReportElection>, report: Report): Episode {
     .toSorted((a, b) => a - b);
   const lowest = terms[0];
   const highest = terms.at(-1);
-  const inTerms = lowest === highest ? "" : `, in terms ${lowest} to ${highest}`;
+  const inTerm = count === 1 && lowest !== undefined ? `, in term ${lowest}` : "";
+  const inTerms = lowest === highest ? inTerm : `, in terms ${lowest} to ${highest}`;
   // Without the candidates' own lines, or where terms are skipped, some tries may be missing.
   const mayLack =
     attempts.every(({ stage }) => stage === "hearsay") ||

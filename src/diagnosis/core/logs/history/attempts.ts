@@ -1,5 +1,5 @@
 /** Lists every attempt to get elected, with its outcome, and the runs of those that failed. */
-import { groupBy } from "../../../../core/base/index.ts";
+import { entryOf, groupBy } from "../../../../core/base/index.ts";
 import type { LogMember, Members } from "../place/members/members.ts";
 import { PerMember } from "../place/members/per-member.ts";
 import { isBallot } from "../read/records/fact-kinds.ts";
@@ -158,6 +158,32 @@ function addLostAttempts(runs: readonly FailedRun[], attempts: readonly Attempt[
     for (const { at, term } of run.elections)
       for (const attempt of lost.get(term) ?? [])
         if (Math.abs(attempt.at - at) <= NOTICE_MS) run.attempts.push(attempt);
+}
+
+/**
+ * Splits a run where candidates join it long after it began, so that nobody's attempts are told
+ * under another's time. Only the first part has elections, because their reason is about its time.
+ */
+export function byFirstAttempt<Election extends Contest & { candidates: readonly string[] }>(
+  run: FailedRun<Election>,
+): readonly FailedRun<Election>[] {
+  const first: FailedRun<Election> = { ...run, lastAt: run.at, elections: [], attempts: [] };
+  const parts = [first];
+  const partOf = new Map<string, FailedRun<Election>>();
+  for (const attempt of run.attempts.toSorted((a, b) => a.at - b.at)) {
+    const { at, candidate } = attempt;
+    if (!partOf.has(candidate) && at - (parts.at(-1) ?? first).at > NOTICE_MS)
+      parts.push({ at, lastAt: at, elections: [], attempts: [] });
+    const part = entryOf(partOf, candidate, () => parts.at(-1) ?? first);
+    part.attempts.push(attempt);
+    part.lastAt = at;
+  }
+  if (parts.length === 1 || first.attempts.length === 0) return [run];
+  for (const election of run.elections) {
+    const candidates = election.candidates.filter((name) => (partOf.get(name) ?? first) === first);
+    if (candidates.length > 0) first.elections.push({ ...election, candidates });
+  }
+  return parts;
 }
 
 /** A recording has no attempts. If it was made of logs, its elections have their numbers. */
