@@ -119,14 +119,19 @@ function runningAt(at: number, since: number, lookup: Lookup): readonly string[]
 
 /** Without a known leader, members that have no problem of their own keep saying so. */
 function unanswered(lookup: Lookup, causes: readonly ProblemFinding[]): readonly Outage[] {
-  const { views, habits } = lookup.history;
+  const { views, habits, leaders } = lookup.history;
   const own = causes.filter(({ kind, effect }) => kind !== "unreachable" && effect === "no-vote");
   const isSlow = lastingAt(causes, lookup.end).some(({ kind }) => STALLING.has(kind));
+  const lastWinsAlone = new Map(
+    leaders.filter((it) => it.isAlone).map((it) => [it.leader.name, it.from]),
+  );
   const signs = lookup.signs("no-majority").filter(
     ({ at, by, sign }) =>
       sign.basis !== "supporting" &&
       !(isSlow && sign.detail === "stalls") &&
       lookup.leadershipAt(at) === undefined &&
+      // The elections of a member that has yet to join are not the cluster's.
+      at > (lastWinsAlone.get(by) ?? -Infinity) &&
       // A member that is leaving hears from no leader.
       lookup.statusAt(by, at)?.why !== "shutdown" &&
       !lastingAt(own, at + NOTICE_MS).some(({ members }) => members.includes(by)),

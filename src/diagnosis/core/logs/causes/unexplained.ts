@@ -124,7 +124,9 @@ export function hasCauseNear(problems: readonly Problem[], begin: number, end: n
 
 /** The last one. `isSeen`: the logs show the leadership that ended. */
 export function unexplainedLoss(history: LogHistory, problems: readonly Problem[]) {
-  const { elections, leaders } = history;
+  const { elections } = history;
+  // A member that gives up its own one-member cluster has lost nothing.
+  const leaders = history.leaders.filter(({ isAlone }) => !isAlone);
   for (const { at, term, confidence, winner } of elections.toReversed()) {
     if (confidence !== "unknown" || winner === undefined) continue;
     const place = leaders.findLastIndex(

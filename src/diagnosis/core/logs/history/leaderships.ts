@@ -5,9 +5,11 @@
 import { only } from "../../../../core/base/index.ts";
 import { type LogMember, othersIn } from "../place/members/members.ts";
 import { PerMember } from "../place/members/per-member.ts";
+import { peerIn } from "../place/members/unnamed-writers.ts";
 import { startsUp } from "../read/log-fact.ts";
 import { besideElections, isBallot } from "../read/records/fact-kinds.ts";
-import { CLOCK_ERROR_MS, NOTICED_MS, STARTING_MS } from "../read/times.ts";
+import { CLOCK_ERROR_MS, NOTICED_MS, RETRY_MS, STARTING_MS } from "../read/times.ts";
+import { timeAfter } from "./fact-index.ts";
 import type { LogLeadership, TimedFact } from "./log-history.ts";
 import { formerLeaderIn } from "./lost-leaders.ts";
 import { OpenLeadership, type LeadershipSources } from "./open-leadership.ts";
@@ -206,6 +208,10 @@ class LeadershipReader {
     const { leader, term, from } = leadership;
     const { roster } = this.#sources;
     const state = this.#states.of(leader);
+    if (this.#isYetToJoin(leader, from)) {
+      state.isAlone = true;
+      state.side = {};
+    }
     for (const other of this.#open.filter(({ isOpen }) => isOpen)) {
       const rival = other.leadership.leader;
       const isLater = term === undefined || term > (other.leadership.term ?? -1);
@@ -229,6 +235,21 @@ class LeadershipReader {
     if (this.#recent.push(open) > REMEMBERED) this.#recent.shift();
     this.#open = [...this.#open.filter(({ isOpen }) => isOpen), open];
     return open;
+  }
+
+  /**
+   * Whether it wins in a cluster of its own, which its log later says it gave up. A RabbitMQ node
+   * elects itself at its first start, and again at each reset while it joins. If it knew other
+   * members long before it joined, it may have led them.
+   */
+  #isYetToJoin(member: LogMember, at: number): boolean {
+    const { index, members } = this.#sources;
+    const joinsAt = timeAfter(index.all(member, "joined"), at);
+    if (joinsAt === Infinity) return false;
+    const namesOther = ({ fact }: TimedFact): boolean =>
+      peerIn(fact) !== undefined || othersIn(fact).some((name) => members.named(name) !== member);
+    const metAt = index.all(member).find(namesOther)?.at ?? joinsAt;
+    return joinsAt - Math.max(at, metAt) <= RETRY_MS;
   }
 
   #hasCompany(member: LogMember, at: number): boolean {

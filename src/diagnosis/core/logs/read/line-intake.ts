@@ -118,7 +118,8 @@ export class LineIntake {
     const own = found?.facts?.[0];
     const last = this.#log.facts.at(-1);
     const term = own && termIn(own.fact);
-    if (term === undefined || last?.term === undefined || 10 * term > last.term) return false;
+    // No longer number begins with 0.
+    if (!term || last?.term === undefined || 10 * term > last.term) return false;
     const isSame =
       last.source === source && last.member === own?.member && last.group === own?.group;
     return isSame && `${last.term}`.startsWith(`${term}`) && text.endsWith(`${term}`);

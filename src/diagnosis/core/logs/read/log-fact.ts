@@ -109,6 +109,8 @@ export type LogFact =
   | { readonly type: "client" }
   /** It was started with a member list that somebody has replaced by hand. */
   | { readonly type: "forced" }
+  /** It has given up the cluster that it had on its own, and joined that of other members. */
+  | { readonly type: "joined" }
   /** It has met a server of another cluster, which has other ids for the same members. */
   | { readonly type: "met-stranger" }
   /** It answered a request for a pre-vote. */

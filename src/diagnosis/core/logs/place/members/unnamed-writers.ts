@@ -111,16 +111,21 @@ export function joinByTerm(facts: readonly WrittenFact[], names: SameNames): voi
   // Without terms, the same second stands for the same election.
   const keyOf = ({ term, group, time }: WrittenFact): string =>
     `${term ?? Math.round(time.at / 1_000)} ${group}`;
-  // At first, followers may still name the leader of the term before.
-  for (const written of facts)
-    if (written.fact.type === "follows" && written.fact.leader !== undefined)
-      followed.set(keyOf(written), written);
+  const joinedAt = new Map<string, number>();
+  for (const written of facts) {
+    const { fact, owner, time } = written;
+    // At first, followers may still name the leader of the term before.
+    if (fact.type === "follows" && fact.leader !== undefined) followed.set(keyOf(written), written);
+    if (fact.type === "joined") joinedAt.set(owner, time.at);
+  }
   const leaders = new Set(Array.from(followed.values(), ({ fact }) => fact.leader ?? ""));
   const isAmong = (name: string, among: ReadonlySet<string>): boolean =>
     [...names.of(name)].some((each) => among.has(each));
   for (const written of facts) {
     const { fact, owner, source } = written;
     if (fact.type !== "role" || fact.role !== "leader" || owner !== source) continue;
+    // Until it joins, its terms are those of another cluster.
+    if (written.time.at <= (joinedAt.get(owner) ?? -Infinity)) continue;
     const said = followed.get(keyOf(written));
     const leader = said?.fact.leader ?? "";
     if (said === undefined || isAmong(leader, writers) || isAmong(owner, leaders)) continue;

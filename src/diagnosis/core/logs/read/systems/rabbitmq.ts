@@ -20,6 +20,8 @@ const ROLES: Readonly<Record<string, LogRole>> = {
   leader: "leader",
 };
 
+const METADATA = "RabbitMQ metadata store";
+
 function groupLine(rest: string, factsOf: (words: readonly string[]) => Facts): LinePattern {
   return {
     pattern: new RegExp(GROUP + rest),
@@ -53,6 +55,10 @@ const LINES: readonly LinePattern[] = [
     lostLink(other, how === "net_tick_timeout" ? "silent" : "closed"),
   ),
   nodeLine(`(?:rabbit on )?node ${NODE} up$`, ([other = ""]) => ({ type: "reconnected", other })),
+  {
+    pattern: new RegExp(`${PROCESS}Khepri clustering: Node ${NODE} successfully added`),
+    read: () => owned({ type: "joined" }, undefined, METADATA),
+  },
   // It waits until another one leads, or for its write-ahead log.
   groupLine("leader -> await_condition", () => [{ type: "transfer", isLikely: true }]),
   groupLine(String.raw`\w+ -> (\w+) in term: (\d+)`, ([state = "", term]) => {
@@ -93,6 +99,7 @@ export const RABBITMQ: LogSystem = {
   words: [
     ..."leader,Leader,term ,term:,vote,election,Starting,SIGTERM,asked to stop".split(","),
     "BOOT FAILED",
+    "ully added to",
     "node           :",
     " down: ",
     " up\n",
@@ -106,7 +113,7 @@ export const RABBITMQ: LogSystem = {
     String.raw`^<[\d.]+> .*: .* in term\b|${OURS}.*(?:[lL]eader\b|vote|\bterm\b|election)`,
   ),
   groups: {
-    metadata: ["RabbitMQ metadata store"],
+    metadata: [METADATA],
     kindOf: (group) => (group.includes(" in ") ? "queue" : "Raft group"),
   },
   namesLeader: true,
