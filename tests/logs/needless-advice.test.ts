@@ -84,3 +84,33 @@ test.each([
   ]);
   expect(answerTo(at(0, voters(1, 2, 3)), ...tries).status.sentence).toMatch(sentence);
 });
+
+const ID = "a100000000000000";
+const winsWith = (...voters: readonly string[]): readonly string[] => [
+  etcd(1, `${ID} became candidate at term 2`),
+  ...voters.map((voter) => etcd(1, `${ID} received MsgVoteResp from ${voter} at term 2`)),
+  etcd(1, `${ID} became leader at term 2`),
+];
+const SERVES = etcd(2, "ready to serve client requests");
+
+test.each([
+  ["etcd's win by its own vote", [...winsWith(ID), SERVES]],
+  ["the same, without other lines", winsWith(ID)],
+  ["etcd's start as a single node", [etcd(0, "started as single-node; fast-forwarding"), ETCD[2]!]],
+  [
+    "OVSDB's win",
+    [`${at(1, "").trim()}|00002|raft|INFO|term 2: elected leader by 1+ of 1 servers`],
+  ],
+])("a paste of %s is not asked for other members' logs", (_, lines) => {
+  const { status, unexplained } = answerTo(...lines);
+  expect(`${status.sentence} ${unexplained?.check}`).not.toMatch(/(?:other|every) member/);
+  expect(status.state).not.toBe("healthy");
+});
+
+test.each([
+  ["no vote", winsWith()],
+  ["a peer's vote", winsWith(ID, "b200000000000000")],
+  ["no candidacy, so that a peer's vote may have come first", winsWith(ID).slice(1)],
+])("a win that shows %s is asked for them", (_, lines) => {
+  expect(answerTo(...lines, SERVES).status.sentence).toMatch(/add (?:their|the) logs/i);
+});

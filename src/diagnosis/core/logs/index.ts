@@ -32,6 +32,7 @@ export {
   isEpisode,
   isInChurn,
 } from "./history/attempts.ts";
+export { hasWonAlone } from "./history/majority.ts";
 export {
   type AllGroups,
   type GroupChange,

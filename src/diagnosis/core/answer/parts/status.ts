@@ -26,7 +26,7 @@ import {
   seesOnlyMinority,
 } from "../../../../core/stream/cluster/index.ts";
 import { THIS_MEMBER } from "../../../../core/problems/index.ts";
-import { NOTICE_MS, isUndated, possibleWriters } from "../../logs/index.ts";
+import { NOTICE_MS, hasWonAlone, isUndated, possibleWriters } from "../../logs/index.ts";
 import {
   type Problem,
   type ReportedHealth,
@@ -129,9 +129,12 @@ function startText({ logs, begin, clock }: Report): string {
   return `${who} started at ${clock.time(begin)}, and the logs end before an election is due.`;
 }
 
-/** The member list is known and has one entry, so there are no other logs or peers to ask about. */
+/** The lines show a cluster of one member, so there are no other logs or peers to ask about. */
 export function hasOneMember({ cluster: { counts, nodes }, logs }: Report): boolean {
-  return nodes.size === 1 && (counts.listed > 0 || logs?.areAllMembersKnown === true);
+  if (nodes.size !== 1) return false;
+  return (
+    counts.listed > 0 || (logs !== undefined && (logs.areAllMembersKnown || hasWonAlone(logs)))
+  );
 }
 
 /** What an exporter's picture says of an election. Logs and bridges report a problem instead. */
@@ -243,11 +246,13 @@ function unconfirmed(leader: string, report: Report): string {
     return `Health not confirmed: ${leader} leads. ${warningSentence(doubt)}`;
   if (doubt !== "") return `Health not confirmed: ${leader} leads, but ${doubt}.`;
   if (!isOfLogs) return `${leader} claims to lead, but no majority is known to follow it.`;
-  const more =
-    nodes.size === 1 && !hasOneMember(report) ? " Add the logs of any other members." : "";
+  const isSole = hasOneMember(report);
+  const more = nodes.size === 1 && !isSole ? " Add the logs of any other members." : "";
+  const others = isSole
+    ? "It needed no vote but its own."
+    : `They say too little about other members; add their logs${more && ", if there are any"}.`;
   return origin?.warning === undefined
-    ? `${leader} leads, as far as these lines show, and no problem was recognised. ` +
-        `They say too little about other members; add their logs${more && ", if there are any"}.`
+    ? `${leader} leads, as far as these lines show, and no problem was recognised. ${others}`
     : `${leader} leads, as far as is known. ${displayText(origin.warning, 400)} ` +
         `No problem was recognised.${more}`;
 }

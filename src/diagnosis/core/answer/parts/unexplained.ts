@@ -48,8 +48,8 @@ const USUAL =
   "See that all members run and can reach each other's peer ports. If so, check their load, " +
   "disks and network against the election timeout.";
 const USUAL_ALONE = "See that the server runs. If so, check its load and its disk.";
-const TOO_LITTLE =
-  "Raftglass recognises no problem of Raft in these lines. If there is one, add every member's " +
+const tooLittle = (whose: string): string =>
+  `Raftglass recognises no problem of Raft in these lines. If there is one, add ${whose} ` +
   "lines from before and after it began.";
 const ENDS_EARLY = "The lines end too soon to tell if this lasts: add those that follow.";
 
@@ -86,7 +86,8 @@ export function unexplainedIn(report: Report, status: AnswerStatus): Unexplained
     if (status.state === "healthy") return found && { ...found, check: "" };
     if (status.state !== "unknown" || status.leaders.length > 0 || isGuess) return found;
     const hasLostLeader = report.leaders.at(-1)?.until !== undefined;
-    const check = [found?.check, TOO_LITTLE, hasLostLeader && usual].filter(Boolean).join(" ");
+    const add = tooLittle(hasOneMember(report) ? "the" : "every member's");
+    const check = [found?.check, add, hasLostLeader && usual].filter(Boolean).join(" ");
     return { heading: "", warnings: [], ...found, check };
   }
   const { sentence, at, until } = trouble;

@@ -18,3 +18,13 @@ export function majorityAmong(
 export function votersAt({ voters }: Pick<LogHistory, "voters">, at: number): Voters {
   return lastBy(voters, at) ?? voters[0] ?? { at, names: [], count: 0, isWhole: false };
 }
+
+/** Whether the last win needed no other vote: its line says so, or only the winner's own came. */
+export function hasWonAlone({ facts }: Pick<LogHistory, "facts">): boolean {
+  const place = facts.findLastIndex(({ fact }) => fact.role === "leader");
+  const win = facts[place];
+  if (win === undefined) return false;
+  const vote = facts[place - 1]?.fact;
+  const isOwnVote = vote?.type === "received-vote" && win.owner.names.includes(vote.other);
+  return win.fact.isSole === true || (isOwnVote && facts[place - 2]?.fact.role === "candidate");
+}

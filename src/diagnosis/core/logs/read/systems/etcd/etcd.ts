@@ -106,7 +106,7 @@ const SERVER: readonly LinePattern[] = [
     const about = { ...other(fields["recovered-remote-peer-id"]), ...(address && { address }) };
     return { type: "mentions", ...about };
   }),
-  serverLine("ID as single-node;", () => ({ type: "mentions", isSole: true })),
+  serverLine("(?:ID|started) as single-node;", () => ({ type: "mentions", isSole: true })),
   // Unlike “added member”, it never says this of itself.
   serverLine(String.raw`starting peer ID\.\.\.`, ([, peer]) => ({
     type: "mentions",
