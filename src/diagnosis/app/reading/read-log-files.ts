@@ -1,5 +1,5 @@
 /** Reads logs and their history, and keeps the texts that mention Raft, to show their lines. */
-import { reportOfLogs, answerOf, warningsOf } from "../../core/answer/index.ts";
+import { type Unexplained, reportOfLogs, answerOf, warningsOf } from "../../core/answer/index.ts";
 import { displayText } from "../../../core/base/index.ts";
 import { InputError, type InputText, type LogTexts } from "../../../core/inputs/index.ts";
 import {
@@ -99,7 +99,7 @@ function playable(logs: ReadLogs, { group, clocks }: HistoryChoice): PlayableHis
   const recording = recordingText(history, logs, { status: { ...status, lastSigns }, problems });
   return {
     type: "history",
-    answer: { status, members, unexplained },
+    answer: { status, members, unexplained: unexplained && withOutsidersNamed(unexplained) },
     history: plainHistory(history),
     recording,
     unread: logs.unread,
@@ -132,4 +132,13 @@ class TextCollector {
     this.#parts = [];
     this.#length = 0;
   }
+}
+
+/** The page shows only `often` beside a warning, so that must say if another program wrote it. */
+function withOutsidersNamed(unexplained: Unexplained): Unexplained {
+  const warnings = unexplained.warnings.map((warning) => {
+    const { often, outsider } = warning;
+    return outsider === undefined ? warning : { ...warning, often: `${often}, ${outsider}` };
+  });
+  return { ...unexplained, warnings };
 }

@@ -10,7 +10,7 @@ export {
 export { answerLines, checkLines, warningLines } from "./forms/terminal.ts";
 export { groupsStatusOf } from "./groups/groups-status.ts";
 export { placeText } from "./parts/places.ts";
-export { warningsOf } from "./parts/unexplained.ts";
+export { type Unexplained, warningsOf } from "./parts/unexplained.ts";
 export { reportOfLogs } from "./sources/log-report.ts";
 export { reportOfRecording } from "./sources/recording-report.ts";
 export { leadershipsIn } from "./sources/recording-elections.ts";

@@ -1,5 +1,5 @@
 /** When no cause is recognised: the warnings and errors near the trouble, and where to read on. */
-import { listOf, plural } from "../../../../core/base/index.ts";
+import { displayText, listOf, plural } from "../../../../core/base/index.ts";
 import {
   type FrequentWarning,
   type ReadLogs,
@@ -25,6 +25,8 @@ interface AnswerWarning {
   readonly at: number | undefined;
   /** “new at 16:19:51, in 2 logs”; may be empty. */
   readonly note: string;
+  /** The part of the note that says which other program wrote it. */
+  readonly outsider?: string;
   readonly text: string;
   readonly isOver: boolean;
 }
@@ -175,18 +177,23 @@ function worded(warning: FrequentWarning, clock: AnswerClock, before?: string): 
   const { file, line, text, count, isRough, isFatal, isNew, isOver, files, at } = warning;
   const first = before !== undefined ? "new at" : count === 1 ? "at" : "first at";
   const later = warning.isUndated ? " or later" : "";
+  const outsider =
+    warning.outsider && `from ${displayText(warning.outsider, 100)}, not a known member`;
   const notes = [
     isFatal && "fatal",
     before !== undefined && !isNew
       ? before
       : at !== undefined && `${first} ${clock.time(at)}${later}`,
     files > 1 && `in ${files} logs`,
+    outsider,
   ];
   const often = `${isRough ? "about " : ""}${timesText(count)}`;
-  return { often, place: { file, line }, at, note: notes.filter(Boolean).join(", "), text, isOver };
+  const note = notes.filter(Boolean).join(", ");
+  return { often, place: { file, line }, at, note, text, isOver, ...(outsider && { outsider }) };
 }
 
-function readOn(found: readonly FrequentWarning[], knowsNew: boolean): string {
+function readOn(all: readonly FrequentWarning[], knowsNew: boolean): string {
+  const found = all.filter(({ outsider }) => outsider === undefined);
   const [top] = found;
   if (top === undefined || top.isOver) return "";
   if (top.isFatal) return `Read ${fileName(top.file)} around line ${top.line}, the fatal one.`;

@@ -5,6 +5,7 @@ import { silenceTells } from "../place/coverage.ts";
 import type { LinePlace } from "../read/log-reader.ts";
 import { NOTICE_MS, QUIET_MS, REPEAT_MS } from "../read/times.ts";
 import type { Problem } from "../../../../core/stream/protocol/index.ts";
+import { type MemberLines, outsidersIn } from "./outsiders.ts";
 
 /** The place is that of its first line in the time asked for. */
 export interface FrequentWarning extends LinePlace {
@@ -24,6 +25,8 @@ export interface FrequentWarning extends LinePlace {
   readonly isOver: boolean;
   /** In its file, later lines stand above it. */
   readonly isNewestFirst: boolean;
+  /** The program or host that wrote it, if that is none of the members. */
+  readonly outsider: string | undefined;
 }
 
 const SHOWN = 5;
@@ -37,9 +40,13 @@ export function aroundTrouble(from: number, to: number): TimeSpan {
 /** Logs without a line about Raft have only their warnings. */
 type WarningSources = Pick<LogHistory, "warnings" | "newestFirst"> &
   Partial<Pick<LogHistory, "members" | "clocks" | "elections" | "leaders" | "events">> &
-  Partial<Pick<LogHistory, "coverage" | "allGroups">>;
+  Partial<Pick<LogHistory, "coverage" | "allGroups">> &
+  MemberLines;
 
-/** Fatal lines first, then the shapes that are new in that time, each by count. What is over is last. */
+/**
+ * Fatal lines first, then the shapes that are new in that time, each by count. Other programs' lines
+ * follow the members', and what is over is last.
+ */
 export function frequentWarnings(
   sources: WarningSources,
   span: TimeSpan = ALWAYS,
@@ -58,7 +65,9 @@ export function frequentWarnings(
   const first = elections?.[0];
   const isStart = first?.cause === "cluster-started" && first.winner !== undefined;
   const startedAt = (isStart ? leaders?.[0]?.from : undefined) ?? -Infinity;
-  const shapes = [...groupBy(warnings, ({ shape }) => shape).values()].flatMap((tallies) => {
+  const outsiderOf = outsidersIn(sources);
+  const alike = groupBy(warnings, (tally) => `${outsiderOf(tally) ?? ""}\n${tally.shape}`);
+  const shapes = [...alike.values()].flatMap((tallies) => {
     const all = tallies.flatMap((tally) => {
       const writer = writerOf(tally.file);
       const offset = (writer && clocks?.get(writer)?.offsetMs) ?? 0;
@@ -104,11 +113,16 @@ export function frequentWarnings(
       isNew: all.every(({ from, isRoutine }) => isRoutine || from >= span.from),
       isOver: span === ALWAYS && near.every(({ isOver }) => isOver),
       isNewestFirst: newestFirst.has(tally.file),
+      outsider: outsiderOf(tally),
     };
   });
   shapes.sort(
     (a, b) =>
-      +a.isOver - +b.isOver || +b.isFatal - +a.isFatal || +b.isNew - +a.isNew || b.count - a.count,
+      +a.isOver - +b.isOver ||
+      +(a.outsider !== undefined) - +(b.outsider !== undefined) ||
+      +b.isFatal - +a.isFatal ||
+      +b.isNew - +a.isNew ||
+      b.count - a.count,
   );
   return shapes.slice(0, SHOWN);
 }

@@ -101,7 +101,9 @@ export class LogReader {
     if (isWhole) this.#log.likely = SYSTEMS;
     const factsBefore = this.factsFound;
     let section = this.#newSection(file, undefined, warnings);
+    const top = section;
     let line = 0;
+    let firstHeaderLine = Infinity;
     const turner: TurnedLog = new TurnedLog(
       (block, before) => {
         section.order.mayBeNewestFirst ||= turner.isUnclear;
@@ -126,7 +128,11 @@ export class LogReader {
       },
       onHeader: (header) => {
         turner.end();
+        firstHeaderLine = Math.min(firstHeaderLine, line);
+        const hasLinesBetween = line > firstHeaderLine + sections.size;
+        const before = section;
         section = entryOf(sections, header, () => this.#newSection(file, header, warnings));
+        if (hasLinesBetween) for (const each of [top, before, section]) this.#ruleOutSort(each);
         count(1);
       },
       heldBack: (lines) => section.context.undatedBanner(lines),
@@ -229,6 +235,12 @@ export class LogReader {
       this.#moveToUtc(section);
       this.#unread.assume("alike", section.file);
     }
+  }
+
+  #ruleOutSort({ file, order }: Section): void {
+    order.isOfUnsortedFile = true;
+    this.#unread.retract("alphabetical", file);
+    if (order.finding !== undefined) this.#unread.assume(order.finding, file);
   }
 
   /** Its zone has become known. */

@@ -48,6 +48,7 @@ export function explanationsOf(history: LogHistory): readonly Explanation[] {
   const open = all.filter((each) => each.confidence === "unknown" && (!each.node || each.before));
   for (const each of open.slice(-SEARCHES)) {
     const warnings = frequentWarnings(history, aroundTrouble(each.at, each.until ?? each.at))
+      .filter(({ outsider }) => outsider === undefined)
       .slice(0, WARNINGS_ON_A_CARD)
       .map(({ file, line, text, count }) => ({ file, line, text, count }));
     if (warnings.length > 0) Object.assign(each, { warnings });

@@ -17,6 +17,8 @@ export class LineOrder {
   isTurned = false;
   /** It is newest first, or two excerpts, and its lines come from its beginning. */
   mayBeNewestFirst = false;
+  /** Its file has lines between its headers, which `sort` would have moved together. */
+  isOfUnsortedFile = false;
   readonly #ties = new TiedChanges();
   #text: string | undefined;
   /** A change of state has no time, or only whole seconds. */
@@ -36,7 +38,8 @@ export class LineOrder {
     const hasTies = this.#ties.count > 0;
     // A few lines are often in alphabetical order by chance.
     const matters = this.#ties.isOpen || texts.hasTiesAround || (hasTies && steps.isLong);
-    if (matters && texts.mayRun(steps.isNewestFirst ? "down" : "up")) return "alphabetical";
+    const isInOrder = texts.mayRun(steps.isNewestFirst ? "down" : "up");
+    if (matters && isInOrder && !this.isOfUnsortedFile) return "alphabetical";
     if (steps.isUnordered && !steps.isSlight) return "unordered";
     // A store may keep the order of ties, or turn it with the rest.
     const isOpen = this.isTurned && steps.isOfStore && hasTies;

@@ -15,6 +15,11 @@ const COUNTS = Int32Array.from({ length: 256 }, (_, code) =>
   /[\da-f.]/.test(String.fromCharCode(code)) ? 0 : 1,
 );
 
+/** What a fingerprint keeps of a name. The lines of writers with the same stem count together. */
+export function stemOf(name = ""): string {
+  return name.replaceAll(/[\da-f.]/g, "");
+}
+
 export class Fingerprints {
   readonly #bytes: Uint8Array;
   readonly #view: DataView;

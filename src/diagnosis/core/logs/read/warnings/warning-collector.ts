@@ -7,7 +7,7 @@ import { joinedLinesIn } from "../forms/joined-lines.ts";
 import { type LineBlock, MARK } from "../search/line-block.ts";
 import type { MarkedLine } from "../search/word-search.ts";
 import { HOUR_MS } from "../times.ts";
-import { Fingerprints } from "./fingerprints.ts";
+import { Fingerprints, stemOf } from "./fingerprints.ts";
 import { type WarningLine, warningIn } from "./warning-line.ts";
 
 /** Lines of one shape that were written close together. */
@@ -20,7 +20,7 @@ interface WarningBurst {
   count: number;
 }
 
-/** The lines of one shape in one file. `message` is that of the first. */
+/** The lines of one shape and writer in one file. `message` is that of the first. */
 export interface ShapeTally extends WarningLine {
   readonly file: string;
   bursts: WarningBurst[];
@@ -35,6 +35,8 @@ const NEAR_BYTES = 4_000;
 /** One file. */
 interface WarningSource {
   readonly file: string;
+  /** In the output of `tail`, the name of one of its files. */
+  readonly header?: string | undefined;
   readonly context: FileContext;
 }
 
@@ -91,18 +93,18 @@ export class WarningCollector {
   }
 
   #addJoined(source: WarningSource, record: string, line: number): void {
-    const { file, context } = source;
+    const { file, header, context } = source;
     let at: number | undefined;
     for (const text of joinedLinesIn(record, context.year) ?? []) {
       const warning = warningIn(text, () => context.unwrap(text));
       if (warning === undefined) continue;
       at = parsedTime(text, source) ?? at;
-      this.#count(this.#tallyOf(file, warning), { from: at, to: at, line, count: 1 });
+      this.#count(this.#tallyOf(file, warning, header), { from: at, to: at, line, count: 1 });
     }
   }
 
   #knownLine(
-    { file, context }: WarningSource,
+    { file, header, context }: WarningSource,
     block: LineBlock,
     line: MarkedLine,
     fingerprint: number,
@@ -112,13 +114,14 @@ export class WarningCollector {
     const text = block.text(line.from, line.to);
     const isJoined = joinedLinesIn(text, context.year) !== undefined;
     const warning = isJoined ? undefined : warningIn(text, () => context.unwrap(text));
-    known = { tally: warning && this.#tallyOf(file, warning), isJoined };
+    known = { tally: warning && this.#tallyOf(file, warning, header), isJoined };
     if (this.#known.size >= FINGERPRINTS_LIMIT) this.#known.clear();
     this.#known.set(fingerprint, known);
     return known;
   }
 
-  #tallyOf(file: string, warning: WarningLine): ShapeTally {
+  #tallyOf(file: string, line: WarningLine, header?: string): ShapeTally {
+    const warning = { ...line, host: line.host ?? header };
     let tally = this.#byShape.get(keyOf(file, warning));
     if (tally !== undefined) return tally;
     if (this.#byShape.size >= SHAPES_LIMIT) this.#forgetRarest();
@@ -172,8 +175,8 @@ export class WarningCollector {
   }
 }
 
-function keyOf(file: string, { shape }: WarningLine): string {
-  return `${file}\n${shape}`;
+function keyOf(file: string, { shape, host, program }: WarningLine): string {
+  return `${file}\n${stemOf(host)}\n${stemOf(program)}\n${shape}`;
 }
 
 const COLON = 58;

@@ -12,6 +12,9 @@ export interface WarningLine {
   readonly message: string;
   /** The message with “…” for its numbers, ids, addresses and durations. */
   readonly shape: string;
+  /** Its writer, as far as the line names it. */
+  readonly host: string | undefined;
+  readonly program: string | undefined;
 }
 
 const FATAL = "fatal|panic|dpanic|ftl|crit|critical|emer|emergency";
@@ -95,6 +98,8 @@ export function warningIn(text: string, read: () => UnwrappedLine): WarningLine 
     isUndated: line.time === undefined,
     message: copyString(message),
     shape: copyString(shape),
+    host: line.host && copyString(line.host),
+    program: line.program && copyString(line.program),
   };
 }
 
