@@ -90,6 +90,7 @@ describe("a leader whose majority has shut down", () => {
     const logs = { "2.log": rabbit("mq2", "09:40:00"), "3.log": rabbit("mq3", "09:40:30") };
     const answer = answerIn(logs);
     expect(answer.problems.map(({ kind }) => kind)).toContain("no-majority");
+    expect(answer.status.headline).toBe("One queue has probably lost its majority");
     expect(answer.status.sentence).toBe(
       "The one queue that Raftglass found has probably lost its majority, and so has the " +
         "metadata group. Nothing can be written without a majority.",

@@ -82,12 +82,16 @@ function strandedWords(standing: GroupsStanding): Record<"headline" | "sentence"
   const { groups, tally, metadata, stranded } = standing;
   const { length } = stranded;
   const lost = `${plural(length, "has", "have")} probably lost ${plural(length, "its", "their")}`;
-  const headline = capital(`${partText(length, tally.total, groups)} ${lost} majority`);
+  const part = partText(length, tally.total, groups);
+  // The page's header has no room for the long name of a single group.
+  const headline = capital(
+    `${tally.total === 1 ? `one ${groups.noun.one}` : part} ${lost} majority`,
+  );
   const also = metadata?.state === "no-leader" ? ", and so has the metadata group" : "";
   const more = tally.unknown.length - length;
   const led = tally.total - tally.unknown.length;
   const sentences = [
-    `${headline}${also}`,
+    `${capital(part)} ${lost} majority${also}`,
     "Nothing can be written without a majority",
     more > 0 && `${more.toLocaleString("en")} more ${plural(more, "has", "have")} no known leader`,
     led > 0 && `${led.toLocaleString("en")} ${plural(led, "has", "have")} a leader`,
