@@ -150,6 +150,16 @@ it("remembers only the viewer's own folding of the panel, which wins", () => {
   expect(startLiveApp({ storage }).state().panelOpen).toBe(true);
 });
 
+it.each([
+  ["simulation", "n0 went down (crashed by the script)."],
+  ["mine", "n0 went down."],
+])("gives the remark on a lost leader only in a demo: %s", (kind, words) => {
+  const { state, send } = watch("host0");
+  send(0, stateOf(["leader", "follower", "follower"], kind));
+  send(0, stateOf(["inactive|crashed by the script", "follower", "follower"], kind));
+  expect(read(state())).toContain(words);
+});
+
 it("quotes a lone candidate's own word, and only what came back after it", () => {
   const { state, send } = watch("host0");
   const say = (source: string, target: string, details: string): void =>

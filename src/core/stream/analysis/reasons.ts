@@ -13,7 +13,7 @@ import {
   majorityOf,
   nameOf,
 } from "../cluster/index.ts";
-import type { Problem } from "../protocol/index.ts";
+import { type Problem, originTraits } from "../protocol/index.ts";
 import { isFromLogs } from "./freshness.ts";
 import { causesFirst, worstFirst } from "./problem-order.ts";
 import type { ClusterState } from "./standing.ts";
@@ -35,7 +35,7 @@ export type WorstTrouble =
  */
 export function causeOf(
   trouble: WorstTrouble | undefined,
-  { nodes, counts, leaderlessSince }: Cluster,
+  { nodes, counts, leaderlessSince, origin }: Cluster,
   claimants: readonly ClusterNode[],
 ): string {
   if (trouble === "two-leaders") return whoCannotCommit(claimants);
@@ -47,7 +47,10 @@ export function causeOf(
   if (cutOff !== undefined) return `${nameOf(cutOff)} is cut off`;
   for (const node of nodes.values()) {
     const wasLeader = node.role === "leader" && node.isInactive;
-    if (wasLeader && node.changedAt === leaderlessSince) return `${nameOf(node)} went down`;
+    if (!wasLeader || node.changedAt !== leaderlessSince) continue;
+    // A demo's remark says how the failure was staged, so that nobody takes it for a fault.
+    const remark = originTraits(origin).isDemo ? node.otherWords[0] : undefined;
+    return `${nameOf(node)} went down${remark === undefined ? "" : ` (${displayText(remark)})`}`;
   }
   return "";
 }
