@@ -65,7 +65,8 @@ function useSentence(line: ExplainedLine, connection: Connection) {
       (state, now) => {
         const next = summarize({ ...state, writes }, now, line, connection);
         shown.current = holdSentence(shown.current, next, state, now, line);
-        const { entry, ...sentence } = shown.current.sentence;
+        // `displaced` isn't shown, so its ticking age must not cause a render.
+        const { entry, displaced: _, ...sentence } = shown.current.sentence;
         return { ...sentence, index: entry?.index, term: entry?.term };
       },
       [line, connection, writes],

@@ -22,7 +22,8 @@ export interface ShownSentence {
 /**
  * Chooses between the sentence that is `shown` and the newer one, `next`. A sentence about an
  * election or a write stays for `HOLD_MS`, unless the cluster's state changes. Any other sentence
- * is replaced at once.
+ * is replaced at once. News of a lost write doesn't wait for an election's sentence: it goes in
+ * front of it, and the two stay together for `HOLD_MS`.
  */
 export function holdSentence(
   shown: ShownSentence | undefined,
@@ -39,7 +40,9 @@ export function holdSentence(
   const isUnread = now >= shown.since && now - shown.since < HOLD_MS;
   const isNews = shown.sentence.election === "first" || shown.sentence.isAboutEntry === true;
   const isHeld = isLive && isUnread && isNews && shown.facts === facts;
-  return isHeld ? shown : { sentence: next, since: now, facts };
+  if (!isHeld) return { sentence: next, since: now, facts };
+  if (shown.sentence.isAboutEntry || next.displaced === undefined) return shown;
+  return { sentence: { ...next, rest: `${next.rest} ${next.displaced}` }, since: now, facts };
 }
 
 /**

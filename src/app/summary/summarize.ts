@@ -107,12 +107,14 @@ function describeSplit(
 function describeLogs(
   { session, writes }: SummaryState,
   now: Instant,
+  election: ElectionSentence | undefined,
 ): { readonly news: SummarySentence; readonly newsAt: Instant } | undefined {
   const found = session && writes?.logNews(session, now);
   if (!found || sessionElections(session).some(({ from }) => from > found.at && from <= now))
     return undefined;
   const { at: newsAt, ...news } = found;
-  return { news, newsAt };
+  const displaced = news.isAboutEntry && election && `${election.lead} ${election.rest}`;
+  return { news: { ...news, ...(displaced && { displaced }) }, newsAt };
 }
 
 function describeTrouble(
@@ -220,7 +222,7 @@ function describeWorking(
   lastElection: ElectionSentence | undefined,
 ): SummarySentence | undefined {
   const { cluster } = state;
-  const { news, newsAt = -Infinity } = describeLogs(state, now) ?? {};
+  const { news, newsAt = -Infinity } = describeLogs(state, now, lastElection) ?? {};
   const election = news ? undefined : lastElection;
   // With log files, no member is called absent here, because a file that ends proves nothing. What
   // the files do show about a member arrives as a reported problem.

@@ -52,4 +52,6 @@ export interface SummarySentence {
   /** The write to offer in slow motion. */
   readonly entry?: EntryId;
   readonly isAboutEntry?: true;
+  /** The sentence about the last election, if news of a lost write has taken its place. */
+  readonly displaced?: string;
 }

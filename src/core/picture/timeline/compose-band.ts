@@ -22,6 +22,8 @@ type NameOfLane = (lane: NodeTrack) => string;
 /** The least width of an incident's bar, in pixels, so that a short one is not overlooked. */
 const MIN_INCIDENT_PX = 2;
 const MIN_PROBLEM_PX = 4;
+/** The gap between an outage that has ended and a bar of the same colour after it, in pixels. */
+const SEAM_PX = 2;
 
 interface BandInput {
   readonly incidents: TimelineIncidents;
@@ -68,7 +70,21 @@ export function composeBand(
   // because it says why they happened.
   for (const some of [blind, ofCluster, withoutOverlap(ofLeader, twoLeaders), ...layers])
     bars.push(...withoutOverlap(some, bars));
-  return [...withoutOverlap(leadershipBars(timeline, known, nameOf), bars), ...bars];
+  const leaderships = withoutOverlap(leadershipBars(timeline, known, nameOf), bars);
+  return [...leaderships, ...withSeams(bars)];
+}
+
+/**
+ * Shortens the bar of an outage if two leaders follow it at once, as in a split. Both bars are red,
+ * so without a gap the outage would seem to go on after the election.
+ */
+function withSeams(bars: readonly BandBar[]): readonly BandBar[] {
+  const starts = new Set(bars.filter(({ type }) => type === "two-leaders").map(({ x0 }) => x0));
+  return bars.map((bar) => {
+    const x1 = bar.x1 - SEAM_PX;
+    const hasSeam = bar.type === "leaderless" && starts.has(bar.x1);
+    return hasSeam && x1 - bar.x0 >= MIN_INCIDENT_PX ? { ...bar, x1 } : bar;
+  });
 }
 
 /**
@@ -98,7 +114,13 @@ function incidentBars(
     const x1 = Math.min(last, Math.max(x0 + MIN_INCIDENT_PX, Math.ceil(xOf(columns, to))));
     const text = texts[index] ?? "";
     const look = ranges.isExpected[index] === true ? "expected" : type;
-    if (x1 > x0) bars.push({ type: look, x0, x1, texts: textsOf(text, to - from, end > liveTime) });
+    const isOngoing = end > liveTime;
+    // A bare “no leader” is the label of an ongoing outage. On one that has ended it would
+    // contradict the header, which names the winner, so such a bar always states its length.
+    const labels = textsOf(text, to - from, isOngoing).filter(
+      (label) => isOngoing || type !== "leaderless" || label !== text,
+    );
+    if (x1 > x0) bars.push({ type: look, x0, x1, texts: labels });
     // Incidents that end within the last bar would be hidden by it.
     index = Math.max(index + 1, firstEndingAfter(ranges, begin + x1 * step));
   }

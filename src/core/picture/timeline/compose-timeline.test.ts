@@ -220,6 +220,17 @@ describe("the band", () => {
     const lasting = bars.find(({ type }) => type === "leaderless");
     expect(lasting?.texts).toEqual(["no leader"]);
   });
+
+  it("shows that an outage has ended when the other side of a split has elected", () => {
+    const fixture = many(3);
+    becomes(fixture, 10_000, "node-1", "leader|isolated");
+    becomes(fixture, 14_000, "node-2", "leader");
+    const { bars } = composed(fixture, 15_000);
+    const outage = bars.find(({ type }) => type === "leaderless");
+    const next = bars.find(({ type }) => type === "two-leaders");
+    expect(outage?.texts).toEqual(["no working leader · 4.0 s", "4.0 s"]);
+    expect((next?.x0 ?? NaN) - (outage?.x1 ?? NaN)).toBe(2);
+  });
 });
 
 it("marks the lane of a node that is cut off, also in a pixel that it shares", () => {

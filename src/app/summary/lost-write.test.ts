@@ -1,0 +1,30 @@
+/** What the page says when the demo heals its split, and the old leader's writes are lost. */
+import { expect, it } from "vitest";
+import { watchDemo } from "../../../tests/support/app/demo-fixture.ts";
+import { requireValue } from "../../core/base/index.ts";
+import { loadWrites } from "../slow-motion/index.ts";
+import { connectionOf, statusLineOf } from "../store/index.ts";
+import { type ShownSentence, holdSentence } from "./hold-sentence.ts";
+import { summarize } from "./summarize.ts";
+
+it("tells of a lost write at once, in front of an unread election", { tags: "long" }, async () => {
+  const writes = await loadWrites();
+  const { environment, state } = watchDemo(5, 1);
+  const told: { readonly text: string; readonly index: number | undefined }[] = [];
+  let shown: ShownSentence | undefined;
+  environment.pass(54_000);
+  for (let ms = 0; ms < 9_000; ms += 100) {
+    environment.pass(100);
+    const now = requireValue(state().session, "the demo is open").liveTime();
+    const connection = connectionOf(state(), now);
+    const line = statusLineOf(state(), now, connection);
+    const next = summarize({ ...state(), writes }, now, line, connection);
+    shown = holdSentence(shown, next, state(), now, line);
+    const { lead, rest, entry } = shown.sentence;
+    if (next.lead.includes("lost")) told.push({ text: `${lead} ${rest}`, index: entry?.index });
+  }
+  const loss = "Writes were lost: entries 7 to 9 of term 2 were overwritten, never committed.";
+  const both = `${loss} node-3 was elected 20 s ago, while node-4 still claimed to lead.`;
+  expect(told.slice(0, 30)).toEqual(Array.from({ length: 30 }, () => ({ text: both, index: 7 })));
+  expect(told.at(-1)).toEqual({ text: loss, index: 7 });
+});
