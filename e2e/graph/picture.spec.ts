@@ -282,3 +282,21 @@ test("the sides of a split move apart, and come back", async ({ page, raftglass,
   exporter.send(...heartbeats());
   await expect.poll(() => raftglass.places(UUIDS)).toEqual(before);
 });
+
+test("the legend has room for all that an election draws", async ({
+  page,
+  clock,
+  raftglass,
+  exporter,
+}) => {
+  await page.setViewportSize({ width: 1_180, height: 720 });
+  await raftglass.show(exporter.address);
+  await raftglass.complete();
+  await clock.stop();
+  const kinds = ["request-vote", "vote-granted", "vote-refused", "append-entries"];
+  exporter.send(...heartbeats(), ...kinds.map((kind) => event(SECOND, THIRD, kind)));
+  for (const name of ["request-vote", "granted", "refused", "append-entries", "heartbeat", "reply"])
+    await expect(page.locator(".legend-row").getByText(name, { exact: true })).toBeInViewport({
+      ratio: 0.9,
+    });
+});

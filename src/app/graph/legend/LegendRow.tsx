@@ -49,11 +49,18 @@ export function LegendRow({ stage }: { stage: StageControls }) {
   );
 }
 
+/** Names a kind as soon as its first packet is drawn, and drops it at one of the page's ticks. */
 function Entries({ stage }: { stage: StageControls }) {
+  const version = useSyncExternalStore(
+    (listener) => stage.subscribe(listener),
+    () => stage.lastScene?.sightings?.version,
+  );
   const entries = useSampled(
-    useCallback((state, now) => legendEntries(state, now, stage.lastScene), [stage]),
+    useCallback(
+      (state, now) => (version === undefined ? [] : legendEntries(state, now, stage.lastScene)),
+      [stage, version],
+    ),
     isSame,
-    1_000,
   );
   return <LegendSigns entries={entries} />;
 }

@@ -15,7 +15,7 @@ import {
 } from "../../../core/picture/theme/index.ts";
 import type { AppState } from "../../store/index.ts";
 import { pictureText } from "../picture.text.ts";
-import { recentKinds } from "./legend-rows.ts";
+import { kindsInView } from "./legend-rows.ts";
 
 /** The symbols of the legend as SVG paths. Each is 14 pixels high. */
 export const SIGNS = {
@@ -67,17 +67,16 @@ export function legendEntries(
   now: Instant,
   scene: Scene | undefined,
 ): readonly LegendEntry[] {
-  if (session === undefined) return [];
+  if (session === undefined || scene === undefined) return [];
   const lookOf = looksOf(session.eventLog.kinds);
   if (slowMotion?.replay.type === "write") return writeEntries(slowMotion.replay.steps, lookOf);
-  const timer = scene?.hasTimers === true && !scene.greyed ? [signEntry("timer")] : [];
+  const timer = scene.hasTimers && !scene.greyed ? [signEntry("timer")] : [];
   if (slowMotion !== undefined)
     return [...electionEntries(slowMotion.replay.steps, lookOf), ...timer];
   const hasArrows = cluster.nodes.size <= CIRCLE_LIMIT;
-  const arrows = hasArrows || scene?.arrows.length !== 0 ? scene?.arrows : undefined;
-  const { kinds, hasReplies, hasLost } = recentKinds(session.eventLog, now, arrows);
+  const { kinds, hasReplies, hasLost } = kindsInView(scene, now);
   return [
-    scene?.failing !== undefined && signEntry("failing"),
+    scene.failing !== undefined && signEntry("failing"),
     hasLost && signEntry("lost"),
     ...timer,
     ...kinds.map(([look, word]) => kindEntry(look, word)),

@@ -1,8 +1,7 @@
-import { expect, it, test } from "vitest";
+import { expect, test } from "vitest";
 import { instant } from "../../../core/base/index.ts";
-import type { Scene } from "../../../core/picture/scene/index.ts";
 import { createEventLog } from "../../../core/stream/event-log/index.ts";
-import { LEGEND_LIMIT, legendRows, recentKinds } from "./legend-rows.ts";
+import { LEGEND_LIMIT, legendRows } from "./legend-rows.ts";
 
 function seen(...words: string[]) {
   const eventLog = createEventLog();
@@ -44,53 +43,4 @@ test("the protocol's own kinds are listed, however many others were seen before"
     { kind: "other words", count: 904 },
     { kind: "install-snapshot", count: 1 },
   ]);
-});
-
-it("lists elections first, and all replies as one entry", () => {
-  const eventLog = seen("heartbeat-reply", "heartbeat", "VoteGranted", "RequestVote");
-  expect(recentKinds(eventLog, instant(2))).toEqual({
-    kinds: [
-      ["request-vote", "RequestVote"],
-      ["vote-granted", "vote-granted"],
-      ["heartbeat", "heartbeat"],
-    ],
-    hasReplies: true,
-    hasLost: false,
-  });
-});
-
-it("names six unknown texts, and gives the rest one entry, for three seconds", () => {
-  const eventLog = seen("a-reply", "write", ..."bcdefgh".split(""));
-  expect(
-    recentKinds(eventLog, instant(3_000))
-      .kinds.map(([, word]) => word)
-      .join(" "),
-  ).toBe("write f e d c b a other");
-  expect(recentKinds(eventLog, instant(3_001)).kinds).toEqual([]);
-});
-
-it("names an earlier message only while its arrow has a colour or a cross", () => {
-  const eventLog = seen("request-vote", "heartbeat", "write");
-  const arrow = (kind: string, state: string) => ({ kind, state }) as Scene["arrows"][number];
-  const arrows = [
-    arrow("request-vote", "unused"),
-    arrow("heartbeat", "used"),
-    arrow("write", "lost"),
-  ];
-  expect(recentKinds(eventLog, instant(5_000), arrows)).toEqual({
-    kinds: [["heartbeat", "heartbeat"]],
-    hasReplies: false,
-    hasLost: true,
-  });
-});
-
-it("names only what still flies once the arrows have gone", () => {
-  const eventLog = seen("heartbeat");
-  expect(recentKinds(eventLog, instant(500), []).kinds).toHaveLength(1);
-  expect(recentKinds(eventLog, instant(1_000), []).kinds).toEqual([]);
-});
-
-it("lists rare kinds before routine ones", () => {
-  const { kinds } = recentKinds(seen("heartbeat", "append-entries", "timeout-now"), instant(2));
-  expect(kinds.map(([look]) => look)).toEqual(["timeout-now", "append-entries", "heartbeat"]);
 });

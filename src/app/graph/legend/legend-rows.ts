@@ -3,22 +3,14 @@
  * the row below the graph.
  */
 import { KNOWN_KINDS, isReply, requestKindOf } from "../../../core/stream/protocol/index.ts";
-import {
-  type EventLog,
-  NO_EDGE,
-  isLostAt,
-  RECORD,
-  RESERVED_KINDS,
-  VOTE,
-} from "../../../core/stream/event-log/index.ts";
-import { type Instant, instant } from "../../../core/base/index.ts";
-import { DEFAULT_FLIGHT_MS, EVENT_MS, type Scene } from "../../../core/picture/scene/index.ts";
+import { type EventLog, RESERVED_KINDS, VOTE } from "../../../core/stream/event-log/index.ts";
+import type { Instant } from "../../../core/base/index.ts";
+import type { Scene } from "../../../core/picture/scene/index.ts";
 import {
   GRANTED_VOTE,
   OTHER_KIND,
   CUSTOM_LOOKS,
   REFUSED_VOTE,
-  looksOf,
 } from "../../../core/picture/theme/index.ts";
 
 export interface KindCount {
@@ -48,7 +40,7 @@ export function legendRows({ kinds, traffic }: EventLog): readonly KindCount[] {
   return [...groups.values()].flat();
 }
 
-interface RecentKinds {
+interface KindsInView {
   /**
    * The name of each look in view, with the exporter's word for it. The order is fixed, and replies
    * are not listed separately.
@@ -58,7 +50,6 @@ interface RecentKinds {
   readonly hasLost: boolean;
 }
 
-const RECORDS_READ = 5_000;
 const ROUTINE = ["append-entries", "heartbeat"];
 /**
  * The order of the kinds in the legend row. A narrow row drops its last entries, so routine traffic
@@ -76,44 +67,31 @@ const ORDER = [
 ].toSorted((a, b) => ROUTINE.indexOf(a) - ROUTINE.indexOf(b));
 
 /**
- * Returns the kinds of message in view: those that colour an arrow, and those that flew just now.
- * Packets come and go too fast for a legend, so a kind stays listed for `EVENT_MS`. Once all arrows
- * are grey or gone, only the kinds still in flight are listed. `arrows` is undefined for a picture
- * that has no arrows at all.
+ * Returns the kinds of message in view: those that colour an arrow or mark it with a vote, and
+ * those whose packets fly or have just landed.
  */
-export function recentKinds(
-  eventLog: EventLog,
-  now: Instant,
-  arrows?: Scene["arrows"],
-): RecentKinds {
-  const { columns, kinds } = eventLog;
-  const end = eventLog.seqAt(instant(now + 0.001));
-  const hasFaded = arrows?.every(({ state }) => state === "unused") ?? false;
-  const lastsMs = hasFaded ? DEFAULT_FLIGHT_MS : EVENT_MS;
-  const begin = Math.max(eventLog.seqAt(instant(now - lastsMs)), end - RECORDS_READ);
-  const seen = new Set<number>();
-  const looks = new Set<string>();
-  let hasLost = arrows?.some(({ state }) => state === "lost") ?? false;
-  for (let seq = end - 1; seq >= begin; seq--) {
-    const index = eventLog.indexOf(seq);
-    if (columns.record[index] !== RECORD.event || columns.edge[index] === NO_EDGE) continue;
-    if (columns.vote[index] === VOTE.refused) looks.add(REFUSED_VOTE);
-    else if (columns.vote[index] === VOTE.granted) looks.add(GRANTED_VOTE);
-    else seen.add(columns.kind[index] ?? 0);
-    hasLost ||= isLostAt(columns, index);
-  }
-  const coloured = arrows?.filter(({ state }) => state === "used").map(({ kind }) => kind) ?? [];
-  const flown = [...seen].toSorted((a, b) => b - a).map((kind) => kinds.textOf(kind));
+export function kindsInView(scene: Scene, now: Instant): KindsInView {
+  const { arrows, sightings, greyed, kindName, lookOf } = scene;
+  const coloured = arrows.filter(({ state }) => state === "used" && !greyed);
+  const flying = sightings?.inView("kind", now).toReversed().map(kindName) ?? [];
+  const votes = [
+    ...arrows.flatMap(({ events = [] }) => events.flatMap(({ vote }) => (vote ? VOTE[vote] : []))),
+    ...(sightings?.inView("vote", now) ?? []),
+  ];
+  const looks = new Set<string>(
+    votes.map((vote) => (vote === VOTE.granted ? GRANTED_VOTE : REFUSED_VOTE)),
+  );
   const words = new Map<string, string>();
-  for (const text of [...coloured, ...flown]) {
-    const look = looksOf(kinds)(text);
+  for (const text of [...coloured.map(({ kind }) => kind), ...flying]) {
+    const look = lookOf(text);
     looks.add(look);
     if (requestKindOf(look) !== OTHER_KIND) words.set(look, requestKindOf(text));
   }
   const shown = ORDER.filter((look) => looks.has(look) || looks.has(`${look}-reply`));
   return {
     kinds: shown.map((look) => [look, words.get(look) ?? words.get(`${look}-reply`) ?? look]),
-    hasReplies: [...looks].some(isReply),
-    hasLost,
+    hasReplies: [...looks].some(isReply) || coloured.some((arrow) => arrow.isReply),
+    hasLost:
+      arrows.some(({ state }) => state === "lost") || sightings?.inView("lost", now).length === 1,
   };
 }

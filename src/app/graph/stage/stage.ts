@@ -86,6 +86,7 @@ class CanvasStage implements Stage {
   readonly #listeners = new Set<() => void>();
   #staged: StagedSession | undefined;
   #drawnAt: Instant | undefined;
+  #sightingsVersion: number | undefined;
   #wasSettling = false;
   #hadNodes = false;
   #lastFrameAt = 0;
@@ -276,9 +277,14 @@ class CanvasStage implements Stage {
   /** Keeps the painted scene, and tells the controls if something that they show has changed. */
   #setScene(scene: Scene): void {
     this.lastScene = scene;
-    const { packetsPerSymbol } = scene;
+    const { packetsPerSymbol, sightings } = scene;
     const isRearranged = this.#staged?.isRearranged() ?? false;
-    if (this.packetsPerSymbol === packetsPerSymbol && this.isRearranged === isRearranged) return;
+    const isSame =
+      this.packetsPerSymbol === packetsPerSymbol &&
+      this.isRearranged === isRearranged &&
+      this.#sightingsVersion === sightings?.version;
+    if (isSame) return;
+    this.#sightingsVersion = sightings?.version;
     this.isRearranged = isRearranged;
     this.packetsPerSymbol = packetsPerSymbol;
     this.#notify();

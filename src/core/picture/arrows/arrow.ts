@@ -1,7 +1,14 @@
 /** An arrow, and its outline as polygons, which the canvas and SVG files fill alike. */
 import type { Point } from "../../base/index.ts";
+import type { VoteOutcome } from "../../history/replay/index.ts";
 import { type Curve, headingOn, lengthOf, pointOn } from "./curve.ts";
 import { LOST_AT } from "./timetable.ts";
+
+export interface RareEvent {
+  readonly seq: number;
+  readonly kind: string;
+  readonly vote: VoteOutcome | undefined;
+}
 
 export interface ArrowLook {
   /** The message kind that determines the arrow's colour. */
@@ -11,6 +18,8 @@ export interface ArrowLook {
   readonly isReply: boolean;
   /** An `unused` arrow is grey. A `lost` one is grey too, and ends in a cross. */
   readonly state: "used" | "unused" | "lost";
+  /** The rare events that the arrow shows, oldest first. Slow motion has none. */
+  readonly events?: readonly RareEvent[];
 }
 
 export interface Arrow extends ArrowLook {

@@ -1,7 +1,8 @@
 export { type Arrow, arrowPolygons } from "./arrow.ts";
 export { Board, type PlacedPlate, arrowColor, boxAround } from "./board.ts";
 export { type Curve, pointOn, touches } from "./curve.ts";
-export { EVENT_MS, RecentTraffic } from "./recent-traffic.ts";
+export { RecentTraffic } from "./recent-traffic.ts";
+export type { Sightings } from "./sightings.ts";
 export { FRACTION_RADIUS } from "./plates.ts";
 export { type StepArrow, labelStep, stepArrows } from "./step-arrows.ts";
 export {

@@ -4,9 +4,10 @@
  */
 import { type Instant, instant } from "../../base/index.ts";
 import { electionKindOf, isHeartbeat, readsAsReply } from "../../stream/protocol/index.ts";
-import { NO_EDGE, isLostAt, RECORD, type EventLog } from "../../stream/event-log/index.ts";
+import { NO_EDGE, isLostAt, RECORD, type EventLog, VOTE } from "../../stream/event-log/index.ts";
 import { FailingEdges } from "./failing-edges.ts";
-import { Timetable } from "./timetable.ts";
+import { Sightings } from "./sightings.ts";
+import { Timetable, flightMsOf } from "./timetable.ts";
 
 /**
  * A kind of message is rare if it appeared at most this often within `RECENT_MS`. Rare events get a
@@ -53,6 +54,7 @@ type Focus = number | "all";
 
 export class RecentTraffic {
   readonly eventLog: EventLog;
+  readonly sightings = new Sightings();
   timetable = new Timetable();
   edges = new Map<number, EdgeLog>();
   /** These three lists are ordered oldest first. */
@@ -88,6 +90,7 @@ export class RecentTraffic {
       this.timetable = new Timetable();
       this.edges = new Map();
       this.#failing = new FailingEdges();
+      this.sightings.forget();
       // Start at a rounded instant, so that seeking to nearby instants gives the same timetable.
       const lastAt = eventLog.columns.at[eventLog.indexOf(end - 1)] ?? 0;
       const since = Math.floor((lastAt - GONE_MS) / RECENT_MS - 1) * RECENT_MS;
@@ -113,8 +116,12 @@ export class RecentTraffic {
       const kind = columns.kind[index] ?? 0;
       this.#kinds[kind] ??= this.#open(kind);
       const log = this.#kinds[kind];
-      if (log.isHidden) continue;
       const at = columns.at[index] ?? 0;
+      if (log.isHidden) {
+        // The legend lists a hidden kind too, struck through, as a reminder that it is hidden.
+        this.#noteSighting(seq, index, at, false);
+        continue;
+      }
       if (log.canBeRare && this.#beginsRound(log, edge, at)) this.#count(log, kind, at);
       const isLost = isLostAt(columns, index);
       if (isLost) this.#failing.noteLoss(this.eventLog, seq, edge, at);
@@ -128,6 +135,7 @@ export class RecentTraffic {
       const earlier = seq - FLOOD.records;
       const isFlood = earlier >= first && at - (columns.at[earlier & mask] ?? 0) < FLOOD.ms;
       if (!isFlood) this.timetable.add(columns, seq, log.isReply, log.isRare || log.isVote);
+      this.#noteSighting(seq, index, at, isLost);
       if (log.isRare) this.rare.push({ seq, edge, kind, at });
       if (log.isVote) this.votes.push({ seq, edge, kind, at });
       if (isLost) this.lost.push({ seq, edge, kind, at });
@@ -141,6 +149,19 @@ export class RecentTraffic {
       }
     }
     this.#end = end;
+  }
+
+  /** Notes what a record's packet looks like, and when the timetable lets it land. */
+  #noteSighting(seq: number, index: number, at: number, isLost: boolean): void {
+    const { timetable, sightings } = this;
+    const { kind, vote, latency } = this.eventLog.columns;
+    const flightMs = timetable.flightMs(seq) ?? flightMsOf(latency[index] ?? 0);
+    const landsAt = at + timetable.waitMs(seq) + flightMs;
+    // The timetable has skipped this packet.
+    if (landsAt === Infinity) return;
+    if (vote[index] === VOTE.none) sightings.note("kind", kind[index] ?? 0, at, landsAt);
+    else sightings.note("vote", vote[index] ?? 0, at, landsAt);
+    if (isLost) sightings.note("lost", 0, at, landsAt);
   }
 
   /**

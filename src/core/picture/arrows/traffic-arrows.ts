@@ -7,7 +7,7 @@ import { isLostAt, VOTE } from "../../stream/event-log/index.ts";
 import { readsAsReply } from "../../stream/protocol/index.ts";
 import { detailSizeOf } from "../labels/index.ts";
 import { OTHER_KIND, VOTE_MARKS, voteOfKind } from "../theme/index.ts";
-import type { Arrow, ArrowLook } from "./arrow.ts";
+import type { Arrow, ArrowLook, RareEvent } from "./arrow.ts";
 import type { Board } from "./board.ts";
 import { lengthOf } from "./curve.ts";
 import { EVENT_MS, GONE_MS, RECENT_MS, THINNEST, type RecentTraffic } from "./recent-traffic.ts";
@@ -40,8 +40,7 @@ const MOST_ARROWS = 225;
 
 export interface EdgeLook extends ArrowLook {
   readonly edge: number;
-  /** The rare events that the arrow shows, oldest first. */
-  readonly events: readonly { seq: number; kind: string; vote: VoteOutcome | undefined }[];
+  readonly events: readonly RareEvent[];
 }
 
 interface EdgeFacts {
@@ -165,7 +164,7 @@ interface WantedLabel {
  */
 export function labelTraffic(
   board: Board,
-  arrows: readonly (Arrow & EdgeLook)[],
+  arrows: readonly (EdgeLook & Arrow)[],
   isAskingFor: (arrow: Arrow) => boolean,
 ): void {
   const size = detailSizeOf(board.size);

@@ -84,6 +84,7 @@ export class TrafficComposer {
     this.#scene = scene;
     this.#packets = new PacketsInFlight(new RecentTraffic(eventLog));
   }
+    scene.sightings = this.#packets.traffic.sightings;
 
   /**
    * Updates the scene's traffic for the instant in view. Returns true if the backdrop, which is all

@@ -27,7 +27,6 @@ export {
 } from "./compose-scene.ts";
 export {
   DEFAULT_FLIGHT_MS,
-  EVENT_MS,
   arrowColor,
   longestFlightMs,
   arrowPolygons,

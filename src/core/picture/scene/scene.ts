@@ -4,7 +4,7 @@
  */
 import type { Instant, Point, Size } from "../../base/index.ts";
 import type { NodeStatus } from "../../stream/cluster/index.ts";
-import type { Arrow, Curve, PlacedPlate } from "../arrows/index.ts";
+import type { Arrow, Curve, PlacedPlate, Sightings } from "../arrows/index.ts";
 import type { SceneLabel } from "../labels/index.ts";
 import type { Box, Orbit } from "../layout/index.ts";
 import type { LineEnds, Pen, Strokes } from "../pen/pen.ts";
@@ -206,6 +206,8 @@ export interface Scene {
   /** The connections that fail, if any are drawn. */
   failing?: FailingLinks | undefined;
   packets: ScenePackets;
+  /** The kinds of packet that fly or have just landed, for the legend. */
+  sightings?: Sightings;
   crosses: readonly Cross[];
   sweeps: readonly Sweep[];
   departures: readonly Departure[];

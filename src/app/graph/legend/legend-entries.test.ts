@@ -1,0 +1,107 @@
+/** The legend's row, held against the scene that it explains. */
+import { expect, it } from "vitest";
+import { watchDemo } from "../../../../tests/support/app/demo-fixture.ts";
+import { createPictureFixture } from "../../../../tests/support/core/picture-fixture.ts";
+import { requireValue } from "../../../core/base/index.ts";
+import { createLayout } from "../../../core/picture/layout/index.ts";
+import { type PictureInput, createSceneComposer } from "../../../core/picture/scene/index.ts";
+import { voteOfKind } from "../../../core/picture/theme/index.ts";
+import { requestKindOf } from "../../../core/stream/protocol/index.ts";
+import type { AppState } from "../../store/index.ts";
+import { stageSession } from "../stage/staged-session.ts";
+import { createViewport } from "../stage/viewport.ts";
+import { legendEntries } from "./legend-entries.ts";
+
+/** A cluster with the members a and b. One of more than 15 members has hardly any arrows. */
+function watch(count = 2) {
+  const others = Array.from({ length: count - 2 }, (_, n) => `n${n}`);
+  const fixture = createPictureFixture(["a", "b", ...others]);
+  const compose = createSceneComposer(fixture.eventLog);
+  const namesAt = (at: number, more?: Partial<PictureInput>): string => {
+    const picture = fixture.at(at, more);
+    const state = { session: { eventLog: fixture.eventLog }, cluster: picture.cluster } as AppState;
+    return legendEntries(state, picture.at, compose(picture).scene)
+      .map(({ text }) => text)
+      .filter((text) => text !== "more traffic")
+      .join(", ");
+  };
+  return { ...fixture, namesAt };
+}
+
+function seen(...words: readonly string[]) {
+  const watched = watch();
+  for (const details of words) watched.send(0, "a", "b", { details });
+  return watched;
+}
+
+it("lists elections first, and all replies as one entry", () => {
+  const { namesAt } = seen("heartbeat-reply", "heartbeat", "VoteGranted", "RequestVote");
+  expect(namesAt(2)).toBe("RequestVote, granted, heartbeat, reply");
+});
+
+it("lists rare kinds before routine ones", () => {
+  const { namesAt } = seen("heartbeat", "append-entries", "timeout-now");
+  expect(namesAt(2)).toBe("timeout-now, append-entries, heartbeat");
+});
+
+it("names six unknown texts, and gives the rest one entry", () => {
+  const { namesAt } = seen("a-reply", "write", ..."bcdefgh".split(""));
+  expect(namesAt(2)).toBe("write, f, e, d, c, b, a, other, reply");
+});
+
+it("names an earlier message only while its arrow has a colour", () => {
+  const { namesAt } = seen("heartbeat");
+  expect(namesAt(9_000)).toBe("heartbeat");
+  expect(namesAt(9_000, { greyed: true })).toBe("");
+  expect(namesAt(11_000)).toBe("");
+});
+
+it("names a slow packet for as long as it flies, and for a second more", () => {
+  const { send, namesAt } = watch(20);
+  send(0, "a", "b", { latencyMs: 8_000 });
+  expect([7_900, 8_900, 9_000].map((at) => namesAt(at))).toEqual(["heartbeat", "heartbeat", ""]);
+});
+
+it("drops a kind and a loss a second after their packet has gone", () => {
+  const { send, namesAt } = watch(20);
+  send(0, "a", "b", { latencyMs: 100, outcome: "dropped" });
+  expect([50, 1_100].map((at) => namesAt(at))).toEqual(["lost, heartbeat", ""]);
+});
+
+it("names a hidden kind, but not its losses", () => {
+  const { send, namesAt } = watch();
+  send(0, "a", "b", { outcome: "dropped" });
+  expect(namesAt(50, { hiddenKinds: new Set(["heartbeat"]) })).toBe("heartbeat");
+});
+
+it("names every packet of the demo, and no kind that has long gone", { tags: "long" }, () => {
+  const { environment, state } = watchDemo(5, 1);
+  const session = requireValue(state().session, "the demo is open");
+  const view = { layout: createLayout(), viewport: createViewport(() => true) };
+  const staged = stageSession(session, view, () => {});
+  const size = { width: 760, height: 512 };
+  const surroundings = { size, theme: "light", reducedMotion: false, hovered: undefined } as const;
+  const drawnAt = new Map<string, number>();
+  const wrong: string[] = [];
+  // A crash, a restart and a split.
+  for (let ms = 0; ms < 45_000; ms += 100) {
+    environment.pass(100);
+    const { scene, picture } = staged.compose(state(), surroundings, Infinity);
+    const { packets, arrows, kindName } = scene;
+    const drawn = [
+      ...Array.from(packets.kind.subarray(0, packets.count), kindName),
+      ...arrows.filter((arrow) => arrow.state === "used").map(({ kind }) => kind),
+    ].map((kind) => voteOfKind(kind) ?? requestKindOf(kind));
+    const entries = legendEntries(state(), picture.at, scene);
+    for (const kind of drawn) {
+      drawnAt.set(kind, ms);
+      if (!entries.some(({ text }) => text === kind)) wrong.push(`${ms} ms: ${kind} is missing`);
+    }
+    for (const { type, text } of entries) {
+      if (type === "kind" && ms - (drawnAt.get(text) ?? ms) > 1_100)
+        wrong.push(`${ms} ms: ${text} has gone`);
+    }
+  }
+  expect(wrong).toEqual([]);
+  expect([...drawnAt.keys()]).toEqual(expect.arrayContaining(["granted", "append-entries"]));
+});
