@@ -8,7 +8,7 @@ import { isFree, nameSizeFor } from "../labels/index.ts";
 import type { Box, LayoutBounds } from "../layout/index.ts";
 import { PALETTES, type LookOf, type ThemeName, crossReachOf, kindStyle } from "../theme/index.ts";
 import type { Arrow, ArrowLook } from "./arrow.ts";
-import { type Curve, headingOn, pointOn, touches } from "./curve.ts";
+import { type Curve, headingOn, lengthOf, pointOn, touches } from "./curve.ts";
 import { type Ink, type Plate, cross, voteMark } from "./plates.ts";
 import { LOST_AT } from "./timetable.ts";
 
@@ -41,6 +41,13 @@ interface Wish {
   readonly vote?: VoteOutcome | undefined;
 }
 
+/**
+ * Which arrows a label may lie over, besides half of its own: none, the opposite one, or any. A
+ * needed label has two last resorts: to hide all of its `own` arrow, and to stand on the arrow's
+ * `inner` side, where the opposite arrow runs.
+ */
+type Covered = "none" | "opposite" | "any" | "own" | "inner";
+
 /** Candidate positions as fractions of an arrow's length, best first. */
 const SHARES = [0.5, 0.4, 0.6, 0.3, 0.7, 0.2, 0.8, 0.1, 0.9];
 const SMALLEST_FONT = 12;
@@ -49,6 +56,13 @@ const SEARCH_STEP = 10;
 const FURTHEST = 600;
 /** The length of an arrow's head, in font sizes. */
 const HEAD = 0.8;
+/** A label that would hide more than this fraction of its arrow stands beside the arrow. */
+const MOST_HIDDEN = 0.5;
+/**
+ * The gap between an arrow and a label beside it, in pixels. On the `right` it clears the arrow's
+ * head, and on the `left` also the opposite arrow and the nodes of a crowded ring.
+ */
+const GAP = { right: 5, left: 14 };
 /** The space that is kept free around a plate, in pixels. */
 const MARGIN = 3;
 /**
@@ -147,10 +161,13 @@ export class Board {
     const inks = this.inks(arrowColor({ kind, state: "used" }, this.ground), size);
     const plates = inks.map(plateOf);
     const marks = vote === undefined ? [] : inks.map((ink) => voteMark(vote, ink));
+    const smallest = isNeeded ? (vote === undefined ? plates : marks).slice(-1) : [];
     const attempts = [
       [plates, "none"],
       [plates, "opposite"],
       [isNeeded ? [...plates, ...marks] : [], "any"],
+      [smallest, "own"],
+      [smallest, "inner"],
     ] as const;
     for (const [some, covered] of attempts) {
       for (const plate of some) {
@@ -163,25 +180,27 @@ export class Board {
 
   /**
    * Looks along the arrow for a free place that leaves its head visible, and puts the plate there.
-   * `covered` says which other arrows the plate may lie over. Returns whether it found a place.
+   * Returns whether it found a place.
    */
-  #slideAlong(arrow: Arrow, plate: Plate, covered: "none" | "opposite" | "any"): boolean {
+  #slideAlong(arrow: Arrow, plate: Plate, covered: Covered): boolean {
+    const side = sideFor(plate, arrow.curve, covered);
     const others = this.ground.arrows.filter(
       ({ state, curve }) => state !== "unused" && curve !== arrow.curve,
     );
     const crossing = others.filter(({ from, to }) => from !== arrow.to || to !== arrow.from);
-    const avoided = { none: others, opposite: crossing, any: [] }[covered].map(
-      ({ curve }) => curve,
-    );
+    const avoidable = { none: others, opposite: crossing, any: [], own: [], inner: crossing };
+    // A label beside its arrow covers no other, because it would seem to belong to that one.
+    const avoided = avoidable[side === 1 ? "none" : covered].map(({ curve }) => curve);
+    const head = this.size * (covered === "none" || covered === "opposite" ? HEAD : HEAD / 2);
     const tip = pointOn(arrow.curve, 1);
-    const spot = SHARES.map((share) => spotOn(arrow, plate, share)).find(({ x, y }) => {
+    const spot = SHARES.map((share) => spotOn(arrow, plate, share, side)).find(({ x, y }) => {
       const toTip = Math.max(
         Math.abs(tip.x - x) - plate.width / 2,
         Math.abs(tip.y - y) - plate.height / 2,
       );
       const middle = { left: x, right: x, top: y, bottom: y };
       return (
-        toTip >= this.size * (covered === "any" ? HEAD / 2 : HEAD) &&
+        (toTip >= head || (side !== 0 && !arrow.curve.isLoop)) &&
         this.isFree(plate, { x, y }, avoided) &&
         !crossing.some(({ curve }) => touches(curve, middle, MARGIN))
       );
@@ -191,15 +210,29 @@ export class Board {
   }
 }
 
+/** Where a plate stands: on its arrow (0), on the arrow's right (1), or on its left (-1). */
+type Side = -1 | 0 | 1;
+
 /**
- * Returns the centre of a plate at a fraction of its arrow's length. A plate would hide a loop, so
- * there it is moved to the outside.
+ * Chooses the right of the arrow, away from the opposite one, for a plate that would hide too much
+ * of it. A plate would hide all of a loop, so there it goes outside, which is on the left.
  */
-function spotOn({ curve, state }: Arrow, { width, height }: Plate, share: number): Point {
+function sideFor({ width, height }: Plate, curve: Curve, covered: Covered): Side {
+  if (curve.isLoop || covered === "inner") return -1;
+  const { x, y } = headingOn(curve, 0.5);
+  const hidden = Math.min(width / Math.abs(x), height / Math.abs(y));
+  return covered !== "own" && hidden > MOST_HIDDEN * lengthOf(curve) ? 1 : 0;
+}
+
+/** Returns the centre of a plate at a fraction of its arrow's length. */
+function spotOn(arrow: Arrow, { width, height }: Plate, share: number, side: Side): Point {
+  const { curve, state } = arrow;
   const along = state === "lost" ? share * LOST_AT : share;
   const { x, y } = pointOn(curve, along);
-  if (!curve.isLoop) return { x, y };
+  if (side === 0) return { x, y };
   const heading = headingOn(curve, along);
-  const away = (Math.abs(heading.y) * width + Math.abs(heading.x) * height) / 2;
-  return { x: x + heading.y * away, y: y - heading.x * away };
+  const half = (Math.abs(heading.y) * width + Math.abs(heading.x) * height) / 2;
+  const gap = side === 1 ? GAP.right : GAP.left;
+  const away = side * (curve.isLoop ? half : half + gap);
+  return { x: x - heading.y * away, y: y + heading.x * away };
 }

@@ -25,6 +25,11 @@ const REACH = 1.3;
 /** A node's largest radius, relative to the distance to the next one. */
 const SHARE = 0.3;
 /**
+ * Nodes shrink further, to this `share`, so that the arrows between neighbours are no stubs. They
+ * don't go below `radius` for that, since their roles must stay recognisable.
+ */
+const FOR_ARROWS = { share: 0.21, radius: 18 };
+/**
  * In a split, nodes shrink by this factor, since each side has only a part of the stage for its
  * arrows.
  */
@@ -105,7 +110,9 @@ function largestFit(shape: Shape, size: Size, naming: Naming): Fit {
     const down = spans.map(({ y }) => y);
     const wide = largestScale(across, size.width);
     const high = Math.min(highest, largestScale(down, size.height));
-    if (radius > SHARE * closest * Math.min(wide, high) && radius > SMALLEST_RADIUS) continue;
+    const spacing = closest * Math.min(wide, high);
+    if (radius > SHARE * spacing && radius > SMALLEST_RADIUS) continue;
+    if (radius > FOR_ARROWS.share * spacing && radius > FOR_ARROWS.radius) continue;
     const scale = {
       x: Math.min(wide, stretch * high),
       y: Math.min(high, MAX_DISTORTION * wide),

@@ -97,16 +97,16 @@ describe("the picture", () => {
         "moments": [],
         "nodes": [
           "a leader at 400.0 68.5 marks 0",
-          "b follower at 659.0 245.4 marks 69",
+          "b follower at 659.0 245.4 marks 5",
           "c inactive at 560.1 531.5 marks 0",
           "d candidate at 239.9 531.5 marks 0",
           "e follower at 141.0 245.4 marks 0",
-          "ghost-1 ghost at 169.1 211.1 marks 64",
+          "ghost-1 ghost at 204.6 156.4 marks 0",
         ],
         "packets": [
           "heartbeat at 527.3 172.1 towards 3",
           "write at 230.9 475.0 towards 19",
-          "request-vote at 232.9 450.3 towards 23",
+          "request-vote at 242.9 445.7 towards 24",
         ],
         "summary": [
           3,

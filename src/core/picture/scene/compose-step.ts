@@ -4,9 +4,10 @@ import type { ReplayStep } from "../../history/replay/index.ts";
 import { LOST_AT, type StepArrow, labelStep, stepArrows } from "../arrows/index.ts";
 import type { Layout } from "../layout/index.ts";
 import { GRANTED_VOTE, REFUSED_VOTE } from "../theme/index.ts";
+import { endAtDividers } from "./divided-paths.ts";
 import { type Flight, firstDirection } from "./flights.ts";
 import { newBoard } from "./new-board.ts";
-import { stepCurve, stopAtDivider } from "./packet-paths.ts";
+import { stepCurve } from "./packet-paths.ts";
 import type { Scene } from "./scene.ts";
 
 /**
@@ -39,11 +40,13 @@ export const composeStep: StepComposer = (scene, step, layout) => {
   const shown = stepArrows(step, places).filter(
     ({ state, to }) => state !== "lost" || scene.divide?.isOnASide(to) !== false,
   );
-  const arrows = shown.map((arrow) => {
-    const line =
-      arrow.state === "lost" ? scene.divide?.lineBetween(arrow.from, arrow.to) : undefined;
-    return { ...arrow, curve: stopAtDivider(arrow.curve, line, true) };
-  });
+  const lost = shown.filter(({ state }) => state === "lost");
+  const routes = lost.map((arrow) => ({ ...arrow, isLost: true }));
+  const curves = endAtDividers(routes, scene);
+  const arrows = shown.map((arrow) => ({
+    ...arrow,
+    curve: curves[lost.indexOf(arrow)] ?? arrow.curve,
+  }));
   scene.arrows = arrows;
   labelStep(newBoard(scene, layout), step, arrows, places);
   return (at) => stepFlights(arrows, at, scene);

@@ -159,17 +159,16 @@ describe("an exporter's own words", () => {
     return { ...fixture, calm };
   }
 
-  it("have one label each, centred on an arrow of that word", () => {
+  it("have one label each, on or right beside an arrow of that word", () => {
     const { calm, compose } = election();
     expect(calm.toSorted()).toEqual(["AppendEntries", "ack"]);
     const { scene } = compose(8_000);
     expect(textsOf(scene).filter((text) => text === "election")).toHaveLength(1);
     expect(textsOf(scene).filter((text) => text === "vote").length).toBeGreaterThan(1);
-    for (const { text, x, y } of scene.plates) {
-      const middle = { left: x, right: x, top: y, bottom: y };
-      expect(
-        scene.arrows.some(({ kind, curve }) => kind === text && touches(curve, middle, 4)),
-      ).toBe(true);
+    for (const { text, box } of scene.plates) {
+      expect(scene.arrows.some(({ kind, curve }) => kind === text && touches(curve, box, 6))).toBe(
+        true,
+      );
     }
   });
 

@@ -19,7 +19,8 @@ import {
 import { CIRCLE_LIMIT, type Layout } from "../layout/index.ts";
 import { composeEdges, NodePairs, edgeSignature } from "./compose-edges.ts";
 import { composePackets, crossesAt } from "./compose-packets.ts";
-import { layDividedPaths, createPacketPaths, curveOf, updatePacketPaths } from "./packet-paths.ts";
+import { layDividedPaths } from "./divided-paths.ts";
+import { createPacketPaths, curveOf, updatePacketPaths } from "./packet-paths.ts";
 import { type Flight, flightsOf } from "./flights.ts";
 import type { StepComposer } from "./compose-step.ts";
 import { newBoard } from "./new-board.ts";
@@ -83,8 +84,8 @@ export class TrafficComposer {
     this.#eventLog = eventLog;
     this.#scene = scene;
     this.#packets = new PacketsInFlight(new RecentTraffic(eventLog));
-  }
     scene.sightings = this.#packets.traffic.sightings;
+  }
 
   /**
    * Updates the scene's traffic for the instant in view. Returns true if the backdrop, which is all
@@ -167,7 +168,7 @@ export class TrafficComposer {
     }
     const { divide, nodes } = this.#scene;
     if (divide === undefined) updatePacketPaths(this.#paths, edges, nodes, nodeIndexOf);
-    else layDividedPaths(this.#paths, edges, nodes, nodeIndexOf, divide);
+    else layDividedPaths(this.#paths, edges, this.#scene, nodeIndexOf, divide);
   }
 
   #setHidden(kinds: ReadonlySet<string>): void {

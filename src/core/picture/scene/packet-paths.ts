@@ -3,9 +3,9 @@
  * moves, so that placing a packet takes a few multiplications.
  */
 import type { Edges } from "../../stream/event-log/index.ts";
-import { type Curve, LOST_AT, pointOn } from "../arrows/index.ts";
+import { type Curve, pointOn, touches } from "../arrows/index.ts";
 import { CIRCLE_LIMIT } from "../layout/index.ts";
-import { DIRECTIONS, NODE_FLAG, type Scene, type SceneNodes, type Divide } from "./scene.ts";
+import { DIRECTIONS, NODE_FLAG, type Scene, type SceneNodes } from "./scene.ts";
 
 /**
  * The shape of a path between two nodes. Paths keep to the right, so that requests and replies
@@ -23,14 +23,10 @@ const CROWDED_LANE: PathStyle = { aside: 0.2, gap: 0, bow: 0 };
 /** Paths in slow motion are further apart, to leave room for a label on each arrow. */
 const STEP_LANE: PathStyle = { aside: 0.35, gap: 0.16, bow: 0.07 };
 /**
- * In slow motion, an arrow shorter than `length` pixels bends `aside`, to make room for its label.
- */
-const SHORT = { length: 70, aside: 20, least: 8 };
-/**
  * If an arrow's middle is within `clear` pixels of a name, the arrows of both directions bend away
- * from it, by `inner` and `outer` pixels.
+ * from it, by `inner` and `outer` pixels. A `bow` above `mostBow` looks like a hairpin.
  */
-const DETOUR = { clear: 10, inner: 30, outer: 36 };
+const DETOUR = { clear: 10, inner: 30, outer: 36, mostBow: 0.4 };
 /** The gap between a node and the end of a wire, in pixels. */
 const WIRE_GAP = 5;
 /** The radius of a loop, relative to its node's. */
@@ -109,7 +105,8 @@ export function curveOf(paths: PacketPaths, edge: number): Curve {
 export function stepCurve({ nodes, labels }: Scene, from: number, to: number): Curve {
   const curve = unhinderedCurve(nodes, from, to);
   if (from === to || nodes.count > CIRCLE_LIMIT) return curve;
-  const [here = 0, back = 0] = [curve, unhinderedCurve(nodes, to, from)].map((each) => {
+  const both = [curve, unhinderedCurve(nodes, to, from)];
+  const [here = 0, back = 0] = both.map((each) => {
     const { x, y } = pointOn(each, 0.5);
     return Math.min(
       ...labels.map(({ box }) =>
@@ -119,21 +116,18 @@ export function stepCurve({ nodes, labels }: Scene, from: number, to: number): C
   });
   if (Math.min(here, back) >= DETOUR.clear) return curve;
   const depth = Math.max(0, -Math.min(here, back));
-  return bent(curve, here < back ? -DETOUR.inner - depth : DETOUR.outer + depth);
-}
-
-/** Bends a curve, so that its middle lies `aside` pixels to the right of the straight line. */
-function bent(curve: Curve, aside: number): Curve {
-  return { ...curve, bow: aside / Math.max(SHORT.least, Math.hypot(curve.spanX, curve.spanY)) };
+  const aside = here < back ? -DETOUR.inner - depth : DETOUR.outer + depth;
+  const bow = aside / Math.hypot(curve.spanX, curve.spanY);
+  // A detour makes a hairpin of a short arrow, so that takes it only if it really crosses a name.
+  const isNeeded = labels.some(({ box }) => both.some((each) => touches(each, box, 0)));
+  return isNeeded || Math.abs(bow) <= DETOUR.mostBow ? { ...curve, bow } : curve;
 }
 
 function unhinderedCurve(nodes: SceneNodes, from: number, to: number): Curve {
   const paths = { ...createPacketPaths(1), bow: bowOf(STEP_LANE, nodes) };
   if (from === to) setLoopPath(paths, 0, nodes, from);
   else setPath(paths, 0, nodes, from, to, STEP_LANE);
-  const curve = curveOf(paths, 0);
-  const isShort = from !== to && Math.hypot(curve.spanX, curve.spanY) < SHORT.length;
-  return isShort && nodes.count <= CIRCLE_LIMIT ? bent(curve, SHORT.aside) : curve;
+  return curveOf(paths, 0);
 }
 
 export function directionOn(paths: PacketPaths, edge: number): number {
@@ -220,41 +214,4 @@ export function wireBetween(
 export function directionIndex(dx: number, dy: number): number {
   const angle = Math.atan2(dy, dx) / (2 * Math.PI);
   return Math.round((angle + 1) * DIRECTIONS) % DIRECTIONS;
-}
-
-/** The gap between a cross or an arrowhead and the divider. */
-const BEFORE_LINE = 20;
-
-/**
- * Computes the paths during a network split, so that none crosses a dividing line. A node that is
- * on no side gets no paths, because they would run through the sides in between.
- */
-export function layDividedPaths(
-  paths: PacketPaths,
-  edges: Edges,
-  nodes: SceneNodes,
-  nodeIndexOf: Int32Array,
-  divide: Divide,
-): void {
-  const placed = nodeIndexOf.map((node) => (divide.isOnASide(node) ? node : -1));
-  updatePacketPaths(paths, edges, nodes, placed);
-  for (const [edge, source] of edges.source.entries()) {
-    const line = divide.lineBetween(placed[source] ?? -1, placed[edges.target[edge] ?? 0] ?? -1);
-    const isLost = (edges.lastAt[edge] ?? 0) <= divide.since;
-    const { spanX, spanY } = stopAtDivider(curveOf(paths, edge), line, isLost);
-    paths.spanX[edge] = spanX;
-    paths.spanY[edge] = spanY;
-  }
-}
-
-/**
- * Scales a curve so that it stops short of the dividing line at `x`. If `isLost`, the point where
- * its message is lost stops there; otherwise its end does.
- */
-export function stopAtDivider(curve: Curve, x: number | undefined, isLost: boolean): Curve {
-  if (x === undefined) return curve;
-  const way = Math.abs(x - curve.x);
-  const reach = Math.abs(pointOn(curve, isLost ? LOST_AT : 1).x - curve.x) || 1;
-  const by = Math.max(way / 2, way - BEFORE_LINE) / reach;
-  return { ...curve, spanX: curve.spanX * by, spanY: curve.spanY * by };
 }
