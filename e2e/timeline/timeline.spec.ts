@@ -1,6 +1,7 @@
 /** The timeline below the picture: its content, and how it leads to any instant. */
 import { expect, test } from "../support/fixtures.ts";
 import { SOON, watched, whileClockRuns } from "../support/timeline.ts";
+import { node, nodechange } from "../support/wire.ts";
 import { timelineText, timeText } from "../../src/app/timeline/time.text.ts";
 
 test.use({ hasTimeline: true, sinceStart: true });
@@ -100,4 +101,28 @@ test("it can be used by keys alone: instants, incidents, markers, a time range",
   await press("End");
   const goLive = page.getByRole("button", { name: timeText.goLive });
   await whileClockRuns(page, (soon) => expect(goLive).toBeHidden(soon));
+});
+
+test("it is drawn again as soon as an outage begins or ends", async ({
+  page,
+  raftglass,
+  exporter,
+}) => {
+  const { timeline } = await watched(page, raftglass, exporter);
+  await timeline.press("End");
+  await whileClockRuns(page, (soon) =>
+    expect(raftglass.health).toContainText("node-2 leads", soon),
+  );
+  const canvas = timeline.locator("canvas");
+  const pixels = () => canvas.evaluate((own: HTMLCanvasElement) => own.toDataURL());
+  for (const changed of [node(2, "inactive"), node(3, "leader")]) {
+    await page.clock.runFor(SOON);
+    const before = await pixels();
+    const records = await raftglass.records();
+    exporter.send(nodechange("update", changed));
+    await expect.poll(() => raftglass.records()).toBe(records + 1);
+    // A few frames. Otherwise a live timeline is drawn once a second.
+    await page.clock.runFor(100);
+    expect((await pixels()) === before).toBe(false);
+  }
 });

@@ -117,4 +117,13 @@ function useFollow(stage: TimelineStage | undefined): void {
   );
   useEffect(() => stage?.setPlayhead(playheadTime), [stage, playheadTime]);
   useEffect(() => stage?.setVersion(version), [stage, version]);
+  // Redraw at once when an outage begins or ends, so that the band never lags behind the header.
+  const { store } = usePage();
+  useEffect(
+    () =>
+      store.subscribe(({ cluster }, before) => {
+        if (cluster.leaderlessSince !== before.cluster.leaderlessSince) stage?.redraw();
+      }),
+    [store, stage],
+  );
 }
