@@ -104,6 +104,14 @@ test("a leader that is cut off has a dashed ring, and its label says so", () => 
   expect(svg).toContain(">leader, cut off</text>");
 });
 
+test("a label doesn't repeat its problem after the role", () => {
+  const { svg } = picture("leader|isolated", [
+    { ...problem("unreachable", "a", 0), label: "cut off" },
+  ]);
+  expect(svg.match(/>[^<]*cut off<\/text>/g)).toEqual([">cut off</text>"]);
+  expect(svg).toContain(">leader</text>");
+});
+
 test("a problem stands under its member's name, and its link is dashed and labelled", () => {
   const links = [{ from: "a", to: "c", fault: "refused" }] as const;
   const { svg } = picture("leader", [{ ...problem("crash", "c", 0), label: "<crashed>", links }]);

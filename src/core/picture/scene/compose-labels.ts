@@ -74,6 +74,12 @@ function replacesRole(problem: ProblemLine, node: ClusterNode): boolean {
   return statusOf(node) === "unknown" || (node.isInactive && problem.explainsDown);
 }
 
+/** A problem has a line of its own, so “leader, cut off” below “cut off” becomes “leader”. */
+function withoutProblem(status: string, problem: ProblemLine | undefined): string {
+  const [role = "", remark] = status.split(", ");
+  return remark === problem?.text ? role : status;
+}
+
 /** The word that marks the node whose exporter we are connected to. */
 export const CURRENT = "current";
 
@@ -148,7 +154,8 @@ export function composeLabels(
     const hasDetail = !isReplaced && ((flags & NODE_FLAG.hindered) !== 0 || isSingled || hasRoom);
     if (hasDetail && step === undefined) next = Math.min(next, at + nextDetailIn(node, at));
     const isOld = isLastKnown || node.isStale;
-    const role = hasDetail ? detailOf(node, cluster, step ? undefined : at, isOld) : "";
+    const status = hasDetail ? detailOf(node, cluster, step ? undefined : at, isOld) : "";
+    const role = withoutProblem(status, problem);
     // A shorter second line for tight places. It leaves out the duration, and the word “current”,
     // which the eye icon shows too.
     const shortRole = hasDetail && node.isInactive && !isOld ? "inactive" : role;
