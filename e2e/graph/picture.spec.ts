@@ -239,7 +239,8 @@ test("names lose what all of them share, and the pointer tells them in full", as
     await open.click();
     await expect(page.getByText(pictureText.legend.noMessage)).toBeVisible();
     exporter.send(...heartbeats());
-    await expect(page.getByText(pictureText.legend.reply, { exact: true })).toBeVisible();
+    const row = page.locator(".legend-recent");
+    await expect(row.getByText(pictureText.legend.reply, { exact: true })).toBeVisible();
     const legend = page.getByRole("region", { name: pictureText.legend.name });
     const beat = legend.getByRole("button", { name: /^heartbeat \d/ });
     const reply = legend.getByRole("button", { name: /^heartbeat-reply \d/ });
