@@ -41,7 +41,7 @@ export function judge(folder: string): readonly Row[] {
 function judgeFault(fault: FaultTruth, truth: Truth, history: LogHistory): Row {
   const { from, to, marks, events } = fault;
   const elections = history.elections.filter(({ at }) => at >= from && at < to);
-  const verdicts = elections.map((election) => verdictOn(election, marks));
+  const verdicts = elections.map((election) => verdictOn(election, marks, truth));
   const missing = events.filter(
     ({ type, member }) =>
       !history.events.some(
@@ -74,15 +74,16 @@ function worst(verdicts: readonly Verdict[]): Verdict {
 }
 
 function verdictOn(
-  { at, cause, culprit, confidence }: Election,
+  { at, term, cause, culprit, confidence }: Election,
   marks: readonly CauseMark[],
+  { leaders }: Truth,
 ): Verdict {
   if (confidence === "unknown" || cause === undefined) return "not known";
-  const mark = marks.findLast((each) => each.at <= at);
-  const isRight =
-    mark !== undefined &&
-    mark.causes.includes(cause) &&
-    (mark.member === undefined || mark.member === culprit);
+  // An election may begin during a cut and be won only because the cut ends, so it has both causes.
+  const wonAt = leaders.find((leader) => leader.term === term)?.from ?? at;
+  const isRight = [at, wonAt]
+    .map((time) => marks.findLast((mark) => mark.at <= time))
+    .some((mark) => mark?.causes.includes(cause) && (mark.member ?? culprit) === culprit);
   if (!isRight) return confidence === "proven" ? "WRONG" : "wrong guess";
   return confidence === "proven" ? "right" : "probably";
 }

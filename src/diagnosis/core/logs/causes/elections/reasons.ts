@@ -2,7 +2,14 @@
 import { during } from "../../../../../core/base/index.ts";
 import { sharedText } from "../../read/records/shared-names.ts";
 import { lacksLines } from "../../read/unread-lines.ts";
-import { CLOCK_ERROR_MS, NOTICE_MS, REPEAT_MS, RETRY_MS, NOTICED_MS } from "../../read/times.ts";
+import {
+  AT_ONCE_MS,
+  CLOCK_ERROR_MS,
+  NOTICE_MS,
+  REPEAT_MS,
+  RETRY_MS,
+  NOTICED_MS,
+} from "../../read/times.ts";
 import type { Problem } from "../../../../../core/stream/protocol/index.ts";
 import type { IndexedHistory } from "../../history/history.ts";
 import type { ProblemFinding } from "../../../../../core/problems/index.ts";
@@ -128,7 +135,8 @@ function causeOf(turn: Turn, previous: Turn | undefined, sources: Sources): Caus
   const fate = causes.fateOf(loss, ledOn);
   if (fate !== undefined || ledOn) return fate ?? (first && causes.lonely(first, loss));
   const back =
-    wasAlone && failed ? returned(failed.election, loss, sources) : disturbed(loss, sources);
+    returnedMeanwhile(election, before, loss, sources) ??
+    (wasAlone && failed ? returned(failed.election, loss, sources) : disturbed(loss, sources));
   // A leader that starts the next election itself was not lost.
   if (back !== undefined || first === leader) return back ?? outranked(before, sources);
   const wonAt = lookup.nextWin(at);
@@ -150,6 +158,11 @@ function stands({ fact }: TimedFact): boolean {
   return fact.role === "candidate" || fact.role === "pre-candidate";
 }
 
+function rejoined(leader: LogMember, term?: number): string {
+  const withTerm = term === undefined ? "a higher term" : `term ${term}`;
+  return `rejoined with ${withTerm}, forcing ${leader.name} to step down`;
+}
+
 /** A leader steps down when a member that was cut off rejoins with a higher term. */
 function returned(
   { candidates, term }: PlainElection,
@@ -162,13 +175,33 @@ function returned(
   // Of several that were cut off, the leader's own line says whose term reached it.
   const sender = said.find(({ fact }) => fact.type === "outdated")?.fact.other;
   const member = sender === undefined ? candidates[0] : members.named(sender);
-  const inTerm = term === undefined ? "a higher term" : `term ${term}`;
-  const what = `rejoined with ${inTerm}, forcing ${leader.name} to step down`;
+  const what = rejoined(leader, term);
   if (said.length > 0) return member && causes.befell(member, "returned", "stated", what, said);
   // Without such a line it must be the leader itself that starts the next election.
   if (!member || !index.find(leader, at, at + 1, stands)) return undefined;
   const tries = index.own(member, at - NOTICED_MS, at).filter(stands);
   return causes.befell(member, "returned", "inferred", what, tries);
+}
+
+/**
+ * A member may also rejoin within the election that it began while it was cut off. Its term deposes
+ * the leader, and only then does another member stand in that same term, and win it.
+ */
+function returnedMeanwhile(
+  { candidates: [first], winner, term, at }: PlainElection,
+  before: LogLeadership,
+  loss: LossContext,
+  { history, index, lookup, members }: Sources,
+): Cause | undefined {
+  if (first === undefined || winner === undefined || winner === first) return undefined;
+  const line = newerTermOf(before, history)?.line;
+  if (line === undefined || line.at < at) return undefined;
+  if (members.named(line.fact.other ?? "") !== first) return undefined;
+  const wonAt = lookup.nextWin(at);
+  const winnerStoodAt = index.find(winner, at, wonAt, stands)?.at ?? wonAt;
+  if (winnerStoodAt - line.at <= AT_ONCE_MS) return undefined;
+  if (causes.lonely(first, loss)?.cause !== "lost-contact") return undefined;
+  return causes.befell(first, "returned", "stated", rejoined(loss.leader, term), [line]);
 }
 
 /** The leader refused a member its vote, and then heard of that member's higher term. */
@@ -183,7 +216,7 @@ function disturbed(
     if (fact.type !== "outdated" || line.at === at) continue;
     const culprit = members.named(fact.other);
     const refusal = refusals.get(culprit);
-    const what = `rejoined with a higher term, forcing ${leader.name} to step down`;
+    const what = rejoined(leader);
     if (refusal) return causes.befell(culprit, "returned", "inferred", what, [refusal, line]);
   }
   return undefined;

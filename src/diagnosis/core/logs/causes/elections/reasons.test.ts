@@ -1,0 +1,71 @@
+import { expect, test } from "vitest";
+import { etcdLines, historyOfStory } from "../../../../../../tests/support/core/etcd-story.ts";
+
+const { start, win, miss, say } = etcdLines;
+const id = (name: string): string => `${name}1`.repeat(8);
+const stands = (at: number, name: string, term: number) =>
+  say(at, name, `I | raft: ${id(name)} became candidate at term ${term}`);
+const stepsDown = (at: number, leader: string, sender: string, term: number) => {
+  const reply = `received a MsgAppResp message with higher term from ${id(sender)}`;
+  return [
+    ...say(at, leader, `I | raft: ${id(leader)} [term: ${term - 1}] ${reply} [term: ${term}]`),
+    ...say(at, leader, `I | raft: ${id(leader)} became follower at term ${term}`),
+  ];
+};
+const votes = (at: number, names: string, candidate: string, term: number) =>
+  names.split("").flatMap((name) => {
+    const own = `${id(name)} [logterm: 2, index: 9, vote: 0]`;
+    const other = `${id(candidate)} [logterm: 2, index: 9]`;
+    return say(at, name, `I | raft: ${own} cast MsgVote for ${other} at term ${term}`);
+  });
+const led = (names: string) => [start(0, names), win(2, names, "a", 2)];
+const cutOff = (name: string, others: string) => [miss(58, name, others), miss(58, others, name)];
+const lastElection = (...story: Parameters<typeof historyOfStory>) =>
+  historyOfStory(...story).elections.at(-1);
+
+test.each([
+  ["three members", "abc", "abc", "c"],
+  ["three members, without the winner's log", "abc", "ac", "c"],
+  ["five members", "abcde", "abcde", "e"],
+])("a member rejoins within the term that another one wins: %s", (_, names, writers, away) => {
+  const others = names.replace(away, "");
+  const election = lastElection(writers, [
+    ...led(names),
+    ...cutOff(away, others),
+    stands(60, away, 3),
+    stepsDown(60.3, "a", away, 3),
+    votes(62.3, others.replace("b", ""), "b", 3),
+    win(62.3, names, "b", 3),
+  ]);
+  expect(election).toMatchObject({
+    term: 3,
+    reason: `${away} rejoined with term 3, forcing a to step down.`,
+    culprit: away,
+    confidence: "proven",
+  });
+});
+
+test("a loser that tells the old leader of the new term has not caused the election", () => {
+  const election = lastElection("abc", [
+    ...led("abc"),
+    ...cutOff("a", "bc"),
+    stands(60, "c", 3),
+    stands(60.5, "b", 3),
+    stepsDown(61, "a", "c", 3),
+    votes(61.2, "a", "b", 3),
+    win(61.2, "abc", "b", 3).slice(1),
+  ]);
+  expect(election).toMatchObject({ term: 3, cause: "unreachable", culprit: "a" });
+});
+
+test("only a member that was cut off is said to have rejoined", () => {
+  const election = lastElection("abc", [
+    ...led("abc"),
+    stands(60, "c", 3),
+    stepsDown(60.3, "a", "c", 3),
+    votes(62.3, "a", "b", 3),
+    win(62.3, "abc", "b", 3),
+  ]);
+  expect(election?.term).toBe(3);
+  expect(election?.reason).not.toContain("rejoined");
+});
