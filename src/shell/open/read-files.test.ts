@@ -1,14 +1,10 @@
 import { gzipSync } from "node:zlib";
 import fc from "fast-check";
 import { describe, expect, it, vi } from "vitest";
-import {
-  type RecordingEntry,
-  LINE,
-  createLineWriter,
-  headerLine,
-} from "../../core/stream/recording/index.ts";
+import { LINE, createLineWriter, headerLine } from "../../core/stream/recording/index.ts";
+import { allEntries } from "../../../tests/support/app/all-entries.ts";
 import { instant } from "../../core/base/index.ts";
-import { type EntrySource, EntryReader } from "../../app/files/reading/entry-reader.ts";
+import { EntryReader } from "../../app/files/reading/entry-reader.ts";
 import { readFiles } from "./read-files.ts";
 import { type OpenReadingPort, type ReadingEvent, openHere } from "./file-reader.ts";
 import { StoredRecording } from "../../app/files/open/stored-recordings.ts";
@@ -22,16 +18,6 @@ const besideUs: OpenReadingPort = (onEvent, onFailure) =>
 
 function progressOf(signal = new AbortController().signal) {
   return { addBytes: vi.fn<(length: number) => void>(), signal };
-}
-
-async function all(entries: EntrySource): Promise<readonly RecordingEntry[]> {
-  const read: RecordingEntry[] = [];
-  while (!entries.isOver) {
-    const entry = entries.next();
-    if (entry !== undefined) read.push(entry);
-    else if (!entries.isOver) await entries.loadMore();
-  }
-  return read;
 }
 
 async function opened(file: Blob, open: OpenReadingPort = besideUs, progress = progressOf()) {
@@ -72,7 +58,7 @@ describe("a file that a worker reads", () => {
         if (there === undefined) return;
         expect(await there.entries.begin()).toEqual(begun);
         if (!begun.ok) return;
-        expect(await all(there.entries)).toEqual(await all(entries));
+        expect(await allEntries(there.entries)).toEqual(await allEntries(entries));
         expect(there.entries.skippedText).toBe(entries.skippedText);
         expect([there.stored.first, there.stored.start]).toEqual([here.first, here.start]);
       }),
@@ -87,7 +73,7 @@ describe("a file that a worker reads", () => {
       const file = new Blob([text]);
       const { there, progress } = await opened(file);
       await there?.entries.begin();
-      const read = there === undefined ? [] : await all(there.entries);
+      const read = there === undefined ? [] : await allEntries(there.entries);
       expect(read.filter(({ type }) => type === "frame")).toHaveLength(150_000);
       expect(read.filter(({ type }) => type === "marker")).toHaveLength(150);
       expect(there?.entries.skippedText).toMatch(/^150 lines were skipped\./);
@@ -117,7 +103,7 @@ describe("a file that a worker reads", () => {
     };
     const waits = await counted();
     const takes = await counted();
-    await all(takes.entries);
+    await allEntries(takes.entries);
     expect(takes.batches.length).toBeGreaterThan(6);
     expect(waits.batches).toHaveLength(3);
     await waits.entries.loadMore();
@@ -145,7 +131,7 @@ describe("a file that a worker reads", () => {
     await there?.entries.begin();
     await there?.entries.loadMore();
     there?.entries.stop();
-    const read = there === undefined ? [] : await all(there.entries);
+    const read = there === undefined ? [] : await allEntries(there.entries);
     expect(read.length).toBeGreaterThan(100);
     expect(read.length).toBeLessThan(300_000);
   });
@@ -162,7 +148,7 @@ describe("a file that a worker reads", () => {
     for (const open of [refused, broken]) {
       const { there } = await opened(file, open);
       await there?.entries.begin();
-      expect(there && (await all(there.entries))).toHaveLength(13);
+      expect(there && (await allEntries(there.entries))).toHaveLength(13);
     }
   });
 
@@ -184,7 +170,7 @@ describe("a file that a worker reads", () => {
     await there?.entries.begin();
     await there?.entries.loadMore();
     say("out of memory");
-    const read = there === undefined ? [] : await all(there.entries);
+    const read = there === undefined ? [] : await allEntries(there.entries);
     expect(read.length).toBeGreaterThan(100);
     expect(there?.entries.skippedText).toContain(
       "Reading stopped because of an internal error: out of memory.",

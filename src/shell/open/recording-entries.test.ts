@@ -4,14 +4,10 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { fileOf } from "../../../tests/support/core/index.ts";
 import { openPlainRecording } from "../../core/inputs/index.ts";
+import { allEntries } from "../../../tests/support/app/all-entries.ts";
 import { instant } from "../../core/base/index.ts";
-import {
-  type RecordingEntry,
-  createLineWriter,
-  headerLine,
-  readRecording,
-} from "../../core/stream/recording/index.ts";
-import { EntryReader, type EntrySource } from "../../app/files/reading/entry-reader.ts";
+import { createLineWriter, headerLine, readRecording } from "../../core/stream/recording/index.ts";
+import { EntryReader } from "../../app/files/reading/entry-reader.ts";
 import { readFiles } from "./read-files.ts";
 import type { StoredRecording } from "../../app/files/open/stored-recordings.ts";
 
@@ -28,18 +24,8 @@ async function storedOf(data: Blob): Promise<StoredRecording> {
   const task = { addBytes: () => undefined, signal: new AbortController().signal };
   const read = await readFiles([{ name: "a", data }], task);
   if (read?.type !== "recording") throw new Error("this is a recording");
-  await all(read.entries);
+  await allEntries(read.entries);
   return read.stored;
-}
-
-async function all(entries: EntrySource): Promise<readonly RecordingEntry[]> {
-  const read: RecordingEntry[] = [];
-  while (!entries.isOver) {
-    const entry = entries.next();
-    if (entry !== undefined) read.push(entry);
-    else if (!entries.isOver) await entries.loadMore();
-  }
-  return read;
 }
 
 const encoder = new TextEncoder();
@@ -77,7 +63,9 @@ describe("the entries of a recording", () => {
           const cutText = text.slice(0, text.length - (cut % 20));
           const bytes = encoder.encode(cutText);
           const entries = readerOf(bytes, length);
-          expect(await all(entries)).toEqual([...readRecording(Buffer.from(cutText).toString())]);
+          expect(await allEntries(entries)).toEqual([
+            ...readRecording(Buffer.from(cutText).toString()),
+          ]);
         },
       ),
       { numRuns: 200 },
@@ -87,7 +75,7 @@ describe("the entries of a recording", () => {
   it("are those before the bytes broke off, which is reported", async () => {
     const bytes = encoder.encode('[0,{}]\n[1,{"a');
     const entries = readerOf(bytes, 4, new Error("lost"));
-    const read = await all(entries);
+    const read = await allEntries(entries);
     expect(read.filter(({ type }) => type === "frame")).toHaveLength(1);
     expect(entries.skippedText).toBe("It is cut off before its end; it plays up to there.");
   });
@@ -97,7 +85,9 @@ describe("the entries of a recording", () => {
     const entries = readerOf(bytes, 10);
     expect(await entries.begin()).toEqual({ ok: true, value: undefined });
     entries.stop();
-    expect((await all(entries)).filter(({ type }) => type === "frame").length).toBeLessThan(3);
+    expect((await allEntries(entries)).filter(({ type }) => type === "frame").length).toBeLessThan(
+      3,
+    );
     expect([entries.isOver, entries.skippedText]).toEqual([true, ""]);
   });
 
