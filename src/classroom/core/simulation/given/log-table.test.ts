@@ -187,14 +187,22 @@ test.each([
   ["1 1 2\n1 1\n1 1\n7", 4],
   ["1 1 2\n7\n1 1\n1 1", 2],
   ["leader 1 1\n(a) 1 1\n(b) 1\np. 7", 4],
+  ["1 1 2\n1 1\n1 1\n7 8", 4],
+  ["1: 1 1 2\n2: 1 1\n3: 1\n10:30", 4],
+  ["9:45\n1: 1 1 2\n2: 1 1\n3: 1", 1],
+  ["1,1,2\n1,1,\n1,1,\n12,31,", 4],
 ])("what may be a log or a footer in %j is read as a log, and named", (text, line) => {
   const note = `Line ${line} is read as a log. Delete any that is a title or a page number.`;
   expect(readLogTable(text)).toMatchObject({ value: { logs: { length: 4 }, note } });
 });
 
-test.each(["1 1 2 / 1 / 1", "1 2\nS1: 1 1\nS2: 1", "1\nS1: 1\nS2: 1", "1: 1 1\n2: 1\n3:"])(
-  "no line of %j is taken for a page number",
-  (text) => {
-    expect(readLogTable(text)).toMatchObject({ value: { note: "" } });
-  },
-);
+test.each([
+  "1 1 2 / 1 / 1",
+  "1 2\nS1: 1 1\nS2: 1",
+  "1\nS1: 1\nS2: 1",
+  "1: 1 1\n2: 1\n3:",
+  "1 1\n2 2\n3 3",
+  "S1: 1\nS2: 1\nS3: 2 2",
+])("no line of %j is taken for a page number", (text) => {
+  expect(readLogTable(text)).toMatchObject({ value: { note: "" } });
+});

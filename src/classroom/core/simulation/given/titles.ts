@@ -95,10 +95,26 @@ function kindAmongLogs(row: PastedRow, logs: readonly PastedRow[]): RowKind {
     const mayBeIndex = row === logs[0] && others.every(({ words }) => words.length <= 1);
     return row.name === "" && areNamed && !mayFit && !mayBeIndex ? "title" : "doubtful";
   }
+  if (isStrayNumbers(row, logs, others)) return "doubtful";
   if (row.name === "") return areNamed ? "doubtful" : "log";
   // A footer such as "CS 244 7" stands out where the servers have no names, or those of a series.
   const isRegular = (each: PastedRow): boolean => each.name === "" || hasServerName(each, logs);
   return row.mark === "space" && !isRegular(row) && others.every(isRegular) ? "doubtful" : "log";
+}
+
+/**
+ * A time or a range of pages, such as "10:30" or "7 8", stands above or below the table and has no
+ * letters. It stands out if all the other logs begin with one term, and it begins with another.
+ */
+function isStrayNumbers(
+  row: PastedRow,
+  logs: readonly PastedRow[],
+  others: readonly PastedRow[],
+): boolean {
+  const isAtEdge = row.line === logs[0]?.line || row.line === logs.at(-1)?.line;
+  if (!isAtEdge || /\p{L}/u.test(row.name) || !hasTerms(row)) return false;
+  const firstTerms = others.filter(hasTerms).map(({ words }) => words[0]);
+  return firstTerms.length > 1 && new Set(firstTerms).size === 1 && firstTerms[0] !== row.words[0];
 }
 
 function canBeModel(model: PastedRow, row: PastedRow, sure: readonly PastedRow[]): boolean {
