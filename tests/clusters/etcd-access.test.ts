@@ -99,9 +99,12 @@ describe("etcd is watched", () => {
   it("while it sends a snapshot to a member that comes late", async () => {
     // It keeps the last 5,000 entries: with more a newcomer can't begin at the first.
     // Two, so that a third does not cost the leader its majority, and with it its counters.
-    const etcd = await EtcdCluster.start({ size: 2, words: ["--snapshot-count", "100"] });
+    // A member that starts cuts its first election timeout short, unless told not to. The newcomer
+    // could then depose the leader before the bridge has read that it sent the snapshot.
+    const words = ["--snapshot-count", "100", "--initial-election-tick-advance=false"];
+    const etcd = await EtcdCluster.start({ size: 2, words });
+    await etcd.put(await etcd.leader(), 5_300);
     const leader = await etcd.leader();
-    await etcd.put(leader, 5_300);
     const picture = await watchThroughBridge(["etcd", leader.clientUrl]);
     // The counters are to be read once before: what rose is seen from the second time on.
     await picture.until(
