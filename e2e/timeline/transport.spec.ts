@@ -109,6 +109,22 @@ test("the time is that of day, or since the start, and its zone can be chosen", 
   });
 });
 
+test("the live clock turns on the whole second, as the timeline does", async ({
+  page,
+  raftglass,
+  exporter,
+}) => {
+  const noon = Date.UTC(2026, 2, 9, 12);
+  await page.clock.install({ time: noon - 600_500 });
+  await raftglass.show(exporter.address);
+  await expect(playhead(page)).toBeVisible();
+  await page.clock.pauseAt(noon);
+  await page.clock.runFor(4_800);
+  await expect(playhead(page)).toHaveText(/:04$/);
+  await page.clock.runFor(400);
+  await expect(playhead(page)).toHaveText(/:05$/);
+});
+
 test("an error message has one line above the timeline, and all of it at a click", async ({
   page,
   raftglass,

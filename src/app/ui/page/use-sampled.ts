@@ -32,15 +32,21 @@ function requestTick(tick: () => void, state: AppState, everyMs: number): void {
   window.setTimeout(tickAll, nextTickIn(state, everyMs));
 }
 
-/**
- * Returns the milliseconds until the next tick. While a live cluster has no leader, ticks fall on
- * whole seconds of that outage, so that texts count in step with the graph.
- */
 function nextTickIn(state: AppState, everyMs: number): number {
-  const since = state.cluster.leaderlessSince;
-  const isLive = state.session?.name.type === "live" && state.time === undefined;
-  const elapsed = isLive && since !== undefined ? playheadTime(state) - since : performance.now();
+  const elapsed = countedLive(state) ?? performance.now();
   return Math.ceil(everyMs - (elapsed % everyMs)) + 1;
+}
+
+/**
+ * The time on whose whole seconds the ticks fall while a live source is in view. During an outage it
+ * is the outage's age, so that texts count in step with the graph. Otherwise it is the time of day,
+ * so that texts, the clock and the timeline all change in one frame.
+ */
+function countedLive({ session, time, cluster }: AppState): number | undefined {
+  if (session?.name.type !== "live" || time !== undefined) return undefined;
+  const now = session.playheadTime();
+  const since = cluster.leaderlessSince;
+  return since === undefined ? session.unixTimeAt?.(now) : now - since;
 }
 
 /**
