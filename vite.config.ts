@@ -54,20 +54,6 @@ const classroomFile: Plugin = {
   },
 };
 
-/**
- * Late parts share these modules, so each would be a request of under 1 kB. They may import only
- * the first script; `small-ui` also React, for which a recording's first picture must not wait.
- */
-const SMALL_MODULES = {
-  small: [
-    "(demo|header)\\.text",
-    "fold/elections",
-    "file-output|take-focus|pass-key-on|session-title|problem-look|playhead-clock",
-    "printed-origin|term-runs|member-state|opened-logs|log-lines|log-times",
-  ],
-  "small-ui": ["graph/picture\\.text", "use-row-window|LogTime|PanelCover|message-history"],
-};
-
 /** How long a plugin took is no warning. */
 const QUIET = { bundlerTimings: false };
 
@@ -89,35 +75,14 @@ export default defineConfig({
     client: {
       build: {
         outDir: "dist/page",
+        // The page's size is limited by tools/size.mjs, as it travels: gzipped.
+        chunkSizeWarningLimit: Infinity,
         rolldownOptions: {
-          // The first picture must not load all that an index.ts exports, such as the unpackers.
-          treeshake: {
-            moduleSideEffects: [
-              {
-                test: /src[\\/]((\w+[\\/])?core|app[\\/](browser|store|ui[\\/](page|controls)))[\\/]/,
-                sideEffects: false,
-              },
-            ],
-          },
           output: {
-            // What the page imports statically is one script: it compresses better than several.
-            // The service worker is a script of its own.
+            // All that the page imports statically is one script. By default, each part that it shares
+            // with a later feature would be a request of its own.
             codeSplitting: {
-              groups: [
-                { name: "index", tags: ["$initial"], test: /^(?!.*service-worker)/ },
-                // React, and the small modules that several screens share. Only logs and
-                // simulations need hashes.
-                {
-                  name: "page",
-                  test: /node_modules[\\/](?!@noble)|src[\\/]app[\\/]ui[\\/]/,
-                  minShareCount: 3,
-                },
-                ...Object.entries(SMALL_MODULES).map(([name, files]) => ({
-                  name,
-                  test: new RegExp(`/(${files.join("|")})\\.tsx?$`.replaceAll("/", "[\\\\/]")),
-                  includeDependenciesRecursively: false,
-                })),
-              ],
+              groups: [{ name: "index", tags: ["$initial"], test: /^(?!.*service-worker)/ }],
             },
           },
         },
@@ -148,7 +113,7 @@ export default defineConfig({
     target: "es2022",
     // A page that replays offline holds its scripts in itself, so they can't be preloaded.
     modulePreload: false,
-    // One sheet, which the page links: late parts need not ask for it again.
+    // One style sheet, which the pages in one file can hold as it is.
     cssCodeSplit: false,
     assetsInlineLimit: 0,
     reportCompressedSize: false,

@@ -63,13 +63,14 @@ export function meterPicture(): void {
     });
 }
 
-/** From the beginning of the navigation to the frame in which that node was drawn. */
-export function meterFirstNode(uuid: string): void {
+/** From the navigation to the frame that has header, graph, log and the demo's buttons. */
+export function meterWholePage(): void {
   window.delays = [];
+  const parts = [".header .status", ".replicated-log .log-row", ".demo-actions button"];
   const look = (): void => {
     // A page of the bench says itself that something is drawn.
     const isDrawn = Reflect.has(window, "raftglass")
-      ? window.raftglass.placeOf(uuid) !== undefined
+      ? parts.every((part) => document.querySelector(part)) && window.raftglass.names.length > 0
       : Reflect.has(window, "bench") && window.bench.drawn > 0;
     if (isDrawn) window.delays.push(performance.now());
     else requestAnimationFrame(look);

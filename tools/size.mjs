@@ -1,6 +1,6 @@
 /**
  * The size gate: how many bytes of scripts and styles, gzipped, a real browser requests on a first
- * visit. The limits are budgets: to make room, load later what the first picture doesn't need.
+ * visit. It also counts those requests.
  * Run it after the build: `npm run verify -- size`.
  */
 import { spawn } from "node:child_process";
@@ -9,7 +9,8 @@ import { createInterface } from "node:readline";
 import { gzipSync } from "node:zlib";
 import { chromium } from "@playwright/test";
 
-const LIMITS = { picture: 128_000, cluster: 375_000, start: 375_000 };
+const MOST_BYTES = 450_000;
+const MOST_REQUESTS = 10;
 /** The page is complete when it has requested nothing more for this long. */
 const SETTLED_MS = 1_000;
 
@@ -28,27 +29,26 @@ async function visit(browser, address, selector) {
   await page.waitForSelector(selector);
   const nextRequest = () => page.waitForEvent("request", { timeout: SETTLED_MS }).catch(() => {});
   while (await nextRequest());
-  const requests = await page.evaluate(() => {
-    const [{ domContentLoadedEventStart }] = performance.getEntriesByType("navigation");
-    return performance.getEntriesByType("resource").map(({ name, startTime }) => ({
-      path: new URL(name).pathname,
-      isFirst: startTime < domContentLoadedEventStart,
-    }));
-  });
+  const paths = await page.evaluate(() =>
+    performance.getEntriesByType("resource").map(({ name }) => new URL(name).pathname),
+  );
   await page.close();
-  return requests.filter(({ path }) => /\.(js|css)$/.test(path));
+  return paths.filter((path) => /\.(js|css)$/.test(path));
 }
 
-function report(name, requests, limit) {
-  const files = [...new Set(requests.map(({ path }) => path))]
+function report(name, paths) {
+  const files = [...new Set(paths)]
     .map((path) => [gzipSync(readFileSync(`dist/page${path}`), { level: 9 }).length, path])
     .toSorted(([a], [b]) => b - a);
   const total = files.reduce((sum, [bytes]) => sum + bytes, 0);
   const print = (bytes, text) => console.log(`${bytes.toLocaleString("en").padStart(9)}  ${text}`);
-  print(total, `${name}; at most ${limit.toLocaleString("en")} (${files.length} files)`);
-  if (total > 0 && total <= limit) return;
+  const requests = `${files.length} files; at most ${MOST_REQUESTS}`;
+  print(total, `${name}; at most ${MOST_BYTES.toLocaleString("en")} (${requests})`);
+  if (total > 0 && total <= MOST_BYTES && files.length <= MOST_REQUESTS) return;
   for (const [bytes, path] of files) print(bytes, `  ${path}`);
-  console.error(total === 0 ? "Nothing was measured." : "Too heavy. Look for a new package.");
+  console.error(
+    total === 0 ? "Nothing was measured." : `Too many bytes, or over ${MOST_REQUESTS} files.`,
+  );
   process.exitCode = 1;
 }
 
@@ -60,10 +60,8 @@ try {
   const cluster = await visit(browser, address, ".time-bar canvas");
   // Without a usable exporter, the start page is shown.
   const start = await visit(browser, `${address}?exporter=0`, ".connect");
-  const picture = cluster.filter(({ isFirst }) => isFirst);
-  report("first picture", picture, LIMITS.picture);
-  report("first visit to a cluster", cluster, LIMITS.cluster);
-  report("first visit to the start page", start, LIMITS.start);
+  report("first visit to a cluster", cluster);
+  report("first visit to the start page", start);
 } finally {
   server.kill();
   await browser.close();

@@ -1,4 +1,4 @@
-/** The lower limit for the first picture: React, the same socket, and a word for each node. */
+/** The lower limit for the page's start: React, the same socket, and a word for each node. */
 import { createElement, useEffect, useState } from "react";
 import { createRoot } from "react-dom/client";
 

@@ -13,28 +13,10 @@ import { pageText } from "../../src/app/ui/page.text.ts";
 
 const [FIRST = "", SECOND = "", THIRD = ""] = UUIDS;
 
-test("nodes are drawn before the page around them, which takes the picture in", async ({
-  page,
-  raftglass,
-  exporter,
-}) => {
-  let loadPage = (): void => {};
-  const mayLoad = new Promise<void>((resolve) => {
-    loadPage = resolve;
-  });
-  await page.route("**/render-page-*.js", async (route) => {
-    await mayLoad;
-    await route.continue();
-  });
+test("a node is selected by pointer and by keys", async ({ page, raftglass, exporter }) => {
   await raftglass.open(exporter.address);
   await raftglass.placesOnceThere(UUIDS);
-  await expect(raftglass.header).toHaveCount(0);
-  const first = await page.locator("canvas").first().elementHandle();
-  loadPage();
-  await raftglass.complete();
   await raftglass.idle();
-  expect(await raftglass.canvas.evaluate((canvas, before) => canvas === before, first)).toBe(true);
-  // It listens to pointer and keys in its new place.
   const { x, y } = await raftglass.pointOf(FIRST);
   await page.mouse.click(x, y);
   await expect(raftglass.selected).toContainText("node-1");

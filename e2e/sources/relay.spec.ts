@@ -97,23 +97,6 @@ test("two viewers at once see one exporter live, in batches that they chose", as
   await relay.stop();
 });
 
-test("a page that can't load what is spoken to a relay hears its plain stream", async ({
-  page,
-  raftglass,
-  exporter,
-}) => {
-  const relay = await relayOf(exporter);
-  const headers = receivedHeaders(page);
-  await page.route(/relayed-socket/, (route) => route.abort());
-  await raftglass.show(relay.exporter);
-  await expect(raftglass.badge).toHaveText("live");
-  await raftglass.tab(pageText.panels.titles.events);
-  exporter.send(event(ONE, TWO, "sent plainly"));
-  await expect(raftglass.feed.filter({ hasText: "sent plainly" })).toHaveCount(1);
-  expect(headers).toEqual([]);
-  await relay.stop();
-});
-
 test("a cut is healed without a gap: what happened meanwhile is there", async ({
   page,
   raftglass,

@@ -113,7 +113,6 @@ export class Raftglass {
     await this.open(exporter);
     await this.tab(pageText.panels.titles.nodes);
     await expect(this.names).toHaveCount(nodes);
-    // The late parts make the picture smaller, and bring the keys.
     await this.complete();
   }
 

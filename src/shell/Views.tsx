@@ -4,11 +4,10 @@ import { useLogVisibility } from "../app/replicated-log/use-log-visibility.ts";
 import { ViewSwitch, setViewMode, useSequenceSettings } from "../app/sequence/index.ts";
 import { writeInView } from "../app/store/index.ts";
 import { Button } from "../app/ui/controls/index.ts";
-import { lazyPart } from "../app/ui/lazy-part.tsx";
 import { pageText } from "../app/ui/page.text.ts";
 import { useAppStore, usePage } from "../app/ui/page/index.ts";
-
-const LogPane = lazyPart(async () => (await import("../app/replicated-log/LogPane.tsx")).LogPane);
+import { LogPane } from "../app/replicated-log/LogPane.tsx";
+import { ErrorBoundary } from "../app/ui/ErrorBoundary.tsx";
 
 export function Views() {
   const { store, actions } = usePage();
@@ -61,7 +60,9 @@ export function Views() {
           className={log.isAlone ? "log-alone" : "replicated-log"}
           aria-label={pageText.replicatedLog}
         >
-          <LogPane />
+          <ErrorBoundary>
+            <LogPane />
+          </ErrorBoundary>
         </section>
       )}
     </>

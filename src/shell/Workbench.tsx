@@ -25,8 +25,9 @@ import { TimeBar } from "../app/timeline/TimeBar.tsx";
 import { Views } from "./Views.tsx";
 import { DemoSkipLink } from "../app/demo/DemoButtons.tsx";
 import { StepDock, useFocusAfterReplay } from "../app/slow-motion/index.ts";
-import { FirstCard } from "../app/incidents/lazy-problems.ts";
-import { ErrorBoundary, lazyPart } from "../app/ui/lazy-part.tsx";
+import { FirstCard } from "../app/incidents/problems/index.ts";
+import { ErrorBoundary } from "../app/ui/ErrorBoundary.tsx";
+import { lazyPart } from "../app/ui/lazy-part.tsx";
 import { CompareExporters } from "../app/compare/exporters/CompareExporters.tsx";
 
 const GroupsStage = lazyPart(
@@ -74,7 +75,9 @@ export function Workbench(props: { mountStage: (host: HTMLElement) => Stage; onH
       {!isSlow && <DemoSkipLink />}
       <Top stage={stage} onSource={() => setChoosing(true)} onHelp={props.onHelp} />
       {(hasProblem || needsAnswer(logs)) && isPanelOpen && !stageOnly && !isSlow && (
-        <FirstCard isAbovePicture />
+        <ErrorBoundary>
+          <FirstCard isAbovePicture />
+        </ErrorBoundary>
       )}
       <main className="main">
         <StageView

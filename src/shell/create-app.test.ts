@@ -13,7 +13,7 @@ import {
   startApp,
 } from "../../tests/support/app/app-fixture.ts";
 import { FakeEnvironment } from "../../tests/support/app/fake-environment.ts";
-import { pageTitle } from "./after-first-paint.ts";
+import { pageTitle } from "./set-up-page.ts";
 import { keepAlive } from "../../tests/support/core/messages.ts";
 
 describe("the page, opened", () => {

@@ -1,7 +1,7 @@
 /** Connects sources, store and graph. It uses no React, so unit tests can run the whole app. */
 import { joinAddresses, splitAddresses } from "../core/base/index.ts";
 import type { RecordingOpener } from "../app/files/open/index.ts";
-import { type Preferences, readStored, reportFailure } from "../app/browser/index.ts";
+import { type Preferences, reportFailure } from "../app/browser/index.ts";
 import { loadRuleFinder } from "../classroom/app/own-raft/load-rule-finder.ts";
 import { SessionController } from "../app/store/session-controller.ts";
 import type * as simulation from "../classroom/app/simulation/index.ts";
@@ -19,12 +19,13 @@ import {
   type Actions,
   type PageVisit,
   type LessonPlace,
-  type Playhead,
   type AppStore,
   createAppStore,
   decideVisit,
   trustedExporters,
 } from "../app/store/index.ts";
+import { withoutClearedPast } from "../app/afresh/fresh-start.ts";
+import { openPlayhead } from "../app/playback/index.ts";
 
 export interface AppDeps {
   readonly environment: BrowserEnvironment;
@@ -48,7 +49,7 @@ export interface AppDeps {
    * Returns to the screen that was open before the lessons or the playground; false if none was.
    */
   readonly goHome?: () => boolean;
-  /** The address names a recording of pfsd, which opens once the page has loaded. */
+  /** The address names a recording of pfsd, which `followReplayLinks` opens. */
   readonly opensLater?: boolean;
   /** How many events the event log keeps, if the viewer has chosen that. */
   readonly capacity?: number | undefined;
@@ -155,7 +156,7 @@ function openLive(list: string, app: AppContext): void {
   const options = {
     urls,
     served: trustedExporters(visit),
-    trimPast: readStored("afresh") ? loadPastTrimmer() : undefined,
+    trimPast: withoutClearedPast,
     onWatch: (next: string) => controller.noteTakeover(name, withoutToken(next)),
     onNamed: (named: readonly string[]) => {
       exporters = joinAddresses(named);
@@ -166,17 +167,6 @@ function openLive(list: string, app: AppContext): void {
   // Keep watching in the background during a lesson, except in an iframe, which has no way back.
   if (!visit.isFramed) controller.keepWhenLeft(reopen);
   setReopen();
-}
-
-/**
- * Loads the code that hides the history which the viewer has cleared with “Start afresh”. If it
- * can't be loaded, that history is shown again.
- */
-function loadPastTrimmer() {
-  return import("../app/afresh/fresh-start.ts").then(
-    (loaded) => loaded.withoutClearedPast,
-    () => undefined,
-  );
 }
 
 function rememberExporters(list: string, app: AppContext): void {
@@ -276,13 +266,11 @@ function createSimulationActions(app: AppContext) {
   } satisfies Partial<Actions>;
 }
 
-/** The actions that move the playhead. Their code is loaded on first use. */
+/** The actions that move the playhead. */
 function createPlayheadActions({ store, environment }: AppContext) {
-  const openPlayhead = async (): Promise<Playhead | undefined> =>
-    (await import("../app/playback/index.ts")).openPlayhead(store, environment);
   return {
-    openPlayhead,
-    seek: async (at) => (await openPlayhead())?.seek(at),
+    openPlayhead: () => openPlayhead(store, environment),
+    seek: (at) => openPlayhead(store, environment)?.seek(at),
     goLive: () => store.getState().session?.playhead?.goLive(),
   } satisfies Partial<Actions>;
 }

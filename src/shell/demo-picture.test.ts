@@ -21,7 +21,7 @@ test("each ring shows the time that its member really has left", { tags: "long" 
   const { session } = app.store.getState();
   if (session?.timers === undefined) throw new Error("the session has no timers");
   const viewport = createViewport(() => true);
-  const staged = stageSession(session, { layout: createLayout(), viewport }, () => {});
+  const staged = stageSession(session, { layout: createLayout(), viewport });
   let shortestInSplit = Infinity;
   // A crash, a restart, a split and its end.
   for (let ms = 0; ms < 65_000; ms += 260) {

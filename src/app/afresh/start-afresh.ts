@@ -5,7 +5,7 @@
  */
 import { writeStored } from "../browser/index.ts";
 import { withoutToken } from "../sources/index.ts";
-import { freshStarts, withoutClearedPast } from "./fresh-start.ts";
+import { freshStarts } from "./fresh-start.ts";
 import type { AppState, AppStore, Session } from "../store/index.ts";
 import { afreshText } from "./afresh.text.ts";
 
@@ -24,7 +24,6 @@ export function startAfresh(store: AppStore): void {
   const { session } = store.getState();
   if (session?.exporters === undefined) return;
   remember(session);
-  session.exporters.trimPast = withoutClearedPast;
   const now = session.liveTime();
   session.fullEventLog.forgetBefore(now);
   // The journal can drop only whole segments, so start a new segment at this instant.

@@ -1,7 +1,4 @@
-/**
- * Builds links to recordings, simulation runs and lectures. This is separate from `page-address.ts`
- * to keep it out of the bundle that loads first.
- */
+/** Builds links to recordings, simulation runs and lectures. */
 import {
   LECTURE_RUN,
   type Parameter,

@@ -11,9 +11,7 @@ import { usePage, useSampled, useAppStore } from "../ui/page/index.ts";
 import { Button } from "../ui/controls/index.ts";
 import { useCapture } from "./LastSession.tsx";
 import { mayHoldBackFiles } from "./file-output.ts";
-import { lazyPart } from "../ui/lazy-part.tsx";
-
-const HeldRecording = lazyPart(async () => (await import("./HeldRecording.tsx")).HeldRecording);
+import { HeldRecording } from "./HeldRecording.tsx";
 
 const FILE_NAME_LENGTH = 80;
 

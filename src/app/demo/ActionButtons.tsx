@@ -2,17 +2,14 @@
 import type { ReactNode } from "react";
 import { type DemoAction, REAL_ETCD } from "../../core/stream/protocol/index.ts";
 import { shortcutOf } from "../keys/key-table.ts";
-import { DEMO_KEYS } from "../keys/lazy-keys.ts";
+import { DEMO_KEYS } from "../keys/keys.ts";
 import { ActionButton } from "../ui/actions/index.ts";
-import { addStyles } from "../ui/lazy-styles.ts";
 import { useActions, useAppStore } from "../ui/page/index.ts";
-import css from "./demo.css?inline";
 import { demoText as text } from "./demo.text.ts";
 import { useDemoChoices } from "./use-demo-choices.ts";
 import { useDemoKeys } from "./use-demo-keys.ts";
 import { WriteResults } from "./WriteResults.tsx";
-
-addStyles(css);
+import "./demo.css";
 
 export function ActionButtons({ path }: { path: string }) {
   const actions = useActions();

@@ -4,11 +4,9 @@ import { hostAndPort } from "../sources/index.ts";
 import type { AppState } from "../store/index.ts";
 import { isDemo, sourceTitle } from "../store/session-title.ts";
 import { OverflowButton } from "../ui/OverflowButton.tsx";
-import { lazyPart } from "../ui/lazy-part.tsx";
 import { useActions, useAppStore } from "../ui/page/index.ts";
 import { demoText as text } from "./demo.text.ts";
-
-const ActionButtons = lazyPart(async () => (await import("./ActionButtons.tsx")).ActionButtons);
+import { ActionButtons } from "./ActionButtons.tsx";
 
 /**
  * Whether the page shows the demo that its own server runs. Any stream can claim to be a demo, so
@@ -29,14 +27,7 @@ function useActionsPath(): string | undefined {
 
 export function DemoActions() {
   const path = useActionsPath();
-  if (path === undefined) return null;
-  return (
-    <>
-      {/* Gives the dock its shape before the buttons have loaded. */}
-      <span className="demo-place" hidden />
-      <ActionButtons path={path} />
-    </>
-  );
+  return path !== undefined && <ActionButtons path={path} />;
 }
 
 /** A skip link that takes keyboard users to the demo's buttons, which come last on the page. */

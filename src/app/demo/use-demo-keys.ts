@@ -2,7 +2,7 @@
 import { useEffect, useEffectEvent } from "react";
 import type { DemoAction } from "../../core/stream/protocol/index.ts";
 import { actionOf } from "../keys/key-table.ts";
-import { DEMO_KEYS } from "../keys/lazy-keys.ts";
+import { DEMO_KEYS } from "../keys/keys.ts";
 
 const TYPED_IN = "textarea, select, input:not([type=checkbox], [type=radio], [type=range])";
 

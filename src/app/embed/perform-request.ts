@@ -21,16 +21,14 @@ export async function performRequest(
   const { session } = store.getState();
   if (session === undefined) return "Nothing is open yet: send a load first.";
   if (request.type === "seek") {
-    await actions.seek(instant(request.at));
+    actions.seek(instant(request.at));
     return undefined;
   }
   // Choose what to control: the playhead if there is one, else a running simulation's own controls.
   // Those can't play backwards, so a playhead is opened for that.
   const isBackwards = request.type === "speed" && request.speed < 0;
   const playhead =
-    session.playhead ??
-    (isBackwards ? undefined : session.controls) ??
-    (await actions.openPlayhead());
+    session.playhead ?? (isBackwards ? undefined : session.controls) ?? actions.openPlayhead();
   if (playhead === undefined) return "The previous source is closed.";
   if (request.type === "speed") playhead.setSpeed(request.speed);
   else playhead[request.type]();

@@ -5,7 +5,7 @@
 import { type Point, distance } from "../../core/base/index.ts";
 import type { StageControls, AppStore } from "../store/index.ts";
 import { actionOf } from "../keys/key-table.ts";
-import { SIMULATION_KEYS } from "../keys/lazy-keys.ts";
+import { SIMULATION_KEYS } from "../keys/keys.ts";
 
 const LONG_PRESS_MS = 500;
 /**

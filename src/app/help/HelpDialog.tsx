@@ -1,7 +1,8 @@
 /** The help dialog, which explains the keys, the pointer, and the mark “observed”. */
 import type { KeyTable } from "../keys/key-table.ts";
-import { GRAPH_KEYS, PAGE_KEYS } from "../keys/keys.ts";
 import {
+  GRAPH_KEYS,
+  PAGE_KEYS,
   COMPARISON_KEYS,
   COMPARISON_SEEK_KEYS,
   DEMO_KEYS,
@@ -15,7 +16,7 @@ import {
   SLOW_MOTION_KEYS,
   TIMELINE_KEYS,
   TIME_KEYS,
-} from "../keys/lazy-keys.ts";
+} from "../keys/keys.ts";
 import { helpText } from "./help.text.ts";
 import { Dialog } from "../ui/Dialog.tsx";
 

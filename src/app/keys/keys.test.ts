@@ -1,10 +1,10 @@
 import { readFileSync, readdirSync } from "node:fs";
 import { expect, test } from "vitest";
 import type { KeyTable } from "./key-table.ts";
-import { GRAPH_KEYS, PAGE_KEYS } from "./keys.ts";
-import * as lazyKeys from "./lazy-keys.ts";
+import * as allTables from "./keys.ts";
 
-const { SEQUENCE_KEYS, TIME_KEYS } = lazyKeys;
+const { PAGE_KEYS, ...partTables } = allTables;
+const { GRAPH_KEYS, SEQUENCE_KEYS, TIME_KEYS } = partTables;
 
 const keysOf = (table: KeyTable): string[] =>
   table.flatMap(([, , actions]) => Object.keys(actions));
@@ -20,13 +20,13 @@ test.each([
 });
 
 test("a key of the whole page does nothing else in any part of it", () => {
-  const others = new Set([GRAPH_KEYS, ...Object.values(lazyKeys)].flatMap(keysOf));
+  const others = new Set(Object.values(partTables).flatMap(keysOf));
   // Esc leaves what is innermost.
   expect(keysOf(PAGE_KEYS).filter((key) => others.has(key))).toEqual(["Escape"]);
 });
 
 test("the demo's keys are the playground's, and do nothing else on the live page", () => {
-  const { DEMO_KEYS, PLAYGROUND_KEYS, LOG_KEYS, SEEK_KEYS, TIMELINE_KEYS } = lazyKeys;
+  const { DEMO_KEYS, PLAYGROUND_KEYS, LOG_KEYS, SEEK_KEYS, TIMELINE_KEYS } = partTables;
   const live = [
     PAGE_KEYS,
     GRAPH_KEYS,
@@ -53,7 +53,7 @@ test("each key of the whole page has a component that acts", () => {
 
 test("docs/reference/keys.md has each letter", () => {
   const page = readFileSync(new URL("../../../docs/reference/keys.md", import.meta.url), "utf8");
-  const tables = [PAGE_KEYS, GRAPH_KEYS, ...Object.values(lazyKeys)];
+  const tables = Object.values(allTables);
   const letters = tables.flat().flatMap(([labels]) => labels.filter((key) => /^[A-Z]$/.test(key)));
   expect(letters.filter((key) => !page.includes(`\`${key}\``))).toEqual([]);
 });

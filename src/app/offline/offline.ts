@@ -23,6 +23,8 @@ export async function cacheForOffline(
   // Don't cache an embedded page, which would be stored once for each embedding site, nor the
   // development server's, which has no build.
   if (import.meta.env.DEV || page.top !== page || !("serviceWorker" in page.navigator)) return;
+  // A page in one file has no manifest, and no service worker beside it.
+  if (page.document.querySelector("link[rel=manifest]") === null) return;
   const { serviceWorker } = page.navigator;
   if (!isOfflineWanted(readAddress(page.location.href).offline, page)) {
     await removeOfflineCopy(serviceWorker, page);

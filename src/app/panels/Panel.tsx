@@ -1,7 +1,7 @@
 /** The panel beside the picture, with its tabs. */
 import { type KeyboardEvent, type ReactNode, useId, useRef } from "react";
 import { flushSync } from "react-dom";
-import { ErrorBoundary } from "../ui/lazy-part.tsx";
+import { ErrorBoundary } from "../ui/ErrorBoundary.tsx";
 import type { PanelTab } from "../store/index.ts";
 import { pageText } from "../ui/page.text.ts";
 import { useActions, useAppStore } from "../ui/page/index.ts";

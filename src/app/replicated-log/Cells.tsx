@@ -10,7 +10,7 @@ import {
 import { clamp } from "../../core/base/index.ts";
 import type { EntryId } from "../../core/stream/replicated-log/index.ts";
 import { actionOf } from "../keys/key-table.ts";
-import { LOG_KEYS } from "../keys/lazy-keys.ts";
+import { LOG_KEYS } from "../keys/keys.ts";
 import { watchWrite } from "../slow-motion/index.ts";
 import { CellName, LogCell, LogTable } from "../ui/log-grid/index.ts";
 import { pageText } from "../ui/page.text.ts";

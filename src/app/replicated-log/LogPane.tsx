@@ -1,17 +1,13 @@
 /** The replicated log beside the graph: heading, cells or bars, caption and legend. */
 import type { CSSProperties, ReactNode } from "react";
-import { addStyles } from "../ui/lazy-styles.ts";
 import { pageText } from "../ui/page.text.ts";
 import { useSampled } from "../ui/page/index.ts";
 import { Bars } from "./Bars.tsx";
 import { Cells } from "./Cells.tsx";
 import { type LogInView, logInView } from "./log-in-view.ts";
 import { logText as text } from "./replicated-log.text.ts";
-import aloneCss from "./log-alone.css?inline";
-import css from "./log-pane.css?inline";
-
-addStyles(css);
-addStyles(aloneCss);
+import "./log-pane.css";
+import "./log-alone.css";
 
 const SIGNS: Readonly<Record<keyof typeof text.legend, ReactNode>> = {
   committed: <i className="entry-cell t1" />,

@@ -75,7 +75,7 @@ function SelectedMessage({ sequence }: { sequence: MountedSequence }) {
           {pageText.showLogLine}
         </Button>
       )}
-      <Button onClick={() => void actions.seek(at)}>{sequenceText.seek}</Button>
+      <Button onClick={() => actions.seek(at)}>{sequenceText.seek}</Button>
       {repeats > 1 && (
         <Button onClick={() => sequence.zoomTo(selected)}>
           {sequenceText.showRepeats(repeats)}

@@ -13,13 +13,10 @@ import { sequenceKeyText } from "./sequence.text.ts";
 import { KindName, kindLabel } from "../ui/KindName.tsx";
 import { pictureText } from "../graph/picture.text.ts";
 import { PanelCover } from "../ui/PanelCover.tsx";
-import { addStyles } from "../ui/lazy-styles.ts";
 import { useActions, useAppStore, useEventLogVersion } from "../ui/page/index.ts";
 import { Button } from "../ui/controls/index.ts";
 import { useSequenceSettings } from "./sequence-settings.ts";
-import css from "./key.css?inline";
-
-addStyles(css);
+import "./key.css";
 
 /** The most kinds of message that this legend lists. The graph's legend has the rest. */
 const KIND_LIMIT = 12;

@@ -21,10 +21,7 @@ import { SequencePainter, sequenceSvg, rowsSvg } from "./canvas/index.ts";
 import { canvasAsPng } from "../graph/paint/index.ts";
 import { sessionTitle } from "../store/session-title.ts";
 import type { Session } from "../store/index.ts";
-import { addStyles } from "../ui/lazy-styles.ts";
-import css from "./sequence-view.css?inline";
-
-addStyles(css);
+import "./sequence-view.css";
 
 const ASKS_FOR_TERM = /(?:^|\s)-?term:/iu;
 

@@ -2,7 +2,7 @@
 import { type Point, clamp } from "../../core/base/index.ts";
 import { type PointerIntents, listenToPointer } from "../graph/stage/index.ts";
 import { bindKeys } from "../keys/key-table.ts";
-import { SEQUENCE_KEYS } from "../keys/lazy-keys.ts";
+import { SEQUENCE_KEYS } from "../keys/keys.ts";
 import type { Actions, AppStore } from "../store/index.ts";
 import type { SequenceTarget } from "./canvas/index.ts";
 import type { createSequenceViewStore } from "./view-state.ts";
@@ -106,7 +106,7 @@ function keyActions(
     follow: () => sequence.follow(),
     seek() {
       const { selected } = sequence.viewState.getState();
-      if (selected !== undefined) void actions.seek(selected.at);
+      if (selected !== undefined) actions.seek(selected.at);
     },
     deselect() {
       if (sequence.viewState.getState().selected === undefined) actions.select(undefined);

@@ -8,7 +8,6 @@ import { createImageComposer } from "./image-scene.ts";
 import { type Session, instantFormat } from "../store/index.ts";
 import { shareText } from "./export.text.ts";
 import { pageText } from "../ui/page.text.ts";
-import { addStyles } from "../ui/lazy-styles.ts";
 import { usePage, useAppStore } from "../ui/page/index.ts";
 import { Button, IconButton } from "../ui/controls/index.ts";
 import { useMediaQuery } from "../ui/use-media-query.ts";
@@ -22,11 +21,9 @@ import { Preview, useImageState } from "./Preview.tsx";
 import { Progress } from "./Progress.tsx";
 import { proposedTitle } from "./proposed-title.ts";
 import { type ShareInput, saveReplay } from "./save-files.ts";
-import css from "./share.css?inline";
 import { useJobs } from "./use-job.ts";
 import { type SharedTimeRange, useTimeRange } from "./use-time-range.ts";
-
-addStyles(css);
+import "./share.css";
 
 const TITLE_LENGTH = 200;
 

@@ -52,7 +52,7 @@ async function restorePlayheadAfter(
     return await make();
   } finally {
     if (store.getState().session?.name === session?.name) {
-      const playhead = await actions.openPlayhead();
+      const playhead = actions.openPlayhead();
       playhead?.pause();
       playhead?.setSpeed(time?.speed ?? 1);
       playhead?.setLoop(time?.loop);
@@ -63,7 +63,7 @@ async function restorePlayheadAfter(
 async function record(timeRange: TimeRange, deps: FilmDeps, over: AbortSignal): Promise<Blob> {
   const { store, actions, onProgress } = deps;
   const { from, to } = filmedTimeRange(timeRange);
-  const playhead = await actions.openPlayhead();
+  const playhead = actions.openPlayhead();
   if (playhead === undefined) throw new Error("There is nothing to record.");
   // Turn off looping, or playback would jump back before the last frame is drawn.
   playhead.setLoop(undefined);
@@ -87,7 +87,7 @@ async function record(timeRange: TimeRange, deps: FilmDeps, over: AbortSignal): 
         isAtEnd = true;
         // Seek back to the end. If that was the newest instant, the view has gone live and would
         // otherwise move on.
-        (await actions.openPlayhead())?.seek(to);
+        actions.openPlayhead()?.seek(to);
       }
       draw();
       onProgress(Math.min(1, (at - from) / Math.max(1, to - from)));

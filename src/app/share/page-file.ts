@@ -9,13 +9,13 @@ const TEXT_LIMIT = 64_000_000;
 const FILE_LIST = "files.json";
 const LICENSES = "licenses.md";
 /**
- * Scripts that are never put into the file: the file-reading worker, two decompressors, and offline
- * support. Without the worker, the page reads files on its main thread.
+ * Scripts that are never put into the file: the file-reading worker and two decompressors.
+ * Without the worker, the page reads files on its main thread.
  */
-const NEVER_SAVED = /^assets\/(?:reading-worker|decode-(?:xz|zstd)|offline)-/;
+const NEVER_SAVED = /^assets\/(?:reading-worker|decode-(?:xz|zstd))-/;
 /** Scripts that a replay file leaves out, unless one of its other scripts imports them. */
 const NOT_REPLAYED =
-  /^assets\/(?:open-)?(?:worker|lesson|embed|simulation|playground|exercise|operator|class|own)/i;
+  /^assets\/(?:open-)?(?:worker|lesson|simulation|playground|exercise|operator|class|own)/i;
 
 /** CSS that shows “Loading…” until the app has rendered something. */
 const LOADING_STYLE =

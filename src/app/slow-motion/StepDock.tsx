@@ -1,6 +1,6 @@
 /** The controls of slow motion, in the time bar's place. It also plays the steps. */
 import { useEffect } from "react";
-import { SLOW_MOTION_KEYS } from "../keys/lazy-keys.ts";
+import { SLOW_MOTION_KEYS } from "../keys/keys.ts";
 import { Button, Icon, IconButton } from "../ui/controls/index.ts";
 import { usePage, useStepKeys, useAppStore } from "../ui/page/index.ts";
 import { type SlowMotion, instantFormat } from "../store/index.ts";

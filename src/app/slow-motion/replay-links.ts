@@ -8,7 +8,7 @@ import type { Actions, Session, AppState, AppStore } from "../store/index.ts";
 import { freshStartOf } from "../afresh/fresh-start.ts";
 import { slowMotionText } from "./slow-motion.text.ts";
 import { unfoldedStepIndex } from "./folding.ts";
-import { loadWrites, loadedWrites } from "./lazy-writes.ts";
+import { writeReplayOf } from "./writes.ts";
 import { sessionElections, watchElection, watchWrite } from "./slow-motion.ts";
 import { ELECTION_SAMPLE, LOST_ENTRY, PARTITION_SAMPLE, type Sample, isSample } from "./samples.ts";
 
@@ -125,13 +125,8 @@ function watchWhenRead({ store }: LinkedPage, time: number | undefined, step: nu
 }
 
 function watchLinkedWrite(store: AppStore, entry: EntryId, step: number | undefined) {
-  let isLoading = true;
-  void loadWrites().then(() => {
-    isLoading = false;
-  });
   return whenRead(store, (session) => {
-    if (isLoading) return false;
-    const { steps = [] } = loadedWrites()?.writeReplayOf(session, entry) ?? {};
+    const { steps = [] } = writeReplayOf(session, entry) ?? {};
     if (steps.length <= (step ?? 0) && session.name.type === "simulation") return false;
     const last = steps.at(-1);
     if (last === undefined) updateAddress(NO_REPLAY);

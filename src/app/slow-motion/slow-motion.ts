@@ -6,13 +6,11 @@ import {
   findElectionSpans,
   replayElection,
 } from "../../core/history/replay/index.ts";
-import { composeStep } from "../../core/picture/scene/index.ts";
 import type { EntryId } from "../../core/stream/replicated-log/index.ts";
 import { memberNames, sessionHistory } from "../ui/session-history.ts";
 import type { Session, AppStore } from "../store/index.ts";
-import { pageText } from "../ui/page.text.ts";
 import { foldAround, foldingOf, unfoldedStepIndex } from "./folding.ts";
-import { loadWrites, loadedWrites } from "./lazy-writes.ts";
+import { writeReplayOf } from "./writes.ts";
 import { slowMotionText } from "./slow-motion.text.ts";
 
 export function sessionElections(session: Session): readonly ElectionSpan[] {
@@ -43,21 +41,15 @@ function play(store: AppStore, replay: Replay, step: number | undefined): void {
   store.getState().session?.playhead?.pause();
   const isPlaying = step === undefined && !matchMedia("(prefers-reduced-motion: reduce)").matches;
   const place = foldAround(replay, step);
-  store
-    .getState()
-    .startSlowMotion({ replay: place.replay, step: place.step, isPlaying }, composeStep);
+  store.getState().startSlowMotion({ replay: place.replay, step: place.step, isPlaying });
 }
 
 /** Replays the write that made this entry. */
 export function watchWrite(store: AppStore, entry: EntryId, step?: number): void {
-  const name = store.getState().session?.name;
-  void loadWrites().then((writes) => {
-    const { session, showError } = store.getState();
-    if (session === undefined || session.name !== name) return undefined;
-    const replay = writes?.writeReplayOf(session, entry);
-    if (replay !== undefined) return play(store, replay, step);
-    return showError(writes ? slowMotionText.writeGone(entry.index) : pageText.partMissing);
-  });
+  const { session, showError } = store.getState();
+  const replay = session && writeReplayOf(session, entry);
+  if (replay === undefined) return showError(slowMotionText.writeGone(entry.index));
+  play(store, replay, step);
 }
 
 /**
@@ -69,7 +61,7 @@ export function updateReplay(store: AppStore): void {
   if (session === undefined || slowMotion === undefined || slowMotion.replay.isComplete) return;
   if (slowMotion.replay.type === "write") {
     const { entry, steps } = slowMotion.replay;
-    const replay = loadedWrites()?.writeReplayOf(session, entry);
+    const replay = writeReplayOf(session, entry);
     // Keep the old replay if the new one starts later: its first messages have left the event log.
     if (replay && replay.steps[0]?.at === steps[0]?.at && !isSame(replay, slowMotion.replay))
       store.getState().replaceReplay(replay);

@@ -10,7 +10,7 @@ import { type EntryId, describeSnapshot } from "../../core/stream/replicated-log
 import type { SplitLeaders } from "../../core/stream/splits/index.ts";
 import type { Session } from "../store/index.ts";
 import { replicatedLogOf } from "../store/replicated-log.ts";
-import { memberNames } from "../ui/session-history.ts";
+import { memberNames, sessionHistory } from "../ui/session-history.ts";
 
 /** The summary mentions a lost write or a snapshot for this long after it last changed a log. */
 const NEWS_MS = 60_000;
@@ -32,6 +32,9 @@ interface LogNews {
 }
 
 function recentLoss(session: Session, now: Instant): LogNews | undefined {
+  // A write can be lost only during an incident, so a calm cluster's logs needn't be worked out.
+  if (!session.journal.logTape.hasIndexes || sessionHistory(session).groups.length === 0)
+    return undefined;
   const history = replicatedLogOf(session);
   const lost = history.lastLostWrite(now);
   const facts = lost && now - lost.at < NEWS_MS ? history.write(lost) : undefined;
@@ -76,7 +79,7 @@ export function logNews(session: Session, now: Instant): LogNews | undefined {
  * whether the majority's leader has accepted a write too.
  */
 export function strandedWrite(session: Session, now: Instant, { stranded, working }: SplitLeaders) {
-  if (stranded === undefined) return undefined;
+  if (stranded === undefined || !session.journal.logTape.hasIndexes) return undefined;
   const history = replicatedLogOf(session);
   const { members, committed } = history.logsAt(now);
   const firstWriteOf = ({ uuid, raft }: ClusterNode, from: number): EntryId | undefined => {

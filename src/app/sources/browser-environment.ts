@@ -12,6 +12,7 @@ import {
   binaryFrameError,
 } from "./environment.ts";
 import type { Close } from "./source.ts";
+import { RelayedSocket } from "./relayed-socket.ts";
 
 /** Creates the real environment. `mayRest` says whether a hidden page may stop reconnecting. */
 export function browserEnvironment(mayRest = (): boolean => true): BrowserEnvironment {
@@ -87,24 +88,16 @@ const RELAY_GREETING = '{"relay":';
 /** After this many failed handshakes, a proxy is assumed to block the relay's sub-protocol. */
 const RELAY_FAILURES_LIMIT = 2;
 
-/** Opens a socket. If a relay answers, loads the relay's sub-protocol and switches to it. */
+/** Opens a socket. If a relay answers, switches to the relay's sub-protocol. */
 function openSocket(address: string, handlers: SocketHandlers, memory: RelayMemory): Close {
   const url =
     memory.asksPast === true && memory.position === undefined ? withPast(address) : address;
-  let isOver = false;
   let end: Close = () => {};
-  const openRelayed = async (): Promise<void> => {
-    try {
-      const { RelayedSocket } = await import("./relayed-socket.ts");
-      const deps = { open: openWebSocket, now, delay, timer: delay.timeout.bind(delay, timer) };
-      if (!isOver) end = new RelayedSocket(deps, url, handlers, memory).close;
-    } catch {
-      memory.isRelay = false;
-      memory.failures = RELAY_FAILURES_LIMIT;
-      if (!isOver) handlers.onClose({ code: 1006, isClean: false, closeText: "" });
-    }
+  const openRelayed = (): void => {
+    const deps = { open: openWebSocket, now, delay, timer: delay.timeout.bind(delay, timer) };
+    end = new RelayedSocket(deps, url, handlers, memory).close;
   };
-  if (memory.isRelay === true) void openRelayed();
+  if (memory.isRelay === true) openRelayed();
   else {
     end = openWebSocket(url, {
       ...handlers,
@@ -115,14 +108,11 @@ function openSocket(address: string, handlers: SocketHandlers, memory: RelayMemo
         }
         memory.isRelay = true;
         end();
-        void openRelayed();
+        openRelayed();
       },
     });
   }
-  return () => {
-    isOver = true;
-    end();
-  };
+  return () => end();
 }
 
 /** Opens a WebSocket, and returns the function that closes it. Throws if the URL is blocked. */

@@ -12,10 +12,12 @@ import {
   type LinkEvents,
   Merger,
 } from "../../core/stream/merge/index.ts";
+import { joinPasts } from "../../core/stream/merge/joined-past.ts";
+import type { Frame } from "../../core/stream/protocol/index.ts";
 import { type Past, readPast } from "../../core/stream/relay/index.ts";
 import { validExporters } from "./address.ts";
 import type { BrowserEnvironment } from "./environment.ts";
-import type { GapFiller } from "./gap-filler.ts";
+import { GapFiller } from "./gap-filler.ts";
 import { liveSource } from "./live.ts";
 import { movedStatus } from "./source-with-past.ts";
 import type { Close, ClusterExporters, OpenSource, Sink, SourceStatus } from "./source.ts";
@@ -28,8 +30,8 @@ interface ClusterSourceOptions {
    * trusted too, without asking the user.
    */
   readonly served: readonly string[];
-  /** Resolves to the function that hides cleared history. No connection is opened before that. */
-  readonly trimPast?: Promise<ClusterExporters["trimPast"]> | undefined;
+  /** Gets every frame, and removes from an exporter's past what the viewer has cleared. */
+  readonly trimPast?: (frame: Frame, named: readonly string[]) => Frame;
   /** Called when another exporter takes over as the watched one. */
   readonly onWatch: (url: string) => void;
   /** Called when the user adds an exporter. */
@@ -38,7 +40,6 @@ interface ClusterSourceOptions {
 
 export class ClusterConnection implements OpenSource, ClusterExporters {
   readonly exporters: ClusterExporters = this;
-  trimPast: ClusterExporters["trimPast"];
   readonly #options: ClusterSourceOptions;
   readonly #environment: BrowserEnvironment;
   readonly #sink: Sink;
@@ -61,17 +62,13 @@ export class ClusterConnection implements OpenSource, ClusterExporters {
   #hasFrames = false;
   #pastMs = 0;
   #lastTs: number | undefined;
-  /**
-   * Fills gaps in the connection from an exporter's past. It is loaded once an exporter turns out
-   * to keep one.
-   */
-  #filler: GapFiller | undefined;
-  #isLoading = false;
+  readonly #filler: GapFiller;
 
   constructor(options: ClusterSourceOptions, environment: BrowserEnvironment, sink: Sink) {
     this.#options = options;
     this.#environment = environment;
     this.#sink = sink;
+    this.#filler = new GapFiller(sink, environment);
     this.#start = environment.now();
     this.#named = options.urls;
     this.#merger = new Merger(options.urls[0] ?? "", {
@@ -83,20 +80,16 @@ export class ClusterConnection implements OpenSource, ClusterExporters {
         const last = messages.at(-1);
         if (last?.ok === true) this.#lastTs = last.value.ts;
         this.#hasFrames = true;
-        this.#filler?.endGap();
+        this.#filler.endGap();
         sink.onFrame({ at: this.#inOrder(at), wire }, messages);
       },
       onSwitch: (handover) => this.#switch(handover),
       onPast: (past, at) => this.#tellPast(past, at),
-      joinPasts: (...streams) => this.#filler?.joinPasts(...streams),
+      joinPasts,
       onLost: () => this.#reportLoss(),
       onPeers: (urls) => this.#learn(urls),
     });
-    if (options.trimPast === undefined) this.#update();
-    void options.trimPast?.then((trimPast) => {
-      this.trimPast = trimPast;
-      this.#update();
-    });
+    this.#update();
   }
 
   readonly connectionTime = (): Instant => instant(this.#environment.now() - this.#start);
@@ -106,7 +99,7 @@ export class ClusterConnection implements OpenSource, ClusterExporters {
   readonly pastMs = (): number => this.#pastMs;
 
   readonly close = (): void => {
-    this.#filler?.stopWaiting();
+    this.#filler.stopWaiting();
     this.#merger.close();
   };
 
@@ -175,13 +168,12 @@ export class ClusterConnection implements OpenSource, ClusterExporters {
       onFrame: (frame) => {
         const listener = this.#listeners.get(url);
         if (listener !== undefined && readPast(frame.wire) === undefined) listener.onFrame(frame);
-        events.onFrame(this.trimPast?.(frame, this.#named) ?? frame);
-        if (!this.#isLoading && this.#merger.canFillGaps) void this.#loadFiller();
+        events.onFrame(this.#options.trimPast?.(frame, this.#named) ?? frame);
       },
       onRefusal: (at, ...refused) => {
         this.#listeners.get(url)?.onRefusal(at, ...refused);
         if (url !== this.#merger.watched) return;
-        this.#filler?.endGap();
+        this.#filler.endGap();
         this.#sink.onRefusal(this.#inOrder(at), ...refused);
       },
       onStatus: (status) => {
@@ -207,18 +199,12 @@ export class ClusterConnection implements OpenSource, ClusterExporters {
     };
   }
 
-  async #loadFiller(): Promise<void> {
-    this.#isLoading = true;
-    const loaded = await import("./gap-filler.ts").catch(() => undefined);
-    this.#filler = loaded && new loaded.GapFiller(this.#sink, this.#environment);
-  }
-
   /**
    * Passes an exporter's past to the sink. The first one begins the page's history, and a later one
    * fills the gap before it.
    */
   #tellPast(past: Past, at: Instant): void {
-    this.#filler?.fill(past, this.#inOrder(at), this.#lastTs);
+    this.#filler.fill(past, this.#inOrder(at), this.#lastTs);
     const { frames, now } = past;
     const [first] = frames;
     if (this.#hasFrames || first === undefined) return;
@@ -250,8 +236,7 @@ export class ClusterConnection implements OpenSource, ClusterExporters {
       ...movedStatus(status, (at) => this.#moved(at)),
       at: this.#inOrder(status.at),
     };
-    if (this.#filler === undefined) this.#sink.onStatus(this.#status);
-    else this.#filler.onStatus(this.#status, this.#merger.canFillGaps);
+    this.#filler.onStatus(this.#status, this.#merger.canFillGaps);
   }
 
   /** Converts an instant to the page's timeline, never earlier than the last one passed on. */

@@ -5,7 +5,6 @@
  * the past or a frame arrives.
  */
 import { type Instant, instant } from "../../core/base/index.ts";
-import { joinPasts } from "../../core/stream/merge/joined-past.ts";
 import { missedPart } from "../../core/stream/merge/missed-past.ts";
 import type { Past } from "../../core/stream/relay/index.ts";
 import type { BrowserEnvironment } from "./environment.ts";
@@ -18,8 +17,6 @@ import type { Close, Sink, SourceStatus } from "./source.ts";
 const GREETING_MS = 4_000;
 
 export class GapFiller {
-  /** Joins the pasts of several exporters, to fill in what one side of a partition has missed. */
-  readonly joinPasts = joinPasts;
   readonly #sink: Sink;
   readonly #environment: BrowserEnvironment;
   /** When the last frame before the gap was sent. Undefined while there is no gap. */

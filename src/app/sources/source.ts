@@ -28,8 +28,6 @@ export interface OpenSource {
 
 /** The exporters of a live cluster. Their URLs may contain tokens: never display them. */
 export interface ClusterExporters {
-  /** Gets every frame, and removes from an exporter's past what the viewer has cleared. */
-  trimPast?: ((frame: Frame, named: readonly string[]) => Frame) | undefined;
   /** The current instant on the clock of the frames that `listen` delivers. */
   connectionTime(): Instant;
   /** The URLs that the user entered, including their tokens. */

@@ -64,9 +64,9 @@ export interface Actions extends StoreActions {
   /** Answers the question about `AppState.urlToConfirm`. */
   confirmUrl(connect: boolean): void;
   /** Pauses at the instant in view, and returns the playhead; undefined if nothing is open. */
-  openPlayhead(): Promise<Playhead | undefined>;
+  openPlayhead(): Playhead | undefined;
   /** Shows an instant and pauses there. A simulation can also go to a future one. */
-  seek(at: Instant): Promise<void>;
+  seek(at: Instant): void;
   goLive(): void;
   loadReportWriter(): Promise<ReportWriter>;
 }

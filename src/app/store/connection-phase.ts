@@ -1,6 +1,6 @@
 /**
- * Decides which phase the connection is in, and whether the picture is out of date in it. The first
- * picture needs only that; `connection.ts` adds the words, and loads with the header.
+ * Decides which phase the connection is in, and whether the picture is out of date in it.
+ * `connection.ts` adds the words.
  */
 import {
   type Freshness,

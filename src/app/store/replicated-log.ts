@@ -1,7 +1,4 @@
-/**
- * Gives access to a session's replicated log. Import this file on demand, once
- * `session.journal.logTape.hasIndexes` is true, to keep it out of the first picture.
- */
+/** Gives access to a session's replicated log. */
 import { JournalLogHistory } from "../../core/history/replicated-log/index.ts";
 import type { ReplicatedLogHistory } from "../../core/stream/replicated-log/index.ts";
 import type { Session } from "./session.ts";

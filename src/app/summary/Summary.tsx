@@ -2,7 +2,7 @@
  * The row above the picture: a sentence that sums up the cluster, buttons that act on it, and a
  * button that opens the incidents.
  */
-import { type CSSProperties, useCallback, useEffect, useRef, useState } from "react";
+import { type CSSProperties, useCallback, useEffect, useRef } from "react";
 import { flushSync } from "react-dom";
 import { shallow } from "zustand/shallow";
 import type { Instant } from "../../core/base/index.ts";
@@ -26,8 +26,6 @@ import {
   SlowMotionButton,
   StepSentence,
   WatchButton,
-  loadWrites,
-  loadedWrites,
   watchWrite,
 } from "../slow-motion/index.ts";
 import type { AppState, Connection } from "../store/index.ts";
@@ -44,32 +42,18 @@ function useHistory<T>(read: (state: AppState, now: Instant) => T): T {
   return useSampled(read, shallow, undefined, (state) => state.time ?? state.tableCluster);
 }
 
-/**
- * Whether to load the code that describes writes. It is needed after a snapshot or an incident,
- * because only during an incident can a write get stuck or be lost.
- */
-function needsWrites(state: AppState): boolean {
-  const tape = state.session?.journal.logTape;
-  return tape?.hasIndexes === true && (tape.hasSnapshots || countIncidents(state) > 0);
-}
-
 function useSentence(line: ExplainedLine, connection: Connection) {
-  const [writes, setWrites] = useState(loadedWrites);
   const shown = useRef<ShownSentence | undefined>(undefined);
-  const isNeeded = useHistory(needsWrites);
-  useEffect(() => {
-    if (isNeeded) void loadWrites().then(setWrites);
-  }, [isNeeded]);
   return useHistory(
     useCallback(
       (state, now) => {
-        const next = summarize({ ...state, writes }, now, line, connection);
+        const next = summarize(state, now, line, connection);
         shown.current = holdSentence(shown.current, next, state, now, line);
         // `displaced` isn't shown, so its ticking age must not cause a render.
         const { entry, displaced: _, ...sentence } = shown.current.sentence;
         return { ...sentence, index: entry?.index, term: entry?.term };
       },
-      [line, connection, writes],
+      [line, connection],
     ),
   );
 }

@@ -2,13 +2,11 @@
 import { expect, it } from "vitest";
 import { watchDemo } from "../../../tests/support/app/demo-fixture.ts";
 import { requireValue } from "../../core/base/index.ts";
-import { loadWrites } from "../slow-motion/index.ts";
 import { connectionOf, statusLineOf } from "../store/index.ts";
 import { type ShownSentence, holdSentence } from "./hold-sentence.ts";
 import { summarize } from "./summarize.ts";
 
-it("tells of a lost write at once, in front of an unread election", { tags: "long" }, async () => {
-  const writes = await loadWrites();
+it("tells of a lost write at once, in front of an unread election", { tags: "long" }, () => {
   const { environment, state } = watchDemo(5, 1);
   const told: { readonly text: string; readonly index: number | undefined }[] = [];
   let shown: ShownSentence | undefined;
@@ -18,7 +16,7 @@ it("tells of a lost write at once, in front of an unread election", { tags: "lon
     const now = requireValue(state().session, "the demo is open").liveTime();
     const connection = connectionOf(state(), now);
     const line = statusLineOf(state(), now, connection);
-    const next = summarize({ ...state(), writes }, now, line, connection);
+    const next = summarize(state(), now, line, connection);
     shown = holdSentence(shown, next, state(), now, line);
     const { lead, rest, entry } = shown.sentence;
     if (next.lead.includes("lost")) told.push({ text: `${lead} ${rest}`, index: entry?.index });

@@ -4,15 +4,9 @@ import { shownIn } from "../../../tests/support/app/exporter-runs.ts";
 import { fakePage } from "../../../tests/support/app/fake-session.ts";
 import { mergeRun } from "../../../tests/support/pfsd-runs.ts";
 import { connectionOf, lastingProblems, statusLineOf } from "../store/index.ts";
-import { type Writes, loadWrites } from "../slow-motion/index.ts";
 import { summarize } from "./summarize.ts";
 
-function watch(
-  run: string,
-  first: number,
-  options?: Parameters<typeof mergeRun>[1],
-  writes?: Writes,
-) {
+function watch(run: string, first: number, options?: Parameters<typeof mergeRun>[1]) {
   const hosts = [first, ...[1, 2, 3, 4, 5].filter((host) => host !== first)];
   const { start, frames } = mergeRun(run, { hosts, ...options });
   const page = fakePage(undefined, 65_536);
@@ -23,7 +17,7 @@ function watch(
     const state = page.store.getState();
     const connection = connectionOf(state, frame.at);
     const line = statusLineOf(state, frame.at, connection);
-    const { lead, rest } = summarize({ ...state, writes }, frame.at, line, connection);
+    const { lead, rest } = summarize(state, frame.at, line, connection);
     return {
       time: new Date(start + frame.at).toISOString().slice(14, 21),
       text: `${line.state} | ${line.headline} | ${lead} ${rest}`.trim(),
@@ -77,8 +71,8 @@ it("keeps the sides while the far side's streams pause", () => {
   expect(between("14:14", "14:37").filter((text) => !text.includes("has split"))).toEqual([]);
 });
 
-it("says that both leaders took writes, and after the repair that one was lost", async () => {
-  const { between } = watch("partition-a", 3, {}, await loadWrites());
+it("says that both leaders took writes, and after the repair that one was lost", () => {
+  const { between } = watch("partition-a", 3);
   expect(between("14:00", "14:20").join()).not.toMatch(/Both leaders|was lost/);
   expect(between("14:23", "14:37")).toEqual([
     expect.stringContaining("Both leaders took writes, but only host-2 has a majority."),

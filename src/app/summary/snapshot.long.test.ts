@@ -2,14 +2,13 @@
 import { expect, it } from "vitest";
 import { watchRun } from "../../../tests/support/app/exporter-runs.ts";
 import { cellAt } from "../../core/stream/replicated-log/index.ts";
-import { loadWrites } from "../slow-motion/index.ts";
 import { connectionOf, statusLineOf } from "../store/index.ts";
 import { replicatedLogOf } from "../store/replicated-log.ts";
 import { summarize } from "./summarize.ts";
 
-async function shown(run: string, until?: string) {
+function shown(run: string, until?: string) {
   const { store, live } = watchRun(run, until);
-  const state = { ...store.getState(), writes: await loadWrites() };
+  const state = store.getState();
   const now = live.liveTime();
   const connection = connectionOf(state, now);
   const { lead, rest } = summarize(state, now, statusLineOf(state, now, connection), connection);
@@ -22,20 +21,20 @@ async function shown(run: string, until?: string) {
   return { sentence: `${lead} ${rest}`, cell };
 }
 
-it("tells of a snapshot that is on its way", async () => {
-  const { sentence, cell } = await shown("pfsd-snapshot", "12:11:11");
+it("tells of a snapshot that is on its way", () => {
+  const { sentence, cell } = shown("pfsd-snapshot", "12:11:11");
   expect(sentence).toMatch(/is sending host-1 a snapshot\. .* up to 28; host-1’s log ends at 7\./);
   expect(cell("host-1", 28)).toBe("incoming");
 });
 
-it("tells what an installed snapshot replaced", async () => {
-  const { sentence, cell } = await shown("pfsd-snapshot", "12:11:16");
+it("tells what an installed snapshot replaced", () => {
+  const { sentence, cell } = shown("pfsd-snapshot", "12:11:16");
   expect(sentence).toMatch(/^host-1 installed a snapshot .* replaced a log that ended at 7\./);
   expect(cell("host-1", 28)).toBe("snapshot");
 });
 
-it("doesn't know the log of a leader that died while the exporter slept", async () => {
-  const { cell } = await shown("pfsd-late-viewer");
+it("doesn't know the log of a leader that died while the exporter slept", () => {
+  const { cell } = shown("pfsd-late-viewer");
   expect(cell("host-1", 58)).toBeUndefined();
   expect(cell("host-2", 58)).toBe("committed");
 });

@@ -11,7 +11,7 @@ import {
 import { splitLeaders, splitSentence } from "../../core/stream/splits/index.ts";
 import { originTraits } from "../../core/stream/protocol/index.ts";
 import { splitInView } from "../graph/stage/index.ts";
-import { type Writes, sessionElections } from "../slow-motion/index.ts";
+import { logNews, sessionElections, strandedWrite } from "../slow-motion/index.ts";
 import { isDemo, sourceTitle } from "../store/session-title.ts";
 import type { ExplainedLine } from "../incidents/alarms/index.ts";
 import { sessionHistory } from "../ui/session-history.ts";
@@ -34,15 +34,12 @@ import {
 import { describeCutOffLeader, describeMinority } from "./majority-summary.ts";
 import { type SummarySentence, summaryText as text } from "./summary.text.ts";
 
-/** The app's state, plus the lazily loaded code that describes writes, once it is there. */
-type SummaryState = AppState & { readonly writes?: Writes | undefined };
-
 /**
  * Builds the summary sentence for the instant `now`. `line` is the cluster's status line.
  * `connection` is the status that the page shows, which during a retry is the last failure.
  */
 export function summarize(
-  state: SummaryState,
+  state: AppState,
   now: Instant,
   line: ExplainedLine,
   connection: Connection,
@@ -84,7 +81,7 @@ export function summarize(
  * reports a problem, because that report names the cause.
  */
 function describeSplit(
-  state: SummaryState,
+  state: AppState,
   now: Instant,
   line: ExplainedLine,
 ): SummarySentence | undefined {
@@ -93,7 +90,7 @@ function describeSplit(
   const { session, cluster } = state;
   if (split === undefined || session === undefined) return undefined;
   const leaders = splitLeaders(split, cluster);
-  const { entry, hasRival } = state.writes?.strandedWrite(session, now, leaders) ?? {};
+  const { entry, hasRival } = strandedWrite(session, now, leaders) ?? {};
   if (!entry || !hasRival || !leaders.working) {
     // Keep saying that the leader is cut off until the other side has elected its own.
     const sentence = describeCutOffLeader(cluster, line) ?? splitSentence(split, cluster);
@@ -105,11 +102,11 @@ function describeSplit(
 
 /** The sentence about a recent lost write or snapshot, unless an election has begun since. */
 function describeLogs(
-  { session, writes }: SummaryState,
+  { session }: AppState,
   now: Instant,
   election: ElectionSentence | undefined,
 ): { readonly news: SummarySentence; readonly newsAt: Instant } | undefined {
-  const found = session && writes?.logNews(session, now);
+  const found = session && logNews(session, now);
   if (!found || sessionElections(session).some(({ from }) => from > found.at && from <= now))
     return undefined;
   const { at: newsAt, ...news } = found;
@@ -216,7 +213,7 @@ function withFreshElection(
  * election, and absent members. The newest of these comes first, and any alarm after them.
  */
 function describeWorking(
-  state: SummaryState,
+  state: AppState,
   now: Instant,
   { risk, problem, alarm = problem || undefined }: ExplainedLine,
   lastElection: ElectionSentence | undefined,

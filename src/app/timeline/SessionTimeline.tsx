@@ -3,7 +3,7 @@ import { useMemo } from "react";
 import { duration } from "../../core/base/index.ts";
 import type { TimelineStage } from "./canvas/index.ts";
 import { shortcutOf } from "../keys/key-table.ts";
-import { TIMELINE_KEYS } from "../keys/lazy-keys.ts";
+import { TIMELINE_KEYS } from "../keys/keys.ts";
 import { type FormatInstant, type AppState, instantFormat } from "../store/index.ts";
 import { timelineText } from "./time.text.ts";
 import { usePage, useAppStore } from "../ui/page/index.ts";
@@ -15,7 +15,7 @@ import { timelineSourceOf } from "./timeline-source.ts";
 import { type MountedTimelineProps, useTimelineStage } from "./use-timeline-stage.ts";
 import { LoadingBar } from "../files/LoadingBar.tsx";
 
-interface SessionTimelineProps extends Pick<MountedTimelineProps, "enqueue" | "onStage"> {
+interface SessionTimelineProps extends Pick<MountedTimelineProps, "onStage"> {
   readonly isFolded: boolean;
 }
 

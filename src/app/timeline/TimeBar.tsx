@@ -18,7 +18,7 @@ import { OverflowButton } from "../ui/OverflowButton.tsx";
 export function TimeBar() {
   const bar = useRef<HTMLElement>(null);
   const [timeline, setTimeline] = useState<TimelineStage | undefined>(undefined);
-  const { controls, enqueue } = useTimeControls();
+  const controls = useTimeControls();
   const { setTimelineFolded } = useActions();
   // Only a live source starts folded, unless the viewer chose otherwise.
   const isFolded = useAppStore(
@@ -36,7 +36,7 @@ export function TimeBar() {
   return (
     <section ref={bar} className={isFolded ? "time is-folded" : "time"} aria-label={timeText.label}>
       <SourceTransport controls={controls} timeline={timeline} isFolded={isFolded} />
-      <SessionTimeline enqueue={enqueue} onStage={setTimeline} isFolded={isFolded} />
+      <SessionTimeline onStage={setTimeline} isFolded={isFolded} />
       <OverflowButton
         className="button quiet time-fold"
         title={timelineText.foldHint}

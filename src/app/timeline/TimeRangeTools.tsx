@@ -2,7 +2,7 @@
 import { type KeyboardEvent, type PointerEvent, useEffect, useRef } from "react";
 import type { TimelineStage, TimeRangeEnd, TimeRangeInView } from "./canvas/index.ts";
 import { shortcutOf } from "../keys/key-table.ts";
-import { TIMELINE_KEYS } from "../keys/lazy-keys.ts";
+import { TIMELINE_KEYS } from "../keys/keys.ts";
 import { timelineText } from "./time.text.ts";
 import { passFocusOn } from "../ui/pass-focus-on.ts";
 import { Button, IconButton } from "../ui/controls/index.ts";

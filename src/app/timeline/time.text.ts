@@ -19,7 +19,6 @@ interface ReplacedRun {
 
 export const timeText = {
   label: "Time",
-  pastUnavailable: "The past can't be shown: the page's server does not answer.",
 
   play: "Play",
   pause: "Pause",

@@ -59,8 +59,8 @@ export function timelineSourceOf(
   };
 }
 
-export async function setLoop(actions: Actions, range: TimelineRange | undefined): Promise<void> {
-  const playhead = await actions.openPlayhead();
+export function setLoop(actions: Actions, range: TimelineRange | undefined): void {
+  const playhead = actions.openPlayhead();
   playhead?.setLoop(range && loopOf(range));
   if (range !== undefined) playhead?.play();
 }

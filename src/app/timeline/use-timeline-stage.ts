@@ -16,7 +16,6 @@ import {
   useEventLogVersion,
 } from "../ui/page/index.ts";
 import type { DrawPlots } from "./plots/Plots.tsx";
-import type { Enqueue } from "./transport/command-queue.ts";
 import { drawPlots } from "./timeline-plots.ts";
 import { incidentRange, setLoop } from "./timeline-source.ts";
 
@@ -29,11 +28,10 @@ const PAST_MS = 100;
 export interface MountedTimelineProps {
   readonly session: Session;
   readonly source: TimelineSource;
-  readonly enqueue: Enqueue;
   readonly onStage?: (stage: TimelineStage | undefined) => void;
 }
 
-export function useTimelineStage({ session, source, enqueue, onStage }: MountedTimelineProps) {
+export function useTimelineStage({ session, source, onStage }: MountedTimelineProps) {
   const { store } = usePage();
   const actions = useActions();
   const host = useRef<HTMLDivElement>(null);
@@ -51,9 +49,9 @@ export function useTimelineStage({ session, source, enqueue, onStage }: MountedT
   useEffect(() => {
     if (host.current === null) return undefined;
     const mounted = mountTimeline(host.current, latest.current, {
-      seek: (at) => enqueue(() => actions.seek(at)),
-      goLive: () => enqueue(() => actions.goLive()),
-      setLoop: (range) => enqueue(() => setLoop(actions, range)),
+      seek: (at) => actions.seek(at),
+      goLive: () => actions.goLive(),
+      setLoop: (range) => setLoop(actions, range),
       openProblem: ({ from }) => actions.openIncident(instant(from)),
       onChange: render,
       onHint: (text) => store.getState().setHint("timeline", text),
@@ -71,7 +69,7 @@ export function useTimelineStage({ session, source, enqueue, onStage }: MountedT
       store.getState().setHint("timeline", undefined);
       mounted.close();
     };
-  }, [store, actions, enqueue, onStage]);
+  }, [store, actions, onStage]);
   useEffect(() => stage?.update(props), [stage, props]);
   useFollow(stage);
   return { host, plots, stage, description, grips };

@@ -26,8 +26,8 @@ export function MenuButton(props: {
         // Keep the focus in the open menu when its button is pressed. Otherwise the menu would
         // close as it loses the focus, and the click would open it again.
         onMouseDown={(event) => opener && event.preventDefault()}
-        // While the menu's code is still loading, the button has the focus, so it must handle the
-        // keys that close the menu.
+        // The menu takes the focus only a moment after it opens. Until then, the button must handle
+        // the keys that close it.
         onKeyDown={({ key }) => (key === "Escape" || key === "Tab") && close()}
         onClick={({ currentTarget }) => {
           currentTarget.focus();

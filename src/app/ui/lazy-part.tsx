@@ -1,11 +1,11 @@
 /**
- * Loads a component's code when it is first shown. What most visits need is imported statically
+ * Loads a whole feature when it is first shown. All that the live view needs is imported statically
  * instead. We don't use React's Suspense, because it shows the loaded component only once no other
  * update is pending, which never happens on a slow machine with a busy cluster.
  */
-import { Component, type ComponentType, type ReactNode, useEffect, useState } from "react";
-import { describeFailure, reportFailure } from "../browser/index.ts";
-import { pageText } from "./page.text.ts";
+import { type ComponentType, type ReactNode, useEffect, useState } from "react";
+import { reportFailure } from "../browser/index.ts";
+import { ErrorBoundary, Missing } from "./ErrorBoundary.tsx";
 
 export function lazyPart<Props extends object>(
   load: () => Promise<ComponentType<Props>>,
@@ -51,29 +51,4 @@ export function lazyPart<Props extends object>(
 export function lazyParts<Screen>(load: () => Promise<Screen>) {
   return <Props extends object>(pick: (screen: Screen) => ComponentType<Props>) =>
     lazyPart(() => load().then(pick));
-}
-
-function Missing({ cause }: { cause: string }) {
-  return (
-    <p className="missing" role="alert">
-      {pageText.missingBecause(cause)}
-    </p>
-  );
-}
-
-/**
- * Shows a message in place of children that throw, so that the rest of the page keeps working.
- * React itself logs the exception.
- */
-export class ErrorBoundary extends Component<{ children: ReactNode }, { cause?: string }> {
-  override state: { cause?: string } = {};
-
-  static getDerivedStateFromError(error: unknown): { cause: string } {
-    return { cause: describeFailure(error) };
-  }
-
-  override render(): ReactNode {
-    const { cause } = this.state;
-    return cause === undefined ? this.props.children : <Missing cause={cause} />;
-  }
 }

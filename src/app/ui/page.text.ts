@@ -1,5 +1,7 @@
 /** Texts of the page's overall layout, and of components that all features share. */
-import { missingBecause } from "./missing.text.ts";
+
+const missingBecause = (cause: string): string =>
+  `This part is missing: ${cause}. Reload the page.`;
 
 export const pageText = {
   name: "Raftglass",
@@ -13,6 +15,12 @@ export const pageText = {
   help: "Help",
   announcements: "What happens in the cluster",
   missingBecause,
+  failure: {
+    title: "The page can't be shown",
+    retry: "Try again",
+    reload: "Reload the page",
+    advice: "Trying again keeps what the page has seen so far. Reloading starts anew.",
+  },
   partMissing: missingBecause("the page's server gives no answer"),
   panels: {
     name: "Panels",

@@ -4,7 +4,7 @@
  */
 import { type RefObject, useEffect, useLayoutEffect } from "react";
 
-/** True if the play button should have got the focus, but had not been loaded yet. */
+/** True if the play button should have got the focus, but was not on the page yet. */
 let isWaiting = false;
 
 export function usePassFocusOn(part: RefObject<HTMLElement | null>): void {

@@ -131,7 +131,7 @@ export function timeRangeAround(
 export function jumpToStart(actions: Actions, begin: Instant, session?: Session): void {
   actions.openIncident(begin);
   const from = session === undefined ? begin - AROUND_MS : timeRangeAround(session, { begin }).from;
-  void actions.seek(instant(Math.max(START, from)));
+  actions.seek(instant(Math.max(START, from)));
 }
 
 /** The instant of the oldest record that is about the cluster, not about the connection. */

@@ -12,7 +12,7 @@ const DIGITS = /^\d{1,15}$/;
 
 /**
  * Returns the numbers at the end of two names, if the names differ in nothing else. That is true of
- * most names in a cluster, and saves creating a collator, which would delay the first picture.
+ * most names in a cluster, and saves creating a collator, which would delay the page's start.
  */
 function numbersAtEnd(a: string, b: string): readonly [number, number] | undefined {
   const isNumber = (text = ""): boolean => DIGITS.test(text);

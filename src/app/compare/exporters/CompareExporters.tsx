@@ -2,16 +2,14 @@
 import { type SubmitEvent, useEffect, useId, useMemo, useState } from "react";
 import { useStore } from "zustand";
 import { useAppStore } from "../../ui/page/index.ts";
-import { addStyles } from "../../ui/lazy-styles.ts";
 import { hostAndPort, withoutToken } from "../../sources/index.ts";
 import { exportersText } from "./exporters.text.ts";
 import { ComparisonTable } from "./ComparisonTable.tsx";
 import { addExporter, setExporters, setOwnExporter, exporterChoice } from "./chosen-exporters.ts";
-import css from "./compare.css?inline";
 import { Button } from "../../ui/controls/index.ts";
 import { watchedUrl } from "../../store/index.ts";
+import "./compare.css";
 
-addStyles(css);
 const { link, form } = exportersText;
 
 export function CompareExporters() {

@@ -3,14 +3,13 @@ import { useCallback, useEffect, useMemo, useRef } from "react";
 import { useStore } from "zustand";
 import { displayText, requireValue } from "../../../core/base/index.ts";
 import { actionOf, shortcutOf } from "../../keys/key-table.ts";
-import { COMPARISON_KEYS, TIME_KEYS } from "../../keys/lazy-keys.ts";
+import { COMPARISON_KEYS, TIME_KEYS } from "../../keys/keys.ts";
 import { Button } from "../../ui/controls/index.ts";
 import { usePage, useAppStore } from "../../ui/page/index.ts";
 import { type PaneApp, type TimeMarker, instantFormat } from "../../store/index.ts";
 import { MarkerName, TimeRangeButtons } from "../../timeline/TimeRangeTools.tsx";
 import { timelineSourceOf } from "../../timeline/timeline-source.ts";
 import { useTimelineStage } from "../../timeline/use-timeline-stage.ts";
-import type { Enqueue } from "../../timeline/transport/command-queue.ts";
 import { Clock, TimeBehindLive } from "../../timeline/transport/Clock.tsx";
 import { type TimeControls, useTimeControls } from "../../timeline/transport/time-controls.ts";
 import { useTimeKeys } from "../../timeline/transport/time-keys.ts";
@@ -29,7 +28,7 @@ const letterOf = ({ recording }: TimeMarker): string => recording ?? "•";
 export function SharedTime({ pair, a }: { pair: RecordingPair; a: PaneApp }) {
   const row = useRef<HTMLDivElement>(null);
   const fitting = useFittingControls(row);
-  const { controls, enqueue } = useTimeControls();
+  const controls = useTimeControls();
   const focus = useCallback((target: HTMLElement) => {
     if (row.current?.closest("dialog")?.contains(target) !== true) return undefined;
     // Tell a graph from the controls: in a graph, arrow keys select nodes instead of seeking.
@@ -56,7 +55,7 @@ export function SharedTime({ pair, a }: { pair: RecordingPair; a: PaneApp }) {
             <TimeBehindLive />
           </div>
         </Transport>
-        <SharedTimeline pair={pair} a={a} enqueue={enqueue} />
+        <SharedTimeline pair={pair} a={a} />
       </section>
     </>
   );
@@ -100,15 +99,7 @@ function MarkerRow({ pair, controls }: { pair: RecordingPair; controls: TimeCont
  * The shared timeline. It shows recording A on A's clock, but spans both recordings, from the
  * earlier beginning to the later end.
  */
-function SharedTimeline({
-  pair,
-  a,
-  enqueue,
-}: {
-  pair: RecordingPair;
-  a: PaneApp;
-  enqueue: Enqueue;
-}) {
+function SharedTimeline({ pair, a }: { pair: RecordingPair; a: PaneApp }) {
   const { store } = usePage();
   const session = useStore(a.store, (state) => requireValue(state.session, "A is open"));
   const format = useAppStore(instantFormat);
@@ -124,7 +115,7 @@ function SharedTimeline({
     }),
     [store, session, format, pair, from, to],
   );
-  const { host, stage } = useTimelineStage({ session, source, enqueue });
+  const { host, stage } = useTimelineStage({ session, source });
   // Esc clears the time range that is selected on the timeline. If there is none, keep the key from
   // the timeline, so that it closes the dialog.
   const hasTimeRange = useAppStore((state) => state.timeRange !== undefined);

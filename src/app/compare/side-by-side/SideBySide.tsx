@@ -20,10 +20,8 @@ import {
   searchProgressText,
 } from "./side-by-side.text.ts";
 import { Dialog } from "../../ui/Dialog.tsx";
-import { addStyles } from "../../ui/lazy-styles.ts";
 import { passFocusOn } from "../../ui/pass-focus-on.ts";
 import { type PageContextValue, usePage, PageProvider, useAppStore } from "../../ui/page/index.ts";
-import css from "./side.css?inline";
 import { SharedTime, StepButton } from "./SharedTime.tsx";
 import { useStore } from "zustand";
 import { Icon, Observed, Button, IconButton } from "../../ui/controls/index.ts";
@@ -31,8 +29,7 @@ import { RecordingChooser } from "./RecordingChooser.tsx";
 import { RecordingPane } from "./RecordingPane.tsx";
 import { alignmentText } from "../../../core/history/compare/index.ts";
 import { HelpDialog } from "../../help/HelpDialog.tsx";
-
-addStyles(css);
+import "./side.css";
 
 export function SideBySide({ panes }: { panes: readonly [PaneApp, PaneApp] }) {
   const { store, actions } = usePage();
@@ -53,7 +50,7 @@ export function SideBySide({ panes }: { panes: readonly [PaneApp, PaneApp] }) {
   const leave = (): void => {
     const [{ at }] = pair.state.getState().spots;
     actions.closeSideBySide();
-    void actions.seek(at);
+    actions.seek(at);
   };
   return (
     <>
@@ -120,8 +117,8 @@ function ComparedRecordings(props: { pair: RecordingPair; panes: readonly [PaneA
 function pageOf(pair: RecordingPair, page: PageContextValue): PageContextValue {
   const actions: Actions = {
     ...page.actions,
-    openPlayhead: () => Promise.resolve(pair),
-    seek: (at) => Promise.resolve(pair.seek(at)),
+    openPlayhead: () => pair,
+    seek: (at) => pair.seek(at),
     goLive: () => pair.goLive(),
     // The dialog has no incident cards to open.
     openIncident: () => undefined,

@@ -221,7 +221,7 @@ describe("the transport of both", () => {
 
   it("has the markers of both, where the shift puts them, and one's own", async () => {
     const { pair, state, one, other } = await openPair(recording(NOON, A), recording(NOON, B));
-    const controls = createTimeControls(pair.store, one.side.actions, (run) => void run());
+    const controls = createTimeControls(pair.store, one.side.actions);
     const mark = (at: number, name: string) => ({ at: instant(at), name });
     one.store.getState().setMarkers([mark(1_000, "cut"), mark(4_000, "healed")]);
     other.store.getState().setMarkers([mark(1_000, "cut"), mark(2_000, "killed")]);

@@ -26,11 +26,9 @@ const SHIFT_LIMIT_MS = 604_800_000;
 /** The most markers that are taken from each recording. */
 const MARKERS_LIMIT = 1_000;
 
-type PairTicker = Omit<Ticker, "runNow">;
-
 interface PairTimers {
   readonly now: () => number;
-  readonly makeTicker: (frame: () => boolean) => PairTicker;
+  readonly makeTicker: (frame: () => boolean) => Ticker;
   readonly slices: SliceScheduler;
 }
 
@@ -55,7 +53,7 @@ export class RecordingPair extends ClockPlayhead {
   /** How long after A recording B begins, as set by the viewer; undefined to compute it. */
   #chosenShift: number | undefined;
   /** Schedules the animation frames. Undefined while the pair is closed. */
-  #ticker: PairTicker | undefined;
+  #ticker: Ticker | undefined;
   #closers: readonly (() => void)[] = [];
   #summaryAt = -Infinity;
   /**

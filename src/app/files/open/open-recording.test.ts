@@ -82,7 +82,7 @@ describe("a recording", () => {
         [601, "b"],
         [20_000, "b"],
       ] as const) {
-        await app.actions.seek(instant(second * 1_000));
+        app.actions.seek(instant(second * 1_000));
         expect(state().cluster.nodes.get(leader)).toMatchObject({
           role: "leader",
           raft: { commitIndex: second },

@@ -78,7 +78,7 @@ it("names every packet of the demo, and no kind that has long gone", { tags: "lo
   const { environment, state } = watchDemo(5, 1);
   const session = requireValue(state().session, "the demo is open");
   const view = { layout: createLayout(), viewport: createViewport(() => true) };
-  const staged = stageSession(session, view, () => {});
+  const staged = stageSession(session, view);
   const size = { width: 760, height: 512 };
   const surroundings = { size, theme: "light", reducedMotion: false, hovered: undefined } as const;
   const drawnAt = new Map<string, number>();

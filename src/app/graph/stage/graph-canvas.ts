@@ -10,7 +10,7 @@ import { ScenePainter } from "../paint/index.ts";
 import type { PageEnvironment } from "./page-environment.ts";
 import type { StagedFrame } from "./staged-session.ts";
 import { SweepLayer } from "./sweep-layer.ts";
-import type { TimerLayer } from "./timer-layer.ts";
+import { TimerLayer } from "./timer-layer.ts";
 
 interface DrawnInstant {
   readonly at: Instant;
@@ -29,9 +29,7 @@ export class GraphCanvas {
   readonly #flights: FlightLayer;
   readonly #names: NameCovers;
   readonly #sweeps = new SweepLayer(this.#canvas);
-  readonly #redraw: () => void;
-  #timers: TimerLayer | undefined;
-  #hasAskedForTimers = false;
+  readonly #timers: TimerLayer;
   #hadPackets = false;
   /**
    * Whether nodes or edges changed in the last frame. If they keep moving, painting packets is
@@ -39,14 +37,13 @@ export class GraphCanvas {
    */
   #hasMoved = false;
 
-  /** Calls `redraw` once the code that draws election timers has loaded. */
-  constructor(host: HTMLElement, redraw: () => void) {
-    this.#redraw = redraw;
+  constructor(host: HTMLElement) {
     this.#canvas.setAttribute("aria-hidden", "true");
     host.prepend(this.#canvas);
     this.#painter = new ScenePainter(this.#canvas);
     this.#names = new NameCovers(this.#canvas);
     this.#flights = new FlightLayer(this.#canvas);
+    this.#timers = new TimerLayer(this.#canvas);
   }
 
   /** The instant at which the last of the browser's animations ends. */
@@ -56,7 +53,7 @@ export class GraphCanvas {
 
   /** When the election timers need the next frame. */
   get timersAt(): number {
-    return this.#timers?.nextAt ?? Infinity;
+    return this.#timers.nextAt;
   }
 
   /** Draws a frame. Returns true if it was painted with reduced detail and needs repainting. */
@@ -69,7 +66,7 @@ export class GraphCanvas {
     const { size, pixelRatio, scale, reducedMotion } = environment;
     const painter = this.#painter;
     const hadPaintedTimers = scene.paintTimers !== undefined;
-    scene.paintTimers = timers && this.#timers?.show(frame, timers, { scale, isLive });
+    scene.paintTimers = timers && this.#timers.show(frame, timers, { scale, isLive });
     const backdropChanged =
       frame.backdropChanged || hadPaintedTimers || scene.paintTimers !== undefined;
     painter.resize(size.width, size.height, pixelRatio);
@@ -93,15 +90,7 @@ export class GraphCanvas {
       areFixed: reducedMotion,
     });
     this.#sweeps.show(frame, at, scale);
-    if (scene.hasTimers && !this.#hasAskedForTimers)
-      this.#loadTimers().then(this.#redraw, () => {});
     return painter.isRough;
-  }
-
-  async #loadTimers(): Promise<void> {
-    this.#hasAskedForTimers = true;
-    const { TimerLayer } = await import("./timer-layer.ts");
-    this.#timers = new TimerLayer(this.#canvas);
   }
 
   /** Called when motion has stopped, so that the next change is painted in full detail. */
@@ -113,7 +102,7 @@ export class GraphCanvas {
   close(): void {
     this.#flights.close();
     this.#sweeps.close();
-    this.#timers?.close();
+    this.#timers.close();
     this.#names.close();
     this.#canvas.remove();
   }

@@ -6,18 +6,15 @@ import type { Cluster } from "../../../core/stream/cluster/index.ts";
 import type { AppState } from "../../store/index.ts";
 import { drawnSplit } from "./split-in-view.ts";
 
-type Moment = Pick<
-  PictureInput,
-  "cluster" | "at" | "step" | "composeStep" | "greyed" | "isLastKnown"
->;
+type Moment = Pick<PictureInput, "cluster" | "at" | "step" | "greyed" | "isLastKnown">;
 
 function momentOf(state: AppState): Moment {
-  const { session, slowMotion, composeStep, cluster, greyed, isLastKnown } = state;
+  const { session, slowMotion, cluster, greyed, isLastKnown } = state;
   const at = session?.playheadTime() ?? START;
   const step = slowMotion?.replay.steps[slowMotion.step];
   return step === undefined
     ? { at, cluster, greyed, isLastKnown }
-    : { at, cluster: step.cluster, step, composeStep, greyed: false, isLastKnown: false };
+    : { at, cluster: step.cluster, step, greyed: false, isLastKnown: false };
 }
 
 /** Updates the layout's nodes and partition sides, and returns the moment to draw. */

@@ -51,8 +51,6 @@ export interface Stage extends MountedStage {
    * update the store, so don't call it while React renders.
    */
   drawIfMoving(): void;
-  /** Moves the canvas and its overlays to another host element. */
-  moveTo(host: HTMLElement): void;
 }
 
 /** The longest step of an animation after the loop has slept, so that nodes don't jump. */
@@ -76,19 +74,17 @@ class CanvasStage implements Stage {
   tipPlace: Stage["tipPlace"];
   lastScene: Scene | undefined;
   readonly #deps: StageDeps;
-  #host: HTMLElement;
+  readonly #host: HTMLElement;
   readonly #canvas: GraphCanvas;
-  #environment: PageEnvironment;
+  readonly #environment: PageEnvironment;
   readonly #ticker: Ticker;
   readonly #intents: StageIntents;
   readonly #closers: readonly (() => void)[];
-  #leaveHost: () => void;
   readonly #listeners = new Set<() => void>();
   #staged: StagedSession | undefined;
   #drawnAt: Instant | undefined;
   #sightingsVersion: number | undefined;
   #wasSettling = false;
-  #hadNodes = false;
   #lastFrameAt = 0;
   readonly #skipsFrame = createFloodFilter();
 
@@ -97,7 +93,7 @@ class CanvasStage implements Stage {
     this.#deps = deps;
     this.#ticker = createTicker((now) => this.#frame(now));
     const request = (): void => this.#ticker.request();
-    this.#canvas = new GraphCanvas(host, request);
+    this.#canvas = new GraphCanvas(host);
     this.#environment = watchPage(host, request);
     this.#intents = createIntents({
       store: deps.store,
@@ -108,9 +104,11 @@ class CanvasStage implements Stage {
       onChange: request,
       onPositionsChanged: () => this.#onPositionsChanged(),
     });
-    this.#leaveHost = this.#listen();
     this.#closers = [
-      deps.onArrival(() => this.#onArrival()),
+      listenToHost(host, this.#intents, () => this.#environment.scale),
+      deps.onArrival(() => {
+        if (!this.#isPaused) request();
+      }),
       deps.store.subscribe((state, before) => {
         if (looksDifferent(state, before, this.#drawnAt) || this.#staged?.hasOtherProblems(state))
           request();
@@ -178,41 +176,12 @@ class CanvasStage implements Stage {
     return { x: (nodes.x[index] ?? 0) * scale, y: (nodes.y[index] ?? 0) * scale };
   }
 
-  moveTo(host: HTMLElement): void {
-    this.#leaveHost();
-    this.#environment.close();
-    host.append(...this.#host.childNodes);
-    this.#host = host;
-    this.#environment = watchPage(host, () => this.#ticker.request());
-    this.#leaveHost = this.#listen();
-    // The new host may have another size.
-    this.#ticker.request();
-  }
-
   close(): void {
     this.#savePositions();
     this.#ticker.close();
     this.#environment.close();
-    this.#leaveHost();
     for (const close of this.#closers) close();
     this.#canvas.close();
-  }
-
-  #onArrival(): void {
-    if (this.#isPaused) return;
-    if (this.#hadNodes || !this.#hasNodes) return this.#ticker.request();
-    // The viewer is waiting for the first nodes, so draw them before the browser's next frame.
-    this.#hadNodes = true;
-    this.#ticker.runNow();
-  }
-
-  get #hasNodes(): boolean {
-    const { session } = this.#deps.store.getState();
-    return (session?.journal.observer.cluster.nodes.size ?? 0) > 0;
-  }
-
-  #listen(): () => void {
-    return listenToHost(this.#host, this.#intents, () => this.#environment.scale);
   }
 
   /** Draws one frame. Returns true if another must follow immediately. */
@@ -309,10 +278,9 @@ class CanvasStage implements Stage {
   #stagedFor(session: Session): StagedSession {
     const last = this.#staged;
     if (last?.session === session) return last;
-    const redraw = (): void => this.#ticker.request();
     if (last?.session.name === session.name) {
       // Seeking replaces the session but not the source, so keep the layout and the camera.
-      this.#staged = stageSession(session, last, redraw);
+      this.#staged = stageSession(session, last);
       return this.#staged;
     }
     this.#savePositions();
@@ -320,7 +288,7 @@ class CanvasStage implements Stage {
     const layout = createLayout();
     layout.restore(this.#deps.loadPositions(session.name));
     const viewport = createViewport(() => this.#environment.reducedMotion);
-    this.#staged = stageSession(session, { layout, viewport }, redraw);
+    this.#staged = stageSession(session, { layout, viewport });
     return this.#staged;
   }
 

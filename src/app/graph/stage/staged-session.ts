@@ -4,7 +4,7 @@
  */
 import { type Instant, type Point, type Size, compareNames } from "../../../core/base/index.ts";
 import { CIRCLE_LIMIT, type Layout, type NodePair } from "../../../core/picture/layout/index.ts";
-import type { picturedProblems } from "../../../core/picture/problems/pictured-problems.ts";
+import { picturedProblems } from "../../../core/picture/problems/pictured-problems.ts";
 import {
   type ComposedScene,
   type PictureInput,
@@ -15,7 +15,7 @@ import {
   springsOf,
   toWorld,
 } from "../../../core/picture/scene/index.ts";
-import type { Session, AppState, lastingProblems } from "../../store/index.ts";
+import { type Session, type AppState, lastingProblems } from "../../store/index.ts";
 import { layOutMoment } from "./moment.ts";
 import type { Viewport } from "./viewport.ts";
 
@@ -54,36 +54,14 @@ export interface StagedFrame extends ComposedScene {
   readonly isSettling: boolean;
 }
 
-/**
- * The functions that put problems into the picture. They are loaded when a source first has a
- * problem, and the graph omits problems until then.
- */
-let pictureOf: typeof picturedProblems | undefined;
-let lastingIn: typeof lastingProblems | undefined;
-
-async function loadProblems(): Promise<void> {
-  const [pictured, problems] = await Promise.all([
-    import("../../../core/picture/problems/pictured-problems.ts"),
-    import("../../store/problems.ts"),
-  ]);
-  pictureOf = pictured.picturedProblems;
-  lastingIn = problems.lastingProblems;
-}
-
-function hasProblems({ problems, findings }: Session): boolean {
-  return (problems?.size ?? 0) + (findings?.version ?? 0) > 0;
-}
-
-/** Prepares a session for drawing. `redraw` is called once the code for problems has loaded. */
+/** Prepares a session for drawing. */
 export function stageSession(
   session: Session,
   { layout, viewport }: Pick<StagedSession, "layout" | "viewport">,
-  redraw: () => void,
 ): StagedSession {
   const compose = createSceneComposer(session.eventLog);
   let scene: Scene | undefined;
   let lasting: ReturnType<typeof lastingProblems> | undefined;
-  let loading: Promise<void> | undefined;
   const links = (): readonly NodePair[] =>
     scene === undefined || layout.count > CIRCLE_LIMIT ? [] : springsOf(scene, layout);
 
@@ -98,14 +76,12 @@ export function stageSession(
       const moment = layOutMoment(layout, state);
       const isSpreading = layout.tick(reducedMotion ? Infinity : elapsedMs);
       const isGliding = viewport.advance(layout, size, elapsedMs);
-      lasting = lastingIn?.(state, moment.at);
-      if (pictureOf === undefined && hasProblems(session))
-        loading ??= loadProblems().then(redraw, () => {});
+      lasting = lastingProblems(state, moment.at);
       const picture: PictureInput = {
         ...surroundings,
         ...moment,
         layout,
-        problems: moment.step ? undefined : pictureOf?.(lasting ?? []),
+        problems: moment.step ? undefined : picturedProblems(lasting),
         camera: viewport.camera,
         selected: state.selected,
         hiddenKinds: state.hiddenKinds,
@@ -117,8 +93,7 @@ export function stageSession(
       scene = composed.scene;
       return { ...composed, picture, isSettling: isSpreading || isGliding };
     },
-    hasOtherProblems: (state) =>
-      lastingIn ? lastingIn(state) !== lasting : loading === undefined && hasProblems(session),
+    hasOtherProblems: (state) => lastingProblems(state) !== lasting,
     fit() {
       viewport.fit();
       layout.closeUp();

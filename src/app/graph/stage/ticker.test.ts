@@ -59,15 +59,6 @@ function counted(wants: (ticker: Ticker, frames: number) => boolean = () => fals
 }
 
 describe("the ticker", () => {
-  it("runs a frame now, in place of the one that was requested", () => {
-    const { ticker, frames } = counted();
-    ticker.request();
-    ticker.runNow();
-    expect([frames(), ticker.isAsleep]).toEqual([1, true]);
-    page.frame();
-    expect(frames()).toBe(1);
-  });
-
   it("sleeps until it is asked, and gives one frame for any number of wishes", () => {
     const { ticker, frames } = counted();
     expect([page.frames.size, ticker.isAsleep]).toEqual([0, true]);

@@ -2,8 +2,6 @@
 export interface Ticker {
   /** Requests a frame. Several calls before it runs result in a single frame. */
   request(): void;
-  /** Runs a frame synchronously instead of waiting for the browser. */
-  runNow(): void;
   /** Requests a frame after a delay; the next call replaces it. */
   requestIn(ms: number): void;
   readonly isAsleep: boolean;
@@ -37,12 +35,6 @@ export function createTicker(frame: (now: number) => boolean): Ticker {
 
   return {
     request,
-    runNow() {
-      if (isClosed) return;
-      if (handle !== undefined) window.cancelAnimationFrame(handle);
-      forgetTimer();
-      run(performance.now());
-    },
     requestIn(ms) {
       if (isClosed || handle !== undefined || !Number.isFinite(ms)) return;
       forgetTimer();

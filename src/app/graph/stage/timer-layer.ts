@@ -1,7 +1,7 @@
 /**
  * The election timers as elements above the canvas. The dark part of a ring is two half rings, each
  * of which turns out of its own window. The browser's compositor turns them, so while a timer runs
- * no script runs and no canvas is drawn. This file is loaded only for a source that reports timers.
+ * no script runs and no canvas is drawn.
  */
 import { paintTimer } from "../../../core/picture/pen/timer.ts";
 import type { Scene } from "../../../core/picture/scene/index.ts";

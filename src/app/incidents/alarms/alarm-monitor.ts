@@ -36,6 +36,7 @@ import { notify, playAlarmSound } from "./notifications.ts";
 import { type AlarmSettings, loadSettings, saveSettings } from "./alarm-settings.ts";
 import { useSyncExternalStore } from "react";
 import { usePage, useAppStore } from "../../ui/page/index.ts";
+import { steadyInterval } from "./steady-interval.ts";
 
 export interface LiveTrouble {
   /** The trouble in a few words, such as “two leaders”. */
@@ -85,7 +86,7 @@ export class AlarmMonitor {
   /** Adds a listener. The checks run only while there is at least one. */
   readonly subscribe = (listener: () => void): (() => void) => {
     this.#listeners.add(listener);
-    this.#stopChecks ??= checkSteadily(() => this.check());
+    this.#stopChecks ??= steadyInterval(CHECK_EVERY_MS, () => this.check());
     return () => {
       this.#listeners.delete(listener);
       if (this.#listeners.size > 0) return;
@@ -246,29 +247,6 @@ function liveTroubleOf(
 function connectionOf(state: ConnectionState, isStale: boolean): AlarmInput["connection"] {
   if (isStale) return "stale";
   return state === "quiet" || state === "behind" ? "quiet" : "live";
-}
-
-/**
- * Calls `check` once a second, and returns a function that stops it. A worker keeps the time,
- * because browsers slow down a hidden page's timers. A normal timer is used until the worker's
- * script has loaded, or if it can't be loaded.
- */
-function checkSteadily(check: () => void): () => void {
-  const timer = window.setInterval(check, CHECK_EVERY_MS);
-  let stop = (): void => window.clearInterval(timer);
-  let isStopped = false;
-  import("./steady-interval.ts").then(
-    ({ steadyInterval }) => {
-      if (isStopped) return;
-      stop();
-      stop = steadyInterval(CHECK_EVERY_MS, check);
-    },
-    () => undefined,
-  );
-  return () => {
-    isStopped = true;
-    stop();
-  };
 }
 
 /** Gives a component the current alarms, and the monitor through which their settings change. */

@@ -15,7 +15,7 @@ import { sessionElections } from "../../slow-motion/index.ts";
 import { CardView } from "./CardView.tsx";
 import { calmSince } from "./calm-since.ts";
 import { cardAt, cardSentence, incidentCards, isFirstCard } from "./incident-cards.ts";
-import { FirstCard } from "../lazy-problems.ts";
+import { FirstCard } from "../problems/index.ts";
 import { type KeyboardEvent, useState } from "react";
 
 const LISTED = 200;

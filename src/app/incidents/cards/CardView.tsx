@@ -22,7 +22,7 @@ import { dayOf, useActions, usePage, useAppStore } from "../../ui/page/index.ts"
 import { Button, StatusGlyph } from "../../ui/controls/index.ts";
 import { type IncidentCard, cardSteps } from "./incident-cards.ts";
 import { jumpToStart, timeRangeAround } from "../../ui/session-history.ts";
-import { ProblemDetails } from "../lazy-problems.ts";
+import { ProblemDetails } from "../problems/index.ts";
 
 export function CardView(props: {
   card: IncidentCard;
@@ -121,9 +121,7 @@ function CardDetails({ card, session, nameOf, elections }: ComponentProps<typeof
         {end === undefined && session.name.type !== "recording" ? (
           <Button onClick={() => jumpToStart(actions, begin, session)}>{incidentsText.jump}</Button>
         ) : (
-          <Button onClick={() => void replay(session, actions, card)}>
-            {incidentsText.replay}
-          </Button>
+          <Button onClick={() => replay(session, actions, card)}>{incidentsText.replay}</Button>
         )}
         <Button onClick={() => showMessages(session, actions, card)}>
           {incidentsText.showMessages}
@@ -202,10 +200,10 @@ function Step({ step, begin }: { step: IncidentStep; begin: IncidentCard["begin"
 }
 
 /** Plays a card's incident in a loop. */
-async function replay(session: Session, actions: Actions, card: IncidentCard) {
+function replay(session: Session, actions: Actions, card: IncidentCard) {
   const loop = timeRangeAround(session, card);
   actions.openIncident(card.begin);
-  const playhead = await actions.openPlayhead();
+  const playhead = actions.openPlayhead();
   if (playhead === undefined || loop.from >= loop.to) return;
   playhead.seek(loop.from);
   playhead.setSpeed(1);

@@ -5,12 +5,9 @@ import { formatDuration } from "../../../core/stream/analysis/index.ts";
 import type { Cluster } from "../../../core/stream/cluster/index.ts";
 import type { EventLog } from "../../../core/stream/event-log/index.ts";
 import { Observed, Tile } from "../../ui/controls/index.ts";
-import { addStyles } from "../../ui/lazy-styles.ts";
 import { incidentsText } from "../incidents.text.ts";
 import { TrafficShares } from "./TrafficShares.tsx";
-import css from "./figures.css?inline";
-
-addStyles(css);
+import "./figures.css";
 
 const { figures: text } = incidentsText;
 

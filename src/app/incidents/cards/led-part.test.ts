@@ -13,7 +13,7 @@ it("is not given at any playhead, since the times without a leader can't be meas
   await app.actions.openRecording("run.ndjson", readFileSync(RUN, "utf8"));
   environment.pass(30_000);
   for (const at of [5_000, 9_000, 15_000, 27_000].map(instant)) {
-    await app.actions.seek(at);
+    app.actions.seek(at);
     environment.pass(500);
     const { session, cluster, version: until } = state();
     const open = requireValue(session, "the run is open");

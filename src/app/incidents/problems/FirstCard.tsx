@@ -22,7 +22,6 @@ import { type Session, allProblems, confirmedTime, instantFormat } from "../../s
 import { type SessionLogs, needsAnswer } from "../../store/session-logs.ts";
 import { CardEvidence } from "../cards/CardEvidence.tsx";
 import { CardText } from "../cards/CardText.tsx";
-import { addStyles } from "../../ui/lazy-styles.ts";
 import { dayOf, useActions, useSampled, useAppStore } from "../../ui/page/index.ts";
 import { Button, shortLabel } from "../../ui/controls/index.ts";
 import { cardAt, cardSentence, incidentCards, isFirstCard } from "../cards/incident-cards.ts";
@@ -31,10 +30,8 @@ import { jumpToStart, sessionHistory } from "../../ui/session-history.ts";
 import { LogAnswer, AnswerSentence, Warnings } from "./LogAnswer.tsx";
 import { MemberList } from "./MemberList.tsx";
 import { ProblemDetails } from "./ProblemDetails.tsx";
-import css from "./first-card.css?inline";
 import { problemsText as text } from "./problems.text.ts";
-
-addStyles(css);
+import "./first-card.css";
 
 /** The most failing links that are described for screen readers: as many as the graph can show. */
 const LINKS_LIMIT = 40;

@@ -5,13 +5,10 @@ import { safeStep } from "../../../core/problems/index.ts";
 import type { Problem, ReportedProblem } from "../../../core/stream/protocol/index.ts";
 import { CopyButton } from "../../ui/CopyButton.tsx";
 import { CardText } from "../cards/CardText.tsx";
-import { addStyles } from "../../ui/lazy-styles.ts";
 import { Button, Icon } from "../../ui/controls/index.ts";
 import { Quotes, quotedIn } from "./Quotes.tsx";
-import css from "./problem-details.css?inline";
 import { problemsText as text } from "./problems.text.ts";
-
-addStyles(css);
+import "./problem-details.css";
 
 const STEPS_LIMIT = 12;
 /** A word of a command that is longer than this may be broken across lines. */

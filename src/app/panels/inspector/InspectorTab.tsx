@@ -8,10 +8,7 @@ import { NodeHead } from "./NodeHead.tsx";
 import { Peers } from "./Peers.tsx";
 import { RoleHistory } from "./RoleHistory.tsx";
 import { inspectorText } from "./inspector.text.ts";
-import { addStyles } from "../../ui/lazy-styles.ts";
-import css from "./inspector.css?inline";
-
-addStyles(css);
+import "./inspector.css";
 
 export function InspectorTab({ stage }: { stage: MountedStage | undefined }) {
   const selected = useAppStore((state) => state.selected);

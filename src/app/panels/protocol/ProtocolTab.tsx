@@ -14,10 +14,7 @@ import { Tile, Icon } from "../../ui/controls/index.ts";
 import { protocolReport } from "./protocol-report.ts";
 import { displayText } from "../../../core/base/index.ts";
 import { type NumberedRefusal, type ProtocolCounts, instantFormat } from "../../store/index.ts";
-import { addStyles } from "../../ui/lazy-styles.ts";
-import css from "./protocol.css?inline";
-
-addStyles(css);
+import "./protocol.css";
 
 export function ProtocolTab({ comparison }: { comparison: ReactNode }) {
   const counts = useAppStore((state) => state.counts);

@@ -2,7 +2,6 @@
 import type { Replay, WriteView } from "../../../core/history/replay/index.ts";
 import type { Slice } from "../app-store.ts";
 import type { Session } from "../session.ts";
-import type { StepComposer } from "../../../core/picture/scene/index.ts";
 import type { TimeView } from "../playhead.ts";
 import type { ObservedState } from "./cluster.ts";
 
@@ -23,17 +22,13 @@ export interface PlaybackState {
   /** The state of playback; undefined while the picture is live. */
   readonly time: TimeView | undefined;
   readonly slowMotion: SlowMotion | undefined;
-  /**
-   * Draws a step of slow motion. It is set when slow motion starts, since its code is loaded late.
-   */
-  readonly composeStep?: StepComposer;
 }
 
 export interface PlaybackActions {
   /** Shows an earlier instant. The playhead passes only what has changed since the last one. */
   publishPast: (past: Partial<ObservedState> & { readonly time?: TimeView }) => void;
   leavePast: (live: Session) => void;
-  startSlowMotion: (slowMotion: SlowMotion, composeStep: StepComposer) => void;
+  startSlowMotion: (slowMotion: SlowMotion) => void;
   /** Swaps in a newer replay of the same election or write, at `step` or the step in view. */
   replaceReplay: (replay: Replay, step?: number) => void;
   /** Pauses slow motion at the step with this index. */
@@ -50,8 +45,8 @@ export const createPlaybackSlice: Slice<PlaybackState & PlaybackActions> = (set,
   ...PLAYBACK_RESET,
   publishPast: (past) => set(past),
   leavePast: (session) => set({ session, time: undefined }),
-  startSlowMotion: ({ replay, step, isPlaying }, composeStep) =>
-    set({ slowMotion: atStep(replay, step, isPlaying), composeStep, isSharing: false }),
+  startSlowMotion: ({ replay, step, isPlaying }) =>
+    set({ slowMotion: atStep(replay, step, isPlaying), isSharing: false }),
   replaceReplay: (replay, step) =>
     set(({ slowMotion }) => ({
       slowMotion: slowMotion && atStep(replay, step ?? slowMotion.step, slowMotion.isPlaying),

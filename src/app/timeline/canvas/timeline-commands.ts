@@ -17,7 +17,7 @@ import { type TimeRangeEnd, isSameRange, withEndAt } from "./time-range.ts";
 import type { TimelineState } from "./timeline-state.ts";
 import { adjacentMarker, newMarker } from "../markers.ts";
 import { type KeyAction, actionOf } from "../../keys/key-table.ts";
-import { TIMELINE_KEYS } from "../../keys/lazy-keys.ts";
+import { TIMELINE_KEYS } from "../../keys/keys.ts";
 
 export type TimelineCommand =
   /** Moves the playhead by a share of the window. */

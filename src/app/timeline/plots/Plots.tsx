@@ -5,13 +5,10 @@ import { type PlotsInput, type PlotsStage, mountPlots } from "./plots-stage.ts";
 import { plotsText } from "./plots.text.ts";
 import { KindName } from "../../ui/KindName.tsx";
 import { KindSwatch } from "../../ui/KindSwatch.tsx";
-import { addStyles } from "../../ui/lazy-styles.ts";
 import { Observed } from "../../ui/controls/index.ts";
-import css from "./plots.css?inline";
 import { looksOf } from "../../../core/picture/theme/index.ts";
 import { useAppStore } from "../../ui/page/index.ts";
-
-addStyles(css);
+import "./plots.css";
 
 export type DrawPlots = (moment: PlotsInput) => void;
 

@@ -5,7 +5,7 @@ import { captureText } from "../../capture/capture.text.ts";
 import { captureOf } from "../../capture/capture.ts";
 import { NowChip } from "../../incidents/alarms/index.ts";
 import { shortcutOf } from "../../keys/key-table.ts";
-import { TIMELINE_KEYS } from "../../keys/lazy-keys.ts";
+import { TIMELINE_KEYS } from "../../keys/keys.ts";
 import type { MenuItem } from "../../ui/MenuList.tsx";
 import { usePage, useAppStore } from "../../ui/page/index.ts";
 import type { Actions, AppStore, Session } from "../../store/index.ts";

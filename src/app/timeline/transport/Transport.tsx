@@ -4,7 +4,7 @@
  */
 import { type ReactNode, type RefObject, useLayoutEffect, useState } from "react";
 import { shortcutOf } from "../../keys/key-table.ts";
-import { TIME_KEYS } from "../../keys/lazy-keys.ts";
+import { TIME_KEYS } from "../../keys/keys.ts";
 import { Button, Icon } from "../../ui/controls/index.ts";
 import { MenuButton } from "../../ui/MenuButton.tsx";
 import type { MenuGroup, MenuItem } from "../../ui/MenuList.tsx";

@@ -1,7 +1,7 @@
 /** The buttons that play and step. */
 import type { StepUnit } from "../../../core/history/playhead/index.ts";
 import { type KeyAction, shortcutOf } from "../../keys/key-table.ts";
-import { TIME_KEYS } from "../../keys/lazy-keys.ts";
+import { TIME_KEYS } from "../../keys/keys.ts";
 import { timeText } from "../time.text.ts";
 import { Button, LabelledButton } from "../../ui/controls/index.ts";
 import type { TimeControls } from "./time-controls.ts";

@@ -1,7 +1,4 @@
-/**
- * The icons of the play and step buttons. They are apart from the other icons, so that they stay
- * out of the bundle that the page loads first.
- */
+/** The icons of the play and step buttons. */
 
 const PATHS = {
   first: "M3 3v10M13 3v10L5.5 8z",

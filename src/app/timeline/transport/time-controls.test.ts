@@ -10,11 +10,8 @@ import type {
   TimeView,
 } from "../../store/index.ts";
 import { fakeSession } from "../../../../tests/support/app/fake-session.ts";
-import { createCommandQueue } from "./command-queue.ts";
 import { addMarker, createTimeControls } from "./time-controls.ts";
-import { flushPromises, createDeferred } from "../../../../tests/support/app/fake-promise.ts";
 
-/** A live simulation whose playhead is there once `arrive` is called. */
 function liveSimulation() {
   const calls: string[] = [];
   const controls = {
@@ -56,19 +53,13 @@ function liveSimulation() {
       store.setState({ session, time: undefined });
     },
   } as unknown as Playhead;
-  const loading = createDeferred();
-  const openPlayhead = async (): Promise<Playhead> => {
-    await loading.promise;
+  const openPlayhead = (): Playhead => {
     store.setState({ session: { ...session, playhead } });
     time({});
     return playhead;
   };
-  const timeControls = createTimeControls(store, { openPlayhead }, createCommandQueue(store));
-  const arrive = () => {
-    loading.resolve();
-    return flushPromises();
-  };
-  return { controls: timeControls, calls, arrive };
+  const timeControls = createTimeControls(store, { openPlayhead });
+  return { controls: timeControls, calls };
 }
 
 it("controls the simulation itself while it is live", () => {
@@ -79,23 +70,20 @@ it("controls the simulation itself while it is live", () => {
   expect(calls).toEqual(["own speed 2", "halt", "event"]);
 });
 
-it("controls the past after a command that leads there, however late it loads", async () => {
-  const { controls, calls, arrive } = liveSimulation();
+it("controls the past after a command that leads there", () => {
+  const { controls, calls } = liveSimulation();
   controls.step(-1, "message");
   controls.changeSpeed(-1);
   controls.toggle();
   controls.skip(-1_000);
-  expect(calls).toEqual([]);
-  await arrive();
   expect(calls).toEqual(["message -1", "speed 0.5", "play", "pause", "seek 8000"]);
 });
 
-it("controls the simulation again after going live", async () => {
-  const { controls, calls, arrive } = liveSimulation();
+it("controls the simulation again after going live", () => {
+  const { controls, calls } = liveSimulation();
   controls.skip(-1_000);
   controls.goLive();
   controls.changeSpeed(1);
-  await arrive();
   expect(calls).toEqual(["seek 8000", "live", "own speed 10"]);
 });
 
@@ -108,8 +96,8 @@ function looped(at: number, from: number, to: number): unknown[] {
   } as Playhead;
   const session = { ...fakeSession(() => instant(to)), playheadTime: () => instant(at), playhead };
   const store = createFakeStore({ session, time: { playing: false, speed: 1, from } as TimeView });
-  const actions = { openPlayhead: () => Promise.resolve(playhead) };
-  createTimeControls(store, actions, createCommandQueue(store)).toggleLoop();
+  const actions = { openPlayhead: () => playhead };
+  createTimeControls(store, actions).toggleLoop();
   return calls;
 }
 

@@ -5,7 +5,6 @@ import type { Loop, StepUnit } from "../../../core/history/playhead/index.ts";
 import { usePage } from "../../ui/page/index.ts";
 import type { Actions, Playhead, AppState, AppStore } from "../../store/index.ts";
 import { adjacentMarker, newMarker } from "../markers.ts";
-import { type Enqueue, createCommandQueue } from "./command-queue.ts";
 import { speedAfter } from "./speed-scale.ts";
 
 export interface TimeControls {
@@ -26,43 +25,25 @@ export interface TimeControls {
   toggleLoop(timeRange?: Loop): void;
 }
 
-/** The same controls, but each may return a promise, which the command queue waits for. */
-type Commands = {
-  readonly [Name in keyof TimeControls]: (...args: Parameters<TimeControls[Name]>) => unknown;
-};
-
-/** Runs `action` at once if there is a playhead, or else as soon as one has been opened. */
-type MovePlayhead = (action: (playhead: Playhead) => void) => Promise<void> | undefined;
+/** Runs `action` on the playhead, which is opened first if the view is live. */
+type MovePlayhead = (action: (playhead: Playhead) => void) => void;
 
 const LOOP_MS = 5_000;
 
-export function useTimeControls(): { readonly controls: TimeControls; readonly enqueue: Enqueue } {
+export function useTimeControls(): TimeControls {
   const { store, actions } = usePage();
-  return useMemo(() => {
-    const enqueue = createCommandQueue(store);
-    return { controls: createTimeControls(store, actions, enqueue), enqueue };
-  }, [store, actions]);
+  return useMemo(() => createTimeControls(store, actions), [store, actions]);
 }
 
-/** Creates the playback commands. Each goes through `enqueue`, so that they run in order. */
 export function createTimeControls(
   store: AppStore,
   actions: Pick<Actions, "openPlayhead">,
-  enqueue: Enqueue,
 ): TimeControls {
   const move: MovePlayhead = (action) => {
-    const playhead = store.getState().session?.playhead;
-    if (playhead === undefined)
-      return actions.openPlayhead().then((opened) => opened && action(opened));
-    action(playhead);
-    return undefined;
+    const playhead = store.getState().session?.playhead ?? actions.openPlayhead();
+    if (playhead !== undefined) action(playhead);
   };
-  const commands: Commands = { ...playCommands(store, move), ...seekCommands(store, move) };
-  const queued = Object.entries<(...args: never[]) => unknown>(commands).map(([name, run]) => [
-    name,
-    (...args: never[]) => enqueue(() => run(...args)),
-  ]);
-  return Object.fromEntries(queued) as TimeControls;
+  return { ...playCommands(store, move), ...seekCommands(store, move) };
 }
 
 function playCommands(store: AppStore, move: MovePlayhead) {

@@ -4,7 +4,7 @@
  */
 import { useLayoutEffect } from "react";
 import { type KeyAction, actionOf } from "../../keys/key-table.ts";
-import { SEEK_KEYS, TIME_KEYS } from "../../keys/lazy-keys.ts";
+import { SEEK_KEYS, TIME_KEYS } from "../../keys/keys.ts";
 import type { TimeControls } from "./time-controls.ts";
 
 const SKIP_MS = 5_000;

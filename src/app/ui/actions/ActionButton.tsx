@@ -2,11 +2,8 @@
 import type { ComponentProps, ReactNode } from "react";
 import { crossPath } from "../../../core/picture/theme/index.ts";
 import { Button } from "../controls/index.ts";
-import { addStyles } from "../lazy-styles.ts";
 import { ServerIcon } from "../log-grid/index.ts";
-import css from "./action-button.css?inline";
-
-addStyles(css);
+import "./action-button.css";
 
 function sign(path: string, color: string, hasSides = false): ReactNode {
   return (

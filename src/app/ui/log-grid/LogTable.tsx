@@ -1,11 +1,8 @@
 /** The grid of replicated logs: a row for each member, and a column for each index. */
 import { Fragment, type ReactNode } from "react";
 import type { NodeStatus } from "../../../core/stream/cluster/index.ts";
-import { addStyles } from "../lazy-styles.ts";
 import { ServerIcon } from "./ServerShape.tsx";
-import css from "./log-grid.css?inline";
-
-addStyles(css);
+import "./log-grid.css";
 
 export interface TableRow {
   readonly key: string | number;

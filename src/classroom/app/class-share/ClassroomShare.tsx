@@ -6,7 +6,6 @@ import { addressOfFrame, localPrefixOf, placeInLink } from "../../../app/browser
 import { Dialog } from "../../../app/ui/Dialog.tsx";
 import { Button, Icon } from "../../../app/ui/controls/index.ts";
 import { CopyButton } from "../../../app/ui/CopyButton.tsx";
-import { addStyles } from "../../../app/ui/lazy-styles.ts";
 import { usePage, useAppStore } from "../../../app/ui/page/index.ts";
 import type { PlaybackControls, AppState } from "../../../app/store/index.ts";
 import {
@@ -19,11 +18,8 @@ import { Progress } from "../../../app/share/Progress.tsx";
 import { type JobControl, useJobs } from "../../../app/share/use-job.ts";
 import { mayHoldBackFiles } from "../../../app/capture/file-output.ts";
 import { pageFileLoader, recordedRun, saveFile } from "../../../app/share/saving.ts";
-import shareCss from "../../../app/share/share.css?inline";
-import css from "./classroom-share.css?inline";
-
-addStyles(shareCss);
-addStyles(css);
+import "../../../app/share/share.css";
+import "./classroom-share.css";
 
 /** Returns the link when it is needed: a run that plays has another one at each moment. */
 type LinkNow = () => string | undefined;

@@ -13,13 +13,10 @@ import { setHash } from "../../../app/browser/index.ts";
 import { withRun } from "../../../app/browser/links.ts";
 import { Button, IconButton } from "../../../app/ui/controls/index.ts";
 import { CopyButton } from "../../../app/ui/CopyButton.tsx";
-import { addStyles } from "../../../app/ui/lazy-styles.ts";
 import { usePage, useAppStore } from "../../../app/ui/page/index.ts";
 import { exerciseText } from "./exercises.text.ts";
 import { markSolved } from "./solved-exercises.ts";
-import css from "./exercises.css?inline";
-
-addStyles(css);
+import "./exercises.css";
 
 function useExercise(): Exercise | undefined {
   return useAppStore((state) => EXERCISES.find(({ id }) => id === state.exercise));

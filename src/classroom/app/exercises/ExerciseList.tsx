@@ -2,13 +2,10 @@
 import { EXERCISES } from "../../core/exercises/index.ts";
 import { forgetOperatorView } from "../../../app/browser/index.ts";
 import { exerciseText } from "./exercises.text.ts";
-import { addStyles } from "../../../app/ui/lazy-styles.ts";
 import { useActions } from "../../../app/ui/page/index.ts";
 import { Button } from "../../../app/ui/controls/index.ts";
-import css from "./exercises.css?inline";
 import { useSolvedExercises } from "./solved-exercises.ts";
-
-addStyles(css);
+import "./exercises.css";
 
 /** `onChosen` runs before the exercise opens: a dialog closes itself there. */
 export function ExerciseList({ onChosen }: { onChosen?: () => void }) {

@@ -1,6 +1,6 @@
 /** Explains the purpose of Raft in one minute: for newcomers, before the first lesson. */
 import { useState } from "react";
-import { LESSON_KEYS } from "../../../app/keys/lazy-keys.ts";
+import { LESSON_KEYS } from "../../../app/keys/keys.ts";
 import type { NodeStatus } from "../../../core/stream/cluster/index.ts";
 import { Button } from "../../../app/ui/controls/index.ts";
 import { useActions, useStepKeys } from "../../../app/ui/page/index.ts";

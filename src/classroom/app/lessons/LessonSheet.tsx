@@ -10,7 +10,6 @@ import {
 } from "../../core/lessons/index.ts";
 import { replay } from "../../core/simulation/index.ts";
 import { Button, IconButton, Logo, Select } from "../../../app/ui/controls/index.ts";
-import { addStyles } from "../../../app/ui/lazy-styles.ts";
 import { pageText } from "../../../app/ui/page.text.ts";
 import { useActions } from "../../../app/ui/page/index.ts";
 import { lessonSheetText, lessonText } from "./lessons.text.ts";
@@ -26,9 +25,7 @@ import { RingPicture } from "./picture/RingPicture.tsx";
 import { ServerIcon } from "../../../app/ui/log-grid/index.ts";
 import { columnCount, focusedOn } from "./picture/log-cells.ts";
 import { statusOfServer } from "./picture/server-status.ts";
-import css from "./sheet.css?inline";
-
-addStyles(css);
+import "./sheet.css";
 
 export function LessonSheet({ lesson: id }: { lesson: string }) {
   const plan = planOf(id);

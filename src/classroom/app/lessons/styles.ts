@@ -1,19 +1,16 @@
-/** Adds the styles of the lessons, with the colours of the picture's theme that they use. */
-import { addStyles } from "../../../app/ui/lazy-styles.ts";
+/** The lessons' style sheet, and the colours of the picture's theme that it uses. */
 import { PALETTES, statusCssColor, timerColors } from "../../../core/picture/theme/index.ts";
-import css from "./lessons.css?inline";
 import { kindColor } from "./picture/MovingParts.tsx";
+import "./lessons.css";
 
-export function addLessonStyles(): void {
+export function setLessonColors(): void {
   const light = timerColors(PALETTES.light);
   const dark = timerColors(PALETTES.dark);
-  addStyles(`:root {
-    --timer-track: light-dark(${light.track}, ${dark.track});
-    --timer-left: light-dark(${light.left}, ${dark.left});
-    --candidate: ${statusCssColor("candidate")};
-    --heartbeat: ${kindColor("heartbeat")};
-    --append-entries: ${kindColor("append-entries")};
-    --write: ${kindColor("write")};
-  }`);
-  addStyles(css);
+  const { style } = document.documentElement;
+  style.setProperty("--timer-track", `light-dark(${light.track}, ${dark.track})`);
+  style.setProperty("--timer-left", `light-dark(${light.left}, ${dark.left})`);
+  style.setProperty("--candidate", statusCssColor("candidate"));
+  style.setProperty("--heartbeat", kindColor("heartbeat"));
+  style.setProperty("--append-entries", kindColor("append-entries"));
+  style.setProperty("--write", kindColor("write"));
 }

@@ -7,7 +7,6 @@ import {
   firstToShow,
   openingOf,
 } from "../../core/own-raft/index.ts";
-import { addStyles } from "../../../app/ui/lazy-styles.ts";
 import { useActions, useAppStore } from "../../../app/ui/page/index.ts";
 import { PauseButton } from "../playground/Dock.tsx";
 import { playgroundText } from "../playground/playground.text.ts";
@@ -19,9 +18,8 @@ import { type CheckedRules, RunVerdict } from "./RunVerdict.tsx";
 import { runsOf } from "./own-raft-runs.ts";
 import { ownRaftText as text } from "./own-raft.text.ts";
 import { useRunControls } from "./use-run-controls.ts";
-import css from "./own-raft.css?inline";
-
-addStyles(css);
+import "../playground/playground.css";
+import "./own-raft.css";
 
 export function OwnRaft() {
   const actions = useActions();
@@ -32,9 +30,8 @@ export function OwnRaft() {
   useLayoutEffect(() => {
     if (name === undefined || isOpened) return;
     const first = firstToShow(checked?.runs ?? []);
-    void actions
-      .seek(first === undefined ? START : openingOf(first))
-      .then(() => first && actions.markFirstFindingShown());
+    actions.seek(first === undefined ? START : openingOf(first));
+    if (first !== undefined) actions.markFirstFindingShown();
   }, [actions, name, checked, isOpened]);
   return (
     <div className={`playground with-side own-raft${isStageOnly ? " stage-only" : ""}`}>
@@ -64,7 +61,7 @@ function Runs({ checked: { runs, report } }: { checked: CheckedRuns }) {
   useEffect(() => {
     const before = played.current;
     played.current = run;
-    if (isPlaying && before && run && before.from < run.from) void actions.seek(before.until);
+    if (isPlaying && before && run && before.from < run.from) actions.seek(before.until);
   }, [actions, isPlaying, run]);
   if (run === undefined) return null;
   return (
@@ -92,7 +89,7 @@ function Run(props: { run: TestRun; at: Instant; isPlaying: boolean; rules: Chec
     if (finding === undefined) return;
     setChosen(next);
     setEarlier(false);
-    void actions.seek(finding.at);
+    actions.seek(finding.at);
   };
   const toggle = useRunControls(run, toFinding);
   const { proof = [], at: foundAt } = run.findings[chosen] ?? {};

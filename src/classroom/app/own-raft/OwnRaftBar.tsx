@@ -37,7 +37,7 @@ export function OwnRaftBar({ runs, run }: { runs: readonly TestRun[]; run: TestR
           aria-label={text.chooseTest}
           value={runs.indexOf(run)}
           options={runs.map((each, index) => [index, optionOf(each, index)])}
-          onChoice={(index) => void actions.seek(openingOf(runs[Number(index)] ?? run))}
+          onChoice={(index) => actions.seek(openingOf(runs[Number(index)] ?? run))}
         />
       )}
       {failure && <b className="failed-word">{text.failedAt(failure.at)}</b>}

@@ -69,7 +69,7 @@ export function EarlierNews({ run, at }: { run: TestRun; at: Instant }) {
     return (
       // oxlint-disable-next-line react/no-array-index-key -- several can have one instant
       <li key={index} className={news.at === at ? "here" : ""}>
-        <Button className="" onClick={() => void actions.seek(news.at)}>
+        <Button className="" onClick={() => actions.seek(news.at)}>
           <span className="muted">{text.time(news.at, 3)}</span>
           <span>
             <b>{what}</b> <bdi>{more}</bdi>

@@ -46,7 +46,7 @@ export function RunStrip({ run, at }: { run: TestRun; at: Instant }) {
     const own = target instanceof HTMLElement ? target.dataset["at"] : undefined;
     const pixels = clientX - currentTarget.getBoundingClientRect().left + currentTarget.scrollLeft;
     const x = (pixels * visibleWidth) / currentTarget.clientWidth;
-    void actions.seek(instant(own === undefined ? scale.timeOf(x) : Number(own)));
+    actions.seek(instant(own === undefined ? scale.timeOf(x) : Number(own)));
   };
   return (
     <>

@@ -50,7 +50,7 @@ export function RunVerdict(props: {
       {finding?.advice && <p className="verdict-small">{withCode(finding.advice)}</p>}
       {failure !== undefined && (
         <p className="verdict-small">
-          <Button className="" onClick={() => void actions.seek(failure.at)}>
+          <Button className="" onClick={() => actions.seek(failure.at)}>
             <b className="failed-word">
               {text.failure(finding && failure.at - finding.at)}
               {failure.text === "" ? "." : ":"}
@@ -91,7 +91,7 @@ function Proof(props: { proof: readonly MessageEvidence[]; at: Instant; nameOf: 
         return (
           // oxlint-disable-next-line react/no-array-index-key -- several can have one instant
           <li key={index} className={evidence.at === props.at ? "here" : ""}>
-            <Button className="" onClick={() => void actions.seek(evidence.at)}>
+            <Button className="" onClick={() => actions.seek(evidence.at)}>
               <b>{head}</b> <span className="muted">{text.time(evidence.at, 3)}</span>{" "}
               <code translate="no">{fields}</code>
             </Button>

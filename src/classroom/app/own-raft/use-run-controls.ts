@@ -3,7 +3,7 @@ import { useEffect, useEffectEvent } from "react";
 import type { Instant } from "../../../core/base/index.ts";
 import type { TestRun } from "../../core/own-raft/index.ts";
 import { actionOf } from "../../../app/keys/key-table.ts";
-import { OWN_RAFT_KEYS } from "../../../app/keys/lazy-keys.ts";
+import { OWN_RAFT_KEYS } from "../../../app/keys/keys.ts";
 import { needsOperatorView, passKeyOn } from "../../../app/keys/pass-key-on.ts";
 import { usePage } from "../../../app/ui/page/index.ts";
 import { useTimeControls } from "../../../app/timeline/transport/time-controls.ts";
@@ -12,7 +12,7 @@ import { runTimeKey } from "../../../app/timeline/transport/time-keys.ts";
 /** Returns the function that plays or pauses. */
 export function useRunControls(run: TestRun, toFinding: (by: number) => void): () => void {
   const { store, actions } = usePage();
-  const { controls } = useTimeControls();
+  const controls = useTimeControls();
   const now = (): number => store.getState().session?.playheadTime() ?? 0;
   const seek = (at: Instant): void => store.getState().session?.playhead?.seek(at);
   const toggle = (): void => {

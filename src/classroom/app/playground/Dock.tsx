@@ -2,7 +2,7 @@
 import type { MouseEvent } from "react";
 import { useShallow } from "zustand/react/shallow";
 import { shortcutOf } from "../../../app/keys/key-table.ts";
-import { PLAYGROUND_KEYS } from "../../../app/keys/lazy-keys.ts";
+import { PLAYGROUND_KEYS } from "../../../app/keys/keys.ts";
 import { ActionButton, type ActionName } from "../../../app/ui/actions/index.ts";
 import { Button } from "../../../app/ui/controls/index.ts";
 import { usePage, useAppStore } from "../../../app/ui/page/index.ts";
@@ -87,7 +87,7 @@ export function PauseButton({ isPlaying, onClick }: { isPlaying: boolean; onClic
 }
 
 export function Dock({ isQuestionOpen }: { isQuestionOpen: boolean }) {
-  const { controls } = useTimeControls();
+  const controls = useTimeControls();
   const isPlaying = useAppStore(({ simulation, time }) => (time ?? simulation)?.playing === true);
   const speed = useAppStore(({ simulation, time }) => (time ?? simulation)?.speed ?? 1);
   return (

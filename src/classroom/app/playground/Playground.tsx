@@ -1,7 +1,6 @@
 /** The page of every simulation but a lesson step: a sentence, ring and logs, the actions. */
 import { readAddress } from "../../../app/browser/index.ts";
 import { addressOfRun } from "../../../app/browser/links.ts";
-import { addStyles } from "../../../app/ui/lazy-styles.ts";
 import { Button } from "../../../app/ui/controls/index.ts";
 import { pageText } from "../../../app/ui/page.text.ts";
 import { useActions, useAppStore } from "../../../app/ui/page/index.ts";
@@ -30,9 +29,7 @@ import { playgroundText, playgroundText as text } from "./playground.text.ts";
 import { ProgressButton, PlaygroundScene } from "./scene/PlaygroundScene.tsx";
 import { Earlier, Sentence } from "./sentence/Sentence.tsx";
 import { usePlaygroundKeys } from "./use-playground-keys.ts";
-import css from "./playground.css?inline";
-
-addStyles(css);
+import "./playground.css";
 
 // As in sizes.css: the ring is above the logs.
 const UPRIGHT = "(max-width: 999px) and (max-aspect-ratio: 1/1)";

@@ -53,7 +53,7 @@ export function TimeStrip({ hasFuture }: { hasFuture: boolean }) {
             const { session } = store.getState();
             const to = Math.min(end, 100 * Number(target.value));
             if (to >= end && end <= (session?.liveTime() ?? 0) + 100) actions.goLive();
-            else void actions.seek(instant(to));
+            else actions.seek(instant(to));
           }}
         />
       </div>

@@ -1,7 +1,7 @@
 /** The playground's keys. They come last, so that menus, captions and lectures can take a key. */
 import { useEffect, useEffectEvent } from "react";
 import { actionOf } from "../../../app/keys/key-table.ts";
-import { PLAYGROUND_KEYS, TIMELINE_KEYS } from "../../../app/keys/lazy-keys.ts";
+import { PLAYGROUND_KEYS, TIMELINE_KEYS } from "../../../app/keys/keys.ts";
 import { needsOperatorView, passKeyOn } from "../../../app/keys/pass-key-on.ts";
 import { usePage } from "../../../app/ui/page/index.ts";
 import { useTimeControls } from "../../../app/timeline/transport/time-controls.ts";
@@ -22,7 +22,7 @@ const SCROLLED = ".playground-side *, .play-logs *, input";
 export function usePlaygroundKeys(projector: ProjectorView, canAct: boolean) {
   const page = usePage();
   const { store, actions } = page;
-  const controls = { ...useTimeControls().controls, mark: captionControls(page).edit };
+  const controls = { ...useTimeControls(), mark: captionControls(page).edit };
   const run = (event: KeyboardEvent, target: Element): boolean => {
     const { selected } = store.getState();
     const state = simulationOf(store.getState())?.state;

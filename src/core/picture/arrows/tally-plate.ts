@@ -1,7 +1,4 @@
-/**
- * Builds the plate that shows a candidate's votes. It has its own file so that it can be loaded
- * late, with slow motion.
- */
+/** Builds the plate that shows a candidate's votes. */
 import type { VoteTally } from "../../history/replay/index.ts";
 import { textWidth } from "../labels/index.ts";
 import type { Pen } from "../pen/pen.ts";

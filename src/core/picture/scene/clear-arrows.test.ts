@@ -6,7 +6,6 @@ import type { ReplayStep } from "../../history/replay/index.ts";
 import type { Split } from "../../stream/splits/index.ts";
 import { type Curve, pointOn } from "../arrows/index.ts";
 import { createSceneComposer } from "./compose-scene.ts";
-import { composeStep } from "./compose-step.ts";
 import type { Scene } from "./scene.ts";
 
 /** The stage in windows of 1280x720 and 390x664. */
@@ -84,7 +83,7 @@ function election(count: number, candidate: string, size: Size, minority = 0, is
     headline: "",
     explanation: "",
   };
-  const picture = fixture.at(2_000, { size, split, ...(isStep && { step, composeStep }) });
+  const picture = fixture.at(2_000, { size, split, ...(isStep && { step }) });
   return createSceneComposer(fixture.eventLog)(picture).scene;
 }
 

@@ -43,10 +43,7 @@ export interface PictureInput extends TrafficInput {
   readonly hasTimers?: boolean;
 }
 
-/**
- * What the graph shows of ongoing problems. The folder `picture/problems` builds it, and is loaded
- * only once a source has a problem.
- */
+/** What the graph shows of ongoing problems. The folder `picture/problems` builds it. */
 export interface PicturedProblems {
   /** The line under the name of each member that has a problem, by uuid. */
   readonly lines: ReadonlyMap<string, ProblemLine>;

@@ -12,7 +12,6 @@ import type { Box } from "../layout/index.ts";
 import { fitCamera } from "./camera.ts";
 import { type PictureInput, createSceneComposer } from "./compose-scene.ts";
 import { NODE_FLAG, type Scene } from "./scene.ts";
-import { composeStep } from "./compose-step.ts";
 
 const ASKED: StepMessage = {
   record: 1,
@@ -61,7 +60,7 @@ function election(more: Partial<ReplayStep> = {}, count = 3, size = WIDE) {
   };
   const compose = createSceneComposer(fixture.eventLog);
   return (at = 1, other?: Partial<PictureInput>) =>
-    compose(fixture.at(at, { size, step, composeStep, ...other }));
+    compose(fixture.at(at, { size, step, ...other }));
 }
 
 const labelsOf = ({ labels }: Scene) =>

@@ -10,20 +10,18 @@ import { newBoard } from "./new-board.ts";
 import { stepCurve } from "./packet-paths.ts";
 import type { Scene } from "./scene.ts";
 
+const MOST_IN_STEP = 14;
+const STEP_FLIGHT_MS = 900;
+
 /**
  * Puts a step of slow motion into the scene. Returns a function that gives the flights of its
  * messages, beginning at an instant.
  */
-export type StepComposer = (
+export function composeStep(
   scene: Scene,
   step: ReplayStep,
   layout: Layout,
-) => (at: Instant) => readonly Flight[];
-
-const MOST_IN_STEP = 14;
-const STEP_FLIGHT_MS = 900;
-
-export const composeStep: StepComposer = (scene, step, layout) => {
+): (at: Instant) => readonly Flight[] {
   const places = {
     indexOf: (uuid: string) => layout.indexOf(uuid),
     curveBetween: (from: number, to: number) => stepCurve(scene, from, to),
@@ -50,7 +48,7 @@ export const composeStep: StepComposer = (scene, step, layout) => {
   scene.arrows = arrows;
   labelStep(newBoard(scene, layout), step, arrows, places);
   return (at) => stepFlights(arrows, at, scene);
-};
+}
 
 /**
  * Returns the flights of the messages that a step sends. They fly once, starting at `at`; a step

@@ -1,7 +1,6 @@
 /**
  * Composes the rings of the election timers. A ring shows only what the source has reported, and
- * only for as long as that report holds. This file is loaded late, to keep the page's first
- * download small.
+ * only for as long as that report holds.
  */
 import { firstIndexWhere } from "../../base/index.ts";
 import type { ClusterNode } from "../../stream/cluster/index.ts";

@@ -22,7 +22,7 @@ import { composePackets, crossesAt } from "./compose-packets.ts";
 import { layDividedPaths } from "./divided-paths.ts";
 import { createPacketPaths, curveOf, updatePacketPaths } from "./packet-paths.ts";
 import { type Flight, flightsOf } from "./flights.ts";
-import type { StepComposer } from "./compose-step.ts";
+import { composeStep } from "./compose-step.ts";
 import { newBoard } from "./new-board.ts";
 import { PacketsInFlight } from "./packets-in-flight.ts";
 import type { Scene } from "./scene.ts";
@@ -48,10 +48,6 @@ export interface TrafficInput {
    * step's.
    */
   readonly step?: ReplayStep | undefined;
-  /**
-   * Draws `step`. Slow motion supplies this function, so that the first picture needn't load it.
-   */
-  readonly composeStep?: StepComposer | undefined;
 }
 
 /** The interval between measurements of flows. Measuring on every packet would flicker. */
@@ -71,7 +67,7 @@ export class TrafficComposer {
   #looks: readonly EdgeLook[] = [];
   /** The edges whose arrows are drawn as lost. */
   #broken: ReadonlySet<number> = new Set();
-  #stepFlights: ReturnType<StepComposer> | undefined;
+  #stepFlights: ReturnType<typeof composeStep> | undefined;
   /** When the next arrow changes its appearance. */
   #looksAt = 0;
   /** When the next wire disappears. Large clusters have thin wires instead of arrows. */
@@ -99,7 +95,7 @@ export class TrafficComposer {
     if (step !== undefined) {
       // Slow motion draws one exchange instead of the traffic.
       if (isNew) {
-        this.#stepFlights = input.composeStep?.(this.#scene, step, layout);
+        this.#stepFlights = composeStep(this.#scene, step, layout);
         this.nextChangeAt = Infinity;
       }
       return isNew;

@@ -35,7 +35,6 @@ export {
 } from "../arrows/index.ts";
 export { CURRENT, saysCurrentInside } from "./compose-labels.ts";
 export { restingLinks, springsOf } from "./compose-links.ts";
-export { type StepComposer, composeStep } from "./compose-step.ts";
 export { flightProgress } from "./packets-in-flight.ts";
 export type { Flight } from "./flights.ts";
 export { networkCut } from "./network-cut.ts";

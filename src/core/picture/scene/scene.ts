@@ -138,10 +138,7 @@ export interface LinkTag extends SceneStamp {
   readonly lines: readonly string[];
 }
 
-/**
- * The connections that fail. They bring their own painting functions, so that this code is loaded
- * only if there are problems.
- */
+/** The connections that fail, with the functions that paint them. */
 export interface FailingLinks {
   readonly links: readonly SceneLink[];
   readonly tags: readonly LinkTag[];

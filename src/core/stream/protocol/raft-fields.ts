@@ -124,7 +124,7 @@ const IF_NONE: Partial<Record<FieldName, number>> = {
 
 /**
  * Reads the fields of a vote request or reply. The subclass `RaftFields` adds the fields about the
- * log, which the page loads later.
+ * log.
  */
 export class ElectionFields {
   readonly #shifts: MessageShifts | undefined;

@@ -1,7 +1,4 @@
-/**
- * Writes the sentence that says who is cut off from whom. It has its own file, so that the page can
- * load it late.
- */
+/** Writes the sentence that says who is cut off from whom. */
 import { compareNames, listOf, plural } from "../../base/index.ts";
 import { type Cluster, majorityOf, nameOf } from "../cluster/index.ts";
 import { commitText } from "./split-text.ts";

@@ -3,11 +3,8 @@ import type { CSSProperties } from "react";
 import { displayText, groupBy } from "../../../core/base/index.ts";
 import type { GroupChange } from "../../core/logs/index.ts";
 import { formatNumber } from "../../../app/ui/page/index.ts";
-import { addStyles } from "../../../app/ui/lazy-styles.ts";
-import css from "./group-marks.css?inline";
 import { groupsText as text } from "./groups.text.ts";
-
-addStyles(css);
+import "./group-marks.css";
 
 const MOST_SQUARES = 100;
 const COLUMNS = 16;

@@ -12,7 +12,6 @@ import {
 import { causesFirst } from "../../../core/stream/analysis/index.ts";
 import { isTakingPart, statusOf } from "../../../core/stream/cluster/index.ts";
 import { StatusGlyph, shortLabel } from "../../../app/ui/controls/index.ts";
-import { addStyles } from "../../../app/ui/lazy-styles.ts";
 import { usePassFocusOn } from "../../../app/ui/pass-focus-on.ts";
 import { dayOf, useSampled, useAppStore } from "../../../app/ui/page/index.ts";
 import { instantFormat, lastingProblems } from "../../../app/store/index.ts";
@@ -20,11 +19,9 @@ import { instantIn, timeIn } from "../log-times.ts";
 import type { OpenedLogs } from "../opened-logs.ts";
 import { GroupMarks } from "./GroupMarks.tsx";
 import { LeaderlessGroups } from "./LeaderlessGroups.tsx";
-import css from "./groups.css?inline";
 import { groupsText as text } from "./groups.text.ts";
 import { cachedGroupTally } from "./overview.ts";
-
-addStyles(css);
+import "./groups.css";
 
 const EVERY_MS = 100;
 const WITHOUT_LEADER = ["none", "unknown"] as const;

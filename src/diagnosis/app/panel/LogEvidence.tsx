@@ -6,14 +6,11 @@ import type { Explanation } from "../../../core/stream/protocol/index.ts";
 import type { OpenedLogs } from "../opened-logs.ts";
 import { raftLinesOf } from "../raft-lines.ts";
 import { logsText } from "../logs.text.ts";
-import { addStyles } from "../../../app/ui/lazy-styles.ts";
 import { useActions } from "../../../app/ui/page/index.ts";
 import { Button } from "../../../app/ui/controls/index.ts";
-import css from "./log-evidence.css?inline";
 import { isSameLine, openLine } from "./line-choice.ts";
 import { useMessages } from "./use-messages.ts";
-
-addStyles(css);
+import "./log-evidence.css";
 
 const WARNINGS_SHOWN = 2;
 

@@ -3,11 +3,8 @@ import { useState } from "react";
 import { displayText } from "../../../core/base/index.ts";
 import type { OpenedLogs } from "../opened-logs.ts";
 import { logsText } from "../logs.text.ts";
-import { addStyles } from "../../../app/ui/lazy-styles.ts";
 import { Button, Icon, SearchField } from "../../../app/ui/controls/index.ts";
-import css from "./log-groups.css?inline";
-
-addStyles(css);
+import "./log-groups.css";
 
 const text = logsText.groups;
 /** Nobody reads a longer list; the rest can be searched. */

@@ -5,16 +5,13 @@ import { type SearchProgress, searchLines } from "../search-lines.ts";
 import { type TimedLine, raftLinesOf } from "../raft-lines.ts";
 import { type OpenedLogs, selectOpenedLogs } from "../opened-logs.ts";
 import { logsText } from "../logs.text.ts";
-import { addStyles } from "../../../app/ui/lazy-styles.ts";
 import { useActions, useAppStore } from "../../../app/ui/page/index.ts";
 import { SearchField, Select } from "../../../app/ui/controls/index.ts";
 import { LineList } from "./LineList.tsx";
 import { LineReader } from "./LineReader.tsx";
 import { MemberLogs } from "./MemberLogs.tsx";
 import { chooseLine } from "./line-choice.ts";
-import css from "./logs.css?inline";
-
-addStyles(css);
+import "./logs.css";
 
 /** The line in the address is shown once: the viewer goes on from there. */
 let isLinkFollowed = false;

@@ -28,7 +28,7 @@ export function openLine(actions: Actions, line: TimedLine | undefined): void {
 /** Shows a line, the lines around it, and its time. */
 export function chooseLine(actions: Actions, line: TimedLine): void {
   actions.showLogLine(line);
-  void actions.seek(instant(Math.max(START, line.at)));
+  actions.seek(instant(Math.max(START, line.at)));
 }
 
 export function isSameLine(a: LinePlace | undefined, b: LinePlace | undefined): boolean {

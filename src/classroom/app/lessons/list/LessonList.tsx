@@ -19,9 +19,9 @@ import {
 } from "../lesson-progress.ts";
 import { LectureMaker } from "./LectureMaker.tsx";
 import { LessonSign } from "./LessonSign.tsx";
-import { addLessonStyles } from "../styles.ts";
+import { setLessonColors } from "../styles.ts";
 
-addLessonStyles();
+setLessonColors();
 
 export function LessonList() {
   const actions = useActions();

@@ -3,7 +3,7 @@ import type { ReactNode } from "react";
 import { updateAddress } from "../../../../app/browser/index.ts";
 import { headerText } from "../../../../app/header/header.text.ts";
 import { shortcutOf } from "../../../../app/keys/key-table.ts";
-import { LESSON_KEYS } from "../../../../app/keys/lazy-keys.ts";
+import { LESSON_KEYS } from "../../../../app/keys/keys.ts";
 import { Button, IconButton, Logo, Select, StepDots } from "../../../../app/ui/controls/index.ts";
 import { pageText } from "../../../../app/ui/page.text.ts";
 import { useActions, useAppStore } from "../../../../app/ui/page/index.ts";

@@ -1,6 +1,6 @@
 /** A lesson has the whole page: the picture or the logs, and the words beside or below them. */
 import { type TouchEvent, useRef, useState } from "react";
-import { LESSON_KEYS } from "../../../../app/keys/lazy-keys.ts";
+import { LESSON_KEYS } from "../../../../app/keys/keys.ts";
 import { Button } from "../../../../app/ui/controls/index.ts";
 import { useAppStore, useStepKeys } from "../../../../app/ui/page/index.ts";
 import { useMediaQuery } from "../../../../app/ui/use-media-query.ts";
@@ -15,10 +15,10 @@ import { StepPicture } from "./StepPicture.tsx";
 import { StepWords } from "./StepWords.tsx";
 import { type ProjectorView, useProjector } from "./use-projector.ts";
 import { useStep } from "./use-step.ts";
-import { addLessonStyles } from "../styles.ts";
+import { setLessonColors } from "../styles.ts";
 import { LessonSheet } from "../LessonSheet.tsx";
 
-addLessonStyles();
+setLessonColors();
 
 export function LessonPage() {
   const place = useAppStore((state) => state.lesson);

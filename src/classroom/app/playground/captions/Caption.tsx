@@ -1,8 +1,7 @@
 /** The caption in view: its words in the place of the sentence, its question, and the way on. */
 import { shortcutOf } from "../../../../app/keys/key-table.ts";
-import { TIME_KEYS } from "../../../../app/keys/lazy-keys.ts";
+import { TIME_KEYS } from "../../../../app/keys/keys.ts";
 import { Button } from "../../../../app/ui/controls/index.ts";
-import { addStyles } from "../../../../app/ui/lazy-styles.ts";
 import { passFocusOn } from "../../../../app/ui/pass-focus-on.ts";
 import { usePage, useReturnFocus, useAppStore } from "../../../../app/ui/page/index.ts";
 import { lessonText } from "../../lessons/lessons.text.ts";
@@ -21,9 +20,7 @@ import {
 } from "./caption-state.ts";
 import { moveOn } from "./caption-stops.ts";
 import { captionText } from "./captions.text.ts";
-import css from "./captions.css?inline";
-
-addStyles(css);
+import "./captions.css";
 
 /** So many characters fit the place of the sentence at every size. */
 const SHORT = 70;

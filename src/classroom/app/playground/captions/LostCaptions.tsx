@@ -2,16 +2,13 @@
 import { useEffect, useState } from "react";
 import { setLectureRun } from "../../../../app/browser/links.ts";
 import { IconButton } from "../../../../app/ui/controls/index.ts";
-import { addStyles } from "../../../../app/ui/lazy-styles.ts";
 import { usePage, useAppStore } from "../../../../app/ui/page/index.ts";
 import type { AppState, AppStore } from "../../../../app/store/index.ts";
 import { OneTimeButton } from "../../../../app/timeline/transport/Forks.tsx";
 import { type SimulationView, controlsOf, simulationOf } from "../../simulation-view.ts";
 import { playground } from "../playground-state.ts";
 import { captionText as text } from "./captions.text.ts";
-import css from "./lost-captions.css?inline";
-
-addStyles(css);
+import "./lost-captions.css";
 
 interface Loss {
   readonly count: number;

@@ -1,6 +1,6 @@
 /** Plays the open run like a lesson: its keys, its markers, and its stops in the past. */
 import { useEffect } from "react";
-import { LESSON_KEYS } from "../../../../app/keys/lazy-keys.ts";
+import { LESSON_KEYS } from "../../../../app/keys/keys.ts";
 import { setLectureRun } from "../../../../app/browser/links.ts";
 import { usePage, useAppStore, useStepKeys } from "../../../../app/ui/page/index.ts";
 import type { AppState, AppStore } from "../../../../app/store/index.ts";

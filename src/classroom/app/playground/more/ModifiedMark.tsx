@@ -2,11 +2,9 @@
 import { simulationOf } from "../../simulation-view.ts";
 import { brokenRulesText } from "../../broken-rules.text.ts";
 import { useAppStore } from "../../../../app/ui/page/index.ts";
-import { addStyles } from "../../../../app/ui/lazy-styles.ts";
-import css from "./more.css?inline";
+import "./more.css";
 
 // Also for More: wherever that is, this mark is too.
-addStyles(css);
 
 export function ModifiedMark() {
   const broken = useAppStore((state) => simulationOf(state)?.state.brokenRules);

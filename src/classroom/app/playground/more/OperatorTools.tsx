@@ -1,6 +1,6 @@
 /** What a simulation adds to the operator's view: its mark, the way back, and a node's menu. */
 import { useEffect, useState } from "react";
-import { LESSON_KEYS } from "../../../../app/keys/lazy-keys.ts";
+import { LESSON_KEYS } from "../../../../app/keys/keys.ts";
 import type { Point } from "../../../../core/base/index.ts";
 import { forgetOperatorView } from "../../../../app/browser/index.ts";
 import { listenToNodeMenu } from "../../../../app/graph/node-menu-gestures.ts";

@@ -80,7 +80,7 @@ export function Earlier() {
   const once = new Map(chosen.map((each) => [`${each.at} ${each.text}`, each]));
   const items = [...once.values()].map(({ at, text: what, why }) => (
     <li key={`${at} ${what}`}>
-      <Button className="" onClick={() => void actions.seek(at)}>
+      <Button className="" onClick={() => actions.seek(at)}>
         <span className="muted">{text.time(at, isFast ? 3 : 1)}</span>
         <span>
           <b>{what}</b>

@@ -1,19 +1,19 @@
-/** Sets up everything that the first picture does not need; loaded after it. */
+/** Applies the options in the page's address, keeps its title current, and caches it. */
 import type { RunningApp } from "./create-app.ts";
-import { LECTURE_RUN, asksForOperatorView, readAddress } from "../app/browser/index.ts";
+import {
+  LECTURE_RUN,
+  asksForOperatorView,
+  readAddress,
+  readMetaTag,
+} from "../app/browser/index.ts";
 import { followSideBySide } from "./side-by-side-apps.ts";
 import { followReplayLinks } from "../app/slow-motion/index.ts";
 import { hostAndPort } from "../app/sources/index.ts";
 import { type AppState, watchedUrl } from "../app/store/index.ts";
+import { embed } from "../app/embed/embed.ts";
+import { cacheForOffline, openLaunchedFiles } from "../app/offline/offline.ts";
 
-interface PageSetupDeps {
-  readonly app: RunningApp;
-  /** Reads a value that the server wrote into the head of the page. */
-  readonly readMetaTag: (name: string) => string | undefined;
-}
-
-/** Applies the options in the page's address, and resolves once they are in effect. */
-export async function setUpPage({ app, readMetaTag }: PageSetupDeps): Promise<void> {
+export function setUpPage(app: RunningApp): void {
   const { store, actions } = app;
   const { isEmbedded, compare, line } = readAddress();
   const updateTitle = (): void => {
@@ -35,7 +35,6 @@ export async function setUpPage({ app, readMetaTag }: PageSetupDeps): Promise<vo
     void actions.openRecording(saved.dataset["title"] ?? "a recording", saved.text);
   }
   if (isEmbedded) {
-    const { embed } = await import("../app/embed/embed.ts");
     embed({ store, actions, allowedOrigins: readMetaTag("raftglass-embed-from") });
   }
   // Don't wait for the offline cache, which takes much longer than the rest.
@@ -67,7 +66,6 @@ function followOperatorView({ store, actions }: RunningApp): void {
 /** Caches the page for use without a network, and opens files that the installed app is given. */
 async function setUpOffline({ store, actions }: RunningApp): Promise<void> {
   try {
-    const { cacheForOffline, openLaunchedFiles } = await import("../app/offline/offline.ts");
     openLaunchedFiles(
       (file) => actions.openRecording(file.name, file),
       (errorMessage) => store.getState().showError(errorMessage),
