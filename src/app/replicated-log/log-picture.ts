@@ -70,7 +70,10 @@ export function orderedMembers(
         side: side === -1 ? sides.length : side,
       };
     })
-    .toSorted((a, b) => a.side - b.side || compareNames(a.label, b.label));
+    .toSorted(
+      (a, b) =>
+        a.side - b.side || compareNames(nodeLabel(cluster, a.uuid), nodeLabel(cluster, b.uuid)),
+    );
   return members.map((member, at) => ({
     ...member,
     isAfterCut: at > 0 && member.side < sides.length && member.side !== members[at - 1]?.side,
