@@ -1,7 +1,7 @@
 /**
  * Installing as people do it, beyond the packed package: from a git address, on a Node that is too
- * old, and in a checkout with Windows' settings. `npm run verify -- install`, after the build; it
- * needs the npm registry.
+ * old, in a checkout with Windows' settings, and globally from there. `npm run verify -- install`,
+ * after the build; it needs the npm registry.
  */
 import assert from "node:assert/strict";
 import { execFileSync, spawn, spawnSync } from "node:child_process";
@@ -23,7 +23,7 @@ function installsFromGit() {
   mkdirSync(home);
   writeFileSync(join(home, "package.json"), "{}\n");
   const address = `git+${pathToFileURL(ROOT).href.replace(/\/$/, "")}`;
-  run("npm", ["install", "--no-audit", "--no-fund", address], home);
+  run("npm", ["install", "--no-audit", "--no-fund", "--allow-git=all", address], home);
   assert.match(run("npx", ["raftglass", "--version"], home), /^\d+\.\d+\.\d+\n$/);
   assert.ok(existsSync(join(home, "node_modules/raftglass/dist/page/index.html")), "the page");
 }
@@ -42,8 +42,7 @@ function refusesOldNode() {
 }
 
 /** Where git writes Windows' line ends, the checks of the source pass all the same. */
-async function windowsCheckoutRuns() {
-  const checkout = join(folder, "windows");
+async function windowsCheckoutRuns(checkout) {
   run("git", ["clone", "--quiet", "--config", "core.autocrlf=true", ROOT, checkout], folder);
   cpSync(join(ROOT, "node_modules"), join(checkout, "node_modules"), {
     recursive: true,
@@ -73,7 +72,18 @@ async function windowsCheckoutRuns() {
   return seconds;
 }
 
+/** Into a folder of one's own, which needs no root. */
+function installsGlobally(checkout) {
+  const prefix = join(folder, "global");
+  run("npm", ["install", "--no-audit", "--no-fund", "-g", "--prefix", prefix, "."], checkout);
+  assert.match(run(join(prefix, "bin/raftglass"), ["--version"], folder), /^\d+\.\d+\.\d+\n$/);
+}
+
 installsFromGit();
 refusesOldNode();
-const seconds = await windowsCheckoutRuns();
-console.log(`Installs from git, refuses Node 18 in a sentence, and starts in ${seconds} s.`);
+const windowsCheckout = join(folder, "windows");
+const seconds = await windowsCheckoutRuns(windowsCheckout);
+installsGlobally(windowsCheckout);
+const npm = run("npm", ["--version"], folder).trim();
+console.log(`Installs from git and globally with npm ${npm} on Node ${process.versions.node}.`);
+console.log(`Refuses Node 18 in a sentence, and starts in ${seconds} s.`);

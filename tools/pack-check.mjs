@@ -35,7 +35,7 @@ if (!existsSync(join(ROOT, "dist/server/cli.js")) || !existsSync(join(ROOT, "dis
 }
 
 const folder = mkdtempSync(join(tmpdir(), "raftglass-pack-"));
-process.once("exit", () => rmSync(folder, { recursive: true, force: true }));
+process.once("exit", () => rmSync(folder, { recursive: true, force: true, maxRetries: 5 }));
 const late = setTimeout(() => {
   console.error(`The package did not come to an end within ${WAIT_MS / 1_000} s.`);
   process.exit(1);
@@ -58,9 +58,9 @@ const run = (program, words, cwd) =>
     stdio: ["ignore", "pipe", "pipe"],
   });
 
-const [packed] = JSON.parse(
-  run("npm", ["pack", "--ignore-scripts", "--json", "--pack-destination", folder], ROOT),
-);
+const packing = ["pack", "--ignore-scripts", "--json", "--pack-destination", folder];
+// npm 12 prints an object with the package's name as its key, and older versions print a list.
+const [packed] = Object.values(JSON.parse(run("npm", packing, ROOT)));
 const strange = packed.files
   .map(({ path }) => path)
   .filter((path) => !PACKED.some((known) => known.test(path)));

@@ -47,7 +47,14 @@ const isCurrent =
   OUTPUTS.every((path) => existsSync(`${ROOT}${path}`)) &&
   existsSync(STAMP) &&
   readFileSync(STAMP, "utf8") === fingerprint;
-if (isCurrent && process.argv.includes("--if-changed")) process.exit(0);
+// After `sudo npm install -g .`, a needless build would leave files that only root can replace.
+const isGlobalInstall = process.env.npm_config_global === "true";
+if (isCurrent && (isGlobalInstall || process.argv.includes("--if-changed"))) process.exit(0);
+
+// npm 10 runs this script even for `npm pack --ignore-scripts`.
+if (process.env.npm_command === "pack" && process.env.npm_config_ignore_scripts === "true") {
+  process.exit(0);
+}
 
 // The built program runs on any Node from 20.19 on. Vite's native parts ask for more, and npm
 // leaves them out without a word where they don't fit.

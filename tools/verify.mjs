@@ -14,7 +14,10 @@ const CHECKS = {
     run: "node tools/with-chromium.mjs node tools/size.mjs",
   },
   package: { what: "the npm package, installed and run", run: "node tools/pack-check.mjs" },
-  install: { what: "installing from git, and on an old Node", run: "node tools/install-check.mjs" },
+  install: {
+    what: "installing from git, globally, and on an old Node",
+    run: "node tools/install-check.mjs",
+  },
   unit: {
     what: "all unit tests, with long runs of their properties",
     run: "npm run unit --",
