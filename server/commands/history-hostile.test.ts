@@ -100,6 +100,15 @@ describe.each(HOSTILE)("%j", (text) => {
   });
 });
 
+it.each(["``` EVIL ````", "@EVIL EVIL `EVIL", "(the EVIL  log of our EVIL host) 2"])(
+  "the file name %j is one span in the next step",
+  async (name) => {
+    const report = await printedOfLogs(name, "--markdown");
+    expect(markupIn(report)).toMatch(/Read \(? from line 2/);
+    expect(markupIn(report)).not.toMatch(/EVIL|`/);
+  },
+);
+
 it("a recorded step is shown if its command is ours and its address is https", async () => {
   const next = { check: "Look.", command: "df -h /var/lib/etcd", url: "https://etcd.io/docs/" };
   const recording = recordingWith("a", next);

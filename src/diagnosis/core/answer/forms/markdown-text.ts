@@ -5,7 +5,7 @@
 import { displayText } from "../../../../core/base/index.ts";
 
 const TEXT_LIMIT = 4_000;
-const NAME_WORDS = 4;
+const NAME_WORDS = 16;
 /** Words, numbers, times and durations. */
 const PLAIN = /^(?:\p{L}+(?:['’-]\p{L}+)*'?|\d+(?:[,:-]\d+)*(?:\.\d+)?|[…±%])?$/u;
 /** Punctuation around a word stays outside its span. */
@@ -40,18 +40,28 @@ export function fenced(lines: readonly string[]): readonly string[] {
 
 export type WriteProse = (sentence: string, span?: typeof codeSpan) => string;
 
-/** Writes sentences with these names, and all that is not a plain word, in code spans. */
-export function proseWith(names: readonly string[]): WriteProse {
+const wordsOf = (text: string): string[] => oneLine(text).split(/\s+/).filter(Boolean);
+
+/**
+ * Writes sentences with these names, and all that is not a plain word, in code spans. The name of
+ * one of the `files` is one span even if it has spaces.
+ */
+export function proseWith(names: readonly string[], files: readonly string[]): WriteProse {
   // Such a name can't be told from the article, or from a count.
   const known = new Set(names.map(oneLine).filter((name) => !/^(?:a|\d+)$/i.test(name)));
-  const longest = [...known].reduce((most, name) => Math.max(most, name.split(" ").length), 1);
+  let mostWords = 1;
+  for (const words of [...names, ...files].map(wordsOf)) {
+    if (words.length < 2 || words.length > NAME_WORDS) continue;
+    known.add(PARTS.exec(words.join(" "))?.[2] ?? "");
+    mostWords = Math.max(mostWords, words.length);
+  }
   return (sentence, span = codeSpan) => {
-    const words = oneLine(sentence).split(/\s+/).filter(Boolean);
+    const words = wordsOf(sentence);
     const written: string[] = [];
     for (let at = 0; at < words.length;) {
       const partsOf = (count: number): string[] =>
         PARTS.exec(words.slice(at, at + count).join(" ")) ?? [];
-      let count = Math.min(longest, NAME_WORDS);
+      let count = mostWords;
       while (count > 1 && !known.has(partsOf(count)[2] ?? "")) count -= 1;
       const [, before = "", word = "", after = ""] = partsOf(count);
       written.push(`${before}${PLAIN.test(word) && !known.has(word) ? word : span(word)}${after}`);

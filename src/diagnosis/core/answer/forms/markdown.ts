@@ -14,9 +14,13 @@ type Block = readonly string[];
 export function* answerMarkdown(answer: Answer, writer: string): Generator<string> {
   const { status, about, ending, unexplained, members, notes, files } = answer;
   const sections = sectionsOf(answer);
-  const short = withoutFolders(filesIn(answer));
+  const allFiles = filesIn(answer);
+  const short = withoutFolders(allFiles);
   const stalled = answer.groups?.after.none.map(({ group }) => group) ?? [];
-  const write = proseWith([...members.map(({ name }) => name), ...stalled]);
+  const write = proseWith(
+    [...members.map(({ name }) => name), ...stalled],
+    [...shortNames(allFiles).values()],
+  );
   const prose: WriteProse = (sentence, span) => write(short(sentence), span);
   const source = files.length === 0 ? "a recording" : countOf(files.length, "log");
   const quotes = sections.evidence.flatMap(({ number, content }) => {
@@ -39,8 +43,9 @@ export function* answerMarkdown(answer: Answer, writer: string): Generator<strin
 }
 
 export function warningsMarkdown(unexplained: Unexplained): readonly string[] {
-  const short = withoutFolders(unexplained.warnings.map(({ place }) => place.file));
-  const check = [proseWith([])(short(unexplained.check))];
+  const files = unexplained.warnings.map(({ place }) => place.file);
+  const short = withoutFolders(files);
+  const check = [proseWith([], files.map(short))(short(unexplained.check))];
   return joined([...warningBlocks(unexplained, short), ["**Check next**"], check]);
 }
 
