@@ -10,7 +10,7 @@ export interface ListenOptions {
   readonly portOption: string;
   /** A sentence with further advice for a port that is in use. */
   readonly hintIfTaken?: string;
-  /** If the port is in use, any free one will do. */
+  /** If the port is in use or reserved, any free one will do. */
   readonly mayMove?: boolean;
 }
 
@@ -19,7 +19,9 @@ export function listen(server: Server, place: ListenOptions): Promise<Result<num
   return new Promise((resolve) => {
     const failed = (error: NodeJS.ErrnoException): void => {
       server.off("listening", opened);
-      if (error.code === "EADDRINUSE" && place.mayMove === true)
+      // Windows answers EACCES for the ports that Hyper-V or WSL have reserved.
+      const isUnavailable = error.code === "EADDRINUSE" || error.code === "EACCES";
+      if (isUnavailable && place.mayMove === true)
         resolve(listen(server, { ...place, port: 0, mayMove: false }));
       else resolve(fail(listenErrorText(error, place)));
     };
@@ -49,7 +51,11 @@ function listenErrorText(
     );
   }
   if (error.code === "EACCES") {
-    return `This user may not open ${where}. Choose a port above 1023 with ${portOption}.`;
+    const advice =
+      port > 1023
+        ? "The system may have reserved it. Choose another port"
+        : "Choose a port above 1023";
+    return `This user may not open ${where}. ${advice} with ${portOption}.`;
   }
   if (error.code === "EADDRNOTAVAIL" || error.code === "ENOTFOUND" || error.code === "EAI_AGAIN") {
     return `This machine has no address ${host}. Choose one of its own with --host.`;
