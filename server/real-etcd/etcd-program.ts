@@ -18,8 +18,10 @@ export interface EtcdProgram {
   readonly version: string;
 }
 
-const HOW_TO_GET =
-  "install etcd 3.4 or later (apt install etcd-server, brew install etcd), or give its path with --etcd PATH";
+const IS_WINDOWS = process.platform === "win32";
+/** The variable that chooses the folder for temporary files. */
+export const TEMP_VARIABLE: string = IS_WINDOWS ? "TEMP" : "TMPDIR";
+const RELEASES = "an archive from https://github.com/etcd-io/etcd/releases";
 const VERSION_TIMEOUT_MS = 20_000;
 
 export function findEtcd(path: string): Promise<Result<EtcdProgram, string>> {
@@ -32,9 +34,16 @@ export function findEtcd(path: string): Promise<Result<EtcdProgram, string>> {
     execFile(path, ["--version"], options, (error, output) => {
       const version = /^etcd Version: (\d+\.\d+[\w.-]{0,20})/m.exec(output)?.[1];
       if (version !== undefined && isAtLeast(version, 3, 4)) resolve(ok({ path, version }));
-      else resolve(fail(`${whyUnfit(path, version, error?.code)}: ${HOW_TO_GET}.`));
+      else resolve(fail(`${whyUnfit(path, version, error?.code)}: ${howToGet(version)}.`));
     }).stdin?.end();
-  }).catch(() => fail(`${path} can't be run: ${HOW_TO_GET}.`));
+  }).catch(() => fail(`${path} can't be run: ${howToGet()}.`));
+}
+
+/** An etcd that is too old probably came from the system's packages, so they won't help. */
+function howToGet(oldVersion?: string): string {
+  const hasPackage = !IS_WINDOWS && oldVersion === undefined;
+  const ways = hasPackage ? `apt install etcd-server, brew install etcd, or ${RELEASES}` : RELEASES;
+  return `install etcd 3.4 or later (${ways}), or give its path with --etcd PATH`;
 }
 
 function whyUnfit(path: string, version: string | undefined, code: unknown): string {
@@ -105,7 +114,7 @@ export const MEMBER_BYTES = 135_000_000;
 
 export function fullDiskSentence(members: number): string {
   const need = `at least ${(members * MEMBER_BYTES) / 1e6} MB for ${countOf(members, "member")}`;
-  return `The disk of ${tmpdir()} is too full for etcd, which needs ${need}: free some space, or set TMPDIR to a folder on another disk.`;
+  return `The disk of ${tmpdir()} is too full for etcd, which needs ${need}: free some space, or set ${TEMP_VARIABLE} to a folder on another disk.`;
 }
 
 export function saysDiskIsFull(log: string): boolean {

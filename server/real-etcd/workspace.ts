@@ -10,7 +10,13 @@ import { mkdtemp, rm, statfs } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { type Result, fail, ok } from "../../src/core/base/index.ts";
-import { MEMBER_BYTES, etcdEnvironment, fullDiskSentence, saysDiskIsFull } from "./etcd-program.ts";
+import {
+  MEMBER_BYTES,
+  TEMP_VARIABLE,
+  etcdEnvironment,
+  fullDiskSentence,
+  saysDiskIsFull,
+} from "./etcd-program.ts";
 
 /**
  * Each line on its stdin lists the processes that run now. It is a shell, and its command line
@@ -123,7 +129,9 @@ async function makeFolder(members: number): Promise<Result<string, string>> {
     return ok(await mkdtemp(join(tmpdir(), "raftglass-etcd-")));
   } catch (error) {
     if (saysDiskIsFull(String(error))) return fail(fullDiskSentence(members));
-    return fail(`No folder can be made in ${tmpdir()}: set TMPDIR to one that you may write to.`);
+    return fail(
+      `No folder can be made in ${tmpdir()}: set ${TEMP_VARIABLE} to one that you may write to.`,
+    );
   }
 }
 
