@@ -1,5 +1,6 @@
+import { once } from "node:events";
 import { connect } from "node:net";
-import { describe, expect, it } from "vitest";
+import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { instant } from "../../src/core/base/index.ts";
 import { type RunningExporter, openExporter } from "./exporter-server.ts";
 import { createAccessGuard } from "../http/access-guard.ts";
@@ -66,6 +67,8 @@ describe("an open exporter", () => {
   });
 
   it("lets a viewer go that is dead, and keeps one that lives", async () => {
+    vi.useFakeTimers({ toFake: ["setInterval", "clearInterval"] });
+    onTestFinished(() => void vi.useRealTimers());
     const { port, url } = await open(20);
     const living = await watch(url);
     // Shakes hands, then never answers a ping.
@@ -74,7 +77,16 @@ describe("an open exporter", () => {
       `GET / HTTP/1.1\r\nHost: localhost\r\nUpgrade: websocket\r\nConnection: Upgrade\r\n` +
         `Sec-WebSocket-Version: 13\r\nSec-WebSocket-Key: AAAAAAAAAAAAAAAAAAAAAA==\r\n\r\n`,
     );
-    await new Promise((resolve) => dead.on("error", resolve).on("close", resolve).resume());
+    const dropped = new Promise((resolve) => dead.on("error", resolve).on("close", resolve));
+    await once(dead, "data");
+    for (let round = 0; round < 2; round += 1) {
+      vi.advanceTimersByTime(20);
+      await once(living.socket, "ping");
+      // The answer to a ping of our own shows that the exporter has read our pong.
+      living.socket.ping();
+      await once(living.socket, "pong");
+    }
+    await dropped;
     expect(living.socket.readyState).toBe(living.socket.OPEN);
   });
 
