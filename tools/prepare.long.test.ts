@@ -47,6 +47,23 @@ it("builds for npm start only if a source has changed, or the last build is gone
   expect(builds()).toBe(true);
 });
 
+it("builds neither for a global install of a built checkout, nor for packing without scripts", async () => {
+  const folder = await folderOf({
+    "tools/prepare.mjs": read("prepare.mjs"),
+    "node_modules/vite/bin/vite.js": `console.log("built");`,
+    "dist/page/index.html": "",
+    "dist/server/cli.js": "",
+  });
+  const builds = (settings: NodeJS.ProcessEnv): boolean =>
+    spawnSync(process.execPath, [join(folder, "tools/prepare.mjs")], {
+      env: { ...process.env, ...settings },
+    }).stdout.includes("built");
+  expect(builds({ npm_command: "pack", npm_config_ignore_scripts: "true" })).toBe(false);
+  expect(builds({ npm_config_global: "true" })).toBe(true);
+  expect(builds({ npm_config_global: "true" })).toBe(false);
+  expect(builds({ npm_command: "pack", npm_config_ignore_scripts: "" })).toBe(true);
+});
+
 it.each(["vite", "rolldown", "oxlint"])("asks for the versions that %s needs", (name) => {
   expect(JSON.parse(read(`../node_modules/${name}/package.json`))).toMatchObject({
     engines: { node: "^20.19.0 || >=22.12.0" },

@@ -99,7 +99,7 @@ const chromium = (await found()) ?? (install() ? await found() : undefined);
 if (chromium === undefined) {
   console.error(
     "The browser tests need a Chromium: install the package chromium or Google Chrome, " +
-      "or set RAFTGLASS_CHROMIUM to one.",
+      'run "npx playwright install --with-deps chromium", or set RAFTGLASS_CHROMIUM to one.',
   );
   process.exit(1);
 }
