@@ -25,6 +25,7 @@ export function exporterFiles(
         const rest = page.slice(page.indexOf(HEAD) + HEAD.length);
         const entries = [goEntry("", "text/html; charset=utf-8", rest)];
         for (const name of await readdir(join(dir, "recordings"))) {
+          if (name.startsWith(".")) continue;
           const path = `recordings/${name}`;
           entries.push(goEntry(path, "application/x-ndjson", await load(path)));
         }

@@ -37,7 +37,7 @@ function importsOf(folders: readonly string[], files: readonly string[]): readon
 
 function refusedAmong(imports: readonly Import[]): readonly Import[] {
   const root = mkdtempSync(join(tmpdir(), "raftglass-layers-"));
-  onTestFinished(() => rmSync(root, { recursive: true }));
+  onTestFinished(() => rmSync(root, { recursive: true, maxRetries: 5 }));
   copyFileSync(LAYERS, join(root, ".oxlintrc.json"));
   for (const [index, { folder, code, isTest }] of imports.entries()) {
     mkdirSync(join(root, folder), { recursive: true });

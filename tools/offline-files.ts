@@ -43,7 +43,7 @@ async function hashesIn(dir: string): Promise<Record<string, string>> {
     .filter((entry) => entry.isFile())
     .map((entry) => join(entry.parentPath, entry.name).slice(dir.length + 1))
     .map((path) => path.split(sep).join("/"))
-    .filter((path) => path !== WORKER && path !== LIST && !path.startsWith("."))
+    .filter((path) => path !== WORKER && path !== LIST && !/(^|\/)\./.test(path))
     .toSorted();
   const hashes: [string, string][] = [];
   for (const path of paths) {

@@ -124,7 +124,9 @@ describe("a terminal", () => {
   });
 
   it("obeys nothing of a recording that is complained about, or of its name", async () => {
-    const name = `a${HOSTILE}\n.ndjson`;
+    // Windows forbids the characters below the space in a name, but allows the other controls.
+    const hostile = process.platform === "win32" ? "]0;mine\u202e\u009b2J" : `${HOSTILE}\n`;
+    const name = `a${hostile}.ndjson`;
     const folder = await folderOf({ [name]: `[0,${STATE}]\n${HOSTILE}\n` });
     const running = startCommand(["play", join(folder, name), "--export-port", "0"]);
     await running.firstOutput;

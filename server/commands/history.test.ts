@@ -46,7 +46,7 @@ function leadersIn({ leaders }: History): readonly string[] {
 describe("an archive", () => {
   it("tells the same as the files in it", async () => {
     const folder = await mkdtemp(join(tmpdir(), "raftglass-"));
-    onTestFinished(() => rm(folder, { recursive: true }));
+    onTestFinished(() => rm(folder, { recursive: true, maxRetries: 5 }));
     const archive = join(folder, "must-gather.tar.gz");
     execFileSync("tar", ["-czf", archive, "-C", SAMPLES, "etcd-3.5-json"]);
     const packed = await historyOf(archive);
@@ -122,7 +122,7 @@ it("does not claim that a member led on while its log breaks off", async () => {
 describe("files as people save them", () => {
   const folderOf = async (): Promise<string> => {
     const folder = await mkdtemp(join(tmpdir(), "raftglass-logs-"));
-    onTestFinished(() => rm(folder, { recursive: true }));
+    onTestFinished(() => rm(folder, { recursive: true, maxRetries: 5 }));
     return folder;
   };
   const names = ["etcd-a.log", "etcd-b.log", "etcd-c.log"];
@@ -194,7 +194,7 @@ describe("files as people save them", () => {
 
 it("writes a recording that check finds right", async () => {
   const folder = await mkdtemp(join(tmpdir(), "raftglass-logs-"));
-  onTestFinished(() => rm(folder, { recursive: true }));
+  onTestFinished(() => rm(folder, { recursive: true, maxRetries: 5 }));
   const run = join(folder, "run.ndjson");
   const written = await runCommand(["history", join(SAMPLES, "etcd-3.5-json"), "-o", run]);
   expect(written.code).toBe(0);

@@ -1,5 +1,5 @@
 /** Opens the samples in tests/fixtures/released/63861981. No sentence or inferred time is compared. */
-import { readFileSync, readdirSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { Readable } from "node:stream";
 import { fileURLToPath } from "node:url";
@@ -7,6 +7,7 @@ import { inflateRawSync } from "node:zlib";
 import { expect, test } from "vitest";
 import { KINDS } from "../../src/core/problems/index.ts";
 import { runCommand } from "../../tests/support/server/run-command.ts";
+import { visibleNamesIn } from "../../tests/support/server/visible-names.ts";
 
 const FOLDER = fileURLToPath(new URL("../../tests/fixtures/released/63861981/", import.meta.url));
 const released = (name: string): string => readFileSync(join(FOLDER, name), "utf8");
@@ -94,7 +95,7 @@ test("printed tests pass and fail as they did", async () => {
   expect(lostFields("json-check-tests.json", reports)).toEqual([]);
 });
 
-test.each(readdirSync(join(FOLDER, "clients")))("clients/%s has a passed test", async (file) => {
+test.each(visibleNamesIn(join(FOLDER, "clients")))("clients/%s has a passed test", async (file) => {
   expect(await printed(`check ./clients/${file}`)).toMatchObject([
     { refusals: 0, leaders: 1, tests: [{ passed: true }] },
   ]);

@@ -1,4 +1,3 @@
-import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import { Readable } from "node:stream";
 import { fileURLToPath } from "node:url";
@@ -8,6 +7,7 @@ import { fakeServer } from "../../tests/support/bridge/fake-server.ts";
 import { NAMES, fakes } from "../../tests/support/bridge/nats-group-fixture.ts";
 import { addressIn, runCommand, startCommand } from "../../tests/support/server/run-command.ts";
 import { folderOf } from "../../tests/support/server/temporary.ts";
+import { visibleNamesIn } from "../../tests/support/server/visible-names.ts";
 
 const CASES = fileURLToPath(new URL("../../tests/scoreboard/corpus/inference", import.meta.url));
 const piped = (text: string, ...words: string[]) =>
@@ -73,7 +73,7 @@ describe("the status of logs", () => {
     expect(JSON.parse(out)).toMatchObject({ verdict: "unknown", status: { state: "unknown" } });
   });
 
-  it.for(readdirSync(CASES))(
+  it.for(visibleNamesIn(CASES))(
     "is that of history, and short: %s",
     { tags: "long" },
     async (name) => {

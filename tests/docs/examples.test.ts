@@ -24,7 +24,9 @@ test.each(PAGES)("the examples in %s print what they show", async (path) => {
 });
 
 test("every guide has an example", () => {
-  const guides = readdirSync("docs/guides").map((name) => join("docs/guides", name));
+  const guides = readdirSync("docs/guides")
+    .filter((name) => name.endsWith(".md"))
+    .map((name) => join("docs/guides", name));
   expect(PAGES).toEqual(expect.arrayContaining(guides));
 });
 

@@ -1,16 +1,17 @@
 /** Logs that were rotated in the middle of the trouble. */
-import { readFileSync, readdirSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { gunzipSync } from "node:zlib";
 import { describe, expect, it } from "vitest";
 import { type LogHistory, changesWhere } from "../../src/diagnosis/core/logs/index.ts";
 import { historyOfLines } from "../support/server/log-samples.ts";
 import { byFile, trueOutages } from "../support/server/true-outages.ts";
+import { visibleNamesIn } from "../support/server/visible-names.ts";
 
 describe("five etcd members", () => {
   const folder = new URL("../fixtures/logs/outages/etcd-rotated/", import.meta.url);
   const historyUntil = (time: string): LogHistory => {
     const isEarly = (line: string): boolean => (/\d\d:\d\d:\d\d/.exec(line)?.[0] ?? "") <= time;
-    const logs = readdirSync(folder).map((name) => {
+    const logs = visibleNamesIn(folder).map((name) => {
       const lines = gunzipSync(readFileSync(new URL(name, folder)))
         .toString()
         .split("\n");

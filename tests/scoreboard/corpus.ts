@@ -67,7 +67,7 @@ function inputsOf(name: string, one: Case): readonly Input[] {
     return [{ ...judged, name, files: () => ({ "log.txt": textOf(lines) }) }];
   const folder = sample === undefined ? join(CORPUS, name) : join(SAMPLES, sample);
   const paths = readdirSync(folder, { recursive: true, encoding: "utf8" })
-    .filter((path) => statSync(join(folder, path)).isFile())
+    .filter((path) => !path.endsWith(".DS_Store") && statSync(join(folder, path)).isFile())
     .toSorted();
   const read = (path: string, index: number): readonly [string, Files[string]] => {
     const bytes = readFileSync(join(folder, path));

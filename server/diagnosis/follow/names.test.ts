@@ -27,7 +27,7 @@ describe("what is followed", () => {
     ["host-1:~/x.log", "host-1", "~/x.log"],
     ["me@10.0.0.1:/var/log/a:b", "me@10.0.0.1", "/var/log/a:b"],
     ["[::1]:x.log", "[::1]", "x.log"],
-    ["a:-x $(y)", "a", "-x $(y)"],
+    ["ab:-x $(y)", "ab", "-x $(y)"],
   ])("%s is on a host", (word, host, path) => {
     expect(followTargetOf(word)).toEqual({ ok: true, value: { host, path } });
   });
@@ -37,7 +37,8 @@ describe("what is followed", () => {
     (path) => expect(followTargetOf(path)).toEqual({ ok: true, value: { path } }),
   );
 
-  it("is local if such a file exists", async () => {
+  it("is local if such a file exists", async ({ skip }) => {
+    skip(process.platform === "win32", "Windows allows no colon in the name of a file");
     const path = "a:b.log";
     const before = process.cwd();
     process.chdir(await folderOf({ [path]: "" }));

@@ -1,5 +1,5 @@
 /** Reads the sample logs, and tells the history of texts. */
-import { readFileSync, readdirSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { reportOfLogs, answerLines, answerOf } from "../../../src/diagnosis/core/answer/index.ts";
 import { gunzipSync } from "node:zlib";
 import {
@@ -9,6 +9,7 @@ import {
   historyOf,
   wholeHistoryOf,
 } from "../../../src/diagnosis/core/logs/index.ts";
+import { visibleNamesIn } from "./visible-names.ts";
 
 /** The lines of each file, by its name. */
 export type LogLines = Readonly<Record<string, readonly string[]>>;
@@ -20,7 +21,7 @@ export function sampleLogs(folder: string): LogLines {
     return (name.endsWith(".gz") ? gunzipSync(bytes) : bytes).toString().trimEnd().split("\n");
   };
   return Object.fromEntries(
-    readdirSync(url)
+    visibleNamesIn(url)
       .toSorted()
       .map((name) => [name, linesOf(name)]),
   );

@@ -1,5 +1,5 @@
 /** Real logs beside what really happened, and a judge of what is said of them. */
-import { readFileSync, readdirSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { gunzipSync } from "node:zlib";
@@ -18,6 +18,7 @@ import {
   reduce,
 } from "../../../src/core/stream/cluster/index.ts";
 import type { LogLines } from "./log-samples.ts";
+import { visibleNamesIn } from "./visible-names.ts";
 
 /** Times are ISO 8601. Where one is only known to lie in a range, `…Latest` is its end. */
 interface TrueSpan {
@@ -70,7 +71,7 @@ export interface TrueOutage {
 const TRUTHS = fileURLToPath(new URL("../../fixtures/logs/truths/", import.meta.url));
 
 export function trueOutages(folder = TRUTHS): readonly TrueOutage[] {
-  return readdirSync(folder).map((name) => {
+  return visibleNamesIn(folder).map((name) => {
     const truth = JSON.parse(readFileSync(join(folder, name), "utf8")) as Truth;
     const lines = Object.values(truth.members).flatMap(({ file }) => {
       const bytes = readFileSync(join(folder, "..", truth.folder, file));

@@ -1,5 +1,4 @@
 /** The aims for verdicts hold on stored runs of real processes, and on simulated runs. */
-import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { shortOrLong } from "../../support/core/long.ts";
@@ -10,6 +9,7 @@ import { drawSchedule } from "./schedule.ts";
 import { type Score, scoreRun } from "./score.ts";
 import { SIMULATED_KINDS, runSimulated } from "./simulated-run.ts";
 import { trueSeconds } from "./truth.ts";
+import { visibleNamesIn } from "../../support/server/visible-names.ts";
 
 const STORED = "tests/verification/faults/runs";
 const CUTS = "dist/faults/cuts";
@@ -34,7 +34,7 @@ async function expectAims(runs: readonly Run[]): Promise<void> {
 
 describe("the verdicts under random faults", () => {
   it("meet the aims on stored runs of hashicorp/raft", async () => {
-    const folders = readdirSync(STORED).filter((name) => name !== "README.md");
+    const folders = visibleNamesIn(STORED).filter((name) => name !== "README.md");
     await expectAims(folders.map((name) => readRun(join(STORED, name))));
   });
 
