@@ -1,5 +1,6 @@
 /** A simulated cluster in the page: seen at once, labelled as one, and its leader fails. */
 import { readFileSync } from "node:fs";
+import type { Route } from "@playwright/test";
 import { axeFinds } from "../support/axe.ts";
 import { Command } from "../support/command.ts";
 import { expect, test } from "../support/fixtures.ts";
@@ -42,6 +43,28 @@ test("`npm start` shows a simulation whose leader fails, and the lessons", async
   await page.keyboard.press("Enter");
   await expect(page).toHaveURL(/#lesson=introduction/);
   await command.stop();
+});
+
+test("the first crash waits until the page reports that it is on the screen", async ({ page }) => {
+  const command = await Command.start("demo", "--port=0", "--export-port=0", ...QUICKLY);
+  const frames: string[] = [];
+  const count = (word: string): number => frames.filter((frame) => frame.includes(word)).length;
+  page.on("websocket", (socket) => {
+    socket.on("framereceived", ({ payload }) => frames.push(String(payload)));
+  });
+  const reports: Route[] = [];
+  await page.route("**/demo/shown", (route) => void reports.push(route));
+  try {
+    await new Raftglass(page, command.page).open();
+    await expect.poll(() => reports.length).toBe(1);
+    // Heartbeats measure the cluster's own time. A script that didn't wait would allow far fewer.
+    await expect.poll(() => count("heartbeat")).toBeGreaterThan(60);
+    expect(count("inactive")).toBe(0);
+    await reports[0]?.continue();
+    await expect.poll(() => count("inactive")).toBeGreaterThan(0);
+  } finally {
+    await command.stop();
+  }
 });
 
 test("the playground's keys act on the demo, but not from a field", async ({ page }) => {

@@ -12,6 +12,7 @@ import {
   simulatedStage,
 } from "../classroom/simulation/simulated-demo.ts";
 import { openSimulationExporter } from "../classroom/simulation/simulation-exporter.ts";
+import { Audience } from "../demo/audience.ts";
 import { DemoDirector } from "../demo/demo-director.ts";
 import { type PageFlags, servePage } from "./serve-page.ts";
 
@@ -28,7 +29,8 @@ export function demo(
   return servePage(flags, pageFolder, io, async (guard, listenOn) => {
     const world = worldWithLeader(demoSetup(flags));
     const director = new DemoDirector();
-    const schedule = demoSchedule(world.now, chaos, director);
+    const audience = new Audience();
+    const schedule = demoSchedule(world.now, chaos, director, audience);
     const options = { world, schedule, speed, version, guard, listenOn, waitsForViewer: true };
     const opened = await openSimulationExporter({
       ...options,
@@ -39,6 +41,7 @@ export function demo(
     return ok({
       ...opened.value,
       demo: director.controlsFor(simulatedStage(opened.value.simulation)),
+      ...(chaos && { audience }),
       title: `a simulation, ${countOf(nodes, "node")}, seed ${seed}`,
     });
   });

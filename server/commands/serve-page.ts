@@ -70,6 +70,7 @@ export async function servePage(
     ...(own?.files && { files: own.files }),
     // Behind a proxy every viewer seems to be on this machine.
     demo: flags.publicExporter === undefined ? own?.demo : undefined,
+    audience: own?.audience,
     exporterFor: (name) => flags.publicExporter ?? exporterFor(name),
   });
   if (!page.ok) {

@@ -1,4 +1,5 @@
 /** What the demo does when left alone: slow writes, and one failure at a time, for ever. */
+import type { Audience } from "./audience.ts";
 
 export interface DemoMember {
   readonly id: number;
@@ -44,6 +45,8 @@ interface ScriptOptions {
   readonly chaos: boolean;
   /** Writes right after the leader is cut off, for a leader that steps down before the next write. */
   readonly writesIntoSplit?: boolean;
+  /** The first failure, and all that follows it, waits until this audience is ready. */
+  readonly audience?: Audience | undefined;
 }
 
 /** The first write is committed before the first failure. */
@@ -52,6 +55,8 @@ const WRITE_EVERY_MS = 8_000;
 const WRITE_INTO_SPLIT_AFTER_MS = 1_500;
 /** Leaves time for a split vote within a viewer's first 15 s. */
 const FIRST_AFTER_MS = 3_000;
+/** The script waits in whole steps, so that a seed gives the same run on any quick machine. */
+const WAIT_STEP_MS = 2_000;
 const CALM_MS = 14_000;
 
 interface StagedFailure {
@@ -110,24 +115,37 @@ const FAILURES = [
 
 const REPAIR: readonly DemoStep[] = [{ type: "resume-all" }, { type: "partition", groups: [] }];
 
+/** Take each line only after performing the one before: its time may depend on the audience. */
 export function* demoScript({
   chaos,
   writesIntoSplit = false,
+  audience,
 }: ScriptOptions): Iterable<ScriptLine> {
   let atMs = FIRST_WRITE_AFTER_MS;
   function* writesUntil(end: number): Iterable<ScriptLine> {
     for (; atMs < end; atMs += WRITE_EVERY_MS) yield { atMs, steps: writeToLeaders };
   }
   if (!chaos) yield* writesUntil(Infinity);
-  for (const failure of failures(writesIntoSplit)) {
+  yield* writesUntil(FIRST_AFTER_MS);
+  const waitedMs = audience === undefined ? 0 : yield* waitFor(audience);
+  atMs += waitedMs;
+  for (const failure of failures(FIRST_AFTER_MS + waitedMs, writesIntoSplit)) {
     yield* writesUntil(failure.atMs);
     yield failure;
   }
 }
 
+/** Yields empty lines until the audience is ready, and returns the first failure's delay. */
+function* waitFor(audience: Audience): Generator<ScriptLine, number> {
+  for (let waitedMs = 0; ; waitedMs += WAIT_STEP_MS) {
+    yield { atMs: FIRST_AFTER_MS + waitedMs, steps: () => [] };
+    if (audience.isReady()) return waitedMs;
+  }
+}
+
 /** Who wins each election decides whom the next failure hits. */
-function* failures(writesIntoSplit: boolean): Iterable<ScriptLine> {
-  let atMs = FIRST_AFTER_MS;
+function* failures(fromMs: number, writesIntoSplit: boolean): Iterable<ScriptLine> {
+  let atMs = fromMs;
   for (;;) {
     for (const failure of FAILURES) {
       yield { atMs, steps: (cluster) => stepsOf(failure, cluster) };

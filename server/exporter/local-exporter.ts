@@ -1,6 +1,6 @@
 /** An exporter that runs in the process that serves the page. */
 import type { RunningExporter } from "./exporter-server.ts";
-import type { DemoControls } from "../http/demo-requests.ts";
+import type { DemoControls, PageAudience } from "../http/demo-requests.ts";
 
 export interface LocalExporter extends RunningExporter {
   /** Describes the cluster, for the line with the address. */
@@ -15,4 +15,6 @@ export interface LocalExporter extends RunningExporter {
   /** What the page adds to its address, such as `?past`. */
   readonly query?: string;
   readonly demo?: DemoControls;
+  /** Present if a script waits for the page before it lets anything fail. */
+  readonly audience?: PageAudience;
 }

@@ -42,6 +42,18 @@ it("takes actions from its own page only", async () => {
   expect([await post("wipe"), await post("crash"), await post("crash")]).toEqual([404, 200, 409]);
 });
 
+it("awaits browsers only, also those that may just watch", async () => {
+  const { origin, post } = await serve("demo", "--export-port=0");
+  const proxied = { origin, "x-forwarded-for": "192.0.2.1" };
+  const isAwaited = async (accept: string): Promise<boolean> => {
+    const response = await fetch(origin, { headers: { ...proxied, accept } });
+    return (await response.text()).includes("raftglass-shown");
+  };
+  expect([await isAwaited("*/*"), await isAwaited("text/html,*/*")]).toEqual([false, true]);
+  expect(await post("shown", { origin: "https://other.example" })).toBe(403);
+  expect(await post("shown", proxied)).toBe(204);
+});
+
 it.each([
   ["serve", "--export-port=0"],
   ["demo", "--exporter=pfsd.example"],

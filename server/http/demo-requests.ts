@@ -15,6 +15,15 @@ export interface DemoControls {
   readonly perform: (action: DemoAction) => boolean;
 }
 
+/** The page posts here once it shows the demo. It is relative, as a proxy may add a folder. */
+export const SHOWN_PATH = "demo/shown";
+
+/** Learns when a browser asks for the page, and when that page is on the screen. */
+export interface PageAudience {
+  onPageRequested(): void;
+  onPageShown(): void;
+}
+
 const RATE = { perSecond: 10, burst: 50 };
 const PROXY_HEADER = /^(?:forwarded|via|x-forwarded-.+|x-real-ip)$/;
 

@@ -20,6 +20,8 @@ import { READING_WORKER, contentSecurityPolicy } from "./content-security-policy
 import {
   DEMO_PATH,
   type DemoControls,
+  type PageAudience,
+  SHOWN_PATH,
   createDemoHandler,
   isFromThisMachine,
 } from "./demo-requests.ts";
@@ -50,6 +52,7 @@ export interface PageServerOptions {
   /** A port of this machine that may have another exporter. */
   readonly offeredPort?: number;
   readonly demo?: DemoControls | undefined;
+  readonly audience?: PageAudience | undefined;
   readonly limits?: ServerLimits;
 }
 
@@ -87,13 +90,17 @@ export async function openPageServer(
     protectFileServer(request, response);
     serveFile(request, response, () => sendPlainResponse(response, NOT_FOUND));
   };
+  const { audience } = options;
   const answerDemo = options.demo && createDemoHandler(options.demo);
   const server = createLimitedServer(limits, (request, response) => {
     for (const [name, value] of Object.entries(headers)) response.setHeader(name, value);
     const access = checkAccess(request, guard);
     const path = (request.url ?? "").split(/[?#]/, 1)[0] ?? "";
     if (!access.ok) sendPlainResponse(response, access.error);
-    else if (answerDemo && path.startsWith(DEMO_PATH))
+    else if (audience && request.method === "POST" && path === `/${SHOWN_PATH}`) {
+      audience.onPageShown();
+      response.writeHead(204).end();
+    } else if (answerDemo && path.startsWith(DEMO_PATH))
       answerDemo(request, response, access.value.host);
     else if (request.method !== "GET" && request.method !== "HEAD")
       sendPlainResponse(response, METHOD_NOT_ALLOWED);
@@ -104,7 +111,11 @@ export async function openPageServer(
         const exporter = options.exporterFor(access.value.host);
         const { log, query, offeredPort } = options;
         const mayAct = answerDemo !== undefined && isFromThisMachine(request, access.value.host);
-        const facts = { exporter, embedFrom, log, query, offeredPort, mayAct };
+        // Browsers ask for HTML by name, unlike a program that only checks the port.
+        const isBrowser = request.headers.accept?.includes("text/html") === true;
+        const isAwaited = audience !== undefined && isBrowser;
+        if (isAwaited) audience.onPageRequested();
+        const facts = { exporter, embedFrom, log, query, offeredPort, mayAct, isAwaited };
         void sendIndex(request, response, folder, facts);
       }
     } else if (options.files?.has(path) === true) {
@@ -224,16 +235,16 @@ interface IndexPageFacts {
   readonly offeredPort?: number | undefined;
   /** Whether this viewer gets the demo's buttons. */
   readonly mayAct?: boolean;
+  /** Whether the page should report that it shows the demo. */
+  readonly isAwaited?: boolean;
   /** Origins that may embed the page and receive its messages. */
   readonly embedFrom?: readonly string[];
 }
 
 const SITES: ReadonlySet<string> = new Set(["none", "same-origin", "same-site", "cross-site"]);
 
-export function indexPage(
-  html: string,
-  { exporter, fetchSite, log, query, offeredPort, mayAct, embedFrom = [] }: IndexPageFacts,
-): string {
+export function indexPage(html: string, facts: IndexPageFacts): string {
+  const { exporter, fetchSite, log, query, offeredPort, mayAct, embedFrom = [] } = facts;
   const metas = [meta("raftglass-exporter", exporter)];
   if (fetchSite !== undefined && SITES.has(fetchSite))
     metas.push(meta("raftglass-opened", fetchSite));
@@ -241,6 +252,7 @@ export function indexPage(
   if (query !== undefined) metas.push(meta("raftglass-query", query));
   if (offeredPort !== undefined) metas.push(meta("raftglass-offered-port", `${offeredPort}`));
   if (mayAct === true) metas.push(meta("raftglass-demo", DEMO_PATH));
+  if (facts.isAwaited === true) metas.push(meta("raftglass-shown", SHOWN_PATH));
   if (embedFrom.length > 0) metas.push(meta("raftglass-embed-from", embedFrom.join(" ")));
   const end = html.indexOf("</head>");
   // A page without a head is not ours and stays unchanged.

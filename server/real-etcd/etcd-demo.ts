@@ -4,6 +4,7 @@ import { type Result, START, countOf, ok } from "../../src/core/base/index.ts";
 import { KeptPast } from "../../src/core/stream/merge/index.ts";
 import { type Message, encode } from "../../src/core/stream/protocol/index.ts";
 import { PAST_PARAMETER, writePast } from "../../src/core/stream/relay/index.ts";
+import { Audience } from "../demo/audience.ts";
 import { DemoDirector } from "../demo/demo-director.ts";
 import { demoScript } from "../demo/demo-script.ts";
 import { type HubViewer, createHub } from "../exporter/broadcast.ts";
@@ -48,7 +49,9 @@ export async function openEtcdDemo(options: EtcdDemoOptions): Promise<Result<Etc
   hasFormed = true;
   past.add(cluster.state(), performance.now());
   const stage = new EtcdStage(cluster, onWarning);
-  const lines = demoScript({ chaos: script === "failures", writesIntoSplit: true });
+  const chaos = script === "failures";
+  const audience = new Audience();
+  const lines = demoScript({ chaos, audience, writesIntoSplit: true });
   const join = (viewer: HubViewer, { url = "" }: IncomingMessage): (() => void) => {
     if (script !== "none") stage.play(director.untilFirstAction(lines));
     const wantsPast = new URLSearchParams(url.split("?")[1]).has(PAST_PARAMETER);
@@ -67,6 +70,7 @@ export async function openEtcdDemo(options: EtcdDemoOptions): Promise<Result<Etc
     title: `real etcd ${cluster.program.version}, ${countOf(options.size, "member")}`,
     usage: usageOf(cluster),
     demo: director.controlsFor(stage),
+    ...(chaos && { audience }),
     async close(code, reason) {
       stage.stop();
       await Promise.all([opened.value.close(code, reason), cluster.close()]);

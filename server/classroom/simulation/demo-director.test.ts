@@ -3,6 +3,7 @@ import { expect, it } from "vitest";
 import { leaderOf } from "../../../src/classroom/core/simulation/index.ts";
 import { createManualClock } from "../../../tests/support/server/manual-clock.ts";
 import { demoSetup, worldWithLeader } from "./cluster-setup.ts";
+import { Audience } from "../../demo/audience.ts";
 import { DemoDirector } from "../../demo/demo-director.ts";
 import { demoSchedule, simulatedStage } from "./simulated-demo.ts";
 import { runInRealTime } from "./real-time-pace.ts";
@@ -12,8 +13,9 @@ const ignore = (): void => {};
 function startDemo(nodes: number, chaos = true) {
   const clock = createManualClock();
   const director = new DemoDirector();
+  const audience = new Audience(clock);
   const world = worldWithLeader(demoSetup({ nodes, seed: 1, chaos }));
-  const schedule = demoSchedule(world.now, chaos, director);
+  const schedule = demoSchedule(world.now, chaos, director, audience);
   const simulation = runInRealTime({
     world,
     schedule,
@@ -24,8 +26,47 @@ function startDemo(nodes: number, chaos = true) {
   });
   const leader = () => leaderOf(simulation.world());
   const entries = () => simulation.world().hosts.flatMap(({ raft }) => raft.log.entries);
-  return { ...director.controlsFor(simulatedStage(simulation)), director, clock, leader, entries };
+  return {
+    ...director.controlsFor(simulatedStage(simulation)),
+    director,
+    audience,
+    clock,
+    leader,
+    entries,
+  };
 }
+
+it("crashes the leader after 3 s if no browser has asked for the page", () => {
+  const { clock, leader } = startDemo(5);
+  clock.advance(2_900);
+  expect(leader()).toBeDefined();
+  clock.advance(200);
+  expect(leader()).toBeUndefined();
+});
+
+it.each([100, 2_900, 4_500, 40_000])("gives a first look to a page that takes %i ms", (loadMs) => {
+  const { audience, clock, choices, leader } = startDemo(5);
+  audience.onPageRequested();
+  clock.advance(loadMs);
+  audience.onPageShown();
+  clock.advance(2_990);
+  expect([choices().lastCrashed, leader()?.raft.role]).toEqual([undefined, "leader"]);
+  // A second page adds no wait.
+  audience.onPageRequested();
+  audience.onPageShown();
+  clock.advance(2_100);
+  expect(leader()).toBeUndefined();
+});
+
+it("waits a minute for a page that never shows", () => {
+  const { audience, clock, leader } = startDemo(5);
+  const first = leader()?.id;
+  audience.onPageRequested();
+  clock.advance(59_000);
+  expect(leader()?.id).toBe(first);
+  clock.advance(3_000);
+  expect(leader()).toBeUndefined();
+});
 
 it.each([
   [3, 2],

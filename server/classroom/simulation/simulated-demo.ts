@@ -6,6 +6,7 @@ import {
   leaderOf,
   milliseconds,
 } from "../../../src/classroom/core/simulation/index.ts";
+import type { Audience } from "../../demo/audience.ts";
 import { DemoDirector, type DemoStage } from "../../demo/demo-director.ts";
 import { type DemoCluster, demoScript, votersFromLeader } from "../../demo/demo-script.ts";
 import type { RunningSimulation, ScheduledActions } from "./real-time-pace.ts";
@@ -26,8 +27,9 @@ export function* demoSchedule(
   from: Microseconds,
   chaos = true,
   director = new DemoDirector(),
+  audience?: Audience,
 ): Iterable<ScheduledActions> {
-  for (const { atMs, steps } of director.untilFirstAction(demoScript({ chaos })))
+  for (const { atMs, steps } of director.untilFirstAction(demoScript({ chaos, audience })))
     yield { at: from + milliseconds(atMs), actions: (world) => steps(demoClusterOf(world)) };
 }
 

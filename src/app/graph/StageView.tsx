@@ -1,5 +1,6 @@
 /** The picture of the cluster, with its legend. */
 import type { ReactNode } from "react";
+import { useReportShown } from "../demo/use-report-shown.ts";
 import type { MountedStage } from "../store/index.ts";
 import { pictureText } from "./picture.text.ts";
 import { usePage, useAppStore, useConnection } from "../ui/page/index.ts";
@@ -20,6 +21,7 @@ export function StageView<Mounted extends MountedStage>(props: {
 }) {
   const { mountStage, onStage, stage } = props;
   const stageOnly = useAppStore((state) => state.stageOnly);
+  useReportShown();
   return (
     <div className="stage">
       <Canvas
