@@ -1,15 +1,17 @@
 /**
- * An imitation of Chrome's translation, which needs Google's servers. Like the real one it replaces
- * text nodes by `<font>` elements, leaves out what is marked `translate="no"`, and goes on with
- * whatever the page adds. Its foreign language is English in capitals.
+ * Imitations of the browsers' translators, which need their makers' servers or models. Like the real
+ * ones they leave out what is marked `translate="no"`, and go on with whatever the page adds. Their
+ * foreign language is English in capitals.
  */
 import type { Page } from "@playwright/test";
 
 /**
- * Chrome's translator has a script world of its own and answers later. One that is a script of the
+ * A browser's translator has a script world of its own and answers later. One that is a script of the
  * page shares its prototypes, and here answers at once, between any two renderings.
+ * Chrome and the script replace text nodes by `<font>` elements, Safari replaces them by new text
+ * nodes, and Firefox rewrites them.
  */
-export type Translator = "browser" | "script";
+export type Translator = "Chrome" | "Safari" | "Firefox" | "script";
 
 /** What the imitation needs to know of React's tree, which is the truth about the page's text. */
 interface Fiber {
@@ -26,10 +28,12 @@ declare const window: { wrongTexts: Set<string> };
 function imitate(translator: Translator): void {
   // Typed as any tag, since the DOM's types call this one deprecated.
   const FONT: string = "font";
+  const translations = new WeakMap<Text, string>();
   const isWanted = (text: Text): boolean =>
     text.parentElement?.translate === true &&
     text.parentElement.closest("font, script, style, textarea, svg, head") === null &&
-    text.data.trim() !== "";
+    text.data.trim() !== "" &&
+    translations.get(text) !== text.data;
   const createFont = (words: string): Element => {
     const outer = document.createElement(FONT);
     const inner = document.createElement(FONT);
@@ -37,6 +41,13 @@ function imitate(translator: Translator): void {
     outer.append(inner);
     return outer;
   };
+  const rewrite = (text: Text): Text => {
+    text.data = text.data.toUpperCase();
+    translations.set(text, text.data);
+    return text;
+  };
+  const createTranslation = (words: string): Node =>
+    translator === "Safari" ? rewrite(new Text(words)) : createFont(words);
   const replace = (text: Text): void => {
     if (translator === "script") {
       text.parentNode?.insertBefore(createFont(text.data), text);
@@ -48,15 +59,19 @@ function imitate(translator: Translator): void {
       text.appendData(text.nextSibling.data);
       text.nextSibling.remove();
     }
+    if (translator === "Firefox") {
+      rewrite(text);
+      return;
+    }
     const parent = text.parentElement;
     if (parent?.matches("p > :is(b, strong)") === true && parent.childNodes.length === 1) {
       // To change the order of words, the translator makes copies of inline elements.
       const copy = parent.cloneNode();
-      copy.appendChild(createFont(text.data));
+      copy.appendChild(createTranslation(text.data));
       parent.replaceWith(copy);
       return;
     }
-    text.replaceWith(createFont(text.data));
+    text.replaceWith(createTranslation(text.data));
   };
   const translateAll = (): void => {
     const walker = document.createTreeWalker(document, NodeFilter.SHOW_TEXT);
@@ -111,7 +126,7 @@ export async function translate(page: Page, translator: Translator): Promise<voi
   await session.send("Page.enable");
   await session.send("Page.addScriptToEvaluateOnNewDocument", {
     source: `(${String(imitate)})(${JSON.stringify(translator)})`,
-    ...(translator === "browser" && { worldName: "translator" }),
+    ...(translator !== "script" && { worldName: "translator" }),
   });
 }
 
