@@ -10,7 +10,7 @@ export function useDemoKeys(press: (action: DemoAction) => void): void {
   const onKeyDown = useEffectEvent((event: KeyboardEvent): void => {
     const action = actionOf(DEMO_KEYS, event);
     // Ignore key repeats: a key that is held down would crash one leader after the other.
-    if (action === undefined || event.repeat || event.ctrlKey || event.metaKey) return;
+    if (action === undefined || event.repeat) return;
     if (document.querySelector("dialog[open], [role=menu]") !== null) return;
     if (document.activeElement?.matches(TYPED_IN) === true) return;
     event.preventDefault();

@@ -1,4 +1,5 @@
 /** Defines the format of a table of keys, and reads such tables for listeners and tooltips. */
+import { type KeyPress, hasModifier, namesOf } from "./key-press.ts";
 
 /**
  * A table of keyboard shortcuts. Each row has the keys' labels and their description, both for the
@@ -24,16 +25,18 @@ type ValueOf<Row> = Row extends readonly [unknown, unknown, infer Actions]
 /** The names of all actions of a table: a listener must have a function for each. */
 export type KeyAction<Table extends KeyTable> = ValueOf<Table[number]>;
 
-export type KeyPress = Pick<KeyboardEvent, "key"> &
-  Partial<Pick<KeyboardEvent, "shiftKey" | "altKey">>;
-
+/** The action of a key. Keys with Ctrl or Meta have none: they belong to the browser. */
 export function actionOf<Table extends KeyTable>(
   table: Table,
-  { key, shiftKey = false, altKey = false }: KeyPress,
+  press: KeyPress,
 ): KeyAction<Table> | undefined {
-  // Compare letters in lower case, so that Caps Lock makes no difference.
-  const name = key.length === 1 ? key.toLowerCase() : key;
-  const names = [...(shiftKey ? [`Shift+${name}`] : []), altKey ? `Alt+${name}` : name];
+  const { shiftKey = false, ctrlKey = false, metaKey = false } = press;
+  const isModified = hasModifier(press);
+  if (isModified && (ctrlKey || metaKey)) return undefined;
+  const names = namesOf(press).flatMap((name) => [
+    ...(shiftKey ? [`Shift+${name}`] : []),
+    isModified ? `Alt+${name}` : name,
+  ]);
   for (const each of names) {
     const row = table.find(([, , actions]) => Object.hasOwn(actions, each));
     if (row !== undefined) return row[2][each] as KeyAction<Table>;
@@ -65,7 +68,7 @@ export function bindKeys<Table extends KeyTable>(
   actions: Readonly<Record<KeyAction<Table>, (dx: number, dy: number) => void>>,
 ): () => void {
   const listener = (event: KeyboardEvent): void => {
-    if (event.target !== host || event.ctrlKey || event.metaKey) return;
+    if (event.target !== host) return;
     const action = actionOf(table, event);
     if (action === undefined) return;
     const [dx, dy] = ARROWS[event.key] ?? [0, 0];

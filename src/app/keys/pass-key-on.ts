@@ -1,5 +1,6 @@
 /** Passes a key on to a part of the page that is still being loaded. */
-import { type KeyPress, actionOf } from "./key-table.ts";
+import type { KeyPress } from "./key-press.ts";
+import { actionOf } from "./key-table.ts";
 import { GRAPH_KEYS, PAGE_KEYS } from "./keys.ts";
 
 const DRAWN = ":has(canvas[width])";
@@ -24,14 +25,14 @@ export function needsOperatorView(event: KeyboardEvent): boolean {
  * Waits until the part `to` is on the page, gives it the focus, and presses the key there again.
  */
 export function passKeyOn(
-  { key, shiftKey = false, altKey = false }: KeyPress,
+  { key, code = "", shiftKey = false, altKey = false }: KeyPress,
   to: keyof typeof PARTS,
 ): void {
   const press = (frames: number): void => {
     const part = document.querySelector<HTMLElement>(PARTS[to]);
     if (part === null && frames < MOST_FRAMES) requestAnimationFrame(() => press(frames + 1));
     part?.focus();
-    const init = { key, shiftKey, altKey, bubbles: true, cancelable: true };
+    const init = { key, code, shiftKey, altKey, bubbles: true, cancelable: true };
     part?.dispatchEvent(new KeyboardEvent("keydown", init));
   };
   press(0);

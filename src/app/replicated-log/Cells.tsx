@@ -107,7 +107,7 @@ function useCellControls({ rows, followed }: CellsPicture) {
       },
       onKeyDown(event: KeyboardEvent) {
         const action = actionOf(LOG_KEYS, event);
-        if (action === undefined || event.ctrlKey || event.metaKey) return;
+        if (action === undefined) return;
         event.preventDefault();
         if (action === "watch") return watch(entry);
         if (action === "watchOverwritten") return watch(cell.overwritten);

@@ -13,7 +13,7 @@ function opened() {
   let window = windowWith(100_000, 0, 100_000);
   let playheadTime: number | undefined = 150_000;
   const press = (key: string, shift = false): void => {
-    const gesture = commandOfKey(key, shift);
+    const gesture = commandOfKey({ key, shiftKey: shift });
     if (gesture === undefined) throw new Error(`${key} means nothing`);
     runCommand(gesture, {
       state,
@@ -117,7 +117,7 @@ describe("the keys", () => {
 
   it("are no others", () => {
     for (const key of ["a", "Tab", " ", "__proto__", "constructor", "5"]) {
-      expect(commandOfKey(key, false)).toBeUndefined();
+      expect(commandOfKey({ key })).toBeUndefined();
     }
   });
 });

@@ -16,6 +16,7 @@ import {
 import { type TimeRangeEnd, isSameRange, withEndAt } from "./time-range.ts";
 import type { TimelineState } from "./timeline-state.ts";
 import { adjacentMarker, newMarker } from "../markers.ts";
+import { type KeyPress, hasModifier } from "../../keys/key-press.ts";
 import { type KeyAction, actionOf } from "../../keys/key-table.ts";
 import { TIMELINE_KEYS } from "../../keys/keys.ts";
 
@@ -200,8 +201,8 @@ const COMMANDS: Readonly<Record<KeyAction<typeof TIMELINE_KEYS>, TimelineCommand
   clearRange: { type: "timeRange", act: "drop" },
 };
 
-export function commandOfKey(key: string, shiftKey: boolean): TimelineCommand | undefined {
-  const action = actionOf(TIMELINE_KEYS, { key, shiftKey });
+export function commandOfKey(press: KeyPress): TimelineCommand | undefined {
+  const action = actionOf(TIMELINE_KEYS, press);
   return action && COMMANDS[action];
 }
 
@@ -214,8 +215,8 @@ export function listenToTimelineKeys(
   run: (command: TimelineCommand) => void,
 ): () => void {
   const listener = (event: KeyboardEvent): void => {
-    const command = commandOfKey(event.key, event.shiftKey);
-    if (command === undefined || event.ctrlKey || event.metaKey || event.altKey) return;
+    const command = commandOfKey(event);
+    if (command === undefined || hasModifier(event)) return;
     run(command);
     event.preventDefault();
     event.stopPropagation();

@@ -3,8 +3,9 @@
  * or the timeline has the focus; on a picture, only those that have no other meaning there.
  */
 import { useLayoutEffect } from "react";
+import { digitOf, hasModifier } from "../../keys/key-press.ts";
 import { type KeyAction, actionOf } from "../../keys/key-table.ts";
-import { SEEK_KEYS, TIME_KEYS } from "../../keys/keys.ts";
+import { SEEK_KEYS, TIMELINE_KEYS, TIME_KEYS } from "../../keys/keys.ts";
 import type { TimeControls } from "./time-controls.ts";
 
 const SKIP_MS = 5_000;
@@ -54,7 +55,7 @@ export function useTimeKeys(focus: FocusAreaOf, time: TimeControls, onOther = ig
   // A layout effect, so that the keys work as soon as their buttons are visible.
   useLayoutEffect(() => {
     const pressed = (event: KeyboardEvent): void => {
-      if (event.ctrlKey || event.metaKey || event.altKey || event.defaultPrevented) return;
+      if (hasModifier(event) || event.defaultPrevented) return;
       const { target } = event;
       const area = target instanceof HTMLElement ? focus(target) : undefined;
       if (area === undefined || isTakenBy(target, event.key)) return;
@@ -82,11 +83,18 @@ export function runTimeKey(
   area: "picture" | "controls",
   time: TimeControls,
 ): boolean {
-  const seek = area === "controls" ? actionOf(SEEK_KEYS, event) : undefined;
+  const seek = area === "controls" ? seekActionOf(event) : undefined;
   const anywhere = actionOf(TIME_KEYS, event);
-  if (seek !== undefined) SEEK_ACTIONS[seek](time, event.key);
+  if (seek !== undefined) SEEK_ACTIONS[seek](time, digitOf(event) ?? event.key);
   else if (anywhere !== undefined) TIME_ACTIONS[anywhere](time, event.key);
   return (seek ?? anywhere) !== undefined;
+}
+
+/** A sign in the row of digits keeps its own meaning, such as "-" on a French keyboard's 6. */
+function seekActionOf(event: KeyboardEvent): KeyAction<typeof SEEK_KEYS> | undefined {
+  const action = actionOf(SEEK_KEYS, event);
+  const other = actionOf(TIME_KEYS, event) ?? actionOf(TIMELINE_KEYS, event);
+  return action === "seekTenth" && other !== undefined ? undefined : action;
 }
 
 /**

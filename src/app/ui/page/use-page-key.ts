@@ -1,5 +1,6 @@
 /** Runs a function when the key of an action in `PAGE_KEYS` is pressed, wherever the focus is. */
 import { useEffect, useEffectEvent } from "react";
+import { hasModifier } from "../../keys/key-press.ts";
 import { type KeyAction, actionOf } from "../../keys/key-table.ts";
 import { PAGE_KEYS } from "../../keys/keys.ts";
 
@@ -7,7 +8,7 @@ import { PAGE_KEYS } from "../../keys/keys.ts";
 export function usePageKey(action: KeyAction<typeof PAGE_KEYS>, run: (() => void) | undefined) {
   const onKeyDown = useEffectEvent((event: KeyboardEvent): void => {
     if (run === undefined || actionOf(PAGE_KEYS, event) !== action) return;
-    if (event.ctrlKey || event.metaKey || event.altKey || isTyping(event.target)) return;
+    if (hasModifier(event) || isTyping(event.target)) return;
     if (document.querySelector("dialog[open],[role=menu]") !== null) return;
     run();
     event.preventDefault();

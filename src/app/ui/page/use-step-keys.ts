@@ -3,6 +3,7 @@
  * that a presenter's remote control works.
  */
 import { useEffectEvent, useLayoutEffect } from "react";
+import { digitOf, hasModifier } from "../../keys/key-press.ts";
 import { type KeyAction, type KeyTable, actionOf } from "../../keys/key-table.ts";
 
 const TYPED_IN =
@@ -22,14 +23,14 @@ export function useStepKeys<Table extends KeyTable>(
     if (only?.includes(event.key) === false) return;
     const name = actionOf(table, event);
     const act = typeof name === "string" ? actions[name] : undefined;
-    if (act === undefined || event.ctrlKey || event.metaKey || event.altKey) return;
+    if (act === undefined || hasModifier(event)) return;
     if (document.querySelector("dialog[open], [role=menu]") !== null) return;
     if (document.activeElement?.matches(TYPED_IN) === true) return;
     // Leave Space to a focused button or list. The exception is a lesson's button for the next
     // step, which still has the focus from starting this one.
     const control = document.activeElement?.matches("button:not(.lesson-onward), select");
     if (event.key === " " && control === true) return;
-    act(event.key);
+    act(digitOf(event) ?? event.key);
     event.preventDefault();
     event.stopPropagation();
   });

@@ -2,6 +2,7 @@
 import { useEffect, useEffectEvent } from "react";
 import type { Instant } from "../../../core/base/index.ts";
 import type { TestRun } from "../../core/own-raft/index.ts";
+import { hasModifier } from "../../../app/keys/key-press.ts";
 import { actionOf } from "../../../app/keys/key-table.ts";
 import { OWN_RAFT_KEYS } from "../../../app/keys/keys.ts";
 import { needsOperatorView, passKeyOn } from "../../../app/keys/pass-key-on.ts";
@@ -31,7 +32,7 @@ export function useRunControls(run: TestRun, toFinding: (by: number) => void): (
   };
   const onKeyDown = useEffectEvent((event: KeyboardEvent): void => {
     const { target, key } = event;
-    if (event.ctrlKey || event.metaKey || event.altKey || event.defaultPrevented) return;
+    if (hasModifier(event) || event.defaultPrevented) return;
     if (!(target instanceof Element) || document.querySelector("dialog[open],[role=menu]")) return;
     if (target.matches("select") || (key === " " && target.matches("button"))) return;
     // These scroll with the keys that have names.

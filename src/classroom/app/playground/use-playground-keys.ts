@@ -1,5 +1,6 @@
 /** The playground's keys. They come last, so that menus, captions and lectures can take a key. */
 import { useEffect, useEffectEvent } from "react";
+import { hasModifier } from "../../../app/keys/key-press.ts";
 import { actionOf } from "../../../app/keys/key-table.ts";
 import { PLAYGROUND_KEYS, TIMELINE_KEYS } from "../../../app/keys/keys.ts";
 import { needsOperatorView, passKeyOn } from "../../../app/keys/pass-key-on.ts";
@@ -28,7 +29,7 @@ export function usePlaygroundKeys(projector: ProjectorView, canAct: boolean) {
     const state = simulationOf(store.getState())?.state;
     const name = actionOf(PLAYGROUND_KEYS, event);
     const isOnStrip = target.matches(".play-strip *");
-    if (!event.altKey && runTimeKey(event, isOnStrip ? "controls" : "picture", controls))
+    if (!hasModifier(event) && runTimeKey(event, isOnStrip ? "controls" : "picture", controls))
       return true;
     const isForTimeline =
       isOnStrip && name === undefined && actionOf(TIMELINE_KEYS, event) !== undefined;
@@ -56,7 +57,7 @@ export function usePlaygroundKeys(projector: ProjectorView, canAct: boolean) {
     const { target, key } = event;
     // Alt and ← is the browser's Back, unless a server is chosen.
     const isBack = event.altKey && key === "ArrowLeft" && store.getState().selected === undefined;
-    if (event.ctrlKey || event.metaKey || isBack || event.defaultPrevented) return;
+    if (isBack || event.defaultPrevented) return;
     if (!(target instanceof Element) || document.querySelector("dialog[open],[role=menu]")) return;
     if (key !== "Escape" && target.matches(TYPING)) return;
     if ([" ", "Enter"].includes(key) && target.matches(PRESSED)) return;
