@@ -45,7 +45,6 @@ test("a recording that is pasted opens, unless it goes into a field", async ({
   await plain.open();
   await expect(page.getByLabel(startText.connect.label)).toBeVisible();
   await paste(page, TWO, "input");
-  // What takes it in is loaded after the first picture.
   await expect(async () => {
     await paste(page, "no recording");
     await expect(page.getByRole("alert")).toContainText("What was pasted can't be opened.", {

@@ -101,7 +101,6 @@ for (const viewport of SIZES) {
       // Far from both ends of a step of fading.
       await clock.pass(15_000);
       await raftglass.idle();
-      // The strip of time is loaded late.
       await expect(page.getByRole("slider", { name: timelineText.label })).toBeVisible();
       await expectInBothThemes(page, `cluster-${size}`, DRAWN);
     });
