@@ -13,6 +13,7 @@ import {
 import { PALETTES, RESTING_LINK, headScaleOf } from "../../../core/picture/theme/index.ts";
 import { type LinePen, drawEllipse, drawHairline, drawLine } from "./draw-lines.ts";
 import { drawCrosses, drawNodes } from "./draw-sprites.ts";
+import { drawTimer } from "./draw-timer.ts";
 import { fillPolygon } from "./fill-polygon.ts";
 import { type Raster, blit, pixelOf } from "./raster.ts";
 import type { SpriteCache } from "./sprite-cache.ts";
@@ -39,6 +40,8 @@ export function drawBackdrop(
   if (scene.edges.count > (isRough ? MANY_IN_MOTION : MANY_EDGES)) {
     paintSceneLines(strokes, scene, () => drawManyEdges(raster, scene, ratio));
   } else paintSceneLines(strokes, scene);
+  for (const timer of scene.paintedTimers ?? [])
+    drawTimer(raster, timer, PALETTES[scene.theme], ratio);
   drawCrosses(raster, scene, cache, ratio);
   drawDepartures(raster, scene, cache, ratio);
   drawNodes(raster, scene, cache, ratio);
@@ -73,7 +76,7 @@ function strokesOn(raster: Raster, ratio: number): Strokes {
 
 /**
  * Paints all of a scene that consists of lines: the rings on which nodes lie, links, wires, arrows,
- * timers, the lines of a split, failing links, and a new leader's ring.
+ * the lines of a split, failing links, and a new leader's ring.
  */
 export function paintSceneLines(strokes: Strokes, scene: Scene, edges = paintEdges): void {
   const palette = PALETTES[scene.theme];
@@ -88,7 +91,6 @@ export function paintSceneLines(strokes: Strokes, scene: Scene, edges = paintEdg
     const look = { fill: arrowColor(arrow, scene), fillAlpha: ARROW_ALPHA[arrow.state] };
     strokes.polygons(arrowPolygons(arrow, headScale), { name: "edge", ...look });
   }
-  scene.paintTimers?.(strokes);
   scene.divide?.paintLines(strokes);
   scene.failing?.paintLines(strokes);
   for (const { x, y, age } of scene.sweeps) {

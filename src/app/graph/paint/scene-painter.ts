@@ -1,7 +1,7 @@
 /**
  * Paints a scene on a canvas. There are two buffers: the frame, which is on the screen, and the
  * backdrop, which is the frame without packets. While only packets move, the backdrop restores what
- * they covered. While everything moves, the changed tiles are cleared and drawn again. Only changed
+ * they covered. While everything moves, the changed rows are cleared and drawn again. Only changed
  * tiles are copied to the screen.
  */
 import { PALETTES } from "../../../core/picture/theme/index.ts";
@@ -33,8 +33,6 @@ import {
 const CALL_COST_TILES = 40;
 /** Above this share of changed tiles one large copy is faster. */
 const FULL_REDRAW_SHARE = 0.85;
-/** Up to this many pixels in a row, a loop is faster than `fill`. */
-const SHORT_RUN_PX = 128;
 
 export class ScenePainter {
   readonly #canvas: HTMLCanvasElement;
@@ -167,12 +165,11 @@ export class ScenePainter {
   }
 
   #wipe(background: number): void {
-    const { pixels } = this.#frame;
+    const { pixels, width } = this.#frame;
     addTiles(this.#groundTiles, this.#lastTiles);
-    this.#eachLastRow((from, to) => {
-      if (to - from > SHORT_RUN_PX) pixels.fill(background, from, to);
-      else for (let at = from; at < to; at++) pixels[at] = background;
-    });
+    // One fill of whole rows is faster than many short ones, even for a small cluster.
+    const [top, bottom] = markedRows(this.#lastTiles, this.#lastTiles);
+    pixels.fill(background, top * width, bottom * width);
   }
 
   #restore(): void {

@@ -65,10 +65,10 @@ export class GraphCanvas {
     const { scene } = frame;
     const { size, pixelRatio, scale, reducedMotion } = environment;
     const painter = this.#painter;
-    const hadPaintedTimers = scene.paintTimers !== undefined;
-    scene.paintTimers = timers && this.#timers.show(frame, timers, { scale, isLive });
+    const hadPaintedTimers = scene.paintedTimers !== undefined;
+    scene.paintedTimers = timers && this.#timers.show(frame, timers, { scale, isLive });
     const backdropChanged =
-      frame.backdropChanged || hadPaintedTimers || scene.paintTimers !== undefined;
+      frame.backdropChanged || hadPaintedTimers || scene.paintedTimers !== undefined;
     painter.resize(size.width, size.height, pixelRatio);
     const isMoving = backdropChanged && this.#hasMoved;
     const isFlying = frame.isStep || (isLive && !isMoving && canFly(scene, this.isFlying));

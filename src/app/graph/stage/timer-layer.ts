@@ -3,7 +3,6 @@
  * of which turns out of its own window. The browser's compositor turns them, so while a timer runs
  * no script runs and no canvas is drawn.
  */
-import { paintTimer } from "../../../core/picture/pen/timer.ts";
 import type { Scene } from "../../../core/picture/scene/index.ts";
 import { type SceneTimer, composeTimers } from "../../../core/picture/scene/compose-timers.ts";
 import { PALETTES, type ThemeName, timerColors } from "../../../core/picture/theme/index.ts";
@@ -48,26 +47,22 @@ export class TimerLayer {
 
   constructor(canvas: HTMLCanvasElement) {
     this.#layer.setAttribute("aria-hidden", "true");
-    this.#layer.style.cssText = "pointer-events:none;forced-color-adjust:none";
+    this.#layer.className = "election-timers";
     canvas.after(this.#layer);
   }
 
   /**
-   * Shows the timers as elements. While the nodes move, it hides the elements and returns a
-   * function that paints the rings instead: the canvas is being painted anyway, and that is
-   * cheaper.
+   * Shows the timers as elements. While the nodes move, it hides the elements and returns the
+   * rings to be painted instead: the canvas is being painted anyway, and that is cheaper.
    */
-  show(frame: StagedFrame, timers: ElectionTimers, view: TimerView): Scene["paintTimers"] {
+  show(frame: StagedFrame, timers: ElectionTimers, view: TimerView): Scene["paintedTimers"] {
     const { scene, picture, isSettling } = frame;
     const { rings, nextAt } = composeTimers(scene, picture, timers);
     const isSmooth = !picture.reducedMotion && picture.standsStill !== true;
     const needsFrames = isSmooth && !view.isLive && rings.some(({ share }) => share > 0);
     this.nextAt = needsFrames ? picture.at : nextAt;
     this.#showElements(isSettling ? [] : rings, scene.theme, view.scale, isSmooth && view.isLive);
-    if (!isSettling || rings.length === 0) return undefined;
-    return (strokes) => {
-      for (const ring of rings) paintTimer(strokes, ring, ring.share, PALETTES[scene.theme]);
-    };
+    return isSettling && rings.length > 0 ? rings : undefined;
   }
 
   #showElements(
@@ -103,10 +98,6 @@ class Ring {
   constructor(layer: HTMLElement) {
     const element = this.#element;
     element.className = "election-timer";
-    element.style.cssText =
-      "position:absolute;top:0;left:0;width:var(--size);height:var(--size);" +
-      "margin:calc(var(--size)/-2);border-radius:50%;" +
-      "box-shadow:inset 0 0 0 var(--width) var(--track);will-change:transform";
     layer.append(element);
     this.#animations = [this.#addHalf("left"), this.#addHalf("right")];
   }
@@ -150,11 +141,7 @@ class Ring {
   #addHalf(side: keyof typeof HALVES): Animation {
     const opening = document.createElement("div");
     const half = document.createElement("div");
-    const anchored = `position:absolute;top:0;${side}:0;height:100%;`;
-    opening.style.cssText = `${anchored}width:50%;overflow:hidden`;
-    half.style.cssText =
-      `${anchored}width:200%;box-sizing:border-box;border-radius:50%;` +
-      "border:var(--width) solid;border-bottom-color:transparent;border-left-color:transparent";
+    opening.className = `timer-window ${side}-half`;
     opening.append(half);
     this.#element.append(opening);
     const { delay, keyframes } = HALVES[side];

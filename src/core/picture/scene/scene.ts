@@ -138,6 +138,9 @@ export interface LinkTag extends SceneStamp {
   readonly lines: readonly string[];
 }
 
+/** The ring of an election timer. `share` is the part of the timeout that is left, from 0 to 1. */
+export type PaintedTimer = Readonly<Record<"x" | "y" | "radius" | "width" | "share", number>>;
+
 /** The connections that fail, with the functions that paint them. */
 export interface FailingLinks {
   readonly links: readonly SceneLink[];
@@ -175,10 +178,10 @@ export interface Scene {
   /** Followers and candidates have room around them for the rings of their election timers. */
   hasTimers: boolean;
   /**
-   * Paints the timer rings. Set only for frames in which they belong on the canvas; otherwise the
+   * The timer rings. Set only for frames in which they belong on the canvas; otherwise the
    * page animates them as elements.
    */
-  paintTimers?: ((strokes: Strokes) => void) | undefined;
+  paintedTimers?: readonly PaintedTimer[] | undefined;
   labels: readonly SceneLabel[];
   /** The rings on which the nodes lie. */
   orbits: readonly Orbit[];
