@@ -7,10 +7,11 @@ import { blocksIn, commandsIn, unixProblemOf, windowsProblemOf } from "./pasting
 
 const read = (path: string): string => readFileSync(path, "utf8");
 
-const PAGES: readonly string[] = [".", "docs", "samples", "src", "tests"].flatMap((folder) =>
-  readdirSync(folder, { recursive: folder !== ".", encoding: "utf8" })
-    .filter((name) => name.endsWith(".md"))
-    .map((name) => join(folder, name)),
+const PAGES: readonly string[] = [".", "bench", "docs", "samples", "src", "tests"].flatMap(
+  (folder) =>
+    readdirSync(folder, { recursive: folder !== ".", encoding: "utf8" })
+      .filter((name) => name.endsWith(".md"))
+      .map((name) => join(folder, name)),
 );
 
 function problemsIn(path: string, problemOf: (command: string) => string | undefined): string[] {
