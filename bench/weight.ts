@@ -10,7 +10,7 @@ import type { Sites } from "./viewer.ts";
 
 const RUNS = sized({ tiny: 1, short: 3, full: 7 });
 
-/** Asks tools/size.mjs, which `npm run verify -- size` runs. Its first line is about a cluster. */
+/** Asks tools/size.mjs, which `npm run verify -- size` runs. Its first line is about the demo. */
 function judgeSize(): void {
   const report = execFileSync(process.execPath, ["tools/size.mjs"], { encoding: "utf8" });
   const numbers = report.replaceAll(",", "").match(/\d+/g) ?? [];

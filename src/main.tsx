@@ -1,19 +1,25 @@
 /** The page's entry point. README.md in this folder follows a message from socket to screen. */
 import { StrictMode } from "react";
 import { createRoot } from "react-dom/client";
+import { reportFailure } from "./app/browser/index.ts";
 import { App } from "./shell/App.tsx";
-import { PageBoundary } from "./shell/PageBoundary.tsx";
+import { PageBoundary, PageFailure } from "./shell/PageBoundary.tsx";
 import { startApp } from "./shell/start-app.ts";
 import { surviveTranslation } from "./shell/survive-translation.ts";
 
-const { store, actions, mountStage } = startApp();
-const root = document.querySelector("#app") ?? document.body;
+const element = document.querySelector("#app") ?? document.body;
+surviveTranslation(element);
+const root = createRoot(element);
 
-surviveTranslation(root);
-createRoot(root).render(
-  <StrictMode>
-    <PageBoundary>
-      <App store={store} actions={actions} mountStage={mountStage} now={() => Date.now()} />
-    </PageBoundary>
-  </StrictMode>,
-);
+try {
+  const { store, actions, mountStage } = startApp();
+  root.render(
+    <StrictMode>
+      <PageBoundary>
+        <App store={store} actions={actions} mountStage={mountStage} now={() => Date.now()} />
+      </PageBoundary>
+    </StrictMode>,
+  );
+} catch (error) {
+  root.render(<PageFailure cause={reportFailure(error)} />);
+}

@@ -53,14 +53,20 @@ function report(name, paths) {
 }
 
 const browser = await chromium.launch({ executablePath: process.env.RAFTGLASS_CHROMIUM });
-const serve = ["dist/server/cli.js", "serve", "--port", "0", "--export-port", "0", "--json"];
-const server = spawn(process.execPath, serve);
+const ports = ["--port", "0", "--export-port", "0"];
+const server = spawn(process.execPath, [
+  "dist/server/cli.js",
+  "demo",
+  "--no-chaos",
+  "--json",
+  ...ports,
+]);
 try {
   const address = await pageAddress(server);
   const cluster = await visit(browser, address, ".time-bar canvas");
   // Without a usable exporter, the start page is shown.
   const start = await visit(browser, `${address}?exporter=0`, ".connect");
-  report("first visit to a cluster", cluster);
+  report("first visit to the demo", cluster);
   report("first visit to the start page", start);
 } finally {
   server.kill();

@@ -33,12 +33,7 @@ function recording(...problems: readonly object[]): string {
   return [header, ...frames].map((line) => `${JSON.stringify(line)}\n`).join("");
 }
 
-test("a problem and its failing link follow the playhead, and load only when needed", async ({
-  page,
-  plain,
-}) => {
-  const loaded: string[] = [];
-  page.on("request", (request) => loaded.push(request.url()));
+test("a problem and its failing link follow the playhead", async ({ page, plain }) => {
   const timeline = page.getByRole("slider", { name: timelineText.label });
   const openAtEnd = async (body: string): Promise<void> => {
     await page.route("**/outage.ndjson", (route) => route.fulfill({ body }));
@@ -48,13 +43,9 @@ test("a problem and its failing link follow the playhead, and load only when nee
     await expect(timeline).toHaveAttribute("aria-valuenow", "120000");
     await plain.idle();
   };
-  await openAtEnd(recording());
-  expect(loaded.filter((url) => url.includes("pictured-problems"))).toEqual([]);
-
   await openAtEnd(recording(DISK_FULL));
   const legend = page.getByText(pictureText.legend.failing);
   await expect(legend).toBeVisible();
-  expect(loaded.filter((url) => url.includes("pictured-problems"))).toHaveLength(1);
   await plain.idle();
   // The plate of “refused”, just above its letters.
   const { x, y } = middle(await plain.places([FOLLOWER.uuid, FULL.uuid]));

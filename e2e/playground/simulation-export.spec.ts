@@ -52,7 +52,7 @@ test("the page that replays tells what was simulated, from the disk and without 
   const { download } = await saved(page, "replay");
   await closeShare(page);
   await page.getByRole("tab", { name: pageText.panels.titles.nodes }).click();
-  // The table is loaded on demand, and only it names the candidate.
+  // Only the table names the candidate.
   await expect(plain.names).toHaveCount(5);
   const simulated = await changes(plain);
   expect(simulated.join("\n")).toMatch(

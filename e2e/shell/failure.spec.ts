@@ -34,6 +34,20 @@ test("the page renders anew when something else has removed its elements", async
   await expect(raftglass.names).toHaveCount(5);
 });
 
+test("an error before the first render is named", async ({ page, raftglass, exporter }) => {
+  await page.addInitScript(() => {
+    window.reportError = () => {};
+    Object.defineProperty(document, "referrer", {
+      get() {
+        throw new Error("broken on purpose");
+      },
+    });
+  });
+  await raftglass.open(exporter.address);
+  await expect(page.getByRole("alert")).toContainText("broken on purpose");
+  await expect(page.getByRole("button")).toHaveText([pageText.failure.reload]);
+});
+
 test("an error that comes back is named, and the page can be tried again", async ({
   page,
   raftglass,

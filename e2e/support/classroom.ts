@@ -68,7 +68,7 @@ export async function withLeader(raftglass: Raftglass): Promise<void> {
 
 /** From 1× to 50×. */
 export async function speedUp({ page, graph }: Raftglass): Promise<void> {
-  // The strip is loaded on demand, and its keys come with it.
+  // The keys work once the strip is there.
   await expect(speedValue(strip(page))).toHaveText("1×");
   for (let n = 0; n < 5; n += 1) await graph.press(">");
   await expect(speedValue(strip(page))).toHaveText("50×");

@@ -59,9 +59,6 @@ export async function watched(
   await raftglass.show(exporter.address);
   const timeline = page.getByRole("slider", { name: timelineText.label });
   await expect(timeline.locator("canvas")).toBeVisible();
-  // The way back is loaded when it is first gone, and no clock of ours makes that quicker.
-  await page.getByRole("button", { name: "Pause", exact: true }).click();
-  await page.getByRole("button", { name: timeText.goLive }).click();
   await page.clock.pauseAt((await page.evaluate(() => Date.now())) + SILENCE_MS);
   const sendAll = async (...texts: readonly string[]): Promise<void> => {
     const before = await raftglass.records();

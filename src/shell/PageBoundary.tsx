@@ -35,21 +35,28 @@ export class PageBoundary extends Component<{ children: ReactNode }, BoundarySta
   override render(): ReactNode {
     const { cause } = this.state;
     if (cause === undefined) return this.props.children;
-    const text = pageText.failure;
-    return (
-      <main className="page-failure">
-        <h1>{text.title}</h1>
-        <p role="alert">{`${cause}.`}</p>
-        <p>{text.advice}</p>
-        <div className="page-failure-buttons">
-          <button type="button" className="button primary" onClick={this.#renderAnew}>
+    return <PageFailure cause={cause} onRetry={this.#renderAnew} />;
+  }
+}
+
+/** Says why there is no page. Without `onRetry`, only a reload can help. */
+export function PageFailure({ cause, onRetry }: { cause: string; onRetry?: () => void }) {
+  const text = pageText.failure;
+  return (
+    <main className="page-failure">
+      <h1>{text.title}</h1>
+      <p role="alert">{`${cause}.`}</p>
+      {onRetry && <p>{text.advice}</p>}
+      <div className="page-failure-buttons">
+        {onRetry && (
+          <button type="button" className="button primary" onClick={onRetry}>
             {text.retry}
           </button>
-          <button type="button" className="button" onClick={() => window.location.reload()}>
-            {text.reload}
-          </button>
-        </div>
-      </main>
-    );
-  }
+        )}
+        <button type="button" className="button" onClick={() => window.location.reload()}>
+          {text.reload}
+        </button>
+      </div>
+    </main>
+  );
 }

@@ -1,4 +1,4 @@
-/** Passes a key on to a part of the page that is still being loaded. */
+/** Passes a key on to a part of the page that is about to be shown. */
 import type { KeyPress } from "./key-press.ts";
 import { actionOf } from "./key-table.ts";
 import { GRAPH_KEYS, PAGE_KEYS } from "./keys.ts";
