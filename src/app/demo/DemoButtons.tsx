@@ -13,9 +13,9 @@ import { ActionButtons } from "./ActionButtons.tsx";
  * its address must also match the one in the page's meta tag.
  */
 function showsServedDemo(state: AppState): boolean {
-  return (
-    isDemo(state) && sourceTitle(state) === hostAndPort(readMetaTag("raftglass-exporter") ?? "")
-  );
+  // The buttons take their room before the first message, so that the page doesn't jump.
+  const mayBeDemo = isDemo(state) || state.cluster.nodes.size === 0;
+  return mayBeDemo && sourceTitle(state) === hostAndPort(readMetaTag("raftglass-exporter") ?? "");
 }
 
 /** The URL path to which the demo's buttons post their actions; undefined if they are not shown. */

@@ -45,10 +45,10 @@ it.each([1, 3, 5])("shows both sides within 3 s of the cut at 14:11, from host-%
     text.replace(/just now|\d+ s ago/, "…"),
   );
   expect([...new Set(twoLeaders)]).toEqual(
-    ["host-2 was elected …. ", ""].map(
-      (news) =>
-        `degraded | Two leaders: host-2, host-5 | ${news}${SPLIT} Only host-2 can commit. | 0 links`,
-    ),
+    [
+      `host-2 was elected …. ${SPLIT} Only host-2 can commit.`,
+      "The cluster has split. Both leaders took writes, but only host-2 has a majority.",
+    ].map((news) => `degraded | Two leaders: host-2, host-5 | ${news} | 0 links`),
   );
   expect(cards.at(-1)).toMatch(/^Two leaders for 19.[678] s: .* The cluster had split/);
 });
