@@ -79,6 +79,13 @@ const CHECKS = {
     whole: "--seeds 10",
     isVirtual: true,
   },
+  views: {
+    what: "the verdicts on daemons that each export their own view, at one host and at all",
+    run: "node --min-semi-space-size=32 tests/verification/faults/start.mjs --views",
+    share: "--stored --seed 1 --runs 4 --share",
+    whole: "--stored --seed 1 --runs 200",
+    isVirtual: true,
+  },
   "own-raft": {
     what: "planted bugs that raftglass check must find",
     run: "node tests/verification/own-raft/start.mjs",

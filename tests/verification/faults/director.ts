@@ -92,7 +92,14 @@ export class Director {
     const taken = new Set([...voters, ...this.#active.flatMap(({ on }) => on)]);
     const spare = this.#names.find((name) => !taken.has(name));
     const kind = planned.kind === "add" && spare === undefined ? "remove" : planned.kind;
-    const targets = { leader: [leader], follower: followers.slice(0, 1), followers };
+    const majority = Math.floor(voters.length / 2) + 1;
+    const targets = {
+      leader: [leader],
+      follower: followers.slice(0, 1),
+      followers,
+      minority: followers.slice(0, voters.length - majority),
+      majority: followers.slice(0, majority),
+    };
     const on = kind === "add" ? [spare!] : targets[planned.target];
     const others = [leader, ...followers].filter((name) => !on.includes(name));
     if (kind === "remove") this.#voters = others.toSorted();

@@ -11,6 +11,7 @@ import { FAULT_KINDS, type FaultKind, type Schedule, drawSchedule } from "./sche
 import { type Score, scoreRun } from "./score.ts";
 import { SIMULATED_KINDS, runSimulated } from "./simulated-run.ts";
 import { type Observations, trueSeconds } from "./truth.ts";
+import { judgeViews } from "./views/run.ts";
 
 const USAGE = `Usage, after a build: npm run verify -- faults [OPTIONS] [SAVED RUN…]
 
@@ -52,6 +53,7 @@ type Options = ReturnType<typeof readOptions>;
 
 /** Returns the exit code: 1 if an aim is missed. */
 export async function main(words: readonly string[]): Promise<number> {
+  if (words[0] === "--views") return judgeViews(words.slice(1));
   let options: Options;
   try {
     options = readOptions(words);

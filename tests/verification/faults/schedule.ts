@@ -39,7 +39,8 @@ export interface PlannedFault {
   readonly kind: FaultKind;
   readonly from: number;
   readonly until: number;
-  readonly target: "leader" | "follower" | "followers";
+  /** A minority or majority of the voters is made up of followers. */
+  readonly target: "leader" | "follower" | "followers" | "minority" | "majority";
   /** Chooses among the followers. */
   readonly choice: number;
 }
@@ -127,8 +128,8 @@ function drawStorm(
 }
 
 /** Deals every kind once before any comes again, so that a few runs have them all. */
-function deckOf(kinds: readonly FaultKind[], pick: Pick): () => FaultKind {
-  const left: FaultKind[] = [];
+export function deckOf<Kind>(kinds: readonly Kind[], pick: Pick): () => Kind {
+  const left: Kind[] = [];
   return () => {
     if (left.length === 0) left.push(...kinds);
     return left.splice(pick(0, left.length - 1), 1)[0]!;

@@ -55,7 +55,7 @@ function isReply({ type }: RaftMessage): boolean {
 }
 
 /** The fields that the Go exporter has, and no more. */
-function payloadOf(message: RaftMessage): Readonly<Record<string, unknown>> {
+export function payloadOf(message: RaftMessage): Readonly<Record<string, unknown>> {
   const { term } = message;
   if ("entries" in message) {
     const { prevLogIndex, prevLogTerm, leaderCommit, entries } = message;

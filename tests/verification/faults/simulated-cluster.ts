@@ -47,9 +47,9 @@ export class SimulatedCluster {
   readonly #contactAt = new Map<NodeId, number>();
   #wasHandingOver = false;
 
-  constructor(seed: number, voters: number, onFact: FactListener) {
+  constructor(seed: number, voters: number, onFact: FactListener, checkQuorum: boolean = true) {
     const rules = seed % 2 === 0 ? "paper" : "etcd";
-    const options = { seed, rules, voters, pace: PACE, checkQuorum: true } as const;
+    const options = { seed, rules, voters, pace: PACE, checkQuorum } as const;
     this.world = createWorld(setupOf({ ...options, preVote: seed % 3 === 0, snapshotEvery: 200 }));
     this.hosts = new Map(MEMBERS.slice(0, voters).map((name, index) => [name, index + 1]));
     this.#onFact = (fact, world) => {

@@ -21,11 +21,21 @@ export function spanOf(streams: readonly Stream[]): { from: number; until: numbe
   };
 }
 
-/** The stream that `raftglass status` judges, given the exporters in this order. */
-export function merged(streams: readonly Stream[], { from, until } = spanOf(streams)): Stream {
+/**
+ * The stream that `raftglass status` judges, given the exporters in this order. `isFrozen` is for
+ * exporters whose pauses don't show that.
+ */
+export function merged(
+  streams: readonly Stream[],
+  { from, until } = spanOf(streams),
+  isFrozen: (index: number, at: number) => boolean = () => false,
+): Stream {
   const clock = new VirtualClock();
   const exporters = new Map(
-    streams.map((stream, index) => [`ws://exporter-${index}/`, new PlayedExporter(stream, clock)]),
+    streams.map((stream, index) => [
+      `ws://exporter-${index}/`,
+      new PlayedExporter(stream, clock, (at) => isFrozen(index, at)),
+    ]),
   );
   const urls = [...exporters.keys()];
   const lines: Line[] = [];
@@ -86,6 +96,7 @@ class VirtualClock {
 class PlayedExporter {
   readonly #stream: Stream;
   readonly #clock: VirtualClock;
+  readonly #isFrozen: (at: number) => boolean;
   readonly #greeter = new Greeter();
   #past = new KeptPast();
   #lastAt = -Infinity;
@@ -93,10 +104,11 @@ class PlayedExporter {
   #viewer: LinkEvents | undefined;
   #cancelDial = (): void => {};
 
-  constructor(stream: Stream, clock: VirtualClock) {
+  constructor(stream: Stream, clock: VirtualClock, isFrozen: (at: number) => boolean) {
     // Where the recording ends, the exporter has gone away.
     this.#stream = [...stream, { at: endOf(stream) + 1, messages: [], gap: "lost" }];
     this.#clock = clock;
+    this.#isFrozen = isFrozen;
     this.#schedule(0);
   }
 
@@ -144,9 +156,9 @@ class PlayedExporter {
     const state = this.#greeter.stateAt(at);
     if (state === undefined) return this.#refuse(events);
     const isOurs = state.origin?.exporters !== undefined;
+    const isOverdue = (isOurs || this.#keepsAlive) && at - this.#lastAt > FROZEN_MS;
     // A frozen process completes no handshake.
-    if ((isOurs || this.#keepsAlive) && at - this.#lastAt > FROZEN_MS)
-      return this.#dial(events, CONNECT_MS);
+    if (isOverdue || this.#isFrozen(at)) return this.#dial(events, CONNECT_MS);
     this.#viewer = events;
     events.onOpen();
     const past = isOurs && events.asksPast ? this.#past.read(at, state.ts ?? at) : undefined;

@@ -15,6 +15,8 @@ interface Recording extends RecordingHeader {
 }
 
 const EXTENSION = /\.ndjson(\.gz)?$/;
+/** These have a truth, and `npm run verify -- views` tries its laws on them. */
+const OWN_VIEWS = /faults.views.runs/;
 /** Raftglass's own bridges, logs, simulations and printed lines. Any other kind is an exporter. */
 const OWN_KINDS = /^(etcd|nats|rabbitmq|simulation|printed lines|raft program|.* logs)$/i;
 /** Recorders that are started together begin within this time. */
@@ -24,7 +26,7 @@ const TOGETHER_MS = 10_000;
 export function runsIn(folder: string): readonly Run[] {
   const files = readdirSync(folder, { recursive: true, encoding: "utf8" });
   const recordings = files
-    .filter((file) => EXTENSION.test(file))
+    .filter((file) => EXTENSION.test(file) && !OWN_VIEWS.test(file))
     .toSorted()
     .flatMap((file) => readExporter(folder, file) ?? []);
   const groups: Recording[][] = [];
@@ -40,7 +42,7 @@ export function runsIn(folder: string): readonly Run[] {
 }
 
 /** Undefined for a file that is no recording, or not of an exporter. */
-function readExporter(folder: string, file: string): Recording | undefined {
+export function readExporter(folder: string, file: string): Recording | undefined {
   const bytes = readFileSync(join(folder, file));
   const text = (file.endsWith(".gz") ? gunzipSync(bytes) : bytes).toString();
   const stream: Line[] = [];

@@ -1,0 +1,82 @@
+/** Looks up what one host's stream has said, without any of the product's reasoning. */
+import { memoizeWeak } from "../../../../src/core/base/index.ts";
+import type { Message, NodeReport } from "../../../../src/core/stream/protocol/index.ts";
+import type { Line, Stream } from "../../laws/stream.ts";
+import type { HostStream } from "./view-run.ts";
+
+/** Milliseconds of a run, without `from` and with `until`. */
+export interface Span {
+  readonly from: number;
+  readonly until: number;
+}
+
+export const recordOf = memoizeWeak((host: HostStream) => new HostRecord(host));
+
+export class HostRecord {
+  readonly name: string;
+  readonly #stream: Stream;
+  readonly #lists: { readonly at: number; readonly nodes: readonly NodeReport[] }[] = [];
+  readonly #events: number[] = [];
+  readonly #arrivals: number[] = [];
+  readonly #reopenings: number[] = [];
+
+  constructor({ name, stream }: HostStream) {
+    this.name = name;
+    this.#stream = stream;
+    for (const { at, gap, messages } of stream) {
+      if (gap === "lost") this.#lists.push({ at, nodes: [] });
+      if (gap === "open") this.#reopenings.push(at);
+      for (const message of messages) this.#read(message, at);
+    }
+  }
+
+  /** Empty while the exporter is away. */
+  nodesAt(at: number): readonly NodeReport[] {
+    return this.#lists.findLast((list) => list.at <= at)?.nodes ?? [];
+  }
+
+  calls(member: string, word: string, at: number): boolean {
+    return this.nodesAt(at).some(
+      ({ commonName, state }) => commonName === member && state?.includes(word),
+    );
+  }
+
+  hasEvents(span: Span): boolean {
+    return hasAny(this.#events, span);
+  }
+
+  hasArrivals(span: Span): boolean {
+    return hasAny(this.#arrivals, span);
+  }
+
+  hasReopened(span: Span): boolean {
+    return hasAny(this.#reopenings, span);
+  }
+
+  /** What a viewer gets who is connected for that time. */
+  during({ from, until }: Span): Stream {
+    const nodes = this.nodesAt(from);
+    const greeting: Line[] =
+      nodes.length === 0 ? [] : [{ at: from, messages: [{ type: "state", nodes }] }];
+    return [...greeting, ...this.#stream.filter(({ at }) => at > from && at <= until)];
+  }
+
+  #read(message: Message, at: number): void {
+    const known = this.nodesAt(at);
+    if (message.type === "state") this.#lists.push({ at, nodes: message.nodes });
+    else if (message.type === "nodechange") {
+      const nodes = new Map(known.map((node) => [node.uuid, node]));
+      if (message.action === "delete") nodes.delete(message.node.uuid);
+      else nodes.set(message.node.uuid, message.node);
+      this.#lists.push({ at, nodes: [...nodes.values()] });
+    } else {
+      this.#events.push(at);
+      const own = known.find(({ commonName }) => commonName === this.name);
+      if (message.target === own?.uuid) this.#arrivals.push(at);
+    }
+  }
+}
+
+function hasAny(times: readonly number[], { from, until }: Span): boolean {
+  return (times.find((at) => at > from) ?? Infinity) <= until;
+}
