@@ -1,6 +1,7 @@
 /** For tests: what `raftglass status` would say of a recording that is cut off at each second. */
 import { CODES, shortAnswerOf } from "../../server/commands/status.ts";
 import { doubtOf, unconfirmed } from "../../server/diagnosis/answer/doubts.ts";
+import type { Remarks } from "../../src/core/history/findings/index.ts";
 import type { ClusterState } from "../../src/core/stream/analysis/index.ts";
 import type { Problem } from "../../src/core/stream/protocol/index.ts";
 import { type RecordingEntry, readRecording } from "../../src/core/stream/recording/index.ts";
@@ -22,6 +23,8 @@ export interface Verdict {
   readonly sentence: string;
   /** The problems that last. Members go by their names. */
   readonly problems: readonly Problem[];
+  /** Says which evidence about replication the stream lacks. */
+  readonly remarks: Remarks | undefined;
   /** All that `history` would say. Its lazy parts hold only until the next verdict is made. */
   readonly answer: Answer;
   readonly report: Report;
@@ -69,7 +72,8 @@ function verdictOf(history: RecordingHistory, at: number): Verdict {
   const { state, leaders, sentence } = answer.status;
   const code = CODES[shortAnswerOf(answer, false).verdict];
   const problems = answer.problems.filter(({ until }) => until === undefined);
-  return { at, code, state, leaders, sentence, problems, answer, report };
+  const { remarks } = history.findings.detectors.replication;
+  return { at, code, state, leaders, sentence, problems, remarks, answer, report };
 }
 
 function entriesOf(recording: Recording): Iterable<RecordingEntry> {

@@ -4,6 +4,7 @@ import type { Problem } from "../../../src/core/stream/protocol/index.ts";
 import type { Verdict } from "../../support/verdicts.ts";
 import { type Answers, SHIFT_MS, claimsOf, problemClaims } from "./answers.ts";
 import { LATE_MS } from "./changes.ts";
+import { needsUnchecked } from "./unchecked.ts";
 
 export interface Violation {
   /** The second at which the law is broken; absent if it is about the whole recording. */
@@ -19,7 +20,6 @@ export interface Violation {
 export type Comparison = (original: Answers, changed: Answers) => readonly Violation[];
 
 const WRONG = 4;
-const CAVEAT = /not checked/i;
 
 export function allOf(...comparisons: readonly Comparison[]): Comparison {
   return (original, changed) => comparisons.flatMap((compare) => compare(original, changed));
@@ -122,8 +122,8 @@ export const noNewProblem: Comparison = (original, changed) =>
   });
 
 /**
- * "Healthy" may stand in place of a fault only if it says what was not checked. `isHidden` picks
- * the faults that the change is allowed to hide.
+ * "Healthy" may stand in place of a fault only if it admits to lacking the evidence for that fault.
+ * `isHidden` picks the faults that the change is allowed to hide.
  */
 export function noFaultCalledHealthy(
   isHidden: (fault: Verdict) => boolean = () => false,
@@ -131,8 +131,11 @@ export function noFaultCalledHealthy(
   const isCalm = (verdict: Verdict): boolean => verdict.code !== WRONG || isHidden(verdict);
   return (original, changed) =>
     changed.seconds
-      .filter(({ code, sentence }) => code === 0 && !CAVEAT.test(sentence))
-      .filter(({ at }) => original.around(at).length > 0 && !original.hasAround(at, isCalm))
+      .filter(({ at, code }) => code === 0 && original.around(at).length > 0)
+      .filter(
+        (healthy) =>
+          !original.hasAround(healthy.at, (each) => isCalm(each) || needsUnchecked(each, healthy)),
+      )
       .map(({ at }) => violationAt(at, "a fault is called healthy", original, changed));
 }
 

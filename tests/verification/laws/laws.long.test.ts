@@ -3,10 +3,11 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { expect, it } from "vitest";
 import { requireValue } from "../../../src/core/base/index.ts";
+import { seededRandom } from "../../support/core/seeded-random.ts";
 import { runCommand } from "../../support/server/run-command.ts";
 import { folderOf } from "../../support/server/temporary.ts";
 import { Answers } from "./answers.ts";
-import { mapReports } from "./changes.ts";
+import { mapReports, withoutReplies, specificationOnly } from "./changes.ts";
 import * as compare from "./comparisons.ts";
 import { writeSmallest } from "./failure.ts";
 import { type Law, tryLaw } from "./laws.ts";
@@ -51,6 +52,17 @@ it("tells a calm cluster from a broken one", () => {
   }
   expect(compare.noFaultCalledHealthy()(calm, broken)).toEqual([]);
   expect(compare.noFaultCalledHealthy()(broken, calm)).not.toEqual([]);
+});
+
+it("doesn't let “not checked” excuse a member that is inactive", () => {
+  const [stream = []] = runOf("one-write/host-3").streams;
+  const random = seededRandom(1);
+  const bare = answersTo(specificationOnly(withoutReplies(stream, random), random));
+  const healthy = bare.seconds.filter(({ code }) => code === 0);
+  expect(healthy.every(({ report }) => report.unchecked !== undefined)).toBe(true);
+  expect(compare.noFaultCalledHealthy()(answersTo(withDeadFollowers(stream)), bare)).not.toEqual(
+    [],
+  );
 });
 
 it("allows a shift of 2 s, and no more", () => {
