@@ -32,10 +32,13 @@ export function doubtOf(
 
 /** Takes back a healthy status. */
 export function unconfirmed(answer: Answer, doubt: string): Answer {
-  const { leaders, at } = answer.status;
+  const { leaders, at, view } = answer.status;
   const led = answer.groups === undefined ? ` ${leaders[0]} was the leader.` : "";
-  const sentence = `Health not confirmed: ${doubt}.${led}`;
-  return { ...answer, status: { state: "unknown", leaders, since: undefined, at, sentence } };
+  const sentence = `${view ? `Seen from ${view}: ` : ""}Health not confirmed: ${doubt}.${led}`;
+  return {
+    ...answer,
+    status: { state: "unknown", leaders, since: undefined, at, sentence, ...(view && { view }) },
+  };
 }
 
 /** Empty if the exporter was watched for long enough, or looks for problems itself. */

@@ -164,7 +164,7 @@ function unconfirmedText(state: AppState, now: Instant): string {
 function factsOf(health: DescribedHealth, isTight: boolean): string {
   const { trouble, outlook, voters, quorum } = health;
   if (trouble === "problem") return sentenceOf(health);
-  if (trouble === "leaderless") return outlook || voters;
+  if (trouble === "leaderless") return health.isOwnView ? voters : outlook || voters;
   return isTight || isTrouble(health) ? voters : quorum;
 }
 

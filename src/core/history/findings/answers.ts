@@ -17,7 +17,7 @@ import {
   elapsed,
 } from "../../stream/observer/index.ts";
 import { originTraits } from "../../stream/protocol/index.ts";
-import { isOutOfReach } from "../../stream/splits/index.ts";
+import { isOutOfReach, isReachFinal } from "../../stream/splits/index.ts";
 import { FINDING_DEFAULTS } from "./findings.ts";
 import {
   type Judgement,
@@ -27,7 +27,9 @@ import {
   RESUME_MS,
   UNCHECKED,
   newestOf,
+  silenceOf,
 } from "./judgement.ts";
+import { judgeByReach, judgeByWitness, judgeNamedLeader } from "./witnessed-answers.ts";
 
 /**
  * A reply usually comes within this time. It is also all the time that a member gets if the
@@ -95,7 +97,10 @@ export class Answers {
    * naming a leader for some time after it has stepped down, so it takes a recent reply or commit
    * to confirm it.
    */
-  judgeLeader({ cluster, ledger, leader, since, now }: Scan): Judgement {
+  judgeLeader(scan: Scan): Judgement {
+    const { cluster, ledger, leader, since, now, witness } = scan;
+    if (witness !== undefined) return judgeNamedLeader(witness, scan);
+    if (cluster.origin?.witnesses?.heard.includes(leader.uuid)) return PROVEN;
     const { reportsSince } = ledger.logOf(leader.uuid);
     const { oldest, newest } = ledger.commits;
     const hasWitnesses = this.#replies.areReported || newest !== undefined;
@@ -114,6 +119,9 @@ export class Answers {
     const { includesPeerReports } = originTraits(scan.cluster.origin);
     const isJudged = this.#replies.areReported || includesPeerReports;
     const led = isJudged ? this.#replies.terms.get(scan.leader.uuid) : undefined;
+    const { witness, cluster } = scan;
+    if (witness || cluster.origin?.witnesses || (led === undefined && isReachFinal(cluster)))
+      return (node) => this.#judgeWitnessed(node, scan, led);
     if (led === undefined) return () => UNCHECKED;
     // An exporter that collects its peers' reports gets the leader's calls along with the leader's
     // reports. So the calls are known to be complete only while those reports keep coming.
@@ -124,6 +132,17 @@ export class Answers {
     );
     const dueAt = Math.max(0, ...rounds);
     return (node) => this.#judge(node, scan, led, { dueAt });
+  }
+
+  #judgeWitnessed(node: ClusterNode, scan: Scan, led: LeaderTerm | undefined): Judgement {
+    const { witness, now } = scan;
+    const judgement = witness
+      ? judgeByWitness(node.uuid, witness, scan)
+      : judgeByReach(node.uuid, scan);
+    if (judgement.finding !== undefined) this.attendanceOf(node).silent = now;
+    const answered = led?.exchanges.get(node.uuid)?.answered;
+    const hasReplied = answered !== undefined && elapsed(answered, now) < REPLICATION_TIMEOUT_MS;
+    return judgement.isUnchecked && hasReplied ? PROVEN : judgement;
   }
 
   #judge(node: ClusterNode, scan: Scan, led: LeaderTerm, { seenSince, dueAt }: View): Judgement {
@@ -186,7 +205,7 @@ export class Answers {
         last === followed ||
         (last === member.since && member.isBack && !member.wasUnreachable) ||
         (last === scan.since && sawElection);
-      const silence = silenceOf(node.uuid, led.leader, last, sign);
+      const silence = silenceOf(node.uuid, led.leader, last.at, sign);
       return { finding: { ...silence, began: changeBy(last.at, isSeen) } };
     }
     if (!areReported) return UNCHECKED;
@@ -206,24 +225,6 @@ interface View {
    * A member whose last answer is before this instant has missed enough rounds to count as silent.
    */
   readonly dueAt: number;
-}
-
-function silenceOf(
-  member: string,
-  leader: string,
-  since: MessageTime,
-  lastSign: MessageTime | undefined,
-): ReplicationFinding {
-  return {
-    ...FINDING_DEFAULTS,
-    kind: "unreachable",
-    detail: "no replies",
-    members: [member],
-    others: [leader],
-    from: since.at,
-    links: [{ from: leader, to: member }],
-    lastSigns: lastSign === undefined ? [] : [{ member, at: lastSign.at }],
-  };
 }
 
 /**

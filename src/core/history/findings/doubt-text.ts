@@ -9,6 +9,8 @@ import type { Doubt } from "./doubts.ts";
 const CLAUSES = {
   hearsay: (who: string) =>
     `only other members name ${who} as leader, and no reply or new entry confirms it`,
+  "lost leader": (who: string) =>
+    `this member still names ${who} as leader, but has lost touch with it`,
   backlog: () => "older entries still wait to be committed",
   "later term": (who: string) => `${who} is in a later term, and no longer follows it`,
   unanswered: (who: string) => `no reply from ${who} has been seen yet`,
@@ -26,5 +28,8 @@ export function wordDoubt(
   nameOf: (uuid: string) => string,
 ): MissingEvidence {
   const lacks = entries > 0 ? countOf(entries, "entry", "entries") : "the leader's last entry";
-  return { clause: CLAUSES[reason](nameOf(member), lacks), isOfLeader: reason === "hearsay" };
+  return {
+    clause: CLAUSES[reason](nameOf(member), lacks),
+    isOfLeader: reason === "hearsay" || reason === "lost leader",
+  };
 }

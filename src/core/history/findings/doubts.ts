@@ -6,6 +6,7 @@ export interface Doubt {
   /** `doubt-text.ts` says what each means. */
   readonly reason:
     | "hearsay"
+    | "lost leader"
     | "backlog"
     | "later term"
     | "unanswered"

@@ -2,8 +2,10 @@
 import type { StreamFinding } from "../../problems/index.ts";
 import type { ClusterNode, KnownNodes } from "../../stream/cluster/index.ts";
 import type { MessageTime } from "../../stream/observer/index.ts";
+import type { Witness } from "../../stream/witness/index.ts";
 import type { Doubt } from "./doubts.ts";
 import type { Ledger } from "./ledger.ts";
+import { FINDING_DEFAULTS } from "./findings.ts";
 
 export type ReplicationFinding = StreamFinding<
   "unreachable" | "behind" | "no-majority" | "no-commit"
@@ -17,6 +19,8 @@ export interface Scan {
   /** Since when this leader has been watched in this term. */
   readonly since: MessageTime;
   readonly now: MessageTime;
+  /** Set if the stream is one daemon's own view. */
+  readonly witness: Witness | undefined;
 }
 
 /** An entry that a member stores under another term than the leader does, as happens in pfsd. */
@@ -59,4 +63,23 @@ export function newestOf(
   ...others: readonly (MessageTime | undefined)[]
 ): MessageTime {
   return others.reduce<MessageTime>((a, b) => (b !== undefined && b.at > a.at ? b : a), first);
+}
+
+/** The finding that a member has not answered its leader since this instant. */
+export function silenceOf(
+  member: string,
+  leader: string,
+  from: number,
+  lastSign?: MessageTime,
+): ReplicationFinding {
+  return {
+    ...FINDING_DEFAULTS,
+    kind: "unreachable",
+    detail: "no replies",
+    members: [member],
+    others: [leader],
+    from,
+    links: [{ from: leader, to: member }],
+    lastSigns: lastSign === undefined ? [] : [{ member, at: lastSign.at }],
+  };
 }

@@ -18,19 +18,24 @@ import {
   type ClusterChange,
   type ClusterNode,
   type KnownNodes,
+  followedAmong,
   hasMajority,
   isLeading,
   isLearner,
   isTakingPart,
   seesOnlyMinority,
 } from "../../stream/cluster/index.ts";
-import { type MessageTime, type Replies, JUDGED_NODES_LIMIT } from "../../stream/observer/index.ts";
+import {
+  type MessageTime,
+  type Observer,
+  JUDGED_NODES_LIMIT,
+} from "../../stream/observer/index.ts";
 import { type EventMessage, type NodeReport, originTraits } from "../../stream/protocol/index.ts";
 import { Answers, lostMajority } from "./answers.ts";
 import { judgeBacklog } from "./backlog.ts";
 import { type Doubt, DoubtHistory } from "./doubts.ts";
 import { Findings, type Moment } from "./findings.ts";
-import type { Scan, Relabelled, ReplicationFinding } from "./judgement.ts";
+import { type Scan, type Relabelled, type ReplicationFinding, UNCHECKED } from "./judgement.ts";
 import { Lags } from "./lags.ts";
 import { Ledger } from "./ledger.ts";
 
@@ -61,7 +66,7 @@ export class Replication extends Findings<ReplicationFinding["kind"]> {
   readonly doubts = new DoubtHistory();
   /** The remarks of the last scan; absent if there was no leader to judge. */
   remarks: Remarks | undefined;
-  readonly #replies: Replies;
+  readonly #observer: Observer;
   readonly #answers: Answers;
   readonly #lags = new Lags();
   /** Whether the last scan found a leader, no problem, and every member up. */
@@ -71,10 +76,10 @@ export class Replication extends Findings<ReplicationFinding["kind"]> {
   /** The newest leader in its term: since when it is watched, and since when it has a majority. */
   #leadership: { readonly key: string; readonly since: MessageTime; able: MessageTime } | undefined;
 
-  constructor(replies: Replies) {
+  constructor(observer: Observer) {
     super();
-    this.#replies = replies;
-    this.#answers = new Answers(replies);
+    this.#observer = observer;
+    this.#answers = new Answers(observer.replies);
   }
 
   /** Ends all open findings and starts afresh, because messages were missed after `at`. */
@@ -96,11 +101,11 @@ export class Replication extends Findings<ReplicationFinding["kind"]> {
   }
 
   onReport(report: NodeReport): void {
-    this.ledger.onReport(report, this.#replies.now);
+    this.ledger.onReport(report, this.#observer.replies.now);
   }
 
   onSent(event: EventMessage): void {
-    this.ledger.onSent(event, this.#replies.now);
+    this.ledger.onSent(event, this.#observer.replies.now);
   }
 
   scan({ cluster, at, isLeftToSource }: Moment): void {
@@ -109,7 +114,7 @@ export class Replication extends Findings<ReplicationFinding["kind"]> {
     // Skip logs and printed lines, whose indexes date from different times, and simulations, which
     // run on their own clock.
     if (reportsEachChange) return;
-    const { now } = this.#replies;
+    const { now } = this.#observer.replies;
     const leader = cluster.nodes.size > JUDGED_NODES_LIMIT ? undefined : newestLeader(cluster);
     this.ledger.update(cluster, leader, now);
     if (isLeftToSource) return;
@@ -129,7 +134,8 @@ export class Replication extends Findings<ReplicationFinding["kind"]> {
     const key = `${leader.raft?.term} ${leader.uuid}`;
     if (this.#leadership?.key !== key) this.#leadership = { key, since: now, able: now };
     const leadership = this.#leadership;
-    const scan = { cluster, ledger: this.ledger, leader, since: leadership.since, now };
+    const { witness } = this.#observer;
+    const scan = { cluster, witness, ledger: this.ledger, leader, since: leadership.since, now };
     const verdict = emptyVerdict();
     const { doubt } = this.#answers.judgeLeader(scan);
     if (doubt !== undefined) verdict.doubts.push(doubt);
@@ -166,7 +172,11 @@ export class Replication extends Findings<ReplicationFinding["kind"]> {
         if (isVoter) silentVoters.push(answers.finding);
         continue;
       }
-      const lag = this.#lags.judge(node, this.#answers.attendanceOf(node), scan);
+      // A follower's own view says nothing of the other followers' logs.
+      const isInView = !scan.witness || scan.leader.isExporter || node.isExporter;
+      const lag = isInView
+        ? this.#lags.judge(node, this.#answers.attendanceOf(node), scan)
+        : UNCHECKED;
       if (lag.finding !== undefined) verdict.found.push(lag.finding);
       if (lag.catchingUp !== undefined) verdict.catchingUp.set(node.uuid, lag.catchingUp);
       if (lag.relabelled !== undefined) verdict.relabelled.set(node.uuid, lag.relabelled);
@@ -254,10 +264,11 @@ function keyOf({ kind, detail, members, amount }: ReplicationFinding): string {
 /**
  * The leader of the newest term. Undefined if nobody leads, or if the terms don't single one out.
  */
-function newestLeader({ nodes }: KnownNodes): ClusterNode | undefined {
-  const leaders = [...nodes.values()].filter(
+function newestLeader(cluster: KnownNodes): ClusterNode | undefined {
+  const claimants = [...cluster.nodes.values()].filter(
     (node) => isLeading(node) && isTakingPart(node) === "yes",
   );
+  const leaders = followedAmong(claimants, cluster);
   if (leaders.length < 2) return leaders[0];
   const [first, second] = leaders.toSorted((a, b) => (b.raft?.term ?? 0) - (a.raft?.term ?? 0));
   const isAhead = (first?.raft?.term ?? 0) > (second?.raft?.term ?? Infinity);

@@ -17,7 +17,7 @@ import { CutLinks, MinorityViews, Splits, UnreachableMembers } from "./unreachab
 
 /** The one list of detectors. A new one needs a line here, and nothing else in this file. */
 function createDetectors(observer: Observer, eventLog: EventLog) {
-  const replication = new Replication(observer.replies);
+  const replication = new Replication(observer);
   const splits = new Splits(observer, eventLog);
   return {
     unreachable: new UnreachableMembers(),

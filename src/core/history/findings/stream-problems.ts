@@ -8,7 +8,13 @@ import {
   streamProblemOf,
 } from "../../problems/index.ts";
 import { standingOf } from "../../stream/analysis/index.ts";
-import { type Cluster, isLearner, isSingleExporter } from "../../stream/cluster/index.ts";
+import {
+  type Cluster,
+  followedAmong,
+  leadersOf,
+  isLearner,
+  isSingleExporter,
+} from "../../stream/cluster/index.ts";
 import { type Problem, habitsOf } from "../../stream/protocol/index.ts";
 import {
   type EventLogHistory,
@@ -53,10 +59,10 @@ export function setupOf(cluster: Cluster, nameOf: Setup["nameOf"], time: Setup["
 export function streamProblems(
   findings: StreamFindings,
   { incidents, tracks, leaderships }: Pick<EventLogHistory, "incidents" | "tracks" | "leaderships">,
-  { nodes }: Cluster,
+  cluster: Cluster,
   setup: Setup,
 ): readonly Problem[] {
-  const viewer = [...nodes.values()].find(isSingleExporter)?.uuid;
+  const viewer = [...cluster.nodes.values()].find(isSingleExporter)?.uuid;
   const downfalls = new Set(leaderships.map(({ end, uuid }) => `${end} ${uuid}`));
   const candidacies = incidents.flatMap((each) =>
     each.type === "leaderless" ? each.candidacies : [],
@@ -71,7 +77,7 @@ export function streamProblems(
   const lastLeader = leaderships.at(-1)?.uuid;
   return [
     ...findings.withRoles(absences),
-    ...incidents.flatMap((incident) => ofIncident(incident, triesIn)),
+    ...incidents.flatMap((incident) => ofIncident(incident, triesIn, cluster)),
   ].map((finding) => streamProblemOf(finding, { ...setup, lastLeader }));
 }
 
@@ -119,6 +125,7 @@ function absencesOf(
 function ofIncident(
   incident: Incident,
   triesIn: (of: Incident) => number,
+  cluster: Cluster,
 ): readonly StreamFinding[] {
   const { begin: from, end: until, beganUnseen = false } = incident;
   const ended = until !== undefined && incident.endedUnseen && { ended: changeBy(until) };
@@ -132,7 +139,8 @@ function ofIncident(
   // A deposed leader that hasn't noticed yet is no split brain.
   if (incident.type !== "two-leaders" || incident.inDifferentTerms === true) return [];
   const isProven = incident.sameTerm !== undefined;
-  if (!isProven && until !== undefined) return [];
+  const isSettled = until !== undefined || followedAmong(leadersOf(cluster), cluster).length === 1;
+  if (!isProven && isSettled) return [];
   const confidence = isProven ? "proven" : "probable";
   return [{ ...span, kind: "split-brain", members: incident.leaders, confidence }];
 }

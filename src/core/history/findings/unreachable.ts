@@ -119,7 +119,8 @@ export class CutLinks extends Findings<"unreachable"> implements Detector {
     const follows = (uuid: string): boolean => (roleOf(uuid) ?? "leader") !== "leader";
     const since = new Map<string, number>();
     this.#ofLeaders.clear();
-    for (const { from, misses } of origin?.reach ?? []) {
+    // Whom a leader misses among witnesses is a matter for the health rule.
+    for (const { from, misses } of (origin?.witnesses ? undefined : origin?.reach) ?? []) {
       // A leader's links aren't judged in an exporter's replayed past, which leaves out the
       // replies.
       const leads = roleOf(from) === "leader" && origin?.abridged !== true;

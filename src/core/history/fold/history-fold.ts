@@ -91,6 +91,8 @@ export class HistoryFold {
     this.version += 1;
     const arrivesAt = outcome === "delivered" ? instant(at + latencyMs) : undefined;
     const kind = electionKindOf(details);
+    if (kind === "request" && this.#members.view !== undefined)
+      this.leaderships.noteCandidate(source);
     for (const detector of this.#detectors) {
       if (kind === "transfer") detector.transfer?.({ at, source, target });
       else detector.vote?.({ at, source, target, isAnswer: kind === "reply", arrivesAt });

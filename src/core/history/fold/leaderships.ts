@@ -1,7 +1,7 @@
 /** Records who led from when to when. A leader that is cut off or has no majority doesn't count. */
 import { type Instant, instant, extended } from "../../base/index.ts";
 import { type ClusterUpdate, LATE_ROLE_MS, awaitsRole } from "../incidents/index.ts";
-import { seesOnlyMinority } from "../../stream/cluster/index.ts";
+import { type ClusterNode, seesOnlyMinority } from "../../stream/cluster/index.ts";
 
 export interface Leadership {
   readonly uuid: string;
@@ -17,12 +17,20 @@ export interface Leadership {
   readonly endedUnseen?: true;
   /** The node led before, and has had no other role or term since: nobody elected it now. */
   readonly hasReturned?: true;
+  /** This is the same reign as the last one, which a daemon's view had only lost sight of. */
+  readonly continues?: true;
   /** The node was reported as down at its end, and nothing was missed before the next leader. */
   readonly wentDown?: true;
 }
 
 /** The most leaderships in memory; the oldest is dropped first. */
 export const LEADERSHIPS_LIMIT = 10_000;
+
+/** Whether a node's role is hearsay from a member that may only have lost sight of it. */
+function mayLeadOn(node: ClusterNode | undefined, { view }: ClusterUpdate["members"]): boolean {
+  if (node?.hearsay !== undefined) return node.hearsay.kind !== "heard";
+  return node !== undefined && view !== undefined && view !== node.uuid;
+}
 
 export class Leaderships {
   /** How many leaderships began with an election, or were seen for the first time. */
@@ -53,7 +61,7 @@ export class Leaderships {
   update(update: ClusterUpdate): void {
     const { members, changes } = update;
     for (const { before, after } of changes) {
-      if (after?.role !== "leader" && after?.role !== "unknown")
+      if (after?.role !== "leader" && after?.role !== "unknown" && !mayLeadOn(after, members))
         this.#unresigned.delete(before?.uuid ?? "");
       if (after?.role !== "leader") this.#foundClaiming.delete(before?.uuid ?? "");
       else if ((before?.role ?? "unknown") === "unknown") this.#foundClaiming.add(after.uuid);
@@ -69,6 +77,11 @@ export class Leaderships {
     for (const uuid of canLead ? members.leaders : [])
       if (!this.#open.has(uuid)) this.#begin(uuid, update);
     this.#wasBlind = false;
+  }
+
+  /** A leader that asks for votes has ended its reign, even if that was out of a witness's sight. */
+  noteCandidate(uuid: string): void {
+    if (!this.#open.has(uuid)) this.#unresigned.delete(uuid);
   }
 
   /** Ends all leaderships because the connection was lost, or silent. */
@@ -87,7 +100,13 @@ export class Leaderships {
     const { uuid } = leadership;
     const node = members.get(uuid);
     const term = node?.raft?.term;
-    if (node?.isInactive === true)
+    if (node?.hearsay !== undefined)
+      this.#end({
+        ...leadership,
+        end: instant(Math.max(leadership.begin, node.hearsay.since)),
+        ...(node.hearsay.kind !== "heard" && { cutOff: true }),
+      });
+    else if (node?.isInactive === true)
       this.#end(
         extended(leadership, {
           end,
@@ -134,8 +153,11 @@ export class Leaderships {
     // A node that claimed to lead when first seen, and only now has a majority, wasn't elected now.
     const isOldLeader = change === undefined && !hasReturned && this.#foundClaiming.has(uuid);
     this.#foundClaiming.delete(uuid);
+    const isWitnessed = members.view !== undefined || members.get(uuid)?.view !== undefined;
+    const continues = hasReturned && isWitnessed && this.#ended.at(-1)?.uuid === uuid;
     this.#open.set(uuid, {
       uuid,
+      ...(continues && { continues }),
       ...(term !== undefined && { term }),
       begin: at,
       ...((isNew || isOldLeader || before?.isStale === true || (hasReturned && this.#wasBlind)) && {
@@ -143,6 +165,9 @@ export class Leaderships {
       }),
       ...(hasReturned && { hasReturned }),
     });
+    // A successor ends the reigns that were only out of sight.
+    for (const other of this.#unresigned.keys())
+      if (mayLeadOn(members.get(other), members)) this.#unresigned.delete(other);
     this.#unresigned.set(uuid, term);
     if (!hasReturned) this.elected += 1;
   }

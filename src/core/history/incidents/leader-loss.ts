@@ -106,6 +106,10 @@ export function lossOf(
 ): LeaderLoss | undefined {
   const node = members.get(uuid);
   if (node === undefined) return { uuid, how: "left" };
+  // That a leader stepped down, or went down, is more than another member can know.
+  if (node.hearsay?.kind === "silent") return { uuid, how: "fell silent" };
+  if (node.hearsay)
+    return { uuid, how: node.isInactive ? "stopped answering" : "went out of sight" };
   if (node.isInactive) return { uuid, how: "went inactive" };
   if (isIsolated(node)) return { uuid, how: "was cut off" };
   if (isUnreachable(node)) return { uuid, how: "stopped answering" };

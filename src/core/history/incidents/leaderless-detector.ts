@@ -45,6 +45,8 @@ export interface LeaderlessIncident extends IncidentBase, Beginning, Readonly<Vo
   readonly wasOutOfSight?: true;
   /** Set if this is the view of a single node. The other nodes may then have a leader. */
   readonly exporter?: string;
+  /** That node is a witness, so all that is known is that it had no leader itself. */
+  readonly isOwnView?: true;
   /** When it began, a node that was cut off still claimed to lead. */
   readonly hadCutOffLeader?: true;
 }
@@ -62,6 +64,7 @@ interface OngoingElection extends Beginning, VoteCounts {
   readonly begin: Instant;
   readonly exporter: string | undefined;
   readonly hadCutOffLeader?: true;
+  readonly isOwnView?: true;
   readonly rounds: ElectionRounds;
 }
 
@@ -104,7 +107,11 @@ export function createLeaderlessDetector(
       const now = [...members.leaders];
       const winner = now.find((uuid) => !leaders.includes(uuid));
       loss.update(leaders[0], clusterUpdate);
-      const isKnown = members.assessment.leaderless;
+      // A witness always knows whether it has a leader itself.
+      const isKnown =
+        members.view !== undefined && now.length === 0 && members.counts.mayLead === 0
+          ? "yes"
+          : members.assessment.leaderless;
       if (leaders.length === 1) suspected = afterAbsence(leaders[0], clusterUpdate);
       const verdict = suspected && judgeSuspicion(suspected, clusterUpdate);
       if (verdict === "yes") {
@@ -120,7 +127,9 @@ export function createLeaderlessDetector(
         if (ended !== undefined) onIncident(ended);
       }
       if (isKnown === "yes" && open === undefined) {
-        open = beginElection(clusterUpdate, at, loss.takeBeginning(clusterUpdate));
+        const began = loss.takeBeginning(clusterUpdate);
+        const silentSince = members.get(began.lost?.uuid ?? "")?.hearsay?.since;
+        open = beginElection(clusterUpdate, silentSince ?? at, began);
       } else if (isKnown === "unknown" && open !== undefined) {
         const ending: Ending = { end: instant(Math.max(open.begin, confirmedAt)), cutOff: true };
         if (changes.some(awaitsRole)) awaited ??= { until: at + LATE_ROLE_MS, ending };
@@ -158,7 +167,7 @@ export function createLeaderlessDetector(
 }
 
 function beginElection(
-  { seq, members: { exporter, claimants, leaders } }: ClusterUpdate,
+  { seq, members: { exporter, view, claimants, leaders } }: ClusterUpdate,
   begin: Instant,
   began: Beginning,
 ): OngoingElection {
@@ -167,6 +176,7 @@ function beginElection(
     begin,
     ...began,
     ...(claimants.size > leaders.size && { hadCutOffLeader: true }),
+    ...(view !== undefined && { isOwnView: true }),
     exporter,
     rounds: new ElectionRounds(),
     votesAsked: 0,
@@ -289,9 +299,10 @@ function endingWith(winner: string, update: ClusterUpdate, newestTerm: number): 
   const { at: end, members, changes } = update;
   const hasWon = changes.some(({ before }) => before?.uuid === winner && isCandidate(before));
   if (!hasWon && (members.get(winner)?.raft?.term ?? Infinity) < newestTerm) return { end };
-  const wasAway = changes.some(
-    ({ before }) => before?.uuid === winner && isTakingPart(before) === "no",
-  );
+  const isLate = members.view !== undefined && members.get(winner)?.isFirstSight === true;
+  const wasAway =
+    isLate ||
+    changes.some(({ before }) => before?.uuid === winner && isTakingPart(before) === "no");
   const wasOutOfSight = changes.some(({ before }) => before?.uuid === winner && before.absence);
   return {
     end,

@@ -35,6 +35,7 @@ export class MemberRoles {
   readonly leaders = new Set<string>();
   readonly nodes = new Map<string, ClusterNode>();
   readonly #counts = { ...NO_VOTERS };
+  #view: string | undefined;
 
   get counts(): VoterCounts {
     return this.#counts;
@@ -56,6 +57,11 @@ export class MemberRoles {
     if (this.#counts.exporters !== 1) return undefined;
     for (const [uuid, node] of this.nodes) if (isSingleExporter(node)) return uuid;
     return undefined;
+  }
+
+  /** The same, if that node has shown itself to be a witness, and not merely a list of roles. */
+  get view(): string | undefined {
+    return this.#view;
   }
 
   /** Returns up to `limit` voters that are known to be down or cut off. */
@@ -91,6 +97,8 @@ export class MemberRoles {
       countNode(this.#counts, after, 1);
       this.nodes.set(uuid, after);
     }
+    if (after?.view?.isOwn) this.#view = uuid;
+    else if (this.#view === uuid) this.#view = undefined;
     const claims = after !== undefined && isLeading(after);
     mark(this.claimants, uuid, claims);
     mark(this.leaders, uuid, claims && !isIsolated(after));

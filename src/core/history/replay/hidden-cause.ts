@@ -37,6 +37,11 @@ export function findHiddenCause(
     const at = lost.deposedBy?.at ?? lost.at ?? from;
     return { at, label, headline: lossSummary(lost, nameOf), explanation: "" };
   }
+  const { hearsay } = state.records.changes.find(({ node }) => node === leader.uuid)?.after ?? {};
+  if (hearsay?.kind === "silent") {
+    const label = `${nameOf(leader.uuid)} falls silent`;
+    return { at: hearsay.since, label, headline: `${label}.`, explanation };
+  }
   const split = canSplit(cluster) ? splitDuring(eventLog, cluster, to) : undefined;
   const side = split?.sides.find(({ members }) => members.includes(leader.uuid));
   if (split === undefined || side?.standing !== "minority")

@@ -128,7 +128,9 @@ function createCause(
 ): ReplayStep | undefined {
   const { records, cluster } = context.state;
   const { kind, changes = [] } = drafts.find((draft) => draft.kind !== "silent") ?? {};
-  const isApart = context.span.lost?.how === "lost contact with the majority";
+  const isApart =
+    context.span.lost?.how === "lost contact with the majority" ||
+    changes[0]?.after?.hearsay?.kind === "silent";
   if (kind === "gap" || (kind === "role" && changes[0]?.node === records.leader?.uuid && !isApart))
     return undefined;
   const end = new ElectionState(records, drafts, cluster);

@@ -86,6 +86,7 @@ export function describeChange(change: ChangeRecord, kind?: StepDraft["kind"]): 
 
 function verbOf({ before, after }: ChangeRecord): string {
   if (after === undefined) return "leaves the cluster";
+  if (after.hearsay) return after.isInactive ? "does not answer" : "is no longer followed";
   if (after.isInactive) return "goes down";
   if (before?.isInactive === true) return "is back";
   const was = before ?? after;

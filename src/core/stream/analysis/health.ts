@@ -36,7 +36,7 @@ import {
   isOutageState,
   standingOf,
 } from "./standing.ts";
-import { learnersText, toleranceText, votersText, workingText } from "./voters-text.ts";
+import { learnersText, toleranceText, votersText } from "./voters-text.ts";
 
 export interface Health {
   readonly state: ClusterState;
@@ -59,6 +59,8 @@ export interface Health {
    * The name of the one node whose view this is, if other nodes may see the cluster differently.
    */
   readonly viewer?: string;
+  /** All this is one daemon's own view, which `voters` names. */
+  readonly isOwnView?: true;
   /**
    * Why the cluster is in trouble: “node-4 went down”. Empty if its present state doesn't show why.
    */
@@ -145,7 +147,8 @@ export function healthOf(
   const { state, leaders } = standing;
   const base = { ...NOTHING_KNOWN, state, trouble: "problem" } as const;
   if (isOutageState(state)) {
-    const outage = { ...base, level: "bad", cause: briefs, quorum: briefs } as const;
+    const voters = standing.view ? observed.voters : "";
+    const outage = { ...base, voters, level: "bad", cause: briefs, quorum: briefs } as const;
     const reported = lasting.find(({ effect }) => effect === state);
     const names = leaders.map(nameOf);
     if (state === "no-writes") {
@@ -203,15 +206,13 @@ function observedHealth(
   const trouble = troubleOf(assessment, cluster);
   const viewer = viewerOf(cluster);
   const { claimants, leadership } = assessment;
-  const hasIdle = standing.lost > cluster.counts.down;
-  const voters = hasIdle
-    ? workingText(standing, cluster)
-    : votersText(cluster, viewer !== undefined);
+  const voters = votersText(standing, cluster, viewer !== undefined);
   const tolerance = toleranceText(standing);
   const about = {
     state: standing.state,
     level: levelOf(assessment, cluster, isLate),
     problem: "",
+    ...(standing.view && { isOwnView: true as const }),
     ...(trouble !== undefined && { trouble }),
     cause: causeOf(trouble, cluster, claimants),
     outlook: outlookOf(trouble, cluster, viewer !== undefined),

@@ -61,6 +61,8 @@ export class HeartbeatPace {
     if (message.type === "event") {
       if (this.learnsFrom(message.details, at)) this.#beat(at);
     } else if (message.type === "state") this.isRegular = promisesMessages(message.origin);
+    else if (message.view !== undefined)
+      this.isRegular = message.view && message.view.isSteady === true;
     else if (message.action === "update" && Object.keys(message.node).length === 1) {
       // An update with nothing but a uuid is a keep-alive, so the source promises to keep sending.
       this.adopt(this.#pace.usualPause ?? KEEP_ALIVE_MS);

@@ -6,6 +6,8 @@ import {
   type Cluster,
   type ClusterNode,
   assess,
+  followedAmong,
+  hasMajority,
   isLearner,
   isTakingPart,
   isUnreachable,
@@ -48,6 +50,10 @@ export interface Standing {
   readonly spare: number | undefined;
   /** Why the state is `unknown`, although a node leads and no problem lasts. */
   readonly doubt?: MissingEvidence;
+  /** The member whose own view all this is. */
+  readonly view?: ClusterNode;
+  /** How many of the working voters the source vouches for. A lone follower counts none. */
+  readonly vouched?: number | undefined;
 }
 
 /**
@@ -59,11 +65,31 @@ export function standingOf(
   lasting: readonly Problem[],
   doubt?: MissingEvidence,
 ): Standing {
-  const standing = standingOfGroup(cluster, lasting, doubt);
+  const standing = withinView(standingOfGroup(cluster, lasting, doubt), cluster);
   const told = cluster.origin?.status;
   // For a cluster of many Raft groups, use the source's own verdict: the nodes' roles show only one
   // group.
   return told?.headline === undefined ? standing : { ...standing, state: told.state };
+}
+
+/** Takes back what daemons' own views can't show: they vouch only for the members that they hear. */
+function withinView(standing: Standing, { nodes, counts, origin }: Cluster): Standing {
+  const { state, working, spare } = standing;
+  const view =
+    counts.exporters === 1
+      ? [...nodes.values()].find((node) => node.view?.isOwn && !node.isStale)
+      : undefined;
+  if (view !== undefined && view.role !== "leader") {
+    // The leader may well reach the members that a follower doesn't.
+    const isHearsay = state === "no-writes" && hasMajority(counts) === "no";
+    return { ...standing, view, spare: undefined, state: isHearsay ? "degraded" : state };
+  }
+  const heard = origin?.witnesses?.heard.filter(
+    (uuid) => !isLearner(nodes.get(uuid) ?? { flags: [] }),
+  );
+  const vouched = Math.min(working, view?.view?.heard ?? heard?.length ?? working);
+  const isCounted = vouched === working || (spare ?? 0) < 0;
+  return { ...standing, ...(view && { view }), vouched, spare: isCounted ? spare : undefined };
 }
 
 export function standingOfGroup(
@@ -106,7 +132,9 @@ export function standingOfGroup(
   // here.
   const sides = lasting.flatMap((each) => (each.effect === "split" ? each.members : []));
   const named = sides.flatMap((uuid) => cluster.nodes.get(uuid) ?? []);
-  const leaders = has("split") ? [...new Set([...claimants, ...named])] : newestOf(claimants);
+  const leaders = has("split")
+    ? [...new Set([...claimants, ...named])]
+    : newestOf(followedAmong(claimants, cluster));
   if (has("split") || leaders.length > 1) return { state: "split", leaders, ...about };
   const leads = leaders.length === 1 && isTakingPart(leaders[0] as ClusterNode) === "yes";
   if (!leads) {

@@ -1,10 +1,35 @@
 /** Says how many voters and learners are up, and how many more voters may fail. */
 import { countOf } from "../../base/index.ts";
-import { type Cluster, isCutOff, isLearner, majorityOf } from "../cluster/index.ts";
+import {
+  type Cluster,
+  hasMajority,
+  isCutOff,
+  isLearner,
+  majorityOf,
+  nameOf,
+} from "../cluster/index.ts";
 import type { Standing } from "./standing.ts";
 
+/** Says whose view this is, if it is one daemon's, and counts the voters that it vouches for. */
+export function votersText(standing: Standing, cluster: Cluster, isView: boolean): string {
+  const { view } = standing;
+  const parts = [view && `seen from ${nameOf(view)}`, vouchedText(standing, cluster, isView)];
+  return parts.filter(Boolean).join(" · ");
+}
+
+function vouchedText(standing: Standing, cluster: Cluster, isView: boolean): string {
+  const { vouched, working, lost } = standing;
+  const { counts } = cluster;
+  if (hasMajority(counts) !== "no") {
+    if (vouched === undefined) return "";
+    if (vouched < working)
+      return vouched > 1 ? `${vouched} of ${counts.voters} voters heard` : "no other voter heard";
+  }
+  return lost > counts.down ? workingText(standing, cluster) : reportedText(cluster, isView);
+}
+
 /** Counts the voters, as in “5 of 5 voters up”. `isView` says that only one node reports. */
-export function votersText({ counts, nodes }: Cluster, isView: boolean): string {
+function reportedText({ counts, nodes }: Cluster, isView: boolean): string {
   const { voters, up, down, listed } = counts;
   if (voters === 0) return "";
   const unknown = voters - up - down;
@@ -29,7 +54,7 @@ export function votersText({ counts, nodes }: Cluster, isView: boolean): string 
 }
 
 /** Counts the voters for the case that some are running but don't work, such as “2 of 3 voters”. */
-export function workingText({ working, lost }: Standing, { counts }: Cluster): string {
+function workingText({ working, lost }: Standing, { counts }: Cluster): string {
   if (counts.listed === 0) return "";
   const known = working + lost < counts.voters ? " known to work" : "";
   return `${working} of ${countOf(counts.voters, "voter")}${known}`;

@@ -3,13 +3,16 @@
  * The header, graph, tables, exports and history all use this one assessment.
  */
 import { type ClusterNode, isLeading, leadersOf } from "./cluster-node.ts";
-import type { Cluster } from "./cluster.ts";
+import type { Cluster, KnownNodes } from "./cluster.ts";
 import {
   type YesNoUnknown,
   type VoterCounts,
   hasMajority,
   isCutOff,
   isLeaderless,
+  isLearner,
+  isTakingPart,
+  majorityOf,
   tolerableFailures,
   seesOnlyMinority,
 } from "./voter-counts.ts";
@@ -59,6 +62,30 @@ function leadershipOf(
   if (leaderless === "yes") return "none";
   // Without a majority, a claim to lead is unconfirmed or out of date.
   return leaderless === "no" && majority !== "no" ? "one" : "unknown";
+}
+
+/** The members that this one is known to miss, in a merged stream. */
+export function missedBy(uuid: string, { origin }: KnownNodes): readonly string[] {
+  return origin?.reach?.find(({ from }) => from === uuid)?.misses ?? [];
+}
+
+/**
+ * Leaves out the leaders that miss too many voters for a majority, if another doesn't. That tells a
+ * deposed leader from its successor where there are no terms.
+ */
+export function followedAmong(
+  claimants: readonly ClusterNode[],
+  cluster: KnownNodes,
+): readonly ClusterNode[] {
+  if (claimants.length < 2 || claimants.every(({ raft }) => raft?.term !== undefined))
+    return claimants;
+  const { nodes, counts } = cluster;
+  const followed = claimants.filter(({ uuid }) => {
+    const missed = missedBy(uuid, cluster).flatMap((each) => nodes.get(each) ?? []);
+    const voters = missed.filter((node) => !isLearner(node) && isTakingPart(node) !== "no");
+    return counts.voters - counts.down - voters.length >= majorityOf(counts);
+  });
+  return followed.length > 0 ? followed : claimants;
 }
 
 /** Why a running node can't perform its role. */

@@ -1,7 +1,9 @@
 /** A node as an observer knows it, which may differ from the truth, with its status and name. */
 import { type Instant, displayText } from "../../base/index.ts";
 import {
+  type Hearsay,
   type HigherTerm,
+  type View,
   type NodeFlag,
   type NodeRole,
   type RaftFacts,
@@ -68,6 +70,10 @@ export interface ClusterNode extends NodeFields {
   readonly changedAt?: Instant;
   /** The role was unknown before `changedAt`, so the node may have taken it earlier. */
   readonly isFirstSight?: boolean;
+  /** Set on the node whose own view the stream is, and on all nodes if such views are merged. */
+  readonly view?: View | undefined;
+  /** Set if this leader has just lost its role by another member's word. It led until `since`. */
+  readonly hearsay?: { readonly kind: Hearsay; readonly since: Instant } | undefined;
   readonly absence?: MemberAbsence | undefined;
   /** Its number in order of appearance: decides where it is first drawn, and never changes. */
   readonly order: number;

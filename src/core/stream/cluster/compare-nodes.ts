@@ -41,6 +41,7 @@ export function isConfirmation({ before, after }: ClusterChange): boolean {
     saysLeaderless(before) !== saysLeaderless(after) ||
     isUnasked(before) !== isUnasked(after) ||
     isSingleExporter(before) !== isSingleExporter(after) ||
+    before.view?.isOwn !== after.view?.isOwn ||
     isTakingPart(before) !== isTakingPart(after) ||
     before.raft?.term !== after.raft?.term
   );
@@ -56,6 +57,7 @@ export function sameNode(a: ClusterNode, b: ClusterNode): boolean {
     a.isStale === b.isStale &&
     a.hasSeveralRoles === b.hasSeveralRoles &&
     a.raft === b.raft &&
+    a.view === b.view &&
     a.absence === b.absence &&
     sameWords(a.flags, b.flags) &&
     sameWords(a.otherWords, b.otherWords) &&

@@ -59,6 +59,8 @@ export {
   assess,
   assessCounts,
   obstacleOf,
+  followedAmong,
+  missedBy,
 } from "./assessment.ts";
 export { hasSameStatus, isConfirmation } from "./compare-nodes.ts";
 export { lastLeaderOf } from "./absences.ts";

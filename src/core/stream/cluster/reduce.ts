@@ -5,7 +5,7 @@
  * and closes the draft. The observer takes those steps itself, and keeps one draft open for a whole
  * burst of messages. That copies the nodes only once, so 20,000 changes a second stay cheap.
  */
-import type { Instant } from "../../base/index.ts";
+import { type Instant, instant } from "../../base/index.ts";
 import {
   type EventMessage,
   type Message,
@@ -71,9 +71,17 @@ export function apply(
   // Last, note since when leader or majority are lacking. This waits for the end of the message,
   // because a half-applied `state` never existed in the cluster.
   if (isLeaderless(draft.counts) !== "yes") draft.leaderlessSince = undefined;
-  else draft.leaderlessSince ??= (lastLeader ?? lastLeaderOf(draft))?.absence?.since ?? at;
+  else
+    draft.leaderlessSince ??=
+      (lastLeader ?? lastLeaderOf(draft))?.absence?.since ?? lostAt(message, at);
   if (hasMajority(draft.counts) !== "no") draft.noMajoritySince = undefined;
   else draft.noMajoritySince ??= at;
+}
+
+/** A leader that a follower gives up for its silence was lost when that silence began. */
+function lostAt(message: Message, at: Instant): Instant {
+  const isSilent = message.type === "nodechange" && message.hearsay === "silent";
+  return isSilent ? instant(at - (message.quietMs ?? 0)) : at;
 }
 
 /** A `nodechange` adds, updates or deletes one node. */
@@ -95,8 +103,8 @@ function applyNodeChange(
   // If the source gave a complete member list, a new node joins that list. Otherwise the list
   // would be empty once all of its original members had been replaced.
   const isListed = draft.counts.listed > 0 && !draft.nodes.has(message.node.uuid);
-  const { quietMs, deposedBy } = message;
-  upsert(draft, message.node, { at, isListed, quietMs, deposedBy }, onChange);
+  const { quietMs, deposedBy, view, hearsay } = message;
+  upsert(draft, message.node, { at, isListed, quietMs, deposedBy, view, hearsay }, onChange);
 }
 
 /** A `state` replaces the list of nodes, and says which system the stream comes from. */

@@ -1,6 +1,8 @@
 /** Merges a new report into what is already known about a node. */
 import { type Instant, copyString, instant } from "../../base/index.ts";
 import {
+  type Hearsay,
+  type View,
   type NodeReport,
   type NodeState,
   type Origin,
@@ -24,12 +26,16 @@ export interface ReportContext {
   /** For how long nothing had come from the node, if that is known. */
   readonly quietMs?: number | undefined;
   readonly deposedBy?: ClusterNode["deposedBy"];
+  readonly view?: View | false | undefined;
+  readonly hearsay?: Hearsay | undefined;
 }
+
+const MERGED_VIEW: View = { isOwn: false };
 
 export function applyReport(
   base: ClusterNode,
   report: NodeReport,
-  { at, isListed, quietMs = 0, deposedBy }: ReportContext,
+  { at, isListed, quietMs = 0, deposedBy, view, hearsay }: ReportContext,
   { origin, isCatchingUp = false }: { origin: Origin | undefined; isCatchingUp?: boolean },
 ): ClusterNode {
   const state = report.state === undefined ? undefined : parseNodeState(report.state);
@@ -58,10 +64,15 @@ export function applyReport(
     originTraits(origin).hasMemberReports && !isForgotten
       ? absenceAfter(base, after, since)
       : undefined;
+  // A view holds for one connection.
+  const keptView = base.view?.isOwn && !base.isStale ? base.view : undefined;
+  const nextView = origin?.witnesses ? MERGED_VIEW : (view ?? keptView) || undefined;
+  if (nextView !== base.view) after.view = nextView;
   if (absence !== base.absence) after.absence = absence;
   if (base.isDescribed && !hasSameStatus(base, after) && !leadsOn(base, after)) {
     after.changedAt = at;
     if (deposedBy !== base.deposedBy) after.deposedBy = deposedBy;
+    if (hearsay ?? base.hearsay) after.hearsay = hearsay && { kind: hearsay, since };
     after.isFirstSight = isCatchingUp || base.isStale || base.role === "unknown";
   }
   return after;

@@ -40,7 +40,7 @@ export interface VoterCounts {
   readonly listed: number;
   /**
    * 1 if the stream is a single node's view. Then "down" means unreachable from that node, and "no
-   * leader" means that it knows of none. An exporter that reports Raft facts is not counted.
+   * leader" means that it knows of none.
    */
   readonly exporters: number;
 }
@@ -108,8 +108,9 @@ export function countVoters(nodes: Iterable<ClusterNode>): VoterCounts {
   return counts;
 }
 
+/** A stream that is no witness's may still be one node's view, unless it has Raft's facts. */
 export function isSingleExporter(node: ClusterNode): boolean {
-  return node.isExporter && !node.isStale && node.raft === undefined;
+  return node.isExporter && !node.isStale && (node.view?.isOwn ?? node.raft === undefined);
 }
 
 /** Whether the node runs and is connected to the others. */

@@ -15,6 +15,7 @@ import {
   originTraits,
 } from "../protocol/index.ts";
 import type { Past } from "../relay/index.ts";
+import { Witness } from "../witness/index.ts";
 
 /** Two exporters are expected to report the same thing within this time. */
 export const SKEW_MS = 2_000;
@@ -40,6 +41,7 @@ export class ExporterStream {
    */
   readonly unheard = new Set<string>();
   readonly problems = new Problems();
+  readonly witness: Witness;
   origin: Origin | undefined;
   isPartial = true;
   /** The uuid of the member that runs the exporter. */
@@ -77,7 +79,8 @@ export class ExporterStream {
   revision = 0;
   #steadySince = 0;
 
-  constructor(url: string, dialledAt: Instant) {
+  constructor(url: string, dialledAt: Instant, witness = new Witness()) {
+    this.witness = witness;
     this.url = url;
     this.dialledAt = dialledAt;
   }
@@ -112,6 +115,7 @@ export class ExporterStream {
     this.lastAt = at;
     this.isSilent = false;
     this.missedChange = undefined;
+    this.witness.read(message, at);
     if (message.type === "event") return;
     this.revision += 1;
     this.problems.add(message, at);

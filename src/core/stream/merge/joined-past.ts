@@ -48,6 +48,7 @@ function merge(main: ArrivedPast, other: ArrivedPast): readonly Frame[] {
       sources: () => (misses(near, far) && misses(far, near) ? [near, far] : [near]),
       // The two sides notice a partition at different times, so wait for the other side's next
       // frame.
+      streams: () => [],
       isAwaited: (uuid) =>
         far.hears(uuid) &&
         other.frames.some(({ at }) => at + shift > now && at + shift < now + SKEW_MS),

@@ -8,6 +8,7 @@ import {
   type DecodeResult,
   type Frame,
   type Message,
+  type NodeChangeMessage,
   type NodeReport,
   type Origin,
   type StateMessage,
@@ -15,6 +16,7 @@ import {
   encodeSafely,
   parseNodeState,
 } from "../protocol/index.ts";
+import { Council } from "../witness/index.ts";
 import {
   type ExporterStream,
   isHearsayIn,
@@ -27,6 +29,7 @@ import {
 import { newestListAmong } from "./membership.ts";
 import { MergedNodes } from "./merged-nodes.ts";
 import { ReachWatch } from "./reach.ts";
+import { Seats } from "./seats.ts";
 import { SeenEvents } from "./seen-events.ts";
 
 interface MergedStreamDeps {
@@ -34,6 +37,8 @@ interface MergedStreamDeps {
   watched(): ExporterStream;
   /** The streams that are being merged, beginning with the watched one. */
   sources(): readonly ExporterStream[];
+  /** All connections, including those that have failed. */
+  streams(): readonly ExporterStream[];
   /** Whether an exporter that may hear this member is about to answer. */
   isAwaited(uuid: string): boolean;
   onFrame(frame: Frame, messages: readonly DecodeResult[]): void;
@@ -55,7 +60,12 @@ export class MergedStream {
   readonly #deps: MergedStreamDeps;
   readonly #nodes = new MergedNodes();
   readonly #reachWatch = new ReachWatch();
-  #reach: Origin["reach"];
+  readonly #seats = new Seats();
+  readonly #council = new Council();
+  /** The exporters are witnesses, so the council decides what is shown. */
+  #hasCouncil = false;
+  /** What merging adds to the origin. */
+  #conclusions: Pick<Origin, "reach" | "witnesses"> | undefined;
   /**
    * Whether a message of the watched stream was left out or changed. If so, `seq` is omitted until
    * the next `state`, because a gap in it would look like lost messages.
@@ -73,7 +83,7 @@ export class MergedStream {
   reset(at: Instant): void {
     const watched = this.#deps.watched();
     this.#nodes.shown.clear();
-    this.#reach = undefined;
+    this.#conclusions = undefined;
     this.#lacksList = watched.isPartial;
     for (const report of watched.nodes.values()) this.#nodes.set(report, watched, at);
   }
@@ -97,7 +107,7 @@ export class MergedStream {
     const sources = this.#deps.sources();
     if (sources.length === 0) return;
     const changes = this.#settleAll(at);
-    const hasNewReach = this.#updateReach(at);
+    const hasNewReach = this.#conclude(at);
     const hasNewList = this.#lacksList && !this.#isPartial();
     if (hasNewReach || hasNewList || (this.#hasSkipped && sources.length === 1))
       this.#write({ ...this.#state(), ...this.#stamp(at) }, at);
@@ -115,7 +125,7 @@ export class MergedStream {
     // Nobody reports the lost member any more. It may be up or down, so call it unreachable.
     if (shown !== undefined && (isUnreported || shown.report.state === "unknown"))
       this.#nodes.set({ uuid: shown.report.uuid, state: "unreachable" }, watched, at);
-    this.#updateReach(at);
+    this.#conclude(at);
     this.#write(
       { ...this.#state(), ...this.#stamp(at), ...carriedProblems(watched.problems, at) },
       at,
@@ -177,6 +187,8 @@ export class MergedStream {
     const isSource = sources.includes(stream);
     if (message.type === "event")
       return isSource && this.seen.add(message, stream, at) ? [message] : [];
+    this.#convene(at);
+    if (this.#hasCouncil) return this.#ruledNews(stream, message, at);
     const changes = reports.flatMap(({ uuid }, index) => {
       const status = comparableStatus(stream.nodes.get(uuid));
       const hasChanged = status !== before[index];
@@ -198,7 +210,7 @@ export class MergedStream {
     if (message.type === "state") {
       const { shown } = this.#nodes;
       const isWhole =
-        this.#reach === undefined &&
+        this.#conclusions === undefined &&
         this.#isPartial() === watched.isPartial &&
         shown.size === watched.nodes.size &&
         [...shown.keys()].every(isAsWatched);
@@ -218,7 +230,57 @@ export class MergedStream {
     }));
   }
 
+  #convene(at: Instant): void {
+    this.#hasCouncil =
+      this.#deps.watched().witness.isOwnView &&
+      this.#council.convene(this.#seats.update(this.#deps.streams()), at);
+  }
+
+  /** The news in a witness's report. It may change the ruling on any member. */
+  #ruledNews(
+    stream: ExporterStream,
+    message: StateMessage | NodeChangeMessage,
+    at: Instant,
+  ): readonly Message[] {
+    const isWatched = stream === this.#deps.watched();
+    const isKeepAlive =
+      message.type === "nodechange" &&
+      message.action === "update" &&
+      Object.keys(message.node).length === 1;
+    const changes = this.#settleAll(at);
+    const { problems, explanations } = isWatched ? message : {};
+    const told = {
+      ...stampOf(message),
+      ...(problems && { problems }),
+      ...(explanations && { explanations }),
+    };
+    const needsState = (isWatched && message.type === "state") || problems || explanations;
+    if (this.#conclude(at) || needsState) return [{ ...this.#state(), ...told }];
+    return [
+      ...changes.map((change) => ({ ...change, ...told })),
+      ...(isKeepAlive && isWatched ? [message] : []),
+    ];
+  }
+
+  /** Shows the member as the council rules, and returns the change, if there is one. */
+  #applyRuling(uuid: string, at: Instant): readonly Message[] {
+    const ruling = this.#council.ruleOn(uuid);
+    if (ruling === undefined) return [];
+    const shown = this.#nodes.shown.get(uuid);
+    const isWord = typeof ruling === "string";
+    const source = isWord
+      ? (shown?.source ?? this.#deps.sources().find(({ nodes }) => nodes.has(uuid)))
+      : this.#seats.streamOf(ruling);
+    const said = source?.nodes.get(uuid) ?? { uuid };
+    const report = isWord ? withState(said, ruling) : said;
+    if (source === undefined || report === shown?.report) return [];
+    this.#nodes.set(report, source, at);
+    const isSame = JSON.stringify(report) === JSON.stringify(shown?.report);
+    return isSame ? [] : [this.#change(report, shown ? "update" : "add")];
+  }
+
   #settleAll(at: Instant): readonly Message[] {
+    this.#convene(at);
     const sources = this.#deps.sources();
     const lists = [this.#nodes.shown, ...sources.map(({ nodes }) => nodes)];
     const uuids = new Set(lists.flatMap((nodes) => [...nodes.keys()]));
@@ -237,6 +299,7 @@ export class MergedStream {
       this.#nodes.shown.delete(uuid);
       return shown ? [{ type: "nodechange", action: "delete", node: { uuid } }] : [];
     }
+    if (this.#hasCouncil) return this.#applyRuling(uuid, at);
     const source = this.#nodes.choose(uuid, sources, at, speaker);
     const report = source?.nodes.get(uuid);
     if (source === undefined || report === undefined || report === shown?.report) return [];
@@ -265,8 +328,23 @@ export class MergedStream {
     return [this.#deps.watched(), ...this.#deps.sources()].every(({ isPartial }) => isPartial);
   }
 
-  #updateReach(at: Instant): boolean {
-    const before = this.#reach;
+  #conclude(at: Instant): boolean {
+    const before = this.#conclusions;
+    if (this.#hasCouncil) {
+      const roles = new Map<string, string>();
+      for (const [uuid, { report }] of this.#nodes.shown) {
+        const role = roleOf(report);
+        if (role !== undefined) roles.set(uuid, role);
+      }
+      this.#conclusions = this.#council.conclude(roles);
+    } else {
+      const reach = this.#disputedReach(before?.reach, at);
+      this.#conclusions = reach && { reach };
+    }
+    return JSON.stringify(before) !== JSON.stringify(this.#conclusions);
+  }
+
+  #disputedReach(before: Origin["reach"], at: Instant): Origin["reach"] {
     const sources = this.#deps.sources();
     // If the stream from the other side of a partition pauses, its members keep their roles for a
     // moment. Keep the previous `reach` meanwhile, or the partition would seem to have healed.
@@ -279,21 +357,19 @@ export class MergedStream {
       );
     });
     const isMember = (uuid: string): boolean => this.#nodes.shown.has(uuid);
-    this.#reach =
-      this.#reachWatch.update(sources, isMember, at) ?? (isStillApart ? before : undefined);
-    return JSON.stringify(before) !== JSON.stringify(this.#reach);
+    return this.#reachWatch.update(sources, isMember, at) ?? (isStillApart ? before : undefined);
   }
 
   #state(): StateMessage {
     const nodes = Array.from(this.#nodes.shown.values(), ({ report }) => this.#marked(report));
-    const reach = this.#reach;
+    const conclusions = this.#conclusions;
     const { origin } = this.#deps.watched();
     return {
       type: "state",
       nodes,
       ...(this.#isPartial() && { partial: true }),
       ...(origin && { origin }),
-      ...(reach && { origin: { ...origin, reach } }),
+      ...(conclusions && { origin: { ...origin, ...conclusions } }),
     };
   }
 
@@ -341,6 +417,13 @@ export class MergedStream {
         this.#lacksList &&= each.value.partial === true;
     this.#deps.onFrame({ at: this.lastAt, wire }, messages);
   }
+}
+
+/** A member's name and address with another state. A learner stays one. */
+function withState(report: NodeReport, state: string): NodeReport {
+  const { raft: _raft, electionTimer: _timer, ...fields } = report;
+  const isLearner = parseNodeState(report.state ?? "").flags.includes("learner");
+  return { ...fields, state: isLearner ? `${state}|learner` : state };
 }
 
 function stampOf({ ts }: Message): { readonly ts?: number } {

@@ -194,6 +194,7 @@ export class Merger {
       {
         watched: () => this.#watched,
         sources: () => this.sources(),
+        streams: () => this.#connections.streams,
         isAwaited: (uuid) => this.#isAwaited(uuid),
         onFrame: (frame, messages) => deps.onFrame(frame, messages),
       },
@@ -297,7 +298,10 @@ export class Merger {
     for (const stream of [watched, ...sources]) stream.past = undefined;
     merged?.reset(frame.at);
     if (merged) merged.lastAt = frame.at;
-    if (sources.length > 1 && watched.unheard.size > 0) merged?.restate(frame.at);
+    const areWitnesses = sources.some(
+      ({ witness, own }) => witness.isOwnView && own !== watched.own,
+    );
+    if (sources.length > 1 && (watched.unheard.size > 0 || areWitnesses)) merged?.restate(frame.at);
     else this.#deps.onFrame(frame, messages);
     for (const arrival of waiting) merged?.add(...arrival);
   }
@@ -355,7 +359,12 @@ export class Merger {
           !this.sources().some((each) => each.hears(uuid)),
       );
       const lacksVotes = winnerOfMissedElection(watched, this.sources()) !== undefined;
-      if ((misses || lacksVotes) && this.#isWorthWaiting(this.#opening.since)) return;
+      // A witness's list is hearsay, which the members' own exporters are about to replace.
+      if (
+        (misses || lacksVotes || watched.witness.isOwnView) &&
+        this.#isWorthWaiting(this.#opening.since)
+      )
+        return;
       this.#begin();
       return this.#review();
     }

@@ -20,6 +20,7 @@ import {
   markStale,
 } from "../cluster/index.ts";
 import type { DecodeResult, EventMessage, Message, DecodeError } from "../protocol/index.ts";
+import { ViewReader, type Witness } from "../witness/index.ts";
 import { Replies } from "./replies.ts";
 import { Tally } from "./tally.ts";
 import { SilentMembers } from "./silent-members.ts";
@@ -65,6 +66,7 @@ export class Observer<Status extends ConnectionStatus = ConnectionStatus> {
    */
   readonly #silent = new SilentMembers();
   readonly #replies = new Replies();
+  readonly #views = new ViewReader();
   #cluster: Cluster = EMPTY_CLUSTER;
   /** Changes since `cluster` was last read. */
   #draft: ClusterDraft | undefined;
@@ -112,6 +114,23 @@ export class Observer<Status extends ConnectionStatus = ConnectionStatus> {
    * it, and then the message itself, perhaps amended.
    */
   interpret(message: Message, at: Instant): readonly Message[] {
+    const { known } = this;
+    const viewChange = this.#views.read(message, at, known);
+    const isWitnessed = (this.witness ?? known.origin?.witnesses) !== undefined;
+    // With witnesses, replies are still noted, but no role is inferred from them.
+    if (isWitnessed) this.#replies.interpret(message, at, known);
+    const all = isWitnessed
+      ? this.#views.interpret(message, at, known)
+      : this.#interpretByKind(message, at);
+    return viewChange === undefined ? all : [...all, viewChange];
+  }
+
+  /** The first-hand evidence of the stream, if it is one daemon's own view. */
+  get witness(): Witness | undefined {
+    return this.#views.witness;
+  }
+
+  #interpretByKind(message: Message, at: Instant): readonly Message[] {
     const shown = this.#replies.interpret(message, at, this.known);
     if (shown.length === 1 && message.type === "event") {
       const changes = this.#silent.changesBefore(message, at, this.known);
@@ -148,7 +167,8 @@ export class Observer<Status extends ConnectionStatus = ConnectionStatus> {
     const isWaking = message.type === "state" && this.known.origin?.abridged === true;
     if (isWaking) this.lastMessageAt = at;
     this.#draft ??= openDraft(this.#cluster);
-    this.#draft.isCatchingUp = isWaking || at - (this.resumedAt ?? -Infinity) < CATCH_UP_MS;
+    const isLate = isWaking || (message.type === "nodechange" && message.isLate === true);
+    this.#draft.isCatchingUp = isLate || at - (this.resumedAt ?? -Infinity) < CATCH_UP_MS;
     apply(this.#draft, message, at, (change) => {
       const { before, after } = change;
       if (after?.hasSeveralRoles === true && before?.hasSeveralRoles !== true) {
@@ -178,6 +198,7 @@ export class Observer<Status extends ConnectionStatus = ConnectionStatus> {
     this.pace.reset();
     this.#silent.reset();
     this.#replies.reset();
+    this.#views.reset();
     if (this.connections === 1) return false;
     this.#cluster = markStale(this.cluster);
     return true;
@@ -190,6 +211,7 @@ export class Observer<Status extends ConnectionStatus = ConnectionStatus> {
     this.pace.reset();
     this.#silent.reset();
     this.#replies.reset();
+    this.#views.reset();
   }
 
   /** The current cluster, with all messages applied. */

@@ -31,6 +31,8 @@ export {
   type RefusalReason,
   type StateMessage,
   type HigherTerm,
+  type Hearsay,
+  type View,
 } from "./message.ts";
 export { type DecodeResult, FRAME_LIMIT, decode, EXCERPT_LENGTH } from "./decode.ts";
 export { type Dialect, encode, encodeSafely } from "./encode.ts";

@@ -35,7 +35,26 @@ export interface NodeChangeMessage extends Explaining {
   readonly quietMs?: number;
   /** Never on the wire: the reply after which the node stopped leading. */
   readonly deposedBy?: HigherTerm | undefined;
+  /** Never on the wire: the stream is this node's view. `false` takes that back. */
+  readonly view?: View | false;
+  /** Never on the wire: only another member says that this node no longer leads. */
+  readonly hearsay?: Hearsay;
+  /** Never on the wire: the node may have had this role for some time. */
+  readonly isLate?: true;
 }
+
+/** Says that the cluster is known through daemons' own views; see `../witness`. */
+export interface View {
+  /** True for the view of this node alone, and false where several views are merged. */
+  readonly isOwn: boolean;
+  /** How many voters a leader hears, counting itself. Absent if its stream shows no answers. */
+  readonly heard?: number;
+  /** Messages have been regular for long enough that a silence of the stream means something. */
+  readonly isSteady?: true;
+}
+
+/** Whether a leader's messages had stopped, or still arrived, when a member gave up on it. */
+export type Hearsay = "silent" | "heard" | "unknown";
 
 export type DeliveryOutcome = "delivered" | "dropped" | "refused";
 
@@ -141,6 +160,11 @@ export interface Origin {
    * one hears.
    */
   readonly reach?: readonly Reach[];
+  /**
+   * Marks a stream that is merged from daemons' own views. `own` are the members that report
+   * themselves, and `heard` all of which there is first-hand evidence.
+   */
+  readonly witnesses?: { readonly own: readonly string[]; readonly heard: readonly string[] };
 }
 
 /** Lists the members that one exporter hears, and those that it misses, by their uuids. */

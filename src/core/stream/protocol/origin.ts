@@ -118,11 +118,11 @@ let recentTraits = deriveTraits(undefined);
 
 /**
  * Returns the origin that remains after a `state` that has none. The fields that describe the
- * source stay. `abridged` and `reach` are dropped, because they hold only until the next `state`.
+ * source stay. `abridged`, `reach` and `witnesses` hold only until the next `state`.
  */
 export function carriedOverOrigin(origin: Origin | undefined): Origin | undefined {
-  if (origin?.abridged === undefined && origin?.reach === undefined) return origin;
-  const { abridged: _abridged, reach: _reach, ...lasting } = origin;
+  if (origin === undefined || !(origin.abridged || origin.reach || origin.witnesses)) return origin;
+  const { abridged: _abridged, reach: _reach, witnesses: _witnesses, ...lasting } = origin;
   return Object.keys(lasting).length > 0 ? lasting : undefined;
 }
 
@@ -148,6 +148,7 @@ export function readOrigin(json: unknown): Origin | undefined {
     : [];
   const exporters = own(json, "exporters");
   const reach = firstOf(own(json, "reach")).flatMap(readReach);
+  const witnesses = own(json, "witnesses");
   const status = readStatus(own(json, "status"));
   const origin: Origin = {
     ...(kind !== undefined && { kind }),
@@ -161,6 +162,12 @@ export function readOrigin(json: unknown): Origin | undefined {
     ...(own(json, "abridged") === true && { abridged: true }),
     ...(own(json, "afterGap") === true && { afterGap: true }),
     ...(reach.length > 0 && { reach }),
+    ...(isObject(witnesses) && {
+      witnesses: {
+        own: readUuids(own(witnesses, "own")),
+        heard: readUuids(own(witnesses, "heard")),
+      },
+    }),
     ...(doubt !== undefined && { doubt }),
     ...(notes.length > 0 && { notes }),
     ...(Array.isArray(exporters) && {
@@ -177,13 +184,20 @@ function firstOf(json: unknown): readonly unknown[] {
   return Array.isArray(json) ? json.slice(0, REACH_LIMIT) : [];
 }
 
+function isUuid(value: unknown): value is string {
+  return typeof value === "string" && value.length <= LENGTH_LIMIT;
+}
+
+function readUuids(json: unknown): readonly string[] {
+  return firstOf(json).filter(isUuid);
+}
+
 function readReach(json: unknown): readonly Reach[] {
   if (!isObject(json)) return [];
-  const isUuid = (value: unknown): value is string =>
-    typeof value === "string" && value.length <= LENGTH_LIMIT;
-  const uuids = (key: string): readonly string[] => firstOf(own(json, key)).filter(isUuid);
   const from = own(json, "from");
-  return isUuid(from) ? [{ from, hears: uuids("hears"), misses: uuids("misses") }] : [];
+  return isUuid(from)
+    ? [{ from, hears: readUuids(own(json, "hears")), misses: readUuids(own(json, "misses")) }]
+    : [];
 }
 
 /**

@@ -10,5 +10,5 @@ export {
 export { type SplitLeaders, commitText, cutText, splitLeaders } from "./split-text.ts";
 export { splitSentence } from "./split-sentence.ts";
 export { wasSplitOff } from "./split-off.ts";
-export { areOnOtherSides, isOutOfReach } from "./reach.ts";
+export { areOnOtherSides, isOutOfReach, isReachFinal } from "./reach.ts";
 export { readContacts } from "./contacts.ts";

@@ -1,6 +1,7 @@
 /** Reads from a merged stream's `origin.reach` which members can't reach each other. */
 import { memoizeWeak } from "../../base/index.ts";
-import type { Origin, Reach } from "../protocol/index.ts";
+import type { KnownNodes } from "../cluster/index.ts";
+import { type Origin, type Reach, originTraits } from "../protocol/index.ts";
 
 /**
  * Groups members into sides. Exporters that hear a common member are on one side, together with all
@@ -18,6 +19,17 @@ const joinSides = memoizeWeak((reach: readonly Reach[]) => {
 
 export function sidesByReach(origin: Origin | undefined): readonly ReadonlySet<string>[] {
   return origin?.reach === undefined ? [] : joinSides(origin.reach);
+}
+
+/**
+ * Whether `origin.reach` outweighs the events. Witnesses, and exporters without terms, speak of
+ * Raft's own connections. Those that collect their peers' reports speak of the connections between
+ * the exporters, which may fail while Raft's messages pass.
+ */
+export function isReachFinal({ origin, nodes }: KnownNodes): boolean {
+  if (origin?.witnesses !== undefined) return true;
+  if (origin?.reach === undefined || originTraits(origin).includesPeerReports) return false;
+  return [...nodes.values()].every(({ raft }) => raft?.term === undefined);
 }
 
 export function areOnOtherSides(origin: Origin | undefined, a: string, b: string): boolean {

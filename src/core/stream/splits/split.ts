@@ -15,7 +15,7 @@ import {
 import { type Problem, originTraits } from "../protocol/index.ts";
 import type { EventLog } from "../event-log/index.ts";
 import { type Contacts, readContacts } from "./contacts.ts";
-import { sidesByReach } from "./reach.ts";
+import { isReachFinal, sidesByReach } from "./reach.ts";
 import {
   EVIDENCE_MS,
   FRESH_MS,
@@ -87,8 +87,10 @@ export function splitAt(
   if (!canSplit(present)) return undefined;
   const cluster = lastKnownCluster(present);
   const members = [...cluster.nodes.values()].filter(({ isDescribed }) => isDescribed);
-  if (present.origin?.abridged) {
-    // Without heartbeats, only the exporters' own word shows a split.
+  const isWitnessed = isReachFinal(present) || members.some(({ view }) => view !== undefined);
+  if (present.origin?.abridged || isWitnessed) {
+    // Only the exporters' own word shows a split. A past has no heartbeats, and a witness's events
+    // don't say whether they arrived.
     const told = sidesByReach(present.origin).map((side) =>
       members.filter(({ uuid }) => side.has(uuid)),
     );

@@ -37,6 +37,8 @@ interface ReportLeader {
   readonly beganUnseen?: boolean | undefined;
   /** It may have led after `until`. */
   readonly mayHaveLedOn?: boolean | undefined;
+  /** The source lost sight of it in between, so it may have been elected again unseen. */
+  readonly wasOutOfSight?: boolean | undefined;
   /** After the term: “ (in its own one-member cluster)”. */
   readonly remark?: string;
   /** “10:00:01.206 to the end of the logs”. There may be very many, so it is worded on demand. */

@@ -28,7 +28,7 @@ export const LEADERLESS: IncidentKind<LeaderlessIncident> = {
   steps: (incident, { nameOf }) => steps(incident, nameOf),
   row: (incident, now, nameOf) => ({
     title: rowTitle(incident, now, nameOf),
-    sentence: `${rowCause(incident, nameOf)} ${rowElection(incident, nameOf)}`,
+    sentence: `${seenFrom(incident, nameOf)}${rowCause(incident, nameOf)} ${rowElection(incident, nameOf)}`,
   }),
   band: (incident) => ({ look: "leaderless", text: headline(incident).toLowerCase() }),
   wasElected,
@@ -48,7 +48,8 @@ export const LEADERLESS: IncidentKind<LeaderlessIncident> = {
 };
 
 /** The words for the whole incident. They stay the same if a cut-off leader steps down during it. */
-function headline({ lost, hadCutOffLeader }: LeaderlessIncident): string {
+function headline({ lost, hadCutOffLeader, isOwnView }: LeaderlessIncident): string {
+  if (isOwnView) return "No leader in sight";
   return noLeaderText(lost?.how === "was cut off" || hadCutOffLeader === true);
 }
 
@@ -71,6 +72,10 @@ function viewText({ exporter }: LeaderlessIncident, nameOf: NameOfUuid): string 
   return exporter === undefined ? "" : `, as ${nameOf(exporter)} sees it`;
 }
 
+function seenFrom({ exporter = "", isOwnView }: LeaderlessIncident, nameOf: NameOfUuid): string {
+  return isOwnView ? `Seen from ${nameOf(exporter)}: ` : "";
+}
+
 function unseenCause({ isMidStream }: LeaderlessIncident): string {
   return isMidStream === true
     ? "How it began was not seen."
@@ -85,7 +90,7 @@ function sentence(incident: LeaderlessIncident, story: SentenceContext): string 
     return `${nameOf(lost.uuid)} handed the lead to ${nameOf(winner)} in ${span}.`;
   }
   const cause = lost === undefined ? unseenCause(incident) : lossSentence(lost, story);
-  return `${cause} ${electionText(incident, story)}`.trim();
+  return `${seenFrom(incident, nameOf)}${cause} ${electionText(incident, story)}`.trim();
 }
 
 function electionText(
@@ -97,7 +102,7 @@ function electionText(
     if (winner === lost?.uuid)
       return wasElected(incident)
         ? `${nameOf(winner)} asked for votes and was elected again.`
-        : "Then it led again.";
+        : `Then it ${incident.isOwnView ? "was heard" : "led"} again.`;
     if (!wasElected(incident)) return `Then ${nameOf(winner)} led.`;
     if (rounds > 1) return `${nameOf(winner)} won after at least ${rounds} rounds.`;
     const hasAsked = candidacies.some(({ uuid }) => uuid === winner);
@@ -105,6 +110,7 @@ function electionText(
   }
   if (cutOff === true) return "How it ended was not seen.";
   if (end !== undefined) return candidacies.length === 0 ? "" : "No candidate got a majority.";
+  if (incident.isOwnView) return "The others may have a leader.";
   if (isSilent) return "Whether there is a new one is not known.";
   const voters = group.incidents.find(
     (each) => each.type === "quorum-at-risk" && each.end === undefined,

@@ -7,10 +7,17 @@ import { type AnswerGroups, ledBy } from "../groups/groups-answer.ts";
 /** JSON leaves out what is undefined. */
 export function answerJson(answer: Answer): object {
   const { status, problems, clock, groups } = answer;
-  const { state, leaders, since, at, sentence } = status;
+  const { state, leaders, since, at, sentence, view } = status;
   const time = timeFields(clock);
   return {
-    status: { state, leaders, ...time("since", since), ...time("at", at), sentence },
+    status: {
+      state,
+      leaders,
+      ...time("since", since),
+      ...time("at", at),
+      sentence,
+      ...(view && { view }),
+    },
     // Such times are as written, though they end in Z.
     zoneAssumed: (clock.zone === undefined && clock.iso(at ?? 0) !== undefined) || undefined,
     problems: problems.map((problem) => ({

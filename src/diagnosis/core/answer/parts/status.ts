@@ -43,6 +43,8 @@ export interface AnswerStatus extends Pick<ReportedHealth, "state" | "headline" 
   /** The time that it is true of; absent if no line of the logs could be used. */
   readonly at: number | undefined;
   readonly sentence: string;
+  /** The member whose own view this is, if the source is one daemon's exporter. */
+  readonly view?: string;
 }
 
 interface StatusWords {
@@ -73,7 +75,17 @@ export function statusIn(report: Report): AnswerStatus {
     return { ...kept, leaders: kept.leaders ?? leaders, since, at };
   }
   const { sentence, since } = WORDS[state]({ ...standing, report, leaders, lasting });
-  return { state, leaders, since, at, sentence: begun(sentence) };
+  if (standing.view === undefined) return { state, leaders, since, at, sentence: begun(sentence) };
+  const view = report.nameOf(standing.view.uuid);
+  const isNamed = state === "healthy" && standing.vouched === standing.working;
+  return {
+    state,
+    leaders,
+    since,
+    at,
+    view,
+    sentence: isNamed ? sentence : `Seen from ${view}: ${sentence}`,
+  };
 }
 
 /** For a recording of logs, and for the viewers of followed ones. */
@@ -90,7 +102,7 @@ const WORDS: Readonly<Record<ClusterState, (found: StatusCase) => StatusWords>> 
     const sentence = `${leadersText(found.leaders)}. ${who} may be taking writes.`;
     return { sentence, since: leadershipOf(found)?.from };
   },
-  "no-leader": ({ report, lasting }) => {
+  "no-leader": ({ report, lasting, view }) => {
     const { since, isSeen } = leaderlessIn(report);
     if (report.isStarting) return { sentence: `No leader yet. ${startText(report)}`, since };
     // A timeout gives only the latest time at which the leader was lost.
@@ -108,6 +120,13 @@ const WORDS: Readonly<Record<ClusterState, (found: StatusCase) => StatusWords>> 
     const other = isOfTwo ? " to this cluster; the other one may work" : "";
     const where = isOfGroup ? ` to this Raft group${rest}` : other || rest;
     const why = whyNoLeader(report);
+    if (view && hasMajority(report.cluster.counts) === "no")
+      return {
+        sentence:
+          "it reaches no majority, and may be cut off itself. The others may have a leader.",
+        since,
+      };
+    if (view) return { sentence: `no leader${when}.${why} The others may have one.`, since };
     return { sentence: `No leader${when}. Nothing can be written${where}.${why}`, since };
   },
   "no-writes": ({ report, leaders, lasting }) => {
@@ -200,11 +219,11 @@ function degraded(found: StatusCase): StatusWords {
 }
 
 function healthy(found: StatusCase): StatusWords {
-  const { report, leaders, working, lost } = found;
+  const { report, leaders, working, lost, view, vouched } = found;
   const { voters, listed } = report.cluster.counts;
   const leadership = leadershipOf(found);
   const leads =
-    leadership === undefined
+    leadership === undefined || leadership.wasOutOfSight
       ? "leads"
       : `has led since ${timeOf(leadership.from, !leadership.beganUnseen, report)}`;
   const up = working + lost === voters ? "up" : "known to be up";
@@ -223,8 +242,20 @@ function healthy(found: StatusCase): StatusWords {
   const beginsLate = report.logs?.habits.sharesAlarms && report.logs.leaders[0]?.term !== 2;
   const unseen = beginsLate ? " Logs may not show an older alarm." : "";
   const unchecked = report.unchecked === undefined ? "" : ` ${report.unchecked}`;
-  const sentence = `Healthy: ${listOf(leaders)} ${leads}${count}.${but}${unseen}${unchecked}`;
-  return { sentence, since };
+  const whose = view ? `, seen from ${report.nameOf(view.uuid)}` : "";
+  const isPartial = vouched === undefined ? view !== undefined : vouched < working;
+  const verdict = isPartial
+    ? `${listOf(leaders)} ${leads}. ${unheardText(vouched, voters)}`
+    : `Healthy: ${listOf(leaders)} ${leads}${count}${whose}.`;
+  return { sentence: `${verdict}${but}${unseen}${unchecked}`, since };
+}
+
+/** Says why the voters are not all counted, although none is known to be out. */
+function unheardText(heard: number | undefined, voters: number): string {
+  const advice = "name every member's host to see them all";
+  if (heard === undefined) return `A follower can't tell how the other members are: ${advice}.`;
+  const who = heard > 1 ? `Only ${heard} of ${voters} voters are heard` : "No other voter is heard";
+  return `${who}, though none is reported inactive: ${advice}.`;
 }
 
 /**

@@ -26,7 +26,9 @@ const STALE_CLAIM_MS = 1_000;
 
 /** By their beginnings, without the stale claims of a leader that was lost, or of its followers. */
 export function leadershipsIn({ history }: RecordingHistory): readonly Leadership[] {
-  const leaderships = history.read().leaderships.list.toSorted((a, b) => a.begin - b.begin);
+  const leaderships = wholeReigns(history.read().leaderships.list).toSorted(
+    (a, b) => a.begin - b.begin,
+  );
   const isOwnWord = originTraits(history.observer.cluster.origin).hasMemberReports;
   return leaderships.filter(({ uuid, hasReturned, term, begin, end = Infinity, cutOff }, index) => {
     if (!hasReturned || term === undefined) return true;
@@ -35,6 +37,27 @@ export function leadershipsIn({ history }: RecordingHistory): readonly Leadershi
     const last = leaderships[index - 1];
     return !(cutOff && last?.uuid === uuid && last.wentDown && end < (last.end ?? 0) + NOTICE_MS);
   });
+}
+
+/** Joins the parts of each reign that a daemon's view has lost sight of in between. */
+function wholeReigns(parts: readonly Leadership[]): readonly Leadership[] {
+  const reigns: Leadership[] = [];
+  for (const part of parts) {
+    const index = part.continues ? reigns.findLastIndex(({ uuid }) => uuid === part.uuid) : -1;
+    const first = reigns[index];
+    if (first === undefined) reigns.push(part);
+    else if ((part.end ?? Infinity) - part.begin >= STALE_CLAIM_MS) {
+      const { hasReturned: _returned, beganUnseen: _unseen, ...end } = part;
+      const { begin, beganUnseen, hasReturned } = first;
+      reigns[index] = {
+        ...end,
+        begin,
+        ...(beganUnseen && { beganUnseen }),
+        ...(hasReturned && { hasReturned }),
+      };
+    }
+  }
+  return reigns;
 }
 
 function explainedElections({ explanations, nameOf }: RecordingHistory): readonly ReportElection[] {

@@ -75,7 +75,12 @@ export function reportOfRecording(recording: RecordingHistory): Report {
       const from = `${clock.exact(begin)}${beganUnseen ? " or earlier" : ""}`;
       const to = until === undefined ? last : `${clock.exact(until)}${unsure}`;
       const span = (): string => `${from} to ${to}`;
-      const doubts = { beganUnseen, endedUnseen, mayHaveLedOn: cutOff };
+      const doubts = {
+        beganUnseen,
+        endedUnseen,
+        mayHaveLedOn: cutOff,
+        wasOutOfSight: leadership.continues,
+      };
       return { name: nameOf(uuid), term, from: begin, until, ...doubts, span };
     }),
     events: eventsIn(recording),

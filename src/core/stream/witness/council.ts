@@ -1,0 +1,220 @@
+/**
+ * The *council* weighs what several witnesses say of each member. First-hand evidence comes first:
+ * a member's own report, then its messages that have arrived, then the leader's word. A follower's
+ * word comes last, because it may never try that peer again.
+ */
+import type { Origin } from "../protocol/index.ts";
+import { Following, type Leader } from "./following.ts";
+import { LEADER_SILENCE_MS, type Witness } from "./witness.ts";
+
+/** One exporter that the viewer has named. */
+export interface Seat {
+  /** What it has said on its last working connection; absent if it has had none. */
+  readonly witness: Witness | undefined;
+  /** Since when it has been gone, or has refused connections. */
+  readonly lostAt: number | undefined;
+  /** It has been asked for long enough, and has never answered. A frozen process does that. */
+  readonly hangs: boolean;
+}
+
+/** Whose report of a member is shown, or which state in its place. `undefined` changes nothing. */
+type Ruling =
+  | Witness
+  | "inactive"
+  | "unreachable"
+  | "unreachable|silent"
+  | "unasked"
+  | "follower"
+  | undefined;
+
+/** A dead member's last messages arrive within this time. */
+const IN_FLIGHT_MS = 250;
+/** The time that a member gets to show that it runs, when only its exporter may have failed. */
+const SIGN_OF_LIFE_MS = 1_500;
+/** A stream that has shown events vouches for its member for this long, which spans an election. */
+const FRESH_MS = 15_000;
+
+export class Council {
+  #at = 0;
+  #since = Infinity;
+  #seats: readonly Seat[] = [];
+  /** The witnesses that are connected, without leaders that have fallen silent. */
+  #witnesses: readonly Witness[] = [];
+  /** When each leader was last found silent. */
+  readonly #silentAt = new WeakMap<Witness, number>();
+  readonly #following = new Following();
+
+  /** Prepares the rulings at this instant. Returns false unless the exporters are witnesses. */
+  convene(seats: readonly Seat[], at: number): boolean {
+    const all = seats.flatMap(({ witness }) => witness ?? []);
+    if (!all.every(({ isOwnView }) => isOwnView) || new Set(all.map(({ own }) => own)).size < 2)
+      return false;
+    this.#at = at;
+    this.#since = Math.min(this.#since, at);
+    this.#seats = seats;
+    const connected = seats.flatMap(
+      ({ witness, lostAt }) => (lostAt === undefined && witness) || [],
+    );
+    this.#witnesses = connected.filter((witness) => !this.#isSilentLeader(witness, connected));
+    return true;
+  }
+
+  ruleOn(uuid: string): Ruling {
+    const own = this.#witnesses.find((witness) => witness.own === uuid);
+    if (own !== undefined) return own;
+    const seat = this.#seatOf(uuid);
+    if (seat !== undefined && seat.lostAt === undefined) return "unreachable|silent";
+    return this.#ruleOnAbsent(uuid, seat?.lostAt);
+  }
+
+  /** What the merged stream says beside the roles. `roles` has those of the members that are up. */
+  conclude(roles: ReadonlyMap<string, string>): Pick<Origin, "reach" | "witnesses"> {
+    const at = this.#at;
+    const members = [...roles.keys()];
+    const witnesses = this.#witnesses.filter(({ own }) => roles.has(own));
+    const leaders = members
+      .filter((uuid) => roles.get(uuid) === "leader")
+      .map((uuid) => leaderOf(uuid, witnesses));
+    const reach = this.#following.reachAt(at, leaders, witnesses, members);
+    const isFresh = ({ spokeAt, showsArrivals, role }: Witness): boolean =>
+      !showsArrivals || role !== "follower" || at - spokeAt < FRESH_MS;
+    const heard = members.filter((uuid) =>
+      witnesses.some((each) => (each.own === uuid ? isFresh(each) : each.hears(uuid, at))),
+    );
+    const own = members.filter((uuid) => witnesses.some((each) => each.own === uuid));
+    return { witnesses: { own, heard }, ...(reach && { reach }) };
+  }
+
+  #seatOf(uuid: string): Seat | undefined {
+    return this.#seats.find(({ witness }) => witness?.own === uuid);
+  }
+
+  /** Rules on a member whose own exporter was lost at `lostAt`, or has never been connected. */
+  #ruleOnAbsent(uuid: string, lostAt: number | undefined): Ruling {
+    const at = this.#at;
+    const witnesses = this.#witnesses.filter(({ peers }) => peers.has(uuid));
+    const leaders = witnesses.filter(({ role }) => role === "leader");
+    const after = (lostAt ?? -Infinity) + IN_FLIGHT_MS;
+    const isHeard = witnesses.some((each) => each.hears(uuid, at) && each.heardAt(uuid) > after);
+    const follower = witnesses.find((each) => followsStill(each, uuid, at, witnesses));
+    if (follower !== undefined && isHeard) return follower;
+
+    const isInactive =
+      leaders.length > 0
+        ? leaders.every((each) => each.callsInactive(uuid))
+        : !isHeard && witnesses.some((each) => each.callsInactive(uuid));
+    if (isInactive && lostAt !== undefined) return "inactive";
+    if (follower !== undefined && (lostAt === undefined || leaders.length === 0)) return follower;
+    if (isInactive) return this.#mayRunUnseen() ? "unreachable" : "inactive";
+
+    const isBack = witnesses.some(
+      ({ peers }) => (peers.get(uuid)?.returnedAt ?? -Infinity) > after,
+    );
+    if (!isHeard && !isBack && lostAt !== undefined) {
+      const hasElection = witnesses.some(({ roleSince }) => roleSince >= lostAt);
+      return at - lostAt < SIGN_OF_LIFE_MS && !hasElection ? undefined : "unreachable";
+    }
+    if (!isHeard && !isBack && this.#haveStrangersFailed()) return "unreachable";
+    // A minority without a leader can't tell whether one of the others leads.
+    const knowsLeader =
+      leaders.length > 0 || witnesses.some(({ followed }) => followed !== undefined);
+    if (!isHeard && !knowsLeader && this.#areStrangersMost()) return "unasked";
+    return (
+      [...leaders, ...witnesses].find(({ peers }) => {
+        const { role, isInactive: isOut } = peers.get(uuid)?.state ?? {};
+        return role !== "leader" && !isOut;
+      }) ?? "follower"
+    );
+  }
+
+  /** The voters whose exporters have never been connected. */
+  get #strangers(): readonly string[] {
+    return this.#witnesses[0]?.voters.filter((uuid) => this.#seatOf(uuid) === undefined) ?? [];
+  }
+
+  /** How many of the exporters that have never answered refuse connections, and how many hang. */
+  get #failures(): { readonly refused: number; readonly hanging: number } {
+    const empty = this.#seats.filter(({ witness }) => witness === undefined);
+    return {
+      refused: empty.filter(({ lostAt }) => lostAt !== undefined).length,
+      hanging: empty.filter(({ hangs }) => hangs).length,
+    };
+  }
+
+  /** Whether there is a failed exporter for each stranger, so that those must be theirs. */
+  #haveStrangersFailed(): boolean {
+    const { refused, hanging } = this.#failures;
+    return (
+      this.#at - this.#since >= SIGN_OF_LIFE_MS &&
+      refused + hanging >= Math.max(1, this.#strangers.length)
+    );
+  }
+
+  #areStrangersMost(strangers = this.#strangers): boolean {
+    return (
+      2 * (strangers.length - this.#failures.refused) > (this.#witnesses[0]?.voters.length ?? 0)
+    );
+  }
+
+  /** Whether inactive strangers may be frozen, or a majority from which our hosts are cut off. */
+  #mayRunUnseen(): boolean {
+    const inactive = this.#strangers.filter((uuid) =>
+      this.#witnesses.some((each) => each.callsInactive(uuid)),
+    );
+    return this.#failures.hanging > 0 || this.#areStrangersMost(inactive);
+  }
+
+  #isSilentLeader(witness: Witness, connected: readonly Witness[]): boolean {
+    if (witness.role !== "leader") return false;
+    const others = connected.filter(({ own }) => own !== witness.own);
+    if (hasFallenSilent(witness, others, this.#at)) {
+      this.#silentAt.set(witness, this.#at);
+      return true;
+    }
+    // A leader that wakes needs a moment to learn of its successor.
+    const wasSilent = this.#at - (this.#silentAt.get(witness) ?? -Infinity) < SIGN_OF_LIFE_MS;
+    return wasSilent && others.some(({ role }) => role === "leader");
+  }
+}
+
+function leaderOf(uuid: string, witnesses: readonly Witness[]): Leader {
+  const witness = witnesses.find(({ own }) => own === uuid);
+  const namedAt = witnesses.flatMap(({ followed, peers }) =>
+    followed === uuid ? (peers.get(uuid)?.changedAt ?? []) : [],
+  );
+  return { uuid, witness, since: witness?.roleSince ?? Math.min(...namedAt) };
+}
+
+/** Whether a witness follows this member, and its word is not out of date. */
+function followsStill(
+  witness: Witness,
+  uuid: string,
+  at: number,
+  all: readonly Witness[],
+): boolean {
+  const peer = witness.peers.get(uuid);
+  if (witness.followed !== uuid || peer === undefined) return false;
+  if (peer.arrivals.hasStopped(at, SIGN_OF_LIFE_MS)) return false;
+  const confirmedAt = Math.max(peer.changedAt, peer.exchanges.lastAt);
+  return !all.some(({ role, roleSince }) => role === "leader" && roleSince > confirmedAt);
+}
+
+/**
+ * Whether a leader's report is out of date, as that of a frozen process is. A quiet stream alone
+ * doesn't show that: the others must have begun an election since its last sign of life.
+ */
+function hasFallenSilent(leader: Witness, others: readonly Witness[], at: number): boolean {
+  const { own, voters, traffic } = leader;
+  // A leader that has lost most of its peers may have nobody to send to.
+  if (2 * voters.filter((uuid) => leader.callsInactive(uuid)).length >= voters.length) return false;
+  const signAt = Math.max(leader.spokeAt, ...others.map((each) => each.heardAt(own)));
+  const movedOn = others.filter(({ roleSince, firstAt }) => roleSince > Math.max(signAt, firstAt));
+  if (movedOn.length === 0) return false;
+  const rhythms = [traffic, ...others.flatMap(({ peers }) => peers.get(own)?.arrivals ?? [])];
+  const known = rhythms.filter(({ usualPause }) => usualPause !== undefined);
+  if (known.length > 0 && known.every((each) => at - signAt >= each.patience(LEADER_SILENCE_MS)))
+    return true;
+  return movedOn.some(
+    ({ role, roleSince }) => role === "leader" && at - roleSince >= LEADER_SILENCE_MS,
+  );
+}

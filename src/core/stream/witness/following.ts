@@ -1,0 +1,132 @@
+/**
+ * Works out from several witnesses who follows each leader, and who is apart from it. The result is
+ * the merged stream's `origin.reach`, from which silent members and partitions are told.
+ */
+import type { Reach } from "../protocol/index.ts";
+import type { Witness } from "./witness.ts";
+
+export interface Leader {
+  readonly uuid: string;
+  readonly since: number;
+  /** Absent if only its followers' exporters are connected. */
+  readonly witness: Witness | undefined;
+}
+
+/** How long witnesses may disagree merely because one learns of a change before the other. */
+const NOTICE_MS = 2_500;
+/** Libraries call a peer inactive for a moment while they renew its connection. */
+const RECONNECT_MS = 1_000;
+
+export class Following {
+  /** Since when each member has been missed by every leader. */
+  #apartSince = new Map<string, number>();
+
+  /** Undefined while no leader misses any of `members`, which are those that are up. */
+  reachAt(
+    at: number,
+    leaders: readonly Leader[],
+    witnesses: readonly Witness[],
+    members: readonly string[],
+  ): readonly Reach[] | undefined {
+    const led = leaders.map((leader): Reach => {
+      const others = members.filter((uuid) => uuid !== leader.uuid);
+      const misses = others.filter((uuid) => isMissed(uuid, leader, witnesses, at));
+      const followers = others.filter(
+        (uuid) => !misses.includes(uuid) && isWith(uuid, leader, witnesses, at),
+      );
+      return { from: leader.uuid, hears: [leader.uuid, ...followers], misses };
+    });
+    const missed = witnesses.filter(
+      ({ own }) => led.length > 0 && led.every(({ misses }) => misses.includes(own)),
+    );
+    this.#apartSince = new Map(missed.map(({ own }) => [own, this.#apartSince.get(own) ?? at]));
+    if (led.every(({ misses }) => misses.length === 0)) return undefined;
+
+    // A member that is missed may be frozen. It is a side of a partition only if it is seen to run.
+    const apart = missed.filter(
+      (each) => each.followed === undefined || at - each.spokeAt < NOTICE_MS,
+    );
+    const running = [...led.flatMap(({ hears }) => hears), ...apart.map(({ own }) => own)];
+    const sides = apart.map((witness): Reach => {
+      const hears = running.filter((uuid) => this.#mayReach(witness, uuid, witnesses));
+      return { from: witness.own, hears, misses: [] };
+    });
+    return [...led, ...sides];
+  }
+
+  /** Whether a member that is apart may still reach another. Only evidence separates the two. */
+  #mayReach(witness: Witness, uuid: string, witnesses: readonly Witness[]): boolean {
+    const { own } = witness;
+    if (uuid === own || witness.callsInactive(uuid)) return uuid === own;
+    const other = witnesses.find((each) => each.own === uuid);
+    if (other?.callsInactive(own)) return false;
+    if (this.#apartSince.has(uuid) || !witnesses.some(({ showsArrivals }) => showsArrivals))
+      return true;
+    const contactAt = Math.max(witness.heardAt(uuid), other?.heardAt(own) ?? -Infinity);
+    // A follower has tried nobody but its leader.
+    return (
+      witness.followed !== undefined || contactAt > (this.#apartSince.get(own) ?? 0) - NOTICE_MS
+    );
+  }
+}
+
+function isWith(uuid: string, leader: Leader, witnesses: readonly Witness[], at: number): boolean {
+  const member = witnesses.find(({ own }) => own === uuid);
+  if (member?.peers.get(leader.uuid)?.exchanges.hasStopped(at, NOTICE_MS) && member.showsArrivals)
+    return false;
+  if (member?.followed !== undefined || member?.role === "leader")
+    return member.followed === leader.uuid;
+  return leader.witness?.hears(uuid, at) === true || member?.hears(leader.uuid, at) === true;
+}
+
+/** Whether the leader's stream or the member's own shows that the member doesn't take part. */
+function isMissed(
+  uuid: string,
+  leader: Leader,
+  witnesses: readonly Witness[],
+  at: number,
+): boolean {
+  const member = witnesses.find(({ own }) => own === uuid);
+  const word = leader.witness?.peers.get(uuid);
+  // A new leader's `inactive` may date from its time as a follower.
+  const isOutdated = at - Math.max(leader.since, word?.heardAt ?? 0) < NOTICE_MS;
+  if (word?.state.isInactive && !isOutdated && at - word.changedAt >= RECONNECT_MS) return true;
+  if (leader.witness?.rollCall?.silenceOf(uuid) !== undefined) return true;
+  if (member === undefined) return false;
+  return (
+    hasLeft(member, leader, at) ||
+    (!leader.witness?.hears(uuid, at) && isLeftOut(member, leader, witnesses))
+  );
+}
+
+/** Whether a member says itself that it doesn't follow this leader. */
+function hasLeft(member: Witness, leader: Leader, at: number): boolean {
+  const peer = member.peers.get(leader.uuid);
+  if (peer === undefined || member.followed === leader.uuid) return false;
+  const isUnsaid = member.role === "follower" && member.followed === undefined;
+  if (isUnsaid && (!member.namesLeaders || member.hears(leader.uuid, at))) return false;
+  const leftAt = peer.arrivals.hasStopped(at, NOTICE_MS) ? peer.arrivals.lastAt : peer.leftAt;
+  return at - Math.max(leftAt, leader.since, member.firstAt) >= NOTICE_MS;
+}
+
+/** Whether the leader is missing from a member's stream, while other streams show that it goes on. */
+function isLeftOut(
+  member: Witness,
+  { uuid, since, witness }: Leader,
+  witnesses: readonly Witness[],
+): boolean {
+  const peer = member.peers.get(uuid);
+  if (peer === undefined) return false;
+  const lastAt = Math.max(peer.exchanges.lastAt, since, member.firstAt);
+  const rhythms = witnesses.flatMap(
+    (each) => (each.followed === uuid && each.peers.get(uuid)?.exchanges) || [],
+  );
+  // What the leader sends is no measure for a stream that shows only what its own member sends.
+  if (witness !== undefined && peer.arrivals.usualPause !== undefined)
+    rhythms.push(witness.traffic);
+  const patience = Math.max(...rhythms.map((each) => each.patience()));
+  return rhythms.some(
+    (each) =>
+      each.usualPause !== undefined && each.lastAt - Math.max(lastAt, each.steadySince) >= patience,
+  );
+}

@@ -1,0 +1,45 @@
+/** Learns how often something happens, to tell when it has stopped. */
+
+/** How long a message proves that its sender is up. */
+export const EVIDENCE_MS = 5_000;
+/** Messages that are closer than this are one round. */
+const ROUND_MS = 100;
+/** A rhythm is known after `least` pauses, and is taken from the last `most`. */
+const PAUSES = { least: 3, most: 16 };
+/** Something has stopped when it is missing for this many of its usual pauses. */
+const MISSED_PAUSES = 4;
+
+export class Rhythm {
+  lastAt = -Infinity;
+  /** When it began, or began again after it had stopped. */
+  steadySince = Infinity;
+  /**
+   * The second longest of the recent pauses; undefined while there are too few. So an exporter that
+   * sends a random sample is given more time, but one hiccup changes nothing.
+   */
+  usualPause: number | undefined;
+  readonly #pauses: number[] = [];
+  #roundAt = -Infinity;
+
+  add(at: number): void {
+    const pause = at - this.#roundAt;
+    this.lastAt = at;
+    if (pause < ROUND_MS) return;
+    this.#roundAt = at;
+    if (pause >= this.patience()) this.steadySince = at;
+    if (pause === Infinity) return;
+    this.#pauses.push(pause);
+    if (this.#pauses.length > PAUSES.most) this.#pauses.shift();
+    if (this.#pauses.length >= PAUSES.least)
+      this.usualPause = this.#pauses.toSorted((a, b) => b - a)[1];
+  }
+
+  /** How long a pause may last before it means something. */
+  patience(leastMs = EVIDENCE_MS): number {
+    return Math.max(leastMs, MISSED_PAUSES * (this.usualPause ?? 0));
+  }
+
+  hasStopped(at: number, leastMs = EVIDENCE_MS): boolean {
+    return this.usualPause !== undefined && at - this.lastAt >= this.patience(leastMs);
+  }
+}

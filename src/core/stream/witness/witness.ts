@@ -1,0 +1,217 @@
+/**
+ * A *witness* is an exporter that sends one daemon's own view. The daemon knows its own role, which
+ * messages have arrived, and whom it fails to reach. All else in its stream is hearsay, and that it
+ * sends a message proves nothing about the receiver.
+ *
+ * This class reads one stream, before any merging, and keeps that first-hand evidence.
+ */
+import {
+  type EventMessage,
+  type Message,
+  type NodeReport,
+  type NodeRole,
+  type NodeState,
+  type StateMessage,
+  originTraits,
+  parseNodeState,
+} from "../protocol/index.ts";
+import { EVIDENCE_MS, Rhythm } from "./rhythm.ts";
+import { RollCall } from "./roll-call.ts";
+
+/** Larger clusters are taken at their word, because the work grows with the square of the nodes. */
+const WITNESS_NODES_LIMIT = 64;
+/** The shortest silence of a leader that means something, once somebody has given up on it. */
+export const LEADER_SILENCE_MS = 500;
+/**
+ * Messages that a member sends of its own accord. They prove that it is up, but not that the others
+ * should be sending too. No verdict needs such a name; it only holds one back.
+ */
+const UNPROMPTED = /vote|write|read|client|propos|forward/i;
+
+/** What a witness knows and says of one member. */
+class Peer {
+  state: NodeState;
+  /** When the witness last changed its word on this member, or first gave it. */
+  changedAt: number;
+  /** When the witness last stopped calling it inactive. */
+  returnedAt = -Infinity;
+  /** When the witness last stopped following it. */
+  leftAt = -Infinity;
+  heardAt = -Infinity;
+  /** Its messages, and those in both directions, since the witness last named it as leader. */
+  arrivals = new Rhythm();
+  exchanges = new Rhythm();
+
+  constructor(state: NodeState, at: number) {
+    this.state = state;
+    this.changedAt = at;
+  }
+
+  get isNamedLeader(): boolean {
+    return this.state.role === "leader" && !this.state.isInactive;
+  }
+}
+
+export class Witness {
+  /** The uuid of the member that runs the exporter; empty until it is known. */
+  own = "";
+  /** All members, including the own one. */
+  readonly peers = new Map<string, Peer>();
+  /** The member that the daemon follows. A candidate follows nobody, whomever it still names. */
+  followed: string | undefined;
+  /** Whether the exporter has ever named a peer as leader. Some report only their own role. */
+  namesLeaders = false;
+  /** The first message, and the last sign of life. */
+  firstAt = Infinity;
+  spokeAt = -Infinity;
+  /** The events between the daemon and its peers, in its present role. */
+  traffic = new Rhythm();
+  firstEventAt = Infinity;
+  /** Whether messages of some peer have been seen to arrive regularly. */
+  showsArrivals = false;
+  /** Who answers the daemon; only while it leads. */
+  rollCall: RollCall | undefined;
+  #hasList = false;
+  /** The stream has said something that no single daemon could know first-hand. */
+  #knowsMore = false;
+
+  /** Whether all that the stream has said fits one daemon's own view. */
+  get isOwnView(): boolean {
+    return !this.#knowsMore && this.#hasList && this.peers.size > 1 && this.peers.has(this.own);
+  }
+
+  get role(): NodeRole | undefined {
+    return this.peers.get(this.own)?.state.role;
+  }
+
+  get roleSince(): number {
+    return this.peers.get(this.own)?.changedAt ?? this.firstAt;
+  }
+
+  get voters(): readonly string[] {
+    return [...this.peers].flatMap(([uuid, { state }]) =>
+      state.flags.includes("learner") ? [] : uuid,
+    );
+  }
+
+  callsInactive(uuid: string): boolean {
+    return this.peers.get(uuid)?.state.isInactive === true;
+  }
+
+  heardAt(uuid: string): number {
+    return this.peers.get(uuid)?.heardAt ?? -Infinity;
+  }
+
+  /** Whether a message of this member has arrived lately. */
+  hears(uuid: string, at: number): boolean {
+    return at - this.heardAt(uuid) < EVIDENCE_MS && !this.callsInactive(uuid);
+  }
+
+  read(message: Message, at: number): void {
+    if (this.#knowsMore) return;
+    this.firstAt = Math.min(this.firstAt, at);
+    // A list that only repeats itself, as after a reconnect, is no sign that Raft runs.
+    if (message.type !== "state" || !this.#hasList) this.spokeAt = at;
+    if (message.type === "event") return this.#readEvent(message, at);
+    if (message.type === "state") this.#readState(message, at);
+    else if (message.action === "delete") this.#remove(message.node.uuid);
+    else this.#readReport(message.node, at);
+    this.#noteWhoLeads(at);
+  }
+
+  #readEvent({ source, target, details, outcome = "delivered" }: EventMessage, at: number): void {
+    const sender = this.peers.get(source);
+    const receiver = this.peers.get(target);
+    if (sender === undefined || receiver === undefined || sender === receiver) return;
+    if (source === this.own) {
+      receiver.exchanges.add(at);
+      this.rollCall?.call(target, at);
+    } else if (target !== this.own) this.#knowsMore = true;
+    else if (outcome === "delivered") {
+      sender.heardAt = at;
+      if (!UNPROMPTED.test(details)) this.#noteArrival(source, sender, at);
+    }
+    this.firstEventAt = Math.min(this.firstEventAt, at);
+    this.traffic.add(at);
+  }
+
+  #noteArrival(uuid: string, { arrivals, exchanges }: Peer, at: number): void {
+    arrivals.add(at);
+    exchanges.add(at);
+    this.rollCall?.answer(uuid, at);
+    this.showsArrivals ||= arrivals.usualPause !== undefined;
+  }
+
+  #readState({ nodes, partial, origin }: StateMessage, at: number): void {
+    const { showsRealCalls, includesPeerReports, isDemo } = originTraits(origin);
+    const isMerged = (origin?.witnesses ?? origin?.reach) !== undefined;
+    this.#knowsMore = !showsRealCalls || includesPeerReports || isDemo || isMerged;
+    if (nodes.length > 0 && partial !== true) {
+      this.#hasList = true;
+      const listed = new Set(nodes.map(({ uuid }) => uuid));
+      for (const uuid of this.peers.keys()) if (!listed.has(uuid)) this.#remove(uuid);
+    }
+    for (const node of nodes) if (!this.#knowsMore) this.#readReport(node, at);
+  }
+
+  #readReport({ uuid, state: text, raft }: NodeReport, at: number): void {
+    const peer = this.peers.get(uuid);
+    const state = text === undefined && peer ? peer.state : parseNodeState(text ?? "");
+    if (state.isExporter) this.own ||= uuid;
+    // A daemon can't report its own death, nor a peer's term. Our own words come from other sources.
+    const isBeyondIt =
+      uuid === this.own ? state.isInactive : state.isExporter || raft?.term !== undefined;
+    // Only a request for its vote could tell it that a peer has become a candidate.
+    const isToldAll =
+      uuid !== this.own &&
+      peer !== undefined &&
+      state.role === "candidate" &&
+      this.firstEventAt === Infinity;
+    const hasOurWords = state.isUnknown || state.flags.some((flag) => flag !== "learner");
+    if (peer === undefined) {
+      this.peers.set(uuid, new Peer(state, at));
+      this.rollCall?.expect(uuid, at);
+    } else this.#update(uuid, peer, state, at);
+    this.#knowsMore =
+      isBeyondIt || isToldAll || hasOurWords || this.peers.size > WITNESS_NODES_LIMIT;
+  }
+
+  #update(uuid: string, peer: Peer, state: NodeState, at: number): void {
+    const before = peer.state;
+    peer.state = state;
+    if (before.role === state.role && before.isInactive === state.isInactive) return;
+    peer.changedAt = at;
+    this.spokeAt = at;
+    if (uuid === this.own) this.traffic = new Rhythm();
+    if (peer.isNamedLeader) {
+      peer.arrivals = new Rhythm();
+      peer.exchanges = new Rhythm();
+    }
+    if (before.isInactive && !state.isInactive) {
+      peer.returnedAt = at;
+      this.rollCall?.expect(uuid, at);
+    }
+  }
+
+  #remove(uuid: string): void {
+    this.peers.delete(uuid);
+    this.rollCall?.forget(uuid);
+  }
+
+  #noteWhoLeads(at: number): void {
+    const { role } = this;
+    let named: string | undefined;
+    for (const [uuid, peer] of this.peers)
+      if (peer.isNamedLeader && uuid !== this.own) named = uuid;
+    this.namesLeaders ||= named !== undefined;
+    const followed = role === "follower" ? named : undefined;
+    const former = this.peers.get(this.followed ?? "");
+    if (former !== undefined && followed !== this.followed) former.leftAt = at;
+    this.followed = followed;
+    if (role !== "leader") this.rollCall = undefined;
+    else if (this.rollCall === undefined) {
+      this.rollCall = new RollCall();
+      for (const uuid of this.peers.keys()) this.rollCall.expect(uuid, at);
+    }
+  }
+}
