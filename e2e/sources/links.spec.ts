@@ -46,6 +46,49 @@ test("a link on another site asks, and connects only after “Connect”", async
   await site.close();
 });
 
+test("other names for the exporter connect, and leave no token", async ({
+  page,
+  raftglass,
+  exporter,
+}) => {
+  const guarded = `ws://${exporter.address}/?token=secret`;
+  for (const query of [`?host=127.0.0.1&port=${exporter.port}`, `?ws=${guarded}&url=${guarded}`]) {
+    await raftglass.visit(query);
+    await expect(raftglass.badge).toHaveText("live");
+    await expect(source(page)).toContainText(exporter.address);
+    await expect(page).not.toHaveURL(/secret|host=|port=/);
+  }
+  expect(exporter.path).toContain("token=secret");
+});
+
+test("a foreign link with another name for the exporter asks too", async ({
+  page,
+  server,
+  exporter,
+}) => {
+  const site = await httpServer((_request, response) => {
+    response.writeHead(200, { "Content-Type": "text/html" });
+    response.end(`<!doctype html><a href="${server.page}?server=${exporter.address}">Watch</a>`);
+  });
+  await page.goto(`http://localhost:${site.port}/`);
+  await page.getByRole("link", { name: "Watch" }).click();
+  await page.getByRole("button", { name: "Not now" }).click();
+  await expect(page).toHaveURL(server.page);
+  expect(exporter.attempts).toBe(0);
+  await site.close();
+});
+
+test("the empty page's “Reconnect” is centred, and takes a click", async ({ page, raftglass }) => {
+  const web = await httpServer((_request, response) => response.writeHead(200).end("hi"));
+  await raftglass.open(`127.0.0.1:${web.port}`);
+  const row = page.locator(".empty-note .buttons");
+  await expect(row).toContainText("Next try");
+  await expect(row).toHaveCSS("justify-content", "center");
+  await expect(row).toHaveCSS("align-items", "center");
+  await row.getByRole("button", { name: "Reconnect" }).click();
+  await web.close();
+});
+
 test("“Not now” connects to nothing and forgets the link", async ({ page, raftglass }) => {
   // Nobody's own machine: even without a site before it, such an address may be a link from a chat.
   await raftglass.open("exporter.invalid:10100");

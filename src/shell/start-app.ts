@@ -16,6 +16,7 @@ import {
   updateAddress,
   withSavedPlace,
   withSource,
+  withoutAliases,
   writeStored,
 } from "../app/browser/index.ts";
 import { publishProbe } from "./probe.ts";
@@ -48,6 +49,8 @@ export function startApp(): RunningApp {
   const servedExporter = readServedExporter();
   const savedPlace = readMetaTag("raftglass-classroom");
   completeAddress(savedPlace);
+  // A classroom file lies on somebody else's site, where `?url=` or `?host=` has its own meaning.
+  if (savedPlace === undefined) showAddress(withoutAliases(window.location.href));
 
   const address = readAddress();
   const namesSample = address.election === SAMPLE_ELECTION || address.sample === SAMPLE_PARTITION;

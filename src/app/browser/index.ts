@@ -16,5 +16,6 @@ export { trackScreenHistory, showAddress } from "./screen-history.ts";
 export { type Preferences, announcesAlarms, createPreferences } from "./preferences.ts";
 export { type Storages, readStored, readStoredJson, writeStored } from "./storage.ts";
 export { daemonExporters } from "./daemon-exporters.ts";
+export { withoutAliases } from "./exporter-aliases.ts";
 export { readMetaTag } from "./meta-tag.ts";
 export { describeFailure, reportFailure } from "./failure.ts";

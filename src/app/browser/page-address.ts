@@ -1,6 +1,6 @@
 /**
- * Reads and writes the page's URL. Only this file and `links.ts` know its `?parameters` and the
- * formats that may follow `#`.
+ * Reads and writes the page's URL. Only this folder knows its `?parameters` and the formats that
+ * may follow `#`.
  */
 import { joinAddresses } from "../../core/base/index.ts";
 import { exportersIn, withoutToken } from "../sources/index.ts";
