@@ -39,6 +39,8 @@ export const FLAPPING: IncidentKind<FlappingIncident> = {
 
 const MIN_FLAPS = 3;
 const FLAP_MS = 60_000;
+/** A node that is back sooner than this has only lost a connection, and opened a new one. */
+const RECONNECT_MS = 300;
 
 interface Outages {
   readonly seq: number;
@@ -51,26 +53,36 @@ function detector(
   onIncident: (incident: FlappingIncident) => void,
 ): IncidentDetector<FlappingIncident> {
   const outagesByNode = new Map<string, Outages>();
+  /** The outages that are still too short to count, the oldest first. */
+  const recent = new Map<string, Pick<Outages, "seq" | "begin">>();
 
-  const advance = (now: Instant): void => {
+  const advance = (now: Instant): boolean => {
+    const waiting = recent.size;
+    for (const [uuid, { seq, begin }] of recent) {
+      if (since(begin, now) < RECONNECT_MS) break;
+      recent.delete(uuid);
+      const outages = outagesByNode.get(uuid) ?? { seq, begin, times: 0 };
+      outagesByNode.set(uuid, { ...outages, lastAt: begin, times: outages.times + 1 });
+    }
     for (const [uuid, outages] of outagesByNode) {
-      if (since(outages.lastAt, now) <= FLAP_MS) continue;
+      if (since(outages.lastAt, now) <= FLAP_MS || recent.has(uuid)) continue;
       outagesByNode.delete(uuid);
       if (outages.times >= MIN_FLAPS)
         onIncident({ ...incidentOf(uuid, outages), end: outages.lastAt });
     }
+    return recent.size < waiting;
   };
 
   return {
     update({ seq, at, changes }) {
       advance(at);
       for (const { before, after } of changes) {
+        if (before !== undefined && !after?.isInactive) recent.delete(before.uuid);
         // Count only nodes that we saw go down, not those that did so while the connection was
         // lost.
         if (before === undefined || before.isStale || before.isInactive || !after?.isInactive)
           continue;
-        const outages = outagesByNode.get(after.uuid) ?? { seq, begin: at, lastAt: at, times: 0 };
-        outagesByNode.set(after.uuid, { ...outages, lastAt: at, times: outages.times + 1 });
+        recent.set(after.uuid, { seq, begin: at });
       }
     },
     advance,
@@ -79,7 +91,10 @@ function detector(
         .filter(([, { times }]) => times >= MIN_FLAPS)
         .map(([uuid, outages]) => incidentOf(uuid, outages));
     },
-    reset: () => outagesByNode.clear(),
+    reset() {
+      outagesByNode.clear();
+      recent.clear();
+    },
   };
 }
 
