@@ -73,3 +73,30 @@ it("explains a refusal only if the stream shows the reason", () => {
     "It has already voted for itself in term 2.",
   );
 });
+
+function labelsWith(request: string, reply: string): readonly string[] {
+  const messages: Message[] = [
+    role("b", "candidate"),
+    { type: "event", source: "b", target: "c", details: request },
+    { type: "event", source: "b", target: "d", details: request },
+    { type: "event", source: "c", target: "b", details: reply },
+    { type: "event", source: "d", target: "b", details: reply },
+    role("b", "leader"),
+  ];
+  return stepsOf(FOUR, messages, "b").map(({ label }) => label);
+}
+
+it.each([
+  ["request_vote", "response_vote", "b asks 2 nodes"],
+  ["vote", "voted", "b asks for votes"],
+  ["MsgVote", "MsgVoteResp", "b asks for votes"],
+])("reads %s and %s as votes, in the steps that unknown words have", (request, reply, asks) => {
+  const unknown = labelsWith("x", "y");
+  expect(labelsWith(request, reply)).toEqual(
+    unknown.toSpliced(2, 3, asks, "c answers", "d answers"),
+  );
+});
+
+it("only quotes a “vote” that may be a reply", () => {
+  expect(labelsWith("election", "vote")).toContain("c sends “vote”");
+});

@@ -15,6 +15,7 @@ import type { ReplayStep, RoleChange } from "./replay.ts";
 import type { ElectionSpan } from "./election-spans.ts";
 import type { ElectionState } from "./election-state.ts";
 import type { ChangeRecord } from "./read-election.ts";
+import { readsAsVoteReply, readsAsVoteRequest } from "./vote-words.ts";
 
 export type StepWording = Pick<ReplayStep, "label" | "headline" | "explanation">;
 
@@ -293,7 +294,7 @@ function explainRefusal(
     : `has a longer log: up to entry ${its.index}, not ${theirs.index}`;
 }
 
-function describeMessage({ messages }: StepDraft, { nameOf }: WordingContext): StepWording {
+function describeMessage({ messages }: StepDraft, { state, nameOf }: WordingContext): StepWording {
   const { source = "", details = "", kind } = messages[0] ?? {};
   const name = nameOf(source);
   const targets = listNames(
@@ -306,6 +307,18 @@ function describeMessage({ messages }: StepDraft, { nameOf }: WordingContext): S
     return { label: `${name} hands over`, headline, explanation };
   }
   const sources = [...new Set(messages.map((message) => message.source))];
+  if (readsAsVoteReply(details)) {
+    const answer = plural(sources.length, "answers", "answer");
+    return {
+      label: `${briefNames(sources, nameOf)} ${answer}`,
+      headline: `${listNames(sources, nameOf)} ${answer} the vote request of ${targets}.`,
+      explanation: explanation || `The name ${quote(details)} does not say yes or no.`,
+    };
+  }
+  if (sources.length === 1 && readsAsVoteRequest(details, state.records.messages)) {
+    const headline = `${name} asks ${targets} to vote for it.`;
+    return { label: `${name} asks for votes`, headline, explanation };
+  }
   const sends = `${plural(sources.length, "sends", "send")} ${quote(details)}`;
   const headline = `${listNames(sources, nameOf)} ${sends} to ${targets}.`;
   return { label: `${briefNames(sources, nameOf)} ${sends}`, headline, explanation };
