@@ -87,6 +87,23 @@ it.each([
   expect(read(state())).toMatch(says);
 });
 
+it("says for a while who joined or left, but after what is wrong", () => {
+  const { state, send, environment } = watch("host0");
+  const three = ["current|leader", "follower", "follower"];
+  send(0, stateOf(three));
+  send(0, stateOf([...three, "follower"]));
+  expect(read(state())).toBe("n3 joined the cluster.");
+  environment.pass(16_000);
+  expect(read(state())).toMatch(/^Connected/);
+  send(0, stateOf(three.with(2, "inactive")));
+  expect(read(state())).toMatch(/^n2 is down\..* n3 left the cluster\.$/);
+  environment.pass(16_000);
+  send(0, stateOf(["follower|current", "candidate", "follower"]));
+  send(0, stateOf(["follower|current", "leader", "follower"]));
+  send(0, stateOf(["follower|current", "leader", "", "", "", ""]));
+  expect(read(state())).toMatch(/^3 members joined the cluster\. n1 was /);
+});
+
 it("lists the exporter that took over first", () => {
   const { state, send, socket, environment } = watch("host0, host1");
   send(0, stateOf(["current|leader", "follower", "follower"]));

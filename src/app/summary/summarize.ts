@@ -32,6 +32,7 @@ import {
   describeFailedRounds,
 } from "./election-summary.ts";
 import { describeCutOffLeader, describeMinority } from "./majority-summary.ts";
+import { describeMembership } from "./membership-summary.ts";
 import { type SummarySentence, summaryText as text } from "./summary.text.ts";
 
 /**
@@ -58,10 +59,12 @@ export function summarize(
   // Mention the failed rounds right after the trouble. If they followed the sentence about the last
   // election, they would seem to belong to that election.
   const withRounds = trouble && { ...trouble, rest: sentences(trouble.rest, rounds) };
-  const news =
+  const otherNews =
     (withRounds && withFreshElection(state, now, line, withRounds, election)) ??
     describeWorking(state, now, line, election) ??
     (line.state === "healthy" ? undefined : { lead: sentences(line.headline), rest: "" });
+  const isSound = trouble === undefined && line.state === "healthy";
+  const news = withMembership(state, now, otherNews, isSound ? (election?.at ?? 0) : Infinity);
   const main = news ?? describeCalm(state, line, Boolean(idle || warning));
   // Drop the warning of Raftglass's own exporter if there is news. It only ever warns that it
   // leaves messages out, which matters less.
@@ -74,6 +77,27 @@ export function summarize(
     idle,
   );
   return { ...main, rest, ...(election?.wasSeen === false && { isElectionUnseen: true }) };
+}
+
+/**
+ * Adds the members that have just joined or left. They come first if that was after `newsAt`, which
+ * is infinite while something is wrong.
+ */
+function withMembership(
+  state: AppState,
+  now: Instant,
+  news: SummarySentence | undefined,
+  newsAt: number,
+): SummarySentence | undefined {
+  const change = describeMembership(state, now - FRESH_MS, now);
+  if (change === undefined) return news;
+  if (news === undefined) return { lead: change.words, rest: "" };
+  const rest = `${news.lead} ${news.rest}`.trim();
+  // The sentence about an election may already say that the old leader left.
+  if (` ${rest}`.includes(` ${change.words}`)) return news;
+  if (change.at <= newsAt || news.isAboutEntry)
+    return { ...news, rest: sentences(news.rest, change.words) };
+  return { ...news, lead: change.words, rest, ...(news.election && { election: "later" }) };
 }
 
 /**

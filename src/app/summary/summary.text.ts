@@ -21,6 +21,8 @@ export const summaryText = {
   stillClaimed: (node: string) => `while ${node} still claimed to lead`,
   handedOver: "handed over the lead",
   isBack: (node: string) => `${node} is back.`,
+  joined: (who: string) => `${who} joined the cluster.`,
+  left: (who: string) => `${who} left the cluster.`,
   cameBack: "went down and came back",
   failedRounds: (count: number) => `No winner after ${countOf(count, "round")} of voting.`,
   cutOffLeader: (node: string) => `${node} is cut off, and can't commit.`,

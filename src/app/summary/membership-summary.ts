@@ -1,0 +1,34 @@
+/** The sentence about members that have just joined or left the cluster. */
+import { type Instant, countOf, groupBy } from "../../core/base/index.ts";
+import { isFromLogs } from "../../core/stream/analysis/index.ts";
+import type { AppState } from "../store/index.ts";
+import { memberNames, sessionHistory } from "../ui/session-history.ts";
+import { summaryText as text } from "./summary.text.ts";
+
+/** More changes than this are counted instead of named. */
+const NAMED_LIMIT = 2;
+
+/** Describes the changes after `from` and until `now`. `at` is the time of the last. */
+export function describeMembership(
+  { session, cluster }: AppState,
+  from: number,
+  now: Instant,
+): { readonly words: string; readonly at: Instant } | undefined {
+  if (session === undefined || isFromLogs(cluster)) return undefined;
+  const changes = sessionHistory(session)
+    .incidents.filter((incident) => incident.type === "member-event")
+    .filter(({ event }) => event === "added" || event === "removed")
+    .filter(({ begin }) => begin > from && begin <= now);
+  const last = changes.at(-1);
+  if (last === undefined) return undefined;
+  const nameOf = memberNames(session, cluster);
+  const say = (event: string, who: string): string =>
+    event === "added" ? text.joined(who) : text.left(who);
+  const parts =
+    changes.length > NAMED_LIMIT
+      ? [...groupBy(changes, ({ event }) => event)].map(([event, group]) =>
+          say(event, countOf(new Set(group.map(({ node }) => node)).size, "member")),
+        )
+      : changes.map(({ event, node, uuid }) => say(event, uuid ? nameOf(uuid) : node));
+  return { words: parts.join(" "), at: last.begin };
+}
