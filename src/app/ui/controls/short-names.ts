@@ -21,6 +21,7 @@ const shortenNames = memoizeWeak((nodes: Cluster["nodes"]): Cluster["nodes"] => 
   const rename = (node: ClusterNode): ClusterNode => ({
     ...node,
     commonName: names.get(node.uuid) ?? node.commonName,
+    distinctName: undefined,
   });
   return new Map([...nodes].map(([uuid, node]) => [uuid, rename(node)]));
 });

@@ -98,7 +98,9 @@ export class MessageHistory {
   #addChange(change: ClusterChange): void {
     const { at, before, after } = change;
     if (isNews(change)) this.fold.change(this.#takeSeq(), change);
-    else if (after && after.commonName !== before?.commonName) this.fold.tracks.rename(after);
+    const isRenamed =
+      after?.commonName !== before?.commonName || after?.distinctName !== before?.distinctName;
+    if (after && isRenamed) this.fold.tracks.rename(after);
     // Record when a node is cut off or reconnected: the search for a partition dates it by this.
     if (before && after && isIsolated(before) !== isIsolated(after))
       this.intake.eventLog.appendNote(at, { type: "change", change, ts: undefined, sentence: "" });

@@ -89,5 +89,6 @@ function ageOf(since: Instant, at: Instant): string {
 
 /** The node's name without shortening, or its uuid if it has none. The tooltip shows it. */
 export function fullName(node: ClusterNode): string {
+  if (node.distinctName !== undefined) return node.distinctName;
   return displayText(node.commonName.trim() === "" ? node.uuid : node.commonName.trim(), 200);
 }

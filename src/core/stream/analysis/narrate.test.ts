@@ -144,7 +144,7 @@ describe("a change of leaders", () => {
       node: { uuid: "node-2", commonName: "node-1", state: "leader" },
     };
     expect(texts([0, trio], [1, down], [3, twin]).at(-1)).toBe(
-      "node-1 became leader, 2.0 s after node-1 went down",
+      "node-1#2 became leader, 2.0 s after node-1 went down",
     );
   });
 

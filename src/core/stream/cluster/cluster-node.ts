@@ -32,6 +32,8 @@ export interface ClusterNode extends NodeFields {
    * `nameOf`.
    */
   readonly commonName: string;
+  /** The name to show if another member has the same one; see `distinct-names.ts`. */
+  readonly distinctName?: string | undefined;
   readonly addr: string;
   /** The last reported role. An inactive node still has one. */
   readonly role: NodeRole | "unknown";
@@ -89,6 +91,7 @@ const ENTRY_LETTERS = 128;
 export function bytesOfNode(node: ClusterNode): number {
   const { uuid, otherWords, raft } = node;
   let letters = uuid.length + (raft?.votedFor?.length ?? 0);
+  letters += node.distinctName?.length ?? 0;
   letters += ENTRY_LETTERS * (raft?.lastEntries?.length ?? 0);
   for (const name of NODE_FIELDS) {
     const value = node[name];
@@ -110,8 +113,11 @@ export function statusOf(node: ClusterNode): NodeStatus {
   return isUnreachable(node) && node.role !== "leader" ? "unknown" : node.role;
 }
 
+export type NamedNode = Pick<ClusterNode, "uuid" | "commonName" | "distinctName">;
+
 /** The node's name, or the beginning of its uuid. Safe to display. */
-export function nameOf(node: { readonly uuid: string; readonly commonName: string }): string {
+export function nameOf(node: NamedNode): string {
+  if (node.distinctName !== undefined) return node.distinctName;
   return node.commonName.trim() === ""
     ? displayText(node.uuid, UUID_LENGTH)
     : displayText(node.commonName, NAME_LENGTH);

@@ -1,7 +1,7 @@
 /** The current state of a cluster, built from messages. */
 import type { Instant } from "../../base/index.ts";
 import type { Origin } from "../protocol/index.ts";
-import type { ClusterNode } from "./cluster-node.ts";
+import type { ClusterNode, NamedNode } from "./cluster-node.ts";
 import { NO_VOTERS, type VoterCounts } from "./voter-counts.ts";
 
 export interface Cluster {
@@ -19,7 +19,7 @@ export interface Cluster {
   readonly abridgedUntil?: Instant;
   readonly nextOrder: number;
   /** The last members that were removed. They may never learn of it, and go on asking for votes. */
-  readonly removed?: readonly Pick<ClusterNode, "uuid" | "commonName">[];
+  readonly removed?: readonly NamedNode[];
 }
 
 /** What a cluster and its draft have in common. */

@@ -48,6 +48,7 @@ export {
   tolerableFailures,
 } from "./voter-counts.ts";
 export { type CutName, lettersThatFit, nameCutter } from "./cut-names.ts";
+export { type Identity, distinctNames, identityAfter } from "./distinct-names.ts";
 export { type ShortNames, shortNodeNames } from "./short-names.ts";
 export { snapshotFrame, snapshotOf } from "./snapshot-frame.ts";
 export { nodeStateText } from "./node-state-text.ts";

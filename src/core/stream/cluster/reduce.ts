@@ -27,6 +27,7 @@ import {
 } from "./cluster.ts";
 import type { ClusterNode } from "./cluster-node.ts";
 import { sameNode } from "./compare-nodes.ts";
+import { type DistinctNames, namesAfter, withName } from "./distinct-names.ts";
 import { type ReportContext, applyReport } from "./reported-node.ts";
 import { deposedLeaders, revisedBy, saysNothingNew, withoutDoubt } from "./unreported-leader.ts";
 import {
@@ -104,7 +105,7 @@ function applyNodeChange(
   // would be empty once all of its original members had been replaced.
   const isListed = draft.counts.listed > 0 && !draft.nodes.has(message.node.uuid);
   const { quietMs, deposedBy, view, hearsay } = message;
-  upsert(draft, message.node, { at, isListed, quietMs, deposedBy, view, hearsay }, onChange);
+  upsertAll(draft, [message.node], { at, isListed, quietMs, deposedBy, view, hearsay }, onChange);
 }
 
 /** A `state` replaces the list of nodes, and says which system the stream comes from. */
@@ -185,7 +186,7 @@ function replaceNodes(
     if (partial !== true && !present.has(uuid)) remove(draft, uuid, onChange);
   }
   const context = { at, isListed: partial !== true };
-  for (const report of reports) upsert(draft, report, context, onChange);
+  upsertAll(draft, reports, context, onChange);
 }
 
 /** Stores new versions of these nodes, and reports each change. */
@@ -228,10 +229,27 @@ function remove(draft: ClusterDraft, uuid: string, onChange: OnNodeChange): void
   if (before === undefined) return;
   draft.nodes.delete(uuid);
   if (before.isDescribed) {
-    const { commonName } = before;
-    draft.removed = [...(draft.removed ?? []), { uuid, commonName }].slice(-REMOVED_LIMIT);
+    const { commonName, distinctName } = before;
+    const named = { uuid, commonName, ...(distinctName && { distinctName }) };
+    draft.removed = [...(draft.removed ?? []), named].slice(-REMOVED_LIMIT);
   }
   onChange(before, undefined);
+}
+
+/** Adds or updates the reported nodes, and keeps members with equal names apart. */
+function upsertAll(
+  draft: ClusterDraft,
+  reports: readonly NodeReport[],
+  context: ReportContext,
+  onChange: OnNodeChange,
+): void {
+  const names = namesAfter(draft.nodes, reports);
+  for (const report of reports) upsert(draft, report, context, names, onChange);
+  if (names === undefined) return;
+  for (const [uuid, name] of names) {
+    const node = draft.nodes.get(uuid);
+    if (node && node.distinctName !== name) revise(draft, [withName(node, names)], onChange);
+  }
 }
 
 /** Adds the reported node, or updates it if it is known. */
@@ -239,6 +257,7 @@ function upsert(
   draft: ClusterDraft,
   report: NodeReport,
   context: ReportContext,
+  names: DistinctNames | undefined,
   onChange: OnNodeChange,
 ): void {
   const before = draft.nodes.get(report.uuid);
@@ -253,7 +272,7 @@ function upsert(
           order: before?.order ?? draft.nextOrder,
           isStale: before?.isStale ?? false,
         };
-  const after = applyReport(base, report, context, draft);
+  const after = withName(applyReport(base, report, context, draft), names);
   if (before === undefined) draft.nextOrder += 1;
   else if (sameNode(before, after)) return;
   draft.nodes.set(report.uuid, after);

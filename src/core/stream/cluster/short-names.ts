@@ -1,6 +1,6 @@
 /** Short names for many nodes: without the part that all names share, and cut if still long. */
 import { displayText } from "../../base/index.ts";
-import { type ClusterNode, nameOf } from "./cluster-node.ts";
+import { type NamedNode, nameOf } from "./cluster-node.ts";
 import { type CutName, nameCutter } from "./cut-names.ts";
 
 export interface ShortNames {
@@ -25,21 +25,20 @@ const SEPARATOR = /[\p{Punctuation}\p{Separator}\p{Symbol}]/u;
  * Shortens the names of these nodes. A node without a name gets the beginning of its uuid, and is
  * ignored when the shared prefix and suffix are found.
  */
-export function shortNodeNames(
-  nodes: Iterable<Pick<ClusterNode, "uuid" | "commonName">>,
-  longest = LONGEST,
-): ShortNames {
+export function shortNodeNames(nodes: Iterable<NamedNode>, longest = LONGEST): ShortNames {
   const names = new Map<string, string>();
   const named: [uuid: string, name: string][] = [];
   const unnamed: string[] = [];
+  let isLong = false;
   for (const node of nodes) {
-    const name = displayText(node.commonName.trim(), LENGTH_READ);
+    const own = displayText(node.commonName.trim(), LENGTH_READ);
+    const name = node.distinctName ?? own;
+    isLong ||= own.length > SHORT_ENOUGH;
     names.set(node.uuid, nameOf(node));
     if (name !== "") named.push([node.uuid, name]);
     else unnamed.push(nameOf(node));
   }
   const all = [...new Set(named.map(([, name]) => name))];
-  const isLong = all.some((name) => name.length > SHORT_ENOUGH);
   // Strip the suffix first, so that etcd-0.etcd.local becomes etcd-0.
   const suffix = isLong ? sharedSuffix(all) : "";
   const prefix = isLong
