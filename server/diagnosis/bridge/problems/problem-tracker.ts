@@ -1,6 +1,7 @@
 /** Turns the symptoms of each poll into problems that begin, change and end. */
 import { displayText } from "../../../../src/core/base/index.ts";
 import { KINDS, type Setup, changeBy, problemOf } from "../../../../src/core/problems/index.ts";
+import { distinctNames } from "../../../../src/core/stream/cluster/index.ts";
 import { EFFECTS, type Problem } from "../../../../src/core/stream/protocol/index.ts";
 import type { ClusterFacts, MemberFacts, Symptom } from "../cluster-facts.ts";
 import {
@@ -180,13 +181,16 @@ function setupOf(facts: ClusterFacts, known: ReadonlyMap<string, MemberFacts>): 
   const { program, members, otherNames } = facts;
   const up = members.filter(answers);
   const leaders = up.filter((each) => each.role === "leader" && each.leaderless === undefined);
+  const names = distinctNames(
+    members.map(({ id, name, addr }) => ({ uuid: id, commonName: name, addr })),
+  );
   return {
     program,
     leaders: leaders.map(({ id }) => id),
     isOut: (id) => !up.some((each) => each.id === id),
     members: members.map(({ id }) => id),
     voters: members.filter(({ learner }) => !learner).length,
-    nameOf: (id) => displayText(known.get(id)?.name || otherNames?.get(id) || id),
+    nameOf: (id) => names.get(id) ?? displayText(known.get(id)?.name || otherNames?.get(id) || id),
     isLearner: (id) => known.get(id)?.learner === true,
     lacksLog: () => false,
     settingsOf: (id) => known.get(id)?.settings ?? {},

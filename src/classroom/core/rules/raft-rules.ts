@@ -1,5 +1,6 @@
 /** Finds the broken rules of Raft that a stream shows, cluster by cluster. */
 import { type Instant, START, displayText } from "../../../core/base/index.ts";
+import { type Identity, distinctNames, identityAfter } from "../../../core/stream/cluster/index.ts";
 import { Settling } from "../conventions/index.ts";
 import { isInferred } from "../printed/index.ts";
 import {
@@ -34,8 +35,8 @@ export class RaftRules {
   readonly #settling = new Settling(() => this.#startOver());
   readonly conventions = this.#settling.conventions;
   coverage = new RuleCoverage(this.conventions);
-  /** By uuid. */
-  readonly names = new Map<string, string>();
+  /** The members that have a name, by uuid. */
+  readonly #named = new Map<string, Identity>();
   /** The messages come from the program that runs Raft, and not from an observer. */
   isDirect = true;
   /**
@@ -82,6 +83,13 @@ export class RaftRules {
   /** Part of the stream was discarded: its findings must not be reported again. */
   onCut(): void {
     this.#settling.dropOpening();
+  }
+
+  /** The members' names by uuid, with equal ones told apart. */
+  get names(): ReadonlyMap<string, string> {
+    const members = [...this.#named.values()];
+    const distinct = distinctNames(members);
+    return new Map(members.map(({ uuid, commonName }) => [uuid, distinct.get(uuid) ?? commonName]));
   }
 
   #startOver(): void {
@@ -139,8 +147,9 @@ export class RaftRules {
   }
 
   #onNode(node: NodeReport): void {
-    const { uuid, commonName } = node;
-    if (commonName !== undefined && commonName.trim() !== "") this.names.set(uuid, commonName);
+    const { uuid } = node;
+    const identity = identityAfter(this.#named.get(uuid), node);
+    if (identity.commonName.trim() !== "") this.#named.set(uuid, identity);
     this.#cluster.nodes.add(uuid);
     if (isInferred(node)) return;
     this.#relabelled?.ids.onReport(node);
@@ -211,7 +220,8 @@ export class RaftRules {
   }
 
   #violationOf(...[kind, nodes, proof, sentence, given]: Parameters<OnViolation>): Violation {
-    const name = (uuid: string): string => displayText(this.names.get(uuid) ?? uuid, 48);
+    const { names } = this;
+    const name = (uuid: string): string => displayText(names.get(uuid) ?? uuid, 48);
     const { isNote: _, ...words } = RULES[kind];
     const about = { sentence: sentence(name), nodes: [...new Set(nodes)] };
     return {
