@@ -24,6 +24,7 @@ import {
 import {
   type DecodeError,
   type DecodeResult,
+  LOW_NUMBER,
   type Message,
   ODD_TIME,
   isPlausibleTime,
@@ -77,6 +78,8 @@ export class Intake<Status extends ConnectionStatus = ConnectionStatus> {
   readonly findings: StreamFindings;
   /** The source has sent a `ts` that is no time in milliseconds. */
   hasOddTimes = false;
+  /** The source has sent a number below -1 in `raft`. */
+  hasLowNumbers = false;
   readonly #listener: IntakeListener;
   readonly #options: IntakeOptions;
 
@@ -95,6 +98,7 @@ export class Intake<Status extends ConnectionStatus = ConnectionStatus> {
         this.#tellObserver(decoded, at, receipt);
         continue;
       }
+      if (decoded.hasLowNumber) this.#noteLowNumber(at, receipt);
       const message = this.#withoutOddTime(decoded.value, at, receipt);
       if (!receipt.isUnderstood) this.#noteSilenceBefore(message, at);
       receipt.isUnderstood = true;
@@ -125,6 +129,13 @@ export class Intake<Status extends ConnectionStatus = ConnectionStatus> {
     this.hasOddTimes = true;
     const { ts: _, ...undated } = message;
     return undated;
+  }
+
+  #noteLowNumber(at: Instant, receipt: Receipt): void {
+    if (this.hasLowNumbers) return;
+    this.hasLowNumbers = true;
+    const note: DecodeError = { reason: "wrong-shape", sentence: LOW_NUMBER, excerpt: "" };
+    this.#tellObserver(fail(note), at, receipt);
   }
 
   #noteSilenceBefore(message: Message, at: Instant): void {

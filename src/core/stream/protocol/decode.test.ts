@@ -194,12 +194,11 @@ describe("what is not understood becomes a refusal with its reason and raw text"
     expect(only?.ok === false && only.error.sentence).toContain(words);
   });
 
-  it("refuses an index below -1, and keeps the node's other facts", () => {
+  it("takes an index below -1 for unknown, and keeps the node's other facts", () => {
     const node = { uuid: "a", raft: { term: 2, commitIndex: -1, lastLogIndex: -9e15 } };
     const frame = { type: "state", data: { nodes: [node] } };
-    expect(refusalsOf(frame)).toMatchObject([
-      { reason: "wrong-shape", sentence: "data.nodes[0].raft.lastLogIndex must not be below -1." },
-    ]);
+    expect(refusalsOf(frame)).toEqual([]);
+    expect(decode(JSON.stringify(frame))).toMatchObject([{ ok: true, hasLowNumber: true }]);
     expect(JSON.stringify(messagesOf(frame))).toContain('"raft":{"term":2,"commitIndex":-1}');
   });
 

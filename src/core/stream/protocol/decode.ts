@@ -41,7 +41,10 @@ export const UUID_LIMIT = 1_024;
 /** The most errors listed for one `state`. A final error says how many were omitted. */
 const REFUSALS_LIMIT = 20;
 
-export type DecodeResult = Result<Message, DecodeError>;
+export type DecodeResult = Result<Message, DecodeError> & {
+  /** The message was accepted without a number in `raft` that is below -1. */
+  readonly hasLowNumber?: true;
+};
 
 /** Decodes one frame, which holds a message or a JSON array of them. */
 export function decode(wire: string): readonly DecodeResult[] {
@@ -210,7 +213,8 @@ function decodeNodeChange(
   // Errors quote the whole message, since it has only this one node.
   const refuseIt: Refuse = (reason, sentence) => refuse(reason, sentence, json);
   const node = decodeNode(own(data, "node"), "data.node", problems, refuseIt);
-  if (node !== undefined) into.push(ok(explain({ type: "nodechange", action, node }, json)));
+  if (node !== undefined)
+    into.push(accepted(explain({ type: "nodechange", action, node }, json), problems));
   into.push(...problems.refusals);
 }
 
@@ -253,7 +257,7 @@ function decodeState(
   if (own(data, "partial") === true) message.partial = true;
   const origin = readOrigin(own(data, "origin") ?? own(json, "origin"));
   if (origin !== undefined) message.origin = origin;
-  into.push(ok(explain(message, json)));
+  into.push(accepted(explain(message, json), problems));
   // The valid nodes were passed on above. Add an error for each invalid one.
   into.push(...problems.refusals);
 }
@@ -262,6 +266,11 @@ function decodeState(
 interface Problems {
   readonly refusals: DecodeResult[];
   unlisted: number;
+  hasLowNumber?: true;
+}
+
+function accepted(message: Message, { hasLowNumber }: Problems): DecodeResult {
+  return hasLowNumber ? { ...ok(message), hasLowNumber } : ok(message);
 }
 
 const CHECKED_FIELDS = Object.entries({ ...NODE_FIELD_TYPES, state: "string" } as const);
@@ -304,9 +313,11 @@ function decodeNode(
       );
     }
   }
-  const raft = raftFacts(own(json, "raft"), (name) =>
-    problem("wrong-shape", () => `${where}.raft.${name} must not be below -1.`),
-  );
+  const raft = raftFacts(own(json, "raft"), () => {
+    problems.hasLowNumber = true;
+    // Even if no other fact is left, the node must not keep its previous number.
+    node.raft = {};
+  });
   if (raft !== undefined) node.raft = raft;
   const timer = electionTimerOf(json["electionTimer"]);
   if (timer !== undefined) node.electionTimer = timer;

@@ -36,7 +36,7 @@ export {
 } from "./message.ts";
 export { type DecodeResult, FRAME_LIMIT, decode, EXCERPT_LENGTH } from "./decode.ts";
 export { type Dialect, encode, encodeSafely } from "./encode.ts";
-export { RAFT_NUMBERS, type RaftFacts, raftFacts } from "./raft-facts.ts";
+export { LOW_NUMBER, RAFT_NUMBERS, type RaftFacts, raftFacts } from "./raft-facts.ts";
 export { own, optionalText } from "./read-field.ts";
 export {
   type NodeFlag,
@@ -55,7 +55,7 @@ export {
   requestKindOf,
 } from "./kinds.ts";
 export { ODD_TIME, isPlausibleTime } from "./odd-time.ts";
-export { PRINTED_LINES, REAL_ETCD, carriedOverOrigin, originTraits } from "./origin.ts";
+export { PRINTED_LINES, REAL_ETCD, carriedOverOrigin, originTraits, readOrigin } from "./origin.ts";
 export { electionKindOf, preVoteKindOf, isVoteGranted, readsAsReply } from "./votes.ts";
 export { ownLine } from "./own-line.ts";
 export { type Redaction, SECRETS, redactFrame } from "./redaction.ts";

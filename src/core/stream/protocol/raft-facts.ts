@@ -41,14 +41,13 @@ const LOG_TERMS = /^[1-9]\d{0,14}:[1-9]\d{0,14}(?: [1-9]\d{0,14}:[1-9]\d{0,14}){
 /** The lowest valid number: a log that counts from 0 reports -1 while it is empty. */
 const LOWEST = -1;
 
+export const LOW_NUMBER = "A number in the source's raft is below -1, so it counts as unknown.";
+
 /**
  * Parses a node's Raft facts, ignoring fields of the wrong type. A number below -1 is left out, and
- * reported to `onNegative`.
+ * reported to `onLow`.
  */
-export function raftFacts(
-  json: unknown,
-  onNegative?: (name: RaftNumber) => void,
-): RaftFacts | undefined {
+export function raftFacts(json: unknown, onLow?: () => void): RaftFacts | undefined {
   if (!isObject(json)) return undefined;
   const facts: { -readonly [K in keyof RaftFacts]: RaftFacts[K] } = {};
   // Read the fields directly, because `own()` is slow under load. No inherited property is a
@@ -56,7 +55,7 @@ export function raftFacts(
   for (const name of RAFT_NUMBERS) {
     const value = finite(json[name]);
     if (value === undefined) continue;
-    if (value < LOWEST) onNegative?.(name);
+    if (value < LOWEST) onLow?.();
     else facts[name] = value;
   }
   const votedFor = optionalText(own(json, "votedFor"));
@@ -66,6 +65,7 @@ export function raftFacts(
   const lastEntries = json["lastEntries"];
   if (Array.isArray(lastEntries)) facts.lastEntries = namedEntries(lastEntries);
   const snapshotIndex = finite(own(json, "snapshotIndex"));
-  if (snapshotIndex !== undefined && snapshotIndex >= LOWEST) facts.snapshotIndex = snapshotIndex;
+  if ((snapshotIndex ?? 0) < LOWEST) onLow?.();
+  else if (snapshotIndex !== undefined) facts.snapshotIndex = snapshotIndex;
   return Object.keys(facts).length > 0 ? facts : undefined;
 }

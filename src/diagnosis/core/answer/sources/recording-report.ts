@@ -11,6 +11,7 @@ import {
 } from "../../../../core/stream/cluster/index.ts";
 import {
   type Problem,
+  LOW_NUMBER,
   ODD_TIME,
   readStatus,
   originTraits,
@@ -91,6 +92,7 @@ export function reportOfRecording(recording: RecordingHistory): Report {
         ? [displayText(cluster.origin.warning, 300)]
         : []),
       ...(recording.history.intake.hasOddTimes ? [ODD_TIME.sentence] : []),
+      ...(recording.history.intake.hasLowNumbers ? [LOW_NUMBER] : []),
       ...(hasZone ? [] : [NO_ZONE]),
       ...(cluster.origin?.notes ?? []).map((note) => displayText(note, 300)),
     ],
