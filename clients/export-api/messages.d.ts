@@ -1,0 +1,319 @@
+/**
+ * The messages of the Export API, as an exporter writes them. `schema.json` describes the same
+ * fields, and docs/reference/export-api.md explains them.
+ */
+
+/** The content of one WebSocket text frame. */
+export type Frame = Message | readonly Message[];
+
+/** Send a `state` first, then a `nodechange` for each change and an `event` for each message. */
+export type Message = StateMessage | NodeChangeMessage | EventMessage;
+
+/** Lists all members. A node that is missing has left. */
+export interface StateMessage {
+  type: "state";
+  data: StateData;
+  /** When it happened, as Unix time in milliseconds. */
+  ts?: number;
+  /** Grows by 1 with each message of a connection. */
+  seq?: number;
+  explanations?: readonly Explanation[];
+  problems?: readonly Problem[];
+  /** Is read if `data` has no `origin`. */
+  origin?: Origin;
+  /** A relay's greeting. Exporters leave it out. */
+  relay?: object;
+}
+
+/** Says that one node has joined, changed or left. */
+export interface NodeChangeMessage {
+  type: "nodechange";
+  data: NodeChangeData;
+  /** When it happened, as Unix time in milliseconds. */
+  ts?: number;
+  /** Grows by 1 with each message of a connection. */
+  seq?: number;
+  explanations?: readonly Explanation[];
+  problems?: readonly Problem[];
+}
+
+/** Says that one node sent a message to another. */
+export interface EventMessage {
+  type: "event";
+  data: EventData;
+  /** When it happened, as Unix time in milliseconds. */
+  ts?: number;
+  /** Grows by 1 with each message of a connection. */
+  seq?: number;
+}
+
+/** The content of a `state`. */
+export interface StateData {
+  nodes: readonly RaftNode[];
+  /** There may be other members. */
+  partial?: boolean;
+  origin?: Origin;
+}
+
+/** The content of a `nodechange`. Fields that the node leaves out keep their values. */
+export interface NodeChangeData {
+  action: "add" | "update" | "delete" | "change";
+  node: RaftNode;
+}
+
+/** The content of an `event`. */
+export interface EventData {
+  /** The sender's uuid. */
+  source: string;
+  /** The receiver's uuid. */
+  target: string;
+  /** The kind of message, such as `heartbeat` or `request-vote-reply`. */
+  details: string;
+  /** Identifies the message. A reply has its request's id, followed by `-reply`. */
+  id?: string;
+  /** The time in flight. */
+  latencyMs?: number;
+  outcome?: "delivered" | "dropped" | "refused";
+  payload?: Payload;
+}
+
+/** A member of the cluster. */
+export interface RaftNode {
+  uuid: string;
+  /** The name to show. */
+  commonName?: string;
+  /** The `host:port` at which the other members reach it. */
+  addr?: string;
+  /** Words joined by `|`, such as `current`, `leader`, `candidate`, `follower` and `inactive`. */
+  state?: string;
+  raft?: RaftFacts;
+  electionTimer?: ElectionTimer;
+}
+
+/** What a node reports about itself. It replaces the node's previous `raft` as a whole. */
+export interface RaftFacts {
+  term?: number;
+  /** The uuid of the candidate. */
+  votedFor?: string | null;
+  commitIndex?: number;
+  lastApplied?: number;
+  lastLogIndex?: number;
+  lastLogTerm?: number;
+  /** The leader's match index for this node. */
+  matchIndex?: number;
+  snapshotIndex?: number;
+  /** `41:3 47:5` is term 3 from index 41, and term 5 from 47. */
+  logTerms?: string;
+  lastEntries?: readonly NamedEntry[];
+  electionTimeoutMs?: number;
+  leaderChanges?: number;
+  lateHeartbeats?: number;
+  slowApplies?: number;
+  slowDiskWrites?: number;
+}
+
+/** An entry of a node's log. */
+export interface NamedEntry {
+  index: number;
+  term: number;
+  /** `write`, `no-op`, `members` or another word. */
+  kind?: string;
+  /** A short text, which every viewer gets. */
+  label?: string;
+}
+
+/** A node's election timer when the message is sent. */
+export interface ElectionTimer {
+  timeoutMs: number;
+  /** At most `timeoutMs`. */
+  leftMs: number;
+}
+
+/** The fields of a Raft message. It may have others, which are only shown. */
+export interface Payload {
+  term?: number;
+  lastLogIndex?: number;
+  lastLogTerm?: number;
+  /** The answer in a `request-vote-reply`. */
+  granted?: boolean;
+  /** Another name for `granted`. */
+  voteGranted?: boolean;
+  prevLogIndex?: number;
+  prevLogTerm?: number;
+  leaderCommit?: number;
+  entries?: readonly SentEntry[];
+  /** The last of `entryCount` entries, in place of `entries`. */
+  lastEntries?: readonly SentEntry[];
+  entryCount?: number;
+  success?: boolean;
+  /** The index that a reply confirms. */
+  matchIndex?: number;
+  lastIncludedIndex?: number;
+  lastIncludedTerm?: number;
+  [other: string]: unknown;
+}
+
+/** An entry in an `append-entries`. */
+export interface SentEntry {
+  term?: number;
+  /** `write`, `no-op`, `members` or another word. */
+  kind?: string;
+  /** A short text, which every viewer gets. */
+  label?: string;
+  [other: string]: unknown;
+}
+
+/** Describes the source. */
+export interface Origin {
+  /** The name of the system. */
+  kind?: string;
+  name?: string;
+  version?: string;
+  /** A sentence about a current problem of the source itself. */
+  warning?: string;
+  /** Why the source could not confirm that the cluster is healthy. */
+  doubt?: string;
+  notes?: readonly string[];
+  /** The URLs of the peers' exporters. */
+  exporters?: readonly string[];
+  /** Replayed history follows, until the next `state`. */
+  abridged?: boolean;
+  /** The sender has missed what happened since its previous message. */
+  afterGap?: boolean;
+  inconclusive?: boolean;
+  zoneAssumed?: boolean;
+  yearAssumed?: boolean;
+  status?: ReportedHealth;
+  reach?: readonly Reach[];
+  witnesses?: Witnesses;
+}
+
+/** In a merged stream: the uuids that one exporter hears and misses. */
+export interface Reach {
+  from: string;
+  hears?: readonly string[];
+  misses?: readonly string[];
+}
+
+/** In a merged stream: what is known at first hand, until the next `state`. */
+export interface Witnesses {
+  /** The uuids of the members whose own exporters are merged. */
+  own: readonly string[];
+  /** The uuids of all members of which there is first-hand evidence. */
+  heard: readonly string[];
+}
+
+/** The diagnosis of logs, valid until a node changes. */
+export interface ReportedHealth {
+  state: "split" | "no-leader" | "no-writes" | "degraded" | "unknown" | "healthy";
+  sentence: string;
+  leaders?: readonly string[];
+  since?: number;
+  at?: number;
+  lastSigns?: readonly LastSign[];
+  headline?: string;
+  trouble?: string;
+}
+
+/** When a member last gave a sign of life. */
+export interface LastSign {
+  member: string;
+  at: number;
+  seenBy?: string;
+}
+
+/** What is wrong. With a `kind`, it needs `sentence` and `from`. Without one, it is withdrawn. */
+export interface Problem {
+  id: string;
+  kind?: string;
+  sentence?: string;
+  from?: number;
+  until?: number;
+  beganUnseen?: boolean;
+  effect?: "split" | "no-leader" | "no-writes" | "no-vote" | "risk";
+  members?: readonly string[];
+  title?: string;
+  brief?: string;
+  label?: string;
+  count?: number;
+  confidence?: "proven" | "probable";
+  next?: NextStep;
+  evidence?: readonly Evidence[];
+  links?: readonly FailingLink[];
+  sides?: readonly (readonly string[])[];
+  lastSigns?: readonly LastSign[];
+}
+
+/** What to check next. */
+export interface NextStep {
+  check?: string;
+  command?: string;
+  url?: string;
+}
+
+/** A line that shows a problem. */
+export interface Evidence {
+  text: string;
+  quote?: string;
+  note?: string;
+  at?: number;
+  file?: string;
+  line?: number;
+  isObject?: boolean;
+}
+
+/** A connection that fails. */
+export interface FailingLink {
+  from: string;
+  to: string;
+  fault?:
+    | "refused"
+    | "timed out"
+    | "no route"
+    | "unknown host"
+    | "closed"
+    | "certificate rejected"
+    | "other cluster"
+    | "not a member";
+}
+
+/** What happened and why. With a `type`, it needs `at`. Without one, it is withdrawn. */
+export interface Explanation {
+  id: string;
+  type?: "election" | "started" | "restarted" | "lost-contact" | "added" | "removed";
+  at?: number;
+  until?: number;
+  node?: string;
+  term?: number;
+  before?: string;
+  candidates?: readonly string[];
+  voters?: readonly string[];
+  tries?: Tries;
+  reason?: string;
+  confidence?: "proven" | "probable" | "unknown";
+  evidence?: readonly LogPlace[];
+  warnings?: readonly LogWarning[];
+}
+
+/** The attempts to elect a leader. */
+export interface Tries {
+  all: number;
+  failed: number;
+}
+
+/** A line of a log file. */
+export interface LogPlace {
+  file: string;
+  line: number;
+  /** The file has no line breaks, so `line` counts JSON objects. */
+  isObject?: boolean;
+}
+
+/** A frequent warning, and its first line. */
+export interface LogWarning {
+  file: string;
+  line: number;
+  isObject?: boolean;
+  text?: string;
+  count?: number;
+}
