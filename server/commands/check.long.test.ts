@@ -45,7 +45,9 @@ describe("raftglass check", () => {
       "wrong      0.000 s  Line 3 is no frame: rubbish",
       'wrong      1.500 s  A message must be an object with "type" and "data"; this is text.',
       "Checked: messages, gaps, roles.",
-      "Not checked: the rules of Raft. The stream lacks the fields that they need.",
+      expect.stringMatching(/^Not checked: one leader in a term, .* `raft.term`\.$/),
+      expect.stringMatching(/^Not checked: one vote in a term, .* `payload.term`\.$/),
+      "Not checked: applied commands and restarts. The Export API has no fields for them.",
       "2 things are wrong.",
     ]);
     const json = await runCommand(["check", file, "--json"]);
@@ -100,7 +102,7 @@ describe("raftglass check", () => {
     const { code, out, err } = await runCommand(["check", url, "--for", "0.5"]);
     expect([code, err]).toEqual([0, `Listening to ${url} for 0.5 s. Ctrl-C ends it earlier.`]);
     expect(out).toMatch(
-      /^ws:\S+: \d+ frames?, 0\.\d s, 5 nodes, 1 leader\n.*\n.*\nNothing is wrong\.$/,
+      /^ws:\S+: \d+ frames?, 0\.\d s, 5 nodes, 1 leader\nChecked.*\n(Not checked.*\n){3}Nothing is wrong\.$/,
     );
   });
 

@@ -26,6 +26,7 @@ import type { OpenFailure } from "../recording/input-files.ts";
 import { readEntries } from "../recording/recording-reader.ts";
 import { systemClock } from "../shared/clock.ts";
 import { EXIT, type ExitCode, type Io, exitWith, untilStopped } from "../shared/io.ts";
+import { FieldFindings } from "./check-fields.ts";
 import { openBytes } from "./open-files.ts";
 
 export interface CheckFlags {
@@ -55,13 +56,16 @@ async function checkFile(path: string, io: Io): Promise<Result<CheckReport, Open
   if (!opened.ok) return opened;
   for (const note of opened.value.notes) io.err(note);
   const check = new RecordingCheck();
-  const read = await readEntries(path, opened.value.recording, io.stop, (entry) =>
-    check.add(entry),
-  );
+  const fields = new FieldFindings();
+  const read = await readEntries(path, opened.value.recording, io.stop, (entry) => {
+    check.add(entry);
+    if (entry.type === "gap") fields.begin(entry.at);
+    else if (entry.type === "frame") fields.add({ at: entry.at, wire: entry.text });
+  });
   opened.value.recording.close();
   if (!read.ok) return fail({ sentence: read.error });
   const { notes } = opened.value;
-  return ok({ ...check.finish(), ...(notes.length > 0 && { notes }) });
+  return ok({ ...fields.addedTo(check.finish()), ...(notes.length > 0 && { notes }) });
 }
 
 /** Checks the entries of a recording in their order. */
@@ -93,21 +97,29 @@ function checkLive(
   io.err(`Listening to ${baseUrlOf(url)} for ${seconds} s. Ctrl-C ends it earlier.`);
   return new Promise((resolve) => {
     const check = new StreamCheck();
+    const fields = new FieldFindings();
     let opened = false;
     const now = (): Frame["at"] => instant(systemClock.now());
     const end = (): void => {
       undo();
       hangUp();
       resolve(
-        opened ? ok(check.finish(now())) : fail({ sentence: "Stopped before it connected." }),
+        opened
+          ? ok(fields.addedTo(check.finish(now())))
+          : fail({ sentence: "Stopped before it connected." }),
       );
     };
     const hangUp = connectToExporter(url, {
       onOpen: () => {
         opened = true;
         check.onConnectionOpen(now());
+        fields.begin(now());
       },
-      onText: (wire) => check.addFrame({ at: now(), wire }),
+      onText: (wire) => {
+        const frame: Frame = { at: now(), wire };
+        check.addFrame(frame);
+        fields.add(frame);
+      },
       onBinary: ({ length }) => check.addBinaryFrame(now(), length),
       onTooLong: (bytes) => check.addTooLongFrame(now(), bytes),
       onClose: ({ code, problem }) => {
@@ -203,7 +215,7 @@ export function checkReportLines(source: string, checked: CheckReport): readonly
 
 function calmVerdict({ findings, isOwnRaft, rules }: CheckReport): string {
   const hasNotes = findings.some(
-    ({ kind, section }) => section !== undefined || kind === "no-leader",
+    ({ kind, section }) => section !== undefined || kind === "no-leader" || kind === "field",
   );
   if (!isOwnRaft)
     return hasNotes ? "Nothing is proved wrong, but see the notes." : "Nothing is wrong.";
@@ -211,7 +223,8 @@ function calmVerdict({ findings, isOwnRaft, rules }: CheckReport): string {
   return `No checked rule was broken${hasNotes ? ", but see the notes" : ""}.`;
 }
 
-function coverageLines({ rules, notUnderstood, isOwnRaft }: CheckReport): readonly string[] {
+function coverageLines(report: CheckReport): readonly string[] {
+  const { rules, notUnderstood, isOwnRaft, isExporter } = report;
   const namesOf = (isKept: (rule: (typeof rules)[number]) => boolean): readonly string[] =>
     rules.filter(isKept).map(({ name }) => name);
   const checked = [
@@ -219,22 +232,26 @@ function coverageLines({ rules, notUnderstood, isOwnRaft }: CheckReport): readon
     ...namesOf(({ isChecked }) => isChecked),
   ];
   const missing = [...new Set(rules.flatMap((rule) => rule.missing ?? []))];
-  // Whoever watches another system can't add to its messages.
-  const others = isOwnRaft
-    ? missing.map(
-        (need) => `Not checked: ${listOf(namesOf((rule) => rule.missing === need))}. ${need}`,
-      )
-    : missing.slice(0, 1).map(() => {
-        const isNone = rules.every(({ isChecked }) => !isChecked);
-        const which = isNone ? "rules of Raft" : "other rules of Raft";
-        return `Not checked: the ${which}. The stream lacks the fields that they need.`;
-      });
+  // Nobody can add fields to what a bridge or a log shows.
+  const others =
+    isOwnRaft || isExporter
+      ? missing.map(
+          (need) => `Not checked: ${listOf(namesOf((rule) => rule.missing === need))}. ${need}`,
+        )
+      : missing.slice(0, 1).map(() => {
+          const isNone = rules.every(({ isChecked }) => !isChecked);
+          const which = isNone ? "rules of Raft" : "other rules of Raft";
+          return `Not checked: the ${which}. The stream lacks the fields that they need.`;
+        });
+  const remedy = isExporter
+    ? "In `details`, use names such as `append-entries` and `request-vote-reply`."
+    : "Use the paper's field names.";
   const kinds = listOf(notUnderstood.map((kind) => JSON.stringify(kind.slice(0, 48))));
   return [
     ...(checked.length > 0 ? [`Checked: ${checked.join(", ")}.`] : []),
     ...others,
     ...(notUnderstood.length > 0
-      ? [`Not checked: messages of kind ${kinds} are not understood. Use the paper's field names.`]
+      ? [`Not checked: messages of kind ${kinds} are not understood. ${remedy}`]
       : []),
   ];
 }
@@ -261,12 +278,14 @@ function failureLines(test: CheckedTest, names: CheckReport["names"]): readonly 
   ];
 }
 
-/** The kinds of what is wrong, the rules of Raft that are only noted, and what was not checked. */
+/** The kinds of what is wrong, the rules and fields that are only noted, and what was not checked. */
 export function checkSummary(checked: CheckReport): string {
   const { findings, wrong, isOwnRaft, rules, notUnderstood, tests } = checked;
   const kindsOf = (level: string, isRule: boolean): string => {
     const found = findings.filter((each) => each.level === level);
-    const named = found.filter(({ section }) => !isRule || section !== undefined);
+    const named = found.filter(
+      ({ kind, section }) => !isRule || section !== undefined || kind === "field",
+    );
     return [...new Set(named.map(({ kind }) => kind))].join(", ");
   };
   const unchecked = rules
@@ -290,7 +309,15 @@ export function checkSummary(checked: CheckReport): string {
 }
 
 export function checkJson(source: string, report: CheckReport): string {
-  const { findings, lastAt, tests, isOwnRaft: _, names: _names, ...checked } = report;
+  const {
+    findings,
+    lastAt,
+    tests,
+    isOwnRaft: _,
+    isExporter: _isExporter,
+    names: _names,
+    ...checked
+  } = report;
   return JSON.stringify({
     source,
     ...checked,

@@ -8,6 +8,7 @@ export interface DoctorStep {
     | "handshake"
     | "first frame"
     | "dialect"
+    | "fields"
     | "ping"
     | "second client"
     | "no origin";

@@ -86,6 +86,7 @@ describe("raftglass doctor", () => {
         /^good: A state with 5 nodes, after \d+ ms\.$/,
       ) as string,
       dialect: expect.stringMatching(/^good: As specified \(events flat\)/) as string,
+      fields: "noted: No event has `payload`.",
       ping: expect.stringMatching(/^good: It answered after \d+ ms\.$/) as string,
       "second client": "good: Both viewers receive the stream.",
       "no origin": "good: It also accepts clients without an Origin header.",

@@ -2,6 +2,7 @@
 import { baseUrlOf, pageOriginOf } from "../exporter/exporter-client.ts";
 import { openProbe } from "../exporter/exporter-probe.ts";
 import { EXIT, type ExitCode, type Io, untilStopped } from "../shared/io.ts";
+import { checkFields } from "./doctor-fields.ts";
 import { checkCertificate, checkName, checkPort, probeTargetOf } from "./doctor-network.ts";
 import { type DoctorStep, linesOf } from "./doctor-step.ts";
 import {
@@ -86,6 +87,7 @@ async function* examine(
       const dialect = await checkDialect(probe, flags.wait * 1_000);
       // The exporter has sent nothing but states without nodes.
       yield dialect.verdict === "noted" ? withLogAdvice(dialect, target.host) : dialect;
+      yield* checkFields(probe);
     }
     if (probe.closedWith !== undefined) return undefined;
     yield await checkPing(probe);

@@ -14,6 +14,7 @@ type CheckResultKind =
   | "no-leader"
   | "gap"
   | "refusal"
+  | "field"
   | "unreadable";
 
 export interface CheckResult {
@@ -131,6 +132,8 @@ export interface CheckReport {
   readonly notUnderstood: readonly string[];
   /** The stream is of a program's own Raft, and not of a system that is watched. */
   readonly isOwnRaft: boolean;
+  /** The stream is an exporter's, whose author can add fields to it. */
+  readonly isExporter: boolean;
   /** The program does not count entries from 1, as the findings do. */
   readonly isRenumbered?: true;
   /** Its replies carry the term from before their requests. */

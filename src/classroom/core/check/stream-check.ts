@@ -152,7 +152,8 @@ export class StreamCheck {
       marksStoppedInstances: lives?.marksStoppedInstances === true,
     });
     this.#rules.reset(true);
-    const { rules } = coverage;
+    const isExporter = originTraits(this.#origin).showsRealCalls;
+    const rules = coverage.rules(isExporter);
     const showsRaft = isPrinted || rules.slice(1).some(({ isChecked }) => isChecked);
     const unknownKinds = showsRaft ? [...coverage.unknownKinds] : [];
     if (hasMemberReports && leaders === 0 && unknownKinds.length === 0) this.#noteNoLeader(at);
@@ -176,6 +177,7 @@ export class StreamCheck {
       rules,
       notUnderstood: isOwnRaft ? unknownKinds : [],
       isOwnRaft,
+      isExporter,
       ...(this.#rules.conventions.isRenumbered && { isRenumbered: true }),
       ...(this.#rules.conventions.hasLaggingTerms && { hasLaggingTerms: true }),
     };

@@ -36,6 +36,30 @@ const NEEDS = {
 
 type Need = keyof typeof NEEDS;
 
+const SENT_LOGS =
+  "an `append-entries` with `term`, `prevLogIndex`, `prevLogTerm` and `entries` in its `payload`";
+/** The same in the fields of the Export API, which has none for commands and restarts. */
+const EXPORTED: Partial<Record<Need, string>> = {
+  leaders: "a node with `state` and `raft.term`",
+  requests: "a `request-vote` with `payload.term`",
+  votes: "a `request-vote-reply` with `payload.term` and `payload.granted`",
+  candidateLogs: "a `request-vote` with `payload.lastLogIndex` and `payload.lastLogTerm`",
+  nodeLogs: "a node with `raft.lastLogIndex` and `raft.lastLogTerm`",
+  leaderLogs: SENT_LOGS,
+  followerLogs: SENT_LOGS,
+  commits: "an `append-entries` with `payload.leaderCommit`",
+  replies: "an `append-entries-reply` with `payload.term` and `payload.success`",
+};
+
+/** Asks for the first of the unmet needs, if there is one. */
+function requestFor(unmet: readonly Need[], isExporter: boolean): string | undefined {
+  const [first] = unmet;
+  if (first === undefined) return undefined;
+  if (!isExporter) return NEEDS[first];
+  if (unmet.every((need) => need in EXPORTED)) return `The stream lacks ${EXPORTED[first]}.`;
+  return "The Export API has no fields for them.";
+}
+
 const GROUPS: readonly (readonly [string, readonly Need[], readonly RuleKind[]])[] = [
   ["one leader in a term", ["leaders"], ["two-leaders", "unelected-leader"]],
   ["one vote in a term", ["requests", "votes"], ["two-votes", "too-few-votes"]],
@@ -83,12 +107,12 @@ export class RuleCoverage {
   }
 
   /** Where conventions hold back only some kinds of a group, those are listed apart. */
-  get rules(): readonly CheckedRule[] {
+  rules(isExporter: boolean): readonly CheckedRule[] {
     return GROUPS.flatMap(([name, needs, kinds]): CheckedRule[] => {
       const [why] = kinds.flatMap((kind) => whyUnsettled(kind, this.#conventions) ?? []);
       const settled = kinds.filter((kind) => whyUnsettled(kind, this.#conventions) === undefined);
-      const need = needs.find((each) => !this.#shown.has(each));
-      const missing = settled.length === 0 ? why : need && NEEDS[need];
+      const unmet = needs.filter((each) => !this.#shown.has(each));
+      const missing = settled.length === 0 ? why : requestFor(unmet, isExporter);
       if (missing !== undefined) return [{ name, kinds, isChecked: false, missing }];
       if (why === undefined) return [{ name, kinds, isChecked: true }];
       const others = kinds.filter((kind) => !settled.includes(kind));

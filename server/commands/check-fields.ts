@@ -1,0 +1,30 @@
+/** Adds the remarks on an exporter's fields to the report of `raftglass check`. */
+import type { CheckReport, CheckResult } from "../../src/classroom/core/check/index.ts";
+import { type Instant, instant } from "../../src/core/base/index.ts";
+import type { Frame } from "../../src/core/stream/protocol/index.ts";
+import { FieldCheck } from "../field-check/field-check.ts";
+
+export class FieldFindings {
+  readonly #fields = new FieldCheck();
+  readonly #findings: CheckResult[] = [];
+  #start: Instant | undefined;
+
+  /** Times count from here, or else from the first frame, as those of other findings do. */
+  begin(at: Instant): void {
+    this.#start ??= at;
+  }
+
+  add(frame: Frame): void {
+    this.#start ??= frame.at;
+    const at = instant(Math.max(0, frame.at - this.#start));
+    for (const { found, advice } of this.#fields.add(frame.wire)) {
+      const sentence = `${found} ${advice}`;
+      this.#findings.push({ level: "noted", kind: "field", at, sentence, nodes: [] });
+    }
+  }
+
+  addedTo(report: CheckReport): CheckReport {
+    const findings = [...report.findings, ...this.#findings].toSorted((a, b) => a.at - b.at);
+    return { ...report, findings, noted: report.noted + this.#findings.length };
+  }
+}

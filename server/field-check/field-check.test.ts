@@ -1,0 +1,86 @@
+/** Which fields get a remark, and which don't. */
+import { readdirSync } from "node:fs";
+import { expect, it } from "vitest";
+import { type Message, encode } from "../../src/core/stream/protocol/index.ts";
+import { readRun } from "../../tests/support/server/exporter-runs.ts";
+import { absentFields } from "./absent-fields.ts";
+import { FieldCheck, REMARKS_LIMIT } from "./field-check.ts";
+
+function remarksOn(...frames: readonly (string | object)[]): readonly string[] {
+  const check = new FieldCheck();
+  return frames
+    .flatMap((frame) => check.add(typeof frame === "string" ? frame : JSON.stringify(frame)))
+    .map(({ found, advice }) => `${found} ${advice}`);
+}
+
+const state = (node: object): object => ({
+  type: "state",
+  data: { nodes: [{ uuid: "a", ...node }] },
+});
+const event = (data: object): object => ({
+  type: "event",
+  data: { source: "a", target: "b", details: "ping", ...data },
+});
+
+it.each([
+  [state({ term: 2 }), "`node.term` is not a known field. Did you mean `node.raft.term`?"],
+  [state({ raft: { currentTerm: 2 } }), "mean `node.raft.term`?"],
+  [state({ raft: { commit_index: 2 } }), "mean `node.raft.commitIndex`?"],
+  [state({ raft: { comitIndex: 2 } }), "mean `node.raft.commitIndex`?"],
+  [state({ raft: { role: "leader" } }), "mean `node.state`?"],
+  [state({ staet: "leader" }), "mean `node.state`?"],
+  [state({ state: "current|leeder" }), "mean `leader`?"],
+  [state({ constructor: 1 }), "`node.constructor` is not a known field. docs/"],
+  [state({ raft: { term: "2" } }), "must be a whole number"],
+  [state({ raft: { logTerms: "1,2" } }), "`node.raft.logTerms` has an invalid value"],
+  [state({ electionTimer: { timeoutMs: 9 } }), "`node.electionTimer.leftMs` is missing"],
+  [{ type: "state", data: { members: [] } }, "mean `data.nodes`?"],
+  [{ ...state({}), ts: 1_798_736_857 }, "`ts` is no time in milliseconds"],
+  [{ ...state({}), problems: [{ id: "p", kind: "k", from: 1 }] }, "[].sentence` is missing"],
+  [event({ target: undefined }), "`data.target` is missing"],
+  [event({ target: undefined, to: "b" }), "mean `data.target`?"],
+  [event({ timestamp: 1 }), "mean `ts`?"],
+  [event({ term: 1 }), "mean `data.payload.term`?"],
+  [event({ payload: { prev_log_idx: 1, mine: 1 } }), "mean `data.payload.prevLogIndex`?"],
+  [event({ outcome: "lost" }), "one of delivered, dropped, refused"],
+])("remarks once on %j", (message, words) => {
+  expect(remarksOn(message, [message])).toEqual([expect.stringContaining(words)]);
+});
+
+it("accepts null, the Go dialect, and whatever our own sources send", () => {
+  const messages: readonly Message[] = [
+    { type: "state", nodes: [] },
+    { type: "nodechange", action: "add", node: { uuid: "a" } },
+    { type: "event", source: "a", target: "b", details: "ping" },
+  ];
+  expect(remarksOn(...messages.map((message) => encode(message, "go")))).toEqual([]);
+  expect(remarksOn(state({ addr: null }), "not JSON", "[1]")).toEqual([]);
+  const printed = { ...state({}), origin: { kind: "printed lines" } };
+  expect(remarksOn(printed, event({ payload: { Term: 1 } }))).toEqual([]);
+});
+
+it("misses no optional field in a replayed past", () => {
+  const bare: Message = { type: "state", nodes: [{ uuid: "a" }] };
+  expect(absentFields([bare])[0]?.found).toBe("No node has `state`.");
+  expect(absentFields([{ ...bare, origin: { abridged: true } }])).toEqual([]);
+});
+
+it("limits the number and length of remarks, and marks control characters", () => {
+  const frames = Array.from({ length: 99 }, (_, n) => state({ [`${n}\u001b`.repeat(999)]: 1 }));
+  const remarks = remarksOn(...frames);
+  expect(remarks.slice(REMARKS_LIMIT)).toEqual([expect.stringContaining("More fields")]);
+  expect(remarks.filter((each) => each.length > 200 || each.includes("\u001b"))).toEqual([]);
+});
+
+it("finds only a true mistake in recordings of real exporters", { tags: "long" }, () => {
+  const remarks = readdirSync("tests/fixtures/exporter-runs")
+    .flatMap((file) => /.+(?=\.ndjson\.gz$)/.exec(file)?.[0] ?? [])
+    .flatMap((name) => {
+      const texts = readRun(name).entries.flatMap(({ text }) => text ?? []);
+      return remarksOn(...texts);
+    });
+  // An early exporter for pfsd sent the number of entries there, which is not read.
+  expect([...new Set(remarks)]).toEqual([
+    "`data.payload.entries` has an invalid value. It must be an array.",
+  ]);
+});

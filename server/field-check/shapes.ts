@@ -1,0 +1,48 @@
+/** Reads the published JSON Schema, so that `doctor` and `check` know the same fields as it does. */
+import schema from "../../clients/export-api/schema.json" with { type: "json" };
+import { isObject, requireValue } from "../../src/core/base/index.ts";
+
+/** The keywords of JSON Schema that are read here. */
+export interface Shape {
+  readonly $ref?: string;
+  readonly description?: string;
+  readonly type?: string | readonly string[];
+  readonly enum?: readonly string[];
+  readonly minimum?: number;
+  readonly pattern?: string;
+  readonly items?: Shape;
+  readonly properties?: Readonly<Record<string, Shape>>;
+  readonly required?: readonly string[];
+  readonly dependentRequired?: Readonly<Record<string, readonly string[]>>;
+  readonly additionalProperties?: boolean;
+}
+
+export const SHAPES: Readonly<Record<keyof typeof schema.$defs, Shape>> = schema.$defs;
+
+const BY_REFERENCE: ReadonlyMap<string, Shape> = new Map(
+  Object.entries(SHAPES).map(([name, shape]) => [`#/$defs/${name}`, shape]),
+);
+
+export function resolved(shape: Shape): Shape {
+  if (shape.$ref === undefined) return shape;
+  return requireValue(BY_REFERENCE.get(shape.$ref), "the schema defines what it refers to");
+}
+
+export function fieldOf({ properties = {} }: Shape, name: string): Shape | undefined {
+  return Object.hasOwn(properties, name) ? properties[name] : undefined;
+}
+
+/** Says what the value should be, or nothing if it is that. Its content is not examined. */
+export function expectationFor(value: unknown, shape: Shape): string | undefined {
+  // The schema lists several types only to allow null.
+  const type = typeof shape.type === "string" ? shape.type : shape.type?.[0];
+  if (type === "object") return isObject(value) ? undefined : "an object";
+  if (type === "array") return Array.isArray(value) ? undefined : "an array";
+  if (type === "boolean") return typeof value === "boolean" ? undefined : "true or false";
+  if (type === "integer") return Number.isInteger(value) ? undefined : "a whole number";
+  if (type === "number") return Number.isFinite(value) ? undefined : "a number";
+  if (typeof value !== "string") return "text";
+  if (shape.enum?.includes(value) === false) return `one of ${shape.enum.join(", ")}`;
+  const isMalformed = shape.pattern !== undefined && !new RegExp(shape.pattern).test(value);
+  return isMalformed ? "written as in docs/reference/export-api.md" : undefined;
+}
