@@ -81,6 +81,9 @@ const about = JSON.parse(readFileSync(join(installed, "package.json"), "utf8"));
 for (const kind of ["dependencies", "optionalDependencies", "peerDependencies"]) {
   assert.deepEqual(about[kind] ?? {}, {}, `it has no ${kind}`);
 }
+for (const file of [about.types, "clients/export-api/schema.json", "samples/exporter.mjs"]) {
+  assert.ok(existsSync(join(installed, file)), `the authors of exporters get ${file}`);
+}
 const bundled = ["page", "server"].flatMap((part) => {
   const text = readFileSync(join(installed, "dist", part, "licenses.md"), "utf8");
   // A package may have two: "(MIT AND Zlib)".

@@ -11,7 +11,7 @@ import { folderOf } from "../support/server/temporary.ts";
 const PRELUDE = 'exec 2>&1; set -o pipefail; raftglass() { "$NODE" "$CLI" "$@"; }';
 /** These exit codes are answers: fine, can't tell, and something is wrong. */
 const ANSWERS: ReadonlySet<unknown> = new Set([0, 3, 4]);
-const LISTENING = /^Raftglass (shows|plays) /;
+const LISTENING = /^(Raftglass shows|Raftglass plays|Exporting at) /;
 const LOCAL_ADDRESS = /(?:127\.0\.0\.1|localhost)(?::(\d+))?/g;
 const ETCD_PORT = "2379";
 const EXPORT_PORT = "10100";
@@ -78,6 +78,7 @@ export class Terminal {
         TZ: "UTC",
         NODE: process.execPath,
         CLI: resolve("dist/server/cli.js"),
+        EXPORT_PORT: "0",
         RAFTGLASS_PORT: "0",
         RAFTGLASS_EXPORT_PORT: "0",
       },

@@ -1,0 +1,63 @@
+/** What the commands tell the author of an exporter about its fields. */
+import { once } from "node:events";
+import type { AddressInfo } from "node:net";
+import { join } from "node:path";
+import { expect, it, onTestFinished } from "vitest";
+import { WebSocketServer } from "ws";
+import { START } from "../../src/core/base/index.ts";
+import { MessageHistory } from "../../src/core/history/intake/index.ts";
+import { LOW_NUMBER, decode } from "../../src/core/stream/protocol/index.ts";
+import { runCommand } from "../support/server/run-command.ts";
+import { folderOf } from "../support/server/temporary.ts";
+
+function stateWith(raft: object, origin?: object): string {
+  const followers = ["b", "c"].map((uuid) => ({ uuid, state: "follower", raft: { term: 2 } }));
+  const nodes = [{ uuid: "a", state: "leader", raft }, ...followers];
+  return JSON.stringify({ type: "state", data: { nodes, origin } });
+}
+
+async function fileOf(wire: string): Promise<string> {
+  return join(await folderOf({ "run.ndjson": `[0,${wire}]\n` }), "run.ndjson");
+}
+
+it.each(["doctor", "check"])("%s names a live exporter's misspelt field", async (command) => {
+  const server = new WebSocketServer({ host: "127.0.0.1", port: 0 });
+  onTestFinished(() => server.close());
+  server.on("connection", (viewer) => {
+    viewer.send(stateWith({ term: 2, commit_index: 1 }));
+    viewer.close(1000);
+  });
+  await once(server, "listening");
+  const { port } = server.address() as AddressInfo;
+  const { code, out } = await runCommand([command, `ws://127.0.0.1:${port}`]);
+  expect([code, out]).toEqual([0, expect.stringContaining("mean `node.raft.commitIndex`?")]);
+});
+
+it.each([undefined, { kind: "my-raft" }])(
+  "check asks origin %j for the API's fields",
+  async (origin) => {
+    const file = await fileOf(stateWith({ term: 2, lastLogIndex: 1, lastLogTerm: 2 }, origin));
+    const { out } = await runCommand(["check", file]);
+    expect(out).toContain("The stream lacks a `request-vote` with `payload.term`.");
+    expect(out).not.toContain("Print");
+  },
+);
+
+it.each([
+  ["status", "Healthy"],
+  ["history", LOW_NUMBER],
+  ["check", "`node.raft.commitIndex` is below -1, so it counts as unknown."],
+])("%s accepts a number below -1, and says: %s", async (command, note) => {
+  const file = await fileOf(stateWith({ term: 2, commitIndex: -2 }));
+  const { code, out } = await runCommand([command, file]);
+  expect([code, out]).toEqual([0, expect.stringContaining(note)]);
+});
+
+it("forgets the number that one below -1 replaces, and notes that once", () => {
+  const { intake } = new MessageHistory(() => {});
+  const applied = [5, -2, -3].flatMap(
+    (commitIndex) => intake.receive(decode(stateWith({ commitIndex })), START).applied,
+  );
+  expect(intake.observer.cluster.nodes.get("a")?.raft).toEqual({});
+  expect(applied.filter(({ ok }) => !ok)).toMatchObject([{ error: { sentence: LOW_NUMBER } }]);
+});
