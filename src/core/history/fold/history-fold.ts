@@ -134,7 +134,7 @@ export class HistoryFold {
   /** Lets time pass up to `now`, and judges the changes that came before that instant. */
   advance(now: Instant): void {
     if (this.#pending !== undefined && now > this.#pending.at) this.#settle();
-    for (const detector of this.#detectors) detector.advance?.(now);
+    for (const detector of this.#detectors) if (detector.advance?.(now)) this.version += 1;
   }
 
   /**

@@ -40,8 +40,11 @@ export interface IncidentDetector<Found> {
   update(moment: ClusterUpdate): void;
   vote?(vote: SeenVote): void;
   transfer?(transfer: Transfer): void;
-  /** Called when time has passed without a change in the cluster. */
-  advance?(now: Instant): void;
+  /**
+   * Called when time has passed without a change in the cluster. Returns true if that alone may
+   * have begun or changed an ongoing incident.
+   */
+  advance?(now: Instant): boolean | void;
   /** The incidents that are not final yet. One that has an end is waiting for a late report. */
   readonly ongoing: readonly Found[];
   /** Forgets the ongoing incidents. Called when their end can no longer be seen. */

@@ -106,6 +106,20 @@ describe("incidents", () => {
     expect(flaps(70_000)).toMatchObject([{ end: 4_000, times: 4 }]);
   });
 
+  it("don't count a brief reconnection as going down, but an outage that still lasts", () => {
+    const cluster = createClusterFixture();
+    cluster.state(0, { ...THREE, d: "follower", e: "follower" });
+    const flaps = (now: number): unknown[] =>
+      cluster.incidentsUntil(now).filter(({ type }) => type === "flapping");
+    for (const [n, lasts] of [40, 190, 120, 500, 500].entries()) {
+      cluster.become(1_000 * (n + 1), "b", "inactive");
+      cluster.become(1_000 * (n + 1) + lasts, "b", "follower");
+    }
+    cluster.become(6_000, "b", "inactive");
+    expect(flaps(6_100)).toEqual([]);
+    expect(flaps(7_000)).toMatchObject([{ begin: 4_000, times: 3 }]);
+  });
+
   it("count a round when a candidate asks a voter that has already answered", () => {
     const cluster = createClusterFixture();
     cluster.state(0, { a: "follower", b: "follower", c: "follower" });
