@@ -210,7 +210,7 @@ export const LAWS: readonly Law[] = [
   { name: "no-payload", tryOn: changing(withoutPayloads, atMostLessSure()) },
   { name: "no-replies", tryOn: changing(withoutReplies, atMostLessSure()) },
   { name: "ts-in-seconds", tryOn: changing(inSeconds, atMostLessSure()) },
-  { name: "specification-only", tryOn: changing(specificationOnly, atMostLessSure(isKnownEarly)) },
+  { name: "specification-only", tryOn: changing(specificationOnly, atMostLessSure()) },
   { name: "late-start", isRandom: true, tryOn: changing(startingLate, noNewProblem) },
   {
     name: "no-contradiction",

@@ -4,15 +4,15 @@ import type { Verdict } from "../../support/verdicts.ts";
 
 /** Whether all that is wrong in `fault` needs evidence that `healthy` says it lacks. */
 export function needsUnchecked(fault: Verdict, healthy: Verdict): boolean {
-  const { problems, leaders, report } = fault;
+  const { problems, state, report } = fault;
   if (healthy.report.unchecked === undefined) return false;
   // Roles and `inactive` are in every stream.
-  if (leaders.length !== 1 || problems.length === 0) return false;
+  if (state === "no-leader" || problems.length === 0) return false;
   if ([...report.cluster.nodes.values()].some(({ isInactive }) => isInactive)) return false;
   return problems.every((problem) => lacksEvidenceOf(problem, healthy));
 }
 
-function lacksEvidenceOf({ kind, members }: Problem, { remarks, report }: Verdict): boolean {
+function lacksEvidenceOf({ kind, members, sides }: Problem, { remarks, report }: Verdict): boolean {
   const isAbridged = report.cluster.origin?.abridged === true;
   const { withoutReplies = [], withoutLog = [], isBacklogUnchecked = false } = remarks ?? {};
   const areAmong = (uuids: readonly string[]): boolean =>
@@ -20,7 +20,10 @@ function lacksEvidenceOf({ kind, members }: Problem, { remarks, report }: Verdic
   switch (kind) {
     case "unreachable":
     case "no-majority":
-      return isAbridged || (withoutReplies.length > 0 && areAmong(withoutReplies));
+      return (
+        isAbridged ||
+        (withoutReplies.length > 0 && (sides !== undefined || areAmong(withoutReplies)))
+      );
     case "behind":
       return isAbridged || isBacklogUnchecked || areAmong(withoutLog);
     case "no-commit":

@@ -4,7 +4,7 @@ import { EPOCH, nameOf } from "../simulated-cluster.ts";
 import { type Habits, drawHabits } from "./habits.ts";
 import { ownViewOf } from "./own-view.ts";
 import { type Step, type Trace, traceOf } from "./trace.ts";
-import { type Reign, type Second, type ViewRun, faultAt, victimsOf } from "./view-run.ts";
+import { type Second, type ViewRun, faultAt, victimsOf } from "./view-run.ts";
 
 /** Nothing is judged for so long after a fault or repair, and after any other change. */
 const AFTER_SCHEDULED_S = 7;
@@ -13,7 +13,7 @@ const WRITE_MS = 2_500;
 
 export function simulatedViews(seed: number, fixed: Partial<Habits> = {}): ViewRun {
   const trace = traceOf(seed);
-  const truth = { schedule: trace.schedule, reigns: reignsIn(trace), seconds: secondsIn(trace) };
+  const truth = { schedule: trace.schedule, reigns: trace.reigns, seconds: secondsIn(trace) };
   const withHabits = (habits: Habits): ViewRun => {
     const hosts = trace.steps[0]!.hosts.map(({ id }) => ({
       name: nameOf(id),
@@ -26,20 +26,6 @@ export function simulatedViews(seed: number, fixed: Partial<Habits> = {}): ViewR
 
 function claimantsIn({ hosts }: Step): readonly Host[] {
   return hosts.filter(({ status, raft }) => status === "running" && raft.role === "leader");
-}
-
-function reignsIn({ steps }: Trace): readonly Reign[] {
-  const byTerm = new Map<number, Reign>();
-  for (const step of steps) {
-    const until = step.at / 1_000;
-    for (const { id, raft } of claimantsIn(step))
-      byTerm.set(raft.term, {
-        name: nameOf(id),
-        from: byTerm.get(raft.term)?.from ?? until,
-        until,
-      });
-  }
-  return [...byTerm.values()];
 }
 
 function secondsIn(trace: Trace): readonly Second[] {

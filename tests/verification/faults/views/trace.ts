@@ -8,9 +8,9 @@ import {
 import { type Pick, picker } from "../../truth/faults.ts";
 import { type Conditions, Director } from "../director.ts";
 import { type Schedule, deckOf } from "../schedule.ts";
-import { STEP_MS, SimulatedCluster } from "../simulated-cluster.ts";
+import { STEP_MS, SimulatedCluster, nameOf } from "../simulated-cluster.ts";
 import { hashOf } from "./habits.ts";
-import type { Fault } from "./view-run.ts";
+import type { Fault, Reign } from "./view-run.ts";
 
 /** A message that leaves or arrives. Times are milliseconds after the warm-up. */
 export interface Passage {
@@ -32,6 +32,8 @@ export interface Trace {
   /** The replies to calls that carried no entries. */
   readonly idleReplies: ReadonlySet<RaftMessage>;
   readonly writtenAt: readonly number[];
+  /** One may be shorter than a step. */
+  readonly reigns: readonly Reign[];
 }
 
 const FAULTS = 4;
@@ -45,10 +47,17 @@ export function traceOf(seed: number): Trace {
   const passages: Passage[] = [];
   const idleReplies = new Set<RaftMessage>();
   const writtenAt: number[] = [];
+  const reigns = new Map<number, Reign>();
+  const noteRole = (id: Host["id"], { role, term }: Host["raft"], at: number): void => {
+    if (role !== "leader" || at < 0) return;
+    const until = at / 1_000;
+    reigns.set(term, { name: nameOf(id), from: reigns.get(term)?.from ?? until, until });
+  };
   const hear = (fact: WorldFact): void => {
     const at = Math.round(inMilliseconds(fact.at)) - WARM_UP_MS;
     if (fact.type === "returned") writtenAt.push(at);
     if (fact.type === "sent") passages.push({ at, way: "sent", message: fact.packet.message });
+    if (fact.type === "stepped") noteRole(fact.host, fact.output.node, at);
     if (fact.type !== "stepped" || !("message" in fact.input)) return;
     const { message } = fact.input;
     passages.push({ at, way: "received", message });
@@ -63,6 +72,7 @@ export function traceOf(seed: number): Trace {
     const conditions = director.conditionsAt(Math.max(0, at), cluster.leader);
     cluster.step(at + WARM_UP_MS, conditions);
     const step = { at, hosts: cluster.world.hosts, conditions, passages: passages.splice(0) };
+    for (const { id, status, raft } of step.hosts) if (status === "running") noteRole(id, raft, at);
     if (at >= 0) steps.push(step);
   }
   const victims = director.events.flatMap(({ on }) => on ?? []);
@@ -72,7 +82,7 @@ export function traceOf(seed: number): Trace {
     from: from / 1_000,
     until: until / 1_000,
   }));
-  return { steps, schedule, idleReplies, writtenAt };
+  return { steps, schedule, idleReplies, writtenAt, reigns: [...reigns.values()] };
 }
 
 function drawFaults(pick: Pick): Schedule {
