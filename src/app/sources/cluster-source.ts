@@ -60,6 +60,8 @@ export class ClusterConnection implements OpenSource, ClusterExporters {
    */
   #loss: SourceStatus | undefined;
   #hasFrames = false;
+  /** The last text from any socket. If the merger passes on another, it may have written it. */
+  #received: string | undefined;
   #pastMs = 0;
   #lastTs: number | undefined;
   readonly #filler: GapFiller;
@@ -81,7 +83,7 @@ export class ClusterConnection implements OpenSource, ClusterExporters {
         if (last?.ok === true) this.#lastTs = last.value.ts;
         this.#hasFrames = true;
         this.#filler.endGap();
-        sink.onFrame({ at: this.#inOrder(at), wire }, messages);
+        sink.onFrame({ at: this.#inOrder(at), wire }, messages, wire === this.#received);
       },
       onSwitch: (handover) => this.#switch(handover),
       onPast: (past, at) => this.#tellPast(past, at),
@@ -168,6 +170,7 @@ export class ClusterConnection implements OpenSource, ClusterExporters {
       onFrame: (frame) => {
         const listener = this.#listeners.get(url);
         if (listener !== undefined && readPast(frame.wire) === undefined) listener.onFrame(frame);
+        this.#received = frame.wire;
         events.onFrame(this.#options.trimPast?.(frame, this.#named) ?? frame);
       },
       onRefusal: (at, ...refused) => {

@@ -49,8 +49,11 @@ export interface ClusterExporters {
 
 /** Receives all that a source sends. The page's sink is the inbox. */
 export interface Sink {
-  /** Receives a text frame, with its `messages` if the source has already decoded them. */
-  onFrame(frame: Frame, messages?: readonly DecodeResult[]): void;
+  /**
+   * Receives a text frame, with its `messages` if the source has already decoded them. `isVerbatim`
+   * says that the text is exactly what came off a socket.
+   */
+  onFrame(frame: Frame, messages?: readonly DecodeResult[], isVerbatim?: boolean): void;
   /** When the newest frame was sent. That is before it arrived, if it was read late. */
   knownUntil?(): Instant | undefined;
   /** From this instant on, and without a gap, the frames are those of another exporter. */

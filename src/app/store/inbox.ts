@@ -25,7 +25,12 @@ import {
 } from "../../core/stream/protocol/index.ts";
 import type { StreamFindings } from "../../core/history/findings/index.ts";
 import { Intake, type IntakeListener } from "../../core/history/intake/index.ts";
-import type { EventLog } from "../../core/stream/event-log/index.ts";
+import {
+  type EventLog,
+  type FrameText,
+  KeptFrames,
+  RECORD,
+} from "../../core/stream/event-log/index.ts";
 import type { Sink, SourceStatus, Tap } from "../sources/index.ts";
 import { silenceText } from "./silence.text.ts";
 import { Publisher } from "./publisher.ts";
@@ -64,8 +69,9 @@ export class Inbox implements Sink {
   readonly problems: Problems;
   readonly findings: StreamFindings;
   readonly timers = new ElectionTimers();
+  readonly frames = new KeptFrames();
   /**
-   * A second listener that gets every frame, to record the raw text that the inbox doesn't keep.
+   * A second listener that gets every frame, to record it. The inbox keeps only the newest.
    */
   tap: Tap | undefined;
   readonly #intake: Intake<SourceStatus>;
@@ -82,6 +88,11 @@ export class Inbox implements Sink {
   #isRestoring = false;
   /** The `ts` of the message that is being applied. */
   #ts: number | undefined;
+  /** The frame that is being taken in, and the position in it of the message being applied. */
+  #text: FrameText = { wire: "", isVerbatim: false };
+  #position = 0;
+  /** The sequence number of that message's first record. */
+  #firstSeq = 0;
   #firstFrameAt: Instant | undefined;
 
   constructor({ eventLog, store, onArrival, listener, isLive = false, clock }: InboxDeps) {
@@ -109,13 +120,15 @@ export class Inbox implements Sink {
   /**
    * Takes in one frame. A live source passes `decoded`, because the merger has decoded it already.
    */
-  onFrame(arrived: Frame, decoded = this.#decoder.decode(arrived.wire)): void {
+  onFrame(arrived: Frame, decoded = this.#decoder.decode(arrived.wire), isVerbatim = false): void {
     const frame = this.#clock?.date(arrived, decoded) ?? arrived;
     const { at } = frame;
     if (this.#isRestoring && this.#firstFrameAt === undefined) this.#eventLog.begin = at;
     this.#firstFrameAt ??= at;
     const bytes = this.#bytesOf(frame.wire);
     this.#observer.onFrame(at, bytes);
+    this.#text = { wire: arrived.wire, isVerbatim };
+    this.#position = 0;
     const { plainEvents, applied, isUnderstood } = this.#intake.receive(decoded, at);
     this.journal.addFrame(at, bytes, plainEvents, applied, isUnderstood);
     this.tap?.onFrame(frame);
@@ -172,6 +185,7 @@ export class Inbox implements Sink {
   onCut(at: Instant): void {
     if (this.#firstFrameAt !== undefined && at < this.#firstFrameAt) this.#firstFrameAt = undefined;
     this.#eventLog.cut(at);
+    this.frames.cut(this.#eventLog.next);
     this.#observer.forgetCluster();
     this.journal.cut(at);
     this.journal.logTape.cut(at);
@@ -195,16 +209,30 @@ export class Inbox implements Sink {
 
   #beforeMessage(message: Message, at: Instant): void {
     this.#ts = message.ts;
+    this.#firstSeq = this.#eventLog.next;
     this.#listener?.onMessage(message, at);
     if (this.#observer.known.origin?.abridged) this.journal.logTape.onGap(at);
   }
 
   #afterMessage(message: Message, at: Instant): void {
+    this.#keepText();
+    this.#position += 1;
     this.timers.add(message, at);
     if (message.type === "event")
       this.journal.logTape.onEvent(message, at, this.#observer.known.origin);
     else if (message.problems !== undefined) this.#publisher.markChanged();
     if (message.type === "state") this.#isRestoring = false;
+  }
+
+  /** Keeps the frame's text for each row that the message has added to the event list. */
+  #keepText(): void {
+    const { columns, next } = this.#eventLog;
+    for (let seq = this.#firstSeq; seq < next; seq += 1) {
+      const index = this.#eventLog.indexOf(seq);
+      const message = { seq, frame: this.#text, position: this.#position };
+      if (columns.record[index] === RECORD.event) this.frames.add(message, columns.kind[index]);
+      else if (columns.record[index] === RECORD.note) this.frames.add(message);
+    }
   }
 
   /** Adds a note to the event log that nothing came for a while, or that the page was behind. */

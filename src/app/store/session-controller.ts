@@ -128,6 +128,7 @@ export class SessionController {
       problems: inbox.problems,
       findings: inbox.findings,
       timers: inbox.timers,
+      frames: inbox.frames,
       ...(rules && { brokenRules: rules.found, testFaults: rules.testFaults }),
       playheadTime: () => opened.now(),
       liveTime: () => opened.now(),

@@ -2,7 +2,7 @@
 import { type Duration, type Instant, START } from "../../core/base/index.ts";
 import type { StreamFindings } from "../../core/history/findings/index.ts";
 import type { Violation } from "../../core/history/violations/violation.ts";
-import type { EventLog } from "../../core/stream/event-log/index.ts";
+import type { EventLog, KeptFrames } from "../../core/stream/event-log/index.ts";
 import type {
   ElectionTimers,
   Explanations,
@@ -73,6 +73,8 @@ export interface Session extends SourceExtras {
   readonly problems?: Problems;
   /** The problems that our detectors find. `allProblems` uses them if the source reports none. */
   readonly findings?: StreamFindings;
+  /** The text of the newest messages. It changes in place. */
+  readonly frames?: KeptFrames;
   /** The election timers that the source reports. It grows in place. */
   readonly timers?: ElectionTimers;
   /** Violations of Raft's rules found in the messages, oldest first. It grows in place. */
