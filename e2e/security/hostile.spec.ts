@@ -186,7 +186,7 @@ test("the feed draws only what is in view, however much came", async ({
   for (let times = 0; times < 50; times += 1) {
     exporter.send(`[${Array.from({ length: 25 }, () => heartbeats().join()).join()}]`);
   }
-  await expect(page.getByText("10,006 messages")).toBeVisible();
+  await expect(page.getByText("10,006 rows")).toBeVisible();
   expect(await raftglass.feed.count()).toBeLessThan(150);
   await page.getByRole("region", { name: eventsText.list.region }).focus();
   await page.keyboard.press("End");

@@ -22,6 +22,7 @@ test("the graph keeps its room until a problem lasts", async ({
   const incidents = raftglass.summary.getByRole("button", { name: "Incidents" });
   await raftglass.open(exporter.address);
   await expect(raftglass.summary).toContainText("Connected.");
+  await page.getByRole("button", { name: "Fold the latest messages" }).click();
   const box = await raftglass.graph.boundingBox();
   expect(((box?.width ?? 0) * (box?.height ?? 0)) / (1_280 * 720)).toBeGreaterThan(0.7);
 

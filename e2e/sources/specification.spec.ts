@@ -42,7 +42,7 @@ const EVENT = `{
   }
 }`;
 
-test.use({ hasPanel: false });
+test.use({ hasPanel: false, permissions: ["clipboard-read", "clipboard-write"] });
 
 test("the specification's examples read plainly, and show no election", async ({
   page,
@@ -60,7 +60,7 @@ test("the specification's examples read plainly, and show no election", async ({
   await expect(sentence).toHaveText("Connected. node-1 leads.");
   exporter.send(EVENT);
   await expect(page.getByText("write-request").first()).toBeVisible();
-  await expect(raftglass.summary.getByRole("button")).toHaveText([/^Incidents/]);
+  await expect(raftglass.summary.getByRole("button")).toHaveText(["Messages", /^Incidents/]);
 });
 
 test("sent at once, they show no election either", async ({ raftglass, exporter }) => {
@@ -68,5 +68,28 @@ test("sent at once, they show no election either", async ({ raftglass, exporter 
   await raftglass.open(exporter.address);
   await expect(raftglass.health).toContainText("2 of 2 voters up");
   await expect(raftglass.summary).toContainText("Connected.");
-  await expect(raftglass.summary.getByRole("button")).toHaveText([/^Incidents/]);
+  await expect(raftglass.summary.getByRole("button")).toHaveText(["Messages", /^Incidents/]);
+});
+
+test("they stay on the first screen, and each row opens what was sent", async ({
+  page,
+  clock,
+  raftglass,
+  exporter,
+}) => {
+  exporter.greeting = [STATE, NODECHANGE, EVENT];
+  await raftglass.open(exporter.address);
+  const rows = page.getByRole("region", { name: "Latest messages" }).getByRole("listitem");
+  const dialog = page.getByRole("dialog", { name: "Message" });
+  await expect(rows.first()).toContainText(/node-2.*node-1.*write-request/);
+  await clock.pass(15_000);
+  for (const [index, sent] of [EVENT, NODECHANGE, STATE, STATE].entries()) {
+    await expect(rows.nth(index)).toBeInViewport({ ratio: 1 });
+    await rows.nth(index).click();
+    await expect(dialog.getByRole("paragraph")).toHaveText(/^As it arrived/);
+    await expect(dialog.locator("pre")).toHaveText(JSON.stringify(JSON.parse(sent), null, 2));
+    await dialog.getByRole("button", { name: "Copy" }).click();
+    await expect.poll(() => page.evaluate(() => navigator.clipboard.readText())).toBe(sent);
+    await page.keyboard.press("Escape");
+  }
 });

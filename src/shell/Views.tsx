@@ -1,4 +1,9 @@
-/** The views that share the graph's area, the sequence and the replicated log, and their switch. */
+/**
+ * The views that share the graph's area, and their switch: the sequence, and the replicated log or
+ * the latest messages.
+ */
+import { eventsText } from "../app/panels/events/events.text.ts";
+import { LatestPane, MessagesButton, useLatestPane } from "../app/panels/events/index.ts";
 import { setLogFolded } from "../app/replicated-log/log-visibility.ts";
 import { useLogVisibility } from "../app/replicated-log/use-log-visibility.ts";
 import { ViewSwitch, setViewMode, useSequenceSettings } from "../app/sequence/index.ts";
@@ -13,7 +18,10 @@ export function Views() {
   const { store, actions } = usePage();
   const isReplayingWrite = useAppStore((state) => writeInView(state) !== undefined);
   const stageOnly = useAppStore((state) => state.stageOnly);
-  const log = useLogVisibility(useSequenceSettings(({ viewMode }) => viewMode));
+  const isSlow = useAppStore((state) => state.slowMotion !== undefined);
+  const view = useSequenceSettings(({ viewMode }) => viewMode);
+  const log = useLogVisibility(view);
+  const latest = useLatestPane(!log.isAvailable && !log.isSmall && view === "graph");
   const toggle = (): void => {
     setLogFolded(log.isShown);
     if (log.hasRoom) return;
@@ -54,7 +62,18 @@ export function Views() {
             {pageText.log}
           </Button>
         )}
+        {latest.eventLog && latest.isFolded && (
+          <Button className="button to-latest" onClick={latest.toggle}>
+            {eventsText.latest.unfold}
+          </Button>
+        )}
       </ViewSwitch>
+      {!stageOnly && !isSlow && <MessagesButton place="switch" />}
+      {latest.eventLog && !latest.isFolded && (
+        <ErrorBoundary>
+          <LatestPane eventLog={latest.eventLog} onFold={latest.toggle} />
+        </ErrorBoundary>
+      )}
       {log.isShown && (
         <section
           className={log.isAlone ? "log-alone" : "replicated-log"}

@@ -12,7 +12,7 @@ import { passFocusOn } from "../app/ui/pass-focus-on.ts";
 import { useConnection, useReturnFocus, useAppStore } from "../app/ui/page/index.ts";
 import { allProblems } from "../app/store/index.ts";
 import { StageView } from "../app/graph/StageView.tsx";
-import { EventsTab } from "../app/panels/events/index.ts";
+import { EventsTab, MessageDialog } from "../app/panels/events/index.ts";
 import { IncidentsTab } from "../app/incidents/cards/IncidentsTab.tsx";
 import { InspectorSwitch, InspectorTab } from "../app/panels/inspector/InspectorTab.tsx";
 import { GapNotes, LogEvidence, LogGroups, LogsTab } from "../diagnosis/app/lazy-panel.ts";
@@ -107,6 +107,7 @@ export function Workbench(props: { mountStage: (host: HTMLElement) => Stage; onH
           </div>
         </ErrorBoundary>
       </div>
+      <MessageDialog />
       {isChoosing && <SourceDialog onClose={() => setChoosing(false)} />}
       {urlToConfirm !== undefined && <LinkQuestionDialog url={urlToConfirm} />}
     </div>

@@ -19,6 +19,8 @@ const STORAGE = {
   /** Whether the viewer has folded or unfolded the timeline. */
   timeline: "localStorage",
   "replicated-log": "localStorage",
+  /** Whether the viewer has folded the latest messages away. */
+  latest: "localStorage",
   plots: "localStorage",
   memory: "localStorage",
   keep: "localStorage",

@@ -42,7 +42,7 @@ export {
   testFaultAt,
   watchedUrl,
 } from "./session.ts";
-export { type FeedChoice, SELECTED_NODE } from "./slices/feed.ts";
+export { type FeedChoice, type OpenedMessage, SELECTED_NODE } from "./slices/feed.ts";
 export type { PanelTab } from "./slices/panel.ts";
 export { type SlowMotion, writeInView } from "./slices/playback.ts";
 export {

@@ -1,6 +1,6 @@
 /**
- * The row above the picture: a sentence that sums up the cluster, buttons that act on it, and a
- * button that opens the incidents.
+ * The row above the picture: a sentence that sums up the cluster, buttons that act on it, and
+ * buttons that open the messages and the incidents.
  */
 import { type CSSProperties, useCallback, useEffect, useRef } from "react";
 import { flushSync } from "react-dom";
@@ -9,6 +9,7 @@ import type { Instant } from "../../core/base/index.ts";
 import { ExporterOffer, OtherSideOffer } from "../incidents/alarms/ExporterOffers.tsx";
 import { offerExporters } from "../incidents/alarms/other-exporters.ts";
 import type { ExplainedLine } from "../incidents/alarms/index.ts";
+import { MessagesButton } from "../panels/events/index.ts";
 import { sessionHistory } from "../ui/session-history.ts";
 import { Button, Icon, WholeNames } from "../ui/controls/index.ts";
 import { pageText } from "../ui/page.text.ts";
@@ -98,6 +99,7 @@ export function Summary({ line }: { line: ExplainedLine }) {
       ) : (
         mayWatch && <WatchButton label={election === "first" ? undefined : summaryText.watchLast} />
       )}
+      {isFolded && <MessagesButton place="summary" />}
       {isFolded && <IncidentsButton />}
     </section>
   );

@@ -8,7 +8,15 @@ import { Button } from "./controls/index.ts";
 import { usePage } from "./page/index.ts";
 
 /** The ids of all actions that can move into the menu, in the menu's order. */
-const ACTION_IDS = ["back", "local-exporter", "learn", "share", "incidents", "timeline"] as const;
+const ACTION_IDS = [
+  "back",
+  "local-exporter",
+  "learn",
+  "share",
+  "messages",
+  "incidents",
+  "timeline",
+] as const;
 
 export interface OverflowAction {
   readonly id: (typeof ACTION_IDS)[number];

@@ -1,17 +1,14 @@
 /** The list of messages. New ones do not move it while the viewer reads further down. */
-import { type ReactNode, memo, useLayoutEffect, useRef, useState } from "react";
-import { type Instant, displayText } from "../../../core/base/index.ts";
-import { shortNamesOf } from "../../../core/picture/scene/index.ts";
-import { type Cluster, statusOf } from "../../../core/stream/cluster/index.ts";
-import type { Note, EventLog, EventLogEvent } from "../../../core/stream/event-log/index.ts";
-import { LogTime } from "../../ui/LogTime.tsx";
-import { Button, Icon, StatusGlyph, nodeLabel, shortLabel } from "../../ui/controls/index.ts";
-import { KindName } from "../../ui/KindName.tsx";
-import { KindSwatch } from "../../ui/KindSwatch.tsx";
+import { type ReactNode, useLayoutEffect, useRef, useState } from "react";
+import type { Instant } from "../../../core/base/index.ts";
+import type { EventLog } from "../../../core/stream/event-log/index.ts";
+import { Button, Icon } from "../../ui/controls/index.ts";
 import { useRowWindow, useAppStore } from "../../ui/page/index.ts";
-import { type FormatInstant, instantFormat } from "../../store/index.ts";
+import { instantFormat } from "../../store/index.ts";
+import { FeedRow } from "./FeedRow.tsx";
 import { eventsText } from "./events.text.ts";
 import type { FeedIndex } from "./feed-index.ts";
+import { onRowKey } from "./row-keys.ts";
 
 const { list } = eventsText;
 
@@ -51,6 +48,7 @@ export function FeedList(props: {
   }
   return (
     <div className="feed-frame message-list">
+      {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-element-interactions -- arrows move among its buttons */}
       <div
         ref={scroller}
         className="feed-scroller"
@@ -58,6 +56,7 @@ export function FeedList(props: {
         role="region"
         aria-label={list.region}
         onScroll={onScroll}
+        onKeyDown={onRowKey}
       >
         {index.records === 0 ? (
           <p className="blank muted">{list.none}</p>
@@ -102,99 +101,4 @@ function useScrollAnchor(
     else if (element.scrollTop > rowPx) element.scrollBy({ top: (added - last.added) * rowPx });
     measure();
   }, [scroller, index, added, rowPx, measure]);
-}
-
-const SENTENCE_LENGTH = 240;
-/** Node names are cut to this length, so that sender and receiver both fit in a row. */
-const NAME_LENGTH = 13;
-
-/** One record of the list: a message between nodes, or a sentence about a change. */
-const FeedRow = memo(function FeedRow(props: {
-  seq: number;
-  row: number;
-  eventLog: EventLog;
-  cluster: Cluster;
-  format: FormatInstant;
-}) {
-  const { seq, row, eventLog, cluster, format } = props;
-  const event = eventLog.eventAt(seq);
-  const note = event === undefined ? eventLog.noteAt(seq) : undefined;
-  const position = { transform: `translateY(calc(var(--feed-row) * ${row}))` };
-  if (event !== undefined) {
-    return (
-      <li className="feed-row small" style={position}>
-        <EventLine event={event} cluster={cluster} format={format} />
-      </li>
-    );
-  }
-  if (note === undefined) return null;
-  return (
-    <li className={`feed-note feed-note-${note.type}`} style={position}>
-      <NoteLine note={note} format={format} />
-    </li>
-  );
-});
-
-function EventLine(props: { event: EventLogEvent; cluster: Cluster; format: FormatInstant }) {
-  const { event, cluster, format } = props;
-  const { at, source, target, details, outcome, latencyMs, isGranted } = event;
-  const tag =
-    outcome === "delivered"
-      ? isGranted === false && "refused"
-      : outcome === "refused"
-        ? "not delivered"
-        : outcome;
-  return (
-    <>
-      <LogTime className="feed-time muted" at={at} node={source} target={target}>
-        {format(at, 3)}
-      </LogTime>
-      <KindSwatch kind={details} />
-      <span className="feed-route">
-        <RouteName cluster={cluster} uuid={source} />
-        <span className="muted" aria-hidden="true">
-          →
-        </span>
-        <span className="hidden">{eventsText.list.to}</span>
-        <RouteName cluster={cluster} uuid={target} />
-      </span>
-      <span className="feed-kind muted">
-        <KindName kind={details} />
-        {tag !== false && <span className="tag">{tag}</span>}
-      </span>
-      {latencyMs !== undefined && (
-        <span className="feed-latency muted">{eventsText.list.latency(latencyMs)}</span>
-      )}
-    </>
-  );
-}
-
-function RouteName({ cluster, uuid }: { cluster: Cluster; uuid: string }) {
-  return (
-    <bdi translate="no" className="name" title={nodeLabel(cluster, uuid)}>
-      {shortNamesOf(cluster).cut(shortLabel(cluster, uuid), NAME_LENGTH)}
-    </bdi>
-  );
-}
-
-function NoteLine({ note, format }: { note: Note; format: FormatInstant }) {
-  const at = note.type === "change" ? note.change.at : note.at;
-  const after = note.type === "change" ? note.change.after : undefined;
-  const sentence = displayText(note.sentence, SENTENCE_LENGTH);
-  return (
-    <>
-      <LogTime className="feed-time muted" at={at} node={after?.uuid}>
-        {format(at, 3)}
-      </LogTime>
-      {after === undefined ? (
-        <Icon name={note.type === "change" ? "minus" : "source"} />
-      ) : (
-        <StatusGlyph status={statusOf(after)} />
-      )}
-      <p className="feed-sentence wrap" title={sentence}>
-        {/* Fixes the direction, so that a name in Arabic or Hebrew can't reverse the sentence. */}
-        <bdi dir="ltr">{sentence}</bdi>
-      </p>
-    </>
-  );
 }

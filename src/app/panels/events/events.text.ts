@@ -7,8 +7,8 @@ export const eventsText = {
   paused: (newMessages: number) => `Paused · ${formatCount(newMessages, "new message")}`,
   listed: (listed: number, stored: number) =>
     listed === stored
-      ? formatCount(listed, "message")
-      : `${formatNumber(listed)} of ${formatCount(stored, "message")}`,
+      ? formatCount(listed, "row")
+      : `${formatNumber(listed)} of ${formatCount(stored, "row")}`,
   showAll: "Show all",
   timeRange: (from: string, to: string) => `Messages from ${from} to ${to}`,
   noSelection: "No node is selected: messages of all nodes are listed.",
@@ -24,6 +24,37 @@ export const eventsText = {
     node: "Node",
     allNodes: "All nodes",
     selectedNode: "Selected node only",
+  },
+  latest: {
+    name: "Latest messages and changes",
+    unfold: "Latest",
+    fold: "Fold the latest messages",
+    events: "Latest message of each kind",
+    noEvents: "No messages between nodes yet.",
+    changes: "Latest changes",
+    count: (count: number) => `×${formatNumber(count)}`,
+  },
+  json: {
+    title: "Message",
+    show: "Show JSON",
+    copy: "Copy",
+    notKept:
+      "This message’s JSON is no longer kept. The page keeps only the newest of each kind, " +
+      "and no very large ones.",
+    inferred:
+      "The source did not report this change. Raftglass inferred it when this message arrived.",
+    verbatim: "As it arrived from the exporter or relay.",
+    from: {
+      live:
+        "Raftglass may have written or changed this message: it comes from merging several " +
+        "exporters, or from an exporter’s past.",
+      recording: "As it was recorded.",
+      simulation: "Written by the simulation.",
+      lines: "Raftglass made this message from a program’s output.",
+    },
+    inBatch: (count: number) => `It came in a batch of ${formatNumber(count)}.`,
+    masked: "Secrets are masked.",
+    shortened: "Only its beginning is shown; copy it to read the rest.",
   },
   list: {
     region: "Messages, newest first",

@@ -16,7 +16,16 @@ interface FeedTimeRange extends Loop {
   readonly opensAt?: Instant;
 }
 
+/** The message whose JSON is being read. It is a copy, so it stays while the stream goes on. */
+export interface OpenedMessage {
+  /** Absent if it is no longer kept. */
+  readonly json?: string;
+  /** Sentences on where it comes from. */
+  readonly remarks: readonly string[];
+}
+
 export interface FeedState {
+  readonly openedMessage: OpenedMessage | undefined;
   readonly feed: {
     readonly choice: FeedChoice;
     /** The first record that a paused list leaves out; undefined while it follows the stream. */
@@ -32,14 +41,18 @@ export interface FeedActions {
   /** Lists all messages of that time range, whatever was chosen before. */
   listTimeRange: (timeRange: FeedTimeRange) => void;
   listAllTimes: () => void;
+  /** Shows a message's JSON; `undefined` closes it. */
+  openMessage: (message: OpenedMessage | undefined) => void;
 }
 
 export const FEED_RESET: FeedState = {
+  openedMessage: undefined,
   feed: { choice: { show: "all", node: undefined }, pausedAt: undefined, timeRange: undefined },
 };
 
 export const createFeedSlice: Slice<FeedState & FeedActions> = (set) => ({
   ...FEED_RESET,
+  openMessage: (openedMessage) => set({ openedMessage }),
   filterFeed: (choice) => set(({ feed }) => ({ feed: { ...feed, choice } })),
   pauseFeed: (pausedAt) => set(({ feed }) => ({ feed: { ...feed, pausedAt } })),
   resumeFeed: () => set(({ feed }) => ({ feed: { ...feed, pausedAt: undefined } })),
