@@ -8,11 +8,10 @@ test.use({ expected: /broken on purpose|NotFoundError/ });
 /** Makes React fail whenever it creates the header, until `data-mended` is set on the body. */
 async function breakHeader(page: Page): Promise<void> {
   await page.addInitScript(() => {
-    const create = document.createElement.bind(document);
     Reflect.set(document, "createElement", (name: string) => {
       if (name === "header" && !document.body.hasAttribute("data-mended"))
         throw new Error("<b>broken on purpose</b>");
-      return create(name);
+      return document.createElementNS("http://www.w3.org/1999/xhtml", name);
     });
   });
 }

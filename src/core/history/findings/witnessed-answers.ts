@@ -6,9 +6,7 @@ import { type Judgement, type Scan, PROVEN, UNCHECKED, silenceOf } from "./judge
 
 /** Judges whether a lone daemon still has the leader that it names. */
 export function judgeNamedLeader(witness: Witness, { leader, now }: Scan): Judgement {
-  if (leader.uuid === witness.own) return PROVEN;
-  const hasStopped = witness.peers.get(leader.uuid)?.arrivals.hasStopped(now.at);
-  const isLost = hasStopped === true || witness.role !== "follower";
+  const isLost = leader.uuid !== witness.own && witness.hasLost(leader.uuid, now.at);
   return isLost ? { doubt: { reason: "lost leader", member: leader.uuid } } : PROVEN;
 }
 
@@ -16,9 +14,10 @@ export function judgeNamedLeader(witness: Witness, { leader, now }: Scan): Judge
 export function judgeByWitness(uuid: string, witness: Witness, { leader, now }: Scan): Judgement {
   if (leader.uuid !== witness.own) return UNCHECKED;
   const silence = witness.rollCall?.silenceOf(uuid);
+  if (silence ? silence.kind === "unseen" : witness.rollCall?.isAwaited(uuid))
+    return { doubt: { reason: "unanswered", member: uuid } };
   if (silence === undefined)
     return witness.showsArrivals && witness.hears(uuid, now.at) ? PROVEN : UNCHECKED;
-  if (silence.kind === "unseen") return { doubt: { reason: "unanswered", member: uuid } };
   const began = changeBy(silence.since, silence.kind === "stopped");
   return { finding: { ...silenceOf(uuid, leader.uuid, silence.since), began } };
 }

@@ -153,7 +153,10 @@ export class Leaderships {
     // A node that claimed to lead when first seen, and only now has a majority, wasn't elected now.
     const isOldLeader = change === undefined && !hasReturned && this.#foundClaiming.has(uuid);
     this.#foundClaiming.delete(uuid);
-    const isWitnessed = members.view !== undefined || members.get(uuid)?.view !== undefined;
+    const isWitnessed =
+      members.view !== undefined ||
+      members.exporter === uuid ||
+      members.get(uuid)?.view !== undefined;
     const continues = hasReturned && isWitnessed && this.#ended.at(-1)?.uuid === uuid;
     this.#open.set(uuid, {
       uuid,

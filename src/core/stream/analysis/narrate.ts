@@ -43,6 +43,8 @@ interface Loss {
 export function createNarrator(): Narrator {
   /** How the cluster lost its last leader; undefined while one leads, or if nobody saw it. */
   let loss: Loss | undefined;
+  /** The member whose own view the stream is. Whom it can't reach may well be running. */
+  let viewer: ClusterNode | undefined;
   const leading = new Set<string>();
 
   /** Says how the last leader was lost, if that was seen. */
@@ -82,6 +84,10 @@ export function createNarrator(): Narrator {
     const led = isLeading(before);
     const contact = contactText(before, after, name);
     if (contact !== undefined) return { text: contact, isAboutLeadership: led };
+    if (after.isInactive && viewer !== undefined)
+      return { text: `${name} is inactive, seen from ${nameOf(viewer)}`, isAboutLeadership: led };
+    if (after.hearsay !== undefined)
+      return { text: `${name} is no longer named as leader`, isAboutLeadership: true };
     if (after.isInactive) {
       return {
         text: `${name} went down${led ? ", it was leader" : ""}`,
@@ -100,12 +106,14 @@ export function createNarrator(): Narrator {
   return {
     reset() {
       loss = undefined;
+      viewer = undefined;
       leading.clear();
     },
     forgetLoss() {
       loss = undefined;
     },
     describe(change) {
+      if (change.after?.isExporter) viewer = change.after.view?.isOwn ? change.after : undefined;
       const sentence = sentenceOf(change);
       follow(change);
       return sentence;
@@ -140,6 +148,8 @@ const NO_ANSWER = "stopped answering";
 
 function lossOf(after: ClusterNode | undefined): string | undefined {
   if (after === undefined) return "left";
+  if (after.hearsay)
+    return after.hearsay.kind === "silent" || after.isInactive ? NO_ANSWER : undefined;
   if (after.isInactive) return "went down";
   if (isIsolated(after)) return "was cut off";
   // An unreachable leader may or may not have stepped down, so say only that it stopped answering.

@@ -13,6 +13,7 @@ import {
   isUnreachable,
   lacksLog,
   majorityOf,
+  missedBy,
   seesOnlyMinority,
 } from "../cluster/index.ts";
 import {
@@ -65,7 +66,7 @@ export function standingOf(
   lasting: readonly Problem[],
   doubt?: MissingEvidence,
 ): Standing {
-  const standing = withinView(standingOfGroup(cluster, lasting, doubt), cluster);
+  const standing = withinView(standingOfGroup(cluster, lasting, doubt), cluster, doubt);
   const told = cluster.origin?.status;
   // For a cluster of many Raft groups, use the source's own verdict: the nodes' roles show only one
   // group.
@@ -73,19 +74,23 @@ export function standingOf(
 }
 
 /** Takes back what daemons' own views can't show: they vouch only for the members that they hear. */
-function withinView(standing: Standing, { nodes, counts, origin }: Cluster): Standing {
+function withinView(standing: Standing, cluster: Cluster, doubt?: MissingEvidence): Standing {
+  const { nodes, counts, origin } = cluster;
   const { state, working, spare } = standing;
   const view =
     counts.exporters === 1
       ? [...nodes.values()].find((node) => node.view?.isOwn && !node.isStale)
       : undefined;
   if (view !== undefined && view.role !== "leader") {
+    if (doubt?.isOfLeader && standing.leaders.length > 0)
+      return { ...standing, view, spare: undefined, state: "unknown", leaders: [], doubt };
     // The leader may well reach the members that a follower doesn't.
     const isHearsay = state === "no-writes" && hasMajority(counts) === "no";
     return { ...standing, view, spare: undefined, state: isHearsay ? "degraded" : state };
   }
+  const missed = missedBy(standing.leaders[0]?.uuid ?? "", cluster);
   const heard = origin?.witnesses?.heard.filter(
-    (uuid) => !isLearner(nodes.get(uuid) ?? { flags: [] }),
+    (uuid) => !missed.includes(uuid) && !isLearner(nodes.get(uuid) ?? { flags: [] }),
   );
   const vouched = Math.min(working, view?.view?.heard ?? heard?.length ?? working);
   const isCounted = vouched === working || (spare ?? 0) < 0;

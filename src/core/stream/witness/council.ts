@@ -5,6 +5,7 @@
  */
 import type { Origin } from "../protocol/index.ts";
 import { Following, type Leader } from "./following.ts";
+import { EVIDENCE_MS } from "./rhythm.ts";
 import { LEADER_SILENCE_MS, type Witness } from "./witness.ts";
 
 /** One exporter that the viewer has named. */
@@ -31,8 +32,8 @@ type Ruling =
 const IN_FLIGHT_MS = 250;
 /** The time that a member gets to show that it runs, when only its exporter may have failed. */
 const SIGN_OF_LIFE_MS = 1_500;
-/** A stream that has shown events vouches for its member for this long, which spans an election. */
-const FRESH_MS = 15_000;
+/** A candidate's stream may be quiet between two elections for this long. */
+const ELECTION_MS = 15_000;
 
 export class Council {
   #at = 0;
@@ -77,7 +78,9 @@ export class Council {
       .map((uuid) => leaderOf(uuid, witnesses));
     const reach = this.#following.reachAt(at, leaders, witnesses, members);
     const isFresh = ({ spokeAt, showsArrivals, role }: Witness): boolean =>
-      !showsArrivals || role !== "follower" || at - spokeAt < FRESH_MS;
+      !showsArrivals ||
+      role === "leader" ||
+      at - spokeAt < (role === "follower" ? EVIDENCE_MS : ELECTION_MS);
     const heard = members.filter((uuid) =>
       witnesses.some((each) => (each.own === uuid ? isFresh(each) : each.hears(uuid, at))),
     );
@@ -194,7 +197,7 @@ function followsStill(
 ): boolean {
   const peer = witness.peers.get(uuid);
   if (witness.followed !== uuid || peer === undefined) return false;
-  if (peer.arrivals.hasStopped(at, SIGN_OF_LIFE_MS)) return false;
+  if (witness.hasLost(uuid, at) || peer.arrivals.hasStopped(at, SIGN_OF_LIFE_MS)) return false;
   const confirmedAt = Math.max(peer.changedAt, peer.exchanges.lastAt);
   return !all.some(({ role, roleSince }) => role === "leader" && roleSince > confirmedAt);
 }
@@ -208,13 +211,17 @@ function hasFallenSilent(leader: Witness, others: readonly Witness[], at: number
   // A leader that has lost most of its peers may have nobody to send to.
   if (2 * voters.filter((uuid) => leader.callsInactive(uuid)).length >= voters.length) return false;
   const signAt = Math.max(leader.spokeAt, ...others.map((each) => each.heardAt(own)));
-  const movedOn = others.filter(({ roleSince, firstAt }) => roleSince > Math.max(signAt, firstAt));
+  const movedAt = ({ peers, followed = "", roleSince }: Witness): number =>
+    Math.max(roleSince, peers.get(followed)?.changedAt ?? 0);
+  const movedOn = others.filter(
+    (each) => each.followed !== own && movedAt(each) > Math.max(signAt, each.firstAt),
+  );
   if (movedOn.length === 0) return false;
   const rhythms = [traffic, ...others.flatMap(({ peers }) => peers.get(own)?.arrivals ?? [])];
   const known = rhythms.filter(({ usualPause }) => usualPause !== undefined);
   if (known.length > 0 && known.every((each) => at - signAt >= each.patience(LEADER_SILENCE_MS)))
     return true;
-  return movedOn.some(
-    ({ role, roleSince }) => role === "leader" && at - roleSince >= LEADER_SILENCE_MS,
-  );
+  const hasSuccessor = ({ role, followed }: Witness): boolean =>
+    role === "leader" || followed !== undefined;
+  return movedOn.some((each) => hasSuccessor(each) && at - movedAt(each) >= LEADER_SILENCE_MS);
 }

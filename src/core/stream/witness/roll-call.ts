@@ -79,6 +79,20 @@ export class RollCall {
     return { since, kind: openCalls > 0 ? "unanswered" : "unseen" };
   }
 
+  /** Whether a follower has yet to answer, though others have for half the time of a silence. */
+  isAwaited(uuid: string): boolean {
+    const follower = this.#followers.get(uuid);
+    if (follower === undefined || follower.answers > 0) return false;
+    return (
+      this.#busyMs - follower.sinceBusyMs >= EVIDENCE_MS / 2 && this.#knownRhythms().length > 0
+    );
+  }
+
+  #knownRhythms(): readonly Rhythm[] {
+    const all = Array.from(this.#followers.values(), ({ rhythm }) => rhythm);
+    return all.filter(({ usualPause }) => usualPause !== undefined);
+  }
+
   #wasAway(uuid: string, at: number): boolean {
     const { answeredAt = -Infinity } = this.#followerOf(uuid, at);
     return at - answeredAt >= EVIDENCE_MS && this.silenceOf(uuid) !== undefined;
@@ -88,9 +102,7 @@ export class RollCall {
   #isLeftOut({ rhythm, sinceBusyMs }: Follower): boolean {
     const quietMs = this.#busyMs - Math.max(rhythm.lastAt, sinceBusyMs);
     if (quietMs < EVIDENCE_MS) return false;
-    const known = Array.from(this.#followers.values(), (each) => each.rhythm).filter(
-      ({ usualPause }) => usualPause !== undefined,
-    );
+    const known = this.#knownRhythms();
     return known.length > 0 && known.every((each) => quietMs >= each.patience());
   }
 

@@ -99,7 +99,8 @@ export class ViewReader {
       : role === undefined || origin?.witnesses?.own.includes(uuid);
     if (isFirstHand) return { quietMs };
     if (rhythm?.hasStopped(at, LEADER_SILENCE_MS)) return { quietMs, hearsay: "silent" };
-    return { hearsay: isRegular && !isInactive ? "heard" : "unknown" };
+    const isHeard = quietMs < (rhythm?.usualPause ?? 0) + REVIEW_MS && isRegular && !isInactive;
+    return { hearsay: isHeard ? "heard" : "unknown" };
   }
 
   /** A leader that has only just come into the witness's reach may have been elected long ago. */
@@ -114,12 +115,14 @@ export class ViewReader {
     const { isOwnView, own, role, traffic, firstEventAt, showsArrivals } = witness;
     const hasTraffic = traffic.lastAt - firstEventAt >= REVIEW_MS;
     if (!isOwnView || !(isKnown || hasTraffic || role === "candidate")) return undefined;
+    // A stream that shows only one direction may fall quiet when the cluster is idle.
     const isSteady =
-      this.#view?.isSteady || (showsArrivals && traffic.lastAt - traffic.steadySince >= STEADY_MS);
+      this.#view?.isSteady ||
+      (showsArrivals && witness.hasSent && traffic.lastAt - traffic.steadySince >= STEADY_MS);
     const heard = witness.voters.filter((uuid) => uuid === own || witness.hears(uuid, at)).length;
     return {
       isOwn: true,
-      ...(role === "leader" && showsArrivals && { heard }),
+      ...(role === "leader" && witness.hasArrivals && { heard }),
       ...(isSteady && { isSteady }),
     };
   }

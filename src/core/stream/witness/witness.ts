@@ -26,7 +26,7 @@ export const LEADER_SILENCE_MS = 500;
  * Messages that a member sends of its own accord. They prove that it is up, but not that the others
  * should be sending too. No verdict needs such a name; it only holds one back.
  */
-const UNPROMPTED = /vote|write|read|client|propos|forward/i;
+const UNPROMPTED = { request: /write|read|client|propos|forward/i, vote: /vote/i };
 
 /** What a witness knows and says of one member. */
 class Peer {
@@ -38,7 +38,7 @@ class Peer {
   /** When the witness last stopped following it. */
   leftAt = -Infinity;
   heardAt = -Infinity;
-  /** Its messages, and those in both directions, since the witness last named it as leader. */
+  /** Its messages, and those in both directions, since the witness last began to follow it. */
   arrivals = new Rhythm();
   exchanges = new Rhythm();
 
@@ -67,6 +67,9 @@ export class Witness {
   /** The events between the daemon and its peers, in its present role. */
   traffic = new Rhythm();
   firstEventAt = Infinity;
+  /** Whether the stream has shown one of Raft's own messages arrive, and any message leave. */
+  hasArrivals = false;
+  hasSent = false;
   /** Whether messages of some peer have been seen to arrive regularly. */
   showsArrivals = false;
   /** Who answers the daemon; only while it leads. */
@@ -107,6 +110,15 @@ export class Witness {
     return at - this.heardAt(uuid) < EVIDENCE_MS && !this.callsInactive(uuid);
   }
 
+  /** Whether the daemon has lost touch with a leader that its exporter still names. */
+  hasLost(leader: string, at: number): boolean {
+    const peer = this.peers.get(leader);
+    if (peer === undefined || this.role !== "follower") return true;
+    // A name that has outlasted a candidacy needs regular messages to confirm it.
+    const isOldName = this.hasArrivals && peer.leftAt > peer.changedAt;
+    return peer.arrivals.usualPause === undefined ? isOldName : peer.arrivals.hasStopped(at);
+  }
+
   read(message: Message, at: number): void {
     if (this.#knowsMore) return;
     this.firstAt = Math.min(this.firstAt, at);
@@ -124,12 +136,15 @@ export class Witness {
     const receiver = this.peers.get(target);
     if (sender === undefined || receiver === undefined || sender === receiver) return;
     if (source === this.own) {
+      this.hasSent = true;
       receiver.exchanges.add(at);
       this.rollCall?.call(target, at);
     } else if (target !== this.own) this.#knowsMore = true;
     else if (outcome === "delivered") {
       sender.heardAt = at;
-      if (!UNPROMPTED.test(details)) this.#noteArrival(source, sender, at);
+      const isRequest = UNPROMPTED.request.test(details);
+      this.hasArrivals ||= !isRequest;
+      if (!isRequest && !UNPROMPTED.vote.test(details)) this.#noteArrival(source, sender, at);
     }
     this.firstEventAt = Math.min(this.firstEventAt, at);
     this.traffic.add(at);
@@ -183,10 +198,6 @@ export class Witness {
     peer.changedAt = at;
     this.spokeAt = at;
     if (uuid === this.own) this.traffic = new Rhythm();
-    if (peer.isNamedLeader) {
-      peer.arrivals = new Rhythm();
-      peer.exchanges = new Rhythm();
-    }
     if (before.isInactive && !state.isInactive) {
       peer.returnedAt = at;
       this.rollCall?.expect(uuid, at);
@@ -207,6 +218,11 @@ export class Witness {
     const followed = role === "follower" ? named : undefined;
     const former = this.peers.get(this.followed ?? "");
     if (former !== undefined && followed !== this.followed) former.leftAt = at;
+    const next = this.peers.get(followed ?? "");
+    if (next !== undefined && next !== former) {
+      next.arrivals = new Rhythm();
+      next.exchanges = new Rhythm();
+    }
     this.followed = followed;
     if (role !== "leader") this.rollCall = undefined;
     else if (this.rollCall === undefined) {

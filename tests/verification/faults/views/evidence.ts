@@ -9,6 +9,10 @@ export interface Evidence {
   /** Nothing has arrived anywhere, so the streams look like a simple mock's. */
   readonly isTakenAtWord: boolean;
   readonly hasNoEvents: boolean;
+  /** No watched stream has had an event for 5 s, so the answer is of that earlier time. */
+  readonly isQuiet: boolean;
+  /** Each watched host calls itself a follower, and names a leader. */
+  readonly claimsToFollow: boolean;
   /** Only followers are watched, and one still has a leader on its side of any cut. */
   readonly hasItsLeader: boolean;
   /** Only followers are watched, and one calls a member `inactive` that can't deny it. */
@@ -45,6 +49,12 @@ export function evidenceAt(watch: Watch, second: Second): Evidence {
     seesAll,
     isTakenAtWord: !hosts.some((host) => host.hasArrivals(soFar)),
     hasNoEvents: !hosts.some((host) => host.hasEvents(soFar)),
+    isQuiet: !hosts.some((host) => host.hasEvents({ from: now - 2 * HALF_MS, until: now })),
+    claimsToFollow: hosts.every(
+      (host) =>
+        host.calls(host.name, "follower", now) &&
+        members.some((member) => host.calls(member, "leader", now)),
+    ),
     hasItsLeader: !seesAll && live.some(follows),
     hasHearsay: !seesAll && members.some((member) => isCalled(member, "inactive")),
     out,
@@ -72,6 +82,8 @@ function showsItself(own: HostRecord | undefined, watch: Watch, second: Second):
   const runs = second.running.includes(own.name);
   // A late viewer never learns whose exporter it is that doesn't answer.
   if (!runs && isLate(watch)) return false;
+  // A deposed leader's claim shows nothing, unless a rival's side is watched too.
+  if (watch.hosts.length === 1 && own.calls(own.name, "leader", now)) return false;
   if (!own.calls(own.name, "follower", now)) return true;
   const reportsArrivals = own.hasArrivals({ from: watch.from, until: now });
   return watch.hosts

@@ -35,16 +35,12 @@ export interface Claims extends Pick<Verdict, "code" | "state" | "leaders"> {
 }
 
 export function claimsIn({ code, state, leaders, problems, answer, report }: Verdict): Claims {
-  const status: { state: string; view?: string | undefined } = answer.status;
-  const standing: { working: number; vouched?: number | undefined } = report.standing;
-  const isCounted = status.view === undefined && (state === "healthy" || state === "degraded");
-  const working = isCounted ? standing.working : 0;
   return {
     code,
     state,
     leaders,
-    view: status.view,
-    vouched: "vouched" in standing ? (standing.vouched ?? 0) : working,
+    view: answer.status.view,
+    vouched: report.standing.vouched ?? 0,
     isUnchecked: report.unchecked !== undefined,
     isOnlyChurn: problems.length > 0 && problems.every(({ kind }) => kind === "churn"),
   };
@@ -69,11 +65,13 @@ export function marksOf(claims: Claims, watch: Watch, second: Second): readonly 
 
   if (kind === "faulty" && code === 4) marks.add("caught");
   if (kind === "faulty" && (code === 0 || state === "healthy")) {
-    const isExcused = admitsLimit && (seesAll ? isAllHidden : evidence.hasItsLeader);
+    const seemsLed = evidence.hasItsLeader || (isTakenAtWord && evidence.claimsToFollow);
+    const isExcused = admitsLimit && (seesAll ? isAllHidden : seemsLed);
     if (!works) blame("falseHealthy", isExcused || (hasMajority && claims.isUnchecked));
     else if (seesAll) blame("missed", isExcused);
   }
-  if (vouched > up) blame("overcounted", isTakenAtWord && vouched <= up + hidden.length);
+  if (vouched > up)
+    blame("overcounted", (isTakenAtWord || evidence.isQuiet) && vouched <= up + hidden.length);
   // The schedule does make leaders change often, so that alarm is true.
   if (kind === "sound" && code === 4 && !claims.isOnlyChurn)
     blame("falseAlarms", admitsLimit && evidence.hasHearsay);

@@ -22,7 +22,8 @@ const REIGN_SLACK_S = 2;
 export function scoreWatch(watch: Watch): readonly Judged[] {
   const { run, seconds, from, until } = watch;
   const times = new Set([...seconds.map(({ at }) => at * 1_000 - from), until - from]);
-  const verdicts = verdictsOf(entriesOf(streamOf(watch), run.start + from), times);
+  const stream = streamOf(watch);
+  const verdicts = verdictsOf(entriesOf(stream, run.start + from), times);
   const answers = seconds.map((second): Judged => {
     const moment = { watch, at: second.at, truth: truthText(second) };
     const verdict = verdicts.findLast(({ at }) => from + at <= second.at * 1_000);
@@ -31,11 +32,15 @@ export function scoreWatch(watch: Watch): readonly Judged[] {
     const said = `${verdict.sentence} (exit ${claims.code}, ${claims.vouched} up, leaders: ${claims.leaders.join() || "none"})`;
     return { ...moment, marks: marksOf(claims, watch, second), said };
   });
-  return [...answers, ...scoreReigns(verdicts.at(-1)?.report.leaders ?? [], watch)];
+  return [...answers, ...scoreReigns(verdicts.at(-1)?.report.leaders ?? [], watch, stream[0]?.at)];
 }
 
 /** Each reign that is told needs a real one of its own, of that member at about that time. */
-export function scoreReigns(told: readonly ToldReign[], watch: Watch): readonly Judged[] {
+export function scoreReigns(
+  told: readonly ToldReign[],
+  watch: Watch,
+  greetedAt = 0,
+): readonly Judged[] {
   const { run, hosts } = watch;
   const unused = new Set(run.reigns);
   return told.map(({ name, ...times }): Judged => {
@@ -51,7 +56,8 @@ export function scoreReigns(told: readonly ToldReign[], watch: Watch): readonly 
     };
     // A late viewer can't tell that the leader in its greeting is out of date.
     const isGreeting =
-      times.from < 1_000 && hosts.some((host) => host.calls(name, "leader", watch.from));
+      times.from < greetedAt + 1_000 &&
+      hosts.some((host) => host.calls(name, "leader", watch.from));
     if (isGreeting && !own.some((reign) => reign.from <= from && from <= reign.until))
       return { ...judged, marks: ["reigns", "unknowable"] };
     // After a gap in all streams, a reign may be told again.

@@ -1,0 +1,85 @@
+/** Exporters that send one daemon's view: recordings of real libraries, and mocks beside them. */
+import { readFileSync } from "node:fs";
+import { gunzipSync } from "node:zlib";
+import { describe, expect, it } from "vitest";
+import type { Message } from "../../src/core/stream/protocol/index.ts";
+import { verdictAt, verdictsOf } from "../support/verdicts.ts";
+import { entriesOf } from "../verification/laws/stream.ts";
+import { picker } from "../verification/truth/faults.ts";
+
+function verdictOn(name: string) {
+  const file = new URL(`../fixtures/own-views/${name}.ndjson.gz`, import.meta.url);
+  return verdictAt(gunzipSync(readFileSync(file)).toString())!;
+}
+
+describe("real libraries", () => {
+  it.each([
+    ["cut-called-healed", 4, undefined, "py-1 and py-4 are cut off"],
+    ["dead-counted-up", 4, undefined, "life-1 leads, but writes fail"],
+    ["follower-vouches", 0, "life-1", "A follower can't tell"],
+    ["former-leader-accused", 0, "py-2", "py-5 has led"],
+    ["silent-majority", 4, "py-1", "py-1 leads, but writes fail"],
+    ["view-taken-for-cluster", 4, "py-1", "may be cut off itself"],
+  ])("%s exits with %i, seen from %s", (name, code, view, words) => {
+    const verdict = verdictOn(name);
+    expect([verdict.code, verdict.answer.status.view]).toEqual([code, view]);
+    expect(verdict.sentence).toContain(words);
+    expect(verdict.sentence).not.toMatch(/Healthy|5 of 5/);
+  });
+
+  it("a killed leader falls silent at its last message, and doesn't step down", () => {
+    const { leaders, elections } = verdictOn("dead-leader-stepped-down").report;
+    expect(leaders[1]!.from - leaders[0]!.until!).toBeGreaterThan(4_000);
+    expect(elections.map(({ reason }) => reason)).toEqual([
+      expect.stringContaining("life-4, the leader, fell silent"),
+    ]);
+  });
+});
+
+/** The verdicts on a, which leads b and c. `round` gives each second's events, as “a>b kind”. */
+function watch(seconds: number, round: (second: number) => readonly string[], current = "a") {
+  const nodes = ["a", "b", "c"].map((uuid) => ({
+    uuid,
+    state: `${uuid === current ? "current|" : ""}${uuid === "a" ? "leader" : "follower"}`,
+  }));
+  const eventOf = (text: string): Message => {
+    const [source = "", target = "", details = ""] = text.split(/[> ]/);
+    return { type: "event", source, target, details };
+  };
+  const lines = Array.from({ length: seconds }, (_, second) => ({
+    at: 1_000 * second + 1,
+    messages: round(second).map(eventOf),
+  }));
+  return verdictsOf(
+    entriesOf([{ at: 0, messages: [{ type: "state", nodes }] }, ...lines], undefined),
+  );
+}
+
+const BEATS = ["a>b heartbeat", "a>c heartbeat"];
+
+describe("mocks", () => {
+  it.each([
+    ["heartbeats alone", BEATS, "a"],
+    ["one follower's requests", [...BEATS, "b>a write-request"], "a"],
+    ["replies", [...BEATS, "b>a ack", "c>a ack"], "a"],
+    ["a central exporter", BEATS, "b"],
+  ])("are taken at their word: %s", (_, events, current) => {
+    for (const { sentence } of watch(30, () => events, current))
+      expect(sentence).toMatch(/^Healthy: .* 3 of 3 voters up/);
+  });
+
+  it("raise no alarm with replies of random followers", () => {
+    const pick = picker(1);
+    const verdicts = watch(300, () => [...BEATS, `${pick(0, 1) ? "b" : "c"}>a ack`]);
+    expect(verdicts.filter(({ code }) => code === 4).map(({ at }) => at)).toEqual([]);
+  });
+});
+
+it("a leader whose every call was answered misses all its followers at once", () => {
+  const verdicts = watch(20, (second) => [
+    "a>b x",
+    "a>c x",
+    ...(second < 12 ? ["b>a y", "c>a y"] : []),
+  ]);
+  expect([verdicts[11]!.state, verdicts.at(-1)!.state]).toEqual(["healthy", "no-writes"]);
+});
