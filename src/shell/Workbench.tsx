@@ -28,8 +28,10 @@ import { StepDock, useFocusAfterReplay } from "../app/slow-motion/index.ts";
 import { FirstCard } from "../app/incidents/problems/index.ts";
 import { ErrorBoundary } from "../app/ui/ErrorBoundary.tsx";
 import { lazyPart } from "../app/ui/lazy-part.tsx";
-import { CompareExporters } from "../app/compare/exporters/CompareExporters.tsx";
 
+const CompareExporters = lazyPart(
+  async () => (await import("../app/compare/exporters/CompareExporters.tsx")).CompareExporters,
+);
 const GroupsStage = lazyPart(
   async () => (await import("../diagnosis/app/groups/index.ts")).GroupsStage,
 );

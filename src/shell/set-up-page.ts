@@ -35,7 +35,7 @@ export function setUpPage(app: RunningApp): void {
     void actions.openRecording(saved.dataset["title"] ?? "a recording", saved.text);
   }
   if (isEmbedded) {
-    embed({ store, actions, allowedOrigins: readMetaTag("raftglass-embed-from") });
+    void embed({ store, actions, allowedOrigins: readMetaTag("raftglass-embed-from") });
   }
   // Don't wait for the offline cache, which takes much longer than the rest.
   void setUpOffline(app);

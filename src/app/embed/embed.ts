@@ -1,26 +1,14 @@
-/** Runs the page inside another one, controlled by the messages in docs/reference/embedding.md. */
+/** Runs the page inside another one. */
 import { readAddress, reportFailure } from "../browser/index.ts";
-import type { Actions, AppStore } from "../store/index.ts";
-import { type RequestId, PROTOCOL, readRequest } from "./embed-request.ts";
-import { performRequest } from "./perform-request.ts";
-import { EmbedReporter } from "./embed-reporter.ts";
-import {
-  mayGetLiveData,
-  mayGetResponses,
-  isFramedBySameOrigin,
-  parseOrigins,
-} from "./trusted-origins.ts";
+import { pageText } from "../ui/page.text.ts";
+import type { EmbedDeps } from "./embed-listener.ts";
+import { isFramedBySameOrigin } from "./trusted-origins.ts";
 
-interface EmbedDeps {
-  readonly store: AppStore;
-  readonly actions: Actions;
-  /** The origins that may embed this page, from the server's `raftglass-embed-from` meta tag. */
-  readonly allowedOrigins: string | undefined;
-}
-
-const LOOK_MS = 200;
-
-export function embed({ store, actions, allowedOrigins }: EmbedDeps, page: Window = window): void {
+/** Gives the page its embedded look at once, and then loads the code that takes requests. */
+export async function embed(
+  { store, actions, allowedOrigins }: EmbedDeps,
+  page: Window = window,
+): Promise<void> {
   const { theme, hasTime } = readAddress(page.location.href);
   const root = page.document.documentElement;
   root.classList.add("embedded");
@@ -35,52 +23,10 @@ export function embed({ store, actions, allowedOrigins }: EmbedDeps, page: Windo
 
   const isOwn = isFramedBySameOrigin(page);
   if (isOwn && store.getState().urlToConfirm !== undefined) actions.confirmUrl(true);
-  listen({ store, actions, allowedOrigins }, page, isOwn);
-}
-
-function listen(
-  { store, actions, allowedOrigins }: EmbedDeps,
-  page: Window,
-  isSameOrigin: boolean,
-): void {
-  const { parent } = page;
-  const origins = parseOrigins(allowedOrigins);
-  const embeddingPage = (origin: string) => ({
-    origin,
-    ownOrigin: page.location.origin,
-    allowedOrigins: origins,
-  });
-  /** Where responses go; undefined until the embedding page has sent a request. */
-  let origin: string | undefined;
-  const send = (message: object): void => {
-    if (origin !== undefined) parent.postMessage({ raftglass: PROTOCOL, ...message }, origin);
-  };
-  const reporter = new EmbedReporter(store, (update) => {
-    const isLive = store.getState().session?.name.type === "live";
-    if (isLive && (origin === undefined || !mayGetLiveData(embeddingPage(origin)))) return;
-    send(update);
-  });
-  const respond = async (id: RequestId, about: string, result: Promise<string | undefined>) => {
-    const sentence = await result.catch(
-      (error: unknown) => `The request was not carried out: ${reportFailure(error)}.`,
-    );
-    if (sentence !== undefined) send({ type: "error", id, about, sentence });
-    else send({ type: about === "ping" ? "pong" : "done", id, about });
-  };
-  page.addEventListener("message", ({ source, origin: from, data }: MessageEvent<unknown>) => {
-    if (source !== parent || !mayGetResponses(embeddingPage(from))) return;
-    const received = readRequest(data);
-    if (received === undefined) return;
-    const { id, about, request } = received;
-    const isFirst = origin === undefined;
-    origin = from;
-    const result = request.ok
-      ? performRequest(request.value, { store, actions, isSameOrigin })
-      : Promise.resolve<string>(request.error);
-    void respond(id, about, result);
-    // Start the regular reports with the first request, which tells us the origin to send them to.
-    if (isFirst) page.setInterval(() => reporter.reportChanges(), LOOK_MS);
-  });
-  // Announce that the frame is ready. This message holds no data, so any origin may read it.
-  parent.postMessage({ raftglass: PROTOCOL, type: "ready" }, "*");
+  try {
+    const { listen } = await import("./embed-listener.ts");
+    listen({ store, actions, allowedOrigins }, page, isOwn);
+  } catch (error) {
+    store.getState().showError(pageText.missingBecause(reportFailure(error)));
+  }
 }
