@@ -2,14 +2,13 @@
 import { clamp } from "../../../core/base/index.ts";
 import type { PaintedTimer } from "../../../core/picture/scene/scene.ts";
 import { type Palette, timerColors } from "../../../core/picture/theme/index.ts";
-import { alphaRampOf } from "./draw-lines.ts";
-import { type Raster, blendOver, pixelOf } from "./raster.ts";
+import { type Raster, mixPixels, pixelOf } from "./raster.ts";
 import { markTiles } from "./tiles.ts";
 
 interface RingPixel {
   readonly dx: number;
   readonly dy: number;
-  /** How much of the pixel the ring covers, from 0 to 255. */
+  /** How much of the pixel the ring covers, from 0 to 1. */
   readonly cover: number;
   /** Its angle in turns, clockwise from the top. */
   readonly turn: number;
@@ -27,7 +26,7 @@ function ringPixels(outer: number, width: number): readonly RingPixel[] {
   for (let dy = -outer; dy <= outer; dy++) {
     for (let dx = -outer; dx <= outer; dx++) {
       const depth = outer - Math.sqrt(dx * dx + dy * dy);
-      const cover = Math.round(255 * clamp(Math.min(depth, width - depth) + 0.5, 0, 1));
+      const cover = clamp(Math.min(depth, width - depth) + 0.5, 0, 1);
       if (cover === 0) continue;
       const turn = (1 + Math.atan2(dx, -dy) / (2 * Math.PI)) % 1;
       pixels.push({ dx, dy, cover, turn });
@@ -50,13 +49,13 @@ export function drawTimer(
   const outer = Math.round((timer.radius + timer.width / 2) * ratio);
   if (x + outer < 0 || y + outer < 0 || x - outer >= width || y - outer >= height) return;
   const colors = timerColors(palette);
-  const left = alphaRampOf(pixelOf(colors.left) & 0xffffff);
-  const track = alphaRampOf(pixelOf(colors.track) & 0xffffff);
+  const left = pixelOf(colors.left);
+  const track = pixelOf(colors.track);
   markTiles(raster.tiles, x - outer, y - outer, x + outer, y + outer);
   for (const { dx, dy, cover, turn } of ringPixels(outer, Math.round(timer.width * ratio))) {
     if (x + dx < 0 || x + dx >= width || y + dy < 0 || y + dy >= height) continue;
     const at = (y + dy) * width + x + dx;
-    const ramp = turn < timer.share ? left : track;
-    pixels[at] = blendOver(ramp[cover] ?? 0, cover, pixels[at] ?? 0);
+    const color = turn < timer.share ? left : track;
+    pixels[at] = cover === 1 ? color : mixPixels(color, pixels[at] ?? 0, cover);
   }
 }
