@@ -4,7 +4,8 @@ import { gunzipSync } from "node:zlib";
 import { describe, expect, it } from "vitest";
 import type { Message } from "../../src/core/stream/protocol/index.ts";
 import { verdictAt, verdictsOf } from "../support/verdicts.ts";
-import { entriesOf } from "../verification/laws/stream.ts";
+import { merged } from "../verification/laws/merge.ts";
+import { type Line, entriesOf } from "../verification/laws/stream.ts";
 import { picker } from "../verification/truth/faults.ts";
 
 function verdictOn(name: string) {
@@ -73,6 +74,48 @@ describe("mocks", () => {
     const verdicts = watch(300, () => [...BEATS, `${pick(0, 1) ? "b" : "c"}>a ack`]);
     expect(verdicts.filter(({ code }) => code === 4).map(({ at }) => at)).toEqual([]);
   });
+});
+
+it.each(["write-ack", "already-have", "op7"])("a reply named %s raises no alarm", (name) => {
+  const verdicts = watch(40, (second) => [
+    ...BEATS,
+    "b>a ack",
+    `c>a ${second < 12 ? "ack" : name}`,
+  ]);
+  expect(new Set(verdicts.map(({ code }) => code))).toEqual(new Set([0]));
+});
+
+it.each([
+  ["is removed", { action: "delete", node: { uuid: "d" } }],
+  ["says that it stops", { action: "update", node: { uuid: "d", state: "current|inactive" } }],
+] as const)("a follower's word ends no reign after another member %s", (_, last) => {
+  const uuids = ["a", "b", "c", "d"];
+  const change = (uuid: string, state: string): Message => ({
+    type: "nodechange",
+    action: "update",
+    node: { uuid, state },
+  });
+  const streams = uuids.map((own) => {
+    const stateOf = (uuid: string) =>
+      `${uuid === own ? "current|" : ""}${uuid === "a" ? "leader" : "follower"}`;
+    const lines: Line[] = [
+      {
+        at: 0,
+        messages: [{ type: "state", nodes: uuids.map((uuid) => ({ uuid, state: stateOf(uuid) })) }],
+      },
+    ];
+    if (own === "d" || last.action === "delete")
+      lines.push({ at: 2_000, messages: [{ type: "nodechange", ...last }] });
+    if (own === "b")
+      lines.push({
+        at: 8_000,
+        messages: [change("b", "current|candidate"), change("a", "follower")],
+      });
+    if (own !== "d") lines.push({ at: 15_000, messages: [change("c", stateOf("c"))] });
+    return lines;
+  });
+  const { leaders } = verdictAt(entriesOf(merged(streams), undefined))!.report;
+  expect(leaders).toMatchObject([{ name: "a", until: undefined }]);
 });
 
 it("a leader whose every call was answered misses all its followers at once", () => {

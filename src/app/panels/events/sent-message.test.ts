@@ -15,7 +15,7 @@ const event = (details: string, more = {}): string =>
   JSON.stringify({ type: "event", data: { source: "a", target: "b", details, ...more } });
 const state = (...nodes: readonly object[]): string =>
   JSON.stringify({ type: "state", data: { nodes } });
-const A = { uuid: "a", state: "current|leader", raft: { term: 1 } };
+const A = { uuid: "a", state: "leader", raft: { term: 1 } };
 const STATE = state(A, { uuid: "b", state: "follower" });
 
 function watch(first = STATE) {

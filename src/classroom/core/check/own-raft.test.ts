@@ -92,5 +92,8 @@ describe("a program that reports what it sends", () => {
 });
 
 it("does not count the frame that says that lines were printed", () => {
-  expect(checked([JSON.parse(ORIGIN_FRAME) as object, ...led(1, 5)])).toEqual(checked(led(1, 5)));
+  expect(checked([JSON.parse(ORIGIN_FRAME) as object, ...led(1, 5)])).toEqual({
+    ...checked(led(1, 5)),
+    isExporter: false,
+  });
 });

@@ -63,7 +63,8 @@ export class UnreachableMembers extends Findings<"unreachable"> implements Detec
       detail: isSilent ? "no messages" : "no reports",
       members: [uuid],
       // A first `state` may name its exporter only after this node.
-      others: wasSeen && this.#viewer !== undefined ? [this.#viewer] : [],
+      // Among merged witnesses it is we who miss the member, not the watched one.
+      others: wasSeen && !after.view && this.#viewer !== undefined ? [this.#viewer] : [],
       from,
       began: changeBy(from, wasSeen && !isLate),
       wasLeader: isLastLeader,

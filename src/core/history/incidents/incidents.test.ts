@@ -108,7 +108,7 @@ describe("incidents", () => {
 
   it("don't count a brief reconnection as going down, but an outage that still lasts", () => {
     const cluster = createClusterFixture();
-    cluster.state(0, { ...THREE, d: "follower", e: "follower" });
+    cluster.state(0, { ...THREE, d: "current|follower", e: "follower" });
     const flaps = (now: number): unknown[] =>
       cluster.incidentsUntil(now).filter(({ type }) => type === "flapping");
     for (const [n, lasts] of [40, 190, 120, 500, 500].entries()) {

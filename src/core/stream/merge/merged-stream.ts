@@ -16,7 +16,7 @@ import {
   encodeSafely,
   parseNodeState,
 } from "../protocol/index.ts";
-import { Council } from "../witness/index.ts";
+import { Council, mayBeSeated } from "../witness/index.ts";
 import {
   type ExporterStream,
   isHearsayIn,
@@ -187,8 +187,13 @@ export class MergedStream {
     const isSource = sources.includes(stream);
     if (message.type === "event")
       return isSource && this.seen.add(message, stream, at) ? [message] : [];
-    this.#convene(at);
-    if (this.#hasCouncil) return this.#ruledNews(stream, message, at);
+    // Most reports only bring new indexes, which change no ruling.
+    const isRoutine =
+      message.type === "nodechange" &&
+      message.action === "update" &&
+      comparableStatus(stream.nodes.get(message.node.uuid)) === before[0];
+    if (!isRoutine) this.#convene(at);
+    if (this.#hasCouncil) return this.#ruledNews(stream, message, at, isRoutine);
     const changes = reports.flatMap(({ uuid }, index) => {
       const status = comparableStatus(stream.nodes.get(uuid));
       const hasChanged = status !== before[index];
@@ -232,22 +237,25 @@ export class MergedStream {
 
   #convene(at: Instant): void {
     this.#hasCouncil =
-      this.#deps.watched().witness.isOwnView &&
+      mayBeSeated(this.#deps.watched().witness) &&
       this.#council.convene(this.#seats.update(this.#deps.streams()), at);
   }
 
-  /** The news in a witness's report. It may change the ruling on any member. */
+  /** The news in a witness's report. Unless it is routine, it may change the ruling on any member. */
   #ruledNews(
     stream: ExporterStream,
     message: StateMessage | NodeChangeMessage,
     at: Instant,
+    isRoutine: boolean,
   ): readonly Message[] {
     const isWatched = stream === this.#deps.watched();
     const isKeepAlive =
       message.type === "nodechange" &&
       message.action === "update" &&
       Object.keys(message.node).length === 1;
-    const changes = this.#settleAll(at);
+    const changes = isRoutine
+      ? reportsIn(message).flatMap(({ uuid }) => this.#settle(uuid, this.#deps.sources(), at))
+      : this.#settleAll(at);
     const { problems, explanations } = isWatched ? message : {};
     const told = {
       ...stampOf(message),
@@ -255,7 +263,7 @@ export class MergedStream {
       ...(explanations && { explanations }),
     };
     const needsState = (isWatched && message.type === "state") || problems || explanations;
-    if (this.#conclude(at) || needsState) return [{ ...this.#state(), ...told }];
+    if ((!isRoutine && this.#conclude(at)) || needsState) return [{ ...this.#state(), ...told }];
     return [
       ...changes.map((change) => ({ ...change, ...told })),
       ...(isKeepAlive && isWatched ? [message] : []),

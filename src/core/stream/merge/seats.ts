@@ -23,7 +23,8 @@ export class Seats {
   #seatOf(present: ExporterStream): TakenSeat {
     const before = present.isAccepted ? undefined : this.#byUrl.get(present.url);
     const stream = present.isAccepted ? present : before?.stream;
-    const lostAt = before?.lostAt ?? present.lostAt;
+    const stoppedAt = stream?.witness.hasStopped ? stream.witness.spokeAt : undefined;
+    const lostAt = before?.lostAt ?? present.lostAt ?? stoppedAt;
     // An attempt that has hung ends as lost, which is no refusal.
     const hangs =
       stream === undefined &&

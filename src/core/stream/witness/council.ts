@@ -35,12 +35,18 @@ const SIGN_OF_LIFE_MS = 1_500;
 /** A candidate's stream may be quiet between two elections for this long. */
 const ELECTION_MS = 15_000;
 
+export function mayBeSeated({ isOwnView, isOutside, hasStopped }: Witness): boolean {
+  return isOwnView || isOutside || hasStopped;
+}
+
 export class Council {
   #at = 0;
   #since = Infinity;
   #seats: readonly Seat[] = [];
   /** The witnesses that are connected, without leaders that have fallen silent. */
   #witnesses: readonly Witness[] = [];
+  /** The voters whose exporters have never been connected. */
+  #strangers: readonly string[] = [];
   /** When each leader was last found silent. */
   readonly #silentAt = new WeakMap<Witness, number>();
   readonly #following = new Following();
@@ -48,15 +54,15 @@ export class Council {
   /** Prepares the rulings at this instant. Returns false unless the exporters are witnesses. */
   convene(seats: readonly Seat[], at: number): boolean {
     const all = seats.flatMap(({ witness }) => witness ?? []);
-    if (!all.every(({ isOwnView }) => isOwnView) || new Set(all.map(({ own }) => own)).size < 2)
-      return false;
+    if (!all.every(mayBeSeated) || new Set(all.map(({ own }) => own)).size < 2) return false;
     this.#at = at;
     this.#since = Math.min(this.#since, at);
-    this.#seats = seats;
-    const connected = seats.flatMap(
+    this.#seats = seats.filter(({ witness }) => !witness?.isOutside);
+    const connected = this.#seats.flatMap(
       ({ witness, lostAt }) => (lostAt === undefined && witness) || [],
     );
     this.#witnesses = connected.filter((witness) => !this.#isSilentLeader(witness, connected));
+    this.#strangers = this.#witnesses[0]?.voters.filter((uuid) => !this.#seatOf(uuid)) ?? [];
     return true;
   }
 
@@ -128,11 +134,6 @@ export class Council {
         return role !== "leader" && !isOut;
       }) ?? "follower"
     );
-  }
-
-  /** The voters whose exporters have never been connected. */
-  get #strangers(): readonly string[] {
-    return this.#witnesses[0]?.voters.filter((uuid) => this.#seatOf(uuid) === undefined) ?? [];
   }
 
   /** How many of the exporters that have never answered refuse connections, and how many hang. */

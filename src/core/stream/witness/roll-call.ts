@@ -70,6 +70,14 @@ export class RollCall {
     follower.openCalls = 0;
   }
 
+  /** Notes a sign of life that may be no answer, so that nothing is expected of the others. */
+  excuse(uuid: string, at: number): void {
+    const follower = this.#followerOf(uuid, at);
+    follower.rhythm.lastAt = this.#busyMs;
+    follower.answeredAt = at;
+    follower.openCalls = 0;
+  }
+
   silenceOf(uuid: string): Silence | undefined {
     const follower = this.#followers.get(uuid);
     if (follower === undefined) return undefined;
@@ -82,7 +90,7 @@ export class RollCall {
   /** Whether a follower has yet to answer, though others have for half the time of a silence. */
   isAwaited(uuid: string): boolean {
     const follower = this.#followers.get(uuid);
-    if (follower === undefined || follower.answers > 0) return false;
+    if (follower === undefined || follower.answeredAt !== undefined) return false;
     return (
       this.#busyMs - follower.sinceBusyMs >= EVIDENCE_MS / 2 && this.#knownRhythms().length > 0
     );

@@ -22,11 +22,13 @@ import { RollCall } from "./roll-call.ts";
 const WITNESS_NODES_LIMIT = 64;
 /** The shortest silence of a leader that means something, once somebody has given up on it. */
 export const LEADER_SILENCE_MS = 500;
+/** A daemon that says that it stops has done so within this time. */
+const LAST_WORDS_MS = 1_000;
 /**
  * Messages that a member sends of its own accord. They prove that it is up, but not that the others
  * should be sending too. No verdict needs such a name; it only holds one back.
  */
-const UNPROMPTED = { request: /write|read|client|propos|forward/i, vote: /vote/i };
+const UNPROMPTED = { request: /write|\bread|client|propos|forward/i, vote: /vote/i };
 
 /** What a witness knows and says of one member. */
 class Peer {
@@ -74,6 +76,8 @@ export class Witness {
   showsArrivals = false;
   /** Who answers the daemon; only while it leads. */
   rollCall: RollCall | undefined;
+  /** The daemon has said that it stops. */
+  hasStopped = false;
   #hasList = false;
   /** The stream has said something that no single daemon could know first-hand. */
   #knowsMore = false;
@@ -81,6 +85,11 @@ export class Witness {
   /** Whether all that the stream has said fits one daemon's own view. */
   get isOwnView(): boolean {
     return !this.#knowsMore && this.#hasList && this.peers.size > 1 && this.peers.has(this.own);
+  }
+
+  /** The daemon has been removed from the cluster, or has yet to join it. */
+  get isOutside(): boolean {
+    return !this.#knowsMore && this.#hasList && this.own !== "" && !this.isOwnView;
   }
 
   get role(): NodeRole | undefined {
@@ -120,7 +129,11 @@ export class Witness {
   }
 
   read(message: Message, at: number): void {
-    if (this.#knowsMore) return;
+    if (this.#knowsMore) {
+      // A stream that goes on after its own node has stopped is a central exporter's.
+      this.hasStopped &&= at - this.spokeAt < LAST_WORDS_MS;
+      return;
+    }
     this.firstAt = Math.min(this.firstAt, at);
     // A list that only repeats itself, as after a reconnect, is no sign that Raft runs.
     if (message.type !== "state" || !this.#hasList) this.spokeAt = at;
@@ -142,17 +155,19 @@ export class Witness {
     } else if (target !== this.own) this.#knowsMore = true;
     else if (outcome === "delivered") {
       sender.heardAt = at;
-      const isRequest = UNPROMPTED.request.test(details);
-      this.hasArrivals ||= !isRequest;
-      if (!isRequest && !UNPROMPTED.vote.test(details)) this.#noteArrival(source, sender, at);
+      this.#noteArrival(source, sender, details, at);
     }
     this.firstEventAt = Math.min(this.firstEventAt, at);
     this.traffic.add(at);
   }
 
-  #noteArrival(uuid: string, { arrivals, exchanges }: Peer, at: number): void {
+  #noteArrival(uuid: string, { arrivals, exchanges }: Peer, details: string, at: number): void {
+    const isRequest = UNPROMPTED.request.test(details);
+    this.hasArrivals ||= !isRequest;
+    if (UNPROMPTED.vote.test(details)) return;
     arrivals.add(at);
     exchanges.add(at);
+    if (isRequest) return this.rollCall?.excuse(uuid, at);
     this.rollCall?.answer(uuid, at);
     this.showsArrivals ||= arrivals.usualPause !== undefined;
   }
@@ -183,10 +198,9 @@ export class Witness {
       state.role === "candidate" &&
       this.firstEventAt === Infinity;
     const hasOurWords = state.isUnknown || state.flags.some((flag) => flag !== "learner");
-    if (peer === undefined) {
-      this.peers.set(uuid, new Peer(state, at));
-      this.rollCall?.expect(uuid, at);
-    } else this.#update(uuid, peer, state, at);
+    if (peer === undefined) this.peers.set(uuid, new Peer(state, at));
+    else this.#update(uuid, peer, state, at);
+    this.hasStopped = this.callsInactive(this.own);
     this.#knowsMore =
       isBeyondIt || isToldAll || hasOurWords || this.peers.size > WITNESS_NODES_LIMIT;
   }

@@ -7,7 +7,7 @@ it.each([
   [500, 1],
 ])("three absences of %i ms make %i warnings", (lasts, warnings) => {
   const cluster = createClusterFixture();
-  cluster.state(0, { a: "leader", b: "follower", c: "follower" });
+  cluster.state(0, { a: "current|leader", b: "follower", c: "follower" });
   for (const at of [1_000, 2_000, 3_000]) {
     cluster.become(at, "b", "inactive");
     cluster.become(at + lasts, "b", "follower");

@@ -39,7 +39,7 @@ export const FLAPPING: IncidentKind<FlappingIncident> = {
 
 const MIN_FLAPS = 3;
 const FLAP_MS = 60_000;
-/** A node that is back sooner than this has only lost a connection, and opened a new one. */
+/** If one node misses another for less than this, it has only renewed its connection. */
 const RECONNECT_MS = 300;
 
 interface Outages {
@@ -56,13 +56,16 @@ function detector(
   /** The outages that are still too short to count, the oldest first. */
   const recent = new Map<string, Pick<Outages, "seq" | "begin">>();
 
+  const count = (uuid: string, seq: number, begin: Instant): void => {
+    const outages = outagesByNode.get(uuid) ?? { seq, begin, times: 0 };
+    outagesByNode.set(uuid, { ...outages, lastAt: begin, times: outages.times + 1 });
+  };
   const advance = (now: Instant): boolean => {
     const waiting = recent.size;
     for (const [uuid, { seq, begin }] of recent) {
       if (since(begin, now) < RECONNECT_MS) break;
       recent.delete(uuid);
-      const outages = outagesByNode.get(uuid) ?? { seq, begin, times: 0 };
-      outagesByNode.set(uuid, { ...outages, lastAt: begin, times: outages.times + 1 });
+      count(uuid, seq, begin);
     }
     for (const [uuid, outages] of outagesByNode) {
       if (since(outages.lastAt, now) <= FLAP_MS || recent.has(uuid)) continue;
@@ -74,7 +77,7 @@ function detector(
   };
 
   return {
-    update({ seq, at, changes }) {
+    update({ seq, at, changes, members }) {
       advance(at);
       for (const { before, after } of changes) {
         if (before !== undefined && !after?.isInactive) recent.delete(before.uuid);
@@ -82,7 +85,8 @@ function detector(
         // lost.
         if (before === undefined || before.isStale || before.isInactive || !after?.isInactive)
           continue;
-        recent.set(after.uuid, { seq, begin: at });
+        if (members.counts.exporters === 0) count(after.uuid, seq, at);
+        else recent.set(after.uuid, { seq, begin: at });
       }
     },
     advance,
