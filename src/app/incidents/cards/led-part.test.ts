@@ -5,15 +5,17 @@ import { startApp } from "../../../../tests/support/app/app-fixture.ts";
 import { instant, requireValue } from "../../../core/base/index.ts";
 import { summaryOf } from "../../../core/history/figures/index.ts";
 import { sharedHistory } from "../../ui/session-history.ts";
-import { flushPromises } from "../../../../tests/support/app/fake-promise.ts";
 
 const RUN = new URL("../../../../tests/support/app/hashicorp-observer.ndjson", import.meta.url);
 
 it("is not given at any playhead, since the times without a leader can't be measured", async () => {
   const { app, environment, state } = startApp();
   await app.actions.openRecording("run.ndjson", readFileSync(RUN, "utf8"));
-  await flushPromises();
-  environment.pass(30_000);
+  const readOn = () => {
+    environment.pass(1_000);
+    return state().session?.journal.observer.status?.type;
+  };
+  await expect.poll(readOn).toBe("ended");
   for (const at of [5_000, 9_000, 15_000, 27_000].map(instant)) {
     app.actions.seek(at);
     environment.pass(500);
