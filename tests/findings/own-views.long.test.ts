@@ -118,6 +118,26 @@ it.each([
   expect(leaders).toMatchObject([{ name: "a", until: undefined }]);
 });
 
+it("a follower's `inactive` is told as its word, and is no lost majority", () => {
+  const states = {
+    a: "leader",
+    b: "current|follower",
+    c: "inactive",
+    d: "inactive",
+    e: "inactive",
+  };
+  const nodes = Object.entries(states).map(([uuid, state]) => ({ uuid, state }));
+  const beat: Message = { type: "event", source: "a", target: "b", details: "MsgHeartbeat" };
+  const beats = Array.from({ length: 14 }, (_, n) => ({ at: 500 * n + 1, messages: [beat] }));
+  const verdict = verdictAt(
+    entriesOf([{ at: 0, messages: [{ type: "state", nodes }] }, ...beats], undefined),
+  )!;
+  expect(verdict).toMatchObject({ code: 4, state: "degraded", leaders: ["a"] });
+  expect(verdict.sentence).toMatch(/^Seen from b: .* listed as inactive\. .* out of date/);
+  expect(verdict.problems.map(({ kind }) => kind)).not.toContain("no-majority");
+  expect(verdict.report.lastSigns.map(({ member }) => member)).toEqual(["b"]);
+});
+
 it("a leader whose every call was answered misses all its followers at once", () => {
   const verdicts = watch(20, (second) => [
     "a>b x",

@@ -60,6 +60,9 @@ export function describeElection(state: AppState, now: Instant): ElectionSentenc
     return { ...told, rest: `${when}, ${text.stillClaimed(nameOf(last.leaders[0] ?? ""))}.` };
   const lost = last.type === "leaderless" || last.type === "leader-change" ? last.lost : undefined;
   if (lost === undefined || lost.how === "went out of sight") return { ...told, rest: `${when}.` };
+  // The daemon that reports to us may itself have been away.
+  if (last.type === "leaderless" && last.isOwnView && lost.uuid === winner && !wasElected)
+    return { ...told, rest: `${when}.` };
   const who = lost.uuid === winner ? "it" : nameOf(lost.uuid);
   const how = lost.transferredTo === winner ? text.handedOver : LOSS_TEXTS[lost.how];
   const old = cluster.nodes.get(lost.uuid);

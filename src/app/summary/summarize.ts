@@ -1,7 +1,7 @@
 /** Chooses the sentence above the picture: the newest event first, then what else is wrong. */
 import type { Instant } from "../../core/base/index.ts";
 import { kindOf } from "../../core/history/incidents/index.ts";
-import { absenceClause, isFromLogs } from "../../core/stream/analysis/index.ts";
+import { absenceClause, viewerOf, isFromLogs } from "../../core/stream/analysis/index.ts";
 import {
   type Cluster,
   type ClusterNode,
@@ -279,11 +279,14 @@ function describeWorking(
 
 /** One clause for each way of being absent: “a and b are down”, “c is cut off”. */
 function missingClauses(cluster: Cluster, missing: readonly ClusterNode[]): readonly string[] {
+  // A member that one daemon misses may well be running.
+  const viewer = viewerOf(cluster);
+  const down = viewer?.view ? text.listedBy(shortLabel(cluster, viewer.uuid)) : "down";
   return [...new Set(missing.flatMap((node) => absenceOf(node) ?? []))].map((how) => {
     const nodes = missing.filter((node) => absenceOf(node) === how);
     return absenceClause(
       nodes.map(({ uuid }) => shortLabel(cluster, uuid)),
-      how,
+      how === "down" ? down : how,
     );
   });
 }

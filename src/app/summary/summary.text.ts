@@ -35,6 +35,7 @@ export const summaryText = {
   watchEntry: (index: number) => ({ full: `Follow entry ${index}`, short: `Entry ${index}` }),
   hasSplit: "The cluster has split.",
   bothTookWrites: (node: string) => `Both leaders took writes, but only ${node} has a majority.`,
+  listedBy: (node: string) => `listed as inactive by ${node}`,
   justNow: "just now",
   too: (clause: string) => `${clause} too.`,
   risk: (tolerance: string) => `The cluster ${tolerance}.`,

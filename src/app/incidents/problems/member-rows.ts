@@ -8,6 +8,7 @@ import {
   type NodeStatus,
   isCandidate,
   isTakingPart,
+  isVouchedFor,
   isUnreachable,
   nameOf,
   statusOf,
@@ -70,7 +71,7 @@ export function memberRows(
       const isMissed = problem?.kind === "unreachable" && "isObserved" in problem;
       const hasAnswered = isTakingPart(node) === "yes" && !isUnreachable(node) && !isMissed;
       const polled = hasAnswered && polledAt !== undefined && { member: uuid, at: polledAt };
-      const sign = lastSigns.get(uuid) ?? (polled || undefined);
+      const sign = lastSigns.get(uuid) ?? ((isVouchedFor(node, cluster) && polled) || undefined);
       return {
         uuid,
         status: node.isStale ? "unknown" : statusOf(node),

@@ -195,7 +195,7 @@ export class Replication extends Findings<ReplicationFinding["kind"]> {
   /** Opens or updates what was found at this scan, and ends all other findings. */
   #keep(
     found: readonly ReplicationFinding[],
-    { nodes }: KnownNodes,
+    { nodes, origin }: KnownNodes,
     leader: ClusterNode | undefined,
     at: number,
   ): void {
@@ -207,7 +207,11 @@ export class Replication extends Findings<ReplicationFinding["kind"]> {
       // only because the newest leader alone is judged, so that end is marked as inexact.
       const former = kind === "no-majority" ? nodes.get(others?.[0] ?? "") : undefined;
       const mayLast = former !== undefined && former !== leader && isLeading(former);
+      // Witnesses show who answers only while somebody leads.
+      const isUnseen =
+        leader === undefined && (origin?.witnesses ?? this.#observer.witness) !== undefined;
       this.end(key, at, {
+        ...(isUnseen && { ended: changeBetween(at, Infinity) }),
         ...(amount !== undefined && worstGap > 0 && { amount: worstGap }),
         ...(mayLast && { ended: changeBetween(at - 1, at) }),
       });

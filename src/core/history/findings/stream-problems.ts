@@ -10,6 +10,7 @@ import {
 import { standingOf } from "../../stream/analysis/index.ts";
 import {
   type Cluster,
+  type ClusterNode,
   followedAmong,
   leadersOf,
   isLearner,
@@ -62,7 +63,7 @@ export function streamProblems(
   cluster: Cluster,
   setup: Setup,
 ): readonly Problem[] {
-  const viewer = [...cluster.nodes.values()].find(isSingleExporter)?.uuid;
+  const viewer = [...cluster.nodes.values()].find(isSingleExporter);
   const downfalls = new Set(leaderships.map(({ end, uuid }) => `${end} ${uuid}`));
   const candidacies = incidents.flatMap((each) =>
     each.type === "leaderless" ? each.candidacies : [],
@@ -87,7 +88,7 @@ export function streamProblems(
  */
 function absencesOf(
   { uuid, track }: NodeTrack,
-  viewer: string | undefined,
+  viewer: ClusterNode | undefined,
   downfalls: ReadonlySet<string>,
   { lateDeaths, lateReturns }: UnreachableMembers,
 ): readonly StreamFinding[] {
@@ -109,9 +110,12 @@ function absencesOf(
       ...FINDING_DEFAULTS,
       kind: "unreachable",
       members: [uuid],
-      ...(viewer === undefined || viewer === uuid
+      ...(viewer === undefined || viewer.uuid === uuid
         ? { detail }
-        : { detail: "reported", others: [viewer] }),
+        : {
+            detail: viewer.view && viewer.role !== "leader" ? "listed" : "reported",
+            others: [viewer.uuid],
+          }),
       from,
       until,
       began,
@@ -134,7 +138,10 @@ function ofIncident(
     const { exporter, lost } = incident;
     const cutOff = lost.flatMap(({ uuid, how }) => (how === "was cut off" ? uuid : []));
     const others = exporter === undefined ? cutOff : [exporter];
-    return [{ ...span, kind: "no-majority", members: [], others, count: triesIn(incident) }];
+    const whose = incident.isOwnView && { detail: "out of reach" };
+    return [
+      { ...span, ...whose, kind: "no-majority", members: [], others, count: triesIn(incident) },
+    ];
   }
   // A deposed leader that hasn't noticed yet is no split brain.
   if (incident.type !== "two-leaders" || incident.inDifferentTerms === true) return [];

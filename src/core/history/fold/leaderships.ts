@@ -68,7 +68,8 @@ export class Leaderships {
     }
     const awaited = changes.find(awaitsRole);
     if (awaited !== undefined) this.#awaited = { uuid: awaited.after?.uuid, at: awaited.at };
-    const canLead = members.assessment.majority !== "no" && !seesOnlyMinority(members.counts);
+    const hasMajority = members.assessment.majority !== "no" && !seesOnlyMinority(members.counts);
+    const canLead = hasMajority || members.isFollowersView;
     for (const leadership of this.#open.values()) this.#review(leadership, update, canLead);
     for (const { before, after } of changes) {
       const wasLast = before?.absence?.isLastLeader === true || before?.isDoubted === true;

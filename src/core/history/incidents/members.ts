@@ -64,13 +64,19 @@ export class MemberRoles {
     return this.#view;
   }
 
+  /** Whether this is the view of a member that follows a leader. Its list counts no voters. */
+  get isFollowersView(): boolean {
+    return this.leaders.size > 0 && this.nodes.get(this.#view ?? "")?.role === "follower";
+  }
+
   /** Returns up to `limit` voters that are known to be down or cut off. */
   lostVoters(limit: number): readonly NodeLoss[] {
     const lost: NodeLoss[] = [];
     for (const [uuid, node] of this.nodes) {
       if (lost.length === limit) break;
       if (isLearner(node) || isTakingPart(node) !== "no") continue;
-      lost.push({ uuid, how: node.isInactive ? "went inactive" : "was cut off" });
+      const inactive = this.#view === undefined ? "went inactive" : "stopped answering";
+      lost.push({ uuid, how: node.isInactive ? inactive : "was cut off" });
     }
     return lost;
   }

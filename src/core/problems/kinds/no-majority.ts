@@ -76,7 +76,9 @@ export const NO_MAJORITY: KindOfProblem = {
       : `a leader needs ${needs}${shown && `, and ${shown}`}`;
     const lost = beginningOf(found);
     // Sometimes only `others` are known to lack a majority: members without a log may have one.
-    const isOwn = (found.effect === "risk" || detail === "unanswered") && them !== "";
+    const isOwn =
+      (found.effect === "risk" || detail === "unanswered" || detail === "out of reach") &&
+      them !== "";
     const had = isOwn ? `${them} ${probably}lacked a` : `there was ${probably}no`;
     const past = tense("", `${had} majority ${when}: `);
     const own = `${them} ${probably}${others.length === 1 ? "lacks" : "lack"} a majority`;

@@ -9,6 +9,7 @@
  * - `no reports`, `no messages`: in a live stream, its reports or its messages have stopped.
  * - `no replies`: it doesn't answer the leader, which is in `others`.
  * - `reported`: only the exporter in `others` says that it is unreachable.
+ * - `listed`: the same, where that exporter is a follower's, whose word may be out of date.
  *
  * A finding with `sides` is a partition, and one with `times` is a cut that keeps coming back.
  * Several `members` without either were lost together by one other member, and may never have run.
@@ -115,6 +116,18 @@ function indirectWords(found: Case): ProblemWords | undefined {
       `${who} ${tense("has ", "")}had no answer in time from ${them} ${when}. ` +
       `Unless they failed together, the fault is its own.`;
     return { brief: `${who} has lost all its peers`, label: "lost all its peers", sentence };
+  }
+  if (detail === "listed") {
+    const label = "listed as inactive";
+    const unsure = tense(
+      " A follower may never try that peer again, so this may be out of date.",
+      "",
+    );
+    return {
+      brief: `${who} is ${label}`,
+      label,
+      sentence: `${them} ${tense("has ", "")}listed ${who} as inactive ${when}.${unsure}`,
+    };
   }
   if (detail === "all") {
     const unsure = tense(" The cluster may be down, or Raftglass may be cut off from it.", "");
@@ -322,7 +335,7 @@ export const UNREACHABLE: KindOfProblem = {
         status(found),
       );
     if (
-      (detail === undefined || detail === "reported") &&
+      (detail === undefined || detail === "reported" || detail === "listed") &&
       found.wasLeader === true &&
       found.until !== undefined &&
       !found.links?.length &&

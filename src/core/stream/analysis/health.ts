@@ -36,7 +36,7 @@ import {
   isOutageState,
   standingOf,
 } from "./standing.ts";
-import { learnersText, toleranceText, votersText } from "./voters-text.ts";
+import { learnersText, seenFromText, toleranceText, votersText } from "./voters-text.ts";
 
 export interface Health {
   readonly state: ClusterState;
@@ -202,6 +202,17 @@ function observedHealth(
   spanSince: (begin: Instant | undefined) => string,
 ): Health {
   if (cluster.counts.members === 0) return NOTHING_KNOWN;
+  const {
+    view,
+    leaders: [followed, rival],
+  } = standing;
+  if (view?.role === "follower" && followed !== undefined && rival === undefined) {
+    // A follower's list says nothing of the leader's majority.
+    const { state } = standing;
+    const whose = seenFromText(view);
+    const level = state === "healthy" ? "good" : "warning";
+    return { ...NOTHING_KNOWN, ...leadsText(followed), state, level, voters: whose, quorum: whose };
+  }
   const assessment = assess(cluster);
   const trouble = troubleOf(assessment, cluster);
   const viewer = viewerOf(cluster);

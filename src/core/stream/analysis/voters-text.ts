@@ -2,6 +2,7 @@
 import { countOf } from "../../base/index.ts";
 import {
   type Cluster,
+  type ClusterNode,
   hasMajority,
   isCutOff,
   isLearner,
@@ -13,8 +14,12 @@ import type { Standing } from "./standing.ts";
 /** Says whose view this is, if it is one daemon's, and counts the voters that it vouches for. */
 export function votersText(standing: Standing, cluster: Cluster, isView: boolean): string {
   const { view } = standing;
-  const parts = [view && `seen from ${nameOf(view)}`, vouchedText(standing, cluster, isView)];
+  const parts = [view && seenFromText(view), vouchedText(standing, cluster, isView)];
   return parts.filter(Boolean).join(" · ");
+}
+
+export function seenFromText(view: ClusterNode): string {
+  return `seen from ${nameOf(view)}`;
 }
 
 function vouchedText(standing: Standing, cluster: Cluster, isView: boolean): string {

@@ -3,7 +3,7 @@
  * The header, graph, tables, exports and history all use this one assessment.
  */
 import { type ClusterNode, isLeading, leadersOf } from "./cluster-node.ts";
-import type { Cluster, KnownNodes } from "./cluster.ts";
+import { type Cluster, type KnownNodes, WITNESS_NODES_LIMIT } from "./cluster.ts";
 import {
   type YesNoUnknown,
   type VoterCounts,
@@ -62,6 +62,16 @@ function leadershipOf(
   if (leaderless === "yes") return "none";
   // Without a majority, a claim to lead is unconfirmed or out of date.
   return leaderless === "no" && majority !== "no" ? "one" : "unknown";
+}
+
+/** Whether the source's word that a member runs is a sign of life, and not a witness's hearsay. */
+export function isVouchedFor(
+  { uuid, view }: ClusterNode,
+  { nodes, counts, origin }: KnownNodes,
+): boolean {
+  if (origin?.witnesses !== undefined) return origin.witnesses.heard.includes(uuid);
+  if (view !== undefined || counts.exporters === 0) return true;
+  return nodes.size > WITNESS_NODES_LIMIT || ![...nodes.values()].some((node) => node.view);
 }
 
 /** The members that this one is known to miss, in a merged stream. */

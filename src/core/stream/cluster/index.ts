@@ -10,6 +10,7 @@ export {
 } from "./cluster-node.ts";
 export {
   CLUSTER_LIMIT,
+  WITNESS_NODES_LIMIT,
   type ClusterChange,
   type KnownNodes,
   type Cluster,
@@ -62,6 +63,7 @@ export {
   obstacleOf,
   followedAmong,
   missedBy,
+  isVouchedFor,
 } from "./assessment.ts";
 export { hasSameStatus, isConfirmation } from "./compare-nodes.ts";
 export { lastLeaderOf } from "./absences.ts";

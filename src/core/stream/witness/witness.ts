@@ -5,6 +5,7 @@
  *
  * This class reads one stream, before any merging, and keeps that first-hand evidence.
  */
+import { WITNESS_NODES_LIMIT } from "../cluster/index.ts";
 import {
   type EventMessage,
   type Message,
@@ -18,8 +19,6 @@ import {
 import { EVIDENCE_MS, Rhythm } from "./rhythm.ts";
 import { RollCall } from "./roll-call.ts";
 
-/** Larger clusters are taken at their word, because the work grows with the square of the nodes. */
-const WITNESS_NODES_LIMIT = 64;
 /** The shortest silence of a leader that means something, once somebody has given up on it. */
 export const LEADER_SILENCE_MS = 500;
 /** A daemon that says that it stops has done so within this time. */

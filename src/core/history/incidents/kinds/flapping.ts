@@ -85,6 +85,9 @@ function detector(
         // lost.
         if (before === undefined || before.isStale || before.isInactive || !after?.isInactive)
           continue;
+        // A daemon that campaigns, or loses most of its peers, may be the one that is cut off.
+        const { view, leaders, assessment } = members;
+        if (view !== undefined && (!leaders.has(view) || assessment.majority === "no")) continue;
         if (members.counts.exporters === 0) count(after.uuid, seq, at);
         else recent.set(after.uuid, { seq, begin: at });
       }

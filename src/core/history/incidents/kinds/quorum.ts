@@ -29,6 +29,8 @@ export interface QuorumIncident extends IncidentBase {
   readonly unknown?: readonly string[];
   /** Set if all this is the view of a single node, which may itself be the one cut off. */
   readonly exporter?: string;
+  /** That node is a witness, and not merely the `current` one in a list of roles. */
+  readonly isOwnView?: true;
 }
 
 declare module "../incident.ts" {
@@ -43,7 +45,7 @@ const ALARM_AFTER_MS = 2_000;
 
 export const QUORUM_LOST: IncidentKind<QuorumIncident> = {
   severity: "outage",
-  title: (_, span) => `No majority${span}`,
+  title: ({ isOwnView }, span) => `No majority${isOwnView ? " in reach" : ""}${span}`,
   sentence,
   steps: (incident, { nameOf }) => quorumSteps(incident, true, nameOf),
   band: ({ exporter }) => ({
@@ -117,6 +119,7 @@ function detector(
         voters,
         ...(beganUnseen === true && { beganUnseen }),
         ...(exporter && { exporter }),
+        ...(members.view !== undefined && { isOwnView: true }),
       };
     },
     get ongoing() {
@@ -142,10 +145,14 @@ function isSeenLate({ before, after, isPast }: ClusterChange): boolean {
 /** Returns whether the majority is lost or at risk. As in the header, learners don't count. */
 function problemOf({
   counts,
+  view,
+  leaders,
+  isFollowersView,
   assessment: { majority, spare },
 }: MemberRoles): QuorumProblem | undefined {
+  if (isFollowersView) return undefined;
   if (majority === "no") return { type: "quorum-lost", spare: 0 };
-  if (spare === undefined) return undefined;
+  if (spare === undefined || (view !== undefined && !leaders.has(view))) return undefined;
   // Report a risk only if the cluster tolerates fewer failures than usual. One or two nodes never
   // tolerate any, and three healthy nodes tolerate just one.
   const isLess = spare === 0 ? counts.voters > 2 : spare === 1 && counts.down > 0;
@@ -176,7 +183,7 @@ function sentence(incident: QuorumIncident, story: SentenceContext): string {
       `either the others ${were} down, or it ${isOver ? "was" : "is"} cut off from them.`
     );
   }
-  const up = `${votersLeft(incident)} ${were} ${isCutOff ? "left" : "up"}`;
+  const up = `${votersLeft(incident)} ${were} ${isCutOff || incident.isOwnView ? "left" : "up"}`;
   const who = lostText(incident, withLeader(incident, story), isOver);
   const first = who === "" ? `Only ${up}.` : `${who}: ${up}.`;
   if (type === "quorum-lost") return `${first} Nothing ${could} be committed.`;
@@ -195,7 +202,7 @@ function withLeader({ begin }: QuorumIncident, { group, nameOf }: SentenceContex
 /** Lists the missing voters: “a and b are down, c is cut off, the state of d is not known”. */
 function lostText({ lost, unknown }: QuorumIncident, nameOf: NameOfUuid, isOver = false): string {
   const [is, are] = isOver ? ["was", "were"] : ["is", "are"];
-  const parts = ["down", "cut off"].flatMap((how) => {
+  const parts = ["down", "cut off", "out of reach"].flatMap((how) => {
     const names = lost.filter((loss) => howLost([loss]) === how).map(({ uuid }) => nameOf(uuid));
     return names.length === 0
       ? []
@@ -217,12 +224,17 @@ function votersLeft({ active, voters, lost, unknown }: QuorumIncident): string {
  * that the others are down. Undefined if “up” is right.
  */
 function activeAs({ lost, unknown }: QuorumIncident): string | undefined {
-  const word = lost.some(({ how }) => how === "was cut off") ? "connected" : undefined;
+  const word = lost.some(({ how }) => how !== "went inactive") ? "connected" : undefined;
   return unknown === undefined ? word : `known to be ${word ?? "up"}`;
 }
 
+const HOW_LOST: Partial<Record<NodeLoss["how"], string>> = {
+  "was cut off": "cut off",
+  "stopped answering": "out of reach",
+};
+
 function howLost(lost: readonly NodeLoss[]): string {
-  const causes = new Set(lost.map(({ how }) => (how === "was cut off" ? "cut off" : "down")));
+  const causes = new Set(lost.map(({ how }) => HOW_LOST[how] ?? "down"));
   return [...causes].toSorted().toReversed().join(" or ");
 }
 

@@ -199,9 +199,13 @@ function degraded(found: StatusCase): StatusWords {
         ? `nothing is heard from ${listOf(unheard)}`
         : "a leader of an older term hasn't stepped down");
   const more = lost > 0 ? " more" : "";
+  const unsure =
+    found.view?.role === "follower" && out.length > 0
+      ? " A follower's list may be out of date: ask the leader's host."
+      : "";
   const tolerance =
     spare === undefined || spare < 0
-      ? ""
+      ? unsure
       : ` With ${working} of ${countOf(counts.voters, "voter")}, the cluster tolerates ` +
         `${spare === 0 ? "no" : spare}${more} ${plural(spare, "failure")}.`;
   const isLost = lasting.some(

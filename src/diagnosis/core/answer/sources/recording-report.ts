@@ -6,6 +6,7 @@ import {
   type Cluster,
   isCandidate,
   isTakingPart,
+  isVouchedFor,
   lacksLog,
   saysLeaderless,
 } from "../../../../core/stream/cluster/index.ts";
@@ -64,7 +65,11 @@ export function reportOfRecording(recording: RecordingHistory): Report {
     nameOf,
     problems,
     // A member may be up in logs, and have been quiet for long.
-    lastSigns: isOfLogs ? [] : running.map(({ uuid }) => ({ member: uuid, at: end })),
+    lastSigns: isOfLogs
+      ? []
+      : running
+          .filter((node) => isVouchedFor(node, cluster))
+          .map(({ uuid }) => ({ member: uuid, at: end })),
     witnesses: isOfLogs ? witnessesIn(cluster, lasting, leaderships) : undefined,
     ...(isOfLogs && keptStatusOf(recording)),
     elections: electionsIn(recording),
@@ -75,7 +80,8 @@ export function reportOfRecording(recording: RecordingHistory): Report {
       const unsure = cutOff ? " or later" : endedUnseen ? " or earlier" : "";
       const from = `${clock.exact(begin)}${beganUnseen ? " or earlier" : ""}`;
       const to = until === undefined ? last : `${clock.exact(until)}${unsure}`;
-      const span = (): string => `${from} to ${to}`;
+      const span = (): string =>
+        `${from} to ${to}${leadership.continues ? ", not seen throughout" : ""}`;
       const doubts = {
         beganUnseen,
         endedUnseen,
