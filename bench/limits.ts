@@ -37,7 +37,7 @@ export const LIMITS: Readonly<Record<string, Readonly<Record<string, Target>>>> 
     "socket to frame, p99": ["≤", 1.8],
   },
   weight: {
-    "until the whole page is there": ["≤", 5],
+    "until the whole page is there": ["≤", 4.7],
   },
   "one-file": {
     "the exporter's page in Chromium": ["≤", 1.5],
