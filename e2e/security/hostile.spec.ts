@@ -186,7 +186,8 @@ test("the feed draws only what is in view, however much came", async ({
   for (let times = 0; times < 50; times += 1) {
     exporter.send(`[${Array.from({ length: 25 }, () => heartbeats().join()).join()}]`);
   }
-  await expect(page.getByText("10,006 rows")).toBeVisible();
+  // If the batches take long enough, a note without a row says whose view the stream is.
+  await expect(page.getByText(/10,006 (of 10,007 )?rows/)).toBeVisible();
   expect(await raftglass.feed.count()).toBeLessThan(150);
   await page.getByRole("region", { name: eventsText.list.region }).focus();
   await page.keyboard.press("End");

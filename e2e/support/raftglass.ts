@@ -143,7 +143,7 @@ export class Raftglass {
   }
 
   records(): Promise<number> {
-    return this.page.evaluate(() => window.raftglass.records);
+    return this.page.evaluate(() => window.raftglass.sentRecords);
   }
 
   state(): Promise<string> {

@@ -203,6 +203,8 @@ interface WireMessage {
   };
 }
 
+const VIEW_KNOWN_MS = 600;
+
 /** A recording folded by itself, by this test alone: what is to be said of it at that instant. */
 export function folded(recording: Written, at: number): Pick<Half, "leads" | "nodes"> {
   const states = statesAt(recording, at);
@@ -212,8 +214,13 @@ export function folded(recording: Written, at: number): Pick<Half, "leads" | "no
   const active = [...states.values()].filter((state) => !state.includes("inactive")).length;
   const more = active < states.size ? " more" : "";
   const tolerates = `tolerates ${active - 3 || "no"}${more} failure${active === 4 ? "" : "s"}`;
+  // The heartbeats soon show that this is node-1's view, which counts voters only while it leads.
+  const facts = [
+    ...(at >= VIEW_KNOWN_MS ? ["seen from node-1"] : []),
+    ...(names.includes("node-1") ? [`${active} of ${states.size} voters up`, tolerates] : []),
+  ];
   return {
-    leads: `${names.join(", ")} leads, ${active} of ${states.size} voters up · ${tolerates}`,
+    leads: `${names.join(", ")} leads, ${facts.join(" · ")}`,
     nodes: [...states].map(([uuid, state]) => {
       const role = state.split("|").at(-1);
       return `${nameOf(uuid)}, ${role}`;

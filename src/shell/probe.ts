@@ -1,4 +1,6 @@
 /** `window.raftglass`: lets browser tests read the page's state, and wait until nothing moves. */
+import { memoizeWeak } from "../core/base/index.ts";
+import type { EventLog } from "../core/stream/event-log/index.ts";
 import type { RunningApp } from "./create-app.ts";
 
 interface NameBox {
@@ -12,6 +14,8 @@ interface NameBox {
 export interface PageProbe {
   readonly frames: number;
   readonly records: number;
+  /** `records` without the notes of whose view the stream is, which depend on its timing. */
+  readonly sentRecords: number;
   readonly state: string;
   /** The playhead stands still. */
   readonly isPaused: boolean;
@@ -29,6 +33,19 @@ declare global {
   }
 }
 
+/** The notes that have been found, since the event log may drop them later. */
+const foundViewNotes = memoizeWeak((_: EventLog) => new Set<number>());
+
+function viewNotesIn(eventLog: EventLog): readonly number[] {
+  const found = foundViewNotes(eventLog);
+  for (let seq = eventLog.first; seq < eventLog.next; seq++) {
+    const note = eventLog.noteAt(seq);
+    if (note?.type !== "change" || note.sentence !== "") continue;
+    if (note.change.before?.view !== note.change.after?.view) found.add(seq);
+  }
+  return [...found];
+}
+
 export function publishProbe({ store, stage }: RunningApp): void {
   window.raftglass = {
     get frames() {
@@ -36,6 +53,12 @@ export function publishProbe({ store, stage }: RunningApp): void {
     },
     get records() {
       return store.getState().session?.eventLog.next ?? 0;
+    },
+    get sentRecords() {
+      const { session } = store.getState();
+      if (session === undefined) return 0;
+      const { next } = session.eventLog;
+      return next - viewNotesIn(session.fullEventLog).filter((seq) => seq < next).length;
     },
     get state() {
       return store.getState().status?.type ?? "none";

@@ -187,9 +187,12 @@ export class Witness {
     const peer = this.peers.get(uuid);
     const state = text === undefined && peer ? peer.state : parseNodeState(text ?? "");
     if (state.isExporter) this.own ||= uuid;
-    // A daemon can't report its own death, nor a peer's term. Our own words come from other sources.
+    // A daemon stays `current`, and can't report its own death, nor a peer's term. Our own words
+    // come from other sources.
     const isBeyondIt =
-      uuid === this.own ? state.isInactive : state.isExporter || raft?.term !== undefined;
+      uuid === this.own
+        ? state.isInactive || !state.isExporter
+        : state.isExporter || raft?.term !== undefined;
     // Only a request for its vote could tell it that a peer has become a candidate.
     const isToldAll =
       uuid !== this.own &&

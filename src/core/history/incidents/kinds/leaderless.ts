@@ -38,7 +38,7 @@ export const LEADERLESS: IncidentKind<LeaderlessIncident> = {
     afterMs: (_, leaderlessMs) => leaderlessMs,
     isUrgent: () => true,
     text: (incident, span, nameOf) => ({
-      title: `${headline(incident)}${span}${viewText(incident, nameOf)}`,
+      title: `${incident.isOwnView ? noLeaderText(false) : headline(incident)}${span}${viewText(incident, nameOf)}`,
       advice:
         "Longer than elections usually take here. Nothing can be committed until there is a " +
         "leader. Check whether a majority of the nodes is up and can reach each other. If " +
