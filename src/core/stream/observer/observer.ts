@@ -122,7 +122,9 @@ export class Observer<Status extends ConnectionStatus = ConnectionStatus> {
     const all = isWitnessed
       ? this.#views.interpret(message, at, known)
       : this.#interpretByKind(message, at);
-    return viewChange === undefined ? all : [...all, viewChange];
+    if (viewChange === undefined) return all;
+    // A message that shows the stream to be more than one view must not be read as a part of it.
+    return this.witness === undefined ? [viewChange, ...all] : [...all, viewChange];
   }
 
   /** The first-hand evidence of the stream, if it is one daemon's own view. */

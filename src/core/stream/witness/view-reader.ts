@@ -42,7 +42,7 @@ export class ViewReader {
     this.#leaders.clear();
   }
 
-  /** Reads a message. Returns the change of the view that is to be applied after it, if any. */
+  /** Reads a message. Returns the change of the view that follows from it, if any. */
   read(message: Message, at: number, { nodes }: KnownNodes): Message | undefined {
     const witness = this.#witness;
     witness.read(message, at);
