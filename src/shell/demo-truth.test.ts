@@ -49,6 +49,13 @@ it.each([
           .join() === minority.join(),
       );
     }
+    // Once both leaders have taken writes, the sentence about the split names only one of them.
+    const [, stronger] = /Both leaders took writes, but only (\S+) has a majority/.exec(rest) ?? [];
+    if (stronger !== undefined) {
+      seen.splits += 1;
+      const { length } = sideOf(numbersIn(stronger)[0]);
+      hold(length > nodes / 2 && length < nodes);
+    }
     if (lead.includes("was elected")) {
       seen.elections += 1;
       hold([leaderBefore, leaderOf(world())?.id].includes(numbersIn(lead)[0] ?? 0));
