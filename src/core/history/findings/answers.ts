@@ -135,7 +135,10 @@ export class Answers {
   }
 
   #judgeWitnessed(node: ClusterNode, scan: Scan, led: LeaderTerm | undefined): Judgement {
-    const { witness, now } = scan;
+    const { witness, now, cluster, leader } = scan;
+    // Only with witnesses have the replies already been weighed against the exporters' word.
+    const isWeighed = (witness ?? cluster.origin?.witnesses) !== undefined;
+    if (!isWeighed && this.#replies.hasJustAnswered(node.uuid, leader.uuid, now)) return PROVEN;
     const judgement = witness
       ? judgeByWitness(node.uuid, witness, scan)
       : judgeByReach(node.uuid, scan);

@@ -3,7 +3,7 @@
  * answers is up, and a leader that gets answers leads, even if the exporter can't reach them
  * itself.
  */
-import { type Instant, START } from "../../base/index.ts";
+import { type Instant, START, entryOf } from "../../base/index.ts";
 import type { KnownNodes } from "../cluster/index.ts";
 import {
   type EventMessage,
@@ -94,8 +94,8 @@ export class Replies {
   /** The time of the newest message. */
   now: MessageTime = { at: START, ts: undefined };
   readonly #unreported = new Map<string, Unreported>();
-  /** The nodes that are reported as leaders, but without a term. */
-  readonly #termless = new Set<string>();
+  /** The nodes that are reported as leaders without a term, and each member's last reply to them. */
+  readonly #termless = new Map<string, Map<string, MessageTime>>();
   #origin: Origin | undefined;
   #showsCalls = true;
   #reviewedAt = START;
@@ -139,11 +139,18 @@ export class Replies {
     return [...this.#expire(), amended];
   }
 
+  /** Whether the member has just answered a leader that reports no term. */
+  hasJustAnswered(member: string, leader: string, now: MessageTime): boolean {
+    const answered = this.#termless.get(leader)?.get(member);
+    return answered !== undefined && elapsed(answered, now) < RECENT_MS;
+  }
+
   #forget(uuid: string): void {
     this.terms.delete(uuid);
     this.#unreported.delete(uuid);
     this.#termless.delete(uuid);
     for (const { exchanges } of this.terms.values()) exchanges.delete(uuid);
+    for (const replies of this.#termless.values()) replies.delete(uuid);
   }
 
   #onReport(report: NodeReport, { nodes }: KnownNodes): NodeReport {
@@ -152,7 +159,7 @@ export class Replies {
     const state = parseNodeState(text);
     if (state.isInactive || (state.role ?? "leader") !== "leader") this.terms.delete(uuid);
     const leads = state.role === "leader" && !state.isInactive;
-    if (leads && raft?.term === undefined) this.#termless.add(uuid);
+    if (leads && raft?.term === undefined) entryOf(this.#termless, uuid, () => new Map());
     else this.#termless.delete(uuid);
     if (state.role !== undefined && !state.isInactive) {
       this.#unreported.delete(uuid);
@@ -184,6 +191,8 @@ export class Replies {
     if (this.terms.size + this.#unreported.size + this.#termless.size === 0) return NONE;
     const leader = isReply ? target : source;
     const member = isReply ? source : target;
+    if (isReply && outcome === "delivered" && nodes.has(member))
+      this.#termless.get(leader)?.set(member, this.now);
     // If a leader's own reports have no term, take the term from its calls.
     const isHidden = this.#unreported.size > 0 && this.#unreported.has(leader);
     const tellsTerm = !isReply && term !== undefined && (isHidden || this.#termless.has(leader));
