@@ -21,6 +21,7 @@ interface NameBox {
 export interface Probe {
   readonly frames: number;
   readonly records: number;
+  readonly sentRecords: number;
   readonly state: string;
   readonly isPaused: boolean;
   readonly names: readonly NameBox[];

@@ -34,7 +34,7 @@ declare global {
 }
 
 /** The notes that have been found, since the event log may drop them later. */
-const foundViewNotes = memoizeWeak((_: EventLog) => new Set<number>());
+const foundViewNotes = memoizeWeak<EventLog, Set<number>>(() => new Set());
 
 function viewNotesIn(eventLog: EventLog): readonly number[] {
   const found = foundViewNotes(eventLog);
