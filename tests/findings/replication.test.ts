@@ -246,6 +246,15 @@ describe("a member that is sent a snapshot", () => {
     expect(run(20, retry).lasting).toEqual(["behind"]);
   });
 
+  it("stays behind if it was, until it has the entries", () => {
+    const { run, call, report } = afterRestart();
+    run(19);
+    call("c", "install-snapshot");
+    expect(run(10)).toMatchObject({ lasting: ["behind"], problems: { length: 2 } });
+    report("c", "follower", log(500));
+    expect(run(1).state).toBe("healthy");
+  });
+
   it("is behind if it refuses it", () => {
     const { run, call } = afterRestart();
     const { told } = run(8, () => call("c", "install-snapshot", {}, { success: false }));
@@ -356,6 +365,28 @@ describe("entries that wait", () => {
       lasting: [],
       sentence: "Health not confirmed: a leads, but older entries still wait to be committed.",
     });
+  });
+
+  it.each([
+    ["lacks", 1, "healthy"],
+    ["has inherited", 2, "unknown"],
+  ])("don't date the first write of a later leader that %s them", (_, end, state) => {
+    const { run, report } = watch();
+    report("a", "leader", { ...log(1), lastLogIndex: 2 });
+    run(2);
+    report("a", "leader", { ...log(1), term: 2, lastLogIndex: end });
+    run(20);
+    report("a", "leader", { ...log(1, 2), lastLogIndex: end + 1 });
+    expect(run(2)).toMatchObject({ state, problems: [] });
+    expect(run(5).told).toContain("committed nothing since 23.0 s");
+  });
+
+  it("are not those that a new leader's no-op has replaced", () => {
+    const { run, report } = watch();
+    report("a", "leader", { ...log(1), lastLogIndex: 2 });
+    run(4);
+    report("a", "leader", { ...log(1, 2), lastLogIndex: 2 });
+    expect(run(3)).toMatchObject({ state: "healthy", problems: [] });
   });
 
   it("show in the calls of a leader that reports no indexes", () => {

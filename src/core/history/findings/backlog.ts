@@ -15,7 +15,7 @@ export function judgeBacklog({ ledger, leader, now }: Scan, ableSince: MessageTi
   if (heldAt === undefined || leaderEnd === undefined) return UNCHECKED;
   const waiting = ledger.oldestWaiting();
   if (waiting === undefined || elapsed(waiting.time, now) < REPLICATION_TIMEOUT_MS) return PROVEN;
-  const since = newestOf(waiting.time, ableSince);
+  const since = newestOf(waiting.time, ableSince, ledger.ownEntrySince);
   if (elapsed(since, heldAt) < REPLICATION_TIMEOUT_MS) {
     const isOldNews = elapsed(heldAt, now) >= REPLICATION_TIMEOUT_MS;
     return isOldNews ? UNCHECKED : { doubt: { reason: "backlog", member: leader.uuid } };

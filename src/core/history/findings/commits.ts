@@ -62,6 +62,12 @@ export class Commits<Time> {
       this.#list = list.filter((_, place) => place % 2 === 0 || place > COMMITS_LIMIT / 2);
   }
 
+  /** Drops what is missing from a log whose last entry has this index and term. */
+  cutTo(index: number, term: number | undefined): void {
+    const lacked = this.firstLacked(index, term);
+    if (lacked !== undefined) this.#list = this.#list.filter((each) => each.index < lacked.index);
+  }
+
   /** The first commit that is missing from a log whose last entry has this index and term. */
   firstLacked(index: number, term = Infinity): ObservedCommit<Time> | undefined {
     const list = this.#list;

@@ -128,7 +128,8 @@ export class Lags {
       return isOldReport && !ledger.isUpdated(node) ? UNCHECKED : doubt("unseen");
     }
     const transfer = transferOf(log, attendance, lag.firstSnapshot, now);
-    if (transfer === "under way") {
+    // A snapshot ends no problem: only the entries that it brings do.
+    if (transfer === "under way" && !isBehind) {
       lag.firstSnapshot ??= now;
       lag.chance = now;
       return doubt("snapshot");
@@ -147,7 +148,8 @@ export class Lags {
 
     lag.worstLateMs = Math.max(lateMs, lag.worstLateMs ?? 0);
     lag.worstGap = Math.max(entries, lag.worstGap);
-    const detail = entries > 0 ? transfer : "differs";
+    const sending = transfer === "under way" ? "snapshot" : transfer;
+    const detail = entries > 0 ? sending : "differs";
     return {
       finding: {
         ...FINDING_DEFAULTS,

@@ -65,9 +65,10 @@ export class Ledger {
   /** Where the newest leader's log ends, by its reports and its calls. */
   leaderEnd: number | undefined;
   /**
-   * Whether the newest leader has an entry of its own term. Only then must it commit its whole log.
+   * Since when the newest leader has had an entry of its own term. Only from then on must it commit
+   * its whole log.
    */
-  #hasOwnEntry = false;
+  ownEntrySince: MessageTime | undefined;
   /** When a leader's log reached each index, with an entry of that leader's own term. */
   #made = new Commits<MessageTime>();
   /**
@@ -167,8 +168,10 @@ export class Ledger {
     const hasAppended = grew !== undefined && grew.time.at > (leader.changedAt ?? -Infinity);
     const hasTerms = term !== undefined && lastLogTerm !== undefined;
     const isOfOwnTerm = sent?.isOfOwnTerm || (hasTerms ? lastLogTerm === term : hasAppended);
-    if (isOfOwnTerm && end >= 0) this.#made.add({ index: end, time: now });
-    this.#hasOwnEntry = isOfOwnTerm;
+    // An earlier leader's entry that this one lacks waits no more. Another may take its index.
+    if (end >= 0) this.#made.cutTo(end, isOfOwnTerm ? term : lastLogTerm);
+    if (isOfOwnTerm && end >= 0) this.#made.add({ index: end, term, time: now });
+    this.ownEntrySince = isOfOwnTerm ? (this.ownEntrySince ?? now) : undefined;
     this.leaderEnd = end < 0 ? undefined : end;
   }
 
@@ -193,7 +196,7 @@ export class Ledger {
   /** The oldest entry that the leader has appended and not committed. */
   oldestWaiting(): Commit | undefined {
     const committed = this.commits.newest?.index;
-    if (committed === undefined || !this.#hasOwnEntry) return undefined;
+    if (committed === undefined || this.ownEntrySince === undefined) return undefined;
     return this.#made.firstLacked(committed);
   }
 
