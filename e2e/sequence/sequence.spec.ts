@@ -46,7 +46,7 @@ test("in slow motion each step has a row, and a click goes to it", async ({ page
   await expect(page.getByText("step 3 of 10")).toBeVisible();
   await expect(async () => {
     await canvas.click({ position: { x: 40, y: 60 } });
-    expect(page.url()).toMatch(/step=1\b/);
+    expect(await page.getByText("step 1 of 10").isVisible()).toBe(true);
   }).toPass();
   await canvas.press("ArrowRight");
   await expect(page.getByText("step 2 of 10")).toBeVisible();

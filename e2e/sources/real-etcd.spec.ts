@@ -54,7 +54,7 @@ test("a real etcd loses a write by the buttons, and the page replays it", async 
 
   // On 3.4 an election may follow and take over the summary, but the log keeps its badge.
   await page.locator("[role=gridcell] .log-badge").first().click(ELECTION);
-  await expect(page).toHaveURL(/write=\d+-\d+&step=1/);
+  await expect(page).toHaveURL(/write=\d+-\d+&step=\d+-\w+/);
   const sentence = page.locator(".step-sentence");
   await expect(sentence).toContainText(`${cutOff}`);
   await page.keyboard.press("End");

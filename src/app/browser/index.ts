@@ -1,5 +1,6 @@
 export {
   LECTURE_RUN,
+  type StepLink,
   SAMPLE_ELECTION,
   SAMPLE_PARTITION,
   withParameters,

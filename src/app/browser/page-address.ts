@@ -66,8 +66,7 @@ export function readAddress(href = window.location.href) {
     sample: parameter("sample"),
     election: parameter("election"),
     write: entryIn(parameter("write")),
-    /** The slow-motion step of that election or write, from 0. The URL counts from 1. */
-    step: /^[1-9]\d*$/.test(parameter("step") ?? "") ? Number(parameter("step")) - 1 : undefined,
+    step: stepIn(parameter("step")),
     isEmbedded: parameter("embed") !== undefined,
     /** Whether an embedded page shows the time bar, which it hides by default. */
     hasTime: parameter("time") !== undefined,
@@ -92,6 +91,15 @@ export function readAddress(href = window.location.href) {
 function entryIn(text = "") {
   const [, index, term] = /^(\d{1,16})-(\d{1,16})$/.exec(text) ?? [];
   return index === undefined ? undefined : { index: Number(index), term: Number(term) };
+}
+
+/** A step of slow motion: its name (see `step-links.ts`), or its number, counted from 0. */
+export type StepLink = { readonly time: number; readonly subject: string } | number;
+
+function stepIn(text = ""): StepLink | undefined {
+  const [, time, subject] = /^(-?\d{1,16})-(\w+)$/.exec(text) ?? [];
+  if (subject !== undefined) return { time: Number(time), subject };
+  return /^[1-9]\d*$/.test(text) ? Number(text) - 1 : undefined;
 }
 
 function placeOf([id = "", step = "", part]: readonly string[]): LessonPlace {

@@ -1,13 +1,13 @@
 /**
  * Folds and unfolds the steps of an election's replay. A folded step stands for several single
- * steps, its `parts`. Links number the single steps, so a link works however the replay is folded.
+ * steps, its `parts`. Links name the single steps, so a link works however the replay is folded.
  */
 import type { Replay, ReplayStep } from "../../core/history/replay/index.ts";
 import type { SlowMotion } from "../store/index.ts";
 
 type Place = Pick<SlowMotion, "replay" | "step">;
 
-function singlesOf(steps: readonly ReplayStep[]): readonly ReplayStep[] {
+export function singlesOf(steps: readonly ReplayStep[]): readonly ReplayStep[] {
   return steps.flatMap((step) => step.parts ?? step);
 }
 

@@ -2,12 +2,19 @@
 import { instant } from "../../core/base/index.ts";
 import { type ElectionSpan, LATE_REPORT_MS } from "../../core/history/replay/index.ts";
 import type { EntryId } from "../../core/stream/replicated-log/index.ts";
-import { SAMPLE_ELECTION, SAMPLE_PARTITION, readAddress, updateAddress } from "../browser/index.ts";
+import {
+  type StepLink,
+  SAMPLE_ELECTION,
+  SAMPLE_PARTITION,
+  readAddress,
+  updateAddress,
+} from "../browser/index.ts";
 import { pageText } from "../ui/page.text.ts";
 import type { Actions, Session, AppState, AppStore } from "../store/index.ts";
 import { freshStartOf } from "../afresh/fresh-start.ts";
 import { slowMotionText } from "./slow-motion.text.ts";
-import { unfoldedStepIndex } from "./folding.ts";
+import { singlesOf, unfoldedStepIndex } from "./folding.ts";
+import { hasReached, linkClock, nameSteps } from "./step-links.ts";
 import { writeReplayOf } from "./writes.ts";
 import { sessionElections, watchElection, watchWrite } from "./slow-motion.ts";
 import { ELECTION_SAMPLE, LOST_ENTRY, PARTITION_SAMPLE, type Sample, isSample } from "./samples.ts";
@@ -29,19 +36,17 @@ const NO_REPLAY = { election: undefined, write: undefined, step: undefined };
 
 /**
  * The URL parameters of the current replay. A write is identified by its entry, and an election by
- * when it ended. That time is in Unix milliseconds or, if the source has no clock, in milliseconds
- * since `start`, the instant at which the linked recording begins.
+ * when it ended. `start` is the instant at which the linked recording begins.
  */
 export function replayParameters({ session, slowMotion }: AppState, start = 0) {
   if (session === undefined || slowMotion === undefined) return NO_REPLAY;
   const { replay } = slowMotion;
-  const index = unfoldedStepIndex(slowMotion);
-  const step = index === undefined ? undefined : `${index + 1}`;
+  const clock = linkClock(session, start);
+  const step = nameSteps(singlesOf(replay.steps), clock)[unfoldedStepIndex(slowMotion) ?? -1];
   if (replay.type === "write")
     return { ...NO_REPLAY, write: `${replay.entry.index}-${replay.entry.term}`, step };
   const { from, to = from } = replay.span;
-  const time = session.unixTimeAt?.(to) ?? to - start;
-  return { ...NO_REPLAY, election: `${Math.round(time)}`, step };
+  return { ...NO_REPLAY, election: `${clock(to)}`, step };
 }
 
 export function followReplayLinks(page: LinkedPage): void {
@@ -82,7 +87,7 @@ interface ReplayLink {
   /** The time at which the linked election ended (see `replayParameters`). */
   readonly time?: number | undefined;
   readonly write?: EntryId | undefined;
-  readonly step?: number | undefined;
+  readonly step?: StepLink | undefined;
 }
 
 export async function openSample(
@@ -110,7 +115,11 @@ function watchLinked(page: LinkedPage, { time, write, step }: ReplayLink): () =>
  * Starts the replay of the election that ended at `time`, once the source has been read. Without a
  * `time`, it takes the source's first election.
  */
-function watchWhenRead({ store }: LinkedPage, time: number | undefined, step: number | undefined) {
+function watchWhenRead(
+  { store }: LinkedPage,
+  time: number | undefined,
+  step: StepLink | undefined,
+) {
   return whenRead(store, (session) => {
     const span = findLinked(session, time);
     // In a simulation the election may still be to come, so keep waiting.
@@ -124,10 +133,11 @@ function watchWhenRead({ store }: LinkedPage, time: number | undefined, step: nu
   });
 }
 
-function watchLinkedWrite(store: AppStore, entry: EntryId, step: number | undefined) {
+function watchLinkedWrite(store: AppStore, entry: EntryId, step: StepLink | undefined) {
   return whenRead(store, (session) => {
     const { steps = [] } = writeReplayOf(session, entry) ?? {};
-    if (steps.length <= (step ?? 0) && session.name.type === "simulation") return false;
+    const isToCome = !hasReached(steps, step ?? 0, linkClock(session));
+    if (isToCome && session.name.type === "simulation") return false;
     const last = steps.at(-1);
     if (last === undefined) updateAddress(NO_REPLAY);
     else if (session.name.type === "recording")
@@ -160,7 +170,7 @@ function whenRead(store: AppStore, open: (session: Session) => boolean): () => v
 function findLinked(session: Session, time: number | undefined): ElectionSpan | undefined {
   const spans = sessionElections(session);
   if (time === undefined) return spans[0];
-  const until = (at: number): number => (session.unixTimeAt?.(instant(at)) ?? at) - time;
+  const until = (at: number): number => linkClock(session)(instant(at)) - time;
   const untilEnd = ({ to }: ElectionSpan): number => until(to ?? session.liveTime());
   const tolerance = session.exporters ? LIVE_TOLERANCE_MS : TOLERANCE_MS;
   return spans

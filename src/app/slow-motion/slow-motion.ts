@@ -7,9 +7,11 @@ import {
   replayElection,
 } from "../../core/history/replay/index.ts";
 import type { EntryId } from "../../core/stream/replicated-log/index.ts";
+import type { StepLink } from "../browser/index.ts";
 import { memberNames, sessionHistory } from "../ui/session-history.ts";
 import type { Session, AppStore } from "../store/index.ts";
 import { foldAround, foldingOf, unfoldedStepIndex } from "./folding.ts";
+import { findStep, linkClock } from "./step-links.ts";
 import { writeReplayOf } from "./writes.ts";
 import { slowMotionText } from "./slow-motion.text.ts";
 
@@ -29,7 +31,7 @@ export function replayOf(session: Session, span: ElectionSpan): ElectionReplay |
 export function watchElection(
   store: AppStore,
   span: ElectionSpan | undefined,
-  step?: number,
+  step?: StepLink,
 ): void {
   const { session } = store.getState();
   const replay = session && span && replayOf(session, span);
@@ -37,15 +39,17 @@ export function watchElection(
   play(store, replay, step);
 }
 
-function play(store: AppStore, replay: Replay, step: number | undefined): void {
-  store.getState().session?.playhead?.pause();
+function play(store: AppStore, replay: Replay, step: StepLink | undefined): void {
+  const { session } = store.getState();
+  session?.playhead?.pause();
   const isPlaying = step === undefined && !matchMedia("(prefers-reduced-motion: reduce)").matches;
-  const place = foldAround(replay, step);
+  const index = step === undefined ? undefined : findStep(replay.steps, step, linkClock(session));
+  const place = foldAround(replay, index);
   store.getState().startSlowMotion({ replay: place.replay, step: place.step, isPlaying });
 }
 
 /** Replays the write that made this entry. */
-export function watchWrite(store: AppStore, entry: EntryId, step?: number): void {
+export function watchWrite(store: AppStore, entry: EntryId, step?: StepLink): void {
   const { session, showError } = store.getState();
   const replay = session && writeReplayOf(session, entry);
   if (replay === undefined) return showError(slowMotionText.writeGone(entry.index));

@@ -14,7 +14,7 @@ import { fakePage } from "./fake-session.ts";
 import { readRun } from "../server/exporter-runs.ts";
 
 /** Sends the frames to a live page at their times. */
-export function watchRun(name: string, until?: string) {
+export function watchRun(name: string | URL, until?: string) {
   const page = fakePage(undefined, 65_536);
   const { entries, end } = readRun(name, until);
   for (const { at, type, text } of entries) {

@@ -5,9 +5,14 @@ import { gunzipSync } from "node:zlib";
 const DAY_MS = 86_400_000;
 
 /** `until`: a time of day in UTC, at which the recording is cut off. */
-export function readRun(name: string, until?: string) {
-  const file = new URL(`../../fixtures/exporter-runs/${name}.ndjson.gz`, import.meta.url);
-  const [header = "", ...lines] = gunzipSync(readFileSync(file)).toString().trim().split("\n");
+export function readRun(name: string | URL, until?: string) {
+  const file =
+    name instanceof URL
+      ? name
+      : new URL(`../../fixtures/exporter-runs/${name}.ndjson.gz`, import.meta.url);
+  const bytes = readFileSync(file);
+  const plain = file.pathname.endsWith(".gz") ? gunzipSync(bytes) : bytes;
+  const [header = "", ...lines] = plain.toString().trim().split("\n");
   const { start = 0 } = JSON.parse(header) as { start?: number };
   const end =
     until === undefined ? undefined : Date.parse(`1970-01-01T${until}Z`) - (start % DAY_MS);

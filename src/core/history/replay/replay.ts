@@ -84,6 +84,8 @@ export interface ReplayStep {
    * For a folded step, the single steps that it sums up. Empty for a cause that was only inferred.
    */
   readonly parts?: readonly ReplayStep[];
+  /** Links by number skip this step, because the releases that made them did not have it. */
+  readonly isUnnumbered?: boolean;
   readonly write?: WriteView;
   /** When the page received the step's first record. */
   readonly at: Instant;
