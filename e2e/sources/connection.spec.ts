@@ -6,7 +6,7 @@ import { FIVE, KEEP_ALIVE, UUIDS, event, nodechange, state, node } from "../supp
 import { changeSource, source } from "../support/find.ts";
 import { pageText } from "../../src/app/ui/page.text.ts";
 import { startText } from "../../src/app/start/start.text.ts";
-import { statusLineText } from "../../src/app/store/status-line.text.ts";
+import { statusLineText } from "../../src/app/ui/status/status-line.text.ts";
 
 const [LEADER = "", FOLLOWER = ""] = UUIDS;
 

@@ -3,7 +3,7 @@ import { type FrameLocator, type Locator, type Page } from "@playwright/test";
 import { headerText } from "../../src/app/header/header.text.ts";
 import { lessonText } from "../../src/classroom/app/lessons/lessons.text.ts";
 import { timeText } from "../../src/app/timeline/time.text.ts";
-import { statusLineText } from "../../src/app/store/status-line.text.ts";
+import { statusLineText } from "../../src/app/ui/status/status-line.text.ts";
 
 type Scope = Page | Locator | FrameLocator;
 

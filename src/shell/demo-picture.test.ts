@@ -6,7 +6,7 @@ import { timeoutOf } from "../classroom/core/simulation/world/host.ts";
 import { stageSession } from "../app/graph/stage/staged-session.ts";
 import { createLayout } from "../core/picture/layout/index.ts";
 import { composeTimers } from "../core/picture/scene/compose-timers.ts";
-import { drawnSplit, splitInView } from "../app/graph/stage/split-in-view.ts";
+import { drawnSplit, splitInView } from "../app/store/split-in-view.ts";
 import { createViewport } from "../app/graph/stage/viewport.ts";
 
 const SURROUNDINGS = {

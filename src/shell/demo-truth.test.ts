@@ -3,9 +3,9 @@ import { expect, it } from "vitest";
 import { watchDemo } from "../../tests/support/app/demo-fixture.ts";
 import { requireValue } from "../core/base/index.ts";
 import { isCut, leaderOf } from "../classroom/core/simulation/index.ts";
-import { splitInView } from "../app/graph/stage/index.ts";
-import { connectionOf, statusLineOf } from "../app/store/index.ts";
 import { summarize } from "../app/summary/summarize.ts";
+import { splitInView } from "../app/store/index.ts";
+import { connectionOf, statusLineOf } from "../app/ui/status/index.ts";
 
 const numbersIn = (text = "") => [...text.matchAll(/node-(\d+)/g)].map(([, id]) => Number(id));
 

@@ -5,7 +5,7 @@ import { watchRun } from "../../tests/support/app/exporter-runs.ts";
 import { readRun } from "../../tests/support/server/exporter-runs.ts";
 import { RecordingHistory, answerOf, reportOfRecording } from "../diagnosis/core/answer/index.ts";
 import { readRecording } from "../core/stream/recording/index.ts";
-import { describeHealth } from "../app/store/health.ts";
+import { describeHealth } from "../app/ui/status/health.ts";
 import { lastingProblems } from "../app/store/index.ts";
 import { encode } from "../core/stream/protocol/index.ts";
 import { fakePage } from "../../tests/support/app/fake-session.ts";

@@ -4,8 +4,8 @@ import { gunzipSync } from "node:zlib";
 import { expect, it } from "vitest";
 import { startApp } from "../../tests/support/app/app-fixture.ts";
 import { replayOf, sessionElections } from "../app/slow-motion/index.ts";
-import { connectionOf, statusLineOf } from "../app/store/index.ts";
 import { instant } from "../core/base/index.ts";
+import { connectionOf, statusLineOf } from "../app/ui/status/index.ts";
 
 async function open(name: string) {
   const { app, environment, state } = startApp();

@@ -5,7 +5,7 @@ import { PrintedLineReader } from "../classroom/core/printed/index.ts";
 import { ORIGIN_FRAME } from "../core/stream/protocol/index.ts";
 import { cardSentence, incidentCards } from "../app/incidents/cards/incident-cards.ts";
 import { AlarmMonitor } from "../app/incidents/alarms/alarm-monitor.ts";
-import { connectionOf, statusLineOf } from "../app/store/index.ts";
+import { connectionOf, statusLineOf } from "../app/ui/status/index.ts";
 
 afterEach(() => vi.unstubAllGlobals());
 

@@ -11,14 +11,9 @@ import {
 } from "../../core/stream/cluster/index.ts";
 import type { Problem } from "../../core/stream/protocol/index.ts";
 import type { EventLog } from "../../core/stream/event-log/index.ts";
-import {
-  type AppState,
-  type DescribedHealth,
-  type AppStore,
-  leadershipSentence,
-  describeHealth,
-} from "../store/index.ts";
+import type { AppState, AppStore } from "../store/index.ts";
 import { listedProblems } from "../ui/session-history.ts";
+import { type DescribedHealth, leadershipSentence, describeHealth } from "../ui/status/index.ts";
 
 type EmbedUpdate =
   | {

@@ -6,7 +6,7 @@ import { useActions, useAppStore } from "../ui/page/index.ts";
 import { Button, Icon, Logo } from "../ui/controls/index.ts";
 import { MoreMenu } from "./MoreMenu.tsx";
 import { Status } from "./Status.tsx";
-import type { StageControls, StatusLine } from "../store/index.ts";
+import type { StageControls } from "../store/index.ts";
 import { HostField } from "./HostField.tsx";
 import { isDemo, sourceTitle } from "../store/session-title.ts";
 import { originKind } from "./source-items.ts";
@@ -15,6 +15,7 @@ import { LocalExporterOffer } from "../demo/DemoButtons.tsx";
 import { forgetOperatorView } from "../browser/index.ts";
 import { takeFocus } from "../ui/take-focus.ts";
 import { type OverflowAction, OverflowButton } from "../ui/OverflowButton.tsx";
+import type { StatusLine } from "../ui/status/index.ts";
 
 export function Header(props: {
   line: StatusLine;

@@ -3,12 +3,12 @@ import { useId, useState } from "react";
 import { Icon, AddressField } from "../ui/controls/index.ts";
 import { MenuButton } from "../ui/MenuButton.tsx";
 import { usePage, useSampled, useAppStore } from "../ui/page/index.ts";
-import type { StatusLine } from "../store/index.ts";
 import { headerText } from "./header.text.ts";
 import { listHosts, restoreTokens } from "./host-list.ts";
 import { originKind, originTitle, sourceGroups } from "./source-items.ts";
 import { sourceTitle } from "../store/session-title.ts";
 import { Pill } from "./Status.tsx";
+import type { StatusLine } from "../ui/status/index.ts";
 
 const text = headerText.source;
 

@@ -1,19 +1,13 @@
 /** The state of connection and cluster in the header: the pill, the headline, a few figures. */
-import {
-  type Connection,
-  type StatusLine,
-  type AppState,
-  connectionOf,
-  instantFormat,
-} from "../store/index.ts";
+import { type Connection, type AppState, instantFormat, splitInView } from "../store/index.ts";
 import { splitLeaders } from "../../core/stream/splits/index.ts";
-import { splitInView } from "../graph/stage/index.ts";
 import { headerText } from "./header.text.ts";
 import { useActions, useSampled, useAppStore } from "../ui/page/index.ts";
 import { Button, WholeNames, shortLabel } from "../ui/controls/index.ts";
 import { sourceTitle } from "../store/session-title.ts";
 import { Announcements } from "../incidents/alarms/index.ts";
-import { statusLineText } from "../store/status-line.text.ts";
+import { statusLineText } from "../ui/status/status-line.text.ts";
+import { type StatusLine, connectionOf } from "../ui/status/index.ts";
 
 /** A headline with more characters than this gets a smaller font in a narrow header. */
 const LONG_HEADLINE = 40;

@@ -2,12 +2,8 @@
 import { type Instant, instant } from "../../core/base/index.ts";
 import { PastObserver, createPastEventLog } from "../../core/history/playhead/index.ts";
 import type { SourceStatus } from "../sources/index.ts";
-import {
-  type Session,
-  type AppState,
-  describeConnection,
-  lastConfirmation,
-} from "../store/index.ts";
+import { type Session, type AppState, lastConfirmation } from "../store/index.ts";
+import { describeConnection } from "../ui/status/index.ts";
 
 /** The message rate is averaged over this time. */
 const RATE_MS = 2_000;

@@ -5,8 +5,7 @@ import {
   type ReplicatedLogHistory,
   isOpeningNoOp,
 } from "../../core/stream/replicated-log/index.ts";
-import { splitInView } from "../graph/stage/index.ts";
-import { type AppState, lastingProblems } from "../store/index.ts";
+import { type AppState, lastingProblems, splitInView } from "../store/index.ts";
 import { replicatedLogOf } from "../store/replicated-log.ts";
 import { type BarsPicture, barsPicture } from "./bars-picture.ts";
 import { type CellsPicture, cellsPicture } from "./cells-picture.ts";

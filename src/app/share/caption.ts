@@ -2,15 +2,11 @@
 import { displayText } from "../../core/base/index.ts";
 import type { Scene } from "../../core/picture/scene/index.ts";
 import { NODE_STATUSES, statusText } from "../../core/picture/theme/index.ts";
-import {
-  type AppState,
-  instantFormat,
-  leadershipSentence,
-  describeHealth,
-} from "../store/index.ts";
+import { type AppState, instantFormat } from "../store/index.ts";
 import { legendEntries } from "../graph/legend/legend-entries.ts";
 import type { ImageCaption } from "./paint-caption.ts";
 import { sessionTitle } from "../store/session-title.ts";
+import { leadershipSentence, describeHealth } from "../ui/status/index.ts";
 
 const RECORDS_SEARCHED = 2_000;
 

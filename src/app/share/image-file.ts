@@ -3,7 +3,7 @@ import { extendedSvg, sizeOfSvg } from "../../core/picture/pen/svg-pen.ts";
 import type { Scene } from "../../core/picture/scene/index.ts";
 import type { ThemeName } from "../../core/picture/theme/index.ts";
 import { ScenePainter, canvasPen } from "../graph/paint/index.ts";
-import { type AppState, leadershipSentence, describeHealth } from "../store/index.ts";
+import type { AppState } from "../store/index.ts";
 import { logInView } from "../replicated-log/log-in-view.ts";
 import { wantsLog } from "../replicated-log/log-visibility.ts";
 import { LOG_WIDTH, paintLog } from "../replicated-log/paint-log.ts";
@@ -11,6 +11,7 @@ import { captionOf } from "./caption.ts";
 import { sceneSvg } from "./graph-svg.ts";
 import { type ImageCaption, captionHeight, captionLayout, paintCaption } from "./paint-caption.ts";
 import { sessionTitle } from "../store/session-title.ts";
+import { leadershipSentence, describeHealth } from "../ui/status/index.ts";
 
 /** Pixels of the PNG per unit of the scene: sharp on a large screen. */
 export const PNG_RATIO = 2;

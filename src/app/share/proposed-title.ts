@@ -2,9 +2,10 @@
 import { LOSS_TEXTS, type NameOfUuid, isOutage } from "../../core/history/incidents/index.ts";
 import { type IncidentCard, incidentCards } from "../incidents/cards/incident-cards.ts";
 import { nodeLabel } from "../ui/controls/index.ts";
-import { type Session, type AppState, leadershipSentence, describeHealth } from "../store/index.ts";
+import type { Session, AppState } from "../store/index.ts";
 import type { TimeRange, TimeRangeName } from "./time-range.ts";
 import { sessionTitle } from "../store/session-title.ts";
+import { leadershipSentence, describeHealth } from "../ui/status/index.ts";
 
 /** Returns the proposed title. `state` is the app's state at the instant that the image shows. */
 export function proposedTitle(

@@ -1,6 +1,6 @@
 /**
  * Decides which phase the connection is in, and whether the picture is out of date in it.
- * `connection.ts` adds the words.
+ * `ui/status/connection.ts` adds the words.
  */
 import {
   type Freshness,

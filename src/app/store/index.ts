@@ -5,10 +5,8 @@ export type {
   PlaygroundStart,
   StageControls,
 } from "./actions.ts";
-export { connectionOf, describeConnection } from "./connection.ts";
-export type { Connection, ConnectionState } from "./connection.text.ts";
+export type { Connection, ConnectionState } from "./connection-view.ts";
 export { confirmedTime, idleSince, lastConfirmation, outdatedAt } from "./confirmation.ts";
-export { type DescribedHealth, leadershipSentence, describeHealth } from "./health.ts";
 export {
   allProblems,
   lastingDoubt,
@@ -16,7 +14,7 @@ export {
   sessionProblems,
   sessionSetup,
 } from "./problems.ts";
-export { type StatusLine, statusLineOf } from "./status-line.ts";
+export { splitInView } from "./split-in-view.ts";
 export { type FormatInstant, instantFormat } from "./instant-format.ts";
 export { createAnnouncer } from "./announcer.ts";
 export { type PageVisit, decideVisit, trustedExporters } from "./page-visit.ts";

@@ -1,7 +1,7 @@
 /** The playhead: which instant is in view when it is not the live one, and what moves it. */
 import type { Instant } from "../../core/base/index.ts";
 import type { Loop, StepUnit } from "../../core/history/playhead/index.ts";
-import type { Connection } from "./connection.text.ts";
+import type { Connection } from "./connection-view.ts";
 
 /** The state of playback while an earlier instant is in view. */
 export interface TimeView {

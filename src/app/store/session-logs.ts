@@ -3,7 +3,6 @@ import type { Instant } from "../../core/base/index.ts";
 import type { NodeGap, TimelineGroups } from "../../core/picture/timeline/index.ts";
 import type { Evidence, Explanation, ReportedHealth } from "../../core/stream/protocol/index.ts";
 import type { Actions } from "./actions.ts";
-import type { StatusLine } from "./status-line.ts";
 import type { AppState } from "./app-store.ts";
 
 /** A message or a node's change that the page shows, and whose log line can be looked up. */
@@ -16,7 +15,8 @@ export interface ShownFact {
 
 /** How the header and the timeline show all Raft groups at once. */
 export interface GroupsOverview {
-  readonly statusLine: (line: StatusLine, state: AppState, now: Instant) => StatusLine;
+  /** The verdict on all groups at an instant. */
+  readonly statusAt: (state: AppState, now: Instant) => ReportedHealth;
   readonly timeline: TimelineGroups;
 }
 

@@ -10,7 +10,6 @@ import { ExporterOffer, OtherSideOffer } from "../incidents/alarms/ExporterOffer
 import { offerExporters } from "../incidents/alarms/other-exporters.ts";
 import type { ExplainedLine } from "../incidents/alarms/index.ts";
 import { MessagesButton } from "../panels/events/index.ts";
-import { sessionHistory } from "../ui/session-history.ts";
 import { Button, Icon, WholeNames } from "../ui/controls/index.ts";
 import { pageText } from "../ui/page.text.ts";
 import {
@@ -34,6 +33,7 @@ import { type ShownSentence, holdSentence } from "./hold-sentence.ts";
 import { hasLastingProblem, summarize } from "./summarize.ts";
 import { summaryText } from "./summary.text.ts";
 import { OverflowButton } from "../ui/OverflowButton.tsx";
+import { countCards } from "./recent-past.ts";
 
 /**
  * Computes a value from the store each second and when the cluster changes. Reading the history for
@@ -148,13 +148,9 @@ function Remedy({ retryLabel }: { retryLabel: string }) {
   );
 }
 
-function countIncidents({ session }: AppState): number {
-  return session === undefined ? 0 : sessionHistory(session).groups.length;
-}
-
 function IncidentsButton() {
   const actions = useActions();
-  const count = useHistory(countIncidents);
+  const count = useHistory(countCards);
   const isLasting = useHistory(hasLastingProblem);
   // An exercise opens the panel too, because its task is shown there.
   const isExercise = useAppStore((state) => state.exercise !== undefined);

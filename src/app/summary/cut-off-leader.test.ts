@@ -3,8 +3,8 @@ import { expect, it } from "vitest";
 import { change, pageOfThree } from "../../../tests/support/app/three-members.ts";
 import { instant, requireValue } from "../../core/base/index.ts";
 import { incidentCards } from "../incidents/cards/incident-cards.ts";
-import { connectionOf, statusLineOf } from "../store/index.ts";
 import { summarize } from "./summarize.ts";
+import { connectionOf, statusLineOf } from "../ui/status/index.ts";
 
 function afterCut() {
   const page = pageOfThree();

@@ -4,9 +4,8 @@
  */
 import type { Instant } from "../../core/base/index.ts";
 import { statusOf } from "../../core/stream/cluster/index.ts";
-import { splitInView } from "../graph/stage/index.ts";
 import type { ExplainedLine } from "../incidents/alarms/index.ts";
-import type { AppState } from "../store/index.ts";
+import { type AppState, splitInView } from "../store/index.ts";
 import type { SummarySentence } from "./summary.text.ts";
 
 const HOLD_MS = 3_000;

@@ -2,9 +2,9 @@
 import { expect, it } from "vitest";
 import { watchDemo } from "../../../tests/support/app/demo-fixture.ts";
 import { requireValue } from "../../core/base/index.ts";
-import { connectionOf, statusLineOf } from "../store/index.ts";
 import { type ShownSentence, holdSentence } from "./hold-sentence.ts";
 import { summarize } from "./summarize.ts";
+import { connectionOf, statusLineOf } from "../ui/status/index.ts";
 
 it("tells of a lost write at once, in front of an unread election", { tags: "long" }, () => {
   const { environment, state } = watchDemo(5, 1);

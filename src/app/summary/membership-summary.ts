@@ -2,8 +2,9 @@
 import { type Instant, countOf, groupBy } from "../../core/base/index.ts";
 import { isFromLogs } from "../../core/stream/analysis/index.ts";
 import type { AppState } from "../store/index.ts";
-import { memberNames, sessionHistory } from "../ui/session-history.ts";
+import { memberNames } from "../ui/session-history.ts";
 import { summaryText as text } from "./summary.text.ts";
+import { memberChanges } from "./recent-past.ts";
 
 /** More changes than this are counted instead of named. */
 const NAMED_LIMIT = 2;
@@ -15,10 +16,7 @@ export function describeMembership(
   now: Instant,
 ): { readonly words: string; readonly at: Instant } | undefined {
   if (session === undefined || isFromLogs(cluster)) return undefined;
-  const changes = sessionHistory(session)
-    .incidents.filter((incident) => incident.type === "member-event")
-    .filter(({ event }) => event === "added" || event === "removed")
-    .filter(({ begin }) => begin > from && begin <= now);
+  const changes = memberChanges(session, from, now);
   const last = changes.at(-1);
   if (last === undefined) return undefined;
   const nameOf = memberNames(session, cluster);

@@ -3,8 +3,9 @@ import { expect, it } from "vitest";
 import { shownIn } from "../../../tests/support/app/exporter-runs.ts";
 import { fakePage } from "../../../tests/support/app/fake-session.ts";
 import { mergeRun } from "../../../tests/support/pfsd-runs.ts";
-import { connectionOf, lastingProblems, statusLineOf } from "../store/index.ts";
+import { lastingProblems } from "../store/index.ts";
 import { summarize } from "./summarize.ts";
+import { connectionOf, statusLineOf } from "../ui/status/index.ts";
 
 function watch(run: string, first: number, options?: Parameters<typeof mergeRun>[1]) {
   const hosts = [first, ...[1, 2, 3, 4, 5].filter((host) => host !== first)];

@@ -2,9 +2,9 @@
 import { expect, it } from "vitest";
 import { watchRun } from "../../../tests/support/app/exporter-runs.ts";
 import { cellAt } from "../../core/stream/replicated-log/index.ts";
-import { connectionOf, statusLineOf } from "../store/index.ts";
 import { replicatedLogOf } from "../store/replicated-log.ts";
 import { summarize } from "./summarize.ts";
+import { connectionOf, statusLineOf } from "../ui/status/index.ts";
 
 function shown(run: string, until?: string) {
   const { store, live } = watchRun(run, until);

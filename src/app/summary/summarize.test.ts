@@ -4,11 +4,12 @@ import { watchRun } from "../../../tests/support/app/exporter-runs.ts";
 import { START, requireValue } from "../../core/base/index.ts";
 import { encode } from "../../core/stream/protocol/index.ts";
 import { listHosts, restoreTokens } from "../header/host-list.ts";
-import { type AppState, connectionOf, statusLineOf } from "../store/index.ts";
+import type { AppState } from "../store/index.ts";
 import { latestElection } from "../slow-motion/index.ts";
 import { type ShownSentence, holdSentence } from "./hold-sentence.ts";
 import { hasLastingProblem, summarize } from "./summarize.ts";
 import type { SummarySentence } from "./summary.text.ts";
+import { connectionOf, statusLineOf } from "../ui/status/index.ts";
 
 const nowIn = ({ session }: AppState) => session?.liveTime() ?? START;
 

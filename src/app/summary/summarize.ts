@@ -1,6 +1,5 @@
 /** Chooses the sentence above the picture: the newest event first, then what else is wrong. */
 import type { Instant } from "../../core/base/index.ts";
-import { kindOf } from "../../core/history/incidents/index.ts";
 import { absenceClause, viewerOf, isFromLogs } from "../../core/stream/analysis/index.ts";
 import {
   type Cluster,
@@ -10,19 +9,17 @@ import {
 } from "../../core/stream/cluster/index.ts";
 import { splitLeaders, splitSentence } from "../../core/stream/splits/index.ts";
 import { originTraits } from "../../core/stream/protocol/index.ts";
-import { splitInView } from "../graph/stage/index.ts";
-import { logNews, sessionElections, strandedWrite } from "../slow-motion/index.ts";
+import { logNews, strandedWrite } from "../slow-motion/index.ts";
 import { isDemo, sourceTitle } from "../store/session-title.ts";
 import type { ExplainedLine } from "../incidents/alarms/index.ts";
-import { sessionHistory } from "../ui/session-history.ts";
 import { shortLabel } from "../ui/controls/index.ts";
 import { formatColumnAge } from "../store/format.text.ts";
 import {
   type Connection,
   type AppState,
-  confirmedTime,
   idleSince,
   lastingProblems,
+  splitInView,
 } from "../store/index.ts";
 import { describeSilence } from "./connection-summary.ts";
 import {
@@ -34,6 +31,7 @@ import {
 import { describeCutOffLeader, describeMinority } from "./majority-summary.ts";
 import { describeMembership } from "./membership-summary.ts";
 import { type SummarySentence, summaryText as text } from "./summary.text.ts";
+import { hasElectionBegun, hasTroubleLasted, isUneventful } from "./recent-past.ts";
 
 /**
  * Builds the summary sentence for the instant `now`. `line` is the cluster's status line.
@@ -131,8 +129,7 @@ function describeLogs(
   election: ElectionSentence | undefined,
 ): { readonly news: SummarySentence; readonly newsAt: Instant } | undefined {
   const found = session && logNews(session, now);
-  if (!found || sessionElections(session).some(({ from }) => from > found.at && from <= now))
-    return undefined;
+  if (!found || hasElectionBegun(session, found.at, now)) return undefined;
   const { at: newsAt, ...news } = found;
   const displaced = news.isAboutEntry && election && `${election.lead} ${election.rest}`;
   return { news: { ...news, ...(displaced && { displaced }) }, newsAt };
@@ -315,9 +312,10 @@ function describeCalm(
   if (session?.name.type === "recording") return { lead: `${sourceTitle(appState)}:`, rest: state };
   if (session?.name.type !== "live" || time !== undefined)
     return { lead: sentences(state), rest: "" };
-  const { incidents, from } = sessionHistory(session);
-  const isUneventful = from === 0 && incidents.length === 0;
-  return { lead: text.connected, rest: hasRemark ? "" : isUneventful ? text.noElection : state };
+  return {
+    lead: text.connected,
+    rest: hasRemark ? "" : isUneventful(session) ? text.noElection : state,
+  };
 }
 
 function sentences(...parts: readonly (string | undefined)[]): string {
@@ -334,14 +332,9 @@ export function hasLastingProblem(state: AppState, now: Instant): boolean {
   const { session, time, slowMotion, cluster } = state;
   if (session?.name.type !== "live" || time !== undefined || slowMotion !== undefined) return false;
   if (cluster.nodes.size === 0 || isDemo(state)) return false;
-  const confirmedAt = confirmedTime(session, now);
   // Silence counts only while the socket is open. After a disconnect, an idle exporter's last
   // message may be much older than the disconnect itself.
   const isSilent = state.greyed && state.status?.type === "open";
   if (isSilent && now - (state.lastMessageAt ?? now) >= LASTING_MS) return true;
-  return sessionHistory(session).incidents.some((incident) => {
-    const { severity } = kindOf(incident);
-    const lasted = (severity === "blind" ? now : confirmedAt) - incident.begin;
-    return incident.end === undefined && severity !== "news" && lasted >= LASTING_MS;
-  });
+  return hasTroubleLasted(session, LASTING_MS, now);
 }

@@ -4,9 +4,10 @@ import { change, pageOfThree } from "../../../tests/support/app/three-members.ts
 import { instant } from "../../core/base/index.ts";
 import { instantText } from "../../core/picture/timeline/index.ts";
 import { AlarmMonitor } from "../incidents/alarms/alarm-monitor.ts";
-import { connectionOf, instantFormat, statusLineOf } from "../store/index.ts";
+import { instantFormat } from "../store/index.ts";
 import { createTimelineState } from "./canvas/timeline-state.ts";
 import { timelineSourceOf } from "./timeline-source.ts";
+import { connectionOf, statusLineOf } from "../ui/status/index.ts";
 
 afterEach(() => vi.unstubAllGlobals());
 

@@ -1,29 +1,21 @@
 /** The cluster's status and the connection's last failure, as hooks. */
 import { useCallback, useState } from "react";
 import type { Instant } from "../../core/base/index.ts";
-import {
-  type Connection,
-  type Session,
-  type StatusLine,
-  type AppState,
-  connectionOf,
-  statusLineOf,
-} from "../store/index.ts";
+import type { Connection, Session, AppState } from "../store/index.ts";
 import { withShortNames } from "./controls/index.ts";
 import { useConnection, useSampled, useAppStore } from "./page/index.ts";
+import { type StatusLine, connectionOf, statusLineOf } from "./status/index.ts";
 
 /** The header's sentence about the instant in view. Renders only when that changes. */
 export function useStatusLine(): StatusLine {
   const failure = useConnectionFailure();
   const read = useCallback(
-    (state: AppState, now: Instant) => {
-      const line = statusLineOf(
+    (state: AppState, now: Instant) =>
+      statusLineOf(
         { ...state, cluster: withShortNames(state.cluster) },
         now,
         failure ?? connectionOf(state, now),
-      );
-      return state.session?.logs?.overview?.statusLine(line, state, now) ?? line;
-    },
+      ),
     [failure],
   );
   return useSampled(read, isSameLine);

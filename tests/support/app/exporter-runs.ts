@@ -4,9 +4,9 @@ import {
   cardSteps,
   incidentCards,
 } from "../../../src/app/incidents/cards/incident-cards.ts";
-import { connectionOf } from "../../../src/app/store/connection.ts";
+import { connectionOf } from "../../../src/app/ui/status/connection.ts";
 import type { Session } from "../../../src/app/store/index.ts";
-import { statusLineOf } from "../../../src/app/store/status-line.ts";
+import { statusLineOf } from "../../../src/app/ui/status/status-line.ts";
 import { instant } from "../../../src/core/base/index.ts";
 import { electionsOfCard } from "../../../src/core/history/replay/index.ts";
 import { replayOf, sessionElections } from "../../../src/app/slow-motion/index.ts";

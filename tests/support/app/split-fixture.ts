@@ -1,5 +1,5 @@
 /** For tests: a page that watches a cluster which may split. Nodes are given by their numbers. */
-import { splitInView } from "../../../src/app/graph/stage/split-in-view.ts";
+import { splitInView } from "../../../src/app/store/split-in-view.ts";
 import { encode } from "../../../src/core/stream/protocol/index.ts";
 import {
   type Action,

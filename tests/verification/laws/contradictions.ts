@@ -1,7 +1,7 @@
 /** Finds where the page and the commands contradict each other, or the stream that they have read. */
-import { connectionOf } from "../../../src/app/store/connection.ts";
+import { connectionOf } from "../../../src/app/ui/status/connection.ts";
 import { replicatedLogOf } from "../../../src/app/store/replicated-log.ts";
-import { statusLineOf } from "../../../src/app/store/status-line.ts";
+import { statusLineOf } from "../../../src/app/ui/status/status-line.ts";
 import { listedProblems, sessionHistory } from "../../../src/app/ui/session-history.ts";
 import { instant } from "../../../src/core/base/index.ts";
 import { LEADERS } from "../../../src/core/history/fold/index.ts";

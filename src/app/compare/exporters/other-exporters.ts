@@ -11,7 +11,8 @@ import { type Instant, fail } from "../../../core/base/index.ts";
 import { Observer } from "../../../core/stream/observer/index.ts";
 import type { Cluster } from "../../../core/stream/cluster/index.ts";
 import { type Frame, type DecodeError, FrameDecoder } from "../../../core/stream/protocol/index.ts";
-import { type Connection, describeConnection } from "../../store/index.ts";
+import type { Connection } from "../../store/index.ts";
+import { describeConnection } from "../../ui/status/index.ts";
 
 export class OtherExporters {
   readonly #shared: ClusterExporters | undefined;

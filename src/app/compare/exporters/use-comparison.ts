@@ -9,8 +9,9 @@ import {
   hasCommonNodes,
 } from "../../../core/history/compare/index.ts";
 import { type OtherExporter, OtherExporters } from "./other-exporters.ts";
-import { type Connection, type AppState, connectionOf } from "../../store/index.ts";
+import type { Connection, AppState } from "../../store/index.ts";
 import { usePage, useAppStore } from "../../ui/page/index.ts";
+import { connectionOf } from "../../ui/status/index.ts";
 
 /** At most this many nodes are compared. The rest are only counted. */
 const NODES_LIMIT = 100;

@@ -5,13 +5,7 @@ import { useShallow } from "zustand/react/shallow";
 import { displayText, compareNames } from "../../../core/base/index.ts";
 import type { Health } from "../../../core/stream/analysis/index.ts";
 import type { RecordingPair } from "./pair.ts";
-import {
-  type PaneApp,
-  instantFormat,
-  leadershipSentence,
-  describeHealth,
-  type AppState,
-} from "../../store/index.ts";
+import { type PaneApp, instantFormat, type AppState } from "../../store/index.ts";
 import { outOfRangeText, sideBySideText } from "./side-by-side.text.ts";
 import { LoadingBar } from "../../files/LoadingBar.tsx";
 import { formatInstant, useAppStore } from "../../ui/page/index.ts";
@@ -19,6 +13,7 @@ import { Canvas, Icon, IconButton, MarkedText } from "../../ui/controls/index.ts
 import { type Cluster, nameOf } from "../../../core/stream/cluster/index.ts";
 import { nodeStatusText } from "../../../core/picture/scene/index.ts";
 import { useSelectionText } from "../../graph/use-selection-text.ts";
+import { leadershipSentence, describeHealth } from "../../ui/status/index.ts";
 
 const TITLE_LENGTH = 80;
 const ignore = (): void => undefined;

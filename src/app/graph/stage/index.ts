@@ -3,4 +3,3 @@ export { type PointerIntents, listenToPointer } from "./pointer.ts";
 export { watchPage } from "./page-environment.ts";
 export { type Ticker, createTicker } from "./ticker.ts";
 export { layOutMoment } from "./moment.ts";
-export { splitInView } from "./split-in-view.ts";

@@ -4,7 +4,7 @@ import type { Layout } from "../../../core/picture/layout/index.ts";
 import type { PictureInput } from "../../../core/picture/scene/index.ts";
 import type { Cluster } from "../../../core/stream/cluster/index.ts";
 import type { AppState } from "../../store/index.ts";
-import { drawnSplit } from "./split-in-view.ts";
+import { drawnSplit } from "../../store/split-in-view.ts";
 
 type Moment = Pick<PictureInput, "cluster" | "at" | "step" | "greyed" | "isLastKnown">;
 

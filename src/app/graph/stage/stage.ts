@@ -25,7 +25,7 @@ import {
 } from "./staged-session.ts";
 import { type PageEnvironment, watchPage } from "./page-environment.ts";
 import { type Ticker, createFloodFilter, createTicker } from "./ticker.ts";
-import { nextSplitAt } from "./split-in-view.ts";
+import { nextSplitAt } from "../../store/split-in-view.ts";
 import { tipPlaceOf } from "./tip-place.ts";
 import { createViewport } from "./viewport.ts";
 

@@ -1,12 +1,13 @@
 /** Announces alarms and changes of the cluster's state to screen readers. */
 import { useState } from "react";
 import { type Alarm, isUrgent } from "../../../core/history/alarms/index.ts";
-import { type StatusLine, allProblems } from "../../store/index.ts";
+import { allProblems } from "../../store/index.ts";
 import { alarmsText } from "./alarms.text.ts";
 import { WholeNames } from "../../ui/controls/index.ts";
 import { useAppStore } from "../../ui/page/index.ts";
 import { type AlarmState, alarmKey, useAlarmText, useAlarms } from "./alarm-monitor.ts";
 import { isWarning, useAlarmsNeedingAttention } from "./use-explained-line.ts";
+import type { StatusLine } from "../../ui/status/index.ts";
 
 export function Announcements({ line }: { line: StatusLine }) {
   const alarms = useAlarms();

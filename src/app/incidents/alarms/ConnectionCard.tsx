@@ -1,10 +1,11 @@
 /** The card above the incidents that says what is wrong with the connection, and what to do. */
-import { type Connection, type ConnectionState, connectionOf } from "../../store/index.ts";
+import type { Connection, ConnectionState } from "../../store/index.ts";
 import { ExporterOffers } from "./ExporterOffers.tsx";
 import { alarmsText } from "./alarms.text.ts";
 import { useActions, useConnection, useSampled, useAppStore } from "../../ui/page/index.ts";
 import { Button } from "../../ui/controls/index.ts";
 import { useConnectionFailure } from "../../ui/use-status-line.ts";
+import { connectionOf } from "../../ui/status/index.ts";
 
 const text = alarmsText.connection;
 /** The connection states that get no advice, because the header already says enough. */

@@ -19,24 +19,24 @@ import {
   kindOf,
 } from "../../../core/history/incidents/index.ts";
 import { healthOf, isOutageState, silenceLimits } from "../../../core/stream/analysis/index.ts";
-import type { EventLogHistory } from "../../../core/history/fold/index.ts";
 import {
   type ConnectionState,
   type Session,
   type AppStore,
   confirmedTime,
-  describeConnection,
   sessionProblems,
   testFaultAt,
 } from "../../store/index.ts";
 import { alarmsText } from "./alarms.text.ts";
-import { incidentAt, mayBeCausedByTest, sessionHistory } from "../../ui/session-history.ts";
+import { mayBeCausedByTest } from "../../ui/session-history.ts";
 import { nodeLabel, shortLabel } from "../../ui/controls/index.ts";
 import { notify, playAlarmSound } from "./notifications.ts";
 import { type AlarmSettings, loadSettings, saveSettings } from "./alarm-settings.ts";
 import { useSyncExternalStore } from "react";
 import { usePage, useAppStore } from "../../ui/page/index.ts";
 import { steadyInterval } from "./steady-interval.ts";
+import { alarmingIncidents, troubleBegin } from "./alarm-past.ts";
+import { describeConnection } from "../../ui/status/index.ts";
 
 export interface LiveTrouble {
   /** The trouble in a few words, such as “two leaders”. */
@@ -140,7 +140,7 @@ export class AlarmMonitor {
     const { status, lastFrameAt, openedAt, lastMessageAt, cluster } = observer;
     const { usualPause } = observer.pace;
     const now = session.liveTime();
-    const incidents = alarmingIncidents(sessionHistory(session)).flatMap((incident) =>
+    const incidents = alarmingIncidents(session).flatMap((incident) =>
       beyondTest(session, incident, now),
     );
     // Describe the connection from the live observer: the store may be showing the past.
@@ -179,17 +179,6 @@ export class AlarmMonitor {
     this.#state = { ...this.#state, ...part };
     for (const listener of this.#listeners) listener();
   }
-}
-
-/**
- * Returns the incidents that may raise an alarm. A lost or endangered quorum is left out if a
- * problem in the same group explains it, so that one cause raises one alarm.
- */
-function alarmingIncidents({ incidents, groups }: EventLogHistory): readonly Incident[] {
-  const explained = new Set(
-    groups.flatMap((group) => (group.incidents.some(isProblem) ? group.incidents : [])),
-  );
-  return incidents.filter((each) => !explained.has(each) || !each.type.startsWith("quorum"));
 }
 
 function isDemo({ journal }: Session): boolean {
@@ -234,12 +223,12 @@ function liveTroubleOf(
   const grace = silenceLimits(pace.usualPause).quiet;
   const { trouble, level, state, problem } = healthOf(cluster, at, grace, () => "", lasting);
   if (trouble === "problem") {
-    const begin = incidentAt(session, trouble, at)?.begin ?? at;
+    const begin = troubleBegin(session, trouble, at);
     if (state === "no-leader") return brief("leaderless", begin);
     return { text: isOutageState(state) ? alarmsText.now.states[state] : problem, begin };
   }
   if (trouble !== undefined && (level === "bad" || trouble === "quorum-at-risk"))
-    return brief(trouble, incidentAt(session, trouble, at)?.begin ?? at);
+    return brief(trouble, troubleBegin(session, trouble, at));
   const warning = active.find((alarm) => kindOf(alarm).severity === "warning");
   return warning && brief(warning.type, warning.begin);
 }

@@ -1,9 +1,9 @@
 import { afterEach, expect, it, vi } from "vitest";
 import { watchDemo } from "../../../../tests/support/app/demo-fixture.ts";
 import { requireValue } from "../../../core/base/index.ts";
-import { connectionOf, statusLineOf } from "../../store/index.ts";
 import { cardSentence, incidentCards } from "../cards/incident-cards.ts";
 import { AlarmMonitor } from "./alarm-monitor.ts";
+import { connectionOf, statusLineOf } from "../../ui/status/index.ts";
 
 afterEach(() => vi.unstubAllGlobals());
 

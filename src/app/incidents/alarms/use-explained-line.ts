@@ -4,10 +4,12 @@ import { type Alarm, compareUrgency, isUrgent } from "../../../core/history/alar
 import { LOSS_TEXTS, kindOf } from "../../../core/history/incidents/index.ts";
 import { useAppStore } from "../../ui/page/index.ts";
 import { useStatusLine } from "../../ui/use-status-line.ts";
-import type { Session, StatusLine, AppState } from "../../store/index.ts";
+import type { Session, AppState } from "../../store/index.ts";
 import { alarmsText } from "./alarms.text.ts";
-import { incidentAt, memberNames } from "../../ui/session-history.ts";
+import { memberNames } from "../../ui/session-history.ts";
 import { useAlarmText, useAlarms } from "./alarm-monitor.ts";
+import { leaderLoss } from "./alarm-past.ts";
+import type { StatusLine } from "../../ui/status/index.ts";
 
 export interface ExplainedLine extends StatusLine {
   /** The title of a warning about recurring trouble, such as a node that keeps going down. */
@@ -47,9 +49,9 @@ export function isWarning(alarm: Alarm): boolean {
 }
 
 export function describeLeaderLoss(session: Session, cluster: AppState["cluster"]): string {
-  const incident = incidentAt(session, "leaderless", session.playheadTime());
-  if (incident?.type !== "leaderless" || incident.lost === undefined) return "";
-  const { uuid, how, transferredTo } = incident.lost;
+  const lost = leaderLoss(session, session.playheadTime());
+  if (lost === undefined) return "";
+  const { uuid, how, transferredTo } = lost;
   const nameOf = memberNames(session, cluster);
   return transferredTo === undefined
     ? `${nameOf(uuid)} ${LOSS_TEXTS[how]}.`

@@ -5,11 +5,12 @@ import { instant } from "../../../core/base/index.ts";
 import { PastObserver } from "../../../core/history/playhead/index.ts";
 import { Timeline } from "../../../core/picture/timeline/index.ts";
 import { type Message, encode } from "../../../core/stream/protocol/index.ts";
-import { type SourceName, connectionOf, statusLineOf } from "../../store/index.ts";
+import type { SourceName } from "../../store/index.ts";
 import { fakePage } from "../../../../tests/support/app/fake-session.ts";
 import { summaryOf } from "../../../core/history/figures/index.ts";
 import { cardSentence, cardSteps, incidentCards } from "./incident-cards.ts";
 import { keepAlive } from "../../../../tests/support/core/messages.ts";
+import { connectionOf, statusLineOf } from "../../ui/status/index.ts";
 
 const statusesOf = (history: EventLogHistory, uuid: string) => {
   const { track } = history.tracks.nodes.get(uuid)!;

@@ -4,8 +4,9 @@
  */
 import { useCallback, useRef, useSyncExternalStore } from "react";
 import { type Instant, START } from "../../../core/base/index.ts";
-import { type Connection, type AppState, connectionOf } from "../../store/index.ts";
+import type { Connection, AppState } from "../../store/index.ts";
 import { usePage } from "./page-context.ts";
+import { connectionOf } from "../status/index.ts";
 
 /** The default time between ticks. It is long because each tick wakes the page, all day long. */
 const SAMPLE_EVERY_MS = 1_000;

@@ -9,7 +9,7 @@ import {
   groupsStandingOf,
   tallyAfter,
 } from "../../core/logs/index.ts";
-import { causesFirst, isOutageState } from "../../../core/stream/analysis/index.ts";
+import { causesFirst } from "../../../core/stream/analysis/index.ts";
 import { instantFormat, lastingProblems } from "../../../app/store/index.ts";
 import type { GroupsOverview } from "../../../app/store/session-logs.ts";
 import { instantIn, timeIn } from "../log-times.ts";
@@ -18,32 +18,14 @@ import { timelineGroupsOf } from "./timeline-groups.ts";
 export function overviewOf(history: LogHistory, groups: AllGroups): GroupsOverview {
   return {
     timeline: timelineGroupsOf(history, groups),
-    statusLine(line, appState, now) {
+    statusAt(appState, now) {
       const lasting = causesFirst(lastingProblems(appState, now));
       const tally = cachedGroupTally(groups, changesUpTo(groups, timeIn(history, now)));
       const standing = groupsStandingOf(groups, tally, appState.cluster, lasting);
       const time = (at: number): string => instantFormat(appState)(instantIn(history, at));
-      const { headline, trouble } = groupsStatusOf(standing, appState.cluster, lasting, time);
-      const { state } = standing;
-      const isBad = isOutageState(state);
-      const why = displayText(trouble, 300);
-      return {
-        ...line,
-        state,
-        headline,
-        isBad,
-        isAlarm: isBad && now >= (appState.session?.liveTime() ?? Infinity),
-        cause: isBad && why !== "" ? `${why}.` : "",
-        problem: isBad ? "" : why,
-        trouble: lasting.length > 0 ? "problem" : undefined,
-        remark: "",
-        since: "",
-        sentence: "",
-        facts: "",
-        outlook: "",
-        risk: "",
-        warning: "",
-      };
+      const words = groupsStatusOf(standing, appState.cluster, lasting, time);
+      const trouble = displayText(words.trouble, 300);
+      return { ...words, trouble, state: standing.state, lastSigns: [] };
     },
   };
 }

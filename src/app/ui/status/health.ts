@@ -1,18 +1,21 @@
 /** Describes the cluster's health for the header, for exported files and for embedding pages. */
-import { type Duration, type Instant, since } from "../../core/base/index.ts";
+import { type Duration, type Instant, since } from "../../../core/base/index.ts";
 import {
   type Health,
   formatDuration,
   healthOf,
   silenceLimits,
-} from "../../core/stream/analysis/index.ts";
-import { lastKnownCluster } from "../../core/stream/cluster/index.ts";
-import { lastConfirmation } from "./confirmation.ts";
-import { isPictureStale } from "./connection-phase.ts";
-import { lastingDoubt, lastingProblems } from "./problems.ts";
-import { problemsTime } from "./session.ts";
+} from "../../../core/stream/analysis/index.ts";
+import { lastKnownCluster } from "../../../core/stream/cluster/index.ts";
+import { isPictureStale } from "../../store/connection-phase.ts";
 import { statusLineText } from "./status-line.text.ts";
-import type { AppState } from "./app-store.ts";
+import {
+  lastConfirmation,
+  lastingDoubt,
+  lastingProblems,
+  problemsTime,
+  type AppState,
+} from "../../store/index.ts";
 
 export interface DescribedHealth extends Health {
   /** How long ago this was true: “14.0 s”. Empty while messages confirm it. */
@@ -35,7 +38,11 @@ export function describeHealth(
   now: Instant,
   write: (span: Duration) => string = formatDuration,
 ): DescribedHealth {
-  const { cluster, usualPause } = state;
+  const { session, usualPause } = state;
+  const status = session?.logs?.overview?.statusAt(state, now);
+  const { origin } = state.cluster;
+  const cluster =
+    status && origin ? { ...state.cluster, origin: { ...origin, status } } : state.cluster;
   const grace = silenceLimits(usualPause).quiet;
   const confirmedAt = lastConfirmation(state, now);
   const lasting = lastingProblems(state, now);

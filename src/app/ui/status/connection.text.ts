@@ -1,39 +1,8 @@
-/** The states of the connection, and the texts that say what happened and what to do. */
-import { type Duration, displayText } from "../../core/base/index.ts";
-import type { BlockedReason, OfflineReason, SourceStatus } from "../sources/index.ts";
-import { inSeconds } from "./silence.text.ts";
-
-export type ConnectionState =
-  | "connecting"
-  | "live"
-  /** A recording or a simulation, which is never called live. */
-  | "playing"
-  | "past"
-  /** The page is too busy to keep up with the messages. */
-  | "behind"
-  | "quiet"
-  | "silent"
-  | "offline"
-  /** The connection failed, and browsers don't say why. */
-  | "unreachable"
-  | "refused"
-  | "blocked"
-  | "not-an-exporter"
-  | "ended";
-
-export interface Connection {
-  readonly state: ConnectionState;
-  readonly badge: string;
-  /** What happened. Safe to display. */
-  readonly sentence: string;
-  /** Possible reasons and what to do; may be empty. */
-  readonly advice: string;
-  /** Time until the next attempt; absent when none is planned. */
-  readonly countdownMs?: Duration;
-  readonly canRetry: boolean;
-  readonly retryLabel: string;
-  readonly isStale: boolean;
-}
+/** The texts that say what happened to the connection, and what to do. */
+import { type Duration, displayText } from "../../../core/base/index.ts";
+import type { BlockedReason, OfflineReason, SourceStatus } from "../../sources/index.ts";
+import { inSeconds } from "../../store/silence.text.ts";
+import type { Connection } from "../../store/index.ts";
 
 const STREAM_TAKEN =
   "The exporter may have nothing to say or be dead. If it serves only one viewer, " +

@@ -1,11 +1,11 @@
 /** The header of a source that reports problems. */
 import { expect, it } from "vitest";
-import { LIVE, fakePage } from "../../../tests/support/app/fake-session.ts";
-import { problem, stateWith } from "../../../tests/support/core/problem-fixture.ts";
-import { instant } from "../../core/base/index.ts";
+import { LIVE, fakePage } from "../../../../tests/support/app/fake-session.ts";
+import { problem, stateWith } from "../../../../tests/support/core/problem-fixture.ts";
+import { instant } from "../../../core/base/index.ts";
 import { connectionOf } from "./connection.ts";
 import { statusLineOf } from "./status-line.ts";
-import type { SourceName } from "./session.ts";
+import type { SourceName } from "../../store/index.ts";
 
 const UP = "leader follower follower";
 const ALONE = "inactive pre-candidate|leaderless unknown|unreachable";

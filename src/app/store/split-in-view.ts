@@ -2,9 +2,9 @@
  * Finds the network partition (split) at the instant in view. The result is cached, so that the
  * graph, the summary and saved images all show the same one.
  */
-import { type Instant, instant, memoizeWeak } from "../../../core/base/index.ts";
-import type { ReplayStep } from "../../../core/history/replay/index.ts";
-import { type Cluster, hasSameStatus, isCutOff } from "../../../core/stream/cluster/index.ts";
+import { type Instant, instant, memoizeWeak } from "../../core/base/index.ts";
+import type { ReplayStep } from "../../core/history/replay/index.ts";
+import { type Cluster, hasSameStatus, isCutOff } from "../../core/stream/cluster/index.ts";
 import {
   type Split,
   canSplit,
@@ -12,10 +12,12 @@ import {
   splitAmong,
   splitAt,
   splitDuring,
-} from "../../../core/stream/splits/index.ts";
-import type { Problem } from "../../../core/stream/protocol/index.ts";
-import type { EventLog } from "../../../core/stream/event-log/index.ts";
-import { type AppState, type Session, type SlowMotion, problemsTime } from "../../store/index.ts";
+} from "../../core/stream/splits/index.ts";
+import type { Problem } from "../../core/stream/protocol/index.ts";
+import type { EventLog } from "../../core/stream/event-log/index.ts";
+import type { AppState } from "./app-store.ts";
+import { type Session, problemsTime } from "./session.ts";
+import type { SlowMotion } from "./slices/playback.ts";
 
 /** While time runs, the event log is searched for a split at most this often. */
 const READ_MS = 500;

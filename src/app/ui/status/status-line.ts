@@ -1,5 +1,5 @@
 /** Builds the header's text for the instant in view: when it is, what the state is, and why. */
-import { type Duration, type Instant, capital, since } from "../../core/base/index.ts";
+import { type Duration, type Instant, capital, since } from "../../../core/base/index.ts";
 import {
   type ClusterState,
   type WorstTrouble,
@@ -8,17 +8,22 @@ import {
   freshnessOf,
   isFromLogs,
   isOutageState,
-} from "../../core/stream/analysis/index.ts";
-import { connectionText, type Connection, type ConnectionState } from "./connection.text.ts";
-import { formatColumnAge } from "./format.text.ts";
-import { idleSince, lastConfirmation } from "./confirmation.ts";
-import { instantFormat } from "./instant-format.ts";
+} from "../../../core/stream/analysis/index.ts";
+import { connectionText } from "./connection.text.ts";
+import { formatColumnAge } from "../../store/format.text.ts";
 import { type DescribedHealth, describeHealth } from "./health.ts";
-import { lastingProblems } from "./problems.ts";
-import { silenceText } from "./silence.text.ts";
+import { silenceText } from "../../store/silence.text.ts";
 import { statusLineText } from "./status-line.text.ts";
-import type { AppState } from "./app-store.ts";
-import { testFaultAt } from "./session.ts";
+import {
+  type Connection,
+  type ConnectionState,
+  idleSince,
+  lastConfirmation,
+  instantFormat,
+  lastingProblems,
+  type AppState,
+  testFaultAt,
+} from "../../store/index.ts";
 
 export interface StatusLine {
   readonly state: ClusterState;

@@ -1,10 +1,11 @@
 import { describe, expect, test } from "vitest";
-import { INITIAL_STATE } from "../../../tests/support/app/fake-store.ts";
-import { duration, instant } from "../../core/base/index.ts";
-import type { BlockedReason, OfflineReason, SourceStatus } from "../sources/index.ts";
-import { type Connection, type SourceName, type AppState, connectionOf } from "./index.ts";
-import { NO_COUNTS } from "../../core/stream/observer/index.ts";
-import { LIVE, fakeSession } from "../../../tests/support/app/fake-session.ts";
+import { INITIAL_STATE } from "../../../../tests/support/app/fake-store.ts";
+import { duration, instant } from "../../../core/base/index.ts";
+import type { BlockedReason, OfflineReason, SourceStatus } from "../../sources/index.ts";
+import type { Connection, SourceName, AppState } from "../../store/index.ts";
+import { NO_COUNTS } from "../../../core/stream/observer/index.ts";
+import { LIVE, fakeSession } from "../../../../tests/support/app/fake-session.ts";
+import { connectionOf } from "./index.ts";
 
 const RECORDING: SourceName = { type: "recording", title: "Three crashes" };
 

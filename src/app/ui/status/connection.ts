@@ -1,22 +1,15 @@
 /** Describes the connection in the page's words, from the facts in the store. */
-import { type Instant, duration, since } from "../../core/base/index.ts";
-import { hostAndPort } from "../sources/index.ts";
+import { type Instant, duration, since } from "../../../core/base/index.ts";
+import { hostAndPort } from "../../sources/index.ts";
 import {
   type ConnectionFacts,
   type OpenPhase,
   isRelayed,
   isStaleAt,
   openPhaseOf,
-} from "./connection-phase.ts";
-import {
-  connectionText as text,
-  type Connection,
-  blockedText,
-  endedText,
-  offlineText,
-} from "./connection.text.ts";
-import type { AppState } from "./app-store.ts";
-import { watchedUrl } from "./session.ts";
+} from "../../store/connection-phase.ts";
+import { connectionText as text, blockedText, endedText, offlineText } from "./connection.text.ts";
+import { type Connection, type AppState, watchedUrl } from "../../store/index.ts";
 
 type Words = Omit<Connection, "isStale">;
 

@@ -1,14 +1,17 @@
 import { describe, expect, test } from "vitest";
-import { INITIAL_STATE } from "../../../tests/support/app/fake-store.ts";
-import { duration, instant } from "../../core/base/index.ts";
-import { type Cluster, EMPTY_CLUSTER, markStale, reduce } from "../../core/stream/cluster/index.ts";
-import type { SourceStatus } from "../sources/index.ts";
+import { INITIAL_STATE } from "../../../../tests/support/app/fake-store.ts";
+import { duration, instant } from "../../../core/base/index.ts";
+import {
+  type Cluster,
+  EMPTY_CLUSTER,
+  markStale,
+  reduce,
+} from "../../../core/stream/cluster/index.ts";
+import type { SourceStatus } from "../../sources/index.ts";
 import { connectionOf } from "./connection.ts";
-import { LIVE, fakeSession } from "../../../tests/support/app/fake-session.ts";
+import { LIVE, fakeSession } from "../../../../tests/support/app/fake-session.ts";
 import { type StatusLine, statusLineOf } from "./status-line.ts";
-import type { TimeView } from "./playhead.ts";
-import type { AppState } from "./app-store.ts";
-import type { SourceName } from "./session.ts";
+import type { TimeView, AppState, SourceName } from "../../store/index.ts";
 
 const DOWN = "inactive";
 const OPEN: SourceStatus = { type: "open", at: instant(500) };

@@ -1,15 +1,14 @@
-import { STATUS_BY_PRIORITY, EventLogHistory } from "../../core/history/fold/index.ts";
+import { STATUS_BY_PRIORITY, EventLogHistory } from "../../../core/history/fold/index.ts";
 import { expect, test } from "vitest";
-import { instant } from "../../core/base/index.ts";
-import { Timeline } from "../../core/picture/timeline/index.ts";
-import { createEventLog } from "../../core/stream/event-log/index.ts";
-import { FakeEnvironment } from "../../../tests/support/app/fake-environment.ts";
-import { liveSource } from "../sources/index.ts";
+import { instant } from "../../../core/base/index.ts";
+import { Timeline } from "../../../core/picture/timeline/index.ts";
+import { createEventLog } from "../../../core/stream/event-log/index.ts";
+import { FakeEnvironment } from "../../../../tests/support/app/fake-environment.ts";
+import { liveSource } from "../../sources/index.ts";
 import { describeConnection } from "./connection.ts";
-import { LIVE } from "../../../tests/support/app/fake-session.ts";
-import { createAppStore } from "./index.ts";
-import type { Connection } from "./connection.text.ts";
-import { Inbox } from "./inbox.ts";
+import { LIVE } from "../../../../tests/support/app/fake-session.ts";
+import { createAppStore, type Connection } from "../../store/index.ts";
+import { Inbox } from "../../store/inbox.ts";
 
 const statusesOf = (history: EventLogHistory, uuid: string) => {
   const { track } = history.tracks.nodes.get(uuid)!;

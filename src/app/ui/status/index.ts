@@ -1,0 +1,3 @@
+export { connectionOf, describeConnection } from "./connection.ts";
+export { type DescribedHealth, describeHealth, leadershipSentence } from "./health.ts";
+export { type StatusLine, statusLineOf } from "./status-line.ts";
