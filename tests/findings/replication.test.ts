@@ -75,7 +75,7 @@ function watch(setup: Setup = {}) {
     report("a", "leader", log(index));
     report("b", "follower", log(index));
   };
-  return { report, call, run, commit };
+  return { send, report, call, run, commit };
 }
 
 /** `c` was down for 20 s while the others went on to entry 500, and has just come back. */
@@ -180,6 +180,73 @@ describe("a member that lacks entries", () => {
   });
 });
 
+describe("a member that has committed more than the leader holds", () => {
+  it("doesn't hide that nothing is committed", () => {
+    const { run, report } = watch({ raft: log(10) });
+    const { state, lasting } = run(20, (second) => {
+      report("a", "leader", { ...log(10), lastLogIndex: 11 + second });
+      report("c", "follower", log(1_000));
+    });
+    expect(state).toBe("no-writes");
+    expect(lasting.toSorted()).toEqual(["behind", "no-commit"]);
+  });
+
+  it("doesn't make an outage healthy for a moment when it turns up", () => {
+    const { run, report } = watch({ raft: log(10) });
+    report("a", "leader", { ...log(10), lastLogIndex: 11 });
+    run(8);
+    const keep = () => report("c", "follower", log(1_000));
+    expect(Array.from({ length: 8 }, () => run(1, keep).state)).not.toContain("healthy");
+  });
+
+  it("doesn't hide another member's lag", () => {
+    const others = { b: "follower", c: "follower", d: "follower", e: "follower" };
+    const { run, report } = watch({ others, raft: log(10) });
+    const { told } = run(20, (second) => {
+      report("a", "leader", log(11 + second));
+      for (const uuid of ["d", "e"]) report(uuid, "follower", log(11 + second));
+      report("c", "follower", log(1_000));
+    });
+    expect(told).toContain("b has been 20 entries behind");
+  });
+
+  it("is a problem after a partial restore, until it starts over too", () => {
+    const { run, report } = watch({ raft: log(100) });
+    run(3);
+    const restored = () => {
+      report("a", "leader", log(51, 2));
+      report("b", "follower", log(51, 2));
+      report("c", "follower", { ...log(100), term: 2 });
+    };
+    expect(run(20, restored)).toMatchObject({
+      sentence: expect.stringContaining("c has committed entries that the leader lacks"),
+      problems: { length: 1 },
+      notes: [expect.stringContaining("At 4.0 s the leader's reports lacked entry 100")],
+    });
+    report("c", "follower", log(51, 2));
+    expect(run(1).state).toBe("healthy");
+  });
+
+  it("is not blamed if the leader's report is only late", () => {
+    const { run, report, commit } = watch();
+    report("c", "follower", log(9));
+    expect(run(9)).toMatchObject({ state: "unknown", problems: [] });
+    commit(9);
+    expect(run(1)).toMatchObject({ state: "healthy", problems: [] });
+    const { problems } = run(20, (second) => {
+      report("c", "follower", log(12 + second));
+      commit(9 + second);
+    });
+    expect(problems).toEqual([]);
+  });
+});
+
+it.each([900, 4_000, 30_000])("keeps an outage when the clock steps back by %i ms", (step) => {
+  const { run, report } = watch({ tsOf: (at) => 1.8e12 + at - (at > 7_000 ? step : 0) });
+  report("a", "leader", { ...log(1), lastLogIndex: 2 });
+  expect(run(50)).toMatchObject({ lasting: ["no-commit"], problems: { length: 1 } });
+});
+
 describe("a member that has come back", () => {
   it("is neither healthy nor blamed while the leader has yet to resume", () => {
     const { run, report, call } = afterRestart();
@@ -282,6 +349,15 @@ describe("the majority", () => {
   it("is lost by two of four voters", () => {
     expect(watch({ others: followers }).run(8, undefined, ["b", "c"]).state).toBe("degraded");
     expect(watch({ others: followers }).run(8, undefined, ["b"]).state).toBe("no-writes");
+  });
+
+  it("is lost by a silent voter and one that is out of the leader's reach", () => {
+    const { run, send } = watch({ others: followers });
+    const reach = [{ from: "a", hears: ["a", "b", "c"], misses: ["d"] }];
+    const nodes = [{ uuid: "d", state: "unreachable" }];
+    send({ type: "state", partial: true, nodes, origin: { ...OURS, reach } });
+    expect(run(8, undefined, ["b", "c"]).lasting).not.toContain("no-majority");
+    expect(run(8, undefined, ["b"]).told).toContain("too few answer");
   });
 
   it("is not missed while the leader's calls are unseen, but health is not confirmed", () => {

@@ -99,6 +99,14 @@ export const drifting: Change = (stream, random) => {
   return mapTs(stream, (ts, at) => ts + rate * at);
 };
 
+/** Every 10 to 30 s the exporter's clock is set back, by between 0.1 s and a day. */
+export const stepping: Change = (stream, random) => {
+  const everyMs = 10_000 + random.below(20_000);
+  const phase = random.below(everyMs);
+  const stepMs = 100 * (DAY_MS / 100) ** ((random.below(1_001) / 1_000) ** 2);
+  return mapTs(stream, (ts, at) => ts - stepMs * Math.floor((at + phase) / everyMs));
+};
+
 export const inSeconds: Change = (stream) => mapTs(stream, (ts) => ts / 1_000);
 
 /** Holds messages back for a moment, and sends them in one frame. */

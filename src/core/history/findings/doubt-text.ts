@@ -12,6 +12,7 @@ const CLAUSES = {
   "lost leader": (who: string) =>
     `this member still names ${who} as leader, but has lost touch with it`,
   backlog: () => "older entries still wait to be committed",
+  ahead: (who: string) => `nothing shows that the leader has the entries that ${who} has committed`,
   "later term": (who: string) => `${who} is in a later term, and no longer follows it`,
   unanswered: (who: string) => `no reply from ${who} has been seen yet`,
   uncalled: (who: string) => `${who} has just come back, and the leader has yet to call it`,

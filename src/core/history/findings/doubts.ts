@@ -8,6 +8,7 @@ export interface Doubt {
     | "hearsay"
     | "lost leader"
     | "backlog"
+    | "ahead"
     | "later term"
     | "unanswered"
     | "uncalled"

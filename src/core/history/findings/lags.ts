@@ -1,5 +1,6 @@
 /** The second question of the health rule: does each member have what was committed 5 s ago? */
 import { entryOf } from "../../base/index.ts";
+import { changeBy } from "../../problems/index.ts";
 import { type ClusterNode, isTakingPart } from "../../stream/cluster/index.ts";
 import { type MessageTime, REPLICATION_TIMEOUT_MS, elapsed } from "../../stream/observer/index.ts";
 import { CATCH_UP_LIMIT_MS, GapTrend } from "../../stream/replicated-log/index.ts";
@@ -81,6 +82,8 @@ export class Lags {
 
   judge(node: ClusterNode, attendance: Attendance, scan: Scan): Judgement {
     const { ledger, now } = scan;
+    const ahead = judgeAhead(node, scan);
+    if (ahead !== undefined) return ahead;
     const end = ledger.endOf(node, now);
     const committed = ledger.commits.newest?.index;
     if (end === undefined || committed === undefined) return UNCHECKED;
@@ -162,6 +165,31 @@ export class Lags {
       },
     };
   }
+}
+
+/**
+ * Judges a member that has committed entries that the leader lacks. The leader's report may only be
+ * late, so this is a doubt until the leader has given its indexes again.
+ */
+function judgeAhead({ uuid, raft }: ClusterNode, { ledger, leader }: Scan): Judgement | undefined {
+  const { ahead } = ledger.logOf(uuid);
+  const leaders = ledger.logOf(leader.uuid);
+  if (ahead === undefined || raft?.commitIndex === undefined || ahead.index <= leaders.committed)
+    return undefined;
+  const heldAt = newestOf(ahead.time, leaders.report?.time, leaders.calls?.toldCommit);
+  if (elapsed(ahead.time, heldAt) < REPLICATION_TIMEOUT_MS)
+    return { doubt: { reason: "ahead", member: uuid } };
+  return {
+    finding: {
+      ...FINDING_DEFAULTS,
+      kind: "behind",
+      members: [uuid],
+      from: ahead.time.at,
+      began: changeBy(ahead.time.at),
+      detail: "ahead",
+      evidence: [{ text: `commitIndex: ${ahead.index}, beyond the leader's log` }],
+    },
+  };
 }
 
 /**

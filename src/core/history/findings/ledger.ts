@@ -62,6 +62,8 @@ export class Ledger {
    * may have different terms.
    */
   readonly ids = new EntryIds();
+  /** When the ledger last began anew, and the committed index that the leader then lacked. */
+  lastReset: Commit | undefined;
   /** Where the newest leader's log ends, by its reports and its calls. */
   leaderEnd: number | undefined;
   /**
@@ -70,7 +72,7 @@ export class Ledger {
    */
   ownEntrySince: MessageTime | undefined;
   /** When a leader's log reached each index, with an entry of that leader's own term. */
-  #made = new Commits<MessageTime>();
+  readonly #made = new Commits<MessageTime>();
   /**
    * The highest commit index so far. It is added to `commits` only in `update`, and not at every
    * message, to keep that list short.
@@ -101,7 +103,7 @@ export class Ledger {
     // Ignore the commit index of a member that is down: it may be left over from an earlier
     // cluster.
     if (raft !== undefined && (state === undefined || !parseNodeState(state).isInactive))
-      this.#addCommit(committedIn(raft, this.habits), now);
+      this.#addCommit(this.logOf(uuid), committedIn(raft, this.habits), now);
   }
 
   onSent(event: EventMessage, now: MessageTime): void {
@@ -144,21 +146,22 @@ export class Ledger {
     // Read the commit indexes again when the system becomes known. The reports of the first `state`
     // came before its origin, so they were read without that system's habits.
     if (habits !== this.habits)
-      for (const { raft, isInactive } of nodes.values())
-        if (!isInactive) this.#addCommit(committedIn(raft, habits), now);
+      for (const { uuid, raft, isInactive } of nodes.values())
+        if (!isInactive) this.#addCommit(this.logOf(uuid), committedIn(raft, habits), now);
     this.habits = habits;
     if (this.#highest !== undefined) this.commits.add(this.#highest);
     if (leader === undefined) return;
-    const { report, calls, grew } = this.logOf(leader.uuid);
+    const own = this.logOf(leader.uuid);
+    const { calls, grew } = own;
     const { lastLogIndex, lastLogTerm, term = calls?.term } = leader.raft ?? {};
     const commitIndex = committedIn(leader.raft, habits);
     const sent = calls?.term === term ? calls : undefined;
     const end = Math.max(wholeNumber(lastLogIndex) ?? -1, sent?.last ?? -1);
+    // The history that counts is the leader's.
+    own.ahead = undefined;
     if (this.#hasStartedAnew(leader, now) && !isSuperseded(leader, nodes)) {
-      this.commits = new Commits();
-      this.#made = new Commits();
-      this.#highest = undefined;
-      this.#addCommit(committedIn(report?.raft, habits), now);
+      this.#reset(Math.max(lastLogIndex ?? -1, own.committed), now);
+      this.#addCommit(own, own.committed, now);
     }
     const isAllCommitted = (commitIndex ?? lastLogIndex) === lastLogIndex;
     if (isAllCommitted && lastLogIndex === this.#highest?.index && this.#highest)
@@ -193,9 +196,8 @@ export class Ledger {
     return this.#traits.includesPeerReports || this.#updatedRoles.has(role);
   }
 
-  /** The oldest entry that the leader has appended and not committed. */
-  oldestWaiting(): Commit | undefined {
-    const committed = this.commits.newest?.index;
+  /** The oldest entry that the leader has appended beyond this commit index. */
+  oldestWaiting(committed = this.commits.newest?.index): Commit | undefined {
     if (committed === undefined || this.ownEntrySince === undefined) return undefined;
     return this.#made.firstLacked(committed);
   }
@@ -218,7 +220,7 @@ export class Ledger {
     const reported = this.endOf(leader, now);
     const end = reported?.field === "lastLogIndex" ? reported : this.#lastCommitOf(leader);
     if (end?.heldAt === undefined) return false;
-    const lacked = this.commits.firstLacked(end.index);
+    const lacked = this.commits.firstLacked(Math.max(end.index, this.logOf(leader.uuid).committed));
     return lacked !== undefined && elapsed(lacked.time, end.heldAt) >= REPORT_DELAY_MS;
   }
 
@@ -234,10 +236,26 @@ export class Ledger {
     return { index, field: "commitIndex", heldAt: advanced?.time };
   }
 
-  #addCommit(value: unknown, time: MessageTime): void {
+  /**
+   * Forgets the commits, and marks the members that have committed beyond the leader's log.
+   * Otherwise their next reports would cause another reset, and nothing would ever be 5 s old.
+   */
+  #reset(leaderEnd: number, now: MessageTime): void {
+    this.lastReset = this.#highest && { index: this.#highest.index, time: now };
+    this.commits = new Commits();
+    this.#highest = undefined;
+    for (const log of this.#logs.values())
+      if (log.committed > leaderEnd) log.ahead ??= { index: log.committed, time: now };
+  }
+
+  #addCommit(log: MemberLog, value: unknown, time: MessageTime): void {
     const index = wholeNumber(value);
-    if (index !== undefined && index > (this.#highest?.index ?? -1))
-      this.#highest = { index, time };
+    if (index === undefined) return;
+    const highest = this.#highest?.index ?? -1;
+    // A member that is ahead rejoins when it starts over, or the others have got as far.
+    if (index < log.committed || (log.ahead?.index ?? 0) <= highest) log.ahead = undefined;
+    log.committed = index;
+    if (log.ahead === undefined && index > highest) this.#highest = { index, time };
   }
 
   #onCall({ id, payload }: EventMessage, from: MemberLog, to: MemberLog, now: MessageTime): void {
@@ -246,7 +264,7 @@ export class Ledger {
     if (from.calls?.term !== term) from.calls = { term, last: -1, isOfOwnTerm: false };
     const { calls } = from;
     if (payload["leaderCommit"] !== undefined) calls.toldCommit = now;
-    this.#addCommit(payload["leaderCommit"], now);
+    this.#addCommit(from, payload["leaderCommit"], now);
     const last = lastIndexIn(payload);
     if (last === undefined) return;
     if (last > calls.last) {

@@ -57,6 +57,13 @@ export class MemberLog {
   grew: { readonly time: MessageTime; readonly term: number | undefined } | undefined;
   /** The report in which its commit index last rose within one term. */
   advanced: MemberLog["report"];
+  /** The commit index that it gave last, in a report or a call. */
+  committed = -1;
+  /**
+   * Its commit index when that was found to lie beyond the leader's log. While this is set, the
+   * index is of another history, and the ledger leaves it out.
+   */
+  ahead: { readonly index: number; readonly time: MessageTime } | undefined;
   /** When it last sent a message to anybody. */
   sentAt: MessageTime | undefined;
   /** When it was last sent entries. */

@@ -150,6 +150,7 @@ export const SLOW_NETWORK: KindOfProblem = {
  * - `resend`: it asks for entries again.
  * - `refused`: it gets no votes because of its log.
  * - `differs`: its log is as long as the leader's, but ends in another term.
+ * - `ahead`: it has committed entries that the leader lacks, so it follows another history.
  */
 export const BEHIND: KindOfProblem = {
   effect: "no-vote",
@@ -173,6 +174,12 @@ export const BEHIND: KindOfProblem = {
         label: "log differs",
         sentence: `${who}'s last entry ${tense("has ", "")}had another term than the leader's ${when}.`,
       };
+    if (detail === "ahead")
+      return {
+        brief: `${who} has committed entries that the leader lacks`,
+        label: "log differs",
+        sentence: `${who} ${tense("has ", "")}held committed entries that the leader ${tense("lacks", "lacked")} ${when}.`,
+      };
     const gap =
       amount === undefined
         ? "behind"
@@ -191,17 +198,22 @@ export const BEHIND: KindOfProblem = {
       sentence: `${who} ${been} ${gap} ${when}${snapshot ?? ""}.`,
     };
   },
-  next: (found) =>
-    step(
-      found.detail === "refused"
-        ? `See if a server with a newer log wins. If none does, compare their member lists.`
-        : found.detail === "unusable"
-          ? `See if ${found.who} runs an older version than the leader, or lacks memory.`
-          : found.detail === "failing"
-            ? `See if ${found.who} runs, and read in its log why it doesn't take the snapshot.`
-            : "Compare the members' last indexes twice, a minute apart: is the gap closing?",
-      found.detail === "refused" ? memberList(found) : progress(found),
-    ),
+  next(found) {
+    const { who, detail = "" } = found;
+    const check = new Map([
+      [
+        "refused",
+        "See if a server with a newer log wins. If none does, compare their member lists.",
+      ],
+      ["unusable", `See if ${who} runs an older version than the leader, or lacks memory.`],
+      ["failing", `See if ${who} runs, and read in its log why it doesn't take the snapshot.`],
+      ["ahead", `Keep the data of ${who}. See if the others were restored, or lost their data.`],
+    ]).get(detail);
+    return step(
+      check ?? "Compare the members' last indexes twice, a minute apart: is the gap closing?",
+      detail === "refused" ? memberList(found) : progress(found),
+    );
+  },
 };
 
 /** Two members' clocks differ by `forMs`. That never causes an election. */

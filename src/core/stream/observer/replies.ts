@@ -14,8 +14,9 @@ import {
   originTraits,
   parseNodeState,
 } from "../protocol/index.ts";
+import { SteadyClock } from "./steady-clock.ts";
 
-/** When a message arrived, and the source's own time of it. */
+/** When a message arrived, and the source's own time of it, without its clock's steps back. */
 export interface MessageTime {
   readonly at: Instant;
   readonly ts: number | undefined;
@@ -27,7 +28,7 @@ export interface MessageTime {
  */
 export function elapsed(from: MessageTime, to: MessageTime): number {
   const bySource = (to.ts ?? Infinity) - (from.ts ?? -Infinity);
-  return Math.min(to.at - from.at, bySource < -REPLICATION_TIMEOUT_MS ? Infinity : bySource);
+  return Math.min(to.at - from.at, bySource);
 }
 
 /** What a member and a leader have exchanged in one term. */
@@ -93,6 +94,7 @@ export class Replies {
   areReported = false;
   /** The time of the newest message. */
   now: MessageTime = { at: START, ts: undefined };
+  readonly #clock = new SteadyClock();
   readonly #unreported = new Map<string, Unreported>();
   /** The nodes that are reported as leaders without a term, and each member's last reply to them. */
   readonly #termless = new Map<string, Map<string, MessageTime>>();
@@ -113,7 +115,7 @@ export class Replies {
    * message itself, perhaps amended.
    */
   interpret(message: Message, at: Instant, cluster: KnownNodes): readonly Message[] {
-    this.now = { at, ts: message.ts };
+    this.now = { at, ts: this.#clock.read(message.ts) };
     const origin = (message.type === "state" && message.origin) || cluster.origin;
     if (origin !== this.#origin) {
       this.#origin = origin;

@@ -19,7 +19,7 @@ import {
 } from "../../../../core/stream/protocol/index.ts";
 import type { Report } from "../report.ts";
 import { clockOf } from "../answer-clock.ts";
-import { progressNotes, uncheckedText } from "./replication-notes.ts";
+import { progressNotes, resetNotes, uncheckedText } from "./replication-notes.ts";
 import { problemsIn } from "./recording-problems.ts";
 import { electionsIn, leadershipsIn } from "./recording-elections.ts";
 import type { RecordingHistory } from "./recording-history.ts";
@@ -47,7 +47,7 @@ export function reportOfRecording(recording: RecordingHistory): Report {
     (node) => isTakingPart(node) === "yes" && !unanswering.has(node.uuid),
   );
   const leaderships = leadershipsIn(recording);
-  const { doubts, remarks } = findings.detectors.replication;
+  const { doubts, remarks, ledger } = findings.detectors.replication;
   return {
     system: cluster.origin?.kind,
     isOfLogs,
@@ -99,6 +99,7 @@ export function reportOfRecording(recording: RecordingHistory): Report {
         : []),
       ...(recording.history.intake.hasOddTimes ? [ODD_TIME.sentence] : []),
       ...(recording.history.intake.hasLowNumbers ? [LOW_NUMBER] : []),
+      ...(findings.isLeftToSource ? [] : resetNotes(ledger.lastReset, clock.time)),
       ...(hasZone ? [] : [NO_ZONE]),
       ...(cluster.origin?.notes ?? []).map((note) => displayText(note, 300)),
     ],

@@ -58,3 +58,16 @@ export function uncheckedText(
   if (lacking.length === 0) return undefined;
   return `Replication was not checked in full: the stream doesn't show ${listOf(lacking)}.`;
 }
+
+/** Says that the ledger began anew, if it did. */
+export function resetNotes(
+  reset: { readonly index: number; readonly time: { readonly at: number } } | undefined,
+  time: (at: number) => string,
+): readonly string[] {
+  if (reset === undefined) return [];
+  return [
+    `At ${time(reset.time.at)} the leader's reports lacked entry ${reset.index}, which had been ` +
+      `committed. They were late, or the cluster was restored or set up anew. Lag is measured ` +
+      `from then.`,
+  ];
+}
