@@ -10,6 +10,7 @@ import (
 	"strconv"
 	"sync"
 	"sync/atomic"
+	"time"
 
 	"github.com/hashicorp/raft"
 )
@@ -23,7 +24,12 @@ type Transport struct {
 	id          string
 	hasPreVote  bool
 	isPreVoting int32
+	addresses   map[raft.Server]string // by addressOf, in State's goroutine
+	addressesAt time.Time
 }
+
+// addressLifetime is how long an address is kept, since each lookup may leave a line in Raft's log.
+const addressLifetime = 2 * time.Second
 
 // WrapTransport returns the transport to give to raft.NewRaft. It reports nothing until Export.
 func WrapTransport(id raft.ServerID, inner raft.Transport) *Transport {
@@ -83,10 +89,23 @@ func (t *Transport) Close() error {
 
 var hashicorpRoles = map[string]string{"Follower": Follower, "Candidate": Candidate, "Leader": Leader, "Shutdown": Inactive}
 
+// addressOf returns where the transport dials a server. With a ServerAddressProvider, which
+// EncodePeer asks, the address in Raft's configuration may be out of date.
+func (t *Transport) addressOf(server raft.Server) string {
+	if time.Since(t.addressesAt) > addressLifetime {
+		t.addresses = map[raft.Server]string{}
+		t.addressesAt = time.Now()
+	}
+	if _, ok := t.addresses[server]; !ok {
+		t.addresses[server] = string(t.DecodePeer(t.EncodePeer(server.ID, server.Address)))
+	}
+	return t.addresses[server]
+}
+
 func (t *Transport) readState(node *raft.Raft) (state State) {
 	if future := node.GetConfiguration(); future.Error() == nil {
 		for _, server := range future.Configuration().Servers {
-			state.Members = append(state.Members, Member{string(server.ID), string(server.Address), server.Suffrage != raft.Voter})
+			state.Members = append(state.Members, Member{string(server.ID), t.addressOf(server), server.Suffrage != raft.Voter})
 		}
 	}
 	stats := node.Stats()

@@ -41,6 +41,27 @@ func TestThreeNodesInOneProcess(t *testing.T) {
 	}
 }
 
+type movedTo raft.ServerAddress
+
+func (address movedTo) ServerAddr(raft.ServerID) (raft.ServerAddress, error) {
+	return raft.ServerAddress(address), nil
+}
+
+func TestAProviderOutweighsTheConfiguration(t *testing.T) {
+	tcp, err := raft.NewTCPTransportWithConfig("127.0.0.1:0", nil, &raft.NetworkTransportConfig{ServerAddressProvider: movedTo("new:1")})
+	expect(t, err, nil)
+	wrapped := WrapTransport("a", tcp)
+	config := raft.DefaultConfig()
+	config.LocalID = "a"
+	config.LogOutput = io.Discard
+	store := raft.NewInmemStore()
+	node, err := raft.NewRaft(config, &raft.MockFSM{}, store, store, raft.NewInmemSnapshotStore(), wrapped)
+	expect(t, err, nil)
+	defer func() { node.Shutdown().Error() }()
+	expect(t, node.BootstrapCluster(raft.Configuration{Servers: []raft.Server{{ID: "a", Address: "old:1"}}}).Error(), nil)
+	expect(t, wrapped.readState(node).Members[0].Address, "new:1")
+}
+
 // preVoting stands for a transport of version 1.7, which Debian does not have.
 type preVoting struct{ raft.Transport }
 
