@@ -180,6 +180,8 @@ export interface Origin {
   abridged?: boolean;
   /** The sender has missed what happened since its previous message. */
   afterGap?: boolean;
+  /** The database is over its quota, so writes are refused even though Raft works. */
+  overQuota?: boolean;
   inconclusive?: boolean;
   zoneAssumed?: boolean;
   yearAssumed?: boolean;

@@ -57,6 +57,7 @@ test("a real etcd loses a write by the buttons, and the page replays it", async 
   await expect(page).toHaveURL(/write=\d+-\d+&step=\d+-\w+/);
   const sentence = page.locator(".step-sentence");
   await expect(sentence).toContainText(`${cutOff}`);
+  await expect(results).toHaveText(demoText.real);
   await page.keyboard.press("End");
   await expect(sentence).toContainText("The write is lost");
 });

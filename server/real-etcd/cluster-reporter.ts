@@ -9,7 +9,7 @@ import {
 } from "../../src/core/stream/protocol/index.ts";
 import type { KnownEntries } from "./known-entries.ts";
 import { LinkEvents, isWireReply } from "./link-events.ts";
-import type { MemberStatus } from "./member-client.ts";
+import type { ClusterSurvey, MemberStatus } from "./member-client.ts";
 import type { Member } from "./member.ts";
 import type { Loss, PeerLink } from "./peer-proxy.ts";
 import type { WireMessage } from "./wire-decoder.ts";
@@ -20,6 +20,7 @@ const STRANGERS =
   "The picture is incomplete: the cluster has a member that Raftglass did not start.";
 /** Nothing of such a member is seen, not even whether it runs. */
 const STRANGERS_DOUBT = "the cluster has a member that Raftglass did not start, and can't see";
+const CORRUPT_DOUBT = "etcd has raised its CORRUPT alarm, and refuses writes";
 const KEEP_ALIVE_MS = 1_000;
 
 const WITHOUT_ROLE = {
@@ -47,6 +48,9 @@ export class ClusterReporter {
   readonly #options: ReporterOptions;
   /** The ids of the members, as the newest leader last listed them. Users may change them. */
   #roster: readonly string[];
+  /** The ids of members that have said that they were removed. etcd never takes an id back. */
+  readonly #removed = new Set<string>();
+  #survey: ClusterSurvey = { members: [], alarms: [] };
   #cuts: ReadonlySet<string> = new Set();
   #isUndecodable = false;
   /** By member: why it has ended by itself, until it runs again. */
@@ -96,16 +100,27 @@ export class ClusterReporter {
     this.emit(this.state());
   }
 
+  remove(member: Member): void {
+    this.#removed.add(member.uuid);
+    this.#setRoster(this.#roster);
+  }
+
+  onSurvey(survey: ClusterSurvey): void {
+    const shown = (): string => JSON.stringify([this.#describeStrangers(), this.#survey.alarms]);
+    const before = shown();
+    // An alarm stays until a member says that it is gone.
+    this.#survey = { ...survey, alarms: survey.alarms ?? this.#survey.alarms };
+    if (shown() !== before) this.emit(this.state());
+  }
+
   /** The whole cluster, for a new viewer. */
   state(): StateMessage {
     const { version } = this.#options;
-    const strangers = this.#strangers();
-    const warning = this.#isUndecodable
-      ? UNDECODABLE
-      : ([...this.#failures.values()][0] ?? (strangers.length > 0 ? STRANGERS : undefined));
+    const [failure] = this.members.flatMap((member) => this.#failures.get(member) ?? []);
+    const warning = this.#isUndecodable ? UNDECODABLE : failure;
     const nodes = [
       ...this.members.map((member) => this.#withNames(this.#describe(member), member)),
-      ...strangers.map((uuid) => ({ uuid, commonName: uuid, state: "unknown" })),
+      ...this.#describeStrangers(),
     ];
     const doubt = this.#doubt();
     const origin = {
@@ -113,6 +128,7 @@ export class ClusterReporter {
       version,
       ...(warning !== undefined && { warning }),
       ...(doubt !== undefined && { doubt }),
+      ...(this.#survey.alarms?.includes("quota") && { overQuota: true as const }),
     };
     return { type: "state", nodes, origin, ts: Date.now() };
   }
@@ -139,13 +155,17 @@ export class ClusterReporter {
 
   onStatus(member: Member, { progress }: MemberStatus): void {
     this.#report(member);
-    const isSame =
-      progress.size === this.#roster.length && this.#roster.every((id) => progress.has(id));
-    if (isSame || progress.size === 0 || member !== this.leader) return;
+    if (progress.size === 0 || member !== this.leader) return;
     // A leader that was cut off may not know of the last change.
     if (this.members.some(({ state }) => state.term > member.state.term)) return;
+    this.#setRoster([...progress.keys()]);
+  }
+
+  #setRoster(listed: readonly string[]): void {
+    const ids = listed.filter((id) => !this.#removed.has(id));
+    if (ids.length === this.#roster.length && ids.every((id) => this.#roster.includes(id))) return;
     const hadStrangers = this.#strangers().length > 0;
-    this.#roster = [...progress.keys()];
+    this.#roster = ids;
     if (!hadStrangers && this.#strangers().length > 0) this.#options.onWarning(STRANGERS);
     this.emit(this.state());
   }
@@ -224,23 +244,31 @@ export class ClusterReporter {
     return { ...node, state: roleText(state.role) + flag, raft };
   }
 
+  #describeStrangers(): readonly NodeReport[] {
+    return this.#strangers().map((uuid) => {
+      const listed = this.#survey.members.find(({ id }) => id === uuid);
+      const state = listed?.learner ? "unknown|learner" : "unknown";
+      return { uuid, commonName: listed?.name || uuid, state };
+    });
+  }
+
   #withNames(node: NodeReport, { state }: Member): NodeReport {
     if (node.raft?.lastLogIndex === undefined) return node;
     const lastEntries = this.#options.entries.namesUpTo(state.end);
     return { ...node, raft: { ...node.raft, lastEntries } };
   }
 
-  /** The cuts leave it no majority to lead, and if it doesn't lead, no leader to follow. */
+  /**
+   * The cuts leave it no majority to lead, and if it doesn't lead, no leader to follow. The links
+   * alone decide, so a crash cuts nobody off.
+   */
   #isCutOff(member: Member): boolean {
     if (!this.hasCuts) return false;
     const { members } = this;
     const isMajority = ({ length }: readonly Member[]): boolean =>
       2 * (length + this.#strangers().length) > this.#roster.length;
-    const up = members.filter(({ condition }) => condition === "up");
-    // Where too few are up, the links alone decide: it is not the cuts that cost the majority.
-    const counted = isMajority(up) ? up : members;
     const reachedBy = ({ uuid }: Member): readonly Member[] =>
-      counted.filter(
+      members.filter(
         (other) =>
           !this.#cuts.has(linkKey(uuid, other.uuid)) && !this.#cuts.has(linkKey(other.uuid, uuid)),
       );
@@ -254,6 +282,7 @@ export class ClusterReporter {
    * for seconds before it tries again.
    */
   #doubt(): string | undefined {
+    if (this.#survey.alarms?.includes("corrupt")) return CORRUPT_DOUBT;
     if (this.#strangers().length > 0) return STRANGERS_DOUBT;
     const late = this.members.find(({ condition, isServing }) => condition === "up" && !isServing);
     return late && `${late.place.name} serves no clients yet`;

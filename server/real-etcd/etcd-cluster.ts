@@ -18,6 +18,7 @@ import {
   lastWordsIn,
   memberFlags,
   saysDiskIsFull,
+  saysItWasRemoved,
 } from "./etcd-program.ts";
 import { freePorts } from "./free-ports.ts";
 import { KnownEntries } from "./known-entries.ts";
@@ -32,6 +33,7 @@ import { type MemberProcess, type Workspace, openWorkspace } from "./workspace.t
  */
 export const TEACHING_PACE: EtcdPace = { heartbeatMs: 500, electionMs: 5_000 };
 const START_TIMEOUT_MS = 60_000;
+const SURVEY_MS = 1_000;
 
 export interface EtcdClusterOptions {
   /** The path of `etcd`, or its name on the PATH. */
@@ -180,7 +182,18 @@ export class EtcdCluster {
       for (const member of this.#members) member.tick();
       this.#reporter.tick();
     }, TICK_MS);
+    void this.#keepSurveying();
     return this.#untilServing();
+  }
+
+  /** Asks the leader for what Raft's state doesn't show: the members' names, and etcd's alarms. */
+  async #keepSurveying(): Promise<void> {
+    while (this.#phase !== "closed") {
+      const { leader } = this;
+      const survey = await leader?.client?.survey(leader.uuid);
+      if (survey !== undefined && leader === this.leader) this.#reporter.onSurvey(survey);
+      await sleep(SURVEY_MS, undefined, { ref: false });
+    }
   }
 
   get #reporter(): ClusterReporter {
@@ -243,6 +256,8 @@ export class EtcdCluster {
 
   #onEnd(member: Member, isOurCrash: boolean, log: string): void {
     const hadStarted = member.condition !== "starting" && this.#phase === "running";
+    // A removed member may end before a leader has listed the others. It did not go down.
+    if (saysItWasRemoved(log)) this.#reporter.remove(member);
     member.onEnd();
     if (isOurCrash || this.#phase === "closed") return;
     const sentence = this.#whyEnded(member, hadStarted, log);
@@ -251,7 +266,7 @@ export class EtcdCluster {
       return;
     }
     this.#options.onInterference?.(member);
-    if (sentence === undefined) return;
+    if (sentence === undefined || !this.members.includes(member)) return;
     this.#reporter.setFailure(member, sentence);
     if (!this.#told.has(sentence)) this.#options.onWarning?.(sentence);
     this.#told.add(sentence);

@@ -121,6 +121,13 @@ export function saysDiskIsFull(log: string): boolean {
   return /no space left on device|disk quota exceeded|not enough space on the disk/i.test(log);
 }
 
+/** The second is the panic of a removed member that a client has asked for its status. */
+export function saysItWasRemoved(log: string): boolean {
+  return /the member has been permanently removed from the cluster|failed to find local ID/.test(
+    log,
+  );
+}
+
 const FATAL_LINE = /"level":"(?:fatal|panic)"| C \| |^panic: |^flag provided but not defined/;
 const QUOTE_LENGTH = 200;
 

@@ -15,6 +15,18 @@ export interface MemberStatus {
   readonly progress: ReadonlyMap<string, { readonly match?: number | undefined }>;
 }
 
+/** What a member has applied about the whole cluster. */
+export interface ClusterSurvey {
+  /** A name is empty until that member has run. */
+  readonly members: readonly {
+    readonly id: string;
+    readonly name: string;
+    readonly learner: boolean;
+  }[];
+  /** The kinds of problem that etcd's alarms stand for. Undefined if the member doesn't tell. */
+  readonly alarms: readonly string[] | undefined;
+}
+
 export interface CallFailure {
   readonly text: string;
   /** After all but `refused`, the request may still take effect. */
@@ -24,6 +36,8 @@ export interface CallFailure {
 export interface MemberClient {
   /** Undefined without an answer. A member that starts gives none until it has found a leader. */
   readonly status: () => Promise<MemberStatus | undefined>;
+  /** Undefined without an answer. It adds no entry to the log. `id` is the member's own. */
+  readonly survey: (id: string) => Promise<ClusterSurvey | undefined>;
   readonly put: (key: string, value: string) => Promise<Result<unknown, CallFailure>>;
   /** Asks this leader to hand over to the member with that id. */
   readonly moveLeader: (id: string) => Promise<Result<unknown, CallFailure>>;

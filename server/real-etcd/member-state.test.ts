@@ -16,3 +16,12 @@ it("gives no commit index for a new leader until it has shown its own", () => {
   state.onSent({ ...message, type: MESSAGE.append, commit: 3 }, "b");
   expect(state.facts(true).commitIndex).toBe(3);
 });
+
+it("keeps its term through a pre-vote, and raises it with a vote", () => {
+  const state = new MemberState("a", new KnownEntries(3));
+  const message = { term: 3, index: 3, logTerm: 1, entries: [], commit: 0, isRejected: false };
+  state.onSent({ ...message, type: MESSAGE.preVote }, "b");
+  expect(state).toMatchObject({ role: "pre-candidate", term: 2 });
+  state.onSent({ ...message, type: MESSAGE.vote }, "b");
+  expect(state).toMatchObject({ role: "candidate", term: 3 });
+});

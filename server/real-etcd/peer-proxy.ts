@@ -137,7 +137,8 @@ function passStream(
   const { member, request, response } = exchange;
   const decode = decoderFor(link, format);
   const onBytes = (bytes: Buffer, isPassedOn: boolean): void => {
-    const loss = isPassedOn ? undefined : (link.obstacle() ?? "dropped");
+    // Only a cut drops messages. Without one, the receiver has died or has yet to connect again.
+    const loss = isPassedOn ? undefined : (link.obstacle() ?? "refused");
     link.onSenderHeard();
     for (const message of decode(bytes)) link.onMessage(message, loss);
   };

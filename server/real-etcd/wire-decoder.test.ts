@@ -3,6 +3,7 @@ import fc from "fast-check";
 import { expect, it } from "vitest";
 import { nameOfEntry } from "./entry-names.ts";
 import { KnownEntries } from "./known-entries.ts";
+import { LinkEvents } from "./link-events.ts";
 import { MESSAGE, WireDecoder, type WireFormat } from "./wire-decoder.ts";
 
 const VERSIONS = ["3.4.23", "3.5.16"];
@@ -53,6 +54,14 @@ it("decodes the same wherever the chunks end, also if a byte is damaged", () => 
     ),
     { numRuns: 60 },
   );
+});
+
+it.each([0, 1])("reads a vote whose field `reject` is %i", (reject) => {
+  const bytes = Buffer.from([1 * 8, MESSAGE.voteReply, 4 * 8, 7, 10 * 8, reject]);
+  const events = new LinkEvents("1-2", () => 0);
+  expect(decoded(bytes.length, bytes).messages.map((each) => events.onReply(each))).toEqual([
+    { details: "request-vote-reply", payload: { term: 7, granted: reject === 0 } },
+  ]);
 });
 
 it("gives up at a length that no message has", () => {

@@ -5,13 +5,19 @@ import { expect, it, onTestFinished } from "vitest";
 import { createDemoClient } from "../../server/diagnosis/bridge/etcd/demo-client.ts";
 import { openEtcdCluster } from "../../server/real-etcd/etcd-cluster.ts";
 import { START } from "../../src/core/base/index.ts";
-import { encode } from "../../src/core/stream/protocol/index.ts";
+import { type Message, encode } from "../../src/core/stream/protocol/index.ts";
 import { verdictAt } from "../support/verdicts.ts";
 import { freePorts } from "./support/free-ports.ts";
 
-async function openCluster() {
+async function openCluster(onMessage: (message: Message) => void = () => {}) {
   const pace = { heartbeatMs: 100, electionMs: 1_000 };
-  const opened = await openEtcdCluster({ etcd: "etcd", size: 3, pace, connect: createDemoClient });
+  const opened = await openEtcdCluster({
+    etcd: "etcd",
+    size: 3,
+    pace,
+    connect: createDemoClient,
+    onMessage,
+  });
   if (!opened.ok) throw new Error(opened.error);
   onTestFinished(() => opened.value.close());
   return opened.value;
@@ -27,6 +33,35 @@ it("doubts the cluster while a restarted member runs and serves no clients", asy
   cluster.heal();
   await expect.poll(() => cluster.state().origin?.doubt).toBeUndefined();
   expect(member.isServing).toBe(true);
+});
+
+it("tells etcd's quota alarm, and a removed leader, as what they are", async () => {
+  const messages: Message[] = [];
+  const cluster = await openCluster((message) => messages.push(message));
+  const leader = cluster.leader!;
+  const id = BigInt(`0x${leader.uuid}`).toString();
+  const post = (path: string, request: object) =>
+    fetch(`${leader.place.clientUrl}/v3/${path}`, {
+      method: "POST",
+      body: JSON.stringify(request),
+    });
+  const verdict = () => verdictAt([{ type: "frame", at: START, text: encode(cluster.state()) }]);
+
+  await post("maintenance/alarm", { action: "ACTIVATE", memberID: id, alarm: "NOSPACE" });
+  await expect.poll(() => verdict()?.sentence).toContain("the database is over its quota");
+  expect(await leader.client?.put("x", "1")).toMatchObject({ error: { kind: "refused" } });
+  await post("maintenance/alarm", { action: "DEACTIVATE", memberID: id, alarm: "NOSPACE" });
+  await expect.poll(() => verdict()?.state).toBe("healthy");
+
+  messages.length = 0;
+  const isRemoved = async (): Promise<boolean> => {
+    // The member may end before it answers.
+    await post("cluster/member/remove", { ID: id }).catch(() => undefined);
+    return !cluster.members.includes(leader);
+  };
+  await expect.poll(isRemoved, { interval: 500 }).toBe(true);
+  await expect.poll(() => leader.condition).toBe("down");
+  expect(JSON.stringify(messages)).not.toMatch(/inactive|warning|dropped/);
 });
 
 it("vouches for no cluster with a member that it can't see, until that is removed", async () => {

@@ -536,3 +536,33 @@ it("takes no success of pfsd for proof while refusals keep withdrawing it", () =
   };
   expect(run(10, store, ["b"]).lasting).toEqual([]);
 });
+
+describe("the demo's real etcd", () => {
+  const origin = { kind: "real etcd" };
+
+  it("takes no writes while it is over its quota", () => {
+    const { run, send } = watch({ origin });
+    const nodes = [{ uuid: "a" }];
+    send({ type: "state", partial: true, nodes, origin: { ...origin, overQuota: true } });
+    expect(run(2)).toMatchObject({ state: "no-writes", lasting: ["quota"] });
+    send({ type: "state", partial: true, nodes, origin });
+    expect(run(2)).toMatchObject({ state: "healthy", problems: [{ kind: "quota" }] });
+  });
+
+  it("has no cut that it doesn't report", () => {
+    const problemsOf = (kind: string) => {
+      const others = { b: "follower", c: "follower", d: "follower", e: "follower" };
+      const { run, call, send } = watch({ origin: { kind }, others });
+      const stall = () => {
+        for (const uuid of ["d", "e"]) call(uuid, "heartbeat");
+        send({ type: "event", source: "d", target: "e", details: "pre-vote" });
+        send({ type: "event", source: "e", target: "d", details: "pre-vote-reply" });
+      };
+      run(2);
+      return JSON.stringify(run(20, stall, ["b", "c"]).problems);
+    };
+    expect(problemsOf("myraft")).toContain("cut off");
+    expect(problemsOf(origin.kind)).toContain("the disk of d");
+    expect(problemsOf(origin.kind)).not.toMatch(/cut off|firewall|can't reach/);
+  });
+});

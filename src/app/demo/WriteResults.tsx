@@ -1,6 +1,7 @@
 /** Shows the results of the demo's writes to a real cluster, and polls while one is pending. */
 import { useEffect, useState } from "react";
 import type { DemoWrite } from "../../core/stream/protocol/index.ts";
+import { useAppStore } from "../ui/page/index.ts";
 import { demoText as text } from "./demo.text.ts";
 import { NO_WRITES, followWrites, writesToShow } from "./followed-writes.ts";
 
@@ -21,7 +22,9 @@ export function WriteResults(props: {
     const timer = setTimeout(refresh, ASK_AGAIN_MS);
     return () => clearTimeout(timer);
   }, [writes, refresh]);
-  const told = writes === undefined ? [] : writesToShow(followed);
+  // The results are those of the present, and may not have happened at the instant in view.
+  const showsPast = useAppStore((state) => state.session?.playhead !== undefined);
+  const told = writes === undefined || showsPast ? [] : writesToShow(followed);
   return (
     <p className="demo-results" role="status">
       {told.length === 0 && text.real}

@@ -138,6 +138,8 @@ export interface Setup {
   readonly lastLeader?: string | undefined;
   /** Whether a member is down or shut out at the end, so that a command shouldn't ask it. */
   readonly isOut?: (uuid: string) => boolean;
+  /** The source reports every cut itself, so the network doesn't explain a silence. */
+  readonly knowsCuts?: boolean;
   readonly program: Program | undefined;
   readonly members: readonly string[];
   /** The number of voters; undefined if the source doesn't name all members. */

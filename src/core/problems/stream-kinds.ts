@@ -9,6 +9,7 @@ import { CHURN } from "./kinds/churn.ts";
 import { NO_COMMIT } from "./kinds/no-commit.ts";
 import { NO_MAJORITY } from "./kinds/no-majority.ts";
 import { SPLIT_BRAIN } from "./kinds/recovery.ts";
+import { REPORTED_QUOTA } from "./kinds/reported-quota.ts";
 import { BEHIND } from "./kinds/timing.ts";
 import { UNREACHABLE } from "./kinds/unreachable.ts";
 import { type ProblemFinding, wordProblem } from "./word-problem.ts";
@@ -19,6 +20,7 @@ const STREAM_KINDS = {
   behind: BEHIND,
   "no-majority": NO_MAJORITY,
   "no-commit": NO_COMMIT,
+  quota: REPORTED_QUOTA,
   churn: CHURN,
 } as const satisfies Partial<Record<ProblemKind, KindOfProblem>>;
 

@@ -4,11 +4,12 @@ import type { CallFailure, MemberClient } from "../../../real-etcd/member-client
 import { MAX_TEXT_LENGTH, statusFailure } from "../client/failure.ts";
 import { type HttpClient, createHttpClient } from "../client/http-client.ts";
 import { TEXT, objectWith, validate } from "../client/json.ts";
-import { readVars } from "./etcd-responses.ts";
+import { readMembers, readVars } from "./etcd-responses.ts";
+import { STATUS, alarmsIn } from "./problems/alarms.ts";
 
 const GATEWAY_ERROR = objectWith({ message: TEXT });
-/** The gateway's statuses for a request that is invalid or not permitted. */
-const REFUSALS: ReadonlySet<number> = new Set([400, 401, 403, 404]);
+/** The gateway's statuses for a request that is invalid, not permitted or over a limit. */
+const REFUSALS: ReadonlySet<number> = new Set([400, 401, 403, 404, 429]);
 
 export function createDemoClient(url: string): MemberClient {
   const polling = createHttpClient(url);
@@ -25,7 +26,7 @@ export function createDemoClient(url: string): MemberClient {
       return fail({ text, kind: kind === "timeout" || kind === "refused" ? kind : "unknown" });
     }
     const { status, text } = answer.value;
-    if (status === 200) return ok(undefined);
+    if (status === 200) return ok(parseJson(text));
     const said = validate(GATEWAY_ERROR, parseJson(text))?.message;
     const why = said ? displayText(said, MAX_TEXT_LENGTH) : statusFailure(status, text).text;
     if (why.includes("timed out")) return fail({ text: why, kind: "timeout" });
@@ -36,6 +37,16 @@ export function createDemoClient(url: string): MemberClient {
       const answer = await polling.request({ path: "/debug/vars" });
       const read = answer.ok ? readVars(answer.value.text) : answer;
       return read.ok ? read.value : undefined;
+    },
+    async survey(id) {
+      const listed = await call("/v3/cluster/member/list", {});
+      const list = listed.ok ? readMembers(listed.value) : listed;
+      // A removed member panics if it is asked for its status.
+      if (!list.ok || !list.value.members.some((member) => member.id === id)) return undefined;
+      const status = await call("/v3/maintenance/status", {});
+      const errors = status.ok ? validate(STATUS, status.value)?.errors : undefined;
+      const alarms = errors && alarmsIn(errors, "errors", id).map(({ kind }) => kind);
+      return { members: list.value.members, alarms };
     },
     put: (key, value) => call("/v3/kv/put", { key: base64(key), value: base64(value) }),
     moveLeader: (id) =>

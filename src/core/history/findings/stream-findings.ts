@@ -12,6 +12,7 @@ import { SPLIT_NODES_LIMIT } from "../../stream/splits/index.ts";
 import type { Detector } from "./findings.ts";
 import { LeaderChanges } from "./leader-changes.ts";
 import { withoutDuplicateFindings } from "./one-fault.ts";
+import { Quota } from "./quota.ts";
 import { Replication } from "./replication.ts";
 import { CutLinks, MinorityViews, Splits, UnreachableMembers } from "./unreachable.ts";
 
@@ -25,6 +26,7 @@ function createDetectors(observer: Observer, eventLog: EventLog) {
     cutLinks: new CutLinks(),
     minorityViews: new MinorityViews(),
     splits,
+    quota: new Quota(),
     churn: new LeaderChanges([replication, splits]),
   } as const satisfies Record<string, Detector>;
 }

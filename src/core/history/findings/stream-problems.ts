@@ -16,7 +16,7 @@ import {
   isLearner,
   isSingleExporter,
 } from "../../stream/cluster/index.ts";
-import { type Problem, habitsOf } from "../../stream/protocol/index.ts";
+import { type Problem, habitsOf, originTraits } from "../../stream/protocol/index.ts";
 import {
   type EventLogHistory,
   type NodeTrack,
@@ -44,6 +44,7 @@ export function setupOf(cluster: Cluster, nameOf: Setup["nameOf"], time: Setup["
   const { process } = habitsOf(origin);
   return {
     program,
+    knowsCuts: originTraits(origin).knowsCuts,
     ...(process && { process }),
     members: [...nodes.keys()],
     leaders: standingOf(cluster, []).leaders.map(({ uuid }) => uuid),

@@ -148,7 +148,7 @@ function indirectWords(found: Case): ProblemWords | undefined {
       ran === undefined
         ? " It may be frozen or down, or the two can't reach each other."
         : ` It was still running at ${found.setup.time(ran.at)}, so the two probably can't reach each other.`;
-    const unsure = tense(why, "");
+    const unsure = tense(found.setup.knowsCuts ? "" : why, "");
     const whom = tense(
       `hasn't answered the leader, ${them},`,
       `didn't answer ${them}, then the leader,`,
@@ -183,6 +183,8 @@ function indirectStep(found: Case): NextStep | undefined {
       tryPort(found.settings.peerAddress),
     );
   if (detail === "cut off" && found.others?.[0]) return tryPeer(who, found.others[0]);
+  if (detail === "no replies" && setup.knowsCuts)
+    return step(`See if the disk of ${who} is slow, or its machine is overloaded.`);
   if (detail === "no replies")
     return tryPeer(
       found.them,

@@ -10,7 +10,7 @@ export class SteadyClock {
   #offset = 0;
 
   read(ts: number | undefined): number | undefined {
-    if (ts === undefined || !isPlausibleTime(ts)) return undefined;
+    if (ts === undefined || ts < 0 || !isPlausibleTime(ts)) return undefined;
     const back = this.#newest - ts - this.#offset;
     if (back >= LATE_MS) this.#offset += back;
     else if (back < 0) this.#newest = ts + this.#offset;

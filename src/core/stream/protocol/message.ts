@@ -155,6 +155,8 @@ export interface Origin {
   readonly abridged?: true;
   /** The sender has missed what happened since its previous message. */
   readonly afterGap?: true;
+  /** The database is over its quota, so writes are refused even though Raft works. */
+  readonly overQuota?: true;
   /**
    * Who can reach whom. A merged stream has this while one exporter misses a member that another
    * one hears.

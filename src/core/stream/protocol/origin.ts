@@ -42,6 +42,8 @@ interface OriginTraits {
   readonly maySkipRoles: boolean;
   /** A node that sends Raft's messages may be missing from its list of members. */
   readonly mayOmitMembers: boolean;
+  /** The source carries the members' messages itself, so a cut that it doesn't report is none. */
+  readonly knowsCuts: boolean;
   /** The source may be a Raft under development. This changes only wording, and no finding. */
   readonly isProgram: boolean;
 }
@@ -59,6 +61,7 @@ const NOTHING: OriginTraits = {
   reportsEachChange: false,
   maySkipRoles: false,
   mayOmitMembers: false,
+  knowsCuts: false,
   isProgram: false,
 };
 const BRIDGE = { ...NOTHING, isBridge: true, maySkipRoles: true };
@@ -75,7 +78,7 @@ const OWN_KINDS: ReadonlyMap<string, OriginTraits> = new Map([
     "simulation",
     { ...NOTHING, isSimulation: true, isDemo: true, isDirect: true, reportsEachChange: true },
   ],
-  [REAL_ETCD, { ...EXPORTER, isDemo: true }],
+  [REAL_ETCD, { ...EXPORTER, isDemo: true, knowsCuts: true }],
 ]);
 
 /** What the source with this origin can show. */
@@ -161,6 +164,7 @@ export function readOrigin(json: unknown): Origin | undefined {
     ...(own(json, "inconclusive") === true && { inconclusive: true }),
     ...(own(json, "abridged") === true && { abridged: true }),
     ...(own(json, "afterGap") === true && { afterGap: true }),
+    ...(own(json, "overQuota") === true && { overQuota: true }),
     ...(reach.length > 0 && { reach }),
     ...(isObject(witnesses) && {
       witnesses: {

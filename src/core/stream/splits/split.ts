@@ -118,6 +118,8 @@ export function splitAt(
     );
   const sides = groups.map((group) => group.flatMap((index) => members[index] ?? []));
   const evidence = groups === reached ? "reach" : onset.evidence;
+  const isSilence = evidence === "no replies" || evidence === "no messages";
+  if (isSilence && originTraits(present.origin).knowsCuts) return undefined;
   return { ...onset, evidence, sides: sidesOf(sides, cluster), voters: cluster.counts.voters };
 }
 

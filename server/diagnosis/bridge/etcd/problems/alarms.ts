@@ -10,7 +10,7 @@ import type { EtcdSession } from "../session.ts";
 
 const EVERY_MS = 2_000;
 
-const STATUS = objectWith({ errors: validItems(v.string(), 100) });
+export const STATUS = objectWith({ errors: validItems(v.string(), 100) });
 const HEALTH = objectWith({ health: v.string(), reason: TEXT });
 /** `memberID:123 alarm:NOSPACE` in the status, `ALARM NOSPACE` in `/health`. */
 const ALARM = /^(?:memberID:(\d{1,20}) +)?alarm[: ](NOSPACE|CORRUPT)\b/i;
