@@ -218,8 +218,8 @@ describe("a member that has committed more than the leader holds", () => {
       report("b", "follower", log(51, 2));
       report("c", "follower", { ...log(100), term: 2 });
     };
-    expect(run(20, restored)).toMatchObject({
-      sentence: expect.stringContaining("c has committed entries that the leader lacks"),
+    expect(run(20, restored).sentence).toContain("c has committed entries that the leader lacks");
+    expect(run(1, restored)).toMatchObject({
       problems: { length: 1 },
       notes: [expect.stringContaining("At 4.0 s the leader's reports lacked entry 100")],
     });

@@ -1,6 +1,7 @@
 /** Lists all kinds of problem. CONTRIBUTING.md says how to add one. */
 import type { OrderedKind } from "../stream/analysis/index.ts";
-import { BEHIND, CLOCK_DRIFT, OVERLOADED, SLOW_DISK, SLOW_NETWORK } from "./kinds/timing.ts";
+import { BEHIND } from "./kinds/behind.ts";
+import { CLOCK_DRIFT, OVERLOADED, SLOW_DISK, SLOW_NETWORK } from "./kinds/timing.ts";
 import { CANNOT_LEAD, CRASH, SEALED } from "./kinds/process.ts";
 import { CERTIFICATE } from "./kinds/certificate.ts";
 import { CHURN } from "./kinds/churn.ts";

@@ -10,7 +10,7 @@ import { NO_COMMIT } from "./kinds/no-commit.ts";
 import { NO_MAJORITY } from "./kinds/no-majority.ts";
 import { SPLIT_BRAIN } from "./kinds/recovery.ts";
 import { REPORTED_QUOTA } from "./kinds/reported-quota.ts";
-import { BEHIND } from "./kinds/timing.ts";
+import { BEHIND } from "./kinds/behind.ts";
 import { UNREACHABLE } from "./kinds/unreachable.ts";
 import { type ProblemFinding, wordProblem } from "./word-problem.ts";
 
