@@ -25,6 +25,7 @@ import {
   trustedExporters,
 } from "../app/store/index.ts";
 import { withoutClearedPast } from "../app/afresh/fresh-start.ts";
+import { pageText } from "../app/ui/page.text.ts";
 import { openPlayhead } from "../app/playback/index.ts";
 
 export interface AppDeps {
@@ -153,11 +154,17 @@ function openLive(list: string, app: AppContext): void {
     setReopen();
     return;
   }
+  const served = trustedExporters(visit);
   const options = {
     urls,
-    served: trustedExporters(visit),
+    served,
     trimPast: withoutClearedPast,
-    onWatch: (next: string) => controller.noteTakeover(name, withoutToken(next)),
+    onWatch: (next: string) => {
+      controller.noteTakeover(name, withoutToken(next));
+      // A page can't put another host into the address bar without loading anew and losing its past.
+      if (first === served[0] && next !== first && !controller.isInBackground(name))
+        app.store.getState().showNotice(pageText.tookOver(new URL(next).host));
+    },
     onNamed: (named: readonly string[]) => {
       exporters = joinAddresses(named);
       if (!controller.isInBackground(name)) rememberExporters(exporters, app);

@@ -279,6 +279,18 @@ describe("addresses", () => {
     expect(socket("x")?.url).toBe(`${urlOf("x")}?token=secret`);
   });
 
+  it("that a lone daemon lists later take over when it dies", () => {
+    const visit = { servedExporter: urlOf("a"), ownOrigin: "http://a:10100", isDirect: true };
+    const { send, socket, seen, state, pass } = watch([], { visit });
+    send("a", stateOf("a", []), stateOf("a", ["b"]));
+    send("b", stateOf("b", ["a"]));
+    socket("a")?.close();
+    send("b", ...election());
+    pass(1_000);
+    expect(seen().watched).toBe("b");
+    expect(state().notice).toContain("b:10100 took over");
+  });
+
   it("from the daemon that served the page need no click", () => {
     // A relay, or a player of a stranger's recording, serves the page on another port.
     const visit = { servedExporter: `${urlOf("a")},${urlOf("b")}`, ownOrigin: "http://a:10101" };

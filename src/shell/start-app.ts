@@ -60,6 +60,9 @@ export function startApp(): RunningApp {
     visit: {
       requestedExporter: address.exporter,
       servedExporter,
+      isDirect:
+        readMetaTag("raftglass-direct") !== undefined &&
+        servedExporter === readMetaTag("raftglass-exporter"),
       fetchSite: readMetaTag("raftglass-opened"),
       referrer: document.referrer,
       ownOrigin: window.location.origin,

@@ -52,6 +52,9 @@ func (e *Exporter) servePage(w http.ResponseWriter, r *http.Request) {
 	if path == "/" {
 		head = `<!doctype html><html lang="en"><head>` +
 			meta("raftglass-exporter", strings.Join(e.exportersFor(r), ",")) + meta("raftglass-daemon", e.node.System)
+		if !isProxied(r) { // The page may then connect to members that join later.
+			head += meta("raftglass-direct", "true")
+		}
 		if e.token != "" {
 			w.Header().Set("Cache-Control", "no-store")
 			http.SetCookie(w, e.tokenCookie(r))

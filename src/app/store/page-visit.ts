@@ -6,6 +6,8 @@ export interface PageVisit {
   /** The address's `?exporter=`. Like every URL here, it may be a list of several. */
   readonly requestedExporter: string | undefined;
   readonly servedExporter: string | undefined;
+  /** A daemon served the page, and neither it nor the page's address shows a proxy in between. */
+  readonly isDirect?: boolean;
   /** Sec-Fetch-Site of the request for the page, where the server reports it. */
   readonly fetchSite: string | undefined;
   readonly referrer: string;
@@ -32,14 +34,14 @@ export function decideVisit(visit: PageVisit): VisitDecision {
 /**
  * The exporters that a daemon has named in the page that it serves. Any other server's exporter may
  * play a stranger's recording, so the addresses in its stream are not trusted. A daemon that names
- * no peers may be behind a proxy, which the page must not go around.
+ * no peers is either alone or behind a proxy, which the page must not go around.
  */
 export function trustedExporters(
-  visit: Pick<PageVisit, "servedExporter" | "ownOrigin">,
+  visit: Pick<PageVisit, "servedExporter" | "ownOrigin" | "isDirect">,
 ): readonly string[] {
   const served = exportersIn(visit.servedExporter);
   const isOwn = withoutToken(served[0] ?? "") === `${visit.ownOrigin.replace(/^http/, "ws")}/`;
-  return isOwn && served.length > 1 ? served : [];
+  return isOwn && (served.length > 1 || visit.isDirect) ? served : [];
 }
 
 function decideUnframedVisit(visit: PageVisit): VisitDecision {
