@@ -4,7 +4,7 @@
  */
 import type { Point } from "../../base/index.ts";
 import type { VoteOutcome } from "../../history/replay/index.ts";
-import { isFree, nameSizeFor } from "../labels/index.ts";
+import { type SceneLabel, isFree, nameSizeFor } from "../labels/index.ts";
 import type { Box, LayoutBounds } from "../layout/index.ts";
 import { PALETTES, type LookOf, type ThemeName, crossReachOf, kindStyle } from "../theme/index.ts";
 import type { Arrow, ArrowLook } from "./arrow.ts";
@@ -24,6 +24,7 @@ interface Ground {
   readonly nodes: Readonly<Record<"x" | "y" | "reach" | "radii", Float32Array>> &
     Readonly<Record<"count" | "radius", number>> & { readonly name: readonly string[] };
   readonly arrows: readonly Arrow[];
+  readonly labels: readonly SceneLabel[];
 }
 
 interface Wish {

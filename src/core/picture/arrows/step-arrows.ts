@@ -1,11 +1,11 @@
 /** Builds the arrows of one step of slow motion, and places their labels and the vote tallies. */
 import { type Point, distance } from "../../base/index.ts";
 import type { ReplayStep, StepMessage, VoteTally } from "../../history/replay/index.ts";
-import { detailSizeOf } from "../labels/index.ts";
+import { detailSizeOf, overlap } from "../labels/index.ts";
 import { CIRCLE_LIMIT } from "../layout/index.ts";
 import { PALETTES, VOTE_MARKS, kindStyle } from "../theme/index.ts";
 import type { Arrow } from "./arrow.ts";
-import type { Board } from "./board.ts";
+import { type Board, boxAround } from "./board.ts";
 import { type Curve, lengthOf } from "./curve.ts";
 import { FRACTION_RADIUS, type Plate, edgeText, pill, word } from "./plates.ts";
 import { tally } from "./tally-plate.ts";
@@ -75,7 +75,7 @@ export function labelStep(
 function placeTally(board: Board, count: VoteTally, step: ReplayStep, places: StepPlaces): void {
   const node = places.indexOf(count.candidate);
   if (node === undefined) return;
-  const { nodes, theme, arrows } = board.ground;
+  const { nodes, theme, arrows, labels } = board.ground;
   const palette = PALETTES[theme];
   const middleOf = (i: number): Point => ({ x: nodes.x[i] ?? 0, y: nodes.y[i] ?? 0 });
   const middle = middleOf(node);
@@ -97,8 +97,11 @@ function placeTally(board: Board, count: VoteTally, step: ReplayStep, places: St
   const possible = peers
     .filter(({ index, isInactive }) => !isInactive && !places.areApart(node, index))
     .flatMap(({ index }) => [places.curveBetween(node, index), places.curveBetween(index, node)]);
-  const isOwn = (at: Point): boolean =>
-    peers.every(({ index }) => distance(at, middleOf(index)) > distance(at, middle));
+  // A tally within a line of another member's name would be read as that member's.
+  const isOwn = (at: Point, plate: Plate): boolean =>
+    labels.every(
+      (label) => label.node === node || !overlap(label.box, boxAround(plate, at, board.size)),
+    ) && peers.every(({ index }) => distance(at, middleOf(index)) > distance(at, middle));
   const ownColor = step.write ? kindStyle("append-entries").color[theme] : palette.text.candidate;
   const inks = board.inks(ownColor, board.size);
   const plates = inks.map((ink) => tally(count.text, count.ballots, ink));
@@ -114,7 +117,7 @@ function placeTally(board: Board, count: VoteTally, step: ReplayStep, places: St
   for (const [some, curves] of attempts) {
     for (const plate of some) {
       const spots = spotsAround(middle, nodes.reach[node] ?? 0, plate);
-      const spot = spots.find((at) => isOwn(at) && board.isFree(plate, at, curves, 8));
+      const spot = spots.find((at) => isOwn(at, plate) && board.isFree(plate, at, curves, 8));
       if (spot !== undefined) return board.put(plate, spot);
     }
   }

@@ -7,5 +7,11 @@ export {
   termChip,
 } from "./label-size.ts";
 export { detailOf, fullName, nextDetailIn, nodeStatusText } from "./label-text.ts";
-export { type LabelRequest, type SceneLabel, isFree, placeLabels } from "./place-labels.ts";
+export {
+  type LabelRequest,
+  type SceneLabel,
+  isFree,
+  overlap,
+  placeLabels,
+} from "./place-labels.ts";
 export { textWidth } from "./text-width.ts";

@@ -7,7 +7,7 @@ import {
 } from "../../../../tests/support/core/picture-fixture.ts";
 import { instant } from "../../base/index.ts";
 import type { ReplayStep, StepMessage } from "../../history/replay/index.ts";
-import { touches } from "../arrows/index.ts";
+import { boxAround, touches } from "../arrows/index.ts";
 import type { Box } from "../layout/index.ts";
 import { fitCamera } from "./camera.ts";
 import { type PictureInput, createSceneComposer } from "./compose-scene.ts";
@@ -126,6 +126,22 @@ for (const size of [WIDE, { width: 390, height: 352 }]) {
     },
   );
 }
+
+it.each([390, 560, 760, 920])("keeps a bare tally away from others' names in %i px", (width) => {
+  for (const candidate of ["n1", "n2", "n3", "n4", "n5"]) {
+    const ballots = Array.from({ length: 5 }, (_, n) => ({ voter: `n${n + 1}` }));
+    const tallies = [{ candidate, ballots, granted: 4, text: "4 of 5 votes" }];
+    const { plates, labels, nodes } = election({ tallies }, 5, { width, height: 420 })().scene;
+    const bare = plates.filter(({ text }) => text === "4 of 5 votes");
+    const near = labels.filter(({ box }) =>
+      bare.some((plate) => overlap(box, boxAround(plate, plate, 12))),
+    );
+    expect(plates.some(({ text }) => text?.endsWith("4 of 5 votes"))).toBe(true);
+    expect(near.map(({ node }) => nodes.name[node]).filter((name) => name !== candidate)).toEqual(
+      [],
+    );
+  }
+});
 
 const PHONE = { width: 390, height: 320 };
 
