@@ -38,7 +38,7 @@ type Call struct {
 }
 
 // Request reports a request between two members, by their ids. Either the senders or the
-// receivers report a call, never both. fields is called at once, unless the call is left out.
+// receivers report a call, never both. fields is called before Request returns, or not at all.
 func (e *Exporter) Request(from, to, kind string, fields func() Fields) *Call {
 	if atomic.LoadInt32(&e.running) == 0 {
 		return nil
@@ -49,7 +49,7 @@ func (e *Exporter) Request(from, to, kind string, fields func() Fields) *Call {
 	} else if !e.hasAudience() {
 		return nil
 	}
-	if !e.limiter.allows(lane{to, kind}, e.now()) {
+	if !e.limiter.allows(laneOf(to, kind, fields), e.now()) {
 		return nil
 	}
 	id := e.run + "-" + strconv.FormatUint(atomic.AddUint64(&e.calls, 1), 36)
@@ -87,6 +87,14 @@ func (e *Exporter) record(m *message) bool {
 }
 
 type lane struct{ to, kind string }
+
+// laneOf gives a snapshot's last part its own allowance, so that the other parts can't hide its end.
+func laneOf(to, kind string, fields func() Fields) lane {
+	if kind == InstallSnapshot && fields()["done"] == true {
+		return lane{to, kind + " done"}
+	}
+	return lane{to, kind}
+}
 
 type callLimiter struct {
 	hasSkipped int32

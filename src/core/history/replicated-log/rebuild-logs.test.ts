@@ -62,3 +62,31 @@ it("makes uncommitted entries unknown if a newer leader may have replaced them u
     { first: 9, last: 9, term: 2 },
   ]);
 });
+
+it("keeps the time of a lost write when a later entry of that member is overwritten", () => {
+  const { send, history } = afterTwoWrites();
+  send(200, ...rivalEntry(true), report("b", "leader", 2, 6, 6));
+  send(60_000, report("a", "follower", 2, 8, 7));
+  send(70_000, report("a", "follower", 3, 8, 7));
+  expect(history.lastLostWrite()).toMatchObject({ index: 6, term: 1, at: 200 });
+  send(71_000, report("a", "follower", 3, 8, 8));
+  expect(history.lastLostWrite()).toMatchObject({ index: 8, term: 2, at: 70_000 });
+});
+
+it.each([
+  [7, 400],
+  [3, undefined],
+])(
+  "ends a snapshot without its last part by the member's snapshotIndex %i",
+  (snapshotIndex, end) => {
+    const { send, history } = afterTwoWrites();
+    const call = { type: "event", source: "a", target: "b" } as const;
+    const part = { term: 1, lastIncludedIndex: 7, done: false };
+    const next = { term: 1, prevLogIndex: 7, prevLogTerm: 1, entryCount: 1, leaderCommit: 7 };
+    const raft = { term: 1, lastLogIndex: 8, lastLogTerm: 1, snapshotIndex };
+    send(200, { ...call, details: "install-snapshot", payload: part });
+    send(300, { ...call, details: "append-entries", payload: next });
+    send(400, { type: "nodechange", action: "update", node: { uuid: "b", raft } });
+    expect(history.logsAt(instant(9_000)).members.get("b")?.sentSnapshot?.installedAt).toBe(end);
+  },
+);

@@ -74,7 +74,8 @@ export class RebuiltMember {
    */
   former: Runs = [];
   overwritten: Runs = [];
-  overwrittenAt: Instant | undefined;
+  /** When entries of each term in `overwritten` were last overwritten. */
+  readonly overwrittenAt = new Map<number, Instant>();
   /** What messages have proved: the member has the log of this term's leader up to `index`. */
   proof: { readonly term: number; readonly index: number; readonly at: Instant } | undefined;
   incoming: CallFact | undefined;
@@ -152,15 +153,11 @@ export class RebuiltLogs {
    * overwritten is not enough, since the entry may live on in another log.
    */
   get lastLostWrite(): LostWrite | undefined {
-    const lost = [...this.members.values()].flatMap(({ overwritten, overwrittenAt: at }) =>
-      at === undefined
-        ? []
-        : conflictingRuns(overwritten, this.committed).map(({ first, last, term }) => ({
-            index: first,
-            last,
-            term,
-            at,
-          })),
+    const lost = [...this.members.values()].flatMap(({ overwritten, overwrittenAt }) =>
+      conflictingRuns(overwritten, this.committed).flatMap(({ first, last, term }) => {
+        const at = overwrittenAt.get(term);
+        return at === undefined ? [] : { index: first, last, term, at };
+      }),
     );
     return lost.toSorted((a, b) => b.term - a.term || a.index - b.index || b.at - a.at)[0];
   }
@@ -273,7 +270,7 @@ export class RebuiltLogs {
     const member = this.members.get(call.member);
     if (leader === undefined || member === undefined) return;
     this.#noteWin(leader, term);
-    if (last > previous && !call.isDropped) member.snapshots.interrupt();
+    if (last > previous && !call.isDropped) member.snapshots.onEntries(previous);
     const sent = call.entries.flatMap((entry) => runOf(entry.index, entry.index, entry.term));
     this.#leaders.add(term, [...runOf(previous, previous, call.previousTerm), ...sent]);
     this.#nameSent(call);
@@ -370,7 +367,7 @@ export class RebuiltLogs {
    * Returns false if the member has committed entries that conflict with those of the others.
    */
   #settle(member: RebuiltMember, at: Instant): boolean {
-    member.snapshots.onEnd(member.lastIndex ?? 0, at);
+    member.snapshots.onEnd(member.lastIndex ?? 0, member.report?.raft.snapshotIndex, at);
     const runs = this.#original(member.labels);
     if (runs !== member.runs) {
       const newest = member.labels.at(-1);
@@ -378,7 +375,7 @@ export class RebuiltLogs {
       const whole = mergeRuns(source, runs);
       const gone = conflictingRuns(member.former, whole);
       if (gone.length > 0) {
-        member.overwrittenAt = at;
+        for (const { term } of gone) member.overwrittenAt.set(term, at);
         member.former = within(member.former, 1, (gone[0]?.first ?? 0) - 1);
         // An overwritten entry can come back from another member (Figure 8 of the paper).
         const isBack = (run: Runs[number]): boolean => termInRuns(whole, run.first) === run.term;
@@ -386,6 +383,9 @@ export class RebuiltLogs {
           member.overwritten.filter((run) => !isBack(run)),
           gone,
         ).slice(-TERMS_LIMIT);
+        for (const term of member.overwrittenAt.keys())
+          if (!member.overwritten.some((run) => run.term === term))
+            member.overwrittenAt.delete(term);
       }
       member.former = mergeRuns(member.former, runs);
       member.runs = runs;

@@ -28,8 +28,16 @@ export class MemberSnapshots {
     this.#coming = undefined;
   }
 
-  /** Notes where the member's log now ends, which shows whether it has installed the snapshot. */
-  onEnd(lastIndex: number, at: Instant): void {
+  /** Notes entries that are sent after `previous`. Those that follow the snapshot don't replace it. */
+  onEntries(previous: number): void {
+    if (previous < (this.#coming?.fact.index ?? 0)) this.interrupt();
+  }
+
+  /**
+   * Notes where the member's log now ends, and where it says that its snapshot does. That shows
+   * whether it has installed the snapshot.
+   */
+  onEnd(lastIndex: number, snapshotIndex: number | undefined, at: Instant): void {
     if (lastIndex < this.index) {
       this.index = 0;
       this.#installed = undefined;
@@ -37,10 +45,11 @@ export class MemberSnapshots {
     if (this.#coming === undefined || lastIndex <= this.#coming.formerEnd) return;
     const { fact, formerEnd } = this.#coming;
     const { leader, index, stage } = fact;
+    // A log that grows, but not to the snapshot's end, has got ordinary entries.
+    if (lastIndex < index) return this.interrupt();
+    // A source may leave out the last part. Then only the member's own word proves the end.
+    if (stage !== "whole" && snapshotIndex !== index) return;
     this.#coming = undefined;
-    // Unless the whole snapshot was sent and the log reaches its end, ordinary entries made it
-    // grow.
-    if (stage !== "whole" || lastIndex < index) return;
     this.index = index;
     this.#installed = { leader, index, formerEnd, installedAt: at };
   }
