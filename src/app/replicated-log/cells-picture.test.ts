@@ -27,9 +27,30 @@ it.each([
 });
 
 it.each([
+  [[15, 16, 16], "two of three. n0 leads without it"],
+  [
+    [16, 16, 16],
+    "three of three. It is from an earlier term, so it commits only with an entry of term 4",
+  ],
+])("tells an entry's fate under a later leader, if the logs end at %j", (ends, words) => {
+  const { inbox, send, history } = watchLog();
+  const nodes = ends.map((lastLogIndex, index) => ({
+    uuid: `n${index}`,
+    state: ["leader", "follower"][index] ?? "unreachable",
+    raft: { term: 4, commitIndex: 15, lastLogIndex, lastLogTerm: 2 },
+  }));
+  send(1, { type: "state", nodes });
+  const context = { cluster: inbox.journal.observer.cluster, split: undefined, isLastKnown: false };
+  const { caption } = cellsPicture(history.logsAt(instant(1)), context);
+  expect(`${caption?.lead} ${caption?.rest}`).toContain(words);
+  expect(caption?.lead).not.toContain("at least three");
+});
+
+it.each([
   [[13, 13, 13], ""],
   [[16, 13, 13], "n0 has the same entries, stored under another term."],
   [[16, 13, 14], "n0 and n2 have the same entries, stored under another term."],
+  [[16, 15, 14], "The members store the same entries under different terms."],
   [[16, 16, 16], ""],
 ])("explains committed entries of term 13 that are stored under the terms %j", (terms, rest) => {
   const { inbox, send } = watchLog();

@@ -1,5 +1,6 @@
 /** Lays out the members' logs as a grid of cells, and chooses the caption below the grid. */
 import type { WriteView } from "../../core/history/replay/index.ts";
+import { whyEarlierTermWaits } from "../../core/history/write-replay/index.ts";
 import {
   type Cluster,
   countVoters,
@@ -234,7 +235,10 @@ function captionOf(
     const newest = cells.findLast(({ state }) => state === "committed" || state === "snapshot");
     const names = relabellers(rows);
     const caption = newest && text.committedUpTo(newest.last);
-    return caption && names.length > 0 ? { ...caption, rest: text.relabelled(names) } : caption;
+    const isAll =
+      names.length === rows.filter((row) => row.cells.some(({ entry }) => entry)).length;
+    const rest = isAll ? text.allRelabelled : text.relabelled(names);
+    return caption && names.length > 0 ? { ...caption, rest } : caption;
   }
   const answers = rows
     .filter(({ uuid }) => !isLearner(nodes.get(uuid) ?? { flags: [] }))
@@ -254,8 +258,27 @@ function captionOf(
       hasRival ? text.ofTerm(open.index, open.term) : String(open.index),
       copies,
       counts.voters,
-      !isUnheard && !answers.includes(undefined),
+      copies === counts.voters || (!isUnheard && !answers.includes(undefined)),
     ),
-    rest: copies < majorityOf(counts) ? text.needs(majorityOf(counts)) : text.noCommit,
+    rest:
+      fateUnderLaterLeader(open, rows, cluster) ??
+      (copies < majorityOf(counts) ? text.needs(majorityOf(counts)) : text.noCommit),
   };
+}
+
+/** What becomes of an uncommitted entry once a later term has a leader. Copies no longer decide. */
+function fateUnderLaterLeader(
+  entry: EntryId,
+  rows: CellsPicture["rows"],
+  { nodes }: Cluster,
+): string | undefined {
+  const termOf = ({ uuid }: RowMember): number => nodes.get(uuid)?.raft?.term ?? 0;
+  const [leader] = rows
+    .filter(({ uuid, isStale }) => !isStale && nodes.get(uuid)?.role === "leader")
+    .toSorted((a, b) => termOf(b) - termOf(a));
+  if (leader === undefined || termOf(leader) <= entry.term) return undefined;
+  const cell = leader.cells.find(({ first }) => first === entry.index);
+  const hasEntry = has(cell, entry);
+  if (hasEntry === undefined) return "";
+  return hasEntry ? whyEarlierTermWaits(termOf(leader)) : text.leaderLacks(leader.name);
 }

@@ -67,7 +67,11 @@ export function updateReplay(store: AppStore): void {
     const { entry, steps } = slowMotion.replay;
     const replay = writeReplayOf(session, entry);
     // Keep the old replay if the new one starts later: its first messages have left the event log.
-    if (replay && replay.steps[0]?.at === steps[0]?.at && !isSame(replay, slowMotion.replay))
+    if (
+      replay &&
+      replay.steps[0]?.write?.since === steps[0]?.write?.since &&
+      !isSame(replay, slowMotion.replay)
+    )
       store.getState().replaceReplay(replay);
     return;
   }

@@ -4,7 +4,7 @@
  */
 import type { Instant } from "../../core/base/index.ts";
 import type { WriteReplay } from "../../core/history/replay/index.ts";
-import { replayWrite } from "../../core/history/write-replay/index.ts";
+import { type WonElection, replayWrite } from "../../core/history/write-replay/index.ts";
 import type { ClusterNode } from "../../core/stream/cluster/index.ts";
 import { type EntryId, describeSnapshot } from "../../core/stream/replicated-log/index.ts";
 import type { SplitLeaders } from "../../core/stream/splits/index.ts";
@@ -19,7 +19,24 @@ export function writeReplayOf(session: Session, entry: EntryId): WriteReplay | u
   const { cluster } = session.journal.observer;
   const history = replicatedLogOf(session);
   const nameOf = memberNames(session, cluster);
-  return replayWrite(entry, { history, eventLog: session.fullEventLog, cluster, nameOf });
+  const elections = wonElections(session);
+  return replayWrite(entry, {
+    history,
+    eventLog: session.fullEventLog,
+    cluster,
+    elections,
+    nameOf,
+  });
+}
+
+function wonElections(session: Session): readonly WonElection[] {
+  const byTerm = new Map<number, WonElection>();
+  for (const { uuid, term, begin } of sessionHistory(session).leaderships.toSorted(
+    (a, b) => a.begin - b.begin,
+  ))
+    if (term !== undefined && !byTerm.has(term))
+      byTerm.set(term, { winner: uuid, term, at: begin });
+  return [...byTerm.values()];
 }
 
 /** A sentence about what happened to the logs at `at`. */

@@ -90,7 +90,7 @@ it("follows a lost write to the entry that overwrote it", () => {
     lost: { to },
   });
   expect(names(write.request, ...write.stored)).toBe("host-1 host-5 host-1");
-  expect(names(write.lost?.elected, write.lost)).toBe("host-2 host-2");
+  expect(names(write.leaders.get(write.lost?.to.term ?? 0), write.lost)).toBe("host-2 host-2");
   expect(write.refused?.call?.term).toBe(3);
   const copy = { by: to, call: { first: 47, last: 49 } };
   expect(write.overwritten).toMatchObject([copy, copy]);

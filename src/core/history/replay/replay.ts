@@ -66,6 +66,19 @@ export interface WriteView {
   readonly entry: EntryId;
   /** The term of the entry that this step is about, which may be the one that replaces it. */
   readonly term: number;
+  /** The members that act in this step. For a call that is sent, these are its receivers. */
+  readonly members: readonly string[];
+  /** The members that are shown to have the followed entry after this step. */
+  readonly holders: readonly string[];
+  /** The entry that is committed in its place, or that overwrites it, in this step. */
+  readonly rival: EntryId | undefined;
+  /** Who appended the rival, or else the followed entry. */
+  readonly author: string | undefined;
+  /** The term that is won in this step, and whether the winner has the entry, if that is known. */
+  readonly won: { readonly term: number; readonly hasEntry: boolean | undefined } | undefined;
+  /** When the step began, and the instant up to which its picture goes. */
+  readonly since: Instant;
+  readonly until: Instant;
   /** The members' logs after this step. */
   readonly logs: ReplicatedLogs;
   /** Two lines to show under the logs. Either may be empty. */

@@ -1,4 +1,5 @@
 /** Follows one entry while the logs are rebuilt, and notes each step when it first shows. */
+import { entryOf } from "../../base/index.ts";
 import type { CallFact, ReplicationFact, ReplyFact } from "../../stream/observer/index.ts";
 import {
   type EntryId,
@@ -32,6 +33,8 @@ export class WriteWatch {
   readonly #learnt = new Map<string, MemberStep>();
   readonly #applied = new Map<string, MemberMoment>();
   readonly #overwritten = new Map<string, WriteFacts["overwritten"][number]>();
+  /** The term that each member was in when its copy was removed. */
+  readonly #overwrittenIn = new Map<string, number>();
   readonly #calls = new WeakMap<CallFact, LogCall>();
   readonly #requests = new WriteRequests();
   /** When the leader of each later term was first seen, by term. */
@@ -60,6 +63,7 @@ export class WriteWatch {
     return {
       ...this.#entry,
       leader,
+      leaders: new Map(this.#elected),
       kind,
       label,
       voters,
@@ -192,7 +196,7 @@ export class WriteWatch {
     attach(this.#learnt, moment, call);
   }
 
-  #noteCopy({ runs, overwritten }: RebuiltMember, moment: MemberMoment): void {
+  #noteCopy({ runs, overwritten, term: seenIn }: RebuiltMember, moment: MemberMoment): void {
     const { index, term } = this.#entry;
     const { member } = moment;
     const held = termInRuns(runs, index);
@@ -200,7 +204,9 @@ export class WriteWatch {
       this.#stored.set(member, moment);
     } else if (held !== term && termInRuns(overwritten, index) === term) {
       const known = this.#overwritten.get(member);
-      const by = held === undefined ? undefined : { index, term: held };
+      // An entry of a still later term only fills a place that was already empty.
+      const removedIn = entryOf(this.#overwrittenIn, member, () => Math.max(seenIn, held ?? 0));
+      const by = held === undefined || held > removedIn ? undefined : { index, term: held };
       if (known === undefined || (!known.by && moment.at - known.at < POLL_DELAY_MS))
         this.#overwritten.set(member, { ...(known ?? moment), by });
     }
@@ -246,7 +252,7 @@ export class WriteWatch {
     if (other === undefined) return;
     const to = { index: Math.max(other.first, Math.min(index, other.last)), term: other.term };
     const member = (seenIn > term ? undefined : this.#committerOf(to.index)) ?? commit.member;
-    this.#seen.lost = { ...moment, member, to, elected: this.#elected.get(other.term) };
+    this.#seen.lost = { ...moment, member, to };
   }
 
   /**

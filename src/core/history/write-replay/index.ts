@@ -1,2 +1,3 @@
 export { replayWrite } from "./replay-write.ts";
-export { commitSentence } from "./write-text.ts";
+export type { WonElection } from "./write-elections.ts";
+export { commitSentence, whyEarlierTermWaits } from "./write-text.ts";

@@ -1,8 +1,10 @@
 /** The steps of a write, on written messages: their order, and who counts towards a majority. */
 import { expect, it } from "vitest";
 import { watchLog } from "../../../../tests/support/app/watched-log.ts";
+import { instant } from "../../base/index.ts";
 import type { Message, RaftFacts } from "../../stream/protocol/index.ts";
 import { replayWrite } from "./replay-write.ts";
+import type { WonElection } from "./write-elections.ts";
 
 const BEFORE = { term: 1, lastLogIndex: 1, lastLogTerm: 1, commitIndex: 1 };
 const THREE = { b: "follower", c: "follower" };
@@ -12,6 +14,7 @@ const WITH_LEARNER = { ...THREE, l: "follower|learner" };
 /** a leads the others, appends entry 2, and sends it to all. Those in `accepting` reply in turn. */
 function write(others: Record<string, string>, accepting: readonly string[]) {
   const { inbox, eventLog, send, history } = watchLog();
+  const elections: WonElection[] = [];
   let at = 0;
   const next = (message: Message): void => {
     at += 10;
@@ -20,6 +23,9 @@ function write(others: Record<string, string>, accepting: readonly string[]) {
   const report = (uuid: string, state: string, change: RaftFacts): void => {
     const node = { uuid, state, raft: { ...BEFORE, lastLogIndex: 2, ...change } };
     next({ type: "nodechange", action: "update", node });
+    const { term = 1 } = change;
+    if (state === "leader" && elections.at(-1)?.term !== term)
+      elections.push({ winner: uuid, term, at: instant(at) });
   };
   const members = Object.entries({ a: "leader", ...others });
   next({ type: "state", nodes: members.map(([uuid, state]) => ({ uuid, state, raft: BEFORE })) });
@@ -33,7 +39,7 @@ function write(others: Record<string, string>, accepting: readonly string[]) {
 
   const replay = (index = 2) => {
     const { cluster } = inbox.journal.observer;
-    const source = { history, eventLog, cluster, nameOf: String };
+    const source = { history, eventLog, cluster, elections, nameOf: String };
     return replayWrite({ index, term: 1 }, source);
   };
   const phases = () => replay()?.steps.map((step) => step.write?.phase);
@@ -93,6 +99,31 @@ it("tells how a write is lost when another leader commits a rival entry", () => 
   report("a", "follower", rival);
   expect(phases()).toEqual(["appended", "sent", "elected", "replaced", "overwritten"]);
   expect(replay()).toMatchObject({ outcome: "lost", isComplete: true });
+});
+
+it("parts the copies of two leaders, however soon the second is elected", () => {
+  const { report, replay } = write(FOUR, ["b"]);
+  report("b", "leader", { term: 2 });
+  report("c", "follower", { term: 2 });
+  expect(
+    replay()
+      ?.steps.slice(1)
+      .map((step) => step.write),
+  ).toMatchObject([
+    { phase: "stored", members: ["b"] },
+    { phase: "elected", members: ["b"], won: { term: 2, hasEntry: true } },
+    { phase: "stored", members: ["c"] },
+    { phase: "open", holders: ["a", "b", "c"] },
+  ]);
+});
+
+it("counts a lost entry's copies as a bound if it was not seen to spread", () => {
+  const { report, replay } = write(THREE, []);
+  report("a", "leader", { lastLogIndex: 3 });
+  const rival = { term: 2, lastLogIndex: 3, lastLogTerm: 2, commitIndex: 3 };
+  report("b", "leader", rival);
+  report("a", "follower", rival);
+  expect(replay(3)?.steps.at(-1)?.explanation).toContain("It was on at least one of three");
 });
 
 it("has no replay of an entry that was never seen", () => {

@@ -15,6 +15,9 @@
  *   committed ("replaced"), the old leader is refused, and the copies are overwritten.
  * - Open: neither has been seen yet.
  *
+ * A step joins only what happened together under one leader. `write-elections.ts` adds the
+ * elections in between.
+ *
  * For example, a leads b and c. It appends entry 2 and sends it to both. b and then c accept it,
  * and only then a reports `commitIndex` 2. The steps are: appended, sent, committed (at b's reply,
  * which makes two of three), and stored (c's copy, for which the commit didn't wait).
@@ -36,6 +39,7 @@ import type {
 } from "../../stream/replicated-log/index.ts";
 import type { NameOfUuid } from "../incidents/index.ts";
 import { LATE_REPORT_MS, type ReplayStep, type WriteReplay } from "../replay/index.ts";
+import { type WonElection, withElections } from "./write-elections.ts";
 import { messagesOfWrite, withLateLosses } from "./write-messages.ts";
 import { WriteState } from "./write-state.ts";
 import { PAUSE_MS, type WriteDraft, draftWrite, latest } from "./write-steps.ts";
@@ -46,6 +50,8 @@ interface WriteSource {
   readonly eventLog: EventLog;
   /** The state after the event log's last record. */
   readonly cluster: Cluster;
+  /** The source's elections, oldest first. The replay tells no others. */
+  readonly elections: readonly WonElection[];
   readonly nameOf: NameOfUuid;
 }
 
@@ -56,7 +62,8 @@ export function replayWrite(entry: EntryId, source: WriteSource): WriteReplay | 
   if (reported === undefined) return undefined;
   const facts = withLateLosses(reported, eventLog);
   const clusterAt = pastClusters(source, facts);
-  const drafts = draftWrite(facts, isCommittedInOwnTerm(facts, clusterAt));
+  const ownSteps = draftWrite(facts, isCommittedInOwnTerm(facts, clusterAt));
+  const drafts = withElections(ownSteps, facts, source.elections);
   const start = drafts[0]?.moment;
   if (start === undefined) return undefined;
   const isStamped = drafts.every(({ moment }) => moment.ts !== undefined);
@@ -65,7 +72,9 @@ export function replayWrite(entry: EntryId, source: WriteSource): WriteReplay | 
   const wording = new WriteWording(state, nameOf);
   let until = start;
   const steps = drafts.map((draft): ReplayStep => {
-    const { phase, moment, acts } = draft;
+    const { phase, acts, isUnnumbered = false } = draft;
+    // Date copies by the last of them, so that none is shown before it was made.
+    const moment = phase === "stored" ? latest(draft.moment, ...acts) : draft.moment;
     until = latest(until, moment, ...acts);
     state.apply(draft, history.logsAt(until));
     const { caption = wording.plainCaption(), ...words } = wording[phase](
@@ -77,7 +86,22 @@ export function replayWrite(entry: EntryId, source: WriteSource): WriteReplay | 
     const isReported = phase === "applied" || wasOutOfSight(draft, clusterAt);
     return {
       kind: phase === "elected" ? "role" : "write",
-      write: { phase, entry, term, logs: state.logs, caption, isReported },
+      isUnnumbered,
+      write: {
+        phase,
+        entry,
+        term,
+        members: acts.map(({ member }) => member),
+        holders: [...state.holders],
+        rival: state.rival,
+        author: state.author,
+        won: phase === "elected" ? state.won : undefined,
+        since: (acts[0] ?? moment).at,
+        until: until.at,
+        logs: state.logs,
+        caption,
+        isReported,
+      },
       at: moment.at,
       offset: timeOf(moment) - timeOf(start),
       cluster: clusterAt(until.at, phase === "overwritten" || phase === "stored" ? acts : []),

@@ -5,6 +5,7 @@
  */
 import type { EntryName } from "../../stream/protocol/index.ts";
 import {
+  type EntryId,
   type MemberLog,
   type ReplicatedLogs,
   type WriteFacts,
@@ -13,7 +14,7 @@ import {
   termInRuns,
   within,
 } from "../../stream/replicated-log/index.ts";
-import type { VoteTally } from "../replay/index.ts";
+import type { VoteTally, WriteView } from "../replay/index.ts";
 import { type WriteDraft, initialCopies, wasAlreadyCommitted } from "./write-steps.ts";
 
 export class WriteState {
@@ -23,10 +24,17 @@ export class WriteState {
   /** The members that know that the entry is committed. */
   readonly informed = new Set<string>();
   logs: ReplicatedLogs = { members: new Map(), committed: [] };
+  /** The last election that a step has told. */
+  won: WriteView["won"];
+  /** The entry that takes the followed one's place in the present step. */
+  rival: EntryId | undefined;
+  /** The newest leader that has the entry. */
+  #leader: string | undefined;
   #awaiting: ReadonlySet<string> = new Set();
 
   constructor(facts: WriteFacts) {
     this.facts = facts;
+    this.#leader = facts.leader;
     for (const { member } of initialCopies(facts)) this.holders.add(member);
   }
 
@@ -36,6 +44,8 @@ export class WriteState {
   apply(draft: WriteDraft, reported: ReplicatedLogs): void {
     const { index, term, committed } = this.facts;
     this.#follow(draft);
+    this.#noteElection(draft, reported);
+    this.rival = rivalIn(draft, this.facts);
     const members = new Map([...reported.members].map(([id, log]) => [id, this.#logOf(id, log)]));
     const known =
       this.informed.size > 0
@@ -68,7 +78,8 @@ export class WriteState {
   }
 
   get tallies(): readonly VoteTally[] {
-    const { leader: candidate, voters } = this.facts;
+    const { voters } = this.facts;
+    const candidate = this.#leader;
     const { copies: granted, holders } = this;
     // Show no tally if a committed entry seems to lack a majority: the source has missed copies.
     const isPart = this.informed.size > 0 && granted <= voters.length / 2;
@@ -79,6 +90,21 @@ export class WriteState {
     ];
     const text = `${granted} of ${voters.length} ${granted === 1 ? "has" : "have"} it`;
     return [{ candidate, ballots, granted, text }];
+  }
+
+  /** Who appended the rival, or else the followed entry. Whoever sends it may be a later leader. */
+  get author(): string | undefined {
+    return this.rival ? this.facts.leaders.get(this.rival.term)?.member : this.facts.leader;
+  }
+
+  #noteElection({ wonTerm, acts: [winner] }: WriteDraft, { members }: ReplicatedLogs): void {
+    if (wonTerm === undefined || winner === undefined) return;
+    const { index, term, lost } = this.facts;
+    const { runs = [], lastIndex = Infinity } = members.get(winner.member) ?? {};
+    const held = termInRuns(runs, index);
+    const isKnown = held !== undefined || lastIndex < index || wonTerm === lost?.to.term;
+    this.won = { term: wonTerm, hasEntry: isKnown ? held === term : undefined };
+    if (held === term) this.#leader = winner.member;
   }
 
   #follow({ phase, acts, pending = [], isCounted }: WriteDraft): void {
@@ -112,6 +138,14 @@ export class WriteState {
       incomingIndex: this.#awaiting.has(member) ? index : 0,
     };
   }
+}
+
+function rivalIn(
+  { phase, acts }: WriteDraft,
+  { lost, overwritten }: WriteFacts,
+): EntryId | undefined {
+  if (phase === "replaced") return lost?.to;
+  return overwritten.findLast((each) => each.by && acts.includes(each))?.by;
 }
 
 function upTo(log: MemberLog, lastIndex: number): MemberLog {

@@ -17,6 +17,9 @@ export interface WriteDraft {
   readonly pending?: readonly LogCall[];
   /** Set on a commit in the entry's own term, if the copies that made the majority were seen. */
   readonly isCounted?: boolean;
+  readonly wonTerm?: number;
+  /** See `ReplayStep`. */
+  readonly isUnnumbered?: boolean;
 }
 
 /** A member that acts this long after the one before is catching up, and gets a step of its own. */
@@ -31,7 +34,7 @@ export function draftWrite(facts: WriteFacts, isOwnTerm: boolean): readonly Writ
   if (committed && wasAlreadyCommitted(facts))
     return [
       ...stepOf("committed", [], latest(committed, ...initialCopies(facts))),
-      ...inWaves(copiesOf(facts)).flatMap((wave) => stepOf("stored", wave)),
+      ...copySteps(copiesOf(facts), facts),
     ];
   return [
     ...stepOf("passed", request ? [request] : []),
@@ -56,23 +59,25 @@ function untilApplied(facts: WriteFacts, committed: LogMoment, isOwnTerm: boolea
   );
   const [sent = []] = inWaves(sends.filter(({ term }) => term === facts.term));
   const [learnt = []] = inWaves(facts.learnt);
-  const late = inWaves(copies.slice(early.length)).flatMap((wave) => stepOf("stored", wave));
+  const late = copySteps(copies.slice(early.length), facts);
+  const deciding = inWaves(early).at(-1) ?? [];
+  const waiting = copySteps(early.slice(0, -deciding.length), facts).map(unnumbered);
   const prompt = late.filter(({ moment }) => moment.order <= (learnt.at(-1)?.order ?? Infinity));
   const commit: WriteDraft = isCounted
     ? {
         phase: "committed",
         moment: majority,
-        acts: early,
+        acts: deciding,
         pending: unanswered(sent, early),
         isCounted,
       }
     : { phase: "committed", moment: committed, acts: [] };
   return [
     ...((sent[0]?.order ?? Infinity) < commit.moment.order ? sendStep(sent) : []),
-    ...(isCounted ? [] : inWaves(early).flatMap((wave) => stepOf("stored", wave))),
+    ...(isCounted ? waiting : copySteps(early, facts)),
     commit,
     ...prompt,
-    ...stepOf("learnt", learnt),
+    ...stepOf("learnt", inReigns(learnt, facts)[0] ?? []),
     ...late.slice(prompt.length),
     ...stepOf("applied", applied, applied.at(-1)),
   ];
@@ -80,23 +85,30 @@ function untilApplied(facts: WriteFacts, committed: LogMoment, isOwnTerm: boolea
 
 function untilOverwritten(facts: WriteFacts): WriteDraft[] {
   const { appended, sends, stored, lost, refused, overwritten } = facts;
-  const [sent = []] = inWaves(sends);
+  const [sent = []] = inWaves(sends.filter(({ term }) => term === sends[0]?.term));
   const copies = copiesOf(facts);
-  const spread =
-    copies.length === 0
-      ? sendStep(sent)
-      : stepOf("stored", copies).map((step) => ({ ...step, pending: unanswered(sent, copies) }));
+  const [first, ...later] = copySteps(copies, facts);
+  const isPrompt = first && first.moment.at - (sent.at(-1)?.at ?? 0) <= PAUSE_MS;
+  const spread = first
+    ? [
+        { ...first, pending: isPrompt ? unanswered(sent, first.acts) : [] },
+        ...later.map(unnumbered),
+      ]
+    : sendStep(sent);
+  const repairs = inWaves(overwritten)
+    .flatMap((wave) => inReigns(wave, facts))
+    .flatMap((acts) => stepOf("overwritten", acts, acts.at(-1)));
   const start = copies[0] ?? appended ?? initialCopies(facts).at(-1);
   const isAfterStart = ({ moment }: WriteDraft): boolean => moment.order >= (start?.order ?? 0);
   const end = overwritten.length < stored.length ? undefined : overwritten.at(-1);
   const steps = [
     ...spread,
-    ...stepOf("elected", lost?.elected ? [lost.elected] : []).filter(isAfterStart),
     // Never date this step before the entry exists: a deposed leader may append at an index where
     // another entry is already committed.
     ...(lost ? stepOf("replaced", [lost], latest(lost, start)) : []),
     ...stepOf("refused", refused ? [refused] : []).filter(isAfterStart),
-    ...stepOf("overwritten", overwritten, overwritten.at(-1)),
+    ...repairs.slice(0, -1).map(unnumbered),
+    ...repairs.slice(-1),
   ].toSorted((a, b) => a.moment.order - b.moment.order);
   if (lost && end) return steps.filter(({ moment }) => moment.order <= latest(lost, end).order);
   const moment = steps.at(-1)?.moment ?? start;
@@ -113,6 +125,19 @@ function stepOf(
   moment: LogMoment | undefined = acts[0],
 ): WriteDraft[] {
   return moment === undefined ? [] : [{ phase, moment, acts }];
+}
+
+function unnumbered(draft: WriteDraft): WriteDraft {
+  return { ...draft, isUnnumbered: true };
+}
+
+/** Makes one step of the copies that were made together, under one leader. */
+function copySteps(copies: readonly MemberStep[], facts: WriteFacts): WriteDraft[] {
+  return inWaves(copies).flatMap((wave) =>
+    inReigns(wave, facts)
+      .flatMap((acts) => stepOf("stored", acts))
+      .map((step, n) => (n === 0 ? step : unnumbered(step))),
+  );
 }
 
 function sendStep(calls: readonly LogCall[]): WriteDraft[] {
@@ -138,7 +163,7 @@ export function wasAlreadyCommitted({ appended, stored, committed }: WriteFacts)
 }
 
 /** The copies that the followers were seen to make. */
-function copiesOf(facts: WriteFacts): readonly MemberStep[] {
+export function copiesOf(facts: WriteFacts): readonly MemberStep[] {
   const initial = initialCopies(facts);
   return facts.stored.filter((copy) => copy.member !== facts.leader && !initial.includes(copy));
 }
@@ -149,10 +174,27 @@ function unanswered(calls: readonly LogCall[], copies: readonly MemberStep[]): r
 
 /** Splits moments into groups wherever more than `PAUSE_MS` lies between two of them. */
 function inWaves<Moment extends LogMoment>(moments: readonly Moment[]): Moment[][] {
-  const waves: Moment[][] = [];
-  for (const [n, moment] of moments.entries()) {
-    if (moment.at - (moments[n - 1]?.at ?? -Infinity) > PAUSE_MS) waves.push([]);
-    waves.at(-1)?.push(moment);
+  return splitWhere(moments, (before, next) => next.at - before.at > PAUSE_MS);
+}
+
+/** Splits acts wherever a new leader appears between two of them, or their calls' terms differ. */
+function inReigns(acts: readonly MemberStep[], { leaders }: WriteFacts): MemberStep[][] {
+  return splitWhere(acts, (before, next) =>
+    before.call && next.call
+      ? before.call.term !== next.call.term
+      : [...leaders.values()].some(({ order }) => before.order <= order && order < next.order),
+  );
+}
+
+function splitWhere<Item>(
+  items: readonly Item[],
+  areApart: (before: Item, next: Item) => boolean,
+): Item[][] {
+  const groups: Item[][] = [];
+  for (const [n, item] of items.entries()) {
+    const before = items[n - 1];
+    if (before === undefined || areApart(before, item)) groups.push([]);
+    groups.at(-1)?.push(item);
   }
-  return waves;
+  return groups;
 }

@@ -63,6 +63,11 @@ export function commitSentence(index: number, reason: CommitReason): Sentence {
   };
 }
 
+/** Says why copies don't commit an entry that the leader of `term` has inherited, and what does. */
+export function whyEarlierTermWaits(term: number): string {
+  return `It is from an earlier term, so it commits only with an entry of term ${term}, such as the next write.`;
+}
+
 /** A count in words: "three of five", or "three members" if the voters are unknown. */
 function share(count: number, voters: number): string {
   if (voters === 0) return `${inWords(count)} ${plural(count, "member")}`;
@@ -133,7 +138,7 @@ export class WriteWording implements Record<
     const isAllLost = lost.length > 1 && lost.length === acts.length;
     const missed = isAllLost ? "any of them" : this.#names({ acts: lost });
     return plain(
-      `${sender} sends its entry to ${this.#areAllFollowers(draft) ? "the followers" : this.#names(draft)}`,
+      `${sender} sends ${sender === this.#leader ? "its" : "the"} entry to ${this.#areAllFollowers(draft) ? "the followers" : this.#names(draft)}`,
       lost.length > 0 ? `It doesn't get through to ${missed}.` : "",
       this.#needed(),
     );
@@ -142,8 +147,8 @@ export class WriteWording implements Record<
   stored(draft: WriteDraft): StepWords {
     const names = this.#names(draft);
     const count = draft.acts.length;
-    const { informed, copies } = this.#state;
-    const { voters, majority, committed } = this.#facts;
+    const { informed, copies, won } = this.#state;
+    const { voters, majority, committed, stored } = this.#facts;
     if (informed.size > 0) {
       const isSpare = majority !== undefined && draft.moment.order > majority.order;
       return plain(
@@ -151,13 +156,16 @@ export class WriteWording implements Record<
         isSpare ? `The commit didn't wait for ${plural(count, "this copy", "them")}.` : "",
       );
     }
+    const label = `It reaches ${names}: ${share(copies, voters.length)}`;
+    if (copies <= voters.length / 2) {
+      const isAll = !committed && draft.acts.at(-1) === stored.at(-1);
+      const short = isAll ? "No other copy is seen, and that" : "That";
+      return plain(label, `${short} is not a majority.`, this.#needed());
+    }
+    if (won?.hasEntry)
+      return plain(label, "Copies alone don't commit an entry of an earlier term.");
     const fate = committed?.withEntry ? `No commit is seen in term ${this.#facts.term}.` : "";
-    const isShort = copies <= voters.length / 2 && !committed;
-    return plain(
-      `It reaches ${names}: ${share(copies, voters.length)}`,
-      isShort ? "No other copy is seen, and that is not a majority." : fate,
-      this.#needed(),
-    );
+    return plain(label, fate, this.#needed());
   }
 
   committed({ isCounted }: WriteDraft): StepWords {
@@ -211,18 +219,21 @@ export class WriteWording implements Record<
 
   open(): StepWords {
     const { voters, lost } = this.#facts;
-    const { copies, holders } = this.#state;
+    const { copies, holders, won } = this.#state;
     const label =
       holders.size === 0 ? "No known copy is left" : `Still on ${share(copies, voters.length)}`;
-    if (lost === undefined) return plain(label, "No commit has been seen.", this.#needed());
-    return plain(label, "It can never be committed, and will be overwritten.");
+    if (lost) return plain(label, "It can never be committed, and will be overwritten.");
+    if (won?.hasEntry) return plain(label, whyEarlierTermWaits(won.term));
+    return plain(label, "No commit has been seen.", this.#needed());
   }
 
   elected(draft: WriteDraft): StepWords {
-    return plain(
-      `${this.#names(draft)} wins term ${this.#facts.lost?.to.term} without it`,
-      "Only committed entries are sure to survive an election.",
-    );
+    const { term, hasEntry } = this.#state.won ?? {};
+    const wins = `${this.#names(draft)} wins term ${term}`;
+    if (hasEntry === undefined) return plain(wins);
+    return hasEntry
+      ? plain(`${wins} with it`, "A leader keeps every entry of its log, and passes it on.")
+      : plain(`${wins} without it`, "Only committed entries are sure to survive an election.");
   }
 
   replaced(draft: WriteDraft, isLast: boolean): StepWords {
@@ -236,9 +247,7 @@ export class WriteWording implements Record<
     const label = isNew ? `${this.#names(draft)} commits ${rival}` : already;
     if (isLast) return { label, ...this.#loss(`${label}.`) };
     const fate = `Entry ${index} of term ${this.#facts.term} can never be committed now.`;
-    const noOp =
-      lost &&
-      describeNoOp(this.#state.logs, lost.to, lost.elected && this.#nameOf(lost.elected.member));
+    const noOp = lost && describeNoOp(this.#state.logs, lost.to, this.#author());
     const isWrite = this.#facts.kind === "write";
     return plain(label, isNoOp && isWrite ? `That is not this write. ${fate}` : fate, noOp);
   }
@@ -252,12 +261,14 @@ export class WriteWording implements Record<
 
   overwritten(draft: WriteDraft, isLast: boolean): StepWords {
     const { index, overwritten } = this.#facts;
-    const count = overwritten.length;
-    const isAll = this.#state.holders.size === 0;
+    const count = draft.acts.length;
+    const isAll = this.#state.holders.size === 0 && count === overwritten.length;
     const copies = isAll && count === 2 ? "Both" : capital(inWords(count));
     const label = `${count === 1 ? `${this.#names(draft)}’s copy is` : `${copies} copies are`} overwritten`;
-    const { call, by } = overwritten.findLast((each) => each.call) ?? overwritten.at(-1) ?? {};
-    const whose = call ? `${this.#nameOf(call.leader)}’s` : "another leader’s";
+    const by = this.#state.rival;
+    const sender = draft.acts.findLast(({ call }) => call)?.call?.leader;
+    const owner = by ? this.#author() : sender && this.#nameOf(sender);
+    const whose = `${owner ?? "another leader"}’s`;
     const rival = this.#isNoOp(by) ? "no-op" : `entry ${index}`;
     const how = `${whose} ${by ? rival : "log"} overwrites it.`;
     return isLast
@@ -265,12 +276,19 @@ export class WriteWording implements Record<
       : { label, headline: `${label}:`, explanation: how };
   }
 
+  #author(): string | undefined {
+    const { author } = this.#state;
+    return author && this.#nameOf(author);
+  }
+
   #loss(how: string): Omit<StepWords, "label"> {
-    const { stored, voters, kind = "write" } = this.#facts;
+    const { stored, voters, appended, sends, kind = "write" } = this.#facts;
     const copies = share(this.#votersIn({ acts: stored }), voters.length);
+    // Whoever did not see the entry spread may have missed copies that are gone by now.
+    const spread = appended && sends.length > 0 ? "seen on" : "on at least";
     return {
       headline: `The ${kind === "write" || kind === "no-op" ? kind : "entry"} is lost:`,
-      explanation: `${how} It was seen on ${copies}, and never committed.`,
+      explanation: `${how} It was ${spread} ${copies}, and never committed.`,
       caption: { lead: this.#lostWithIt(), rest: this.#commonEnd() },
     };
   }

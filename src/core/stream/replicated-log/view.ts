@@ -77,6 +77,8 @@ export interface MemberStep extends MemberMoment {
 export interface WriteFacts extends EntryId {
   /** The leader of the entry's term. */
   readonly leader: string | undefined;
+  /** Who led each later term, and when that was first seen. A term's leader is its entries' author. */
+  readonly leaders: ReadonlyMap<number, MemberMoment>;
   /** The kind of entry, if the source says so: `write`, `no-op`, `members` and so on. */
   readonly kind: string | undefined;
   /** The source's own text for the entry, such as `x = 1`. */
@@ -103,13 +105,8 @@ export interface WriteFacts extends EntryId {
   /** When each of the other members learnt that the entry was committed. */
   readonly learnt: readonly MemberStep[];
   readonly applied: readonly MemberMoment[];
-  /**
-   * Set if the write was lost, because `member` committed the conflicting entry `to`. `elected` is
-   * when the leader of that entry won its term.
-   */
-  readonly lost:
-    | (MemberMoment & { readonly to: EntryId; readonly elected: MemberMoment | undefined })
-    | undefined;
+  /** Set if the write was lost, because `member` committed the conflicting entry `to`. */
+  readonly lost: (MemberMoment & { readonly to: EntryId }) | undefined;
   /** The first member to refuse the entry's leader because of a newer term. */
   readonly refused: MemberStep | undefined;
   /**

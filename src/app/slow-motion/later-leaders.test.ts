@@ -1,0 +1,37 @@
+/** Real writes whose fate is decided under later leaders. */
+import { expect, test } from "vitest";
+import { watchRun } from "../../../tests/support/app/exporter-runs.ts";
+import { linkedReplays } from "../../../tests/support/app/linked-replays.ts";
+import { writeReplayOf } from "./writes.ts";
+
+const RECORDINGS = new URL("../../../tests/fixtures/recordings/", import.meta.url);
+
+test("a copy from the next leader comes after its election, and commits nothing", () => {
+  const replay = writeReplayOf(watchRun(new URL("pfsd-late-copy.ndjson.gz", RECORDINGS)).live, {
+    index: 26,
+    term: 61,
+  });
+  const told = replay?.steps.map(
+    ({ offset, headline, explanation }) =>
+      `${Math.round(offset / 1_000)} s: ${headline} ${explanation}`,
+  );
+  expect(told).toMatchInlineSnapshot(`
+    [
+      "0 s: host-3 appends a write as entry 26. It is not committed yet.",
+      "2 s: It reaches host-2: two of five. That is not a majority.",
+      "28 s: host-3 gets through, and is refused. host-5 is in a newer term.",
+      "43 s: host-2 wins term 67 with it. A leader keeps every entry of its log, and passes it on.",
+      "46 s: It reaches host-5: three of five. Copies alone don't commit an entry of an earlier term.",
+      "46 s: Still on three of five. It is from an earlier term, so it commits only with an entry of term 67, such as the next write.",
+    ]
+  `);
+});
+
+test("an overwriting entry is named after its author, not its sender", () => {
+  const replays = linkedReplays(
+    watchRun(new URL("etcd-passed-on-no-op.ndjson.gz", RECORDINGS)).live,
+    "",
+  );
+  const repair = replays.flatMap(({ steps }) => steps).findLast(({ write }) => write?.rival);
+  expect(repair?.explanation).toContain("etcd-3’s no-op overwrites it.");
+});
