@@ -1,7 +1,7 @@
 /** Members of a real etcd that run, but can't be reached by us or by each other. */
 import { describe, expect, it } from "vitest";
-import { instant, requireValue } from "../../src/core/base/index.ts";
-import { healthOf } from "../../src/core/stream/analysis/index.ts";
+import { requireValue } from "../../src/core/base/index.ts";
+import { healthOf, situationOf } from "../../src/core/stream/analysis/index.ts";
 import { leadersOf } from "../../src/core/stream/cluster/index.ts";
 import { EtcdCluster, type EtcdNode } from "./support/etcd.ts";
 import { type Holds, type Picture, watchThroughBridge } from "./support/picture.ts";
@@ -37,7 +37,7 @@ function reads({ id }: EtcdNode, words: RegExp): Holds {
 
 /** What the page's line of health says now. */
 function healthIn(picture: Picture): string {
-  const { headline, quorum } = healthOf(picture.now(), instant(0));
+  const { headline, quorum } = healthOf(situationOf(picture.now()));
   return `${headline}, ${quorum}`;
 }
 

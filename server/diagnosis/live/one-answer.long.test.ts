@@ -18,7 +18,7 @@ import {
   recordingText,
   wholeHistoryOf,
 } from "../../../src/diagnosis/core/logs/index.ts";
-import { healthOf } from "../../../src/core/stream/analysis/index.ts";
+import { situationOf } from "../../../src/core/stream/analysis/index.ts";
 import {
   LINE,
   createLineWriter,
@@ -95,7 +95,7 @@ it("every surface gives the same answer, wherever the logs are cut", () => {
     ]) {
       expect(said(other)).toEqual(expected);
       const lasting = other.problems.filter(({ until }) => until === undefined);
-      expect(healthOf(other.cluster, START, undefined, undefined, lasting).state).toBe(state);
+      expect(situationOf(other.cluster, { lasting }).state).toBe(state);
     }
   });
   fc.assert(property, { endOnFailure: true, numRuns: shortOrLong(15, 500) });

@@ -117,8 +117,8 @@ export class EmbedReporter {
     const last = this.#last;
     if (session === undefined) return;
     const health = describeHealth(state, at);
-    const problems = problemsOf(health.age === "" ? listedProblems(state, at) : []);
-    const key = JSON.stringify([health.level, health.age === "", problems]);
+    const problems = problemsOf(health.isLastKnown ? [] : listedProblems(state, at));
+    const key = JSON.stringify([health.level, health.isLastKnown, problems]);
     const isSame = last?.cluster === cluster && last.session?.name === session.name;
     if (isSame && key === this.#health) return;
     this.#health = key;
@@ -131,7 +131,7 @@ export class EmbedReporter {
       state: health.state,
       problems,
       sentence: health.quorum === "" ? leadership : `${leadership}, ${health.quorum}`,
-      nodes: nodesOf(cluster, health.age !== ""),
+      nodes: nodesOf(cluster, health.isLastKnown),
     });
   }
 

@@ -1,9 +1,8 @@
 /** The state of connection and cluster in the header: the pill, the headline, a few figures. */
-import { type Connection, type AppState, instantFormat, splitInView } from "../store/index.ts";
-import { splitLeaders } from "../../core/stream/splits/index.ts";
+import { type Connection, type AppState, instantFormat } from "../store/index.ts";
 import { headerText } from "./header.text.ts";
 import { useActions, useSampled, useAppStore } from "../ui/page/index.ts";
-import { Button, WholeNames, shortLabel } from "../ui/controls/index.ts";
+import { Button, WholeNames } from "../ui/controls/index.ts";
 import { sourceTitle } from "../store/session-title.ts";
 import { Announcements } from "../incidents/alarms/index.ts";
 import { statusLineText } from "../ui/status/status-line.text.ts";
@@ -58,29 +57,13 @@ function nameReplayedMoment(state: AppState): string | undefined {
   return statusLineText.health.replaying(instantFormat(state)(step.at));
 }
 
-const clusterOf = (state: AppState): unknown => state.tableCluster;
-
-/**
- * Returns “only X can commit” if a split has left two leaders, and otherwise "". That replaces the
- * number of voters that are up, which matters little then.
- */
-function nameCommitter(state: AppState): string {
-  const split = splitInView({ ...state, slowMotion: undefined });
-  const { stranded, working } = (split && splitLeaders(split, state.cluster)) ?? {};
-  return stranded && working
-    ? headerText.onlyCommitter(shortLabel(state.cluster, working.uuid))
-    : "";
-}
-
 const DOT = " · ";
 
 /**
  * Shows the short facts beside the headline. One that doesn't fit is hidden rather than cut off.
  */
-function Facts({ line: { age, facts, risk, isUnconfirmed } }: { line: StatusLine }) {
-  const committer = useSampled(nameCommitter, Object.is, undefined, clusterOf);
-  const all = committer && !isUnconfirmed ? [committer, risk] : [age, ...facts.split(DOT), risk];
-  return all.filter(Boolean).map((fact, index) => (
+function Facts({ line: { age, facts, risk } }: { line: StatusLine }) {
+  return [age, ...facts, risk].filter(Boolean).map((fact, index) => (
     <span key={fact} className="status-fact">
       {index > 0 && DOT}
       <bdi className={fact === risk ? "status-warning" : undefined}>
@@ -120,7 +103,7 @@ function badgeOf({ state, badge }: Connection, isRecording: boolean): string {
 /** The sentence of a header that stands alone, as in an embedded page. */
 function StatusSentence({ line }: { line: StatusLine }) {
   const { age, since, cause, sentence, warning, advice } = line;
-  const problem = line.problem === line.headline ? "" : line.problem;
+  const problem = line.kind === "only-problem" ? "" : line.problem;
   const parts = [since, problem, `${cause} ${sentence}`.trim(), warning].filter(
     (part) => part !== "",
   );

@@ -1,6 +1,5 @@
 /** Texts of the page's header. */
 export const headerText = {
-  onlyCommitter: (leader: string) => `only ${leader} can commit`,
   learn: "Learn Raft",
   share: "Share…",
   showPanels: "Show panels",

@@ -83,8 +83,8 @@ function stateText(state: AppState): string {
 function stateGist(state: AppState): string {
   const { session } = state;
   if (session === undefined) return "";
-  const { age, headline } = describeHealth(state, session.playheadTime(), () => "");
-  return age === "" ? headline : stateText(state);
+  const { isLastKnown, headline } = describeHealth(state, session.playheadTime(), () => "");
+  return isLastKnown ? stateText(state) : headline;
 }
 
 function lastChangeText({ session }: AppState): string {

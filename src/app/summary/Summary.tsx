@@ -50,8 +50,8 @@ function useSentence(line: ExplainedLine, connection: Connection) {
       (state, now) => {
         const next = summarize(state, now, line, connection);
         shown.current = holdSentence(shown.current, next, state, now, line);
-        // `displaced` isn't shown, so its ticking age must not cause a render.
-        const { entry, displaced: _, ...sentence } = shown.current.sentence;
+        // What isn't shown must not cause a render.
+        const { entry, displaced: _, claims: _claims, ...sentence } = shown.current.sentence;
         return { ...sentence, index: entry?.index, term: entry?.term };
       },
       [line, connection],
@@ -74,8 +74,7 @@ export function Summary({ line }: { line: ExplainedLine }) {
   const mayRetry = isLive && line.isUnconfirmed && connection.canRetry;
   // During trouble, the button that replays the last election is hidden, to leave room for the
   // sentence. It stays if the sentence mentions the election, or if there are two leaders.
-  const isCalm = !line.isBad && line.problem + line.cause === "";
-  const hasRoom = election !== undefined || isCalm || line.trouble === "two-leaders";
+  const hasRoom = election !== undefined || line.isCalm || line.trouble === "two-leaders";
   const mayWatch = hasRoom && !line.isUnconfirmed && !isElectionUnseen;
   const whole = `${lead} ${rest}`.trim();
   return (

@@ -2,21 +2,18 @@
 import type { Instant } from "../../core/base/index.ts";
 import { LOSS_TEXTS } from "../../core/history/incidents/index.ts";
 import { quoteCandidate } from "../../core/history/replay/index.ts";
-import { leadersOf } from "../../core/stream/cluster/index.ts";
 import { memberNames } from "../ui/session-history.ts";
 import { formatColumnAge } from "../store/format.text.ts";
 import { type AppState, instantFormat } from "../store/index.ts";
 import { type SummarySentence, summaryText as text } from "./summary.text.ts";
-import { failedRounds, lastElection } from "./recent-past.ts";
+import { failedRounds, lastElection, type LastElection } from "./recent-past.ts";
+import type { Situation } from "../../core/stream/analysis/index.ts";
 
 export interface ElectionSentence {
   readonly lead: string;
   readonly rest: string;
   readonly at: Instant;
-  /**
-   * Whether the node was seen to become leader. If false, it was already leading when it was seen.
-   */
-  readonly wasSeen: boolean;
+  readonly election: LastElection;
   /** The uuid of the old leader, if the sentence says how it was lost. */
   readonly lost?: string;
 }
@@ -25,11 +22,11 @@ export function describeElection(state: AppState, now: Instant): ElectionSentenc
   const { session, cluster } = state;
   const election = lastElection(state, now);
   if (session === undefined || election === undefined) return undefined;
-  const { winner, at, wasElected, wasSeen, stillClaimed, lost } = election;
+  const { winner, at, wasElected, stillClaimed, lost } = election;
   const nameOf = memberNames(session, cluster);
   const when = describeWhen(state, at, now);
   const lead = (wasElected ? text.elected : text.seenLeading)(nameOf(winner));
-  const told = { lead, at, wasSeen };
+  const told = { lead, at, election };
   if (stillClaimed !== undefined)
     return { ...told, rest: `${when}, ${text.stillClaimed(nameOf(stillClaimed))}.` };
   if (lost === undefined) return { ...told, rest: `${when}.` };
@@ -68,13 +65,11 @@ export function describeFailedRounds({ session }: AppState, now: Instant): strin
  */
 export function describeCandidate(
   { session, cluster }: AppState,
-  now: Instant,
+  { candidates: [candidate, rival], claimants, at }: Situation,
 ): SummarySentence | undefined {
-  const [candidate, rival] = [...cluster.nodes.values()].filter(
-    ({ role, isInactive, isStale }) => role === "candidate" && !isInactive && !isStale,
-  );
-  if (!session || !candidate || rival || leadersOf(cluster).length > 0) return undefined;
+  if (!session || candidate?.role !== "candidate" || rival || claimants.length > 0)
+    return undefined;
   const nameOf = memberNames(session, cluster);
-  const rest = quoteCandidate(session.fullEventLog, candidate.uuid, now, nameOf);
+  const rest = quoteCandidate(session.fullEventLog, candidate.uuid, at, nameOf);
   return rest === "" ? undefined : { lead: text.candidate(nameOf(candidate.uuid)), rest };
 }

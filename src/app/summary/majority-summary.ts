@@ -1,7 +1,5 @@
 /** The summary's sentences about a leader, or the node that reports to us, that has no majority. */
-import { absenceClause, minorityOf, viewerOf } from "../../core/stream/analysis/index.ts";
-import { type Cluster, assess, isIsolated } from "../../core/stream/cluster/index.ts";
-import type { ExplainedLine } from "../incidents/alarms/index.ts";
+import { absenceClause, type Situation } from "../../core/stream/analysis/index.ts";
 import { shortLabel } from "../ui/controls/index.ts";
 import { type SummarySentence, summaryText as text } from "./summary.text.ts";
 
@@ -9,16 +7,15 @@ import { type SummarySentence, summaryText as text } from "./summary.text.ts";
  * The sentence for a leader that is cut off while no other node leads. It begins with that node,
  * because the graph still draws it as the leader.
  */
-export function describeCutOffLeader(
-  cluster: Cluster,
-  { trouble }: ExplainedLine,
-): SummarySentence | undefined {
-  if (trouble !== "leaderless") return undefined;
-  const leader = assess(cluster).claimants.find(isIsolated);
+export function describeCutOffLeader({
+  cluster,
+  cutOffLeader: leader,
+  viewer,
+}: Situation): SummarySentence | undefined {
   if (leader === undefined) return undefined;
   return {
     lead: text.cutOffLeader(shortLabel(cluster, leader.uuid)),
-    rest: viewerOf(cluster) === undefined ? text.noOtherLeader : text.noOtherLeaderSeen,
+    rest: viewer === undefined ? text.noOtherLeader : text.noOtherLeaderSeen,
   };
 }
 
@@ -27,16 +24,15 @@ export function describeCutOffLeader(
  * inactive that the rest are no majority.
  */
 export function describeMinority(
-  cluster: Cluster,
-  { trouble, headline }: ExplainedLine,
+  { kind, cluster, minority, claimants }: Situation,
+  headline: string,
 ): SummarySentence | undefined {
-  const minority = trouble === "quorum-lost" ? minorityOf(cluster) : undefined;
-  if (minority === undefined) return undefined;
+  if (kind !== "no-majority" || minority === undefined) return undefined;
   const names = minority.inactive.map(({ uuid }) => shortLabel(cluster, uuid));
   const missing = absenceClause(names, "inactive");
   if (minority.mayBeCutOff) return { lead: `${headline}.`, rest: text.mayBeCutOff(missing) };
   const { counts } = cluster;
-  const [leader] = assess(cluster).claimants;
+  const [leader] = claimants;
   return {
     lead: leader ? text.leadsBut(shortLabel(cluster, leader.uuid), missing) : `${missing}:`,
     rest: text.noMajority(counts.up, counts.voters),

@@ -4,19 +4,27 @@ import { isFromLogs } from "../../core/stream/analysis/index.ts";
 import type { AppState } from "../store/index.ts";
 import { memberNames } from "../ui/session-history.ts";
 import { summaryText as text } from "./summary.text.ts";
-import { memberChanges } from "./recent-past.ts";
+import { memberChanges, type LastElection } from "./recent-past.ts";
 
 /** More changes than this are counted instead of named. */
 const NAMED_LIMIT = 2;
 
-/** Describes the changes after `from` and until `now`. `at` is the time of the last. */
+/**
+ * Describes the changes after `from` and until `now`, unless the sentence about the election `told`
+ * already does. `at` is the time of the last.
+ */
 export function describeMembership(
   { session, cluster }: AppState,
   from: number,
   now: Instant,
+  told: LastElection | undefined,
 ): { readonly words: string; readonly at: Instant } | undefined {
   if (session === undefined || isFromLogs(cluster)) return undefined;
-  const changes = memberChanges(session, from, now);
+  const { lost, winner } = told ?? {};
+  const hasLeft = lost?.how === "left" && lost.transferredTo !== winner;
+  const changes = memberChanges(session, from, now).filter(
+    ({ event, uuid }) => !(hasLeft && event === "removed" && uuid === lost.uuid),
+  );
   const last = changes.at(-1);
   if (last === undefined) return undefined;
   const nameOf = memberNames(session, cluster);

@@ -1,26 +1,19 @@
 /** Chooses the sentence above the picture: the newest event first, then what else is wrong. */
-import type { Instant } from "../../core/base/index.ts";
-import { absenceClause, viewerOf, isFromLogs } from "../../core/stream/analysis/index.ts";
+import { type Instant, groupBy } from "../../core/base/index.ts";
 import {
-  type Cluster,
-  type ClusterNode,
-  isIsolated,
-  isUnreachable,
-} from "../../core/stream/cluster/index.ts";
-import { splitLeaders, splitSentence } from "../../core/stream/splits/index.ts";
+  absenceClause,
+  type MissingMember,
+  type Situation,
+  sentenceAfter,
+} from "../../core/stream/analysis/index.ts";
+import { splitSentence } from "../../core/stream/splits/index.ts";
 import { originTraits } from "../../core/stream/protocol/index.ts";
 import { logNews, strandedWrite } from "../slow-motion/index.ts";
 import { isDemo, sourceTitle } from "../store/session-title.ts";
 import type { ExplainedLine } from "../incidents/alarms/index.ts";
 import { shortLabel } from "../ui/controls/index.ts";
 import { formatColumnAge } from "../store/format.text.ts";
-import {
-  type Connection,
-  type AppState,
-  idleSince,
-  lastingProblems,
-  splitInView,
-} from "../store/index.ts";
+import { type Connection, type AppState, idleSince, situationInView } from "../store/index.ts";
 import { describeSilence } from "./connection-summary.ts";
 import {
   type ElectionSentence,
@@ -48,33 +41,36 @@ export function summarize(
     const { lead, rest } = describeSilence(state, now, connection) ?? { lead: line.sentence };
     return { lead: sentences(lead), rest: sentences(rest, warning) };
   }
+  const situation = situationInView(state, now);
   const lastMessageAt = idleSince(state, now);
   const idle =
     lastMessageAt === undefined ? "" : text.noChange(formatColumnAge(lastMessageAt, now));
   const election = describeElection(state, now);
-  const trouble = describeSplit(state, now, line) ?? describeTrouble(state, now, line);
-  const rounds = line.trouble === "leaderless" ? describeFailedRounds(state, now) : "";
+  const trouble = describeSplit(state, situation) ?? describeTrouble(state, situation, line);
+  const rounds = situation.trouble === "leaderless" ? describeFailedRounds(state, now) : "";
   // Mention the failed rounds right after the trouble. If they followed the sentence about the last
   // election, they would seem to belong to that election.
   const withRounds = trouble && { ...trouble, rest: sentences(trouble.rest, rounds) };
   const otherNews =
-    (withRounds && withFreshElection(state, now, line, withRounds, election)) ??
-    describeWorking(state, now, line, election) ??
-    (line.state === "healthy" ? undefined : { lead: sentences(line.headline), rest: "" });
-  const isSound = trouble === undefined && line.state === "healthy";
+    (withRounds && withFreshElection(situation, withRounds, election)) ??
+    describeWorking(state, situation, line, election) ??
+    (situation.state === "healthy" ? undefined : { lead: sentences(line.headline), rest: "" });
+  const isSound = trouble === undefined && situation.state === "healthy";
   const news = withMembership(state, now, otherNews, isSound ? (election?.at ?? 0) : Infinity);
   const main = news ?? describeCalm(state, line, Boolean(idle || warning));
   // Drop the warning of Raftglass's own exporter if there is news. It only ever warns that it
   // leaves messages out, which matters less.
   const isMinor = news !== undefined && originTraits(state.cluster.origin).includesPeerReports;
+  // A source that doubts the cluster's health gives one caveat, as in `status`: the doubt.
+  const isTold = situation.isInDoubt && state.cluster.origin?.doubt !== undefined;
   const rest = sentences(
     main.rest,
     trouble ? "" : rounds,
     line.doubt,
-    isMinor ? "" : warning,
+    isMinor || isTold ? "" : warning,
     idle,
   );
-  return { ...main, rest, ...(election?.wasSeen === false && { isElectionUnseen: true }) };
+  return { ...main, rest, ...(election?.election.wasSeen === false && { isElectionUnseen: true }) };
 }
 
 /**
@@ -87,12 +83,10 @@ function withMembership(
   news: SummarySentence | undefined,
   newsAt: number,
 ): SummarySentence | undefined {
-  const change = describeMembership(state, now - FRESH_MS, now);
+  const change = describeMembership(state, now - FRESH_MS, now, news?.claims?.election);
   if (change === undefined) return news;
   if (news === undefined) return { lead: change.words, rest: "" };
   const rest = `${news.lead} ${news.rest}`.trim();
-  // The sentence about an election may already say that the old leader left.
-  if (` ${rest}`.includes(` ${change.words}`)) return news;
   if (change.at <= newsAt || news.isAboutEntry)
     return { ...news, rest: sentences(news.rest, change.words) };
   return { ...news, lead: change.words, rest, ...(news.election && { election: "later" }) };
@@ -102,24 +96,19 @@ function withMembership(
  * The sentence about a network split. It is undefined if there is none, or if the source itself
  * reports a problem, because that report names the cause.
  */
-function describeSplit(
-  state: AppState,
-  now: Instant,
-  line: ExplainedLine,
-): SummarySentence | undefined {
-  const isReported = line.problem !== "" && state.session?.findings?.isLeftToSource !== false;
-  const split = isReported ? undefined : splitInView({ ...state, slowMotion: undefined });
-  const { session, cluster } = state;
-  if (split === undefined || session === undefined) return undefined;
-  const leaders = splitLeaders(split, cluster);
-  const { entry, hasRival } = strandedWrite(session, now, leaders) ?? {};
-  if (!entry || !hasRival || !leaders.working) {
+function describeSplit({ session }: AppState, situation: Situation): SummarySentence | undefined {
+  const { cluster, split, hasProblem, at } = situation;
+  const isReported = hasProblem && session?.findings?.isLeftToSource !== false;
+  if (isReported || split === undefined || session === undefined) return undefined;
+  const claims = { split };
+  const { entry, hasRival } = strandedWrite(session, at, split) ?? {};
+  if (!entry || !hasRival || !split.working) {
     // Keep saying that the leader is cut off until the other side has elected its own.
-    const sentence = describeCutOffLeader(cluster, line) ?? splitSentence(split, cluster);
-    return { ...sentence, ...(entry && { entry }) };
+    const sentence = describeCutOffLeader(situation) ?? splitSentence(split, cluster);
+    return { ...sentence, ...(entry && { entry }), claims };
   }
-  const rest = text.bothTookWrites(shortLabel(cluster, leaders.working.uuid));
-  return { lead: text.hasSplit, rest, entry, isAboutEntry: true };
+  const rest = text.bothTookWrites(shortLabel(cluster, split.working.uuid));
+  return { lead: text.hasSplit, rest, entry, isAboutEntry: true, claims };
 }
 
 /** The sentence about a recent lost write or snapshot, unless an election has begun since. */
@@ -137,28 +126,27 @@ function describeLogs(
 
 function describeTrouble(
   state: AppState,
-  now: Instant,
+  situation: Situation,
   line: ExplainedLine,
 ): SummarySentence | undefined {
-  const { headline, remark, cause, problem, outlook, trouble } = line;
-  const told = state.cluster.origin?.status;
-  if (problem === headline) {
-    // The page's header already states the problem, so add what the source can't tell.
-    const lead = sentences(problem);
-    // An inconclusive source explains itself in its warning, which `summarize` appends.
-    if (state.cluster.origin?.inconclusive) return { lead, rest: text.leaderNotKnown };
-    const whole = told?.sentence ?? text.leaderNotKnown;
-    return { lead, rest: whole.replace(`${lead} `, "") };
+  const { headline, remark, cause, problem, outlook } = line;
+  const { kind, trouble, hasProblem, cluster } = situation;
+  if (kind === "only-problem") {
+    // The page's header already states the problem, so add what the source can't tell. An
+    // inconclusive source explains itself in its warning, which `summarize` appends.
+    const { status, inconclusive } = cluster.origin ?? {};
+    const rest =
+      status && !inconclusive ? sentenceAfter(problem, status.sentence) : text.leaderNotKnown;
+    return { lead: sentences(problem), rest };
   }
-  if (problem !== "")
-    return isOnlyChurn(state) ? undefined : { lead: sentences(problem), rest: "" };
-  const isWorking = !line.isBad && (trouble === "quorum-at-risk" || outlook === "") && cause === "";
-  if (isWorking && groupsOf(state) === undefined) return undefined;
-  const { cluster } = state;
-  const withoutMajority = describeCutOffLeader(cluster, line) ?? describeMinority(cluster, line);
+  if (hasProblem)
+    return isOnlyChurn(situation) ? undefined : { lead: sentences(problem), rest: "" };
+  const isWorking = line.isCalm && (trouble === "quorum-at-risk" || !situation.outlook);
+  if (isWorking && kind !== "groups") return undefined;
+  const withoutMajority = describeCutOffLeader(situation) ?? describeMinority(situation, headline);
   if (withoutMajority) return withoutMajority;
   // Quote a candidate only if the trouble is no leader. A lost majority matters more.
-  const candidate = trouble === "leaderless" && describeCandidate(state, now);
+  const candidate = trouble === "leaderless" && describeCandidate(state, situation);
   if (candidate) return { ...candidate, lead: sentences(cause, candidate.lead) };
   return {
     lead: sentences(remark ? `${headline}, ${remark}` : headline),
@@ -167,19 +155,10 @@ function describeTrouble(
 }
 
 /**
- * The source's overview of its Raft groups, if it has many. Such a source has no single last
- * election to mention.
- */
-function groupsOf({ cluster, session }: AppState): unknown {
-  return cluster.origin?.status?.headline ?? session?.logs?.overview;
-}
-
-/**
  * Whether the only current problem is churn (frequent elections) that Raftglass detected. Churn
  * lasts for minutes, so its sentence must not hide the elections of that time.
  */
-function isOnlyChurn(state: AppState): boolean {
-  const lasting = lastingProblems(state);
+function isOnlyChurn({ lasting }: Situation): boolean {
   return (
     lasting.length > 0 && lasting.every(({ kind, isObserved }) => kind === "churn" && isObserved)
   );
@@ -196,36 +175,37 @@ function isFresh(election: ElectionSentence | undefined, now: Instant): boolean 
  * Joins the sentences about an election and about what is wrong. `place` is the election's place.
  */
 function withElection(
-  { lead, rest, wasSeen }: ElectionSentence,
+  { lead, rest, election }: ElectionSentence,
   wrong: SummarySentence,
   place: "first" | "later",
 ): SummarySentence {
-  const offer = wasSeen ? { election: place } : { ...(wrong.entry && { entry: wrong.entry }) };
+  const claims = { ...wrong.claims, election };
+  const offer = election.wasSeen
+    ? { election: place }
+    : { ...(wrong.entry && { entry: wrong.entry }) };
   if (place === "later")
-    return { lead: wrong.lead, rest: sentences(wrong.rest, `${lead} ${rest}`), ...offer };
-  return { lead, rest: sentences(rest, `${wrong.lead} ${wrong.rest}`.trim()), ...offer };
+    return { lead: wrong.lead, rest: sentences(wrong.rest, `${lead} ${rest}`), ...offer, claims };
+  return { lead, rest: sentences(rest, `${wrong.lead} ${wrong.rest}`.trim()), ...offer, claims };
 }
 
 /**
  * Adds a recent election to the sentence about ongoing trouble. The newer of the two comes first.
  */
 function withFreshElection(
-  state: AppState,
-  now: Instant,
-  line: ExplainedLine,
+  situation: Situation,
   trouble: SummarySentence,
   election: ElectionSentence | undefined,
 ): SummarySentence {
-  const isLeaderInDoubt = line.trouble === "quorum-lost" || line.problem === line.headline;
+  const { kind, lasting, at: now } = situation;
+  const isLeaderInDoubt = kind === "no-majority" || kind === "only-problem";
   // Leave the election out if the leader is in doubt, if there are many Raft groups, or if the
   // sentence says that both leaders took writes, which must be newer than the election.
-  const isOvertaken = isLeaderInDoubt || trouble.isAboutEntry || groupsOf(state) !== undefined;
+  const isOvertaken = isLeaderInDoubt || trouble.isAboutEntry || kind === "groups";
   if (election === undefined || !isFresh(election, now) || isOvertaken) return trouble;
   // The election comes first only if no problem began after it. If nobody leads now, its winner has
   // been cut off since, which is newer too.
   const isNewest =
-    line.trouble !== "leaderless" &&
-    lastingProblems(state).every(({ from }) => from <= election.at);
+    situation.trouble !== "leaderless" && lasting.every(({ from }) => from <= election.at);
   return withElection(election, trouble, isNewest ? "first" : "later");
 }
 
@@ -235,36 +215,35 @@ function withFreshElection(
  */
 function describeWorking(
   state: AppState,
-  now: Instant,
+  situation: Situation,
   { risk, problem, alarm = problem || undefined }: ExplainedLine,
   lastElection: ElectionSentence | undefined,
 ): SummarySentence | undefined {
-  const { cluster } = state;
+  const { missing, at: now } = situation;
   const { news, newsAt = -Infinity } = describeLogs(state, now, lastElection) ?? {};
   const election = news ? undefined : lastElection;
-  // With log files, no member is called absent here, because a file that ends proves nothing. What
-  // the files do show about a member arrives as a reported problem.
-  const members = isFromLogs(cluster) ? [] : [...cluster.nodes.values()];
-  const missing = members.filter((node) => absenceOf(node) !== undefined);
-  const others = missing.filter(({ uuid }) => uuid !== election?.lost);
+  const others = missing.filter(({ node }) => node.uuid !== election?.lost);
   if (others.length > 0) {
+    const claims = { missing };
     const tolerance = risk && text.risk(risk);
     if (election && isFresh(election, now)) {
-      const clauses = missingClauses(cluster, others);
-      const isNewest = others.every(({ changedAt }) => (changedAt ?? -Infinity) <= election.at);
-      const isAlike = new Set(missing.map(absenceOf)).size === 1 && others.length < missing.length;
+      const clauses = missingClauses(situation, others);
+      const isNewest = others.every(({ node }) => (node.changedAt ?? -Infinity) <= election.at);
+      const isAlike =
+        new Set(missing.map(({ how }) => how)).size === 1 && others.length < missing.length;
       const lead = isNewest && isAlike ? text.too(clauses.join("")) : sentences(...clauses);
-      const wrong = { lead, rest: sentences(tolerance, alarm) };
+      const wrong = { lead, rest: sentences(tolerance, alarm), claims };
       return withElection(election, wrong, isNewest ? "first" : "later");
     }
-    const clauses = missingClauses(cluster, missing);
+    const clauses = missingClauses(situation, missing);
     // Put older absences after the news, because in front of it they would read as its cause.
-    if (news && missing.every(({ changedAt }) => (changedAt ?? -Infinity) < newsAt))
-      return { ...news, rest: sentences(news.rest, ...clauses, tolerance, alarm) };
+    if (news && missing.every(({ node }) => (node.changedAt ?? -Infinity) < newsAt))
+      return { ...news, rest: sentences(news.rest, ...clauses, tolerance, alarm), claims };
     return {
       lead: sentences(...clauses),
       rest: sentences(tolerance, news && `${news.lead} ${news.rest}`, alarm),
       ...(news?.entry && { entry: news.entry }),
+      claims,
     };
   }
   if (news) return { ...news, rest: sentences(news.rest, alarm) };
@@ -275,27 +254,18 @@ function describeWorking(
 }
 
 /** One clause for each way of being absent: “a and b are down”, “c is cut off”. */
-function missingClauses(cluster: Cluster, missing: readonly ClusterNode[]): readonly string[] {
+function missingClauses(
+  { cluster, viewer }: Situation,
+  missing: readonly MissingMember[],
+): readonly string[] {
   // A member that one daemon misses may well be running.
-  const viewer = viewerOf(cluster);
   const down = viewer?.view ? text.listedBy(shortLabel(cluster, viewer.uuid)) : "down";
-  return [...new Set(missing.flatMap((node) => absenceOf(node) ?? []))].map((how) => {
-    const nodes = missing.filter((node) => absenceOf(node) === how);
-    return absenceClause(
-      nodes.map(({ uuid }) => shortLabel(cluster, uuid)),
+  return [...groupBy(missing, ({ how }) => how)].map(([how, alike]) =>
+    absenceClause(
+      alike.map(({ node }) => shortLabel(cluster, node.uuid)),
       how === "down" ? down : how,
-    );
-  });
-}
-
-function absenceOf(node: ClusterNode): string | undefined {
-  if (node.isStale) return undefined;
-  if (node.isInactive) return "down";
-  if (isIsolated(node)) return "cut off";
-  // Don't call a member unreachable while the others know its role: then only the source has lost
-  // sight of it.
-  if (isUnreachable(node) && (node.absence || node.role === "unknown")) return "unreachable";
-  return node.absence && "silent";
+    ),
+  );
 }
 
 /**

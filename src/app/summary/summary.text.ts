@@ -1,6 +1,8 @@
 /** Texts of the sentence above the picture. */
 import { countOf } from "../../core/base/index.ts";
 import type { EntryId } from "../../core/stream/replicated-log/index.ts";
+import type { Situation } from "../../core/stream/analysis/index.ts";
+import type { LastElection } from "./recent-past.ts";
 
 export const summaryText = {
   name: "Summary",
@@ -57,4 +59,10 @@ export interface SummarySentence {
   readonly isAboutEntry?: true;
   /** The sentence about the last election, if news of a lost write has taken its place. */
   readonly displaced?: string;
+  /** What the words claim beyond the header's, as data. */
+  readonly claims?: {
+    readonly election?: LastElection;
+    readonly split?: Situation["split"];
+    readonly missing?: Situation["missing"];
+  };
 }

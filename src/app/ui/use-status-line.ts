@@ -22,8 +22,7 @@ export function useStatusLine(): StatusLine {
 }
 
 function isSameLine(a: StatusLine, b: StatusLine): boolean {
-  const keys = Object.keys(a) as readonly (keyof StatusLine)[];
-  return keys.every((key) => a[key] === b[key]);
+  return JSON.stringify(a) === JSON.stringify(b);
 }
 
 /**

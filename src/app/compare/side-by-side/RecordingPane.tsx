@@ -116,7 +116,7 @@ function healthIn(state: AppState): {
   const line = { level: health.level, text: parts.join(", ") };
   if (state.status?.type === "offline")
     return { ...line, lastKnown: sideBySideText.notConnected + line.text };
-  return health.age === "" ? line : { ...line, lastKnown: leadershipSentence(health) };
+  return health.isLastKnown ? { ...line, lastKnown: leadershipSentence(health) } : line;
 }
 
 /** The most nodes that are listed for screen readers. It is also the most that are compared. */

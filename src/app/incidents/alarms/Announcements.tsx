@@ -5,19 +5,18 @@ import { allProblems } from "../../store/index.ts";
 import { alarmsText } from "./alarms.text.ts";
 import { WholeNames } from "../../ui/controls/index.ts";
 import { useAppStore } from "../../ui/page/index.ts";
-import { type AlarmState, alarmKey, useAlarmText, useAlarms } from "./alarm-monitor.ts";
+import { alarmKey, useAlarmText } from "./alarm-monitor.ts";
 import { isWarning, useAlarmsNeedingAttention } from "./use-explained-line.ts";
 import type { StatusLine } from "../../ui/status/index.ts";
 
 export function Announcements({ line }: { line: StatusLine }) {
-  const alarms = useAlarms();
   const first = useAlarmsNeedingAttention().find((alarm) => !isOver(alarm, line));
   const hasProblems = useAppStore((state) => allProblems(state).length > 0);
   return (
     <>
       <StateAnnouncement line={line} isOn={hasProblems} />
       {first !== undefined && (!hasProblems || isWarning(first)) && (
-        <AlarmAnnouncement key={alarmKey(first)} alarm={first} state={alarms} />
+        <AlarmAnnouncement key={alarmKey(first)} alarm={first} />
       )}
     </>
   );
@@ -29,22 +28,6 @@ export function Announcements({ line }: { line: StatusLine }) {
  */
 function isOver({ type }: Alarm, { isBad }: StatusLine): boolean {
   return !isBad && ["leaderless", "quorum-lost", "two-leaders"].includes(type);
-}
-
-/**
- * Removes durations such as " for 3 s". A text with a running clock would either be read aloud
- * every second or be out of date.
- */
-function withoutDurations(text: string): string {
-  return text.replaceAll(/ for(?: \d[\d.]*\s(?:ms|s|min|h|d)\b)+(?: or longer)?/g, "");
-}
-
-/**
- * Removes free-standing numbers, so that a growing count doesn't cause a new announcement. Digits
- * in a name such as "node-2" are kept.
- */
-function withoutCounts(text: string): string {
-  return text.replaceAll(/(?<!\S)\d[\d.,]*(?!\S)/g, "");
 }
 
 /**
@@ -64,11 +47,10 @@ function useSpokenText(occasion: string, text: string): string {
  * source has had problems to report.
  */
 function StateAnnouncement({ line, isOn }: { line: StatusLine; isOn: boolean }) {
-  const { state, headline, cause, problem } = line;
+  const { state, kind, occasion, spokenHeadline, cause, problem, sentence } = line;
   const why = state === "healthy" ? alarmsText.healthy : cause || problem;
-  const text = withoutDurations(`${headline}. ${why === headline ? line.sentence : why}`).trim();
-  const trouble = line.isBad || problem !== "" ? withoutCounts(text) : "";
-  const spoken = useSpokenText(`${isOn} ${state} ${trouble}`, text);
+  const text = `${spokenHeadline}. ${kind === "only-problem" ? sentence : why}`.trim();
+  const spoken = useSpokenText(`${isOn} ${state} ${occasion}`, text);
   return (
     <span className="hidden" aria-live="polite" aria-atomic="true">
       {isOn && <WholeNames text={spoken} />}
@@ -76,11 +58,11 @@ function StateAnnouncement({ line, isOn }: { line: StatusLine; isOn: boolean }) 
   );
 }
 
-/** Announces an alarm when it is raised, and again only if its words change. */
-function AlarmAnnouncement({ alarm, state }: { alarm: Alarm; state: AlarmState }) {
-  const { title, advice } = useAlarmText()(alarm, state);
-  const text = alarmsText.announcement(withoutDurations(`${title}. ${advice}`));
-  const spoken = useSpokenText(withoutCounts(text), text);
+/** Announces an alarm when it is raised, and again only if its title changes. */
+function AlarmAnnouncement({ alarm }: { alarm: Alarm }) {
+  // At its beginning an alarm has no duration, which would be out of date once it is read aloud.
+  const { title, advice } = useAlarmText()(alarm, { now: alarm.begin, lastMessageAt: alarm.begin });
+  const spoken = useSpokenText(title, alarmsText.announcement(`${title}. ${advice}`));
   return (
     <p className="hidden" role={isUrgent(alarm) ? "alert" : "status"}>
       <WholeNames text={spoken} />

@@ -18,14 +18,13 @@ import {
   isProblem,
   kindOf,
 } from "../../../core/history/incidents/index.ts";
-import { healthOf, isOutageState, silenceLimits } from "../../../core/stream/analysis/index.ts";
+import { healthOf, isOutageState } from "../../../core/stream/analysis/index.ts";
 import {
   type ConnectionState,
   type Session,
   type AppStore,
-  confirmedTime,
-  sessionProblems,
   testFaultAt,
+  newestSituation,
 } from "../../store/index.ts";
 import { alarmsText } from "./alarms.text.ts";
 import { mayBeCausedByTest } from "../../ui/session-history.ts";
@@ -211,21 +210,19 @@ function liveTroubleOf(
   active: readonly Alarm[],
   isStale: boolean,
 ): LiveTrouble | undefined {
-  const { cluster, pace } = session.journal.observer;
+  const situation = newestSituation(session);
+  const { cluster, at, trouble, level, state } = situation;
   const brief = (type: Incident["type"], begin: Instant): LiveTrouble => ({
     text: kindOf({ type }).alarm?.brief(cluster) ?? "",
     begin,
   });
-  const at = confirmedTime(session);
   if (isStale) return brief("gap", at);
   if (isDemo(session) || testFaultAt(session, at)?.cause) return undefined;
-  const lasting = sessionProblems(session)?.lastingAt(at);
-  const grace = silenceLimits(pace.usualPause).quiet;
-  const { trouble, level, state, problem } = healthOf(cluster, at, grace, () => "", lasting);
   if (trouble === "problem") {
     const begin = troubleBegin(session, trouble, at);
     if (state === "no-leader") return brief("leaderless", begin);
-    return { text: isOutageState(state) ? alarmsText.now.states[state] : problem, begin };
+    const text = isOutageState(state) ? alarmsText.now.states[state] : healthOf(situation).problem;
+    return { text, begin };
   }
   if (trouble !== undefined && (level === "bad" || trouble === "quorum-at-risk"))
     return brief(trouble, troubleBegin(session, trouble, at));
@@ -249,7 +246,10 @@ export function useAlarms(): AlarmState & { readonly monitor: AlarmMonitor } {
  * Returns a function that words an alarm. While the source is silent an alarm is unconfirmed, and
  * its duration counts only up to the last message.
  */
-export function useAlarmText(): (alarm: Alarm, state: AlarmState) => AlarmText {
+export function useAlarmText(): (
+  alarm: Alarm,
+  times: Pick<AlarmState, "now" | "lastMessageAt">,
+) => AlarmText {
   const cluster = useAppStore((state) => state.tableCluster);
   return (alarm, { now, lastMessageAt }) =>
     alarmText(alarm, alarm.isUnconfirmed ? lastMessageAt : now, (uuid) =>

@@ -12,13 +12,18 @@ import {
 } from "../../../core/history/incidents/index.ts";
 import {
   causesFirst,
-  causesOf,
   saysAllUnreachable,
   isOutageState,
-  standingOf,
+  sentenceAfter,
 } from "../../../core/stream/analysis/index.ts";
 import type { Problem, ReportedHealth } from "../../../core/stream/protocol/index.ts";
-import { type Session, allProblems, confirmedTime, instantFormat } from "../../store/index.ts";
+import {
+  type Session,
+  allProblems,
+  confirmedTime,
+  instantFormat,
+  newestSituation,
+} from "../../store/index.ts";
 import { type SessionLogs, needsAnswer } from "../../store/session-logs.ts";
 import { CardEvidence } from "../cards/CardEvidence.tsx";
 import { CardText } from "../cards/CardText.tsx";
@@ -62,7 +67,7 @@ function Card({ session, isFolded }: { session: Session; isFolded: boolean }) {
   const incidentAt = useAppStore((appState) => appState.incidentAt);
   const id = useId();
   const element = useRef<HTMLElement>(null);
-  const { cluster } = session.journal.observer;
+  const { cluster, state, causes } = newestSituation(session);
   const nameOf = (uuid: string): string => shortLabel(cluster, uuid);
   const { groups } = sessionHistory(session);
   const [card] = incidentCards(session, nameOf, groups.filter(isFirstCard));
@@ -75,11 +80,11 @@ function Card({ session, isFolded }: { session: Session; isFolded: boolean }) {
   const now = session.liveTime();
   const reported = card.incidents.filter(isProblem);
   const lasting = reported.map(({ problem }) => problem);
-  const { state } = standingOf(cluster, lasting);
   const { status, inconclusive } = cluster.origin ?? {};
   // Put the problems that the header names first, because the first problems supply the suggested
   // check and the quoted lines.
-  const problems = [...new Set([...causesOf(state, cluster, lasting), ...causesFirst(lasting)])];
+  const named = causes.flatMap((cause) => lasting.filter((each) => each.id === cause.id));
+  const problems = [...new Set([...named, ...causesFirst(lasting)])];
   // Title the card with the cause instead of the outage if writes fail, or if the state is unknown.
   // In an unknown state, a time without a known leader is no proof of an outage.
   const isCauseFirst = state === "no-writes" || status?.state === "unknown";
@@ -145,11 +150,7 @@ function JumpButton({ session, card }: { session: Session; card: IncidentGroup }
  * first sentence that repeats the title, and the source's warning, which the summary shows.
  */
 function Doubt({ status: { sentence }, title }: { status: ReportedHealth; title: string }) {
-  return (
-    <AnswerSentence
-      text={sentence.slice(sentence.startsWith(`${title}. `) ? title.length + 1 : 0)}
-    />
-  );
+  return <AnswerSentence text={sentenceAfter(title, sentence)} />;
 }
 
 /** Describes the failing links for screen readers, since the graph shows them only visually. */

@@ -4,28 +4,31 @@ import {
   type Health,
   formatDuration,
   healthOf,
-  silenceLimits,
+  type Situation,
 } from "../../../core/stream/analysis/index.ts";
-import { lastKnownCluster } from "../../../core/stream/cluster/index.ts";
-import { isPictureStale } from "../../store/connection-phase.ts";
 import { statusLineText } from "./status-line.text.ts";
-import {
-  lastConfirmation,
-  lastingDoubt,
-  lastingProblems,
-  problemsTime,
-  type AppState,
-} from "../../store/index.ts";
+import { lastConfirmation, type AppState, situationInView } from "../../store/index.ts";
 
 export interface DescribedHealth extends Health {
+  readonly situation: Situation;
+  /** No message confirms the situation any more. */
+  readonly isLastKnown: boolean;
   /** How long ago this was true: “14.0 s”. Empty while messages confirm it. */
   readonly age: string;
 }
 
 /** Says who leads: “node-3 leads”, or “Last known, 14.0 s ago: node-3 led”. */
-export function leadershipSentence({ age, headline, lastKnown, viewer }: DescribedHealth): string {
+export function leadershipSentence({
+  isLastKnown,
+  age,
+  headline,
+  lastKnown,
+  viewer,
+}: DescribedHealth): string {
   const state =
-    age === "" || lastKnown === "" ? headline : statusLineText.health.lastKnownAgo(age, lastKnown);
+    !isLastKnown || lastKnown === ""
+      ? headline
+      : statusLineText.health.lastKnownAgo(age, lastKnown);
   return viewer === undefined ? state : `${state}, ${statusLineText.health.asSeenBy(viewer)}`;
 }
 
@@ -38,28 +41,19 @@ export function describeHealth(
   now: Instant,
   write: (span: Duration) => string = formatDuration,
 ): DescribedHealth {
-  const { session, usualPause } = state;
-  const status = session?.logs?.overview?.statusAt(state, now);
-  const { origin } = state.cluster;
-  const cluster =
-    status && origin ? { ...state.cluster, origin: { ...origin, status } } : state.cluster;
-  const grace = silenceLimits(usualPause).quiet;
-  const confirmedAt = lastConfirmation(state, now);
-  const lasting = lastingProblems(state, now);
-  if (confirmedAt === undefined) {
-    const doubt = lastingDoubt(state.session, problemsTime(state, now));
-    return { ...healthOf(cluster, now, grace, write, lasting, doubt), age: "" };
-  }
-  const known = isPictureStale(state, now) ? lastKnownCluster(cluster) : cluster;
-  const age = formatDuration(since(confirmedAt, now));
-  return { ...healthOf(known, confirmedAt, grace, write, lasting), ...UNCONFIRMED, age };
+  const situation = situationInView(state, now);
+  const health = { ...healthOf(situation, write), situation };
+  if (lastConfirmation(state, now) === undefined) return { ...health, isLastKnown: false, age: "" };
+  return { ...health, ...UNCONFIRMED, age: formatDuration(since(situation.at, now)) };
 }
 
 const UNCONFIRMED = {
   state: "unknown",
   level: "unknown",
   problem: "",
-  voters: "",
+  isLastKnown: true,
+  voters: [],
+  figures: [],
   tolerance: "",
   quorum: "",
 } as const;

@@ -9,6 +9,7 @@ export const statusLineText = {
     lastKnown: (state: string) => `Last known: ${state}`,
     asOf: (age: string) => `as of ${age} ago`,
     lastKnownAgo: (age: string, state: string) => `Last known, ${age} ago: ${state}`,
+    onlyCommitter: (leader: string) => `only ${leader} can commit`,
     asSeenBy: (node: string) => `as ${node} sees it`,
     quiet: "Longer than usual. An election may be under way.",
     /** Replaces `quiet` when too few messages have come to know the usual pause. */

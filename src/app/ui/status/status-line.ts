@@ -7,7 +7,9 @@ import {
   formatWholeSeconds,
   freshnessOf,
   isFromLogs,
-  isOutageState,
+  type Situation,
+  type SituationKind,
+  isFailing,
 } from "../../../core/stream/analysis/index.ts";
 import { connectionText } from "./connection.text.ts";
 import { formatColumnAge } from "../../store/format.text.ts";
@@ -24,17 +26,26 @@ import {
   type AppState,
   testFaultAt,
 } from "../../store/index.ts";
+import { nameOf } from "../../../core/stream/cluster/index.ts";
+import { occasionOf } from "./occasion.ts";
 
 export interface StatusLine {
   readonly state: ClusterState;
+  readonly kind: SituationKind;
+  /** Changes when something else is wrong, but not when a duration or a count grows. */
+  readonly occasion: string;
   /** The text of the connection's badge: “Live”, “24 s ago”, “No data”. */
   readonly pill: string;
   readonly tone: "live" | "past" | "broken" | "plain";
   /** The main statement: “node-4 leads”, “No leader for 3 s”. */
   readonly headline: string;
+  /** The headline without a duration, which would be out of date once it is read aloud. */
+  readonly spokenHeadline: string;
   /** Whose view the headline is, for its tooltip: “as node-2 sees it”. May be empty. */
   readonly remark: string;
   readonly isBad: boolean;
+  /** There is no outage, problem or lost leader to tell of. */
+  readonly isCalm: boolean;
   /** Whether the header turns red: something is wrong now, or at the end of the logs. */
   readonly isAlarm: boolean;
   /** Since when the leader has led: “since 14:31:02”. It is left out where there is no room. */
@@ -45,8 +56,8 @@ export interface StatusLine {
   readonly problem: string;
   /** All that is known beyond the headline, for a header that stands alone. */
   readonly sentence: string;
-  /** The figures beside the headline: “5 of 5 voters up · tolerates 2 failures”. */
-  readonly facts: string;
+  /** The figures beside the headline: “5 of 5 voters up”, “tolerates 2 failures”. */
+  readonly facts: readonly string[];
   /** What the state means for writes: “Nothing can be committed”. May be empty. */
   readonly outlook: string;
   /** Says that the majority is at risk: “tolerates no more failures”. May be empty. */
@@ -72,29 +83,38 @@ const { health: text, pill } = statusLineText;
 export function statusLineOf(state: AppState, now: Instant, connection: Connection): StatusLine {
   const health = describeHealth(state, now, isStill(state) ? formatDuration : formatWholeSeconds);
   const isBroken = isNow(state) && connection.isStale && connection.state !== "playing";
-  const isUnconfirmed = health.age !== "";
+  const { situation, isLastKnown } = health;
+  const { kind, trouble, hasProblem, cause } = situation;
   const byTest = testFaultAt(state.session, now)?.cause;
-  const isBad = !isUnconfirmed && !byTest && health.level !== "good" && isTrouble(health);
+  const isBad = !isLastKnown && !byTest && isFailing(situation);
   const why =
     isBroken || connection.state === "behind"
       ? connection.sentence
-      : isUnconfirmed
+      : isLastKnown
         ? unconfirmedText(state, now)
         : undefined;
-  const isTight = health.trouble === "quorum-at-risk" && why === undefined && !byTest;
+  const timeless = health.hasDuration ? describeHealth(state, now, () => "") : health;
+  const isTight = trouble === "quorum-at-risk" && why === undefined && !byTest;
   return {
     ...pillOf(state, now, connection),
     state: health.state,
+    kind,
+    occasion: isBad || hasProblem ? occasionOf(situation) : "",
     headline: headlineOf(state, health, isBroken),
+    spokenHeadline: headlineOf(state, timeless, isBroken),
     remark: health.viewer === undefined ? "" : text.asSeenBy(health.viewer),
     isBad,
-    isAlarm: isBad && health.level === "bad" && isLastWord(state, now, health),
-    since: why === undefined ? sinceText(state, health) : "",
+    isCalm: !isBad && !hasProblem && !cause && !byTest,
+    isAlarm: isBad && health.level === "bad" && isLastWord(state, now, situation),
+    since: why === undefined ? sinceText(state, situation) : "",
     cause: why === undefined ? byTest || (health.cause && `${health.cause}.`) : "",
     problem: why === undefined ? health.problem : "",
     sentence:
-      why ?? (byTest ? "" : withIdleTime(isTight ? health.voters : sentenceOf(health), state, now)),
-    facts: why === undefined ? factsOf(health, isTight) : "",
+      why ??
+      (byTest
+        ? ""
+        : withIdleTime(isTight ? joined(health.voters) : sentenceOf(health), state, now)),
+    facts: why === undefined ? factsOf(health, isTight).filter(Boolean) : [],
     outlook: why === undefined && !byTest ? health.outlook : "",
     doubt: why === undefined ? health.doubt : undefined,
     risk: isTight ? health.tolerance : "",
@@ -104,19 +124,17 @@ export function statusLineOf(state: AppState, now: Instant, connection: Connecti
       .filter(Boolean)
       .join(" · "),
     advice: isBroken ? connection.advice : "",
-    trouble: isUnconfirmed ? undefined : health.trouble,
+    trouble: isLastKnown ? undefined : trouble,
     retry: isBroken && connection.canRetry ? connection.retryLabel : "",
   };
 }
 
-/** Whether something is wrong already: a cluster at risk still works. */
-function isTrouble({ trouble, state }: DescribedHealth): boolean {
-  if (trouble === "problem") return isOutageState(state);
-  return trouble !== undefined && trouble !== "quorum-at-risk";
+function joined(parts: readonly string[]): string {
+  return parts.filter(Boolean).join(" · ");
 }
 
 /** Whether the state in view is the latest: the live one, or the end of a diagnosed recording. */
-function isLastWord(state: AppState, now: Instant, { trouble }: DescribedHealth): boolean {
+function isLastWord(state: AppState, now: Instant, { trouble }: Situation): boolean {
   const { session, cluster } = state;
   if (session?.name.type !== "recording") return isNow(state) && session?.name.type === "live";
   const isRead = session.journal.observer.status?.type === "ended";
@@ -141,7 +159,7 @@ function headlineOf(state: AppState, health: DescribedHealth, isBroken: boolean)
       ? text.notConnected
       : health.headline;
   }
-  return health.age === "" || health.lastKnown === ""
+  return !health.isLastKnown || health.lastKnown === ""
     ? health.headline
     : text.lastKnown(health.lastKnown);
 }
@@ -166,28 +184,33 @@ function unconfirmedText(state: AppState, now: Instant): string {
   return usualPause === undefined ? text.quietSince : text.quiet;
 }
 
-function factsOf(health: DescribedHealth, isTight: boolean): string {
-  const { trouble, outlook, voters, quorum } = health;
-  if (trouble === "problem") return sentenceOf(health);
-  if (trouble === "leaderless") return health.isOwnView ? voters : outlook || voters;
-  return isTight || isTrouble(health) ? voters : quorum;
+function factsOf(health: DescribedHealth, isTight: boolean): readonly string[] {
+  const { situation, outlook, voters, tolerance, figures } = health;
+  const { kind, trouble, committer, view, split } = situation;
+  // With two leaders, the number of voters that are up matters little.
+  if (committer && (split || kind === "rival-leaders"))
+    return [text.onlyCommitter(nameOf(committer))];
+  if (trouble === "problem") return [...voters, tolerance];
+  if (trouble === "leaderless" && !view && situation.outlook) return [outlook];
+  return isTight || isFailing(situation) ? voters : figures;
 }
 
-function ageText(state: AppState, now: Instant, { lastKnown }: DescribedHealth): string {
+function ageText(state: AppState, now: Instant, { hasDuration }: DescribedHealth): string {
   const isLive = isNow(state) && state.session?.name.type === "live";
   // The pill says how long logs have been quiet.
   const isQuietLog = state.status?.type === "open" && isFromLogs(state.cluster);
   const age = isLive && !isQuietLog ? wholeAge(lastConfirmation(state, now) ?? now, now) : "";
   // If the headline has a duration too, write “as of 12 s ago”, or the two would read as one.
-  return age && (/ for .*\d/.test(lastKnown) ? text.asOf(age) : pill.ago(age));
+  return age && (hasDuration ? text.asOf(age) : pill.ago(age));
 }
 
 function sentenceOf(health: DescribedHealth): string {
-  const { trouble, cause, outlook, voters, tolerance, quorum } = health;
-  if (trouble === "problem") return [voters, tolerance].filter(Boolean).join(" · ");
-  if (trouble === "quorum-lost") return `${voters}. ${outlook}.`;
-  if (outlook !== "") return trouble === undefined ? `${outlook} · ${quorum}` : `${outlook}.`;
-  return cause === "" ? quorum : "";
+  const { situation, outlook, voters, tolerance, quorum } = health;
+  const { trouble } = situation;
+  if (trouble === "problem") return joined([...voters, tolerance]);
+  if (trouble === "quorum-lost") return `${joined(voters)}. ${outlook}.`;
+  if (situation.outlook) return trouble === undefined ? `${outlook} · ${quorum}` : `${outlook}.`;
+  return situation.cause ? "" : quorum;
 }
 
 /**
@@ -207,11 +230,10 @@ function withIdleTime(sentence: string, state: AppState, now: Instant): string {
  * Says since when the leader has led, unless the page has reconnected since and may have missed a
  * change.
  */
-function sinceText(state: AppState, health: DescribedHealth): string {
-  const { trouble, ledSince } = health;
-  if (ledSince === undefined || isTrouble(health) || trouble === "problem") return "";
-  if (state.openedAt !== undefined && ledSince < state.openedAt) return "";
-  return text.since(instantFormat(state)(ledSince));
+function sinceText(state: AppState, { kind, begin, hasProblem }: Situation): string {
+  if (kind !== "led" || begin === undefined || hasProblem) return "";
+  if (state.openedAt !== undefined && begin < state.openedAt) return "";
+  return text.since(instantFormat(state)(begin));
 }
 
 function pillOf(

@@ -2,6 +2,7 @@ import { describe, expect, it, test } from "vitest";
 import { duration, instant } from "../../base/index.ts";
 import { type Cluster, EMPTY_CLUSTER, markStale, reduce } from "../cluster/index.ts";
 import { healthOf } from "./health.ts";
+import { situationOf } from "./situation.ts";
 
 function clusterOf(...states: readonly string[]): Cluster {
   const nodes = states.map((state, index) => {
@@ -83,7 +84,11 @@ test.each([
     "2 of 3 voters connected · tolerates no more failures",
   ],
 ] as const)("%j is %s: “%s”, “%s”", (states, level, headline, quorum) => {
-  expect(healthOf(clusterOf(...states), instant(5_200))).toMatchObject({ level, headline, quorum });
+  expect(healthOf(situationOf(clusterOf(...states), { at: instant(5_200) }))).toMatchObject({
+    level,
+    headline,
+    quorum,
+  });
 });
 
 test.each([
@@ -103,7 +108,7 @@ test.each([
   const first = clusterOf("leader", ...states.slice(1).map(() => ""));
   const nodes = states.map((state, index) => ({ uuid: `${index}`, state }));
   const cluster = reduce(first, { type: "state", nodes }, instant(2_000));
-  expect(healthOf(cluster, instant(5_200))).toMatchObject({ cause, outlook });
+  expect(healthOf(situationOf(cluster, { at: instant(5_200) }))).toMatchObject({ cause, outlook });
 });
 
 it.each([
@@ -115,12 +120,12 @@ it.each([
     return { uuid: `${index}`, commonName: `node-${index + 1}`, state, raft: { term } };
   });
   const cluster = reduce(EMPTY_CLUSTER, { type: "state", nodes }, instant(0));
-  expect(healthOf(cluster, instant(0)).cause).toBe(cause);
+  expect(healthOf(situationOf(cluster)).cause).toBe(cause);
 });
 
 it("of nobody says so", () => {
   for (const cluster of [EMPTY_CLUSTER, clusterOf()]) {
-    const { level, headline, quorum } = healthOf(cluster, instant(0));
+    const { level, headline, quorum } = healthOf(situationOf(cluster));
     expect([level, headline, quorum]).toEqual(["unknown", "No node known yet", ""]);
   }
 });
@@ -128,16 +133,18 @@ it("of nobody says so", () => {
 it("does not count a ghost as a member", () => {
   const event = { type: "event", source: "0", target: "ghost", details: "" } as const;
   const cluster = reduce(clusterOf("leader", "", ""), event, instant(2_000));
-  expect(healthOf(cluster, instant(2_000)).voters).toBe("3 of 3 voters up");
+  expect(healthOf(situationOf(cluster, { at: instant(2_000) })).voters).toEqual([
+    "3 of 3 voters up",
+  ]);
 });
 
 it("names two of many leaders", () => {
-  const { headline } = healthOf(clusterOf(..."leader ".repeat(7).trim().split(" ")), instant(0));
+  const { headline } = healthOf(situationOf(clusterOf(..."leader ".repeat(7).trim().split(" "))));
   expect(headline).toBe("7 leaders: node-1, node-2 and 5 more");
 });
 
 it("does not call a leader from before the connection was lost a leader", () => {
-  const { level, headline } = healthOf(markStale(clusterOf("leader", "", "")), instant(0));
+  const { level, headline } = healthOf(situationOf(markStale(clusterOf("leader", "", ""))));
   expect([level, headline]).toEqual(["unknown", "Leader not known"]);
 });
 
@@ -145,14 +152,16 @@ it("claims no missing leader before all members were named", () => {
   const node = { uuid: "a", commonName: "a", state: "follower" };
   const report = { type: "nodechange", action: "add", node } as const;
   const cluster = reduce(EMPTY_CLUSTER, report, instant(1_000));
-  expect(healthOf(cluster, instant(9_000)).headline).toBe("None of 1 known nodes leads");
+  expect(healthOf(situationOf(cluster, { at: instant(9_000) })).headline).toBe(
+    "None of 1 known nodes leads",
+  );
 });
 
 it("leaves out how many may fail while a member is stale", () => {
   const node = { uuid: "0", state: "leader" };
   const report = { type: "nodechange", action: "update", node } as const;
   const cluster = reduce(markStale(clusterOf("leader", "", "")), report, instant(2_000));
-  expect(healthOf(cluster, instant(2_000))).toMatchObject({
+  expect(healthOf(situationOf(cluster, { at: instant(2_000) }))).toMatchObject({
     level: "unknown",
     headline: "node-1 leads",
     quorum: "1 of 3 known nodes reachable, 2 not known",
@@ -167,15 +176,15 @@ describe("since when a node leads", () => {
 
   it("is known once somebody saw it begin", () => {
     const cluster = clusterOf("follower", "", "");
-    expect(healthOf(clusterOf("leader", "", ""), instant(9_000)).ledSince).toBeUndefined();
-    expect(healthOf(change(cluster, "leader", 3_000), instant(9_000)).ledSince).toBe(3_000);
+    expect(situationOf(clusterOf("leader", "", ""), { at: instant(9_000) }).begin).toBeUndefined();
+    expect(situationOf(change(cluster, "leader", 3_000), { at: instant(9_000) }).begin).toBe(3_000);
   });
 
   it("does not change when the source can't reach it for a while", () => {
     let cluster = change(clusterOf("follower", "", ""), "leader", 3_000);
     cluster = change(cluster, "leader|unreachable", 4_000);
     cluster = change(cluster, "leader", 5_000);
-    expect(healthOf(cluster, instant(9_000)).ledSince).toBe(3_000);
+    expect(situationOf(cluster, { at: instant(9_000) }).begin).toBe(3_000);
   });
 });
 
@@ -186,6 +195,8 @@ test.each([
 ] as const)(
   "%j without a leader for %i ms, of 3,000 that are usual, is %s",
   (states, ms, level) => {
-    expect(healthOf(clusterOf(...states), instant(1_000 + ms), duration(3_000)).level).toBe(level);
+    expect(
+      situationOf(clusterOf(...states), { at: instant(1_000 + ms), grace: duration(3_000) }).level,
+    ).toBe(level);
   },
 );

@@ -1,3 +1,12 @@
+export {
+  type Situation,
+  type SituationKind,
+  type WorstTrouble,
+  isFailing,
+  situationOf,
+} from "./situation.ts";
+export { causesOf, saysAllUnreachable } from "./causes.ts";
+export { type MissingMember, viewerOf } from "./members.ts";
 export { type Health, healthOf } from "./health.ts";
 export {
   type ClusterState,
@@ -16,16 +25,12 @@ export {
   worstFirst,
 } from "./problem-order.ts";
 export {
-  type WorstTrouble,
   absenceClause,
   briefsOf,
-  causesOf,
   candidatesText,
   clausesOf,
-  saysAllUnreachable,
   leadersText,
-  minorityOf,
-  viewerOf,
+  sentenceAfter,
 } from "./reasons.ts";
 export { noLeaderText, noLeaderTextOf } from "./no-leader-text.ts";
 export { createNarrator } from "./narrate.ts";

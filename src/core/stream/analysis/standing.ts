@@ -1,6 +1,6 @@
 /**
  * Works out a cluster's *standing*, which is whether it works, from the roles of its nodes and its
- * current problems. The header, `raftglass history` and the report all use it.
+ * current problems. It is the first part of the situation.
  */
 import {
   type Cluster,

@@ -1,36 +1,28 @@
 /** Says how many voters and learners are up, and how many more voters may fail. */
 import { countOf } from "../../base/index.ts";
-import {
-  type Cluster,
-  type ClusterNode,
-  hasMajority,
-  isCutOff,
-  isLearner,
-  majorityOf,
-  nameOf,
-} from "../cluster/index.ts";
+import { type Cluster, isCutOff, isLearner, majorityOf, nameOf } from "../cluster/index.ts";
 import type { Standing } from "./standing.ts";
+import { type Situation, isHearsay } from "./situation.ts";
 
 /** Says whose view this is, if it is one daemon's, and counts the voters that it vouches for. */
-export function votersText(standing: Standing, cluster: Cluster, isView: boolean): string {
-  const { view } = standing;
-  const parts = [view && seenFromText(view), vouchedText(standing, cluster, isView)];
-  return parts.filter(Boolean).join(" · ");
+export function votersText(situation: Situation): readonly string[] {
+  const { view } = situation;
+  const count = isHearsay(situation) ? "" : vouchedText(situation);
+  return [view ? `seen from ${nameOf(view)}` : "", count].filter(Boolean);
 }
 
-export function seenFromText(view: ClusterNode): string {
-  return `seen from ${nameOf(view)}`;
-}
-
-function vouchedText(standing: Standing, cluster: Cluster, isView: boolean): string {
-  const { vouched, working, lost } = standing;
+function vouchedText(situation: Situation): string {
+  const { cluster, vouched, working, lost, majority, viewer, split, areVotersApart } = situation;
   const { counts } = cluster;
-  if (hasMajority(counts) !== "no") {
+  if (split && areVotersApart) return `voters on ${split.sides.length} sides`;
+  if (majority !== "no") {
     if (vouched === undefined) return "";
     if (vouched < working)
       return vouched > 1 ? `${vouched} of ${counts.voters} voters heard` : "no other voter heard";
   }
-  return lost > counts.down ? workingText(standing, cluster) : reportedText(cluster, isView);
+  return lost > counts.down
+    ? workingText(situation, cluster)
+    : reportedText(cluster, viewer !== undefined);
 }
 
 /** Counts the voters, as in “5 of 5 voters up”. `isView` says that only one node reports. */

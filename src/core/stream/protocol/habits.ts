@@ -15,6 +15,8 @@ export interface Habits {
   readonly acceptsUnstored?: true;
   /** A member grants a vote only while it is a candidate itself. */
   readonly votesOnlyAsCandidate?: true;
+  /** A candidate that has lost may keep its role while it follows the winner. */
+  readonly staysCandidate?: true;
   /** A member keeps none of the entries that its snapshot stands for. */
   readonly compactsFully?: true;
   /** The name of a member's process, for advice. */
@@ -27,6 +29,7 @@ const PFSD: Habits = {
   forgetsCommitIndex: true,
   acceptsUnstored: true,
   votesOnlyAsCandidate: true,
+  staysCandidate: true,
   compactsFully: true,
   process: "pfsd",
 };

@@ -1,6 +1,6 @@
 /** Says in words how a cluster has split, and no more than the evidence shows. */
 import { type Instant, since } from "../../base/index.ts";
-import { formatWholeSeconds } from "../analysis/index.ts";
+import { formatWholeSeconds } from "../analysis/format-duration.ts";
 import { type Cluster, type ClusterNode, isLeading, nameOf } from "../cluster/index.ts";
 import type { Split } from "./split.ts";
 

@@ -10,7 +10,7 @@ import {
 } from "../../../../core/base/index.ts";
 import {
   type ClusterState,
-  type Standing,
+  type Situation,
   candidatesText,
   causesFirst,
   clausesOf,
@@ -18,10 +18,8 @@ import {
   formatWholeSeconds,
 } from "../../../../core/stream/analysis/index.ts";
 import {
-  hasMajority,
   isCutOff,
   isSingleExporter,
-  isTakingPart,
   majorityOf,
   seesOnlyMinority,
 } from "../../../../core/stream/cluster/index.ts";
@@ -52,7 +50,7 @@ interface StatusWords {
   readonly since?: number | undefined;
 }
 
-interface StatusCase extends Omit<Standing, "leaders"> {
+interface StatusCase extends Omit<Situation, "leaders"> {
   readonly report: Report;
   readonly leaders: readonly string[];
   /** Causes before their effects. */
@@ -102,7 +100,7 @@ const WORDS: Readonly<Record<ClusterState, (found: StatusCase) => StatusWords>> 
     const sentence = `${leadersText(found.leaders)}. ${who} may be taking writes.`;
     return { sentence, since: leadershipOf(found)?.from };
   },
-  "no-leader": ({ report, lasting, view }) => {
+  "no-leader": ({ report, lasting, view, majority }) => {
     const { since, isSeen } = leaderlessIn(report);
     if (report.isStarting) return { sentence: `No leader yet. ${startText(report)}`, since };
     // A timeout gives only the latest time at which the leader was lost.
@@ -119,8 +117,8 @@ const WORDS: Readonly<Record<ClusterState, (found: StatusCase) => StatusWords>> 
     const rest = isGuessed ? ", unless there are more members than these lines show" : "";
     const other = isOfTwo ? " to this cluster; the other one may work" : "";
     const where = isOfGroup ? ` to this Raft group${rest}` : other || rest;
-    const why = whyNoLeader(report);
-    if (view && hasMajority(report.cluster.counts) === "no")
+    const why = whyNoLeader(report.standing);
+    if (view && majority === "no")
       return {
         sentence:
           "it reaches no majority, and may be cut off itself. The others may have a leader.",
@@ -157,27 +155,25 @@ export function hasOneMember({ cluster: { counts, nodes }, logs }: Report): bool
 }
 
 /** What an exporter's picture says of an election. Logs and bridges report a problem instead. */
-function whyNoLeader({ cluster }: Report): string {
+function whyNoLeader({ cluster, majority, out, candidates }: Situation): string {
   if (!originTraits(cluster.origin).showsRealCalls) return "";
   const { counts } = cluster;
-  if (hasMajority(counts) === "no") {
+  if (majority === "no") {
     const down = `${counts.down} of ${countOf(counts.voters, "voter")}`;
-    const how = [...cluster.nodes.values()].some(isCutOff) ? "down or cut off" : "down";
+    const how = out.some(isCutOff) ? "down or cut off" : "down";
     return ` ${down} ${plural(counts.down, "is", "are")} ${how}, and a leader needs ${majorityOf(counts)}.`;
   }
-  const candidates = candidatesText(cluster);
-  return candidates === "" ? "" : ` ${candidates}.`;
+  return candidates.length === 0 ? "" : ` ${candidatesText(candidates)}.`;
 }
 
 function degraded(found: StatusCase): StatusWords {
-  const { report, leaders, lasting, working, spare, lost } = found;
+  const { report, leaders, lasting, working, spare, lost, out, deposed } = found;
   const { counts, nodes } = report.cluster;
   const voteless = lasting.filter(({ effect }) => effect === "no-vote");
   const absent = lasting.filter(({ members }) => members.some((uuid) => nodes.get(uuid)?.absence));
   // Slow commits hold up every client, which a member that is out doesn't.
   const slow = lasting.find(({ kind }) => kind === "no-commit");
   const worst = slow ?? voteless[0] ?? absent[0] ?? lasting[0];
-  const out = [...nodes.values()].filter((node) => isTakingPart(node) === "no");
   const how = out.every(({ isInactive }) => isInactive) ? "down" : "down or cut off";
   const who =
     out.length > 3 ? `${out.length} members` : listOf(out.map(({ uuid }) => report.nameOf(uuid)));
@@ -197,7 +193,14 @@ function degraded(found: StatusCase): StatusWords {
       ? `${who} ${plural(out.length, "is", "are")} ${how}`
       : unheard.length > 0
         ? `nothing is heard from ${listOf(unheard)}`
-        : "a leader of an older term hasn't stepped down");
+        : undefined);
+  const rivals = listOf(deposed.map(({ uuid }) => report.nameOf(uuid)));
+  // An old leader's log may simply end before it stepped down.
+  const claim =
+    but === undefined || deposed.length === 0 || report.isOfLogs
+      ? ""
+      : ` ${rivals} ${plural(deposed.length, "is", "are")} still reported as leader too, but can't commit.`;
+  const why = but ?? "a leader of an older term hasn't stepped down";
   const more = lost > 0 ? " more" : "";
   const unsure =
     found.view?.role === "follower" && out.length > 0
@@ -217,7 +220,7 @@ function degraded(found: StatusCase): StatusWords {
   const caveat = warning ? ` ${displayText(warning, 400)}` : "";
   const leads = isLost ? "is the last known leader" : "leads";
   return {
-    sentence: `${listOf(leaders)} ${leads}, but ${but}.${tolerance}${caveat}`,
+    sentence: `${listOf(leaders)} ${leads}, but ${why}.${tolerance}${claim}${caveat}`,
     since: worst?.from ?? out[0]?.changedAt,
   };
 }
@@ -303,13 +306,12 @@ function logsToAdd(missing: readonly string[] | undefined, report: Report): stri
   return " Add logs that go on for longer, and those of any other members.";
 }
 
-function unknown({ report, leaders, lasting }: StatusCase): StatusWords {
+function unknown({ report, leaders, lasting, doubt, majority }: StatusCase): StatusWords {
   const { cluster, nameOf, witnesses, leaders: leaderships } = report;
   const cause = knownFirst(cluster, lasting);
   const { inconclusive, warning = "" } = cluster.origin ?? {};
   if (inconclusive)
     return { sentence: `${cause}Leader not known. ${displayText(warning, 400)}`.trim() };
-  const { doubt } = report.standing;
   if (doubt?.isOfLeader) return { sentence: `Health not confirmed: ${doubt.clause}.` };
   if (leaders.length > 0) return { sentence: unconfirmed(listOf(leaders), report) };
   // One of those that seem to lack a log has written this one.
@@ -320,7 +322,7 @@ function unknown({ report, leaders, lasting }: StatusCase): StatusWords {
   const viewer = [...cluster.nodes.values()].find((node) =>
     isMinority ? node.isExporter : isSingleExporter(node),
   );
-  if (viewer !== undefined && (isMinority || hasMajority(cluster.counts) === "no")) {
+  if (viewer !== undefined && (isMinority || majority === "no")) {
     const reach = `${cluster.counts.up} of ${countOf(cluster.counts.voters, "voter")}`;
     const sentence = `${nameOf(viewer.uuid)} can reach only ${reach}, counting itself.`;
     return { sentence: `${sentence} The others may have a leader.` };
@@ -349,7 +351,7 @@ function ofWitnesses(
   const have = plural(names.length, "has", "have");
   const when = sinceText(since, isSeen, report);
   const had = isMoment
-    ? `had no leader${sinceText(since, true, report).replace("since", "at")}`
+    ? `had no leader${sinceText(since, true, report, "at")}`
     : `${have} ${witnesses.isProbable ? "probably " : ""}had no leader${when}`;
   const own = `${listOf(names.map(report.nameOf))} ${had}.`;
   if (witnesses.isSole) return { sentence: `${own} Its member list has only one voter.`, since };
@@ -402,9 +404,14 @@ function leaderlessIn({ leaders, cluster, elections }: Report) {
   return { since, isSeen: last !== undefined && last.until === undefined };
 }
 
-function sinceText(at: number | undefined, isSeen: boolean, report: Report): string {
+function sinceText(
+  at: number | undefined,
+  isSeen: boolean,
+  report: Report,
+  word = "since",
+): string {
   if (at === undefined || (report.logs !== undefined && isUndated(at))) return "";
-  return ` since ${timeOf(at, isSeen, report)}`;
+  return ` ${word} ${timeOf(at, isSeen, report)}`;
 }
 
 function timeOf(at: number, isSeen: boolean, { clock }: Report): string {

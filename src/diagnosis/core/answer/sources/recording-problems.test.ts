@@ -1,7 +1,7 @@
 /** A recording without problems, with the figures of a real etcd that sent a snapshot. */
 import { expect, it } from "vitest";
 import { instant } from "../../../../core/base/index.ts";
-import { healthOf } from "../../../../core/stream/analysis/index.ts";
+import { healthOf, situationOf } from "../../../../core/stream/analysis/index.ts";
 import { type Message, type NodeReport, encode } from "../../../../core/stream/protocol/index.ts";
 import { answerOf } from "../answer.ts";
 import { reportOfRecording } from "./recording-report.ts";
@@ -19,11 +19,7 @@ it("says who is far behind, and tolerates no failure until it has caught up", ()
     recording.add({ type: "frame", at: instant(at), text: encode(message) });
     const report = reportOfRecording(recording);
     const { headline, quorum } = healthOf(
-      report.cluster,
-      instant(at),
-      undefined,
-      undefined,
-      report.problems,
+      situationOf(report.cluster, { at: instant(at), lasting: report.problems }),
     );
     return { ...answerOf(report), header: `${headline} · ${quorum}` };
   };

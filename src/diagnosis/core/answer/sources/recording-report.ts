@@ -1,7 +1,7 @@
 /** The report that a recording or an exporter gives. Its times are instants. */
 import { displayText } from "../../../../core/base/index.ts";
 import { wordDoubt } from "../../../../core/history/findings/index.ts";
-import { standingOf } from "../../../../core/stream/analysis/index.ts";
+import { situationOf } from "../../../../core/stream/analysis/index.ts";
 import {
   type Cluster,
   isCandidate,
@@ -56,7 +56,10 @@ export function reportOfRecording(recording: RecordingHistory): Report {
     end,
     missing: [...cluster.nodes.values()].filter(lacksLog).map(({ uuid }) => uuid),
     cluster,
-    standing: standingOf(cluster, lasting, doubts.present && wordDoubt(doubts.present, nameOf)),
+    standing: situationOf(cluster, {
+      lasting,
+      doubt: doubts.present && wordDoubt(doubts.present, nameOf),
+    }),
     ...(remarks && {
       unchecked: uncheckedText(remarks, cluster.counts.voters, nameOf),
       progress: progressNotes(remarks, nameOf),

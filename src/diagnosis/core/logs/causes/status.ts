@@ -4,6 +4,8 @@ import {
   STATES,
   type Standing,
   standingOfGroup,
+  type Situation,
+  situationOf,
 } from "../../../../core/stream/analysis/index.ts";
 import { type Cluster, lacksLog, isTakingPart } from "../../../../core/stream/cluster/index.ts";
 import type { Problem } from "../../../../core/stream/protocol/index.ts";
@@ -26,7 +28,7 @@ import { diagnosisOf } from "./log-problems.ts";
 export interface LogStatus {
   readonly cluster: Cluster;
   /** With many groups, that of the metadata group. */
-  readonly standing: Standing;
+  readonly standing: Situation;
   readonly groups?: GroupsStanding | undefined;
   /** The present members that certainly have no log. */
   readonly missing: readonly string[];
@@ -43,7 +45,7 @@ export function statusAt(history: LogHistory, problems: readonly Problem[], at: 
   const cluster = censusAt(history, at);
   const { allGroups } = history;
   const lasting = problems.filter(({ until }) => until === undefined);
-  const standing = standingOfGroup(cluster, lasting);
+  const standing = situationOf(cluster, { lasting });
   const present = history.members.filter(({ name }) => cluster.nodes.has(name));
   const writers = present.flatMap(({ name, files }) => (files.length > 0 ? name : []));
   return {

@@ -1,0 +1,41 @@
+/** Gathers what the page knows of an instant, and asks the core for the situation. */
+import type { Instant } from "../../core/base/index.ts";
+import { type Situation, silenceLimits, situationOf } from "../../core/stream/analysis/index.ts";
+import { lastKnownCluster } from "../../core/stream/cluster/index.ts";
+import type { AppState } from "./app-store.ts";
+import { confirmedTime, lastConfirmation } from "./confirmation.ts";
+import { isPictureStale } from "./connection-phase.ts";
+import { lastingDoubt, lastingProblems, sessionProblems } from "./problems.ts";
+import { type Session, problemsTime } from "./session.ts";
+import { splitInView } from "./split-in-view.ts";
+
+/** The situation at `now`, or the last known one if no message confirms it any more. */
+export function situationInView(state: AppState, now: Instant): Situation {
+  const { session, usualPause } = state;
+  const status = session?.logs?.overview?.statusAt(state, now);
+  const { origin } = state.cluster;
+  const cluster =
+    status && origin ? { ...state.cluster, origin: { ...origin, status } } : state.cluster;
+  const grace = silenceLimits(usualPause).quiet;
+  const lasting = lastingProblems(state, now);
+  const at = lastConfirmation(state, now);
+  if (at !== undefined) {
+    const known = isPictureStale(state, now) ? lastKnownCluster(cluster) : cluster;
+    return situationOf(known, { at, grace, lasting });
+  }
+  const doubt = lastingDoubt(session, problemsTime(state, now));
+  const split = splitInView({ ...state, slowMotion: undefined });
+  return situationOf(cluster, { at: now, grace, lasting, doubt, split });
+}
+
+/** The newest situation that messages confirm, wherever the playhead is. */
+export function newestSituation(session: Session): Situation {
+  const { cluster, pace } = session.journal.observer;
+  const at = confirmedTime(session);
+  return situationOf(cluster, {
+    at,
+    grace: silenceLimits(pace.usualPause).quiet,
+    lasting: sessionProblems(session)?.lastingAt(at),
+    doubt: lastingDoubt(session, at),
+  });
+}

@@ -1,0 +1,278 @@
+/**
+ * Works out the *situation*: what is known of a cluster at one instant, as data. The header, the
+ * sentence above the picture, the first card, announcements, alarms and `status` only word it.
+ */
+import { type Duration, type Instant, START, instant, since } from "../../base/index.ts";
+import {
+  type Assessment,
+  type Cluster,
+  type ClusterNode,
+  assess,
+  isIsolated,
+  seesOnlyMinority,
+} from "../cluster/index.ts";
+import type { Problem, ReportedProblem } from "../protocol/index.ts";
+import { type Split, type SplitLeaders, splitLeaders } from "../splits/index.ts";
+import { type Cause, causeOf, causesOf, rivalryOf } from "./causes.ts";
+import { isFromLogs } from "./freshness.ts";
+import { type Members, membersOf } from "./members.ts";
+import { type MissingEvidence, type Standing, isOutageState, standingOf } from "./standing.ts";
+
+/** What is known besides the members' own reports. */
+interface Circumstances {
+  readonly at?: Instant;
+  /** For this long a missing leader is only a warning, because elections take time. */
+  readonly grace?: Duration;
+  readonly lasting?: readonly ReportedProblem[] | undefined;
+  readonly doubt?: MissingEvidence | undefined;
+  /** The sides that the messages show, perhaps before a problem says so. */
+  readonly split?: Split | undefined;
+}
+
+interface Facts extends Standing, Members, Pick<Assessment, "claimants" | "majority"> {
+  readonly cluster: Cluster;
+  readonly at: Instant;
+  readonly lasting: readonly ReportedProblem[];
+  /** The lasting problems that cause the state, the most telling first. */
+  readonly causes: readonly Problem[];
+  readonly split: (Split & SplitLeaders) | undefined;
+  /** The voters that work are on several sides, so their number says nothing of a majority. */
+  readonly areVotersApart: boolean;
+  /** Those that still claim to lead beside the one leader, and can't commit. */
+  readonly deposed: readonly ClusterNode[];
+  /** Of several claimants, the only one that can commit. */
+  readonly committer: ClusterNode | undefined;
+}
+
+export type SituationKind =
+  | "no-members"
+  /** There are many Raft groups, and `origin.status` has the source's verdict on them. */
+  | "groups"
+  | "led"
+  | "writes-fail"
+  | "rival-leaders"
+  | "leaderless"
+  | "no-majority"
+  /** The leader is out of sight, and others ask for votes. */
+  | "electing"
+  /** A member claims to lead, but no majority is in sight. */
+  | "claimed"
+  | "leader-unconfirmed"
+  /** No known member leads, but there may be others. */
+  | "no-known-leader"
+  /** A problem is known, but not who leads. */
+  | "only-problem"
+  | "unknown";
+
+/** The worst thing that is wrong, or is about to be. It is also the incident's type. */
+export type WorstTrouble =
+  | "quorum-lost"
+  | "leaderless"
+  | "two-leaders"
+  | "quorum-at-risk"
+  | "problem";
+
+/** The main thing to say about the facts. */
+interface Conclusion {
+  readonly kind: SituationKind;
+  /** `bad`: no leader, two leaders, no majority, or failing writes. */
+  readonly level: "unknown" | "good" | "warning" | "bad";
+  readonly trouble?: WorstTrouble | undefined;
+  /** The leader, the claimant or the rivals that `kind` speaks of. */
+  readonly subjects?: readonly ClusterNode[];
+  /** When the leader took over, or the leader or the majority was lost, if that was seen. */
+  readonly begin?: Instant | undefined;
+  readonly beganUnseen?: true | undefined;
+  /** What the members' states show of the cause. */
+  readonly cause?: Cause | undefined;
+  /** What is happening, or what follows. */
+  readonly outlook?:
+    | "election"
+    | "no-commits"
+    | "too-few"
+    | "may-be-cut-off"
+    | "out-of-reach"
+    | undefined;
+  /** A problem lasts that is not known to stop writes. */
+  readonly hasProblem?: boolean;
+  /** Nothing is known to be wrong, but `doubt` keeps the cluster from being called healthy. */
+  readonly isInDoubt?: true;
+  /** The leader that is cut off while no other leads. */
+  readonly cutOffLeader?: ClusterNode | undefined;
+}
+
+export interface Situation extends Facts, Conclusion {}
+
+export function situationOf(cluster: Cluster, circumstances: Circumstances = {}): Situation {
+  const { grace = 0 } = circumstances;
+  const assessment = assess(cluster);
+  const facts = factsOf(cluster, assessment, circumstances);
+  const isLate = since(cluster.leaderlessSince ?? facts.at, facts.at) >= grace;
+  return { ...facts, ...conclude(facts, assessment, isLate) };
+}
+
+/** Whether something is wrong already: a cluster at risk still works. */
+export function isFailing({ trouble, state }: Situation): boolean {
+  if (trouble === "problem") return isOutageState(state);
+  return trouble !== undefined && trouble !== "quorum-at-risk";
+}
+
+/** Whether only a follower vouches for the leader. Its list says nothing of the leader's majority. */
+export function isHearsay({ view, leaders }: Standing): boolean {
+  return view?.role === "follower" && leaders.length === 1;
+}
+
+function factsOf(
+  cluster: Cluster,
+  { claimants, majority }: Assessment,
+  { at = START, lasting = [], doubt, split: found }: Circumstances,
+): Facts {
+  const standing = standingOf(cluster, lasting, doubt);
+  const { leaders, working } = standing;
+  const split = found && { ...found, ...splitLeaders(found, cluster) };
+  const [, ...smaller] = (split?.sides ?? []).map(({ voters }) => voters).toSorted((a, b) => b - a);
+  const apart = smaller.reduce((sum, voters) => sum + voters, 0);
+  const areVotersApart = apart > 0 && working > cluster.counts.voters - apart;
+  const state = split && standing.state === "healthy" ? "degraded" : standing.state;
+  const deposed = state === "degraded" ? claimants.filter((node) => node !== leaders[0]) : [];
+  return {
+    ...standing,
+    ...(areVotersApart && { spare: undefined }),
+    ...membersOf(cluster),
+    state,
+    cluster,
+    at,
+    claimants,
+    majority,
+    lasting,
+    causes: causesOf(state, cluster, lasting),
+    split,
+    areVotersApart,
+    deposed,
+    committer: split?.stranded ? split.working : deposed[0] && leaders[0],
+  };
+}
+
+const ONLY_PROBLEM: Conclusion = {
+  kind: "only-problem",
+  level: "unknown",
+  trouble: "problem",
+  hasProblem: true,
+};
+
+function conclude(facts: Facts, assessment: Assessment, isLate: boolean): Conclusion {
+  const { cluster, lasting, leaders, doubt } = facts;
+  if (cluster.origin?.status?.headline !== undefined) return ofGroups(facts);
+  if (cluster.origin?.inconclusive)
+    return lasting.length > 0 ? ONLY_PROBLEM : { kind: "unknown", level: "unknown" };
+  const roles = ofRoles(facts, assessment, isLate);
+  if (doubt !== undefined && roles.trouble === undefined) {
+    const doubted = { ...roles, level: "unknown", isInDoubt: true } as const;
+    return doubt.isOfLeader ? { ...doubted, kind: "leader-unconfirmed", subjects: [] } : doubted;
+  }
+  // If all problems are our own findings, prefer what the roles show: an election or a second
+  // leader says more. The exception is a claimant that is known to be cut off. It may have been
+  // replaced, so it must not be said to lead.
+  const isToldByRoles =
+    roles.outlook !== undefined ||
+    roles.level === "bad" ||
+    (leaders.length === 0 && assessment.leadership !== "one");
+  return lasting.every(({ isObserved }) => isObserved && isToldByRoles)
+    ? roles
+    : ofProblems(facts, roles);
+}
+
+function ofGroups({ state, cluster }: Facts): Conclusion {
+  const kind = "groups";
+  if (isOutageState(state)) return { kind, level: "bad", trouble: "problem" };
+  if (state === "healthy") return { kind, level: "good" };
+  const hasProblem = Boolean(cluster.origin?.status?.trouble);
+  return state === "degraded"
+    ? { kind, level: "warning", trouble: "problem", hasProblem }
+    : { kind, level: "unknown", hasProblem };
+}
+
+/** What follows from the members' roles and the count of voters, without the problems. */
+function ofRoles(
+  facts: Facts,
+  { leadership, majority, spare, claimants }: Assessment,
+  isLate: boolean,
+): Conclusion {
+  const { cluster, state, leaders, viewer, minority, candidates, split } = facts;
+  const { counts } = cluster;
+  if (counts.members === 0) return { kind: "no-members", level: "unknown" };
+  if (isHearsay(facts))
+    return { ...ledBy(leaders), level: state === "healthy" ? "good" : "warning" };
+  const cause = causeOf(cluster, claimants, leadership === "none" && majority !== "no");
+  const election = candidates.length > 0 ? "election" : undefined;
+  if (majority === "no") {
+    const lost = { kind: "no-majority", level: "bad", trouble: "quorum-lost", cause } as const;
+    return viewer === undefined
+      ? { ...lost, outlook: "no-commits", begin: cluster.noMajoritySince }
+      : { ...lost, outlook: minority?.mayBeCutOff === false ? "too-few" : "may-be-cut-off" };
+  }
+  if (leadership === "none")
+    return {
+      kind: "leaderless",
+      level: isLate ? "bad" : "warning",
+      trouble: "leaderless",
+      begin: cluster.leaderlessSince,
+      cause,
+      outlook: election,
+      cutOffLeader: claimants.find(isIsolated),
+    };
+  if (leadership === "several")
+    return {
+      kind: "rival-leaders",
+      level: "bad",
+      trouble: "two-leaders",
+      subjects: claimants,
+      cause: rivalryOf(claimants),
+    };
+  const trouble = spare === 0 && counts.voters > 2 ? "quorum-at-risk" : undefined;
+  if (leadership === "one" && claimants.length > 0) {
+    const level = majority === "unknown" ? "unknown" : trouble || split ? "warning" : "good";
+    return { ...ledBy(claimants), level, trouble, cause };
+  }
+  const isLogs = isFromLogs(cluster);
+  // Without a `state` there may be members that nobody named.
+  const isOfKnown = counts.listed === 0 && counts.voters > 0 && counts.mayLead === 0 && !isLogs;
+  const kind = isOfKnown ? "no-known-leader" : "unknown";
+  const unknown = { kind, level: "unknown", trouble, cause } as const;
+  if (seesOnlyMinority(counts))
+    return {
+      ...unknown,
+      kind: claimants[0] ? "claimed" : kind,
+      subjects: claimants,
+      outlook: "out-of-reach",
+    };
+  if (counts.lastLeaders > 0)
+    return { ...unknown, kind: election ? "electing" : kind, level: "warning", outlook: election };
+  // In logs, a member that asks for votes in vain may be all that is known of an outage.
+  return isLogs ? { ...unknown, outlook: election } : unknown;
+}
+
+function ledBy(subjects: readonly ClusterNode[]): Omit<Conclusion, "level"> {
+  const [leader] = subjects;
+  return { kind: "led", subjects, begin: leader?.isFirstSight ? undefined : leader?.changedAt };
+}
+
+function ofProblems(facts: Facts, roles: Conclusion): Conclusion {
+  const { cluster, state, leaders, lasting, causes, spare = 0 } = facts;
+  const outage = { level: "bad", trouble: "problem", subjects: leaders } as const;
+  if (state === "no-writes") return { ...outage, kind: "writes-fail" };
+  if (state === "split") return { ...outage, kind: "rival-leaders" };
+  if (state !== "no-leader")
+    return leaders[0] ? { ...ONLY_PROBLEM, ...ledBy(leaders), level: "warning" } : ONLY_PROBLEM;
+  const reported = lasting.find(({ effect }) => effect === state);
+  const isElecting = reported === undefined && spare >= 0 && roles.level === "warning";
+  return {
+    ...outage,
+    kind: "leaderless",
+    level: isElecting ? "warning" : "bad",
+    begin: cluster.leaderlessSince ?? (reported ? instant(reported.from) : cluster.noMajoritySince),
+    beganUnseen: reported?.beganUnseen,
+    // A leader that went down says more than mere risks, such as a slow disk.
+    cause: causes.every(({ effect }) => effect === "risk") ? roles.cause : undefined,
+  };
+}
