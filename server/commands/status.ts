@@ -150,10 +150,7 @@ export function shortAnswerOf(answer: Answer, isLive: boolean): ShortAnswer {
   const limits = [
     // In that state the sentence asks for them.
     status.state === "unknown" ? "" : unloggedText(unlogged),
-    // Here other times stand between the headline and the “later” that refers to it.
-    ...(isLive
-      ? answer.notes
-      : [...answer.progress, answer.ending.replace(/ \d[\w ]* later,/, "")]),
+    ...(isLive ? answer.notes : [...answer.progress, answer.plainEnding]),
   ];
   const open = unexplained?.lasts === true ? (unexplained.sentence ?? "") : "";
   // A member that misses most of its peers may be the one that is cut off, so none is blamed first.

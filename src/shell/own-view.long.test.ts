@@ -21,7 +21,7 @@ async function open(name: string) {
     app.actions.seek(at);
     environment.pass(500);
     const { headline, facts } = statusLineOf(state(), at, connectionOf(state(), at));
-    return `${headline} | ${facts}`;
+    return `${headline} | ${facts.join(" · ")}`;
   };
   return { headerAt, session: state().session! };
 }

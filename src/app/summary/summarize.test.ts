@@ -310,7 +310,10 @@ it("holds an election for 3 s against other news, but not against a change of th
 it("gives an election its 3 s anew when its sentence says something else, but not for its age", () => {
   const { state, report } = watchSecondCrash();
   const lost = { lead: "A write was lost.", rest: "" };
-  const elected = (rest: string) => ({ lead: "n1 was elected", rest, election: "first" }) as const;
+  const elected = (rest: string, stillClaimed?: string): SummarySentence => {
+    const election = { winner: "n1", at: START, wasElected: true, wasSeen: true, stillClaimed };
+    return { lead: "n1 was elected", rest, election: "first", claims: { election } };
+  };
   let shown: ShownSentence | undefined;
   const showAfter = (seconds: number, next: SummarySentence): string => {
     for (let i = 0; i < 2 * seconds; i++) report("inactive leader follower follower inactive");
@@ -320,10 +323,30 @@ it("gives an election its 3 s anew when its sentence says something else, but no
     return `${shown.sentence.lead} ${shown.sentence.rest}`.trim();
   };
   showAfter(0, elected("just now. The cluster has split."));
-  showAfter(4, elected("4 s ago, while n0 still claimed to lead."));
+  showAfter(4, elected("4 s ago, while n0 still claimed to lead.", "n0"));
   expect(showAfter(1, lost)).toContain("4 s ago, while n0");
-  expect(showAfter(1, elected("6 s ago, while n0 still claimed to lead."))).toContain("6 s ago");
+  expect(showAfter(1, elected("6 s ago, while n0 still claimed to lead.", "n0"))).toContain(
+    "6 s ago",
+  );
   expect(showAfter(1, lost)).toBe("A write was lost.");
+});
+
+it("holds no words about one write or election against another", () => {
+  const { state } = watchSecondCrash();
+  const now = nowIn(state());
+  const line = statusLineOf(state(), now, connectionOf(state(), now));
+  const lost = (index: number, term: number) =>
+    ({ lead: "A write was lost.", rest: "", entry: { index, term }, isAboutEntry: true }) as const;
+  const elected = sentenceOf(state());
+  const election = { winner: "n1", at: now, wasElected: true, wasSeen: true };
+  for (const [first, next] of [
+    [lost(16, 32), lost(17, 32)],
+    [lost(16, 32), lost(16, 34)],
+    [elected, { ...elected, claims: { election } }],
+  ] as const) {
+    const shown = holdSentence(undefined, first, state(), now, line);
+    expect(holdSentence(shown, next, state(), now, line).sentence).toBe(next);
+  }
 });
 
 it("tells and offers a fresh election beside a doubt", () => {
@@ -340,6 +363,24 @@ it("tells and offers a fresh election beside a doubt", () => {
     "n1 was elected just now, after n0 stepped down. Health not confirmed: n2 has not answered yet.",
   );
   expect(sentenceOf(state()).election).toBe("first");
+});
+
+it("holds no words about one write or election against another", () => {
+  const { state } = watchSecondCrash();
+  const now = nowIn(state());
+  const line = statusLineOf(state(), now, connectionOf(state(), now));
+  const lost = (index: number, term: number) =>
+    ({ lead: "A write was lost.", rest: "", entry: { index, term }, isAboutEntry: true }) as const;
+  const elected = sentenceOf(state());
+  const election = { winner: "n1", at: now, wasElected: true, wasSeen: true };
+  for (const [first, next] of [
+    [lost(16, 32), lost(17, 32)],
+    [lost(16, 32), lost(16, 34)],
+    [elected, { ...elected, claims: { election } }],
+  ] as const) {
+    const shown = holdSentence(undefined, first, state(), now, line);
+    expect(holdSentence(shown, next, state(), now, line).sentence).toBe(next);
+  }
 });
 
 it("tells and offers a fresh election beside a member that lags", () => {

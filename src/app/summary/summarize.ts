@@ -61,13 +61,11 @@ export function summarize(
   // Drop the warning of Raftglass's own exporter if there is news. It only ever warns that it
   // leaves messages out, which matters less.
   const isMinor = news !== undefined && originTraits(state.cluster.origin).includesPeerReports;
-  // A source that doubts the cluster's health gives one caveat, as in `status`: the doubt.
-  const isTold = situation.isInDoubt && state.cluster.origin?.doubt !== undefined;
   const rest = sentences(
     main.rest,
     trouble ? "" : rounds,
     line.doubt,
-    isMinor || isTold ? "" : warning,
+    isMinor ? "" : warning,
     idle,
   );
   return { ...main, rest, ...(election?.election.wasSeen === false && { isElectionUnseen: true }) };

@@ -102,3 +102,8 @@ export function problemClaims({ kind, members }: Problem): readonly string[] {
   if (members.length === 0) return [`problem ${kind}`];
   return members.map((name) => `problem ${kind} of ${originalName(name)}`);
 }
+
+/** Whether the problem says that nothing is committed, and not only that commits are slow. */
+export function isStall({ kind, effect }: Problem): boolean {
+  return kind === "no-commit" && effect === "no-writes";
+}

@@ -1,34 +1,12 @@
 /** Finds where the page and the commands contradict each other, or the stream that they have read. */
-import { connectionOf } from "../../../src/app/ui/status/connection.ts";
-import { replicatedLogOf } from "../../../src/app/store/replicated-log.ts";
-import { statusLineOf } from "../../../src/app/ui/status/status-line.ts";
-import { listedProblems, sessionHistory } from "../../../src/app/ui/session-history.ts";
 import { instant } from "../../../src/core/base/index.ts";
-import { LEADERS } from "../../../src/core/history/fold/index.ts";
-import type { LogView } from "../../../src/core/stream/replicated-log/index.ts";
 import { fakePage } from "../../support/app/fake-session.ts";
 import type { Verdict } from "../../support/verdicts.ts";
-import { type Answers, SHIFT_MS, claimsOf, problemClaims } from "./answers.ts";
+import { type Answers, SHIFT_MS, claimsOf, isStall } from "./answers.ts";
 import type { Violation } from "./comparisons.ts";
 import { Indexes } from "./indexes.ts";
 import { wireOf } from "./stream.ts";
-
-const STALLED =
-  /leads, but writes fail|committed nothing|nothing (is being|can be) (committed|written)/i;
-const PAST_STALL = /From (\S+) to (\S+) .*nothing could be committed/;
-const HEADER_LEADER = /^(.+) (?:leads|claims to lead)\b/;
-
-/** What the page shows of the present. */
-interface PageView {
-  readonly at: number;
-  /** The header's state and the listed problems; absent while it shows only the last known state. */
-  readonly claims: readonly string[] | undefined;
-  readonly header: string;
-  readonly headerLeader: string | undefined;
-  readonly bandLeader: string | undefined;
-  /** Where each member's row in the replicated log ends, by uuid. */
-  readonly logEnds: ReadonlyMap<string, number>;
-}
+import { type PageView, pageViewOf } from "./page-view.ts";
 
 export function contradictionsIn(answers: Answers): readonly Violation[] {
   const views = pageViews(answers);
@@ -38,7 +16,9 @@ export function contradictionsIn(answers: Answers): readonly Violation[] {
       behindOwnEntries(verdict, views[index], indexes),
     ),
     ...falseStalls(answers, views, indexes),
-    ...views.flatMap((view) => disagreements(view, views, answers)),
+    ...views.flatMap((view) =>
+      contradictionsAt(view, views, answers.seconds, (fits) => answers.hasAround(view.at, fits)),
+    ),
   ];
 }
 
@@ -66,20 +46,23 @@ function falseStalls(
   indexes: Indexes,
 ): readonly Violation[] {
   const what = "nothing is said to be committed while the commit index rises";
-  const textsOf = ({ sentence, problems }: Verdict): string =>
-    [sentence, ...problems.map((problem) => problem.sentence)].join(" ");
-  const last = answers.seconds.at(-1);
+  // One daemon without a leader allows that the others may have one.
+  const saysStalled = ({ state, problems, answer }: Verdict): boolean =>
+    state === "no-writes" ||
+    (state === "no-leader" && answer.status.view === undefined) ||
+    problems.some(isStall);
+  const holdsThroughout = (answersNear: readonly boolean[]): boolean =>
+    answersNear.length > 2 * (SHIFT_MS / 1_000) && answersNear.every(Boolean);
   const stallAt = (at: number): string | undefined => {
-    const time = last?.answer.clock.time ?? String;
-    const past = last?.answer.problems.find(({ sentence }) => {
-      const [, from, until = ""] = PAST_STALL.exec(sentence) ?? [];
-      return from !== undefined && from < time(at - SHIFT_MS) && time(at + SHIFT_MS) < until;
-    });
-    const headers = views.filter((view) => Math.abs(view.at - at) <= SHIFT_MS);
-    const lasting = [answers.around(at).map(textsOf), headers.map(({ header }) => header)].find(
-      (texts) => texts.length > 2 * (SHIFT_MS / 1_000) && texts.every((text) => STALLED.test(text)),
-    );
-    return past?.sentence ?? lasting?.[0];
+    const verdicts = answers.around(at);
+    if (holdsThroughout(verdicts.map(saysStalled))) return verdicts[0]?.sentence;
+    const near = around(at, views);
+    if (holdsThroughout(near.map(({ isStalled }) => isStalled)))
+      return `${near[0]?.header.text} / ${near[0]?.sentence.text}`;
+    const { problems = [] } = answers.seconds.at(-1)?.report ?? {};
+    return problems.find(
+      ({ stall }) => stall && stall.from < at - SHIFT_MS && at + SHIFT_MS < stall.until,
+    )?.sentence;
   };
   return answers.seconds.flatMap(({ at }) => {
     const said = indexes.roseBetween(at - 1_000, at) ? stallAt(at) : undefined;
@@ -100,71 +83,109 @@ function pageViews({ stream, seconds }: Answers): readonly PageView[] {
       next += 1;
     }
     page.advance(second.at);
-    return viewOf(page);
+    return pageViewOf(page.store.getState());
   });
 }
 
-function viewOf({ store, live }: ReturnType<typeof fakePage>): PageView {
-  const state = store.getState();
-  const at = live.liveTime();
-  const line = statusLineOf(state, at, connectionOf(state, at));
-  const { leadership, nodes } = sessionHistory(live).tracks;
-  const nameOf = (uuid: string): string => nodes.get(uuid)?.name ?? uuid;
-  const band = leadership.indexAt(at);
-  const bandLeader = leadership.codeOf(band) === LEADERS.one ? leadership.factOf(band) : undefined;
-  const problems = listedProblems(state, at).flatMap((problem) =>
-    problemClaims({ ...problem, members: problem.members.map(nameOf) }),
-  );
-  return {
-    at,
-    claims: line.isUnconfirmed ? undefined : [`state ${line.state}`, ...problems],
-    header: [line.headline, line.cause, line.problem, line.sentence].filter(Boolean).join(" | "),
-    headerLeader: HEADER_LEADER.exec(line.headline)?.[1],
-    bandLeader: bandLeader && nameOf(bandLeader),
-    logEnds: logEndsIn(replicatedLogOf(live).viewAt(at)),
-  };
+function around<Moment extends { readonly at: number }>(
+  at: number,
+  moments: readonly Moment[],
+): readonly Moment[] {
+  return moments.filter((each) => Math.abs(each.at - at) <= SHIFT_MS);
 }
 
-function logEndsIn(view: LogView): PageView["logEnds"] {
-  if (view.type === "cells")
-    return new Map([...view.members].map(([uuid, { lastIndex }]) => [uuid, lastIndex]));
-  // A member's commit index falls when it restarts.
-  const hasEnds = view.type === "bars" && view.measure !== "commitIndex";
-  return new Map(hasEnds ? view.bars.map(({ uuid, end }) => [uuid, end]) : []);
-}
+/** Whether any verdict of `status` near the moment fits. */
+type StatusHas = (fits: (verdict: Verdict) => boolean) => boolean;
 
-function disagreements(
-  { at, claims, header, headerLeader, bandLeader }: PageView,
-  views: readonly PageView[],
-  answers: Answers,
+/**
+ * The contradictions of one moment. Header and sentence must agree at once. The other surfaces may
+ * be `SHIFT_MS` apart, so they are compared only with the `views` and `verdicts` that are passed.
+ */
+export function contradictionsAt(
+  view: PageView,
+  views: readonly PageView[] = [],
+  verdicts: readonly Verdict[] = [],
+  statusHas: StatusHas = (fits) => around(view.at, verdicts).some(fits),
 ): readonly Violation[] {
-  const verdict = answers.seconds.find((each) => each.at === at);
-  if (claims === undefined || verdict === undefined) return [];
-  const near = views.filter((view) => Math.abs(view.at - at) <= SHIFT_MS);
+  const { at, claims, header, sentence, bandLeader } = view;
+  if (claims === undefined) return [];
+  const near = around(at, views);
+  const found = [
+    ...againstSentence(view),
+    ...againstRest(view, near),
+    ...againstStatus(view, [view, ...near], verdicts, statusHas),
+  ];
+  const said = [
+    `header:   ${header.text}`,
+    `sentence: ${sentence.text}`,
+    `band:     ${bandLeader}`,
+    `status:   ${verdicts.find((each) => each.at === at)?.sentence}`,
+  ];
+  return found.map((what) => ({ at, what, said }));
+}
+
+function againstSentence({ header, sentence }: PageView): readonly string[] {
+  const { elected, missing, largestSide } = sentence;
+  const leaders = [header.leader ?? [], header.rivals].flat();
+  const found: string[] = [];
+  if (elected !== undefined && leaders.length > 0 && !leaders.includes(elected))
+    found.push("the sentence and the header name different leaders");
+  if (header.connected > (largestSide ?? Infinity))
+    found.push("the header counts on voters that the sentence puts on other sides");
+  if (header.state === "healthy" && (largestSide !== undefined || missing.length > 0))
+    found.push("the sentence tells of a fault in a healthy cluster");
+  return found;
+}
+
+/** Holds the header against the band and the first card. */
+function againstRest({ header }: PageView, near: readonly PageView[]): readonly string[] {
+  if (near.length === 0) return [];
+  const found: string[] = [];
+  const namesOther = ({ bandLeader }: PageView): boolean =>
+    bandLeader !== undefined && bandLeader !== header.leader;
+  if (header.leader !== undefined && near.every(namesOther))
+    found.push("the band and the header name different leaders");
+  if (near.every(({ cardState }) => cardState !== header.state))
+    found.push("the first card and the header have different states");
+  return found;
+}
+
+function againstStatus(
+  { at, claims = [], header, sentence, bandLeader }: PageView,
+  near: readonly PageView[],
+  verdicts: readonly Verdict[],
+  statusHas: StatusHas,
+): readonly string[] {
+  const verdict = verdicts.find((each) => each.at === at);
+  if (verdict === undefined) return [];
   const statusSays = (claim: string): boolean =>
-    answers.hasAround(at, (each) => claimsOf(each).includes(claim));
+    statusHas((each) => claimsOf(each).includes(claim));
   const pageSays = (claim: string): boolean =>
     near.some((view) => view.claims?.includes(claim) ?? true);
   // A healthy page waits a second before it shows a doubt.
   const isInDoubt = (each: Verdict): boolean => each.report.standing.doubt !== undefined;
-  const wasInDoubt = answers.seconds.some((each) => each.at === at - 1_000 && isInDoubt(each));
+  const wasInDoubt = verdicts.some((each) => each.at === at - 1_000 && isInDoubt(each));
   const isShared = isInDoubt(verdict) && !wasInDoubt ? /^problem / : /^(state|problem) /;
   const shared = claimsOf(verdict).filter((claim) => isShared.test(claim));
   const found = [
     ...claims.filter((claim) => !statusSays(claim)).map((claim) => `only the page has ${claim}`),
     ...shared.filter((claim) => !pageSays(claim)).map((claim) => `only status has ${claim}`),
   ];
-  if (headerLeader !== undefined && !statusSays(`leader ${headerLeader}`))
+  if (header.leader !== undefined && !statusSays(`leader ${header.leader}`))
     found.push("the header names a leader that status doesn't");
   // The band draws a reported role even while `status` won't vouch for any leader.
   const fitsBand = ({ leaders }: Verdict): boolean =>
     leaders.length === 0 || leaders.includes(bandLeader ?? "");
-  if (bandLeader !== undefined && !answers.hasAround(at, fitsBand))
+  if (bandLeader !== undefined && !statusHas(fitsBand))
     found.push("the band and status name different leaders");
-  const namesOther = (view: PageView): boolean =>
-    view.bandLeader !== undefined && view.bandLeader !== headerLeader;
-  if (headerLeader !== undefined && near.every(namesOther))
-    found.push("the band and the header name different leaders");
-  const said = [`header: ${header}`, `band:   ${bandLeader}`, `status: ${verdict.sentence}`];
-  return found.map((what) => ({ at, what, said }));
+  const isClaimant = (name: string): boolean =>
+    statusHas(
+      ({ leaders, report }) =>
+        leaders.includes(name) ||
+        report.standing.claimants.some(({ uuid }) => report.nameOf(uuid) === name),
+    );
+  if (!header.rivals.every(isClaimant)) found.push("the header has a rival that status doesn't");
+  if (sentence.elected !== undefined && !isClaimant(sentence.elected))
+    found.push("the sentence names a leader that status doesn't");
+  return found;
 }

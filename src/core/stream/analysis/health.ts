@@ -156,6 +156,8 @@ function countsOf(
     const figures = ["leader not known", ...(lacksLogs ? ["add more logs"] : voters)];
     return { voters: figures, tolerance: "", figures };
   }
+  if (kind === "groups" && situation.state === "healthy")
+    return { voters, tolerance: "", figures: [problemsText(situation)] };
   if (isUncounted || isOutage) return { voters, tolerance: "", figures: [] };
   if (isInDoubt) return { voters, tolerance: "", figures: [...voters, "health not confirmed"] };
   const tolerance = toleranceText(situation);

@@ -6,7 +6,7 @@ export {
   situationOf,
 } from "./situation.ts";
 export { causesOf, saysAllUnreachable } from "./causes.ts";
-export { type MissingMember, viewerOf } from "./members.ts";
+export type { MissingMember } from "./members.ts";
 export { type Health, healthOf } from "./health.ts";
 export {
   type ClusterState,

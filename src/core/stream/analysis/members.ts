@@ -42,7 +42,7 @@ interface Minority {
 
 export function membersOf(cluster: Cluster): Members {
   const nodes = [...cluster.nodes.values()];
-  const viewer = viewerOf(cluster);
+  const viewer = cluster.counts.exporters === 1 ? nodes.find(isSingleExporter) : undefined;
   const missing: MissingMember[] = [];
   for (const node of isFromLogs(cluster) ? [] : nodes) {
     const how = absenceOf(node);
@@ -55,11 +55,6 @@ export function membersOf(cluster: Cluster): Members {
     out: nodes.filter((node) => isTakingPart(node) === "no"),
     missing,
   };
-}
-
-/** If the stream shows only one node's view of the cluster, returns that node. */
-export function viewerOf({ nodes, counts }: Cluster): ClusterNode | undefined {
-  return counts.exporters === 1 ? [...nodes.values()].find(isSingleExporter) : undefined;
 }
 
 function minorityAmong(nodes: readonly ClusterNode[], { counts }: Cluster): Minority | undefined {

@@ -12,7 +12,7 @@ import {
   seesOnlyMinority,
 } from "../cluster/index.ts";
 import type { Problem, ReportedProblem } from "../protocol/index.ts";
-import { type Split, type SplitLeaders, splitLeaders } from "../splits/index.ts";
+import { type Split, type SplitLeaders, splitAmong, splitLeaders } from "../splits/index.ts";
 import { type Cause, causeOf, causesOf, rivalryOf } from "./causes.ts";
 import { isFromLogs } from "./freshness.ts";
 import { type Members, membersOf } from "./members.ts";
@@ -130,11 +130,12 @@ function factsOf(
   const standing = standingOf(cluster, lasting, doubt);
   const { leaders, working } = standing;
   const split = found && { ...found, ...splitLeaders(found, cluster) };
-  const [, ...smaller] = (split?.sides ?? []).map(({ voters }) => voters).toSorted((a, b) => b - a);
+  const sides = (found ?? splitAmong(lasting, cluster))?.sides ?? [];
+  const [, ...smaller] = sides.map(({ voters }) => voters).toSorted((a, b) => b - a);
   const apart = smaller.reduce((sum, voters) => sum + voters, 0);
   const areVotersApart = apart > 0 && working > cluster.counts.voters - apart;
   const state = split && standing.state === "healthy" ? "degraded" : standing.state;
-  const deposed = state === "degraded" ? claimants.filter((node) => node !== leaders[0]) : [];
+  const deposed = state === "degraded" ? claimants.filter((node) => !leaders.includes(node)) : [];
   return {
     ...standing,
     ...(areVotersApart && { spare: undefined }),

@@ -12,9 +12,9 @@ export function votersText(situation: Situation): readonly string[] {
 }
 
 function vouchedText(situation: Situation): string {
-  const { cluster, vouched, working, lost, majority, viewer, split, areVotersApart } = situation;
+  const { cluster, vouched, working, lost, majority, viewer, areVotersApart } = situation;
   const { counts } = cluster;
-  if (split && areVotersApart) return `voters on ${split.sides.length} sides`;
+  if (areVotersApart) return "not all voters connected";
   if (majority !== "no") {
     if (vouched === undefined) return "";
     if (vouched < working)

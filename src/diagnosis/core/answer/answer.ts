@@ -23,6 +23,8 @@ export interface Answer {
   readonly about: string;
   /** When the source ends, so that old logs don't sound live. */
   readonly ending: string;
+  /** The same without “5 s later”, for where other times stand between it and the headline. */
+  readonly plainEnding: string;
   /** Those that last come first. Members go by their names. */
   readonly problems: readonly Problem[];
   readonly unexplained: Unexplained | undefined;
@@ -62,7 +64,8 @@ export function answerOf(report: Report): Answer {
   return {
     status,
     about: about === "" ? "" : `${about}.`,
-    ending: endingOf(report, status),
+    ending: endingOf(report, status, true),
+    plainEnding: endingOf(report, status, false),
     problems: problems.map((problem) => ({
       ...problem,
       members: problem.members.map(nameOf),

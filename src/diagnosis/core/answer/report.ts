@@ -55,6 +55,11 @@ export interface ReportEvent extends Pick<MemberEvent, "type" | "at"> {
   readonly evidence: readonly Place[];
 }
 
+export interface ReportProblem extends Problem {
+  /** The time in which, as its sentence says, nothing could be committed. */
+  readonly stall?: { readonly from: number; readonly until: number };
+}
+
 export interface Report extends LogStatus {
   /** The system, as the source names it: “etcd”. */
   readonly system: string | undefined;
@@ -65,7 +70,7 @@ export interface Report extends LogStatus {
   readonly end: number;
   readonly nameOf: (uuid: string) => string;
   /** Members go by their uuids in these two. */
-  readonly problems: readonly Problem[];
+  readonly problems: readonly ReportProblem[];
   readonly lastSigns: readonly LastSign[];
   /** These are sorted by time. */
   readonly elections: readonly ReportElection[];

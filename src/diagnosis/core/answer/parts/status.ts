@@ -423,7 +423,7 @@ function latest(times: readonly number[]): number | undefined {
 }
 
 /** The second line of an answer: when its source ends, so that old logs don't sound live. */
-export function endingOf(report: Report, status: AnswerStatus): string {
+export function endingOf(report: Report, status: AnswerStatus, followsHeadline: boolean): string {
   const { state, since, leaders, at, headline } = status;
   if (at === undefined) return "";
   const { end, clock, isOfLogs, logs } = report;
@@ -434,7 +434,8 @@ export function endingOf(report: Report, status: AnswerStatus): string {
     state === "healthy" && !headline ? leadershipOf({ report, leaders }) : undefined;
   const led = isOfLogs && leadership?.beganUnseen ? undefined : leadership?.from;
   const named = state === "no-leader" ? since : led;
-  const span = named === undefined ? "" : formatWholeSeconds(duration(end - named));
+  const span =
+    named === undefined || !followsHeadline ? "" : formatWholeSeconds(duration(end - named));
   const later = span === "" ? "" : ` ${span.replace(/ 0 (?:s|min)$/, "")} later,`;
   const metadata = logs?.habits.groups?.metadata;
   const isOfData = !logs?.allGroups && metadata?.includes(logs?.group ?? "") === false;

@@ -8,11 +8,15 @@ import { type Problem, lastsAt } from "../../../../core/stream/protocol/index.ts
 import type { AnswerClock } from "../answer-clock.ts";
 import { leadershipsIn } from "./recording-elections.ts";
 import type { RecordingHistory } from "./recording-history.ts";
+import type { ReportProblem } from "../report.ts";
 
 /** A commit just before or after a stall may be reported within it, by up to this time. */
 const REPORTED_MS = 500;
 
-export function problemsIn(recording: RecordingHistory, clock: AnswerClock): readonly Problem[] {
+export function problemsIn(
+  recording: RecordingHistory,
+  clock: AnswerClock,
+): readonly ReportProblem[] {
   const find = recording.findings.isLeftToSource ? reportedProblems : observedProblems;
   const found = find(recording, clock);
   // Logs don't show exactly when a member has caught up.
@@ -54,7 +58,7 @@ function withStalls(
   problems: readonly Problem[],
   { history, findings, nameOf }: RecordingHistory,
   clock: AnswerClock,
-): readonly Problem[] {
+): readonly ReportProblem[] {
   const { counts, nodes } = history.observer.cluster;
   const { commits } = findings.detectors.replication.ledger;
   const tracks = [...history.fold.tracks.nodes.values()];
@@ -90,6 +94,6 @@ function withStalls(
     const stall =
       `From ${clock.time(begin)} to ${clock.time(end)} ${listOf(names)} ` +
       `${plural(names.length, "was", "were")} out too, so nothing could be committed.`;
-    return { ...problem, sentence: `${sentence} ${stall}` };
+    return { ...problem, sentence: `${sentence} ${stall}`, stall: { from: begin, until: end } };
   });
 }

@@ -1,0 +1,82 @@
+/** The header and `status` word the same situation. */
+import { expect, it } from "vitest";
+import { instant } from "../../src/core/base/index.ts";
+import { healthOf, situationOf } from "../../src/core/stream/analysis/index.ts";
+import { EMPTY_CLUSTER, reduce } from "../../src/core/stream/cluster/index.ts";
+import { type StateMessage, encode } from "../../src/core/stream/protocol/index.ts";
+import { watchRun } from "../support/app/exporter-runs.ts";
+import { fakePage } from "../support/app/fake-session.ts";
+import { readRun } from "../support/server/exporter-runs.ts";
+import { verdictAt } from "../support/verdicts.ts";
+import { pageViewOf } from "../verification/laws/page-view.ts";
+
+/** Members a, b, c and so on, each as “STATE:TERM”. Their logs end in term 2. */
+function stateOf(members: string, kind = "hashicorp/raft"): StateMessage {
+  const nodes = members.split(" ").map((member, index) => {
+    const [state = "", term] = member.split(":");
+    return { uuid: "abcde".charAt(index), state, raft: { term: Number(term), lastLogTerm: 2 } };
+  });
+  return { type: "state", nodes, origin: { kind } };
+}
+
+it.each([
+  ["17:11:19", false],
+  ["17:11:20.750", true],
+])("waits for a leftover candidate's new term: at %s it asks for votes: %s", (until, isAsking) => {
+  const run = "pfsd-leftover-candidate";
+  const texts = [watchRun(run, until).header, verdictAt(readRun(run, until).text)?.sentence];
+  expect(texts.map((text) => text?.includes("host-1 is asking for votes"))).toEqual([
+    isAsking,
+    isAsking,
+  ]);
+});
+
+it.each([
+  ["pfsd", "c is asking for votes"],
+  ["hashicorp/raft", "b and c are asking for votes"],
+])("knows from the logs that a term was won, unless it may be a pre-vote: %s", (kind, outlook) => {
+  const cluster = reduce(
+    EMPTY_CLUSTER,
+    stateOf("inactive:2 candidate:2 candidate:3", kind),
+    instant(0),
+  );
+  expect(healthOf(situationOf(cluster)).outlook).toBe(outlook);
+});
+
+it("names both claimants, and the same one as the leader", () => {
+  const text = encode(stateOf("leader:2 leader:3 follower:3 follower:3 inactive:3"));
+  const page = fakePage();
+  page.advance(0, text);
+  expect(pageViewOf(page.store.getState()).header.text).toMatch(
+    /^Two leaders: a, b .* only b can commit$/,
+  );
+  expect(verdictAt([{ type: "frame", at: instant(0), text }])?.sentence).toMatch(
+    /^b leads, but .* a is still reported as leader too, but can't commit\.$/,
+  );
+});
+
+it("tolerates no failures while a split in three comes to light", () => {
+  const run = "pfsd-split-in-three";
+  const until = new Date(readRun(run).start + 8_500).toISOString().slice(11, 23);
+  const { header, sentence } = pageViewOf(watchRun(run, until).store.getState());
+  expect(sentence.text).toContain("The cluster has split");
+  expect(header.text).toMatch(/not all voters connected$/);
+  expect(verdictAt(readRun(run, until).text)?.sentence).not.toContain("tolerates");
+});
+
+it("takes back health and tolerance for a split that no problem tells yet", () => {
+  const cluster = reduce(EMPTY_CLUSTER, stateOf("leader:2 follower:2 follower:2"), instant(0));
+  const sides = [
+    { members: ["a", "b"], voters: 2, standing: "majority" },
+    { members: ["c"], voters: 1, standing: "minority" },
+  ] as const;
+  const split = {
+    sides,
+    voters: 3,
+    evidence: "losses",
+    since: instant(0),
+    beganUnseen: false,
+  } as const;
+  expect(situationOf(cluster)).toMatchObject({ state: "healthy", spare: 1 });
+  expect(situationOf(cluster, { split })).toMatchObject({ state: "degraded", spare: undefined });
+});
