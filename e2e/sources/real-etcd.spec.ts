@@ -50,6 +50,9 @@ test("a real etcd loses a write by the buttons, and the page replays it", async 
   await expect(raftglass.health).toContainText(new RegExp(`(?!${cutOff})etcd-\\d leads`), ELECTION);
   await button("Write").click();
   await expect(results).toContainText("is committed.");
+  // The past shows no result of the present. Any of the demo's buttons returns to it.
+  await page.getByRole("button", { name: "Pause" }).click();
+  await expect(results).toHaveText(demoText.real);
   await button("Heal").click();
 
   // On 3.4 an election may follow and take over the summary, but the log keeps its badge.
@@ -57,7 +60,6 @@ test("a real etcd loses a write by the buttons, and the page replays it", async 
   await expect(page).toHaveURL(/write=\d+-\d+&step=\d+-\w+/);
   const sentence = page.locator(".step-sentence");
   await expect(sentence).toContainText(`${cutOff}`);
-  await expect(results).toHaveText(demoText.real);
   await page.keyboard.press("End");
   await expect(sentence).toContainText("The write is lost");
 });

@@ -44,6 +44,7 @@ const ORIGIN = {
   exporters: ["ws://host-2:10100"],
   abridged: true,
   afterGap: true,
+  overQuota: true,
   inconclusive: true,
   zoneAssumed: true,
   yearAssumed: true,
