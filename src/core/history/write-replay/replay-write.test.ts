@@ -44,7 +44,7 @@ function write(others: Record<string, string>, accepting: readonly string[]) {
   };
   const phases = () => replay()?.steps.map((step) => step.write?.phase);
   const step = (phase: string) => replay()?.steps.find((each) => each.write?.phase === phase);
-  return { report, replay, phases, step };
+  return { next, report, replay, phases, step };
 }
 
 it("commits at the reply that makes the majority, though the leader reports that later", () => {
@@ -124,6 +124,16 @@ it("counts a lost entry's copies as a bound if it was not seen to spread", () =>
   report("b", "leader", rival);
   report("a", "follower", rival);
   expect(replay(3)?.steps.at(-1)?.explanation).toContain("It was on at least one of three");
+});
+
+it("dates a loss that one state reveals as a bound, and shows that state whole", () => {
+  const { next, step } = write(THREE, []);
+  const raft = { term: 2, lastLogIndex: 2, lastLogTerm: 2, commitIndex: 2 };
+  const roles = Object.entries({ b: "leader", a: "follower", c: "follower" });
+  next({ type: "state", nodes: roles.map(([uuid, state]) => ({ uuid, state, raft })) });
+  const view = step("replaced")?.write;
+  expect(view).toMatchObject({ isReported: true, holders: [] });
+  expect(view?.logs.members.get("c")?.lastIndex).toBe(2);
 });
 
 it("has no replay of an entry that was never seen", () => {

@@ -42,7 +42,7 @@ import { LATE_REPORT_MS, type ReplayStep, type WriteReplay } from "../replay/ind
 import { type WonElection, withElections } from "./write-elections.ts";
 import { messagesOfWrite, withLateLosses } from "./write-messages.ts";
 import { WriteState } from "./write-state.ts";
-import { PAUSE_MS, type WriteDraft, draftWrite, latest } from "./write-steps.ts";
+import { PAUSE_MS, type WriteDraft, draftWrite, isSeenAfterwards, latest } from "./write-steps.ts";
 import { WriteWording } from "./write-text.ts";
 
 interface WriteSource {
@@ -76,14 +76,16 @@ export function replayWrite(entry: EntryId, source: WriteSource): WriteReplay | 
     // Date copies by the last of them, so that none is shown before it was made.
     const moment = phase === "stored" ? latest(draft.moment, ...acts) : draft.moment;
     until = latest(until, moment, ...acts);
-    state.apply(draft, history.logsAt(until));
+    // The reports that show a loss afterwards come together, and their order means nothing.
+    const isAfterwards = isSeenAfterwards(draft, facts);
+    state.apply(draft, history.logsAt(isAfterwards ? until.at : until));
     const { caption = wording.plainCaption(), ...words } = wording[phase](
       draft,
       draft === drafts.at(-1),
     );
     const term = (phase === "replaced" && facts.lost?.to.term) || entry.term;
     const winners = phase === "elected" ? acts : [];
-    const isReported = phase === "applied" || wasOutOfSight(draft, clusterAt);
+    const isReported = phase === "applied" || isAfterwards || wasOutOfSight(draft, clusterAt);
     return {
       kind: phase === "elected" ? "role" : "write",
       isUnnumbered,

@@ -15,7 +15,12 @@ import {
   within,
 } from "../../stream/replicated-log/index.ts";
 import type { VoteTally, WriteView } from "../replay/index.ts";
-import { type WriteDraft, initialCopies, wasAlreadyCommitted } from "./write-steps.ts";
+import {
+  type WriteDraft,
+  initialCopies,
+  isSeenAfterwards,
+  wasAlreadyCommitted,
+} from "./write-steps.ts";
 
 export class WriteState {
   readonly facts: WriteFacts;
@@ -44,6 +49,9 @@ export class WriteState {
   apply(draft: WriteDraft, reported: ReplicatedLogs): void {
     const { index, term, committed } = this.facts;
     this.#follow(draft);
+    if (isSeenAfterwards(draft, this.facts))
+      for (const { member, at } of this.facts.overwritten)
+        if (at <= draft.moment.at) this.holders.delete(member);
     this.#noteElection(draft, reported);
     this.rival = rivalIn(draft, this.facts);
     const members = new Map([...reported.members].map(([id, log]) => [id, this.#logOf(id, log)]));

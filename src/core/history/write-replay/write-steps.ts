@@ -162,6 +162,15 @@ export function wasAlreadyCommitted({ appended, stored, committed }: WriteFacts)
   return !appended && committed !== undefined && committed.at <= (stored[0]?.at ?? Infinity);
 }
 
+/** Whether a step tells a loss that was over when it was first reported, as after a reload. */
+export function isSeenAfterwards(
+  { phase, moment }: WriteDraft,
+  { lost, overwritten }: WriteFacts,
+): boolean {
+  if ((phase !== "replaced" && phase !== "overwritten") || moment.at !== lost?.at) return false;
+  return overwritten.some(({ at, call }) => at === lost.at && call === undefined);
+}
+
 /** The copies that the followers were seen to make. */
 export function copiesOf(facts: WriteFacts): readonly MemberStep[] {
   const initial = initialCopies(facts);
