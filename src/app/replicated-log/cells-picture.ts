@@ -1,6 +1,5 @@
 /** Lays out the members' logs as a grid of cells, and chooses the caption below the grid. */
 import type { WriteView } from "../../core/history/replay/index.ts";
-import { whyEarlierTermWaits } from "../../core/history/write-replay/index.ts";
 import {
   type Cluster,
   countVoters,
@@ -15,6 +14,7 @@ import {
   describeSnapshot,
   nameIn,
   nameText,
+  whyEarlierTermWaits,
 } from "../../core/stream/replicated-log/index.ts";
 import type { CellLook } from "../ui/log-grid/index.ts";
 import { type Column, logColumnsOf } from "./columns.ts";

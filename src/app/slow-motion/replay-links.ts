@@ -15,8 +15,8 @@ import { freshStartOf } from "../afresh/fresh-start.ts";
 import { slowMotionText } from "./slow-motion.text.ts";
 import { singlesOf, unfoldedStepIndex } from "./folding.ts";
 import { hasReached, linkClock, nameSteps } from "./step-links.ts";
-import { writeReplayOf } from "./writes.ts";
-import { sessionElections, watchElection, watchWrite } from "./slow-motion.ts";
+import type * as Writes from "./writes.ts";
+import { sessionElections, watchElection, watchWrite, withWrites } from "./slow-motion.ts";
 import { ELECTION_SAMPLE, LOST_ENTRY, PARTITION_SAMPLE, type Sample, isSample } from "./samples.ts";
 
 interface LinkedPage {
@@ -134,8 +134,13 @@ function watchWhenRead(
 }
 
 function watchLinkedWrite(store: AppStore, entry: EntryId, step: StepLink | undefined) {
+  let writes: typeof Writes | undefined;
+  withWrites(store, (loaded) => {
+    writes = loaded;
+  });
   return whenRead(store, (session) => {
-    const { steps = [] } = writeReplayOf(session, entry) ?? {};
+    if (writes === undefined) return false;
+    const { steps = [] } = writes.writeReplayOf(session, entry) ?? {};
     const isToCome = !hasReached(steps, step ?? 0, linkClock(session));
     if (isToCome && session.name.type === "simulation") return false;
     const last = steps.at(-1);

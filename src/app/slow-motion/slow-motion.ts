@@ -8,11 +8,12 @@ import {
 } from "../../core/history/replay/index.ts";
 import type { EntryId } from "../../core/stream/replicated-log/index.ts";
 import type { StepLink } from "../browser/index.ts";
+import { pageText } from "../ui/page.text.ts";
 import { memberNames, sessionHistory } from "../ui/session-history.ts";
 import type { Session, AppStore } from "../store/index.ts";
 import { foldAround, foldingOf, unfoldedStepIndex } from "./folding.ts";
 import { findStep, linkClock } from "./step-links.ts";
-import { writeReplayOf } from "./writes.ts";
+import type * as Writes from "./writes.ts";
 import { slowMotionText } from "./slow-motion.text.ts";
 
 export function sessionElections(session: Session): readonly ElectionSpan[] {
@@ -48,12 +49,28 @@ function play(store: AppStore, replay: Replay, step: StepLink | undefined): void
   store.getState().startSlowMotion({ replay: place.replay, step: place.step, isPlaying });
 }
 
+let writes: typeof Writes | undefined;
+
+/** Calls `action` with the code that replays writes, at once if that is already loaded. */
+export function withWrites(store: AppStore, action: (loaded: typeof Writes) => void): void {
+  if (writes !== undefined) return action(writes);
+  import("./writes.ts").then(
+    (loaded) => {
+      writes = loaded;
+      action(loaded);
+    },
+    () => store.getState().showError(pageText.partMissing),
+  );
+}
+
 /** Replays the write that made this entry. */
 export function watchWrite(store: AppStore, entry: EntryId, step?: StepLink): void {
-  const { session, showError } = store.getState();
-  const replay = session && writeReplayOf(session, entry);
-  if (replay === undefined) return showError(slowMotionText.writeGone(entry.index));
-  play(store, replay, step);
+  withWrites(store, ({ writeReplayOf }) => {
+    const { session, showError } = store.getState();
+    const replay = session && writeReplayOf(session, entry);
+    if (replay === undefined) return showError(slowMotionText.writeGone(entry.index));
+    play(store, replay, step);
+  });
 }
 
 /**
@@ -65,7 +82,7 @@ export function updateReplay(store: AppStore): void {
   if (session === undefined || slowMotion === undefined || slowMotion.replay.isComplete) return;
   if (slowMotion.replay.type === "write") {
     const { entry, steps } = slowMotion.replay;
-    const replay = writeReplayOf(session, entry);
+    const replay = writes?.writeReplayOf(session, entry);
     // Keep the old replay if the new one starts later: its first messages have left the event log.
     if (
       replay &&

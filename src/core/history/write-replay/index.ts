@@ -1,3 +1,2 @@
 export { replayWrite } from "./replay-write.ts";
 export type { WonElection } from "./write-elections.ts";
-export { commitSentence, whyEarlierTermWaits } from "./write-text.ts";

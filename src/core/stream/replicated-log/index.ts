@@ -24,3 +24,4 @@ export {
   nameKey,
   nameText,
 } from "./entry-names.ts";
+export { type Sentence, commitSentence, share, whyEarlierTermWaits } from "./commit-text.ts";

@@ -1,6 +1,6 @@
 /** Says why a leader committed entries, in the words of a write's replay. */
 import { inWords, plural } from "../../../../core/base/index.ts";
-import { commitSentence } from "../../../../core/history/write-replay/index.ts";
+import { commitSentence } from "../../../../core/stream/replicated-log/index.ts";
 import {
   type Membership,
   type NodeId,
