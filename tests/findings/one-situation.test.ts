@@ -80,3 +80,10 @@ it("takes back health and tolerance for a split that no problem tells yet", () =
   expect(situationOf(cluster)).toMatchObject({ state: "healthy", spare: 1 });
   expect(situationOf(cluster, { split })).toMatchObject({ state: "degraded", spare: undefined });
 });
+
+it("gives one state to a daemon that reaches no majority", () => {
+  const run = "../own-views/view-taken-for-cluster";
+  const until = new Date(readRun(run).start + 25_000).toISOString().slice(11, 23);
+  expect(pageViewOf(watchRun(run, until).store.getState()).header.state).toBe("no-leader");
+  expect(verdictAt(readRun(run, until).text)?.state).toBe("no-leader");
+});

@@ -84,6 +84,9 @@ function withinView(standing: Standing, cluster: Cluster, doubt?: MissingEvidenc
   if (view !== undefined && view.role !== "leader") {
     if (doubt?.isOfLeader && standing.leaders.length > 0)
       return { ...standing, view, spare: undefined, state: "unknown", leaders: [], doubt };
+    // In its own view, a member without a majority and without a known leader has none.
+    if (standing.leaders.length === 0 && state === "unknown" && hasMajority(counts) === "no")
+      return { ...standing, view, spare: undefined, state: "no-leader" };
     // The leader may well reach the members that a follower doesn't.
     const isHearsay = state === "no-writes" && hasMajority(counts) === "no";
     return { ...standing, view, spare: undefined, state: isHearsay ? "degraded" : state };
