@@ -122,7 +122,7 @@ test("keys walk through the cards, and the focus stays when one opens or closes"
   await expect(raftglass.health).toContainText("No leader");
   exporter.send(later(100), nodechange("update", node(2, "leader")), later(200));
   await expect(titles(page)).toHaveText(["Lead handed over"]);
-  await expect(cardList(page)).toContainText(/node-1 handed the lead to node-2 in \d/);
+  await expect(cardList(page)).toContainText("node-1 handed the lead to node-2.");
   // A handover is no problem.
   await expect(page.getByText(/^No problems since /)).toBeVisible();
   await expect(raftglass.health).toContainText("node-2 leads");

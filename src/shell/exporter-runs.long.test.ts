@@ -60,8 +60,8 @@ it("counts votes in the exporter's own words, and never says that there were non
 });
 
 it("counts votes that are reported after the win, and tells why a cut-off leader lost", () => {
-  const [won, apart, lost] = watchRun("pfsd-seven-leaders-host-2", "12:04:20").cards.slice(-3);
-  expect(apart?.text).toContain("host-2 lacked a majority");
+  const [won, lost] = watchRun("pfsd-seven-leaders-host-2", "12:04:20").cards.slice(-2);
+  expect(lost?.text).toContain("host-1 and host-3 were unreachable");
   expect(won?.votes).toContain("2 granted");
   expect(lost?.text).toContain(
     "host-2, the leader, lost contact with the majority. Then host-3 led.",
@@ -78,8 +78,12 @@ it.each([
 });
 
 it("does not date an election to the moment when a cut heals", () => {
-  expect(watchRun("pfsd-thaws-host-1", "14:21:10").cards.at(-1)?.text).toMatch(
-    /^Two leaders for (at least \d+ ms|\d+ ms or longer): host-3 became leader while it was unre/,
+  expect(
+    watchRun("pfsd-thaws-host-1", "14:21:10")
+      .cards.map(({ text }) => text)
+      .join("\n"),
+  ).toMatch(
+    /^Two leaders for (at least \d+ ms|\d+ ms or longer): .*host-3 became leader while it was unre/m,
   );
 });
 
@@ -92,8 +96,10 @@ it.each([
   expect(node && nodeStatusText(node, cluster, false)).toBe(word);
 });
 
-it("names the last winner, too, where a card covers two elections", () => {
-  expect(watchRun("pfsd-seven-leaders-host-3", "12:03:10").cards.at(-1)?.text).toMatch(
-    /host-2 won .* host-2, the leader, stopped answering. host-3 won/,
-  );
+it("gives a second cause a second card, however soon it follows", () => {
+  expect(
+    watchRun("pfsd-seven-leaders-host-3", "12:03:10")
+      .cards.map(({ text }) => text)
+      .join("\n"),
+  ).toMatch(/host-2 won .*\n.* host-2, the leader, stopped answering. host-3 won/);
 });

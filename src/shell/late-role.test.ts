@@ -4,15 +4,14 @@ import { shownIn } from "../../tests/support/app/exporter-runs.ts";
 import { fakePage } from "../../tests/support/app/fake-session.ts";
 import { lateRun } from "../../tests/support/core/late-runs.ts";
 import { readRecording } from "../core/stream/recording/index.ts";
-import { electionsIn } from "../diagnosis/core/answer/sources/recording-elections.ts";
-import { RecordingHistory } from "../diagnosis/core/answer/sources/recording-history.ts";
+import { RecordingHistory, reportOfRecording } from "../diagnosis/core/answer/index.ts";
 
 const ENTRIES = [...readRecording(lateRun("role-after-messages"))];
 
-function electionsOf(entries: typeof ENTRIES): ReturnType<typeof electionsIn> {
+function electionsOf(entries: typeof ENTRIES) {
   const recording = new RecordingHistory();
   for (const entry of entries) recording.add(entry);
-  return electionsIn(recording);
+  return reportOfRecording(recording).elections;
 }
 
 it("has won in the history, with its votes", () => {

@@ -80,7 +80,7 @@ it("gives a stuck follower a card, and doesn't count it in the header", () => {
 
 it("says of a minority that its writes fail, and doesn't blame the disks afterwards", () => {
   expect(answerTo("pfsd-two-faults", "10:25:30").problems.at(-1)?.sentence).toContain(
-    "host-2 reaches too few, so writes on its side fail",
+    "host-1 reaches too few, so writes on its side fail",
   );
   expect(watchRun("pfsd-two-faults", "10:25:30").cards.at(-1)?.text).toContain("lacks a majority");
   expect(kindsOf(answerTo("pfsd-two-faults").problems)).not.toContain("no-commit");

@@ -9,7 +9,7 @@ import { type LogLines, readLines, sampleLogs } from "../../tests/support/server
 import { byFile, trueOutages } from "../../tests/support/server/true-outages.ts";
 import { instant } from "../core/base/index.ts";
 import { MessageHistory } from "../core/history/intake/index.ts";
-import { groupExplanations } from "../core/history/incidents/index.ts";
+import { episodeExplanations } from "../core/history/episodes/index.ts";
 import { reportCsv } from "../core/history/report/report.ts";
 import { explanationsOf, historyOf, recordingText } from "../diagnosis/core/logs/index.ts";
 import { decode } from "../core/stream/protocol/index.ts";
@@ -61,7 +61,7 @@ describe.each(trueOutages())("$name", ({ lines }) => {
           ends.some((at) => at === end || Math.abs(at - end) < 0.01),
           `${end}`,
         ).toBe(true);
-      const explained = new Set(cards.flatMap(groupExplanations).map(({ id }) => id));
+      const explained = new Set(cards.flatMap(episodeExplanations).map(({ id }) => id));
       expect(explained).toEqual(new Set(explanationsOf(history).map(({ id }) => id)));
       expect(commandLine.leaderships.list).toEqual(page.leaderships);
       const outages = (incidents: typeof page.incidents) =>
@@ -128,7 +128,7 @@ describe("the card of logs", () => {
       "No leader for 200 ms or longer: a handed the lead to b. b was elected in term 3.",
     );
     expect(cards.at(-1)).toMatchObject({ begin: 60_500, end: 60_700 });
-    expect(groupExplanations(cards.at(-1)!)[0]?.evidence).toEqual([{ file: "a.log", line: 2 }]);
+    expect(episodeExplanations(cards.at(-1)!)[0]?.evidence).toEqual([{ file: "a.log", line: 2 }]);
   });
 
   it("gives only the least time without a leader if a timeout shows its loss", () => {

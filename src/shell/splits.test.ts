@@ -170,7 +170,7 @@ describe("an exporter that follows only the Export API", () => {
   });
 
   it.each([
-    ["12 34 35", "The cluster had split, and 1 was probably cut off"],
+    ["12 34 35", "1, the leader, was probably cut off"],
     ["12 32 34 35", "The cause is unknown."],
   ])("explains two leaders with heartbeats on %s, also afterwards", (paths, cause) => {
     const { live, repeat, advance } = writtenPage();
@@ -182,11 +182,11 @@ describe("an exporter that follows only the Export API", () => {
     const cards = () => incidentCards(live, String).map((card) => cardSentence(live, card, String));
     repeat(5, "heartbeat", "12 13 14 15");
     become("3", "leader");
-    repeat(4, "heartbeat", paths);
-    expect(cards()[0]).toContain(cause);
+    repeat(5, "heartbeat", paths);
+    expect(cards().at(-1)).toContain(cause);
     become("1", "follower");
     repeat(40, "heartbeat", "31 32 34 35");
-    expect(cards()[0]).toContain(cause);
+    expect(cards().at(-1)).toContain(cause);
   });
 
   it("shows none by writes, or by losses to nodes that may be down", () => {

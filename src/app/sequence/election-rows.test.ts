@@ -3,7 +3,6 @@ import { watchRun } from "../../../tests/support/app/exporter-runs.ts";
 import { requireValue } from "../../core/base/index.ts";
 import {
   type ElectionReplay,
-  findElectionSpans,
   formatExactOffset,
   replayElection,
 } from "../../core/history/replay/index.ts";
@@ -13,7 +12,7 @@ import { SequenceLines } from "./sequence-lines.ts";
 import { ViewWindow } from "./view-window.ts";
 
 const { live } = watchRun("pfsd-five-host-2");
-const replays = findElectionSpans(sessionHistory(live)).flatMap(
+const replays = sessionHistory(live).elections.flatMap(
   (span) =>
     replayElection(live.fullEventLog, live.journal.observer.cluster, span, (uuid) => uuid) ?? [],
 );

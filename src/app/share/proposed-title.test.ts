@@ -17,6 +17,8 @@ const outage: LeaderlessIncident = {
 };
 const card = {
   key: "",
+  cause: outage,
+  elections: [],
   since: undefined,
   begin: outage.begin,
   end: outage.end,

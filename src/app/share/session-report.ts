@@ -1,7 +1,6 @@
 /** Collects the incidents and leaders of a session for CSV and JSON. */
 import { type Instant, instant, displayText } from "../../core/base/index.ts";
 import { nameOf } from "../../core/stream/cluster/index.ts";
-import { wasSplitOff } from "../../core/stream/splits/index.ts";
 import type { IncidentExport } from "../../core/history/report/report.ts";
 import { sessionHistory } from "../ui/session-history.ts";
 import type { Session } from "../store/index.ts";
@@ -14,7 +13,7 @@ export function incidentExportOf(session: Session, timeRange: TimeRange): Incide
   const { cluster } = journal.observer;
   // End just after the last message, because the history includes an instant only once it is over.
   const until = instant(Math.max(session.liveTime(), fullEventLog.lastAt + 0.001));
-  const { incidents, leaderships, from, losses } = sessionHistory(session);
+  const { incidents, episodes, leaderships, from, losses } = sessionHistory(session);
   const covered = coveredBy(incidents, timeRange, until);
   return {
     source: sessionTitle(session),
@@ -26,9 +25,7 @@ export function incidentExportOf(session: Session, timeRange: TimeRange): Incide
       const node = cluster.nodes.get(uuid);
       return node === undefined ? displayText(uuid) : nameOf(node);
     },
-    wasSplitOff: (uuid, at) =>
-      session.findings?.detectors.splits.wasSplitOff(uuid, at) === true ||
-      wasSplitOff(fullEventLog, session.journal.observer.cluster, uuid, at),
+    episodes,
     lossesOf: losses.count,
     dateAt(at) {
       const unixTime = session.unixTimeAt?.(at);

@@ -57,7 +57,7 @@ describe("what is shared", () => {
 
 describe("the image of an incident", () => {
   const main = { type: "gap", seq: 1, ...outage } as const;
-  const group = { ...outage, incidents: [main] };
+  const group = { ...outage, cause: main, elections: [], incidents: [main] };
 
   test.each([
     ["before it", 18_000, 21_850],
@@ -76,7 +76,13 @@ describe("the image of an incident", () => {
 
   test("is of now while it lasts", () => {
     const { end: _, ...lasting } = main;
-    const open = { begin: outage.begin, end: undefined, incidents: [lasting] };
+    const open = {
+      begin: outage.begin,
+      end: undefined,
+      cause: lasting,
+      elections: [],
+      incidents: [lasting],
+    };
     expect(instantInIncident(open, instant(18_000), MINUTE.last)).toBe(60_000);
   });
 });

@@ -1,6 +1,6 @@
 /** Works out the time ranges that can be shared, and which of them to propose. */
 import { type Instant, clamp, instant } from "../../core/base/index.ts";
-import { type IncidentGroup, mainIncident } from "../../core/history/incidents/index.ts";
+import { type Episode, mainIncident } from "../../core/history/episodes/index.ts";
 
 export interface TimeRange {
   readonly from: Instant;
@@ -57,7 +57,7 @@ export function proposedTimeRange(timeRanges: TimeRanges): TimeRangeName {
  * Chooses the instant for an image of an incident. That is `at` if it lies within the incident, and
  * otherwise the incident's middle, or `last` if it is still going on.
  */
-export function instantInIncident(group: IncidentGroup, at: Instant, last: Instant): Instant {
+export function instantInIncident(group: Episode, at: Instant, last: Instant): Instant {
   if (group.begin <= at && at < (group.end ?? Infinity)) return at;
   // The title names the main incident, which may begin later than the group.
   const { begin, end } = mainIncident(group, last) ?? group;

@@ -1,6 +1,6 @@
 /** The buttons that start slow motion: for an election of the open source, and for the samples. */
 import type { ComponentProps } from "react";
-import type { ElectionSpan } from "../../core/history/replay/index.ts";
+import type { Election } from "../../core/history/episodes/index.ts";
 import { Button, ChoiceButton, Icon } from "../ui/controls/index.ts";
 import { usePage, useSampled } from "../ui/page/index.ts";
 import { sessionHistory } from "../ui/session-history.ts";
@@ -14,7 +14,7 @@ import { sessionElections, watchElection } from "./slow-motion.ts";
  * The last election that had been won by the instant in view. It is undefined if a newer leader has
  * appeared since, whose election was not seen.
  */
-export function latestElection({ session }: AppState): ElectionSpan | undefined {
+export function latestElection({ session }: AppState): Election | undefined {
   if (session === undefined) return undefined;
   const now = session.playheadTime();
   const span = sessionElections(session).findLast(

@@ -42,7 +42,7 @@ test("card and slow motion begin with the reply that deposed the leader", () => 
 
 test("every single step has its number in a link, folded or not", () => {
   const { replay, sentences } = told("pfsd-split-merged");
-  expect(sentences[0]).toContain("host-1 is probably cut off from the majority.");
+  expect(sentences[0]).toContain("host-1 is cut off from the majority.");
   for (const [index, single] of replay.steps.entries()) {
     const place = foldAround(replay, index);
     const shown = place.replay.steps[place.step];

@@ -24,7 +24,7 @@ interface LogNews {
 
 function recentLoss(session: Session, now: Instant): LogNews | undefined {
   // A write can be lost only during an incident, so a calm cluster's logs needn't be worked out.
-  if (!session.journal.logTape.hasIndexes || sessionHistory(session).groups.length === 0)
+  if (!session.journal.logTape.hasIndexes || sessionHistory(session).cards.length === 0)
     return undefined;
   const history = replicatedLogOf(session);
   const lost = history.lastLostWrite(now);

@@ -2,9 +2,9 @@
 import { expect, it } from "vitest";
 import { replaysIn, watchRun } from "../../../tests/support/app/exporter-runs.ts";
 
-it("begins with the leader's silence, and explains its refusal as a leader's", () => {
+it("begins with the leader's lost majority, and explains its refusal as a leader's", () => {
   const { folded = [], steps = [] } = replaysIn(watchRun("pfsd-one-way").live)[0]?.replay ?? {};
-  expect(folded[0]?.headline).toMatch(/^No message from host-1 to host-3 is seen for [3-6]\ss\.$/);
+  expect(folded[0]?.headline).toBe("host-1, the leader, lost contact with the majority.");
   const refusal = steps.find(({ headline }) => headline.startsWith("host-1 refuses"));
   expect(refusal?.explanation).toContain("a leader refuses");
 });

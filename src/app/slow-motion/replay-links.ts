@@ -1,6 +1,7 @@
 /** Writes the current replay and its step into the URL, and opens the replay that a link names. */
 import { instant } from "../../core/base/index.ts";
-import { type ElectionSpan, LATE_REPORT_MS } from "../../core/history/replay/index.ts";
+import type { Election } from "../../core/history/episodes/index.ts";
+import { LATE_REPORT_MS } from "../../core/history/replay/index.ts";
 import type { EntryId } from "../../core/stream/replicated-log/index.ts";
 import {
   type StepLink,
@@ -172,11 +173,11 @@ function whenRead(store: AppStore, open: (session: Session) => boolean): () => v
   return stop;
 }
 
-function findLinked(session: Session, time: number | undefined): ElectionSpan | undefined {
+function findLinked(session: Session, time: number | undefined): Election | undefined {
   const spans = sessionElections(session);
   if (time === undefined) return spans[0];
   const until = (at: number): number => linkClock(session)(instant(at)) - time;
-  const untilEnd = ({ to }: ElectionSpan): number => until(to ?? session.liveTime());
+  const untilEnd = ({ to }: Election): number => until(to ?? session.liveTime());
   const tolerance = session.exporters ? LIVE_TOLERANCE_MS : TOLERANCE_MS;
   return spans
     .filter((span) => until(span.from) <= tolerance && untilEnd(span) >= -tolerance)

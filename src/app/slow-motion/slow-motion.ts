@@ -1,9 +1,8 @@
 /** Starts, plays and ends the slow motion of an election or a write of the open source. */
+import type { Election } from "../../core/history/episodes/index.ts";
 import {
   type ElectionReplay,
-  type ElectionSpan,
   type Replay,
-  findElectionSpans,
   replayElection,
 } from "../../core/history/replay/index.ts";
 import type { EntryId } from "../../core/stream/replicated-log/index.ts";
@@ -16,11 +15,11 @@ import { findStep, linkClock } from "./step-links.ts";
 import type * as Writes from "./writes.ts";
 import { slowMotionText } from "./slow-motion.text.ts";
 
-export function sessionElections(session: Session): readonly ElectionSpan[] {
-  return findElectionSpans(sessionHistory(session));
+export function sessionElections(session: Session): readonly Election[] {
+  return sessionHistory(session).elections;
 }
 
-export function replayOf(session: Session, span: ElectionSpan): ElectionReplay | undefined {
+export function replayOf(session: Session, span: Election): ElectionReplay | undefined {
   const { cluster } = session.journal.observer;
   return replayElection(session.fullEventLog, cluster, span, memberNames(session, cluster));
 }
@@ -29,11 +28,7 @@ export function replayOf(session: Session, span: ElectionSpan): ElectionReplay |
  * Starts the slow motion of an election. It starts paused if a `step` is given, or if the viewer
  * prefers reduced motion.
  */
-export function watchElection(
-  store: AppStore,
-  span: ElectionSpan | undefined,
-  step?: StepLink,
-): void {
+export function watchElection(store: AppStore, span: Election | undefined, step?: StepLink): void {
   const { session } = store.getState();
   const replay = session && span && replayOf(session, span);
   if (replay === undefined) return store.getState().showError(slowMotionText.gone);

@@ -102,8 +102,10 @@ export class Inbox implements Sink {
       onChange: (change) => this.#addChange(change),
       afterMessage: (message, at) => this.#afterMessage(message, at),
     };
-    // The detectors skip a simulation, which reports its own faults and may be rewound.
-    const shouldJudge = (): boolean => this.#observer.known.origin?.kind !== "simulation";
+    // The detectors skip the page's own simulation, which reports its faults and may be rewound.
+    const shouldJudge = (): boolean =>
+      this.#observer.known.origin?.kind !== "simulation" ||
+      (eventLog.cuts === 0 && store.getState().session?.name.type !== "simulation");
     this.#intake = new Intake(eventLog, steps, { shouldJudge });
     this.#observer = this.#intake.observer;
     this.explanations = this.#intake.explanations;

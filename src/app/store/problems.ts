@@ -3,8 +3,13 @@
  * messages. Each list stays the same object until it changes.
  */
 import { type Instant, instant } from "../../core/base/index.ts";
-import { type StreamFinding, type Setup, streamProblemOf } from "../../core/problems/index.ts";
-import { type StreamFindings, wordDoubt, setupOf } from "../../core/history/findings/index.ts";
+import { type StreamFinding, type Setup } from "../../core/problems/index.ts";
+import {
+  type StreamFindings,
+  observedProblemOf,
+  wordDoubt,
+  setupOf,
+} from "../../core/history/findings/index.ts";
 import type { MissingEvidence } from "../../core/stream/analysis/index.ts";
 import { type Cluster, nameOf } from "../../core/stream/cluster/index.ts";
 import {
@@ -16,7 +21,10 @@ import type { AppState } from "./app-store.ts";
 import { instantFormat } from "./instant-format.ts";
 import { type Session, problemsTime } from "./session.ts";
 
-type ProblemList = Pick<Problems, "list" | "lastingAt">;
+type ProblemList = Pick<Problems, "list" | "lastingAt"> & {
+  /** The cuts that a simulation makes on purpose. */
+  readonly staged?: readonly ReportedProblem[];
+};
 
 const NONE: readonly ReportedProblem[] = [];
 
@@ -28,28 +36,28 @@ function createObserved(session: Session, findings: StreamFindings): ProblemList
   const worded = new WeakMap<StreamFinding, ReportedProblem>();
   let version = 0;
   let list = NONE;
+  let staged = NONE;
   let lasting = NONE;
   const read = (): readonly ReportedProblem[] => {
     if (version === findings.version) return list;
     version = findings.version;
     const setup = sessionSetup(session);
-    const all = findings.beyondRoles.map((finding): ReportedProblem => {
-      const cutOff = finding.ended?.latest === Infinity && ({ cutOff: true } as const);
-      const problem = worded.get(finding) ?? {
-        ...streamProblemOf(finding, setup),
-        ...cutOff,
-        ...(finding.ended?.earliest === -Infinity && { endedUnseen: true }),
-        isObserved: true,
-      };
+    const word = (finding: StreamFinding): ReportedProblem => {
+      const problem = worded.get(finding) ?? observedProblemOf(finding, setup);
       worded.set(finding, problem);
       return problem;
-    });
-    list = all.toSorted((a, b) => a.from - b.from);
+    };
+    list = findings.beyondRoles.map(word).toSorted((a, b) => a.from - b.from);
+    staged = findings.staged.map(word);
     return list;
   };
   return {
     get list() {
       return read();
+    },
+    get staged() {
+      read();
+      return staged;
     },
     lastingAt(at) {
       lasting = lastingAmong(read(), at, lasting);

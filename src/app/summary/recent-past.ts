@@ -57,7 +57,13 @@ export function lastElection(state: AppState, now: Instant): LastElection | unde
   const election = { winner, at: last.end, wasElected, wasSeen };
   if (last.type === "two-leaders") {
     const at = last.elected?.uuid === winner ? last.elected.at : last.begin;
-    return { ...election, at, stillClaimed: last.leaders[0] };
+    const {
+      leaders: [uuid = ""],
+      transferredTo,
+    } = last;
+    if (transferredTo === winner)
+      return { ...election, at, lost: { uuid, how: "stepped down", transferredTo } };
+    return { ...election, at, stillClaimed: uuid };
   }
   const lost = last.type === "leaderless" || last.type === "leader-change" ? last.lost : undefined;
   if (lost === undefined || lost.how === "went out of sight") return election;
@@ -123,5 +129,5 @@ export function hasTroubleLasted(session: Session, ms: number, now: Instant): bo
 }
 
 export function countCards({ session }: AppState): number {
-  return session === undefined ? 0 : sessionHistory(session).groups.length;
+  return session === undefined ? 0 : sessionHistory(session).cards.length;
 }

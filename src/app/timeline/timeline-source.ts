@@ -72,7 +72,7 @@ export function incidentRange(
   session: Session,
   at: Instant | undefined,
 ): TimelineRange | undefined {
-  const group = at === undefined ? undefined : cardAt(sessionHistory(session).groups, at);
+  const group = at === undefined ? undefined : cardAt(sessionHistory(session).cards, at);
   if (group === undefined) return undefined;
   const { from: begin, to: end } = timeRangeAround(session, group);
   return { begin, end };

@@ -1,9 +1,9 @@
 /** Gives components the history of the current session, and moves the playhead to incidents. */
 import { type Instant, START, instant, memoizeWeak } from "../../core/base/index.ts";
 import { EventLogHistory } from "../../core/history/fold/index.ts";
+import type { Episode } from "../../core/history/episodes/index.ts";
 import {
   type Incident,
-  type IncidentGroup,
   type NameOfUuid,
   kindOf,
   worstProblem,
@@ -37,7 +37,11 @@ export function sharedHistory(session: Session, eventLog = session.fullEventLog)
  * history merges these with the incidents that it detects itself.
  */
 export function reportedIn(session: Session): EventLogHistory["reported"] {
-  return { ...session, problems: sessionProblems(session) };
+  return {
+    ...session,
+    problems: sessionProblems(session),
+    snapshots: session.findings?.detectors.snapshots.list,
+  };
 }
 
 /** Returns the session's history up to the newest message, wherever the playhead is. */
@@ -67,7 +71,7 @@ export function listedProblems(state: AppState, at: Instant): readonly Problem[]
 
 const problemsOfHistory = memoizeWeak(
   (all: readonly Incident[], history: EventLogHistory, session: Session, found: StreamFindings) => {
-    const { tracks, leaderships } = history;
+    const { absences, leaderships } = history;
     // An incident that is cut off was still ongoing at the last message. Extend it by 1 ms, so that
     // it counts as ongoing at that instant.
     const incidents = all.map((each) =>
@@ -76,7 +80,7 @@ const problemsOfHistory = memoizeWeak(
     const { cluster } = session.journal.observer;
     return streamProblems(
       found,
-      { incidents, tracks, leaderships },
+      { incidents, absences, leaderships },
       cluster,
       sessionSetup(session),
     );
@@ -118,7 +122,7 @@ export function mayBeCausedByTest(incident: Incident): boolean {
 /** Returns the time range of a group of incidents plus a margin, within the session's bounds. */
 export function timeRangeAround(
   session: Session,
-  { begin, end, incidents: [first] = [] }: Pick<IncidentGroup, "begin"> & Partial<IncidentGroup>,
+  { begin, end, incidents: [first] = [] }: Pick<Episode, "begin"> & Partial<Episode>,
 ): { readonly from: Instant; readonly to: Instant } {
   const newest = session.liveTime();
   // A change of leader is dated to the end of its election, so start at the first candidacy.

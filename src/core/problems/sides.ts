@@ -31,3 +31,10 @@ export function sidesOf(
   }
   return sides.length > 1 ? sides.toSorted((a, b) => a.length - b.length) : undefined;
 }
+
+/** Whether `sides` separate any two members that are together in `others`. */
+export function separatesMore(sides: Sides, others: Sides): boolean {
+  return others.some(
+    (other) => sides.filter((side) => side.some((uuid) => other.includes(uuid))).length > 1,
+  );
+}

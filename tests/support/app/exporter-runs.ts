@@ -8,7 +8,6 @@ import { connectionOf } from "../../../src/app/ui/status/connection.ts";
 import type { Session } from "../../../src/app/store/index.ts";
 import { statusLineOf } from "../../../src/app/ui/status/status-line.ts";
 import { instant } from "../../../src/core/base/index.ts";
-import { electionsOfCard } from "../../../src/core/history/replay/index.ts";
 import { replayOf, sessionElections } from "../../../src/app/slow-motion/index.ts";
 import { fakePage } from "./fake-session.ts";
 import { readRun } from "../server/exporter-runs.ts";
@@ -44,9 +43,7 @@ export function shownIn({ store, live }: ReturnType<typeof fakePage>) {
     cards: incidentCards(live, nameOf).map((card) => ({
       text: `${card.title}: ${cardSentence(live, card, nameOf)}`,
       steps: cardSteps(live, card, nameOf).map(({ text }) => text),
-      votes: electionsOfCard(card, sessionElections(live))
-        .map((span) => replayOf(live, span)?.votes)
-        .join("; "),
+      votes: card.elections.map((span) => replayOf(live, span)?.votes).join("; "),
     })),
   };
 }

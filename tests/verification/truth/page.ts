@@ -2,11 +2,11 @@
 import { EventLogHistory } from "../../../src/core/history/fold/index.ts";
 import { type Instant, instant, ok } from "../../../src/core/base/index.ts";
 import {
-  type Incident,
-  groupIncidents,
-  groupSentence,
+  episodesOf,
+  episodeSentence,
   incidentRow,
-} from "../../../src/core/history/incidents/index.ts";
+} from "../../../src/core/history/episodes/index.ts";
+import type { Incident } from "../../../src/core/history/incidents/index.ts";
 import { silenceLimits } from "../../../src/core/stream/analysis/index.ts";
 import type { Source } from "../../../src/app/sources/index.ts";
 import {
@@ -56,7 +56,7 @@ function saysWon(incident: Incident, now: Instant): boolean {
   const context = { now, nameOf: String, lossesOf: () => ({ lost: 0, total: 0 }) };
   return [
     ...Object.values(incidentRow(incident, context)),
-    ...groupIncidents([incident]).map((group) => groupSentence(group, context)),
+    ...episodesOf([incident]).map((group) => episodeSentence(group, context)),
   ].some((text) => / won |was elected|became leader/.test(text));
 }
 

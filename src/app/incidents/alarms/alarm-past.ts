@@ -1,18 +1,19 @@
 /** All that the alarms and the header read of the past. */
 import type { Instant } from "../../../core/base/index.ts";
-import { type Incident, isProblem } from "../../../core/history/incidents/index.ts";
+import { isReported } from "../../../core/history/episodes/index.ts";
+import type { Incident } from "../../../core/history/incidents/index.ts";
 import type { WorstTrouble } from "../../../core/stream/analysis/index.ts";
 import type { Session } from "../../store/index.ts";
 import { incidentAt, sessionHistory } from "../../ui/session-history.ts";
 
 /**
  * Returns the incidents that may raise an alarm. A lost or endangered quorum is left out if a
- * problem in the same group explains it, so that one cause raises one alarm.
+ * problem in the same card explains it, so that one cause raises one alarm.
  */
 export function alarmingIncidents(session: Session): readonly Incident[] {
-  const { incidents, groups } = sessionHistory(session);
+  const { incidents, cards } = sessionHistory(session);
   const explained = new Set(
-    groups.flatMap((group) => (group.incidents.some(isProblem) ? group.incidents : [])),
+    cards.flatMap((card) => (card.isFirstCard || isReported(card.cause) ? card.incidents : [])),
   );
   return incidents.filter((each) => !explained.has(each) || !each.type.startsWith("quorum"));
 }

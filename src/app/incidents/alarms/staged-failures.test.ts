@@ -36,7 +36,7 @@ it("tells ten minutes of `npm start` as they are, without an alarm", { tags: "lo
     expect(troubles).toContain(trouble);
   expect(cards.join("\n")).not.toMatch(/\b0 ms|keeps going down|cause is unknown|led again/);
   expect(cards.join("\n")).toMatch(/node-\d asked for votes and was elected again\./);
-  const partitions = cards.filter((card) => / for \d\d\.\d s: .*cut off/.test(card));
+  const partitions = cards.filter((card) => /cut off from .* for \d\d\.\d s/.test(card));
   expect(partitions.length).toBeGreaterThanOrEqual(6);
   const votes = frames.filter((frame) => /"term":\d+/.test(frame)).join("\n");
   expect(votes).toContain('"granted":true');

@@ -2,7 +2,7 @@
  * Lists a card for each incident. While the past is shown, later incidents are listed too, so that
  * the viewer can jump to them.
  */
-import { type IncidentGroup, isOutage } from "../../../core/history/incidents/index.ts";
+import { type Episode, isOutage } from "../../../core/history/episodes/index.ts";
 import { type Session, type AppState, instantFormat, lastConfirmation } from "../../store/index.ts";
 import { needsAnswer } from "../../store/session-logs.ts";
 import { incidentsText } from "../incidents.text.ts";
@@ -10,8 +10,6 @@ import { jumpToStart, memberNames, sessionHistory } from "../../ui/session-histo
 import { useActions, useSampled, useAppStore, useEventLogVersion } from "../../ui/page/index.ts";
 import { Icon } from "../../ui/controls/index.ts";
 import { useStatusLine } from "../../ui/use-status-line.ts";
-import { electionsOfCard } from "../../../core/history/replay/index.ts";
-import { sessionElections } from "../../slow-motion/index.ts";
 import { CardView } from "./CardView.tsx";
 import { calmSince } from "./calm-since.ts";
 import { cardAt, cardSentence, incidentCards, isFirstCard } from "./incident-cards.ts";
@@ -40,13 +38,12 @@ export function CardList({ session }: { session: Session }) {
   // Render whenever the header does, so that both show the same number of seconds.
   useStatusLine();
   const most = useSampled(isReading) ? LISTED_WHILE_READING : LISTED;
-  const { groups, from } = sessionHistory(session);
+  const { cards, from } = sessionHistory(session);
   const nameOf = memberNames(session, cluster);
-  const elections = sessionElections(session);
-  const { isOpen, toggle } = useOpenCard(session, groups);
-  const hasProblem = groups.some(isFirstCard);
+  const { isOpen, toggle } = useOpenCard(session, cards);
+  const hasProblem = cards.some(isFirstCard);
   const hasFirst = hasProblem || needsAnswer(session.logs);
-  const newest = groups.filter((group) => !isFirstCard(group)).slice(-most);
+  const newest = cards.filter((group) => !isFirstCard(group)).slice(-most);
   const listed = incidentCards(session, nameOf, newest).toReversed();
   const buttonOf = useRovingTabIndex(listed.map(({ key }) => key));
   const isByTest = Boolean(session.testFaults?.at(-1)?.cause);
@@ -70,7 +67,7 @@ export function CardList({ session }: { session: Session }) {
               session={session}
               sentence={cardSentence(session, card, nameOf)}
               nameOf={nameOf}
-              elections={electionsOfCard(card, elections)}
+              elections={card.elections}
               isOpen={isOpen(card)}
               isLater={card.begin > playheadTime}
               isNow={card.end === undefined && isOutage(card) && isLive && !isByTest}
@@ -80,7 +77,7 @@ export function CardList({ session }: { session: Session }) {
           ))}
         </ol>
       )}
-      {groups.length - Number(hasProblem) > most && (
+      {cards.length - Number(hasProblem) > most && (
         <p className="hint">{incidentsText.onlyNewest(most)}</p>
       )}
       {from > 0 && <p className="hint">{incidentsText.forgotten(format(from))}</p>}
@@ -97,12 +94,12 @@ const viewedSession = ({ session, time }: AppState): unknown => time ?? session;
  * Tracks which card is open. Opening one also seeks to the start of its incident, unless that
  * incident is still going on in a live source.
  */
-function useOpenCard(session: Session, groups: readonly IncidentGroup[]) {
+function useOpenCard(session: Session, cards: readonly Episode[]) {
   const actions = useActions();
   const incidentAt = useAppStore((state) => state.incidentAt);
-  const chosen = incidentAt === undefined ? undefined : cardAt(groups, incidentAt);
-  const isOpen = ({ begin }: IncidentGroup): boolean => begin === chosen?.begin;
-  const toggle = (card: IncidentGroup): void => {
+  const chosen = incidentAt === undefined ? undefined : cardAt(cards, incidentAt);
+  const isOpen = ({ begin }: Episode): boolean => begin === chosen?.begin;
+  const toggle = (card: Episode): void => {
     if (isOpen(card)) actions.openIncident(undefined);
     else if (card.end === undefined && session.name.type !== "recording") {
       actions.openIncident(card.begin);

@@ -3,14 +3,13 @@
  * buttons to replay and share the incident.
  */
 import { type ComponentProps, useId, useMemo, useRef } from "react";
+import { episodeExplanations, type Election } from "../../../core/history/episodes/index.ts";
 import {
   type IncidentStep,
   type NameOfUuid,
-  groupExplanations,
   isProblem,
   kindOf,
 } from "../../../core/history/incidents/index.ts";
-import type { ElectionSpan } from "../../../core/history/replay/index.ts";
 import { SlowMotionButton, replayOf, watchElection } from "../../slow-motion/index.ts";
 import { type Actions, type Session, instantFormat } from "../../store/index.ts";
 import { CardEvidence } from "./CardEvidence.tsx";
@@ -28,7 +27,7 @@ export function CardView(props: {
   card: IncidentCard;
   session: Session;
   sentence: string;
-  elections: readonly ElectionSpan[];
+  elections: readonly Election[];
   nameOf: NameOfUuid;
   isOpen: boolean;
   isLater: boolean;
@@ -87,7 +86,7 @@ export function CardView(props: {
 function CardDetails({ card, session, nameOf, elections }: ComponentProps<typeof CardView>) {
   const actions = useActions();
   const { begin, end, incidents } = card;
-  const [explanation] = groupExplanations(card);
+  const [explanation] = episodeExplanations(card);
   const [link] = incidents.flatMap((incident) => kindOf(incident).link?.(incident) ?? []);
   const problems = incidents.filter(isProblem).map(({ problem }) => problem);
   const steps = cardSteps(session, card, nameOf);
@@ -150,7 +149,7 @@ const ELECTIONS = 50;
  * Says how each term of the card's election ended. If the card has several elections, shows a
  * button for each instead, which plays it in slow motion.
  */
-function Elections(props: { session: Session; elections: readonly ElectionSpan[] }) {
+function Elections(props: { session: Session; elections: readonly Election[] }) {
   const { session, elections } = props;
   const { store } = usePage();
   const format = useAppStore(instantFormat);

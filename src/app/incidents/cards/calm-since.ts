@@ -1,7 +1,8 @@
 /** Finds when the current problem-free period began. */
 import { type Instant, instant } from "../../../core/base/index.ts";
 import type { EventLogHistory } from "../../../core/history/fold/index.ts";
-import { isHandover, kindOf } from "../../../core/history/incidents/index.ts";
+import { isHandover } from "../../../core/history/episodes/index.ts";
+import { kindOf } from "../../../core/history/incidents/index.ts";
 import { standingOf } from "../../../core/stream/analysis/index.ts";
 import { type Session, lastingDoubt, sessionProblems } from "../../store/index.ts";
 import { sessionHistory } from "../../ui/session-history.ts";
@@ -25,8 +26,8 @@ export function calmSince(session: Session): Instant | undefined {
   // wrong.
   if (cluster.origin?.abridged) return undefined;
   let since = Math.max(history.from, ledSince(history), cluster.abridgedUntil ?? -Infinity);
-  for (const group of history.groups) {
-    for (const { end } of isHandover(group) ? [] : group.incidents) {
+  for (const episode of history.episodes) {
+    for (const { end } of isHandover(episode) ? [] : episode.incidents) {
       if (end === undefined) return undefined;
       since = Math.max(since, end);
     }
@@ -38,8 +39,8 @@ export function calmSince(session: Session): Instant | undefined {
  * Returns since when the cluster has had a known leader without a break. A silence of the source
  * counts as a break, but a planned handover does not.
  */
-function ledSince({ leaderships, groups, from }: EventLogHistory): Instant {
-  const handovers = groups
+function ledSince({ leaderships, episodes, from }: EventLogHistory): Instant {
+  const handovers = episodes
     .filter(isHandover)
     .flatMap(({ incidents }) => incidents.filter((each) => kindOf(each).severity === "outage"));
   const wasHandedOver = (at: Instant): boolean =>

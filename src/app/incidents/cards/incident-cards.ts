@@ -1,26 +1,27 @@
 /**
- * Turns groups of related incidents into cards. A card's words depend on whether the source is
+ * Turns episodes into cards. A card's words depend on whether the source is
  * still sending, because nothing may be claimed about a silence.
  */
 import { type Instant, instant } from "../../../core/base/index.ts";
-import { wasSplitOff } from "../../../core/stream/splits/index.ts";
+import {
+  type Episode,
+  episodeSentence,
+  episodeSteps,
+  episodeTitle,
+  titleSince,
+} from "../../../core/history/episodes/index.ts";
 import {
   type GroupContext,
-  type IncidentGroup,
   type IncidentStep,
   type NameOfUuid,
-  groupSentence,
-  groupSteps,
-  groupTitle,
   isProblem,
   kindOf,
-  titleSince,
 } from "../../../core/history/incidents/index.ts";
 import { QUIET_LOGS_MS, isFromLogs, silenceLimits } from "../../../core/stream/analysis/index.ts";
 import { type Session, confirmedTime, testFaultAt } from "../../store/index.ts";
 import { mayBeCausedByTest, sessionHistory, sharedHistory } from "../../ui/session-history.ts";
 
-export interface IncidentCard extends IncidentGroup {
+export interface IncidentCard extends Episode {
   readonly key: string;
   /** The card's heading, such as “No leader for 3.7 s”. */
   readonly title: string;
@@ -38,7 +39,7 @@ export interface IncidentCard extends IncidentGroup {
 export function incidentCards(
   session: Session,
   nameOf: NameOfUuid,
-  groups: readonly IncidentGroup[] = sessionHistory(session).groups,
+  groups: readonly Episode[] = sessionHistory(session).cards,
 ): readonly IncidentCard[] {
   const known = contextOf(session, nameOf);
   // A lost connection is timed up to now. Other incidents are timed only as far as messages confirm
@@ -49,7 +50,7 @@ export function incidentCards(
     return {
       ...group,
       key: `${group.begin}`,
-      title: groupTitle(group, isBlind ? live : known),
+      title: episodeTitle(group, isBlind ? live : known),
       since: group.end === undefined ? titleSince(group, known.now) : undefined,
     };
   });
@@ -59,12 +60,12 @@ export function incidentCards(
  * Whether this group is shown as the "first card", which covers all ongoing problems and is pinned
  * above the other cards.
  */
-export function isFirstCard({ incidents, end }: IncidentGroup): boolean {
-  return end === undefined && incidents.some(isProblem);
+export function isFirstCard(card: Episode): boolean {
+  return card.isFirstCard === true;
 }
 
 /** Finds the card of the incident that begins at `at`, or else the newest that was ongoing then. */
-export function cardAt<Card extends IncidentGroup>(
+export function cardAt<Card extends Episode>(
   cards: readonly Card[],
   at: Instant,
 ): Card | undefined {
@@ -84,7 +85,7 @@ export function cardSentence(session: Session, card: IncidentCard, nameOf: NameO
     ? testFaultAt(session, card.begin)
     : undefined;
   const cause = fault?.cause ?? "";
-  const sentence = groupSentence(card, { ...contextOf(session, nameOf), isByTest: cause !== "" });
+  const sentence = episodeSentence(card, { ...contextOf(session, nameOf), isByTest: cause !== "" });
   return `${cause} ${sentence}`.trim();
 }
 
@@ -97,7 +98,7 @@ export function cardSteps(
   card: IncidentCard,
   nameOf: NameOfUuid,
 ): readonly IncidentStep[] {
-  const steps = groupSteps(card, nameOf);
+  const steps = episodeSteps(card, nameOf);
   return isSilent(session) ? steps.filter(({ at }) => at !== undefined) : steps;
 }
 
@@ -106,9 +107,6 @@ function contextOf(session: Session, nameOf: NameOfUuid): GroupContext {
     now: lastKnownTime(session),
     isSilent: isSilent(session),
     nameOf,
-    wasSplitOff: (uuid, at) =>
-      session.findings?.detectors.splits.wasSplitOff(uuid, at) === true ||
-      wasSplitOff(session.fullEventLog, session.journal.observer.cluster, uuid, at),
     lossesOf: sharedHistory(session).losses.count,
   };
 }

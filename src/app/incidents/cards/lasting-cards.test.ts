@@ -17,7 +17,7 @@ const LEADER_DOWN = state("inactive", "follower", "follower");
 it.each([
   ["No leader for 2 s", 2_000, LEADER_DOWN],
   ["No leader for 2 s or longer", 33_000, LEADER_DOWN],
-  ["1 of 3 voters down for 2 s or longer", 33_000, state("leader", "follower", "inactive")],
+  ["c down for 2 s or longer", 33_000, state("leader", "follower", "inactive")],
   ["No connection for 27 s", 27_000, "lost"],
 ])("a card says “%s” after %d ms without a message", (title, pauseMs, last) => {
   const { live, advance } = fakePage();
@@ -30,7 +30,7 @@ it.each([
 });
 
 it.each([
-  ["1 of 5 voters down", state("leader", "follower", "follower", "follower", "inactive")],
+  ["e down", state("leader", "follower", "follower", "follower", "inactive")],
   ["No leader", LEADER_DOWN],
   ["Two leaders", state("leader", "leader", "follower")],
 ])("“%s” may have begun before the page opened", (title, found) => {
@@ -63,14 +63,15 @@ it.each([
     undefined,
     [LEADER_DOWN, NO_MAJORITY, NO_MAJORITY, NO_MAJORITY, LEADER_DOWN],
   ],
-  ["No majority for 20 s", undefined, [NO_MAJORITY, LEADER_DOWN, NO_MAJORITY]],
+  ["No majority for 15 s", 15_000, [NO_MAJORITY, LEADER_DOWN, NO_MAJORITY]],
 ])("“%s” has been true since %s", (title, since, states) => {
   const { live, advance } = fakePage();
   // Each holds for 5 s, and the last one to the end.
   const all = [state("leader", "follower", "follower"), ...states];
   for (let at = 0; at <= 30_000; at += 1_000)
     advance(at, all[Math.floor(at / 5_000)] ?? all.at(-1));
-  expect(incidentCards(live, String)).toMatchObject([
-    { title, since, begin: 5_000, end: undefined },
-  ]);
+  const cards = incidentCards(live, String);
+  expect(cards[0]).toMatchObject({ title: "No leader for 25 s", begin: 5_000, end: undefined });
+  // A second crash has a card of its own.
+  expect(cards.at(-1)).toMatchObject({ title, since });
 });

@@ -152,7 +152,10 @@ describe("a node that no state names", () => {
         ...sends("x", "heartbeat-reply"),
         become("a", "inactive"),
       ]),
-    ).toMatchObject({ header: "b leads; 1 of 3 reachable, 1 down, 1 not known", cards: [] });
+    ).toMatchObject({
+      header: "b leads; 1 of 3 reachable, 1 down, 1 not known",
+      cards: ["a down: a is down."],
+    });
   });
 
   it("may lead if it sends them, until a state leaves it out", () => {

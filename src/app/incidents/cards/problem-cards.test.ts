@@ -4,7 +4,7 @@ import { fakePage } from "../../../../tests/support/app/fake-session.ts";
 import { NOON, problem, stateWith } from "../../../../tests/support/core/problem-fixture.ts";
 import { duration, instant } from "../../../core/base/index.ts";
 import { AlarmTracker, alarmText, isUrgent } from "../../../core/history/alarms/index.ts";
-import { incidentRow } from "../../../core/history/incidents/index.ts";
+import { incidentRow } from "../../../core/history/episodes/index.ts";
 import { sessionHistory } from "../../ui/session-history.ts";
 import { calmSince } from "./calm-since.ts";
 import { cardAt, cardSentence, incidentCards, isFirstCard } from "./incident-cards.ts";

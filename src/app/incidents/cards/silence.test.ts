@@ -118,7 +118,9 @@ describe("of five members", () => {
   ])("no outage is claimed if %s", (_, steps) => {
     const { header, cards } = shown(FIVE, ...steps, 1_000);
     expect(header).toMatch(/Leader not known|Election under way/);
-    expect(cards).toEqual([]);
+    expect(
+      cards.filter(({ text }) => !text.endsWith(" unreachable: frozen, down or cut off.")),
+    ).toEqual([]);
   });
 });
 

@@ -4,12 +4,12 @@
  */
 import { useEffect, useId, useRef } from "react";
 import {
-  type IncidentGroup,
-  groupExplanations,
+  type Episode,
+  episodeExplanations,
   incidentRow,
-  isProblem,
   mainIncident,
-} from "../../../core/history/incidents/index.ts";
+} from "../../../core/history/episodes/index.ts";
+import { isProblem } from "../../../core/history/incidents/index.ts";
 import {
   causesFirst,
   saysAllUnreachable,
@@ -69,9 +69,9 @@ function Card({ session, isFolded }: { session: Session; isFolded: boolean }) {
   const element = useRef<HTMLElement>(null);
   const { cluster, state, causes } = newestSituation(session);
   const nameOf = (uuid: string): string => shortLabel(cluster, uuid);
-  const { groups } = sessionHistory(session);
-  const [card] = incidentCards(session, nameOf, groups.filter(isFirstCard));
-  const isChosen = incidentAt !== undefined && cardAt(groups, incidentAt)?.begin === card?.begin;
+  const { cards } = sessionHistory(session);
+  const [card] = incidentCards(session, nameOf, cards.filter(isFirstCard));
+  const isChosen = incidentAt !== undefined && cardAt(cards, incidentAt)?.begin === card?.begin;
   useEffect(() => {
     if (isChosen) element.current?.scrollIntoView({ block: "nearest" });
   }, [isChosen]);
@@ -134,7 +134,7 @@ function Card({ session, isFolded }: { session: Session; isFolded: boolean }) {
   );
 }
 
-function JumpButton({ session, card }: { session: Session; card: IncidentGroup }) {
+function JumpButton({ session, card }: { session: Session; card: Episode }) {
   const actions = useActions();
   return (
     <div className="buttons">
@@ -175,12 +175,12 @@ function Leads({
   logs,
   isFolded,
 }: {
-  card: IncidentGroup;
+  card: Episode;
   logs: SessionLogs | undefined;
   isFolded: boolean;
 }) {
   if (logs !== undefined) return <Warnings logs={logs} title={text.noCause} />;
   const isExplained = card.incidents.some((each) => isProblem(each) && each.problem.members[0]);
-  const lead = groupExplanations(card).find(({ warnings = [] }) => warnings.length > 0);
+  const lead = episodeExplanations(card).find(({ warnings = [] }) => warnings.length > 0);
   return !isExplained && !isFolded && lead && <CardEvidence explanation={lead} />;
 }

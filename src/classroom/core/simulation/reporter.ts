@@ -349,7 +349,8 @@ function isCutOff({ id, raft }: Host, world: World): boolean {
   if (groups.length + isolated.length + cuts.length === 0) return false;
   const runs = (voter: NodeId): boolean => hostOf(world, voter)?.status === "running";
   // Where too few run, the paths alone decide: it is not the cuts that cost the majority.
-  const isEnough = jointVoteResult(voters, outgoing, runs) === "won";
+  // So they do in a partition, whose sides a crash doesn't change.
+  const isEnough = cuts.length > 0 && jointVoteResult(voters, outgoing, runs) === "won";
   const reaches = (voter: NodeId): boolean =>
     voter === id ||
     (!isCut(network, id, voter) && !isCut(network, voter, id) && (!isEnough || runs(voter)));

@@ -47,6 +47,8 @@ export interface Attendance {
   readonly wasUnreachable?: boolean;
   /** When it last failed to answer; it can't have caught up before that. */
   silent?: MessageTime;
+  /** The leader and term that it failed to answer then. */
+  silentIn?: LeaderTerm;
   /** When the leader was first seen to call it after it came back. */
   recalled?: MessageTime;
   /** When the leader was first seen to call anybody after this member's last answer. */
@@ -180,6 +182,9 @@ export class Answers {
       replied !== undefined ||
       (reports && (includesPeerReports || isInOtherTerm));
     if (!wouldShow) return UNCHECKED;
+    // Only who was asked can fail to answer, and a leader that has met a higher term stops calling.
+    if (led.refusedAt !== undefined && (led.called?.at ?? 0) - led.refusedAt < PROMPT_MS / 2)
+      return { doubt: { reason: "uncalled", member: node.uuid } };
 
     // A member that came back in a later term can only refuse this leader, so don't wait for it.
     const hasLeft =
@@ -196,9 +201,11 @@ export class Answers {
       seenSince !== undefined &&
       areReported &&
       wasSilent &&
+      member.silentIn === led &&
       (member.silent?.at ?? 0) >= scan.since.at;
     if (staysSilent || hasLeft || (isOverdue && last.at < dueAt)) {
       member.silent = now;
+      member.silentIn = led;
       const sign = node.isExporter ? now : log.sentAt;
       // The start of the silence is exact only if `last` is something that we saw happen. Otherwise
       // it is just when we began to watch this leader or this member.

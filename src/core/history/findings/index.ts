@@ -4,4 +4,4 @@ export { Commits, isFarBehind } from "./commits.ts";
 export { wordDoubt } from "./doubt-text.ts";
 export type { Remarks } from "./replication.ts";
 export { StreamFindings } from "./stream-findings.ts";
-export { programOf, setupOf, streamProblems } from "./stream-problems.ts";
+export { observedProblemOf, programOf, setupOf, streamProblems } from "./stream-problems.ts";

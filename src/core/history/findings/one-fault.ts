@@ -5,7 +5,7 @@
  * has come. So the later finding replaces the earlier one, and takes over its beginning.
  */
 import { groupBy } from "../../base/index.ts";
-import type { StreamFinding } from "../../problems/index.ts";
+import { type StreamFinding, changeBy } from "../../problems/index.ts";
 import { LINK_MS } from "./unreachable.ts";
 
 /** A finding continues an earlier one if it begins at most this long after that one ended. */
@@ -36,6 +36,14 @@ export function withoutDuplicateFindings(
     );
     const last = earlier.toSorted((a, b) => a.from - b.from).at(-1);
     if (last === undefined || earlier.length < members.length) return finding;
+    // If somebody else came back in the meantime, the sides were others until then.
+    const isContrary = ({ members: [uuid = ""], until = Infinity }: StreamFinding): boolean =>
+      !members.includes(uuid) && last.from + LINK_MS < until && until <= finding.from;
+    const contraryAt = finding.sides && losses.findLast(isContrary)?.until;
+    if (contraryAt !== undefined)
+      return { ...finding, from: contraryAt, began: changeBy(contraryAt) };
+    if (splits.some(({ until = Infinity }) => last.from < until && until <= finding.from))
+      return finding;
     for (const loss of earlier) continued.add(loss);
     return { ...finding, from: last.from, began: last.began };
   };
@@ -99,7 +107,11 @@ function isPartOf(split: StreamFinding, finding: StreamFinding): boolean {
   // Keep the finding if a member of the largest side stops reporting well after the partition
   // began. That is a new failure, whichever exporter is watched.
   const fellOutLater = detail === "no reports" && !isApart && from > split.from + 2 * LINK_MS;
-  return (isApart || isBeyond) && overlaps && !fellOutLater;
+  const endedInIt =
+    detail === "no replies" &&
+    from < split.from - LINK_MS &&
+    (until ?? Infinity) < split.from + LINK_MS;
+  return (isApart || isBeyond) && overlaps && !fellOutLater && !endedInIt;
 }
 
 /**

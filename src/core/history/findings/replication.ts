@@ -29,6 +29,7 @@ import {
   type MessageTime,
   type Observer,
   JUDGED_NODES_LIMIT,
+  REPLICATION_TIMEOUT_MS,
 } from "../../stream/observer/index.ts";
 import { type EventMessage, type NodeReport, originTraits } from "../../stream/protocol/index.ts";
 import { Answers, lostMajority } from "./answers.ts";
@@ -200,8 +201,13 @@ export class Replication extends Findings<ReplicationFinding["kind"]> {
     at: number,
   ): void {
     const byKey = new Map(found.map((each) => [keyOf(each), each]));
-    for (const [key, { kind, members, others, amount }] of this.open) {
+    for (const [key, { kind, members, others, amount, from }] of this.open) {
       if (byKey.has(key)) continue;
+      // Only who was asked can fail to answer. A leader that has just turned out to be silent may
+      // have asked nobody.
+      const isLeaderSilent =
+        kind !== "behind" && nodes.get(others?.[0] ?? "")?.flags.includes("silent");
+      if (isLeaderSilent && at - from < REPLICATION_TIMEOUT_MS) this.retract(key);
       const worstGap = kind === "behind" ? this.#lags.takeWorstGap(members[0] ?? "") : 0;
       // A replaced leader that still claims to lead may still lack its majority. Its finding ends
       // only because the newest leader alone is judged, so that end is marked as inexact.
@@ -258,11 +264,11 @@ function emptyVerdict(): Verdict {
 
 /**
  * The key by which a finding continues an open one. A lag's key leaves out the `detail`, so that it
- * stays one finding while a snapshot is sent.
+ * stays one finding while a snapshot is sent. Any other finding is about one leader.
  */
-function keyOf({ kind, detail, members, amount }: ReplicationFinding): string {
+function keyOf({ kind, detail, members, others, amount }: ReplicationFinding): string {
   const isLag = kind === "behind" && amount !== undefined;
-  return `${kind} ${isLag ? "" : detail} ${members[0]}`;
+  return `${kind} ${isLag ? "" : `${detail} ${others?.[0]}`} ${members[0]}`;
 }
 
 /**

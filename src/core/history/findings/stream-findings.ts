@@ -14,7 +14,9 @@ import { LeaderChanges } from "./leader-changes.ts";
 import { withoutDuplicateFindings } from "./one-fault.ts";
 import { Quota } from "./quota.ts";
 import { Replication } from "./replication.ts";
-import { CutLinks, MinorityViews, Splits, UnreachableMembers } from "./unreachable.ts";
+import { Snapshots } from "./snapshots.ts";
+import { Splits } from "./splits.ts";
+import { CutLinks, LosingLinks, MinorityViews, UnreachableMembers } from "./unreachable.ts";
 
 /** The one list of detectors. A new one needs a line here, and nothing else in this file. */
 function createDetectors(observer: Observer, eventLog: EventLog) {
@@ -24,8 +26,10 @@ function createDetectors(observer: Observer, eventLog: EventLog) {
     unreachable: new UnreachableMembers(),
     replication,
     cutLinks: new CutLinks(),
+    losingLinks: new LosingLinks(),
     minorityViews: new MinorityViews(),
     splits,
+    snapshots: new Snapshots(),
     quota: new Quota(),
     churn: new LeaderChanges([replication, splits]),
   } as const satisfies Record<string, Detector>;
@@ -65,6 +69,7 @@ export class StreamFindings {
   readonly #beyondRoles: readonly Detector[];
   /** The detectors that read events. Nearly every message is an event, so the rest are skipped. */
   readonly #ofEvents: readonly Detector[];
+  readonly #ofSimulatedEvents: readonly Detector[];
   readonly #observer: Observer;
   #lastMessage: MessageTime | undefined;
   #connections = 0;
@@ -76,6 +81,7 @@ export class StreamFindings {
     this.#all = Object.values(this.detectors);
     this.#beyondRoles = this.#all.filter((each) => each !== this.detectors.unreachable);
     this.#ofEvents = this.#all.filter((each) => each.onSent !== undefined);
+    this.#ofSimulatedEvents = [this.detectors.losingLinks, this.detectors.snapshots];
   }
 
   /** Grows whenever `beyondRoles` changes. */
@@ -86,7 +92,15 @@ export class StreamFindings {
   /** The findings that can't be seen from the members' states alone. */
   get beyondRoles(): readonly StreamFinding[] {
     const isOfTest = originTraits(this.#observer.known.origin).reportsEachChange;
-    return this.#gather([], this.#beyondRoles).filter(({ sides }) => !(sides && isOfTest));
+    return this.#gather([], this.#beyondRoles).filter(
+      ({ kind }) => !(kind === "unreachable" && isOfTest),
+    );
+  }
+
+  /** The cuts that a simulation makes on purpose, which `beyondRoles` leaves out. */
+  get staged(): readonly StreamFinding[] {
+    if (!originTraits(this.#observer.known.origin).isSimulation) return [];
+    return this.#gather([], [this.detectors.losingLinks]);
   }
 
   /** All findings, including `absences`: those about members whose state says down or cut off. */
@@ -109,7 +123,9 @@ export class StreamFindings {
   onMessage(message: Message, at: Instant): void {
     this.#noteGap();
     if (message.type === "event") {
-      for (const detector of this.#ofEvents) detector.onSent?.(message, at);
+      const { isSimulation } = originTraits(this.#observer.known.origin);
+      const readers = isSimulation ? this.#ofSimulatedEvents : this.#ofEvents;
+      for (const detector of readers) detector.onSent?.(message, at);
     } else {
       this.isLeftToSource ||= message.problems !== undefined;
       for (const report of message.type === "state" ? message.nodes : [message.node])

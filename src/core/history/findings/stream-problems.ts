@@ -4,6 +4,7 @@ import {
   type StreamFinding,
   type Program,
   type Setup,
+  changeBetween,
   changeBy,
   streamProblemOf,
 } from "../../problems/index.ts";
@@ -16,20 +17,17 @@ import {
   isLearner,
   isSingleExporter,
 } from "../../stream/cluster/index.ts";
-import { type Problem, habitsOf, originTraits } from "../../stream/protocol/index.ts";
 import {
-  type EventLogHistory,
-  type NodeTrack,
-  CUT_OFF,
-  STATUS_BY_PRIORITY,
-} from "../fold/index.ts";
-import type { Incident } from "../incidents/index.ts";
+  type Problem,
+  type ReportedProblem,
+  habitsOf,
+  originTraits,
+} from "../../stream/protocol/index.ts";
+import type { EventLogHistory } from "../fold/index.ts";
+import type { Absence, Incident } from "../incidents/index.ts";
 import { FINDING_DEFAULTS } from "./findings.ts";
 import type { StreamFindings } from "./stream-findings.ts";
-import type { UnreachableMembers } from "./unreachable.ts";
 
-const INACTIVE = STATUS_BY_PRIORITY.indexOf("inactive");
-const UNKNOWN = STATUS_BY_PRIORITY.indexOf("unknown");
 /** The systems that a bridge can name as its `origin.kind`. */
 const PROGRAMS = ["etcd", "nats", "rabbitmq"] as const;
 
@@ -58,14 +56,26 @@ export function setupOf(cluster: Cluster, nameOf: Setup["nameOf"], time: Setup["
   };
 }
 
+/** Gives a finding its words, and keeps how sure its end is. */
+export function observedProblemOf(finding: StreamFinding, setup: Setup): ReportedProblem {
+  const { ended } = finding;
+  const end =
+    ended &&
+    (ended.earliest === -Infinity ? ({ endedUnseen: true } as const) : ({ cutOff: true } as const));
+  return { ...streamProblemOf(finding, setup), ...end, isObserved: true };
+}
+
 export function streamProblems(
   findings: StreamFindings,
-  { incidents, tracks, leaderships }: Pick<EventLogHistory, "incidents" | "tracks" | "leaderships">,
+  {
+    incidents,
+    absences,
+    leaderships,
+  }: Pick<EventLogHistory, "incidents" | "absences" | "leaderships">,
   cluster: Cluster,
   setup: Setup,
 ): readonly Problem[] {
   const viewer = [...cluster.nodes.values()].find(isSingleExporter);
-  const downfalls = new Set(leaderships.map(({ end, uuid }) => `${end} ${uuid}`));
   const candidacies = incidents.flatMap((each) =>
     each.type === "leaderless" ? each.candidacies : [],
   );
@@ -73,58 +83,42 @@ export function streamProblems(
     const own = candidacies.filter(({ at }) => at >= begin && at < (until ?? Infinity));
     return Math.max(0, ...[...groupBy(own, (it) => it.uuid).values()].map(({ length }) => length));
   };
-  const absences = [...tracks.nodes.values()].flatMap((node) =>
-    absencesOf(node, viewer, downfalls, findings.detectors.unreachable),
-  );
+  const away = absences
+    .filter(({ how }) => how !== "unreachable")
+    .map((each) => ofAbsence(each, viewer));
   const lastLeader = leaderships.at(-1)?.uuid;
   return [
-    ...findings.withRoles(absences),
+    ...findings.withRoles(away),
     ...incidents.flatMap((incident) => ofIncident(incident, triesIn, cluster)),
   ].map((finding) => streamProblemOf(finding, { ...setup, lastLeader }));
 }
 
 /**
- * Makes a finding for each time in which a node's state was down or cut off. `viewer` is set if the
+ * Makes a finding for a time in which a node's state was down or cut off. `viewer` is set if the
  * stream is a single node's view; a node that it calls down may only be out of its reach.
  */
-function absencesOf(
-  { uuid, track }: NodeTrack,
-  viewer: ClusterNode | undefined,
-  downfalls: ReadonlySet<string>,
-  { lateDeaths, lateReturns }: UnreachableMembers,
-): readonly StreamFinding[] {
-  const detailOf = (index: number): string | undefined => {
-    const code = track.codeOf(index);
-    return code === INACTIVE ? "down" : code >= CUT_OFF ? "cut off" : undefined;
+function ofAbsence(absence: Absence, viewer: ClusterNode | undefined): StreamFinding {
+  const { uuid, how, begin: from, beganUnseen, endedUnseen, cutOff, wasLeader } = absence;
+  const until = absence.isLastKnown ? undefined : absence.end;
+  const ended =
+    until !== undefined &&
+    (endedUnseen ? changeBy(until) : cutOff && changeBetween(until, Infinity));
+  return {
+    ...FINDING_DEFAULTS,
+    kind: "unreachable",
+    members: [uuid],
+    ...(viewer === undefined || viewer.uuid === uuid
+      ? { detail: how === "cut off" ? how : "down" }
+      : {
+          detail: viewer.view && viewer.role !== "leader" ? "listed" : "reported",
+          others: [viewer.uuid],
+        }),
+    from,
+    until,
+    began: changeBy(from, !beganUnseen),
+    ...(ended && { ended }),
+    wasLeader,
   };
-  const found: StreamFinding[] = [];
-  for (let index = 0; index < track.length; index += 1) {
-    const detail = detailOf(index);
-    const from = track.beginOf(index);
-    if (detail === undefined) continue;
-    const wasKnown = index > 0 && track.codeOf(index - 1) !== UNKNOWN;
-    const began = changeBy(from, wasKnown && !lateDeaths.has(`${from} ${uuid}`));
-    while (detailOf(index + 1) === detail) index += 1;
-    const until = index + 1 < track.length ? track.beginOf(index + 1) : undefined;
-    const isLate = until !== undefined && lateReturns.has(`${until} ${uuid}`);
-    found.push({
-      ...FINDING_DEFAULTS,
-      kind: "unreachable",
-      members: [uuid],
-      ...(viewer === undefined || viewer.uuid === uuid
-        ? { detail }
-        : {
-            detail: viewer.view && viewer.role !== "leader" ? "listed" : "reported",
-            others: [viewer.uuid],
-          }),
-      from,
-      until,
-      began,
-      ...(isLate && { ended: changeBy(until) }),
-      wasLeader: downfalls.has(`${from} ${uuid}`),
-    });
-  }
-  return found;
 }
 
 function ofIncident(

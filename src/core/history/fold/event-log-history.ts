@@ -4,7 +4,7 @@ import type { Cluster } from "../../stream/cluster/index.ts";
 import {
   type Explanation,
   type ReportedProblem,
-  originTraits,
+  type Origin,
   electionKindOf,
 } from "../../stream/protocol/index.ts";
 import {
@@ -17,22 +17,26 @@ import {
   instantOfRecord,
 } from "../../stream/event-log/index.ts";
 import {
-  type Incident,
-  type IncidentGroup,
-  groupIncidents,
-  withReported,
-} from "../incidents/index.ts";
+  type Account,
+  type Election,
+  type Episode,
+  accountOf,
+  cardsOf,
+} from "../episodes/index.ts";
+import type { Absence, Incident, Leadership } from "../incidents/index.ts";
 import type { Violation } from "../violations/violation.ts";
 import { HistoryFold } from "./history-fold.ts";
 import type { NodeTracks } from "./node-tracks.ts";
 import type { Series } from "./series.ts";
-import type { Leadership } from "./leaderships.ts";
 import { LossCounters } from "./message-losses.ts";
 
 /** What a source has said beside its messages. The lists are in the order of time. */
 interface Reported {
   readonly explanations?: { readonly list: readonly Explanation[] };
-  readonly problems?: { readonly list: readonly ReportedProblem[] } | undefined;
+  readonly problems?:
+    | { readonly list: readonly ReportedProblem[]; readonly staged?: readonly ReportedProblem[] }
+    | undefined;
+  readonly snapshots?: readonly Incident[] | undefined;
   readonly brokenRules?: readonly Violation[];
 }
 
@@ -54,9 +58,10 @@ export class EventLogHistory implements EventLogListener {
   #notes: number[] = [];
   #notesHead = 0;
   #first = -1;
-  /** The cached incidents, with the inputs that they were computed from. */
-  #made: { readonly of: readonly unknown[]; readonly incidents: readonly Incident[] } | undefined;
-  readonly #group = memoizeWeak((incidents: readonly Incident[]) => groupIncidents(incidents));
+  /** The cached account, with the inputs that it was computed from. */
+  #made: { readonly of: readonly unknown[]; readonly account: Account } | undefined;
+  readonly #cardsOf = memoizeWeak(cardsOf);
+  #origin: Origin | undefined;
 
   constructor(eventLog: EventLog) {
     this.eventLog = eventLog;
@@ -92,29 +97,66 @@ export class EventLogHistory implements EventLogListener {
     return this.#fold.leaderships.list.filter(({ end = Infinity }) => end >= this.from);
   }
 
-  /** The incidents, sorted by `begin`. It is the same list until something changes. */
-  get incidents(): readonly Incident[] {
-    const { explanations: { list = NONE } = {}, brokenRules = NONE } = this.reported;
-    const problems = this.reported.problems?.list ?? NONE;
-    const { isLogs } = originTraits(this.#cluster?.origin);
-    const fold = this.#fold;
-    const { from } = this;
-    const of = [fold, fold.version, from, isLogs, list, problems, brokenRules.at(-1)];
-    if (this.#made?.of.every((part, index) => part === of[index]) !== true) {
-      // For log files, drop our own changes of leader: the logs report each election themselves.
-      const observed = fold.incidents.filter(({ type }) => !isLogs || type !== "leader-change");
-      // Drop the incidents whose messages are forgotten: going to one would land at another
-      // instant.
-      const incidents = withReported(observed, list, brokenRules, problems).filter(
-        ({ end = from }) => end >= from,
-      );
-      this.#made = { of, incidents };
-    }
-    return this.#made?.incidents ?? NONE;
+  get absences(): readonly Absence[] {
+    return this.#fold.absences.list;
   }
 
-  get groups(): readonly IncidentGroup[] {
-    return this.#group(this.incidents);
+  /** The incidents, sorted by `begin`. Like the next three, it is the same list until something changes. */
+  get incidents(): readonly Incident[] {
+    return this.#account.incidents;
+  }
+
+  get elections(): readonly Election[] {
+    return this.#account.elections;
+  }
+
+  get episodes(): readonly Episode[] {
+    return this.#account.episodes;
+  }
+
+  get cards(): readonly Episode[] {
+    return this.#cardsOf(this.#account);
+  }
+
+  get #account(): Account {
+    const {
+      explanations: { list: explanations = NONE } = {},
+      brokenRules: violations = NONE,
+      snapshots = NONE,
+    } = this.reported;
+    const { list: problems = NONE, staged = NONE } = this.reported.problems ?? {};
+    const origin = this.#origin;
+    const fold = this.#fold;
+    const { from } = this;
+    const of = [
+      fold,
+      fold.version,
+      from,
+      origin?.kind,
+      explanations,
+      problems,
+      staged,
+      snapshots,
+      violations.at(-1),
+    ];
+    if (this.#made?.of.every((part, index) => part === of[index])) return this.#made.account;
+    const seen = {
+      observed: fold.incidents,
+      absences: this.absences,
+      leaderships: this.leaderships,
+    };
+    const account = accountOf({
+      ...seen,
+      origin,
+      from,
+      explanations,
+      problems,
+      staged,
+      snapshots,
+      violations,
+    });
+    this.#made = { of, account };
+    return account;
   }
 
   /**
@@ -136,6 +178,8 @@ export class EventLogHistory implements EventLogListener {
     known: ClusterSnapshot,
     end = Math.min(known.until, this.eventLog.next),
   ): this {
+    this.#origin = known.cluster.origin;
+    this.#fold.origin = this.#origin;
     if (!this.#cursor.catchUp(known, end)) {
       this.#cursor.restart(known);
       this.#cursor.catchUp(known, end);
@@ -151,6 +195,7 @@ export class EventLogHistory implements EventLogListener {
 
   onRestart({ seq, from, nodes }: InitialMembers): void {
     this.#fold = new HistoryFold();
+    this.#fold.origin = this.#origin;
     this.#notes = [];
     this.#notesHead = 0;
     this.#first = seq;

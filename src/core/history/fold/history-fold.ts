@@ -5,11 +5,13 @@
  */
 import { type Instant, START, instant, extended } from "../../base/index.ts";
 import type { ClusterChange } from "../../stream/cluster/index.ts";
-import { type EventMessage, electionKindOf } from "../../stream/protocol/index.ts";
+import { type EventMessage, type Origin, electionKindOf } from "../../stream/protocol/index.ts";
 import {
   type ClusterUpdate,
   type Incident,
   type IncidentDetector,
+  Absences,
+  Leaderships,
   MemberRoles,
   WORST_FIRST,
   kindOf,
@@ -17,7 +19,6 @@ import {
 } from "../incidents/index.ts";
 import { NodeTracks } from "./node-tracks.ts";
 import { Series } from "./series.ts";
-import { Leaderships } from "./leaderships.ts";
 
 /** The most incidents in memory; the oldest is dropped first. */
 export const INCIDENTS_LIMIT = 10_000;
@@ -27,9 +28,12 @@ type ElectionEvent = Pick<EventMessage, "source" | "target" | "details" | "outco
 export class HistoryFold {
   readonly tracks = new NodeTracks();
   readonly leaderships = new Leaderships();
+  readonly absences = new Absences();
   readonly series = new Series();
   /** Grows when the incidents may have changed. */
   version = 0;
+  /** The source, as far as it has described itself. */
+  origin: Origin | undefined;
   readonly #ended: Incident[] = [];
   readonly #keep = (incident: Incident): void => {
     this.#ended.push(incident);
@@ -40,7 +44,9 @@ export class HistoryFold {
   readonly #onIncident: ((incident: Incident) => void) | undefined;
   readonly #members = new MemberRoles();
   readonly #detectors: readonly IncidentDetector<Incident>[];
-  #pending: (Omit<ClusterUpdate, "members"> & { readonly changes: ClusterChange[] }) | undefined;
+  #pending:
+    | (Omit<ClusterUpdate, "members" | "origin"> & { readonly changes: ClusterChange[] })
+    | undefined;
   /** The last two instants at which something arrived. */
   #arrivals: readonly [before: Instant, last: Instant] = [START, START];
   #gap: { readonly seq: number; readonly begin: Instant } | undefined;
@@ -151,6 +157,7 @@ export class HistoryFold {
 
   #cutOff(at: Instant): void {
     this.leaderships.cutOff(at);
+    this.absences.cutOff(at);
     for (const detector of this.#detectors) {
       for (const incident of detector.ongoing) {
         const end = incident.end ?? instant(Math.max(at, incident.begin));
@@ -162,11 +169,12 @@ export class HistoryFold {
 
   #settle(): void {
     if (this.#pending === undefined) return;
-    const update = extended(this.#pending, { members: this.#members });
+    const update = extended(this.#pending, { members: this.#members, origin: this.origin });
     this.#pending = undefined;
     this.version += 1;
     for (const detector of this.#detectors) detector.update(update);
     this.leaderships.update(update);
+    this.absences.update(update);
     this.tracks.setLeaders(update.at, this.leaderships.leaders);
     this.series.setActive(update.at, this.#members.active);
   }

@@ -1,4 +1,3 @@
-export { type Election, electionsOf } from "./elections.ts";
 export { HistoryFold, INCIDENTS_LIMIT } from "./history-fold.ts";
 export {
   ABSENT,
@@ -13,6 +12,6 @@ export {
   withoutCutOff,
 } from "./node-tracks.ts";
 export type { Series } from "./series.ts";
-export { LEADERSHIPS_LIMIT, type Leadership } from "./leaderships.ts";
+export { LEADERSHIPS_LIMIT, type Leadership } from "../incidents/index.ts";
 export { EventLogHistory } from "./event-log-history.ts";
 export { Track } from "./track.ts";

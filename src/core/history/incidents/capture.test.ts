@@ -7,7 +7,7 @@ import {
   createClusterFixture,
 } from "../../../../tests/support/core/index.ts";
 import { incidentFigures } from "../figures/index.ts";
-import { incidentRow } from "./group-text.ts";
+import { incidentRow } from "../episodes/index.ts";
 
 describe("the capture", () => {
   const cluster = createClusterFixture();

@@ -1,6 +1,11 @@
 /** Follows the candidates of an election, and counts its rounds. */
 import { type Instant, entryOf } from "../../base/index.ts";
-import { type ClusterChange, isCandidate, isCutOff } from "../../stream/cluster/index.ts";
+import {
+  type ClusterChange,
+  isCandidate,
+  isCutOff,
+  isUnreachable,
+} from "../../stream/cluster/index.ts";
 import { type ClusterUpdate, uuidOfChange } from "./incident-detector.ts";
 
 export interface Candidacy {
@@ -10,7 +15,10 @@ export interface Candidacy {
   readonly term?: number;
 }
 
-/** The most candidacies that one incident lists. Later ones still count towards its rounds. */
+/** `isFound`: the node stood already when it came into sight, so that round may be an older election's. */
+type SeenCandidacy = Candidacy & { readonly isFound: boolean };
+
+/** The most candidacies that one incident lists. */
 const CANDIDACIES_LIMIT = 1_000;
 
 /** A candidate's vote requests to one voter. */
@@ -39,18 +47,35 @@ export class ElectionRounds {
   readonly #open = new Set<string>();
   /** The candidates of the current round. */
   #round = new Set<string>();
-  /** How often each node has been a candidate. */
-  readonly #attempts = new Map<string, number>();
   #rounds = 0;
-  #firstTerm = Infinity;
+  /** Who stood in which term, in the order of time. */
+  readonly #stands = new Map<string, { readonly uuid: string; readonly term: number }>();
   #lastTerm = -Infinity;
+  #wonTerm: number | undefined;
+  readonly #since: number;
+  readonly #ledTerm: number;
+
+  /** A candidacy is left over from earlier if it began before `since`, or in `ledTerm` or before. */
+  constructor(since: number, ledTerm: number) {
+    this.#since = since;
+    this.#ledTerm = ledTerm;
+  }
 
   /** The number of rounds. It is a lower bound, since rounds can't always be told apart. */
   get count(): number {
-    if (this.#firstTerm === Infinity) return this.#rounds;
-    // Count by terms where they are known. Nodes may campaign in one term at different times, so
-    // counting by their order could count that term twice.
-    return Math.max(this.#lastTerm - this.#firstTerm + 1, ...this.#attempts.values());
+    const terms = Math.max(1, (this.#wonTerm ?? Infinity) - this.#ledTerm);
+    if (this.#lastTerm === -Infinity) return Math.min(this.#rounds, terms);
+    // Where terms are known, a round begins when somebody stands in a higher one than all before.
+    // A node that comes back with a high term skips those in between.
+    const won = this.#wonTerm ?? this.#lastTerm;
+    let rounds = 1;
+    let newest = -Infinity;
+    for (const { term } of this.#stands.values()) {
+      if (term <= newest || term > won) continue;
+      newest = term;
+      if (term < won) rounds += 1;
+    }
+    return rounds;
   }
 
   /** The newest term in which a candidate was seen. */
@@ -59,11 +84,13 @@ export class ElectionRounds {
   }
 
   /** Notes that a node was reported as candidate. `term` is the last term that it reported. */
-  becomeCandidate(candidacy: Candidacy, term: number | undefined): void {
+  becomeCandidate({ isFound, ...candidacy }: SeenCandidacy, term: number | undefined): void {
+    if (candidacy.at < this.#since || (term ?? Infinity) <= this.#ledTerm) return;
     if (!this.#open.has(candidacy.uuid)) this.#begin(candidacy);
     if (term === undefined) return;
-    // Count from the first candidate's term, since lower terms began before this election.
-    if (this.#firstTerm === Infinity) this.#firstTerm = term;
+    const { uuid } = candidacy;
+    if (!isFound && this.#stands.size < CANDIDACIES_LIMIT)
+      this.#stands.set(`${term} ${uuid}`, { uuid, term });
     this.#lastTerm = Math.max(this.#lastTerm, term);
   }
 
@@ -90,12 +117,15 @@ export class ElectionRounds {
     }
   }
 
-  /** Drops the candidacies of nodes that are still cut off: they had no part in the election. */
-  dropCutOff({ nodes }: ClusterUpdate["members"]): void {
-    this.candidacies = this.candidacies.filter(({ uuid }) => {
+  /** Notes the win. Nodes that are still cut off had no part in it, so their candidacies go. */
+  win(winner: string, { nodes }: ClusterUpdate["members"]): void {
+    const hadPart = (uuid: string): boolean => {
       const node = nodes.get(uuid);
       return node === undefined || !isCutOff(node);
-    });
+    };
+    this.candidacies = this.candidacies.filter(({ uuid }) => hadPart(uuid));
+    for (const [key, { uuid }] of this.#stands) if (!hadPart(uuid)) this.#stands.delete(key);
+    this.#wonTerm = nodes.get(winner)?.raft?.term;
   }
 
   stopCandidacy(uuid: string): void {
@@ -105,7 +135,6 @@ export class ElectionRounds {
   #begin(candidacy: Candidacy): void {
     const { uuid } = candidacy;
     this.#open.add(uuid);
-    this.#attempts.set(uuid, (this.#attempts.get(uuid) ?? 0) + 1);
     const byVoter = entryOf(this.#requests, uuid, () => new Map<string, VoteRequests>());
     for (const requests of byVoter.values()) {
       requests.old += Math.max(0, requests.sent - requests.answered);
@@ -123,10 +152,10 @@ export class ElectionRounds {
 }
 
 /** Since when each node has been a candidate. That may be before the leader was lost. */
-export type Candidates = Map<string, Omit<Candidacy, "uuid">>;
+export type Candidates = Map<string, Omit<SeenCandidacy, "uuid">>;
 
 export function followCandidates(
-  { at, changes, members }: ClusterUpdate,
+  { at, changes, members, origin }: ClusterUpdate,
   candidates: Candidates,
   rounds: ElectionRounds | undefined,
 ): void {
@@ -136,11 +165,14 @@ export function followCandidates(
     if (after === undefined || !isCandidate(after) || after.isInactive || after.isStale) {
       candidates.delete(uuid);
       rounds?.stopCandidacy(uuid);
-    } else if (!candidates.has(uuid) || (rounds === undefined && newTermOf(change) !== undefined)) {
-      // While there is a leader, keep only a node's latest candidacy: no earlier one can belong to
-      // the next election.
+    } else if (!candidates.has(uuid) || newTermOf(change) !== undefined) {
+      // Keep only a node's latest candidacy: no earlier one can belong to the next election.
       const term = newTermOf(change);
-      candidates.set(uuid, { at, ...(term !== undefined && { term }) });
+      const { before } = change;
+      // Among witnesses, a role without a term was only another member's word.
+      const wasHearsay = origin?.witnesses !== undefined && before?.raft === undefined;
+      const isFound = before === undefined || wasHearsay || before.isStale || isUnreachable(before);
+      candidates.set(uuid, { at, isFound, ...(term !== undefined && { term }) });
     }
   }
   if (rounds === undefined) return;

@@ -1,6 +1,7 @@
 /** The interface of an incident detector, and the updates that it receives. */
 import type { Instant } from "../../base/index.ts";
 import { type ClusterChange, isUnreachable } from "../../stream/cluster/index.ts";
+import type { Origin } from "../../stream/protocol/index.ts";
 import type { MemberRoles } from "./members.ts";
 
 /** The cluster after all changes of one instant. */
@@ -9,6 +10,7 @@ export interface ClusterUpdate {
   readonly at: Instant;
   /** The time of the last record before this update. The earlier state held until then. */
   readonly confirmedAt: Instant;
+  readonly origin: Origin | undefined;
   readonly members: MemberRoles;
   readonly changes: readonly ClusterChange[];
 }

@@ -25,23 +25,22 @@ export interface IncidentsByType {}
 export type IncidentType = keyof IncidentsByType;
 export type Incident = IncidentsByType[IncidentType];
 
-/** Incidents that belong together. The page shows a card for each group. */
+/** The incidents of one episode, which the words of each may refer to. */
 export interface IncidentGroup {
-  /** The group's incidents, sorted by their beginnings. */
+  /** Sorted by their beginnings. */
   readonly incidents: readonly Incident[];
   readonly begin: Instant;
-  /** When the group ended; undefined while it is ongoing. */
+  /** When the episode ended; undefined while it is ongoing. */
   readonly end: Instant | undefined;
 }
 
 export interface IncidentKind<Own> {
   /**
-   * Decides how incidents of this kind are grouped.
-   * - `outage`: no leader, two leaders or no majority. Outages close together form one group.
+   * - `outage`: no leader, two leaders or no majority.
    * - `risk`: a step towards an outage, or back from one.
    * - `blind`: the connection is lost, so nothing is known.
-   * - `warning` and `news`: each incident stands alone.
-   * - `reported`: a problem that the source reports. It absorbs the groups that it explains.
+   * - `warning`: something is amiss, although the cluster works. `news`: nothing is amiss.
+   * - `reported`: a problem, which has words of its own.
    */
   readonly severity: "outage" | "risk" | "blind" | "warning" | "news" | "reported";
   /** Creates the detector. Absent if the source or another kind's detector finds this kind. */
@@ -104,8 +103,6 @@ export interface GroupContext {
   readonly nameOf: NameOfUuid;
   /** Counts the messages to and from a node between two instants, and how many were lost. */
   readonly lossesOf?: (uuid: string, since: Instant, until: Instant) => MessageLosses;
-  /** Whether messages show that the node was on a side without a majority at that instant. */
-  readonly wasSplitOff?: ((uuid: string, at: Instant) => boolean) | undefined;
 }
 
 export interface MessageLosses {

@@ -4,7 +4,7 @@ import { instant } from "../../base/index.ts";
 import { createClusterFixture } from "../../../../tests/support/core/index.ts";
 import type { Incident } from "./incident.ts";
 import { incidentFigures } from "../figures/index.ts";
-import { incidentRow } from "./group-text.ts";
+import { incidentRow } from "../episodes/index.ts";
 
 const THREE = { a: "leader", b: "follower", c: "follower" };
 

@@ -16,22 +16,28 @@ export {
   awaitsRole,
   uuidOfChange,
 } from "./incident-detector.ts";
-export { groupIncidents, worstProblem } from "./incident-group.ts";
-export {
-  groupExplanations,
-  groupSentence,
-  groupSteps,
-  groupTitle,
-  incidentRow,
-  isHandover,
-  isOutage,
-  mainIncident,
-  titleSince,
-} from "./group-text.ts";
+export { Absences } from "./absences.ts";
 export { INCIDENT_KINDS, WORST_FIRST, kindOf } from "./kinds.ts";
-export { isProblem } from "./kinds/problem.ts";
-export { type LeaderLoss, LOSS_TEXTS, deposalText, lossSummary } from "./leader-loss.ts";
+export { type Absence, absenceSentence, absenceTitle } from "./kinds/absence.ts";
+export { electionIncident, electionSentence } from "./kinds/election.ts";
+export { memberIncident } from "./kinds/member-event.ts";
+export { type ProblemIncident, isProblem, problemIncident, worstProblem } from "./kinds/problem.ts";
+export type { SnapshotIncident } from "./kinds/snapshot.ts";
+export { LEADERSHIPS_LIMIT, type Leadership, Leaderships } from "./leaderships.ts";
+export {
+  type LeaderLoss,
+  LOSS_TEXTS,
+  beginsElection,
+  deposalText,
+  lossSummary,
+} from "./leader-loss.ts";
 export type { LeaderlessIncident } from "./leaderless-detector.ts";
 export { MemberRoles } from "./members.ts";
-export { CAUSE_UNKNOWN, namesText } from "./phrases.ts";
-export { withReported } from "./with-reported.ts";
+export {
+  type Bound,
+  CAUSE_UNKNOWN,
+  boundOf,
+  lengthText,
+  namesText,
+  roundsToZero,
+} from "./phrases.ts";

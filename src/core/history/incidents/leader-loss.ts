@@ -1,11 +1,16 @@
 /** Finds out how a leader was lost, remembers that for the next incident, and describes it. */
 import { type Instant, since } from "../../base/index.ts";
 import { isIsolated, isUnreachable, seesOnlyMinority } from "../../stream/cluster/index.ts";
-import type { HigherTerm } from "../../stream/protocol/index.ts";
+import {
+  type HigherTerm,
+  type Origin,
+  habitsOf,
+  originTraits,
+} from "../../stream/protocol/index.ts";
 import type { NameOfUuid, RankedStep, SentenceContext } from "./incident.ts";
 import { type ClusterUpdate, TRANSFER_MS, type Transfer } from "./incident-detector.ts";
 import type { NodeLoss } from "./members.ts";
-import { lossText, unreportedCause } from "./phrases.ts";
+import { CAUSE_UNKNOWN, lossText } from "./phrases.ts";
 
 export interface LeaderLoss extends NodeLoss {
   /** When the leader was lost; set only if that was before the incident began. */
@@ -16,6 +21,23 @@ export interface LeaderLoss extends NodeLoss {
   /** The higher term that the leader reported when it stepped down. */
   readonly higherTerm?: number;
   readonly deposedBy?: HigherTerm;
+  /** Set if it may have been lost before `at`. */
+  readonly isLate?: true;
+  /** Set if `how` is only inferred from the messages. */
+  readonly isProbable?: true;
+}
+
+/**
+ * Whether this loss is what began the election, so that no earlier candidacy belongs to it. That
+ * takes a source which reports at once. A leader that merely steps down may have been failing for long.
+ */
+export function beginsElection(lost: LeaderLoss, origin: Origin | undefined): boolean {
+  if (lost.deposedBy !== undefined) return true;
+  const isPrompt = origin !== undefined && originTraits(origin).isDirect;
+  if (!isPrompt || lost.isLate || lost.how === "went out of sight") return false;
+  if (lost.how !== "stepped down" || lost.transferredTo !== undefined) return true;
+  // A leader of pfsd refuses candidates and stays, so they may have stood for a while.
+  return lost.higherTerm !== undefined && !habitsOf(origin).votesOnlyAsCandidate;
 }
 
 /** How a time without a leader began. */
@@ -162,12 +184,13 @@ export function deposalText({ uuid, term }: HigherTerm, nameOf: NameOfUuid): str
 
 /** Describes a leader's loss in a short sentence, such as “a, the leader, went down.” */
 export function lossSummary(
-  { uuid, how, transferredTo, deposedBy }: LeaderLoss,
+  { uuid, how, transferredTo, deposedBy, isProbable }: LeaderLoss,
   nameOf: NameOfUuid,
 ): string {
   if (deposedBy)
     return `${nameOf(uuid)}, the leader, was deposed: ${deposalText(deposedBy, nameOf)}.`;
   if (how === "went out of sight") return `${nameOf(uuid)} ${LOSS_TEXTS[how]}.`;
+  if (isProbable) return `${nameOf(uuid)}, the leader, was probably cut off.`;
   return transferredTo === undefined
     ? `${nameOf(uuid)}, the leader, ${LOSS_TEXTS[how]}.`
     : `${nameOf(uuid)} handed the lead to ${nameOf(transferredTo)}.`;
@@ -188,16 +211,15 @@ export function lossSentence(lost: LeaderLoss, story: SentenceContext): string {
     case "left":
       return `${name} left the cluster while it was leader.`;
     case "was cut off":
-      return `${name}, the leader, was cut off${lossText(lost.uuid, story)}.`;
+      return `${name}, the leader, was ${lost.isProbable ? "probably " : ""}cut off${lossText(lost.uuid, story)}.`;
     case "stepped down":
       break;
   }
   if (lost.transferredTo !== undefined) {
     return `${name} asked ${nameOf(lost.transferredTo)} to take over, and stepped down.`;
   }
-  const { at = story.group.begin } = lost;
   return lost.higherTerm === undefined
-    ? `${name}, the leader, stepped down. ${unreportedCause(lost.uuid, at, story)}`
+    ? `${name}, the leader, stepped down. ${CAUSE_UNKNOWN}`
     : `${name}, the leader, stepped down for the higher term ${lost.higherTerm}.`;
 }
 
@@ -207,7 +229,15 @@ export function lossSteps(lost: LeaderLoss, at: Instant, nameOf: NameOfUuid): Ra
   if (how === "went out of sight") return [];
   if (how !== "stepped down") {
     const { status, does } = LOSS_STEPS[how];
-    return [{ at, status, text: `${name}, the leader, ${does}`, rank: 3, node }];
+    return [
+      {
+        at,
+        status,
+        text: `${name}, the leader, ${lost.isProbable ? "is probably cut off" : does}`,
+        rank: 3,
+        node,
+      },
+    ];
   }
   const term = higherTerm === undefined ? "" : ` for term ${higherTerm}`;
   const steps: RankedStep[] = [

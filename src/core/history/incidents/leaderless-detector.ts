@@ -9,7 +9,13 @@ import {
   LATE_ROLE_MS,
   awaitsRole,
 } from "./incident-detector.ts";
-import { type Beginning, LastLoss, type LeaderLoss, lossOf } from "./leader-loss.ts";
+import {
+  type Beginning,
+  LastLoss,
+  type LeaderLoss,
+  beginsElection,
+  lossOf,
+} from "./leader-loss.ts";
 import {
   type Candidacy,
   type Candidates,
@@ -87,6 +93,8 @@ export function createLeaderlessDetector(
   let awaited: { readonly until: number; readonly ending: Ending } | undefined;
   let leaders: readonly string[] = [];
   let ledTerm = 0;
+  /** The term of the last leader. It is below `ledTerm` in a cluster that was made anew. */
+  let lastTerm = 0;
   const loss = new LastLoss();
   const candidates: Candidates = new Map();
 
@@ -112,7 +120,7 @@ export function createLeaderlessDetector(
         members.view !== undefined && now.length === 0 && members.counts.mayLead === 0
           ? "yes"
           : members.assessment.leaderless;
-      if (leaders.length === 1) suspected = afterAbsence(leaders[0], clusterUpdate);
+      if (leaders.length === 1) suspected = afterAbsence(leaders[0], clusterUpdate, lastTerm);
       const verdict = suspected && judgeSuspicion(suspected, clusterUpdate);
       if (verdict === "yes") {
         open = suspected;
@@ -120,7 +128,7 @@ export function createLeaderlessDetector(
       }
       if (verdict !== "unknown") suspected = undefined;
       if (open !== undefined && winner !== undefined) {
-        open.rounds.dropCutOff(members);
+        open.rounds.win(winner, members);
         close(endingWith(winner, clusterUpdate, Math.max(open.rounds.lastTerm, ledTerm)));
       } else if (winner !== undefined) {
         ended = leaderChange(loss.take(at), winner, clusterUpdate, unproved);
@@ -129,7 +137,7 @@ export function createLeaderlessDetector(
       if (isKnown === "yes" && open === undefined) {
         const began = loss.takeBeginning(clusterUpdate);
         const silentSince = members.get(began.lost?.uuid ?? "")?.hearsay?.since;
-        open = beginElection(clusterUpdate, silentSince ?? at, began);
+        open = beginElection(clusterUpdate, silentSince ?? at, began, lastTerm);
       } else if (isKnown === "unknown" && open !== undefined) {
         const ending: Ending = { end: instant(Math.max(open.begin, confirmedAt)), cutOff: true };
         if (changes.some(awaitsRole)) awaited ??= { until: at + LATE_ROLE_MS, ending };
@@ -138,6 +146,9 @@ export function createLeaderlessDetector(
       unproved = unprovedAfter(clusterUpdate, suspected ?? unproved);
       leaders = now;
       for (const uuid of now) ledTerm = Math.max(ledTerm, members.get(uuid)?.raft?.term ?? 0);
+      if (now.length > 0) lastTerm = members.get(now.at(-1) ?? "")?.raft?.term ?? lastTerm;
+      // Who stood before a win is no candidate of the next election.
+      if (winner !== undefined) candidates.clear();
       followCandidates(clusterUpdate, candidates, (open ?? unproved)?.rounds);
     },
     vote(vote) {
@@ -160,6 +171,7 @@ export function createLeaderlessDetector(
       awaited = undefined;
       leaders = [];
       ledTerm = 0;
+      lastTerm = 0;
       loss.reset();
       candidates.clear();
     },
@@ -167,10 +179,15 @@ export function createLeaderlessDetector(
 }
 
 function beginElection(
-  { seq, members: { exporter, view, claimants, leaders } }: ClusterUpdate,
-  begin: Instant,
+  { seq, origin, members: { exporter, view, claimants, leaders } }: ClusterUpdate,
+  seenAt: Instant,
   began: Beginning,
+  ledTerm = 0,
 ): OngoingElection {
+  const { lost, beganUnseen } = began;
+  // A deposed leader may keep its role for a while, but leads nobody.
+  const begin = lost?.deposedBy?.at ?? seenAt;
+  const isExact = lost !== undefined && !beganUnseen && beginsElection(lost, origin);
   return {
     seq,
     begin,
@@ -178,7 +195,10 @@ function beginElection(
     ...(claimants.size > leaders.size && { hadCutOffLeader: true }),
     ...(view !== undefined && { isOwnView: true }),
     exporter,
-    rounds: new ElectionRounds(),
+    rounds: new ElectionRounds(
+      isExact ? (lost.askedAt ?? begin) - LATE_ROLE_MS : -Infinity,
+      ledTerm,
+    ),
     votesAsked: 0,
     votesAnswered: 0,
   };
@@ -188,6 +208,7 @@ function beginElection(
 function afterAbsence(
   leader: string | undefined,
   update: ClusterUpdate,
+  ledTerm: number,
 ): OngoingElection | undefined {
   const { absence } =
     update.changes.find(({ after }) => after?.uuid === leader && after?.absence?.isLastLeader)
@@ -196,13 +217,14 @@ function afterAbsence(
   const lost = lossOf(leader, update, undefined);
   // If the absence is dated to this very update, the leader's last message is unknown, and the
   // leader was really lost earlier.
-  const isLate = absence.since === update.at;
+  const isLate = absence.since === update.at && lost?.deposedBy === undefined;
   return (
     lost &&
     beginElection(
       update,
       absence.since,
       isLate ? { lost: { ...lost, at: update.at }, beganUnseen: true } : { lost },
+      ledTerm,
     )
   );
 }
@@ -216,7 +238,11 @@ function judgeSuspicion(
   const { leaderless } = members.assessment;
   if (leaderless === "unknown" && absence?.isLastLeader === true) return "unknown";
   const isWon = absence?.isLeftBehind === true && rounds.candidacies.length > 0;
-  return leaderless === "yes" || isWon ? "yes" : "no";
+  const termOf = (uuid: string): number => members.get(uuid)?.raft?.term ?? 0;
+  const hasSuccessor = [...members.leaders].some(
+    (uuid) => termOf(uuid) > (lost?.deposedBy?.term ?? Infinity),
+  );
+  return leaderless === "yes" || isWon || hasSuccessor ? "yes" : "no";
 }
 
 /**

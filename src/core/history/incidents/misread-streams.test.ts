@@ -6,7 +6,8 @@ import { healthOf, situationOf } from "../../stream/analysis/index.ts";
 import { type Cluster, EMPTY_CLUSTER, reduce } from "../../stream/cluster/index.ts";
 import { decode } from "../../stream/protocol/index.ts";
 import { createClusterFixture } from "../../../../tests/support/core/index.ts";
-import { type Incident, incidentRow } from "./index.ts";
+import { incidentRow } from "../episodes/index.ts";
+import type { Incident } from "./index.ts";
 import { parseRecording } from "../../../../tests/support/core/parse-recording.ts";
 
 function messagesOf(name: string) {

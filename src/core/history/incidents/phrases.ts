@@ -1,28 +1,25 @@
 /** Phrases that the kinds of incident share. */
 import { type Duration, type Instant, listOf } from "../../base/index.ts";
 import { formatDuration } from "../../stream/analysis/index.ts";
-import type { MessageLosses, RankedStep, SentenceContext } from "./incident.ts";
+import type { IncidentBase, MessageLosses, RankedStep, SentenceContext } from "./incident.ts";
 
 export const CAUSE_UNKNOWN = "The cause is unknown.";
 
-/** Says why a leader was lost if the source gave no cause: a probable partition, or “unknown”. */
-export function unreportedCause(
-  uuid: string,
-  at: Instant,
-  { wasSplitOff, nameOf }: SentenceContext,
-): string {
-  return wasSplitOff?.(uuid, at) === true
-    ? `The cluster had split, and ${nameOf(uuid)} was probably cut off from the majority.`
-    : CAUSE_UNKNOWN;
+/** How the true length of something relates to the time for which it was seen. */
+export type Bound = "exact" | "or longer" | "or less" | "none";
+
+export function boundOf(
+  spells: readonly Pick<IncidentBase, "beganUnseen" | "cutOff" | "endedUnseen">[],
+): Bound {
+  const mayBeLonger = spells.some(({ beganUnseen, cutOff }) => beganUnseen ?? cutOff);
+  if (spells.some(({ endedUnseen }) => endedUnseen)) return mayBeLonger ? "none" : "or less";
+  return mayBeLonger ? "or longer" : "exact";
 }
 
-/**
- * Returns a phrase such as “ for 3.7 s”. If only a part of the time was seen (`isPart`), it adds
- * “or longer”, or returns "" if that part has no length.
- */
-export function durationPhrase(word: string, lasted: Duration, isPart: boolean): string {
-  if (isPart && roundsToZero(lasted)) return "";
-  return ` ${word} ${formatDuration(lasted)}${isPart ? " or longer" : ""}`;
+/** Writes a length, such as “3.7 s or longer”. It is empty if the bound says nothing. */
+export function lengthText(lasted: Duration, bound: Bound): string {
+  if (bound === "none" || (bound !== "exact" && roundsToZero(lasted))) return "";
+  return `${formatDuration(lasted)}${bound === "exact" ? "" : ` ${bound}`}`;
 }
 
 /** Whether the duration would be written as “0 ms”. */

@@ -97,6 +97,7 @@ export class MessageHistory {
 
   #addChange(change: ClusterChange): void {
     const { at, before, after } = change;
+    this.fold.origin = this.observer.known.origin;
     if (isNews(change)) this.fold.change(this.#takeSeq(), change);
     const isRenamed =
       after?.commonName !== before?.commonName || after?.distinctName !== before?.distinctName;

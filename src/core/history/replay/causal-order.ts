@@ -4,9 +4,9 @@
  * stays in the order of arrival, because the members' clocks may differ.
  */
 import { groupBy } from "../../base/index.ts";
-import { hasSameStatus } from "../../stream/cluster/index.ts";
+import { hasSameStatus, isIsolated } from "../../stream/cluster/index.ts";
 import type { Campaign, VoteAnswer } from "./campaigns.ts";
-import type { ElectionSpan } from "./election-spans.ts";
+import type { Election } from "../episodes/index.ts";
 import {
   type ChangeRecord,
   type ElectionRecords,
@@ -53,7 +53,7 @@ const JUST = 1 / 16;
 export function orderSteps(
   records: ElectionRecords,
   all: readonly Campaign[],
-  span: ElectionSpan,
+  span: Election,
   voters: number,
 ): readonly StepDraft[] {
   const { win } = records;
@@ -64,7 +64,7 @@ export function orderSteps(
     (change) => isLossReportedLate(change, records) && isInTime(change),
   );
   // Leave out the campaigns from when the old leader still worked: they are not of this election.
-  const ledUntil = span.lost?.deposedBy?.at ?? loss?.after?.absence?.since ?? -Infinity;
+  const ledUntil = span.isFromCause ? span.from : (loss?.after?.absence?.since ?? -Infinity);
   const campaigns = all.filter(
     (each) =>
       each === winning ||
@@ -90,7 +90,7 @@ export function orderSteps(
   for (const change of records.changes) {
     // A source that polls reports all changes of one poll in any order.
     if (used.has(change) || !(isInTime(change) || change.at === win?.at)) continue;
-    const isShown = isRoleChange(change) && change.at >= span.from - LATE_REPORT_MS;
+    const isShown = isRoleChange(change) && isAfterCause(change, span);
     drafts.push({ ...draft(isShown ? "role" : "silent", change.record), changes: [change] });
   }
   return withCauseFirst(
@@ -107,7 +107,25 @@ function isLossReportedLate(
   { node, before, after, at }: ChangeRecord,
   { leader }: ElectionRecords,
 ): boolean {
-  return node === leader?.uuid && before?.role === "leader" && (after?.absence?.since ?? at) < at;
+  return (
+    node === leader?.uuid &&
+    before?.role === "leader" &&
+    (after?.deposedBy?.at ?? after?.absence?.since ?? at) < at
+  );
+}
+
+function isAfterCause(
+  { at, node, before, after }: ChangeRecord,
+  { from, shownAt, lost, isFromCause }: Election,
+): boolean {
+  // A crash begins no cut: during a split, it only costs the other side its majority too.
+  const isNewlyCutOff = before && after && isIsolated(after) && !isIsolated(before);
+  if (isNewlyCutOff && lost?.how === "went inactive" && Math.abs(at - from) < LATE_REPORT_MS / 4)
+    return false;
+  const isOther = isFromCause && node !== lost?.uuid && !before?.absence;
+  if (at < shownAt - LATE_REPORT_MS) return false;
+  const deposedAt = before?.role === "leader" ? after?.deposedBy?.at : undefined;
+  return ((isOther && (deposedAt ?? after?.absence?.since)) || at) >= from - LATE_REPORT_MS;
 }
 
 function withCauseFirst(drafts: StepDraft[], loss: ChangeRecord | undefined): readonly StepDraft[] {
@@ -126,7 +144,7 @@ function withCauseFirst(drafts: StepDraft[], loss: ChangeRecord | undefined): re
  */
 function draftGaps(
   { gaps, changes }: ElectionRecords,
-  span: ElectionSpan,
+  span: Election,
   used: Set<ChangeRecord>,
 ): StepDraft[] {
   return gaps.flatMap((end) => {
@@ -140,7 +158,7 @@ function draftGaps(
       );
     });
     if (
-      end.at < span.from - LATE_REPORT_MS &&
+      end.at < span.shownAt - LATE_REPORT_MS &&
       !found.some(
         ({ before, after }) =>
           before?.role === "leader" && !(after && hasSameStatus(before, after)),
@@ -177,7 +195,7 @@ function findWinning(campaigns: readonly Campaign[], win: ChangeRecord | undefin
 }
 
 /** Whether a campaign belongs to the previous election, whose messages were still on their way. */
-function isLeftOver(campaign: Campaign, { leader }: ElectionRecords, span: ElectionSpan): boolean {
+function isLeftOver(campaign: Campaign, { leader }: ElectionRecords, span: Election): boolean {
   const { term = Infinity, candidacy, first, rounds } = campaign;
   if (candidacy !== undefined) return first.at < span.from && term <= (leader?.raft?.term ?? 0);
   const isEcho =
@@ -256,7 +274,7 @@ function putOwnVotesFirst(drafts: readonly StepDraft[]): void {
 function draftOtherMessages(
   { messages, win }: ElectionRecords,
   campaigns: readonly Campaign[],
-  span: ElectionSpan,
+  span: Election,
   isInTime: (message: MessageRecord) => boolean,
 ): StepDraft[] {
   const isUnderstood = ["request", "reply"].every((kind) => messages.some((m) => m.kind === kind));
@@ -272,6 +290,7 @@ function draftOtherMessages(
     const { kind, source, target, details, at, record } = message;
     const isQuoted = kind === "unknown" && !usual.has(details) && at >= from;
     if (!(isQuoted || kind === "transfer")) continue;
+    if (span.isFromCause && at < span.from - LATE_REPORT_MS) continue;
     if (!candidates.has(source) && !candidates.has(target)) continue;
     const last = drafts.at(-1)?.messages ?? [];
     const [first] = last;

@@ -26,6 +26,8 @@ interface Failure {
   /** Whether it is certain that nobody won the round. */
   readonly isLost: boolean;
   readonly reason: string;
+  /** Whether the reason says which term it is about. */
+  readonly namesTerm: boolean;
 }
 
 /** This many failed rounds in a row, or more, share one step. */
@@ -45,8 +47,13 @@ export function foldPhase(
 ): FoldedPhase {
   if (phase.kind === "round") return foldRound(phase, parts, isOpen, context);
   if (parts.length === 1) return { step: parts[0] };
-  const { label, headline, explanation } = parts[0];
-  const rest = parts.slice(1).map((part) => part.headline);
+  // The first step is named for the loss of the leader, whatever was reported just before.
+  const { lost } = context.span;
+  const isCause =
+    phase.kind === "cause" && lost !== undefined && !lost.transferredTo && parts[0].kind !== "gap";
+  const main = parts.find(({ changes }) => isCause && changes[0]?.node === lost.uuid) ?? parts[0];
+  const { label, headline, explanation } = main;
+  const rest = parts.filter((part) => part !== main).map((part) => part.headline);
   const inOrder = { label, headline, explanation: sentences([explanation, ...rest]) };
   const messages = messagesOf(phase.drafts);
   return { step: { ...join(parts), ...inOrder, messages, ...describePhase(phase, context) } };
@@ -138,8 +145,9 @@ function foldRound(
     const explanation = sentences([words, "No winner is seen yet.", ...news]);
     return { step: { ...step, label, headline, explanation } };
   }
-  const reason = term === undefined ? "" : explainFailure(term, context);
-  const failure = { term, reason, isLost: term !== undefined && state.isLost(term) };
+  const { reason = "", namesTerm = false } =
+    term === undefined ? {} : explainFailure(term, context);
+  const failure = { term, reason, namesTerm, isLost: term !== undefined && state.isLost(term) };
   if (term === undefined && lone !== undefined) {
     const wording = {
       label: `${nameOf(lone)} tries, no win seen`,
@@ -183,9 +191,9 @@ export function joinFailures(phases: readonly FoldedPhase[]): readonly ReplaySte
     const [most = []] = [...groupBy(explained, ({ reason }) => reason).values()].toSorted(
       (a, b) => b.length - a.length,
     );
-    const { term, reason = "" } = most[0] ?? {};
+    const { term, reason = "", namesTerm = false } = most[0] ?? {};
     const more = most.length > 1 ? ` and ${most.length - 1} more` : "";
-    const isPlain = [0, run.length].includes(most.length) || reason.includes(`term ${term}`);
+    const isPlain = [0, run.length].includes(most.length) || namesTerm;
     const explanation = isPlain ? reason : `Term ${term}${more}: ${reason}`;
     // The picture is that of the round which the sentence explains.
     const { step } = run.find(({ failure }) => failure === most[0]) ?? run[0];

@@ -10,7 +10,6 @@ export {
   type WriteView,
   formatExactOffset,
 } from "./replay.ts";
-export { type ElectionSpan, electionsOfCard, findElectionSpans } from "./election-spans.ts";
 export { replayElection } from "./replay-election.ts";
 export { quoteCandidate } from "./own-words.ts";
 export { LATE_REPORT_MS } from "./read-election.ts";

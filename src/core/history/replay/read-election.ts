@@ -11,7 +11,7 @@ import {
 } from "../../stream/protocol/index.ts";
 import { RECORD, type EventLog, type VoteFacts } from "../../stream/event-log/index.ts";
 import type { StepMessage } from "./replay.ts";
-import type { ElectionSpan } from "./election-spans.ts";
+import type { Election } from "../episodes/index.ts";
 
 export interface TimedRecord {
   readonly record: number;
@@ -48,7 +48,7 @@ export interface ElectionRecords {
 /** Each member reports by itself, so a cause may be reported this long after its effect. */
 export const LATE_REPORT_MS = 1_000;
 /** Candidates may stand this long before the source notices that the leader is gone. */
-const EARLY_MS = 10_000;
+export const EARLY_MS = 10_000;
 /**
  * Two reports of a candidate within this time are one change. No election timeout is this short.
  */
@@ -63,7 +63,7 @@ const MESSAGES_LIMIT = 50_000;
 export function readElection(
   eventLog: EventLog,
   cluster: Cluster,
-  { after, from, to = eventLog.lastAt, winner }: ElectionSpan,
+  { after, from, to = eventLog.lastAt, winner }: Election,
 ): ElectionRecords {
   const first = eventLog.seqAt(instant(Math.max(after, from - EARLY_MS)));
   const end = eventLog.seqAt(instant(to + LATE_REPORT_MS));

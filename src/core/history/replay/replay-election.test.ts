@@ -5,6 +5,7 @@ import { instant } from "../../base/index.ts";
 import type { Message } from "../../stream/protocol/index.ts";
 import type { ReplayStep } from "./replay.ts";
 import { replayElection } from "./replay-election.ts";
+import { EventLogHistory } from "../fold/index.ts";
 
 const THREE = { b: "follower", c: "follower" };
 const FOUR = { ...THREE, d: "follower" };
@@ -35,7 +36,11 @@ function stepsOf(
   send(2_000, role("a", "inactive", 1));
   for (const [n, message] of messages.entries()) send(2_010 + 10 * n, message);
   const to = winner === undefined ? undefined : eventLog.lastAt;
-  const span = { after: 0, from: instant(2_000), to, winner };
+  const [election] = new EventLogHistory(eventLog).read({
+    cluster: inbox.journal.observer.cluster,
+    until: eventLog.next,
+  }).elections;
+  const span = { ...election!, splits: [], after: 0, from: instant(2_000), to, winner };
   return replayElection(eventLog, inbox.journal.observer.cluster, span, String)?.steps ?? [];
 }
 

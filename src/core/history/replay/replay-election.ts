@@ -27,18 +27,18 @@ import type { NameOfUuid } from "../incidents/index.ts";
 import { findCampaigns } from "./campaigns.ts";
 import { type StepDraft, orderSteps } from "./causal-order.ts";
 import type { ElectionReplay, ReplayStep, ReplaySection } from "./replay.ts";
-import type { ElectionSpan } from "./election-spans.ts";
+import type { Election } from "../episodes/index.ts";
 import { type FoldedPhase, foldPhase, joinFailures } from "./folded-steps.ts";
-import { findHiddenCause } from "./hidden-cause.ts";
 import { findPhases } from "./phases.ts";
 import { ElectionState } from "./election-state.ts";
 import {
   type ElectionRecords,
+  EARLY_MS,
   LATE_REPORT_MS,
   type TimedRecord,
   readElection,
 } from "./read-election.ts";
-import { type WordingContext, describeChange, describeStep } from "./step-text.ts";
+import { type WordingContext, describeCause, describeChange, describeStep } from "./step-text.ts";
 
 /** A long election shows only this many steps from its beginning and its end. */
 const FIRST_STEPS = 50;
@@ -53,7 +53,7 @@ type TimeOfRecord = (record: TimedRecord | undefined) => number;
 export function replayElection(
   eventLog: EventLog,
   cluster: Cluster,
-  span: ElectionSpan,
+  span: Election,
   nameOf: NameOfUuid,
 ): ElectionReplay | undefined {
   const records = readElection(eventLog, cluster, span);
@@ -65,7 +65,7 @@ export function replayElection(
   const timeOf: TimeOfRecord = (record) => (isStamped ? record?.ts : record?.at) ?? NaN;
   const context = { state: new ElectionState(records, drafts, cluster), span, nameOf };
   const first = firstRecord(shown[0]) as TimedRecord;
-  const cause = createCause(eventLog, drafts, first, context);
+  const cause = createCause(drafts, first, context);
   const start = timeOf(first) - (first.at - (cause ?? first).at);
   const { steps, phases } = createSteps(drafts, shown, (record) => timeOf(record) - start, context);
   const undecided = span.to === undefined ? "The election so far" : "An election without a winner";
@@ -121,22 +121,22 @@ function createSteps(
  * it before any draft is applied to `context.state`.
  */
 function createCause(
-  eventLog: EventLog,
   drafts: readonly StepDraft[],
   first: TimedRecord,
   context: WordingContext,
 ): ReplayStep | undefined {
-  const { records, cluster } = context.state;
-  const { kind, changes = [] } = drafts.find((draft) => draft.kind !== "silent") ?? {};
-  const isApart =
-    context.span.lost?.how === "lost contact with the majority" ||
-    changes[0]?.after?.hearsay?.kind === "silent";
-  if (kind === "gap" || (kind === "role" && changes[0]?.node === records.leader?.uuid && !isApart))
-    return undefined;
-  const end = new ElectionState(records, drafts, cluster);
-  for (const draft of drafts) end.apply(draft);
-  const cause = findHiddenCause(eventLog, end.cluster, context.span, context);
-  if (cause === undefined || cause.at > first.at + LATE_REPORT_MS) return undefined;
+  const { cluster } = context.state;
+  const { lost, from } = context.span;
+  const [phase] = findPhases(drafts.filter(({ kind }) => kind !== "silent"));
+  const opening = phase?.kind === "cause" ? phase.drafts : [];
+  const words = describeCause(context);
+  if (lost === undefined || words === undefined || opening[0]?.kind === "gap") return undefined;
+  const cause = { ...words, at: lost.at ?? from };
+  const own = opening.find(({ changes }) => changes[0]?.node === lost.uuid);
+  const isTold =
+    (firstRecord(own)?.at ?? Infinity) - cause.at < LATE_REPORT_MS &&
+    own?.changes[0]?.after?.hearsay?.kind !== "silent";
+  if (isTold || cause.at > first.at + LATE_REPORT_MS) return undefined;
   const empty = { changes: [], messages: [], requests: [], tallies: [], parts: [] };
   return {
     ...cause,
@@ -165,7 +165,8 @@ function firstRecord(draft: StepDraft | undefined): TimedRecord | undefined {
   const [change] = draft?.changes ?? [];
   if (draft?.kind === "gap") return change ?? draft.end;
   const { deposedBy, absence } = change?.after ?? {};
-  const since = change?.before?.absence ? undefined : absence && (deposedBy?.at ?? absence.since);
+  const deposedAt = change?.before?.role === "leader" ? deposedBy?.at : undefined;
+  const since = change?.before?.absence ? undefined : (deposedAt ?? absence?.since);
   if (change === undefined || since === undefined) return draft?.messages[0] ?? change;
   return { record: change.record, at: since, ts: change.ts && change.ts - (change.at - since) };
 }
@@ -179,6 +180,7 @@ function createStep(draft: StepDraft, offsetOf: TimeOfRecord, context: WordingCo
     kind: kind === "silent" || kind === "candidacy" || kind === "win" ? "role" : kind,
     at: first.at,
     offset: offsetOf(first),
+    ...(first.at < context.span.shownAt - EARLY_MS && { isUnnumbered: true }),
     ...(answers.length === 1 && waited >= 0 && { waited }),
     cluster: context.state.cluster,
     changes: changes
@@ -220,8 +222,8 @@ function createSections(
     } else if (span.to === undefined && !state.byTerm.has(term + 1)) add("no winner yet");
     else {
       const { step, failure } = phases.find((each) => each.failure?.term === term) ?? {};
-      const { reason = "", isLost = false } = failure ?? {};
-      const isWhole = reason === "" || reason.includes(`term ${term}`);
+      const { reason = "", isLost = false, namesTerm = false } = failure ?? {};
+      const isWhole = reason === "" || namesTerm;
       add(
         isLost ? "nobody won" : "no winner seen",
         isWhole ? reason : `${step?.headline} ${reason}`,

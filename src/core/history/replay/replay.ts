@@ -5,7 +5,7 @@
 import type { Instant } from "../../base/index.ts";
 import type { Cluster, NodeStatus } from "../../stream/cluster/index.ts";
 import type { EntryId, ReplicatedLogs } from "../../stream/replicated-log/index.ts";
-import type { ElectionSpan } from "./election-spans.ts";
+import type { Election } from "../episodes/index.ts";
 
 export type VoteOutcome = "granted" | "refused";
 
@@ -141,7 +141,7 @@ export type Replay = ElectionReplay | WriteReplay;
 
 export interface ElectionReplay extends ReplaySteps {
   readonly type: "election";
-  readonly span: ElectionSpan;
+  readonly span: Election;
   /** The election summed up in about five steps, which the player can show instead of `steps`. */
   readonly folded: readonly ReplayStep[];
   readonly sections: readonly ReplaySection[];

@@ -8,11 +8,17 @@ import {
   statusOf,
 } from "../../stream/cluster/index.ts";
 import { habitsOf, originTraits } from "../../stream/protocol/index.ts";
-import { type NameOfUuid, deposalText, namesText } from "../incidents/index.ts";
+import {
+  LOSS_TEXTS,
+  type NameOfUuid,
+  deposalText,
+  lossSummary,
+  namesText,
+} from "../incidents/index.ts";
 import type { Campaign, VoteAnswer } from "./campaigns.ts";
 import type { StepDraft } from "./causal-order.ts";
 import type { ReplayStep, RoleChange } from "./replay.ts";
-import type { ElectionSpan } from "./election-spans.ts";
+import { type Election, isInMinority } from "../episodes/index.ts";
 import type { ElectionState } from "./election-state.ts";
 import type { ChangeRecord } from "./read-election.ts";
 import { readsAsVoteReply, readsAsVoteRequest } from "./vote-words.ts";
@@ -22,7 +28,7 @@ export type StepWording = Pick<ReplayStep, "label" | "headline" | "explanation">
 export interface WordingContext {
   /** The state after the step. */
   readonly state: ElectionState;
-  readonly span: ElectionSpan;
+  readonly span: Election;
   readonly nameOf: NameOfUuid;
 }
 
@@ -38,6 +44,31 @@ export function describeStep(draft: StepDraft, context: WordingContext): StepWor
   if (kind === "answer" && campaign) return describeAnswer(draft, campaign, context);
   if (change === undefined) return describeMessage(draft, context);
   return describeRole(change, context);
+}
+
+/** Words how the leader was lost, for the ways that no change of its role need show. */
+export function describeCause({
+  span: { lost },
+  state,
+  nameOf,
+}: WordingContext): StepWording | undefined {
+  if (lost === undefined) return undefined;
+  const { uuid, how, isProbable, isLate } = lost;
+  const name = nameOf(uuid);
+  const term = state.records.nodes.get(uuid)?.raft?.term;
+  const explanation = `It was the leader${termText(" of", term)}.${isLate ? " This may have been noticed late." : ""}`;
+  if (how === "was cut off") {
+    const label = `${name} is ${isProbable ? "probably " : ""}cut off`;
+    return { label, headline: `${label} from the majority.`, explanation };
+  }
+  if (how === "fell silent")
+    return { label: `${name} falls silent`, headline: `${name} falls silent.`, explanation };
+  if (how !== "was deposed" && how !== "lost contact with the majority") return undefined;
+  return {
+    label: `${name} ${LOSS_TEXTS[how]}`,
+    headline: lossSummary(lost, nameOf),
+    explanation: "",
+  };
 }
 
 function describeGap({ changes }: StepDraft, { state, nameOf }: WordingContext): StepWording {
@@ -150,7 +181,16 @@ const PFSD_LEADERS =
   "Unlike in the Raft paper, only a candidate votes in pfsd: a leader refuses, and stays.";
 
 /** Why the candidates of a term did not win; empty if the steps so far don't show it. */
-export function explainFailure(term: number, context: WordingContext): string {
+export function explainFailure(
+  term: number,
+  context: WordingContext,
+): { readonly reason: string; readonly namesTerm: boolean } {
+  const obstacle = explainObstacle(term, context);
+  return { reason: obstacle ?? explainTallies(term, context), namesTerm: obstacle === undefined };
+}
+
+/** What stood in the candidates' way; undefined if only the votes can say. */
+function explainObstacle(term: number, context: WordingContext): string | undefined {
   const { state, nameOf } = context;
   const campaigns = state.byTerm.get(term) ?? [];
   const { counts, origin } = state.cluster;
@@ -158,13 +198,22 @@ export function explainFailure(term: number, context: WordingContext): string {
   const needed = majorityOf(counts);
   if (counts.listed > 0 && counts.voters - down < needed)
     return `${down} of ${counts.voters} voters ${plural(down, "was", "were")} down, and a majority takes ${needed}.`;
+  const split = context.span.splits.find(
+    (each) =>
+      campaigns.length > 0 &&
+      campaigns.every(
+        ({ node, first: { at } }) =>
+          each.begin <= at && at < (each.end ?? Infinity) && isInMinority(each, node),
+      ),
+  );
+  if (split?.problem.confidence === "proven")
+    return `The cluster had split into ${split.problem.sides.length} sides, and no candidate could reach a majority.`;
   const [only] = campaigns.length === 1 ? campaigns : [];
   const ahead = only && state.ahead.get(only);
   if (only && ahead)
     return `${nameOf(only.node)}’s log was behind that of ${listNames(ahead, nameOf)}.`;
   if (habitsOf(origin).votesOnlyAsCandidate && state.unjoined.has(term)) return PFSD_FOLLOWERS;
-  if (campaigns.length < 2 || (state.hasVotes && state.isLost(term)))
-    return explainTallies(term, context);
+  if (campaigns.length < 2 || (state.hasVotes && state.isLost(term))) return undefined;
   return `${listNames(
     campaigns.map(({ node }) => node),
     nameOf,

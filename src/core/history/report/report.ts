@@ -4,11 +4,9 @@ import {
   type GroupContext,
   type Incident,
   type NameOfUuid,
-  groupIncidents,
-  groupSentence,
   incidentDuration,
-  incidentRow,
 } from "../incidents/index.ts";
+import { type Episode, episodeSentence, episodesOf, incidentRow } from "../episodes/index.ts";
 import { incidentFigures, leadershipFigures } from "../figures/index.ts";
 import type { Leadership } from "../fold/index.ts";
 
@@ -21,7 +19,8 @@ export interface IncidentExport {
   readonly leaderships: readonly Leadership[];
   readonly nameOf: NameOfUuid;
   readonly lossesOf: NonNullable<GroupContext["lossesOf"]>;
-  readonly wasSplitOff?: GroupContext["wasSplitOff"];
+  /** The episodes that the incidents belong to. By default they are made of the incidents alone. */
+  readonly episodes?: readonly Episode[];
   /** Returns an instant's date and time in ISO 8601, or undefined if the source gives none. */
   readonly dateAt: (at: Instant) => string | undefined;
 }
@@ -107,12 +106,18 @@ export function reportJson(report: IncidentExport): string {
   return `${JSON.stringify(json, undefined, 2)}\n`;
 }
 
-/** Maps each incident to the sentence on its group's card, which is exported as its cause. */
-function causesOf({ incidents, until: now, nameOf, lossesOf, wasSplitOff }: IncidentExport) {
+/** Maps each incident to the sentence on its episode's card, which is exported as its cause. */
+function causesOf({
+  incidents,
+  until: now,
+  nameOf,
+  lossesOf,
+  episodes = episodesOf(incidents),
+}: IncidentExport) {
   const causes = new Map<Incident, string>();
-  for (const group of groupIncidents(incidents)) {
-    const sentence = groupSentence(group, { now, nameOf, lossesOf, wasSplitOff });
-    for (const incident of group.incidents) causes.set(incident, sentence);
+  for (const episode of episodes) {
+    const sentence = episodeSentence(episode, { now, nameOf, lossesOf });
+    for (const incident of episode.incidents) causes.set(incident, sentence);
   }
   return causes;
 }

@@ -3,7 +3,7 @@
  * was wrong.
  */
 import { duration } from "../../base/index.ts";
-import { formatDuration } from "../../stream/analysis/index.ts";
+import { type Bound, boundOf, lengthText } from "../../history/incidents/index.ts";
 import type { Problem } from "../../stream/protocol/index.ts";
 import { problemLabel } from "../problems/problem-look.ts";
 import { type ProblemRange, firstRangeAfter } from "./timeline-problems.ts";
@@ -50,7 +50,12 @@ export function composeBand(
   const texts = (problem: Problem): readonly string[] => {
     const { from, until = Infinity } = problem;
     const length = Math.min(until, liveTime) - from;
-    const plain = textsOf(problemLabel(problem), length, hasNow && until > liveTime).slice(0, 2);
+    const plain = textsOf(
+      problemLabel(problem),
+      length,
+      boundOf([problem]),
+      hasNow && until > liveTime,
+    ).slice(0, 2);
     return isOfOneLeader(problem) ? ["leader lacks a majority", ...plain] : plain;
   };
   const [blind = [], ...seen] = TIMELINE_INCIDENT_TYPES.map((type) =>
@@ -114,10 +119,11 @@ function incidentBars(
     const x1 = Math.min(last, Math.max(x0 + MIN_INCIDENT_PX, Math.ceil(xOf(columns, to))));
     const text = texts[index] ?? "";
     const look = ranges.isExpected[index] === true ? "expected" : type;
+    const bound = ranges.bounds[index] ?? "exact";
     const isOngoing = end > liveTime;
     // A bare “no leader” is the label of an ongoing outage. On one that has ended it would
     // contradict the header, which names the winner, so such a bar always states its length.
-    const labels = textsOf(text, to - from, isOngoing).filter(
+    const labels = textsOf(text, to - from, bound, isOngoing).filter(
       (label) => isOngoing || type !== "leaderless" || label !== text,
     );
     if (x1 > x0) bars.push({ type: look, x0, x1, texts: labels });
@@ -152,9 +158,14 @@ export function problemBars(
  * Returns the possible labels of a bar, of which the first that fits is shown. An ongoing incident
  * gets no duration, because the page's header counts that.
  */
-function textsOf(text: string, milliseconds: number, isOngoing: boolean): readonly string[] {
-  if (isOngoing) return [text];
-  const length = formatDuration(duration(milliseconds));
+function textsOf(
+  text: string,
+  milliseconds: number,
+  bound: Bound,
+  isOngoing: boolean,
+): readonly string[] {
+  const length = lengthText(duration(milliseconds), bound);
+  if (isOngoing || length === "") return [text];
   return [`${text} · ${length}`, text, length];
 }
 

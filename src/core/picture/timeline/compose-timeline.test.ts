@@ -187,7 +187,7 @@ describe("the band", () => {
       ["two-leaders", "two leaders · 10.0 s"],
       ["leader", "b · term 2"],
       ["quorum-lost", expect.stringMatching(/^no majority · /)],
-      ["leaderless", "no leader · 10.0 s"],
+      ["leaderless", "no leader · 10.0 s or longer"],
       ["gap", "no connection · 10.0 s"],
     ]);
     const { timeline, marks: found } = read(fixture, 60_000);

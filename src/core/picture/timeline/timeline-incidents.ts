@@ -1,6 +1,12 @@
 /** The incidents that the timeline marks: no leader, two leaders, no majority, no connection. */
 import { type Instant, firstIndexWhere } from "../../base/index.ts";
-import { type BandLook, type Incident, kindOf } from "../../history/incidents/index.ts";
+import {
+  type BandLook,
+  type Bound,
+  type Incident,
+  boundOf,
+  kindOf,
+} from "../../history/incidents/index.ts";
 
 /** The types of incident in order of precedence: where several overlap, the first is shown. */
 export const TIMELINE_INCIDENT_TYPES = ["gap", "leaderless", "two-leaders", "quorum-lost"] as const;
@@ -13,6 +19,7 @@ interface TimeRanges {
   /** Whether the incident still held at its end, because only our observation ended there. */
   readonly includesEnd: readonly boolean[];
   readonly texts: readonly string[];
+  readonly bounds: readonly Bound[];
   /** Whether a test caused the incident on purpose. It is then shown, but not as an alarm. */
   readonly isExpected: readonly boolean[];
 }
@@ -36,6 +43,7 @@ export function timelineIncidentsOf(
     const includesEnd: boolean[] = [];
     const isExpected: boolean[] = [];
     const texts: string[] = [];
+    const bounds: Bound[] = [];
     for (const incident of incidents) {
       const band = kindOf(incident).band?.(incident);
       if (band?.look !== type) continue;
@@ -46,9 +54,10 @@ export function timelineIncidentsOf(
       ends.push(Math.max(end ?? (type === "gap" ? Infinity : until), begins.at(-1) ?? 0));
       includesEnd.push(end === undefined || (cutOff === true && !("endsInDoubt" in incident)));
       texts.push(band.text);
+      bounds.push(boundOf([end === undefined ? { cutOff: true } : incident]));
       isExpected.push(expects?.(incident) === true);
     }
-    return { begins, ends, includesEnd, texts, isExpected };
+    return { begins, ends, includesEnd, texts, bounds, isExpected };
   };
   return {
     gap: of("gap"),

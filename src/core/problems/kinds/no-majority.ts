@@ -6,7 +6,7 @@
  * - `stepped down`, `stalls`, `no leader`: they stepped down, time out, or know no leader.
  * - `behind`: a voter lags.
  * - `unanswered`: a leader gets too few replies.
- * - `out of reach`: an exporter hears too few members.
+ * - `out of reach`: an exporter hears too few members. `out of sight`: the same, and it doesn't lead.
  * - Any other text is a whole sentence, and is shown as it is.
  */
 import { countOf, displayText, listOf, plural } from "../../base/index.ts";
@@ -23,6 +23,7 @@ const UNANSWERED = new Set([
   "stalls",
   "unanswered",
   "out of reach",
+  "out of sight",
 ]);
 
 export const NO_MAJORITY: KindOfProblem = {
@@ -37,6 +38,12 @@ export const NO_MAJORITY: KindOfProblem = {
       voters === undefined
         ? "a majority of the voters"
         : `${Math.floor(voters / 2) + 1} of the ${countOf(voters, "voter")}`;
+    if (detail === "out of sight") {
+      const brief = `${them} reaches only a minority`;
+      const reached = tense(brief, `${them} reached only a minority ${when}`);
+      const sentence = `${reached}, so writes on its side ${tense("fail", "failed")}: a leader needs ${needs}.`;
+      return { brief, label: "no majority in reach", sentence };
+    }
     // If the logs begin in the middle of the outage, they show only some of the elections.
     const least = found.began?.earliest === -Infinity ? " at least" : "";
     const times = count > 1 ? `${least} ${count.toLocaleString("en")} times` : "";

@@ -48,6 +48,8 @@ export interface LeaderTerm {
   called?: MessageTime;
   /** The newest answer of any member. */
   answered?: MessageTime | undefined;
+  /** When a member first answered with a higher term. */
+  refusedAt?: Instant;
 }
 
 /** A member for which the source reports no role. */
@@ -214,6 +216,7 @@ export class Replies {
     if (outcome !== "delivered") return NONE;
     if (term !== undefined && term > led.term) {
       led.answered = undefined;
+      led.refusedAt ??= this.now.at;
       return NONE;
     }
     led.answered = this.now;

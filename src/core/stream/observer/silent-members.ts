@@ -18,6 +18,7 @@ import {
   type NodeChangeMessage,
   type NodeReport,
   type StateMessage,
+  habitsOf,
   isLeaderKind,
   isReply,
   originTraits,
@@ -87,6 +88,7 @@ export class SilentMembers {
     if (message.action === "delete") this.#members.delete(uuid);
     if (message.action === "delete" || state === undefined) return NONE;
     const { role } = parseNodeState(state);
+    if (this.#isDeposedClaim(message.node)) return NONE;
     // A report without a role comes from the source and not from the member, so it is no sign of
     // life.
     const member = role === undefined ? this.#members.get(uuid) : this.#hear(uuid, at);
@@ -110,9 +112,18 @@ export class SilentMembers {
    */
   #dated(message: NodeChangeMessage, at: Instant): Message {
     const member = this.#members.get(message.node.uuid);
+    if (this.#isDeposedClaim(message.node))
+      return { ...message, node: { uuid: message.node.uuid } };
     const { heardAt = at, pace, deposedBy } = member ?? {};
-    const { role = "leader", isInactive } =
-      (deposedBy && parseNodeState(message.node.state ?? "")) ?? {};
+    const { state = "", raft } = message.node;
+    if (
+      member &&
+      deposedBy &&
+      parseNodeState(state).role === "leader" &&
+      (raft?.term ?? 0) > deposedBy.term
+    )
+      member.deposedBy = undefined;
+    const { role = "leader", isInactive } = (deposedBy && parseNodeState(state)) ?? {};
     if (member !== undefined && (role !== "leader" || isInactive === true)) {
       member.deposedBy = undefined;
       if (isInactive !== true) return { ...message, deposedBy };
@@ -120,6 +131,13 @@ export class SilentMembers {
     const quietMs = at - heardAt;
     const isKnown = pace?.usualPause !== undefined && quietMs > 0 && quietMs <= MEMBER_SILENCE_MS;
     return isKnown ? { ...message, quietMs } : message;
+  }
+
+  /** Whether a leader that is known to be deposed reports that role again, as one of pfsd does. */
+  #isDeposedClaim({ uuid, state = "", raft }: NodeReport): boolean {
+    const { deposedBy, reported } = this.#members.get(uuid) ?? {};
+    if (deposedBy === undefined || reported === undefined) return false;
+    return parseNodeState(state).role === "leader" && (raft?.term ?? Infinity) < deposedBy.term;
   }
 
   /**
@@ -131,7 +149,9 @@ export class SilentMembers {
       const { uuid, state = "", raft } = report;
       const { reported } = this.#members.get(uuid) ?? {};
       if (reported === undefined) return report;
-      const isSame = nodeStateText(reported) === state && reported.raft?.term === raft?.term;
+      const isSame =
+        this.#isDeposedClaim(report) ||
+        (nodeStateText(reported) === state && reported.raft?.term === raft?.term);
       if (!isSame) this.#members.delete(uuid);
       return isSame ? { uuid } : report;
     });
@@ -147,6 +167,10 @@ export class SilentMembers {
     if (sender === undefined || (sender.raft?.term === undefined && !isPrinted)) return NONE;
     this.#hasMessages = true;
     const member = this.#hear(source, at);
+    // A deposed leader gets its old term back neither by its last calls nor by those of a new reign.
+    const { term = Infinity, at: deposedAt = -Infinity } = member.deposedBy ?? {};
+    const staysDeposed = at - deposedAt <= STEP_MS || Number(event.payload?.["term"]) > term;
+    if (staysDeposed && member.reported !== undefined && isLeaderKind(details)) return NONE;
     if (isLeaderKind(details)) {
       member.pace.record(at);
       if (member.deposedBy && at - member.deposedBy.at > STEP_MS) member.deposedBy = undefined;
@@ -187,11 +211,16 @@ export class SilentMembers {
     cluster: KnownNodes,
   ): readonly NodeChangeMessage[] {
     const { pauses, leastMs } = LEADER_SILENCE;
+    const { keepsRoleWhenDeposed } = habitsOf(cluster.origin);
     const { isPrinted } = originTraits(cluster.origin);
-    return this.#silence(at, cluster, ({ role, raft }, { heardAt, pace }) => {
+    return this.#silence(at, cluster, ({ role, raft }, { heardAt, pace, deposedBy }) => {
       const limit = Math.max(leastMs, pauses * (pace.usualPause ?? Infinity));
       const isChallenged = term === undefined ? isPrinted : (raft?.term ?? term) < term;
-      return role === "leader" && isChallenged && at - heardAt >= limit;
+      return (
+        role === "leader" &&
+        isChallenged &&
+        (at - heardAt >= limit || (keepsRoleWhenDeposed === true && deposedBy !== undefined))
+      );
     });
   }
 
@@ -224,12 +253,21 @@ export class SilentMembers {
     return [...nodes.values()].flatMap((node) => {
       const { uuid, isExporter, raft, flags } = node;
       const reportsItself = (raft?.term ?? 0) > 0 || (isPrinted && this.#members.has(uuid));
-      if (isExporter || isTakingPart(node) !== "yes" || !reportsItself) return [];
+      if (
+        (isExporter && !this.#members.get(uuid)?.deposedBy) ||
+        isTakingPart(node) !== "yes" ||
+        !reportsItself
+      )
+        return [];
       const member = this.#members.get(uuid) ?? this.#hear(uuid, at);
       if (!isSilent(node, member)) return [];
       member.reported ??= node;
       const learner = flags.filter((flag) => flag === "learner");
-      const change = inferredChange(uuid, [...words, ...learner].join("|"), at - member.heardAt);
+      const change = inferredChange(
+        uuid,
+        [...(isExporter ? ["current"] : []), ...words, ...learner].join("|"),
+        at - member.heardAt,
+      );
       return member.deposedBy ? { ...change, deposedBy: member.deposedBy } : change;
     });
   }
@@ -253,11 +291,13 @@ export class SilentMembers {
 function returnOf(
   member: MemberActivity,
   reported: ClusterNode,
-  { uuid, flags, raft }: ClusterNode,
+  { uuid, flags, raft, isExporter }: ClusterNode,
   details: string,
 ): readonly NodeChangeMessage[] {
   if (reported.role === "leader" && !isLeaderKind(details))
-    return flags.includes("running") ? NONE : [inferredChange(uuid, "running")];
+    return flags.includes("running")
+      ? NONE
+      : [inferredChange(uuid, isExporter ? "current|running" : "running")];
   member.reported = undefined;
   const change = inferredChange(uuid, nodeStateText(reported));
   return [{ ...change, node: { ...change.node, ...(raft && { raft }) } }];

@@ -17,6 +17,8 @@ export interface Habits {
   readonly votesOnlyAsCandidate?: true;
   /** A candidate that has lost may keep its role while it follows the winner. */
   readonly staysCandidate?: true;
+  /** A leader that is answered with a higher term stops sending, but keeps its role for a while. */
+  readonly keepsRoleWhenDeposed?: true;
   /** A member keeps none of the entries that its snapshot stands for. */
   readonly compactsFully?: true;
   /** The name of a member's process, for advice. */
@@ -30,6 +32,7 @@ const PFSD: Habits = {
   acceptsUnstored: true,
   votesOnlyAsCandidate: true,
   staysCandidate: true,
+  keepsRoleWhenDeposed: true,
   compactsFully: true,
   process: "pfsd",
 };

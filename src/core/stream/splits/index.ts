@@ -9,6 +9,4 @@ export {
 } from "./split.ts";
 export { type SplitLeaders, commitText, cutText, splitLeaders } from "./split-text.ts";
 export { splitSentence } from "./split-sentence.ts";
-export { wasSplitOff } from "./split-off.ts";
-export { areOnOtherSides, isOutOfReach, isReachFinal } from "./reach.ts";
-export { readContacts } from "./contacts.ts";
+export { areOnOtherSides, isOutOfReach, isReachFinal, sidesByReach } from "./reach.ts";

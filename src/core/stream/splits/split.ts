@@ -102,7 +102,9 @@ export function splitAt(
   if (isPlainlyWhole(eventLog, members, at)) return undefined;
   const first = present.abridgedUntil ?? -Infinity;
   const recent = readContacts(eventLog, members, Math.max(first, at - WINDOW_MS), at);
-  const observed = observedGroups(members, recent.paths, at);
+  // Exporters that know of a cut, and still find all members connected, outweigh missing replies.
+  const isConnected = sidesByReach(present.origin).length === 1;
+  const observed = isConnected ? [] : observedGroups(members, recent.paths, at);
   const reported = reportedGroups(members, recent, at, observed.length > 1);
   const reached = reachedGroups(members, present, recent, at);
   const groups = reached.length > 1 ? reached : refines(observed, reported) ? observed : reported;
@@ -176,26 +178,17 @@ export function splitDuring(eventLog: EventLog, cluster: Cluster, at: Instant): 
 
 /**
  * Whether the groups seen in messages should replace the reported ones. They must include every
- * reported member, and must not join members that the report separates.
+ * reported member, and must neither join members that the report separates, nor
+ * separate those that it calls connected.
  */
 function refines(observed: readonly MemberGroup[], reported: readonly MemberGroup[]): boolean {
   const placed = new Set(observed.flat());
   const joinsSides = (group: MemberGroup): boolean =>
     reported.filter((side) => side.some((index) => group.includes(index))).length > 1;
+  const [, connected = []] = reported;
+  if (observed.filter((group) => group.some((index) => connected.includes(index))).length > 1)
+    return false;
   return reported.flat().every((index) => placed.has(index)) && !observed.some(joinsSides);
-}
-
-/** The groups that messages alone show at `at`, if they have had no contact after `since`. */
-export function groupsApart(
-  eventLog: EventLog,
-  members: readonly ClusterNode[],
-  since: Instant,
-  at: Instant,
-): readonly MemberGroup[] {
-  if (isPlainlyWhole(eventLog, members, at)) return [];
-  const { paths } = readContacts(eventLog, members, at - WINDOW_MS, at);
-  const groups = observedGroups(members, paths, at);
-  return lastContact(pathsAcross(groups, paths)) <= since ? groups : [];
 }
 
 /**
@@ -286,7 +279,11 @@ function onsetOf(
   const firstOf = (key: "sentAt" | "lostAt"): number =>
     oldest(across.map((path) => path[key].filter((at) => at > contactAt)));
   const lostAt = firstOf("lostAt");
-  const toldAt = reportedAt(members, contacts);
+  // A crash may leave every side without a majority. That gets reported as a cut, but begins none.
+  const told = members
+    .filter(runsCutOff)
+    .map(({ uuid }) => contacts.cutOffAt.get(uuid) ?? -Infinity);
+  const toldAt = isReported || told.length === 0 ? Math.max(...told) : Math.min(...told);
   const isTold = isReported || members.some(runsCutOff);
   const unreported = firstOf("sentAt") < Infinity ? "no replies" : "no messages";
   const evidence = isReported ? "reported" : isTold || lostAt < Infinity ? "losses" : unreported;

@@ -171,7 +171,9 @@ export class Council {
   #isSilentLeader(witness: Witness, connected: readonly Witness[]): boolean {
     if (witness.role !== "leader") return false;
     const others = connected.filter(({ own }) => own !== witness.own);
-    if (hasFallenSilent(witness, others, this.#at)) {
+    // It stays silent until it speaks, whatever becomes of its successor.
+    const staysSilent = witness.spokeAt < (this.#silentAt.get(witness) ?? -Infinity);
+    if (staysSilent || hasFallenSilent(witness, others, this.#at)) {
       this.#silentAt.set(witness, this.#at);
       return true;
     }

@@ -34,7 +34,18 @@ export class Following {
       const followers = others.filter(
         (uuid) => !misses.includes(uuid) && isWith(uuid, leader, witnesses, at),
       );
-      return { from: leader.uuid, hears: [leader.uuid, ...followers], misses };
+      // A member that follows another leader is not apart from this one while its messages arrive.
+      const reached = witnesses.filter(
+        (each) =>
+          (each.followed ?? leader.uuid) !== leader.uuid &&
+          others.includes(each.own) &&
+          at - each.heardAt(leader.uuid) < NOTICE_MS,
+      );
+      return {
+        from: leader.uuid,
+        hears: [leader.uuid, ...followers, ...reached.map(({ own }) => own)],
+        misses,
+      };
     });
     const missed = witnesses.filter(
       ({ own }) => led.length > 0 && led.every(({ misses }) => misses.includes(own)),

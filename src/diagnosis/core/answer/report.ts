@@ -45,7 +45,11 @@ interface ReportLeader {
   readonly span: () => string;
 }
 
-export interface ReportEvent extends Pick<MemberEvent, "type" | "at"> {
+export interface ReportEvent {
+  readonly type: MemberEvent["type"] | "snapshot" | "stepped-down";
+  readonly at: number;
+  /** Its words, if the page has the same. */
+  readonly sentence?: string;
   readonly name: string;
   readonly until?: number | undefined;
   /** A restart that followed a shutdown at `at`. */

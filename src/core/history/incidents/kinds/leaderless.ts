@@ -1,5 +1,5 @@
 /** The incident for a time without a leader: from the loss of one until an election is won. */
-import { type Instant, countOf, duration, plural, since } from "../../../base/index.ts";
+import { type Instant, countOf, plural, since } from "../../../base/index.ts";
 import { formatDuration, noLeaderText, noLeaderTextOf } from "../../../stream/analysis/index.ts";
 import type { Candidacy } from "../election-rounds.ts";
 import { type LeaderlessIncident, createLeaderlessDetector } from "../leaderless-detector.ts";
@@ -12,7 +12,7 @@ import {
   incidentDuration,
 } from "../incident.ts";
 import { lossSentence, lossSteps, lossSummary } from "../leader-loss.ts";
-import { roundsToZero, durationPhrase, namesText, unseenEndStep } from "../phrases.ts";
+import { boundOf, lengthText, roundsToZero, namesText, unseenEndStep } from "../phrases.ts";
 
 declare module "../incident.ts" {
   interface IncidentsByType {
@@ -83,11 +83,11 @@ function unseenCause({ isMidStream }: LeaderlessIncident): string {
 }
 
 function sentence(incident: LeaderlessIncident, story: SentenceContext): string {
-  const { lost, winner, begin, end = story.now } = incident;
+  const { lost, winner } = incident;
   const { nameOf } = story;
   if (lost?.transferredTo !== undefined && lost.transferredTo === winner) {
-    const span = formatDuration(duration(end - (lost.askedAt ?? begin)));
-    return `${nameOf(lost.uuid)} handed the lead to ${nameOf(winner)} in ${span}.`;
+    // It gives no length: that is so short that the delay of the reports would decide it.
+    return `${nameOf(lost.uuid)} handed the lead to ${nameOf(winner)}.`;
   }
   const cause = lost === undefined ? unseenCause(incident) : lossSentence(lost, story);
   return `${seenFrom(incident, nameOf)}${cause} ${electionText(incident, story)}`.trim();
@@ -183,12 +183,11 @@ function nowText({ candidacies, votesAsked, votesAnswered }: LeaderlessIncident)
 
 /** The title of the incident's row in a report, such as “node-3 won after 8.2 s”. */
 function rowTitle(incident: LeaderlessIncident, now: Instant, nameOf: NameOfUuid): string {
-  const { winner, end, cutOff, beganUnseen } = incident;
+  const { winner, end } = incident;
   const lasted = incidentDuration(incident, now);
-  const span = (word: string): string =>
-    end === undefined && roundsToZero(lasted)
-      ? ""
-      : durationPhrase(word, lasted, cutOff ?? beganUnseen ?? false);
+  const length =
+    end === undefined && roundsToZero(lasted) ? "" : lengthText(lasted, boundOf([incident]));
+  const span = (word: string): string => length && ` ${word} ${length}`;
   if (winner === undefined)
     return `${headline(incident)}${span("for")}${viewText(incident, nameOf)}`;
   return `${nameOf(winner)} ${wasElected(incident) ? "won" : "led"}${span("after")}`;

@@ -1,8 +1,8 @@
 /** The incident for a member that started, restarted, lost contact, joined or left. */
 import { duration, instant } from "../../../base/index.ts";
 import { formatDuration } from "../../../stream/analysis/index.ts";
-import { nameOf } from "../../../stream/cluster/index.ts";
-import type { Explanation } from "../../../stream/protocol/index.ts";
+import { type ClusterNode, nameOf } from "../../../stream/cluster/index.ts";
+import { type Explanation, originTraits } from "../../../stream/protocol/index.ts";
 import type { IncidentBase, IncidentKind, NameOfUuid } from "../incident.ts";
 import type { IncidentDetector } from "../incident-detector.ts";
 
@@ -12,9 +12,7 @@ interface MemberIncident extends IncidentBase {
   readonly type: "member-event";
   readonly event: MemberEventType;
   readonly node: string;
-  /**
-   * Set for a member that joined, to look up its name later: at first it may have only an address.
-   */
+  /** Absent if the source has named the member only in an explanation. */
   readonly uuid?: string;
 }
 
@@ -45,8 +43,9 @@ export const MEMBER_EVENT: IncidentKind<MemberIncident> = {
   },
 };
 
-function nameIn({ node, uuid }: MemberIncident, names: NameOfUuid): string {
-  return uuid === undefined ? node : names(uuid);
+/** One that joins may have only an address at first, so its name is looked up later. */
+function nameIn({ node, uuid, event }: MemberIncident, names: NameOfUuid): string {
+  return uuid === undefined || event !== "added" ? node : names(uuid);
 }
 
 /**
@@ -57,14 +56,17 @@ function detector(onIncident: (incident: MemberIncident) => void): IncidentDetec
   let hasExporter = false;
   let wasListed = false;
   return {
-    update({ seq, at, changes, members }) {
+    update({ seq, at, changes, members, origin }) {
       for (const { before, after } of changes) {
-        hasExporter ||= after?.isExporter === true;
-        const isAdded = after?.isListed === true && before?.isDescribed !== true;
+        hasExporter ||=
+          after?.isExporter === true ||
+          (after?.raft !== undefined && originTraits(origin).showsRealCalls);
+        const isAdded = isMember(after) && !isMember(before);
         const node = after === undefined || isAdded ? (after ?? before) : undefined;
-        if (!hasExporter || !wasListed || node?.isListed !== true) continue;
+        // Outside a complete list, only a member's own report shows that it is one.
+        if (!hasExporter || !wasListed || !(node?.isListed || node?.raft)) continue;
         const event = isAdded ? "added" : "removed";
-        const who = { node: nameOf(node), ...(isAdded && { uuid: node.uuid }) };
+        const who = { node: nameOf(node), uuid: node.uuid };
         onIncident({ type: "member-event", seq, begin: at, end: at, event, ...who });
       }
       // An update without changes marks the end of a silence. Ignore the next changes of the list,
@@ -76,6 +78,11 @@ function detector(onIncident: (incident: MemberIncident) => void): IncidentDetec
       wasListed = false;
     },
   };
+}
+
+/** The simulator also lists a node that has yet to join. */
+function isMember(node: ClusterNode | undefined): boolean {
+  return node?.isDescribed === true && !node.otherWords.includes("no member");
 }
 
 export function memberIncident(event: MemberEventType, explanation: Explanation): MemberIncident {

@@ -1,6 +1,6 @@
 /** A problem that the source reports, in its own words: a full disk, a rejected certificate. */
 import { capital, displayText, instant } from "../../../base/index.ts";
-import { stopsWrites } from "../../../stream/analysis/index.ts";
+import { stopsWrites, worstFirst } from "../../../stream/analysis/index.ts";
 import type { ReportedProblem } from "../../../stream/protocol/index.ts";
 import type { Incident, IncidentBase, IncidentKind, NameOfUuid } from "../incident.ts";
 import { namesText } from "../phrases.ts";
@@ -47,6 +47,11 @@ function title({ problem, begin, end }: ProblemIncident, span: string, nameOf: N
   if (end === undefined) return own;
   const lasted = end > begin ? span : "";
   if (problem.effect === "split") return `${own}${lasted}`;
+  if (problem.sides !== undefined && problem.sides.length > 2)
+    return `Split into ${problem.sides.length} sides${lasted}`;
+  // One member's lack of a majority is not the cluster's.
+  if (problem.isObserved && problem.kind === "no-majority")
+    return `${stopsWrites(problem) ? "Leader without a majority" : "No majority in reach"}${lasted}`;
   const label = `${displayText(problem.label, TITLE_LENGTH)}${lasted}`;
   return stopsWrites(problem) || problem.members.length === 0
     ? capital(label)
@@ -54,7 +59,7 @@ function title({ problem, begin, end }: ProblemIncident, span: string, nameOf: N
 }
 
 function sentence({ problem, cutOff }: ProblemIncident): string {
-  return `${cutOff ? "Last known: " : ""}${displayText(problem.sentence, SENTENCE_LENGTH)}`;
+  return `${cutOff && !problem.isObserved ? "Last known: " : ""}${displayText(problem.sentence, SENTENCE_LENGTH)}`;
 }
 
 export function problemIncident(problem: ReportedProblem): ProblemIncident {
@@ -70,4 +75,11 @@ export function problemIncident(problem: ReportedProblem): ProblemIncident {
 
 export function isProblem(incident: Incident): incident is ProblemIncident {
   return incident.type === "problem";
+}
+
+/** The problem that does the most harm. */
+export function worstProblem(incidents: readonly Incident[]): ProblemIncident | undefined {
+  const own = incidents.filter(isProblem);
+  const [worst] = worstFirst(own.map(({ problem }) => problem));
+  return own.find(({ problem }) => problem === worst);
 }

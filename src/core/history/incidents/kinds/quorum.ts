@@ -112,11 +112,11 @@ function detector(
       const beganUnseen =
         open === undefined ? isLate || !isKnown(problem, before) : open.beganUnseen;
       open = {
+        voters,
         ...worst,
         ...problem,
         seq: open?.seq ?? seq,
         begin: open?.begin ?? at,
-        voters,
         ...(beganUnseen === true && { beganUnseen }),
         ...(exporter && { exporter }),
         ...(members.view !== undefined && { isOwnView: true }),
@@ -183,12 +183,25 @@ function sentence(incident: QuorumIncident, story: SentenceContext): string {
       `either the others ${were} down, or it ${isOver ? "was" : "is"} cut off from them.`
     );
   }
+  if (isSplitAllOver(incident))
+    return `${splitText(incident, withLeader(incident, story), isOver)}. Nothing ${could} be committed.`;
   const up = `${votersLeft(incident)} ${were} ${isCutOff || incident.isOwnView ? "left" : "up"}`;
   const who = lostText(incident, withLeader(incident, story), isOver);
   const first = who === "" ? `Only ${up}.` : `${who}: ${up}.`;
   if (type === "quorum-lost") return `${first} Nothing ${could} be committed.`;
   const failures = spare === 0 ? "no more failures" : "1 more failure";
   return `${first} The cluster ${isOver ? "tolerated" : "tolerates"} ${failures}.`;
+}
+
+/** Whether every running voter is cut off from a majority. They may still reach each other. */
+function isSplitAllOver({ active, lost, unknown }: QuorumIncident): boolean {
+  return active === 0 && unknown === undefined && lost.some(({ how }) => how === "was cut off");
+}
+
+function splitText(incident: QuorumIncident, nameOf: NameOfUuid, isOver: boolean): string {
+  const lost = incident.lost.filter(({ how }) => how !== "was cut off");
+  const down = lostText({ ...incident, lost }, nameOf, isOver);
+  return `${down ? `${down}, and no` : "No"} side of the split ${isOver ? "had" : "has"} a majority`;
 }
 
 /** Returns a naming function that adds “(the leader)” to the node whose loss began the outage. */
@@ -251,13 +264,15 @@ function quorumSteps(
   const steps: RankedStep[] = [];
   if (isWorse) {
     const who = lost.length === 0 ? "" : `${lostText(incident, nameOf)}: `;
-    const text = `${who}${votersLeft(incident)} left`;
+    const text = isSplitAllOver(incident)
+      ? splitText(incident, nameOf, false)
+      : `${who}${votersLeft(incident)} left`;
     steps.push({ at: begin, status: "inactive", text, rank: 3 });
   }
   if (end !== undefined && cutOff === true) {
     steps.push(unseenEndStep(end));
   } else if (end !== undefined && activeAfter > active) {
-    const text = `${activeAfter} of ${voters} voters up again${incident.endedUnseen ? " by then" : ""}`;
+    const text = `${activeAfter} of ${voters} voters ${activeAs(incident) === "connected" ? "connected" : "up"} again${incident.endedUnseen ? " by then" : ""}`;
     steps.push({ at: end, status: "follower", text, rank: 2 });
   }
   return steps;
@@ -271,7 +286,9 @@ function lostAlarm(incident: QuorumIncident, span: string, nameOf: NameOfUuid): 
   const { exporter, active, voters } = incident;
   const check = "Bring nodes back until a majority is up. Check hosts and network between them.";
   if (exporter === undefined) {
-    const up = `${active === 0 ? "" : "Only "}${activeText(incident)}`;
+    const up = isSplitAllOver(incident)
+      ? splitText(incident, nameOf, false)
+      : `${active === 0 ? "" : "Only "}${activeText(incident)}`;
     return { title: `No majority${span}`, advice: `${up}: nothing can be committed. ${check}` };
   }
   const name = nameOf(exporter);

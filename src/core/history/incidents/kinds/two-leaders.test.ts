@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import { createTimelineFixture } from "../../../../../tests/support/core/timeline-fixture.ts";
 import { read } from "../../../../../tests/support/core/composed-fixture.ts";
 import { instant } from "../../../base/index.ts";
-import { groupSentence, groupTitle } from "../index.ts";
+import { episodeSentence, episodeTitle } from "../../episodes/index.ts";
 
 type RoleReport = readonly [at: number, uuid: string, state: string, term: number];
 
@@ -20,21 +20,24 @@ function cardsAfter(...reports: readonly RoleReport[]): readonly string[] {
     fixture.receive({ at, message: { type: "nodechange", action: "update", node } });
   }
   const context = { now: instant(20_000), nameOf: String };
-  return read(fixture, context.now).timeline.history.groups.map(
-    (group) => `${groupTitle(group, context)}: ${groupSentence(group, context)}`,
+  return read(fixture, context.now).timeline.history.episodes.map(
+    (group) => `${episodeTitle(group, context)}: ${episodeSentence(group, context)}`,
   );
 }
 
-it("has no card for a leader that returns and steps down in the same moment", () => {
-  const titles = (stepsDownAt: number) =>
+it("tells of a leader that returns, unless it steps down in the same moment", () => {
+  const cards = (stepsDownAt: number) =>
     cardsAfter(
       [1_000, "a", "inactive", 1],
       [2_000, "b", "leader", 2],
       [9_000, "a", "leader", 1],
       [stepsDownAt, "a", "follower", 2],
-    ).map((card) => card.split(":")[0]);
-  expect(titles(9_000.2)).toEqual(["No leader for 1.0 s"]);
-  expect(titles(9_040)).toEqual(["No leader for 1.0 s", "Two leaders for 40 ms"]);
+    );
+  const crash = "No leader for 1.0 s: a went down while it was leader. b was elected.";
+  expect(cards(9_000.2)).toEqual([crash]);
+  expect(cards(9_040)).toEqual([
+    `${crash} a came back and still claimed to lead, though b led by then.`,
+  ]);
 });
 
 it("calls it a change of leader if the winner is only reported first", () => {
@@ -74,6 +77,6 @@ it("calls a member that joined by the name that it got later", () => {
   const node = { uuid: "b", commonName: "10.0.0.2:4000", state: "follower" };
   fixture.receive({ at: 1_000, message: { type: "nodechange", action: "add", node } });
   const context = { now: instant(2_000), nameOf: (uuid: string) => `host-${uuid}` };
-  const { groups } = read(fixture, context.now).timeline.history;
-  expect(groups.map((group) => groupTitle(group, context))).toContain("host-b added");
+  const { episodes } = read(fixture, context.now).timeline.history;
+  expect(episodes.map((group) => episodeTitle(group, context))).toContain("host-b added");
 });

@@ -1,7 +1,7 @@
 /** The incident for several nodes that claim to lead. Raft allows that in different terms. */
 import { type Instant, since } from "../../../base/index.ts";
 import { leadersText } from "../../../stream/analysis/index.ts";
-import { type ClusterChange, isCandidate } from "../../../stream/cluster/index.ts";
+import { type ClusterChange, isCandidate, isLeading } from "../../../stream/cluster/index.ts";
 import type {
   IncidentBase,
   IncidentKind,
@@ -9,8 +9,15 @@ import type {
   RankedStep,
   SentenceContext,
 } from "../incident.ts";
-import { type IncidentDetector, TRANSFER_MS, type Transfer } from "../incident-detector.ts";
-import { roundsToZero, namesText, lossText, lossesIn, unreportedCause } from "../phrases.ts";
+import {
+  type ClusterUpdate,
+  type IncidentDetector,
+  TRANSFER_MS,
+  type Transfer,
+} from "../incident-detector.ts";
+import { CAUSE_UNKNOWN, roundsToZero, namesText } from "../phrases.ts";
+import { type LeaderLoss, lossOf, lossSentence, lossSteps } from "../leader-loss.ts";
+import type { LeaderChangeIncident } from "../leaderless-detector.ts";
 
 interface TwoLeadersIncident extends IncidentBase {
   readonly type: "two-leaders";
@@ -28,6 +35,8 @@ interface TwoLeadersIncident extends IncidentBase {
   readonly inDifferentTerms?: true;
   /** The last of the leaders that was seen to win an election, and when it won. */
   readonly elected?: { readonly uuid: string; readonly at: Instant };
+  /** Why the leader before the newest was replaced, if its episode shows that. */
+  readonly lost?: LeaderLoss;
   /** The node that still leads after the incident. */
   readonly remaining?: string;
 }
@@ -49,7 +58,6 @@ export const TWO_LEADERS: IncidentKind<TwoLeadersIncident> = {
   steps: (incident, { nameOf }) => twoLeadersSteps(incident, nameOf),
   band: ({ leaders }) => ({
     look: "two-leaders",
-    // Give no number above two, since the nodes may not all have claimed to lead at once.
     text: leaders.length > 2 ? "several leaders" : "two leaders",
   }),
   wasElected: ({ elected, remaining }) => elected !== undefined && elected.uuid === remaining,
@@ -85,7 +93,7 @@ function isOneChange({
 }
 
 function detector(
-  onIncident: (incident: TwoLeadersIncident) => void,
+  onIncident: (incident: TwoLeadersIncident | LeaderChangeIncident) => void,
 ): IncidentDetector<TwoLeadersIncident> {
   let open: TwoLeadersIncident | undefined;
   let transfer: Transfer | undefined;
@@ -95,12 +103,21 @@ function detector(
   let wasKnown = false;
   const askedAt = new Map<string, Instant>();
   return {
-    update({ seq, at, members: { claimants: leaders, assessment }, changes }) {
+    update(update) {
+      const { seq, at, changes } = update;
+      const { claimants: leaders, assessment } = update.members;
       for (const { before, after } of changes) {
         if (after?.role !== "leader") continue;
         // A leader's later reports may leave its term out.
         const goesOn = before?.role === "leader" && !before.isStale;
         terms.set(after.uuid, after.raft?.term ?? (goesOn ? terms.get(after.uuid) : 0) ?? 0);
+      }
+      const isSame =
+        open?.leaders.length === leaders.size && open.leaders.every((uuid) => leaders.has(uuid));
+      // Other leaders make another incident.
+      if (open !== undefined && !isSame && leaders.size > 1) {
+        onIncident({ ...open, end: at });
+        open = undefined;
       }
       if (assessment.leadership === "several") {
         const returned = open === undefined ? returnedLeader(changes, leaders, terms) : undefined;
@@ -130,7 +147,7 @@ function detector(
       } else if (open !== undefined) {
         const [remaining] = leaders;
         const ended = { ...open, end: at, ...(remaining !== undefined && { remaining }) };
-        if (!changesNothing(ended)) onIncident(ended);
+        if (!changesNothing(ended)) onIncident(asChange(ended, update) ?? ended);
         open = undefined;
       }
       wasKnown = leaders.size > 0 || assessment.leaderless === "yes";
@@ -152,9 +169,51 @@ function detector(
   };
 }
 
+/** A source needs at least this long to miss a member. */
+const MISSED_MS = 2_000;
+
+/**
+ * Hindsight may show that there never were two leaders: the old one had been silent or deposed since
+ * before the win, and only its last report still stood. That is a change of leader.
+ */
+function asChange(
+  incident: TwoLeadersIncident,
+  update: ClusterUpdate,
+): LeaderChangeIncident | undefined {
+  const {
+    seq = 0,
+    begin,
+    leaders: [old = ""],
+    remaining: winner,
+    hasReturned,
+    sameTerm,
+  } = incident;
+  const { absence, deposedBy, flags } = update.members.get(old) ?? {};
+  if (winner === undefined || winner === old || hasReturned || sameTerm !== undefined)
+    return undefined;
+  const lostAt = deposedBy?.at ?? absence?.since;
+  const wasSilent =
+    absence && !deposedBy && (flags?.includes("silent") || update.at - begin < MISSED_MS);
+  const lost = lossOf(old, update, undefined);
+  if (lost === undefined || lostAt === undefined || (lostAt >= begin && !wasSilent))
+    return undefined;
+  const when = lostAt < begin ? { at: lostAt } : ({ isLate: true } as const);
+  const votes = { candidacies: [], votesAsked: 0, votesAnswered: 0 };
+  return {
+    type: "leader-change",
+    seq,
+    begin,
+    end: begin,
+    winner,
+    lost: { ...lost, ...when },
+    ...votes,
+  };
+}
+
 function successorAmong(leaders: ReadonlySet<string>, transfer: Transfer | undefined, at: Instant) {
   if (transfer === undefined || since(transfer.at, at) > TRANSFER_MS) return undefined;
-  return leaders.has(transfer.source) && leaders.has(transfer.target) ? transfer.target : undefined;
+  const [old, successor] = [...leaders].slice(-2);
+  return old === transfer.source && successor === transfer.target ? transfer.target : undefined;
 }
 
 /** How long before a win a vote request counts as part of the same election. */
@@ -188,22 +247,18 @@ function returnedLeader(
   const newest = Math.max(...[...leaders].map((uuid) => terms.get(uuid) ?? 0));
   const back = changes.find(({ before, after }) => {
     if (after === undefined || !leaders.has(after.uuid)) return false;
+    if (before !== undefined && isLeading(before)) return false;
     const isOlder = (terms.get(after.uuid) ?? 0) < newest;
     return isOlder || (before?.role === "leader" && newest === 0);
   });
   return back?.after?.uuid;
 }
 
-/**
- * A node was probably cut off if it had at least this many messages, and lost this part of them.
- */
-const PROBABLE = { messages: 5, part: 0.8 };
-
 function sentence(incident: TwoLeadersIncident, story: SentenceContext): string {
   const { leaders, hasReturned, transferredTo, remaining, end, sameTerm } = incident;
-  const { nameOf, group } = story;
+  const { nameOf } = story;
   const [old = "", ...others] = leaders;
-  const next = namesText(others.map(nameOf));
+  const next = namesText((hasReturned ? others : others.slice(-1)).map(nameOf));
   const claims = end === undefined ? "still claims" : "still claimed";
   if (sameTerm !== undefined) {
     const all = `${namesText(leaders.map(nameOf))} ${end === undefined ? "claim" : "claimed"}`;
@@ -217,33 +272,25 @@ function sentence(incident: TwoLeadersIncident, story: SentenceContext): string 
     return `${next} became leader while it was unreachable, and ${nameOf(old)} ${claims} to lead.`;
   }
   if (transferredTo !== undefined) {
+    const former = nameOf(leaders.at(-2) ?? old);
     return transferredTo === remaining
-      ? `${nameOf(old)} handed the lead to ${nameOf(transferredTo)}.`
-      : `${nameOf(old)} asked ${nameOf(transferredTo)} to take over.`;
+      ? `${former} handed the lead to ${nameOf(transferredTo)}.`
+      : `${former} asked ${nameOf(transferredTo)} to take over.`;
   }
   if (isOneChange(incident)) return `${nameOf(remaining ?? "")} took over from ${nameOf(old)}.`;
-  const loss = group.incidents.find(
-    (incident) => incident.type === "leaderless" && incident.lost?.uuid === old,
-  );
-  const { total, lost } = lossesIn(old, story);
-  const isReported = loss?.type === "leaderless" && loss.lost?.how === "was cut off";
-  const isProbable = total >= PROBABLE.messages && lost >= PROBABLE.part * total;
-  if (isReported || isProbable) {
-    const how = isReported ? "was cut off" : "was probably cut off";
-    const losses = lossText(old, story);
-    return `${nameOf(old)}, the leader, ${how}${losses}. The others elected ${next}.`;
-  }
+  if (incident.lost !== undefined)
+    return `${lossSentence(incident.lost, story)} The others elected ${nameOf(others.at(-1) ?? "")}.`;
   const outlook = end === undefined ? " Only a leader of the newest term can commit." : "";
-  const cause = story.isByTest === true ? "" : ` ${unreportedCause(old, incident.begin, story)}`;
+  const cause = story.isByTest === true ? "" : ` ${CAUSE_UNKNOWN}`;
   return `${next} became leader while ${nameOf(old)} ${claims} to lead.${cause}${outlook}`;
 }
 
 function twoLeadersSteps(
-  { begin, end, leaders, hasReturned, wasOutOfSight, remaining }: TwoLeadersIncident,
+  { begin, end, leaders, hasReturned, wasOutOfSight, remaining, lost, elected }: TwoLeadersIncident,
   nameOf: NameOfUuid,
 ): readonly RankedStep[] {
   const [old = "", ...others] = leaders;
-  const came = hasReturned === true ? [old] : others.slice(0, 2);
+  const came = hasReturned === true ? [old] : elected ? [elected.uuid] : others.slice(-1);
   const does = hasReturned || wasOutOfSight ? "is back, and claims to lead" : "becomes leader";
   const steps: RankedStep[] = came.map((uuid) => ({
     at: begin,
@@ -252,6 +299,7 @@ function twoLeadersSteps(
     rank: 3,
     node: uuid,
   }));
+  if (lost?.at !== undefined) steps.unshift(...lossSteps(lost, lost.at, nameOf));
   const gone = leaders.filter((uuid) => uuid !== remaining);
   if (end === undefined) {
     steps.push({ status: "leader", text: `${nameOf(old)} still claims to lead`, rank: 3 });

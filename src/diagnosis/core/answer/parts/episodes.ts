@@ -242,6 +242,7 @@ function ofChurn(churn: Problem, wins: readonly ReportElection[], report: Report
 function ofEvent(event: ReportEvent, { clock }: Report): Episode | [] {
   const { type, name, at, until = at, wasShutDown, evidence: places } = event;
   const told = (what: string): Episode => ({ at, sentences: [`${name} ${what}.`], places });
+  if (event.sentence !== undefined) return { at, sentences: [event.sentence], places };
   if (type === "started") return [];
   if (event.wasLeader === true) return told("left the cluster while it was leader");
   if (type === "added" || type === "removed") return told(`was ${type}`);

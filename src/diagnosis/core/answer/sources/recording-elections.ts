@@ -1,21 +1,45 @@
 /** Lists the elections in a recording: as its source explains them, or else as the page does. */
 import { groupBy } from "../../../../core/base/index.ts";
+import { type Account, accountOf } from "../../../../core/history/episodes/index.ts";
 import {
-  type Election,
+  CAUSE_UNKNOWN,
   type Leadership,
-  electionsOf,
-} from "../../../../core/history/fold/index.ts";
-import { CAUSE_UNKNOWN, groupSentence } from "../../../../core/history/incidents/index.ts";
+  kindOf,
+} from "../../../../core/history/incidents/index.ts";
+import type { Setup } from "../../../../core/problems/index.ts";
+import { observedProblemOf } from "../../../../core/history/findings/index.ts";
 import { originTraits } from "../../../../core/stream/protocol/index.ts";
 import type { ReportElection } from "../report.ts";
 import type { RecordingHistory } from "./recording-history.ts";
 import { NOTICE_MS } from "../../logs/index.ts";
 
-export function electionsIn(recording: RecordingHistory): readonly ReportElection[] {
+/** The same account that the page has of this stream, apart from what the source itself explains. */
+export function accountIn(recording: RecordingHistory, setup: Setup): Account {
+  const { history, findings, outages } = recording;
+  const { ongoing, absences } = history.read();
+  const found = findings.isLeftToSource ? [] : [...findings.beyondRoles, ...findings.staged];
+  return accountOf({
+    origin: history.observer.cluster.origin,
+    from: -Infinity,
+    observed: [...outages, ...ongoing],
+    absences: absences.list,
+    leaderships: leadershipsIn(recording),
+    problems: found.map((finding) => observedProblemOf(finding, setup)),
+    snapshots: findings.detectors.snapshots.list,
+    staged: [],
+    explanations: [],
+    violations: [],
+  });
+}
+
+export function electionsIn(
+  recording: RecordingHistory,
+  account: Account,
+): readonly ReportElection[] {
   const explained = explainedElections(recording);
   const keyOf = ({ term, winner }: ReportElection): string => `${term} ${winner}`;
   const keys = new Set(explained.map(keyOf));
-  const observed = recording.isOfLogs ? [] : observedElections(recording);
+  const observed = recording.isOfLogs ? [] : observedElections(recording, account);
   return [...explained, ...observed.filter((election) => !keys.has(keyOf(election)))].toSorted(
     (a, b) => a.at - b.at,
   );
@@ -73,48 +97,38 @@ function explainedElections({ explanations, nameOf }: RecordingHistory): readonl
   });
 }
 
-function observedElections(recording: RecordingHistory): readonly ReportElection[] {
+function observedElections(
+  recording: RecordingHistory,
+  { elections }: Account,
+): readonly ReportElection[] {
   const { nameOf } = recording;
-  const { ongoing } = recording.history.read();
   const votesByTerm = groupBy(recording.votes.values(), ({ term }): number | undefined => term);
-  return electionsOf(leadershipsIn(recording), [...recording.outages, ...ongoing]).map(
-    (election) => {
-      const { at, leadership, candidates, isCauseKnown } = election;
-      return {
-        at,
-        term: leadership?.term,
-        candidates: candidates.map(nameOf),
-        votes: (votesByTerm.get(leadership?.term) ?? []).map((vote) => ({
-          from: nameOf(vote.from),
-          for: nameOf(vote.for),
-          granted: vote.granted,
-        })),
-        winner: leadership && nameOf(leadership.uuid),
-        reason: reasonOf(election, recording),
-        confidence: isCauseKnown ? "proven" : "unknown",
-        evidence: [],
-      };
-    },
-  );
-}
-
-function reasonOf(
-  { incident, leadership, downLeader }: Election,
-  { nameOf, findings }: RecordingHistory,
-): string {
-  if (incident !== undefined) {
+  return elections.map(({ incident, from, to = from, leadership, winner, lost }) => {
     const { begin, end } = incident;
-    // Heartbeats are not stored, so lost ones explain nothing here.
-    const context = {
-      now: end ?? begin,
-      isSilent: true,
-      nameOf,
-      wasSplitOff: findings.detectors.splits.wasSplitOff,
+    const candidacies = "candidacies" in incident ? incident.candidacies : [];
+    const group = { incidents: [incident], begin, end };
+    const isVague =
+      lost === undefined || lost.how === "stepped down" || lost.how === "went out of sight";
+    const isKnown = !isVague || "transferredTo" in (lost ?? incident);
+    return {
+      // A node that is cut off may have asked for votes long before the leader was lost.
+      at: Math.max(winner === undefined ? begin : from, candidacies[0]?.at ?? to),
+      term: leadership?.term,
+      candidates: [...new Set(candidacies.map(({ uuid }) => uuid))].filter(Boolean).map(nameOf),
+      votes: (votesByTerm.get(leadership?.term) ?? []).map((vote) => ({
+        from: nameOf(vote.from),
+        for: nameOf(vote.for),
+        granted: vote.granted,
+      })),
+      winner: winner && nameOf(winner),
+      reason: kindOf(incident).sentence(incident, {
+        now: end ?? begin,
+        isSilent: true,
+        nameOf,
+        group,
+      }),
+      confidence: lost?.isProbable ? "probable" : isKnown ? "proven" : "unknown",
+      evidence: [],
     };
-    return groupSentence({ incidents: [incident], begin, end }, context);
-  }
-  const winner = nameOf(leadership?.uuid ?? "");
-  return downLeader === undefined
-    ? `${winner} became leader. ${CAUSE_UNKNOWN}`
-    : `${nameOf(downLeader)} went down while it was leader. ${winner} was elected.`;
+  });
 }

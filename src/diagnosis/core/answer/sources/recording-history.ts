@@ -30,7 +30,7 @@ export class RecordingHistory {
   messages = 0;
   unread = 0;
   isFull = false;
-  /** The incidents that tell of elections, once they have ended. */
+  /** The incidents that tell of elections and of changes of members, once they have ended. */
   readonly outages: Incident[] = [];
   readonly history = new MessageHistory((incident) => this.#addIncident(incident), {
     afterMessage: (message, at) => this.#afterMessage(message, at),
@@ -95,7 +95,7 @@ export class RecordingHistory {
   }
 
   #addIncident(incident: Incident): void {
-    if (incident.type === "leaderless" || incident.type === "two-leaders")
+    if (["leaderless", "two-leaders", "leader-change", "member-event"].includes(incident.type))
       this.outages.push(incident);
   }
 

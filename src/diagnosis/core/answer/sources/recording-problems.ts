@@ -46,10 +46,10 @@ function reportedProblems(recording: RecordingHistory, clock: AnswerClock): read
 function observedProblems(recording: RecordingHistory, { time }: AnswerClock): readonly Problem[] {
   const { history, findings, nameOf, end } = recording;
   const { cluster } = history.observer;
-  const { incidents, tracks } = history.read();
+  const { incidents, absences } = history.read();
   findings.scan(end);
   findings.detectors.splits.search(cluster, end);
-  const past = { incidents, tracks, leaderships: leadershipsIn(recording) };
+  const past = { incidents, absences: absences.list, leaderships: leadershipsIn(recording) };
   return streamProblems(findings, past, cluster, setupOf(cluster, nameOf, time));
 }
 

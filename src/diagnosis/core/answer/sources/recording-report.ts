@@ -1,7 +1,7 @@
 /** The report that a recording or an exporter gives. Its times are instants. */
 import { displayText } from "../../../../core/base/index.ts";
-import { wordDoubt } from "../../../../core/history/findings/index.ts";
 import { situationOf } from "../../../../core/stream/analysis/index.ts";
+import { setupOf, wordDoubt } from "../../../../core/history/findings/index.ts";
 import {
   type Cluster,
   isCandidate,
@@ -17,11 +17,12 @@ import {
   readStatus,
   originTraits,
 } from "../../../../core/stream/protocol/index.ts";
+import { eventsIn } from "./recording-events.ts";
 import type { Report } from "../report.ts";
 import { clockOf } from "../answer-clock.ts";
 import { progressNotes, resetNotes, uncheckedText } from "./replication-notes.ts";
 import { problemsIn } from "./recording-problems.ts";
-import { electionsIn, leadershipsIn } from "./recording-elections.ts";
+import { accountIn, electionsIn, leadershipsIn } from "./recording-elections.ts";
 import type { RecordingHistory } from "./recording-history.ts";
 
 const UNREAD = "Some lines or messages can't be read: raftglass check lists them.";
@@ -46,6 +47,7 @@ export function reportOfRecording(recording: RecordingHistory): Report {
   const running = [...cluster.nodes.values()].filter(
     (node) => isTakingPart(node) === "yes" && !unanswering.has(node.uuid),
   );
+  const account = accountIn(recording, setupOf(cluster, nameOf, clock.time));
   const leaderships = leadershipsIn(recording);
   const { doubts, remarks, ledger } = findings.detectors.replication;
   return {
@@ -75,7 +77,7 @@ export function reportOfRecording(recording: RecordingHistory): Report {
           .map(({ uuid }) => ({ member: uuid, at: end })),
     witnesses: isOfLogs ? witnessesIn(cluster, lasting, leaderships) : undefined,
     ...(isOfLogs && keptStatusOf(recording)),
-    elections: electionsIn(recording),
+    elections: electionsIn(recording, account),
     ...(!findings.isLeftToSource && { leaderChanges: findings.detectors.churn.changes }),
     attempts: [],
     leaders: leaderships.map((leadership) => {
@@ -93,7 +95,7 @@ export function reportOfRecording(recording: RecordingHistory): Report {
       };
       return { name: nameOf(uuid), term, from: begin, until, ...doubts, span };
     }),
-    events: eventsIn(recording),
+    events: eventsIn(recording, account),
     notes: [
       ...(recording.unread > 0 ? [UNREAD] : []),
       ...(status?.type === "lost" && !isOfLogs ? [LOST] : []),
@@ -107,24 +109,6 @@ export function reportOfRecording(recording: RecordingHistory): Report {
       ...(cluster.origin?.notes ?? []).map((note) => displayText(note, 300)),
     ],
   };
-}
-
-/** What the source says of its members, and the removal of a leader that no election tells of. */
-function eventsIn({ explanations, history, nameOf }: RecordingHistory): Report["events"] {
-  const told = explanations.list.flatMap(({ type, node, at, until, evidence }) =>
-    type === "election" || node === undefined
-      ? []
-      : { type, name: nameOf(node), at, until, evidence },
-  );
-  const removals = history.read().incidents.flatMap((incident) => {
-    if (incident.type !== "leaderless" || incident.lost?.how !== "left") return [];
-    const { lost, begin, winner, candidacies } = incident;
-    const name = nameOf(lost.uuid);
-    const isTold = told.some((each) => each.type === "removed" && each.name === name);
-    if (isTold || winner !== undefined || candidacies.length > 0) return [];
-    return { type: "removed", name, at: lost.at ?? begin, wasLeader: true, evidence: [] } as const;
-  });
-  return [...told, ...removals];
 }
 
 /** A recording that is old or cut short has no status, but shows who lacks a leader. */

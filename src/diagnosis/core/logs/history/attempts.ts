@@ -109,7 +109,10 @@ export interface FailedRun<Election extends Contest = Contest> {
 export function failedRuns<Election extends Contest>(history: {
   readonly elections: readonly Election[];
   readonly attempts: readonly Attempt[];
-  readonly events: readonly (Pick<MemberEvent, "type" | "at"> & { until?: number | undefined })[];
+  readonly events: readonly (Pick<MemberEvent, "at"> & {
+    type: string;
+    until?: number | undefined;
+  })[];
 }): readonly FailedRun<Election>[] {
   const { elections, attempts, events } = history;
   const starts = events

@@ -1,7 +1,7 @@
 /** Records who led from when to when. A leader that is cut off or has no majority doesn't count. */
 import { type Instant, instant, extended } from "../../base/index.ts";
-import { type ClusterUpdate, LATE_ROLE_MS, awaitsRole } from "../incidents/index.ts";
-import { type ClusterNode, seesOnlyMinority } from "../../stream/cluster/index.ts";
+import { type ClusterUpdate, LATE_ROLE_MS, awaitsRole } from "./incident-detector.ts";
+import { type ClusterNode, isUnreachable, seesOnlyMinority } from "../../stream/cluster/index.ts";
 
 export interface Leadership {
   readonly uuid: string;
@@ -115,6 +115,8 @@ export class Leaderships {
           ...(node.isFirstSight && { endedUnseen: true }),
         }),
       );
+    else if (node?.deposedBy !== undefined && !members.leaders.has(uuid))
+      this.#end({ ...leadership, end: instant(Math.max(leadership.begin, node.deposedBy.at)) });
     else if (node?.absence !== undefined)
       this.#end({
         ...leadership,
@@ -146,7 +148,10 @@ export class Leaderships {
       ({ before, after }) => after?.uuid === uuid && before?.role !== "leader",
     );
     const before = (change ?? changes.find(({ after }) => after?.uuid === uuid))?.before;
-    const wasInSight = this.#awaited?.uuid === uuid && at - this.#awaited.at <= LATE_ROLE_MS;
+    // A deposed leader has no known role, but goes on reporting.
+    const isDeposed = before?.deposedBy !== undefined && !isUnreachable(before);
+    const wasInSight =
+      isDeposed || (this.#awaited?.uuid === uuid && at - this.#awaited.at <= LATE_ROLE_MS);
     const isNew =
       change !== undefined &&
       !wasInSight &&

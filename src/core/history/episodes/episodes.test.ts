@@ -4,7 +4,7 @@ import { describe, expect, it } from "vitest";
 import { instant } from "../../base/index.ts";
 import { type Origin, decode } from "../../stream/protocol/index.ts";
 import { captureFrames, createClusterFixture } from "../../../../tests/support/core/index.ts";
-import { groupIncidents, groupSentence, groupSteps, groupTitle } from "./index.ts";
+import { episodesOf, episodeSentence, episodeSteps, episodeTitle } from "./index.ts";
 import { parseRecording } from "../../../../tests/support/core/parse-recording.ts";
 import { EventLogHistory } from "../fold/index.ts";
 
@@ -15,10 +15,10 @@ function cardsOf(cluster: Fixture, until: number) {
   const { eventLog } = cluster;
   const nameOf = (uuid: string): string => cluster.nameOf(uuid) || uuid;
   const lossesOf = new EventLogHistory(eventLog).losses.count;
-  return groupIncidents(cluster.incidentsUntil(until)).map((group) => ({
-    title: groupTitle(group, { now, nameOf }),
-    sentence: groupSentence(group, { now, nameOf, lossesOf }),
-    steps: groupSteps(group, nameOf).map(
+  return episodesOf(cluster.incidentsUntil(until)).map((group) => ({
+    title: episodeTitle(group, { now, nameOf }),
+    sentence: episodeSentence(group, { now, nameOf, lossesOf }),
+    steps: episodeSteps(group, nameOf).map(
       ({ at, status, text }) =>
         `${at === undefined ? "now" : ((at - group.begin) / 1_000).toFixed(1)} ${status}: ${text}`,
     ),
@@ -99,7 +99,7 @@ describe("the cards of known streams", () => {
     expect(streamCards("leadership-transfer")).toEqual([
       {
         title: "Lead handed over",
-        sentence: "node-1 handed the lead to node-3 in 800 ms.",
+        sentence: "node-1 handed the lead to node-3.",
         steps: [
           "-0.5 leader: node-1 asks node-3 to take over",
           "-0.3 candidate: node-3 starts an election",
@@ -171,9 +171,9 @@ describe("the cause", () => {
     );
   });
 
-  it("is probable where only its messages were lost, and else not known", () => {
+  it("is not known where no partition is found", () => {
     expect(cardsOf(twoLeaders("leader", 9), 5_050)[0]?.sentence).toBe(
-      "a, the leader, was probably cut off: 9 of 10 messages lost. The others elected b.",
+      "b became leader while a still claimed to lead. The cause is unknown.",
     );
     expect(cardsOf(twoLeaders("leader", 3), 9_000)[0]?.sentence).toBe(
       "b became leader while a still claimed to lead. The cause is unknown.",

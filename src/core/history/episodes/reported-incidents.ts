@@ -1,12 +1,14 @@
-/** Joins the incidents that messages show with what the source reports, and with broken rules. */
+/** Makes incidents of what the source itself reports, and of broken rules. */
 import { firstIndexWhere } from "../../base/index.ts";
 import type { Explanation, ReportedProblem } from "../../stream/protocol/index.ts";
 import type { Violation } from "../violations/violation.ts";
-import type { Incident } from "./incident.ts";
-import { kindOf } from "./kinds.ts";
-import { electionIncident } from "./kinds/election.ts";
-import { memberIncident } from "./kinds/member-event.ts";
-import { problemIncident } from "./kinds/problem.ts";
+import {
+  type Incident,
+  electionIncident,
+  kindOf,
+  memberIncident,
+  problemIncident,
+} from "../incidents/index.ts";
 
 /** How many elections that began before an outage are checked for overlap with it. */
 const UNDER_WAY = 10;

@@ -1,0 +1,16 @@
+export { type Account, type Evidence, accountOf } from "./account.ts";
+export { cardsOf } from "./cards.ts";
+export type { Election } from "./elections.ts";
+export { type Episode, episodesOf } from "./episode.ts";
+export {
+  episodeExplanations,
+  episodeSteps,
+  episodeTitle,
+  incidentRow,
+  isHandover,
+  isOutage,
+  mainIncident,
+  titleSince,
+} from "./episode-text.ts";
+export { episodeSentence, sequelText } from "./episode-sentence.ts";
+export { isInMinority, isReported } from "./subjects.ts";

@@ -1,0 +1,26 @@
+/** An election that left no other trace: neither a time without a leader, nor one with two. */
+import type { IncidentBase, IncidentKind } from "../incident.ts";
+import { type LeaderLoss, lossSentence } from "../leader-loss.ts";
+import { CAUSE_UNKNOWN } from "../phrases.ts";
+
+interface WinIncident extends IncidentBase {
+  readonly type: "win";
+  readonly winner: string;
+  readonly lost?: LeaderLoss;
+}
+
+declare module "../incident.ts" {
+  interface IncidentsByType {
+    win: WinIncident;
+  }
+}
+
+export const WIN: IncidentKind<WinIncident> = {
+  severity: "outage",
+  title: () => "Leader elected",
+  sentence: ({ winner, lost }, story) =>
+    lost === undefined
+      ? `${story.nameOf(winner)} became leader. ${CAUSE_UNKNOWN}`
+      : `${lossSentence(lost, story)} ${story.nameOf(winner)} was elected.`,
+  wasElected: () => true,
+};
