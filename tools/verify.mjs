@@ -86,6 +86,13 @@ const CHECKS = {
     whole: "--stored --seed 1 --runs 200",
     isVirtual: true,
   },
+  lectures: {
+    what: "every claim of cards, band, history and slow motion, in random lectures",
+    run: "node --min-semi-space-size=32 tests/verification/faults/start.mjs --lectures",
+    share: "--seed 1 --runs 3",
+    whole: "--seed 1 --runs 200",
+    isVirtual: true,
+  },
   "own-raft": {
     what: "planted bugs that raftglass check must find",
     run: "node tests/verification/own-raft/start.mjs",

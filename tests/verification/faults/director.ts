@@ -53,6 +53,7 @@ export class Director {
   #active: ActiveFault[] = [];
   #faultsBegun = 0;
   #writesPerSecond = -1;
+  #conditions = "";
 
   /** `startedAt` is the Unix time of the schedule's beginning, in milliseconds. */
   constructor(schedule: Schedule, startedAt: number, names: readonly string[] = MEMBERS) {
@@ -79,7 +80,20 @@ export class Director {
     const running = new Set([...this.#voters, ...learners, ...leaving]);
     for (const [name, member] of members) if (!running.has(name)) member.process = "down";
     for (const fault of this.#active) inflict(fault, ms - fault.from, members);
+    this.#noteConditions(members, t);
     return { members, voters: this.#voters, learners, writesPerSecond: rate };
+  }
+
+  #noteConditions(members: Conditions["members"], t: number): void {
+    const all = [...members];
+    const conditions = {
+      down: all.flatMap(([name, { process }]) => (process === "down" ? name : [])),
+      frozen: all.flatMap(([name, { process }]) => (process === "frozen" ? name : [])),
+      cuts: all.flatMap(([name, { raftCuts }]) => [...raftCuts].map((to) => `${name} ${to}`)),
+    };
+    const text = JSON.stringify(conditions);
+    if (text !== this.#conditions) this.events.push({ t, conditions });
+    this.#conditions = text;
   }
 
   #begin(planned: PlannedFault, lastLeader: string, t: number): void {
@@ -166,6 +180,11 @@ function cutsOf({ kind, on, others }: ActiveFault, names: readonly string[]): re
   if (kind === "deaf") return oneWay(allBut(on), on);
   if (kind === "mute") return oneWay(on, allBut(on));
   if (kind === "split") return bothWays(pair, allBut(pair));
+  if (kind === "three-sides") {
+    const first = others.length > 2 ? pair : on;
+    const last = others.slice(-1);
+    return [...bothWays(first, allBut(first)), ...bothWays(last, allBut(last))];
+  }
   if (kind !== "bridge") return [];
   const side = others.length > 3 ? pair : on;
   return bothWays(side, allBut([...side, ...others.slice(-1)]));

@@ -5,6 +5,7 @@ import { parseArgs } from "node:util";
 import { ExportedRaft } from "../../support/exporter/exported-raft.ts";
 import { describeMistakes, rowsOf, tableOf } from "./aims.ts";
 import { ETCD_KINDS, runEtcd } from "./etcd-cluster.ts";
+import { judgeLectures } from "./lectures/run.ts";
 import { buildMember, runReal } from "./real-cluster.ts";
 import { type Run, readRun, readTestimony, saveRun } from "./saved-run.ts";
 import { FAULT_KINDS, type FaultKind, type Schedule, drawSchedule } from "./schedule.ts";
@@ -54,6 +55,7 @@ type Options = ReturnType<typeof readOptions>;
 /** Returns the exit code: 1 if an aim is missed. */
 export async function main(words: readonly string[]): Promise<number> {
   if (words[0] === "--views") return judgeViews(words.slice(1));
+  if (words[0] === "--lectures") return judgeLectures(words.slice(1));
   let options: Options;
   try {
     options = readOptions(words);

@@ -21,6 +21,8 @@ export interface ScheduleEvent {
   readonly benign?: boolean;
   /** The number of the fault that ends. */
   readonly repair?: number;
+  /** The members' conditions from now on. A cut is the names of a sender and a receiver. */
+  readonly conditions?: Readonly<Record<"down" | "frozen" | "cuts", readonly string[]>>;
   readonly end?: boolean;
 }
 

@@ -32,7 +32,8 @@ export const FAULT_KINDS = [
   "add",
 ] as const;
 
-export type FaultKind = (typeof FAULT_KINDS)[number];
+/** Only lectures have `three-sides`: it and a partner, one more member, and the rest are apart. */
+export type FaultKind = (typeof FAULT_KINDS)[number] | "three-sides";
 
 /** Times are milliseconds since the run began. Who is hit depends on who leads by then. */
 export interface PlannedFault {

@@ -47,10 +47,16 @@ export class SimulatedCluster {
   readonly #contactAt = new Map<NodeId, number>();
   #wasHandingOver = false;
 
-  constructor(seed: number, voters: number, onFact: FactListener, checkQuorum: boolean = true) {
+  constructor(
+    seed: number,
+    voters: number,
+    onFact: FactListener,
+    checkQuorum: boolean = true,
+    snapshotEvery: number = 200,
+  ) {
     const rules = seed % 2 === 0 ? "paper" : "etcd";
     const options = { seed, rules, voters, pace: PACE, checkQuorum } as const;
-    this.world = createWorld(setupOf({ ...options, preVote: seed % 3 === 0, snapshotEvery: 200 }));
+    this.world = createWorld(setupOf({ ...options, preVote: seed % 3 === 0, snapshotEvery }));
     this.hosts = new Map(MEMBERS.slice(0, voters).map((name, index) => [name, index + 1]));
     this.#onFact = (fact, world) => {
       this.#hear(fact);
@@ -89,6 +95,14 @@ export class SimulatedCluster {
     if (leader?.status !== "running") return;
     if (rate === 0) this.#confirm(leader, ms);
     this.#changeMembers(leader, conditions);
+  }
+
+  /** Writes to each leader that has been replaced, but doesn't know it yet. */
+  writeToOldLeaders(): void {
+    const newest = leaderOf(this.world)?.id;
+    for (const { id, status, raft } of this.world.hosts)
+      if (status === "running" && raft.role === "leader" && id !== newest)
+        this.#act({ type: "write", node: id, key: "x", value: "2" });
   }
 
   #act(action: Action): void {

@@ -131,7 +131,7 @@ export class SimulatedExporter {
       return {
         ...identity,
         state: roleText(role),
-        raft: { term, commitIndex, lastApplied, ...ends },
+        raft: { term, commitIndex, lastApplied, ...ends, snapshotIndex: log.snapshot.index },
       };
     }
     if (absence === "inactive") return { ...identity, state: absence };

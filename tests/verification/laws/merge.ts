@@ -1,6 +1,7 @@
 /** Plays the streams of several exporters through the real merger, in virtual time. */
 import { instant } from "../../../src/core/base/index.ts";
 import { KeptPast, type LinkEvents, Merger } from "../../../src/core/stream/merge/index.ts";
+import { joinPasts } from "../../../src/core/stream/merge/joined-past.ts";
 import { type Message, encode } from "../../../src/core/stream/protocol/index.ts";
 import { writePast } from "../../../src/core/stream/relay/index.ts";
 import { Greeter, type Line, type Stream, endOf, messagesIn, wireOf } from "./stream.ts";
@@ -23,12 +24,13 @@ export function spanOf(streams: readonly Stream[]): { from: number; until: numbe
 
 /**
  * The stream that `raftglass status` judges, given the exporters in this order. `isFrozen` is for
- * exporters whose pauses don't show that.
+ * exporters whose pauses don't show that. With `showsPast` it begins with their past, as a page does.
  */
 export function merged(
   streams: readonly Stream[],
   { from, until } = spanOf(streams),
   isFrozen: (index: number, at: number) => boolean = () => false,
+  showsPast: boolean = false,
 ): Stream {
   const clock = new VirtualClock();
   const exporters = new Map(
@@ -55,6 +57,11 @@ export function merged(
       if (isLost) add({ at, messages: [], gap: "open" });
       isLost = false;
       add({ at, messages: messagesIn(wire) });
+    },
+    joinPasts,
+    onPast(past, now) {
+      for (const { at, wire } of showsPast && lines.length === 0 ? past.frames : [])
+        add({ at: at + now - past.now, messages: messagesIn(wire) });
     },
     onSwitch({ gapSince }) {
       if (gapSince !== undefined) lose(gapSince);

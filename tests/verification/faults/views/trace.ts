@@ -1,8 +1,8 @@
 /** Puts the simulator through one fault after another, and keeps all that any exporter could tell. */
 import type { RaftMessage } from "../../../../src/classroom/core/raft/index.ts";
 import {
+  type FactListener,
   type Host,
-  type WorldFact,
   inMilliseconds,
 } from "../../../../src/classroom/core/simulation/index.ts";
 import { type Pick, picker } from "../../truth/faults.ts";
@@ -37,13 +37,21 @@ export interface Trace {
 }
 
 const FAULTS = 4;
-const WARM_UP_MS = 10_000;
+export const WARM_UP_MS = 10_000;
 const FAULT_MS = 16_000;
 const REST_MS = 16_000;
 
-export function traceOf(seed: number): Trace {
+/** A schedule to play in place of the seed's own, with someone who follows it. */
+export interface Performance {
+  readonly schedule: Schedule;
+  readonly snapshotEvery: number;
+  readonly onFact: FactListener;
+  onStep(step: Step, cluster: SimulatedCluster): void;
+}
+
+export function traceOf(seed: number, performance?: Performance): Trace {
   const pick = picker(hashOf(`cluster ${seed}`));
-  const planned = drawFaults(pick);
+  const planned = performance?.schedule ?? drawFaults(pick);
   const passages: Passage[] = [];
   const idleReplies = new Set<RaftMessage>();
   const writtenAt: number[] = [];
@@ -53,7 +61,8 @@ export function traceOf(seed: number): Trace {
     const until = at / 1_000;
     reigns.set(term, { name: nameOf(id), from: reigns.get(term)?.from ?? until, until });
   };
-  const hear = (fact: WorldFact): void => {
+  const hear: FactListener = (fact, world) => {
+    performance?.onFact(fact, world);
     const at = Math.round(inMilliseconds(fact.at)) - WARM_UP_MS;
     if (fact.type === "returned") writtenAt.push(at);
     if (fact.type === "sent") passages.push({ at, way: "sent", message: fact.packet.message });
@@ -65,7 +74,13 @@ export function traceOf(seed: number): Trace {
       for (const reply of fact.output.messages) idleReplies.add(reply);
   };
   const checksQuorum = pick(0, 2) === 0;
-  const cluster = new SimulatedCluster(pick(1, 1e9), planned.voters, hear, checksQuorum);
+  const cluster = new SimulatedCluster(
+    pick(1, 1e9),
+    planned.voters,
+    hear,
+    checksQuorum,
+    performance?.snapshotEvery,
+  );
   const director = new Director(planned, 0);
   const steps: Step[] = [];
   for (let at = STEP_MS - WARM_UP_MS; at <= planned.lengthMs; at += STEP_MS) {
@@ -74,6 +89,7 @@ export function traceOf(seed: number): Trace {
     const step = { at, hosts: cluster.world.hosts, conditions, passages: passages.splice(0) };
     for (const { id, status, raft } of step.hosts) if (status === "running") noteRole(id, raft, at);
     if (at >= 0) steps.push(step);
+    performance?.onStep(step, cluster);
   }
   const victims = director.events.flatMap(({ on }) => on ?? []);
   const schedule = planned.faults.map(({ kind, target, from, until }, index) => ({

@@ -1,0 +1,124 @@
+/** Holds the surfaces against each other: cards, band, `history` and slow motion. */
+import type { Election } from "../../../../src/core/history/episodes/index.ts";
+import { kindOf } from "../../../../src/core/history/incidents/index.ts";
+import type { ElectionReplay } from "../../../../src/core/history/replay/index.ts";
+import { timelineIncidentsOf } from "../../../../src/core/picture/timeline/index.ts";
+import { verdictAt } from "../../../support/verdicts.ts";
+import { type Stream, entriesOf } from "../../laws/stream.ts";
+import { claimText, isSpell } from "./claims.ts";
+import { type Card, type ViewedPage, isLossLate } from "./surfaces.ts";
+
+/** Members report by themselves, so two records of one event may be this far apart. */
+const REPORTS_MS = 1_000;
+
+const nameOf = ({ winner, to }: Election): string =>
+  `election of ${winner} at ${(to! / 1_000).toFixed(1)}`;
+
+function wonIn(cards: readonly Card[]): readonly Election[] {
+  return cards.flatMap(({ elections }) => elections).filter(({ winner }) => winner !== undefined);
+}
+
+/** When the card says that the leader was lost, unless that is only a bound. */
+function lossTime(election: Election): number | undefined {
+  const { lost, incident } = election;
+  if (lost === undefined || isLossLate(election) || lost.how === "went out of sight")
+    return undefined;
+  // Stepping down is no cause: a candidate may have brought it about.
+  if (lost.how === "stepped down" && lost.transferredTo === undefined) return undefined;
+  return lost.askedAt ?? lost.at ?? incident.begin;
+}
+
+export function* disorders(
+  cards: readonly Card[],
+  page: ViewedPage,
+): Generator<string, void, void> {
+  for (const election of wonIn(cards)) {
+    const earliest = (lossTime(election) ?? -Infinity) - REPORTS_MS;
+    const { incident } = election;
+    if (incident.type === "leaderless" && incident.candidacies.some(({ at }) => at < earliest))
+      yield `card: a candidate before the cause, ${nameOf(election)}`;
+    if (page.replayOf(election)?.steps.some(({ at }) => at < earliest))
+      yield `replay: a step before the cause, ${nameOf(election)}`;
+  }
+}
+
+export function* differences(
+  cards: readonly Card[],
+  page: ViewedPage,
+  stream: Stream,
+): Generator<string, void, void> {
+  const won = wonIn(cards);
+  for (const election of won) yield* replayDifferences(election, page.replayOf(election));
+  yield* bandDifferences(cards);
+  const { report } = verdictAt(entriesOf(stream, undefined)) ?? {};
+  if (report === undefined) return;
+  const listed = report.elections.filter(({ winner }) => winner !== undefined);
+  for (const election of won) {
+    const { winner, from, to } = election;
+    const earliest = (lossTime(election) ?? from) - REPORTS_MS;
+    if (
+      !listed.some(
+        (each) => each.winner === report.nameOf(winner!) && each.at >= earliest && each.at <= to!,
+      )
+    )
+      yield `history lacks the ${nameOf(election)}`;
+  }
+  if (listed.length > won.length)
+    yield `history has ${listed.length} elections, and the cards ${won.length}`;
+  for (const claim of cards.flatMap(({ claims }) => claims).filter(isSpell)) {
+    if (claim.type !== "down" && claim.type !== "split") continue;
+    const isListed = report.problems.some(
+      ({ members, from, until = 0 }) =>
+        members.join() === claim.members.join() &&
+        Math.abs(from - claim.from) <= REPORTS_MS &&
+        Math.abs(until - (claim.until ?? 0)) <= REPORTS_MS,
+    );
+    if (!isListed) yield `history lacks ${claimText(claim)}`;
+  }
+}
+
+function* replayDifferences(
+  election: Election,
+  replay: ElectionReplay | undefined,
+): Generator<string, void, void> {
+  const { incident, leadership } = election;
+  if (replay === undefined) {
+    yield `no replay of the ${nameOf(election)}`;
+    return;
+  }
+  const begin = replay.folded[0]!.at;
+  if (Math.abs(begin - (lossTime(election) ?? begin)) > REPORTS_MS)
+    yield `replay begins at ${(begin / 1_000).toFixed(1)}, ${nameOf(election)}`;
+  if (incident.type !== "leaderless" || leadership?.term === undefined) return;
+  const stood = replay.steps.flatMap(({ changes, cluster }) =>
+    changes.flatMap(({ node, status }) =>
+      status === "candidate" ? cluster.nodes.get(node)?.raft?.term : [],
+    ),
+  );
+  const asked = replay.steps.flatMap(({ messages }) =>
+    messages.flatMap((message) =>
+      message.details === "request-vote" && "term" in message ? Number(message.term) : [],
+    ),
+  );
+  const rounds = new Set(
+    [...stood, ...asked, leadership.term].filter((term) => term! <= leadership.term!),
+  ).size;
+  // The card's number is a lower bound.
+  if (incident.rounds > rounds)
+    yield `replay has ${rounds} rounds, and the card ${incident.rounds}, ${nameOf(election)}`;
+}
+
+function* bandDifferences(cards: readonly Card[]): Generator<string, void, void> {
+  const incidents = cards.flatMap((card) => card.incidents).toSorted((a, b) => a.begin - b.begin);
+  const band = timelineIncidentsOf(incidents);
+  for (const incident of incidents) {
+    const { look } = kindOf(incident).band?.(incident) ?? {};
+    if (look === undefined || incident.end === undefined || incident.end === incident.begin)
+      continue;
+    const { begins, ends, bounds } = band[look];
+    const index = ends.indexOf(incident.end);
+    const isBound = Boolean(incident.beganUnseen ?? incident.cutOff ?? incident.endedUnseen);
+    if (begins[index] !== incident.begin || isBound === (bounds[index] === "exact"))
+      yield `band: ${look} from ${(incident.begin / 1_000).toFixed(1)}`;
+  }
+}

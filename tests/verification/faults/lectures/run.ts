@@ -1,0 +1,112 @@
+/** `npm run verify -- lectures`: gives random lectures, and checks every claim about their past. */
+import { randomInt } from "node:crypto";
+import { parseArgs } from "node:util";
+import { ExportedRaft } from "../../../support/exporter/exported-raft.ts";
+import { ETCD_KINDS, runEtcd } from "../etcd-cluster.ts";
+import { buildMember, runReal } from "../real-cluster.ts";
+import { FAULTS, LECTURE_KINDS, type Lecture, drawLecture, shortestLecture } from "./lecture.ts";
+import { type PlayedLecture, play } from "./play.ts";
+import { lectureOf } from "./real-lecture.ts";
+import { type LectureScore, MISTAKES, type Mistake, scoreLecture } from "./score.ts";
+
+const USAGE = `Usage: npm run verify -- lectures [OPTIONS]
+
+  --seed N     the first seed; each further lecture takes the next (default: random)
+  --runs N     how many lectures (default: 30)
+  --faults N   how many faults each has (default: ${FAULTS})
+  --shrink N   for how many failures the shortest lecture is searched (default: 3)
+  --hashicorp  real hashicorp/raft processes, in place of the simulator; needs a build
+  --etcd PATH  the cluster of demo --etcd, in place of the simulator; needs a build`;
+
+const OPTIONS = {
+  seed: { type: "string", default: `${randomInt(1, 1e9)}` },
+  runs: { type: "string", default: "30" },
+  faults: { type: "string", default: `${FAULTS}` },
+  shrink: { type: "string", default: "3" },
+  hashicorp: { type: "boolean", default: false },
+  etcd: { type: "string" },
+  help: { type: "boolean", default: false },
+} as const;
+
+const CARDS_PER_FAULT = 1.2;
+
+/** Returns the exit code: 1 if an aim is missed. */
+export async function judgeLectures(args: readonly string[]): Promise<number> {
+  const { values } = parseArgs({ args: [...args], options: OPTIONS });
+  const { etcd, hashicorp, help } = values;
+  const numbers = [values.seed, values.runs, values.faults, values.shrink].map(Number);
+  const [first = 0, runs = 0, faults = 0, shrinks = 0] = numbers;
+  if (
+    help ||
+    !numbers.every((each) => Number.isInteger(each) && each >= 0) ||
+    runs * faults === 0
+  ) {
+    console.log(USAGE);
+    return help ? 0 : 2;
+  }
+  const isReal = hashicorp || etcd !== undefined;
+  const kinds = LECTURE_KINDS.filter(
+    (kind) => !etcd || kind === "three-sides" || ETCD_KINDS.includes(kind),
+  );
+  const scores: LectureScore[] = [];
+  let failures = 0;
+  for (let seed = first; seed < first + runs; seed += 1) {
+    const lecture = drawLecture(seed, faults, kinds);
+    const played = isReal ? await playReal(lecture, etcd) : play(lecture);
+    const score = scoreLecture(played);
+    scores.push(score);
+    if (score.mistakes[0] === undefined) continue;
+    failures += 1;
+    describe(`--seed ${seed} --runs 1 (${isReal ? "real" : lecture.source})`, played, score);
+    if (!isReal && failures <= shrinks) describeShortest(lecture, score.mistakes[0]);
+  }
+  return printTable(scores) ? 0 : 1;
+}
+
+async function playReal(lecture: Lecture, etcd: string | undefined): Promise<PlayedLecture> {
+  const schedule = { ...lecture, spells: [{ from: 0, writesPerSecond: 3 }] };
+  if (etcd !== undefined) return lectureOf(await runEtcd(schedule, etcd));
+  const builder = new ExportedRaft();
+  try {
+    return lectureOf(await runReal(schedule, await buildMember(builder)));
+  } finally {
+    builder.remove();
+  }
+}
+
+function describe(title: string, { truth }: PlayedLecture, { mistakes }: LectureScore): void {
+  const actions = truth.faults.map(
+    ({ kind, members, from, until }) =>
+      `${kind} ${members.join()} from ${from / 1_000} to ${until / 1_000}`,
+  );
+  console.log(`${title}: ${actions.join("; ")}`);
+  for (const { kind, viewer, text } of mistakes)
+    console.log(`  ${kind}, ${viewer} viewer: ${text}`);
+}
+
+function describeShortest(lecture: Lecture, { kind }: Mistake): void {
+  const fails = (each: Lecture): boolean =>
+    scoreLecture(play(each)).mistakes.some((mistake) => mistake.kind === kind);
+  const played = play(shortestLecture(lecture, fails));
+  describe("The shortest lecture that shows it", played, scoreLecture(played));
+}
+
+/** Returns whether all aims are met. */
+function printTable(scores: readonly LectureScore[]): boolean {
+  const sumOf = (key: "claims" | "cards" | "faults"): number =>
+    scores.reduce((sum, score) => sum + score[key], 0);
+  const mistakes = scores.flatMap((score) => score.mistakes);
+  const flawless = scores.filter((score) => score.mistakes.length === 0).length;
+  const cardsPerFault = sumOf("cards") / sumOf("faults");
+  console.log(
+    `\n${scores.length} lectures, ${flawless} without a mistake; ${sumOf("claims")} claims`,
+  );
+  for (const [kind, what] of Object.entries(MISTAKES))
+    console.log(
+      `${String(mistakes.filter((each) => each.kind === kind).length).padStart(6)}  ${what} (aim: 0)`,
+    );
+  console.log(
+    `${cardsPerFault.toFixed(2).padStart(6)}  cards for each fault (aim: at most ${CARDS_PER_FAULT})`,
+  );
+  return mistakes.length === 0 && cardsPerFault <= CARDS_PER_FAULT;
+}

@@ -1,0 +1,162 @@
+/** Counts the mistakes that the viewers of one lecture would see. */
+import { writeReplayOf } from "../../../../src/app/slow-motion/writes.ts";
+import { groupBy } from "../../../../src/core/base/index.ts";
+import { contradictionsAt } from "../../laws/contradictions.ts";
+import { pageViewOf } from "../../laws/page-view.ts";
+import { endOf } from "../../laws/stream.ts";
+import { judgeWriteSteps } from "../../truth/judge-write-steps.ts";
+import { WARM_UP_MS } from "../views/trace.ts";
+import { differences, disorders } from "./agreement.ts";
+import { type Claim, claimText, isSpell } from "./claims.ts";
+import { isBrief, judgeClaim, longestRun, momentsIn } from "./judge-claims.ts";
+import type { PlayedLecture, Viewer } from "./play.ts";
+import { ViewedPage } from "./surfaces.ts";
+import { type TrueFault, type TrueMoment, isLinked } from "./true-past.ts";
+
+export const MISTAKES = {
+  wrong: "claims with a wrong member, role, side, entry, cause or number of rounds",
+  mistimed: "times that are off by more than the source's delay, and aren't bounds",
+  disordered: "steps that come before their cause, or show what a member didn't yet have",
+  differing: "facts on which two surfaces differ",
+  untold: "visible faults of over 7 s, and elections, that no card tells",
+} as const;
+
+export interface Mistake {
+  readonly kind: keyof typeof MISTAKES;
+  readonly viewer: Viewer["name"];
+  readonly text: string;
+}
+
+export interface LectureScore {
+  readonly mistakes: readonly Mistake[];
+  readonly claims: number;
+  /** The cards of the viewer who saw it all. */
+  readonly cards: number;
+  readonly faults: number;
+}
+
+const VISIBLE_MS = 7_000;
+
+export function scoreLecture(lecture: PlayedLecture): LectureScore {
+  const scores = lecture.viewers.map((viewer) => scoreViewer(viewer, lecture));
+  return {
+    mistakes: scores.flatMap(({ mistakes }) => mistakes),
+    claims: scores.reduce((sum, { claims }) => sum + claims, 0),
+    cards: scores[0]!.cards,
+    // A removed member is replaced later, which is a change of its own.
+    faults: lecture.truth.faults.reduce((sum, { kind }) => sum + (kind === "remove" ? 2 : 1), 0),
+  };
+}
+
+/** Reads the cards in the middle of each trouble, just before its repair, and at the end. */
+function scoreViewer(viewer: Viewer, lecture: PlayedLecture): Omit<LectureScore, "faults"> {
+  const { truth, delayMs } = lecture;
+  const page = new ViewedPage(viewer.stream);
+  const end = endOf(viewer.stream);
+  const troubles = truth.faults
+    .map(({ until }) => until - 500)
+    .filter((at) => at > viewer.from && at < end);
+  const mistakes = new Map<string, Mistake>();
+  const add = (kind: Mistake["kind"], text: string, key = text): void => {
+    mistakes.set(key, { kind, viewer: viewer.name, text });
+  };
+  const judged = new Set<string>();
+  for (const now of [...troubles.toSorted((a, b) => a - b), end]) {
+    const shown = page.cardsAt(now).flatMap(({ claims }) => claims);
+    for (const found of contradictionsAt(pageViewOf(page.page.store.getState())))
+      add("differing", JSON.stringify(found));
+    for (const claim of shown) {
+      const text = claimText(claim);
+      const isRecent = isSpell(claim) && (claim.until ?? now) > now - 30_000;
+      if (judged.has(text) && !isRecent) continue;
+      judged.add(text);
+      const ruling = judgeClaim(claim, { truth, delayMs, now });
+      if (ruling !== undefined)
+        add(
+          ruling,
+          `${text}, read at ${now / 1_000}`,
+          `${claim.type} ${claim.members.join()} ${claim.from}`,
+        );
+    }
+  }
+  const cards = page.cardsAt(end);
+  const claims = cards.flatMap((card) => card.claims);
+  for (const text of untold(claims, viewer.from + delayMs, end - delayMs, lecture))
+    add("untold", text);
+  for (const text of disorders(cards, page)) add("disordered", text);
+  for (const text of viewer.name === "late" ? [] : falseWriteSteps(page, lecture))
+    add("disordered", text);
+  for (const text of differences(cards, page, viewer.stream)) add("differing", text);
+  return { mistakes: [...mistakes.values()], claims: claims.length, cards: cards.length };
+}
+
+/** Replays the first and the last entry of each term, which are those that the faults hit. */
+function* falseWriteSteps(
+  { page }: ViewedPage,
+  { writes, delayMs }: PlayedLecture,
+): Generator<string> {
+  if (writes === undefined) return;
+  const byTerm = groupBy(writes.entries.values(), ({ term }) => term);
+  for (const { index, term } of new Set(
+    [...byTerm.values()].flatMap((all) => [all[0], all.at(-1)!]),
+  )) {
+    const replay = writeReplayOf(page.live, { index, term });
+    const [wrong] = replay
+      ? judgeWriteSteps(replay, writes, (at) => WARM_UP_MS + at + delayMs)
+      : [];
+    if (wrong)
+      yield `write ${index}-${term}: ${wrong.claim} in step ${wrong.step} (${wrong.phase})`;
+  }
+}
+
+function* untold(
+  claims: readonly Claim[],
+  from: number,
+  until: number,
+  { truth, delayMs }: PlayedLecture,
+): Generator<string> {
+  for (const fault of truth.faults) {
+    const moments = momentsIn(truth, Math.max(from, fault.from), Math.min(until, fault.until));
+    for (const member of fault.members) {
+      if (longestRun(moments, (moment) => shows(fault, member, moment)) <= VISIBLE_MS) continue;
+      const isTold = claims.some(
+        (claim) =>
+          namesIn(claim).includes(member) &&
+          claim.from <= fault.until &&
+          (isSpell(claim) ? (claim.until ?? Infinity) : claim.from + delayMs) >= fault.from,
+      );
+      if (!isTold && (fault.kind !== "remove" || fault.from > from))
+        yield `${fault.kind} ${member} at ${fault.from / 1_000}`;
+    }
+  }
+  const [first, ...later] = momentsIn(truth, from, until);
+  for (const member of new Set(later.flatMap(({ voters }) => voters))) {
+    const isTold = claims.some(({ type, members }) => type === "added" && members[0] === member);
+    if (!isTold && !first!.terms.has(member)) yield `added ${member}`;
+  }
+  for (const event of truth.events) {
+    const { type, member, at } = event;
+    if (type !== "won" || at < from || at > until) continue;
+    const isTold = claims.some(
+      (claim) =>
+        claim.type === type && claim.members[0] === member && Math.abs(claim.from - at) <= delayMs,
+    );
+    if (!isTold && !isBrief(event, truth, delayMs)) yield `${type} ${member} at ${at / 1_000}`;
+  }
+}
+
+function namesIn(claim: Claim): readonly (string | undefined)[] {
+  if (isSpell(claim)) return [...claim.members, claim.other, ...(claim.sides?.flat() ?? [])];
+  return claim.type === "stood" || claim.type === "won" ? [] : claim.members;
+}
+
+/** A crash always shows. A freeze or a cut does while a leader calls the member, or is that member. */
+function shows({ kind }: TrueFault, member: string, moment: TrueMoment): boolean {
+  const { voters, running, claimants } = moment;
+  if (kind === "remove") return !voters.includes(member);
+  if (!voters.includes(member) || running.length === 0 || kind === "handover") return false;
+  if (kind === "kill") return true;
+  if (kind === "freeze") return claimants.length > 0;
+  const partners = claimants.includes(member) ? running : claimants;
+  return running.includes(member) && partners.some((each) => !isLinked(moment, member, each));
+}

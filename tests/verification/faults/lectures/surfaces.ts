@@ -1,0 +1,99 @@
+/** Shows a stream to the page and to `history`, and reads what each of their surfaces says. */
+import { replayOf } from "../../../../src/app/slow-motion/index.ts";
+import { sessionHistory } from "../../../../src/app/ui/session-history.ts";
+import { entryOf, instant } from "../../../../src/core/base/index.ts";
+import type { Election, Episode } from "../../../../src/core/history/episodes/index.ts";
+import { type Incident, isProblem } from "../../../../src/core/history/incidents/index.ts";
+import type { ElectionReplay } from "../../../../src/core/history/replay/index.ts";
+import { fakePage } from "../../../support/app/fake-session.ts";
+import { type Stream, wireOf } from "../../laws/stream.ts";
+import { type Claim, claimsOfFinding, claimsOfIncident } from "./claims.ts";
+
+export interface Card extends Episode {
+  readonly claims: readonly Claim[];
+}
+
+export class ViewedPage {
+  readonly page = fakePage(undefined, 65_536);
+  readonly #stream: Stream;
+  readonly #replays = new Map<Election, ElectionReplay | undefined>();
+  #next = 0;
+
+  constructor(stream: Stream) {
+    this.#stream = stream;
+  }
+
+  /** Shows the stream up to `now`, and returns the cards. */
+  cardsAt(now: number): readonly Card[] {
+    const { inbox, advance, live } = this.page;
+    for (; (this.#stream[this.#next]?.at ?? Infinity) <= now; this.#next += 1) {
+      const line = this.#stream[this.#next]!;
+      const at = instant(line.at);
+      if (line.gap === undefined) inbox.onFrame({ at, wire: wireOf(line) });
+      else if (line.gap === "lost") advance(at, "lost");
+      else inbox.onStatus({ type: "open", at });
+    }
+    advance(now);
+    const findings = [...inbox.findings.beyondRoles, ...inbox.findings.staged];
+    const claimsOf = (incident: Incident): readonly Claim[] => {
+      if (!isProblem(incident)) return claimsOfIncident(incident);
+      const { kind, from, members } = incident.problem;
+      return findings
+        .filter(
+          (each) =>
+            each.kind === kind && each.from === from && each.members.join() === members.join(),
+        )
+        .flatMap(claimsOfFinding);
+    };
+    return sessionHistory(live).episodes.map((episode) => ({
+      ...episode,
+      claims: [
+        ...episode.incidents.flatMap(claimsOf),
+        ...episode.elections.flatMap(claimsOfElection),
+      ],
+    }));
+  }
+
+  replayOf(election: Election): ElectionReplay | undefined {
+    return entryOf(this.#replays, election, () => replayOf(this.page.live, election));
+  }
+}
+
+/** Whether the card gives only a bound for the loss of the leader, or no time at all. */
+export function isLossLate({ lost, incident }: Election): boolean {
+  const isSilence = lost?.how === "stopped answering" || lost?.how === "fell silent";
+  return lost?.isLate ?? incident.beganUnseen ?? (incident.type === "leader-change" && isSilence);
+}
+
+function claimsOfElection(election: Election): readonly Claim[] {
+  const { from, to, winner, lost, incident, leadership } = election;
+  const claims: Claim[] = [];
+  if (lost !== undefined && lost.how !== "went out of sight") {
+    const at = lost.askedAt ?? lost.at ?? incident.begin;
+    claims.push({
+      type: "lost",
+      members: [lost.uuid],
+      from: at,
+      lost,
+      replacedAt: winner === undefined ? undefined : to,
+      mayBeginEarlier: isLossLate(election),
+    });
+  }
+  if (winner !== undefined && to !== undefined) {
+    const rounds = incident.type === "leaderless" && {
+      rounds: {
+        count: incident.rounds,
+        since: incident.beganUnseen ? -Infinity : from,
+        begin: incident.begin,
+      },
+    };
+    claims.push({
+      type: "won",
+      members: [winner],
+      from: to,
+      mayBeginEarlier: leadership?.beganUnseen ?? leadership === undefined,
+      ...rounds,
+    });
+  }
+  return claims;
+}

@@ -1,0 +1,118 @@
+/** What really happened in a lecture. It is read from the cluster itself, and from no stream. */
+import {
+  type FactListener,
+  type World,
+  inMilliseconds,
+  isCut,
+} from "../../../../src/classroom/core/simulation/index.ts";
+import { lastIndex } from "../../../../src/classroom/core/raft/index.ts";
+import { nameOf } from "../simulated-cluster.ts";
+import { WARM_UP_MS } from "../views/trace.ts";
+
+/** The cluster at one instant. Members go by their names. */
+export interface TrueMoment {
+  readonly at: number;
+  readonly voters: readonly string[];
+  readonly running: readonly string[];
+  readonly frozen: readonly string[];
+  /** Each is the names of a sender and a receiver. */
+  readonly cuts: ReadonlySet<string>;
+  /** The running members that think that they lead. */
+  readonly claimants: readonly string[];
+  readonly terms: ReadonlyMap<string, number>;
+  readonly commits: ReadonlyMap<string, number>;
+  readonly logEnds: ReadonlyMap<string, number>;
+}
+
+export interface TrueEvent {
+  readonly type: "stood" | "sounded out" | "won" | "stepped down" | "handed over" | "installed";
+  readonly at: number;
+  readonly member: string;
+  readonly term: number;
+}
+
+export interface TrueFault {
+  readonly kind: string;
+  readonly members: readonly string[];
+  readonly from: number;
+  readonly until: number;
+}
+
+export interface TruePast {
+  readonly moments: readonly TrueMoment[];
+  readonly events: readonly TrueEvent[];
+  readonly faults: readonly TrueFault[];
+}
+
+export function isLinked({ cuts }: TrueMoment, a: string, b: string): boolean {
+  return !cuts.has(`${a} ${b}`) && !cuts.has(`${b} ${a}`);
+}
+
+export function reaches(moment: TrueMoment, a: string, b: string): boolean {
+  return moment.running.includes(a) && moment.running.includes(b) && isLinked(moment, a, b);
+}
+
+export function reachesMajority(moment: TrueMoment, member: string): boolean {
+  const { voters } = moment;
+  return 2 * voters.filter((voter) => reaches(moment, member, voter)).length > voters.length;
+}
+
+/** Whether the member would accept a call of this leader. */
+export function follows(moment: TrueMoment, member: string, leader: string): boolean {
+  const { terms } = moment;
+  return reaches(moment, member, leader) && terms.get(member)! <= terms.get(leader)!;
+}
+
+export function canCommit(moment: TrueMoment, leader: string): boolean {
+  const { voters, claimants } = moment;
+  const following = voters.filter((voter) => follows(moment, voter, leader));
+  return claimants.includes(leader) && 2 * following.length > voters.length;
+}
+
+export function momentOf({ hosts, network }: World, at: number): TrueMoment {
+  type Host = (typeof hosts)[number];
+  const namesOf = (fits: (host: Host) => boolean): string[] =>
+    hosts.filter(fits).map(({ id }) => nameOf(id));
+  const byName = (read: (raft: Host["raft"]) => number): Map<string, number> =>
+    new Map(hosts.map(({ id, raft }) => [nameOf(id), read(raft)]));
+  const [newest] = hosts.toSorted((a, b) => b.raft.commitIndex - a.raft.commitIndex);
+  const cuts = hosts.flatMap(({ id: from }) =>
+    namesOf(({ id }) => id !== from && isCut(network, from, id)).map(
+      (to) => `${nameOf(from)} ${to}`,
+    ),
+  );
+  return {
+    at,
+    voters: newest!.raft.membership.voters.map(nameOf),
+    running: namesOf(({ status }) => status === "running"),
+    frozen: namesOf(({ status }) => status === "paused"),
+    cuts: new Set(cuts),
+    claimants: namesOf(({ status, raft }) => status === "running" && raft.role === "leader"),
+    terms: byName(({ term }) => term),
+    commits: byName(({ commitIndex }) => commitIndex),
+    logEnds: byName(({ log }) => lastIndex(log)),
+  };
+}
+
+/** Returns a listener that adds to `events` what the simulator's members do. */
+export function eventCollector(events: TrueEvent[]): FactListener {
+  return (fact) => {
+    if (fact.type !== "stepped") return;
+    const {
+      before,
+      input,
+      output: { node, messages },
+    } = fact;
+    const add = (type: TrueEvent["type"]): void => {
+      const at = inMilliseconds(fact.at) - WARM_UP_MS;
+      events.push({ type, at, member: nameOf(fact.host), term: node.term });
+    };
+    if (node.role === "candidate" && node.term > before.term) add("stood");
+    if (node.role === "pre-candidate" && before.role !== node.role) add("sounded out");
+    if (node.role === "leader" && before.role !== "leader") add("won");
+    if (node.role !== "leader" && before.role === "leader") add("stepped down");
+    if (messages.some(({ type }) => type === "timeout-now")) add("handed over");
+    const isSnapshot = "message" in input && input.message.type === "install-snapshot";
+    if (isSnapshot && node.commitIndex > before.commitIndex) add("installed");
+  };
+}
