@@ -48,6 +48,12 @@ it("says that the leader lacked a majority when three followers froze, on one ca
   ]);
 });
 
+it("names the member with the higher term while the deposed leader is silent", () => {
+  const { sentence } = verdictAt(readRun("../lectures/pfsd-deposed-after-cut").text, 13_000)!;
+  expect(sentence).toContain("host-5");
+  expect(sentence).not.toMatch(/host-[124]/);
+});
+
 it("dates a split that was moved at 17:25:05 to that move", () => {
   expect(
     told("pfsd-moved-split").problems.find((each) => each.includes("have been cut off")),

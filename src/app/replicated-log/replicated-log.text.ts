@@ -54,7 +54,7 @@ export const logText = {
     `${listOf(names)} ${plural(names.length, "has", "have")} the same entries, ` +
     `stored under another term.`,
   allRelabelled: "The members store the same entries under different terms.",
-  leaderLacks: (leader: string) => `${leader} leads without it, so its entries will overwrite it.`,
+  leaderLacks: (leader: string) => `${leader} leads without it, and may overwrite it.`,
   ofTerm: (index: number, term: number) => `${index} of term ${term}`,
   copies: (entry: string, copies: number, voters: number, isExact: boolean) =>
     `Entry ${entry} is on ${isExact ? "" : "at least "}${inWords(copies)} of ${inWords(voters)}.`,

@@ -119,7 +119,9 @@ describe("of five members", () => {
     const { header, cards } = shown(FIVE, ...steps, 1_000);
     expect(header).toMatch(/Leader not known|Election under way/);
     expect(
-      cards.filter(({ text }) => !text.endsWith(" unreachable: frozen, down or cut off.")),
+      cards.filter(
+        ({ text }) => !text.includes(" unreachable: frozen, down, or cut off from the exporter."),
+      ),
     ).toEqual([]);
   });
 });

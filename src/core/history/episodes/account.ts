@@ -1,6 +1,6 @@
 /**
  * The one account of what happened. Cards, band, `history` and slow motion all read it, and work out
- * no cause, beginning or round themselves. It is made in three steps:
+ * no cause or beginning themselves. It is made in three steps:
  *
  * 1. `elections.ts` lists the elections, each with how the leader before it was lost.
  * 2. `causes.ts` finds for each incident the one that explains it.

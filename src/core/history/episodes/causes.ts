@@ -1,7 +1,7 @@
 /**
- * Finds the incident that explains another. It must be about the same members: being at the same
- * time is not enough. Only the lack of a majority, which no single member explains, goes to the
- * newest fault that lasted then.
+ * Finds the incident that explains another. As a rule, that must be about the same members. Time alone
+ * decides only for members that go away together, for outages that run into each other, and for the
+ * lack of a majority, which goes to the newest fault that lasted then.
  */
 import { separatesMore } from "../../problems/index.ts";
 import { stopsWrites } from "../../stream/analysis/index.ts";
@@ -82,12 +82,19 @@ function isCrash(incident: Incident): boolean {
 }
 
 function rulesForMember(incident: Incident, member: string | undefined): readonly Rule[] {
+  // Once a member has been seen back, its next absence is a new one.
+  const wasBack: Rule = (each) =>
+    each.type === "absence" &&
+    incident.type === "absence" &&
+    !each.cutOff &&
+    !meet(each, incident, TOGETHER_MS / 2);
   const isSame: Rule = (each) =>
-    isFault(each) && isAbout(each, member) && meet(each, incident, MISSED_MS);
+    isFault(each) && isAbout(each, member) && meet(each, incident, MISSED_MS) && !wasBack(each);
+  // A new member may be missing until it has started, and one that is removed stops.
   const joinsOrLeaves: Rule = (each) =>
     each.type === "member-event" &&
     isAbout(each, member) &&
-    beginTogether(each, incident, MISSED_MS);
+    beginTogether(each, incident, each.event === "added" ? TOGETHER_MS : MISSED_MS);
   // Being down and being cut off are separate facts, so a crash that we saw happen is a new cause.
   if (isCrash(incident) || (incident.type === "absence" && incident.how === "frozen"))
     return [

@@ -133,13 +133,18 @@ function silencesText({ cause, incidents }: Episode, { nameOf }: GroupContext): 
 function absenceText(first: Absence, episode: Episode, context: GroupContext): string {
   const all = absentWith(first, episode);
   const risk = episode.incidents.findLast(
-    (each) => each.type === "quorum-at-risk" && beginTogether(each, first, TOGETHER_MS),
+    (each) =>
+      each.type === "quorum-at-risk" && beginTogether(each, all.at(-1) ?? first, TOGETHER_MS),
   );
   const who = absenceSentence(all, context.nameOf);
   // How many more may fail also depends on cuts and lags, so it only says how many were up.
   const areDown =
-    risk?.type === "quorum-at-risk" && risk.lost.every(({ how }) => how === "went inactive");
-  return areDown ? `${who} That left ${risk.active} of ${risk.voters} voters up.` : who;
+    risk?.type === "quorum-at-risk" &&
+    all.every(({ begin, end = Infinity }) => begin <= risk.begin && risk.begin < end) &&
+    risk.lost.every(({ how }) => how === "went inactive");
+  return areDown && all.every(({ end }) => (end === undefined) === (first.end === undefined))
+    ? `${who} That left ${risk.active} of ${risk.voters} voters up.`
+    : who;
 }
 
 /** Tells what became of a member that was away: it got a snapshot, or gave up the lead. Else empty. */

@@ -58,15 +58,15 @@ function isWaking(incident: Incident): boolean {
 
 /** The members that went away together with the first, and in the same way. */
 export function absentWith(first: Absence, { incidents }: Episode): readonly Absence[] {
-  return incidents
-    .filter((each) => each.type === "absence")
-    .filter(
-      (each) =>
-        each === first ||
-        (each.uuid !== first.uuid &&
-          each.how === first.how &&
-          beginTogether(each, first, MISSED_MS)),
-    );
+  const all = new Map([[first.uuid, first]]);
+  let last = first;
+  for (const each of incidents) {
+    if (each.type !== "absence" || each.how !== first.how || all.has(each.uuid)) continue;
+    if (!beginTogether(each, last, MISSED_MS)) continue;
+    all.set(each.uuid, each);
+    last = each;
+  }
+  return [...all.values()];
 }
 
 function votersUp(incident: Incident): number {
@@ -185,18 +185,15 @@ export function episodeSteps(episode: Episode, nameOf: NameOfUuid): readonly Inc
     .flatMap((incident) => kindOf(incident).steps?.(incident, { group: episode, nameOf }) ?? [])
     .toSorted((a, b) => (a.at ?? Infinity) - (b.at ?? Infinity))
     .filter(({ isOpenEnd, at }, _, all) => isOpenEnd !== true || at === all.at(-1)?.at);
+  const firstByText = new Map(steps.toReversed().map((step) => [step.text, step]));
   const distinct = steps.filter(
-    ({ text, rank }, index) =>
-      rank === undefined || steps.findIndex((other) => other.text === text) === index,
+    (step) => step.rank === undefined || firstByText.get(step.text) === step,
   );
-  for (const rank of [1, 2, 3]) {
-    while (distinct.length > STEPS_LIMIT) {
-      const least = distinct.findLastIndex((step) => step.rank === rank);
-      if (least === -1) break;
-      distinct.splice(least, 1);
-    }
-  }
-  return distinct;
+  const dispensable = [1, 2, 3].flatMap((rank) =>
+    distinct.filter((step) => step.rank === rank).toReversed(),
+  );
+  const dropped = new Set(dispensable.slice(0, Math.max(0, distinct.length - STEPS_LIMIT)));
+  return distinct.filter((step) => !dropped.has(step));
 }
 
 /** Returns the title and sentence of a single incident, for its row in an exported report. */

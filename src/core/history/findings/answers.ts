@@ -183,8 +183,8 @@ export class Answers {
       (reports && (includesPeerReports || isInOtherTerm));
     if (!wouldShow) return UNCHECKED;
     // Only who was asked can fail to answer, and a leader that has met a higher term stops calling.
-    if (led.refusedAt !== undefined && (led.called?.at ?? 0) - led.refusedAt < PROMPT_MS / 2)
-      return { doubt: { reason: "uncalled", member: node.uuid } };
+    if (led.refusal !== undefined && (led.called?.at ?? 0) - led.refusal.at < PROMPT_MS / 2)
+      return { doubt: { reason: "later term", member: led.refusal.member } };
 
     // A member that came back in a later term can only refuse this leader, so don't wait for it.
     const hasLeft =
@@ -251,6 +251,7 @@ export function lostMajority(
   );
   const answering = counts.voters - counts.down - missed.length - silences.length;
   if (counts.listed === 0 || answering >= majorityOf(counts)) return undefined;
+  const last = silences.reduce((a, b) => (b.from > a.from ? b : a));
   return {
     ...FINDING_DEFAULTS,
     kind: "no-majority",
@@ -258,6 +259,8 @@ export function lostMajority(
     detail: "unanswered",
     members: [],
     others: [leader.uuid],
-    from: counts.down + missed.length > 0 ? now.at : Math.max(...silences.map(({ from }) => from)),
+    ...(counts.down + missed.length > 0
+      ? { from: now.at }
+      : { from: last.from, began: last.began }),
   };
 }

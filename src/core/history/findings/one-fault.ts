@@ -68,7 +68,24 @@ export function withoutDuplicateFindings(
   const rest = others
     .filter((each) => !splits.some((split) => isPartOf(split, each)))
     .map((each) => (each.detail === "no replies" ? backdatedSilence(each) : each));
-  return [...partitions, ...withoutRepeatedLinks(rest.filter((each) => !continued.has(each)))];
+  const distinct = withoutRepeatedLinks(rest.filter((each) => !continued.has(each)));
+  return [...partitions, ...withLacksJoined(distinct)];
+}
+
+/** A leader whose followers are back in reach, but don't answer it, still lacks the same majority. */
+function withLacksJoined(findings: readonly StreamFinding[]): readonly StreamFinding[] {
+  const lacks = findings
+    .filter(({ kind }) => kind === "no-majority")
+    .toSorted((a, b) => a.from - b.from);
+  const joined = new Map<StreamFinding, readonly StreamFinding[]>();
+  for (const [index, lack] of lacks.entries()) {
+    const before = lacks[index - 1];
+    if (before?.detail !== "out of reach" || lack.detail !== "unanswered") continue;
+    const isNext = Math.abs(lack.from - (before.until ?? Infinity)) < NEXT_WITNESS_MS;
+    if (isNext && before.others?.[0] === lack.others?.[0])
+      joined.set(before, []).set(lack, [{ ...lack, from: before.from, began: before.began }]);
+  }
+  return findings.flatMap((each) => joined.get(each) ?? each);
 }
 
 /** Whether `later` is the same failure as `loss`, the finding that a member's reports stopped. */
@@ -98,7 +115,7 @@ function isPartOf(split: StreamFinding, finding: StreamFinding): boolean {
     from,
     until,
   } = finding;
-  if (kind !== "unreachable" || detail === "down") return false;
+  if (kind !== "unreachable" || detail === "down" || detail === "frozen") return false;
   const isApart = split.members.includes(uuid);
   const isBeyond = split.members.includes(other) && split.sides?.at(-1)?.includes(uuid) === true;
   const overlaps =

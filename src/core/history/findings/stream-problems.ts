@@ -108,7 +108,7 @@ function ofAbsence(absence: Absence, viewer: ClusterNode | undefined): StreamFin
     kind: "unreachable",
     members: [uuid],
     ...(viewer === undefined || viewer.uuid === uuid
-      ? { detail: how === "cut off" ? how : "down" }
+      ? { detail: how === "out of reach" ? "down" : how }
       : {
           detail: viewer.view && viewer.role !== "leader" ? "listed" : "reported",
           others: [viewer.uuid],

@@ -2,6 +2,7 @@
 import { changeBetween, changeBy } from "../../problems/index.ts";
 import {
   type ClusterChange,
+  type KnownNodes,
   isLeading,
   isUnreachable,
   isTakingPart,
@@ -23,7 +24,7 @@ export class UnreachableMembers extends Findings<"unreachable"> implements Detec
   /** The uuid of the member whose exporter we watch. It may be the one that is cut off. */
   #viewer: string | undefined;
 
-  onChange({ at, before, after, isPast }: ClusterChange): void {
+  onChange({ at, before, after, isPast }: ClusterChange, { counts }: KnownNodes): void {
     const uuid = (after ?? before)?.uuid ?? "";
     const isLate = after?.isFirstSight === true && after.changedAt === at;
     if (after?.isExporter === true) this.#viewer = uuid;
@@ -45,7 +46,8 @@ export class UnreachableMembers extends Findings<"unreachable"> implements Detec
       others: wasSeen && !after.view && this.#viewer !== undefined ? [this.#viewer] : [],
       from,
       began: changeBy(from, wasSeen && !isLate),
-      wasLeader: isLastLeader,
+      // One that has a successor only claimed to lead.
+      wasLeader: isLastLeader && counts.leaders === 0,
       ...(isSilent && { lastSigns: [{ member: uuid, at: from }] }),
     });
   }
@@ -66,7 +68,9 @@ export class MinorityViews extends Findings<"no-majority"> implements Detector {
     // Another watched member, or another role of it, makes another finding.
     const subject = viewer ? `${viewer.role === "leader"} ${viewer.uuid}` : "";
     if (subject !== this.#subject) {
-      this.end("", at, viewer ? { ended: changeBetween(at, Infinity) } : {});
+      // Members that are back in reach may not follow that leader any more.
+      const mayLast = viewer !== undefined || this.open.get("")?.detail === "out of reach";
+      this.end("", at, mayLast ? { ended: changeBetween(at, Infinity) } : {});
       this.#subject = subject;
       this.#since = at;
     }

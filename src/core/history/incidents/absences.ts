@@ -9,7 +9,7 @@ import {
 } from "../../stream/cluster/index.ts";
 import { type ClusterUpdate, uuidOfChange } from "./incident-detector.ts";
 import type { Absence } from "./kinds/absence.ts";
-import type { MemberRoles } from "./members.ts";
+import { type MemberRoles, isFrozen } from "./members.ts";
 
 /** The most absences in memory; the oldest is dropped first. */
 const ABSENCES_LIMIT = 20_000;
@@ -21,6 +21,7 @@ const SAME_REPORT_MS = 250;
 export class Absences {
   readonly #ended: Absence[] = [];
   readonly #open = new Map<string, Absence>();
+  readonly #cutOff = new Set<string>();
   /** The leaders that went away without stopping, with their terms, until they have another role. */
   readonly #awayLeaders = new Map<string, number>();
   /** Since when the source has said nothing, while that lasts. */
@@ -97,6 +98,7 @@ export class Absences {
     const term = before?.raft?.term;
     if (wasLeader && term !== undefined && (how === "frozen" || how === "unreachable"))
       this.#awayLeaders.set(uuid, term);
+    if (how === "cut off") this.#cutOff.add(uuid);
     this.#open.set(uuid, {
       type: "absence",
       uuid,
@@ -113,11 +115,11 @@ export class Absences {
    * are then reported as cut off, just before or after the crash.
    */
   #noteCrash(at: Instant): void {
-    const cutOff = [...this.#open.values()].filter(({ how }) => how === "cut off");
+    const cutOff = [...this.#cutOff].flatMap((uuid) => this.#open.get(uuid) ?? []);
     const newest = cutOff.filter(({ begin }) => at - begin < SAME_REPORT_MS);
     if (newest.length === cutOff.length) return;
     this.#crashedAt = at;
-    for (const { uuid } of newest) this.#open.delete(uuid);
+    for (const { uuid } of newest) this.#forget(uuid);
   }
 
   #noteReturn({ uuid, role, raft: { term = 0 } = {} }: ClusterNode, at: Instant): void {
@@ -131,8 +133,13 @@ export class Absences {
       this.#ended[index] = { ...absence, followed: { at, term } };
   }
 
+  #forget(uuid: string): void {
+    this.#open.delete(uuid);
+    this.#cutOff.delete(uuid);
+  }
+
   #end(absence: Absence): void {
-    this.#open.delete(absence.uuid);
+    this.#forget(absence.uuid);
     this.#ended.push(absence);
     if (this.#ended.length > ABSENCES_LIMIT) this.#ended.shift();
   }
@@ -147,6 +154,6 @@ function howAway(node: ClusterNode, members: MemberRoles): Absence["how"] | unde
   if (isCutOff(node)) return "cut off";
   if (!node.isInactive)
     return isUnreachable(node) && node.role !== "leader" ? "unreachable" : undefined;
-  if (node.otherWords.some((word) => word === "paused" || word === "frozen")) return "frozen";
+  if (isFrozen(node)) return "frozen";
   return members.view === undefined ? "down" : "out of reach";
 }

@@ -9,7 +9,7 @@ import {
 } from "../../stream/protocol/index.ts";
 import type { NameOfUuid, RankedStep, SentenceContext } from "./incident.ts";
 import { type ClusterUpdate, TRANSFER_MS, type Transfer } from "./incident-detector.ts";
-import type { NodeLoss } from "./members.ts";
+import { type NodeLoss, isFrozen } from "./members.ts";
 import { CAUSE_UNKNOWN, lossText } from "./phrases.ts";
 
 export interface LeaderLoss extends NodeLoss {
@@ -98,14 +98,19 @@ export class LastLoss {
   }
 
   /** Returns how the time without a leader began that this update reveals. Uses up the loss. */
-  takeBeginning({ at, confirmedAt, changes, members }: ClusterUpdate): Beginning {
+  takeBeginning({ at, confirmedAt, changes, members, origin }: ClusterUpdate): Beginning {
     const lost = this.take(at);
     // A leader's silence is noticed only after a timeout, so the real beginning was earlier.
     if (lost?.how === "stopped answering") return { lost: { at, ...lost }, beganUnseen: true };
     // A leader that merely went out of sight may still have led, so that doesn't count as a loss.
     if (lost !== undefined && lost.how !== "went out of sight") {
       const wasFrozen = members.exporter !== undefined && since(confirmedAt, at) > NOTICES_MS;
-      const isLate = wasFrozen || members.get(lost.uuid)?.isFirstSight === true;
+      // An exporter's past lacks the reply that may have deposed the leader seconds before.
+      const mayBeDeposed =
+        lost.how === "stepped down" &&
+        habitsOf(origin).keepsRoleWhenDeposed === true &&
+        changes.some(({ isPast }) => isPast);
+      const isLate = wasFrozen || mayBeDeposed || members.get(lost.uuid)?.isFirstSight === true;
       return { lost, ...((lost.at !== undefined || isLate) && { beganUnseen: true }) };
     }
     if (since(this.#firstAt ?? at, at) > FIRST_REPORTS_MS)
@@ -132,7 +137,8 @@ export function lossOf(
   if (node.hearsay?.kind === "silent") return { uuid, how: "fell silent" };
   if (node.hearsay)
     return { uuid, how: node.isInactive ? "stopped answering" : "went out of sight" };
-  if (node.isInactive) return { uuid, how: "went inactive" };
+  if (node.isInactive)
+    return { uuid, how: "went inactive", ...(isFrozen(node) && { isFrozen: true }) };
   if (isIsolated(node)) return { uuid, how: "was cut off" };
   if (isUnreachable(node)) return { uuid, how: "stopped answering" };
   const isTransfer = transfer?.source === uuid && since(transfer.at, at) <= TRANSFER_MS;
@@ -178,18 +184,21 @@ const LOSS_STEPS = {
   left: { status: "unknown", does: "leaves the cluster" },
 } as const;
 
+const FREEZE_STEP = { status: "inactive", does: "is frozen" } as const;
+
 export function deposalText({ uuid, term }: HigherTerm, nameOf: NameOfUuid): string {
   return `${nameOf(uuid)} answered it with the higher term ${term}`;
 }
 
 /** Describes a leader's loss in a short sentence, such as “a, the leader, went down.” */
 export function lossSummary(
-  { uuid, how, transferredTo, deposedBy, isProbable }: LeaderLoss,
+  { uuid, how, transferredTo, deposedBy, isProbable, isFrozen: wasFrozen }: LeaderLoss,
   nameOf: NameOfUuid,
 ): string {
   if (deposedBy)
     return `${nameOf(uuid)}, the leader, was deposed: ${deposalText(deposedBy, nameOf)}.`;
   if (how === "went out of sight") return `${nameOf(uuid)} ${LOSS_TEXTS[how]}.`;
+  if (wasFrozen) return `${nameOf(uuid)}, the leader, was frozen.`;
   if (isProbable) return `${nameOf(uuid)}, the leader, was probably cut off.`;
   return transferredTo === undefined
     ? `${nameOf(uuid)}, the leader, ${LOSS_TEXTS[how]}.`
@@ -201,7 +210,7 @@ export function lossSentence(lost: LeaderLoss, story: SentenceContext): string {
   const name = nameOf(lost.uuid);
   switch (lost.how) {
     case "went inactive":
-      return `${name} went down while it was leader.`;
+      return `${name} ${lost.isFrozen ? "was frozen" : "went down"} while it was leader.`;
     case "stopped answering":
     case "was deposed":
     case "fell silent":
@@ -228,7 +237,7 @@ export function lossSteps(lost: LeaderLoss, at: Instant, nameOf: NameOfUuid): Ra
   const name = nameOf(node);
   if (how === "went out of sight") return [];
   if (how !== "stepped down") {
-    const { status, does } = LOSS_STEPS[how];
+    const { status, does } = lost.isFrozen ? FREEZE_STEP : LOSS_STEPS[how];
     return [
       {
         at,

@@ -17,6 +17,8 @@ import {
 /** How a node stopped taking part, or leading. */
 export interface NodeLoss {
   readonly uuid: string;
+  /** Set if it went inactive only because its process was paused. */
+  readonly isFrozen?: true;
   readonly how:
     | "went inactive"
     | "was cut off"
@@ -27,6 +29,11 @@ export interface NodeLoss {
     | "fell silent"
     | "went out of sight"
     | "lost contact with the majority";
+}
+
+/** Only the demos know that a member is frozen, and say so beside `inactive`. */
+export function isFrozen({ isInactive, otherWords }: ClusterNode): boolean {
+  return isInactive && otherWords.some((word) => word === "paused" || word === "frozen");
 }
 
 export class MemberRoles {
@@ -76,7 +83,11 @@ export class MemberRoles {
       if (lost.length === limit) break;
       if (isLearner(node) || isTakingPart(node) !== "no") continue;
       const inactive = this.#view === undefined ? "went inactive" : "stopped answering";
-      lost.push({ uuid, how: node.isInactive ? inactive : "was cut off" });
+      lost.push({
+        uuid,
+        how: node.isInactive ? inactive : "was cut off",
+        ...(isFrozen(node) && { isFrozen: true }),
+      });
     }
     return lost;
   }

@@ -60,8 +60,12 @@ export function orderSteps(
   const isInTime = ({ at, record }: ChangeRecord | MessageRecord): boolean =>
     win === undefined ? at <= (span.to ?? at) : record <= win.record;
   const winning = findWinning(all, win);
+  // A leader that was cut off may be deposed much later, which is then no cause.
   const loss = records.changes.find(
-    (change) => isLossReportedLate(change, records) && isInTime(change),
+    (change) =>
+      (!change.after?.deposedBy || span.lost?.deposedBy !== undefined) &&
+      isLossReportedLate(change, records) &&
+      isInTime(change),
   );
   // Leave out the campaigns from when the old leader still worked: they are not of this election.
   const ledUntil = span.isFromCause ? span.from : (loss?.after?.absence?.since ?? -Infinity);

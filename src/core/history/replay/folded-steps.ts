@@ -3,6 +3,7 @@ import { groupBy, plural } from "../../base/index.ts";
 import type { StepDraft } from "./causal-order.ts";
 import { quoteExchange } from "./own-words.ts";
 import { type Phase, isAnswerTo } from "./phases.ts";
+import { LATE_REPORT_MS } from "./read-election.ts";
 import type { ReplayStep, StepMessage } from "./replay.ts";
 import {
   type StepWording,
@@ -51,7 +52,11 @@ export function foldPhase(
   const { lost } = context.span;
   const isCause =
     phase.kind === "cause" && lost !== undefined && !lost.transferredTo && parts[0].kind !== "gap";
-  const main = parts.find(({ changes }) => isCause && changes[0]?.node === lost.uuid) ?? parts[0];
+  const main =
+    parts.find(
+      ({ changes, at }) =>
+        isCause && at - parts[0].at < LATE_REPORT_MS && changes[0]?.node === lost.uuid,
+    ) ?? parts[0];
   const { label, headline, explanation } = main;
   const rest = parts.filter((part) => part !== main).map((part) => part.headline);
   const inOrder = { label, headline, explanation: sentences([explanation, ...rest]) };
@@ -73,7 +78,16 @@ function join(steps: readonly [ReplayStep, ...ReplayStep[]]): ReplayStep {
   const { cluster, tallies } = steps.at(-1) ?? first;
   const parts = steps.flatMap((step) => step.parts ?? step);
   const changes = parts.flatMap((part) => part.changes);
-  return { ...first, cluster, tallies, changes, requests: [], parts };
+  // A candidate may stand a moment before its term deposes the leader.
+  return {
+    ...first,
+    offset: Math.max(0, first.offset),
+    cluster,
+    tallies,
+    changes,
+    requests: [],
+    parts,
+  };
 }
 
 function sentences(all: readonly string[]): string {

@@ -12,6 +12,7 @@ import {
   LOSS_TEXTS,
   type NameOfUuid,
   deposalText,
+  isFrozen,
   lossSummary,
   namesText,
 } from "../incidents/index.ts";
@@ -119,7 +120,7 @@ export function describeChange(change: ChangeRecord, kind?: StepDraft["kind"]): 
 function verbOf({ before, after }: ChangeRecord): string {
   if (after === undefined) return "leaves the cluster";
   if (after.hearsay) return after.isInactive ? "does not answer" : "is no longer followed";
-  if (after.isInactive) return "goes down";
+  if (after.isInactive) return isFrozen(after) ? "is frozen" : "goes down";
   if (before?.isInactive === true) return "is back";
   const was = before ?? after;
   if (after.deposedBy && was.role === "leader") return "is deposed";

@@ -2,7 +2,7 @@
  * The problem that a member does not answer, and nothing says why. `detail` says what was seen:
  * - A key of `FAULTS`: how connections to the member fail.
  * - `stopped`: its log ends too. `shutdown`: it was told to stop.
- * - `down`, `cut off`: the source says just that.
+ * - `down`, `frozen`, `cut off`: the source says just that.
  * - `disrupts`, `higher term`: only its elections, or its term, show that it lost the leader.
  * - `everybody`: it lost all `others` at once, and only its own log tells of that.
  * - `unanswered`: only the bridge is known to miss it. `all`: no member answers the bridge.
@@ -262,8 +262,8 @@ export const UNREACHABLE: KindOfProblem = {
         label: "shut down",
         sentence: `${whoLed} ${ranOn ? "began to shut" : "was shut"} down ${at}.${back}`,
       };
-    if (detail === "down" || (detail === "cut off" && them === "")) {
-      const runs = detail === "down" ? "" : "running but ";
+    if (detail === "down" || detail === "frozen" || (detail === "cut off" && them === "")) {
+      const runs = detail === "cut off" ? "running but " : "";
       const sentence = `${whoLed} ${tense("has been", "was")} ${runs}${detail} ${when}.`;
       return { brief: `${who} is ${detail}`, label: detail, sentence };
     }
@@ -316,7 +316,7 @@ export const UNREACHABLE: KindOfProblem = {
           `counts as a failed voter until it is taken off.`,
         memberList(found),
       );
-    if (["refused", "stopped", "shutdown", "down"].includes(detail ?? "")) {
+    if (["refused", "stopped", "shutdown", "down", "frozen"].includes(detail ?? "")) {
       const check = found.tense(
         `On ${who}, see if the server is running.${portText(found)}`,
         detail === "shutdown"

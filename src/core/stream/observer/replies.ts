@@ -48,8 +48,8 @@ export interface LeaderTerm {
   called?: MessageTime;
   /** The newest answer of any member. */
   answered?: MessageTime | undefined;
-  /** When a member first answered with a higher term. */
-  refusedAt?: Instant;
+  /** The first answer with a higher term. */
+  refusal?: { readonly member: string; readonly at: Instant };
 }
 
 /** A member for which the source reports no role. */
@@ -216,7 +216,7 @@ export class Replies {
     if (outcome !== "delivered") return NONE;
     if (term !== undefined && term > led.term) {
       led.answered = undefined;
-      led.refusedAt ??= this.now.at;
+      led.refusal ??= { member, at: this.now.at };
       return NONE;
     }
     led.answered = this.now;

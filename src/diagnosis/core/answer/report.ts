@@ -15,6 +15,8 @@ export type Vote = Readonly<{ from: string; for: string; granted: boolean }>;
 
 /** Members go by their names. */
 export interface ReportElection extends Pick<Explanation, "at" | "confidence" | "evidence"> {
+  /** When the leader was lost, if the reason tells of that. */
+  readonly causedAt?: number;
   readonly term?: number | undefined;
   readonly candidates: readonly string[];
   readonly votes: readonly Vote[];

@@ -37,6 +37,9 @@ export function* disorders(
     const { incident } = election;
     if (incident.type === "leaderless" && incident.candidacies.some(({ at }) => at < earliest))
       yield `card: a candidate before the cause, ${nameOf(election)}`;
+    const { folded = [] } = page.replayOf(election) ?? {};
+    if (folded.some(({ at }, index) => at < (folded[index - 1]?.at ?? at) - REPORTS_MS))
+      yield `replay: steps run backwards, ${nameOf(election)}`;
     if (page.replayOf(election)?.steps.some(({ at }) => at < earliest))
       yield `replay: a step before the cause, ${nameOf(election)}`;
   }

@@ -61,9 +61,14 @@ export function absenceTitle(all: readonly Absence[], span: string, nameOf: Name
 }
 
 export function absenceSentence(all: readonly Absence[], nameOf: NameOfUuid): string {
-  const lasts = all.every(({ end }) => end === undefined);
+  const away = all.filter(({ end }) => end === undefined);
+  const lasts = away.length === all.length;
+  const rest =
+    lasts || away.length === 0
+      ? ""
+      : ` ${namesOf(away, nameOf)} ${plural(away.length, "is", "are")} not back.`;
   const verb = lasts ? plural(all.length, "is", "are") : plural(all.length, "was", "were");
   const how = all[0]?.how;
-  const doubt = how === "unreachable" ? ": frozen, down or cut off" : "";
-  return `${namesOf(all, nameOf)} ${verb} ${how}${doubt}.`;
+  const doubt = how === "unreachable" ? ": frozen, down, or cut off from the exporter" : "";
+  return `${namesOf(all, nameOf)} ${verb} ${how}${doubt}.${rest}`;
 }

@@ -99,6 +99,8 @@ function electionText(
 ): string {
   const { winner, lost, rounds, end, cutOff, candidacies, exporter } = incident;
   if (winner !== undefined) {
+    if (winner === lost?.uuid && rounds > 1 && wasElected(incident))
+      return `${nameOf(winner)} was elected again, after at least ${rounds} rounds.`;
     if (winner === lost?.uuid)
       return wasElected(incident)
         ? `${nameOf(winner)} asked for votes and was elected again.`
@@ -109,7 +111,7 @@ function electionText(
     return `${nameOf(winner)} ${hasAsked ? "asked for votes and " : ""}was elected.`;
   }
   if (cutOff === true) return "How it ended was not seen.";
-  if (end !== undefined) return candidacies.length === 0 ? "" : "No candidate got a majority.";
+  if (end !== undefined) return candidacies.length === 0 ? "" : "No candidate was seen to win.";
   if (incident.isOwnView) return "The others may have a leader.";
   if (isSilent) return "Whether there is a new one is not known.";
   const voters = group.incidents.find(

@@ -215,7 +215,7 @@ function withLeader({ begin }: QuorumIncident, { group, nameOf }: SentenceContex
 /** Lists the missing voters: “a and b are down, c is cut off, the state of d is not known”. */
 function lostText({ lost, unknown }: QuorumIncident, nameOf: NameOfUuid, isOver = false): string {
   const [is, are] = isOver ? ["was", "were"] : ["is", "are"];
-  const parts = ["down", "cut off", "out of reach"].flatMap((how) => {
+  const parts = ["down", "frozen", "cut off", "out of reach"].flatMap((how) => {
     const names = lost.filter((loss) => howLost([loss]) === how).map(({ uuid }) => nameOf(uuid));
     return names.length === 0
       ? []
@@ -247,7 +247,9 @@ const HOW_LOST: Partial<Record<NodeLoss["how"], string>> = {
 };
 
 function howLost(lost: readonly NodeLoss[]): string {
-  const causes = new Set(lost.map(({ how }) => HOW_LOST[how] ?? "down"));
+  const causes = new Set(
+    lost.map(({ how, isFrozen }) => (isFrozen ? "frozen" : (HOW_LOST[how] ?? "down"))),
+  );
   return [...causes].toSorted().toReversed().join(" or ");
 }
 

@@ -174,7 +174,11 @@ function ofElection(election: ReportElection, news?: string): Episode {
       ? `${news ?? `No winner was logged${inTerm}.`}${stood}`
       : // A template would keep its parts, which take four times the memory.
         [winner, " won", inTerm, withVotes, "."].join("");
-  return { at, sentences: reason === "" ? [result] : [reason, result], places: evidence };
+  return {
+    at: election.causedAt ?? at,
+    sentences: reason === "" ? [result] : [reason, result],
+    places: evidence,
+  };
 }
 
 function ofFailures(run: FailedRun<ReportElection>, report: Report): Episode {

@@ -113,6 +113,7 @@ function observedElections(
     return {
       // A node that is cut off may have asked for votes long before the leader was lost.
       at: Math.max(winner === undefined ? begin : from, candidacies[0]?.at ?? to),
+      ...(lost && { causedAt: lost.askedAt ?? lost.at ?? begin }),
       term: leadership?.term,
       candidates: [...new Set(candidacies.map(({ uuid }) => uuid))].filter(Boolean).map(nameOf),
       votes: (votesByTerm.get(leadership?.term) ?? []).map((vote) => ({

@@ -16,10 +16,12 @@ export function eventsIn(
   );
   const changes = incidents.flatMap((incident) => changeOfMembers(incident, recording));
   const toldKeys = new Set(told.map(({ type, name }) => `${type} ${name}`));
-  const leftLeading = new Set(changes.filter(({ wasLeader }) => wasLeader).map(({ at }) => at));
+  const leftLeading = new Set(
+    changes.filter(({ wasLeader }) => wasLeader).map(({ at, name }) => `${at} ${name}`),
+  );
   const untold = changes.filter(
     ({ type, name, at, wasLeader }) =>
-      !toldKeys.has(`${type} ${name}`) && (wasLeader ?? !leftLeading.has(at)),
+      !toldKeys.has(`${type} ${name}`) && (wasLeader ?? !leftLeading.has(`${at} ${name}`)),
   );
   const sequels = episodes
     .flatMap((episode) => episode.incidents)
