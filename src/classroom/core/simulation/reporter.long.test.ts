@@ -110,6 +110,8 @@ describe("the messages of a simulated exporter", () => {
     };
     expect(isolatedAfter(cut)).toEqual(["node-1", "node-2"]);
     expect(isolatedAfter(cut, { type: "heal" })).toEqual([]);
+    // Node 5 could still lead both ends of a link that is cut on its side.
+    expect(isolatedAfter(cut, { type: "cut", from: 3, to: 4 })).toEqual(["node-1", "node-2"]);
     expect(isolatedAfter({ type: "isolate", node: 4 })).toEqual(["node-4"]);
     // Nobody has a majority of the five.
     expect(isolatedAfter({ type: "partition", groups: [[1, 2], [3, 4], [5]] })).toHaveLength(5);

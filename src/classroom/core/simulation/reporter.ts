@@ -307,13 +307,14 @@ const defaultIdentity: IdentifyHost = ({ id }) => ({
 function stateText(host: Host, world: World, isExporter: boolean): string {
   const { raft, status, id } = host;
   const current = isExporter && status === "running" ? ["current"] : [];
-  const vote = voteWords(newestMembership(world) ?? raft.membership, id);
+  const membership = newestMembership(world) ?? raft.membership;
+  const vote = voteWords(membership, id);
   if (!isAlive(host)) return ["inactive", ...vote].join("|");
   return [
     ...current,
     roleText(raft.role),
     ...vote,
-    ...(isCutOff(host, world) ? ["isolated"] : []),
+    ...(isCutOff(host, membership, world) ? ["isolated"] : []),
     ...(status === "paused" ? ["inactive", "paused"] : []),
   ].join("|");
 }
@@ -341,19 +342,36 @@ function compareLogs(one: RaftNode, other: RaftNode): number {
   );
 }
 
+/** Whether the node reaches no majority, neither by itself nor through one that could lead it. */
+function isCutOff({ id, raft }: Host, newest: Membership, world: World): boolean {
+  if (!lacksPaths(id, raft.membership, world)) return false;
+  if (raft.role === "leader") return true;
+  // A node that lags may not know all the voters on its side.
+  if (!lacksPaths(id, newest, world)) return false;
+  // Without a cut link of its own, it reaches all that the others on its side reach.
+  if (!world.network.cuts.some(({ from, to }) => from === id || to === id)) return true;
+  return !newest.voters.some(
+    (voter) =>
+      hostOf(world, voter)?.status === "running" &&
+      areLinked(world, id, voter) &&
+      !lacksPaths(voter, newest, world),
+  );
+}
+
+function areLinked({ network }: World, one: NodeId, other: NodeId): boolean {
+  return one === other || (!isCut(network, one, other) && !isCut(network, other, one));
+}
+
 /** Whether so many paths are cut that the node reaches no majority, though there would be one. */
-function isCutOff({ id, raft }: Host, world: World): boolean {
-  const { network } = world;
-  const { groups, isolated, cuts } = network;
-  const { voters, outgoing } = raft.membership;
+function lacksPaths(id: NodeId, { voters, outgoing }: Membership, world: World): boolean {
+  const { groups, isolated, cuts } = world.network;
   if (groups.length + isolated.length + cuts.length === 0) return false;
   const runs = (voter: NodeId): boolean => hostOf(world, voter)?.status === "running";
   // Where too few run, the paths alone decide: it is not the cuts that cost the majority.
   // So they do in a partition, whose sides a crash doesn't change.
   const isEnough = cuts.length > 0 && jointVoteResult(voters, outgoing, runs) === "won";
   const reaches = (voter: NodeId): boolean =>
-    voter === id ||
-    (!isCut(network, id, voter) && !isCut(network, voter, id) && (!isEnough || runs(voter)));
+    voter === id || (areLinked(world, id, voter) && (!isEnough || runs(voter)));
   return jointVoteResult(voters, outgoing, reaches) !== "won";
 }
 

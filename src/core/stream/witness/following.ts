@@ -54,9 +54,8 @@ export class Following {
     if (led.every(({ misses }) => misses.length === 0)) return undefined;
 
     // A member that is missed may be frozen. It is a side of a partition only if it is seen to run.
-    const apart = missed.filter(
-      (each) => each.followed === undefined || at - each.spokeAt < NOTICE_MS,
-    );
+    const ledSince = Math.min(...leaders.map(({ since }) => since));
+    const apart = missed.filter((each) => isSeenToRun(each, ledSince, at));
     const running = [...led.flatMap(({ hears }) => hears), ...apart.map(({ own }) => own)];
     const sides = apart.map((witness): Reach => {
       const hears = running.filter((uuid) => this.#mayReach(witness, uuid, witnesses));
@@ -79,6 +78,12 @@ export class Following {
       witness.followed !== undefined || contactAt > (this.#apartSince.get(own) ?? 0) - NOTICE_MS
     );
   }
+}
+
+/** A follower that forgot its leader before the last election may have frozen since. */
+function isSeenToRun({ role, followed, spokeAt }: Witness, ledSince: number, at: number): boolean {
+  if (role !== "follower" || at - spokeAt < NOTICE_MS) return true;
+  return followed === undefined && spokeAt >= ledSince;
 }
 
 function isWith(uuid: string, leader: Leader, witnesses: readonly Witness[], at: number): boolean {

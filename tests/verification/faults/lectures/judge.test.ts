@@ -50,3 +50,13 @@ it("shrinks a lecture to the faults that it takes", () => {
   const hasFreeze = ({ faults }: Lecture): boolean => faults.some(({ kind }) => kind === "freeze");
   expect(shortestLecture(drawLecture(1), hasFreeze).faults).toMatchObject([{ kind: "freeze" }]);
 });
+
+it.each([
+  ["a new member that lags is on the larger side", 7_704, 2],
+  ["a follower freezes during an election, and its own stream is watched", 7_622, 3],
+])("finds no mistake when %s", (_, seed, count) => {
+  const lecture = drawLecture(seed);
+  const faults = lecture.faults.slice(0, count);
+  const lengthMs = Math.max(...faults.map(({ until }) => until)) + 12_000;
+  expect(scoreLecture(play({ ...lecture, faults, lengthMs })).mistakes).toEqual([]);
+});

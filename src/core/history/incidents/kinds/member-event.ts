@@ -57,10 +57,12 @@ function detector(onIncident: (incident: MemberIncident) => void): IncidentDetec
   let wasListed = false;
   return {
     update({ seq, at, changes, members, origin }) {
+      const { showsRealCalls, isSimulation } = originTraits(origin);
       for (const { before, after } of changes) {
+        // The list stays complete while the exporter's own node is down or removed.
         hasExporter ||=
           after?.isExporter === true ||
-          (after?.raft !== undefined && originTraits(origin).showsRealCalls);
+          (after?.raft !== undefined && (showsRealCalls || isSimulation));
         const isAdded = isMember(after) && !isMember(before);
         const node = after === undefined || isAdded ? (after ?? before) : undefined;
         // Outside a complete list, only a member's own report shows that it is one.
