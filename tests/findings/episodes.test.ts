@@ -2,7 +2,7 @@
 import { expect, it } from "vitest";
 import { replaysIn, watchRun } from "../support/app/exporter-runs.ts";
 import { readRun } from "../support/server/exporter-runs.ts";
-import { verdictAt } from "../support/verdicts.ts";
+import { verdictAt, verdictsOf } from "../support/verdicts.ts";
 
 function told(name: string, folder = "../lectures/") {
   const { cards, live } = watchRun(folder + name);
@@ -48,10 +48,10 @@ it("says that the leader lacked a majority when three followers froze, on one ca
   ]);
 });
 
-it("names the member with the higher term while the deposed leader is silent", () => {
-  const { sentence } = verdictAt(readRun("../lectures/pfsd-deposed-after-cut").text, 13_000)!;
-  expect(sentence).toContain("host-5");
-  expect(sentence).not.toMatch(/host-[124]/);
+it("blames no follower at any second for the silence of a deposed leader", () => {
+  const verdicts = verdictsOf(readRun("../lectures/pfsd-deposed-after-cut").text);
+  const blamed = verdicts.flatMap(({ problems }) => problems.flatMap(({ members }) => members));
+  expect(new Set(blamed)).toEqual(new Set(["host-5"]));
 });
 
 it("dates a split that was moved at 17:25:05 to that move", () => {

@@ -35,7 +35,7 @@ it("tells ten minutes of `npm start` as they are, without an alarm", { tags: "lo
   for (const trouble of ["leaderless", "two-leaders", "quorum-lost"])
     expect(troubles).toContain(trouble);
   expect(cards.join("\n")).not.toMatch(/\b0 ms|keeps going down|cause is unknown|led again/);
-  expect(cards.join("\n")).toMatch(/node-\d asked for votes and was elected again\./);
+  expect(cards.join("\n")).toMatch(/node-\d was elected again, after at least 2 rounds\./);
   const partitions = cards.filter((card) => /cut off from .* for \d\d\.\d s/.test(card));
   expect(partitions.length).toBeGreaterThanOrEqual(6);
   const votes = frames.filter((frame) => /"term":\d+/.test(frame)).join("\n");

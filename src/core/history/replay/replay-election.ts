@@ -180,7 +180,7 @@ function createStep(draft: StepDraft, offsetOf: TimeOfRecord, context: WordingCo
     kind: kind === "silent" || kind === "candidacy" || kind === "win" ? "role" : kind,
     at: first.at,
     offset: offsetOf(first),
-    ...(first.at < context.span.shownAt - EARLY_MS && { isUnnumbered: true }),
+    ...(isFromHindsight(kind, first.at, context.span) && { isUnnumbered: true }),
     ...(answers.length === 1 && waited >= 0 && { waited }),
     cluster: context.state.cluster,
     changes: changes
@@ -253,4 +253,14 @@ function countVotes(drafts: readonly StepDraft[]): string {
   ]
     .filter(Boolean)
     .join(", ");
+}
+
+/** Whether a step is in the replay only because a cause was found before the roles changed. */
+function isFromHindsight(
+  kind: StepDraft["kind"],
+  at: number,
+  { shownAt, lost }: Election,
+): boolean {
+  const revealsCause = kind === "gap" && lost?.how === "lost contact with the majority";
+  return at < shownAt - (revealsCause ? 0 : EARLY_MS);
 }
