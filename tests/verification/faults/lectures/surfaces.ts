@@ -5,6 +5,7 @@ import { entryOf, instant } from "../../../../src/core/base/index.ts";
 import type { Election, Episode } from "../../../../src/core/history/episodes/index.ts";
 import { type Incident, isProblem } from "../../../../src/core/history/incidents/index.ts";
 import type { ElectionReplay } from "../../../../src/core/history/replay/index.ts";
+import { DEFAULT_CAPACITY } from "../../../../src/core/stream/event-log/index.ts";
 import { fakePage } from "../../../support/app/fake-session.ts";
 import { type Stream, wireOf } from "../../laws/stream.ts";
 import { type Claim, claimsOfFinding, claimsOfIncident } from "./claims.ts";
@@ -14,7 +15,7 @@ export interface Card extends Episode {
 }
 
 export class ViewedPage {
-  readonly page = fakePage(undefined, 65_536);
+  readonly page = fakePage(undefined, DEFAULT_CAPACITY);
   readonly #stream: Stream;
   readonly #replays = new Map<Election, ElectionReplay | undefined>();
   #next = 0;
