@@ -119,6 +119,8 @@ export class ElectionRounds {
 
   /** Notes the win. Nodes that are still cut off had no part in it, so their candidacies go. */
   win(winner: string, { nodes }: ClusterUpdate["members"]): void {
+    // A leader that comes back in its old term has won none of these rounds.
+    if (nodes.get(winner)?.raft?.term === this.#ledTerm) return;
     const hadPart = (uuid: string): boolean => {
       const node = nodes.get(uuid);
       return node === undefined || !isCutOff(node);
