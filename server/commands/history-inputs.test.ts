@@ -151,7 +151,7 @@ describe("a recording", () => {
       "    ss -ltnp",
       "",
       "History:",
-      `  0.200 s  ${REASON}`,
+      `  0.100 s  ${REASON}`,
       "           b won in term 2, with the votes of c.",
       "",
       "Leaders:",

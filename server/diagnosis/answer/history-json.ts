@@ -54,6 +54,7 @@ export function logsJson(
     elections: new MappedList(report.elections, (election) => ({
       ...election,
       at: time(election.at),
+      causedAt: undefined,
       evidence: election.evidence.map(placeJson),
     })),
     events: events.map(({ type, member, at, until, evidence }) => ({
@@ -92,6 +93,7 @@ export function recordingJson(report: Report, recording: RecordingHistory): obje
     elections: report.elections.map(({ at, ...election }) => ({
       ...time("at", at),
       ...election,
+      causedAt: undefined,
       tries: undefined,
       candidates: unlessEmpty(election.candidates),
       votes: unlessEmpty(election.votes),
