@@ -82,7 +82,9 @@ it("says of a minority that its writes fail, and doesn't blame the disks afterwa
   expect(answerTo("pfsd-two-faults", "10:25:30").problems.at(-1)?.sentence).toContain(
     "host-1 reaches too few, so writes on its side fail",
   );
-  expect(watchRun("pfsd-two-faults", "10:25:30").cards.at(-1)?.text).toContain("lacks a majority");
+  expect(watchRun("pfsd-two-faults", "10:25:30").cards.map(({ text }) => text)).toContainEqual(
+    expect.stringMatching(/^host-1 lacks a majority/),
+  );
   expect(kindsOf(answerTo("pfsd-two-faults").problems)).not.toContain("no-commit");
 });
 

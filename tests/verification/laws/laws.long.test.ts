@@ -10,7 +10,7 @@ import { Answers } from "./answers.ts";
 import { mapReports, withoutReplies, specificationOnly } from "./changes.ts";
 import * as compare from "./comparisons.ts";
 import { writeSmallest } from "./failure.ts";
-import { type Law, tryLaw } from "./laws.ts";
+import { LAWS, type Law, tryLaw } from "./laws.ts";
 import { merged } from "./merge.ts";
 import { runsIn } from "./runs.ts";
 import { type Run, type Stream, mapMessages } from "./stream.ts";
@@ -99,4 +99,12 @@ it("shrinks a failure to a few lines, on which status shows it", async () => {
   expect(told).toMatch(/Shrunk from 403 lines to \d:/);
   expect((await runCommand(["status", join(folder, "original.ndjson")])).code).toBe(0);
   expect((await runCommand(["status", join(folder, "changed.ndjson")])).code).toBe(4);
+});
+
+it.each([
+  ["no-term", "diverged/host-1+4"],
+  ["batch", "partition-a/host-5"],
+])("keeps the law %s when a split with two leaders heals, in %s", (name, run) => {
+  const law = LAWS.find((each) => each.name === name)!;
+  expect(tryLaw(law, runOf(run), 1).violations).toEqual([]);
 });

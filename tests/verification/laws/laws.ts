@@ -108,7 +108,7 @@ function changingExporters(
 /** A run that shows a habit of pfsd is compared under two of the other names. */
 function tryAnotherKind(run: Run, random: SeededRandom): Trial {
   const messages = run.streams.flat().flatMap((line) => line.messages);
-  const hasHabit = showsHabit(messages);
+  const hasHabit = showsHabit(messages) || run.streams.some(keepsRoleWhenDeposed);
   const kinds = KINDS.filter((kind) => !hasHabit || !habitsOf({ kind }).relabelsEntries);
   const named = (kind: string) => run.streams.map((stream) => withKind(stream, kind));
   const own = hasHabit
@@ -125,6 +125,26 @@ function tryWithoutOrigin(run: Run, random: SeededRandom): Trial {
   const streams = run.streams.map((stream) => withKind(stream, "myraft"));
   const base = hasHabit ? { ...run, streams } : run;
   return changing(withoutOrigin, atMostLessSure(isKnownEarly))(base, random);
+}
+
+/** A leader was answered with a higher term, and has reported no other role two seconds later. */
+function keepsRoleWhenDeposed(stream: Stream): boolean {
+  const leaders = new Map<string, { readonly term: number; deposedAt?: number }>();
+  for (const { at, messages } of stream) {
+    if ([...leaders.values()].some(({ deposedAt = at }) => at - deposedAt > 2_000)) return true;
+    for (const it of messages) {
+      if (it.type === "event") {
+        const leader = it.details.endsWith("-reply") ? leaders.get(it.target) : undefined;
+        if (leader && Number(it.payload?.["term"]) > leader.term) leader.deposedAt ??= at;
+        continue;
+      }
+      for (const { uuid, state = "", raft } of it.type === "state" ? it.nodes : [it.node]) {
+        if (!state.includes("leader") || raft?.term === undefined) leaders.delete(uuid);
+        else if (leaders.get(uuid)?.term !== raft.term) leaders.set(uuid, { term: raft.term });
+      }
+    }
+  }
+  return false;
 }
 
 /** A member has applied more than its commit index, or a committed entry has two terms. */

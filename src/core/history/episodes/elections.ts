@@ -44,6 +44,15 @@ export interface Election {
   readonly voters: readonly string[] | undefined;
 }
 
+/** False if a new leader only came into sight, so that nothing is known of its election. */
+export function wasWatched({ incident, leadership }: Election): boolean {
+  if (incident.type !== "leader-change" || leadership === undefined) return true;
+  return (
+    incident.candidacies.some(({ uuid }) => uuid === leadership.uuid) ||
+    wasElected(leadership, undefined)
+  );
+}
+
 type Outcome = Pick<Election, "incident" | "to" | "winner" | "leadership">;
 
 /**

@@ -1,6 +1,6 @@
 export { type Account, type Evidence, accountOf } from "./account.ts";
 export { cardsOf } from "./cards.ts";
-export type { Election } from "./elections.ts";
+export { type Election, wasWatched } from "./elections.ts";
 export { type Episode, episodesOf } from "./episode.ts";
 export {
   episodeExplanations,

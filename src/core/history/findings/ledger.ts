@@ -157,7 +157,11 @@ export class Ledger {
     const commitIndex = committedIn(leader.raft, habits);
     const sent = calls?.term === term ? calls : undefined;
     const end = Math.max(wholeNumber(lastLogIndex) ?? -1, sent?.last ?? -1);
-    // The history that counts is the leader's.
+    // The history that counts is the leader's. If we had set that aside, it keeps its age.
+    if (own.ahead !== undefined && own.ahead.index > (this.#highest?.index ?? -1)) {
+      this.#highest = own.ahead;
+      this.commits.add(own.ahead);
+    }
     own.ahead = undefined;
     if (this.#hasStartedAnew(leader, now) && !isSuperseded(leader, nodes)) {
       this.#reset(Math.max(lastLogIndex ?? -1, own.committed), now);

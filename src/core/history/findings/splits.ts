@@ -187,7 +187,12 @@ export class Splits extends Findings<"unreachable"> implements Detector {
 }
 
 function partitionOf(split: Split, cluster: Cluster, at: Instant): Partition {
-  const sorted = split.sides.toSorted((a, b) => a.voters - b.voters);
+  const leadersIn = (members: readonly string[]): number =>
+    members.filter((uuid) => cluster.nodes.get(uuid)?.role === "leader").length;
+  // The last side is the one that the others are cut off from: the largest, or else the leader's.
+  const sorted = split.sides.toSorted(
+    (a, b) => a.voters - b.voters || leadersIn(a.members) - leadersIn(b.members),
+  );
   const listed = [...cluster.nodes.keys()];
   const sides: Sides = sorted.map(({ members }) => listed.filter((uuid) => members.includes(uuid)));
   // Followers send each other nothing, so the last message across may be much older than the cut.

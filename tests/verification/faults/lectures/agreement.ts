@@ -1,5 +1,5 @@
 /** Holds the surfaces against each other: cards, band, `history` and slow motion. */
-import type { Election } from "../../../../src/core/history/episodes/index.ts";
+import { type Election, wasWatched } from "../../../../src/core/history/episodes/index.ts";
 import { kindOf } from "../../../../src/core/history/incidents/index.ts";
 import type { ElectionReplay } from "../../../../src/core/history/replay/index.ts";
 import { timelineIncidentsOf } from "../../../../src/core/picture/timeline/index.ts";
@@ -56,7 +56,9 @@ export function* differences(
   const { report } = verdictAt(entriesOf(stream, undefined)) ?? {};
   if (report === undefined) return;
   const listed = report.elections.filter(({ winner }) => winner !== undefined);
-  for (const election of won) {
+  // Of a leader that only came into sight, the card tells a change of leader, and no election.
+  const watched = won.filter(wasWatched);
+  for (const election of watched) {
     const { winner, from, to } = election;
     const earliest = (lossTime(election) ?? from) - REPORTS_MS;
     if (
@@ -66,8 +68,8 @@ export function* differences(
     )
       yield `history lacks the ${nameOf(election)}`;
   }
-  if (listed.length > won.length)
-    yield `history has ${listed.length} elections, and the cards ${won.length}`;
+  if (listed.length > watched.length)
+    yield `history has ${listed.length} elections, and the cards ${watched.length}`;
   for (const claim of cards.flatMap(({ claims }) => claims).filter(isSpell)) {
     if (claim.type !== "down" && claim.type !== "split") continue;
     const isListed = report.problems.some(

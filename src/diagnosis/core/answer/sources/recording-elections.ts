@@ -1,6 +1,6 @@
 /** Lists the elections in a recording: as its source explains them, or else as the page does. */
 import { groupBy } from "../../../../core/base/index.ts";
-import { type Account, accountOf } from "../../../../core/history/episodes/index.ts";
+import { type Account, accountOf, wasWatched } from "../../../../core/history/episodes/index.ts";
 import {
   CAUSE_UNKNOWN,
   type Leadership,
@@ -103,33 +103,35 @@ function observedElections(
 ): readonly ReportElection[] {
   const { nameOf } = recording;
   const votesByTerm = groupBy(recording.votes.values(), ({ term }): number | undefined => term);
-  return elections.map(({ incident, from, to = from, leadership, winner, lost }) => {
-    const { begin, end } = incident;
-    const candidacies = "candidacies" in incident ? incident.candidacies : [];
-    const group = { incidents: [incident], begin, end };
-    const isVague =
-      lost === undefined || lost.how === "stepped down" || lost.how === "went out of sight";
-    const isKnown = !isVague || "transferredTo" in (lost ?? incident);
-    return {
-      // A node that is cut off may have asked for votes long before the leader was lost.
-      at: Math.max(winner === undefined ? begin : from, candidacies[0]?.at ?? to),
-      ...(lost && { causedAt: lost.askedAt ?? lost.at ?? begin }),
-      term: leadership?.term,
-      candidates: [...new Set(candidacies.map(({ uuid }) => uuid))].filter(Boolean).map(nameOf),
-      votes: (votesByTerm.get(leadership?.term) ?? []).map((vote) => ({
-        from: nameOf(vote.from),
-        for: nameOf(vote.for),
-        granted: vote.granted,
-      })),
-      winner: winner && nameOf(winner),
-      reason: kindOf(incident).sentence(incident, {
-        now: end ?? begin,
-        isSilent: true,
-        nameOf,
-        group,
-      }),
-      confidence: lost?.isProbable ? "probable" : isKnown ? "proven" : "unknown",
-      evidence: [],
-    };
-  });
+  return elections
+    .filter(wasWatched)
+    .map(({ incident, from, to = from, leadership, winner, lost }) => {
+      const { begin, end } = incident;
+      const candidacies = "candidacies" in incident ? incident.candidacies : [];
+      const group = { incidents: [incident], begin, end };
+      const isVague =
+        lost === undefined || lost.how === "stepped down" || lost.how === "went out of sight";
+      const isKnown = !isVague || "transferredTo" in (lost ?? incident);
+      return {
+        // A node that is cut off may have asked for votes long before the leader was lost.
+        at: Math.max(winner === undefined ? begin : from, candidacies[0]?.at ?? to),
+        ...(lost && { causedAt: lost.askedAt ?? lost.at ?? begin }),
+        term: leadership?.term,
+        candidates: [...new Set(candidacies.map(({ uuid }) => uuid))].filter(Boolean).map(nameOf),
+        votes: (votesByTerm.get(leadership?.term) ?? []).map((vote) => ({
+          from: nameOf(vote.from),
+          for: nameOf(vote.for),
+          granted: vote.granted,
+        })),
+        winner: winner && nameOf(winner),
+        reason: kindOf(incident).sentence(incident, {
+          now: end ?? begin,
+          isSilent: true,
+          nameOf,
+          group,
+        }),
+        confidence: lost?.isProbable ? "probable" : isKnown ? "proven" : "unknown",
+        evidence: [],
+      };
+    });
 }
