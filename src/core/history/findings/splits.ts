@@ -107,7 +107,8 @@ export class Splits extends Findings<"unreachable"> implements Detector {
   }
 
   #compare(open: Partition, seen: Partition, { nodes, origin }: Cluster, at: Instant): void {
-    const [before = [], now = []] = [open.sides, seen.sides];
+    const before = open.sides ?? [];
+    const now = seen.sides ?? [];
     const hasNewCut = separatesMore(now, before);
     const missing = before.flat().filter((uuid) => !now.flat().includes(uuid));
     // A member that is out of sight, unlike one that is down, may have changed sides.
