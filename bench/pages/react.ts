@@ -2,8 +2,9 @@
 import { createElement, useEffect, useState } from "react";
 import { createRoot } from "react-dom/client";
 
-interface StateMessage {
-  readonly data: { readonly nodes?: readonly { readonly uuid: string }[] };
+/** Only a `state` has nodes, and a batch of messages has no `data`. */
+interface Frame {
+  readonly data?: { readonly nodes?: readonly { readonly uuid: string }[] };
 }
 
 window.bench = { frames: 0, drawn: 0, mainMs: 0 };
@@ -13,8 +14,8 @@ function Nodes() {
   useEffect(() => {
     const socket = new WebSocket(new URL(location.href).searchParams.get("exporter") ?? "");
     socket.addEventListener("message", ({ data }: MessageEvent<string>) => {
-      const { nodes = [] } = (JSON.parse(data) as StateMessage).data;
-      setUuids(nodes.map(({ uuid }) => uuid));
+      const nodes = (JSON.parse(data) as Frame).data?.nodes;
+      if (nodes !== undefined) setUuids(nodes.map(({ uuid }) => uuid));
     });
     return () => socket.close();
   }, []);
