@@ -63,7 +63,10 @@ export const inspectorText = {
       slowDiskWrites: "Slow disk writes",
       votedFor: "Voted for",
     } satisfies Readonly<
-      Record<Exclude<keyof RaftFacts, "logTerms" | "lastEntries" | "snapshotIndex">, string>
+      Record<
+        Exclude<keyof RaftFacts, "logTerms" | "lastEntries" | "snapshotIndex" | "stored">,
+        string
+      >
     >,
   },
   history: {

@@ -8,9 +8,11 @@ import {
   type NodeRole,
   type RaftFacts,
   NODE_FIELDS,
+  VALUE_LIMIT,
   type NodeFields,
 } from "../protocol/index.ts";
 import type { Cluster } from "./cluster.ts";
+import type { SeenRequest } from "./seen-requests.ts";
 import { isUnreachable } from "./voter-counts.ts";
 
 /**
@@ -80,6 +82,8 @@ export interface ClusterNode extends NodeFields {
   /** Its number in order of appearance: decides where it is first drawn, and never changes. */
   readonly order: number;
   readonly raft?: RaftFacts;
+  /** The newest requests that clients have made of it. */
+  readonly requests?: readonly SeenRequest[] | undefined;
 }
 
 /** The estimated size of a node, excluding its strings. */
@@ -93,6 +97,7 @@ export function bytesOfNode(node: ClusterNode): number {
   let letters = uuid.length + (raft?.votedFor?.length ?? 0);
   letters += node.distinctName?.length ?? 0;
   letters += ENTRY_LETTERS * (raft?.lastEntries?.length ?? 0);
+  letters += (raft?.stored?.length ?? 0) + 3 * VALUE_LIMIT * (node.requests?.length ?? 0);
   for (const name of NODE_FIELDS) {
     const value = node[name];
     if (typeof value === "string") letters += value.length;

@@ -57,6 +57,7 @@ export function sameNode(a: ClusterNode, b: ClusterNode): boolean {
     a.isStale === b.isStale &&
     a.hasSeveralRoles === b.hasSeveralRoles &&
     a.raft === b.raft &&
+    a.requests === b.requests &&
     a.view === b.view &&
     a.absence === b.absence &&
     sameWords(a.flags, b.flags) &&

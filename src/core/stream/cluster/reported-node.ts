@@ -16,6 +16,7 @@ import {
 import { absenceAfter } from "./absences.ts";
 import { type ClusterNode, isLeading, isCandidate } from "./cluster-node.ts";
 import { hasSameStatus } from "./compare-nodes.ts";
+import { requestsAfter } from "./seen-requests.ts";
 import { withoutDoubt } from "./unreported-leader.ts";
 import { isIsolated, isTakingPart, isUnreachable } from "./voter-counts.ts";
 
@@ -59,6 +60,14 @@ export function applyReport(
   }
   if (state !== undefined && impliesRunning(state, after, origin))
     after.flags = ["running", ...after.flags];
+  if (report.requests !== undefined || (base.requests && (isListed || base.isStale))) {
+    const isWatched = base.isDescribed && !base.isStale;
+    after.requests = requestsAfter(
+      base.requests,
+      report.requests ?? [],
+      isWatched ? at : undefined,
+    );
+  }
   const since = instant(at - quietMs);
   const absence =
     originTraits(origin).hasMemberReports && !isForgotten

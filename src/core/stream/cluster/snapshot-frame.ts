@@ -36,7 +36,8 @@ export function snapshotOf(cluster: KnownCluster, origin?: Origin): StateMessage
 
 function reportOf(node: ClusterNode): NodeReport {
   const { uuid, raft } = node;
-  const report: NodeReport = { uuid };
+  const requests = node.requests?.map(({ request }) => request);
+  const report: NodeReport = { uuid, ...(requests && { requests }) };
   copyFields(node, report);
   // After a lost connection only the members are known, not their states.
   if (node.isStale) return Object.assign(report, { state: "unknown" });

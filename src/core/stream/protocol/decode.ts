@@ -26,6 +26,7 @@ import {
   type StateMessage,
   NODE_FIELD_TYPES,
 } from "./message.ts";
+import { clientRequests } from "./client-request.ts";
 import { readOrigin } from "./origin.ts";
 import { raftFacts } from "./raft-facts.ts";
 import { finite, typeNameOf, own, optionalText } from "./read-field.ts";
@@ -321,6 +322,8 @@ function decodeNode(
   if (raft !== undefined) node.raft = raft;
   const timer = electionTimerOf(json["electionTimer"]);
   if (timer !== undefined) node.electionTimer = timer;
+  const requests = json["requests"];
+  if (Array.isArray(requests)) node.requests = clientRequests(requests);
   return node;
 }
 

@@ -69,7 +69,22 @@ export {
   positionOf,
 } from "./raft-fields.ts";
 export { RaftFields, isBehind } from "./log-fields.ts";
-export type { DemoAction, DemoChoices, DemoWrite } from "./demo-actions.ts";
+export type {
+  DemoAction,
+  DemoChoices,
+  DemoCommand,
+  DemoWrite,
+  MemberAction,
+  RetryAction,
+  StoryAction,
+} from "./demo-actions.ts";
+export {
+  type ClientRequest,
+  type RequestObstacle,
+  type RequestOutcome,
+  REQUESTS_LIMIT,
+  VALUE_LIMIT,
+} from "./client-request.ts";
 export { ORIGIN_FRAME } from "./printed-origin.ts";
 export { type Habits, committedIn, habitsOf } from "./habits.ts";
 export { ENTRIES_LIMIT, type EntryName, type NamedEntry, entryName } from "./entry-name.ts";

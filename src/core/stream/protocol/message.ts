@@ -6,6 +6,7 @@
  * An exporter may leave out the fields marked *optional*; Raftglass never fills them in.
  */
 import type { Instant, JsonObject } from "../../base/index.ts";
+import type { ClientRequest } from "./client-request.ts";
 import type { Explanation } from "./explanation.ts";
 import type { Problem } from "./problem.ts";
 import type { RaftFacts } from "./raft-facts.ts";
@@ -96,6 +97,8 @@ export interface NodeReport {
   readonly raft?: RaftFacts;
   /** *Optional*: its election timer at the time of this message. */
   readonly electionTimer?: ElectionTimerReport;
+  /** *Optional*: the newest requests that clients have made of it. A `state` must repeat them. */
+  readonly requests?: readonly ClientRequest[];
 }
 
 /** A node's election timer, which the graph draws as a ring around the node. */
@@ -107,7 +110,7 @@ export interface ElectionTimerReport {
 }
 
 /** The plain fields of a node, which are stored and passed on without being interpreted. */
-export type NodeFields = Omit<NodeReport, "uuid" | "state" | "raft" | "electionTimer">;
+export type NodeFields = Omit<NodeReport, "uuid" | "state" | "raft" | "electionTimer" | "requests">;
 export type NodeField = keyof NodeFields;
 
 /**

@@ -3,6 +3,7 @@
  * `RAFT_NUMBERS`; the compiler then asks for its label on the page.
  */
 import { isObject } from "../../base/index.ts";
+import { storedText } from "./client-request.ts";
 import { type NamedEntry, namedEntries } from "./entry-name.ts";
 import { finite, own, optionalText } from "./read-field.ts";
 
@@ -34,6 +35,8 @@ export interface RaftFacts extends Partial<Readonly<Record<RaftNumber, number>>>
   readonly lastEntries?: readonly NamedEntry[];
   /** Its entries up to this index have been replaced by a snapshot. */
   readonly snapshotIndex?: number;
+  /** What its own state machine holds now, in a few characters, such as `x = 7`. */
+  readonly stored?: string;
 }
 
 const LOG_TERMS = /^[1-9]\d{0,14}:[1-9]\d{0,14}(?: [1-9]\d{0,14}:[1-9]\d{0,14}){0,15}$/;
@@ -67,5 +70,7 @@ export function raftFacts(json: unknown, onLow?: () => void): RaftFacts | undefi
   const snapshotIndex = finite(own(json, "snapshotIndex"));
   if ((snapshotIndex ?? 0) < LOWEST) onLow?.();
   else if (snapshotIndex !== undefined) facts.snapshotIndex = snapshotIndex;
+  const stored = storedText(json["stored"]);
+  if (stored !== undefined) facts.stored = stored;
   return Object.keys(facts).length > 0 ? facts : undefined;
 }

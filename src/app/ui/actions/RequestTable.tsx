@@ -1,0 +1,82 @@
+/** The newest requests of clients. It keeps what each client was told apart from what happened. */
+import {
+  type MemberRequest,
+  askedText,
+  canRetry,
+  happenedText,
+  pairText,
+  toldText,
+} from "../../../core/stream/clients/index.ts";
+import type { ClientRequest, RetryAction } from "../../../core/stream/protocol/index.ts";
+import { RetryButton } from "./ActionMenus.tsx";
+import { requestTableText as text } from "./actions.text.ts";
+import "./request-table.css";
+
+type Row = Pick<MemberRequest, "request" | "name">;
+
+interface RequestActions {
+  readonly onRetry?: ((request: ClientRequest, action: RetryAction) => void) | undefined;
+  readonly onReplay?: ((entry: { index: number; term: number }) => void) | undefined;
+}
+
+const ROWS = 4;
+
+/** The newest requests. The last unanswered write keeps its row, since its story may go on. */
+function rowsOf(requests: readonly Row[]): readonly Row[] {
+  const newest = requests.slice(-ROWS);
+  const unanswered = requests.findLast(({ request }) => canRetry(request));
+  if (unanswered === undefined || newest.includes(unanswered)) return newest;
+  return [unanswered, ...newest.slice(1)];
+}
+
+/** `requests`: oldest first. */
+export function RequestTable({
+  requests,
+  ...actions
+}: RequestActions & { requests: readonly Row[] }) {
+  return (
+    <table className="request-table" aria-label={text.name}>
+      <thead>
+        <tr>
+          <th scope="col">{text.asked}</th>
+          <th scope="col">{text.told}</th>
+          <th scope="col">{text.happened}</th>
+        </tr>
+      </thead>
+      <tbody>
+        {rowsOf(requests).map(({ request, name }) => (
+          <RequestRow key={`${name} ${request.id}`} request={request} name={name} {...actions} />
+        ))}
+      </tbody>
+    </table>
+  );
+}
+
+function RequestRow({ request, name, onRetry, onReplay }: Row & RequestActions) {
+  const { index, term } = request;
+  const asked = `${name}: ${askedText(request)}`;
+  const told = toldText(request);
+  const happened = happenedText(request);
+  return (
+    <tr>
+      <td>
+        {onReplay && index !== undefined && term !== undefined ? (
+          <button type="button" title={text.replay} onClick={() => onReplay({ index, term })}>
+            {asked}
+          </button>
+        ) : (
+          asked
+        )}
+      </td>
+      <td data-tone={told.tone}>{told.text}</td>
+      <td>
+        <div>
+          <span data-tone={happened.tone}>{happened.text}</span>
+          {onRetry && canRetry(request) && (
+            <RetryButton write={pairText(request)} onRetry={(action) => onRetry(request, action)} />
+          )}
+        </div>
+      </td>
+    </tr>
+  );
+}

@@ -1,0 +1,67 @@
+/** Tells a client's request in a headline and a sentence that explains it. */
+import type { ClientRequest } from "../protocol/index.ts";
+import { OBSTACLE_TEXT, pairText, shown } from "./request-text.ts";
+
+export type RequestSentence = readonly [headline: string, explanation: string];
+
+/** `member` is the name of the member that was asked. */
+export function requestSentence(request: ClientRequest, member: string): RequestSentence {
+  const { kind, answer, obstacle } = request;
+  const why = obstacle === undefined ? "" : `${member} ${OBSTACLE_TEXT[obstacle]}. `;
+  if (answer === "refused") {
+    const what = kind === "write" ? `write ${pairText(request)}` : "read";
+    return [`The ${what} was refused.`, `${why}The client can safely ask again.`];
+  }
+  return kind === "write" ? ofWrite(request, member, why) : ofRead(request, member, why);
+}
+
+function ofWrite(request: ClientRequest, member: string, why: string): RequestSentence {
+  const { answer, outcome, index, retryOf } = request;
+  const pair = pairText(request);
+  const asEntry = index === undefined ? "" : ` as entry ${index}`;
+  if (outcome === "repeated")
+    return [
+      `${pair} was applied again.`,
+      "Without the same serial number, a retry looks like a new command.",
+    ];
+  if (outcome === "skipped")
+    return [
+      `${pair} was applied only once.`,
+      "The members knew its serial number, and skipped the second copy.",
+    ];
+  if (outcome === "lost") {
+    const told = answer === "ok" ? "Yet its client was told" : "Its client was never told";
+    return [`The write ${pair} was lost.`, `${told} that it was saved.`];
+  }
+  if (answer === "ok")
+    return [
+      `${member} told the client that ${pair} is saved.`,
+      outcome === "committed" ? `It is committed${asEntry}.` : "",
+    ];
+  if (answer === undefined) {
+    const again = retryOf === undefined ? "" : " again";
+    return [`The client asks ${member} to write ${pair}${again}.`, "It waits for an answer."];
+  }
+  if (outcome === "committed")
+    return [
+      `${pair} was committed after all${asEntry}.`,
+      "Its client got no answer, and doesn’t know.",
+    ];
+  return [
+    `The write ${pair} got no answer.`,
+    `${why}The client can’t tell whether it will commit.`,
+  ];
+}
+
+function ofRead(request: ClientRequest, member: string, why: string): RequestSentence {
+  const { kind, key, answer, outcome } = request;
+  const rule =
+    kind === "read"
+      ? "A read waits until a majority confirms the leader."
+      : "A local read doesn’t ask the majority.";
+  if (answer === undefined) return [`The client asks ${member} for ${shown(key)}.`, rule];
+  if (answer === "none") return [`${member} didn’t answer the read.`, why.trim()];
+  if (outcome === "stale")
+    return [`${member} answered with an old value.`, kind === "read" ? "" : rule];
+  return [`${member} answered that ${pairText(request)}.`, rule];
+}

@@ -1,0 +1,59 @@
+/** Words a client's request for the table and for the client's box. */
+import { displayText } from "../../base/index.ts";
+import type { ClientRequest, RequestObstacle } from "../protocol/index.ts";
+
+export interface TonedText {
+  readonly text: string;
+  readonly tone: "plain" | "good" | "unsure" | "bad";
+}
+
+const LETTERS = 24;
+
+export const shown = (text: string): string => displayText(text, LETTERS);
+
+/** "x = 7". A source may keep a write's value to itself. */
+export function pairText({ kind, key, value }: ClientRequest): string {
+  if (value !== undefined) return `${shown(key)} = ${shown(value)}`;
+  return kind === "write" ? shown(key) : `${shown(key)} is not set`;
+}
+
+export function askedText(request: ClientRequest): string {
+  const { kind, key, retryOf } = request;
+  if (kind === "write") return `${retryOf === undefined ? "write" : "retry"} ${pairText(request)}`;
+  return `${kind === "read" ? "read" : "local read"} ${shown(key)}`;
+}
+
+export function toldText(request: ClientRequest): TonedText {
+  const { kind, answer } = request;
+  if (answer === undefined) return { text: "waiting…", tone: "plain" };
+  if (answer === "none") return { text: "? no answer", tone: "unsure" };
+  if (answer === "refused") return { text: "✕ refused", tone: "bad" };
+  if (kind === "write") return { text: "✓ saved", tone: "good" };
+  return { text: pairText(request), tone: "plain" };
+}
+
+/** Each follows the member's name, or "it". */
+export const OBSTACLE_TEXT: Readonly<Record<RequestObstacle, string>> = {
+  down: "was down",
+  frozen: "was frozen",
+  "no-leader": "had no leader",
+  "no-majority": "had no majority",
+};
+
+export function happenedText(request: ClientRequest): TonedText {
+  const { outcome, obstacle, answer, index, key, latest } = request;
+  const entry = index === undefined ? "" : `: entry ${index}`;
+  if (outcome === "committed") return { text: `committed${entry}`, tone: "plain" };
+  if (outcome === "uncommitted") return { text: "not committed", tone: answer ? "bad" : "plain" };
+  if (outcome === "lost") return { text: "lost", tone: "bad" };
+  if (outcome === "repeated") return { text: "applied again", tone: "bad" };
+  if (outcome === "skipped") return { text: "applied only once", tone: "plain" };
+  if (outcome === "current") return { text: "up to date", tone: "plain" };
+  if (outcome === "stale") {
+    const missed = latest === undefined ? "" : `: ${shown(key)} was ${shown(latest)}`;
+    return { text: `stale${missed}`, tone: "bad" };
+  }
+  if (outcome === "unlogged") return { text: "in no log", tone: "plain" };
+  if (obstacle !== undefined) return { text: `it ${OBSTACLE_TEXT[obstacle]}`, tone: "plain" };
+  return { text: answer === undefined ? "" : "unknown", tone: "plain" };
+}
