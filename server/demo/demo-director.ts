@@ -1,15 +1,12 @@
 /** Turns the demo's buttons into steps, for a simulated or a real cluster. The first ends the script. */
-import type { DemoAction, DemoWrite } from "../../src/core/stream/protocol/index.ts";
-import { DEMO_ACTIONS, type DemoControls } from "../http/demo-requests.ts";
-import {
-  type DemoCluster,
-  type DemoMember,
-  type DemoStep,
-  type ScriptLine,
-  minorityOf,
-  votersFromLeader,
-  writeToLeaders,
-} from "./demo-script.ts";
+import type { DemoChoices, DemoCommand, DemoWrite } from "../../src/core/stream/protocol/index.ts";
+import { DEMO_ACTIONS, MEMBER_ACTIONS, STORY_ACTIONS } from "../http/demo-command.ts";
+import type { DemoControls } from "../http/demo-requests.ts";
+import { clusterPlan, retryPlan } from "./cluster-plans.ts";
+import { hasOwnCut } from "./demo-network.ts";
+import type { DemoCluster, DemoMember, DemoStep, ScriptLine } from "./demo-script.ts";
+import { MEMBER_PLANS, linkPlan } from "./member-plans.ts";
+import { type Plan, isPossible, memberOf, refused } from "./plan.ts";
 
 /** The cluster on which the buttons act. */
 export interface DemoStage {
@@ -20,6 +17,7 @@ export interface DemoStage {
 }
 
 const SCRIPTED_CRASH = "crashed by the demo’s script";
+const NO_SUCH_MEMBER = refused("The demo runs no such member.");
 
 export class DemoDirector {
   #isScripted = true;
@@ -52,37 +50,49 @@ export class DemoDirector {
   controlsFor(stage: DemoStage): DemoControls {
     return {
       choices: () => {
-        const cluster = stage.cluster();
-        const plans = this.#plans(cluster);
-        const possible = DEMO_ACTIONS.filter((action) => plans[action].length > 0);
         const writes = stage.writes?.();
-        return {
-          possible,
-          lastCrashed: this.#lastCrashed(cluster)?.name,
-          ...(writes && { writes }),
-        };
+        return { ...this.#choices(stage.cluster()), ...(writes && { writes }) };
       },
-      perform: (action) => {
-        const plan = this.#plans(stage.cluster())[action];
-        if (plan.length === 0) return false;
-        this.#isScripted = false;
-        stage.perform(this.#noteCrashes(plan, "user"));
-        return true;
+      perform: (command) => {
+        const plan = this.#plan(command, stage.cluster());
+        const isDone = isPossible(plan);
+        if (isDone) {
+          this.#isScripted = false;
+          stage.perform(this.#noteCrashes(plan.steps, "user"));
+        }
+        return { isDone, sentence: plan.sentence };
       },
     };
   }
 
-  /** An impossible action has an empty plan. */
-  #plans(cluster: DemoCluster): Record<DemoAction, readonly DemoStep[]> {
-    const { leader, isSplit } = cluster;
-    const crashed = this.#lastCrashed(cluster);
+  #choices(cluster: DemoCluster): DemoChoices {
+    const { members, network } = cluster;
+    const can = (command: DemoCommand): boolean => isPossible(this.#plan(command, cluster));
     return {
-      write: writeToLeaders(cluster),
-      crash: leader === undefined ? [] : [{ type: "crash", node: leader }],
-      restart: crashed ? [{ type: "restart", node: crashed.id }] : [],
-      split: isSplit ? [] : cutOffLeader(cluster),
-      heal: isSplit ? [{ type: "heal" }] : [],
+      possible: DEMO_ACTIONS.filter((action) => can({ action })),
+      stories: STORY_ACTIONS.filter((action) => can({ action })),
+      members: members.map(({ uuid }) => ({
+        uuid,
+        possible: MEMBER_ACTIONS.filter((action) => can({ action, member: uuid })),
+      })),
+      cutLinks: members.flatMap((one) =>
+        members
+          .filter(({ id }) => one.id < id && hasOwnCut(network, one.id, id))
+          .map(({ uuid }) => [one.uuid, uuid] as const),
+      ),
+      lastCrashed: this.#lastCrashed(cluster)?.name,
     };
+  }
+
+  #plan(command: DemoCommand, cluster: DemoCluster): Plan {
+    if ("request" in command) return retryPlan(command.action, command.request, cluster);
+    if (!("member" in command))
+      return clusterPlan(command.action, cluster, this.#lastCrashed(cluster));
+    const member = cluster.members.find(({ uuid }) => uuid === command.member);
+    if (member === undefined) return NO_SUCH_MEMBER;
+    if (!("peer" in command)) return MEMBER_PLANS[command.action](member, cluster);
+    const peer = cluster.members.find(({ uuid }) => uuid === command.peer);
+    return peer === undefined ? NO_SUCH_MEMBER : linkPlan(command.action, member, peer, cluster);
   }
 
   #lastCrashed(cluster: DemoCluster): DemoMember | undefined {
@@ -99,17 +109,4 @@ export class DemoDirector {
     }
     return steps;
   }
-}
-
-function memberOf({ members }: DemoCluster, id: number): DemoMember | undefined {
-  return members.find((member) => member.id === id);
-}
-
-/** One follower goes with the leader, if the other side can elect a leader without it. */
-function cutOffLeader(cluster: DemoCluster): readonly DemoStep[] {
-  const voters = votersFromLeader(cluster);
-  if (voters.length < 2) return [];
-  const running = voters.filter((id) => memberOf(cluster, id)?.isRunning);
-  const spare = minorityOf(voters) - (voters.length - running.length);
-  return [{ type: "partition", groups: [running.slice(0, spare >= 2 ? 2 : 1)] }];
 }

@@ -1,14 +1,22 @@
 /** What the demo does when left alone: slow writes, and one failure at a time, for ever. */
 import type { Audience } from "./audience.ts";
+import type { DemoNetwork, NetworkStep } from "./demo-network.ts";
+
+/** The one key that the demo's client writes and reads. */
+export const DEMO_KEY = "x";
 
 export interface DemoMember {
   readonly id: number;
+  readonly uuid: string;
   readonly name: string;
   /** A member that starts or is frozen is neither running nor down. */
   readonly isRunning: boolean;
   readonly isDown: boolean;
+  readonly isFrozen: boolean;
   /** It runs and believes that it leads. */
   readonly isLeading: boolean;
+  /** The ids of the writes that were asked of it, got no answer, and can be retried. */
+  readonly unanswered: readonly number[];
 }
 
 /** What the script and the buttons need to know of a simulated or a real cluster. */
@@ -18,19 +26,32 @@ export interface DemoCluster {
   readonly leader: number | undefined;
   /** As that leader knows them. */
   readonly voters: readonly number[];
-  readonly isSplit: boolean;
+  readonly network: DemoNetwork;
+  readonly canFreeze: boolean;
   /** The values count the writes from 1. */
   readonly nextValue: number;
 }
 
+export type ClientStep =
+  | { readonly type: "write"; readonly node: number; readonly key: string; readonly value: string }
+  | { readonly type: "read"; readonly node: number; readonly key: string }
+  | { readonly type: "local-read"; readonly node: number; readonly key: string }
+  | {
+      readonly type: "retry";
+      readonly node: number;
+      readonly request: number;
+      readonly keepsSerial: boolean;
+    };
+
 /** These are actions of the simulator too. */
 export type DemoStep =
-  | { readonly type: "write"; readonly node: number; readonly key: string; readonly value: string }
+  | ClientStep
+  | NetworkStep
   | { readonly type: "crash"; readonly node: number }
   | { readonly type: "restart"; readonly node: number }
+  | { readonly type: "pause"; readonly node: number }
+  | { readonly type: "resume"; readonly node: number }
   | { readonly type: "transfer-leadership"; readonly node: number }
-  | { readonly type: "partition"; readonly groups: readonly (readonly number[])[] }
-  | { readonly type: "heal" }
   | { readonly type: "resume-all" };
 
 export interface ScriptLine {
@@ -67,7 +88,7 @@ interface StagedFailure {
 }
 
 const crash = (node: number): DemoStep => ({ type: "crash", node });
-const majorityOf = ({ length }: readonly number[]): number => Math.floor(length / 2) + 1;
+export const majorityOf = ({ length }: readonly number[]): number => Math.floor(length / 2) + 1;
 /** The largest minority; of two voters, one. */
 export const minorityOf = (voters: readonly number[]): number =>
   Math.max(1, voters.length - majorityOf(voters));
@@ -173,5 +194,5 @@ export function votersFromLeader({ leader, voters }: DemoCluster): readonly numb
 export function writeToLeaders({ members, nextValue }: DemoCluster): readonly DemoStep[] {
   return members
     .filter(({ isLeading }) => isLeading)
-    .map(({ id }, at) => ({ type: "write", node: id, key: "x", value: `${nextValue + at}` }));
+    .map(({ id }, at) => ({ type: "write", node: id, key: DEMO_KEY, value: `${nextValue + at}` }));
 }

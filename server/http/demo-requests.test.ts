@@ -37,9 +37,46 @@ it("takes actions from its own page only", async () => {
     { origin: "https://class.example" },
     proxied,
   ])
-    expect(await post("crash", headers)).toBe(403);
+    for (const action of ["crash", "freeze?member=node-1"])
+      expect(await post(action, headers)).toBe(403);
   expect((await fetch(`${origin}/demo/crash`)).status).toBe(404);
   expect([await post("wipe"), await post("crash"), await post("crash")]).toEqual([404, 200, 409]);
+});
+
+it("aims at members and links, and says what it has done or why it refuses", async () => {
+  const { origin, post } = await serve("demo", "--export-port=0");
+  const choices = async (): Promise<unknown> => (await fetch(`${origin}/demo/`)).json();
+  const press = async (action: string): Promise<unknown> =>
+    (await fetch(`${origin}/demo/${action}`, { method: "POST", headers: { origin } })).json();
+  const before = await choices();
+  for (const action of [
+    "crash?membre=node-1",
+    "crash?member=a&member=b",
+    "read",
+    "retry?request=x",
+  ])
+    expect(await post(action), action).toBe(400);
+  for (const action of [
+    "crash?member=",
+    "thaw?member=node-1",
+    "cut-link?member=node-1&peer=node-1",
+    "mend-link?member=node-1&peer=node-2",
+    "retry?request=7",
+  ])
+    expect(await post(action), action).toBe(409);
+  expect(await press("crash?member=nobody")).toMatchObject({
+    sentence: "The demo runs no such member.",
+  });
+  expect(await choices()).toEqual(before);
+  expect(await press("cut-link?member=node-3&peer=node-1")).toMatchObject({
+    sentence: expect.stringMatching(/^The link between .+ and .+ is cut\.$/) as string,
+    cutLinks: [["node-1", "node-3"]],
+  });
+  expect([await post("cut-off?member=node-2"), await post("heal")]).toEqual([200, 200]);
+  expect(await choices()).toEqual(before);
+  expect(await post("split")).toBe(200);
+  for (const id of [1, 2, 3, 4, 5]) await post(`reconnect?member=node-${id}`);
+  expect(await choices()).toEqual(before);
 });
 
 it("awaits browsers only, also those that may just watch", async () => {

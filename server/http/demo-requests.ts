@@ -1,18 +1,21 @@
 /** Takes the demo's actions, only from its own page on the machine that it runs on. */
 import type { IncomingMessage, ServerResponse } from "node:http";
-import type { DemoAction, DemoChoices } from "../../src/core/stream/protocol/index.ts";
+import type { DemoChoices, DemoCommand } from "../../src/core/stream/protocol/index.ts";
 import { isLoopbackHost } from "./address.ts";
+import { ACTION_NAMES, readDemoCommand } from "./demo-command.ts";
 import { createRateLimiter } from "./limits.ts";
 import { sendPlainResponse } from "./plain-response.ts";
 
 /** GET lists the choices. POST, with an action's name appended, performs that action first. */
 export const DEMO_PATH = "/demo/";
-export const DEMO_ACTIONS: readonly DemoAction[] = ["write", "crash", "restart", "split", "heal"];
 
 export interface DemoControls {
   readonly choices: () => DemoChoices;
-  /** False if the action is impossible now. */
-  readonly perform: (action: DemoAction) => boolean;
+  /** The sentence says what was done, or why nothing was. */
+  readonly perform: (command: DemoCommand) => {
+    readonly isDone: boolean;
+    readonly sentence: string;
+  };
 }
 
 /** The page posts here once it shows the demo. It is relative, as a proxy may add a folder. */
@@ -46,26 +49,30 @@ type DemoHandler = (request: IncomingMessage, response: ServerResponse, host: st
 export function createDemoHandler(demo: DemoControls): DemoHandler {
   const isWithinRate = createRateLimiter(RATE, () => performance.now());
   return (request, response, host) => {
-    const { method, url, headers } = request;
+    const { method, url = "", headers } = request;
     const refuse = (status: number, sentence: string): void =>
       sendPlainResponse(response, { status, sentence });
-    const sendChoices = (status: number): void => {
+    const sendChoices = (status: number, sentence?: string): void => {
       response.writeHead(status, {
         "Content-Type": "application/json",
         "Cache-Control": "no-store",
       });
-      response.end(JSON.stringify(demo.choices()));
+      response.end(JSON.stringify({ ...demo.choices(), sentence }));
     };
     if (!isFromThisMachine(request, host))
       return refuse(403, "The demo takes actions only from the machine that it runs on.");
     if (method === "GET" && url === DEMO_PATH) return sendChoices(200);
-    const action = DEMO_ACTIONS.find((name) => url === DEMO_PATH + name);
+    const [path = ""] = url.split("?", 1);
+    const action = ACTION_NAMES.find((name) => path === DEMO_PATH + name);
     if (method !== "POST" || action === undefined)
-      return refuse(404, `The demo takes a POST to one of: ${DEMO_ACTIONS.join(", ")}.`);
+      return refuse(404, `The demo takes a POST to one of: ${ACTION_NAMES.join(", ")}.`);
     if (headers.origin !== `http://${headers.host}`)
       return refuse(403, "The demo takes actions only from its own page.");
     if (!isWithinRate())
       return refuse(429, `The demo takes at most ${RATE.perSecond} actions a second.`);
-    return sendChoices(demo.perform(action) ? 200 : 409);
+    const command = readDemoCommand(action, new URLSearchParams(url.slice(path.length)));
+    if (!command.ok) return refuse(400, command.error);
+    const { isDone, sentence } = demo.perform(command.value);
+    return sendChoices(isDone ? 200 : 409, sentence);
   };
 }

@@ -2,6 +2,7 @@
 import type { Result } from "../../src/core/base/index.ts";
 import type { DemoWrite } from "../../src/core/stream/protocol/index.ts";
 import type { DemoStage } from "../demo/demo-director.ts";
+import { type NetworkStep, WHOLE_NETWORK, areLinked, networkAfter } from "../demo/demo-network.ts";
 import type { DemoCluster, DemoStep, ScriptLine } from "../demo/demo-script.ts";
 import type { EtcdCluster } from "./etcd-cluster.ts";
 import type { CallFailure } from "./member-client.ts";
@@ -13,6 +14,7 @@ export class EtcdStage implements DemoStage {
   readonly #cluster: EtcdCluster;
   readonly #tell: (sentence: string) => void;
   #writes: readonly DemoWrite[] = [];
+  #network = WHOLE_NETWORK;
   #nextValue = 1;
   #hasPlayed = false;
   #timer: NodeJS.Timeout | undefined;
@@ -24,18 +26,22 @@ export class EtcdStage implements DemoStage {
   }
 
   cluster(): DemoCluster {
-    const { members, leader, hasCuts } = this.#cluster;
+    const { members, leader } = this.#cluster;
     return {
-      members: members.map(({ number, place, condition, state }) => ({
+      members: members.map(({ number, uuid, place, condition, state }) => ({
         id: number,
+        uuid,
         name: place.name,
         isRunning: condition === "up",
         isDown: condition === "down",
+        isFrozen: condition === "frozen",
+        unanswered: [],
         isLeading: condition === "up" && state.role === "leader",
       })),
       leader: leader?.number,
       voters: members.map(({ number }) => number),
-      isSplit: hasCuts,
+      network: this.#network,
+      canFreeze: false,
       nextValue: this.#nextValue,
     };
   }
@@ -73,18 +79,29 @@ export class EtcdStage implements DemoStage {
   #perform(step: DemoStep, isByUser: boolean): void {
     const cluster = this.#cluster;
     const { members } = cluster;
-    if (step.type === "heal") cluster.heal();
-    else if (step.type === "resume-all") for (const member of members) this.#restart(member);
-    else if (step.type === "partition")
-      cluster.split(members.filter(({ number }) => step.groups[0]?.includes(number)));
+    if (step.type === "resume-all") for (const member of members) this.#restart(member);
+    else if (!("node" in step) || step.type === "isolate" || step.type === "reconnect")
+      this.#rewire(step);
     else {
       const member = members.find(({ number }) => number === step.node);
       if (member === undefined) return;
       if (step.type === "write") void this.#write(member, step.key, step.value, isByUser);
       else if (step.type === "crash") void cluster.crash(member);
       else if (step.type === "restart") this.#restart(member);
-      else void cluster.leader?.client?.moveLeader(member.uuid);
+      else if (step.type === "transfer-leadership")
+        void cluster.leader?.client?.moveLeader(member.uuid);
     }
+  }
+
+  #rewire(step: NetworkStep): void {
+    this.#network = networkAfter(this.#network, step);
+    const { members } = this.#cluster;
+    const links = members.flatMap((from) => members.map((to) => [from, to] as const));
+    this.#cluster.cut(
+      links.filter(
+        ([from, to]) => from !== to && !areLinked(this.#network, from.number, to.number),
+      ),
+    );
   }
 
   #restart(member: Member): void {

@@ -1,6 +1,7 @@
 /** The demo's buttons, held against the simulated world. */
 import { expect, it } from "vitest";
 import { leaderOf } from "../../../src/classroom/core/simulation/index.ts";
+import type { DemoAction } from "../../../src/core/stream/protocol/index.ts";
 import { createManualClock } from "../../../tests/support/server/manual-clock.ts";
 import { demoSetup, worldWithLeader } from "./cluster-setup.ts";
 import { Audience } from "../../demo/audience.ts";
@@ -26,8 +27,10 @@ function startDemo(nodes: number, chaos = true) {
   });
   const leader = () => leaderOf(simulation.world());
   const entries = () => simulation.world().hosts.flatMap(({ raft }) => raft.log.entries);
+  const { choices, perform } = director.controlsFor(simulatedStage(simulation));
   return {
-    ...director.controlsFor(simulatedStage(simulation)),
+    choices,
+    perform: (action: DemoAction) => perform({ action }).isDone,
     director,
     audience,
     clock,
@@ -94,12 +97,12 @@ it("restarts the last crashed member first, and then leaves the cluster alone", 
   clock.advance(17_000);
   const second = leader()?.name;
   perform("crash");
-  expect(choices()).toEqual({ possible: ["restart"], lastCrashed: second });
+  expect(choices()).toMatchObject({ possible: ["restart"], lastCrashed: second });
   perform("restart");
   clock.advance(30_000);
   const log = leader()?.raft.log;
   clock.advance(60_000);
-  expect(choices()).toEqual({
+  expect(choices()).toMatchObject({
     possible: ["write", "crash", "restart", "split"],
     lastCrashed: first,
   });

@@ -42,14 +42,18 @@ function demoClusterOf(world: World): DemoCluster {
   return {
     members: world.hosts.map(({ id, name, status, raft }) => ({
       id,
+      uuid: `node-${id}`,
       name,
       isRunning: status === "running",
       isDown: status === "stopped",
+      isFrozen: status === "paused",
+      unanswered: [],
       isLeading: status === "running" && raft.role === "leader",
     })),
     leader: leader?.id,
     voters: leader?.raft.membership.voters ?? [],
-    isSplit: world.network.groups.length > 0,
+    network: world.network,
+    canFreeze: true,
     // Each write has a new client.
     nextValue: world.nextClient - FIRST_VIEWER + 1,
   };
