@@ -14,6 +14,7 @@ import {
   type World,
   worldAfter,
   advance,
+  clientRequestsOf,
   decodeRun,
   leaderOf,
   replay,
@@ -66,6 +67,8 @@ export const WEIGHTS: Readonly<Record<Button, number>> = {
   "big-outage": 1,
   "wipe-disk": 1,
   "break-rules": 1,
+  "local-read": 1,
+  retry: 3,
 };
 
 function randomGroups({ hosts }: World, random: RandomGenerator): number[][] {
@@ -84,7 +87,12 @@ function press(type: Button, world: World, random: RandomGenerator): Action {
     case "write":
       return { type, node, key, value: String(random.below(6)) };
     case "read":
+    case "local-read":
       return { type, node, key };
+    case "retry": {
+      const request = random.oneOf(clientRequestsOf(world))?.request.id ?? 1;
+      return { type, node, request, keepsSerial: random.happens(500) };
+    }
     case "clock-speed":
       return { type, node, speed: random.oneOf([100, 500, 1_000, 3_000]) ?? 1_000 };
     case "partition":

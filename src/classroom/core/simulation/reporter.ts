@@ -27,7 +27,7 @@ import {
 import { parseCommand } from "./clients/operation.ts";
 import type { WorldFact, FactListener, StatusCause } from "./world/fact.ts";
 import { type Host, isAlive, timeoutOf } from "./world/host.ts";
-import { type LossReason, type NetworkPacket, isCut } from "./world/network.ts";
+import { type LossReason, type NetworkPacket, areLinked } from "./world/network.ts";
 import { type Microseconds, NEVER, inMilliseconds, milliseconds } from "./world/time.ts";
 import { type World, hostOf, indexOfHost } from "./world/world.ts";
 
@@ -113,6 +113,7 @@ export class ClusterReporter {
   #onFact(fact: WorldFact, world: World): void {
     const { type, at } = fact;
     this.#hosts = world.hosts;
+    if (type === "request") return;
     if (type === "lost") return this.#onLost(fact.packet, fact.reason, at);
     this.#releasePacket();
     if (type === "sent") {
@@ -353,13 +354,9 @@ function isCutOff({ id, raft }: Host, newest: Membership, world: World): boolean
   return !newest.voters.some(
     (voter) =>
       hostOf(world, voter)?.status === "running" &&
-      areLinked(world, id, voter) &&
+      areLinked(world.network, id, voter) &&
       !lacksPaths(voter, newest, world),
   );
-}
-
-function areLinked({ network }: World, one: NodeId, other: NodeId): boolean {
-  return one === other || (!isCut(network, one, other) && !isCut(network, other, one));
 }
 
 /** Whether so many paths are cut that the node reaches no majority, though there would be one. */
@@ -371,7 +368,7 @@ function lacksPaths(id: NodeId, { voters, outgoing }: Membership, world: World):
   // So they do in a partition, whose sides a crash doesn't change.
   const isEnough = cuts.length > 0 && jointVoteResult(voters, outgoing, runs) === "won";
   const reaches = (voter: NodeId): boolean =>
-    voter === id || (areLinked(world, id, voter) && (!isEnough || runs(voter)));
+    voter === id || (areLinked(world.network, id, voter) && (!isEnough || runs(voter)));
   return jointVoteResult(voters, outgoing, reaches) !== "won";
 }
 

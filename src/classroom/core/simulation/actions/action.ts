@@ -64,6 +64,10 @@ export const ACTION_FIELDS = {
   /** A client writes through this node. */
   write: { node: NODE, key: KEY, value: text(64) },
   read: { node: NODE, key: KEY },
+  /** The node answers from its own state machine, without asking the majority. */
+  "local-read": { node: NODE, key: KEY },
+  /** Sends an unconfirmed write again: with its serial number, or as a new command. */
+  retry: { node: NODE, request: integer(1, Number.MAX_SAFE_INTEGER), keepsSerial: flag },
   /** `speed` in thousandths of real speed. */
   "clock-speed": { node: NODE, speed: integer(10, 100_000) },
   /** Messages only pass within a group. Nodes that are in no group form one more. */
@@ -114,8 +118,12 @@ export type HostActionType = keyof typeof HOST_FIELDS;
 
 export type ActionType = keyof typeof ACTION_FIELDS;
 
+/** Marks the write of a script. It changes nothing of what happens, so links leave it out. */
+type Background<Type> = Type extends "write" ? { readonly background?: boolean } : unknown;
+
 export type Action = {
-  [Type in ActionType]: { readonly type: Type } & Checked<(typeof ACTION_FIELDS)[Type]>;
+  [Type in ActionType]: { readonly type: Type } & Checked<(typeof ACTION_FIELDS)[Type]> &
+    Background<Type>;
 }[ActionType];
 
 export function isActionType(value: unknown): value is ActionType {

@@ -6,7 +6,10 @@ import {
   emptyDisk,
   restartNode,
 } from "../../raft/index.ts";
-import { newClients, requestOnce } from "../clients/clients.ts";
+import { answerLocalReads } from "../clients/client-answers.ts";
+import { newClients } from "../clients/clients.ts";
+import { makeRequest, retryRequest } from "../requests/make-request.ts";
+import { noteLostCopies } from "../requests/write-outcomes.ts";
 import { type SimulationSetup, autopilotFor, inTicks } from "../run/setup.ts";
 import { firstMembership, newHost, nodeOptions } from "../world/create.ts";
 import {
@@ -44,12 +47,14 @@ export function worldAfter(world: World, action: Action, onFact?: FactListener):
 
 /** Undefined on success. The action must have passed `checkAction`. */
 export function perform(draft: WorldDraft, action: Action): ActionRefusal {
+  const { requests } = draft;
   const unknown = namedNodes(action).find((node) => hostOf(draft, node) === undefined);
   // ACTS has the function for exactly this type of action.
   const done = ACTS[action.type] as (draft: WorldDraft, action: Action) => ActionRefusal;
   const refusal = unknown === undefined ? done(draft, action) : `There is no node ${unknown}.`;
   emitFact(draft, { type: "acted", action, ...(refusal === undefined ? {} : { refusal }) });
-  return refusal;
+  // A host that is down refuses a request. The request was still made, and its client is told.
+  return draft.requests === requests ? refusal : undefined;
 }
 
 /** Undefined on success; otherwise the reason, as a sentence. */
@@ -177,8 +182,11 @@ const ACTS: { readonly [T in ActionType]: ActionHandler<T> } = {
       ? "Reads from a lease need CheckQuorum, which makes the lease end."
       : setRules(draft, { checkQuorum: on }),
 
-  write: (draft, { node, key, value }) => requestOnce(draft, node, { kind: "write", key, value }),
-  read: (draft, { node, key }) => requestOnce(draft, node, { kind: "read", key, value: "" }),
+  write: (draft, { node, key, value, background }) =>
+    makeRequest(draft, node, { kind: "write", key, value, ...(background && { background }) }),
+  read: (draft, { node, key }) => makeRequest(draft, node, { kind: "read", key }),
+  "local-read": (draft, { node, key }) => makeRequest(draft, node, { kind: "local-read", key }),
+  retry: retryRequest,
   autopilot: (draft, { on }) => setAutopilot(draft, on),
 };
 
@@ -211,6 +219,7 @@ function crash(draft: WorldDraft, host: HostDraft, cause: StatusCause = "crash")
     putOnDisk(draft, host, pendingWrite.write);
   }
   emitFact(draft, { type: "status", host: id, status: "stopped", cause });
+  noteLostCopies(draft);
   return undefined;
 }
 
@@ -248,6 +257,7 @@ function resume(draft: WorldDraft, host: HostDraft): ActionRefusal {
   host.tickedAt = Math.max(host.tickedAt, draft.now - seen);
   host.dueAt = Math.max(draft.now, host.pendingWrite?.doneAt ?? draft.now);
   emitFact(draft, { type: "status", host: host.id, status: "running", cause: "resume" });
+  answerLocalReads(draft, host);
   return undefined;
 }
 
@@ -257,6 +267,7 @@ function wipeDisk(draft: WorldDraft, host: HostDraft): ActionRefusal {
   host.disk = emptyDisk(firstMembership(draft.setup));
   host.wiped = true;
   emitFact(draft, { type: "wrote", host: host.id, disk: host.disk });
+  noteLostCopies(draft);
   return undefined;
 }
 

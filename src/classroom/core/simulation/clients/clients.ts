@@ -1,15 +1,15 @@
 /** Clients that write and read through any node, and retry when no answer comes. */
 
-import type { StepInput, NodeId } from "../../raft/index.ts";
-import { finish, readContext } from "./client-answers.ts";
+import type { StepInput } from "../../raft/index.ts";
+import { answerLocalReads, giveUp } from "./client-answers.ts";
 import { RandomGenerator, randomStateFor } from "../world/random-generator.ts";
-import { type Client, type Operation, commandText } from "./operation.ts";
+import { type Client, type Operation, commandText, readContext } from "./operation.ts";
 import { type WorldDraft, emitFact, ownHost, replaceClient } from "../world/draft.ts";
 import { deliverInput } from "../world/process.ts";
 import type { SimulationSetup } from "../run/setup.ts";
 import type { Microseconds } from "../world/time.ts";
 import { isAlive } from "../world/host.ts";
-import { hostOf, nameOfHost } from "../world/world.ts";
+import { hostOf } from "../world/world.ts";
 
 /** Purpose of the random states of clients: this number for client 1, the next for client 2. */
 const CLIENT_CHANCE = 2_000;
@@ -32,28 +32,11 @@ export function runClient(draft: WorldDraft, client: Client): void {
   const { pending } = client;
   if (pending === undefined) return begin(draft, client);
   if (client.isOneOff || client.attempts >= draft.setup.clients.attempts) {
-    return finish(draft, client, "given-up", pending);
+    return giveUp(draft, client);
   }
   const random = new RandomGenerator(client.randomState);
   const node = random.oneOf(draft.hosts)?.id ?? pending.node;
   ask(draft, { ...client, randomState: random.state }, { ...pending, node });
-}
-
-/** Runs a single operation for the viewer, at a node of their choice, or says why it cannot. */
-export function requestOnce(
-  draft: WorldDraft,
-  node: NodeId,
-  request: Pick<Operation, "kind" | "key" | "value">,
-): string | undefined {
-  if (!isAlive(hostOf(draft, node))) return `${nameOfHost(draft, node)} does not run.`;
-  const id = draft.nextClient;
-  draft.nextClient += 1;
-  const client = { id, randomState: 0, dueAt: 0, sequence: 1, attempts: 0, isOneOff: true };
-  draft.clients.push(client);
-  const operation = { client: id, sequence: 1, ...request, node, called: draft.now };
-  emitFact(draft, { type: "called", operation });
-  ask(draft, client, operation);
-  return undefined;
 }
 
 function begin(draft: WorldDraft, client: Client): void {
@@ -75,16 +58,18 @@ function begin(draft: WorldDraft, client: Client): void {
   ask(draft, { ...client, sequence, randomState: random.state }, operation);
 }
 
-function ask(draft: WorldDraft, client: Client, operation: Operation): void {
+export function ask(draft: WorldDraft, client: Client, operation: Operation): void {
   const dueAt = draft.now + draft.setup.clients.timeout;
   const asking = { ...client, pending: operation, attempts: client.attempts + 1, dueAt };
   replaceClient(draft, client, asking);
   if (!isAlive(hostOf(draft, operation.node))) return;
+  const host = ownHost(draft, operation.node);
+  if (client.readsLocally === true) return answerLocalReads(draft, host);
   const input: StepInput =
     operation.kind === "write"
       ? { type: "propose", value: commandText(operation) }
       : { type: "read", context: readContext(asking) };
-  deliverInput(draft, ownHost(draft, operation.node), input);
+  deliverInput(draft, host, input);
 }
 
 /** The keys are x, y, z, k3, k4 and so on. */

@@ -1,5 +1,5 @@
 /** The operations of clients and their results: the history that linearizability is checked on. */
-import type { NodeId } from "../../raft/index.ts";
+import type { LogEntry, NodeId } from "../../raft/index.ts";
 import type { Microseconds } from "../world/time.ts";
 
 export interface Operation {
@@ -32,6 +32,13 @@ export interface Client {
   readonly attempts: number;
   /** The viewer's clients have a single operation without retries, and are removed after it. */
   readonly isOneOff: boolean;
+  /** Its read bypasses Raft. Nothing is promised for it, so it is no part of the history. */
+  readonly readsLocally?: boolean;
+}
+
+/** Identifies one attempt of a read. A late answer to an earlier attempt could be stale. */
+export function readContext({ id, sequence, attempts }: Client): string {
+  return `${id}.${sequence}.${attempts}`;
 }
 
 /**
@@ -54,4 +61,8 @@ export function parseCommand(text: string): Command | undefined {
   const sequence = Number(text.slice(dot + 1, space));
   if (!Number.isSafeInteger(client) || !Number.isSafeInteger(sequence)) return undefined;
   return { client, sequence, key: text.slice(space + 1, equals), value: text.slice(equals + 1) };
+}
+
+export function commandIn({ data }: LogEntry): Command | undefined {
+  return data.type === "normal" ? parseCommand(data.value) : undefined;
 }

@@ -25,6 +25,8 @@ export function createTrace(): Trace {
   };
   return {
     onFact(fact) {
+      // It only restates other facts, and the hashes of released runs were made without it.
+      if (fact.type === "request") return;
       piece += `${lineOf(fact)}\n`;
       if (piece.length > PIECE_LENGTH) take();
     },

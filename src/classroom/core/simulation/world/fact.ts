@@ -1,5 +1,6 @@
 /** Everything that can happen in a world. Facts go to a listener and are not stored. */
 
+import type { ClientRequest } from "../../../../core/stream/protocol/index.ts";
 import type {
   Disk,
   LogEntry,
@@ -57,6 +58,13 @@ export type WorldFact = { readonly at: Microseconds } & (
   | { readonly type: "returned"; readonly operation: Operation }
   /** No answer came, but the operation may still have happened. */
   | { readonly type: "given-up"; readonly operation: Operation }
+  /** A request of the viewer is new, or has changed. It follows from the other facts. */
+  | {
+      readonly type: "request";
+      readonly node: NodeId;
+      readonly request: ClientRequest;
+      readonly before?: ClientRequest;
+    }
   /** An action was performed, or rejected with a reason. */
   | { readonly type: "acted"; readonly action: Action; readonly refusal?: string }
 );

@@ -65,6 +65,13 @@ export function isAlive(host: Host | undefined): boolean {
   return host?.status === "running" || host?.status === "paused";
 }
 
+/** What the host's state machine holds, such as "x = 7". Undefined if it is down or holds nothing. */
+export function storedTextOf(host: Host): string | undefined {
+  const { values } = host.machine;
+  if (!isAlive(host) || values.length === 0) return undefined;
+  return values.map(({ key, value }) => `${key} = ${value}`).join(", ");
+}
+
 /** The real length of a tick; `clockSpeed` in thousandths of real speed. */
 export function tickLengthAt(pace: ClusterPace, clockSpeed: number): Microseconds {
   return Math.max(1, Math.floor((pace.tick * PER_THOUSAND) / clockSpeed));

@@ -71,6 +71,10 @@ export function isCut(
   return groups.length > 0 && groupOf(groups, from) !== groupOf(groups, to);
 }
 
+export function areLinked(network: Network, one: NodeId, other: NodeId): boolean {
+  return one === other || (!isCut(network, one, other) && !isCut(network, other, one));
+}
+
 function groupOf(groups: readonly (readonly NodeId[])[], node: NodeId): number {
   return groups.findIndex((group) => group.includes(node));
 }

@@ -15,7 +15,8 @@ import {
   ticksUntilDue,
 } from "../../raft/index.ts";
 import { answerReads, answerWrite } from "../clients/client-answers.ts";
-import { parseCommand } from "../clients/operation.ts";
+import { noteStep } from "../requests/request-steps.ts";
+import { noteApplied } from "../requests/write-outcomes.ts";
 import { type HostDraft, type WorldDraft, emitFact, halt, ownHost } from "./draft.ts";
 import { noteCommit } from "./commits.ts";
 import { type Host, INBOX_CAPACITY, timeoutOf } from "./host.ts";
@@ -111,6 +112,7 @@ function take(draft: WorldDraft, host: HostDraft, input: StepInput): void {
   if (draft.onFact !== undefined) {
     emitFact(draft, { type: "stepped", host: host.id, before, input, output });
   }
+  if (draft.requests !== undefined) noteStep(draft, host, input, output);
   const { write } = output;
   if (write !== undefined && mustWait(host, write)) {
     const { messages, restore, committed, reads, removed } = output;
@@ -167,13 +169,14 @@ export function releaseOutput(
 }
 
 function apply(draft: WorldDraft, host: HostDraft, entries: readonly LogEntry[]): void {
-  for (const entry of entries) host.machine = applyEntry(host.machine, entry);
+  for (const entry of entries) {
+    const before = host.machine;
+    host.machine = applyEntry(before, entry);
+    noteApplied(draft, entry, before, host.machine);
+  }
   if (draft.onFact !== undefined) emitFact(draft, { type: "applied", host: host.id, entries });
   if (draft.clients.length === 0) return;
-  for (const { data } of entries) {
-    const command = data.type === "normal" ? parseCommand(data.value) : undefined;
-    if (command !== undefined) answerWrite(draft, host.id, command);
-  }
+  for (const entry of entries) answerWrite(draft, host.id, entry);
 }
 
 /** In etcd a process that applies its own removal ends. */

@@ -4,7 +4,7 @@
  */
 
 import type { LogEntry, LogIndex, Snapshot } from "../../raft/index.ts";
-import { type Command, parseCommand } from "../clients/operation.ts";
+import { type Command, commandIn } from "../clients/operation.ts";
 
 export interface StateMachine {
   /** The last entry that was applied. */
@@ -30,7 +30,7 @@ export function storedValue(machine: StateMachine, key: string): string | undefi
 /** The state machine after it has applied the entry. */
 export function applyEntry(machine: StateMachine, entry: LogEntry): StateMachine {
   const applied = entry.index;
-  const command = entry.data.type === "normal" ? parseCommand(entry.data.value) : undefined;
+  const command = commandIn(entry);
   if (command === undefined || isKnown(machine, command)) return { ...machine, applied };
   const { client, sequence, key, value } = command;
   const others = machine.sessions.filter((session) => session.client !== client);

@@ -2,10 +2,12 @@
 import type { NodeId } from "../../raft/index.ts";
 import type { Action } from "../actions/action.ts";
 import type { Client } from "../clients/operation.ts";
+import type { TrackedRequest } from "../requests/tracked-request.ts";
 import type { AutopilotSetup, SimulationSetup } from "../run/setup.ts";
 import type { Host } from "./host.ts";
 import type { Network } from "./network.ts";
 import { RandomGenerator, type RandomState } from "./random-generator.ts";
+import type { StateMachine } from "./state-machine.ts";
 import type { Microseconds } from "./time.ts";
 
 /** Immutable: `advance` and `worldAfter` return a new world, which shares whatever did not change. */
@@ -24,6 +26,11 @@ export interface World {
   readonly autopilot?: Autopilot;
   /** The last entry of each term that any host has committed. No host reads it. */
   readonly commits?: readonly Commit[];
+  /** The state machine that has got furthest, and the term of its last entry. No host reads it. */
+  readonly newest?: { readonly term: number; readonly machine: StateMachine };
+  readonly requests?: readonly TrackedRequest[];
+  /** How many writes the viewer has asked for, without retries. */
+  readonly writes?: number;
 }
 
 export interface Commit {

@@ -1,0 +1,82 @@
+/** Makes the viewer's requests. Each has a client that asks one host, once. */
+import type { ClientRequest } from "../../../../core/stream/protocol/index.ts";
+import type { NodeId } from "../../raft/index.ts";
+import { giveUp } from "../clients/client-answers.ts";
+import { ask } from "../clients/clients.ts";
+import type { Client, Operation } from "../clients/operation.ts";
+import { type WorldDraft, emitFact } from "../world/draft.ts";
+import { isAlive } from "../world/host.ts";
+import { storedValue } from "../world/state-machine.ts";
+import { hostOf, nameOfHost } from "../world/world.ts";
+import {
+  type TrackedRequest,
+  addRequest,
+  firstAttemptOf,
+  nextRequestId,
+  trackedIn,
+} from "./tracked-request.ts";
+
+type Asked = Pick<ClientRequest, "kind" | "key" | "value" | "retryOf" | "background">;
+
+/** Returns a sentence if the host is down. `inherited`: what a retry keeps of an earlier attempt. */
+export function makeRequest(
+  draft: WorldDraft,
+  node: NodeId,
+  asked: Asked,
+  inherited: Pick<TrackedRequest, "operation" | "hadEffect"> = {},
+): string | undefined {
+  const { kind, key } = asked;
+  const request = { id: nextRequestId(draft), ...asked };
+  const tracked = { ...inherited, node, request, entries: [] };
+  if (kind === "write" && asked.retryOf === undefined) draft.writes = (draft.writes ?? 0) + 1;
+  if (!isAlive(hostOf(draft, node))) {
+    addRequest(draft, { ...tracked, request: { ...request, answer: "refused", obstacle: "down" } });
+    return `${nameOfHost(draft, node)} does not run.`;
+  }
+  // With its serial number a retry is the same operation, which began with the first attempt.
+  const operation = { ...(inherited.operation ?? newOperation(draft, asked)), node };
+  const client = addClient(draft, operation, kind === "local-read");
+  if (kind === "write") {
+    addRequest(draft, { ...tracked, operation, request: { ...request, outcome: "unlogged" } });
+  } else {
+    const machine = draft.newest?.machine;
+    const due = machine && { index: machine.applied, value: storedValue(machine, key) };
+    addRequest(draft, { ...tracked, operation, ...(due && { due }) });
+  }
+  if (kind !== "local-read") emitFact(draft, { type: "called", operation });
+  ask(draft, client, operation);
+  return undefined;
+}
+
+export function retryRequest(
+  draft: WorldDraft,
+  retry: { readonly node: NodeId; readonly request: number; readonly keepsSerial: boolean },
+): string | undefined {
+  const earlier = trackedIn(draft).find(({ request }) => request.id === retry.request);
+  if (earlier?.request.kind !== "write") return `Request ${retry.request} is not a recent write.`;
+  const { operation, hadEffect = false } = earlier;
+  const { key, value = "", answer } = earlier.request;
+  if (answer === undefined) return "The client still waits for an answer.";
+  if (answer === "ok") return "The client knows that this write is saved.";
+  const asked = { kind: "write", key, value, retryOf: firstAttemptOf(earlier) } as const;
+  const serial = retry.keepsSerial && operation && { operation };
+  return makeRequest(draft, retry.node, asked, { hadEffect, ...serial });
+}
+
+function newOperation(draft: WorldDraft, asked: Asked): Omit<Operation, "node"> {
+  const { key, value = "" } = asked;
+  const kind = asked.kind === "write" ? "write" : "read";
+  const client = draft.nextClient;
+  draft.nextClient += 1;
+  return { client, sequence: 1, kind, key, value, called: draft.now };
+}
+
+function addClient(draft: WorldDraft, { client: id }: Operation, readsLocally: boolean): Client {
+  // A client waits for one attempt at a time.
+  const waiting = draft.clients.find((client) => client.id === id);
+  if (waiting !== undefined) giveUp(draft, waiting);
+  const oneOff = { id, randomState: 0, dueAt: 0, sequence: 1, attempts: 0, isOneOff: true };
+  const client = readsLocally ? { ...oneOff, readsLocally } : oneOff;
+  draft.clients.push(client);
+  return client;
+}

@@ -1,0 +1,55 @@
+/** Notes what a host does with a request of the viewer: it refuses, forwards or appends it. */
+import { NOBODY, type NodeId, type StepInput, type StepOutput } from "../../raft/index.ts";
+import { commandText, readContext } from "../clients/operation.ts";
+import type { WorldDraft } from "../world/draft.ts";
+import type { Host } from "../world/host.ts";
+import { waitingRequestOf } from "./request-answers.ts";
+import { type TrackedRequest, trackedIn, updateRequest } from "./tracked-request.ts";
+import { forwardedText, noteAppended } from "./write-outcomes.ts";
+
+export function noteStep(draft: WorldDraft, host: Host, input: StepInput, output: StepOutput) {
+  if (input.type === "propose") noteProposal(draft, host, input.value, output);
+  else if (input.type === "message") {
+    const text = forwardedText(input.message);
+    if (text !== undefined) noteForwarded(draft, input.message.from, text, output);
+  } else if (input.type === "read" && output.refusal !== undefined) {
+    const client = draft.clients.find((asking) => readContext(asking) === input.context);
+    const read = client && waitingRequestOf(draft, client);
+    if (read !== undefined) refuse(draft, read, host);
+  }
+}
+
+function noteProposal(draft: WorldDraft, host: Host, text: string, output: StepOutput): void {
+  const later = host.inbox.filter((input) => input.type === "propose" && input.value === text);
+  const attempts = attemptsWith(draft, text).filter(({ node }) => node === host.id);
+  const write = attempts.at(-1 - later.length);
+  if (write === undefined) return;
+  const entry = output.write?.entries[0];
+  if (entry !== undefined) noteAppended(draft, write, entry);
+  else if (output.refusal === undefined) updateRequest(draft, { ...write, isForwarded: true });
+  else refuse(draft, write, host);
+}
+
+/** Attempts with one serial number look the same, so the newest without an entry gets this one. */
+function noteForwarded(draft: WorldDraft, from: NodeId, text: string, output: StepOutput): void {
+  const forwarded = attemptsWith(draft, text).filter(({ isForwarded }) => isForwarded);
+  const ofSender = forwarded.filter(({ node }) => node === from);
+  const attempts = ofSender.length > 0 ? ofSender : forwarded;
+  const write =
+    attempts.findLast(({ entries }) => entries.every(({ fate }) => fate === "shared")) ??
+    attempts.at(-1);
+  const entry = output.write?.entries[0];
+  if (write !== undefined && entry !== undefined) noteAppended(draft, write, entry);
+}
+
+function attemptsWith(draft: WorldDraft, text: string): readonly TrackedRequest[] {
+  return trackedIn(draft).filter(({ operation }) => operation && commandText(operation) === text);
+}
+
+function refuse(draft: WorldDraft, tracked: TrackedRequest, { raft }: Host): void {
+  if (tracked.request.answer !== undefined) return;
+  const { outcome: _unlogged, ...asked } = tracked.request;
+  const why = raft.leader === NOBODY && ({ obstacle: "no-leader" } as const);
+  const request = why ? { ...asked, ...why } : tracked.request;
+  updateRequest(draft, { ...tracked, request: { ...request, answer: "refused" } });
+}

@@ -1,0 +1,76 @@
+/** The viewer's requests, as the world remembers them. No host reads them. */
+import { type ClientRequest, REQUESTS_LIMIT } from "../../../../core/stream/protocol/index.ts";
+import type { LogIndex, NodeId } from "../../raft/index.ts";
+import type { Operation } from "../clients/operation.ts";
+import { type WorldDraft, emitFact } from "../world/draft.ts";
+import type { Commit, World } from "../world/world.ts";
+
+/** A request with the host that was asked. */
+export interface HostRequest {
+  readonly node: NodeId;
+  readonly request: ClientRequest;
+}
+
+export interface TrackedRequest extends HostRequest {
+  /** Absent if the host was down and the request was no retry with a serial number. */
+  readonly operation?: Operation;
+  /** A write's entries. There are several if the network duplicated it on its way to the leader. */
+  readonly entries: readonly WriteEntry[];
+  /** The host has passed the write on to its leader. */
+  readonly isForwarded?: boolean;
+  /** This write, or another attempt of it, has been applied. */
+  readonly hadEffect?: boolean;
+  /** What was committed when a read began. */
+  readonly due?: { readonly index: LogIndex; readonly value: string | undefined };
+}
+
+export interface WriteEntry extends Commit {
+  /** `shared`: the entry of another attempt with the same serial number has answered this one. */
+  readonly fate: "uncommitted" | "committed" | "repeated" | "skipped" | "shared" | "lost";
+}
+
+/** So many of a host's newest requests are always kept. */
+const NEWEST = 4;
+const NONE: readonly TrackedRequest[] = [];
+
+export function trackedIn(world: World): readonly TrackedRequest[] {
+  return world.requests ?? NONE;
+}
+
+/** The newest requests made of each host, oldest first. */
+export const clientRequestsOf: (world: World) => readonly HostRequest[] = trackedIn;
+
+export function nextRequestId(world: World): number {
+  return (trackedIn(world).at(-1)?.request.id ?? 0) + 1;
+}
+
+export function firstAttemptOf({ request }: HostRequest): number {
+  return request.retryOf ?? request.id;
+}
+
+export function addRequest(draft: WorldDraft, added: TrackedRequest): void {
+  const all = [...trackedIn(draft), added];
+  const older = all.filter(({ node }) => node === added.node).slice(0, -NEWEST);
+  // A script's writes make room before those that somebody may want to retry.
+  const open = older
+    .filter(isOpen)
+    .toSorted((a, b) => Number(!a.request.background) - Number(!b.request.background));
+  const kept = new Set(open.slice(NEWEST - REQUESTS_LIMIT));
+  draft.requests = all.filter((each) => !older.includes(each) || kept.has(each));
+  emitFact(draft, { type: "request", node: added.node, request: added.request });
+}
+
+function isOpen({ request: { kind, answer } }: HostRequest): boolean {
+  return answer === undefined || (kind === "write" && answer === "none");
+}
+
+/** Replaces the request of the same id, and emits a fact if it reads differently now. */
+export function updateRequest(draft: WorldDraft, after: TrackedRequest): void {
+  const all = trackedIn(draft);
+  const place = all.findIndex(({ request }) => request.id === after.request.id);
+  const before = all[place]?.request;
+  if (before === undefined) return;
+  draft.requests = all.with(place, after);
+  if (before === after.request) return;
+  emitFact(draft, { type: "request", node: after.node, request: after.request, before });
+}

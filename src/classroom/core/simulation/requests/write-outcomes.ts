@@ -1,0 +1,149 @@
+/** Follows the entries of the viewer's writes until they are applied or can no longer commit. */
+import { type Log, type LogEntry, type RaftMessage, termAt } from "../../raft/index.ts";
+import { commandIn, commandText } from "../clients/operation.ts";
+import type { WorldDraft } from "../world/draft.ts";
+import { isAlive } from "../world/host.ts";
+import type { StateMachine } from "../world/state-machine.ts";
+import type { Commit, World } from "../world/world.ts";
+import {
+  type TrackedRequest,
+  type WriteEntry,
+  firstAttemptOf,
+  trackedIn,
+  updateRequest,
+} from "./tracked-request.ts";
+
+type Fate = WriteEntry["fate"];
+
+/** Of several entries, the one whose fate comes first here stands for the write. */
+const FATES: readonly Fate[] = [
+  "repeated",
+  "committed",
+  "skipped",
+  "shared",
+  "uncommitted",
+  "lost",
+];
+
+/** A leader has appended the write. A deposed leader's entry may be lost from the start. */
+export function noteAppended(draft: WorldDraft, write: TrackedRequest, { index, term }: Commit) {
+  const fate = term < (draft.newest?.term ?? 0) ? "lost" : "uncommitted";
+  updateRequest(draft, withEntries(draft, write, [...write.entries, { index, term, fate }]));
+}
+
+/** A host has applied the entry. The first one to do so decides the fate of the writes. */
+export function noteApplied(
+  draft: WorldDraft,
+  entry: LogEntry,
+  before: StateMachine,
+  machine: StateMachine,
+): void {
+  const { newest, requests } = draft;
+  if (newest && (entry.term - newest.term || entry.index - newest.machine.applied) <= 0) return;
+  draft.newest = { term: entry.term, machine };
+  if (requests === undefined) return;
+  const client = commandIn(entry)?.client;
+  const hasEffect = machine.values !== before.values;
+  changeFates(draft, (own, { operation, hadEffect }) => {
+    if (!isSame(own, entry) || operation?.client !== client) {
+      return isDisplaced(own, entry) ? "lost" : own.fate;
+    }
+    if (isCommitted(own)) return own.fate;
+    if (!hasEffect) return "skipped";
+    return hadEffect === true ? "repeated" : "committed";
+  });
+  if (hasEffect && client !== undefined) noteEffect(draft, client);
+}
+
+/** Terms never fall along a log. Only broken rules or lost disks displace a committed entry. */
+function isDisplaced(own: WriteEntry, committed: Commit): boolean {
+  if (own.index === committed.index) return true;
+  return own.term < committed.term && (own.index > committed.index || !isCommitted(own));
+}
+
+function noteEffect(draft: WorldDraft, client: number): void {
+  const applied = trackedIn(draft).find(({ operation }) => operation?.client === client);
+  if (applied === undefined) return;
+  for (const attempt of trackedIn(draft)) {
+    if (firstAttemptOf(attempt) !== firstAttemptOf(applied)) continue;
+    updateRequest(draft, { ...attempt, hadEffect: true });
+  }
+}
+
+/** The write after its host has applied this entry, which has the write's serial number. */
+export function confirmedBy(world: World, write: TrackedRequest, entry: Commit): TrackedRequest {
+  if (write.entries.some(isCommitted)) return write;
+  const { index, term } = entry;
+  return withEntries(world, write, [...write.entries, { index, term, fate: "shared" }]);
+}
+
+/** A host has lost its memory or its disk, and with it perhaps the last copy of an entry. */
+export function noteLostCopies(draft: WorldDraft): void {
+  changeFates(draft, (own) => (own.fate !== "lost" && hasCopy(draft, own) ? own.fate : "lost"));
+  const { newest } = draft;
+  if (newest && !hasCopy(draft, { index: newest.machine.applied, term: newest.term })) {
+    delete draft.newest;
+  }
+}
+
+function hasCopy(world: World, entry: Commit): boolean {
+  const isIn = (log: Log): boolean =>
+    entry.index < log.snapshot.index || termAt(log, entry.index) === entry.term;
+  const carries = (message: RaftMessage): boolean => {
+    if ("snapshot" in message) return entry.index <= message.snapshot.index;
+    return "entries" in message && message.entries.some((sent) => isSame(sent, entry));
+  };
+  return (
+    world.hosts.some((host) => isIn(host.disk) || (isAlive(host) && isIn(host.raft.log))) ||
+    unreadMessages(world).some(carries)
+  );
+}
+
+function unreadMessages({ hosts, network }: World): readonly RaftMessage[] {
+  const waiting = [...network.inFlight, ...hosts.flatMap(({ inbox }) => inbox)];
+  return waiting.flatMap((each) => ("message" in each ? [each.message] : []));
+}
+
+function changeFates(draft: WorldDraft, fateOf: (own: WriteEntry, write: TrackedRequest) => Fate) {
+  for (const write of trackedIn(draft)) {
+    const isUnchanged = write.entries.every((own) => fateOf(own, write) === own.fate);
+    if (isUnchanged && write.request.outcome !== "uncommitted") continue;
+    const entries = write.entries.map((own) => ({ ...own, fate: fateOf(own, write) }));
+    updateRequest(draft, withEntries(draft, write, entries));
+  }
+}
+
+function withEntries(
+  world: World,
+  write: TrackedRequest,
+  entries: readonly WriteEntry[],
+): TrackedRequest {
+  const [first] = entries.toSorted((a, b) => FATES.indexOf(a.fate) - FATES.indexOf(b.fate));
+  if (first === undefined) return write;
+  const { index, term, fate } = first;
+  const { request } = write;
+  let outcome = fate === "shared" ? "committed" : fate;
+  if (fate === "lost" && isStillOnItsWay(world, write)) outcome = "uncommitted";
+  const isKnown = request.outcome === outcome && request.index === index && request.term === term;
+  return { ...write, entries, request: isKnown ? request : { ...request, outcome, index, term } };
+}
+
+/** A duplicate of a forwarded write may yet reach another leader. */
+function isStillOnItsWay(world: World, { operation, isForwarded }: TrackedRequest): boolean {
+  if (operation === undefined || isForwarded !== true) return false;
+  return unreadMessages(world).some((message) => forwardedText(message) === commandText(operation));
+}
+
+/** The command that a follower passes on with this message, if it does. */
+export function forwardedText(message: RaftMessage): string | undefined {
+  if (message.type !== "write-request" || message.data.type !== "normal") return undefined;
+  return message.data.value;
+}
+
+function isCommitted({ fate }: WriteEntry): boolean {
+  return fate !== "uncommitted" && fate !== "lost";
+}
+
+function isSame(one: Commit, other: Commit): boolean {
+  return one.index === other.index && one.term === other.term;
+}
