@@ -30,12 +30,21 @@ test.each(RAFT_RULES)("by the rules of %s, held timers run out only by hand", (r
   expect(leaderOf(after(world, release))).toBeDefined();
 });
 
-test("a new timeout applies to running timers, and must be longer than a heartbeat", () => {
+test("a new timeout applies to running timers, and lasts at least one tick", () => {
   const start = createWorld(setupOf());
   const slow = after(start, { type: "election-timeout", timeout: seconds(10) });
   expect(slow.hosts.every(({ dueAt }) => dueAt >= seconds(10) && dueAt < seconds(20))).toBe(true);
   expect(leaderOf(after(slow, { type: "election-timeout", timeout: 200_000 }))).toBeDefined();
-  expect(worldAfter(start, { type: "election-timeout", timeout: 1 }).refusal).toMatch(/heartbeats/);
+  expect(worldAfter(start, { type: "election-timeout", timeout: 999 }).refusal).toBe(
+    "The election timeout must be at least 1 ms.",
+  );
+  expect(worldAfter(start, { type: "election-timeout", timeout: 1_000 }).refusal).toBeUndefined();
+});
+
+test("a timeout that is shorter than a heartbeat deposes one leader after another", () => {
+  const calm = advance(createWorld(setupOf({ pace: "pfsd" })), seconds(20)).world;
+  const hasty = after(calm, { type: "election-timeout", timeout: 500_000 }, 20);
+  expect(hasty.commits?.length).toBeGreaterThan(5);
 });
 
 test("a longer timeout does not prolong a lease", () => {

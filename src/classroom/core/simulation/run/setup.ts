@@ -3,7 +3,7 @@ import { type Result, fail, ok } from "../../../../core/base/index.ts";
 import { RAFT_RULES } from "../../raft/index.ts";
 import { FAULT_IDS, MAX_NODES, PERMILLE, SPAN } from "../actions/action.ts";
 import { GIVEN_LIMITS, brokenRuleIn } from "../given/given-logs.ts";
-import { type Microseconds, milliseconds, seconds } from "../world/time.ts";
+import { type Microseconds, inMilliseconds, milliseconds, seconds } from "../world/time.ts";
 import {
   type Checked,
   flag,
@@ -148,8 +148,8 @@ export function checkSetup(value: unknown): Result<SimulationSetup, string> {
   if (voters + learners > MAX_NODES) {
     return fail(`A world has at most ${MAX_NODES} nodes, but ${voters + learners} are wanted.`);
   }
-  if (inTicks(pace, pace.election) <= inTicks(pace, pace.heartbeat)) {
-    return fail("The election timeout must be longer than the time between heartbeats.");
+  if (pace.election < pace.tick) {
+    return fail(`The election timeout must be at least ${inMilliseconds(pace.tick)} ms.`);
   }
   if (readOnly !== "safe" && !checkQuorum) {
     return fail("A lease can only be read from with checkQuorum, which makes it end.");
