@@ -42,7 +42,9 @@ const DEMO_PACE: ClusterPace = {
 
 /** Writes and failures come from `demoSchedule`. */
 export function demoSetup(options: SimulatedClusterFlags): SimulationSetup {
-  return setupOf({ ...nodesOf(options.nodes), seed: options.seed, pace: DEMO_PACE });
+  // As long as etcdctl waits.
+  const clients = { timeout: seconds(5) };
+  return setupOf({ ...nodesOf(options.nodes), seed: options.seed, pace: DEMO_PACE, clients });
 }
 
 /** Like a pfsd cluster, with three failures a minute on average. */

@@ -1,11 +1,13 @@
 /** Lets the demo's script and buttons act on a simulated world. */
 import {
-  FIRST_VIEWER,
+  type Action,
   type Microseconds,
   type World,
+  clientRequestsOf,
   leaderOf,
   milliseconds,
 } from "../../../src/classroom/core/simulation/index.ts";
+import { canRetry } from "../../../src/core/stream/clients/index.ts";
 import type { Audience } from "../../demo/audience.ts";
 import { DemoDirector, type DemoStage } from "../../demo/demo-director.ts";
 import { type DemoCluster, demoScript, votersFromLeader } from "../../demo/demo-script.ts";
@@ -18,6 +20,7 @@ export function demoReporting(world: World) {
     keepsAlive: true,
     omitsClients: true,
     repeatsLogs: true,
+    reportsRequests: true,
     reportsTimers: true,
   };
 }
@@ -30,10 +33,17 @@ export function* demoSchedule(
   audience?: Audience,
 ): Iterable<ScheduledActions> {
   for (const { atMs, steps } of director.untilFirstAction(demoScript({ chaos, audience })))
-    yield { at: from + milliseconds(atMs), actions: (world) => steps(demoClusterOf(world)) };
+    yield {
+      at: from + milliseconds(atMs),
+      actions: (world) => steps(demoClusterOf(world)).map(inBackground),
+    };
 }
 
-export function simulatedStage({ world, perform }: RunningSimulation): DemoStage {
+function inBackground(action: Action): Action {
+  return action.type === "write" ? { ...action, background: true } : action;
+}
+
+export function simulatedStage({ world, perform }: Omit<RunningSimulation, "stop">): DemoStage {
   return { cluster: () => demoClusterOf(world()), perform };
 }
 
@@ -47,14 +57,15 @@ function demoClusterOf(world: World): DemoCluster {
       isRunning: status === "running",
       isDown: status === "stopped",
       isFrozen: status === "paused",
-      unanswered: [],
+      unanswered: clientRequestsOf(world)
+        .filter(({ node, request }) => node === id && canRetry(request))
+        .map(({ request }) => request.id),
       isLeading: status === "running" && raft.role === "leader",
     })),
     leader: leader?.id,
     voters: leader?.raft.membership.voters ?? [],
     network: world.network,
     canFreeze: true,
-    // Each write has a new client.
-    nextValue: world.nextClient - FIRST_VIEWER + 1,
+    nextValue: (world.writes ?? 0) + 1,
   };
 }

@@ -74,7 +74,7 @@ export async function openSimulationExporter(
 
 interface SimulationMessageOptions extends Pick<
   ReporterOptions,
-  "plain" | "current" | "identify" | "version" | "repeatsLogs" | "reportsTimers"
+  "plain" | "current" | "identify" | "version" | "repeatsLogs" | "reportsTimers" | "reportsRequests"
 > {
   readonly dialect?: Dialect;
   /** Reports every node's state as `unknown`. */
@@ -93,7 +93,8 @@ const KEEP_ALIVE_MS = 1_000;
 
 export function createSimulationMessages(world: World, options: SimulationMessageOptions) {
   const { dialect = "spec", speed, remarkOn, ...reporting } = options;
-  const forReporter = { ...reporting, startedAt: 0 };
+  // Like pfsd, an exporter keeps what is stored to itself unless it is asked for it.
+  const forReporter = { reportsRequests: false, ...reporting, startedAt: 0 };
   const reporter = new ClusterReporter(forReporter);
   // Counts as sent, because every new viewer gets the current state.
   const uuid = reporter.state(world).nodes[0]?.uuid;

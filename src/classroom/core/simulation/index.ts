@@ -22,7 +22,7 @@ export {
 } from "./given/answers.ts";
 export { GIVEN_LIMITS, highestTermIn, nameInSentence } from "./given/given-logs.ts";
 export { type NamedLogs, readLogTable, writeLogTable } from "./given/log-table.ts";
-export { FIRST_VIEWER, createWorld } from "./world/create.ts";
+export { createWorld } from "./world/create.ts";
 export type { WorldFact, FactListener } from "./world/fact.ts";
 export { type Host, storedTextOf } from "./world/host.ts";
 export { type HostRequest, clientRequestsOf } from "./requests/tracked-request.ts";

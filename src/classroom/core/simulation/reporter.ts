@@ -25,8 +25,9 @@ import {
   lastTerm,
 } from "../raft/index.ts";
 import { parseCommand } from "./clients/operation.ts";
+import { clientRequestsOf } from "./requests/tracked-request.ts";
 import type { WorldFact, FactListener, StatusCause } from "./world/fact.ts";
-import { type Host, isAlive, timeoutOf } from "./world/host.ts";
+import { type Host, isAlive, storedTextOf, timeoutOf } from "./world/host.ts";
 import { type LossReason, type NetworkPacket, areLinked } from "./world/network.ts";
 import { type Microseconds, NEVER, inMilliseconds, milliseconds } from "./world/time.ts";
 import { type World, hostOf, indexOfHost } from "./world/world.ts";
@@ -48,6 +49,8 @@ export interface ReporterOptions {
   readonly repeatsLogs?: boolean;
   /** Reports each restart of an election timer. */
   readonly reportsTimers?: boolean;
+  /** Reports the viewer's requests and each node's values. On by default, unless `plain`. */
+  readonly reportsRequests?: boolean;
 }
 
 interface ReportedNode {
@@ -62,6 +65,7 @@ export class ClusterReporter {
   readonly onFact: FactListener = (fact, world) => this.#onFact(fact, world);
   readonly #options: ReporterOptions;
   readonly #identify: IdentifyHost;
+  readonly #reportsRequests: boolean;
   readonly #messages: Message[] = [];
   #hosts: readonly Host[] = [];
   #seq = 0;
@@ -80,6 +84,7 @@ export class ClusterReporter {
   constructor(options: ReporterOptions = {}) {
     this.#options = options;
     this.#identify = options.identify ?? defaultIdentity;
+    this.#reportsRequests = options.plain !== true && options.reportsRequests !== false;
   }
 
   /** The whole cluster, for a new viewer or after a seek. Later messages build on it. */
@@ -91,11 +96,14 @@ export class ClusterReporter {
     const nodes: NodeReport[] = [];
     for (const host of world.hosts) {
       const node = this.#describe(host, world);
-      this.#reported.set(host.id, reportedNode(node, world.now));
+      this.#reported.set(host.id, reportedNode(node, world, world.now));
       if (host.status === "removed") this.#deleted.add(node.uuid);
       else {
         const report = withLog(node, host.raft, world.hosts.length <= CELL_MEMBERS_LIMIT);
-        nodes.push(this.#withTimer(report, host, world.now));
+        nodes.push({
+          ...this.#withTimer(report, host, world.now),
+          ...this.#requestsAt(host, world),
+        });
       }
     }
     if (plain) return { type: "state", nodes };
@@ -113,7 +121,7 @@ export class ClusterReporter {
   #onFact(fact: WorldFact, world: World): void {
     const { type, at } = fact;
     this.#hosts = world.hosts;
-    if (type === "request") return;
+    if (type === "request" && !this.#reportsRequests) return;
     if (type === "lost") return this.#onLost(fact.packet, fact.reason, at);
     this.#releasePacket();
     if (type === "sent") {
@@ -129,7 +137,10 @@ export class ClusterReporter {
       }
     } else if (type === "stepped") this.#reportNode(world, fact.host, "update", at);
     else if (type === "status") this.#reportNode(world, fact.host, actionOf(fact.cause), at);
-    else if (type === "called" && fact.operation.kind === "write") {
+    else if (type === "request") this.#reportNode(world, fact.node, "update", at, true);
+    else if ((type === "applied" || type === "restored") && this.#reportsRequests) {
+      this.#reportNode(world, fact.host, "update", at);
+    } else if (type === "called" && fact.operation.kind === "write") {
       this.#emitEvent(fact.operation.node, fact.operation.node, { details: "write" }, at);
     }
   }
@@ -166,12 +177,19 @@ export class ClusterReporter {
     this.#messages.push({ type: "event", source, target, ...fields, ...this.#stamp(at) });
   }
 
-  #reportNode(world: World, id: NodeId, action: NodeChangeAction, at: Microseconds): void {
+  #reportNode(
+    world: World,
+    id: NodeId,
+    action: NodeChangeAction,
+    at: Microseconds,
+    withRequests = false,
+  ): void {
     const host = hostOf(world, id);
     if (host === undefined) return;
     const node = this.#describe(host, world);
-    const now = reportedNode(node, at);
-    if (action === "update" && !this.#isReportDue(id, now)) return this.#reportTimer(host, at);
+    const now = reportedNode(node, world, at);
+    const isDue = action !== "update" || withRequests || this.#isReportDue(id, now);
+    if (!isDue) return this.#reportTimer(host, at);
     this.#deferred.delete(id);
     this.#reported.set(id, now);
     if (action === "update" && this.#deleted.has(node.uuid)) return;
@@ -181,7 +199,15 @@ export class ClusterReporter {
     const isLeader = host.raft.role === "leader";
     const report = this.#options.repeatsLogs === true ? withLog(node, host.raft, isLeader) : node;
     const timed = this.#withTimer(report, host, at);
-    this.#messages.push({ type: "nodechange", action, node: timed, ...this.#stamp(at) });
+    const whole = withRequests ? { ...timed, ...this.#requestsAt(host, world) } : timed;
+    this.#messages.push({ type: "nodechange", action, node: whole, ...this.#stamp(at) });
+  }
+
+  #requestsAt({ id }: Host, world: World): Pick<NodeReport, "requests"> {
+    const requests = clientRequestsOf(world).flatMap(({ node, request }) =>
+      node === id ? request : [],
+    );
+    return this.#reportsRequests && requests.length > 0 ? { requests } : {};
   }
 
   /** Reports a timer that was restarted, though nothing else about its node needs a report. */
@@ -231,7 +257,9 @@ export class ClusterReporter {
     const report = { ...this.#identify(host), commonName: host.name, state };
     // Only a running process can provide Raft's details.
     if (plain === true || !isAlive(host)) return report;
-    return { ...report, raft: factsOf(host, world, this.#identify) };
+    const raft = factsOf(host, world, this.#identify);
+    const stored = this.#reportsRequests ? storedTextOf(host) : undefined;
+    return { ...report, raft: stored === undefined ? raft : { ...raft, stored } };
   }
 
   #uuidOf(node: NodeId): string {
@@ -250,13 +278,13 @@ export class ClusterReporter {
 
 type EventFields = Omit<EventMessage, "type" | "source" | "target">;
 
-function reportedNode({ state, raft }: NodeReport, at: Microseconds): ReportedNode {
+function reportedNode({ state, raft }: NodeReport, world: World, at: Microseconds): ReportedNode {
   const urgent = `${state} ${raft?.term} ${raft?.votedFor}`;
-  return {
-    urgent,
-    log: `${raft?.commitIndex} ${raft?.lastLogIndex} ${raft?.lastLogTerm} ${raft?.snapshotIndex}`,
-    at,
-  };
+  const log = `${raft?.commitIndex} ${raft?.lastLogIndex} ${raft?.lastLogTerm} ${raft?.snapshotIndex}`;
+  // Values wait with the log only where clients write all the time.
+  return world.clients.every(({ isOneOff }) => isOneOff)
+    ? { urgent: `${urgent} ${raft?.stored}`, log, at }
+    : { urgent, log: `${log} ${raft?.stored}`, at };
 }
 
 function actionOf(cause: StatusCause): NodeChangeAction {

@@ -1,4 +1,5 @@
 /** Notes what a host does with a request of the viewer: it refuses, forwards or appends it. */
+import type { ClientRequest } from "../../../../core/stream/protocol/index.ts";
 import { NOBODY, type NodeId, type StepInput, type StepOutput } from "../../raft/index.ts";
 import { commandText, readContext } from "../clients/operation.ts";
 import type { WorldDraft } from "../world/draft.ts";
@@ -49,7 +50,10 @@ function attemptsWith(draft: WorldDraft, text: string): readonly TrackedRequest[
 function refuse(draft: WorldDraft, tracked: TrackedRequest, { raft }: Host): void {
   if (tracked.request.answer !== undefined) return;
   const { outcome: _unlogged, ...asked } = tracked.request;
-  const why = raft.leader === NOBODY && ({ obstacle: "no-leader" } as const);
-  const request = why ? { ...asked, ...why } : tracked.request;
-  updateRequest(draft, { ...tracked, request: { ...request, answer: "refused" } });
+  // The reason says more than that the write is in no log.
+  const request: ClientRequest =
+    raft.leader === NOBODY
+      ? { ...asked, answer: "refused", obstacle: "no-leader" }
+      : { ...tracked.request, answer: "refused" };
+  updateRequest(draft, { ...tracked, request });
 }

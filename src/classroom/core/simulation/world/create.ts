@@ -24,7 +24,7 @@ import { type World, newAutopilot } from "./world.ts";
 const NETWORK_CHANCE = 1;
 const AUTOPILOT_CHANCE = 2;
 /** The viewer's clients are numbered from here, far from those of the setup. */
-export const FIRST_VIEWER = 1_000;
+const FIRST_VIEWER = 1_000;
 
 /** The setup must have passed `checkSetup`. */
 export function createWorld(setup: SimulationSetup): World {
