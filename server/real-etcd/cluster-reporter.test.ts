@@ -48,6 +48,13 @@ it("cuts nobody else off when a member crashes during a split", () => {
   ).toBe("follower|isolated follower|isolated follower follower inactive");
 });
 
+it("says that it has missed a message, and vouches for no log", () => {
+  const { members, reporter } = watch();
+  reporter.link(members[0]!.uuid, members[1]!.uuid)?.onUndecodable();
+  expect(reporter.state().origin?.warning).toContain("incomplete");
+  expect(reporter.state().nodes[0]?.raft).not.toHaveProperty("lastLogIndex");
+});
+
 it("drops a member's failure once it is removed", () => {
   const { members, reporter, list } = watch();
   reporter.setFailure(members[0]!, "It has given up.");

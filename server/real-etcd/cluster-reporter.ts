@@ -72,8 +72,9 @@ export class ClusterReporter {
     return this.#options.members.filter(({ uuid }) => this.#roster.includes(uuid));
   }
 
-  get hasCuts(): boolean {
-    return this.#cuts.size > 0;
+  /** A stranger may lead, and its entries reach our members unseen. */
+  get seesAllMessages(): boolean {
+    return this.#options.seesMessages && !this.#isUndecodable && this.#strangers().length === 0;
   }
 
   /** The member that leads the highest term. */
@@ -119,7 +120,10 @@ export class ClusterReporter {
     const [failure] = this.members.flatMap((member) => this.#failures.get(member) ?? []);
     const warning = this.#isUndecodable ? UNDECODABLE : failure;
     const nodes = [
-      ...this.members.map((member) => this.#withNames(this.#describe(member), member)),
+      ...this.members.map((member) => ({
+        ...this.#withNames(this.#describe(member), member),
+        ...(member.requests.length > 0 && { requests: member.requests }),
+      })),
       ...this.#describeStrangers(),
     ];
     const doubt = this.#doubt();
@@ -151,6 +155,12 @@ export class ClusterReporter {
 
   reportChanges(): void {
     for (const member of this.members) this.#report(member);
+  }
+
+  /** The logs come first, so that no outcome is ahead of them. */
+  reportRequests(member: Member): void {
+    for (const other of this.members) if (other !== member) this.#report(other);
+    this.#report(member, { requests: member.requests });
   }
 
   onStatus(member: Member, { progress }: MemberStatus): void {
@@ -219,15 +229,15 @@ export class ClusterReporter {
     this.emit(this.state());
   }
 
-  #report(member: Member): void {
+  #report(member: Member, news?: Pick<NodeReport, "requests">): void {
     if (!this.#isListed(member)) return;
     const described = this.#describe(member);
     const text = JSON.stringify(described);
-    if (text === this.#reported.get(member)) return;
+    if (news === undefined && text === this.#reported.get(member)) return;
     this.#reported.set(member, text);
     // The followers' entries are the leader's, so its names are enough.
     const node = member.state.role === "leader" ? this.#withNames(described, member) : described;
-    this.emit({ type: "nodechange", action: "update", node });
+    this.emit({ type: "nodechange", action: "update", node: { ...node, ...news } });
   }
 
   #describe(member: Member): NodeReport {
@@ -238,9 +248,8 @@ export class ClusterReporter {
     if (condition !== "up") return { ...node, state: WITHOUT_ROLE[condition] };
     const flag = this.#isCutOff(member) ? "|isolated" : "";
     if (state.role === undefined) return { ...node, state: WITHOUT_ROLE.up + flag };
-    // A stranger may lead, and its entries reach our members unseen.
-    const missesMessages = this.#isUndecodable || this.#strangers().length > 0;
-    const raft = state.facts(this.#options.seesMessages && !missesMessages);
+    const stored = member.stored.textFor(member.client);
+    const raft = { ...state.facts(this.seesAllMessages), ...(stored !== undefined && { stored }) };
     return { ...node, state: roleText(state.role) + flag, raft };
   }
 
@@ -263,7 +272,7 @@ export class ClusterReporter {
    * alone decide, so a crash cuts nobody off.
    */
   #isCutOff(member: Member): boolean {
-    if (!this.hasCuts) return false;
+    if (this.#cuts.size === 0) return false;
     const { members } = this;
     const isMajority = ({ length }: readonly Member[]): boolean =>
       2 * (length + this.#strangers().length) > this.#roster.length;

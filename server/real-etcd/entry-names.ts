@@ -2,6 +2,7 @@
 import { displayText, isObject, maskField, parseJson } from "../../src/core/base/index.ts";
 import type { EntryName } from "../../src/core/stream/protocol/index.ts";
 import { FieldReader, bytesIn, numberIn } from "./field-reader.ts";
+import { attemptSkippedAs } from "./serial-numbers.ts";
 import type { WireEntry } from "./wire-decoder.ts";
 
 const OTHER: EntryName = { kind: "other" };
@@ -12,10 +13,13 @@ const TEXT_BYTES = 512;
 const CHANGE_OF_ONE_MEMBER = 1;
 const MEMBER_CHANGES = ["add voter", "remove member", "update member", "add learner"];
 
+const TXN = { request: 6, compare: 1, success: 2, failure: 3 };
+/** The fields of one operation in a transaction. */
+const OPERATION = { put: 2, delete: 3, txn: 4 };
+
 /** The requests whose content is not shown. */
 const PLAIN_REQUESTS: ReadonlyMap<number, EntryName> = new Map([
   [3, { kind: "read" }],
-  [6, { kind: "txn" }],
   [7, { kind: "compaction" }],
   [8, { kind: "lease", label: "lease granted" }],
   [9, { kind: "lease", label: "lease revoked" }],
@@ -35,6 +39,19 @@ export function nameOfEntry({ type, data }: Pick<WireEntry, "type" | "data">): E
   }
 }
 
+/** The id of the attempt, if the entry is a write of the demo's client. */
+export function attemptIn({ type, data }: WireEntry): number | undefined {
+  try {
+    return type === 0 ? attemptOf(bytesIn(data, TXN.request)) : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+function attemptOf(txn: Buffer): number | undefined {
+  return attemptSkippedAs(textIn(bytesIn(bytesIn(txn, TXN.failure), OPERATION.put), 1));
+}
+
 /** A request has an id, a header, and one field that says what to do. */
 function nameOfRequest(data: Buffer): EntryName {
   const reader = new FieldReader(data);
@@ -44,6 +61,7 @@ function nameOfRequest(data: Buffer): EntryName {
     if (field === 2) return nameOfOldRequest(data);
     if (field === 4) return nameOfPut(body);
     if (field === 5) return nameOfDelete(body);
+    if (field === TXN.request) return nameOfTxn(body);
     if (field === 1_300) return named("set-up", `v${textIn(body, 1)}`);
     if (field === 1_301) return named("set-up", `${textIn(bytesIn(body, 2), 1)} up`);
     if (field >= AUTH.first && field <= AUTH.last) return { kind: "auth" };
@@ -64,6 +82,38 @@ function nameOfPut(put: Buffer): EntryName {
 function nameOfDelete(request: Buffer): EntryName {
   const isRange = bytesIn(request, 2).length > 0;
   return named("write", `delete ${textIn(request, 1)}${isRange ? "…" : ""}`);
+}
+
+/** The log doesn't say which branch was taken, so the name must not claim one. */
+function nameOfTxn(txn: Buffer): EntryName {
+  if (attemptOf(txn) !== undefined)
+    return nameOfPut(bytesIn(bytesIn(txn, TXN.success), OPERATION.put));
+  const success = changesIn(txn, TXN.success);
+  if (bytesIn(txn, TXN.compare).length === 0) return named("txn", success && `txn: ${success}`);
+  const failure = changesIn(txn, TXN.failure);
+  if (success && failure) return named("txn", `txn: either ${success} or ${failure}`);
+  const only = success ?? failure;
+  return named("txn", only && `txn: maybe ${only}`);
+}
+
+/** Names the first change in a branch, and hints at further ones. */
+function changesIn(txn: Buffer, branch: number): string | undefined {
+  const reader = new FieldReader(txn);
+  let first: string | undefined;
+  while (reader.next()) {
+    const change = reader.field === branch ? changeBy(reader.bytes()) : undefined;
+    if (first !== undefined && change !== undefined) return `${first}, …`;
+    first ??= change;
+  }
+  return first;
+}
+
+function changeBy(operation: Buffer): string | undefined {
+  const reader = new FieldReader(operation);
+  reader.next();
+  if (reader.field === OPERATION.put) return nameOfPut(reader.bytes()).label;
+  if (reader.field === OPERATION.delete) return nameOfDelete(reader.bytes()).label;
+  return reader.field === OPERATION.txn ? "another txn" : undefined;
 }
 
 /** Up to 3.5, members announce themselves and their version in the form of etcd 2. */

@@ -7,8 +7,9 @@ import { randomUUID } from "node:crypto";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { type Result, fail, ok, requireValue } from "../../src/core/base/index.ts";
-import type { Message, StateMessage } from "../../src/core/stream/protocol/index.ts";
+import type { ClientRequest, Message, StateMessage } from "../../src/core/stream/protocol/index.ts";
 import { ClusterReporter } from "./cluster-reporter.ts";
+import { clusterIdOf } from "./etcd-ids.ts";
 import {
   type EtcdPace,
   type EtcdProgram,
@@ -25,7 +26,7 @@ import { KnownEntries } from "./known-entries.ts";
 import type { MemberClient } from "./member-client.ts";
 import { Member, type MemberListener, TICK_MS } from "./member.ts";
 import { LOOPBACK, type PeerProxy, openPeerProxy } from "./peer-proxy.ts";
-import { type MemberProcess, type Workspace, openWorkspace } from "./workspace.ts";
+import { type Workspace, openWorkspace } from "./workspace.ts";
 
 /**
  * A leader that is cut off steps down after one to two election timeouts. This leaves a person
@@ -74,12 +75,12 @@ export async function openEtcdCluster(
 
 export class EtcdCluster {
   readonly program: EtcdProgram;
+  readonly entries: KnownEntries;
   readonly #options: EtcdClusterOptions;
   readonly #workspace: Workspace;
   readonly #token = randomUUID();
   readonly #members: Member[] = [];
   readonly #proxies: PeerProxy[] = [];
-  readonly #crashed = new WeakSet<MemberProcess>();
   #reporting: ClusterReporter | undefined;
   #ticking: NodeJS.Timeout | undefined;
   #phase: "starting" | "running" | "closed" = "starting";
@@ -90,6 +91,7 @@ export class EtcdCluster {
   constructor(options: EtcdClusterOptions, program: EtcdProgram, workspace: Workspace) {
     this.#options = options;
     this.program = program;
+    this.entries = new KnownEntries(options.size);
     this.#workspace = workspace;
   }
 
@@ -103,8 +105,14 @@ export class EtcdCluster {
     return this.#reporter.leader;
   }
 
-  get hasCuts(): boolean {
-    return this.#reporter.hasCuts;
+  /** Otherwise `entries` and the ends of the members' logs may be outdated. */
+  get seesAllMessages(): boolean {
+    return this.#reporter.seesAllMessages;
+  }
+
+  setRequests(member: Member, requests: readonly ClientRequest[]): void {
+    member.requests = requests;
+    this.#reporter.reportRequests(member);
   }
 
   /** The first message for a new viewer. */
@@ -113,9 +121,10 @@ export class EtcdCluster {
   }
 
   /** Kills the member's process. Resolves when that has ended. */
-  async crash({ process }: Member): Promise<void> {
+  async crash(member: Member): Promise<void> {
+    const { process } = member;
     if (process === undefined) return;
-    this.#crashed.add(process);
+    member.isKilled = true;
     process.kill();
     await process.ended;
   }
@@ -130,24 +139,13 @@ export class EtcdCluster {
     member.onStart(process, connect(member.place.clientUrl));
     this.#reporter.setFailure(member, undefined);
     this.#told.clear();
-    void process.ended.then((log) => this.#onEnd(member, this.#crashed.has(process), log));
+    void process.ended.then((log) => this.#onEnd(member, log));
   }
 
   /** Cuts exactly these links, each in one direction, and heals all others. */
   cut(links: readonly (readonly [from: Member, to: Member])[]): void {
     this.#reporter.setCuts(links);
     for (const proxy of this.#proxies) proxy.review();
-  }
-
-  /** Cuts these members off from the rest, in both directions. */
-  split(side: readonly Member[]): void {
-    const rest = this.#members.filter((member) => !side.includes(member));
-    const forth = side.flatMap((one) => rest.map((other) => [one, other] as const));
-    this.cut([...forth, ...forth.map(([one, other]) => [other, one] as const)]);
-  }
-
-  heal(): void {
-    this.cut([]);
   }
 
   /** Kills every member and removes their data. Can be repeated. */
@@ -161,10 +159,10 @@ export class EtcdCluster {
   /** For `openEtcdCluster`. `ports`: two for each member. Resolves with why it failed, if it did. */
   async start(ports: readonly number[]): Promise<string | undefined> {
     const { size, isDirect = false, onMessage, onWarning, remarkOn } = this.#options;
-    const entries = new KnownEntries(size);
+    const { entries } = this;
     for (let number = 1; number <= size; number += 1) {
       const [clientPort = 0, peerPort = 0] = ports.slice(2 * number - 2);
-      const problem = await this.#addMember(number, clientPort, peerPort, entries);
+      const problem = await this.#addMember(number, clientPort, peerPort);
       if (problem !== undefined) return problem;
     }
     this.#reporting = new ClusterReporter({
@@ -204,12 +202,12 @@ export class EtcdCluster {
     number: number,
     clientPort: number,
     peerPort: number,
-    entries: KnownEntries,
   ): Promise<string | undefined> {
     let advertisedPort = peerPort;
     if (this.#options.isDirect !== true) {
       const own = (): Member | undefined => this.#members[number - 1];
       const proxy = await openPeerProxy({
+        clusterId: () => clusterIdOf(this.#members.map(({ uuid }) => uuid)),
         peerPort: () => (own()?.process === undefined ? undefined : peerPort),
         linkTo: (id) => this.#reporting?.link(own()?.uuid ?? "", id),
         linkFrom: (id) => this.#reporting?.link(id, own()?.uuid ?? ""),
@@ -226,7 +224,9 @@ export class EtcdCluster {
       peerUrl: `http://${LOOPBACK}:${peerPort}`,
       advertisedUrl: `http://${LOOPBACK}:${advertisedPort}`,
     };
-    this.#members.push(new Member(number, place, { token: this.#token, entries }, this.#listener));
+    this.#members.push(
+      new Member(number, place, { token: this.#token, entries: this.entries }, this.#listener),
+    );
     return undefined;
   }
 
@@ -254,12 +254,12 @@ export class EtcdCluster {
     return `${name} was not ready after ${START_TIMEOUT_MS / 1_000} s: try fewer --nodes, or another etcd with --etcd PATH.`;
   }
 
-  #onEnd(member: Member, isOurCrash: boolean, log: string): void {
+  #onEnd(member: Member, log: string): void {
     const hadStarted = member.condition !== "starting" && this.#phase === "running";
     // A removed member may end before a leader has listed the others. It did not go down.
     if (saysItWasRemoved(log)) this.#reporter.remove(member);
     member.onEnd();
-    if (isOurCrash || this.#phase === "closed") return;
+    if (member.isKilled || this.#phase === "closed") return;
     const sentence = this.#whyEnded(member, hadStarted, log);
     if (this.#phase === "starting") {
       this.#startProblem ??= sentence;

@@ -30,6 +30,8 @@ export class KnownEntries {
   readonly firstEnd: LogPosition;
   /** The newest entry that a leader is known to have committed. */
   committed: LogPosition;
+  /** Gets the entries of every append, so most of them several times. */
+  onEntries: ((entries: readonly WireEntry[]) => void) | undefined;
   readonly #starts = new Map<number, TermStart>([[1, { first: 1, previousTerm: 0 }]]);
   /** The newest entries. Most are replaced unread under load, so they are named only on demand. */
   readonly #recent = new Map<string, WireEntry | EntryName>();
@@ -49,6 +51,7 @@ export class KnownEntries {
       last = entry;
     }
     for (const entry of entries.slice(-ENTRIES_LIMIT)) this.#keep(entry);
+    this.onEntries?.(entries);
     return { index: last.index, term: last.term };
   }
 
@@ -79,6 +82,30 @@ export class KnownEntries {
       each = start.previousTerm ?? 0;
     }
     return undefined;
+  }
+
+  isInLog({ index, term }: LogPosition, end: LogPosition): boolean {
+    return index <= end.index && this.entryAt(end.term, index)?.term === term;
+  }
+
+  /** An entry is lost once one is committed that can't be in the same log. Undefined if unknown. */
+  fateOf({ index, term }: LogPosition): "committed" | "uncommitted" | "lost" | undefined {
+    const { committed } = this;
+    if (index > committed.index) return term < committed.term ? "lost" : "uncommitted";
+    const winner = this.entryAt(committed.term, index);
+    return winner && (winner.term === term ? "committed" : "lost");
+  }
+
+  /** Whether messages have lately shown each entry after index `after` in the log with this end. */
+  hasSeenAll(after: number, end: LogPosition): boolean {
+    for (let index = end.index; index > after; index -= 1) {
+      const entry = this.entryAt(end.term, index);
+      if (entry === undefined) return false;
+      const start = this.#starts.get(entry.term);
+      const isNoOp = start?.first === index && start.previousTerm !== undefined;
+      if (!isNoOp && !this.#recent.has(keyOf(entry))) return false;
+    }
+    return true;
   }
 
   /** Where a log ends once it has `entry`. What conflicts with that entry was overwritten. */

@@ -29,8 +29,37 @@ export interface ClusterSurvey {
 
 export interface CallFailure {
   readonly text: string;
-  /** After all but `refused`, the request may still take effect. */
-  readonly kind: "refused" | "timeout" | "unknown";
+  /** After all but `refused`, the request may still take effect. An `error` is etcd's own. */
+  readonly kind: "refused" | "timeout" | "error" | "unknown";
+}
+
+export interface Pair {
+  readonly key: string;
+  readonly value: string;
+}
+
+/** Its value is shortened and masked, ready to be shown. */
+export interface StoredPair extends Pair {
+  /** The store's revision when the key was last written. */
+  readonly revision: number;
+}
+
+export interface KeyRange {
+  readonly key: string;
+  readonly isPrefix?: boolean;
+}
+
+export interface StoredRange {
+  readonly revision: number;
+  readonly pairs: readonly StoredPair[];
+}
+
+/** One transaction. It puts pairs, depending on the key `guard`, and then reads `prefix`. */
+export interface GuardedWrite {
+  readonly guard: string;
+  readonly ifAbsent: readonly Pair[];
+  readonly ifPresent: readonly Pair[];
+  readonly prefix: string;
 }
 
 export interface MemberClient {
@@ -38,7 +67,10 @@ export interface MemberClient {
   readonly status: () => Promise<MemberStatus | undefined>;
   /** Undefined without an answer. It adds no entry to the log. `id` is the member's own. */
   readonly survey: (id: string) => Promise<ClusterSurvey | undefined>;
-  readonly put: (key: string, value: string) => Promise<Result<unknown, CallFailure>>;
+  /** Looks into the member's own store, for the picture. Undefined without an answer. */
+  readonly peek: (range: KeyRange) => Promise<StoredRange | undefined>;
+  readonly read: (key: string, isLocal: boolean) => Promise<Result<StoredRange, CallFailure>>;
+  readonly write: (write: GuardedWrite) => Promise<Result<StoredRange, CallFailure>>;
   /** Asks this leader to hand over to the member with that id. */
   readonly moveLeader: (id: string) => Promise<Result<unknown, CallFailure>>;
   readonly close: () => void;

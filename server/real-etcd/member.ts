@@ -2,12 +2,13 @@
  * One member: its process, and whether it is alive. A frozen process still accepts bytes, so a
  * message that was passed on to it counts as delivered only at its next sign of life.
  */
-import { createHash } from "node:crypto";
-import type { EventMessage } from "../../src/core/stream/protocol/index.ts";
+import type { ClientRequest, EventMessage } from "../../src/core/stream/protocol/index.ts";
+import { memberIdOf } from "./etcd-ids.ts";
 import type { MemberPlace } from "./etcd-program.ts";
 import type { KnownEntries } from "./known-entries.ts";
 import type { MemberClient, MemberStatus } from "./member-client.ts";
 import { MemberState } from "./member-state.ts";
+import { StoredValue } from "./stored-value.ts";
 import type { MemberProcess } from "./workspace.ts";
 
 /** `silent`: it runs, and has sent nothing for a while, not even its status. */
@@ -32,17 +33,23 @@ export class Member {
   readonly uuid: string;
   readonly place: MemberPlace;
   readonly state: MemberState;
+  readonly stored = new StoredValue();
+  /** What the demo's client has asked of it. The list is replaced when it changes. */
+  requests: readonly ClientRequest[] = [];
   condition: Condition = "down";
   /** Both are undefined while it is down. */
   process: MemberProcess | undefined;
   client: MemberClient | undefined;
   /** It has answered a client since its start. */
   isServing = false;
+  /** We have killed its latest process, which may take a moment to end. */
+  isKilled = false;
   readonly #listener: MemberListener;
   #unconfirmed: EventMessage[] = [];
   #hasSpoken = false;
   #quietTicks = 0;
   #ticks = 0;
+  #applied = 0;
   #askedClient: MemberClient | undefined;
   #confirming: NodeJS.Timeout | undefined;
 
@@ -59,9 +66,25 @@ export class Member {
     this.#listener = listener;
   }
 
+  get isDown(): boolean {
+    return this.condition === "down" || this.isKilled;
+  }
+
+  setFrozen(isFrozen: boolean): void {
+    this.process?.setFrozen(isFrozen);
+    this.#review();
+  }
+
+  /** Brings `stored` up to date. Resolves with whether the member has answered. */
+  async readStore(): Promise<boolean> {
+    if (this.client === undefined || this.condition !== "up" || !this.isServing) return false;
+    return this.stored.read(this.client, this.#applied);
+  }
+
   onStart(process: MemberProcess, client: MemberClient): void {
     this.process = process;
     this.client = client;
+    this.isKilled = false;
     this.#hasSpoken = false;
     this.state.onStart();
     this.#review();
@@ -112,6 +135,8 @@ export class Member {
     this.onHeard();
     if (state.changes !== changes) return;
     this.isServing = true;
+    this.#applied = status.lastApplied;
+    void this.stored.follow(client, status.lastApplied);
     state.onStatus(status);
     this.#listener.onStatus(this, status);
   }
@@ -132,10 +157,4 @@ export class Member {
     if (!this.#hasSpoken) return "starting";
     return this.#quietTicks > SILENT_TICKS ? "silent" : "up";
   }
-}
-
-/** As etcd derives it. The ids must be known before the first connection, to follow every one. */
-function memberIdOf(advertisedUrl: string, token: string): string {
-  const hash = createHash("sha1").update(advertisedUrl).update(token).digest();
-  return hash.readBigUInt64BE().toString(16);
 }

@@ -38,6 +38,7 @@ export interface PeerLink {
 }
 
 export interface ProxiedMember {
+  clusterId(): string;
   /** Where it really listens; undefined while it is down, when the port may be anybody's. */
   peerPort(): number | undefined;
   /** Both are undefined for an id that is not one of our members. */
@@ -53,6 +54,8 @@ export interface PeerProxy {
 }
 
 const STREAM_PATH = /^\/raft\/stream\/(message|msgapp)\/([0-9a-f]{1,16})$/;
+/** These concern one connection only. `Transfer-Encoding` stays: Node frames the body by it. */
+const HOP_HEADER = /^(?:connection|expect|keep-alive|proxy-.*|te|trailer|upgrade)$/;
 
 export async function openPeerProxy(member: ProxiedMember): Promise<Result<PeerProxy, string>> {
   const reviews = new Set<() => void>();
@@ -63,7 +66,10 @@ export async function openPeerProxy(member: ProxiedMember): Promise<Result<PeerP
     const outgoing = request.method === "GET" ? member.linkTo(receiver) : undefined;
     const incoming = member.linkFrom(String(request.headers["x-server-from"]));
     const posted = postedFormat(request);
-    if (outgoing) passStream(exchange, outgoing, format === "msgapp" ? format : "message", reviews);
+    // etcd refuses Raft's messages without its cluster's id, so they don't belong in the picture.
+    if (request.headers["x-etcd-cluster-id"] !== member.clusterId()) forward(exchange);
+    else if (outgoing)
+      passStream(exchange, outgoing, format === "msgapp" ? format : "message", reviews);
     else if (incoming && posted !== undefined) passPost(exchange, incoming, posted);
     else forward(exchange);
   });
@@ -94,14 +100,19 @@ function postedFormat({ method, url, headers }: IncomingMessage): WireFormat | u
   return url === "/raft" ? Number(headers["content-length"]) : undefined;
 }
 
-/** Passes the request on as it is, and its response. Undefined if the member is down. */
-function forward({ member, request, response }: Exchange): ClientRequest | undefined {
-  const port = member.peerPort();
-  // Node's client throws at a path that its server accepts.
-  if (port === undefined || !/^\/[!-~]*$/.test(request.url ?? "")) {
-    response.destroy();
-    return undefined;
+/** Passes the request on as it is, and its response. If it can't, it closes the connection. */
+function forward(exchange: Exchange): ClientRequest | undefined {
+  const port = exchange.member.peerPort();
+  try {
+    if (port !== undefined) return forwardTo(port, exchange);
+  } catch {
+    // Node's client throws at some paths and headers that its server accepts.
   }
+  exchange.response.destroy();
+  return undefined;
+}
+
+function forwardTo(port: number, { request, response }: Exchange): ClientRequest {
   const { method, url: path } = request;
   const headers = endToEnd(request.headers);
   const upstream = requestHttp({ host: LOOPBACK, port, method, path, headers, agent: false });
@@ -112,13 +123,14 @@ function forward({ member, request, response }: Exchange): ClientRequest | undef
     response.writeHead(answer.statusCode ?? 502, endToEnd(answer.headers)).flushHeaders();
     answer.pipe(response);
   });
+  // Otherwise Node would check the headers later, where nothing catches its error.
+  upstream.flushHeaders();
   request.pipe(upstream);
   return upstream;
 }
 
 function endToEnd(headers: IncomingHttpHeaders): IncomingHttpHeaders {
-  const { connection: _connection, ...others } = headers;
-  return others;
+  return Object.fromEntries(Object.entries(headers).filter(([name]) => !HOP_HEADER.test(name)));
 }
 
 /**
@@ -135,12 +147,13 @@ function passStream(
   reviews: Set<() => void>,
 ): void {
   const { member, request, response } = exchange;
-  const decode = decoderFor(link, format);
+  const decoder = new WireDecoder(format);
   const onBytes = (bytes: Buffer, isPassedOn: boolean): void => {
     // Only a cut drops messages. Without one, the receiver has died or has yet to connect again.
     const loss = isPassedOn ? undefined : (link.obstacle() ?? "refused");
     link.onSenderHeard();
-    for (const message of decode(bytes)) link.onMessage(message, loss);
+    for (const message of decoder.push(bytes)) link.onMessage(message, loss);
+    if (decoder.isBroken) link.onUndecodable();
   };
   let isForwarded = false;
   const review = (): void => {
@@ -162,7 +175,7 @@ function passStream(
 /** Only the message is kept, so a snapshot's database flows through. */
 function passPost(exchange: Exchange, link: PeerLink, format: WireFormat): void {
   const { request, response } = exchange;
-  const decode = decoderFor(link, format);
+  const decoder = new WireDecoder(format);
   link.onSenderHeard();
   const obstacle = link.obstacle();
   const upstream = obstacle === undefined ? forward(exchange) : undefined;
@@ -172,21 +185,16 @@ function passPost(exchange: Exchange, link: PeerLink, format: WireFormat): void 
     message = undefined;
   };
   request.on("data", (chunk: Buffer) => {
-    message ??= decode(chunk)[0];
+    message ??= decoder.push(chunk)[0];
     if (message !== undefined && upstream === undefined) response.destroy();
     // A snapshot may still be on its way when the link is cut.
     else if (upstream !== undefined && link.obstacle() !== undefined) response.destroy();
   });
   if (upstream === undefined) request.on("end", () => response.destroy());
   else upstream.on("finish", () => report(upstream.destroyed ? "refused" : undefined));
+  upstream?.on("response", ({ statusCode = 0 }) => {
+    // What etcd has refused too is no missed message.
+    if (decoder.isBroken && statusCode < 300) link.onUndecodable();
+  });
   response.on("close", () => report(obstacle ?? link.obstacle() ?? "refused"));
-}
-
-function decoderFor(link: PeerLink, format: WireFormat): (chunk: Buffer) => readonly WireMessage[] {
-  const decoder = new WireDecoder(format);
-  return (chunk) => {
-    const messages = decoder.push(chunk);
-    if (decoder.isBroken) link.onUndecodable();
-    return messages;
-  };
 }

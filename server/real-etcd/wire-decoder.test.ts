@@ -32,7 +32,7 @@ it.each(VERSIONS)("names the entries of etcd %s, without the password", (version
     .map(({ kind, label }) => label ?? kind);
   const put = `größe = ${"v".repeat(52)}…`;
   const own = ["no-op", "etcd-1 up", "add learner"];
-  const users = ["x = 1", put, "delete x", "txn", "lease granted", "lease revoked", "auth"];
+  const users = ["x = 1", put, "delete x", "txn: y = 2", "lease granted", "lease revoked", "auth"];
   expect(names).toEqual(expect.arrayContaining([...own, ...users]));
   expect(names.join()).not.toMatch(/sesame|other/);
 });

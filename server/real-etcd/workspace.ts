@@ -51,13 +51,17 @@ const DIE_WITH_US = ["--pdeathsig", "KILL", "--"];
 /** So much of the end of a member's log is kept, to say why it has ended. */
 const LOG_LENGTH = 32_768;
 
+export const CAN_FREEZE: boolean = process.platform !== "win32";
+
 export interface MemberProcess {
   /** Undefined if the program could not be run. */
   readonly pid: number | undefined;
   /** Resolves with the end of its log. */
   readonly ended: Promise<string>;
   readonly kill: () => void;
-  /** A signal has stopped it. Only Linux tells; elsewhere a frozen member just falls silent. */
+  /** Only if `CAN_FREEZE`. */
+  readonly setFrozen: (isFrozen: boolean) => void;
+  /** Only Linux tells of a signal that is not ours; elsewhere such a member just falls silent. */
   readonly isFrozen: () => boolean;
 }
 
@@ -149,13 +153,25 @@ function runMember(program: string, flags: readonly string[]): MemberProcess {
   const append = (text: string): void => {
     log = (log + text).slice(-LOG_LENGTH);
   };
-  const kill = (): void => {
+  const send = (signal: NodeJS.Signals): void => {
     if (pid === undefined || hasExited) return;
     try {
-      process.kill(process.platform === "win32" ? pid : -pid, "SIGKILL");
+      process.kill(process.platform === "win32" ? pid : -pid, signal);
     } catch {
       // It has just ended.
     }
+  };
+  const kill = (): void => send("SIGKILL");
+  // Our signal to stop counts at once, although the system takes a moment to confirm it.
+  let isStopping = false;
+  const setFrozen = (shallStop: boolean): void => {
+    isStopping = shallStop;
+    send(shallStop ? "SIGSTOP" : "SIGCONT");
+  };
+  const isFrozen = (): boolean => {
+    if (!isStopped(pid)) return isStopping;
+    isStopping = false;
+    return true;
   };
   child.stderr.setEncoding("utf8").on("data", append);
   child.on("error", ({ message }) => append(message));
@@ -163,7 +179,7 @@ function runMember(program: string, flags: readonly string[]): MemberProcess {
     kill();
     hasExited = true;
   });
-  return { pid, kill, ended: endOf(child).then(() => log), isFrozen: () => isStopped(pid) };
+  return { pid, kill, ended: endOf(child).then(() => log), setFrozen, isFrozen };
 }
 
 function endOf(child: ChildProcess): Promise<void> {

@@ -4,9 +4,11 @@ import { promisify } from "node:util";
 import { expect, it, onTestFinished } from "vitest";
 import { createDemoClient } from "../../server/diagnosis/bridge/etcd/demo-client.ts";
 import { openEtcdCluster } from "../../server/real-etcd/etcd-cluster.ts";
+import { transactionOf } from "../../server/real-etcd/serial-numbers.ts";
 import { START } from "../../src/core/base/index.ts";
 import { type Message, encode } from "../../src/core/stream/protocol/index.ts";
 import { verdictAt } from "../support/verdicts.ts";
+import { cutOff } from "./support/demo-cluster.ts";
 import { freePorts } from "./support/free-ports.ts";
 
 async function openCluster(onMessage: (message: Message) => void = () => {}) {
@@ -27,10 +29,10 @@ it("doubts the cluster while a restarted member runs and serves no clients", asy
   const cluster = await openCluster();
   const member = cluster.members[0]!;
   await cluster.crash(member);
-  cluster.split([member]);
+  cutOff(cluster, member);
   cluster.restart(member);
   await expect.poll(() => cluster.state().origin?.doubt).toBe("etcd-1 serves no clients yet");
-  cluster.heal();
+  cluster.cut([]);
   await expect.poll(() => cluster.state().origin?.doubt).toBeUndefined();
   expect(member.isServing).toBe(true);
 });
@@ -49,7 +51,8 @@ it("tells etcd's quota alarm, and a removed leader, as what they are", async () 
 
   await post("maintenance/alarm", { action: "ACTIVATE", memberID: id, alarm: "NOSPACE" });
   await expect.poll(() => verdict()?.sentence).toContain("the database is over its quota");
-  expect(await leader.client?.put("x", "1")).toMatchObject({ error: { kind: "refused" } });
+  const write = transactionOf({ id: 1, first: 1, serial: 1, key: "x", value: "1" });
+  expect(await leader.client?.write(write)).toMatchObject({ error: { kind: "refused" } });
   await post("maintenance/alarm", { action: "DEACTIVATE", memberID: id, alarm: "NOSPACE" });
   await expect.poll(() => verdict()?.state).toBe("healthy");
 

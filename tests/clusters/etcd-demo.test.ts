@@ -2,12 +2,14 @@
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { existsSync, readFileSync, readdirSync, readlinkSync, writeFileSync } from "node:fs";
+import { connect } from "node:net";
 import { join } from "node:path";
 import { expect, it, onTestFinished } from "vitest";
 import { WebSocket } from "ws";
 import { createDemoClient } from "../../server/diagnosis/bridge/etcd/demo-client.ts";
 import { openEtcdCluster } from "../../server/real-etcd/etcd-cluster.ts";
 import type { Message } from "../../src/core/stream/protocol/index.ts";
+import { cutOff, put } from "./support/demo-cluster.ts";
 import { freeFolder } from "./support/servers.ts";
 
 function demo(folder: string, ...words: readonly string[]) {
@@ -33,7 +35,7 @@ function nodeProcessesOf(pid: number): readonly number[] {
   return family.filter((each) => readlinkSync(`/proc/${each}/exe`) === process.execPath);
 }
 
-it("follows a lost write, a freeze, a kill and bytes that it can't decode", async () => {
+it("follows a lost write, a freeze, and a kill, and ignores stray requests", async () => {
   const messages: Message[] = [];
   const opened = await openEtcdCluster({
     etcd: "etcd",
@@ -50,17 +52,17 @@ it("follows a lost write, a freeze, a kill and bytes that it can't decode", asyn
   const labels = () => shown()?.raft?.lastEntries?.map(({ label }) => label);
   // Advice calls this address the peer port.
   expect(`http://${shown()?.addr}`).toBe(old.place.advertisedUrl);
-  expect((await old.client!.put("x", "kept")).ok).toBe(true);
-  await old.client!.put("password", "correct horse");
-  await old.client!.put("/app/api_key", 'ab"cd, ef');
+  expect(await put(old, "x", "kept")).toBe(true);
+  await put(old, "password", "correct horse");
+  await put(old, "/app/api_key", 'ab"cd, ef');
   await expect
     .poll(labels)
     .toEqual(expect.arrayContaining(["password = ***", "/app/api_key = ***"]));
-  cluster.split([old]);
-  void old.client!.put("x", "lost");
+  cutOff(cluster, old);
+  void put(old, "x", "lost");
   await expect.poll(labels).toContain("x = lost");
   await expect.poll(() => cluster.leader !== undefined && cluster.leader !== old).toBe(true);
-  cluster.heal();
+  cluster.cut([]);
   await expect.poll(labels).not.toContain("x = lost");
   expect(labels()).toContain("x = kept");
 
@@ -78,15 +80,26 @@ it("follows a lost write, a freeze, a kill and bytes that it can't decode", asyn
   cluster.restart(old);
   await expect.poll(() => old.isServing).toBe(true);
 
-  const headers = { "X-Server-From": cluster.members.find((each) => each !== old)!.uuid };
-  const answer = await fetch(`${old.place.advertisedUrl}/raft`, {
-    method: "POST",
-    headers,
-    body: "no protobuf",
-  });
-  // Only etcd itself names its cluster.
-  expect(answer.headers.has("X-Etcd-Cluster-ID")).toBe(true);
-  expect(cluster.state().origin?.warning).toContain("incomplete");
+  const other = cluster.members.find((each) => each !== old)!;
+  const post = (body: string, headers = {}) =>
+    fetch(`${old.place.advertisedUrl}/raft`, {
+      method: "POST",
+      headers: { "X-Server-From": other.uuid, ...headers },
+      body,
+    });
+  const refusal = await post("no protobuf");
+  expect(refusal.status).toBe(412);
+  const ofCluster = { "X-Etcd-Cluster-ID": refusal.headers.get("X-Etcd-Cluster-ID") };
+  expect((await post("no protobuf", ofCluster)).status).toBe(400);
+  const heartbeatOfTerm127 = String.fromCodePoint(1 * 8, 8, 4 * 8, 127);
+  expect((await post(heartbeatOfTerm127)).status).toBe(412);
+  expect(JSON.stringify(messages)).not.toContain('"term":127');
+  for (const header of ["Trailer: X", "Expect: 100-continue", "Upgrade: h2c"]) {
+    const socket = connect(Number(new URL(old.place.advertisedUrl).port), "127.0.0.1");
+    socket.write(`GET /version HTTP/1.1\r\nHost: etcd\r\nConnection: close\r\n${header}\r\n\r\n`);
+    expect((await socket.toArray()).join("")).toContain("etcdserver");
+  }
+  expect(cluster.state().origin?.warning).toBeUndefined();
 });
 
 it.concurrent.for(["SIGINT", "SIGKILL"] as const)(

@@ -1,18 +1,23 @@
 /** The client for a member of the cluster that `demo --etcd` has started itself. */
 import { type Result, displayText, fail, ok, parseJson } from "../../../../src/core/base/index.ts";
-import type { CallFailure, MemberClient } from "../../../real-etcd/member-client.ts";
+import type { CallFailure, MemberClient, StoredRange } from "../../../real-etcd/member-client.ts";
 import { MAX_TEXT_LENGTH, statusFailure } from "../client/failure.ts";
 import { type HttpClient, createHttpClient } from "../client/http-client.ts";
 import { TEXT, objectWith, validate } from "../client/json.ts";
+import { rangeRequest, readRange, readTransaction, transactionRequest } from "./demo-store.ts";
 import { readMembers, readVars } from "./etcd-responses.ts";
 import { STATUS, alarmsIn } from "./problems/alarms.ts";
 
 const GATEWAY_ERROR = objectWith({ message: TEXT });
 /** The gateway's statuses for a request that is invalid, not permitted or over a limit. */
 const REFUSALS: ReadonlySet<number> = new Set([400, 401, 403, 404, 429]);
+/** Raft has not taken the write, as during a handover of the lead. */
+const DROPPED = "raft proposal dropped";
+const RANGE_PATH = "/v3/kv/range";
 
 export function createDemoClient(url: string): MemberClient {
   const polling = createHttpClient(url);
+  const peeking = createHttpClient(url);
   const calling = new Set<HttpClient>();
   /** Each call has its own connection: it may wait for long, and must never be sent twice. */
   const call = async (path: string, request: object): Promise<Result<unknown, CallFailure>> => {
@@ -30,7 +35,7 @@ export function createDemoClient(url: string): MemberClient {
     const said = validate(GATEWAY_ERROR, parseJson(text))?.message;
     const why = said ? displayText(said, MAX_TEXT_LENGTH) : statusFailure(status, text).text;
     if (why.includes("timed out")) return fail({ text: why, kind: "timeout" });
-    return fail({ text: why, kind: REFUSALS.has(status) ? "refused" : "unknown" });
+    return fail({ text: why, kind: REFUSALS.has(status) || why === DROPPED ? "refused" : "error" });
   };
   return {
     async status() {
@@ -48,15 +53,27 @@ export function createDemoClient(url: string): MemberClient {
       const alarms = errors && alarmsIn(errors, "errors", id).map(({ kind }) => kind);
       return { members: list.value.members, alarms };
     },
-    put: (key, value) => call("/v3/kv/put", { key: base64(key), value: base64(value) }),
+    async peek(range) {
+      const body = JSON.stringify(rangeRequest(range, true));
+      const answer = await peeking.request({ path: RANGE_PATH, body });
+      return answer.ok ? readRange(parseJson(answer.value.text)) : undefined;
+    },
+    async read(key, isLocal) {
+      const answer = await call(RANGE_PATH, rangeRequest({ key }, isLocal));
+      return answer.ok ? understood(readRange(answer.value)) : answer;
+    },
+    async write(write) {
+      const answer = await call("/v3/kv/txn", transactionRequest(write));
+      return answer.ok ? understood(readTransaction(answer.value)) : answer;
+    },
     moveLeader: (id) =>
       call("/v3/maintenance/transfer-leadership", { targetID: BigInt(`0x${id}`).toString() }),
     close() {
-      for (const http of [polling, ...calling]) http.close();
+      for (const http of [polling, peeking, ...calling]) http.close();
     },
   };
 }
 
-function base64(text: string): string {
-  return Buffer.from(text).toString("base64");
+function understood(range: StoredRange | undefined): Result<StoredRange, CallFailure> {
+  return range ? ok(range) : fail({ text: "its answer can't be read", kind: "unknown" });
 }

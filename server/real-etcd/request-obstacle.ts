@@ -1,0 +1,24 @@
+/** Says what keeps a member from answering a client. */
+import type { ClientRequest, RequestObstacle } from "../../src/core/stream/protocol/index.ts";
+import { type DemoCluster, majorityOf } from "../demo/demo-script.ts";
+import { linkedTo, memberOf } from "../demo/plan.ts";
+
+/** Undefined if nothing is known to be in the way. */
+export function obstacleAt(
+  cluster: DemoCluster,
+  node: number,
+  kind: ClientRequest["kind"],
+): RequestObstacle | undefined {
+  const member = memberOf(cluster, node);
+  if (member === undefined || member.isDown) return "down";
+  if (member.isFrozen) return "frozen";
+  if (kind === "local-read") return undefined;
+  const runningPeersOf = (id: number): readonly number[] =>
+    linkedTo(cluster, id).filter((peer) => memberOf(cluster, peer)?.isRunning);
+  const hasMajority = (id: number): boolean =>
+    runningPeersOf(id).length + 1 >= majorityOf(cluster.voters);
+  const reached = member.isLeading ? [node] : runningPeersOf(node);
+  if (reached.some((id) => memberOf(cluster, id)?.isLeading && hasMajority(id))) return undefined;
+  if (!hasMajority(node)) return "no-majority";
+  return reached.some((id) => memberOf(cluster, id)?.isLeading) ? undefined : "no-leader";
+}

@@ -1,0 +1,54 @@
+/**
+ * etcd knows no serial numbers, so each write of the demo's client is a transaction that leaves a
+ * receipt in the store. If its serial number has one already, it only notes that it was skipped.
+ */
+import type { RequestOutcome } from "../../src/core/stream/protocol/index.ts";
+import type { GuardedWrite, StoredPair } from "./member-client.ts";
+
+export interface Attempt {
+  readonly id: number;
+  /** The id of the write's first attempt. */
+  readonly first: number;
+  readonly serial: number;
+  readonly key: string;
+  readonly value: string;
+}
+
+const SKIPPED = /^raftglass\/\d+\/skipped-(\d{1,15})$/;
+
+/** The receipts of all attempts at one write have this prefix, so one range reads them together. */
+export function receiptsPrefix({ first }: Attempt): string {
+  return `raftglass/${first}/`;
+}
+
+export function transactionOf(attempt: Attempt): GuardedWrite {
+  const { id, serial, key, value } = attempt;
+  const prefix = receiptsPrefix(attempt);
+  const guard = `${prefix}serial-${serial}`;
+  return {
+    guard,
+    ifAbsent: [
+      { key, value },
+      { key: guard, value: `${id}` },
+    ],
+    ifPresent: [{ key: `${prefix}skipped-${id}`, value: `${id}` }],
+    prefix,
+  };
+}
+
+/** The id of the attempt that puts this key when it is skipped. */
+export function attemptSkippedAs(key: string): number | undefined {
+  const id = SKIPPED.exec(key)?.[1];
+  return id === undefined ? undefined : Number(id);
+}
+
+/** Undefined if the attempt has left no receipt so far. */
+export function outcomeIn(
+  receipts: readonly StoredPair[],
+  { id }: Attempt,
+): RequestOutcome | undefined {
+  const own = receipts.find(({ value }) => value === `${id}`);
+  if (own === undefined) return undefined;
+  if (SKIPPED.test(own.key)) return "skipped";
+  return receipts.some(({ revision }) => revision < own.revision) ? "repeated" : "committed";
+}

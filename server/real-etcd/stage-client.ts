@@ -1,0 +1,161 @@
+/** The demo's client: it asks real members, and lists on each what it was told and what happened. */
+import { type Result, fail } from "../../src/core/base/index.ts";
+import { canRetry } from "../../src/core/stream/clients/index.ts";
+import {
+  type ClientRequest,
+  REQUESTS_LIMIT,
+  type RequestObstacle,
+} from "../../src/core/stream/protocol/index.ts";
+import type { ClientStep } from "../demo/demo-script.ts";
+import { attemptIn } from "./entry-names.ts";
+import type { EtcdCluster } from "./etcd-cluster.ts";
+import type { CallFailure, MemberClient, StoredRange } from "./member-client.ts";
+import { type Member, TICK_MS } from "./member.ts";
+import { findNewestValue, readOutcome } from "./read-outcome.ts";
+import { type Attempt, transactionOf } from "./serial-numbers.ts";
+import type { WireEntry } from "./wire-decoder.ts";
+import { WriteOutcome } from "./write-outcome.ts";
+import { WriteResults } from "./write-results.ts";
+
+interface Call {
+  readonly member: Member;
+  /** Without what became of a write, which may still change. */
+  request: ClientRequest;
+  readonly write?: WriteOutcome;
+}
+
+type CallResult = Result<StoredRange, CallFailure>;
+type FindObstacle = (member: Member, kind: ClientRequest["kind"]) => RequestObstacle | undefined;
+
+/** Of a member's older requests, only those that wait or can be retried are kept. */
+const NEWEST_KEPT = 4;
+const DOWN: CallFailure = { kind: "refused", text: "it is down" };
+
+export class StageClient {
+  readonly results = new WriteResults();
+  readonly #cluster: EtcdCluster;
+  readonly #obstacleAt: FindObstacle;
+  readonly #ticking = setInterval(() => this.#tick(), TICK_MS).unref();
+  #calls: readonly Call[] = [];
+  #nextId = 1;
+
+  constructor(cluster: EtcdCluster, obstacleAt: FindObstacle) {
+    this.#cluster = cluster;
+    this.#obstacleAt = obstacleAt;
+    cluster.entries.onEntries = (entries) => this.#findEntries(entries);
+  }
+
+  ask(member: Member, step: ClientStep, isByUser: boolean): void {
+    const id = this.#nextId;
+    this.#nextId += 1;
+    if (step.type === "write") {
+      const { key, value } = step;
+      void this.#write(member, { id, first: id, serial: id, key, value }, isByUser);
+    } else if (step.type === "retry") {
+      const before = this.#calls.find(({ request }) => request.id === step.request)?.write?.attempt;
+      if (before === undefined) return;
+      const serial = step.keepsSerial ? before.serial : id;
+      void this.#write(member, { ...before, id, serial }, isByUser);
+    } else void this.#read(member, id, step.type, step.key);
+  }
+
+  stop(): void {
+    clearInterval(this.#ticking);
+  }
+
+  async #write(member: Member, attempt: Attempt, isByUser: boolean): Promise<void> {
+    const { id, first, key, value } = attempt;
+    const write = new WriteOutcome(attempt, this.#cluster);
+    const request: ClientRequest = {
+      id,
+      kind: "write",
+      key,
+      value,
+      ...(first !== id && { retryOf: first }),
+      ...(!isByUser && { background: true }),
+    };
+    const call = this.#list({ member, request, write });
+    if (isByUser) this.results.note(attempt, member.place.name);
+    const result = await this.#send(call, (client) => client.write(transactionOf(attempt)));
+    if (isByUser) this.results.note(attempt, member.place.name, result);
+    if (result.ok) write.onReceipts(result.value.pairs);
+    this.#publish();
+  }
+
+  async #read(member: Member, id: number, kind: "read" | "local-read", key: string): Promise<void> {
+    const call = this.#list({ member, request: { id, kind, key } });
+    const newest = await findNewestValue(this.#cluster);
+    const result = await this.#send(call, (client) => client.read(key, kind === "local-read"));
+    if (result.ok) {
+      const [pair] = result.value.pairs;
+      const outcome = readOutcome(kind, result.value, newest);
+      call.request = { ...call.request, ...(pair && { value: pair.value }), ...outcome };
+    }
+    this.#publish();
+  }
+
+  /** Notes in the call what the client was told. */
+  async #send(
+    call: Call,
+    send: (client: MemberClient) => Promise<CallResult>,
+  ): Promise<CallResult> {
+    const { member, request } = call;
+    const atFirst = this.#obstacleAt(member, request.kind);
+    const result = member.client && !member.isDown ? await send(member.client) : fail(DOWN);
+    if (result.ok) call.request = { ...request, answer: "ok" };
+    else {
+      const { kind } = result.error;
+      const hadNoEffect = kind === "refused" || (kind === "error" && request.kind !== "write");
+      const obstacle = atFirst ?? this.#obstacleAt(member, request.kind);
+      call.request = {
+        ...request,
+        answer: hadNoEffect ? "refused" : "none",
+        ...(obstacle && { obstacle }),
+      };
+    }
+    return result;
+  }
+
+  #list(call: Call): Call {
+    const own = [...this.#calls.filter(({ member }) => member === call.member), call];
+    const open = own
+      .slice(0, -NEWEST_KEPT)
+      .filter(({ request }) => request.answer === undefined || canRetry(request));
+    const kept = [...open, ...own.slice(-NEWEST_KEPT)].slice(-REQUESTS_LIMIT);
+    this.#calls = [...this.#calls.filter(({ member }) => member !== call.member), ...kept];
+    this.#publish();
+    return call;
+  }
+
+  /** This runs for every append, so entries are opened only while a write's own is missing. */
+  #findEntries(entries: readonly WireEntry[]): void {
+    if (
+      !this.#calls.some(
+        ({ write, request }) => write && !write.entry && request.answer !== "refused",
+      )
+    )
+      return;
+    for (const entry of entries) {
+      const id = attemptIn(entry);
+      if (id === undefined) continue;
+      const write = this.#calls.find(({ request }) => request.id === id)?.write;
+      if (write) write.entry ??= { index: entry.index, term: entry.term };
+    }
+  }
+
+  #tick(): void {
+    for (const { write, request } of this.#calls)
+      if (request.answer === "none") void write?.search();
+    this.#publish();
+  }
+
+  #publish(): void {
+    for (const member of this.#cluster.members) {
+      const requests = this.#calls
+        .filter((call) => call.member === member)
+        .map(({ request, write }) => ({ ...request, ...write?.facts(request.answer) }));
+      if (JSON.stringify(requests) !== JSON.stringify(member.requests))
+        this.#cluster.setRequests(member, requests);
+    }
+  }
+}
