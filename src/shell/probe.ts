@@ -23,6 +23,9 @@ export interface PageProbe {
   placeOf(uuid: string): { readonly x: number; readonly y: number } | undefined;
   /** The nodes' labels and their boxes, in CSS pixels at the default text size. */
   readonly names: readonly NameBox[];
+  /** The texts in the graph: each member's value by its name, and the clients' boxes. */
+  readonly values: Readonly<Record<string, string>>;
+  readonly clients: readonly string[];
   /** Resolves when nothing moves and everything is drawn. */
   idle(): Promise<void>;
 }
@@ -69,6 +72,15 @@ export function publishProbe({ store, stage }: RunningApp): void {
     get names() {
       stage()?.drawIfMoving();
       return (stage()?.lastScene?.labels ?? []).map(({ name, box }) => ({ name, ...box }));
+    },
+    get values() {
+      const { values = [], nodes } = stage()?.lastScene ?? {};
+      return Object.fromEntries(
+        [...values].map(([node, { text }]) => [nodes?.name[node] ?? "", text]),
+      );
+    },
+    get clients() {
+      return (stage()?.lastScene?.clients ?? []).map(({ text }) => text);
     },
     placeOf: (uuid) => stage()?.positionOf(uuid),
     idle: () =>

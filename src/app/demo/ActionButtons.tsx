@@ -1,30 +1,51 @@
-/** The buttons that act on the demo's cluster: write, crash, restart, and split or heal. */
+/** The buttons that act on the demo's cluster, or on the member that is selected. */
 import type { ReactNode } from "react";
-import { type DemoAction, REAL_ETCD } from "../../core/stream/protocol/index.ts";
+import { nameOf } from "../../core/stream/cluster/index.ts";
+import type { DemoAction, MemberAction } from "../../core/stream/protocol/index.ts";
 import { shortcutOf } from "../keys/key-table.ts";
 import { DEMO_KEYS } from "../keys/keys.ts";
-import { ActionButton } from "../ui/actions/index.ts";
-import { useActions, useAppStore } from "../ui/page/index.ts";
+import { ActionButton, ReadButton, actionText } from "../ui/actions/index.ts";
+import { Button } from "../ui/controls/index.ts";
+import { MenuButton } from "../ui/MenuButton.tsx";
+import { useActions, useAppStore, usePage } from "../ui/page/index.ts";
 import { demoText as text } from "./demo.text.ts";
-import { useDemoChoices } from "./use-demo-choices.ts";
+import { moreActions, possibleOn } from "./more-actions.ts";
 import { useDemoKeys } from "./use-demo-keys.ts";
-import { WriteResults } from "./WriteResults.tsx";
+import { useDemoRemote } from "./use-demo-remote.ts";
 import "./demo.css";
 
+/** What the keys do to a selected member. */
+const AIMED = {
+  write: "write",
+  crash: "crash",
+  restart: "restart",
+  split: "cut-off",
+  heal: "reconnect",
+} as const satisfies Record<DemoAction, MemberAction>;
+
 export function ActionButtons({ path }: { path: string }) {
-  const actions = useActions();
-  const [choices, send] = useDemoChoices(path);
-  const isReal = useAppStore((state) => state.cluster.origin?.kind === REAL_ETCD);
-  const can = (action: DemoAction): boolean => choices?.possible.includes(action) === true;
+  const { store, actions } = usePage();
+  const demo = useDemoRemote(path);
+  const member = useAppStore(
+    ({ selected }) => demo?.members?.find(({ uuid }) => uuid === selected)?.uuid,
+  );
+  const can = (action: DemoAction): boolean => demo?.possible.includes(action) === true;
+  const canAim = (action: MemberAction): boolean => possibleOn(demo, member).includes(action);
+  const obstacleTo = (action: DemoAction): string => (demo ? text[action].needs : text.unreachable);
   const press = (action: DemoAction): void => {
-    if (!can(action)) return;
-    actions.goLive();
-    send(action);
+    if (can(action)) demo?.send({ action });
+    else store.getState().showError(obstacleTo(action));
   };
-  useDemoKeys(press);
-  const button = (action: DemoAction, object?: string): ReactNode => {
-    const { verb, hint, needs } = text[action];
-    const obstacle = choices === undefined ? text.unreachable : needs;
+  const aim = (action: MemberAction): void => {
+    if (member !== undefined) demo?.send({ action, member });
+  };
+  useDemoKeys((key) => {
+    const isForCluster = key === "heal" || (key === "restart" && !canAim("restart"));
+    if (member === undefined || isForCluster) press(key);
+    else aim(key === "split" && canAim("reconnect") ? "reconnect" : AIMED[key]);
+  });
+  const clusterButton = (action: DemoAction, object?: string): ReactNode => {
+    const { verb, hint } = text[action];
     const shortcut = shortcutOf(DEMO_KEYS, action);
     // Uses `aria-disabled`, because a `disabled` button would lose the focus as soon as its own
     // action made it unavailable.
@@ -32,7 +53,7 @@ export function ActionButtons({ path }: { path: string }) {
       <ActionButton
         action={action}
         shortcut={shortcut}
-        title={can(action) ? `${hint} (${shortcut})` : obstacle}
+        title={can(action) ? `${hint} (${shortcut})` : obstacleTo(action)}
         aria-label={object && `${verb} ${object}`}
         aria-disabled={!can(action)}
         onClick={() => press(action)}
@@ -43,15 +64,77 @@ export function ActionButtons({ path }: { path: string }) {
       </ActionButton>
     );
   };
-  return (
-    <>
+  const memberButton = (sign: DemoAction): ReactNode => {
+    const action = AIMED[sign];
+    const shortcut = shortcutOf(DEMO_KEYS, sign === "heal" ? "split" : sign);
+    return (
+      <ActionButton
+        action={sign}
+        shortcut={shortcut}
+        title={`${actionText[action].hint} (${shortcut})`}
+        aria-disabled={!canAim(action)}
+        onClick={() => aim(action)}
+      >
+        {actionText[action].label}
+      </ActionButton>
+    );
+  };
+  const more = (
+    <MenuButton
+      name={text.more.name}
+      className="button action-button"
+      groups={() => moreActions(store.getState(), actions)}
+    >
+      {text.more.label}
+    </MenuButton>
+  );
+  if (member === undefined) {
+    return (
       <div className="demo-actions" role="group" aria-label={text.group}>
-        {button("write")}
-        {button("crash", text.theLeader)}
-        {button("restart", choices?.lastCrashed)}
-        {button(can("heal") ? "heal" : "split")}
+        {clusterButton("write")}
+        {clusterButton("crash", text.theLeader)}
+        {clusterButton("restart", demo?.lastCrashed)}
+        {clusterButton(can("heal") ? "heal" : "split")}
+        {more}
       </div>
-      {isReal && <WriteResults writes={choices?.writes} refresh={send} />}
-    </>
+    );
+  }
+  return (
+    <div className="demo-actions is-aimed" role="group" aria-label={text.group}>
+      <SelectedMember uuid={member} />
+      {memberButton("write")}
+      <ReadButton onRead={aim} />
+      {memberButton(canAim("restart") ? "restart" : "crash")}
+      {memberButton(canAim("reconnect") ? "heal" : "split")}
+      {more}
+      {clusterButton("heal")}
+    </div>
+  );
+}
+
+function SelectedMember({ uuid }: { uuid: string }) {
+  const actions = useActions();
+  const name = useAppStore(({ cluster }) =>
+    nameOf(cluster.nodes.get(uuid) ?? { uuid, commonName: "" }),
+  );
+  const deselect = (): void => {
+    actions.select(undefined);
+    actions.leaveInspector();
+    // This button is about to disappear.
+    document.getElementById("graph")?.focus({ preventScroll: true });
+  };
+  return (
+    <div className="demo-member">
+      <Button
+        aria-label={text.detailsOf(name)}
+        title={text.detailsOf(name)}
+        onClick={() => actions.showInspector()}
+      >
+        <bdi translate="no">{name}</bdi>
+      </Button>
+      <Button aria-label={text.deselect(name)} title={text.deselect(name)} onClick={deselect}>
+        ✕
+      </Button>
+    </div>
   );
 }

@@ -1,4 +1,4 @@
-/** The replicated log beside the graph: heading, cells or bars, caption and legend. */
+/** The replicated log beside the graph: heading, cells or bars, caption, legend and requests. */
 import type { CSSProperties, ReactNode } from "react";
 import { pageText } from "../ui/page.text.ts";
 import { useSampled } from "../ui/page/index.ts";
@@ -6,6 +6,7 @@ import { Bars } from "./Bars.tsx";
 import { Cells } from "./Cells.tsx";
 import { type LogInView, logInView } from "./log-in-view.ts";
 import { logText as text } from "./replicated-log.text.ts";
+import { Requests } from "./Requests.tsx";
 import "./log-pane.css";
 import "./log-alone.css";
 
@@ -54,6 +55,7 @@ export function LogPane() {
           </span>
         ))}
       </p>
+      <Requests />
     </div>
   );
 }

@@ -6,6 +6,7 @@
 import { type StateCreator, type StoreApi, createStore } from "zustand/vanilla";
 import { Attachments } from "./attachments.ts";
 import { type ObservedActions, type ObservedState, createClusterSlice } from "./slices/cluster.ts";
+import { type DemoActions, type DemoState, createDemoSlice } from "./slices/demo.ts";
 import { type FeedActions, type FeedState, createFeedSlice } from "./slices/feed.ts";
 import { type NoticesActions, type NoticesState, createNoticesSlice } from "./slices/notices.ts";
 import { type PanelActions, type PanelState, createPanelSlice } from "./slices/panel.ts";
@@ -37,6 +38,7 @@ export interface AppState
     SelectionState,
     PanelState,
     FeedState,
+    DemoState,
     ScreenState,
     NoticesState,
     PreferencesState {}
@@ -50,6 +52,7 @@ export interface StoreActions
     SelectionActions,
     PanelActions,
     FeedActions,
+    DemoActions,
     ScreenActions,
     NoticesActions,
     PreferencesActions {}
@@ -72,6 +75,7 @@ export function combineSlices(storage?: PreferenceStorage): Slice<AppState & Sto
     ...createSelectionSlice(...api),
     ...createPanelSlice(storage)(...api),
     ...createFeedSlice(...api),
+    ...createDemoSlice(...api),
     ...createScreenSlice(...api),
     ...createNoticesSlice(...api),
     ...createPreferencesSlice(storage)(...api),

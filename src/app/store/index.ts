@@ -52,3 +52,4 @@ export {
 } from "./slices/preferences.ts";
 export type { LessonPlace, PaneApp } from "./slices/screen.ts";
 export type { LoadingState } from "./slices/source.ts";
+export { type DemoRemote, linkCommand } from "./slices/demo.ts";

@@ -30,6 +30,7 @@ import {
 } from "../slow-motion/index.ts";
 import type { AppState, Connection } from "../store/index.ts";
 import { type ShownSentence, holdSentence } from "./hold-sentence.ts";
+import { withRequestNews } from "./request-news.ts";
 import { hasLastingProblem, summarize } from "./summarize.ts";
 import { summaryText } from "./summary.text.ts";
 import { OverflowButton } from "../ui/OverflowButton.tsx";
@@ -45,16 +46,23 @@ function useHistory<T>(read: (state: AppState, now: Instant) => T): T {
 
 function useSentence(line: ExplainedLine, connection: Connection) {
   const shown = useRef<ShownSentence | undefined>(undefined);
+  const demo = useAppStore((state) => state.demo);
   return useHistory(
     useCallback(
       (state, now) => {
         const next = summarize(state, now, line, connection);
         shown.current = holdSentence(shown.current, next, state, now, line);
+        const told = withRequestNews(
+          shown.current.sentence,
+          { cluster: state.cluster, demo },
+          now,
+          line,
+        );
         // What isn't shown must not cause a render.
-        const { entry, displaced: _, claims: _claims, ...sentence } = shown.current.sentence;
+        const { entry, displaced: _, claims: _claims, ...sentence } = told;
         return { ...sentence, index: entry?.index, term: entry?.term };
       },
-      [line, connection],
+      [line, connection, demo],
     ),
   );
 }

@@ -91,6 +91,12 @@ export function paintSceneLines(strokes: Strokes, scene: Scene, edges = paintEdg
     const look = { fill: arrowColor(arrow, scene), fillAlpha: ARROW_ALPHA[arrow.state] };
     strokes.polygons(arrowPolygons(arrow, headScale), { name: "edge", ...look });
   }
+  for (const { arrow } of scene.clients) {
+    const look = { name: "client", fill: palette.ink, fillAlpha: ARROW_ALPHA[arrow.state] };
+    strokes.polygons(arrowPolygons(arrow, headScale), look);
+  }
+  const cut = { name: "cut", stroke: palette.alarm, width: 1.5, dash: [3, 6] } as const;
+  for (const { from, to } of scene.cuts) strokes.line(wireBetween(scene.nodes, from, to), cut);
   scene.divide?.paintLines(strokes);
   scene.failing?.paintLines(strokes);
   for (const { x, y, age } of scene.sweeps) {

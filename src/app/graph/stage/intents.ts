@@ -1,6 +1,7 @@
 /** Turns gestures and keys on the stage into actions: select, pin, and move the camera. */
 import type { Point, Size } from "../../../core/base/index.ts";
-import type { Actions, AppStore } from "../../store/index.ts";
+import type { NodePair } from "../../../core/picture/layout/index.ts";
+import { type Actions, type AppStore, linkCommand } from "../../store/index.ts";
 import { bindKeys } from "../../keys/key-table.ts";
 import { GRAPH_KEYS } from "../../keys/keys.ts";
 import { type PointerIntents, listenToPointer } from "./pointer.ts";
@@ -11,7 +12,7 @@ interface IntentDeps {
   readonly actions: Actions;
   readonly staged: () => StagedSession | undefined;
   readonly size: () => Size;
-  readonly hover: (uuid: string | undefined) => void;
+  readonly hover: (uuid: string | undefined, isOnLink: boolean) => void;
   /** The picture must be drawn again. */
   readonly onChange: () => void;
   /** Node positions have changed and should be saved. */
@@ -142,18 +143,30 @@ function createSelectIntents(deps: IntentDeps, clicks: Clicks): SelectIntents {
     actions.leaveInspector();
   };
   const atEnd = (last: boolean): string | undefined => staged()?.nodeAtEnd(store.getState(), last);
+  /** Only the links of a demo's present can be cut. */
+  const linkToCut = (at: Point): NodePair | undefined => {
+    const { demo, time, slowMotion } = store.getState();
+    return demo && !time && !slowMotion ? staged()?.linkUnder(at) : undefined;
+  };
   return {
     click(at) {
+      const { demo, panelOpen } = store.getState();
       const uuid = staged()?.nodeUnder(at);
       clicks.previous = clicks.last;
       clicks.last = uuid;
       clearTimeout(clicks.waiting);
-      if (uuid === undefined) return deselect();
+      if (uuid === undefined) {
+        const link = linkToCut(at);
+        return link && demo ? demo.send(linkCommand(demo, link)) : deselect();
+      }
       actions.select(uuid);
+      // In a demo the click aims the buttons, and the panel would take the place of the log.
+      if (demo !== undefined && !panelOpen) return;
       if (staged()?.layout.pins.has(uuid) !== true) return inspectClicked(deps);
       clicks.waiting = setTimeout(() => inspectClicked(deps), DOUBLE_CLICK_MS);
     },
-    hover: (at) => hover(at === undefined ? undefined : staged()?.nodeUnder(at)),
+    hover: (at) =>
+      hover(at && staged()?.nodeUnder(at), at !== undefined && linkToCut(at) !== undefined),
     selectTowards(dx, dy) {
       const { selected } = store.getState();
       actions.select(staged()?.nodeTowards(selected, dx, dy));

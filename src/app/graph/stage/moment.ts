@@ -4,17 +4,30 @@ import type { Layout } from "../../../core/picture/layout/index.ts";
 import type { PictureInput } from "../../../core/picture/scene/index.ts";
 import type { Cluster } from "../../../core/stream/cluster/index.ts";
 import type { AppState } from "../../store/index.ts";
+import { reportsInView } from "../../store/reports-in-view.ts";
 import { drawnSplit } from "../../store/split-in-view.ts";
 
-type Moment = Pick<PictureInput, "cluster" | "at" | "step" | "greyed" | "isLastKnown">;
+type Moment = Pick<
+  PictureInput,
+  "cluster" | "at" | "step" | "stepReports" | "cutLinks" | "greyed" | "isLastKnown"
+>;
 
 function momentOf(state: AppState): Moment {
   const { session, slowMotion, cluster, greyed, isLastKnown } = state;
   const at = session?.playheadTime() ?? START;
   const step = slowMotion?.replay.steps[slowMotion.step];
+  // The demo only says which links are cut now.
+  const cutLinks = state.time === undefined ? state.demo?.cutLinks : undefined;
   return step === undefined
-    ? { at, cluster, greyed, isLastKnown }
-    : { at, cluster: step.cluster, step, greyed: false, isLastKnown: false };
+    ? { at, cluster, cutLinks, greyed, isLastKnown }
+    : {
+        at,
+        cluster: step.cluster,
+        step,
+        stepReports: reportsInView(state),
+        greyed: false,
+        isLastKnown: false,
+      };
 }
 
 /** Updates the layout's nodes and partition sides, and returns the moment to draw. */

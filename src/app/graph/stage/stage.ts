@@ -100,7 +100,7 @@ class CanvasStage implements Stage {
       actions: deps.actions,
       staged: () => this.#staged,
       size: () => this.#environment.size,
-      hover: (uuid) => this.#hover(uuid),
+      hover: (uuid, isOnLink) => this.#hover(uuid, isOnLink),
       onChange: request,
       onPositionsChanged: () => this.#onPositionsChanged(),
     });
@@ -292,12 +292,12 @@ class CanvasStage implements Stage {
     return this.#staged;
   }
 
-  #hover(uuid: string | undefined): void {
+  #hover(uuid: string | undefined, isOnLink: boolean): void {
+    this.#host.style.cursor = uuid !== undefined || isOnLink ? "pointer" : "";
     if (uuid === this.hovered) return;
     this.hovered = uuid;
     this.tipPlace = undefined;
     this.#notify();
-    this.#host.style.cursor = uuid === undefined ? "" : "pointer";
     this.#ticker.request();
   }
 

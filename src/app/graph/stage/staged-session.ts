@@ -10,6 +10,7 @@ import {
   type PictureInput,
   type Scene,
   createSceneComposer,
+  linkUnder,
   nodeTowards,
   nodeUnder,
   springsOf,
@@ -40,6 +41,7 @@ export interface StagedSession {
   hold(uuid: string, at: Point): void;
   isRearranged(): boolean;
   nodeUnder(at: Point): string | undefined;
+  linkUnder(at: Point): NodePair | undefined;
   /** The next node in a direction; the first one if none is selected. */
   nodeTowards(uuid: string | undefined, dx: number, dy: number): string | undefined;
   /** The first or the last node by name. */
@@ -105,6 +107,10 @@ export function stageSession(
       const index = scene && nodeUnder(scene.nodes, at);
       return index === undefined ? undefined : layout.uuids[index];
     },
+    linkUnder(at) {
+      const link = scene && linkUnder(scene, at);
+      return link && [layout.uuids[link.from] ?? "", layout.uuids[link.to] ?? ""];
+    },
     nodeTowards(uuid, dx, dy) {
       const from = uuid === undefined ? undefined : layout.indexOf(uuid);
       if (from === undefined || scene === undefined) return layout.uuids[0];
@@ -127,6 +133,7 @@ const PICTURED = [
   "cluster",
   "slowMotion",
   "simulation",
+  "demo",
   "greyed",
   "isLastKnown",
   "selected",

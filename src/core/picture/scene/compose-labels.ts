@@ -99,16 +99,22 @@ interface LabelInput {
 
 /**
  * Returns “current” for the exporting node's label if the word can't be shown inside the node, and
- * otherwise "". If a vote count is drawn inside the node, this also clears the flag for its eye
- * icon.
+ * otherwise "". If a value or a vote count is drawn inside the node, this also clears the flag for
+ * its eye icon.
  */
-function currentWord({ nodes }: Scene, i: number, node: ClusterNode, { step }: LabelInput): string {
+function currentWord(
+  { nodes, values }: Scene,
+  i: number,
+  node: ClusterNode,
+  { step }: LabelInput,
+): string {
   if (!node.isExporter) return "";
   const radius = nodes.radii[i] ?? 0;
   const tally = step?.tallies.find(({ candidate }) => candidate === node.uuid);
   const hasFraction = tally?.fraction !== undefined && radius >= FRACTION_RADIUS;
-  if (hasFraction) nodes.flags[i] = (nodes.flags[i] ?? 0) & ~NODE_FLAG.current;
-  return !hasFraction && saysCurrentInside(statusOf(node), radius) ? "" : CURRENT;
+  const isTaken = hasFraction || values.has(i);
+  if (isTaken) nodes.flags[i] = (nodes.flags[i] ?? 0) & ~NODE_FLAG.current;
+  return !isTaken && saysCurrentInside(statusOf(node), radius) ? "" : CURRENT;
 }
 
 /** The font size that all names of a small cluster share. Long names reduce it by up to a third. */

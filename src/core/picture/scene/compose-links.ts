@@ -5,7 +5,9 @@
 import type { Cluster } from "../../stream/cluster/index.ts";
 import type { Split } from "../../stream/splits/index.ts";
 import { type Layout, type NodePair, memberLinks } from "../layout/index.ts";
-import type { Link, Scene } from "./scene.ts";
+import type { Curve } from "../arrows/index.ts";
+import { wireBetween } from "./packet-paths.ts";
+import type { Link, Scene, SceneNodes } from "./scene.ts";
 
 interface LinkInput {
   readonly cluster: Cluster;
@@ -20,9 +22,14 @@ export function composeLinks({ cluster, layout, split }: LinkInput): readonly Li
   }));
 }
 
-/** The links to draw. An arrow or a failing connection takes the place of its pair's link. */
-export function restingLinks({ links, arrows, failing }: Scene): readonly Link[] {
-  const drawn = [...arrows, ...(failing?.links ?? [])];
+export function straightLink(nodes: SceneNodes, { from, to }: Link): Curve {
+  const [x, y, toX, toY] = wireBetween(nodes, from, to);
+  return { x, y, spanX: toX - x, spanY: toY - y, bow: 0, isLoop: false };
+}
+
+/** The links to draw. An arrow, a cut or a failing connection takes the place of its pair's link. */
+export function restingLinks({ links, arrows, cuts, failing }: Scene): readonly Link[] {
+  const drawn = [...arrows, ...cuts, ...(failing?.links ?? [])];
   return links.filter((link) => !drawn.some((other) => isSamePair(link, other)));
 }
 

@@ -5,10 +5,14 @@
  */
 import { type Instant, type Point, type Size, instant } from "../../base/index.ts";
 import { type Camera, toScreen } from "./camera.ts";
-import { CIRCLE_LIMIT, type Layout } from "../layout/index.ts";
+import { CIRCLE_LIMIT, type Layout, type NodePair } from "../layout/index.ts";
+import { requestsOf } from "../../stream/clients/index.ts";
 import type { Split } from "../../stream/splits/index.ts";
 import type { EventLog } from "../../stream/event-log/index.ts";
 import { type ProblemLine, composeLabels } from "./compose-labels.ts";
+import { clientFlights, composeClients } from "./compose-clients.ts";
+import { type ValueInput, composeValues } from "./compose-values.ts";
+import { composeCuts } from "./cut-links.ts";
 import { composeDivide } from "./compose-divide.ts";
 import { composeLinks } from "./compose-links.ts";
 import { composeNodes } from "./compose-nodes.ts";
@@ -19,7 +23,7 @@ import { type ThemeName, looksOf } from "../theme/index.ts";
 import { type KeyedSweep, createTransientEffects } from "./transient-effects.ts";
 import { type FailingLinks, type Scene, createScene } from "./scene.ts";
 
-export interface PictureInput extends TrafficInput {
+export interface PictureInput extends TrafficInput, ValueInput {
   readonly camera: Camera;
   readonly size: Size;
   readonly theme: ThemeName;
@@ -41,6 +45,8 @@ export interface PictureInput extends TrafficInput {
   readonly animatesSweeps?: boolean;
   /** The source reports election timers. The caller draws them, with `composeTimers`. */
   readonly hasTimers?: boolean;
+  /** The links that the demo's user has cut. */
+  readonly cutLinks?: readonly NodePair[] | undefined;
 }
 
 /** What the graph shows of ongoing problems. The folder `picture/problems` builds it. */
@@ -87,7 +93,7 @@ class SceneComposer {
   #lastLayout = -1;
   #lastUuids: readonly string[] = [];
   #lastEdges = -1;
-  /** The next instant at which a duration in a label changes. */
+  /** The next instant at which a duration in a label changes, or a client does. */
   #labelsAt = 0;
   /** The number of effects in the last frame. */
   #lastEffectCount = 0;
@@ -131,7 +137,10 @@ class SceneComposer {
       hasEffects: effects > 0,
       animatedSweeps: this.#animatedSweeps,
       isStep: picture.step !== undefined,
-      flights: () => this.#traffic.flights(picture),
+      flights: () => [
+        ...this.#traffic.flights(picture),
+        ...(picture.reducedMotion ? [] : clientFlights(scene, picture.at)),
+      ],
       nextChangeAt: instant(Math.min(this.#labelsAt, this.#traffic.nextChangeAt)),
     };
   }
@@ -162,6 +171,7 @@ class SceneComposer {
       picture.isLastKnown === last.isLastKnown &&
       picture.problems === last.problems &&
       picture.split === last.split &&
+      picture.cutLinks === last.cutLinks &&
       picture.hasTimers === last.hasTimers &&
       picture.selected === last.selected &&
       picture.hovered === last.hovered &&
@@ -169,8 +179,9 @@ class SceneComposer {
       picture.standsStill === last.standsStill &&
       picture.layout.version === this.#lastLayout &&
       picture.at < this.#labelsAt &&
-      // After a seek backwards, durations in labels are too long and must be composed again.
-      (this.#labelsAt === Infinity || picture.at >= last.at)
+      // After a seek backwards, durations in labels are too long, and a client may be back.
+      (picture.at >= last.at ||
+        (this.#labelsAt === Infinity && requestsOf(picture.cluster).length === 0))
     );
   }
 
@@ -179,6 +190,7 @@ class SceneComposer {
     this.#scene.hasTimers =
       picture.hasTimers === true && layout.count <= CIRCLE_LIMIT && !picture.step?.write;
     composeNodes(this.#scene, picture, isRenamed);
+    this.#scene.values = composeValues(this.#scene, picture);
     this.#scene.links = composeLinks(picture);
     this.#scene.orbits = layout.orbits.map(({ radiusX, radiusY, ...at }) => ({
       ...toScreen(camera, size, at),
@@ -188,8 +200,10 @@ class SceneComposer {
     const middle = this.#scene.orbits[0] ?? toScreen(camera, size, { x: 0, y: 0 });
     this.#scene.divide = composeDivide(this.#scene, picture);
     const namesAt = composeLabels(this.#scene, picture, camera.scale, middle);
-    this.#labelsAt = Math.min(namesAt, this.#scene.divide?.nextAt ?? Infinity);
     this.#scene.failing = picture.problems?.composeLinks(this.#scene, picture);
+    this.#scene.cuts = composeCuts(this.#scene, layout, picture.cutLinks);
+    const clientsAt = composeClients(this.#scene, picture);
+    this.#labelsAt = Math.min(namesAt, clientsAt, this.#scene.divide?.nextAt ?? Infinity);
   }
 
   /**

@@ -56,3 +56,4 @@ export {
 } from "./scene.ts";
 export { replyDelayMs, replyWaitMs } from "./replies.ts";
 export { SWEEP_MS, sweepLook } from "./transient-effects.ts";
+export { linkUnder } from "./cut-links.ts";

@@ -9,7 +9,9 @@ import type { Scene } from "./scene.ts";
  */
 export function newBoard(scene: Scene, { bounds }: Layout): Board {
   const board = new Board(scene, bounds, [...scene.labels, ...(scene.failing?.stamps ?? [])]);
-  for (const caption of scene.divide?.captions ?? []) board.put(caption, caption);
+  const { divide, values, cuts, clients } = scene;
+  for (const plate of [...(divide?.captions ?? []), ...values.values(), ...cuts, ...clients])
+    board.put(plate, plate);
   scene.plates = board.plates;
   return board;
 }

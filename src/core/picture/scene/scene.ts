@@ -169,6 +169,15 @@ export interface Divide {
   paintLines(strokes: Strokes): void;
 }
 
+/** The box of a client, with the arrow of its request or of the answer. */
+export interface SceneClient extends PlacedPlate {
+  /** The member that it asks. */
+  readonly node: number;
+  readonly arrow: Omit<Arrow, "kind" | "from" | "to">;
+  /** When the arrow's message set out, if that was seen. */
+  readonly sentAt: Instant | undefined;
+}
+
 export interface Scene {
   size: Size;
   theme: ThemeName;
@@ -198,9 +207,14 @@ export interface Scene {
   arrows: readonly Arrow[];
   /**
    * Small drawings on top of the graph: texts on arrows, the crosses of lost arrows, vote tallies,
-   * and the captions of a split.
+   * the captions of a split, and the three kinds that follow.
    */
   plates: readonly PlacedPlate[];
+  /** The values that the members hold, by the index of their node. */
+  values: ReadonlyMap<number, PlacedPlate>;
+  clients: readonly SceneClient[];
+  /** The marks on the links that the demo's user has cut. */
+  cuts: readonly (PlacedPlate & Link)[];
   /** The lines between the sides of a network split, if there is one. */
   divide?: Divide | undefined;
   /** The connections that fail, if any are drawn. */
@@ -232,6 +246,9 @@ export function createScene(): Scene {
     links: [],
     arrows: [],
     plates: [],
+    values: new Map(),
+    clients: [],
+    cuts: [],
     edges: createSceneEdges(),
     packets: createScenePackets(),
     crosses: [],

@@ -1,0 +1,58 @@
+/** Lets the summary tell a client's request, or a press of the demo's buttons, while that is news. */
+import type { Instant } from "../../core/base/index.ts";
+import {
+  type MemberRequest,
+  requestSentence,
+  requestsOf,
+} from "../../core/stream/clients/index.ts";
+import { type Cluster, isCandidate } from "../../core/stream/cluster/index.ts";
+import { originTraits } from "../../core/stream/protocol/index.ts";
+import type { ExplainedLine } from "../incidents/alarms/index.ts";
+import type { AppState } from "../store/index.ts";
+import type { SummarySentence } from "./summary.text.ts";
+
+/** A request is told for this long, and until `LONGEST_MS` if no member changes its status. */
+const SHORTEST_MS = 5_000;
+const LONGEST_MS = 30_000;
+/** A press is told until its effect shows in the stream, but no longer than this. */
+const PRESS_MS = 6_000;
+
+/** Returns the sentence to show in place of `usual`, which tells of the cluster. */
+export function withRequestNews(
+  usual: SummarySentence,
+  { cluster, demo }: Pick<AppState, "cluster" | "demo">,
+  now: Instant,
+  { isUnconfirmed, isCalm }: Pick<ExplainedLine, "isUnconfirmed" | "isCalm">,
+): SummarySentence {
+  // Trouble that nobody has staged matters more than any request.
+  const isTroubled = !isCalm || usual.claims !== undefined || usual.isAboutEntry === true;
+  if (isUnconfirmed || (isTroubled && !originTraits(cluster.origin).isDemo)) return usual;
+  const newest = newestNews(cluster);
+  const newsAt = newest?.changedAt ?? -Infinity;
+  const press = demo?.lastPress;
+  const instead = { ...(usual.election && { election: "later" as const }) };
+  if (press !== undefined && press.at > newsAt && press.at <= now) {
+    const isNews = now - press.at < PRESS_MS && !hasChangedSince(cluster, press.at);
+    return isNews ? { ...instead, lead: press.sentence, rest: "" } : usual;
+  }
+  if (newest === undefined) return usual;
+  if (now - newsAt >= (hasChangedSince(cluster, newsAt) ? SHORTEST_MS : LONGEST_MS)) return usual;
+  const [lead, rest] = requestSentence(newest.request, newest.name);
+  const { index, term } = newest.request;
+  if (index === undefined || term === undefined) return { ...instead, lead, rest };
+  return { lead, rest, entry: { index, term }, isAboutEntry: true };
+}
+
+function newestNews(cluster: Cluster): MemberRequest | undefined {
+  return requestsOf(cluster)
+    .filter(({ request, changedAt }) => !request.background && changedAt !== undefined)
+    .toSorted((a, b) => (a.changedAt ?? 0) - (b.changedAt ?? 0))
+    .at(-1);
+}
+
+/** Candidates don't count, because those of a minority stand again and again. */
+function hasChangedSince({ nodes }: Cluster, since: number): boolean {
+  return [...nodes.values()].some(
+    (node) => (node.changedAt ?? -Infinity) > since && (node.isInactive || !isCandidate(node)),
+  );
+}

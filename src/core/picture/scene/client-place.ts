@@ -1,0 +1,115 @@
+/** Finds a free place for a client's box, from which a straight arrow reaches its member. */
+import type { Point } from "../../base/index.ts";
+import { Board, type Curve, type Plate, boxAround, touches } from "../arrows/index.ts";
+import type { Box, Layout } from "../layout/index.ts";
+import { straightLink } from "./compose-links.ts";
+import type { Scene } from "./scene.ts";
+
+interface ClientPlace extends Point {
+  readonly plate: Plate;
+  readonly toMember: Curve;
+}
+
+/** The lengths of the arrow to try, in pixels, best first. */
+const LENGTHS = [44, 28, 64, 90, 16, 130, 180];
+const DIRECTIONS = 36;
+/** The gap at either end of the arrow. */
+const GAP = 4;
+/** Arrows between members bend, so the box keeps this far from their straight link. */
+const CLEAR = 12;
+
+/**
+ * Places the first of `plates` that has room, at `last` if that is still free. The box covers no
+ * node or text, and stays on its member's side of a split. It covers a link only if it has to.
+ */
+export function placeClient(
+  scene: Scene,
+  { bounds }: Layout,
+  node: number,
+  plates: readonly Plate[],
+  last: Point | undefined,
+): ClientPlace | undefined {
+  const { nodes, divide } = scene;
+  const texts = [
+    ...scene.labels,
+    ...(scene.failing?.stamps ?? []),
+    ...(divide?.captions ?? []),
+    ...scene.cuts,
+    ...scene.clients,
+  ];
+  // The scene's arrows are still those of the last frame.
+  const board = new Board({ ...scene, arrows: [] }, bounds, texts);
+  const all = Array.from({ length: nodes.count }, (_, i) => i);
+  const links = all.flatMap((to) =>
+    all.slice(0, to).map((from) => straightLink(nodes, { from, to })),
+  );
+  const obstacles = [
+    ...texts.map(({ box }) => box),
+    ...all.filter((i) => i !== node).map((i) => nodeBox(scene, i)),
+  ];
+  const middle = { x: nodes.x[node] ?? 0, y: nodes.y[node] ?? 0 };
+  const reach = (nodes.reach[node] ?? 0) + GAP;
+  const isAcross = ({ left, right }: Box): boolean =>
+    divide?.curves.some(
+      ({ x }) => Math.min(left, middle.x) < x && x < Math.max(right, middle.x),
+    ) === true;
+  for (const avoided of [links, []]) {
+    for (const plate of plates) {
+      for (const { x, y } of spots(plate, middle, reach, last)) {
+        if (
+          isAcross(boxAround(plate, { x, y }, GAP)) ||
+          !board.isFree(plate, { x, y }, avoided, CLEAR)
+        )
+          continue;
+        const toMember = arrowTo(middle, reach, plate, { x, y });
+        if (toMember && !obstacles.some((box) => touches(toMember, box, 2)))
+          return { plate, x, y, toMember };
+      }
+    }
+  }
+  return undefined;
+}
+
+function* spots(
+  plate: Plate,
+  middle: Point,
+  reach: number,
+  last: Point | undefined,
+): Iterable<Point> {
+  if (last !== undefined) yield last;
+  for (const length of LENGTHS) {
+    for (let turn = 0; turn < DIRECTIONS; turn++) {
+      const angle = (turn / DIRECTIONS) * 2 * Math.PI;
+      const heading = { x: Math.sin(angle), y: -Math.cos(angle) };
+      const away = reach + length + toEdge(plate, heading);
+      yield {
+        x: Math.round(middle.x + heading.x * away),
+        y: Math.round(middle.y + heading.y * away),
+      };
+    }
+  }
+}
+
+/** Undefined if the box is too near to the member for an arrow, or too far from it. */
+function arrowTo(middle: Point, reach: number, plate: Plate, from: Point): Curve | undefined {
+  const away = Math.hypot(middle.x - from.x, middle.y - from.y);
+  const heading = { x: (middle.x - from.x) / away, y: (middle.y - from.y) / away };
+  const start = toEdge(plate, heading);
+  const length = away - start - reach;
+  if (length < Math.min(...LENGTHS) - GAP || length > Math.max(...LENGTHS) + GAP) return undefined;
+  const x = from.x + heading.x * start;
+  const y = from.y + heading.y * start;
+  return { x, y, spanX: heading.x * length, spanY: heading.y * length, bow: 0, isLoop: false };
+}
+
+/** The distance from the middle of the box to the start of an arrow in that direction. */
+function toEdge({ width, height }: Plate, heading: Point): number {
+  return Math.min(width / Math.abs(heading.x), height / Math.abs(heading.y)) / 2 + GAP;
+}
+
+function nodeBox({ nodes }: Scene, i: number): Box {
+  const x = nodes.x[i] ?? 0;
+  const y = nodes.y[i] ?? 0;
+  const reach = nodes.reach[i] ?? 0;
+  return { left: x - reach, top: y - reach, right: x + reach, bottom: y + reach };
+}

@@ -1,0 +1,158 @@
+/** Draws a client beside the member that it asks, while its request is open and a little longer. */
+import { type Instant, instant } from "../../base/index.ts";
+import { type MemberRequest, askedText, requestsOf, toldText } from "../../stream/clients/index.ts";
+import type { ClientRequest } from "../../stream/protocol/index.ts";
+import { type Curve, type Plate, boxAround } from "../arrows/index.ts";
+import { detailSizeOf, nameSizeFor } from "../labels/index.ts";
+import { CIRCLE_LIMIT } from "../layout/index.ts";
+import type { Pen } from "../pen/pen.ts";
+import { PALETTES, type ThemeName } from "../theme/index.ts";
+import { placeClient } from "./client-place.ts";
+import type { ValueInput } from "./compose-values.ts";
+import { type Flight, firstDirection } from "./flights.ts";
+import type { Scene, SceneClient } from "./scene.ts";
+
+/** A request is shown on its way for this long, even if the answer comes at once. */
+const TRAVEL_MS = 600;
+/** How long the client stays after its answer. */
+const STAY_MS = 10_000;
+const BACKGROUND_STAY_MS = 2_500;
+/** During a split, each side's leader may have a client. */
+const MOST_CLIENTS = 2;
+const SMALLEST_FONT = 11;
+
+interface ClientInput extends ValueInput {
+  readonly at: Instant;
+}
+
+/** Sets `scene.clients`, and returns the next instant at which one of them changes by itself. */
+export function composeClients(scene: Scene, input: ClientInput): number {
+  const { at, layout, step } = input;
+  const before = scene.clients;
+  scene.clients = [];
+  if (layout.count > CIRCLE_LIMIT) return Infinity;
+  let nextAt = Infinity;
+  for (const seen of requestsInView(input)) {
+    const node = layout.indexOf(seen.uuid);
+    if (node === undefined) continue;
+    const { answer, ...open } = seen.request;
+    const isAnswered = answer !== undefined && (step !== undefined || at >= answerShownAt(seen));
+    if (answer && !step)
+      nextAt = Math.min(nextAt, isAnswered ? leavesAt(seen) : answerShownAt(seen));
+    const largest = detailSizeOf(nameSizeFor(scene.nodes.radius));
+    const sizes = [1, 0.8, 0.65].map((share) =>
+      Math.max(SMALLEST_FONT, Math.round(largest * share)),
+    );
+    const plates = [...new Set(sizes)].map((size) =>
+      clientBox(isAnswered ? seen.request : open, size, scene.theme),
+    );
+    const last = before.find((client) => client.node === node);
+    const place = placeClient(scene, layout, node, plates, last);
+    if (place === undefined) continue;
+    const { plate, x, y, toMember } = place;
+    const isReply = isAnswered && answer !== "none";
+    const state = isAnswered && !isReply ? "unused" : "used";
+    const curve = isReply ? reversed(toMember) : toMember;
+    const client: SceneClient = {
+      ...plate,
+      x,
+      y,
+      box: boxAround(plate, place, 1),
+      node,
+      arrow: { curve, isReply, state, width: 2.5 },
+      sentAt: step ? undefined : isReply ? answerShownAt(seen) : seen.askedAt,
+    };
+    scene.clients = [...scene.clients, client];
+  }
+  return nextAt;
+}
+
+/** The requests and answers that are on their way. */
+export function clientFlights({ clients }: Scene, at: Instant): readonly Flight[] {
+  return clients.flatMap(({ arrow: { curve }, sentAt, node }) => {
+    if (sentAt === undefined || at >= sentAt + TRAVEL_MS) return [];
+    // No event stands behind this flight, so its time and its member tell it from others.
+    const seq = -1 - node - Math.round(sentAt) * CIRCLE_LIMIT;
+    const direction = firstDirection(curve);
+    return {
+      seq,
+      kind: "write-request",
+      direction,
+      startsAt: sentAt,
+      durationMs: TRAVEL_MS,
+      curve,
+      from: 0,
+      to: 1,
+    };
+  });
+}
+
+/** The newest request of each member that has a client now. A replay shows only its own write. */
+function requestsInView({ cluster, at, step, stepReports }: ClientInput): readonly MemberRequest[] {
+  if (step !== undefined) {
+    const entry = step.write?.entry;
+    if (entry === undefined || stepReports === undefined) return [];
+    return requestsOf(stepReports)
+      .filter(({ request }) => request.index === entry.index && request.term === entry.term)
+      .slice(-1);
+  }
+  const present = requestsOf(cluster).filter((seen) =>
+    seen.request.answer ? at < leavesAt(seen) : cluster.nodes.get(seen.uuid)?.isStale === false,
+  );
+  return present
+    .filter((seen) => seen === present.findLast(({ uuid }) => uuid === seen.uuid))
+    .slice(-MOST_CLIENTS);
+}
+
+function answerShownAt({ askedAt, answeredAt }: MemberRequest): Instant {
+  return instant(Math.max(answeredAt ?? -Infinity, (askedAt ?? -Infinity) + TRAVEL_MS));
+}
+
+function leavesAt(seen: MemberRequest): number {
+  return answerShownAt(seen) + (seen.request.background ? BACKGROUND_STAY_MS : STAY_MS);
+}
+
+function reversed(curve: Curve): Curve {
+  const { x, y, spanX, spanY } = curve;
+  return { ...curve, x: x + spanX, y: y + spanY, spanX: -spanX, spanY: -spanY };
+}
+
+/** What the client asked, above what it was told. The size is fixed, so an answer moves nothing. */
+function clientBox(request: ClientRequest, size: number, theme: ThemeName): Plate {
+  const palette = PALETTES[theme];
+  const asked = `client: ${askedText(request)}`;
+  const told = toldText(request);
+  const colors = {
+    plain: palette.ink,
+    good: palette.good,
+    unsure: palette.text.leader,
+    bad: palette.alarm,
+  };
+  const width = (size * 9.6) | 1;
+  const height = (size * 3.3) | 1;
+  const paint = (pen: Pen): void => {
+    const x = -width / 2;
+    const y = -height / 2;
+    pen.rect({ x, y, width, height }, palette.ink, 1, size / 2);
+    pen.rect(
+      { x: x + 1, y: y + 1, width: width - 2, height: height - 2 },
+      palette.surface,
+      1,
+      size / 2 - 1,
+    );
+    const look = { anchor: "middle", maxWidth: width - size * 0.6 } as const;
+    pen.text(asked, 0, -size * 0.35, {
+      ...look,
+      size: Math.max(SMALLEST_FONT, size * 0.88),
+      color: palette.muted,
+    });
+    pen.text(told.text, 0, size, {
+      ...look,
+      size: size * 1.1,
+      weight: 600,
+      color: colors[told.tone],
+    });
+  };
+  const text = `${asked}, ${told.text}`;
+  return { text, width, height, key: `${size} ${text}`, paint };
+}

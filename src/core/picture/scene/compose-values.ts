@@ -1,0 +1,62 @@
+/** Writes into each member's shape the value that the member says it holds. */
+import type { ReplayStep } from "../../history/replay/index.ts";
+import { storedValueOf } from "../../stream/clients/index.ts";
+import type { Cluster } from "../../stream/cluster/index.ts";
+import { type PlacedPlate, type Plate, boxAround } from "../arrows/index.ts";
+import { textWidth } from "../labels/index.ts";
+import { CIRCLE_LIMIT, type Layout } from "../layout/index.ts";
+import { NODE_STATUSES, PALETTES } from "../theme/index.ts";
+import type { Scene } from "./scene.ts";
+
+export interface ValueInput {
+  readonly cluster: Cluster;
+  readonly layout: Layout;
+  readonly step?: ReplayStep | undefined;
+  /** The values and requests at the time of `step`, whose own cluster only follows the roles. */
+  readonly stepReports?: Cluster | undefined;
+}
+
+const SMALLEST_FONT = 11;
+/** The largest font and the widest text, in radii. */
+const FONT_SHARE = 0.56;
+const WIDTH_SHARE = 1.7;
+
+/** Returns the values by the index of their node. A candidate's votes take its value's place. */
+export function composeValues(scene: Scene, input: ValueInput): ReadonlyMap<number, PlacedPlate> {
+  const { nodes, theme } = scene;
+  const { layout, step } = input;
+  const cluster = step ? input.stepReports : input.cluster;
+  const values = new Map<number, PlacedPlate>();
+  if (nodes.count > CIRCLE_LIMIT) return values;
+  for (const [i, uuid] of layout.uuids.entries()) {
+    const node = cluster?.nodes.get(uuid);
+    const value = node && storedValueOf(node);
+    const status = NODE_STATUSES[nodes.status[i] ?? 0];
+    if (value === undefined || status === "inactive" || status === "unknown") continue;
+    if (step?.tallies.some(({ candidate, fraction }) => candidate === uuid && fraction)) continue;
+    const color = PALETTES[theme][status === "leader" ? "surface" : "ink"];
+    const plate = fittedValue(value, Math.round(nodes.radii[i] ?? 0), color);
+    const at = { x: nodes.x[i] ?? 0, y: nodes.y[i] ?? 0 };
+    if (plate) values.set(i, { ...plate, ...at, box: boxAround(plate, at, 1) });
+  }
+  return values;
+}
+
+/** A small node shows "x=7", or only "7". A value that doesn't fit is left out, and never cut. */
+function fittedValue(value: string, radius: number, color: string): Plate | undefined {
+  const width = radius * WIDTH_SHARE;
+  const largest = Math.max(SMALLEST_FONT, radius * FONT_SHARE);
+  for (const text of [value, value.replace(" = ", "="), value.replace(/^\w+ = (?=\w+$)/, "")]) {
+    const size = Math.floor(Math.min(largest, width / textWidth(text, 1, true)));
+    if (size < SMALLEST_FONT) continue;
+    const look = { size, color, weight: 600, anchor: "middle", maxWidth: width } as const;
+    return {
+      text,
+      width,
+      height: size * 1.4,
+      key: `value ${color} ${radius} ${text}`,
+      paint: (pen) => pen.text(text, 0, size * 0.34, look),
+    };
+  }
+  return undefined;
+}
