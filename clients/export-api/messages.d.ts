@@ -88,6 +88,44 @@ export interface RaftNode {
   state?: string;
   raft?: RaftFacts;
   electionTimer?: ElectionTimer;
+  /** The newest requests of its clients, oldest first. A `state` must repeat them. */
+  requests?: readonly ClientRequest[];
+}
+
+/** A request that a client has made of a node. */
+export interface ClientRequest {
+  /** Unique in the cluster. A later request has a higher number. */
+  id: number;
+  /** A `read` asks the majority, and a `local-read` doesn't. */
+  kind: "write" | "read" | "local-read";
+  /** The key to write or read. */
+  key: string;
+  /** The value to write, or the one that a read returned. */
+  value?: string;
+  /** The id of the first attempt. */
+  retryOf?: number;
+  /** What the client was told. Absent while it waits. */
+  answer?: "ok" | "refused" | "none";
+  /** What kept the node from answering. */
+  obstacle?: "down" | "frozen" | "no-leader" | "no-majority";
+  /** What happened. It may change after the answer. */
+  outcome?:
+    | "uncommitted"
+    | "committed"
+    | "lost"
+    | "unlogged"
+    | "repeated"
+    | "skipped"
+    | "current"
+    | "stale";
+  /** The index of a write's entry. */
+  index?: number;
+  /** The term of a write's entry. */
+  term?: number;
+  /** The committed value that a stale read has missed. */
+  latest?: string;
+  /** The request gets a row in the table, but no sentence. */
+  background?: boolean;
 }
 
 /** What a node reports about itself. It replaces the node's previous `raft` as a whole. */
@@ -105,6 +143,8 @@ export interface RaftFacts {
   /** `41:3 47:5` is term 3 from index 41, and term 5 from 47. */
   logTerms?: string;
   lastEntries?: readonly NamedEntry[];
+  /** What its own state machine holds now, such as `x = 7`. */
+  stored?: string;
   electionTimeoutMs?: number;
   leaderChanges?: number;
   lateHeartbeats?: number;

@@ -30,6 +30,12 @@ function maskTogether(object: JsonObject): JsonObject {
   // Container environments list variables as name/value pairs.
   if (typeof name === "string" && typeof value === "string")
     masked["value"] = maskField(name, value);
+  // A client's request names its key beside the values.
+  for (const field of ["value", "latest"]) {
+    const text = masked[field] ?? object[field];
+    if (typeof object["key"] === "string" && typeof text === "string")
+      masked[field] = maskField(object["key"], text);
+  }
   for (const [key, field] of Object.entries(object))
     if (typeof field === "number" && /pass(?:word|wd)$/i.test(key))
       masked[key] = maskField(key, `${field}`);

@@ -1,0 +1,67 @@
+import { expect, test } from "vitest";
+import { createPictureFixture } from "../../../../tests/support/core/picture-fixture.ts";
+import type { ClientRequest } from "../../stream/protocol/index.ts";
+import { overlap } from "../labels/index.ts";
+import { createSceneComposer } from "./compose-scene.ts";
+import { linkUnder } from "./cut-links.ts";
+
+const SAVED: ClientRequest = { id: 1, kind: "write", key: "x", value: "7", answer: "ok" };
+
+function stage(count: number, size = { width: 760, height: 500 }) {
+  const uuids = Array.from({ length: count }, (_, i) => `node-${i + 1}`);
+  const fixture = createPictureFixture(uuids);
+  const composer = createSceneComposer(fixture.eventLog);
+  fixture.layout.resize(size);
+  fixture.layout.tick(Infinity);
+  return {
+    uuids,
+    compose: (at: number, more = {}) => composer(fixture.at(at, { size, ...more })),
+    ask: (at: number, uuid: string) =>
+      fixture.receive(at, {
+        type: "nodechange",
+        action: "update",
+        node: { uuid, raft: { stored: "x = 7" }, requests: [SAVED] },
+      }),
+  };
+}
+
+test("a request travels, is answered and leaves, with no frame in between", () => {
+  const { ask, compose } = stage(3);
+  ask(1_000, "node-1");
+  const seen = [1_000, 1_600, 11_600, 5_000].map((at) => {
+    const frame = compose(at);
+    return [frame.scene.clients[0]?.text, frame.flights().length, frame.nextChangeAt];
+  });
+  expect(seen).toEqual([
+    ["client: write x = 7, waiting…", 1, 1_600],
+    ["client: write x = 7, ✓ saved", 1, 11_600],
+    [undefined, 0, Infinity],
+    ["client: write x = 7, ✓ saved", 0, 11_600],
+  ]);
+});
+
+test.each([3, 5, 9])("each of %i members has room for its value and its client", (count) => {
+  for (const size of [
+    { width: 760, height: 500 },
+    { width: 390, height: 400 },
+  ]) {
+    const { uuids, ask, compose } = stage(count, size);
+    for (const [i, uuid] of uuids.entries()) {
+      ask(i * 20_000, uuid);
+      const { clients, labels, values } = compose(i * 20_000).scene;
+      expect(values.get(i)?.text).toContain("7");
+      expect(clients.map(({ node }) => node)).toEqual([i]);
+      expect(
+        [...labels, ...values.values()].filter(({ box }) =>
+          clients.some((client) => overlap(client.box, box)),
+        ),
+      ).toEqual([]);
+    }
+  }
+});
+
+test("a cut link is marked, and its mark can be hit", () => {
+  const { scene } = stage(5).compose(0, { cutLinks: [["node-1", "node-3"]] });
+  expect(scene.cuts.map((cut) => linkUnder(scene, cut))).toMatchObject([{ from: 0, to: 2 }]);
+  expect(linkUnder(scene, { x: 1, y: 1 })).toBeUndefined();
+});
