@@ -40,7 +40,10 @@ export function withRequestNews(
   const [lead, rest] = requestSentence(newest.request, newest.name);
   const { index, term } = newest.request;
   if (index === undefined || term === undefined) return { ...instead, lead, rest };
-  return { lead, rest, entry: { index, term }, isAboutEntry: true };
+  // An election settles an unanswered write, and is as new as that.
+  const isSettled = newest.request.answer === "none" && newsAt !== newest.answeredAt;
+  const election = isSettled && usual.election === "first" ? ` ${usual.lead}.` : "";
+  return { lead, rest: rest + election, entry: { index, term }, isAboutEntry: true };
 }
 
 function newestNews(cluster: Cluster): MemberRequest | undefined {

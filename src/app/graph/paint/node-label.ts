@@ -23,6 +23,8 @@ export interface NodeLabel extends LabelTexts, Size, Pick<SceneLabel, "anchor"> 
   readonly detailColor: string;
   /** The colour behind each line. */
   readonly plate: string;
+  /** A selected node's name has the two colours swapped. */
+  readonly isSelected?: boolean;
 }
 
 const PAD = 3;
@@ -49,6 +51,7 @@ export function nodeLabelOf(
     problemColor: greyed ? palette.muted : palette.alarm,
     detailColor: isOld ? palette.muted : color,
     plate: palette.background,
+    isSelected: (flags & NODE_FLAG.selected) !== 0,
     width: Math.ceil(box.right - box.left),
     height: box.bottom - box.top,
   };
@@ -65,19 +68,27 @@ const estimatedWidth = (text: string, { size, weight }: TextFont): number =>
 export function paintLabel(pen: Pen, label: NodeLabel, widthOf = estimatedWidth): void {
   const { name, term, size, anchor, plate } = label;
   let top = 0;
-  const write = (text: string, x: number, look: TextFont & { color: string }): void => {
+  const write = (
+    text: string,
+    x: number,
+    look: TextFont & { color: string },
+    isSwapped = false,
+  ): void => {
     if (text === "") return;
     const width = widthOf(text, look);
     const height = lineHeightOf(look.size);
-    pen.rect({ x: x + width * LEFT[anchor] - PAD, y: top, width: width + 2 * PAD, height }, plate);
-    pen.text(text, x, top + Math.round(height / 2 + look.size / 3), { ...look, anchor });
+    const ground = { x: x + width * LEFT[anchor] - PAD, y: top, width: width + 2 * PAD, height };
+    if (isSwapped) pen.rect(ground, look.color, 1, 4);
+    else pen.rect(ground, plate);
+    const color = isSwapped ? plate : look.color;
+    pen.text(text, x, top + Math.round(height / 2 + look.size / 3), { ...look, color, anchor });
     top += height;
   };
   const chip = term === undefined ? undefined : { ...termChip(term, size), color: termColor(term) };
   const beside = chip !== undefined && label.isTermBeside === true ? chip.gap + chip.width : 0;
   const bold = { size, weight: 600, color: label.color };
   // The name stays next to its node, and the term's box goes on the far side of the name.
-  write(name, anchor === "middle" ? -beside / 2 : 0, bold);
+  write(name, anchor === "middle" ? -beside / 2 : 0, bold, label.isSelected);
   write(label.problem, 0, { size: detailSizeOf(size), color: label.problemColor });
   write(label.detail, 0, { size: detailSizeOf(size), color: label.detailColor });
   if (chip === undefined) return;

@@ -86,6 +86,7 @@ export function stageSession(
         problems: moment.step ? undefined : picturedProblems(lasting),
         camera: viewport.camera,
         selected: state.selected,
+        isAiming: state.demo !== undefined,
         hiddenKinds: state.hiddenKinds,
         isPaused,
         standsStill: isPaused || moment.step !== undefined,

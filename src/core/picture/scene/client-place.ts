@@ -40,9 +40,13 @@ export function placeClient(
   // The scene's arrows are still those of the last frame.
   const board = new Board({ ...scene, arrows: [] }, bounds, texts);
   const all = Array.from({ length: nodes.count }, (_, i) => i);
-  const links = all.flatMap((to) =>
-    all.slice(0, to).map((from) => straightLink(nodes, { from, to })),
-  );
+  // Of the arrows that end at the line of a split, mostly the member's own come near its client.
+  const links = all
+    .flatMap((to) => all.slice(0, to).map((from) => ({ from, to })))
+    .filter(
+      ({ from, to }) => from === node || to === node || divide?.lineBetween(from, to) === undefined,
+    )
+    .map((link) => straightLink(nodes, link));
   const obstacles = [
     ...texts.map(({ box }) => box),
     ...all.filter((i) => i !== node).map((i) => nodeBox(scene, i)),

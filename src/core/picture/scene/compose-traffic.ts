@@ -32,6 +32,8 @@ export interface TrafficInput {
   readonly layout: Layout;
   readonly at: Instant;
   readonly selected: string | undefined;
+  /** The selection aims a demo's buttons, and lasts too long for its arrows to have labels. */
+  readonly isAiming?: boolean;
   readonly hovered: string | undefined;
   readonly hiddenKinds: ReadonlySet<string>;
   /** The user prefers reduced motion, so packets stay at the middle of their path. */
@@ -221,8 +223,9 @@ export class TrafficComposer {
     this.#broken = new Set(arrows.filter(({ state }) => state === "lost").map(({ edge }) => edge));
     // The arrows of a selected or hovered node get labels, except during a drag, when the labels
     // would hop from place to place.
+    const picked = input.isAiming ? [hovered] : [selected, hovered];
     const isPicked = (node: number): boolean =>
-      !layout.isDragging && [selected, hovered].includes(layout.uuids[node]);
+      !layout.isDragging && picked.includes(layout.uuids[node]);
     labelTraffic(
       newBoard(this.#scene, layout),
       arrows,
