@@ -23,9 +23,12 @@ export class EtcdStage implements DemoStage {
   constructor(cluster: EtcdCluster, tell: (sentence: string) => void) {
     this.#cluster = cluster;
     this.#tell = tell;
-    this.#client = new StageClient(cluster, ({ number }, kind) =>
-      obstacleAt(this.cluster(), number, kind),
-    );
+    this.#client = new StageClient(cluster, ({ number, isServing }, kind) => {
+      // After its start, a member answers not even a local read until it has found a leader.
+      const asksOthers = kind !== "local-read" || !isServing;
+      // A member that we can't see may lead, or complete a majority.
+      return obstacleAt(this.cluster(), number, asksOthers && cluster.seesAllMessages);
+    });
   }
 
   cluster(): DemoCluster {

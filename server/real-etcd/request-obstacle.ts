@@ -1,5 +1,5 @@
 /** Says what keeps a member from answering a client. */
-import type { ClientRequest, RequestObstacle } from "../../src/core/stream/protocol/index.ts";
+import type { RequestObstacle } from "../../src/core/stream/protocol/index.ts";
 import { type DemoCluster, majorityOf } from "../demo/demo-script.ts";
 import { linkedTo, memberOf } from "../demo/plan.ts";
 
@@ -7,12 +7,12 @@ import { linkedTo, memberOf } from "../demo/plan.ts";
 export function obstacleAt(
   cluster: DemoCluster,
   node: number,
-  kind: ClientRequest["kind"],
+  asksOthers: boolean,
 ): RequestObstacle | undefined {
   const member = memberOf(cluster, node);
   if (member === undefined || member.isDown) return "down";
   if (member.isFrozen) return "frozen";
-  if (kind === "local-read") return undefined;
+  if (!asksOthers) return undefined;
   const runningPeersOf = (id: number): readonly number[] =>
     linkedTo(cluster, id).filter((peer) => memberOf(cluster, peer)?.isRunning);
   const hasMajority = (id: number): boolean =>
