@@ -89,7 +89,10 @@ it("follows a lost write, a freeze, and a kill, and ignores stray requests", asy
     });
   const refusal = await post("no protobuf");
   expect(refusal.status).toBe(412);
-  const ofCluster = { "X-Etcd-Cluster-ID": refusal.headers.get("X-Etcd-Cluster-ID") };
+  const ofCluster = {
+    "X-Server-Version": cluster.program.version,
+    "X-Etcd-Cluster-ID": refusal.headers.get("X-Etcd-Cluster-ID"),
+  };
   expect((await post("no protobuf", ofCluster)).status).toBe(400);
   const heartbeatOfTerm127 = String.fromCodePoint(1 * 8, 8, 4 * 8, 127);
   expect((await post(heartbeatOfTerm127)).status).toBe(412);
