@@ -6,7 +6,7 @@ import {
   emptyDisk,
   restartNode,
 } from "../../raft/index.ts";
-import { answerLocalReads } from "../clients/client-answers.ts";
+import { answerReads } from "../clients/client-answers.ts";
 import { newClients } from "../clients/clients.ts";
 import { makeRequest, retryRequest } from "../requests/make-request.ts";
 import { noteLostCopies } from "../requests/write-outcomes.ts";
@@ -257,7 +257,7 @@ function resume(draft: WorldDraft, host: HostDraft): ActionRefusal {
   host.tickedAt = Math.max(host.tickedAt, draft.now - seen);
   host.dueAt = Math.max(draft.now, host.pendingWrite?.doneAt ?? draft.now);
   emitFact(draft, { type: "status", host: host.id, status: "running", cause: "resume" });
-  answerLocalReads(draft, host);
+  answerReads(draft, host);
   return undefined;
 }
 

@@ -2,7 +2,6 @@
 
 import type { LogEntry, NodeId } from "../../raft/index.ts";
 import { noteGivenUp, noteRead, noteSaved } from "../requests/request-answers.ts";
-import type { Host } from "../world/host.ts";
 import { RandomGenerator } from "../world/random-generator.ts";
 import { type Client, type Operation, commandIn, readContext } from "./operation.ts";
 import { type HostDraft, type WorldDraft, emitFact, replaceClient } from "../world/draft.ts";
@@ -40,19 +39,14 @@ export function answerReads(draft: WorldDraft, host: HostDraft): void {
 }
 
 /** A running host answers local reads at once, and a frozen one when it resumes. */
-export function answerLocalReads(draft: WorldDraft, { id, status, machine }: Host): void {
-  if (status !== "running") return;
-  const readers = draft.clients.filter((each) => each.readsLocally && each.pending?.node === id);
-  for (const client of readers) {
-    replaceClient(draft, client, undefined);
-    noteRead(draft, client, machine);
-  }
+export function readLocally(draft: WorldDraft, host: HostDraft, client: Client): void {
+  host.reads = [...host.reads, { context: readContext(client), index: 0 }];
+  if (host.status === "running") answerReads(draft, host);
 }
 
 export function giveUp(draft: WorldDraft, client: Client): void {
   if (client.pending === undefined) return;
-  if (client.readsLocally === true) replaceClient(draft, client, undefined);
-  else finish(draft, client, "given-up", client.pending);
+  finish(draft, client, "given-up", client.pending);
   noteGivenUp(draft, client);
 }
 
@@ -66,7 +60,7 @@ function finish(
   type: "returned" | "given-up",
   operation: Operation,
 ): void {
-  emitFact(draft, { type, operation });
+  if (client.readsLocally !== true) emitFact(draft, { type, operation });
   if (client.isOneOff) return replaceClient(draft, client, undefined);
   const random = new RandomGenerator(client.randomState);
   const dueAt = draft.now + 1 + random.below(draft.setup.clients.pause);

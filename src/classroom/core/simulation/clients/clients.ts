@@ -1,7 +1,7 @@
 /** Clients that write and read through any node, and retry when no answer comes. */
 
 import type { StepInput } from "../../raft/index.ts";
-import { answerLocalReads, giveUp } from "./client-answers.ts";
+import { giveUp, readLocally } from "./client-answers.ts";
 import { RandomGenerator, randomStateFor } from "../world/random-generator.ts";
 import { type Client, type Operation, commandText, readContext } from "./operation.ts";
 import { type WorldDraft, emitFact, ownHost, replaceClient } from "../world/draft.ts";
@@ -64,7 +64,7 @@ export function ask(draft: WorldDraft, client: Client, operation: Operation): vo
   replaceClient(draft, client, asking);
   if (!isAlive(hostOf(draft, operation.node))) return;
   const host = ownHost(draft, operation.node);
-  if (client.readsLocally === true) return answerLocalReads(draft, host);
+  if (client.readsLocally === true) return readLocally(draft, host, asking);
   const input: StepInput =
     operation.kind === "write"
       ? { type: "propose", value: commandText(operation) }
