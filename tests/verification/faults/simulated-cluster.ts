@@ -89,7 +89,7 @@ export class SimulatedCluster {
     const rate = Math.min(conditions.writesPerSecond, 10);
     const isWriteDue =
       Math.floor((ms * rate) / 1_000) > Math.floor(((ms - STEP_MS) * rate) / 1_000);
-    if (leader && isWriteDue) this.#act({ type: "write", node: leader.id, key: "x", value: "1" });
+    if (leader && isWriteDue) this.act({ type: "write", node: leader.id, key: "x", value: "1" });
     if (ms % TESTIFY_MS !== 0) return;
     for (const host of this.world.hosts) if (host.status === "running") this.#testify(host, ms);
     if (leader?.status !== "running") return;
@@ -102,10 +102,10 @@ export class SimulatedCluster {
     const newest = leaderOf(this.world)?.id;
     for (const { id, status, raft } of this.world.hosts)
       if (status === "running" && raft.role === "leader" && id !== newest)
-        this.#act({ type: "write", node: id, key: "x", value: "2" });
+        this.act({ type: "write", node: id, key: "x", value: "2" });
   }
 
-  #act(action: Action): void {
+  act(action: Action): void {
     this.world = worldAfter(this.world, action, this.#onFact).world;
   }
 
@@ -114,14 +114,14 @@ export class SimulatedCluster {
       const { process, raftCuts } = members.get(machine)!;
       const status = this.hostOn(machine)?.status;
       if (process === "down" && (status === "running" || status === "paused"))
-        this.#act({ type: "crash", node });
-      else if (process !== "down" && status === "stopped") this.#act({ type: "restart", node });
-      else if (process === "frozen" && status === "running") this.#act({ type: "pause", node });
-      else if (process === "runs" && status === "paused") this.#act({ type: "resume", node });
+        this.act({ type: "crash", node });
+      else if (process !== "down" && status === "stopped") this.act({ type: "restart", node });
+      else if (process === "frozen" && status === "running") this.act({ type: "pause", node });
+      else if (process === "runs" && status === "paused") this.act({ type: "resume", node });
       for (const [other, to] of this.hosts) {
         if (to === node || raftCuts.has(other) === isCut(this.world.network, node, to)) continue;
         const path = { from: node, to };
-        this.#act(
+        this.act(
           raftCuts.has(other)
             ? { type: "cut", ...path }
             : { type: "heal-link", ...path, both: false },
@@ -132,7 +132,7 @@ export class SimulatedCluster {
     const leader = leaderOf(this.world);
     const heir = leader?.raft.membership.voters.find((id) => id !== leader.id);
     if (isHandingOver && !this.#wasHandingOver && heir !== undefined)
-      this.#act({ type: "transfer-leadership", node: heir });
+      this.act({ type: "transfer-leadership", node: heir });
     this.#wasHandingOver = isHandingOver;
   }
 
@@ -149,7 +149,7 @@ export class SimulatedCluster {
       else if (learners.includes(machine)) type = isMember ? undefined : "add-learner";
       else type = isMember ? "remove" : undefined;
       if (type === undefined) continue;
-      this.#act({
+      this.act({
         type: "change-members",
         change: { transition: "auto", changes: [{ type, node }] },
       });

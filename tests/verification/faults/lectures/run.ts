@@ -4,6 +4,7 @@ import { parseArgs } from "node:util";
 import { ExportedRaft } from "../../../support/exporter/exported-raft.ts";
 import { ETCD_KINDS, runEtcd } from "../etcd-cluster.ts";
 import { buildMember, runReal } from "../real-cluster.ts";
+import { scoreClients } from "./client-lecture.ts";
 import { FAULTS, LECTURE_KINDS, type Lecture, drawLecture, shortestLecture } from "./lecture.ts";
 import { type PlayedLecture, play } from "./play.ts";
 import { lectureOf } from "./real-lecture.ts";
@@ -53,7 +54,7 @@ export async function judgeLectures(args: readonly string[]): Promise<number> {
   for (let seed = first; seed < first + runs; seed += 1) {
     const lecture = drawLecture(seed, faults, kinds);
     const played = isReal ? await playReal(lecture, etcd) : play(lecture);
-    const score = scoreLecture(played);
+    const score = isReal ? scoreLecture(played) : scoreSimulated(lecture, played);
     scores.push(score);
     if (score.mistakes[0] === undefined) continue;
     failures += 1;
@@ -61,6 +62,12 @@ export async function judgeLectures(args: readonly string[]): Promise<number> {
     if (!isReal && failures <= shrinks) describeShortest(lecture, score.mistakes[0]);
   }
   return printTable(scores) ? 0 : 1;
+}
+
+function scoreSimulated(lecture: Lecture, played: PlayedLecture): LectureScore {
+  const past = scoreLecture(played);
+  const { claims, mistakes } = scoreClients(lecture);
+  return { ...past, clientClaims: claims.length, mistakes: [...past.mistakes, ...mistakes] };
 }
 
 async function playReal(lecture: Lecture, etcd: string | undefined): Promise<PlayedLecture> {
@@ -85,21 +92,25 @@ function describe(title: string, { truth }: PlayedLecture, { mistakes }: Lecture
 }
 
 function describeShortest(lecture: Lecture, { kind }: Mistake): void {
-  const fails = (each: Lecture): boolean =>
-    scoreLecture(play(each)).mistakes.some((mistake) => mistake.kind === kind);
-  const played = play(shortestLecture(lecture, fails));
-  describe("The shortest lecture that shows it", played, scoreLecture(played));
+  const fails = (each: Lecture): boolean => {
+    const { mistakes } = kind === "clients" ? scoreClients(each) : scoreLecture(play(each));
+    return mistakes.some((mistake) => mistake.kind === kind);
+  };
+  const shortest = shortestLecture(lecture, fails);
+  const played = play(shortest);
+  describe("The shortest lecture that shows it", played, scoreSimulated(shortest, played));
 }
 
 /** Returns whether all aims are met. */
 function printTable(scores: readonly LectureScore[]): boolean {
-  const sumOf = (key: "claims" | "cards" | "faults"): number =>
-    scores.reduce((sum, score) => sum + score[key], 0);
+  const sumOf = (key: "claims" | "clientClaims" | "cards" | "faults"): number =>
+    scores.reduce((sum, score) => sum + (score[key] ?? 0), 0);
   const mistakes = scores.flatMap((score) => score.mistakes);
   const flawless = scores.filter((score) => score.mistakes.length === 0).length;
   const cardsPerFault = sumOf("cards") / sumOf("faults");
   console.log(
-    `\n${scores.length} lectures, ${flawless} without a mistake; ${sumOf("claims")} claims`,
+    `\n${scores.length} lectures, ${flawless} without a mistake; ${sumOf("claims")} claims about the past, ` +
+      `${sumOf("clientClaims")} about requests and values`,
   );
   for (const [kind, what] of Object.entries(MISTAKES))
     console.log(

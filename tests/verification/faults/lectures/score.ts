@@ -19,6 +19,7 @@ export const MISTAKES = {
   disordered: "steps that come before their cause, or show what a member didn't yet have",
   differing: "facts on which two surfaces differ",
   untold: "visible faults of over 7 s, and elections, that no card tells",
+  clients: "requests and values that are wrong or missing",
 } as const;
 
 export interface Mistake {
@@ -30,6 +31,8 @@ export interface Mistake {
 export interface LectureScore {
   readonly mistakes: readonly Mistake[];
   readonly claims: number;
+  /** The different rows and values that were read. Only simulated lectures have them. */
+  readonly clientClaims?: number;
   /** The cards of the viewer who saw it all. */
   readonly cards: number;
   readonly faults: number;

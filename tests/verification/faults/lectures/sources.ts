@@ -35,12 +35,16 @@ export const CREATE_SOURCE: Readonly<Record<SourceName, (lecture: Lecture) => So
 /** An exporter notices a silence after 2 s, polls for roles, and is merged with the others. */
 export const EXPORTER_DELAY_MS = 3_500;
 
-function createDemo(): Source {
+export function demoReporter(): ClusterReporter {
   const identify = ({ id }: { id: NodeId }) => ({
     uuid: nameOf(id),
     addr: `${nameOf(id)}.example:7000`,
   });
-  const reporter = new ClusterReporter({ identify, startedAt: EPOCH, repeatsLogs: true });
+  return new ClusterReporter({ identify, startedAt: EPOCH, repeatsLogs: true });
+}
+
+function createDemo(): Source {
+  const reporter = demoReporter();
   const lines: Line[] = [];
   return {
     // It reports states at once, but a cut shows only in the next messages.

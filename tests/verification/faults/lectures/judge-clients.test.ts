@@ -1,0 +1,29 @@
+/** Shows that the judge of requests and values accepts a true table, and finds planted mistakes. */
+import { expect, it } from "vitest";
+import { scoreClients } from "./client-lecture.ts";
+import { type Lecture, drawLecture } from "./lecture.ts";
+
+const LECTURE: Lecture = {
+  ...drawLecture(3),
+  faults: [{ kind: "split", target: "leader", from: 2_000, until: 32_000, choice: 0 }],
+  lengthMs: 36_000,
+  lateAt: 30_000,
+};
+
+it("finds no mistake in the page's table and values", () => {
+  expect(scoreClients(LECTURE).mistakes).toEqual([]);
+});
+
+it.each([
+  ["wrong value", '"stored":"x = ', '"stored":"x = 1'],
+  ["wrong answer", '"answer":"none"', '"answer":"refused"'],
+  ["wrong obstacle", '"no-majority"', '"frozen"'],
+  ["wrong outcome", '"uncommitted"', '"lost"'],
+  ["wrong outcome", '"current"', '"stale"'],
+  ["changed answer", '"outcome":"uncommitted"', '"outcome":"uncommitted","answer":"refused"'],
+  ["confirmed write lost", '"committed"', '"lost"'],
+  ["no row", '"local-read"', '"other"'],
+])("finds '%s' if %s becomes %s", (flaw, said, planted) => {
+  const { mistakes } = scoreClients(LECTURE, (wire) => wire.replaceAll(said, planted));
+  expect(mistakes.map(({ text }) => text.split(":")[0])).toContain(flaw);
+});
