@@ -14,6 +14,7 @@ import {
 import { expect, test } from "../support/fixtures.ts";
 import { fact, playhead, speedValue } from "../support/find.ts";
 import { shareText } from "../../src/app/share/export.text.ts";
+import { actionText } from "../../src/app/ui/actions/actions.text.ts";
 import { brokenRulesText } from "../../src/classroom/app/broken-rules.text.ts";
 import {
   clusterText,
@@ -23,7 +24,7 @@ import {
   stateText,
 } from "../../src/classroom/app/simulation.text.ts";
 
-test("keyboard alone: a server is inspected, paused and written to, and then watched", async ({
+test("keyboard alone: a server is inspected, frozen and written to, and then watched", async ({
   page,
   plain,
   context,
@@ -41,9 +42,9 @@ test("keyboard alone: a server is inspected, paused and written to, and then wat
   await expect(fact(page, stateText.votedFor)).toHaveText("node-1");
   await expect(fact(page, stateText.stored)).toHaveText("x = 2");
   await expect(fact(page, "node-2")).toHaveText("nextIndex 3, matchIndex 2");
-  await enter(serverText.pause.label);
-  await expect(fact(page, stateText.role)).toHaveText("paused");
-  await expect(page.getByRole("button", { name: serverText.resume.label })).toBeFocused();
+  await enter(actionText.freeze.label);
+  await expect(fact(page, stateText.role)).toHaveText("frozen");
+  await expect(page.getByRole("button", { name: actionText.thaw.label })).toBeFocused();
   await keyboard.press("Enter");
   await expect(fact(page, stateText.role)).toHaveText("leader");
 
@@ -128,9 +129,9 @@ test("a second change of members and too short a timeout are refused in view", a
   await page.getByRole("spinbutton").fill("5");
   await press(page, "Set the timeout");
   await expect(more(page).getByRole("alert")).toBeInViewport({ ratio: 0.9 });
-  await page.getByRole("spinbutton").fill("9000");
+  await page.getByRole("spinbutton").fill("500");
   await press(page, "Set the timeout");
-  await expect(page).toHaveURL(/election-timeout\D*(%27,)?9000000/);
+  await expect(page).toHaveURL(/election-timeout\D*(%27,)?500000/);
 });
 
 test("the largest cluster there is: 15 voters, and learners that no majority counts", async ({

@@ -56,7 +56,7 @@ test("keyboard alone: a message is opened, delayed and dropped", async ({ page, 
   });
 });
 
-test("a link is cut and healed by click, stroke and keyboard", async ({ page, plain }) => {
+test("a link is cut and mended by click, stroke and keyboard", async ({ page, plain }) => {
   const { mouse, keyboard } = page;
   const sentence = page.locator(".playground-said p");
   // Nothing has been sent yet, so no message lies on a link.
@@ -70,9 +70,9 @@ test("a link is cut and healed by click, stroke and keyboard", async ({ page, pl
   const y = left.y + left.height / 2;
   for (const [at, words] of [
     [x, "between node-3 and node-4 was cut."],
-    [x, "between node-3 and node-4 was healed."],
+    [x, "between node-3 and node-4 was mended."],
     [right.x - 12, "from node-4 to node-3 was cut, but not"],
-    [x, "from node-4 to node-3 was healed."],
+    [x, "from node-4 to node-3 was mended."],
   ] as const) {
     await mouse.click(at, y);
     await expect(sentence).toContainText(words);

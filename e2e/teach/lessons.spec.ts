@@ -194,7 +194,7 @@ test("the start page lists all lessons, from the one to go on with", async ({ pl
   expect(await axeFinds(page)).toEqual([]);
   const list = page.getByRole("dialog", { name: lessonListText.title });
   await expect(list.locator(".lesson-starts > *").first()).toContainText(lessonListText.newcomer);
-  await expect(list.getByRole("button", { name: /^\d+\. / })).toHaveCount(10);
+  await expect(list.getByRole("button", { name: /^\d+\. / })).toHaveCount(11);
   await expect(list.getByRole("region", { name: exerciseText.list })).toBeVisible();
   await page.getByRole("button", { name: /^8. Changing members safely/ }).click();
   await expect(page.getByRole("heading", { name: "Lesson 8 Changing members" })).toBeFocused();

@@ -80,7 +80,7 @@ for (const [format, width, height] of PAPERS) {
     await plain.open();
     await page.goto(`${page.url()}#lesson=election/sheet`);
     const lessons = page.getByLabel(lessonSheetText.lesson, { exact: true }).locator("option");
-    await expect(lessons).toHaveCount(10);
+    await expect(lessons).toHaveCount(11);
     const ids = await lessons.evaluateAll((all) => all.map((one) => one.getAttribute("value")));
     for (const id of ids) {
       await chooseLesson(page, id ?? "");

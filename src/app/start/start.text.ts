@@ -37,7 +37,7 @@ export const startText = {
   },
   lesson: {
     title: "Learn Raft",
-    text: "Ten short lessons, each on a cluster at work. Nothing to install.",
+    text: "Eleven short lessons, each on a cluster at work. Nothing to install.",
     start: "Start lesson 1",
   },
   lessons: "Contents",

@@ -7,6 +7,7 @@ import {
   type Cover,
   type FoundViolation,
   type Host,
+  type HostRequest,
   type Microseconds,
   type Network,
   type Run,
@@ -23,6 +24,9 @@ import type {
 } from "../../app/store/index.ts";
 import type { SimulatedViolation } from "../core/invariants/index.ts";
 
+/** The key that lessons and the playground's buttons write and read. A disc has room for one. */
+export const SHOWN_KEY = "x";
+
 /** The true state at an instant, updated a few times a second. Nodes have numbers; see `uuidOf`. */
 export interface SimulationState extends Pick<Network, "groups" | "isolated"> {
   readonly at: Instant;
@@ -36,6 +40,8 @@ export interface SimulationState extends Pick<Network, "groups" | "isolated"> {
   readonly network: Pick<Network, "latency" | "jitter" | "loss">;
   readonly brokenRules: readonly FaultId[];
   readonly autopilot: boolean;
+  /** The newest requests of the viewer's client, oldest first. */
+  readonly requests: readonly HostRequest[];
 }
 
 export interface SimulatedNode extends Pick<
@@ -61,6 +67,7 @@ export interface SimulatedNode extends Pick<
   readonly isLearner: boolean;
   /** As this node knows them; during a joint change the old voters count, too. */
   readonly members?: { readonly voters: readonly NodeId[]; readonly outgoing: readonly NodeId[] };
+  /** What its state machine holds. A crash empties it. */
   readonly keys: readonly { readonly key: string; readonly value: string }[];
 }
 
@@ -118,6 +125,9 @@ export interface TimedExplanation {
     | "election-lost"
     | "sent"
     | "members"
+    | "client"
+    | "outcome"
+    | "rebuilt"
     | "committed";
   /** The server that it is about; "" for none. */
   readonly uuid: string;
@@ -126,6 +136,10 @@ export interface TimedExplanation {
   readonly why?: string | undefined;
   /** The text is the whole sentence: nothing in the cluster explains it. */
   readonly standsAlone?: boolean;
+  /** A second sentence, after a text that stands alone. */
+  readonly sequel?: string;
+  /** The id of the request that was made or answered. */
+  readonly request?: number;
   /** An action's label on the time strip. */
   readonly mark?: string;
   /** The term that was won, and the entry that was added. */

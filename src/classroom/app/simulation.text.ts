@@ -15,7 +15,8 @@ export const moreText = {
   /** With the action that must be offered for those words to appear. */
   contents: {
     server: [
-      ["Its state, pause, read, write"],
+      ["Its state, freeze, read, write"],
+      ["hand it the lead", "transfer-leadership"],
       ["compact its log", "compact"],
       ["its clock", "clock-speed"],
       ["remove it", "remove-node"],
@@ -40,19 +41,15 @@ export const moreText = {
 
 export const serverText = {
   state: { label: "Show its state", hint: "Its vote, commit index, stored values and log" },
-  pause: { label: "Pause it", hint: "The process is frozen and keeps its memory" },
-  resume: { label: "Resume it", hint: "The process continues, and handles what has arrived" },
   read: { label: "Read a key…", hint: "A client reads at this server" },
   write: { label: "Write a key…", hint: "A client writes at this server" },
   compact: { label: "Compact its log", hint: "A snapshot replaces the entries it has applied" },
   clock: { label: "Set its clock…", hint: "Its timers run by this clock" },
-  transfer: { label: "Change leader…", hint: "The leader hands over to another server" },
   remove: { label: "Remove it", hint: "The leader is asked to remove it from the cluster" },
   wipe: { label: "Wipe its disk", hint: "It crashes and loses its disk, which Raft can't survive" },
   key: "Key",
   value: "Value",
   send: { read: (name: string) => `Read at ${name}`, write: (name: string) => `Write at ${name}` },
-  makeLeader: (name: string) => `Make ${name} leader`,
   clockSpeed: "Its clock",
   clockSpeeds: {
     100: "10 times slower",
@@ -63,10 +60,12 @@ export const serverText = {
   },
 };
 
+const HALTED = { stopped: "crashed", paused: "frozen", removed: "removed" };
+
 export const stateText = {
   role: "Role",
   roleOf: ({ status, role, isLearner, wiped }: SimulatedNode) =>
-    `${status === "running" ? role : status === "stopped" ? "crashed" : status}${
+    `${status === "running" ? role : HALTED[status]}${
       isLearner ? ", learner" : ""
     }${wiped ? ", lost its disk" : ""}`,
   term: "Term",
@@ -94,7 +93,7 @@ export const clusterText = {
   addVoter: { label: "Add voter", hint: "A new server starts, and the leader is asked to add it" },
   addLearner: { label: "Add learner", hint: "A new server that gets the log and has no vote" },
   crashAll: { label: "Crash all", hint: "A power failure: every server crashes" },
-  restartAll: { label: "Restart all", hint: "Every crashed or paused server runs again" },
+  restartAll: { label: "Restart all", hint: "Every crashed or frozen server runs again" },
   spreadTimers: { label: "Randomise timers", hint: "Election timers run out one after the other" },
   alignTimers: { label: "Synchronise timers", hint: "All election timers run out at once" },
   breakRule: { label: "Break a rule…", hint: "Switch off a rule of Raft, and see what goes wrong" },
@@ -110,9 +109,9 @@ const linkOf = ({ from, to, both }: NamedWay): string =>
   both ? `link between ${from.name} and ${to.name}` : `link from ${from.name} to ${to.name}`;
 
 export const networkText = {
-  links: "Cut or heal a link of",
+  links: "Cut or mend a link of",
   way: ({ from, to, both }: NamedWay) => `${from.name} ${both ? "⇄" : "→"} ${to.name}`,
-  toggle: (way: NamedWay, isCut: boolean) => `${isCut ? "Heal" : "Cut"} the ${linkOf(way)}`,
+  toggle: (way: NamedWay, isCut: boolean) => `${isCut ? "Mend" : "Cut"} the ${linkOf(way)}`,
   isCut: (way: NamedWay) => `The ${linkOf(way)} is cut.`,
   cut: "Cut these off",
   heal: "Heal all",

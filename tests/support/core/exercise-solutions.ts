@@ -60,6 +60,14 @@ const SOLUTIONS: Readonly<Record<string, PlayedStep>> = {
     ],
     until: logTerms(1, 1, 2),
   },
+  "late-commit": {
+    actions: [
+      ...[3, 4, 5].map((node) => host("crash", node)),
+      write(1, "x", "blue"),
+      host("restart", 3, answered),
+    ],
+    until: committed(2, 1, 2),
+  },
   "tolerate-two": {
     actions: [
       act({ type: "add-voter" }),

@@ -128,6 +128,24 @@ const lostWrite: Statement = (played) => {
   });
 };
 
+/** A command is applied for the first time, after its client gave up and before it called again. */
+const lateCommit: Statement = (played) => {
+  const gone = new Set<string>();
+  const applied = new Set<string>();
+  return first(played, (fact) => {
+    if (fact.type === "called" || fact.type === "given-up") {
+      const { client, sequence, key, value } = fact.operation;
+      const command = `${client}.${sequence} ${key}=${value}`;
+      if (fact.type === "called") gone.delete(command);
+      else gone.add(command);
+    }
+    if (fact.type !== "applied") return false;
+    const fresh = commandsIn(fact.entries).filter((one) => !applied.has(one));
+    for (const one of fresh) applied.add(one);
+    return fresh.some((one) => gone.has(one));
+  });
+};
+
 /** A step takes a leader 3 terms on, while most voters know no later term, and most follow. */
 const disruptiveServer: Statement = (played) =>
   first(played, (fact, servers) => {
@@ -232,6 +250,7 @@ export const STATEMENTS: Readonly<Record<string, Statement>> = {
   "send-snapshot": sendSnapshot,
   "split-vote": splitVote,
   "lost-write": lostWrite,
+  "late-commit": lateCommit,
   "nobody-wins": forSeconds(10, (servers) => allRun(servers) && !servers.some(leads)),
   "disruptive-server": disruptiveServer,
   "tolerate-two": tolerateTwo,

@@ -144,6 +144,7 @@ const TELLING = new Set([
   "members/promoted",
   "members/joint",
   "reads/modified",
+  "clients/twice",
 ]);
 
 interface SheetPart {

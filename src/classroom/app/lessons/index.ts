@@ -27,3 +27,4 @@ export {
   sideOf,
 } from "./picture/ring-layout.ts";
 export { type DrawnCluster, type DrawnServer, shownState } from "./picture/server-status.ts";
+export { shownValueOf } from "./picture/StoredValue.tsx";

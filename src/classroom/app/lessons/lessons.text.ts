@@ -62,6 +62,7 @@ export const lessonText = {
   networkCut: "network cut",
   index: "index",
   vote: "vote",
+  holds: (key: string) => `its ${key}`,
   snapshot: (until: number) => `snapshot: 1 to ${until}`,
   onItsWay: "on its way",
   figureParts: "The figure of the Raft paper so far",

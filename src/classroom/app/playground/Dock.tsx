@@ -3,20 +3,20 @@ import type { MouseEvent } from "react";
 import { useShallow } from "zustand/react/shallow";
 import { shortcutOf } from "../../../app/keys/key-table.ts";
 import { PLAYGROUND_KEYS } from "../../../app/keys/keys.ts";
-import { ActionButton, type ActionName } from "../../../app/ui/actions/index.ts";
+import { ActionButton, type ActionName, ReadButton } from "../../../app/ui/actions/index.ts";
 import { Button } from "../../../app/ui/controls/index.ts";
 import { usePage, useAppStore } from "../../../app/ui/page/index.ts";
 import { useTimeControls } from "../../../app/timeline/transport/time-controls.ts";
 import { TransportIcon } from "../../../app/timeline/transport/TransportIcon.tsx";
 import { TimeStrip } from "./TimeStrip.tsx";
+import { sendRead } from "./clients/client-moves.ts";
 import { HoldTimers } from "./given/TimerSettings.tsx";
 import { type MoveName, makeMove, movesOf } from "./moves.ts";
 import { toggleSide, usePlayground } from "./playground-state.ts";
 import { playgroundText as text } from "./playground.text.ts";
 
-/** In the order of the demo's buttons. */
+/** They follow Write and Read, in the order of the demo's buttons. */
 const BUTTONS: readonly (readonly [MoveName, ActionName])[] = [
-  ["write", "write"],
   ["crash", "crash"],
   ["cut", "split"],
   ["drop", "drop"],
@@ -87,12 +87,15 @@ export function PauseButton({ isPlaying, onClick }: { isPlaying: boolean; onClic
 }
 
 export function Dock({ isQuestionOpen }: { isQuestionOpen: boolean }) {
+  const { store } = usePage();
   const controls = useTimeControls();
   const isPlaying = useAppStore(({ simulation, time }) => (time ?? simulation)?.playing === true);
   const speed = useAppStore(({ simulation, time }) => (time ?? simulation)?.speed ?? 1);
   return (
     <div className={`playground-dock${isQuestionOpen ? " is-asked" : ""}`}>
       <PauseButton isPlaying={isPlaying} onClick={() => controls.toggle()} />
+      <MoveButton name="write" sign="write" />
+      <ReadButton className="move" onRead={(kind) => sendRead(store.getState(), kind)} />
       {BUTTONS.map(([name, sign]) => (
         <MoveButton key={name} name={name} sign={sign} />
       ))}

@@ -17,6 +17,7 @@ import { LostCaptions } from "./captions/LostCaptions.tsx";
 import { isStudentsView, lessonTitleOf } from "./captions/caption-state.ts";
 import { captionText } from "./captions/captions.text.ts";
 import { useCaptions } from "./captions/use-captions.ts";
+import { FoldedRequests } from "./clients/Requests.tsx";
 import { GivenForm } from "./given/GivenForm.tsx";
 import { GivenScene, GivenWords } from "./given/GivenScene.tsx";
 import { isAsGiven } from "./given/given-answers.ts";
@@ -67,7 +68,11 @@ export function Playground() {
           {isEmbedded && <BackToLesson />}
           {isEmbedded && <OpenOutside />}
         </div>
-        {isGiven ? <GivenScene /> : <PlaygroundScene isQuestionOpen={isQuestionOpen} />}
+        {isGiven ? (
+          <GivenScene />
+        ) : (
+          <PlaygroundScene isQuestionOpen={isQuestionOpen} isProjected={projector.isOn} />
+        )}
         {hasQuestion && <CaptionQuestion />}
         {hasSide && !hasQuestion && (
           <div className="playground-side">
@@ -80,6 +85,7 @@ export function Playground() {
                   <TimeStrip hasFuture />
                   <SideButton side="earlier" className="quiet" />
                 </div>
+                <FoldedRequests />
                 <More />
                 <ProgressButton className="narrow-only" />
                 {!isExercise && !isEmbedded && <CaptionButton className="button narrow-only" />}

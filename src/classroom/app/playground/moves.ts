@@ -5,6 +5,7 @@ import {
   type SimulatedNode,
   type SimulationState,
   type ViewerAction,
+  SHOWN_KEY,
   controlsOf,
   simulationOf,
 } from "../simulation-view.ts";
@@ -53,7 +54,7 @@ export function movesOf(appState: AppState): Readonly<Record<MoveName, Move>> | 
 function writeTo(node: SimulatedNode | undefined): Move {
   return {
     label: [text.verbs.write, node === undefined ? "" : text.to(node.name)],
-    action: node && { type: "write", node: node.id, key: "x" },
+    action: node && { type: "write", node: node.id, key: SHOWN_KEY },
   };
 }
 

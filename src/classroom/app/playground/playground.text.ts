@@ -22,6 +22,9 @@ export const playgroundText = {
     "stepped-down": "Elections",
     refused: "Refusals",
     committed: "Commits and reads",
+    rebuilt: "Commits and reads",
+    client: "The client",
+    outcome: "The client",
     replaced: "Lost entries, snapshots",
     kept: "Lost entries, snapshots",
     sent: "Lost entries, snapshots",
@@ -64,6 +67,7 @@ export const playgroundText = {
   },
 
   choose: (name: string) => `Choose ${name}`,
+  letGo: (name: string) => `Deselect ${name}`,
   noMajority: ", no majority",
   logs: "Logs",
   kinds: {

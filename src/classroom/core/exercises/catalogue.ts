@@ -1,5 +1,6 @@
 /** The exercises, from easy to hard. */
 
+import { LATE_COMMIT } from "./clients.ts";
 import {
   ANOTHER_LEADER,
   DISRUPTIVE_SERVER,
@@ -19,6 +20,7 @@ export const EXERCISES: readonly Exercise[] = [
   SEND_SNAPSHOT,
   SPLIT_VOTE,
   LOST_WRITE,
+  LATE_COMMIT,
   NOBODY_WINS,
   DISRUPTIVE_SERVER,
   TOLERATE_TWO,

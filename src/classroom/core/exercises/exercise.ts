@@ -117,6 +117,8 @@ const BASIC = [
   "align-timers",
   "write",
   "read",
+  "local-read",
+  "retry",
   "isolate",
   "reconnect",
   "partition",

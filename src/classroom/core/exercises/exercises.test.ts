@@ -123,6 +123,24 @@ test.each<readonly [string, string, PlayedStep, string]>([
     "x = blue is still in the log of S1, S2, S3, S4 and S5.",
   ],
   [
+    "late-commit",
+    "the write was committed before its client gave up",
+    {
+      actions: [write(2, "x", "blue"), host("crash", 2, after(0.1))],
+      until: all(committed(2, 1), after(10)),
+    },
+    "No client has given up on an uncommitted write.",
+  ],
+  [
+    "late-commit",
+    "the write is overwritten",
+    {
+      actions: [host("isolate", 1), write(1, "x", "blue"), host("reconnect", 1, after(15))],
+      until: after(5),
+    },
+    "x = blue is not committed.",
+  ],
+  [
     "nobody-wins",
     "servers were stopped",
     { actions: [1, 2, 3].map((node) => host("crash", node)), until: after(12) },

@@ -6,6 +6,7 @@ import {
   type Operation,
   type World,
   applyEntry,
+  clientRequestsOf,
   hostOf,
   leaderOf,
   nameOfHost,
@@ -202,7 +203,11 @@ function answeredStale(): WorldCheck {
     );
     last = stale ?? reads.at(-1) ?? last;
     const got = last && `A client got ${last.key} = ${last.result ?? "nothing"}`;
-    const missing = got ? `${got}, which was the newest value.` : "No client has read a value.";
+    const hasReadLocally = clientRequestsOf(world).some(
+      ({ request }) => request.kind === "local-read",
+    );
+    const unread = hasReadLocally ? "A local read doesn’t count." : "No client has read a value.";
+    const missing = got ? `${got}, which was the newest value.` : unread;
     const isWriteAfter = (applied: number): boolean =>
       committed.slice(applied).some(({ data }) => data.type === "normal");
     const latest = committed.at(-1)?.term ?? 0;
@@ -213,7 +218,9 @@ function answeredStale(): WorldCheck {
       stale || isBehind
         ? met("A new leader has committed a write that the old leader does not know of.")
         : toDo("let a new leader commit a write while the old one still leads", missing),
-      stale ? met(`${got}, an old value.`) : toDo("read the old value at the old leader", missing),
+      stale
+        ? met(`${got}, an old value.`)
+        : toDo("read the old value under the old leader’s lease", missing),
     ];
   };
 }
@@ -237,6 +244,7 @@ export const STALE_READ: Exercise = {
     "By S1’s own clock, the lease ends an election timeout after it sent the last heartbeats " +
       "that a majority answered.",
     "Under “More”, set the clock of S1 to 10 times slower. Then cut S1 off.",
-    "When another server leads, write a new value of x there. Then quickly read x at S1.",
+    "When another server leads, write a new value of x there. Then quickly read x at S1. " +
+      "A local read doesn’t use the lease, so it doesn’t count.",
   ],
 };

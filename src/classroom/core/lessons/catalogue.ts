@@ -1,5 +1,6 @@
 /** The lessons, in teaching order. */
 
+import { CLIENTS } from "./clients.ts";
 import { ELECTION_LESSON } from "./election.ts";
 import type { Lesson } from "./lesson.ts";
 import { LOG_REPAIR } from "./log-repair.ts";
@@ -23,4 +24,5 @@ export const LESSONS: readonly Lesson[] = [
   MEMBERS,
   SNAPSHOTS,
   READS,
+  CLIENTS,
 ];

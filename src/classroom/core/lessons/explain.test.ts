@@ -50,7 +50,7 @@ describe("an explanation", () => {
       /^node-3 won term 1 with 3 of 5 votes: (node-\d, )?node-\d(, node-\d)? and node-\d\.$/,
     );
     expect(texts(explanations.all, "committed")[0]).toMatch(
-      /^Entry 1 is committed: three of five have .* were node-.*\.$/,
+      /^Entry 1 \(no-op\) is committed: three of five have .* were node-.*\.$/,
     );
   });
 
@@ -130,7 +130,7 @@ describe("an explanation", () => {
     expect(leaderOf(explanations.world())?.id).toBe(1);
     // The change itself is decided by the previous members.
     expect(texts(explanations.all, "committed").at(-1)).toMatch(
-      /^Entry 2 is committed: two of three have .* were node-1 and node-[23]\.$/,
+      /^Entry 2 \(membership\) is committed: two of three have .* were node-1 and node-[23]\.$/,
     );
     expect(texts(explanations.all, "membership-changed")).toEqual([
       "By the change that node-1 has in its log, committed or not, decisions need a majority of " +
@@ -142,17 +142,17 @@ describe("an explanation", () => {
     [
       "etcd",
       [
-        /Entry 2 is committed: three of four have .* were node-1, /,
-        /Entry 3 is committed: \w+ of five have .* were node-1, .*: a majority of the old and/,
-        /Entry 4 is committed: three of four have .* were node-1, node-\d and node-\d/,
+        /Entry 2 \(membership\) is committed: three of four have .* were node-1, /,
+        /Entry 3 \(membership\) is committed: \w+ of five have .* were node-1, .*: a majority of the old and/,
+        /Entry 4 \(membership\) is committed: three of four have .* were node-1, node-\d and node-\d/,
       ],
     ],
     [
       "paper",
       [
-        /Entry 2 is committed: \w+ of five have .* were node-1, .*: a majority of the old and/,
-        /Entry 3 is committed: three of four have .* were node-1, /,
-        /Entry 4 is committed: two of three have .* were node-[345] and node-[345]\.$/,
+        /Entry 2 \(membership\) is committed: \w+ of five have .* were node-1, .*: a majority of the old and/,
+        /Entry 3 \(membership\) is committed: three of four have .* were node-1, /,
+        /Entry 4 \(membership\) is committed: two of three have .* were node-[345] and node-[345]\.$/,
       ],
     ],
   ] as const)("counts the nodes that decided, by the rules of %s", (rules, expected) => {

@@ -24,6 +24,8 @@ export interface LessonStep {
   /** One paragraph after the other, each when its condition is met; without one, at once. */
   readonly text: readonly (string | TimedText)[];
   readonly marks?: LogMarks;
+  /** The logs end in a column with the value that each server holds. */
+  readonly hasValues?: true;
   /** Where picture and logs share one place, the logs come first. */
   readonly isAboutLogs?: true;
   /** Shows which members of its configuration agree with each leader or candidate. */

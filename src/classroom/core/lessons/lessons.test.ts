@@ -31,9 +31,9 @@ function wordsIn(text: string): number {
   return text.split(/\s+/).filter((word) => /\w/.test(word)).length;
 }
 
-test("there are ten lessons, each with its own id", () => {
-  expect(LESSONS).toHaveLength(10);
-  expect(new Set(LESSONS.map(({ id }) => id)).size).toBe(10);
+test("there are eleven lessons, each with its own id", () => {
+  expect(LESSONS).toHaveLength(11);
+  expect(new Set(LESSONS.map(({ id }) => id)).size).toBe(11);
 });
 
 test.each([
@@ -136,6 +136,19 @@ test("a read at the old leader is stale only in modified Raft", () => {
   expect(textOf("no-answer").some((text) => text.includes("answered"))).toBe(false);
   expect(textOf("healed")).toContain("S1 answered the read of x: green.");
   expect(textOf("modified")).toContain("S1 answered the read of x: red.");
+});
+
+test("a retry overwrites a later write only without its serial number", () => {
+  const valuesAfter = (step: string) =>
+    stepOf("clients", step)
+      .world.hosts.slice(1)
+      .map(({ machine }) => machine.values[0]?.value);
+  expect(new Set(valuesAfter("timeout"))).toEqual(new Set(["A"]));
+  expect(new Set(valuesAfter("after-all"))).toEqual(new Set(["B"]));
+  expect(new Set(valuesAfter("twice"))).toEqual(new Set(["B"]));
+  expect(new Set(valuesAfter("once"))).toEqual(new Set(["C"]));
+  const answers = stepOf("clients", "once").requests.map(({ answer }) => answer?.text);
+  expect(answers).toEqual(["✓ saved", "? no answer", "✓ saved", "✓ saved"]);
 });
 
 test("adding two voters in one step gives two leaders in a term, a joint change only one", () => {

@@ -3,6 +3,7 @@
  * happens. The result is the same on every machine, so any step can be opened as a run.
  */
 import { assert } from "../../../core/base/index.ts";
+import { pairText, toldText } from "../../../core/stream/clients/index.ts";
 import {
   type WorldFact,
   type FactListener,
@@ -53,13 +54,17 @@ interface Paragraph {
 }
 
 export interface ClientRequest {
-  readonly client: number;
+  readonly id: number;
   readonly node: NodeId;
   readonly calledAt: Microseconds;
   /** "x = red" for a write, "x?" for a read. */
   readonly text: string;
-  /** Absent while the client waits, or when it has given up. */
-  readonly answer?: { readonly at: Microseconds; readonly text: string };
+  /** Absent while the client waits. If no answer has arrived, it has given up. */
+  readonly answer?: {
+    readonly at: Microseconds;
+    readonly text: string;
+    readonly hasArrived: boolean;
+  };
 }
 
 /** Steps and their actions start at multiples of this. */
@@ -153,18 +158,12 @@ export function playStep(
 
 /** The requests after `fact` has happened. */
 function withFact(requests: readonly ClientRequest[], fact: WorldFact): readonly ClientRequest[] {
-  if (fact.type === "called") {
-    const { client, node, kind, key, value } = fact.operation;
-    const text = kind === "write" ? `${key} = ${value}` : `${key}?`;
-    return [...requests, { client, node, calledAt: fact.at, text }];
-  }
-  if (fact.type !== "returned") return requests;
-  const { client, kind, key, result } = fact.operation;
-  const text = kind === "write" ? "✓ saved" : `${key} = ${result ?? "nothing"}`;
-  const answered = requests.findIndex(
-    (each) => each.client === client && each.answer === undefined,
-  );
-  return requests.map((each, index) =>
-    index === answered ? { ...each, answer: { at: fact.at, text } } : each,
-  );
+  if (fact.type !== "request") return requests;
+  const { node, request, before, at } = fact;
+  const { id, kind, key } = request;
+  const text = kind === "write" ? pairText(request) : `${key}?`;
+  const all = before === undefined ? [...requests, { id, node, calledAt: at, text }] : requests;
+  if (request.answer === before?.answer) return all;
+  const answer = { at, text: toldText(request).text, hasArrived: request.answer !== "none" };
+  return all.map((each) => (each.id === id ? { ...each, answer } : each));
 }

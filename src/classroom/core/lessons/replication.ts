@@ -82,6 +82,7 @@ export const REPLICATION: Lesson = {
       ],
       isAboutLogs: true,
       marks: "commit-index",
+      hasValues: true,
       speed: 2,
       until: committed(2, 1, 2, 3, 4, 5),
     },

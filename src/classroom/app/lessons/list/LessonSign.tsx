@@ -63,6 +63,12 @@ const SIGNS: Readonly<Record<string, ReactNode>> = {
       </text>
     </>
   ),
+  clients: (
+    <>
+      <Server x={22} status="leader" radius={12} />
+      <path className="client-line" d="M42 19h30M48 13l-6 6 6 6M42 37h30M48 31l-6 6 6 6" />
+    </>
+  ),
 };
 
 export function LessonSign({ lesson }: { lesson: string }) {

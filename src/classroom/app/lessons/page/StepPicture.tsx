@@ -40,6 +40,7 @@ export function StepPicture(props: {
           state={focusedOn(about, simulation)}
           requests={requests}
           hasTimers={hasTimers}
+          hasValues={hasCommands}
         />
       )}
       {hasPicture && planned.step.hasMembers === true && <MemberLists state={simulation} />}

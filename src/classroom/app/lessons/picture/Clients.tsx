@@ -18,7 +18,9 @@ export function requestsAt(planned: PlannedStep, at: Instant): readonly ClientRe
     );
 }
 
-const BOX = 96;
+const NARROW_BOX = 96;
+/** For more than ten letters. */
+const WIDE_BOX = 112;
 
 /** A client beside the server that it has asked, with its request and the answer. */
 export function ClientFigure(props: { request: ClientRequest; index: number; layout: RingLayout }) {
@@ -29,17 +31,19 @@ export function ClientFigure(props: { request: ClientRequest; index: number; lay
   const near = at.x + side * (layout.timerRadius + 4);
   const far = near + side * (layout.width < 500 ? 24 : 48);
   const isAnswered = request.answer !== undefined;
-  const [from, to] = isAnswered ? [near, far] : [far, near];
+  const [from, to] = request.answer?.hasArrived === true ? [near, far] : [far, near];
+  const words = request.answer?.text ?? request.text;
+  const width = words.length > 10 ? WIDE_BOX : NARROW_BOX;
   const tip = Math.sign(to - from) * 9;
   return (
     <>
       <path className="client-line" d={`M${from} ${at.y}H${to - tip / 2}`} />
       <path className="client-tip" d={`M${to} ${at.y}l${-tip} -6v12z`} />
       <ClientBox
-        at={{ x: Math.min(far + (side * BOX) / 2, layout.width - BOX / 2 - 2), y: at.y }}
-        width={BOX}
+        at={{ x: Math.min(far + (side * width) / 2, layout.width - width / 2 - 2), y: at.y }}
+        width={width}
         name={isAnswered ? request.text : lessonText.client}
-        words={request.answer?.text ?? request.text}
+        words={words}
       />
     </>
   );

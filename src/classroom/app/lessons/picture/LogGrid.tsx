@@ -1,10 +1,11 @@
 /** The logs of a lesson, with what its step marks in them. */
 import type { CSSProperties } from "react";
 import type { LessonEntry, PlannedStep } from "../../../core/lessons/index.ts";
-import type { SimulatedNode, SimulationState } from "../../simulation-view.ts";
+import { SHOWN_KEY, type SimulatedNode, type SimulationState } from "../../simulation-view.ts";
 import { lessonText } from "../lessons.text.ts";
 import { termClass } from "../../../../app/ui/term-class.ts";
 import { LogRows, ProgressMarks } from "./LogRows.tsx";
+import { shownValueOf } from "./StoredValue.tsx";
 import { type AskedFrame, askedFrames, logRows } from "./log-cells.ts";
 import { serverRoleText, shownState, statusOfServer } from "./server-status.ts";
 
@@ -17,15 +18,21 @@ export function LogGrid(props: {
   about: readonly LessonEntry[];
 }) {
   const { planned, columns } = props;
-  const { marks } = planned.step;
+  const { marks, hasValues = false } = planned.step;
   const state = shownState(props.state);
   const rows = logRows(state, planned.before, props.about);
   const frames = askedFrames(rows);
   const leader = state.nodes.find(({ followers }) => followers.length > 0);
   const hasVotes = marks === "votes";
+  const valueColumn = hasValues ? lessonText.holds(SHOWN_KEY) : undefined;
   const marksOf = (node: SimulatedNode, row: number) => (
     <>
       {hasVotes && <span className={`log-vote ${voteOf(node, state)}`} />}
+      {hasValues && (
+        <b className="log-value" translate="no">
+          {shownValueOf(node) ?? "–"}
+        </b>
+      )}
       {marks === "progress" && <ProgressMarks node={node} leader={leader} first={1} />}
       {frames.filter(({ top }) => top === row).map(frameOf)}
     </>
@@ -33,13 +40,18 @@ export function LogGrid(props: {
   return (
     <div
       className={`log-grid lesson-logs${props.hasCommands ? " with-commands" : ""}`}
-      style={{ "--columns": columns + Number(hasVotes), "--rows": rows.length } as CSSProperties}
+      style={
+        {
+          "--columns": columns + Number(hasVotes || hasValues),
+          "--rows": rows.length,
+        } as CSSProperties
+      }
     >
       <LogRows
         state={state}
         rows={rows}
         indexes={Array.from({ length: columns }, (_, column) => column + 1)}
-        lastColumn={hasVotes ? lessonText.vote : undefined}
+        lastColumn={hasVotes ? lessonText.vote : valueColumn}
         hasCommitIndexes={marks === "commit-index"}
         headOf={headOf}
         marksOf={marksOf}

@@ -7,6 +7,7 @@ import { type SimulationState, reaches } from "../../simulation-view.ts";
 import { ServerShape } from "../../../../app/ui/log-grid/index.ts";
 import { termClass } from "../../../../app/ui/term-class.ts";
 import { RestingLinks, arrowBetween, pathOf } from "./Lines.tsx";
+import { StoredValue } from "./StoredValue.tsx";
 import { type CutLine, type RingLayout, clearOfTopLabel, em } from "./ring-layout.ts";
 import {
   type DrawnCluster,
@@ -65,20 +66,21 @@ export function RingDrawing(
   );
 }
 
-/** The votes on a server's shape, and its name, role and term beside it. */
+/** The value or the votes on a server's shape, and its name, role and term beside it. */
 export function ServerLabel(props: {
   layout: RingLayout;
   node: DrawnServer;
   index: number;
   className?: string;
+  value?: string | undefined;
   /** Lies on the shape. */
   cover?: ReactNode;
   /** Follows the role. */
   note?: ReactNode;
   children?: ReactNode;
 }) {
-  const { node, index, className = "" } = props;
-  const { center, timerRadius, servers, sides } = props.layout;
+  const { node, index, value, className = "" } = props;
+  const { center, radius, timerRadius, servers, sides } = props.layout;
   const { x, y } = servers[index] ?? center;
   const angle = `${Math.atan2(y - center.y, x - center.x)}rad`;
   const left = em(x - timerRadius);
@@ -90,6 +92,9 @@ export function ServerLabel(props: {
       {props.cover}
       {votes !== undefined && (
         <b className="votes">{lessonText.votesShort(votes, voterCount(node))}</b>
+      )}
+      {votes === undefined && value !== undefined && (
+        <StoredValue value={value} radius={radius} isLeader={leads(node)} />
       )}
       <div className="ring-label">
         {props.children}

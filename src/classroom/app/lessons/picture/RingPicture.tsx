@@ -7,6 +7,7 @@ import type { SimulationState } from "../../simulation-view.ts";
 import { ClientFigure } from "./Clients.tsx";
 import { MessagePaths, MovingParts } from "./MovingParts.tsx";
 import { RingDrawing, ServerLabel, cutOf, useSize } from "./Ring.tsx";
+import { shownValueOf } from "./StoredValue.tsx";
 import { ringLayout } from "./ring-layout.ts";
 import { shownState, voterCount } from "./server-status.ts";
 
@@ -14,6 +15,7 @@ export function RingPicture(props: {
   state: SimulationState;
   requests: readonly ClientRequest[];
   hasTimers: boolean;
+  hasValues?: boolean;
   /** On paper: the instant of the picture. */
   at?: Instant;
 }) {
@@ -39,6 +41,7 @@ export function RingPicture(props: {
             <ServerLabel
               key={node.id}
               {...{ layout, node, index }}
+              value={props.hasValues === true ? shownValueOf(node) : undefined}
               className={requests[index] ? "with-client" : ""}
             >
               {isFull && node.ballot !== undefined && (

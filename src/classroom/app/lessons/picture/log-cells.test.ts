@@ -51,6 +51,7 @@ function stateOf(...nodes: readonly SimulatedNode[]): SimulationState {
     network: { latency: 0, jitter: 0, loss: 0 },
     brokenRules: [],
     autopilot: false,
+    requests: [],
   };
 }
 

@@ -29,7 +29,7 @@ export function TimeoutForm({ simulation, controls }: OpenSimulation) {
   const check = ({ timeout }: Readonly<Record<string, unknown>>) => {
     const election = milliseconds(Math.round(Number(timeout)));
     const checked = checkSetup({ ...setup, pace: { ...setup.pace, election } });
-    return checked.ok ? checked : fail(text.timeoutLimits(inMilliseconds(setup.pace.heartbeat)));
+    return checked.ok ? checked : fail(text.timeoutLimits(inMilliseconds(setup.pace.tick)));
   };
   return (
     <CheckedForm
@@ -47,7 +47,7 @@ export function TimeoutForm({ simulation, controls }: OpenSimulation) {
         />
         ms
       </label>
-      <p className="hint">{text.timeoutRange}</p>
+      <p className="hint">{text.timeoutRange(inMilliseconds(setup.pace.heartbeat))}</p>
     </CheckedForm>
   );
 }

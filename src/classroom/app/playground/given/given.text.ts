@@ -34,8 +34,9 @@ export const givenText = {
   holdHint: "No election starts until you time a server out",
   timeout: { label: "Election timeout…", hint: "Change it for all servers, from now on" },
   shortest: "Shortest",
-  timeoutRange: "Each timeout is random, up to twice as long.",
-  timeoutLimits: (heartbeat: number) =>
-    `The timeout must be longer than the ${heartbeat} ms between heartbeats, and at most 600 s.`,
+  timeoutRange: (heartbeat: number) =>
+    `Each timeout is random, up to twice as long. Below the ${heartbeat} ms between heartbeats, ` +
+    "followers start needless elections.",
+  timeoutLimits: (tick: number) => `The timeout must be between ${tick} ms and 600 s.`,
   setTimeout: "Set the timeout",
 } as const;

@@ -1,10 +1,11 @@
 /** What can be done to the chosen server, beyond the actions of the dock. */
 import { type Action, checkAction } from "../../../core/simulation/index.ts";
-import { Button, Select } from "../../../../app/ui/controls/index.ts";
+import { actionText } from "../../../../app/ui/actions/index.ts";
+import { Select } from "../../../../app/ui/controls/index.ts";
 import { useActions } from "../../../../app/ui/page/index.ts";
 import type { SimulatedNode } from "../../simulation-view.ts";
 import { serverText as text } from "../../simulation.text.ts";
-import { type OpenSimulation, existingNodes } from "./use-simulation.ts";
+import type { OpenSimulation } from "./use-simulation.ts";
 import { CheckedForm, Choices, type MoreChoice } from "./Choices.tsx";
 import { ServerState } from "./ServerState.tsx";
 
@@ -25,13 +26,13 @@ export function serverChoices(props: ServerProps): readonly MoreChoice[] {
   return [
     { ...text.state, form: <ServerState /> },
     status === "paused"
-      ? { ...text.resume, id: "pause", action: { type: "resume", node } }
-      : { ...text.pause, id: "pause", action: { type: "pause", node } },
+      ? { ...actionText.thaw, id: "pause", action: { type: "resume", node } }
+      : { ...actionText.freeze, id: "pause", action: { type: "pause", node } },
+    { ...actionText.lead, action: { type: "transfer-leadership", node } },
     { ...text.read, form: <RequestForm {...props} type="read" /> },
     { ...text.write, form: <RequestForm {...props} type="write" /> },
     { ...text.compact, action: { type: "compact", node } },
     { ...text.clock, form: <ClockSpeed {...props} />, needs: "clock-speed" },
-    { ...text.transfer, form: <NextLeader {...props} />, needs: "transfer-leadership" },
     { ...text.remove, action: { type: "remove-node", node } },
     { ...text.wipe, action: { type: "wipe-disk", node } },
   ];
@@ -67,19 +68,5 @@ function ClockSpeed({ server: { id, clockSpeed }, controls }: ServerProps) {
         onChoice={(speed) => controls.act({ type: "clock-speed", node: id, speed: Number(speed) })}
       />
     </label>
-  );
-}
-
-function NextLeader({ simulation, controls }: OpenSimulation) {
-  return (
-    <div className="more-choices">
-      {existingNodes(simulation.state)
-        .filter(({ isLearner }) => !isLearner)
-        .map(({ id, name }) => (
-          <Button key={id} onClick={() => controls.act({ type: "transfer-leadership", node: id })}>
-            {text.makeLeader(name)}
-          </Button>
-        ))}
-    </div>
   );
 }

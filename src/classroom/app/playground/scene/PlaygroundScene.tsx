@@ -1,4 +1,4 @@
-/** The ring and the logs, with their key. */
+/** The ring, the logs and the client's requests, with their key. */
 import { type CSSProperties, useLayoutEffect, useRef, useState } from "react";
 import { Button } from "../../../../app/ui/controls/index.ts";
 import { useActions, useAppStore } from "../../../../app/ui/page/index.ts";
@@ -6,6 +6,7 @@ import * as picture from "../../lessons/index.ts";
 import type { SimulatedNode, SimulationState } from "../../simulation-view.ts";
 import { stateText } from "../../simulation.text.ts";
 import { MoveKey } from "../Dock.tsx";
+import { Requests } from "../clients/Requests.tsx";
 import { Ring, withoutHeartbeats } from "./Ring.tsx";
 import { seatedBySide } from "./seats.ts";
 import { hasCut } from "../moves.ts";
@@ -22,15 +23,25 @@ const MOST_IN_HELD_RUN = 16;
 
 /** Everything but heartbeats and timers. */
 function keyOf(state: SimulationState): unknown {
-  const { nodes, groups, isolated, cuts } = state;
+  const { nodes, groups, isolated, cuts, requests } = state;
   const servers = nodes.map((node) => {
     const { name, status, role, term, ballot, commitIndex, snapshotIndex, members, log } = node;
     return [name, status, role, term, ballot, commitIndex, snapshotIndex, members, log.at(-1)];
   });
-  return [servers, groups, isolated, cuts, withoutHeartbeats(state).map(({ id }) => id)];
+  const values = nodes.map(picture.shownValueOf);
+  return [
+    servers,
+    values,
+    requests,
+    groups,
+    isolated,
+    cuts,
+    withoutHeartbeats(state).map(({ id }) => id),
+  ];
 }
 
-export function PlaygroundScene({ isQuestionOpen }: { isQuestionOpen: boolean }) {
+export function PlaygroundScene(props: { isQuestionOpen: boolean; isProjected: boolean }) {
+  const { isQuestionOpen, isProjected } = props;
   const isMarked = usePlayground(({ marksProgress }) => marksProgress === true);
   const whole = useStateBy((state) => [
     keyOf(state),
@@ -45,12 +56,16 @@ export function PlaygroundScene({ isQuestionOpen }: { isQuestionOpen: boolean })
   return (
     <div className="playground-scene">
       <Ring state={state} target={target} canAct={!isQuestionOpen} />
-      <Logs
-        leader={isMarked ? leader : undefined}
-        state={state}
-        target={target}
-        hasConflicts={!isQuestionOpen}
-      />
+      <div className="play-records">
+        <Logs
+          leader={isMarked ? leader : undefined}
+          state={state}
+          target={target}
+          hasConflicts={!isQuestionOpen}
+        />
+        {/* The table would give the answer away. */}
+        <div className="play-requests">{!isQuestionOpen && <Requests isShort={isProjected} />}</div>
+      </div>
       <Key state={state} hasConflicts={!isQuestionOpen} />
     </div>
   );
@@ -114,9 +129,9 @@ function Logs(props: LogsProps & Record<"target" | "leader", SimulatedNode | und
   const letters = Math.max(...rows.map(({ node }) => node.name.length));
   const outsideExercise = state.setup.holdsTimers === undefined ? 0 : MOST_IN_HELD_RUN;
   const entries = Math.min(newest, isExercise ? MOST_IN_VIEW : outsideExercise);
-  const sizes = { "--rows": Math.min(7, rows.length), "--letters": letters, "--entries": entries };
+  const sizes = { "--servers": rows.length, "--letters": letters, "--entries": entries };
   return (
-    <div className="log-grid play-logs" style={sizes as CSSProperties}>
+    <div className="log-grid play-logs" style={sizes as CSSProperties} data-dense={rows.length > 6}>
       <section
         ref={scroller}
         // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- it scrolls

@@ -11,6 +11,7 @@ import {
   simulationOf,
 } from "../../simulation-view.ts";
 import { MoveKey } from "../Dock.tsx";
+import { Client } from "../clients/Client.tsx";
 import { networkText } from "../../simulation.text.ts";
 import { openSide } from "../playground-state.ts";
 import { AimedLink, CutLink } from "./CutLink.tsx";
@@ -70,9 +71,11 @@ export function Ring({
             />
           </picture.RingDrawing>
           <Live layout={layout} canAct={canAct} />
+          <Client state={state} layout={layout} />
           {state.nodes.map((node, index) => (
             <Server key={node.id} {...{ state, target, canAct, layout, node, index }} />
           ))}
+          {target && <LetGo server={target} />}
           {hasCut(state) && (
             <div className="cut-name">
               <b>{lessonText.networkCut}</b>
@@ -142,11 +145,27 @@ function Server(
   return (
     <picture.ServerLabel
       {...{ layout, node, index, cover }}
+      value={picture.shownValueOf(node)}
       className={isTarget ? "chosen" : ""}
       note={isRunningLeader(node) && !reachesMajority(state, node) && <em>{text.noMajority}</em>}
     >
       {node.status === "stopped" && canAct && <Restart node={node} />}
     </picture.ServerLabel>
+  );
+}
+
+/** Names the chosen server. A press aims the actions at the leader again. */
+function LetGo({ server: { uuid, name } }: { server: SimulatedNode }) {
+  const actions = useActions();
+  if (!useAppStore(({ selected }) => selected === uuid)) return null;
+  return (
+    <Button
+      className="button primary let-go"
+      aria-label={text.letGo(name)}
+      onClick={() => actions.select(undefined)}
+    >
+      <bdi translate="no">{name}</bdi> ✕
+    </Button>
   );
 }
 

@@ -78,13 +78,13 @@ export function Earlier() {
   const servers = nodes.map((node) => [node.uuid, node.name] as const);
   // Pressing a button twice while paused tells the same twice.
   const once = new Map(chosen.map((each) => [`${each.at} ${each.text}`, each]));
-  const items = [...once.values()].map(({ at, text: what, why }) => (
+  const items = [...once.values()].map(({ at, text: what, why, sequel = "" }) => (
     <li key={`${at} ${what}`}>
       <Button className="" onClick={() => actions.seek(at)}>
         <span className="muted">{text.time(at, isFast ? 3 : 1)}</span>
         <span>
           <b>{what}</b>
-          {why === undefined ? "." : `: ${why}.`}
+          {why === undefined ? `. ${sequel}`.trimEnd() : `: ${why}.`}
         </span>
       </Button>
     </li>

@@ -86,9 +86,9 @@ test("a link is told with its direction, and with what stays cut", () => {
   expect(runs.map((run) => newest(run).trim())).toEqual([
     "The link between S1 and S2 was cut.",
     "The link from S1 to S2 was cut, but not the one from S2 to S1.",
-    "The link between S1 and S2 was healed.",
-    "The link from S1 to S2 was healed, but not the one from S2 to S1.",
-    "The link between S1 and S2 was healed, but another cut still separated them.",
+    "The link between S1 and S2 was mended.",
+    "The link from S1 to S2 was mended, but not the one from S2 to S1.",
+    "The link between S1 and S2 was mended, but another cut still separated them.",
   ]);
   expect(runs.map(({ state }) => state.cuts?.length)).toEqual([2, 1, 0, 1, 0]);
 });
@@ -175,7 +175,7 @@ test("who voted, who stored, a lost election, a snapshot and new members are tol
   const told = explanations.map((each) => wordsOf(each, state).join(" ")).join("\n");
   expect(told).toMatch(/^S1 won term 1: a majority voted for it \(S1, S\d and S\d\)\.$/m);
   expect(told).toContain(
-    "Entry 4 is committed: three of five have stored it, and it is from S1’s own term.",
+    "Entry 4 (x=C) is committed: three of five have stored it, and it is from S1’s own term.",
   );
   expect(told).toContain("S1 sent S5 a snapshot:");
   expect(told).toContain("S1 changed the members: decisions then took a majority of 6 voters.");
@@ -199,8 +199,8 @@ test("entries of an older term are committed by one of the leader's own, not by 
     [10, { type: "resume-all" }],
     [20, { type: "time-out-now", node: 1 }],
   );
-  expect(newest(restarted)).toBe(
-    "Entries 1 to 4 are committed: three of five have stored entry 4, and it is from S1’s own term.",
+  expect(allTold(restarted)).toContain(
+    "Entries 1–4 are committed: three of five have stored entry 4 (no-op), and it is from S1’s own term.",
   );
 });
 
@@ -256,4 +256,45 @@ test("a delayed AppendEntries is told, and so is what it leaves alone when it ar
     "S2 kept entry 5: an AppendEntries ended at entry 4, but only a conflict removes entries.",
   );
   expect(allTold(after(4_000, WRITE, second)).join()).not.toContain("kept");
+});
+
+test("a lost write is told, and the entry that took its index is named", () => {
+  const told = allTold(after(12_000, CUT, WRITE));
+  expect(told).toContain("The write x = C was lost. Its client was never told that it was saved.");
+  expect(told.filter((text) => text.startsWith("Entry 4"))).toEqual([
+    expect.stringContaining("Entry 4 (no-op) is committed"),
+  ]);
+});
+
+test("a write that is passed on to a crashed leader is said to get no answer", () => {
+  const told = allTold(after(9_000, crash(1), [100, { ...WRITE[1], node: 3 }]));
+  expect(told).toContainEqual(expect.stringMatching(/^The write x = C got no answer\./));
+});
+
+test("a read in the minority is told when it begins, and when its client gives up", () => {
+  const read = [0, { type: "read", node: 1, key: "x" }] as const;
+  expect(newest(after(0, CUT, read))).toMatch(/^The client asks S1 for x\./);
+  expect(allTold(after(9_000, CUT, read))).toContain(
+    "S1 didn’t answer the read. S1 had no majority.",
+  );
+});
+
+test("a crashed server holds no values, and is said to rebuild them", () => {
+  expect(after(0, crash(2)).state.nodes[1]?.keys).toEqual([]);
+  const back = after(3_000, crash(2), [10, { type: "restart", node: 2 }]);
+  expect(newest(back)).toBe("S2 rebuilt its values: it applied entries 1 to 3 of its log.");
+  expect(back.state.nodes[1]?.keys).toEqual([{ key: "x", value: "B" }]);
+});
+
+test.each<Action>([
+  { type: "transfer-leadership", node: 2 },
+  { type: "remove-node", node: 2 },
+  { type: "clock-speed", node: 2, speed: 500 },
+  { type: "local-read", node: 2, key: "x" },
+  { type: "pre-vote", on: true },
+  { type: "loss", permille: 100 },
+  { type: "align-timers" },
+])("$type gets a sentence at once", (action) => {
+  const { explanations, state } = after(0, [0, action]);
+  expect(explanations.at(-1)?.at).toBe(state.at);
 });

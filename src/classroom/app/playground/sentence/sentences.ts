@@ -11,11 +11,14 @@ export type Words = readonly [what: string, why: string];
 const HOLD_MS = 3_000;
 const STALE_MS = 7_000;
 
-const BY_HAND = 5;
+const BY_HAND = 6;
 const RANKS: Readonly<Record<TimedExplanation["kind"], number>> = {
   action: BY_HAND,
   stopped: BY_HAND,
   added: BY_HAND,
+  // An answer is told at once, or the sentence would still say that the client waits.
+  client: BY_HAND,
+  outcome: 5,
   "election-won": 4,
   "stepped-down": 4,
   replaced: 3,
@@ -25,6 +28,7 @@ const RANKS: Readonly<Record<TimedExplanation["kind"], number>> = {
   refused: 2,
   "election-started": 2,
   committed: 1,
+  rebuilt: 1,
   "election-lost": 0,
 };
 
@@ -75,7 +79,7 @@ export function nextShown(
 }
 
 export function wordsOf(news: TimedExplanation | undefined, state: SimulationState): Words {
-  if (news?.standsAlone === true) return [`${news.text}.`, ""];
+  if (news?.standsAlone === true) return [`${news.text}.`, news.sequel ?? ""];
   const node = state.nodes.find(({ uuid }) => uuid === news?.uuid);
   // Hopeless elections follow each other so closely that the situation never has its turn.
   const isAsking = news?.kind === "election-started" && node?.ballot !== undefined;

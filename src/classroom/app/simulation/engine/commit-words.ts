@@ -5,11 +5,13 @@ import {
   type Membership,
   type NodeId,
   type RaftNode,
+  entriesBetween,
   jointCommittedIndex,
   termAt,
   votersOf,
 } from "../../../core/raft/index.ts";
 import type { WorldFact } from "../../../core/simulation/index.ts";
+import { entryDataText } from "./message-words.ts";
 
 type SteppedFact = Extract<WorldFact, { type: "stepped" }>;
 
@@ -34,13 +36,23 @@ export function commitWords(fact: SteppedFact, leader: string): CommitWords {
     return { text: `${leader} committed up to entry ${index}`, why, holders, membership };
   }
   const first = fact.before.commitIndex + 1;
-  const { headline, explanation } = commitSentence(index, {
+  const { explanation } = commitSentence(index, {
     leader,
     copies,
     voters: voters.length,
     first,
   });
-  return { text: headline.slice(0, -1), why: explanation.slice(0, -1), holders, membership };
+  const named = `${index}${contentOfCommit(fact.output.node)}`;
+  const which = first < index ? `Entries ${first}–${index} are` : `Entry ${named} is`;
+  const why = explanation.slice(0, -1).replace(`entry ${index}`, () => `entry ${named}`);
+  return { text: `${which} committed`, why, holders, membership };
+}
+
+/** " (no-op)". An index alone could be taken for that of a write which another leader added. */
+function contentOfCommit({ log, commitIndex }: RaftNode): string {
+  const data = entriesBetween(log, commitIndex, commitIndex)[0]?.data;
+  if (data === undefined) return "";
+  return ` (${data.type === "change-members" ? "membership" : entryDataText(data, String)})`;
 }
 
 /**

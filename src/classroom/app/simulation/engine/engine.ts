@@ -151,7 +151,7 @@ export class Engine {
       this.#onFact,
     );
     // While it is paused, a write that waits for the server's disk would not show.
-    if (isWrite && at === undefined && refusal === undefined)
+    if ((isWrite || action.type === "retry") && at === undefined && refusal === undefined)
       history.drainInbox(action.node, this.#onFact);
     this.#monitorRules();
     return refusal;

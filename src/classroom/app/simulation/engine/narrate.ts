@@ -10,8 +10,10 @@ import {
 } from "../../../core/raft/index.ts";
 import {
   type Action,
+  type Operation,
   type WorldFact,
   type World,
+  hostOf,
   isCut,
   nameOfHost,
 } from "../../../core/simulation/index.ts";
@@ -19,6 +21,8 @@ import type { TimedExplanation } from "../../simulation-view.ts";
 import { instantOf } from "../simulation-time.ts";
 import { commitWords } from "./commit-words.ts";
 import { type NameOf, messageTitle } from "./message-words.ts";
+import { requestWords } from "./request-words.ts";
+import { settingWords } from "./setting-words.ts";
 import { uuidOf } from "./simulation-state.ts";
 
 type Told = Omit<TimedExplanation, "at" | "uuid">;
@@ -40,13 +44,12 @@ export function narrate(fact: WorldFact, world: World): readonly TimedExplanatio
   } else if (fact.type === "lost" && fact.reason === "dropped") {
     const { message } = fact.packet;
     all = [plainAction(`${messageTitle(message, name)} was dropped`, "drop")];
-  } else if (fact.type === "returned" && fact.operation.kind === "read") {
-    const { node, key, result = "nothing" } = fact.operation;
-    all = [
-      { kind: "committed", text: `${name(node)} answered a read`, why: `${key} was ${result}` },
-    ];
-  }
-  const aim = fact.type === "acted" && "node" in fact.action ? uuidOf(fact.action.node) : "";
+  } else if (fact.type === "returned") {
+    all = [answeredRead(fact.operation, name, world)];
+  } else if (fact.type === "request") all = [requestWords(fact, name(fact.node), world.setup)];
+  else if (fact.type === "applied") all = [rebuilt(fact, world)];
+  const subject = fact.type === "acted" ? fact.action : fact;
+  const aim = "node" in subject ? uuidOf(subject.node) : "";
   const uuid = "host" in fact ? uuidOf(fact.host) : aim;
   return all.flatMap((told) => (told ? [{ ...told, at: instantOf(fact.at), uuid }] : []));
 }
@@ -59,6 +62,23 @@ function plainAction(text: string, mark: string): Told {
   return { ...action(text, mark), standsAlone: true };
 }
 
+/** A read by one of the clients that run by themselves. */
+function answeredRead(operation: Operation, name: NameOf, { clients }: World): Told | undefined {
+  const { kind, node, key, result = "nothing" } = operation;
+  const isByHand = clients.some(({ id, isOneOff }) => isOneOff && id === operation.client);
+  if (kind !== "read" || isByHand) return undefined;
+  return { kind: "committed", text: `${name(node)} answered a read`, why: `${key} was ${result}` };
+}
+
+/** A restarted server that has no snapshot applies its log from the first entry. */
+function rebuilt(fact: Extract<WorldFact, { type: "applied" }>, world: World): Told | undefined {
+  const host = hostOf(world, fact.host);
+  if (host === undefined || host.starts === 1 || fact.entries[0]?.index !== 1) return undefined;
+  if (host.machine.values.length === 0) return undefined;
+  const why = `it applied ${entries(1, host.machine.applied)} of its log`;
+  return { kind: "rebuilt", text: `${host.name} rebuilt its values`, why };
+}
+
 function linkChange(done: Action, name: NameOf, { network }: World): Told | undefined {
   if (done.type !== "cut" && done.type !== "cut-link" && done.type !== "heal-link")
     return undefined;
@@ -67,8 +87,8 @@ function linkChange(done: Action, name: NameOf, { network }: World): Told | unde
   const isHealed = done.type === "heal-link";
   const isBoth = isHealed ? done.both : done.type === "cut-link";
   const link = isBoth ? `between ${from} and ${to}` : `from ${from} to ${to}`;
-  const text = `The link ${link} was ${isHealed ? "healed" : "cut"}`;
-  const mark = `${isHealed ? "heal" : "cut"} ${from}${isBoth ? "–" : "→"}${to}`;
+  const text = `The link ${link} was ${isHealed ? "mended" : "cut"}`;
+  const mark = `${isHealed ? "mend" : "cut"} ${from}${isBoth ? "–" : "→"}${to}`;
   const isBackCut = isCut(network, done.to, done.from);
   if (isHealed && isCut(network, done.from, done.to)) {
     return plainAction(`${text}, but another cut still separated them`, mark);
@@ -88,10 +108,11 @@ function delayed(done: Action, name: NameOf, { network }: World): Told | undefin
 function statusChange({ cause }: Extract<WorldFact, { type: "status" }>, name: string): Told {
   const stopped = (text: string, mark: string): Told => ({ kind: "stopped", text, mark });
   if (cause === "restart") {
-    return action(`${name} restarted`, `restart ${name}`, "it began as a follower, from its disk");
+    const why = "it began as a follower, and had to rebuild its values from its disk";
+    return action(`${name} restarted`, `restart ${name}`, why);
   }
   if (cause === "pause") return action(`${name} was frozen`, `freeze ${name}`);
-  if (cause === "resume") return action(`${name} was resumed`, `resume ${name}`);
+  if (cause === "resume") return action(`${name} was thawed`, `thaw ${name}`);
   if (cause === "join") return action(`${name} started with an empty log`, `add ${name}`);
   if (cause === "removal") return stopped(`${name} left the cluster`, `remove ${name}`);
   return stopped(`${name} crashed`, `crash ${name}`);
@@ -100,6 +121,8 @@ function statusChange({ cause }: Extract<WorldFact, { type: "status" }>, name: s
 /** Other actions show in what they cause. */
 function acted(done: Action, name: NameOf): Told | undefined {
   const who = "node" in done ? name(done.node) : "";
+  const setting = settingWords(done, who);
+  if (setting !== undefined) return plainAction(setting, "");
   if (done.type === "isolate") return action(`${who} was cut off`, `cut off ${who}`);
   if (done.type === "reconnect") return action(`${who} was reconnected`, `reconnect ${who}`);
   if (done.type === "partition") return action("The network was cut", "cut");
@@ -215,18 +238,15 @@ function keptTail({ input, output: { node, messages } }: Step, name: NameOf): To
   };
 }
 
-function written({ before, output: { node, messages } }: Step, name: NameOf): Told {
+function written({ before, output: { node, messages } }: Step, name: NameOf): Told | undefined {
   const who = name(node.id);
   const index = lastIndex(node.log);
   if (node.log !== before.log) {
     return { kind: "added", text: `${who} added entry ${index}`, mark: "write", index };
   }
   const [sent] = messages;
-  if (sent !== undefined) {
-    return action(`${who} passed a write on to ${name(sent.to)}`, "", "only a leader adds entries");
-  }
-  const why = node.leader === NOBODY ? `${who} knew of no leader` : `${who} refused it`;
-  return action("Nothing was written", "", why);
+  if (sent === undefined) return undefined;
+  return action(`${who} passed a write on to ${name(sent.to)}`, "", "only a leader adds entries");
 }
 
 /** Why a server refused a vote or entries. */

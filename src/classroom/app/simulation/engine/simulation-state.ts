@@ -14,6 +14,7 @@ import {
   type Host,
   type NetworkPacket,
   type World,
+  clientRequestsOf,
   leaderOf,
   nameOfHost,
   wasCommitted,
@@ -50,6 +51,7 @@ export function simulationState(world: World): SimulationState {
     network: { latency: network.latency, jitter: network.jitter, loss: network.loss },
     brokenRules: setup.broken,
     autopilot: autopilot !== undefined,
+    requests: clientRequestsOf(world).map(({ node, request }) => ({ node, request })),
   };
 }
 
@@ -101,7 +103,7 @@ function simulatedNode(
     isVoter: isVoter(raft.membership, id),
     isLearner: hasLearner(raft.membership, id),
     members: { voters: raft.membership.voters, outgoing: raft.membership.outgoing },
-    keys: machine.values,
+    keys: status === "stopped" ? [] : machine.values,
     clockSpeed,
     wiped,
   };

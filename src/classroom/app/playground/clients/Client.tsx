@@ -1,0 +1,109 @@
+/** The client beside the server that it has asked, while it waits and a little longer. */
+import { useLayoutEffect, useRef, useState } from "react";
+import type { Point } from "../../../../core/base/index.ts";
+import { askedText, toldText } from "../../../../core/stream/clients/index.ts";
+import type { ClientRequest } from "../../../../core/stream/protocol/index.ts";
+import type { AppState } from "../../../../app/store/index.ts";
+import { useAppStore } from "../../../../app/ui/page/index.ts";
+import { inMilliseconds } from "../../../core/simulation/index.ts";
+import { type CutLine, type RingLayout, arrowPath, cutOf, em } from "../../lessons/index.ts";
+import { lessonText } from "../../lessons/lessons.text.ts";
+import { type SimulationState, simulationOf } from "../../simulation-view.ts";
+import { type Area, CLIENT_SIZE, clientArrow, clientPlace } from "./client-place.ts";
+
+const KEPT_CLEAR = ".ring-server, .ring-label > *, .lost-cross, .cut-name > *, .let-go";
+
+export function Client({ state, layout }: { state: SimulationState; layout: RingLayout }) {
+  const id = useAppStore(shownRequestId);
+  const asked = state.requests.find(({ request }) => request.id === id);
+  const server = layout.servers[state.nodes.findIndex((node) => node.id === asked?.node)];
+  if (asked === undefined || server === undefined) return null;
+  return (
+    <ClientAt
+      key={asked.node}
+      request={asked.request}
+      cut={cutOf(state, layout)}
+      {...{ server, layout }}
+    />
+  );
+}
+
+/** The request that was made or answered last, if that was recent. Otherwise one that still waits. */
+function shownRequestId(appState: AppState): number | undefined {
+  const simulation = simulationOf(appState);
+  if (simulation === undefined) return undefined;
+  const { state, explanations } = simulation;
+  const oldest = state.at - inMilliseconds(state.setup.clients.timeout);
+  const last = explanations.findLast(
+    ({ at, request }) => at < oldest || (at <= state.at && request !== undefined),
+  );
+  if (last !== undefined && last.at >= oldest) return last.request;
+  return state.requests.findLast(({ request }) => request.answer === undefined)?.request.id;
+}
+
+function ClientAt(props: {
+  request: ClientRequest;
+  server: Point;
+  layout: RingLayout;
+  cut: readonly CutLine[];
+}) {
+  const { request, server, layout } = props;
+  const { box, at } = useFreePlace(layout, server, props.cut);
+  const { width, height } = CLIENT_SIZE;
+  const [start, end] = clientArrow(at, server, layout);
+  const isWaiting = request.answer === undefined;
+  const isReply = !isWaiting && request.answer !== "none";
+  const told = toldText(request);
+  const place = { left: em(at.x - width / 2), top: em(at.y - height / 2) };
+  return (
+    <>
+      <svg
+        className="play-client-arrow"
+        viewBox={`0 0 ${layout.width} ${layout.height}`}
+        data-answer={request.answer}
+        aria-hidden="true"
+      >
+        <path d={arrowPath(isReply ? [end, start] : [start, end], isReply)} />
+      </svg>
+      <p
+        ref={box}
+        className="play-client"
+        style={{ ...place, width: em(width), height: em(height) }}
+      >
+        <span className="ellipsis muted">{isWaiting ? lessonText.client : askedText(request)}</span>{" "}
+        <b className="ellipsis" data-tone={told.tone}>
+          {isWaiting ? askedText(request) : told.text}
+        </b>
+      </p>
+    </>
+  );
+}
+
+/** The styles place the labels, so they are measured. The search runs only when one has moved. */
+function useFreePlace(layout: RingLayout, server: Point, cut: readonly CutLine[]) {
+  const box = useRef<HTMLParagraphElement>(null);
+  const [found, setFound] = useState<{ key: string; at: Point }>();
+  useLayoutEffect(() => {
+    const ring = box.current?.parentElement;
+    if (!ring) return;
+    const obstacles = { taken: takenIn(ring), cut };
+    const key = JSON.stringify([obstacles, server]);
+    if (key !== found?.key)
+      setFound({ key, at: clientPlace(layout, server, obstacles, found?.at) });
+  }, [layout, server, cut, found]);
+  return { box, at: found?.at ?? layout.center };
+}
+
+function takenIn(ring: HTMLElement): readonly Area[] {
+  const unit = Number.parseFloat(getComputedStyle(ring).fontSize) / 16;
+  const origin = ring.getBoundingClientRect();
+  return [...ring.querySelectorAll(KEPT_CLEAR)]
+    .map((element) => element.getBoundingClientRect())
+    .filter(({ width }) => width > 0)
+    .map(({ x, y, width, height }) => ({
+      x: (x + width / 2 - origin.x) / unit,
+      y: (y + height / 2 - origin.y) / unit,
+      width: width / unit,
+      height: height / unit,
+    }));
+}

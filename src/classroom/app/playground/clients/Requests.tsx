@@ -1,0 +1,47 @@
+/** The table of the client's requests: below the logs, or folded away under More. */
+import { canRetry } from "../../../../core/stream/clients/index.ts";
+import { watchWrite } from "../../../../app/slow-motion/index.ts";
+import { RequestTable } from "../../../../app/ui/actions/index.ts";
+import { requestTableText } from "../../../../app/ui/actions/actions.text.ts";
+import { usePage } from "../../../../app/ui/page/index.ts";
+import type { HostRequest } from "../../../core/simulation/index.ts";
+import { uuidOf } from "../../simulation/index.ts";
+import { simulatedName } from "../more/use-simulation.ts";
+import { useStateBy } from "../playground-state.ts";
+import { sendRetry } from "./client-moves.ts";
+
+/** `isShort`: there is room for only two rows. */
+export function Requests({ isShort = false }: { isShort?: boolean }) {
+  const { store, actions } = usePage();
+  const state = useStateBy(({ requests, setup }) => [requests, setup.names]);
+  if (state === undefined) return null;
+  const rows = (isShort ? twoOf(state.requests) : state.requests).map(({ node, request }) => ({
+    request,
+    name: simulatedName(state, uuidOf(node)),
+  }));
+  return (
+    <RequestTable
+      requests={rows}
+      onRetry={({ id }, action) => sendRetry(store.getState(), id, action)}
+      onReplay={(entry) => {
+        actions.setOperatorView(true);
+        watchWrite(store, entry);
+      }}
+    />
+  );
+}
+
+/** The newest request, after the last unanswered write or else after the one before it. */
+function twoOf(requests: readonly HostRequest[]): readonly HostRequest[] {
+  const unanswered = requests.slice(0, -1).findLast(({ request }) => canRetry(request));
+  return unanswered === undefined ? requests.slice(-2) : [unanswered, ...requests.slice(-1)];
+}
+
+export function FoldedRequests() {
+  return (
+    <details className="folded-requests">
+      <summary>{requestTableText.name}</summary>
+      <Requests />
+    </details>
+  );
+}

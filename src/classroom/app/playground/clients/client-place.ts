@@ -1,0 +1,102 @@
+/** Finds a place for the client's box: near the server that it asked, and clear of all else. */
+import { type Point, distance } from "../../../../core/base/index.ts";
+import { type CutLine, type RingLayout, firstCrossing, pointBetween } from "../../lessons/index.ts";
+
+/** A rectangle by its middle, in the units of the ring's layout. */
+export interface Area extends Point {
+  readonly width: number;
+  readonly height: number;
+}
+
+interface Obstacles {
+  /** The servers, labels, crosses and buttons. */
+  readonly taken: readonly Area[];
+  /** The client belongs on its server's side of these lines. */
+  readonly cut: readonly CutLine[];
+}
+
+export const CLIENT_SIZE = { width: 114, height: 43 };
+
+const GRID = 4;
+const GAP = 4;
+const BEST_ARROW = 36;
+const SHORTEST_ARROW = 14;
+/** What each flaw of a place costs, measured in length of the arrow. */
+const COSTS = {
+  coveredUnit: 4,
+  crossing: 80,
+  noArrow: 2_000,
+  onWires: 150,
+  overCut: 400,
+  move: 60,
+};
+
+/** From the edge of the box to the edge of the server. */
+export function clientArrow(box: Point, server: Point, { timerRadius }: RingLayout): CutLine {
+  const toSide = (CLIENT_SIZE.width / 2 + GAP) / Math.abs(server.x - box.x);
+  const toTop = (CLIENT_SIZE.height / 2 + GAP) / Math.abs(server.y - box.y);
+  const toServer = 1 - (timerRadius + GAP) / Math.max(1, distance(box, server));
+  const start = pointBetween(box, server, Math.min(toSide, toTop, toServer));
+  return [start, pointBetween(box, server, toServer)];
+}
+
+/** The box leaves `before` only for a much better place. */
+export function clientPlace(
+  layout: RingLayout,
+  server: Point,
+  { taken, cut }: Obstacles,
+  before?: Point,
+): Point {
+  const { width, height } = CLIENT_SIZE;
+  const others = taken.filter((area) => distance(area, server) > GAP);
+  let best = layout.center;
+  let lowest = Infinity;
+  for (let x = width / 2 + GAP; x <= layout.width - width / 2; x += GRID) {
+    for (let y = height / 2; y <= layout.height - height / 2; y += GRID) {
+      const box = { x, y, width: width + GAP, height: height + GAP };
+      let cost = x === before?.x && y === before.y ? 0 : COSTS.move;
+      for (const area of taken) cost += COSTS.coveredUnit * overlap(box, area);
+      if (cost >= lowest) continue;
+      if (liesOnWires(box, layout)) cost += COSTS.onWires;
+      if (cut.some((line) => crosses(line, box))) cost += COSTS.overCut;
+      if (firstCrossing([box, server], cut) !== undefined) cost += COSTS.overCut;
+      cost += arrowCost(clientArrow(box, server, layout), others);
+      if (cost >= lowest) continue;
+      lowest = cost;
+      best = { x, y };
+    }
+  }
+  return best;
+}
+
+function arrowCost(arrow: CutLine, taken: readonly Area[]): number {
+  const length = distance(...arrow);
+  if (length < SHORTEST_ARROW) return COSTS.noArrow;
+  const crossed = taken.filter((area) => crosses(arrow, area));
+  return Math.abs(length - BEST_ARROW) + COSTS.crossing * crossed.length;
+}
+
+function liesOnWires(box: Area, { servers }: RingLayout): boolean {
+  const next = (index: number, step: number) => servers[(index + step) % servers.length] ?? box;
+  const steps = [1, Math.floor(servers.length / 2)];
+  return servers.some((at, index) => steps.some((step) => crosses([at, next(index, step)], box)));
+}
+
+/** No axis separates them: neither of the area's own two, nor the one across the line. */
+function crosses([from, to]: CutLine, area: Area): boolean {
+  const middle = pointBetween(from, to, 0.5);
+  const dx = to.x - from.x;
+  const dy = to.y - from.y;
+  const across = Math.abs(dx * (area.y - middle.y) - dy * (area.x - middle.x));
+  return (
+    2 * Math.abs(area.x - middle.x) < area.width + Math.abs(dx) &&
+    2 * Math.abs(area.y - middle.y) < area.height + Math.abs(dy) &&
+    2 * across < Math.abs(dx) * area.height + Math.abs(dy) * area.width
+  );
+}
+
+function overlap(one: Area, other: Area): number {
+  const width = (one.width + other.width) / 2 - Math.abs(one.x - other.x);
+  const height = (one.height + other.height) / 2 - Math.abs(one.y - other.y);
+  return Math.max(0, width) * Math.max(0, height);
+}
