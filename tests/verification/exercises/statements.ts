@@ -78,13 +78,14 @@ function isQuorum({ voters, outgoing }: Membership, counts: (id: number) => bool
   return isMost(voters) && (outgoing.length === 0 || isMost(outgoing));
 }
 
-/** A server writes to its disk a snapshot that came in a message. */
+/** A server saves a snapshot that came in a message, and goes beyond what it has applied. */
 const sendSnapshot: Statement = (played) => {
   const received = new Map<number, number | undefined>();
   return first(played, (fact) => {
     if (fact.type === "stepped" && fact.output.write !== undefined) {
-      const isSent = fact.input.type === "message";
-      received.set(fact.host, isSent ? fact.output.write.snapshot?.index : undefined);
+      const isNew = (fact.output.write.snapshot?.index ?? 0) > fact.before.applied;
+      const isInstalled = fact.input.type === "message" && isNew;
+      received.set(fact.host, isInstalled ? fact.output.write.snapshot?.index : undefined);
     }
     return fact.type === "wrote" && fact.disk.snapshot.index === received.get(fact.host);
   });
