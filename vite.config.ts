@@ -82,7 +82,12 @@ export default defineConfig({
             // All that the page imports statically is one script. By default, each part that it shares
             // with a later feature would be a request of its own.
             codeSplitting: {
-              groups: [{ name: "index", tags: ["$initial"], test: /^(?!.*service-worker)/ }],
+              groups: [
+                { name: "index", tags: ["$initial"], test: /^(?!.*service-worker)/ },
+                // The styles of all later features are one sheet, so that the order of their rules
+                // doesn't depend on which feature is opened first.
+                { name: "features", test: /\.css$/ },
+              ],
             },
           },
         },
@@ -113,8 +118,6 @@ export default defineConfig({
     target: "es2022",
     // A page that replays offline holds its scripts in itself, so they can't be preloaded.
     modulePreload: false,
-    // One style sheet, which the pages in one file can hold as it is.
-    cssCodeSplit: false,
     assetsInlineLimit: 0,
     reportCompressedSize: false,
     // Of the packages that are bundled: their licences ask for it.

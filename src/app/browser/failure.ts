@@ -5,9 +5,12 @@
  * it in one way, WebKit in another.
  */
 const FAILED_DOWNLOAD = /dynamically imported module|Importing a module script failed/;
+/** Vite's error for a feature's style sheet, which it loads before the script. */
+const FAILED_STYLES = "Unable to preload CSS";
 
 const isFailedDownload = (error: unknown): boolean =>
-  error instanceof TypeError && FAILED_DOWNLOAD.test(error.message);
+  (error instanceof TypeError && FAILED_DOWNLOAD.test(error.message)) ||
+  (error instanceof Error && error.message.startsWith(FAILED_STYLES));
 
 /** Returns the cause of a failure as a phrase that can follow a colon in an error message. */
 export function describeFailure(error: unknown): string {

@@ -4,6 +4,7 @@ import { createClassroomPage, createReplayPage } from "./page-file.ts";
 const FILES: Readonly<Record<string, string>> = {
   "files.json": JSON.stringify({
     files: [
+      "assets/features-g7.css",
       "assets/index-a1.js",
       "assets/index-b2.css",
       "assets/time-c3.js",
@@ -13,7 +14,8 @@ const FILES: Readonly<Record<string, string>> = {
       "index.html",
     ],
   }),
-  "assets/index-a1.js": 'const load=()=>import("./time-c3.js");load()',
+  "assets/index-a1.js": 'const load=()=>import("./time-c3.js");load(__vite__mapDeps([0,1]))',
+  "assets/features-g7.css": "body{color:blue}",
   "assets/index-b2.css": "body{color:red}",
   "assets/time-c3.js": 'import{a}from"./simulation-e5.js";a("é")',
   "assets/simulation-d4.js": "new Worker(new URL(`worker-f6.js`,import.meta.url).href)",
@@ -41,10 +43,14 @@ describe("a page in one file", () => {
   test("has each script that it needs, and what that imports, under a name", async () => {
     const html = await made("one", "[]");
     expect(scriptsIn(html)).toEqual({
-      "index-a1.js": 'const load=()=>import("raftglass/time-c3.js");load()',
+      "index-a1.js": 'const load=()=>import("raftglass/time-c3.js");load([])',
       "simulation-e5.js": FILES["assets/simulation-e5.js"],
       "time-c3.js": 'import{a}from"raftglass/simulation-e5.js";a("é")',
     });
+  });
+
+  test("has the features' styles after the page's", async () => {
+    expect((await made("one", "[]")).match(/(?<=body\{color:)\w+/g)).toEqual(["red", "blue"]);
   });
 
   test("whatever the recording and its name hold, they end nothing", async () => {

@@ -75,22 +75,27 @@ async function createPage(content: PageContent, load: LoadPageFile): Promise<Blo
     (path) => !NEVER_SAVED.test(path) && (hasSimulation || !NOT_REPLAYED.test(path)),
   );
   const scripts = await scriptsOf(wanted, load);
-  const entry = [...scripts.keys()].find((path) => path.startsWith("assets/index-"));
-  const style = files.find((path) => path.endsWith(".css"));
-  if (entry === undefined || style === undefined) throw new Error("The page's list is broken.");
+  const entry = [...scripts.keys()].find(isFirstLoaded);
+  // The features' sheet comes last, as it does in the served page.
+  const sheets = files
+    .filter((path) => path.endsWith(".css"))
+    .toSorted((a, b) => Number(isFirstLoaded(b)) - Number(isFirstLoaded(a)));
+  if (entry === undefined || sheets.length === 0) throw new Error("The page's list is broken.");
   const nonce = btoa(String.fromCharCode(...crypto.getRandomValues(new Uint8Array(18))));
   const policy =
     `default-src 'none'; script-src 'nonce-${nonce}' blob: data:; style-src 'nonce-${nonce}'; ` +
     (mayConnect ? "connect-src ws: wss: http: https:; " : "") +
     "worker-src data:; img-src data:; base-uri 'none'; form-action 'none'";
   const licenses = escapeScriptText(await load(LICENSES));
+  const styleOf = async (path: string): Promise<string> =>
+    `<style nonce="${nonce}" data-file="${path}">${await load(path)}</style>`;
   const html = [
     '<!doctype html><html lang="en"><head><meta charset="utf-8" />',
     `<meta http-equiv="Content-Security-Policy" content="${policy}" />`,
     '<meta name="viewport" content="width=device-width, initial-scale=1" />',
     '<meta name="color-scheme" content="light dark" />',
     `<title>${escapeHtml(title)} · Raftglass</title><link rel="icon" href="data:," />`,
-    `<style nonce="${nonce}" data-file="${style}">${await load(style)}</style>`,
+    ...(await Promise.all(sheets.map(styleOf))),
     `<style nonce="${nonce}">${LOADING_STYLE}</style>`,
     '</head><body><div id="app"><p class="page-loading">Loading…</p></div>',
     opens,
@@ -100,6 +105,10 @@ async function createPage(content: PageContent, load: LoadPageFile): Promise<Blo
     "</script></body></html>\n",
   ];
   return new Blob([html.join("\n")], { type: "text/html" });
+}
+
+function isFirstLoaded(path: string): boolean {
+  return path.startsWith("assets/index-");
 }
 
 /**
@@ -147,10 +156,12 @@ async function scriptsOf(
 
 /**
  * Replaces the relative paths of imports and workers with names from the import map. Modules run
- * from blob URLs, against which relative paths can't be resolved.
+ * from blob URLs, against which relative paths can't be resolved. It also empties the lists of
+ * style sheets that Vite loads before an import, because the file holds them all.
  */
 function renameImports(code: string): string {
   return code
+    .replaceAll(/__vite__mapDeps\(\[[\d,]+\]\)/g, "[]")
     .replaceAll(/(["'`])\.\/([\w.-]+\.js)\1/g, `$1${MODULE_PREFIX}$2$1`)
     .replaceAll(
       /new URL\((["'`])([\w.-]+\.js)\1,\s*import\.meta\.url\)\.href/g,
