@@ -1,6 +1,8 @@
 import { expect, test } from "vitest";
+import { watchRun } from "../../../tests/support/app/exporter-runs.ts";
 import { type MemberLog, joined } from "../../core/stream/replicated-log/index.ts";
 import { logColumnsOf, headingOf } from "./columns.ts";
+import { logInView } from "./log-in-view.ts";
 
 /** Each log is a digit for each entry's term, or "?". */
 function headings(logs: readonly string[], followed?: number): string {
@@ -32,10 +34,35 @@ test("the newest six indexes are in view, from the first known term on", () => {
 
 test("a conflict stays in view while the other side goes on", () => {
   expect(headings(["1111", `11${"2".repeat(18)}`])).toBe("3–4 5–16 17 18 19 20");
-  expect(headings(["11", "123456789"])).toBe("2 3 4 7 8 9");
+  expect(headings(["11", "123456789"])).toBe("2 5 6 7 8 9");
+  expect(headings(["11", "1223344555666"])).toBe("2 9 10 11 12 13");
 });
 
 test("a replayed entry keeps its column while the logs grow", () => {
   expect(headings(["111111"], 7)).toBe("4 5 6 7 8 9");
   expect(headings(["1".repeat(30)], 7)).toBe("4 5 6 7 8 9");
 });
+
+test.each([
+  [11, "6 7 8 9 10 11"],
+  [50, "8 9 10 11 12 13"],
+])("entries up to %i that were overwritten show beyond the logs' end", (last, expected) => {
+  const runs = [
+    { first: 1, last: 9, term: 1 },
+    { first: 10, last: 10, term: 2 },
+  ];
+  const log = { runs, lastIndex: 10, commitIndex: 10, overwritten: [{ first: 10, last, term: 1 }] };
+  const columns = logColumnsOf({ members: new Map([["a", log]]), committed: runs });
+  expect(columns.map(headingOf).join(" ")).toBe(expected);
+});
+
+test(
+  "real etcd's newest write has its name, four elections after a lost one",
+  { tags: "long" },
+  () => {
+    const picture = logInView(watchRun("../lectures/etcd-writes-after-loss").store.getState());
+    if (picture?.type !== "cells") throw new Error("The log has no cells.");
+    expect(picture.columns.map(headingOf).join(" ")).toBe("15 24 25 26 27 28");
+    expect(picture.rows.map(({ cells }) => cells.at(-1)?.name)).toEqual(Array(5).fill("x = 8"));
+  },
+);

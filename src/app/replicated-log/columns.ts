@@ -1,8 +1,8 @@
 /**
- * Chooses which log indexes the grid's columns show. These are usually the newest. If logs
- * conflict, the columns begin at the conflict; during a replay, they surround the replayed entry.
+ * Chooses which log indexes the grid's columns show. The newest entries always have their own. If
+ * logs conflict, the columns begin at the conflict; during a replay, they surround the replayed entry.
  */
-import { type ReplicatedLogs, termInRuns } from "../../core/stream/replicated-log/index.ts";
+import { type ReplicatedLogs, nameIn, termInRuns } from "../../core/stream/replicated-log/index.ts";
 
 export interface Column {
   readonly first: number;
@@ -10,6 +10,8 @@ export interface Column {
 }
 
 export const COLUMNS = 6;
+/** This many of the newest entries never share a column. */
+const NEWEST = 3;
 /** An overwritten entry stays in view until the log has grown by this many. */
 const OVERWRITTEN_KEPT = 20;
 
@@ -25,33 +27,70 @@ export function logColumnsOf(logs: ReplicatedLogs, followed?: number): readonly 
     firstKnown,
     (followed === undefined ? newest + 1 : followed + 3) - COLUMNS,
   );
-  const conflict = followed === undefined ? firstConflict(logs, newest) : Infinity;
-  if (conflict < start) return sharedColumns(logs, conflict, newest);
+  if (followed !== undefined) return columnsFrom(start);
+  const overwritten = members
+    .flatMap((log) => log.overwritten?.at(-1) ?? [])
+    .filter(({ last }) => last > newest - OVERWRITTEN_KEPT);
+  const conflicts = [firstConflict(logs), Math.min(...overwritten.map(({ first }) => first))];
+  const from = Math.min(...conflicts);
+  if (from < start) return columnsAcross(logs, conflicts, newest);
+  // An overwritten log may have been longer than any is now.
+  const formerEnd = Math.max(...overwritten.map(({ last }) => last));
+  return columnsFrom(Math.max(start, Math.min(formerEnd + 1 - COLUMNS, from, newest + 1 - NEWEST)));
+}
+
+function columnsFrom(start: number): readonly Column[] {
   return Array.from({ length: COLUMNS }, (_, at) => ({ first: start + at, last: start + at }));
 }
 
 /**
- * The lowest index at which two logs have different terms, or at which an entry was recently
- * overwritten; Infinity if there is none. Logs can only begin to differ where a run of entries with
- * one term begins, so only those indexes are checked.
+ * The lowest index at which two logs have different terms; Infinity if there is none. Logs can only
+ * begin to differ where a run of entries with one term begins, so only those indexes are checked.
  */
-function firstConflict({ members }: ReplicatedLogs, newest: number): number {
+function firstConflict({ members }: ReplicatedLogs): number {
   const logs = [...members.values()];
   const starts = new Set(logs.flatMap(({ runs }) => runs.map(({ first }) => first)));
   const differs = (index: number): boolean =>
     new Set(logs.flatMap(({ runs }) => termInRuns(runs, index) ?? [])).size > 1;
-  const repaired = logs
-    .flatMap(({ overwritten }) => overwritten?.at(-1) ?? [])
-    .filter(({ last }) => last > newest - OVERWRITTEN_KEPT);
-  return Math.min(...[...starts].filter(differs), ...repaired.map(({ first }) => first));
+  return Math.min(...[...starts].filter(differs));
 }
 
 /**
- * Fits the indexes `from` to `to` into the columns. Adjacent entries that look alike in every log
- * share a column. If there are still too many columns, the middle ones are left out.
+ * Fits the indexes from the first conflict up to `to` into the columns. Older entries that look
+ * alike in every log share a column. If there are still too many, only the entries that matter most
+ * are shown.
  */
-function sharedColumns({ members, committed }: ReplicatedLogs, from: number, to: number): Column[] {
-  const edges = [...members.values()].flatMap((log) => [
+function columnsAcross(logs: ReplicatedLogs, conflicts: readonly number[], to: number): Column[] {
+  const from = Math.min(...conflicts);
+  const inRange = (indexes: readonly number[]) =>
+    new Set(indexes.filter((index) => index >= from && index <= to));
+  const latest = Array.from({ length: COLUMNS }, (_, back) => to - back);
+  const newest = latest.slice(0, NEWEST);
+  const writes = lastWrites(logs);
+  const ownEnds = [...newest, ...writes].flatMap((index) => [index - 1, index]);
+  const ends = inRange([...ownEnds, ...edgesOf(logs)]);
+  const isCrowded = ends.size > COLUMNS;
+  const wanted = isCrowded ? [...newest, ...conflicts, ...writes] : ends;
+  const sorted = [...inRange([...wanted, ...latest])].slice(0, COLUMNS).toSorted((a, b) => a - b);
+  return sorted.map((last, at) => ({
+    first: isCrowded ? last : (sorted[at - 1] ?? from - 1) + 1,
+    last,
+  }));
+}
+
+/** The index of each log's last write, if one of its last entries is known to be one; newest first. */
+function lastWrites(logs: ReplicatedLogs): readonly number[] {
+  const found = [...logs.members.values()].flatMap(({ runs, lastIndex }) => {
+    const isWrite = (index: number): boolean =>
+      nameIn(logs, { index, term: termInRuns(runs, index) ?? 0 })?.kind === "write";
+    return Array.from({ length: COLUMNS }, (_, back) => lastIndex - back).find(isWrite) ?? [];
+  });
+  return found.toSorted((a, b) => b - a);
+}
+
+/** The indexes after which some log's cells change their look. */
+function edgesOf({ members, committed }: ReplicatedLogs): readonly number[] {
+  return [...members.values()].flatMap((log) => [
     ...[log.runs, log.labels ?? [], log.overwritten ?? [], committed]
       .flat()
       .flatMap(({ first, last }) => [first - 1, last]),
@@ -60,12 +99,6 @@ function sharedColumns({ members, committed }: ReplicatedLogs, from: number, to:
     log.snapshotIndex ?? 0,
     log.incomingIndex ?? 0,
   ]);
-  const ends = new Set(edges.filter((index) => index >= from && index <= to));
-  for (let back = 0; back < COLUMNS && ends.size < COLUMNS; back += 1) ends.add(to - back);
-  const sorted = [...ends].toSorted((a, b) => a - b);
-  return sorted
-    .map((last, at) => ({ first: (sorted[at - 1] ?? from - 1) + 1, last }))
-    .toSpliced(COLUMNS / 2, sorted.length - COLUMNS);
 }
 
 /**

@@ -1,16 +1,24 @@
 /**
- * Finds what the summary sentence should say about the logs: lost writes, snapshots, and writes
- * that can't commit.
+ * Finds what the summary sentence should say about the logs: lost writes, late commits, snapshots,
+ * and writes that can't commit.
  */
 import type { Instant } from "../../core/base/index.ts";
 import type { ClusterNode } from "../../core/stream/cluster/index.ts";
-import { type EntryId, describeSnapshot } from "../../core/stream/replicated-log/index.ts";
+import {
+  type EntryId,
+  type ReplicatedLogHistory,
+  type SettledWrites,
+  LATE_COMMIT_MS,
+  describeLateCommit,
+  describeLoss,
+  describeSnapshot,
+} from "../../core/stream/replicated-log/index.ts";
 import type { SplitLeaders } from "../../core/stream/splits/index.ts";
 import type { Session } from "../store/index.ts";
 import { replicatedLogOf } from "../store/replicated-log.ts";
 import { memberNames, sessionHistory } from "../ui/session-history.ts";
 
-/** The summary mentions a lost write or a snapshot for this long after it last changed a log. */
+/** The summary mentions a write or a snapshot for this long after it last changed a log. */
 const NEWS_MS = 60_000;
 
 /** A sentence about what happened to the logs at `at`. */
@@ -23,30 +31,38 @@ interface LogNews {
 }
 
 function recentLoss(session: Session, now: Instant): LogNews | undefined {
-  // A write can be lost only during an incident, so a calm cluster's logs needn't be worked out.
-  if (!session.journal.logTape.hasIndexes || sessionHistory(session).cards.length === 0)
-    return undefined;
   const history = replicatedLogOf(session);
   const lost = history.lastLostWrite(now);
-  const facts = lost && now - lost.at < NEWS_MS ? history.write(lost) : undefined;
-  if (lost === undefined || facts === undefined) return undefined;
-  const { index, last, term, at } = lost;
-  const isWrite = (kind = "write"): boolean => kind === "write";
-  const news = { at, entry: { index, term }, isAboutEntry: true } as const;
-  if (last === index) {
-    // Call a no-op by its name, or a viewer who has just written would think that write was lost.
-    const other = facts.kind === "no-op" ? "A leader’s no-op" : "An entry";
-    const lead = `${isWrite(facts.kind) ? "A write" : other} was lost:`;
-    return {
-      ...news,
-      lead,
-      rest: `entry ${index} of term ${term} was overwritten, never committed.`,
-    };
-  }
-  const entries = `entries ${index} ${last > index + 1 ? "to" : "and"} ${last} of term ${term}`;
-  const areWrites = isWrite(facts.kind) && isWrite(history.write({ index: last, term })?.kind);
-  const lead = `${areWrites ? "Writes" : "Entries"} were lost:`;
-  return { ...news, lead, rest: `${entries} were overwritten, never committed.` };
+  if (lost === undefined || now - lost.at >= NEWS_MS) return undefined;
+  const facts = history.write(lost);
+  return facts && { ...newsOf(lost), ...describeLoss(lost, namesOf(history, lost)) };
+}
+
+function recentLateCommit(session: Session, now: Instant): LogNews | undefined {
+  const history = replicatedLogOf(session);
+  const late = history.lastLateCommit(now);
+  if (late === undefined || now - late.at >= NEWS_MS) return undefined;
+  const { stored, majority } = history.write({ index: late.last, term: late.term }) ?? {};
+  const since = stored?.[0]?.at;
+  if (since === undefined || majority === undefined) return undefined;
+  // If a majority had the write early, its leader may have committed it just before it died.
+  const waitedMs = Math.min(majority.at, late.at) - since;
+  // Where every write is slow, one more is no news.
+  const wasHindered = sessionHistory(session).incidents.some(
+    ({ begin, end = now }) => begin <= late.at && end >= since,
+  );
+  if (waitedMs < LATE_COMMIT_MS || !wasHindered) return undefined;
+  return { ...newsOf(late), ...describeLateCommit(late, namesOf(history, late), waitedMs) };
+}
+
+function newsOf({ index, term, at }: SettledWrites) {
+  return { at, entry: { index, term }, isAboutEntry: true } as const;
+}
+
+/** The names of a few entries. Of a longer series, those of the first and the last. */
+function namesOf(history: ReplicatedLogHistory, { index, last, term }: SettledWrites) {
+  const indexes = new Set(last === index + 2 ? [index, index + 1, last] : [index, last]);
+  return [...indexes].map((each) => history.write({ index: each, term }) ?? {});
 }
 
 function recentSnapshot(session: Session, now: Instant): LogNews | undefined {
@@ -58,11 +74,14 @@ function recentSnapshot(session: Session, now: Instant): LogNews | undefined {
   return now - at < NEWS_MS ? { lead, rest, at } : undefined;
 }
 
-/** The sentence about a recent lost write or a recent snapshot, whichever is newer. */
+/** The sentence about a recent lost write, late commit or snapshot, whichever is newest. */
 export function logNews(session: Session, now: Instant): LogNews | undefined {
-  const loss = recentLoss(session, now);
-  const snapshot = recentSnapshot(session, now);
-  return snapshot && snapshot.at > (loss?.at ?? -Infinity) ? snapshot : loss;
+  // Only an incident loses or delays a write, so a calm cluster's logs needn't be worked out.
+  const hadTrouble = session.journal.logTape.hasIndexes && sessionHistory(session).cards.length > 0;
+  const ofWrites = hadTrouble ? [recentLoss(session, now), recentLateCommit(session, now)] : [];
+  return [...ofWrites, recentSnapshot(session, now)]
+    .filter((news) => news !== undefined)
+    .toSorted((a, b) => b.at - a.at)[0];
 }
 
 /**

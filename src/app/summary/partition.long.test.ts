@@ -79,6 +79,6 @@ it("says that both leaders took writes, and after the repair that one was lost",
     expect.stringContaining("Both leaders took writes, but only host-2 has a majority."),
   ]);
   expect(between("14:45", "15:00")).toEqual([
-    expect.stringContaining("Writes were lost: entries 47 and 48 of term 3 were overwritten"),
+    expect.stringContaining("Writes were lost: entries 47 and 48 of term 3 were never committed"),
   ]);
 });

@@ -109,7 +109,7 @@ function describeSplit({ session }: AppState, situation: Situation): SummarySent
   return { lead: text.hasSplit, rest, entry, isAboutEntry: true, claims };
 }
 
-/** The sentence about a recent lost write or snapshot, unless an election has begun since. */
+/** The sentence about what last happened to the logs, unless an election has begun since. */
 function describeLogs(
   { session }: AppState,
   now: Instant,

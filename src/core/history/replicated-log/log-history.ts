@@ -12,7 +12,7 @@ import type {
   ReplicatedLogHistory,
   LogMoment,
   LogView,
-  LostWrite,
+  SettledWrites,
   ReplicatedLogs,
   WriteFacts,
 } from "../../stream/replicated-log/index.ts";
@@ -35,7 +35,7 @@ export class JournalLogHistory<Status extends ConnectionStatus> implements Repli
   readonly #watches = new Map<string, { reader: TapeReader; watch: WriteWatch; isOver: boolean }>();
   readonly #past: readonly (readonly [agoMs: number, observer: PastObserver<Status>])[];
   readonly #view = new Unchanged<LogView>(NONE);
-  readonly #lost = new Unchanged<LostWrite | undefined>(undefined);
+  readonly #lost = new Unchanged<SettledWrites | undefined>(undefined);
   /** When a busy cluster's bars were last worked out. */
   #barsAt = -Infinity;
 
@@ -65,10 +65,14 @@ export class JournalLogHistory<Status extends ConnectionStatus> implements Repli
     return this.#readerAt(count)?.logs.logs(at) ?? NO_LOGS;
   }
 
-  lastLostWrite(at = this.#now): LostWrite | undefined {
+  lastLostWrite(at = this.#now): SettledWrites | undefined {
     return this.#lost.update(
       this.#readerAt(factsUntil(this.#journal.logTape, at))?.logs.lastLostWrite,
     );
+  }
+
+  lastLateCommit(at: Instant): SettledWrites | undefined {
+    return this.#readerAt(factsUntil(this.#journal.logTape, at))?.lateCommits.newest;
   }
 
   write({ index, term }: EntryId): WriteFacts | undefined {

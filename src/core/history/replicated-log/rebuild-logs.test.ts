@@ -90,3 +90,27 @@ it.each([
     expect(history.logsAt(instant(9_000)).members.get("b")?.sentSnapshot?.installedAt).toBe(end);
   },
 );
+
+const RESENT: Message = {
+  type: "event",
+  source: "a",
+  target: "b",
+  details: "append-entries",
+  payload: { term: 1, prevLogIndex: 5, prevLogTerm: 1, entryCount: 2, leaderCommit: 5 },
+};
+
+it.each([
+  ["its leader was seen to wait", [RESENT], 1, 6],
+  ["the next leader was seen to wait", [report("a", "leader", 2, 8)], 2, 6],
+  ["nothing was reported meanwhile", [], 1, undefined],
+  ["the leader that committed it was out of sight", [RESENT], 2, undefined],
+])("knows whether a commit was late if %s", (_, meanwhile, term, index) => {
+  const { send, history } = afterTwoWrites();
+  const last = 6 + term;
+  const logTerms = term === 1 ? "1:1" : "1:1 8:2";
+  const raft = { term, lastLogIndex: last, lastLogTerm: term, commitIndex: last, logTerms };
+  send(4_000, ...meanwhile);
+  send(4_100, { type: "nodechange", action: "update", node: { uuid: "b", raft } });
+  expect(history.lastLateCommit(instant(4_050))).toBeUndefined();
+  expect(history.lastLateCommit(instant(4_100))?.index).toBe(index);
+});

@@ -32,7 +32,7 @@ import {
 } from "../../stream/observer/index.ts";
 import { type Habits, committedIn } from "../../stream/protocol/index.ts";
 import {
-  type LostWrite,
+  type SettledWrites,
   type MemberLog,
   type ReplicatedLogs,
   overlay,
@@ -152,7 +152,7 @@ export class RebuiltLogs {
    * The newest write that is lost: overwritten, and in conflict with a committed entry. Being
    * overwritten is not enough, since the entry may live on in another log.
    */
-  get lastLostWrite(): LostWrite | undefined {
+  get lastLostWrite(): SettledWrites | undefined {
     const lost = [...this.members.values()].flatMap(({ overwritten, overwrittenAt }) =>
       conflictingRuns(overwritten, this.committed).flatMap(({ first, last, term }) => {
         const at = overwrittenAt.get(term);

@@ -5,6 +5,7 @@
 import { type Instant, firstIndexWhere } from "../../base/index.ts";
 import type { ReplicationFact, LogTape } from "../../stream/observer/index.ts";
 import type { Habits } from "../../stream/protocol/index.ts";
+import { LateCommits } from "./late-commits.ts";
 import { CALM_MS, ReplicationProgress, TREND_MS } from "./progress.ts";
 import { type RebuiltLogs, rebuildLogs } from "./rebuild-logs.ts";
 
@@ -17,6 +18,7 @@ const RUN_UP = 2;
 export class TapeReader {
   readonly logs: RebuiltLogs;
   readonly progress: ReplicationProgress;
+  readonly lateCommits = new LateCommits();
   /** The number of the next fact. */
   next: number;
   readonly #tape: LogTape;
@@ -52,6 +54,7 @@ export class TapeReader {
     if (fact === undefined) return undefined;
     this.next += 1;
     this.logs.add(fact);
+    this.lateCommits.add(fact, this.logs);
     this.progress.add(fact);
     return fact;
   }

@@ -7,11 +7,12 @@ export type {
   ReplicatedLogHistory,
   LogMoment,
   LogView,
-  LostWrite,
+  SettledWrites,
   MemberMoment,
   MemberStep,
   WriteFacts,
 } from "./view.ts";
+export { LATE_COMMIT_MS } from "./view.ts";
 export { CATCH_UP_LIMIT_MS, GapTrend, willCatchUp } from "./trend.ts";
 export { EntryIds } from "./entry-ids.ts";
 export type { SentSnapshot } from "./logs.ts";
@@ -25,3 +26,4 @@ export {
   nameText,
 } from "./entry-names.ts";
 export { type Sentence, commitSentence, share, whyEarlierTermWaits } from "./commit-text.ts";
+export { describeLateCommit, describeLoss } from "./settled-text.ts";

@@ -117,14 +117,17 @@ export interface WriteFacts extends EntryId {
 }
 
 /**
- * The newest series of lost entries that were overwritten, identified by its first entry. `at` is
- * when a copy of it was last overwritten.
+ * A series of entries of one term that were lost or committed late, identified by its first entry.
+ * `at` is when a copy of it was last overwritten, or when it was committed.
  */
-export interface LostWrite extends EntryId {
+export interface SettledWrites extends EntryId {
   /** The index of the last entry in the series. */
   readonly last: number;
   readonly at: Instant;
 }
+
+/** A write that waits this long for its commit is late: its client may have given up. */
+export const LATE_COMMIT_MS = 3_000;
 
 /**
  * Gives the members' logs at any instant. The page gets one from `replicatedLogOf(session)` in
@@ -140,5 +143,7 @@ export interface ReplicatedLogHistory {
   logsAt(moment: Instant | LogMoment): ReplicatedLogs;
   /** All that is known of the entry, also after the playhead. */
   write(entry: EntryId): WriteFacts | undefined;
-  lastLostWrite(at?: Instant): LostWrite | undefined;
+  lastLostWrite(at?: Instant): SettledWrites | undefined;
+  /** The newest writes that were committed after `LATE_COMMIT_MS` or more. */
+  lastLateCommit(at: Instant): SettledWrites | undefined;
 }
