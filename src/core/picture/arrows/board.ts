@@ -4,6 +4,7 @@
  */
 import type { Point } from "../../base/index.ts";
 import type { VoteOutcome } from "../../history/replay/index.ts";
+import { requestKindOf } from "../../stream/protocol/index.ts";
 import { type SceneLabel, isFree, nameSizeFor } from "../labels/index.ts";
 import type { Box, LayoutBounds } from "../layout/index.ts";
 import { PALETTES, type LookOf, type ThemeName, crossReachOf, kindStyle } from "../theme/index.ts";
@@ -43,11 +44,11 @@ interface Wish {
 }
 
 /**
- * Which arrows a label may lie over, besides half of its own: none, the opposite one, or any. A
- * needed label has two last resorts: to hide all of its `own` arrow, and to stand on the arrow's
- * `inner` side, where the opposite arrow runs.
+ * Which arrows a label may lie over, besides half of its own: none, the opposite one, or any. To
+ * cover none, it may also stand `beside` its arrow. A needed label has two last resorts: to hide all
+ * of its `own` arrow, and to stand on the arrow's `inner` side, where the opposite arrow runs.
  */
-type Covered = "none" | "opposite" | "any" | "own" | "inner";
+type Covered = "none" | "beside" | "opposite" | "any" | "own" | "inner";
 
 /** Candidate positions as fractions of an arrow's length, best first. */
 const SHARES = [0.5, 0.4, 0.6, 0.3, 0.7, 0.2, 0.8, 0.1, 0.9];
@@ -92,6 +93,10 @@ export class Board {
   readonly size: number;
   readonly #surroundings: Parameters<typeof isFree>[1];
   readonly #taken: { readonly box: Box }[];
+  /** The font size of each family of labels: a kind of message with its replies, or all votes. */
+  readonly #sizes = new Map<string, number>();
+  /** A label had to be smaller than an earlier one of its family. */
+  #isUneven = false;
   #nodes: readonly number[] | undefined;
 
   /** A new board already holds the crosses of lost arrows, so that no label covers them. */
@@ -150,6 +155,19 @@ export class Board {
     return [...new Set(sizes)].map((size) => ({ theme: this.ground.theme, color, size }));
   }
 
+  /** Calls `write`, which adds labels, and starts over until those of each family have one size. */
+  labelEvenly(write: () => void): void {
+    const plates = this.plates.length;
+    const taken = this.#taken.length;
+    // This ends soon, because each family has three sizes, and only ever shrinks.
+    do {
+      this.plates.length = plates;
+      this.#taken.length = taken;
+      this.#isUneven = false;
+      write();
+    } while (this.#isUneven);
+  }
+
   /**
    * Puts a label on the first of the arrows that has room, and returns that arrow. If none has
    * room, it adds nothing and returns undefined.
@@ -159,13 +177,19 @@ export class Board {
     plateOf: (ink: Ink) => Plate,
     { size, kind = arrows[0]?.kind ?? "", isNeeded = false, vote }: Wish,
   ): Arrow | undefined {
-    const inks = this.inks(arrowColor({ kind, state: "used" }, this.ground), size);
+    const family = `${size} ${vote === undefined ? requestKindOf(kind) : "vote"}`;
+    const largest = this.#sizes.get(family);
+    const color = arrowColor({ kind, state: "used" }, this.ground);
+    const inks = this.inks(color, size).filter((ink) => ink.size <= (largest ?? Infinity));
     const plates = inks.map(plateOf);
     const marks = vote === undefined ? [] : inks.map((ink) => voteMark(vote, ink));
     const smallest = isNeeded ? (vote === undefined ? plates : marks).slice(-1) : [];
     const attempts = [
       [plates, "none"],
+      [plates, "beside"],
       [plates, "opposite"],
+      // Once one vote is spelt out, a mark is better than words across another arrow.
+      [isNeeded && largest !== undefined ? marks : [], "none"],
       [isNeeded ? [...plates, ...marks] : [], "any"],
       [smallest, "own"],
       [smallest, "inner"],
@@ -173,7 +197,13 @@ export class Board {
     for (const [some, covered] of attempts) {
       for (const plate of some) {
         const arrow = arrows.find((each) => this.#slideAlong(each, plate, covered));
-        if (arrow !== undefined) return arrow;
+        if (arrow === undefined) continue;
+        // A mark has no letters, so its size doesn't count.
+        const used = inks[plates.indexOf(plate)]?.size;
+        if (used === undefined) return arrow;
+        this.#isUneven ||= used < (largest ?? used);
+        this.#sizes.set(family, used);
+        return arrow;
       }
     }
     return undefined;
@@ -189,7 +219,14 @@ export class Board {
       ({ state, curve }) => state !== "unused" && curve !== arrow.curve,
     );
     const crossing = others.filter(({ from, to }) => from !== arrow.to || to !== arrow.from);
-    const avoidable = { none: others, opposite: crossing, any: [], own: [], inner: crossing };
+    const avoidable = {
+      none: others,
+      beside: others,
+      opposite: crossing,
+      any: [],
+      own: [],
+      inner: crossing,
+    };
     // A label beside its arrow covers no other, because it would seem to belong to that one.
     const avoided = avoidable[side === 1 ? "none" : covered].map(({ curve }) => curve);
     const head = this.size * (covered === "none" || covered === "opposite" ? HEAD : HEAD / 2);
@@ -220,6 +257,7 @@ type Side = -1 | 0 | 1;
  */
 function sideFor({ width, height }: Plate, curve: Curve, covered: Covered): Side {
   if (curve.isLoop || covered === "inner") return -1;
+  if (covered === "beside") return 1;
   const { x, y } = headingOn(curve, 0.5);
   const hidden = Math.min(width / Math.abs(x), height / Math.abs(y));
   return covered !== "own" && hidden > MOST_HIDDEN * lengthOf(curve) ? 1 : 0;

@@ -6,6 +6,7 @@ import { type Instant, instant } from "../../base/index.ts";
 import { electionKindOf, isHeartbeat, readsAsReply } from "../../stream/protocol/index.ts";
 import { NO_EDGE, isLostAt, RECORD, type EventLog, VOTE } from "../../stream/event-log/index.ts";
 import { FailingEdges } from "./failing-edges.ts";
+import { LastCalls } from "./last-calls.ts";
 import { Sightings } from "./sightings.ts";
 import { Timetable, flightMsOf } from "./timetable.ts";
 
@@ -40,6 +41,8 @@ interface KindLog {
   readonly isHidden: boolean;
   readonly isReply: boolean;
   readonly isVote: boolean;
+  /** It is a heartbeat, or carries entries. */
+  readonly isCall: boolean;
   readonly canBeRare: boolean;
   /** A ring buffer of the instants at which this kind last appeared. */
   readonly times: number[];
@@ -56,6 +59,7 @@ export class RecentTraffic {
   readonly eventLog: EventLog;
   readonly sightings = new Sightings();
   timetable = new Timetable();
+  lastCalls = new LastCalls();
   edges = new Map<number, EdgeLog>();
   /** These three lists are ordered oldest first. */
   rare: SentEvent[] = [];
@@ -88,6 +92,7 @@ export class RecentTraffic {
       this.votes = [];
       this.lost = [];
       this.timetable = new Timetable();
+      this.lastCalls = new LastCalls();
       this.edges = new Map();
       this.#failing = new FailingEdges();
       this.sightings.forget();
@@ -112,6 +117,7 @@ export class RecentTraffic {
     for (let seq = this.#end; seq < end; seq++) {
       const index = seq & mask;
       const edge = columns.edge[index] ?? NO_EDGE;
+      if (columns.record[index] === RECORD.note) this.lastCalls.onNote(this.eventLog, seq);
       if (edge === NO_EDGE || columns.record[index] !== RECORD.event) continue;
       const kind = columns.kind[index] ?? 0;
       this.#kinds[kind] ??= this.#open(kind);
@@ -122,6 +128,7 @@ export class RecentTraffic {
         this.#noteSighting(seq, index, at, false);
         continue;
       }
+      if (log.isCall) this.lastCalls.onCall(columns.source[index] ?? 0, at);
       if (log.canBeRare && this.#beginsRound(log, edge, at)) this.#count(log, kind, at);
       const isLost = isLostAt(columns, index);
       if (isLost) this.#failing.noteLoss(this.eventLog, seq, edge, at);
@@ -201,6 +208,7 @@ export class RecentTraffic {
       isHidden: this.#hidden.has(text),
       isReply: readsAsReply(text),
       isVote: electionKindOf(text) !== undefined,
+      isCall: isHeartbeat(text) && !readsAsReply(text),
       canBeRare: !isHeartbeat(text),
       times: [],
       round: [],

@@ -51,6 +51,10 @@ export function labelStep(
   places: StepPlaces,
 ): void {
   for (const count of step.tallies) placeTally(board, count, step, places);
+  board.labelEvenly(() => writeLabels(board, step, arrows));
+}
+
+function writeLabels(board: Board, step: ReplayStep, arrows: readonly StepArrow[]): void {
   const said = new Set<string>();
   // Label this step's messages first, and put a shared label on the longest arrow.
   const sorted = arrows.toSorted(

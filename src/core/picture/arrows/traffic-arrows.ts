@@ -77,7 +77,7 @@ export function edgeLooksAt(
     if (!isVisible(edge)) continue;
     const from = source[edge] ?? 0;
     const to = target[edge] ?? 0;
-    const changed = Math.max(changedAt(from), changedAt(to));
+    const changed = Math.max(changedAt(from), changedAt(to), traffic.lastCalls.endOf(from));
     const { lastAt, kind, width, hasOnlyReplies, isLost } = log.use(
       eventLog,
       traffic.isReply,
@@ -167,6 +167,14 @@ export function labelTraffic(
   arrows: readonly (EdgeLook & Arrow)[],
   isAskingFor: (arrow: Arrow) => boolean,
 ): void {
+  board.labelEvenly(() => writeLabels(board, arrows, isAskingFor));
+}
+
+function writeLabels(
+  board: Board,
+  arrows: readonly (EdgeLook & Arrow)[],
+  isAskingFor: (arrow: Arrow) => boolean,
+): void {
   const size = detailSizeOf(board.size);
   const rare = arrows
     .flatMap((arrow) => arrow.events.map((event) => ({ ...event, arrow })))
@@ -179,7 +187,7 @@ export function labelTraffic(
     ({ kind }) => !readsAsReply(kind) && ![kind, OTHER_KIND].includes(board.ground.lookOf(kind)),
   );
   const written: WantedLabel[] = [];
-  const writeOne = (wish: WantedLabel, among: readonly WantedLabel[]): void => {
+  const writeOne = (wish: WantedLabel, among: readonly WantedLabel[], isRepeat = false): void => {
     const { kind, vote } = wish;
     // Label a vote with its outcome, such as “granted”, which says more than the reply's name.
     const text = vote === undefined || voteOfKind(kind) ? edgeText(kind) : VOTE_MARKS[vote].text;
@@ -197,7 +205,7 @@ export function labelTraffic(
       size,
       kind,
       vote,
-      isNeeded: rare.some((event) => event.kind === kind),
+      isNeeded: !isRepeat && rare.some((event) => event.kind === kind),
     });
     if (arrow !== undefined) written.push({ arrow, kind, vote });
   };
@@ -211,7 +219,7 @@ export function labelTraffic(
     const senders = written.filter((each) => isAlike(each, wish)).map(({ arrow }) => arrow.from);
     if (senders.length > 0 && !senders.includes(wish.arrow.from) && spare > 0) {
       spare -= 1;
-      writeOne(wish, [wish]);
+      writeOne(wish, [wish], true);
     }
   }
   const others = arrows

@@ -296,3 +296,27 @@ describe("causal order", () => {
     expect(flights().map(({ startsAt }) => startsAt)).toEqual([0, 600, 900, 934]);
   });
 });
+
+it.each([0, 400])(
+  "greys a heartbeat that is reported %i ms after its leader stepped down",
+  (ms) => {
+    const { become, send, arrowsAt } = cluster();
+    become(0, "a", "leader");
+    send(4_000, "a", "b");
+    become(5_000, "a", "follower");
+    send(5_000 + ms, "a", "b");
+    expect(arrowsAt(6_500)).toEqual(["a → b unused"]);
+  },
+);
+
+it.each([500, 800])("labels the votes of an election in one size, %i pixels wide", (width) => {
+  const { layout, send, compose } = cluster("abcdefg");
+  const size = { width, height: 500 };
+  layout.resize(size);
+  for (const voter of "dcb") send(0, "a", voter, { details: "request-vote" });
+  for (const voter of "dcb") send(1, voter, "a", { details: "vote-granted" });
+  const { plates } = compose(1_500, { size }).scene;
+  const heights = plates.filter(({ text }) => text.includes("granted")).map(({ height }) => height);
+  expect(heights.length).toBeGreaterThan(1);
+  expect(new Set(heights).size).toBe(1);
+});
