@@ -34,6 +34,7 @@ import {
 import type { Sink, SourceStatus, Tap } from "../sources/index.ts";
 import { silenceText } from "./silence.text.ts";
 import { Publisher } from "./publisher.ts";
+import { requestNotes } from "./request-notes.ts";
 import type { SourceClock } from "./source-clock.ts";
 import type { AppStore } from "./app-store.ts";
 
@@ -99,7 +100,10 @@ export class Inbox implements Sink {
     const steps: IntakeListener = {
       onSilence: (silentSince, at) => this.#noteSilence(silentSince, at),
       beforeMessage: (message, at) => this.#beforeMessage(message, at),
-      onChange: (change) => this.#addChange(change),
+      onChange: (change) => {
+        this.#addChange(change);
+        this.#addRequests(change);
+      },
       afterMessage: (message, at) => this.#afterMessage(message, at),
     };
     // The detectors skip the page's own simulation, which reports its faults and may be rewound.
@@ -259,6 +263,11 @@ export class Inbox implements Sink {
   #markDirty(): void {
     this.#publisher.markDirty();
     this.#onArrival();
+  }
+
+  #addRequests(change: ClusterChange): void {
+    if (this.#isRestoring) return;
+    for (const note of requestNotes(change)) this.#eventLog.appendNote(note.at, note);
   }
 
   /** Adds a node's change to the event log as a sentence, and announces a change of leader. */

@@ -116,6 +116,8 @@ function RouteName({ cluster, uuid }: { cluster: Cluster; uuid: string }) {
   );
 }
 
+const NOTE_ICONS = { change: "minus", connection: "source", request: "right" } as const;
+
 function NoteLine({ note, format }: { note: Note; format: FormatInstant }) {
   const at = note.type === "change" ? note.change.at : note.at;
   const after = note.type === "change" ? note.change.after : undefined;
@@ -126,7 +128,7 @@ function NoteLine({ note, format }: { note: Note; format: FormatInstant }) {
         {format(at, 3)}
       </LogTime>
       {after === undefined ? (
-        <Icon name={note.type === "change" ? "minus" : "source"} />
+        <Icon name={NOTE_ICONS[note.type]} />
       ) : (
         <StatusGlyph status={statusOf(after)} />
       )}

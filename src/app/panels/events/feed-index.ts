@@ -7,7 +7,7 @@ import type { Loop } from "../../../core/history/playhead/index.ts";
 import { type Note, RECORD, type EventLog } from "../../../core/stream/event-log/index.ts";
 
 export interface FeedFilter {
-  /** What to list: everything, only notes (sentences about changes), or the events of one kind. */
+  /** What to list: everything, only notes about nodes and the connection, or one kind of event. */
   readonly show: "all" | "notes" | { readonly kind: string };
   /** Only messages to and from this node, and its changes. */
   readonly node: string | undefined;
@@ -106,7 +106,9 @@ function recordFilter(eventLog: EventLog, { show, node }: FeedFilter) {
   return (seq: number, index: number): boolean => {
     if (record[index] === NOTE) {
       if (typeof show === "object") return false;
-      return node === undefined || isAbout(eventLog.noteAt(seq), node);
+      const note = eventLog.noteAt(seq);
+      if (note?.type === "request") return show === "all" && (node ?? note.node) === note.node;
+      return node === undefined || isAbout(note, node);
     }
     if (record[index] === RECORD.confirmation) return false;
     if (show === "notes") return false;

@@ -28,7 +28,7 @@ export function InspectorTab({ stage }: { stage: MountedStage | undefined }) {
     <div className="pane inspector">
       <NodeHead node={node} stage={stage} />
       <NodeFacts node={node} eventLog={eventLog} />
-      {node.raft !== undefined && <RaftSection raft={node.raft} cluster={cluster} />}
+      <RaftSection node={node} cluster={cluster} />
       {eventLog !== undefined && (
         <>
           <RoleHistory key={`history ${node.uuid}`} eventLog={eventLog} uuid={node.uuid} />

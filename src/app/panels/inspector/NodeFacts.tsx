@@ -1,7 +1,8 @@
 /** The facts about a node, reported by the exporter or observed by Raftglass. */
 import { displayText, since } from "../../../core/base/index.ts";
+import { storedValueOf } from "../../../core/stream/clients/index.ts";
 import type { Cluster, ClusterNode } from "../../../core/stream/cluster/index.ts";
-import { RAFT_NUMBERS, type RaftFacts, NODE_FIELDS } from "../../../core/stream/protocol/index.ts";
+import { RAFT_NUMBERS, NODE_FIELDS } from "../../../core/stream/protocol/index.ts";
 import type { EventLog } from "../../../core/stream/event-log/index.ts";
 import { DataSourceMark, Fact, NodeName } from "../../ui/controls/index.ts";
 import { CopyButton } from "../../ui/CopyButton.tsx";
@@ -102,11 +103,14 @@ function LastChange({ node }: { node: ClusterNode }) {
 }
 
 /** The Raft state that the node reports about itself, if it does. */
-export function RaftSection({ raft, cluster }: { raft: RaftFacts; cluster: Cluster }) {
+export function RaftSection({ node, cluster }: { node: ClusterNode; cluster: Cluster }) {
+  const { raft } = node;
+  if (raft === undefined) return null;
   return (
     <section className="section">
       <h3>{inspectorText.raft.title}</h3>
       <dl className="facts">
+        <Field title={inspectorText.raft.facts.stored} value={storedValueOf(node)} />
         {RAFT_NUMBERS.map((name) => {
           const value = raft[name];
           if (value === undefined) return null;

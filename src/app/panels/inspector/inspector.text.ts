@@ -50,6 +50,7 @@ export const inspectorText = {
   raft: {
     title: "Raft, as the node reports it",
     facts: {
+      stored: "Stored value",
       term: "Term",
       commitIndex: "Commit index",
       lastApplied: "Last applied",
@@ -63,10 +64,7 @@ export const inspectorText = {
       slowDiskWrites: "Slow disk writes",
       votedFor: "Voted for",
     } satisfies Readonly<
-      Record<
-        Exclude<keyof RaftFacts, "logTerms" | "lastEntries" | "snapshotIndex" | "stored">,
-        string
-      >
+      Record<Exclude<keyof RaftFacts, "logTerms" | "lastEntries" | "snapshotIndex">, string>
     >,
   },
   history: {

@@ -16,7 +16,7 @@ import {
 } from "../../../core/picture/theme/index.ts";
 import { measuredWidth, paintEye } from "../../graph/paint/index.ts";
 import { sequenceText } from "../sequence.text.ts";
-import { type SequenceStyle, fitName, paintLane } from "./paint-sequence.ts";
+import { type SequenceStyle, fitName, paintLane, wordColors } from "./paint-sequence.ts";
 
 /** Paints the rows, the lanes and the nodes' names. The caller has painted the background. */
 export function paintRows(pen: Pen, scene: RowsScene, { theme, greyed }: SequenceStyle): void {
@@ -81,6 +81,10 @@ function paintRow(pen: Pen, { fontSize }: RowsScene, row: PlacedRow, theme: Them
   for (const { x, status } of row.icons) {
     pen.path((path) => path.circle(x, y, 11 * unit), { fill: groundOf(row, theme) });
     paintStatusIcon(pen, status, { x, y, scale: 1.4 * unit }, theme);
+  }
+  if (row.clientX !== undefined) {
+    const box = { x: row.clientX - 9 * unit, y: y - 6 * unit, width: 18 * unit, height: 12 * unit };
+    pen.rect(box, PALETTES[theme].ink, 1, 3 * unit);
   }
   for (const word of row.words) paintWord(pen, row, word, theme);
 }
@@ -163,7 +167,7 @@ function paintWord(pen: Pen, row: PlacedRow, word: RowWord, theme: ThemeName): v
     return pen.text(text, x + (word.hasMark ? size * 0.55 : 0), y + 1, { ...font, color });
   }
   const kind = kindStyle(row.look).color[theme];
-  const colors = { ...palette.text, kind, tally: palette.ink, remark: palette.muted };
+  const colors = { ...wordColors(palette), kind, tally: palette.ink, remark: palette.muted };
   plate(groundOf(row, theme), size, 0);
   pen.text(text, x, y, { ...font, color: colors[look] });
 }

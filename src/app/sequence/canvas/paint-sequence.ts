@@ -149,7 +149,7 @@ function paintRemarks(pen: Pen, { remarks }: SequenceScene, palette: Palette): v
     pen.rect({ x: left - 4, y: y - 8, width: right - left + 10, height: 16 }, palette.background);
     pen.text(text, x, y, {
       ...font,
-      color: isRemark ? palette.muted : palette.text[status],
+      color: isRemark ? palette.muted : wordColors(palette)[status],
       anchor: isLeft ? "end" : "start",
       isCentered: true,
     });
@@ -236,4 +236,9 @@ function paintPlayhead(pen: Pen, scene: SequenceScene, theme: ThemeName): void {
       theme,
     );
   }
+}
+
+/** The colours of the words beside a lane, by a node's status or a request's tone. */
+export function wordColors({ text, ink, good, alarm }: Palette) {
+  return { ...text, plain: ink, good, unsure: text.leader, bad: alarm };
 }

@@ -207,7 +207,8 @@ export class EventLogHistory implements EventLogListener {
   onNote(note: Note, seq: number): void {
     this.#notes.push(seq);
     if (note.type === "change") this.#fold.change(seq, note.change);
-    else this.#fold.connection(seq, note.at, note.state, note.knownUntil);
+    else if (note.type === "connection")
+      this.#fold.connection(seq, note.at, note.state, note.knownUntil);
   }
 
   onSilence(begin: Instant, end: Instant, seq: number): void {

@@ -14,6 +14,7 @@ import {
 } from "./compose-arrows.ts";
 import type { EventLogHistory } from "../../history/fold/index.ts";
 import { LastHeartbeats, composeRemarks } from "./lane-words.ts";
+import { RequestIndex } from "./request-index.ts";
 import { type LaneInput, sequenceLaneOf, positionAt, laneSpacing } from "./sequence-lanes.ts";
 import type { EventMatcher } from "./event-matcher.ts";
 import {
@@ -104,6 +105,7 @@ export function createSequenceComposer(eventLog: EventLog): SequenceComposer {
   const none = createArrows();
   const flying = createArrows();
   const heartbeats = new LastHeartbeats(eventLog);
+  const requests = new RequestIndex(eventLog);
   let lanes = new Int32Array(0);
   let order: readonly string[] | undefined;
   let known = 0;
@@ -138,7 +140,7 @@ export function createSequenceComposer(eventLog: EventLog): SequenceComposer {
   const composeScene = (input: SequenceInput, drawn: Arrows): SequenceScene => {
     const scene = composeLanesAndAxis(input, drawn);
     const { playheadTime } = input;
-    const remarks = composeRemarks(scene, heartbeats);
+    const remarks = composeRemarks(scene, heartbeats, requests.within(input.window));
     if (scene.playhead === undefined) return { ...scene, remarks };
     composeArrows(flying, input, axesOf(input), flightWindow(eventLog, playheadTime));
     return { ...scene, remarks, inFlight: messagesInFlight(eventLog, flying, playheadTime) };

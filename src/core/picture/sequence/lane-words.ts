@@ -1,12 +1,12 @@
 /**
- * Writes short remarks beside the lanes of the sequence view: “goes down”, “candidate”, “wins”.
- * Only changes that the source reported get one, and only where there is room.
+ * Writes short remarks beside the lanes of the sequence view: “goes down”, “candidate”, “wins”, and
+ * clients' requests. Only changes that the source reported get one, and only where there is room.
  */
 import { type Instant, duration, instant } from "../../base/index.ts";
 import { formatDuration } from "../../stream/analysis/index.ts";
 import { statusOf } from "../../stream/cluster/index.ts";
 import type { KnownKind } from "../../stream/protocol/index.ts";
-import { OUTCOME, RECORD, type EventLog } from "../../stream/event-log/index.ts";
+import { OUTCOME, RECORD, type EventLog, type RequestNote } from "../../stream/event-log/index.ts";
 import type {
   SequenceLane,
   SequenceScene,
@@ -36,7 +36,11 @@ const LEAST_SILENCE = { down: 64, across: 170 } as const;
 const ROOM_FOR_WORD = 24;
 const WORDS_LIMIT = 120;
 
-export function composeRemarks(area: WordArea, heartbeats: LastHeartbeats): LaneRemarks {
+export function composeRemarks(
+  area: WordArea,
+  heartbeats: LastHeartbeats,
+  requests: readonly RequestNote[],
+): LaneRemarks {
   const words = new WordList(area);
   const silences: SilenceLine[] = [];
   for (const lane of area.lanes) {
@@ -55,6 +59,8 @@ export function composeRemarks(area: WordArea, heartbeats: LastHeartbeats): Lane
       if (words.addSilence(silence, length)) silences.push(silence);
     }
   }
+  // Newest first, because an answer repeats what was asked, and there may be room for only one.
+  for (const request of requests.toReversed()) words.addRequest(request);
   return { words: words.list, silences };
 }
 
@@ -119,6 +125,16 @@ class WordList {
     return this.#add(this.#beside(lane.position, y, text, status));
   }
 
+  addRequest({ at, node, text, tone }: RequestNote): void {
+    const { orientation, plot, window, lanes } = this.#area;
+    const lane = lanes.find(({ uuid }) => uuid === node)?.position;
+    if (lane === undefined) return;
+    const share = (at - window.from) / (window.to - window.from);
+    if (orientation === "down")
+      this.#add(this.#beside(lane, plot.y + share * plot.height, text, tone));
+    else this.#add(this.#beside(plot.x + share * plot.width, lane - BESIDE, text, tone));
+  }
+
   addSilence({ x1, y1, x2, y2 }: SilenceLine, length: string): boolean {
     if (this.#area.orientation === "across") {
       const text = `no heartbeat for ${length}`;
@@ -134,7 +150,7 @@ class WordList {
   }
 
   /** Places a word to the right of a lane, or to its left if it would run out of the plot. */
-  #beside(lane: number, y: number, text: string, status: LaneSegment["status"]): LaneWord {
+  #beside(lane: number, y: number, text: string, status: LaneWord["status"]): LaneWord {
     const { plot } = this.#area;
     const isLeft = lane + BESIDE + text.length * CHARACTER_PX > plot.x + plot.width;
     return { text, x: lane + (isLeft ? -BESIDE : BESIDE), y, isLeft, status };
@@ -223,6 +239,7 @@ export class LastHeartbeats {
 function endsKnowledge(eventLog: EventLog, seq: number, uuid: string): boolean {
   const note = eventLog.noteAt(seq);
   if (note === undefined || note.type === "connection") return true;
+  if (note.type === "request") return false;
   const { before, after } = note.change;
   if (after === undefined || before === undefined) return (after ?? before)?.uuid === uuid;
   return after.uuid === uuid && statusOf(after) !== statusOf(before);

@@ -2,6 +2,7 @@
  * The sequence view as data, in CSS pixels: a lane for each node, an arrow for each event. The
  * composer decides what is drawn; the canvas, the SVG export and the hit test only read it.
  */
+import type { RequestNote } from "../../stream/event-log/index.ts";
 import type { CutName, NodeStatus } from "../../stream/cluster/index.ts";
 import type { Instant, Size } from "../../base/index.ts";
 import type { DayShift, Tick } from "../axis/ticks.ts";
@@ -112,8 +113,8 @@ export interface LaneWord {
   readonly x: number;
   readonly y: number;
   readonly isLeft: boolean;
-  /** The status whose colour the text has; undefined for a text about missing heartbeats. */
-  readonly status: LaneSegment["status"] | undefined;
+  /** The status or tone whose colour the text has; undefined for missing heartbeats. */
+  readonly status: LaneSegment["status"] | RequestNote["tone"] | undefined;
 }
 
 /** The time in which a node received no heartbeat: a line beside its lane. */

@@ -7,7 +7,7 @@ export {
   initialMembers,
   instantOfRecord,
 } from "./event-log-cursor.ts";
-export type { Note } from "./notes.ts";
+export type { Note, RequestNote } from "./notes.ts";
 export {
   DEFAULT_CAPACITY,
   MEMORY_PER_RECORD,

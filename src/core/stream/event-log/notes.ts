@@ -5,8 +5,21 @@
 import type { Instant } from "../../base/index.ts";
 import { type ClusterChange, bytesOfNode } from "../cluster/index.ts";
 
-/** A record of a change to the cluster or to the connection. */
+/** A client has asked a member, or has its answer, or the fate of its write has become final. */
+export interface RequestNote {
+  readonly type: "request";
+  readonly at: Instant;
+  /** The uuid of the member that was asked. */
+  readonly node: string;
+  /** A few words for that member's lane in the sequence. */
+  readonly text: string;
+  readonly tone: "plain" | "good" | "unsure" | "bad";
+  readonly sentence: string;
+}
+
+/** A record of a change to the cluster, to a client's request, or to the connection. */
 export type Note =
+  | RequestNote
   | {
       readonly type: "change";
       readonly change: ClusterChange;
@@ -66,6 +79,7 @@ export class Notes {
 function bytesOf(note: Note): number {
   const { sentence } = note;
   if (note.type === "connection") return NOTE_BYTES + 2 * sentence.length;
+  if (note.type === "request") return NOTE_BYTES + 2 * (sentence.length + note.text.length);
   // Count only one node: `before` is usually shared with an earlier note.
   const node = note.change.after ?? note.change.before;
   return NOTE_BYTES + 2 * sentence.length + (node ? bytesOfNode(node) : 0);

@@ -110,7 +110,8 @@ export function rowText(row: SequenceRow, { history, dayShift }: SequenceInput):
   if (row.step !== undefined) return row.step.headline;
   const nameOf = (uuid: string): string =>
     history.tracks.nodes.get(uuid)?.name ?? displayText(uuid, 8);
-  const { messages, changes = [], at, last } = row;
+  const { messages, changes = [], request, at, last } = row;
+  if (request !== undefined) return `${nameOf(request.node)}, ${request.text}`;
   if (messages === undefined)
     return changes.map(({ node, text }) => `${nameOf(node)}: ${text}`).join(", ");
   const { event, links, count, latency } = messages;

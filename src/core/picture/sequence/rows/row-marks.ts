@@ -2,6 +2,8 @@
 import { clamp, displayText } from "../../../base/index.ts";
 import type { VoteOutcome } from "../../../history/replay/index.ts";
 import type { NodeStatus } from "../../../stream/cluster/index.ts";
+import type { RequestNote } from "../../../stream/event-log/index.ts";
+import { isHeartbeat } from "../../../stream/protocol/index.ts";
 import { kindCountText } from "../sequence-text.ts";
 import { PAUSE_MS, type SequenceRow, type RowMessages, lengthText, repliesText } from "./row.ts";
 
@@ -25,7 +27,7 @@ export interface RowWord {
   readonly size: number;
   readonly weight: number;
   /** How the word is styled. A vote's outcome is drawn in a rounded box. */
-  readonly look: NodeStatus | VoteOutcome | "kind" | "tally" | "remark";
+  readonly look: NodeStatus | VoteOutcome | RequestNote["tone"] | "kind" | "tally" | "remark";
   /** The word is drawn above the arrows, because it would cover their ends if it stood on them. */
   readonly isAbove?: boolean;
   /** The vote's box is wide enough to include its tick or bar. */
@@ -37,6 +39,8 @@ export interface RowMarks {
   readonly arrows: readonly { from: number; to: number; isLost: boolean }[];
   readonly icons: readonly { x: number; status: NodeStatus }[];
   readonly words: readonly RowWord[];
+  /** The x of the lane on which a client's request is marked. */
+  readonly clientX?: number;
 }
 
 type Unplaced = Omit<RowWord, "x">;
@@ -46,7 +50,7 @@ type Unplaced = Omit<RowWord, "x">;
  * all its nodes are scrolled out of view.
  */
 export function placeMarks(row: SequenceRow, text: string, area: RowArea): RowMarks {
-  const { messages, changes = [], tally } = row;
+  const { messages, changes = [], tally, request } = row;
   const { places, low, high } = area;
   const arrows = (messages?.links ?? []).flatMap(({ source, target, isLost }) => {
     const from = places.get(source);
@@ -59,6 +63,11 @@ export function placeMarks(row: SequenceRow, text: string, area: RowArea): RowMa
     return x < low || x > high ? [] : [{ ...change, x }];
   });
   const line = new WordLine(area, arrows, icons);
+  const clientX = request && places.get(request.node);
+  if (request && clientX !== undefined && clientX >= low && clientX <= high) {
+    line.addRequest(clientX, request);
+    return { isReply: false, arrows, icons, words: line.words, clientX };
+  }
   if (messages !== undefined && arrows.length > 0) line.addLabel(messages, row);
   if (tally !== undefined) {
     const texts = [tally.text, tally.fraction ?? tally.text];
@@ -116,8 +125,10 @@ class WordLine {
       const during = spanMs > PAUSE_MS ? ` in ${lengthText(spanMs)}` : "";
       const outcome = event.outcome === "refused" ? ", not delivered" : "";
       const text = `${kindCountText(event.details, count)}${during}${outcome}${repliesText(row)}`;
-      if ([fontSize, this.#small].some((size) => addOnArrow(this.#word(text, "kind", size))))
-        return;
+      // Routine traffic mostly has long labels, so all of them get the small size.
+      const isRoutine = row.step === undefined && isHeartbeat(event.details);
+      const sizes = isRoutine ? [this.#small] : [fontSize, this.#small];
+      if (sizes.some((size) => addOnArrow(this.#word(text, "kind", size)))) return;
       if (left === right) this.addBeside(left, [text], "kind");
       if (this.words.length === 0) addAbove(text);
       return;
@@ -129,13 +140,25 @@ class WordLine {
     if (!addOnArrow(pill) && !addOnArrow(plain)) addAbove(word.text);
   }
 
+  /** Adds a request's words beside its mark, or else above it. */
+  addRequest(lane: number, { text, tone }: RequestNote): void {
+    this.addBeside(lane, [text], tone, [this.#area.fontSize]);
+    if (this.words.length > 0) return;
+    this.#addInView({ ...this.#word(text, tone, this.#small), isAbove: true }, lane);
+  }
+
   /** Adds the first of the texts that has room beside a lane, clear of the arrows if it can. */
-  addBeside(lane: number, texts: readonly string[], look: RowWord["look"]): void {
+  addBeside(
+    lane: number,
+    texts: readonly string[],
+    look: RowWord["look"],
+    sizes = [this.#area.fontSize, this.#small],
+  ): void {
     const { fontSize, low, high } = this.#area;
     if (lane < low || lane > high) return;
     const sides = lane > (low + high) / 2 + 1 ? [1, -1] : [-1, 1];
     const options = texts.flatMap((text) =>
-      [fontSize, this.#small].flatMap((size) =>
+      sizes.flatMap((size) =>
         sides.map((side) => {
           const isOnArrow = lane + side > this.#left && lane + side < this.#right;
           const word = {

@@ -1,13 +1,13 @@
 /**
- * Defines a row of the sequence view, and its texts. A row holds messages, role changes, or a pause
- * that stands for idle time.
+ * Defines a row of the sequence view, and its texts. A row holds messages, role changes, a step of
+ * a client's request, or a pause that stands for idle time.
  */
 import { countOf, duration, instant } from "../../../base/index.ts";
 import type { EventLogHistory } from "../../../history/fold/index.ts";
 import type { ReplayStep, RoleChange, VoteTally } from "../../../history/replay/index.ts";
 import { formatDuration } from "../../../stream/analysis/index.ts";
 import type { NodeStatus } from "../../../stream/cluster/index.ts";
-import { RECORD, type EventLogEvent } from "../../../stream/event-log/index.ts";
+import { RECORD, type EventLogEvent, type RequestNote } from "../../../stream/event-log/index.ts";
 import { requestKindOf } from "../../../stream/protocol/index.ts";
 
 /** Idle time that is longer than this gets a row of its own. */
@@ -43,6 +43,7 @@ export interface SequenceRow {
    */
   replies?: SequenceRow;
   readonly changes?: readonly (RoleChange & { readonly before?: NodeStatus })[];
+  readonly request?: RequestNote;
   readonly tally?: VoteTally | undefined;
   /** The step of slow motion that the row shows. A pause has the step before it. */
   readonly step?: ReplayStep;

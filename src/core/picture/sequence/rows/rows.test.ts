@@ -119,12 +119,22 @@ describe("routine traffic", () => {
     expect(calm).toEqual([expect.stringMatching(`^${count} heartbeats in .*, ${count} replies$`)]);
   });
 
+  it("has one row and no band before other news, while slow heartbeats are on time", () => {
+    const { say, beat, words } = cluster();
+    beat(0, 6_000, 1_000);
+    say(5_700, "ab", "write");
+    beat(6_300, 9_000, 1_000);
+    say(8_900, "ab", "write");
+    expect(words().slice(-3)).toEqual(["write", "6 heartbeats in 2.0 s, 6 replies", "write"]);
+  });
+
   it("doesn't take a short burst for a calm stretch", () => {
     const { say, beat, words } = cluster();
     say(0, "ab", "append-entries");
     say(0, "ba", "append-entries-reply");
     beat(0, 20_000, 100);
-    expect(words().slice(0, 2)).toEqual(["append-entries", "append-entries-reply"]);
+    const calm = "400 heartbeats in 19.9 s, 400 replies";
+    expect(words()).toEqual(["append-entries", "append-entries-reply", calm]);
   });
 
   it("keeps its rows while each heartbeat to a crashed member is sent, and then fails", () => {
@@ -161,8 +171,8 @@ describe("routine traffic", () => {
     beat(0, 1_001, 100);
     beat(3_000, 4_000, 100);
     beat(4_000, 14_000, 100, "b");
-    expect(words()[2]).toBe("nothing reported for 2.0 s");
-    expect(scene().rows.map(({ arrows }) => arrows.length)).toEqual([2, 2, 0, 2, 2, 2, 1]);
+    expect(words()[1]).toBe("nothing reported for 2.0 s");
+    expect(scene().rows.map(({ arrows }) => arrows.length)).toEqual([2, 0, 2, 2, 2, 1]);
   });
 
   it("includes a flood of any kind, in which a rare message keeps its row", () => {
@@ -247,4 +257,15 @@ it("an exporter's own heartbeats share a row, and its other words don't", () => 
   for (let n = 0; n < 10; n++) say(n * 400, "ab", "tick");
   for (const edge of ["ba", "bc"]) say(3_700, edge, "election");
   expect(words().slice(-3)).toEqual(["7 × tick in 2.4 s", "election", "election"]);
+});
+
+it.each([390, 1_280])("marks a client's request on its member's lane, %i pixels wide", (width) => {
+  const { eventLog, scene, words, composer, input } = cluster(width);
+  const text = "client: write x = 7";
+  const at = instant(0.5);
+  eventLog.appendNote(at, { type: "request", at, node: "b", text, tone: "plain", sentence: text });
+  const { rows, lanes } = scene();
+  expect(words()).toEqual([text]);
+  expect(rows).toMatchObject([{ clientX: lanes[1]?.position, text: `b, ${text}` }]);
+  expect(composer.compose(input()).remarks.words).toMatchObject([{ text }]);
 });

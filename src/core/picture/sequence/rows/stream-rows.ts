@@ -107,6 +107,8 @@ export class StreamRows {
   #lastAt: number | undefined;
   /** When the next heartbeat is due. Silence until then doesn't count as a pause. */
   #due = 0;
+  /** The latest time at which a heartbeat of a steady rhythm is due, on any edge. */
+  #steadyUntil = 0;
   /** Rows before this instant may have been dropped to save memory. */
   #keptFrom = -Infinity;
   /** When the newest row of replies began. */
@@ -164,7 +166,12 @@ export class StreamRows {
    */
   pauseUntil(now: number): SequenceRow | undefined {
     const at = this.#lastAt;
-    if (at === undefined || this.#next < this.#eventLog.next || now <= this.#due) return undefined;
+    if (
+      at === undefined ||
+      this.#next < this.#eventLog.next ||
+      now <= Math.max(this.#due, this.#steadyUntil)
+    )
+      return undefined;
     const last = at + Math.floor((now - at) / 1_000) * 1_000;
     return last > at ? { at, last, isPause: true } : undefined;
   }
@@ -179,9 +186,21 @@ export class StreamRows {
   #passTo(at: number, shortest = PAUSE_MS): void {
     if (this.#lastAt !== undefined && at - this.#lastAt > shortest) {
       this.rows.push({ at: this.#lastAt, last: at, isPause: true });
-      this.#shared.clear();
+      this.#endShared();
     }
     this.#lastAt = at;
+  }
+
+  /** The shortest silence up to `at` that is a pause. None is, between two steady heartbeats. */
+  #shortestPause(at: number): number {
+    return at <= this.#steadyUntil ? Infinity : PAUSE_MS;
+  }
+
+  /** Ends the rows of routine traffic. Answered heartbeats then need no row for their replies. */
+  #endShared(): void {
+    if (this.#shared.size === 0) return;
+    this.#joinReplies([...this.#shared.values()].filter(hasEvenHeartbeats));
+    this.#shared.clear();
   }
 
   #readNote(at: number): void {
@@ -193,11 +212,12 @@ export class StreamRows {
       this.#isBlind = isBlind;
       return;
     }
-    const changes = note && roleChanges(note.change);
-    if (changes === undefined) return;
-    this.#passTo(at);
-    this.#shared.clear();
-    this.rows.push({ at, last: at, changes });
+    const changes = note?.type === "change" ? roleChanges(note.change) : undefined;
+    const content = note?.type === "request" ? { request: note } : changes && { changes };
+    if (content === undefined) return;
+    this.#passTo(at, this.#shortestPause(at));
+    this.#endShared();
+    this.rows.push({ at, last: at, ...content });
   }
 
   #readEvent(index: number, at: number): void {
@@ -208,17 +228,18 @@ export class StreamRows {
     const isBeat = traffic.isHeartbeat || isSteady(traffic, edge, at);
     // The late report of a failure is no new heartbeat, so it says nothing about their interval.
     const isLateReport = this.#eventLog.sentAs(this.#next) !== undefined;
+    const shortest = this.#shortestPause(at);
     const isOnTime = isBeat && (isLateReport ? at <= this.#due : this.#isOnTime(edge, at));
-    this.#passTo(at, isOnTime && this.#shared.size > 0 ? Infinity : PAUSE_MS);
+    this.#passTo(at, isOnTime && this.#shared.size > 0 ? Infinity : shortest);
     if (!isBeat && Math.max(traffic.count, traffic.before) <= READABLE_RATE) {
-      if (this.#shared.size > 0) this.#shared.clear();
+      this.#endShared();
       this.#addRow(traffic, edge);
       return;
     }
     const shared = this.#shared.get(this.#keyOf(index, traffic));
     const isRepeat = shared?.edges.has(edge) === true;
     if (shared === undefined || this.#hasEnded(shared, edge, at)) {
-      if (shared !== undefined) this.#shared.clear();
+      if (shared !== undefined) this.#endShared();
       const added = this.#addRow(traffic, edge);
       if (added !== undefined) this.#shared.set(this.#keyOf(index, traffic), added);
       return;
@@ -231,16 +252,18 @@ export class StreamRows {
     shared.edges.set(edge, (shared.edges.get(edge) ?? 0) + 1);
     shared.usedAt.set(edge, at);
     if (!isRepeat) shared.messages.links.push(this.#link());
-    if (at >= this.#joinAt) this.#joinReplies(at);
+    if (at < this.#joinAt) return;
+    this.#joinAt = at + SILENT.checkMs;
+    this.#joinReplies(
+      [...this.#shared.values()].filter(({ row }) => row.last - row.at >= SHARED_MS),
+    );
   }
 
   /**
-   * Merges a row of routine replies into the row of their requests, if every node has answered. It
-   * waits until both rows are too old to gain more links.
+   * Merges a row of routine replies into the row of their requests, if every node has answered.
+   * `settled` has the rows that can gain no more links.
    */
-  #joinReplies(at: number): void {
-    this.#joinAt = at + SILENT.checkMs;
-    const settled = [...this.#shared.values()].filter(({ row }) => row.last - row.at >= SHARED_MS);
+  #joinReplies(settled: readonly SharedRow[]): void {
     for (const { row, messages } of settled) {
       if (messages.isReply || row.replies !== undefined) continue;
       const replies = settled.find((other) => areAnswered(messages, other.messages))?.row;
@@ -257,9 +280,11 @@ export class StreamRows {
    */
   #hasEnded(shared: SharedRow, edge: number, at: number): boolean {
     if (at - shared.row.at < SHARED_MS) return false;
+    if (isBurst(shared)) return true;
     if (!shared.usedAt.has(edge)) return shared.edges.size < MOST_LINKS;
     if (at - this.#silence.at >= SILENT.checkMs) {
-      const times = [...this.#shared.values()].map(({ usedAt }) => Math.min(...usedAt.values()));
+      const steady = [...this.#shared.values()].filter((each) => !isBurst(each));
+      const times = steady.map(({ usedAt }) => Math.min(...usedAt.values()));
       this.#silence = { ms: at - times.reduce((a, b) => Math.min(a, b)), at };
     }
     // A row of replies waits twice as long, so that the new rows begin with the next round of
@@ -324,7 +349,10 @@ export class StreamRows {
     this.#beats[edge] ??= { at, due: 0 };
     const beat = this.#beats[edge];
     const isOnTime = at <= beat.due;
-    beat.due = at + Math.min((at - beat.at) * JITTER, SHARED_MS);
+    const allowedMs = Math.min((at - beat.at) * JITTER, SHARED_MS);
+    // One long interval may be a stall, so the shorter of the last two counts.
+    this.#steadyUntil = Math.max(this.#steadyUntil, at + Math.min(allowedMs, beat.due - beat.at));
+    beat.due = at + allowedMs;
     this.#due = beat.due;
     beat.at = at;
     return isOnTime;
@@ -359,6 +387,17 @@ export function countRowsBegunBy(rows: readonly SequenceRow[], at: number): numb
     const row = rows[index];
     return row === undefined || row.at > at || (row.at === at && row.isPause === true);
   });
+}
+
+/** Whether a row has heartbeats or their replies, and no node has missed more than one round. */
+function hasEvenHeartbeats({ messages, edges }: SharedRow): boolean {
+  const spread = Math.max(...edges.values()) - Math.min(...edges.values());
+  return spread <= 1 && knownKindOf(requestKindOf(messages.event.details)) === "heartbeat";
+}
+
+/** Whether a row's messages came only for a moment, as those of a write do. Their end is no news. */
+function isBurst({ row }: SharedRow): boolean {
+  return row.last - row.at < SILENT.ms;
 }
 
 function trafficOf(kind: string): KindTraffic {
