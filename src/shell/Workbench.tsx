@@ -9,7 +9,7 @@ import { StepSummary, Summary } from "../app/summary/Summary.tsx";
 import { useExplainedLine, ConnectionAdvice } from "../app/incidents/alarms/index.ts";
 import { Header } from "../app/header/Header.tsx";
 import { passFocusOn } from "../app/ui/pass-focus-on.ts";
-import { useConnection, useReturnFocus, useAppStore } from "../app/ui/page/index.ts";
+import { useConnection, usePageKey, useReturnFocus, useAppStore } from "../app/ui/page/index.ts";
 import { allProblems } from "../app/store/index.ts";
 import { StageView } from "../app/graph/StageView.tsx";
 import { EventsTab, MessageDialog } from "../app/panels/events/index.ts";
@@ -28,6 +28,7 @@ import { StepDock, useFocusAfterReplay } from "../app/slow-motion/index.ts";
 import { FirstCard } from "../app/incidents/problems/index.ts";
 import { ErrorBoundary } from "../app/ui/ErrorBoundary.tsx";
 import { lazyPart } from "../app/ui/lazy-part.tsx";
+import { toggleProjector, useProjectedScreen } from "../app/ui/projector.ts";
 
 const CompareExporters = lazyPart(
   async () => (await import("../app/compare/exporters/CompareExporters.tsx")).CompareExporters,
@@ -62,6 +63,8 @@ export function Workbench(props: { mountStage: (host: HTMLElement) => Stage; onH
   const [isChoosing, setChoosing] = useState(false);
   const isSharing = useAppStore((state) => state.isSharing) && !stageOnly;
   const isSlow = useAppStore((state) => state.slowMotion !== undefined);
+  const isProjected = useProjectedScreen();
+  usePageKey("toggleProjector", toggleProjector);
   useReturnFocus(isSharing, passFocusOn);
   useFocusAfterReplay();
   // On a phone the start page may have been scrolled down.
@@ -70,7 +73,9 @@ export function Workbench(props: { mountStage: (host: HTMLElement) => Stage; onH
   }, []);
   const shape = `${stageOnly ? " stage-only" : ""}${isSlow ? " is-slow" : ""}`;
   return (
-    <div className={`workbench${shape}${isStale ? " is-stale" : ""}`}>
+    <div
+      className={`workbench${shape}${isStale ? " is-stale" : ""}${isProjected ? " on-projector" : ""}`}
+    >
       <a className="skip" href="#graph" onClick={focusPicture}>
         {pageText.skipToPicture}
       </a>

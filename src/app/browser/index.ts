@@ -20,3 +20,4 @@ export { daemonExporters } from "./daemon-exporters.ts";
 export { withoutAliases } from "./exporter-aliases.ts";
 export { readMetaTag } from "./meta-tag.ts";
 export { describeFailure, reportFailure } from "./failure.ts";
+export { keepScreenAwake } from "./wake-lock.ts";

@@ -82,7 +82,7 @@ export function readAddress(href = window.location.href) {
     ),
     /** The encoded simulation runs that the lecture refers to, in order. */
     lectureRuns: searchParams.getAll("run" satisfies Parameter),
-    /** Lessons are shown on a projector. */
+    /** The page is shown on a projector. */
     isProjected: parameter("projector") !== undefined,
   };
 }

@@ -11,6 +11,7 @@ import { usePage } from "../ui/page/index.ts";
 import { Icon } from "../ui/controls/index.ts";
 import { pictureText } from "../graph/picture.text.ts";
 import { hiddenActions } from "../ui/OverflowButton.tsx";
+import { isProjected, toggleProjector } from "../ui/projector.ts";
 
 const text = headerText.more;
 const THEMES: readonly Theme[] = ["system", "light", "dark"];
@@ -79,6 +80,13 @@ function pageGroups(state: AppState, actions: Actions, props: MoreMenuProps): re
           label: text.stageOnly,
           keys: shortcutOf(PAGE_KEYS, "toggleStageOnly"),
           onChoose: () => actions.setStageOnly(true),
+        },
+        {
+          id: "projector",
+          label: text.projector,
+          keys: shortcutOf(PAGE_KEYS, "toggleProjector"),
+          isChecked: isProjected(),
+          onChoose: toggleProjector,
         },
         {
           id: "panel",

@@ -21,6 +21,7 @@ export const headerText = {
     name: "More",
     theme: "Theme",
     themes: { system: "As the system", light: "Light", dark: "Dark" },
+    projector: "Projector",
     stageOnly: "Hide everything else",
     panel: "Side panel",
     alarms: "Alarm settings…",

@@ -2,6 +2,7 @@
 import { useLayoutEffect, useState } from "react";
 import { useStore } from "zustand";
 import { useActions, useAppStore } from "../ui/page/index.ts";
+import { useIsProjected } from "../ui/projector.ts";
 import { useMediaQuery } from "../ui/use-media-query.ts";
 import { SMALL_WINDOW, hasReplicatedLog, logSettings, wantsLog } from "./log-visibility.ts";
 
@@ -15,7 +16,9 @@ export function useLogVisibility(view: "graph" | "diagram" | "both") {
   const actions = useActions();
   const isFolded = useStore(logSettings, (state) => state.isFolded);
   const isSmall = useMediaQuery(SMALL_WINDOW);
-  const isWide = useMediaQuery(WIDE) && !isSmall;
+  // A media query doesn't know of the projector's larger text.
+  const isProjected = useIsProjected();
+  const isWide = useMediaQuery(WIDE) && !isSmall && !isProjected;
   const [isChosen, choose] = useLogChoice();
   const isAvailable = useAppStore(hasReplicatedLog);
   const isWanted = useAppStore((state) => wantsLog(state, isFolded));

@@ -1,21 +1,20 @@
-/** The projector view: kept in the address, with a pointer that hides while nobody moves it. */
+/** The classroom's projector view: it can be blanked, and hides the pointer while that rests. */
 import { useEffect, useState } from "react";
-import { readAddress, updateAddress } from "../../../../app/browser/index.ts";
+import { toggleProjector, useProjectedScreen } from "../../../../app/ui/projector.ts";
 
 const POINTER_MS = 2_000;
 
 export type ProjectorView = ReturnType<typeof useProjector>;
 
 export function useProjector() {
-  const [isOn, setOn] = useState(() => readAddress().isProjected);
+  const isOn = useProjectedScreen();
   const [isBlank, setBlank] = useState(false);
   useEffect(() => (isOn ? hideIdlePointer() : undefined), [isOn]);
   return {
     isOn,
     className: isOn ? `projected${isBlank ? " blank" : ""}` : "",
     toggle: () => {
-      updateAddress({ projector: isOn ? undefined : "" });
-      setOn(!isOn);
+      toggleProjector();
       setBlank(false);
     },
     blank: () => setBlank(!isBlank),

@@ -1,0 +1,34 @@
+/** Whether the page is on a projector. That is kept in the address, and holds for every screen. */
+import { useEffect, useSyncExternalStore } from "react";
+import { keepScreenAwake, readAddress, updateAddress } from "../browser/index.ts";
+
+const listeners = new Set<() => void>();
+
+export function isProjected(): boolean {
+  return readAddress().isProjected;
+}
+
+export function toggleProjector(): void {
+  updateAddress({ projector: isProjected() ? undefined : "" });
+  for (const listener of listeners) listener();
+}
+
+export function useIsProjected(): boolean {
+  return useSyncExternalStore(subscribe, isProjected);
+}
+
+/** Like `useIsProjected`, for a whole screen. It also keeps that screen awake on a projector. */
+export function useProjectedScreen(): boolean {
+  const isOn = useIsProjected();
+  useEffect(() => (isOn ? keepScreenAwake() : undefined), [isOn]);
+  return isOn;
+}
+
+function subscribe(listener: () => void): () => void {
+  listeners.add(listener);
+  window.addEventListener("popstate", listener);
+  return () => {
+    listeners.delete(listener);
+    window.removeEventListener("popstate", listener);
+  };
+}
