@@ -50,7 +50,9 @@ function shownIn(
   row: SequenceRow | undefined,
   input: SequenceInput,
 ): ShownMessages {
-  const events = rows.reduce((sum, { messages }) => sum + (messages?.count ?? 0), 0);
+  const events = rows
+    .flatMap((each) => (each.replies ? [each, each.replies] : each))
+    .reduce((sum, { messages }) => sum + (messages?.count ?? 0), 0);
   const span = Math.max(0, ...rows.map(({ last }) => last - (rows[0]?.at ?? 0)));
   const selected = row?.messages && {
     text: rowText(row, input),

@@ -389,8 +389,9 @@ export function countRowsBegunBy(rows: readonly SequenceRow[], at: number): numb
   });
 }
 
-/** Whether a row has heartbeats or their replies, and no node has missed more than one round. */
+/** Whether a row has several heartbeats or replies to them, and no node has missed two rounds. */
 function hasEvenHeartbeats({ messages, edges }: SharedRow): boolean {
+  if (messages.count < 2) return false;
   const spread = Math.max(...edges.values()) - Math.min(...edges.values());
   return spread <= 1 && knownKindOf(requestKindOf(messages.event.details)) === "heartbeat";
 }
