@@ -9,6 +9,7 @@ export function MenuButton(props: {
   groups: readonly MenuGroup[] | (() => readonly MenuGroup[]);
   className?: string;
   title?: string;
+  isDetached?: boolean;
   children: ReactNode;
 }) {
   const { name, groups, className = "button", title, children } = props;
@@ -41,6 +42,7 @@ export function MenuButton(props: {
           name={name}
           groups={typeof groups === "function" ? groups() : groups}
           at={opener}
+          isDetached={props.isDetached}
           onClose={close}
           returnFocus={() => opener.current.focus()}
         />

@@ -27,6 +27,8 @@ interface MenuListProps {
   readonly groups: readonly MenuGroup[];
   /** Where the menu opens: at its button, or at a point in the window. */
   readonly at: RefObject<HTMLElement> | Point;
+  /** Renders the menu at the end of the page, for a button whose pane would clip it. */
+  readonly isDetached?: boolean | undefined;
   readonly onClose: () => void;
   /** Returns the focus to what opened the menu. Not called if the user has clicked elsewhere. */
   readonly returnFocus: () => void;
@@ -48,7 +50,7 @@ const LOOK = { menuClassName: "menu", overflow: "auto", gap: 4 } as const;
 /** Focuses the menu as soon as it is mounted, so that no key press goes to the page instead. */
 const focusAtOnce = (menu: HTMLElement | null): void => menu?.focus({ preventScroll: true });
 
-export function MenuList({ name, groups, at, onClose, returnFocus }: MenuListProps) {
+export function MenuList({ name, groups, at, isDetached = false, onClose, returnFocus }: MenuListProps) {
   const close = (): void => {
     // Unmount the menu before returning the focus. While it is mounted, a pending effect of a
     // hovered item could take the focus back.
@@ -67,6 +69,7 @@ export function MenuList({ name, groups, at, onClose, returnFocus }: MenuListPro
       {...LOOK}
       {...("current" in at ? { anchorRef: at } : { anchorPoint: at })}
       ref={focusAtOnce}
+      portal={isDetached}
       state="open"
       aria-label={name}
       className="menu-layer"

@@ -35,7 +35,7 @@ export function RetryButton(props: { write: string; onRetry: (action: RetryActio
   return (
     <MenuButton
       name={`${text.retry} ${props.write}`}
-      className="button retry"
+      className="button retry" isDetached
       groups={[actionGroup(["retry", "retry-as-new"], props.onRetry)]}
     >
       {text.retry}
