@@ -52,6 +52,7 @@ describe.each(CLUSTERS)("with %i members and seed %i", (nodes, seed) => {
   it("a write without an answer is lost", () => {
     const { press, request, values } = startLecture(nodes, seed);
     press({ action: "split-and-write" });
+    expect(request(2)).toMatchObject({ answer: "none", outcome: "uncommitted" });
     press({ action: "heal" });
     expect(request(2)).toMatchObject({ answer: "none", obstacle: "no-majority", outcome: "lost" });
     expect(values()).toEqual(["x = 1"]);

@@ -170,13 +170,13 @@ export const SIMULATION_KEYS = [
 
 /** The keys of `raftglass demo`, outside text fields. The letters match the playground's. */
 export const DEMO_KEYS = [
-  [["W"], "Write to each leader", { w: "write" }],
+  [["W"], "Write to the selected member, or to each leader", { w: "write" }],
+  [["C", "U"], "Crash the selected member or the leader; restart it", { c: "crash", u: "restart" }],
   [
-    ["C", "U"],
-    "Crash the leader; restart the member that crashed last",
-    { c: "crash", u: "restart" },
+    ["X", "H"],
+    "Cut off the selected member, or split the cluster; heal it",
+    { x: "split", h: "heal" },
   ],
-  [["X", "H"], "Split the cluster; heal it", { x: "split", h: "heal" }],
 ] as const satisfies KeyTable;
 
 /** The keys of the playground, outside text fields. All of `TIME_KEYS` work there too. */

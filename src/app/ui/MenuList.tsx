@@ -50,7 +50,14 @@ const LOOK = { menuClassName: "menu", overflow: "auto", gap: 4 } as const;
 /** Focuses the menu as soon as it is mounted, so that no key press goes to the page instead. */
 const focusAtOnce = (menu: HTMLElement | null): void => menu?.focus({ preventScroll: true });
 
-export function MenuList({ name, groups, at, isDetached = false, onClose, returnFocus }: MenuListProps) {
+export function MenuList({
+  name,
+  groups,
+  at,
+  isDetached = false,
+  onClose,
+  returnFocus,
+}: MenuListProps) {
   const close = (): void => {
     // Unmount the menu before returning the focus. While it is mounted, a pending effect of a
     // hovered item could take the focus back.

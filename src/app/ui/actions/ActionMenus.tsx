@@ -35,7 +35,8 @@ export function RetryButton(props: { write: string; onRetry: (action: RetryActio
   return (
     <MenuButton
       name={`${text.retry} ${props.write}`}
-      className="button retry" isDetached
+      className="button retry"
+      isDetached
       groups={[actionGroup(["retry", "retry-as-new"], props.onRetry)]}
     >
       {text.retry}

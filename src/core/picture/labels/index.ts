@@ -6,7 +6,7 @@ export {
   nameSizeFor,
   termChip,
 } from "./label-size.ts";
-export { detailOf, fullName, nextDetailIn, nodeStatusText } from "./label-text.ts";
+export { detailOf, inactiveWord, fullName, nextDetailIn, nodeStatusText } from "./label-text.ts";
 export {
   type LabelRequest,
   type SceneLabel,

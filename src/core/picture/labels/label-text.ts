@@ -7,6 +7,7 @@ import {
   obstacleOf,
   statusOf,
 } from "../../stream/cluster/index.ts";
+import { isFrozen } from "../../history/incidents/index.ts";
 import { statusText } from "../theme/index.ts";
 
 const SECOND = 1_000;
@@ -30,12 +31,14 @@ export function detailOf(
   return obstacleOf(node, cluster) ?? (isLearning ? "learner" : statusWord(node));
 }
 
-/**
- * Returns the line under the name of a node that is down. It says “inactive”, the Export API's word
- * that the exporter sent, although our sentences say “down”.
- */
+/** “inactive” is the Export API's word that the exporter sent, although our sentences say “down”. */
+export function inactiveWord(node: ClusterNode): string {
+  return isFrozen(node) ? "frozen" : "inactive";
+}
+
+/** Returns the line under the name of a node that is down. */
 function inactiveDetail(node: ClusterNode, at: Instant | undefined, isOld: boolean): string {
-  const text = "inactive";
+  const text = inactiveWord(node);
   if (isOld) return `${text}, last known`;
   if (at === undefined) return node.role === "leader" ? `${text}, was leader` : text;
   const { changedAt } = node;

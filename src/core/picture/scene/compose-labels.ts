@@ -15,6 +15,7 @@ import { FRACTION_RADIUS } from "../arrows/index.ts";
 import {
   type LabelRequest,
   detailOf,
+  inactiveWord,
   nameSizeFor,
   nextDetailIn,
   placeLabels,
@@ -164,7 +165,7 @@ export function composeLabels(
     const role = withoutProblem(status, problem);
     // A shorter second line for tight places. It leaves out the duration, and the word “current”,
     // which the eye icon shows too.
-    const shortRole = hasDetail && node.isInactive && !isOld ? "inactive" : role;
+    const shortRole = hasDetail && node.isInactive && !isOld ? inactiveWord(node) : role;
     const keptRole = showsAllRoles ? shortRole : "";
     const hasTerm =
       !isOld &&

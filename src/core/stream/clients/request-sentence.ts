@@ -57,7 +57,7 @@ function ofRead(request: ClientRequest, member: string, why: string): RequestSen
   const { kind, key, answer, outcome } = request;
   const rule =
     kind === "read"
-      ? "A read waits until a majority confirms the leader."
+      ? "A proper read needs a leader with a majority."
       : "A local read doesn’t ask the majority.";
   if (answer === undefined) return [`The client asks ${member} for ${shown(key)}.`, rule];
   if (answer === "none") return [`${member} didn’t answer the read.`, why.trim()];

@@ -11,7 +11,7 @@ const KINDS = ["write", "read", "local-read"] as const;
 const ANSWERS = ["ok", "refused", "none"] as const;
 
 const OUTCOMES = [
-  // The write is in a log, and may still be committed or lost.
+  // The write is in a log, but is not committed.
   "uncommitted",
   "committed",
   // The write was in a log, but can no longer be committed.

@@ -94,14 +94,10 @@ function isTrueOfWrite(
   if (own === undefined || answer === "refused") return false;
   const decided = committed.find((entry) => entry.index === index);
   if (decided?.term === own.term) return outcome === decided.outcome;
-  const canCommit =
-    decided === undefined &&
-    committed.every((entry) => entry.term <= own.term) &&
-    hosts.some(
-      ({ status, disk, raft }) =>
-        termAt(status === "stopped" ? disk : raft.log, own.index) === term,
-    );
-  return outcome === (canCommit ? "uncommitted" : "lost");
+  const logs = hosts
+    .filter(({ status }) => status !== "removed")
+    .flatMap(({ status, disk, raft }) => (status === "stopped" ? [disk] : [disk, raft.log]));
+  return outcome === (logs.some((log) => termAt(log, own.index) === term) ? "uncommitted" : "lost");
 }
 
 /** Some member has the entry on its disk, and no member has applied another in its place. */

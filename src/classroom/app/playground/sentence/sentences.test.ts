@@ -155,7 +155,7 @@ test("a lost write is told within three seconds, and never before the ring shows
     const view = { explanations, state: { ...state, at: instant(now) }, playing: true, speed: 1 };
     shown = nextShown(shown, view, now);
     expect(shown.news?.at ?? 0).toBeLessThanOrEqual(now);
-    if (shown.news?.text.includes("S1 lost entry 4") === true) toldAt = Math.min(toldAt, now);
+    if (shown.news?.text.includes("x = C was lost") === true) toldAt = Math.min(toldAt, now);
   }
   expect(toldAt - lostAt).toBeLessThan(3_000);
 });
@@ -259,7 +259,7 @@ test("a delayed AppendEntries is told, and so is what it leaves alone when it ar
 });
 
 test("a lost write is told, and the entry that took its index is named", () => {
-  const told = allTold(after(12_000, CUT, WRITE));
+  const told = allTold(after(16_000, CUT, WRITE, [12_000, { type: "heal" }]));
   expect(told).toContain("The write x = C was lost. Its client was never told that it was saved.");
   expect(told.filter((text) => text.startsWith("Entry 4"))).toEqual([
     expect.stringContaining("Entry 4 (no-op) is committed"),

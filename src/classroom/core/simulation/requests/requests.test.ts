@@ -82,7 +82,7 @@ test.each<[string, (Action | number)[], string[]]>([
   ],
   [
     "the retry of a lost write is applied",
-    [...UNANSWERED, ...on(2, "time-out-now"), 1, retry(2), 1],
+    [...UNANSWERED, ...on(2, "time-out-now"), 1, retry(2), 1, HEAL, 1],
     ["none no-majority lost", "ok committed"],
   ],
   [

@@ -86,6 +86,20 @@ export function noteLostCopies(draft: WorldDraft): void {
   }
 }
 
+/** A host has saved its log, and may have overwritten the last copy of an entry. */
+export function noteSaved(draft: WorldDraft): void {
+  if (draft.requests !== undefined) changeFates(draft, ({ fate }) => fate);
+}
+
+function isInALog({ hosts }: World, { index, term }: Commit): boolean {
+  return hosts.some(
+    (host) =>
+      host.status !== "removed" &&
+      (termAt(host.disk, index) === term ||
+        (isAlive(host) && termAt(host.raft.log, index) === term)),
+  );
+}
+
 function hasCopy(world: World, entry: Commit): boolean {
   const isIn = (log: Log): boolean =>
     entry.index < log.snapshot.index || termAt(log, entry.index) === entry.term;
@@ -123,7 +137,9 @@ function withEntries(
   const { index, term, fate } = first;
   const { request } = write;
   let outcome = fate === "shared" ? "committed" : fate;
-  if (fate === "lost" && isStillOnItsWay(world, write)) outcome = "uncommitted";
+  // An entry that can no longer commit is only called lost once it has vanished from the logs.
+  if (fate === "lost" && (isInALog(world, first) || isStillOnItsWay(world, write)))
+    outcome = "uncommitted";
   const isKnown = request.outcome === outcome && request.index === index && request.term === term;
   return { ...write, entries, request: isKnown ? request : { ...request, outcome, index, term } };
 }

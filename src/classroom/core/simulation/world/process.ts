@@ -16,7 +16,7 @@ import {
 } from "../../raft/index.ts";
 import { answerReads, answerWrite } from "../clients/client-answers.ts";
 import { noteStep } from "../requests/request-steps.ts";
-import { noteApplied } from "../requests/write-outcomes.ts";
+import { noteApplied, noteSaved } from "../requests/write-outcomes.ts";
 import { type HostDraft, type WorldDraft, emitFact, halt, ownHost } from "./draft.ts";
 import { noteCommit } from "./commits.ts";
 import { type Host, INBOX_CAPACITY, timeoutOf } from "./host.ts";
@@ -141,6 +141,7 @@ function mustWait({ disk }: Host, write: DiskWrite): boolean {
 export function putOnDisk(draft: WorldDraft, host: HostDraft, write: DiskWrite): void {
   host.disk = applyWrite(host.disk, write);
   emitFact(draft, { type: "wrote", host: host.id, disk: host.disk });
+  noteSaved(draft);
 }
 
 function fail(draft: WorldDraft, host: HostDraft, sentence: string): void {
