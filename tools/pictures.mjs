@@ -103,9 +103,14 @@ async function loseLeaderAndWrite(page) {
   await press("Split");
   await read("can't commit", 300);
   await press("Write");
-  await read(/Only \S+ can commit/, 2_500);
+  await read("got no answer", 0);
+  await page
+    .getByRole("banner")
+    .getByText(/only \S+ can commit/)
+    .waitFor();
+  await setTimeout(2_500);
   await press("Heal");
-  await read("A write was lost", 300);
+  await read("was lost", 300);
 }
 
 /** Each sets up the page. It returns its frames, unless the picture is simply the whole page. */

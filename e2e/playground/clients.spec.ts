@@ -64,13 +64,13 @@ test("writes commit late, are retried and are lost, and a read is stale", async 
     }
   });
 
-  await test.step("a write to a leader that is cut off is lost", async () => {
+  await test.step("a write to a leader that is cut off gets no answer", async () => {
     for (const name of ["Restart S4", "Restart S5", "Choose S1", "Cut off S1"])
       await press(page, name);
     await talk(page);
     await press(page, "Write to S1");
     await talk(page);
-    await expect(row("write x = E")).toContainText(/no answer\s*lost/);
+    await expect(row("write x = E")).toContainText(/no answer\s*not committed/);
   });
 
   await test.step("there a local read is stale, and a proper one gets no answer", async () => {
@@ -82,6 +82,12 @@ test("writes commit late, are retried and are lost, and a read is stale", async 
     await choose(page, "Read", "local-read");
     await expect(sentence).toContainText("S1 answered with an old value.");
     await expect(row("local read x")).toContainText(/x = C\s*stale: x was F/);
+  });
+
+  await test.step("after the repair that write is lost", async () => {
+    await press(page, "Reconnect S1");
+    await talk(page);
+    await expect(row("write x = E")).toContainText(/no answer\s*lost/);
   });
   expect(await axeFinds(page)).toEqual([]);
 

@@ -27,11 +27,16 @@ test("an unanswered write commits and is retried, and a late viewer sees that", 
   page,
 }) => {
   await playLateCommitAndRetry(stage);
+  await stage.rows.filter({ hasText: "only once" }).getByRole("button").click();
+  await expect(page.locator(".step-strip")).toContainText("skipped it");
+  await page.keyboard.press("Escape");
+  await expect(stage.rows.last()).toContainText("applied again");
+  await expect(stage.buttons).toBeVisible();
   const rows = await stage.rows.allTextContents();
-  const values = await stage.values();
+  const value = /x = (\d+)/.exec(rows.at(-1) ?? "")?.[1] ?? "";
   await page.reload();
   await expect(stage.rows).toHaveText(rows);
-  await expect.poll(() => stage.values()).toEqual(values);
+  await stage.expectValue(value, 3);
   expect(await axeFinds(page)).toEqual([]);
 });
 

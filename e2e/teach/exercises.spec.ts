@@ -2,6 +2,7 @@
 import { clusterText, networkText, serverText } from "../../src/classroom/app/simulation.text.ts";
 import type { Page } from "@playwright/test";
 import { exerciseText } from "../../src/classroom/app/exercises/exercises.text.ts";
+import { actionText } from "../../src/app/ui/actions/actions.text.ts";
 import { axeFinds } from "../support/axe.ts";
 import { more, moreButton, openGroup, press } from "../support/classroom.ts";
 import { playButton } from "../support/find.ts";
@@ -30,10 +31,10 @@ test("five servers run without a leader once the network is cut into three group
 
   await test.step("what would make it trivial is left out", async () => {
     await openGroup(page, "server");
-    await expect(more(page)).toContainText(serverText.pause.label);
+    await expect(more(page)).toContainText(actionText.freeze.label);
     await expect(more(page)).not.toContainText(serverText.compact.label);
     await expect(more(page)).not.toContainText(serverText.wipe.label);
-    await expect(more(page)).not.toContainText(serverText.transfer.label);
+    await expect(more(page)).not.toContainText(actionText.lead.label);
     await openGroup(page, "cluster");
     await expect(more(page)).not.toContainText(clusterText.breakRule.label);
   });

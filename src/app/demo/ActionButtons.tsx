@@ -33,8 +33,9 @@ export function ActionButtons({ path }: { path: string }) {
   const canAim = (action: MemberAction): boolean => possibleOn(demo, member).includes(action);
   const obstacleTo = (action: DemoAction): string => (demo ? text[action].needs : text.unreachable);
   const press = (action: DemoAction): void => {
-    if (can(action)) demo?.send({ action });
-    else store.getState().showError(obstacleTo(action));
+    // An impossible action is sent too, and the demo says what stands in its way.
+    if (demo) demo.send({ action });
+    else store.getState().showNotice(text.unreachable);
   };
   const aim = (action: MemberAction): void => {
     if (member !== undefined) demo?.send({ action, member });
@@ -81,6 +82,7 @@ export function ActionButtons({ path }: { path: string }) {
   };
   const more = (
     <MenuButton
+      key="more"
       name={text.more.name}
       className="button action-button"
       groups={() => moreActions(store.getState(), actions)}

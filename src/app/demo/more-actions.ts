@@ -32,7 +32,18 @@ export function moreActions(
       label: nameOf(node),
       onChoose: () => actions.select(node.uuid),
     }));
-    return [...shared, { title: text.more.select, items }];
+    // “Heal” takes the place of “Split” as soon as one link is cut.
+    const isHidden = demo.possible.includes("split") && demo.possible.includes("heal");
+    const split = {
+      id: "split",
+      label: text.split.verb,
+      onChoose: () => demo.send({ action: "split" }),
+    };
+    return [
+      ...(isHidden ? [{ items: [split] }] : []),
+      ...shared,
+      { title: text.more.select, items },
+    ];
   }
   const links = others.map((node) => {
     const command = linkCommand(demo, [selected, node.uuid]);

@@ -7,8 +7,8 @@ import { useAppStore, usePage, useSampled } from "../ui/page/index.ts";
 import { demoText } from "./demo.text.ts";
 
 /**
- * The HTTP status for an action that became impossible just before the click. Such a response still
- * lists the possible actions.
+ * The HTTP status for an impossible action. Such a response says why, and still lists the possible
+ * actions.
  */
 const CONFLICT = 409;
 
@@ -50,9 +50,7 @@ export function useDemoRemote(path: string): DemoRemote | undefined {
         if (!response.ok && response.status !== CONFLICT) return complain(await response.text());
         const { sentence, ...next } = (await response.json()) as DemoChoices;
         setChoices(next);
-        if (sentence === undefined) return;
-        if (response.ok) setLastPress({ at, sentence });
-        else complain(sentence);
+        if (sentence !== undefined) setLastPress({ at, sentence });
       };
       if (command) actions.goLive();
       // Requests are sent one at a time, so that a write never overtakes the split before it.

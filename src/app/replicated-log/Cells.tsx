@@ -42,6 +42,7 @@ export function Cells({ picture }: { picture: CellsPicture }) {
           <span
             key={positions[at]}
             className={column.first === followed ? "log-index followed" : "log-index"}
+            data-after-gap={column.first > (columns[at - 1]?.last ?? Infinity) + 1 || undefined}
           >
             {headingOf(column)}
           </span>

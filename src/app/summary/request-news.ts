@@ -14,8 +14,8 @@ import type { SummarySentence } from "./summary.text.ts";
 /** A request is told for this long, and until `LONGEST_MS` if no member changes its status. */
 const SHORTEST_MS = 5_000;
 const LONGEST_MS = 30_000;
-/** A press is told until its effect shows in the stream, but no longer than this. */
-const PRESS_MS = 6_000;
+/** A press is told for the shorter time if its effect shows in the stream. */
+const PRESS_MS = { short: 1_500, long: 6_000 };
 
 /** Returns the sentence to show in place of `usual`, which tells of the cluster. */
 export function withRequestNews(
@@ -32,7 +32,7 @@ export function withRequestNews(
   const press = demo?.lastPress;
   const instead = { ...(usual.election && { election: "later" as const }) };
   if (press !== undefined && press.at > newsAt && press.at <= now) {
-    const isNews = now - press.at < PRESS_MS && !hasChangedSince(cluster, press.at);
+    const isNews = now - press.at < PRESS_MS[hasChangedSince(cluster, press.at) ? "short" : "long"];
     return isNews ? { ...instead, lead: press.sentence, rest: "" } : usual;
   }
   if (newest === undefined) return usual;

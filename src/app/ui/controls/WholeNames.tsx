@@ -1,7 +1,7 @@
 /**
  * Renders a sentence so that the browser's translation leaves its names, addresses and commands
- * alone, and no line breaks at the hyphen of a short name such as "host-2". Those parts are inline
- * spans, so the rest is still translated as one sentence.
+ * alone, and no line breaks at the hyphen of a short name such as "host-2", or within "x = 1".
+ * The names are inline spans, so the rest is still translated as one sentence.
  */
 import { useAppStore } from "../page/index.ts";
 import { writtenNames } from "./short-names.ts";
@@ -11,7 +11,7 @@ export function WholeNames({ text }: { text: string }) {
   const names = useAppStore((state) => writtenNames(state.tableCluster));
   return splitVerbatim(text, names).map(({ text: part, start, type }) =>
     type === "prose" ? (
-      part
+      part.replaceAll(" = ", "\u00A0=\u00A0")
     ) : (
       <span
         key={start}

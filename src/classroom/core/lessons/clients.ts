@@ -33,9 +33,9 @@ export const CLIENTS: Lesson = {
       title: "A client looks for the leader",
       text: [
         "A new client picks any server.",
-        once(after(0.1), "It asked S3, a follower, to set x to A."),
+        once(after(0.1), "It chose S3, a follower, to set x to A."),
       ],
-      actions: [write(3, "x", "A")],
+      actions: [write(3, "x", "A", after(0.2))],
       until: all(committed(2, 1, ...SURVIVORS), answered),
       prediction: {
         question: "Which server adds the write to its log first?",

@@ -6,10 +6,11 @@ import {
   isCutOff,
   isTakingPart,
   isUnreachable,
+  isFrozen,
 } from "../../stream/cluster/index.ts";
 import { type ClusterUpdate, uuidOfChange } from "./incident-detector.ts";
 import type { Absence } from "./kinds/absence.ts";
-import { type MemberRoles, isFrozen } from "./members.ts";
+import type { MemberRoles } from "./members.ts";
 
 /** The most absences in memory; the oldest is dropped first. */
 const ABSENCES_LIMIT = 20_000;

@@ -32,7 +32,7 @@ export {
   lossSummary,
 } from "./leader-loss.ts";
 export type { LeaderlessIncident } from "./leaderless-detector.ts";
-export { MemberRoles, isFrozen } from "./members.ts";
+export { MemberRoles } from "./members.ts";
 export {
   type Bound,
   CAUSE_UNKNOWN,

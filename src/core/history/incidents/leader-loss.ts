@@ -1,6 +1,11 @@
 /** Finds out how a leader was lost, remembers that for the next incident, and describes it. */
 import { type Instant, since } from "../../base/index.ts";
-import { isIsolated, isUnreachable, seesOnlyMinority } from "../../stream/cluster/index.ts";
+import {
+  isIsolated,
+  isUnreachable,
+  seesOnlyMinority,
+  isFrozen,
+} from "../../stream/cluster/index.ts";
 import {
   type HigherTerm,
   type Origin,
@@ -9,7 +14,7 @@ import {
 } from "../../stream/protocol/index.ts";
 import type { NameOfUuid, RankedStep, SentenceContext } from "./incident.ts";
 import { type ClusterUpdate, TRANSFER_MS, type Transfer } from "./incident-detector.ts";
-import { type NodeLoss, isFrozen } from "./members.ts";
+import type { NodeLoss } from "./members.ts";
 import { CAUSE_UNKNOWN, lossText } from "./phrases.ts";
 
 export interface LeaderLoss extends NodeLoss {

@@ -12,6 +12,7 @@ import {
   isLearner,
   isSingleExporter,
   isTakingPart,
+  isFrozen,
 } from "../../stream/cluster/index.ts";
 
 /** How a node stopped taking part, or leading. */
@@ -29,11 +30,6 @@ export interface NodeLoss {
     | "fell silent"
     | "went out of sight"
     | "lost contact with the majority";
-}
-
-/** Only the demos know that a member is frozen, and say so beside `inactive`. */
-export function isFrozen({ isInactive, otherWords }: ClusterNode): boolean {
-  return isInactive && otherWords.some((word) => word === "paused" || word === "frozen");
 }
 
 export class MemberRoles {

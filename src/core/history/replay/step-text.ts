@@ -6,13 +6,13 @@ import {
   isUnreachable,
   majorityOf,
   statusOf,
+  isFrozen,
 } from "../../stream/cluster/index.ts";
 import { habitsOf, originTraits } from "../../stream/protocol/index.ts";
 import {
   LOSS_TEXTS,
   type NameOfUuid,
   deposalText,
-  isFrozen,
   lossSummary,
   namesText,
 } from "../incidents/index.ts";

@@ -53,6 +53,8 @@ interface WriteSource {
   /** The source's elections, oldest first. The replay tells no others. */
   readonly elections: readonly WonElection[];
   readonly nameOf: NameOfUuid;
+  /** The source says that the entry is a retry, which the members recognised. */
+  readonly isSkipped?: boolean;
 }
 
 /** Makes the replay of one entry. Returns undefined if nothing is known of the entry. */
@@ -69,7 +71,7 @@ export function replayWrite(entry: EntryId, source: WriteSource): WriteReplay | 
   const isStamped = drafts.every(({ moment }) => moment.ts !== undefined);
   const timeOf = ({ at, ts = at }: LogMoment): number => (isStamped ? ts : at);
   const state = new WriteState(facts);
-  const wording = new WriteWording(state, nameOf);
+  const wording = new WriteWording(state, nameOf, source.isSkipped);
   let until = start;
   const steps = drafts.map((draft): ReplayStep => {
     const { phase, acts, isUnnumbered = false } = draft;

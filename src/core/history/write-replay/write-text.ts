@@ -54,8 +54,10 @@ export class WriteWording implements Record<
   readonly #facts: WriteState["facts"];
   readonly #nameOf: NameOfUuid;
   readonly #leader: string;
+  readonly #isSkipped: boolean;
 
-  constructor(state: WriteState, nameOf: NameOfUuid) {
+  constructor(state: WriteState, nameOf: NameOfUuid, isSkipped = false) {
+    this.#isSkipped = isSkipped;
     this.#state = state;
     this.#facts = state.facts;
     this.#nameOf = nameOf;
@@ -171,7 +173,9 @@ export class WriteWording implements Record<
     const count = draft.acts.length;
     const isAll = count > 2 && count === voters.length && this.#votersIn(draft) === count;
     const who = isAll ? `All ${inWords(count)}` : this.#subject(draft);
-    return plain(`${who} ${plural(count, "has", "have")} applied it`);
+    const have = `${who} ${plural(count, "has", "have")}`;
+    if (this.#isSkipped) return plain(`${have} skipped it`, "Its serial number was seen before.");
+    return plain(`${have} applied it`);
   }
 
   open(): StepWords {

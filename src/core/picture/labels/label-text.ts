@@ -3,11 +3,11 @@ import { type Instant, displayText } from "../../base/index.ts";
 import {
   type Cluster,
   type ClusterNode,
+  isFrozen,
   isLearner,
   obstacleOf,
   statusOf,
 } from "../../stream/cluster/index.ts";
-import { isFrozen } from "../../history/incidents/index.ts";
 import { statusText } from "../theme/index.ts";
 
 const SECOND = 1_000;

@@ -1,12 +1,9 @@
 /** Draws a client beside the member that it asks, while its request is open and a little longer. */
 import { type Instant, instant } from "../../base/index.ts";
-import { type MemberRequest, askedText, requestsOf, toldText } from "../../stream/clients/index.ts";
-import type { ClientRequest } from "../../stream/protocol/index.ts";
-import { type Curve, type Plate, boxAround } from "../arrows/index.ts";
-import { detailSizeOf, nameSizeFor } from "../labels/index.ts";
+import { type MemberRequest, requestsOf } from "../../stream/clients/index.ts";
+import { type Curve, boxAround } from "../arrows/index.ts";
 import { CIRCLE_LIMIT } from "../layout/index.ts";
-import type { Pen } from "../pen/pen.ts";
-import { PALETTES, type ThemeName } from "../theme/index.ts";
+import { clientBoxes } from "./client-box.ts";
 import { placeClient } from "./client-place.ts";
 import type { ValueInput } from "./compose-values.ts";
 import { type Flight, firstDirection } from "./flights.ts";
@@ -19,7 +16,6 @@ const STAY_MS = 10_000;
 const BACKGROUND_STAY_MS = 2_500;
 /** During a split, each side's leader may have a client. */
 const MOST_CLIENTS = 2;
-const SMALLEST_FONT = 11;
 
 interface ClientInput extends ValueInput {
   readonly at: Instant;
@@ -39,13 +35,7 @@ export function composeClients(scene: Scene, input: ClientInput): number {
     const isAnswered = answer !== undefined && (step !== undefined || at >= answerShownAt(seen));
     if (answer && !step)
       nextAt = Math.min(nextAt, isAnswered ? leavesAt(seen) : answerShownAt(seen));
-    const largest = detailSizeOf(nameSizeFor(scene.nodes.radius));
-    const sizes = [1, 0.8, 0.65].map((share) =>
-      Math.max(SMALLEST_FONT, Math.round(largest * share)),
-    );
-    const plates = [...new Set(sizes)].map((size) =>
-      clientBox(isAnswered ? seen.request : open, size, scene.theme),
-    );
+    const plates = clientBoxes(isAnswered ? seen.request : open, scene);
     const last = before.find((client) => client.node === node);
     const place = placeClient(scene, layout, node, plates, last);
     if (place === undefined) continue;
@@ -115,44 +105,4 @@ function leavesAt(seen: MemberRequest): number {
 function reversed(curve: Curve): Curve {
   const { x, y, spanX, spanY } = curve;
   return { ...curve, x: x + spanX, y: y + spanY, spanX: -spanX, spanY: -spanY };
-}
-
-/** What the client asked, above what it was told. The size is fixed, so an answer moves nothing. */
-function clientBox(request: ClientRequest, size: number, theme: ThemeName): Plate {
-  const palette = PALETTES[theme];
-  const asked = `client: ${askedText(request)}`;
-  const told = toldText(request);
-  const colors = {
-    plain: palette.ink,
-    good: palette.good,
-    unsure: palette.text.leader,
-    bad: palette.alarm,
-  };
-  const width = (size * 9.6) | 1;
-  const height = (size * 3.3) | 1;
-  const paint = (pen: Pen): void => {
-    const x = -width / 2;
-    const y = -height / 2;
-    pen.rect({ x, y, width, height }, palette.ink, 1, size / 2);
-    pen.rect(
-      { x: x + 1, y: y + 1, width: width - 2, height: height - 2 },
-      palette.surface,
-      1,
-      size / 2 - 1,
-    );
-    const look = { anchor: "middle", maxWidth: width - size * 0.6 } as const;
-    pen.text(asked, 0, -size * 0.35, {
-      ...look,
-      size: Math.max(SMALLEST_FONT, size * 0.88),
-      color: palette.muted,
-    });
-    pen.text(told.text, 0, size, {
-      ...look,
-      size: size * 1.1,
-      weight: 600,
-      color: colors[told.tone],
-    });
-  };
-  const text = `${asked}, ${told.text}`;
-  return { text, width, height, key: `${size} ${text}`, paint };
 }

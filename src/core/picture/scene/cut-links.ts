@@ -4,7 +4,7 @@ import { Board, type Curve, LOST_AT, boxAround, pill, pointOn } from "../arrows/
 import { detailSizeOf } from "../labels/index.ts";
 import type { Layout, NodePair } from "../layout/index.ts";
 import { PALETTES } from "../theme/index.ts";
-import { restingLinks, straightLink } from "./compose-links.ts";
+import { straightLink } from "./compose-links.ts";
 import type { Link, Scene } from "./scene.ts";
 
 /** Where a mark may stand, as shares of its link. The middle is for the crosses of lost messages. */
@@ -57,7 +57,7 @@ export function linkUnder(scene: Scene, at: Point): Link | undefined {
       best = link;
     }
   };
-  for (const link of [...restingLinks(scene), ...scene.cuts])
+  for (const link of [...scene.links, ...scene.cuts])
     tryLink(link, straightLink(scene.nodes, link));
   for (const arrow of scene.arrows)
     tryLink(arrow, arrow.curve, arrow.state === "lost" ? LOST_AT : 1);

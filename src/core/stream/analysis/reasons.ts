@@ -1,6 +1,6 @@
 /** The words for the causes of trouble, and for those who are involved. */
 import { capital, compareNames, countOf, displayText, groupBy, listOf } from "../../base/index.ts";
-import { type Cluster, type ClusterNode, nameOf } from "../cluster/index.ts";
+import { type Cluster, type ClusterNode, isFrozen, nameOf } from "../cluster/index.ts";
 import { type Problem, originTraits } from "../protocol/index.ts";
 import type { Cause } from "./causes.ts";
 
@@ -12,6 +12,7 @@ export function causeText(cause: Cause, { origin }: Cluster): string {
   const { type, node } = cause;
   // A demo's remark says how the failure was staged, so that nobody takes it for a fault.
   const remark = type === "down" && originTraits(origin).isDemo && node.otherWords[0];
+  if (remark && isFrozen(node)) return `${nameOf(node)} is frozen`;
   return `${nameOf(node)} ${CAUSE_TEXTS[type]}${remark ? ` (${displayText(remark)})` : ""}`;
 }
 

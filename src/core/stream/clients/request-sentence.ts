@@ -10,6 +10,8 @@ export function requestSentence(request: ClientRequest, member: string): Request
   const why = obstacle === undefined ? "" : `${member} ${OBSTACLE_TEXT[obstacle]}. `;
   if (answer === "refused") {
     const what = kind === "write" ? `write ${pairText(request)}` : "read";
+    if (request.retryOf !== undefined)
+      return [`The retry of ${pairText(request)} was refused.`, why.trim()];
     return [`The ${what} was refused.`, `${why}The client can safely ask again.`];
   }
   return kind === "write" ? ofWrite(request, member, why) : ofRead(request, member, why);

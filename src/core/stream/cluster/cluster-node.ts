@@ -133,6 +133,11 @@ export function isLeading(node: ClusterNode): boolean {
   return node.role === "leader" && !node.isInactive && !node.isStale;
 }
 
+/** Only the demos know that a member is frozen, and say so beside `inactive`. */
+export function isFrozen({ isInactive, otherWords }: ClusterNode): boolean {
+  return isInactive && otherWords.some((word) => word === "paused" || word === "frozen");
+}
+
 /** Whether the node is a candidate, or a pre-candidate, which first asks whether it could win. */
 export function isCandidate({ role }: Pick<ClusterNode, "role">): boolean {
   return role === "candidate" || role === "pre-candidate";

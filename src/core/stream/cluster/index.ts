@@ -3,6 +3,7 @@ export {
   bytesOfNode,
   type NodeStatus,
   isCandidate,
+  isFrozen,
   isLeading,
   leadersOf,
   nameOf,

@@ -53,6 +53,7 @@ function ClientAt(props: {
   const [start, end] = clientArrow(at, server, layout);
   const isWaiting = request.answer === undefined;
   const isReply = !isWaiting && request.answer !== "none";
+  const verb = request.kind === "write" ? "write" : "read";
   const told = toldText(request);
   const place = { left: em(at.x - width / 2), top: em(at.y - height / 2) };
   return (
@@ -70,7 +71,9 @@ function ClientAt(props: {
         className="play-client"
         style={{ ...place, width: em(width), height: em(height) }}
       >
-        <span className="ellipsis muted">{isWaiting ? lessonText.client : askedText(request)}</span>{" "}
+        <span className="ellipsis muted">
+          {isWaiting ? lessonText.client : `${lessonText.client}: ${verb}`}
+        </span>{" "}
         <b className="ellipsis" data-tone={told.tone}>
           {isWaiting ? askedText(request) : told.text}
         </b>

@@ -19,8 +19,8 @@ describe("a setup", () => {
       [{ ...setupOf(), broken: ["gravity"] }, /broken must be one of/],
       [{ ...setupOf(), autopilot: {} }, /autopilot every must be/],
       [
-        setupOf({ pace: { ...setupOf().pace, election: 50_000 } }),
-        /election timeout must be longer/,
+        setupOf({ pace: { ...setupOf().pace, tick: 10_000, election: 5_000 } }),
+        /election timeout must be at least 10 ms/,
       ],
       [setupOf({ readOnly: "lease" }), /lease/],
     ];
