@@ -66,11 +66,13 @@ function columnsAcross(logs: ReplicatedLogs, conflicts: readonly number[], to: n
     new Set(indexes.filter((index) => index >= from && index <= to));
   const latest = Array.from({ length: COLUMNS }, (_, back) => to - back);
   const newest = latest.slice(0, NEWEST);
-  const writes = lastWrites(logs);
+  const writes = lastWrites(logs, 1);
   const ownEnds = [...newest, ...writes].flatMap((index) => [index - 1, index]);
   const ends = inRange([...ownEnds, ...edgesOf(logs)]);
   const isCrowded = ends.size > COLUMNS;
-  const wanted = isCrowded ? [...newest, ...conflicts, ...writes] : ends;
+  const wanted = isCrowded
+    ? [...newest, ...conflicts, ...writes, ...lastWrites(logs, COLUMNS)]
+    : ends;
   const sorted = [...inRange([...wanted, ...latest])].slice(0, COLUMNS).toSorted((a, b) => a - b);
   return sorted.map((last, at) => ({
     first: isCrowded ? last : (sorted[at - 1] ?? from - 1) + 1,
@@ -78,12 +80,14 @@ function columnsAcross(logs: ReplicatedLogs, conflicts: readonly number[], to: n
   }));
 }
 
-/** The index of each log's last write, if one of its last entries is known to be one; newest first. */
-function lastWrites(logs: ReplicatedLogs): readonly number[] {
+/** The indexes of up to `count` known writes among each log's last entries; newest first. */
+function lastWrites(logs: ReplicatedLogs, count: number): readonly number[] {
   const found = [...logs.members.values()].flatMap(({ runs, lastIndex }) => {
     const isWrite = (index: number): boolean =>
       nameIn(logs, { index, term: termInRuns(runs, index) ?? 0 })?.kind === "write";
-    return Array.from({ length: COLUMNS }, (_, back) => lastIndex - back).find(isWrite) ?? [];
+    return Array.from({ length: COLUMNS }, (_, back) => lastIndex - back)
+      .filter(isWrite)
+      .slice(0, count);
   });
   return found.toSorted((a, b) => b - a);
 }

@@ -5,7 +5,12 @@ import {
   requestSentence,
   requestsOf,
 } from "../../core/stream/clients/index.ts";
-import { type Cluster, isCandidate } from "../../core/stream/cluster/index.ts";
+import {
+  type Cluster,
+  type ClusterNode,
+  isCandidate,
+  isIsolated,
+} from "../../core/stream/cluster/index.ts";
 import { originTraits } from "../../core/stream/protocol/index.ts";
 import type { ExplainedLine } from "../incidents/alarms/index.ts";
 import type { AppState } from "../store/index.ts";
@@ -14,7 +19,7 @@ import type { SummarySentence } from "./summary.text.ts";
 /** A request is told for this long, and until `LONGEST_MS` if no member changes its status. */
 const SHORTEST_MS = 5_000;
 const LONGEST_MS = 30_000;
-/** A press is told for the shorter time if its effect shows in the stream. */
+/** A press is told for the shorter time if the usual sentence tells its effect. */
 const PRESS_MS = { short: 1_500, long: 6_000 };
 
 /** Returns the sentence to show in place of `usual`, which tells of the cluster. */
@@ -32,11 +37,13 @@ export function withRequestNews(
   const press = demo?.lastPress;
   const instead = { ...(usual.election && { election: "later" as const }) };
   if (press !== undefined && press.at > newsAt && press.at <= now) {
-    const isNews = now - press.at < PRESS_MS[hasChangedSince(cluster, press.at) ? "short" : "long"];
+    const isTold = usual.isAboutEntry || changedSince(cluster, press.at).some(isToldAnyway);
+    const isNews = now - press.at < PRESS_MS[isTold ? "short" : "long"];
     return isNews ? { ...instead, lead: press.sentence, rest: "" } : usual;
   }
   if (newest === undefined) return usual;
-  if (now - newsAt >= (hasChangedSince(cluster, newsAt) ? SHORTEST_MS : LONGEST_MS)) return usual;
+  if (now - newsAt >= (changedSince(cluster, newsAt).length > 0 ? SHORTEST_MS : LONGEST_MS))
+    return usual;
   const [lead, rest] = requestSentence(newest.request, newest.name);
   const { index, term } = newest.request;
   if (index === undefined || term === undefined) return { ...instead, lead, rest };
@@ -53,9 +60,14 @@ function newestNews(cluster: Cluster): MemberRequest | undefined {
     .at(-1);
 }
 
+/** The usual sentence tells of a failure or an election, but not of a follower that is back. */
+function isToldAnyway(node: ClusterNode): boolean {
+  return node.isInactive || isIsolated(node) || node.role === "leader";
+}
+
 /** Candidates don't count, because those of a minority stand again and again. */
-function hasChangedSince({ nodes }: Cluster, since: number): boolean {
-  return [...nodes.values()].some(
+function changedSince({ nodes }: Cluster, since: number): readonly ClusterNode[] {
+  return [...nodes.values()].filter(
     (node) => (node.changedAt ?? -Infinity) > since && (node.isInactive || !isCandidate(node)),
   );
 }

@@ -1,6 +1,6 @@
 /** Prepares the board on which the labels of arrows find free places. */
-import { Board } from "../arrows/index.ts";
-import type { Layout } from "../layout/index.ts";
+import { Board, type Curve } from "../arrows/index.ts";
+import type { Box, Layout } from "../layout/index.ts";
 import type { Scene } from "./scene.ts";
 
 /**
@@ -8,10 +8,21 @@ import type { Scene } from "./scene.ts";
  * room. Whatever is put on the board appears in `scene.plates`.
  */
 export function newBoard(scene: Scene, { bounds }: Layout): Board {
-  const board = new Board(scene, bounds, [...scene.labels, ...(scene.failing?.stamps ?? [])]);
+  const requests = scene.clients.map(({ arrow }) => ({ box: boxOf(arrow.curve) }));
+  const board = new Board(scene, bounds, [
+    ...scene.labels,
+    ...requests,
+    ...(scene.failing?.stamps ?? []),
+  ]);
   const { divide, values, cuts, clients } = scene;
   for (const plate of [...(divide?.captions ?? []), ...values.values(), ...cuts, ...clients])
     board.put(plate, plate);
   scene.plates = board.plates;
   return board;
+}
+
+function boxOf({ x, y, spanX, spanY }: Curve): Box {
+  const left = Math.min(x, x + spanX);
+  const top = Math.min(y, y + spanY);
+  return { left, top, right: left + Math.abs(spanX), bottom: top + Math.abs(spanY) };
 }

@@ -65,5 +65,6 @@ function ofRead(request: ClientRequest, member: string, why: string): RequestSen
   if (answer === "none") return [`${member} didn’t answer the read.`, why.trim()];
   if (outcome === "stale")
     return [`${member} answered with an old value.`, kind === "read" ? "" : rule];
-  return [`${member} answered that ${pairText(request)}.`, rule];
+  const verdict = outcome === "current" ? "That was up to date." : "";
+  return [`${member} answered that ${pairText(request)}.`, kind === "read" ? verdict : rule];
 }

@@ -35,6 +35,13 @@ test("a request keeps the times of its call, its answer and its outcome", () => 
   ]);
 });
 
+test("an outcome that becomes unknown is no news", () => {
+  const updates = ["unlogged", undefined].map((outcome) =>
+    update({ requests: [{ ...WRITE, answer: "none", outcome }] }),
+  );
+  expect(requestsOf(after([state({}), ...updates]))).toMatchObject([{ changedAt: 1 }]);
+});
+
 test("a state or a new connection ends the requests that it doesn't repeat", () => {
   const cluster = after([state({ requests: [WRITE] })]);
   expect(requestsOf(after([state({})], cluster))).toEqual([]);

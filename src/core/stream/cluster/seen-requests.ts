@@ -25,7 +25,9 @@ export function requestsAfter(
     if (JSON.stringify(seen.request) === JSON.stringify(request)) return seen;
     if (seen.request.answer !== request.answer)
       return { ...seen, request, answeredAt, changedAt: at };
-    const changedAt = seen.request.outcome === request.outcome ? seen.changedAt : at;
+    // A source that has lost track of a write has no news of it.
+    const isNews = request.outcome !== undefined && request.outcome !== seen.request.outcome;
+    const changedAt = isNews ? at : seen.changedAt;
     return { ...seen, request, changedAt };
   });
   const isSame = after.length === before?.length && after.every((seen, i) => seen === before[i]);
