@@ -142,7 +142,9 @@ async function expectWhole({ page, graph }: Raftglass, state: string): Promise<v
       const message = `${state}, ${width}x${height}, ${view}`;
       if (!hasBoth) await viewButton(page, view).click();
       await expect(graph, message).toBeVisible({ visible: view !== "Log" });
-      await expect(log.getByRole("row"), message).toHaveCount(view === "Graph" ? 0 : 5);
+      await expect(log.locator(".log-grid").getByRole("row"), message).toHaveCount(
+        view === "Graph" ? 0 : 5,
+      );
       await expect(page.locator(".time-bar"), message).toBeInViewport({ ratio: 0.99 });
       const wrongs = async () => [
         ...(await overflowsIn(page)),

@@ -105,7 +105,9 @@ export function stepFrom(
     const index = eventLog.indexOf(seq);
     const there = columns.at[index] ?? 0;
     if (there === at) continue;
-    if (to === "message" || columns.record[index] === RECORD.note) return instant(there);
+    const isChange =
+      columns.record[index] === RECORD.note && eventLog.noteAt(seq)?.type !== "request";
+    if (to === "message" || isChange) return instant(there);
   }
   return undefined;
 }
