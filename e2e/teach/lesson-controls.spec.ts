@@ -46,7 +46,7 @@ test.describe("at 390x664", () => {
     const { page } = plain;
     await plain.open();
     const questions = allQuestions();
-    expect(questions).toHaveLength(38);
+    expect(questions).toHaveLength(42);
     for (const { place, question } of questions) {
       await page.evaluate((hash) => location.assign(hash), `#lesson=${place}/question`);
       await page.locator(".lesson-onward[aria-busy=false]").waitFor();
