@@ -1,10 +1,24 @@
 /** Logs that a cluster starts from, and the rules of Raft that they must keep. */
+import { type Result, fail, ok } from "../../../../core/base/index.ts";
 import type { Disk, Term } from "../../raft/index.ts";
 
 /** For each server, the terms of its entries from index 1 on. */
 export type GivenLogs = readonly (readonly Term[])[];
 
 export const GIVEN_LIMITS = { entries: 50, term: 999, name: 16, text: 20_000 } as const;
+
+/** A message quotes this much of what it is about. */
+export const QUOTED_LETTERS = 24;
+
+export function termOf(word: string): Result<Term, string> {
+  const term = /^\d+$/.test(word) ? Number(word) : 0;
+  if (term >= 1 && term <= GIVEN_LIMITS.term) return ok(term);
+  const advice = term > GIVEN_LIMITS.term ? " Put a space between the terms of two entries." : "";
+  return fail(
+    `"${word.slice(0, QUOTED_LETTERS)}" is not a term. Write only the term of each entry, ` +
+      `from 1 to ${GIVEN_LIMITS.term}, or a dash for an empty log.${advice}`,
+  );
+}
 
 /** A name such as "a", "leader" or "2" would read as a word or a number, so it is quoted. */
 export function nameInSentence(name: string): string {

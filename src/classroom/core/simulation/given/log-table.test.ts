@@ -37,6 +37,36 @@ test.each([
   "||1|2|3|\n|:-:|:-:|:-:|:-:|\n|S1|1|1|2|\n|S2|1|3||\n|S3||||",
   "S1: 1 1 (new leader) 2\nS2: 1 (add), 3 (mov)\nS3: -",
   "S1 [1:t1] [2:t1] [3:t2]\nS2 [1:t1][2:t3]\nS3 []",
+  "S1\tS2\tS3\n1\t1\t\n1\t3\t\n2",
+  "index\tS1\tS2\tS3\n1\t1\t1\t\n2\t1\t3\t\n3\t2\t\t\n\n7",
+  "S1 S2 S3\n1 1 1 -\n2 1 3 -\n3 2 - -",
+  "i,S1,S2,S3,Command\n1,1,1,,x=1\n2,1,3,,y=2\n3,2,,,z=3",
+  "| | S1 | S2 | S3 |\n|-|-|-|-|\n| Log | 1 1 2 | 1 3 | - |\n| Term | 3 | 3 | 3 |",
+  "| Server | Log | Current term |\n|---|---|---|\n| S1 | 1 1 2 | 3 |\n| S2 | 1 3 | 3 |\n| S3 | | 2 |",
+  "Knoten;Protokoll;Amtszeit\nS1;1 1 2;3\nS2;1 3;3\nS3;;2",
+  "Server\tLog\t\t\tTerm\n\t1\t2\t3\t\nS1\t1\t1\t2\t3\nS2\t1\t3\t\t3\nS3\t\t\t\t3",
+  "Server,Term,Log\nS1,3,1,1,2\nS2,3,1,3\nS3,3",
+  "Server,Term\nS1,1,1,2\nS2,1,3\nS3,",
+  "Server Log Current term\nS1 [1, 1, 2] 3\nS2 [1, 3] 3\nS3 [] 3",
+  "Server state\nS1 1 1 2\nS2 1 3\nS3 -",
+  "Logs, after the crash\nS1,1,1,2\nS2,1,3\nS3,",
+  "S1:\n1 1 2\nS2:\n1 3\nS3:",
+  "S1\nindex 1 2 3\nterm 1 1 2\nS2\nindex 1 2\nterm 1 3\nS3\n-",
+  "S1:\n  term: 3\n  log: [1, 1, 2]\nS2:\n  votedFor: S2\n  log: [1, 3]\nS3:\n  log: []",
+  "S1: 1 1\n    2\nS2: 1 3\nS3: -",
+  "Current term: 3\nS1: 1 1 2\nS2: 1 3\nS3: -\ncommitIndex: 2\nLeader: S2",
+  "S1: term=3, log=[1,1,2]\nS2: 1 3, votedFor: S2, commitIndex 1\nS3: [] currentTerm=2",
+  "1. S1: 1 1 2\n2. S2: 1 3\n3. S3:",
+  ",Quiz,,,\n,Index,S1,S2,S3\n,1,1,1,\n,2,1,3,\n,3,2,,",
+  "Server 1 2 3\nS1 1 1 2\nS2 1 3\nS3",
+  "Log state\nS1 1 1 2\nS2 1 3\nS3 -",
+  "Logs of S1, S2, S3\n1,1,2\n1,3\n-",
+  "Server Log Term\nS1 | 1 1 2 | 3\nS2 | 1 3 | 3\nS3 | | 2",
+  "S1: 1 1 2 | term 3\nS2: 1 3, term 3\nS3: -",
+  "Points for this task: 3\nElection timeout: 150\nS1: 1 1 2\nS2: 1 3\nS3: -",
+  "S1,S2,S3,index\n1,1,,1\n1,3,,2\n2,,,3",
+  ",East,East,West\nindex,S1,S2,S3\n1,1,1,\n2,1,3,\n3,2,,",
+  'Server,Log,Term,Notes\nS1,"1,1,2",3,"slow, old"\nS2,"1,3",3,\nS3,,2,',
 ])("%j is the same table", (text) => {
   expect(read(text)).toBe("S1: 1 1 2\nS2: 1 3\nS3: -");
 });
@@ -57,12 +87,19 @@ test.each([
   ["Alice 1|1|2\nBob 1|1", "Alice: 1 1 2\nBob: 1 1"],
   ["Alice 1\nBob 1 1\nCarol 1 1", "Alice: 1\nBob: 1 1\nCarol: 1 1"],
   ["n1: 1 1\nn2: 1 1\nspare:", "n1: 1 1\nn2: 1 1\nspare: -"],
+  ["Ann,Bob\n1,1\n3,", "Ann: 1 3\nBob: 1"],
+  ["Eintrag;Knoten 1;Knoten 2\n1;1;1\n2;1;", "Knoten 1: 1 1\nKnoten 2: 1"],
+  ["index,Ann,Bob (down)\n2,1,1\n3,2,", "Ann: 1 1 2\nBob: 1 1 (crashed)"],
+  ["Node,Status,Log\n1,up,1 1\n2,down,1", "1: 1 1\n2: 1 (crashed)"],
+  ["1:;1;2\n2:;-\n3:;1", "1: 1 2\n2: -\n3: 1"],
+  ['Node,State,Log\na,"leader, down",1 1\nb,up,1', "a: 1 1 (crashed)\nb: 1"],
+  ["\t1\t2\tRole\n1\t3\tleader\n1\tfollower", "leader: 1 3\nfollower: 1"],
 ])("%j keeps its names", (text, table) => {
   expect(read(text)).toBe(table);
 });
 
 test.each([
-  ["1 3 2", "S1 has term 2 at entry 3, after term 3"],
+  ["1 3 2", "Line 1 has term 2 at entry 3, after term 3"],
   ["1 1 2 2\n1 1 1 2", "both have entry 4 of term 2, but differ at entry 3"],
   ["1 1 2\n1 2", "begin term 2 at different entries, 3 and 2"],
   ["index 7 8\nS1: 1\nS2: 2 2", "begin at 7, but the logs don’t share that entry"],
@@ -93,6 +130,26 @@ test.each([
   ["a 1\na 1", "Two servers are called a"],
   ["1\n".repeat(16), "at most 15 servers"],
   ["1 ".repeat(51), "at most 50 entries"],
+  ["S1 S2 S3\n1 1 1\n2 2", "Line 3: which servers have these entries?"],
+  ["S1,S2\n1,1\n1,\n1,2", "Line 3, column S2: the entry is missing"],
+  ["S1,S2\n1,1\n1,x", 'Line 3, column S2: "x" is not a term'],
+  ["S1,S2\n1,1\n1,1,2", "Line 3 has a term in a column for which line 1 names no server"],
+  ["index,S1,S2\n1,1,1\n3,1,1", "Line 3: the indexes in the first column must count up"],
+  ["S1,S2,Copies\n1,1,2\n1,,1", 'Is the column "Copies" a server?'],
+  ["Ann,Bob\n1,1\n1,", "Does line 1 name a server for each column?"],
+  ["index,1,2\n1,1,1\n2,2,2", "Which are the servers?"],
+  ["Server Log Current term\nS1 1 1 2\nS2 1 2", 'which belong to "Current term"?'],
+  ["Server,lastLogTerm,lastLogIndex\nS1,2,3\nS2,1,2", "which column has the terms"],
+  ["Server,Log before,Log after\nS1,1 1,1 1 2\nS2,1,1 1", "which column has the terms"],
+  ["server,index,term\nS1,1,1\nS1,2,1\nS2,1,1", "has a row for each entry"],
+  ["S1: 1 1 2\n3\nS2: 1 1\nS3: 1", "Line 2 has no name"],
+  ["S1: 1\nS2: 1 1 2\n3 3", "Line 3 has no name"],
+  ["S1\nS2\n1\n1\n2", "Line 4 has no name"],
+  ["1 1 2 / 1 2", "Log 1 and Log 2 begin term 2"],
+  ["S1: 1123\nS2: 11", "Put a space between"],
+  ["S1: 1 2\nS2: 1\nLeader: 2", 'Is "Leader: 2" in line 3 a server’s log?'],
+  ["Epoch: 2\nS1: 1 2\nS2: 1", 'Is "Epoch: 2" in line 1 a server’s log?'],
+  ["Nr,Ann,Bob\n1,1,1\n2,2,", "Does line 1 name a server for each column?"],
 ])("%j is refused with its cause", (text, cause) => {
   expect(read(text)).toContain(cause);
 });
@@ -160,6 +217,16 @@ test.each([
   [
     "index 140 141\na: 3 3\nb: 3",
     "A log has at most 50 entries, so your index 140 is entry 1 here.",
+  ],
+  ["S1,S2\n1,1", "Each server’s log is read down its column."],
+  ["S1: 1 1\n    2\nS2: 1", "Line 2 is read as part of the log above."],
+  [
+    "S1: 112\nS2: 11",
+    "112 is read as the term of one entry. Is each digit an entry? Then write 1 1 2.",
+  ],
+  [
+    "S1: 1 1\nS2: 1\nLeader: 1",
+    "Line 3 is read as a server with one entry. Does it only say who has that role? Then delete it.",
   ],
 ])("the note on %j tells what was skipped or assumed", (text, note) => {
   expect(readLogTable(text)).toMatchObject({ value: { note } });

@@ -1,6 +1,7 @@
 /** Splits a pasted table into rows, and each row into a name, words and remarks. */
 import { type Result, fail, ok } from "../../../../core/base/index.ts";
 import { MAX_VOTERS } from "../run/setup.ts";
+import { CORNER_LABEL, CRASHED, INDEX_LABEL, NO_ENTRY, STATE } from "./labels.ts";
 
 export interface PastedText {
   /** Counted from 1. */
@@ -28,10 +29,18 @@ export interface PastedTable {
   readonly emptyRows: readonly PastedText[];
 }
 
-export const INDEX_LABEL = /^(?:.*\b(?:index|indexes|indices|idx)|(?:log )?entry ?#?|slot|#)$/i;
-export const CORNER_LABEL = /^(?:server|node|peer|name|log)(?:s| name| id)?$/i;
-export const NO_ENTRY = /^(?:[-–—_∅]|empty|none)$/i;
-export const CRASHED = /(?:^|,) ?(?:crashed|down|dead|failed|offline|stopped)[ .!]*(?:,|$)/i;
+/** The logs of a table, whichever way it is laid out. */
+export interface Layout {
+  readonly servers: readonly PastedRow[];
+  /** The row of indexes. */
+  readonly header: PastedRow | undefined;
+  /** The servers that might be titles or notes. */
+  readonly doubtful: readonly PastedRow[];
+  /** Sentences on what was skipped. */
+  readonly notes: readonly (string | false)[];
+  /** Sentences on what was assumed, which may also explain a refusal. */
+  readonly doubts: readonly (string | false)[];
+}
 
 /** Far more than the logs of a cluster, with all titles around them. */
 const MOST_ROWS = 100;
@@ -43,6 +52,18 @@ const DASH_CELLS = /^[ |]*-(?: *\| *-)+[ |]*$/;
 const EMPTY_ROW = /^(?!.*(?:\[\s*\]|\{\s*\}))[\s,;|│┃[\]{}]*$/;
 /** A list with one number on each line, as JSON is printed. */
 const TALL_LIST = /\[(?:\n[ \t]*\d+,?)+\n[ \t]*\],?/g;
+/** A quoted cell of CSV, whose commas separate no cells. */
+const QUOTED_CELL = /(?<=[,;] ?)"(?:[^"\n()]|"")*"(?=[,;]|$)|^"[\d, ]+"(?=[,;])/gm;
+/** The "1." of "1. S1: 1 1 2". Without a name after it, it is the name. */
+const LIST_MARK =
+  /^\(?(?:\d+|[a-z])[.)][ |]+(?=(?:\p{L}[\p{L}\d_ -]{0,20}[:=]|\p{L}+ ?\d+ |\(\w\))(?:[^\p{L}]|empty|none)*$)/u;
+/** Such as "currentTerm=3" beside a log. */
+const STATE_VALUE = new RegExp(
+  String.raw`(?<=[^ |])[ ,|]{1,3}(?:${STATE})(?: ?[:=] ?|(?<!\bterm) |(?<=[,|] ?term) )(?:\w+\b|-)(?!,? ?\d)`,
+  "gi",
+);
+/** The "log=" of "S1: log=[1, 2]". */
+const LOG_KEY = /(?<=[:,] ?)log ?[:=]/i;
 /** Several logs may share a line. */
 const BETWEEN_LOGS = / \/ |;(?= ?[\p{L}(])|; (?=\d+ )|(?<=\]), ?(?=\[)/u;
 const ROLE = /\(?\b(leader|follower)\b(?:,? (?:for |of |in )?term \d+)?\)?/i;
@@ -50,6 +71,7 @@ const ROLE_CELL = /^[ |]*(?:leader|follower) *[\t|]/i;
 /** Words in parentheses after a server's name or at the end of its line. */
 const ASIDE = /(?<=[^ |][ |]{0,3})\((?!empty|none)(\p{L}{2}[^()]*)\)(?= ?[:=|]| ?$)/giu;
 const ASIDE_BETWEEN_ENTRIES = /(?<=\b\d{1,3}\]?)[ ,]{0,2}\((\p{L}{2}[^()]*)\)(?=[ ,]{1,2}\[?\d)/gu;
+const SPACED_CORNER = new RegExp(String.raw`^ *(server|node|peer) +1 +(?:2|${STATE})\b`, "i");
 const COLUMN_HEADING = /\b(?:entry|index|idx|slot) ?#?(\d+)\b/gi;
 const INDEXED_ENTRY = /\b(\d+):t(\d+)\b/gi;
 /** In this order: "Server 1:", "(a)" or "1.", "Server 1", and words without a mark. */
@@ -60,13 +82,12 @@ const NAME_FORMS = [
   /^([\p{L}#][^ ,;|[]*(?: (?!empty|none)[\p{L}#]+(?= |$))*)/u,
 ];
 
-export function pastedTableOf(pasted: string): Result<PastedTable, string> {
-  const lines = linesIn(pasted);
-  const borders = lines.filter(({ text }) => BORDER.test(text));
+export function pastedTableOf(lines: readonly PastedText[]): Result<PastedTable, string> {
+  const borders = lines.filter(({ text }) => isBorder(text));
   const parts = lines
-    .filter(({ text }) => !BORDER.test(text))
+    .filter(({ text }) => !isBorder(text))
     .flatMap(({ line, text }) =>
-      text
+      withPlainIndexes(text)
         .replaceAll("`", "")
         .split(BETWEEN_LOGS)
         .map((part) => ({ line, text: part })),
@@ -85,6 +106,10 @@ export function pastedTableOf(pasted: string): Result<PastedTable, string> {
   });
 }
 
+export function isBorder(text: string): boolean {
+  return BORDER.test(text);
+}
+
 /** Such as "log index" or "Server | Log", on a line of its own. */
 export function isHeading({ name, words }: Pick<PastedRow, "name" | "words">): boolean {
   return (INDEX_LABEL.test(name) || CORNER_LABEL.test(name)) && !/\d/.test(words.join(""));
@@ -97,15 +122,36 @@ export function countsUp(numbers: readonly (string | number | undefined)[]): boo
 }
 
 /** The lines that are not blank. Tabs are not blank: they are a spreadsheet's empty row. */
-function linesIn(pasted: string): readonly PastedText[] {
-  return pasted
+export function linesIn(pasted: string): readonly PastedText[] {
+  const lines = pasted
     .normalize("NFKC")
+    .replace(QUOTED_CELL, withoutCommas)
     .replace(/[\p{Cf}*"]/gu, "")
     .replace(/\r\n|[\r\u2028\u2029]/g, "\n")
     .replace(TALL_LIST, (list) => list.replace(/\s/g, "") + list.replace(/[^\n]/g, ""))
     .split("\n")
-    .map((text, at) => ({ line: at + 1, text: withPlainIndexes(text) }))
+    .map((text, at) => ({ line: at + 1, text }))
     .filter(({ text }) => /[^ ]/.test(text));
+  return withPlainCorner(lines);
+}
+
+/** "leader, crashed" needs its comma to be understood, and keeps it as a remark. */
+function withoutCommas(cell: string): string {
+  return CRASHED.test(cell.slice(1, -1)) ? `(${cell})` : cell.replace(/[,;]/g, " ");
+}
+
+/** "Server 1 2 3" is a row of indexes if the logs below have other names, or their own Server 1. */
+function withPlainCorner(lines: readonly PastedText[]): readonly PastedText[] {
+  const at = lines.findIndex(({ text }) => /\d +\d/.test(text) || SPACED_CORNER.test(text));
+  const heading = lines[at];
+  const corner = SPACED_CORNER.exec(heading?.text ?? "")?.[1];
+  if (!heading || !corner || !countsUp(heading.text.match(/\d+/g) ?? [])) return lines;
+  const below = lines.slice(at + 1).map(({ text }) => text.trim().toLowerCase().split(/[ :]+/));
+  const namesakes = below.filter(([word]) => word === corner.toLowerCase());
+  const isHeader =
+    namesakes.length > 0 ? namesakes.some(([, number]) => number === "1") : below.length > 1;
+  const text = heading.text.replace(corner, "Name".padEnd(corner.length));
+  return isHeader ? lines.with(at, { ...heading, text }) : lines;
 }
 
 /** The headings "Server, Entry 1, Entry 2" are a row of indexes. */
@@ -165,7 +211,7 @@ function withNumberedNames(rows: readonly PastedRow[]): readonly PastedRow[] {
 function rowOf({ line, text }: PastedText): PastedRow {
   const [data = "", remark = ""] = text.split(/\s(?:<-+|←) ?(?=\p{L})/u);
   const indexes = Array.from(data.matchAll(INDEXED_ENTRY), ([, index]) => Number(index));
-  const { cells, asides } = withoutAsides(
+  const bare = withoutAsides(
     data
       .replace(INDEXED_ENTRY, "$2")
       // A tab after a colon only aligns the terms.
@@ -173,10 +219,14 @@ function rowOf({ line, text }: PastedText): PastedRow {
       .replace(/\s+/g, " ")
       .replace(/^[ |]*(?:[-•] (?=[\p{L}(]))?/u, ""),
   );
-  const remarks = [...asides, remark].filter(Boolean);
+  const { cells, values } = withoutState(bare.cells);
+  const remarks = [...bare.asides, ...values, remark].filter(Boolean);
   // A role is only a remark, unless the server has no other name.
   const role = /^follower \w+ ?[:|]/i.test(cells) ? undefined : ROLE.exec(cells);
-  const rest = (role ? cells.replace(ROLE, " ") : cells).replace(/^[ :|]+/, "").trim();
+  const rest = (role ? cells.replace(ROLE, " ") : cells)
+    .replace(/^[ :|]+/, "")
+    .replace(LIST_MARK, "")
+    .trim();
   const label = INDEX_LABEL.test(remark.trim()) ? "index" : (role?.[1] ?? "");
   const { name, mark, tail } = nameIn(rest) ?? { name: label, mark: "none", tail: rest };
   const words = tail
@@ -202,6 +252,14 @@ function withoutAsides(text: string): { cells: string; asides: readonly string[]
     .replace(ASIDE_BETWEEN_ENTRIES, (whole, aside: string) => (staysBetween(aside) ? whole : ""))
     .replace(ASIDE, (whole) => (isRole(whole) ? whole : ""));
   return { cells, asides: [...between, ...asidesBy(ASIDE)] };
+}
+
+/** A value is a remark only beside a log: in "S1: term=1, term=2", the values are the log. */
+function withoutState(text: string): { cells: string; values: readonly string[] } {
+  const cells = text.replace(STATE_VALUE, "").replace(LOG_KEY, "");
+  if (!/[:=|].*[-\d[]|\d \d/.test(cells)) return { cells: text, values: [] };
+  const values = (text.match(STATE_VALUE) ?? []).map((each) => each.replace(/.*[ :=]/, ""));
+  return { cells, values };
 }
 
 function nameIn(text: string): Pick<PastedRow, "name" | "mark" | "tail"> | undefined {

@@ -1,7 +1,7 @@
 /** Random tables in the forms that people paste, with titles and empty rows, read back the same. */
-import { expect, test } from "vitest";
+import { describe, expect, test } from "vitest";
 import { RandomGenerator } from "../world/random-generator.ts";
-import { readLogTable } from "./log-table.ts";
+import { readLogTable, writeLogTable } from "./log-table.ts";
 
 interface Form {
   readonly row: (name: string, cells: readonly string[]) => string;
@@ -102,4 +102,127 @@ test.each([1, 2, 3])("random tables of seed %i read back, and skipped lines are 
     expect({ text, table }).toMatchObject({ text, table: { value: { names, logs } } });
     if (table.ok && above.length > 0) expect(table.value.note).toMatch(/^Lines? 1\b.* skipped/);
   }
+});
+
+type Cells = readonly (readonly string[])[];
+
+const joined = (rows: Cells, by: string): string[] => rows.map((cells) => cells.join(by));
+const csv = (cell: string): string => (cell.includes(",") ? `"${cell}"` : cell);
+const GRIDS: Record<string, (rows: Cells) => readonly string[]> = {
+  "a spreadsheet": (rows) => joined(rows, "\t"),
+  CSV: (rows) => rows.map((cells) => cells.map(csv).join(",")),
+  "CSV with semicolons": (rows) => joined(rows, ";"),
+  Markdown: (rows) =>
+    joined(rows, " | ")
+      .map((row) => `| ${row} |`)
+      .toSpliced(1, 0, "|---|---|"),
+  "aligned text": (rows) =>
+    rows.map((cells) =>
+      cells
+        .map((cell) => cell.padEnd(24))
+        .join("")
+        .trimEnd(),
+    ),
+};
+const FURTHER = [
+  ["Current term", "12"],
+  ["Term", "12"],
+  ["Role", "follower"],
+  ["votedFor", "S1"],
+  ["Voted for", "2"],
+  ["commitIndex", "1"],
+  ["Last log index", "7"],
+] as const;
+
+interface Cluster {
+  readonly names: readonly string[];
+  readonly logs: ReturnType<typeof randomLogs>;
+}
+
+/** Random clusters, each with the text that `write` makes of it and what is read from that. */
+function readBack(write: (cluster: Cluster, random: RandomGenerator) => readonly string[]) {
+  const random = new RandomGenerator(4);
+  return Array.from({ length: 60 }, () => {
+    const logs = randomLogs(random);
+    const prefix = pick(random, ["S", "Server ", "node-"]);
+    const cluster = { names: logs.map((_, server) => `${prefix}${server + 1}`), logs };
+    const titles = random.happens(300) ? [pick(random, TITLES)] : [];
+    const text = [...titles, ...write(cluster, random)].join("\n");
+    return { text, cluster, table: readLogTable(text) };
+  });
+}
+
+function misread(rounds: ReturnType<typeof readBack>): readonly string[] {
+  return rounds.flatMap(({ text, cluster, table }) => {
+    const read = table.ok ? writeLogTable(table.value) : table.error;
+    return read === writeLogTable(cluster) ? [] : [`${text}\ngives\n${read}`];
+  });
+}
+
+/** For each index, that index and each server's term there. */
+function entriesOf({ logs }: Cluster): Cells {
+  const length = Math.max(...logs.map((log) => log.length));
+  return Array.from({ length }, (_, at) =>
+    [at + 1, ...logs.map((log) => log[at] ?? "")].map(String),
+  );
+}
+
+function stateOf({ names }: Cluster, random: RandomGenerator): readonly string[] {
+  const [label, value] = pick(random, FURTHER);
+  return [label, ...names.map(() => value)];
+}
+
+function serverColumns(cluster: Cluster, random: RandomGenerator): Cells {
+  const rows = [
+    [pick(random, ["index", "Log index", "#", ""]), ...cluster.names],
+    ...entriesOf(cluster),
+  ];
+  if (random.happens(400)) return rows.map((cells) => cells.slice(1));
+  if (random.happens(500)) return rows;
+  return rows.toSpliced(pick(random, [1, rows.length]), 0, stateOf(cluster, random));
+}
+
+function furtherColumns(cluster: Cluster, random: RandomGenerator): Cells {
+  const by = pick(random, [" ", ",", ", "]);
+  const names = ["Server", ...cluster.names];
+  const whole = ["Log", ...cluster.logs.map((log) => log.join(by))];
+  const columns = [names, ...(random.happens(500) ? [whole] : entriesOf(cluster))];
+  for (let count = random.between(1, 3); count > 0; count -= 1) {
+    columns.splice(pick(random, [1, columns.length]), 0, stateOf(cluster, random));
+  }
+  return names.map((_, row) => columns.map((cells) => cells[row] ?? ""));
+}
+
+describe.each([
+  ["a column for each server", serverColumns],
+  ["further columns", furtherColumns],
+])("random tables with %s", (_, cellsOf) => {
+  test.each(Object.entries(GRIDS))("read back from %s", (_, write) => {
+    expect(misread(readBack((cluster, random) => write(cellsOf(cluster, random))))).toEqual([]);
+  });
+
+  test("read back from a PDF, which loses empty cells, or get a question", () => {
+    const rounds = readBack((cluster, random) =>
+      cellsOf(cluster, random).map((cells) => cells.filter(Boolean).join(" ")),
+    );
+    const answered = rounds.filter(({ table }) => table.ok || !/: which .*\?/.test(table.error));
+    expect(answered.length).toBeGreaterThan(0);
+    expect(misread(answered)).toEqual([]);
+  });
+});
+
+const LINES: Record<string, (name: string, terms: string, server: number) => string> = {
+  "below their names": (name, terms) => `${name}:\n${terms}`,
+  "in a numbered list": (name, terms, server) => `${server + 1}. ${name}: ${terms}`,
+  "in wrapped lines": (name, terms) => `${name}: ${terms.replace(/(\d+ \d+) /g, "$1\n    ")}`,
+  "beside their state": (name, terms) => `${name}: currentTerm=12, log=[${terms}], votedFor=2`,
+};
+
+test.each(Object.entries(LINES))("random logs %s read back, with a line of state", (_, write) => {
+  const rounds = readBack(({ names, logs }, random) =>
+    logs
+      .map((log, server) => write(names[server] ?? "", log.join(" "), server))
+      .toSpliced(pick(random, [0, logs.length]), 0, pick(random, FURTHER).join(": ")),
+  );
+  expect(misread(rounds)).toEqual([]);
 });

@@ -2,30 +2,49 @@
  * Tells the titles and notes around a pasted table from its logs. "Figure 7" could be a server with
  * one entry, so a row that is not plainly a log is judged by its likeness to those that are.
  */
+import { GIVEN_LIMITS } from "./given-logs.ts";
 import {
+  CAPTION,
   CORNER_LABEL,
   CRASHED,
   INDEX_LABEL,
-  type PastedRow,
-  countsUp,
-  isHeading,
-} from "./pasted-rows.ts";
+  ROLE_NAME,
+  STATE,
+  isServerName,
+} from "./labels.ts";
+import { type PastedRow, countsUp, isHeading } from "./pasted-rows.ts";
 
 /** A `doubtful` row is read as a log, and the user is told. */
 export type RowKind = "log" | "doubtful" | "title";
 
-const ROLE_NAME = /^(?:leader|follower|candidate)\b/i;
 /** A spreadsheet's row of sums looks just like a log. */
 const SUM = /^(?:total|sum)$/i;
-/** Words that begin a caption, and Markdown's headings. */
-const CAPTION = new RegExp(
-  String.raw`^(?:#+(?: |$)|(?:fig|figure|table|exercise|problem|question|example|quiz|task|homework|` +
-    String.raw`lecture|slide|page|sheet|part|case|scenario|note|source|total|sum|term|sep)(?!\p{L}))`,
-  "iu",
-);
-
 /** One number on its own, as in "7", "(7)" or "p. 7". Before a colon it is a name. */
 const PAGE_NUMBER = /^[^\p{L}\d:]*(?:[pS]\. ?)?\d+[^\p{L}\d:]*$/u;
+
+/** Such as "Current term: 3", "S1.commitIndex = 2" or "nextIndex[S2] 4". */
+const STATE_LINE = new RegExp(
+  String.raw`^[-•|\s]*(?:\w{1,16}(?:['’]s)?[ .])??(${STATE})(?: ?[:=|,;\t[(]| +\d| (?:is|of|up to) )`,
+  "i",
+);
+const LEADER_LINE = /^[-•|\s]*(?:current )?leader(?: is)?[ :=|,;\t]+(\p{L}[\w -]*)/iu;
+
+/** Whether the row tells of something other than a log, such as a term or who leads. */
+export function isStateRow(row: PastedRow, rows: readonly PastedRow[]): boolean {
+  const leader = LEADER_LINE.exec(row.text)?.[1]?.trim();
+  if (rows.some((each) => each !== row && each.name === leader)) return true;
+  const [start = "", label] = STATE_LINE.exec(row.text) ?? [];
+  if (label === undefined) return false;
+  // In "S1 term=3 log=1 1" and "leader term 8: 1 1", a server's log follows.
+  const [owner = ""] = /\w+/.exec(start) ?? [];
+  const hasOwner = isServerName(owner) || !label.startsWith(owner);
+  if (hasOwner && /\d\D+\d|\[/.test(row.text.slice(start.length - 1))) return false;
+  if (!/^term$/i.test(label)) return true;
+  // "Term: 1 1 2" is a log, unless the logs stand elsewhere.
+  const isLog = ({ name }: PastedRow): boolean =>
+    name === "" ? row.words.length === 1 : isServerName(name) || /^log$/i.test(name);
+  return !hasOwner && rows.filter(hasTerms).some(isLog);
+}
 
 /** The kind of each row. Rows of indexes count as logs here. */
 export function kindsOf(rows: readonly PastedRow[]): readonly RowKind[] {
@@ -139,7 +158,9 @@ function kindByLikeness(row: PastedRow, models: readonly PastedRow[], isAbove: b
   );
   if (alike.length === 0) return "title";
   if (row.name === "") return /^\d/.test(row.words[0] ?? "") ? "log" : "title";
-  if (hasTerms(row)) return "doubtful";
+  const isPhrase =
+    row.name.length > GIVEN_LIMITS.name && models.every(({ name }) => isServerName(name));
+  if (hasTerms(row)) return isPhrase ? "title" : "doubtful";
   if (alike.some((model) => shapeOf(model) === shapeOf(row))) return "doubtful";
   // What is left has no terms and an odd name: a title such as "Q3:" or "At noon:", or "spare:".
   if (row.words.length > 0) return isMistyped(row) ? "log" : "title";
@@ -167,6 +188,6 @@ function hasOnlyNumbers({ words }: PastedRow): boolean {
   return words.every((word) => /^\d+$/.test(word));
 }
 
-function hasTerms(row: PastedRow): boolean {
+export function hasTerms(row: PastedRow): boolean {
   return row.words.length > 0 && hasOnlyNumbers(row);
 }

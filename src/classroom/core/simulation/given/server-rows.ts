@@ -1,0 +1,157 @@
+/** Reads a table that has a row for each server. */
+import { type Result, fail, ok, plural } from "../../../../core/base/index.ts";
+import { joinedRows } from "./continued-rows.ts";
+import type { NarrowedTable } from "./further-columns.ts";
+import { CORNER_LABEL, INDEX_LABEL, NAME_LABEL, ROLE_NAME, isIndexLabel } from "./labels.ts";
+import { columnsNote, linesOf, quoted, skippedNote } from "./notes.ts";
+import {
+  type Layout,
+  type PastedRow,
+  type PastedText,
+  countsUp,
+  isHeading,
+  pastedTableOf,
+} from "./pasted-rows.ts";
+import { hasServerName, isCaption, isStateRow, kindsOf } from "./titles.ts";
+
+interface SortedRows extends Pick<Layout, "servers" | "header" | "doubtful"> {
+  readonly titles: readonly PastedRow[];
+}
+
+export function layoutByRows({ lines, further }: NarrowedTable): Result<Layout, string> {
+  const table = pastedTableOf(lines);
+  if (!table.ok) return table;
+  const { rows, borders, emptyRows } = table.value;
+  const asides = [...rows.filter((row) => isStateRow(row, rows)), ...repeatedIndexRows(rows)];
+  const joined = joinedRows(rows.filter((row) => !asides.includes(row)));
+  if (!joined.ok) return joined;
+  const sorted = sortedRows(joined.value.rows, borders);
+  if (!sorted.ok) return sorted;
+  const { servers, header, titles, doubtful } = sorted.value;
+  if (isNumberedBothWays(sorted.value)) {
+    return fail(
+      "Both the rows and the columns are numbered. Which are the servers? Call them S1, S2 and so on.",
+    );
+  }
+  const roles = loneRoles(servers);
+  const { wrapped } = joined.value;
+  // Without names, an empty row may have been meant as a server.
+  const mayBeLog =
+    servers.every(({ name }) => name === "") && emptyRows.some(({ text }) => !/[[\]]/.test(text));
+  return ok({
+    servers,
+    header,
+    doubtful: [...doubtful, ...roles],
+    notes: [
+      skippedNote([...titles, ...asides], [...borders, ...emptyRows]),
+      mayBeLog && "Write a dash for an empty log.",
+      columnsNote(further),
+    ],
+    doubts: [
+      wrapped.length > 0 &&
+        `${linesOf(wrapped)} ${plural(wrapped.length, "is", "are")} read as part of the log above.`,
+      indexHint(sorted.value),
+      titleHint(doubtful),
+      ...roles.map(roleHint),
+    ],
+  });
+}
+
+/** A row of indexes above each log says nothing, if they all count from 1. */
+function repeatedIndexRows(rows: readonly PastedRow[]): readonly PastedRow[] {
+  const all = rows.filter(({ name, words }) => isIndexLabel(name) && words.length > 0);
+  return all.length > 1 && all.every(({ words }) => countsUp([0, ...words])) ? all : [];
+}
+
+function isNumberedBothWays({ servers, header }: SortedRows): boolean {
+  return (
+    header !== undefined &&
+    servers.length > 1 &&
+    servers.every(({ name }) => name === "") &&
+    countsUp(servers.map(({ words }) => words[0])) &&
+    servers.some(({ words }) => words.length > header.words.length)
+  );
+}
+
+function sortedRows(
+  rows: readonly PastedRow[],
+  borders: readonly PastedText[],
+): Result<SortedRows, string> {
+  const kinds = kindsOf(rows);
+  const unskipped = rows.filter((_, at) => kinds[at] !== "title");
+  const above = rows.filter(({ line }) => line <= (unskipped[0]?.line ?? 0));
+  const header = unskipped.find((row) => isHeader(row, unskipped, above, borders));
+  const logs = unskipped.filter((row) => row !== header);
+  // Titles stand around a table. Between its logs, they may begin a second one.
+  const inside = rows
+    .filter((_, at) => logs.some((log) => rows.indexOf(log) < at))
+    .filter((row) => logs.some((log) => rows.indexOf(log) > rows.indexOf(row)))
+    .filter((row) => !unskipped.includes(row) && !isHeading(row));
+  const caption = inside.find(isCaption);
+  if (caption !== undefined) {
+    return fail(
+      `Line ${caption.line}: ${quoted(caption)} looks like a title, but stands between logs. ` +
+        "Paste one table, or delete that line.",
+    );
+  }
+  const servers = rows.filter((row) => logs.includes(row) || inside.includes(row));
+  // Under the heading "Server", a number is a name.
+  const hasNameColumn = above.some(({ name }) => NAME_LABEL.test(name));
+  return ok({
+    servers: servers.map((row) =>
+      hasNameColumn && row.name === ""
+        ? { ...row, name: row.words[0] ?? "", words: row.words.slice(1) }
+        : row,
+    ),
+    header,
+    titles: rows.filter((row) => row !== header && !servers.includes(row)),
+    doubtful: servers.filter((row) => kinds[rows.indexOf(row)] !== "log"),
+  });
+}
+
+/** A row of indexes says so, or is the first, has no name, and is set apart from the logs. */
+function isHeader(
+  row: PastedRow,
+  rows: readonly PastedRow[],
+  above: readonly PastedRow[],
+  borders: readonly PastedText[],
+): boolean {
+  if (INDEX_LABEL.test(row.name) || CORNER_LABEL.test(row.name)) return countsUp(row.words);
+  const [first, ...others] = rows;
+  if (row !== first || row.name !== "" || !spansAll(row, others)) return false;
+  const rules = borders.filter(({ text }) => text.includes("|"));
+  return (
+    above.some(({ name }) => INDEX_LABEL.test(name)) ||
+    others.some(({ name }) => name !== "") ||
+    (others.length > 0 && rules.length === 1 && rules[0]?.line === row.line + 1)
+  );
+}
+
+function spansAll(row: PastedRow, rows: readonly PastedRow[]): boolean {
+  return countsUp(row.words) && rows.every(({ words }) => words.length <= row.words.length);
+}
+
+/** A first log that counts up may be the row of indexes, under a label that we don't know. */
+function indexHint({ servers, header }: SortedRows): string | false {
+  const [first] = servers;
+  if (header !== undefined || first === undefined || !spansAll(first, servers)) return false;
+  if (first.name !== "" && (first.words.length < 2 || hasServerName(first, servers))) return false;
+  const how = first.name === "" ? "begin it with" : "call it";
+  return `Line ${first.line} is read as a log. If it has the indexes, ${how} "index".`;
+}
+
+function titleHint(doubtful: readonly PastedRow[]): string | false {
+  if (doubtful.length === 0) return false;
+  const read = plural(doubtful.length, "is read as a log", "are read as logs");
+  return `${linesOf(doubtful)} ${read}. Delete any that is a title or a page number.`;
+}
+
+/** Beside S1 and S2, "Leader: 1" may say who leads. */
+function loneRoles(servers: readonly PastedRow[]): readonly PastedRow[] {
+  const [row, ...more] = servers.filter(({ name }) => ROLE_NAME.test(name));
+  return row?.words.length === 1 && more.length === 0 && servers.length > 2 ? [row] : [];
+}
+
+function roleHint(row: PastedRow): string {
+  return `Line ${row.line} is read as a server with one entry. Does it only say who has that role? Then delete it.`;
+}
