@@ -36,11 +36,11 @@ test.each([
   expect(answerTo(...lines.flat()).problems[0]?.sentence).toContain(words);
 });
 
-test("a warning before the last win gets no next step, and one after it does", () => {
+test("a warning beside a leader gets no next step, before its win or after", () => {
   const warns = (second: number): string => `${time(second)} [ERROR] agent: something odd`;
   const wins = `${time(5)} [INFO] raft: Node at 10.0.0.1:8300 [Leader] entering Leader state`;
   expect(answerTo(warns(0), wins).unexplained?.check).toBe("");
-  expect(answerTo(wins, warns(9)).unexplained?.check).toBe("Read log.txt from line 2.");
+  expect(answerTo(wins, warns(9)).unexplained?.check).toBe("");
 });
 
 test("outages that are over are no churn, blame no dead member, and need no check", () => {

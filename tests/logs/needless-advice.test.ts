@@ -38,7 +38,7 @@ test.each([
 test("a sole voter that stays without a leader is trouble, but has no peers to check", () => {
   const { status, unexplained } = answerTo(...NOMAD, at(60, "[INFO]  client: started client"));
   expect(status.sentence).toMatch(/^No leader since/);
-  expect(unexplained?.check).toContain("See that the server runs.");
+  expect(unexplained?.lasts).toBe(true);
   expect(unexplained?.check).not.toMatch(/members|peer/);
 });
 
@@ -60,7 +60,7 @@ test.each([
   ["RabbitMQ", RABBIT, (second: number) => rabbit(second, "info", "accepting AMQP connection")],
   ["Consul", CONSUL, (second: number) => at(second, "[INFO] agent: Synced node info")],
 ])("a warning that a leading %s has long stopped repeating is over", (_, lines, goesOn) => {
-  expect(answerTo(...lines, goesOn(60)).unexplained?.check).toMatch(/^Read log/);
+  expect(answerTo(...lines, goesOn(60)).unexplained?.warnings).toMatchObject([{ isOver: false }]);
   expect(answerTo(...lines, goesOn(420)).unexplained).toMatchObject({
     check: "",
     warnings: [{ isOver: true }],
@@ -112,5 +112,5 @@ test.each([
   ["a peer's vote", winsWith(ID, "b200000000000000")],
   ["no candidacy, so that a peer's vote may have come first", winsWith(ID).slice(1)],
 ])("a win that shows %s is asked for them", (_, lines) => {
-  expect(answerTo(...lines, SERVES).status.sentence).toMatch(/add (?:their|the) logs/i);
+  expect(answerTo(...lines, SERVES).status.sentence).toMatch(/add (?:their|the) log/i);
 });

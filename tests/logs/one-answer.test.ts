@@ -65,9 +65,9 @@ describe("a count of tries", () => {
 
 describe("a timeout", () => {
   test.each([
-    ["in the second of the win is over", 2, ""],
-    ["after the win is not", 9, "Read s1.log from line 3."],
-  ])("%s", (_title, second, check) => {
+    ["in the second of the win is over", 2, true],
+    ["after the win is not", 9, false],
+  ])("%s", (_title, second, isOver) => {
     const { unexplained } = answerTo({
       s1: [
         enters(0, 1, "candidate", "term=11"),
@@ -75,7 +75,7 @@ describe("a timeout", () => {
         `${time(second)} [WARN]  raft: some timeout was reached`,
       ],
     });
-    expect(unexplained?.check).toBe(check);
+    expect(unexplained?.warnings).toMatchObject([{ isOver }]);
   });
 });
 

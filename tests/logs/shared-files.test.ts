@@ -9,10 +9,8 @@ const time = (second: number): string =>
 const etcd = (second: number, msg: string, level = "info"): string =>
   JSON.stringify({ level, ts: time(second), caller: "etcdserver/server.go:1", msg });
 const consul = (second: number, line: string): string => `${time(second)} ${line}`;
-const WINS = [
-  etcd(0, `${ID} became candidate at term 2`),
-  etcd(0, `${ID} became leader at term 2`),
-];
+const STANDS = etcd(0, `${ID} became candidate at term 2`);
+const WINS = [STANDS, etcd(0, `${ID} became leader at term 2`)];
 const LEADS = consul(0, "[INFO] raft: Node at 10.0.0.1:8300 [Leader] entering Leader state");
 
 describe("another program's warnings", () => {
@@ -27,9 +25,13 @@ describe("another program's warnings", () => {
   ];
 
   test.each([
-    ["compose", composed, [...WINS, etcd(4, "something odd", "warn")]],
-    ["a journal", journal, [LEADS, consul(4, "[WARN] agent: something odd")]],
-    ["a dump with sections", titled, [...WINS, etcd(4, "something odd", "warn")]],
+    ["compose", composed, [STANDS, etcd(4, "something odd", "warn")]],
+    [
+      "a journal",
+      journal,
+      [LEADS.replaceAll("Leader", "Candidate"), consul(4, "[WARN] agent: something odd")],
+    ],
+    ["a dump with sections", titled, [STANDS, etcd(4, "something odd", "warn")]],
   ])("in %s name their writer, and follow the member's", (_, wrap, own) => {
     const { unexplained } = answerTo(...wrap("search", OTHER), ...wrap("store", own));
     const [first, second] = unexplained?.warnings ?? [];

@@ -35,8 +35,7 @@ export const CHURN: KindOfProblem = {
     step(
       found.detail === "cuts"
         ? "Once the links hold, see if the leader still changes."
-        : "See if the leader still changes. Look for slow disks, busy processors, or an " +
-            "election timeout that is short for this network.",
+        : "See if the leader still changes.",
       metric(found, "leader_changes_seen"),
     ),
 };

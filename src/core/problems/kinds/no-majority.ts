@@ -99,26 +99,15 @@ export const NO_MAJORITY: KindOfProblem = {
   next(found) {
     if (found.groups !== undefined) return groupStep(found, found.groups);
     if (found.until !== undefined) return step("See that all members are back.", status(found));
-    const slow = "If all run, check their load, disks and network against the election timeout.";
-    if (found.detail === "refused")
-      return step(`Compare the members' logs. ${slow}`, status(found));
+    if (found.detail === "refused") return step("Compare the members' logs.", status(found));
     if (found.lostLeader !== undefined && found.count <= 1)
-      return step(
-        `See if ${found.setup.nameOf(found.lostLeader)} still runs. If so, look at its load, ` +
-          `its disk and the network to it ${found.at}.`,
-        status(found),
-      );
-    // No log line says why the other members don't answer, so list the usual causes.
+      return step(`See if ${found.setup.nameOf(found.lostLeader)} still runs.`, status(found));
     const reach =
       `See that the other members run, and that ${found.them} can reach their peer ports at the ` +
-      `addresses in the member list: check DNS, firewall and certificates. ${slow}`;
-    const own =
-      found.steppedDown === undefined || found.count > 1
-        ? ""
-        : ` The fault may be with ${found.setup.nameOf(found.steppedDown)} itself.`;
+      `addresses in the member list.`;
     const back = "Ask each member for its state. If some are down, bring them back.";
     const isUnanswered = found.them !== "" && UNANSWERED.has(found.detail ?? "");
-    const [check, who] = isUnanswered ? [reach + own, "members"] : [back, "they"];
+    const [check, who] = isUnanswered ? [reach, "members"] : [back, "they"];
     return riskyStep(found, check, `If ${who} are gone for good`, status(found));
   },
 };

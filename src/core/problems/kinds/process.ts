@@ -90,9 +90,8 @@ export const CRASH: KindOfProblem = {
     if (check !== undefined) return step(`On ${found.who}, ${check}.`, command?.(found));
     if (found.detail === "at start")
       return step(`Look for an error in the log of ${found.who}, just after it closed its ports.`);
-    const what =
-      found.isFatal === false ? "error." : "crash. In Kubernetes, use kubectl logs --previous.";
-    const read = `On ${found.who}, read the lines before the ${what}`;
+    const what = found.isFatal === false ? "error" : "crash";
+    const read = `On ${found.who}, read the lines before the ${what}.`;
     return step(read, "journalctl -u UNIT -n 100");
   },
 };

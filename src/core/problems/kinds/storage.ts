@@ -89,8 +89,7 @@ function lossText({ who, at, probably, isFatal, often, detail }: Case): string {
     return `${who} found no data ${at}: its storage was emptied, or never formatted.`;
   if (detail === "reformatted")
     return `${who}'s directory id differs from the listed one: it was probably formatted anew.`;
-  if (detail === "mixed")
-    return `${who}'s own files disagree on the cluster's id: some were probably wiped or replaced.`;
+  if (detail === "mixed") return `${who}'s own files disagree on the cluster's id.`;
   // Say when the loss showed, not when it happened: the log line may come much later.
   const shows = at && `; that shows ${at}`;
   if (detail === "running") return `files of ${who} ${probably}vanished while it ran${shows}.`;

@@ -99,9 +99,7 @@ function repeatWords({ times, count, who, members, setup }: Case): ProblemWords 
 function indirectWords(found: Case): ProblemWords | undefined {
   const { who, them, when, at, tense, detail, count } = found;
   if (detail === "higher term") {
-    const sentence =
-      `${who} answered ${them} with a higher term ${at}, which makes a leader step down. ` +
-      `It, or another member, had probably stopped hearing from the leader.`;
+    const sentence = `${who} answered ${them} with a higher term ${at}, which makes a leader step down.`;
     return { brief: `${who} has a higher term`, label: "higher term", sentence };
   }
   if (detail === "disrupts") {
@@ -280,7 +278,7 @@ export const UNREACHABLE: KindOfProblem = {
       return {
         brief: `${who} is cut off from ${them}`,
         label: "cut off",
-        sentence: `${whoLed} ${tense("has been", "was")} unable to reach ${them} ${when}.`,
+        sentence: `${whoLed} ${been} unable to reach ${them} ${when}.`,
       };
     const [lasts, ended] = FAULTS.get(detail) ?? ["fail", "failed"];
     const { length } = found.members;
@@ -348,16 +346,11 @@ export const UNREACHABLE: KindOfProblem = {
         "journalctl -u UNIT -n 100",
       );
     if (detail === "unknown host")
-      return step(
-        `On ${from}, see if the name resolves. In Kubernetes, a pod has none until it is ` +
-          `ready, unless its service publishes addresses that are not.`,
-        lookUp(address),
-      );
+      return step(`On ${from}, see if the name resolves.`, lookUp(address));
     const isDropped = detail === "no route" || detail === "timed out";
     const firewall =
       detail === "disrupts"
-        ? " Its own requests arrive, so a firewall may block only the way to it. If the " +
-          "network is sound, look at the load and the log of the leader."
+        ? " Its own requests arrive, so a firewall may block only the way to it."
         : isDropped
           ? " If its host is up, look for a firewall."
           : "";

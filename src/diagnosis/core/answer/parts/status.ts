@@ -286,13 +286,20 @@ function unconfirmed(leader: string, report: Report): string {
   if (!isOfLogs) return `${leader} claims to lead, but no majority is known to follow it.`;
   const isSole = hasOneMember(report);
   const more = nodes.size === 1 && !isSole ? " Add the logs of any other members." : "";
-  const others = isSole
-    ? "It needed no vote but its own."
-    : `They say too little about other members; add their logs${more && ", if there are any"}.`;
+  const others = isSole ? "It needed no vote but its own." : lackOfOthers(report);
   return origin?.warning === undefined
     ? `${leader} leads, as far as these lines show, and no problem was recognised. ${others}`
     : `${leader} leads, as far as is known. ${displayText(origin.warning, 400)} ` +
         `No problem was recognised.${more}`;
+}
+
+/** What is lacking about a leader's peers. It asks only for logs that were not given. */
+function lackOfOthers({ cluster, missing, logs }: Report): string {
+  const tooLittle = "They say too little about other members";
+  if (cluster.nodes.size === 1) return `${tooLittle}; add their logs, if there are any.`;
+  if (missing.length > 0)
+    return `${tooLittle}; add the ${plural(missing.length, "log")} of ${listOf(missing)}.`;
+  return logs?.areAllMembersKnown === false ? "Raftglass found no member list." : `${tooLittle}.`;
 }
 
 /** Which logs would show who leads. `missing` is absent if it is not known whose they are. */
@@ -363,7 +370,8 @@ function ofWitnesses(
     names.includes(uuid) || isInactive || missing === undefined ? [] : uuid,
   );
   const named = missing?.length ? missing : others.map(report.nameOf);
-  const unnamed = report.cluster.nodes.size > names.length ? "Others" : "Other members, if any,";
+  const lacksSome = missing === undefined && report.cluster.nodes.size > names.length;
+  const unnamed = lacksSome ? "Others" : "Other members, if any,";
   const part = !missing?.length && others.length > 0 ? "more of " : "";
   const add = part + plural(named.length, "its log", "their logs");
   // Nothing listens at an address that refuses connections, so no leader is to be expected there.

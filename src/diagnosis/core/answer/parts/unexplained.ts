@@ -46,10 +46,6 @@ export interface Unexplained {
 }
 
 const NO_CAUSE = "Raftglass doesn't recognise the cause.";
-const USUAL =
-  "See that all members run and can reach each other's peer ports. If so, check their load, " +
-  "disks and network against the election timeout.";
-const USUAL_ALONE = "See that the server runs. If so, check its load and its disk.";
 const tooLittle = (whose: string): string =>
   `Raftglass recognises no problem of Raft in these lines. If there is one, add ${whose} ` +
   "lines from before and after it began.";
@@ -71,7 +67,6 @@ export function unexplainedIn(report: Report, status: AnswerStatus): Unexplained
       check: IS_STARTING,
       isStarting: true,
     };
-  const usual = hasOneMember(report) ? USUAL_ALONE : USUAL;
   const trouble = troubleIn(report, status);
   if (trouble === undefined) {
     const isExplained =
@@ -84,17 +79,17 @@ export function unexplainedIn(report: Report, status: AnswerStatus): Unexplained
         kind === "behind" ? confidence === "probable" : label === "shut down",
       );
     if (isExplained && !isGuess) return undefined;
-    const found = ofAll(frequentWarnings(logs), clock);
-    if (status.state === "healthy") return found && { ...found, check: "" };
+    const warnings = frequentWarnings(logs);
+    const found = ofAll(warnings, clock);
+    // Beside a leader and without trouble, nothing says that a warning matters.
+    const isCalm = status.leaders.length > 0 && !warnings[0]?.isFatal;
+    if (status.state === "healthy" || isCalm) return found && { ...found, check: "" };
     if (status.state !== "unknown" || status.leaders.length > 0 || isGuess) return found;
-    const hasLostLeader = report.leaders.at(-1)?.until !== undefined;
     const add = tooLittle(hasOneMember(report) ? "the" : "every member's");
-    const check = [found?.check, add, hasLostLeader && usual].filter(Boolean).join(" ");
+    const check = [found?.check, add].filter(Boolean).join(" ");
     return { heading: "", warnings: [], ...found, check };
   }
   const { sentence, at, until } = trouble;
-  // Any other problem has a next step of its own.
-  const isBare = problems.every((problem) => problem.until !== undefined);
   const span = aroundTrouble(at, until ?? end);
   const found = frequentWarnings(logs, span);
   const from = Math.max(span.from, Math.min(begin, ...found.map((each) => each.at ?? begin)));
@@ -113,7 +108,6 @@ export function unexplainedIn(report: Report, status: AnswerStatus): Unexplained
     end - at < NOTICE_MS / 3 && !isUndated(end) && ENDS_EARLY,
     // Where the state is unknown, the first line asks for them.
     missing.length > 0 && (status.state !== "unknown" || report.groups) && add,
-    isBare && usual,
   ];
   return {
     sentence,

@@ -65,7 +65,9 @@ function changesIn(sources: LifeSources, starts: readonly MemberEvent[]): readon
     const isPast = starts.some(
       (start) => start.member === owner && Math.abs((start.until ?? start.at) - at) <= STARTING_MS,
     );
-    if (hasLed === undefined || at <= hasLed || (isPast && owner !== member)) return [];
+    const mayBeOld = hasLed === undefined || at <= hasLed || (isPast && owner !== member);
+    const isLeadersWork = fact.type === "removed" && habits.leadersOnly?.includes(fact.type);
+    if (mayBeOld && !isLeadersWork) return [];
     return [{ type: fact.type, member, at, evidence: [placeOf(timed)] }];
   });
 }

@@ -13,6 +13,7 @@ import {
   RETRY_MS,
   SAME_EVENT_MS,
 } from "../read/times.ts";
+import { dropTimesIn } from "./dropped-peers.ts";
 import { around, firstFrom, between } from "./fact-index.ts";
 import type { Link, MemberEvent, Period, TimedSign } from "./log-history.ts";
 import type { Happening, Lookup } from "./lookup.ts";
@@ -80,6 +81,7 @@ export function linksIn(lookup: Lookup): readonly Link[] {
   const closings = lookup.signs("unreachable").filter(({ sign }) => sign.detail === "closes");
   const isOwnClosing = ({ by, peer, at }: TimedSign): boolean =>
     around(closings, at).some((closing) => closing.by === by && closing.peer === peer);
+  const droppedAt = dropTimesIn(lookup);
   // A member that shuts down, or was removed, loses all its connections.
   const complaints = lookup
     .signs("unreachable")
@@ -87,6 +89,7 @@ export function linksIn(lookup: Lookup): readonly Link[] {
     .filter(({ by, at }) => Math.abs(at - (removedAt.get(by) ?? Infinity)) > CLOCK_ERROR_MS)
     .filter(({ sign, by, at }) => !isProbable(sign) || lookup.statusAt(by, at)?.life !== "absent")
     .filter((complaint) => !isOwnClosing(complaint) && !isLateRetry(complaint, lookup))
+    .filter((complaint) => complaint.at < droppedAt(complaint))
     // A writer that loses its leader too says nothing of who is cut off.
     .filter(
       ({ sign, by, at }) =>
@@ -106,7 +109,11 @@ export function linksIn(lookup: Lookup): readonly Link[] {
     let first = 0;
     for (const [index, sign] of all.entries()) {
       const answer = answers[firstFrom(answers, sign.lastAt)];
-      const until = Math.min(linkMended(sign, peer, lookup), answer?.at ?? Infinity);
+      const until = Math.min(
+        linkMended(sign, peer, lookup),
+        answer?.at ?? Infinity,
+        droppedAt(sign),
+      );
       if (until > (all[index + 1]?.at ?? Infinity)) continue;
       own.push(linkOf(all.slice(first, index + 1), until, lookup));
       first = index + 1;

@@ -125,21 +125,20 @@ function left(loss: LossContext): Cause | undefined {
 }
 
 /** The leader's log is silent until it starts again, or its port refused connections. */
-function stopped({ leader, from, at, index, starts }: LossContext): Cause | undefined {
+function stopped({ leader, from, at, index, starts, history }: LossContext): Cause | undefined {
   const closed = index.events(leader, "closed", from, at + STARTING_MS);
   const start = during(starts, from, at).find(
     (each) => each.member === leader && (each.from > -Infinity || each.until >= at),
   );
   const next = index.next(leader, Math.min(at, start?.until ?? at));
-  if (next === undefined)
-    return befell(
-      leader,
-      "stopped",
-      "inferred",
-      "stopped",
-      closed,
-      "it closed or refused connections",
-    );
+  if (next === undefined) {
+    // Rule 10: its own log shows that it ran on, or that it had already named its successor.
+    const ranOn = (history.ends.get(leader) ?? -Infinity) > at + NOTICED_MS;
+    const successor = index.last(leader, at)?.fact.leader;
+    if (ranOn || (successor !== undefined && !leader.names.includes(successor))) return undefined;
+    const detail = "it closed or refused connections";
+    return befell(leader, "stopped", "inferred", "stopped", closed, detail);
+  }
   // If its log continues without a start, the process was still running.
   if (start === undefined || next.at < start.until - STARTING_MS) return undefined;
   const last = index.last(leader, next.at);
@@ -240,25 +239,14 @@ export function unreachable(loss: LossContext, isConfirmed: boolean): Cause | un
   return { cause: "unreachable", culprit, what, basis, evidence };
 }
 
-/** Other events just before an election may explain it, but prove nothing. */
-export function circumstance(loss: LossContext): Cause | undefined {
-  const { leader, at, candidates, index } = loss;
-  const { events, clockJumps } = loss.history;
+/** The leader's own slowness just before an election may explain it, but proves nothing. */
+export function slowToApply(loss: LossContext): Cause | undefined {
+  const { leader, at, index } = loss;
   const from = Math.max(loss.from, at - NOTICE_MS / 2);
   const slow = index
     .events(leader, "slow-apply", from, at + REPEAT_MS)
     .filter((line) => line.at - (line.fact.forMs ?? 0) <= at);
-  if (slow[0]) return befell(leader, "slow-apply", "hinted", "was slow to apply entries", slow);
-  const { member, evidence = [] } =
-    between(events, from, at).find(({ type }) => type === "added") ?? {};
-  if (member) return befell(member, "added", "hinted", "was added to the cluster", evidence);
-  const jump = clockJumps.find(
-    (each) => [leader, ...candidates].includes(each.member) && each.at >= from && each.at <= at,
-  );
-  if (jump === undefined) return undefined;
-  const culprit = jump.member;
-  const what = `The clock on ${jump.member.name} jumped`;
-  return { cause: "clock-jump", culprit, what, basis: "hinted", evidence: [jump.place] };
+  return befell(leader, "slow-apply", "hinted", "was slow to apply entries", slow);
 }
 
 /** The leader was running and received the vote request, so only its heartbeats were lost. */
@@ -272,13 +260,21 @@ export function unheard({ leader, at, index }: LossContext): Cause | undefined {
   return { cause: "unreachable", culprit: leader, what, basis: "inferred", detail, evidence };
 }
 
-/** No log says what happened to the leader, and its own log ends before the election. */
+/** No log says what happened to the leader, and its own log ends while it still leads. */
 export function fellSilent({ leader, at, index, history }: LossContext): Cause | undefined {
-  // A log that we can't fetch may well continue, and a follower has nothing to log.
+  // A log that we can't fetch may well continue.
   if (history.coverage.get(leader.name)?.lacks === "unfetched") return undefined;
   const end = history.ends.get(leader) ?? Infinity;
   const last = index.last(leader, at);
-  if (end >= at || last === undefined || last.fact.role === "follower") return undefined;
+  if (end >= at || last === undefined || hadGivenUp(leader, at, index)) return undefined;
   const detail = `its log ends at ${timeOfDay(end, last.time)}`;
   return befell(leader, "unreachable", "inferred", "stopped or was cut off", [last], detail);
+}
+
+/** Rule 2: by its last word it no longer led, and a follower has nothing to log. */
+function hadGivenUp(leader: LogMember, at: number, index: FactIndex): boolean {
+  const word = index
+    .own(leader, -Infinity, at)
+    .findLast(({ fact }) => fact.type === "role" || fact.type === "follows")?.fact;
+  return word !== undefined && word.role !== "leader" && !leader.names.includes(word.leader ?? "");
 }

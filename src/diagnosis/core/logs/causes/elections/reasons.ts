@@ -25,6 +25,7 @@ import {
 } from "../../history/log-history.ts";
 import type { LogMember } from "../../place/members/members.ts";
 import { leadersBefore, newerTermOf } from "../../history/lost-leaders.ts";
+import { hasWonAlone } from "../../history/majority.ts";
 import * as causes from "./causes.ts";
 
 const EVIDENCE_LIMIT = 5;
@@ -34,12 +35,6 @@ const NEAR_LIMIT = 200;
 const unknown = (reason: string): Reason => ({ reason, confidence: "unknown", evidence: [] });
 const FIRST = unknown("No earlier election was recognised in these logs.");
 const UNKNOWN = unknown("Raftglass doesn't recognise the cause.");
-const ALONE: Reason = {
-  reason: "A new member probably led its own one-member cluster before it joined the others.",
-  confidence: "probable",
-  evidence: [],
-  cause: "cluster-started",
-};
 
 type Sources = IndexedHistory & Pick<LossContext, "starts">;
 
@@ -87,7 +82,18 @@ export function addReasons(indexed: IndexedHistory, findings: readonly ProblemFi
     Object.assign(election, reason, crash && { ...crash, confidence: reason.confidence });
     previous = turn;
   });
-  for (const election of history.elections.filter(isAlone)) Object.assign(election, ALONE);
+  for (const election of history.elections.filter(isAlone))
+    Object.assign(election, ledAlone(election, sources));
+}
+
+function ledAlone({ winner, at }: PlainElection, { index }: Sources): Reason {
+  const win = winner && index.find(winner, at, at + RETRY_MS, ({ fact }) => fact.role === "leader");
+  return {
+    reason: "A new member probably led its own one-member cluster before it joined the others.",
+    confidence: "probable",
+    evidence: win ? [win] : [],
+    cause: "cluster-started",
+  };
 }
 
 function byProblem(
@@ -144,13 +150,15 @@ function causeOf(turn: Turn, previous: Turn | undefined, sources: Sources): Caus
     (wonAt - at < RETRY_MS && lookup.leadershipsBefore(wonAt).at(-1)?.leader !== leader) ||
     candidates.length > 1 ||
     votes.some((vote) => vote.granted && vote.from !== vote.for);
+  // If others hear from it after its log ends, that log was only copied earlier.
+  const isHeardAgain = (): boolean => lookup.next(`heard ${leader.name}`, at) < Infinity;
   return (
     causes.unreachable(loss, isConfirmed) ??
-    causes.circumstance(loss) ??
+    causes.slowToApply(loss) ??
     causes.unheard(loss) ??
     disconnected(loss, sources) ??
     outranked(before, sources) ??
-    (isConfirmed ? causes.fellSilent(loss) : undefined)
+    (isConfirmed && !isHeardAgain() ? causes.fellSilent(loss) : undefined)
   );
 }
 
@@ -260,7 +268,7 @@ function disconnected(
 
 /** The cluster started, or a majority that included the leader restarted. */
 function allStarted({ election, before }: Turn, sources: Sources): Cause | undefined {
-  const { at, votes, candidates } = election;
+  const { at, candidates } = election;
   const { starts, index, history } = sources;
   const recent = during(starts, Math.max(before?.from ?? -Infinity, at - REPEAT_MS), at + 1).filter(
     ({ from, until }) => until < at + 1 && (before === undefined || from > -Infinity),
@@ -284,13 +292,12 @@ function allStarted({ election, before }: Turn, sources: Sources): Cause | undef
   const owners = new Set(down.map(({ member }) => member));
   const isPossible = before ? owners.size > 1 : (history.leaders[0]?.from ?? at) >= at;
   if (!isPossible || 2 * owners.size <= history.ends.size) return undefined;
+  // Rule 1: a start is its writer's, and says nothing of the members without a log.
+  if (!before && 2 * owners.size <= history.members.length) return undefined;
+  if (owners.size === 1 && !history.areAllMembersKnown && !hasWonAlone(history)) return undefined;
   const evidence = recent.flatMap((start) => start.evidence.slice(-1));
   const what = before ? "A majority of the members restarted" : "The cluster started";
-  const cause: Cause = { cause: "cluster-started", what, basis: "stated", evidence };
-  if (before || 2 * owners.size > history.members.length) return cause;
-  // A member that starts alone hears of a leader that was elected long before.
-  if (votes.length === 0 && !candidates.some((one) => owners.has(one))) return undefined;
-  return { ...cause, basis: "inferred", what: "The cluster probably started" };
+  return { cause: "cluster-started", what, basis: "stated", evidence };
 }
 
 function reasonOf(found: Cause, { at }: PlainElection, sources: Sources): Reason {

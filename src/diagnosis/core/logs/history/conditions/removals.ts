@@ -37,7 +37,10 @@ function shunned(member: LogMember, lookup: Lookup): number {
   const isIt = (name: string): boolean => member.names.includes(name);
   const last = besideElections(lookup.history.facts).findLast(({ fact, owner }) => {
     if (owner === member) return false;
-    if (fact.type === "members") return fact.names.some(isIt);
+    // A call that fails after the removal names it too, but is no member list.
+    if (fact.type === "members") return fact.learners !== undefined && fact.names.some(isIt);
+    if (fact.type === "reconnected" && lookup.history.habits.leadersOnly?.includes(fact.type))
+      return isIt(fact.other);
     return (fact.type === "added" || fact.type === "removed") && isIt(fact.other);
   });
   if (last?.fact.type !== "removed") return Infinity;
