@@ -36,6 +36,13 @@ const CHECKS = {
     whole: "",
     isVirtual: true,
   },
+  "log-laws": {
+    what: "the answers to logs with a wildcard address, a gap, a missing file or foreign lines",
+    run: "npm run scoreboard -- --laws",
+    share: "--share",
+    whole: "",
+    isVirtual: true,
+  },
   oracle: {
     what: "random scripts on etcd's Raft and on ours",
     before: [

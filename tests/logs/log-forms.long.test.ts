@@ -233,6 +233,7 @@ describe("a clock that no vote aligns", () => {
 
 describe("what happened just before an election is its probable cause", () => {
   const early = changeLines(ETCD, (line) => (timeIn(line) < "2026-01-05T10:00:10" ? line : []));
+  const SILENT_LEADER = { cause: "unreachable", culprit: "etcd-a" };
   const causeAfter = (line: string) =>
     historyOfLines(withLine(early, "etcd-a.log", line)).elections[1];
 
@@ -243,14 +244,14 @@ describe("what happened just before an election is its probable cause", () => {
 
   it("not a member that was added", () => {
     const line = etcdLine("07.000", "added member", { "added-peer-id": "d4000000000000d4" });
-    expect(causeAfter(line)?.confidence).toBe("unknown");
+    expect(causeAfter(line)).toMatchObject(SILENT_LEADER);
   });
 
   it("not a clock that was set", () => {
     const set = changeLines(early, (line, file) =>
       file === "etcd-b.log" && timeIn(line) > "2026-01-05T10:00:08" ? shifted(line, -600) : line,
     );
-    expect(historyOfLines(set).elections[1]?.confidence).toBe("unknown");
+    expect(historyOfLines(set).elections[1]).toMatchObject(SILENT_LEADER);
   });
 
   it("not a read that waited for a leader", () => {

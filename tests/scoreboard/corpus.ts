@@ -13,7 +13,7 @@ import {
 } from "../support/server/true-outages.ts";
 import type { Answer, Files } from "./answers.ts";
 import { type CaseTruth, judgeCase } from "./judge-case.ts";
-import { judgeTimeline } from "./judge-timeline.ts";
+import { type Cut, judgeTimeline } from "./judge-timeline.ts";
 import type { Mark } from "./marks.ts";
 
 export interface Input {
@@ -23,6 +23,10 @@ export interface Input {
   readonly needsText?: boolean;
   /** It counts, but is not listed, so that no rule is fitted to it. */
   readonly isHeldBack?: boolean;
+}
+
+interface TimelineInput extends Input {
+  readonly cut: Cut;
 }
 
 /** Its input is `lines`, a folder of `tests/fixtures/logs`, or else the folder of its own name. */
@@ -82,11 +86,11 @@ function inputsOf(name: string, one: Case): readonly Input[] {
   }));
 }
 
-export function timelineCuts(): readonly Input[] {
+export function timelineCuts(): readonly TimelineInput[] {
   return trueOutages(join(SAMPLES, "truths")).flatMap((outage) => Array.from(cutsOf(outage)));
 }
 
-function* cutsOf({ name, truth, lines: whole }: TrueOutage): Generator<Input> {
+function* cutsOf({ name, truth, lines: whole }: TrueOutage): Generator<TimelineInput> {
   const writers = new Map(
     Object.entries(truth.members).map(([member, { file }]) => [file, member]),
   );
@@ -111,6 +115,7 @@ function* cutsOf({ name, truth, lines: whole }: TrueOutage): Generator<Input> {
       seen.add(key);
       yield {
         name: `timelines/${name}/${cut}/${form}`,
+        cut: { truth, aliases, lines },
         files: () => filesOf(lines),
         judge: ({ said }) => judgeTimeline({ truth, aliases, lines }, said),
         isHeldBack: (lotOf(name) + cut) % 3 === 0,
@@ -119,7 +124,7 @@ function* cutsOf({ name, truth, lines: whole }: TrueOutage): Generator<Input> {
   }
 }
 
-function filesOf(lines: readonly TimedLine[]): Files {
+export function filesOf(lines: readonly TimedLine[]): Files {
   const logs = byFile(lines);
   const paths = Object.keys(logs).toSorted();
   return Object.fromEntries(paths.map((path) => [plain(path), textOf(logs[path]!)]));

@@ -49,6 +49,24 @@ export function* judgeTimeline(cut: Cut, said: Said): Generator<Mark> {
     yield* judge(scene, said);
 }
 
+/** What only the laws ask: whether two members became one, or an outage ends while it lasts. */
+export function* judgeEndsAndMembers(cut: Cut, said: Said): Generator<Mark> {
+  const { problems, lag, count, mayLead, mayBe, missedAt } = sceneOf(cut, said);
+  for (const { name, files } of said.members)
+    if (files.length > 1) yield ["counts", "false", `${name} wrote ${files.join(" and ")}`];
+  for (const { kind, members, until, sentence } of problems) {
+    if (until === undefined || /or later|at least/.test(sentence)) continue;
+    const isBack = (name: string, then: number): boolean =>
+      missedAt(then).every((away) => away.name !== name);
+    const isOver = (then: number): boolean =>
+      kind === "no-majority"
+        ? count(mayLead, then) > 0
+        : kind !== "unreachable" || members.flatMap(mayBe).some((name) => isBack(name, then));
+    const at = Date.parse(until);
+    if (!ever(at - lag, at + lag, isOver)) yield ["details", "false", `not over: ${sentence}`];
+  }
+}
+
 function ever(from: number, until: number, holds: (then: number) => boolean): boolean {
   for (let then = until + EARLY_MS; then >= from; then -= 50) if (holds(then)) return true;
   return false;

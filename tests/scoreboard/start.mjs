@@ -1,4 +1,4 @@
-/** Starts `npm run scoreboard`. It and each build are bundled anew, so that none is stale. */
+/** Starts the scoreboard or its laws. They and each build are bundled anew, so none is stale. */
 import { execFileSync } from "node:child_process";
 import { existsSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -44,8 +44,9 @@ async function load(where) {
 }
 
 try {
-  const { main } = await bundled(".", "tests/scoreboard/run.ts");
-  process.exitCode = await main(process.argv.slice(2), load);
+  const isOfLaws = process.argv[2] === "--laws";
+  const { main } = await bundled(".", `tests/scoreboard/${isOfLaws ? "laws/" : ""}run.ts`);
+  process.exitCode = await main(process.argv.slice(isOfLaws ? 3 : 2), load);
 } catch (error) {
   console.error(error.message, error.cause ?? "");
   process.exitCode = 2;

@@ -450,6 +450,8 @@ export function endingOf(report: Report, status: AnswerStatus, followsHeadline: 
   const recorded = isOfLogs && headline === undefined ? report.cluster.origin?.name : undefined;
   const name = isOfData || logs?.otherGroups.length ? logs?.group : recorded;
   const group = name === undefined ? "" : ` This is about the group ${displayText(name, 200)}.`;
+  if (logs !== undefined && logs.endUndated.size > 0)
+    return `The last time that could be read is ${clock.dated(end)}.${group}`;
   const ends = isOfLogs ? "The logs end" : "The last message came";
   return `${ends}${later} at ${clock.dated(end)}.${group}`;
 }

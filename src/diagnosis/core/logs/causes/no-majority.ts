@@ -1,6 +1,6 @@
 /** Finds when too few voters were left, or when members went on asking for votes in vain. */
 import { during } from "../../../../core/base/index.ts";
-import { type ProblemFinding, changeBy } from "../../../../core/problems/index.ts";
+import { type ProblemFinding, changeBetween, changeBy } from "../../../../core/problems/index.ts";
 import { failedAmong } from "../history/attempts.ts";
 import { firstFrom, justAfter, between } from "../history/fact-index.ts";
 import type { TimedSign, Attempt, Period } from "../history/log-history.ts";
@@ -292,6 +292,7 @@ function findingOf(
     from,
     until: unlessLasting(until),
     began: changeBy(from, isBeginningSeen(from, signs[0], lookup)),
+    ended: endsInGap(outage, writers, lookup) ? changeBetween(until, Infinity) : undefined,
     count: isCutOff || asked === 0 ? failedAmong(attempts) : own.length,
     confidence: isProven ? "proven" : "probable",
     isMajorityGone: isProven && leavesTooFew(down, from, lookup),
@@ -303,6 +304,19 @@ function findingOf(
     evidence:
       evidence.length > 0 ? evidence : lasting.flatMap((cause) => cause.evidence.slice(0, 1)),
   };
+}
+
+/** Rule 3: the complaints break off, but no line says that their writers had a leader again. */
+function endsInGap(
+  { until, isCounted }: Outage,
+  writers: readonly string[],
+  lookup: Lookup,
+): boolean {
+  if (until === Infinity || isCounted || lookup.nextWin(until) === until) return false;
+  return during(lookup.history.views, until - CLOCK_ERROR_MS, until).some(
+    (view) =>
+      writers.includes(view.member.name) && (view.endsInGap || view.until > until + REPEAT_MS),
+  );
 }
 
 function isBeginningSeen(from: number, first: TimedSign | undefined, lookup: Lookup): boolean {

@@ -149,7 +149,7 @@ function withoutLeader(history: LogHistory, { index }: LeadershipSources): Cut[]
     index.own(member, at, at).some(({ fact: { role, leader } }) => {
       return role === "follower" || (leader !== undefined && !member.names.includes(leader));
     });
-  return views.flatMap(({ member, from, until, isSeen }) => {
+  return views.flatMap(({ member, from, until, isSeen, endsInGap }) => {
     if (until === Infinity) return [];
     const [gaveUp] = index.events(member, "lost-majority", from, from);
     if (gaveUp === undefined && !(isSeen && wasLeftOut(member, from, until))) return [];
@@ -157,7 +157,7 @@ function withoutLeader(history: LogHistory, { index }: LeadershipSources): Cut[]
     // Some systems don't log whom they follow, so nothing shows when the member was back.
     const isReplaced =
       (leaders[firstLeadershipFrom(leaders, until) - 1]?.leader ?? member) !== member;
-    const isUnsaid = !habits.namesLeader && isReplaced && !isBack(member, until);
+    const isUnsaid = endsInGap || (!habits.namesLeader && isReplaced && !isBack(member, until));
     return { member, from, until: isUnsaid ? from : until, lines: lines.filter((one) => !!one) };
   });
 }

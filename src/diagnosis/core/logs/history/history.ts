@@ -64,6 +64,11 @@ export function historyIn(
   const unfetched = new Set(
     writers.filter(({ files }) => files.some((file) => unfetchedFiles.has(file))),
   );
+  const endUndated = new Set(
+    [...ends.keys()].filter((member) =>
+      logs.undatedEnds.includes(index.last(member, Infinity)?.file ?? ""),
+    ),
+  );
   const isFiltered = hasOnlyComplaints(evidence.written ?? evidence.facts, writers.length);
   const lack = isFiltered ? "filtered" : logs.isOrderAssumed ? "order" : undefined;
   const coverage = coverageOf(evidence, facts, ends, logs, (of) =>
@@ -72,7 +77,16 @@ export function historyIn(
   const begins = new Map(
     writers.map((member) => [member, coverage.get(member.name)?.timeRanges[0]?.from ?? Infinity]),
   );
-  const lines = { facts, members, habits, index, ends, unfetched, lacksStarts: isFiltered };
+  const lines = {
+    facts,
+    members,
+    habits,
+    index,
+    ends,
+    endUndated,
+    unfetched,
+    lacksStarts: isFiltered,
+  };
   const lives = new Lives(lines);
   const covered = { coverage, begins, ends, uncovered: uncoveredIn(begins, lives) };
   const sources = { ...lines, ...covered, lives, roster: new Roster(facts, evidence, ends) };
@@ -90,6 +104,7 @@ export function historyIn(
     ...statusesOf(leaders, { ...sources, roster: new Roster(facts, evidence, ends) }),
     elections: findElections(leaders, sources).map((election) => extended(election, NO_REASON)),
     ...covered,
+    endUndated,
     gaps: gapsOf(sources),
     events: eventsOf(sources),
     ...pick(evidence, "habits", "clocks", "clockJumps", "stepsBack", "settings", "unusedHosts"),

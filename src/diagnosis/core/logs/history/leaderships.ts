@@ -25,16 +25,26 @@ export function leadershipsOf(sources: LeadershipSources): readonly LogLeadershi
 }
 
 /**
- * Rule 5: the last member to do a leader's work leads, if its log begins after its win and shows no
- * other role. Work has no term, so it can't place an earlier leadership among the others.
+ * Rule 5: the last member to do a leader's work leads, if its log lacks its win and shows no later
+ * role. Work has no term, so it can't place an earlier leadership among the others.
+ * Its work counts `after` that time.
  */
-function workerIn({ facts, habits, index }: LeadershipSources): LogMember | undefined {
+function workerIn({ facts, habits, index }: LeadershipSources): Worker | undefined {
   const { leadersOnly } = habits;
   if (leadersOnly === undefined) return undefined;
   const last = besideElections(facts).findLast(({ fact }) => leadersOnly.includes(fact.type));
   const showsRole = ({ fact }: TimedFact): boolean =>
     fact.type === "role" || fact.type === "follows" || startsUp(fact);
-  return last === undefined || index.all(last.owner).some(showsRole) ? undefined : last.owner;
+  if (last === undefined) return undefined;
+  const own = index.all(last.owner);
+  if (own.some(({ fact }) => fact.role === "leader")) return undefined;
+  // A leader's last calls may return after it has stepped down.
+  return { member: last.owner, after: (own.findLast(showsRole)?.at ?? -Infinity) + NOTICED_MS };
+}
+
+interface Worker {
+  readonly member: LogMember;
+  readonly after: number;
 }
 
 /** What is known of a member from its own lines. */
@@ -60,7 +70,7 @@ class LeadershipReader {
   readonly #isolated: Set<LogMember>;
   #checkedAt = -Infinity;
   /** It leads from its next work on. */
-  #worker: LogMember | undefined;
+  #worker: Worker | undefined;
   readonly #sources: LeadershipSources;
 
   constructor(sources: LeadershipSources) {
@@ -114,8 +124,9 @@ class LeadershipReader {
     this.#open = only(this.#open, ({ isOpen }) => isOpen);
   }
 
-  #showsLeader({ fact, owner }: TimedFact): boolean {
-    if (owner !== this.#worker || this.#open.length > 0) return false;
+  #showsLeader({ fact, owner, at }: TimedFact): boolean {
+    if (owner !== this.#worker?.member || at <= this.#worker.after || this.#open.length > 0)
+      return false;
     return this.#sources.habits.leadersOnly?.includes(fact.type) === true;
   }
 
@@ -252,6 +263,12 @@ class LeadershipReader {
     return joinsAt - Math.max(at, metAt) <= RETRY_MS;
   }
 
+  /** Its lines about Raft have only just begun, and not with its start. */
+  #beginsAmid(member: LogMember, at: number): boolean {
+    const [first] = this.#sources.index.all(member);
+    return first !== undefined && !startsUp(first.fact) && at - first.at <= NOTICED_MS;
+  }
+
   #hasCompany(member: LogMember, at: number): boolean {
     const { lives } = this.#sources;
     const goesOn = (other: LogMember): boolean =>
@@ -309,7 +326,10 @@ class LeadershipReader {
       const asked = (term ?? Infinity) + (fact.role === "pre-candidate" ? 1 : 0);
       // With times in whole seconds, a candidacy may seem to follow the win that ended it.
       const isSame = term === undefined && at - leadership.from <= CLOCK_ERROR_MS;
-      if (asked > (leadership.term ?? -1) && !isSame) doubts.add(owner, at);
+      if (asked <= (leadership.term ?? -1) || isSame) return;
+      const skipsTerm = term !== undefined && asked > (leadership.term ?? Infinity) + 1;
+      if (doubts.size === 0 && (skipsTerm || this.#beginsAmid(owner, at))) open.missedAt = at;
+      doubts.add(owner, at);
     } else if (fact.type === "pinged" || fact.type === "reconnected") {
       if (named(fact.other) === leadership.leader) doubts.refute(at);
       else doubts.reconnect(owner, fact.other);

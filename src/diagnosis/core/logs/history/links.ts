@@ -181,6 +181,14 @@ function silentSince({ sign, at, by, peer }: TimedSign, lookup: Lookup): number 
   return alone <= led + CLOCK_ERROR_MS ? Math.min(overdue, alone) : overdue;
 }
 
+/** Rule 1: a leader would have logged the peer's return, but its next line is the same complaint. */
+function leadsAcrossGap({ by, lastAt }: TimedSign, peer: string, lookup: Lookup): boolean {
+  const next = lookup.next(`writes ${by}`, lastAt);
+  if (next - lastAt <= RETRY_MS || !lookup.leads(by, lastAt) || !lookup.leads(by, next))
+    return false;
+  return around(lookup.complaintsOf(peer), next).some((each) => each.by === by);
+}
+
 /** When the link works again after this complaint, or stops mattering. */
 function linkMended(complaint: TimedSign, peer: string, lookup: Lookup): number {
   const { by, lastAt, sign } = complaint;
@@ -226,7 +234,8 @@ function linkMended(complaint: TimedSign, peer: string, lookup: Lookup): number 
     const { coverage, signs } = lookup.history;
     const isWhole = lookup.last("start", lastAt) > -Infinity;
     const due = isWhole ? lastAt + complainsEveryMs : (signs.at(-1)?.lastAt ?? lastAt) + QUIET_MS;
-    if (
+    if (leadsAcrossGap(complaint, peer, lookup)) ends.push(next(`start ${peer}`));
+    else if (
       lookup.leaderships.length > 0
         ? lookup.end > lastAt + complainsEveryMs
         : silenceTells(coverage.get(by), lastAt, due)

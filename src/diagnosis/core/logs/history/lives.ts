@@ -17,7 +17,7 @@ export interface Downtime {
   how: HowDown;
 }
 
-export interface LifeSources extends Pick<LogHistory, "facts" | "ends" | "habits"> {
+export interface LifeSources extends Pick<LogHistory, "facts" | "ends" | "endUndated" | "habits"> {
   readonly members: Members;
   readonly index: FactIndex;
   /** Members whose logs can't be fetched, so the end of their logs means nothing. */
@@ -104,6 +104,9 @@ export class Lives {
     const down = this.#lasting(owner);
     if (startsUp(fact) && down !== undefined) down.until = at;
     if (fact.type === "role" || fact.type === "follows") return this.#runs(owner, at);
+    // Rule 10: its work shows that the lines about its unsealing are missing.
+    const works = down?.how === "sealed" && this.#sources.habits.leadersOnly?.includes(fact.type);
+    if (works && at > down.at + SETTLE_MS) down.until = at;
     const name = fact.other;
     const other = name === undefined ? undefined : this.#sources.members.named(name);
     if (fact.type !== "trouble") {
@@ -136,6 +139,13 @@ export class Lives {
     const last = this.lastLine(member, at);
     if (last === -Infinity || this.#lasting(member) !== undefined) return false;
     if (this.livesOn(member, at) || this.isUnfetched(member, at)) return false;
+    // Rule 1: lines that can't be dated are no silence.
+    if (this.#sources.endUndated.has(member) && this.nextStart(member, at) === Infinity)
+      return false;
+    // Lines that went on long after its port had closed may be another program's, and date no stop.
+    const { index } = this.#sources;
+    const known = index.last(member, at)?.at ?? last;
+    if (index.events(member, "closed", known, last - NOTICE_MS).length > 0) return false;
     const isOverdue = at - last > (this.#sources.habits.paceMs ?? Infinity);
     return isOverdue || fact.loss === "closed";
   }

@@ -211,6 +211,8 @@ export interface LeaderlessView {
   lastAt: number;
   /** Infinite while it lasts. */
   until: number;
+  /** No line shows its end: `until` is only its last line before a gap. */
+  endsInGap: boolean;
   /** The leader whose heartbeats it stopped getting. */
   lostLeader: LogMember | undefined;
   /** It led, and gave up because too few answered. */
@@ -280,6 +282,8 @@ export interface LogHistory extends Pick<LogEvidence, AsPlaced>, Pick<ReadLogs, 
   readonly uncovered: readonly TimeSpan[];
   /** When each member's own logs end. After that, only other members' logs mention it. */
   readonly ends: ReadonlyMap<LogMember, number>;
+  /** The members whose logs go on after that, with times that can't be read. */
+  readonly endUndated: ReadonlySet<LogMember>;
   /** Who was restarted, cut off, added or removed. */
   readonly events: readonly MemberEvent[];
   readonly conditions: readonly Condition[];

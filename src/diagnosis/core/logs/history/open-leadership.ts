@@ -39,6 +39,8 @@ export class OpenLeadership {
   #witnessedAt: number;
   /** When a line last named it as the leader. */
   confirmedAt: number;
+  /** When a line last showed that earlier ones are missing, which may have told of its end. */
+  missedAt = -Infinity;
 
   constructor(leadership: LogLeadership, sources: LeadershipSources) {
     this.leadership = leadership;
@@ -182,7 +184,7 @@ export class OpenLeadership {
     // The logs may end with the last of the shutdowns, before the leader could have stepped down.
     const isSilent = !lives.livesOn(this.leadership.leader, lives.end - NOTICED_MS);
     if (isSilent && this.#endWithoutMajority(lives.end, lives.end)) return;
-    this.doubts.refute(justAfter(lives.lastLine(this.leadership.leader, lives.end)));
+    this.doubts.refute(justAfter(this.#lastOfLeader(lives.end)));
     if (!this.#lapse(lives.end, Infinity) && this.#uncoveredBefore(lives.end) !== undefined)
       this.end(lives.end, Infinity);
   }
@@ -227,11 +229,27 @@ export class OpenLeadership {
   /** The last line of the leader, or of a member that would have logged its loss. */
   #lastWitnessed(at: number): number {
     const { lives } = this.#sources;
-    const witnesses = [...this.#witnesses].filter((member) => !this.doubts.has(member));
-    const lines = [this.leadership.leader, ...witnesses].map((member) =>
-      lives.lastLine(member, at),
+    const witnesses = [...this.#witnesses].filter(
+      (member) => member !== this.leadership.leader && !this.doubts.has(member),
     );
-    return Math.max(this.#witnessedAt, ...lines);
+    const lines = witnesses.map((member) => lives.lastLine(member, at));
+    return Math.max(this.#witnessedAt, this.#lastOfLeader(at), ...lines);
+  }
+
+  /**
+   * Lines that we don't recognise may be another program's. They don't count once its port is
+   * closed, or if it has not noticed the loss of a member that has long been campaigning.
+   */
+  #lastOfLeader(at: number): number {
+    const { index, lives } = this.#sources;
+    const { leader } = this.leadership;
+    const last = lives.lastLine(leader, at);
+    const known = index.last(leader, justAfter(last))?.at ?? last;
+    const news = index.about(leader, known + CLOCK_ERROR_MS, at).at(-1);
+    const isUnaware =
+      this.missedAt > Math.max(known, this.confirmedAt) + NOTICED_MS &&
+      index.events(leader, "lost-connection", this.confirmedAt, at).length === 0;
+    return isUnaware || news?.fact.loss === "closed" ? known : last;
   }
 
   /** A process's connections close when it exits, before any election timer expires. */
@@ -248,11 +266,19 @@ export class OpenLeadership {
 
   /** `latest` is infinite if it may have led on, though nobody confirms it. */
   end(at: number, latest = at, lacksLines = false): void {
-    const uncovered = this.#uncoveredBefore(at);
+    const uncovered = this.#uncoveredBefore(at) ?? this.#missedBefore(at);
     const earliest = Math.max(this.leadership.from, uncovered ?? at);
     this.leadership.until = earliest;
     const end = { earliest, latest: Math.max(earliest, latest) };
     this.leadership.end = lacksLines || uncovered !== undefined ? { ...end, isInGap: true } : end;
+  }
+
+  /** Rule 3: where lines are missing, it is only known to have led until its own last one. */
+  #missedBefore(at: number): number | undefined {
+    if (this.missedAt <= this.confirmedAt) return undefined;
+    const wrote = this.#sources.index.last(this.leadership.leader, justAfter(at))?.at ?? -Infinity;
+    const since = Math.max(this.confirmedAt, wrote);
+    return Math.min(at, this.missedAt) - since > NOTICED_MS ? justAfter(since) : undefined;
   }
 
   /** From when on no log would have shown its end. */

@@ -48,18 +48,22 @@ export class OwnViews {
     const { fact, owner, at, term = 0 } = timed;
     const hasSteppedDown = isStepDown(timed, sources.habits);
     const skips = fact.type === "role" && term > this.#term + 1;
-    // It had a leader in between if it skips terms, misses heartbeats as a follower, or led.
+    // It may have had a leader in between if it skips terms, misses heartbeats as a follower, or led.
     const wasLed = skips || (fact.type === "follows" && this.#role === "candidate");
     const { lastAt = at } = this.open ?? {};
     const losesAnother = fact.lost !== undefined && this.open?.hasSteppedDown === true;
     const pauseMs = losesAnother ? CLOCK_ERROR_MS : wasLed || hasSteppedDown ? RETRY_MS : Infinity;
-    if (at - lastAt > pauseMs) this.end(lastAt);
+    if (this.open !== undefined && at - lastAt > pauseMs) {
+      this.open.endsInGap = true;
+      this.end(lastAt);
+    }
     this.open ??= {
       member: owner,
       from: at,
       isSeen: this.#hadLeader && !skips,
       lastAt: at,
       until: Infinity,
+      endsInGap: false,
       lostLeader: undefined,
       hasSteppedDown,
     };

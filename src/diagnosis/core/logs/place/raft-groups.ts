@@ -27,7 +27,7 @@ export interface RaftGroup {
 
 /** The groups with the most elections come first. */
 export function raftGroupsOf(logs: ReadLogs): readonly RaftGroup[] {
-  const { facts, begins } = logs;
+  const { facts, begins, ends } = logs;
   const files = [...begins.keys()];
   const kept = withoutStaleLeaders(oldestFirst(withoutObservers(ofMembers(facts)), logs));
   const programs = new Set(segmentsOf(kept).map(({ program }) => program));
@@ -41,7 +41,7 @@ export function raftGroupsOf(logs: ReadLogs): readonly RaftGroup[] {
   for (const [system, own] of systems)
     if (systems.size > 1 && own.every(({ fact }) => fact.type === "named")) systems.delete(system);
   const clusters = [...systems].flatMap(([system, own]) =>
-    clustersOf(findMembers(own, { files })).map((members) => ({ system, members })),
+    clustersOf(findMembers(own, { files, ends })).map((members) => ({ system, members })),
   );
   return clusters
     .flatMap(({ system, members }) => {

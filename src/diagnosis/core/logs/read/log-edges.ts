@@ -12,6 +12,13 @@ import { JUMP_MS } from "./times.ts";
 /** The first or last line may have no timestamp, as in a stack trace, but a nearby one has. */
 const EDGE_BYTES = 32_000;
 
+/** A time of day or since 1970, in any form. An indented line continues the one before it. */
+const SOME_TIME = new RegExp(
+  String.raw`^(?=\S).{0,80}?(?:\d:\d\d:\d\d|(?<![\d.:])` +
+    String.raw`(?:[0-2]?\d(?:[:h][0-5]\d|([.-])[0-5]\d\1[0-5]\d)(?!\d|\.\d+:)|` +
+    String.raw`\d{6,8}[T _-]?[0-2]\d{5}|\b1\d{9}(?:\d{3})*\b))`,
+);
+
 export class LogEdges {
   begin: number | undefined;
   /** By the first lines, once `lastLines` has read them. */
@@ -71,6 +78,14 @@ export class LogEdges {
     for (const [key, line] of this.#joined)
       if (line.at > (all.get(key)?.at ?? 0)) all.set(key, line);
     return all.values();
+  }
+
+  /** After the last line with a known time come lines with a time in another form. */
+  get endsUndated(): boolean {
+    const lines = DECODER.decode(this.#tail).split("\n");
+    const last = lines.findLastIndex((text) => this.#context.sample(text).time !== undefined);
+    const isUndated = (text: string): boolean => SOME_TIME.test(this.#context.sample(text).message);
+    return lines.slice(last + 1).some(isUndated);
   }
 
   /** Their times mean something else now. */

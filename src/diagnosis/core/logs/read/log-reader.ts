@@ -141,11 +141,13 @@ export class LogReader {
       blocks.end();
       turner.end();
       const { doubtfulKey } = section.finder;
-      if (doubtfulKey && this.factsFound > factsBefore)
-        this.#unread.assume("label", file, doubtfulKey);
+      const hasFacts = this.factsFound > factsBefore;
+      if (doubtfulKey && hasFacts) this.#unread.assume("label", file, doubtfulKey);
+      if (hasFacts && [top, ...sections.values()].some(({ edges }) => edges.endsUndated))
+        this.#unread.assume("undated", file);
       for (const doubt of blocks.doubts) this.#unread.assume(doubt, file);
       if (isWhole) this.#keepWarnings(warnings.tallies, factsBefore);
-      if (isWhole && this.factsFound > factsBefore) this.#intake.skipUndated(file);
+      if (isWhole && hasFacts) this.#intake.skipUndated(file);
     };
     return { add: (part) => blocks.add(part), end };
   }

@@ -18,6 +18,8 @@ export interface Unread {
   /** The same without the names of files, for a recording. That has its own field for the zone. */
   readonly assumedOfAll: readonly string[];
   readonly isYearAssumed: boolean;
+  /** The files that go on after their last time that could be read. */
+  readonly undatedEnds: readonly string[];
   /** Sentences about the files that were skipped, or read only in part. */
   readonly skipped?: readonly string[];
 }
@@ -37,6 +39,7 @@ const ASSUMPTIONS = {
     `The times in ${files} count from the machine's start, and are shown as if that was in 1970.`,
   time: (files: string) =>
     `Some lines about Raft in ${files} have no time, and were given that of a line nearby.`,
+  undated: (files: string) => `The times of the last lines in ${files} could not be read.`,
   writer: (files: string, key: string) =>
     `The members in ${files} were told apart by "${displayText(key, 80)}", which is a guess.`,
   label: (files: string, key: string) =>
@@ -116,6 +119,7 @@ export class UnreadLines {
       missing: missing[0] && missing.reduce(spanning),
       assumed,
       isYearAssumed: made.some(([key]) => key.startsWith("year ")),
+      undatedEnds: pairs.flatMap(({ key, file }) => (key === "undated " ? file : [])),
       assumedOfAll: made.flatMap(([key]) => (key === "zone " ? [] : sentenceOf(key, "the logs"))),
     };
   }

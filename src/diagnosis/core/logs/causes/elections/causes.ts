@@ -12,6 +12,7 @@ import {
   QUIET_MS,
   REPEAT_MS,
   NOTICED_MS,
+  SETTLE_MS,
   STARTING_MS,
   EXIT_MS,
 } from "../../read/times.ts";
@@ -208,7 +209,12 @@ export function lonely(candidate: LogMember, loss: LossContext): Cause | undefin
   // Both ends were running, and neither heard from the other.
   const basis = ends.every(({ length }) => length > 0) ? "stated" : "inferred";
   const what = `had no contact with ${leader.name}, which stayed leader`;
-  const cut = befell(candidate, "lost-contact", basis, what, ends.flat());
+  // A running leader would have complained of it by then. A silent one may have been frozen.
+  const mayBeFrozen =
+    history.habits.complainsEveryMs !== undefined &&
+    history.ends.has(leader) &&
+    index.own(leader, at - NOTICED_MS, at + SETTLE_MS).length === 0;
+  const cut = mayBeFrozen ? undefined : befell(candidate, "lost-contact", basis, what, ends.flat());
   const gaveUp =
     cut?.basis === "inferred" ? index.events(candidate, "lost-majority", at - NOTICED_MS, at) : [];
   const unaware = removed(candidate, "did not know that it had been", 0, loss);
@@ -262,7 +268,8 @@ export function unheard({ leader, at, index }: LossContext): Cause | undefined {
 
 /** No log says what happened to the leader, and its own log ends while it still leads. */
 export function fellSilent({ leader, at, index, history }: LossContext): Cause | undefined {
-  // A log that we can't fetch may well continue.
+  // A log that we can't fetch, or can't date, may well continue.
+  if (history.endUndated.has(leader)) return undefined;
   if (history.coverage.get(leader.name)?.lacks === "unfetched") return undefined;
   const end = history.ends.get(leader) ?? Infinity;
   const last = index.last(leader, at);

@@ -122,6 +122,10 @@ function causeOf(turn: Turn, previous: Turn | undefined, sources: Sources): Caus
   const { cause, culprit } = failed?.cause ?? {};
   const wasAlone = culprit !== leader && (cause === "lost-contact" || cause === "lost-majority");
   if (failed?.cause && !wasAlone && at - failed.election.at < RETRY_MS) {
+    // Why another member stood in vain is not why the leader has stepped down since.
+    const hasEndedSince = failed.election.at < until && until <= at;
+    const deposed = culprit !== leader && hasEndedSince && outranked(before, sources);
+    if (deposed) return deposed;
     // Candidates try again at once. A follower that names no leader may have had one meanwhile.
     const mayHaveWon = !history.habits.namesLeader && history.ends.size < history.members.length;
     if (mayHaveWon && at - failed.election.at > NOTICED_MS) return undefined;

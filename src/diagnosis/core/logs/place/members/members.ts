@@ -16,6 +16,7 @@ import {
 } from "./unnamed-writers.ts";
 import { systemNamed } from "../../read/systems/index.ts";
 import { isAddress } from "./addresses.ts";
+import { withoutAmbiguousNames } from "./ambiguous-names.ts";
 import { ownersOf } from "./owners.ts";
 import { SameNames } from "./same-names.ts";
 import { type LogSource, namesOfSources } from "./source-names.ts";
@@ -58,6 +59,8 @@ const ID = /^(?:peer:|[0-9a-f]{8}-[0-9a-f]{4}-|[0-9a-f]{4,16}$)/i;
 interface MemberClues {
   /** All files that were read. */
   readonly files?: readonly string[];
+  /** The time of each writer's last line. */
+  readonly ends?: ReadonlyMap<string, number>;
   /** Members that earlier lines of the same logs have shown. Those with logs keep their names. */
   readonly known?: readonly LogMember[];
   /** The sources whose lines can't be attributed, for when the facts are too few to tell. */
@@ -65,8 +68,9 @@ interface MemberClues {
 }
 
 export function findMembers(all: readonly LoggedFact[], clues: MemberClues = {}): Members {
-  const logged = withoutBystanders(all);
   const { known = [] } = clues;
+  const settled = known.flatMap(({ names }) => names);
+  const logged = withoutAmbiguousNames(withoutBystanders(all), clues.ends, settled);
   const groups = new SameNames();
   for (const { names } of known) for (const name of names) groups.join(names[0] ?? name, name);
   const { ownerAt, mixed } = ownersOf(logged, clues.anonymous);
