@@ -147,3 +147,28 @@ test.each([1, 2])("the term of a member that was added again deposes, and kv-%i 
   logs[`kv-${id}.log`]!.push(...wins(62, hostOf(id), 5));
   expect(textOf(logs)).toContain("kv-1 stepped down because kv-3 had a newer term");
 });
+
+test.each([
+  [30, false],
+  [10, true],
+])("a member that closed a connection at %i s has a stranger at 30 s: %s", (closedAt, isTold) => {
+  const etcd = (second: number, msg: string, more = {}): string =>
+    JSON.stringify({
+      level: "warn",
+      ts: timeAt(second),
+      caller: "rafthttp/http.go:1",
+      msg,
+      ...more,
+    });
+  const text = textOf({
+    "m1.log": [
+      etcd(0, "73bd3e16f303c19e became leader at term 2"),
+      etcd(1, "peer became active", { "peer-id": "3902d91898ac153" }),
+      etcd(closedAt, "stopped remote peer", { "remote-peer-id": "3902d91898ac153" }),
+      etcd(30, "failed to find remote peer in cluster", {
+        "remote-peer-id-from": "418db78d363fb7f7",
+      }),
+    ],
+  });
+  expect(text.includes("in the member list of")).toBe(isTold);
+});

@@ -16,7 +16,7 @@ const OPTIONS = {
 } as const;
 /** CI makes one trial in so many. */
 const SHARE = 24;
-/** The trials that still fail. They are counted and printed, but only others fail the check. */
+/** The trials that still fail. They fail the whole check, while its share looks for new ones. */
 const OPEN_FAULTS = "tests/scoreboard/laws/open-faults.txt";
 
 /** `load` gives the build of a checkout or a commit. Returns the exit code. */
@@ -48,7 +48,7 @@ export async function main(
       if (added.length === 0 && open.has(trial)) console.log(`Mended: ${trial}`);
       if (added.length === 0) continue;
       counts.broken += 1;
-      if (!open.has(trial)) failures += 1;
+      if (!values.share || !open.has(trial)) failures += 1;
       const folder = `dist/log-laws/${law}/${name}`;
       rmSync(folder, { recursive: true, force: true });
       writeFiles(folder, filesOf(changed.lines));

@@ -5,6 +5,7 @@ import type { Coverage } from "../place/coverage.ts";
 import { type Sign, isHint } from "../read/signs/sign.ts";
 import { QUIET_MS } from "../read/times.ts";
 import { type TimedSign, plainSign } from "../read/records/sign-record.ts";
+import { around } from "./fact-index.ts";
 
 /**
  * Rule 8: a hint counts only where nothing stronger explains the trouble, and a symptom only where
@@ -15,7 +16,7 @@ export function tellingSigns(
   showsLeader: boolean,
   coverage: ReadonlyMap<string, Coverage>,
 ): readonly TimedSign[] {
-  const all = only(signs, ({ sign }) => !(sign.needsNoLeader && showsLeader));
+  const all = only(withoutClosingNoise(signs), ({ sign }) => !(sign.needsNoLeader && showsLeader));
   if (!all.some(({ sign }) => isHint(sign))) return all;
   const wouldTell = showsLeader && wouldStateTrouble(coverage);
   const troubles = all.map(({ sign }) => sign).filter(isTrouble);
@@ -47,4 +48,16 @@ export function wouldStateTrouble(coverage: ReadonlyMap<string, Coverage>): bool
 
 function isTrouble({ kind, basis, isOver }: Sign): boolean {
   return kind in KINDS && basis !== "supporting" && !isOver;
+}
+
+/** A member that closes its connections, as at a shutdown, doesn't know its peers for a moment. */
+function withoutClosingNoise(signs: readonly TimedSign[]): readonly TimedSign[] {
+  const closings = signs.filter(({ sign }) => sign.detail === "closes");
+  const isClosing = (by: string, at: number): boolean =>
+    around(closings, at).some((each) => each.by === by);
+  return only(
+    signs,
+    ({ sign, by, at, lastAt }) =>
+      !(sign.detail === "or behind" && isClosing(by, at) && isClosing(by, lastAt)),
+  );
 }
