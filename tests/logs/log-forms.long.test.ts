@@ -233,25 +233,24 @@ describe("a clock that no vote aligns", () => {
 
 describe("what happened just before an election is its probable cause", () => {
   const early = changeLines(ETCD, (line) => (timeIn(line) < "2026-01-05T10:00:10" ? line : []));
-  const SILENT_LEADER = { cause: "unreachable", culprit: "etcd-a" };
   const causeAfter = (line: string) =>
     historyOfLines(withLine(early, "etcd-a.log", line)).elections[1];
 
-  it("a leader that was slow to apply", () => {
-    const line = etcdLine("09.000", "apply request took too long", { took: "2.6s" });
-    expect(causeAfter(line)).toMatchObject({ cause: "slow-apply", confidence: "probable" });
+  it.each([
+    ["slow-apply", etcdLine("09.000", "apply request took too long", { took: "2.6s" })],
+    ["added", etcdLine("07.000", "added member", { "added-peer-id": "d4000000000000d4" })],
+  ])("%s", (cause, line) => {
+    expect(causeAfter(line)).toMatchObject({ cause, confidence: "probable" });
   });
 
-  it("not a member that was added", () => {
-    const line = etcdLine("07.000", "added member", { "added-peer-id": "d4000000000000d4" });
-    expect(causeAfter(line)).toMatchObject(SILENT_LEADER);
-  });
-
-  it("not a clock that was set", () => {
+  it("a clock that was set", () => {
     const set = changeLines(early, (line, file) =>
       file === "etcd-b.log" && timeIn(line) > "2026-01-05T10:00:08" ? shifted(line, -600) : line,
     );
-    expect(historyOfLines(set).elections[1]).toMatchObject(SILENT_LEADER);
+    expect(historyOfLines(set).elections[1]).toMatchObject({
+      cause: "clock-jump",
+      confidence: "probable",
+    });
   });
 
   it("not a read that waited for a leader", () => {

@@ -35,9 +35,12 @@ export type CauseKind =
   | "late-heartbeats"
   /** It took long to apply entries. */
   | "slow-apply"
+  /** Its clock jumped. */
+  | "clock-jump"
   | "transfer"
   /** It gave up the lead by itself, to nobody in particular. */
   | "resigned"
+  | "added"
   | "removed"
   /** It met a member with a newer term and stepped down. No line says how that term came about. */
   | "newer-term"

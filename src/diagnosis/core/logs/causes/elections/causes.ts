@@ -245,14 +245,25 @@ export function unreachable(loss: LossContext, isConfirmed: boolean): Cause | un
   return { cause: "unreachable", culprit, what, basis, evidence };
 }
 
-/** The leader's own slowness just before an election may explain it, but proves nothing. */
-export function slowToApply(loss: LossContext): Cause | undefined {
-  const { leader, at, index } = loss;
+/** Other events just before an election may explain it, but prove nothing. */
+export function circumstance(loss: LossContext): Cause | undefined {
+  const { leader, at, candidates, index } = loss;
+  const { events, clockJumps } = loss.history;
   const from = Math.max(loss.from, at - NOTICE_MS / 2);
   const slow = index
     .events(leader, "slow-apply", from, at + REPEAT_MS)
     .filter((line) => line.at - (line.fact.forMs ?? 0) <= at);
-  return befell(leader, "slow-apply", "hinted", "was slow to apply entries", slow);
+  if (slow[0]) return befell(leader, "slow-apply", "hinted", "was slow to apply entries", slow);
+  const { member, evidence = [] } =
+    between(events, from, at).find(({ type }) => type === "added") ?? {};
+  if (member) return befell(member, "added", "hinted", "was added to the cluster", evidence);
+  const jump = clockJumps.find(
+    (each) => [leader, ...candidates].includes(each.member) && each.at >= from && each.at <= at,
+  );
+  if (jump === undefined) return undefined;
+  const culprit = jump.member;
+  const what = `The clock on ${jump.member.name} jumped`;
+  return { cause: "clock-jump", culprit, what, basis: "hinted", evidence: [jump.place] };
 }
 
 /** The leader was running and received the vote request, so only its heartbeats were lost. */

@@ -158,7 +158,7 @@ function causeOf(turn: Turn, previous: Turn | undefined, sources: Sources): Caus
   const isHeardAgain = (): boolean => lookup.next(`heard ${leader.name}`, at) < Infinity;
   return (
     causes.unreachable(loss, isConfirmed) ??
-    causes.slowToApply(loss) ??
+    causes.circumstance(loss) ??
     causes.unheard(loss) ??
     disconnected(loss, sources) ??
     outranked(before, sources) ??
