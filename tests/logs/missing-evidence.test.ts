@@ -163,7 +163,7 @@ test.each([
   const text = textOf({
     "m1.log": [
       etcd(0, "73bd3e16f303c19e became leader at term 2"),
-      etcd(1, "peer became active", { "peer-id": "3902d91898ac153" }),
+      etcd(0, "73bd3e16f303c19e received MsgVoteResp from 3902d91898ac153 at term 2"),
       etcd(closedAt, "stopped remote peer", { "remote-peer-id": "3902d91898ac153" }),
       etcd(30, "failed to find remote peer in cluster", {
         "remote-peer-id-from": "418db78d363fb7f7",
