@@ -5,6 +5,7 @@
 import { useEffectEvent, useLayoutEffect } from "react";
 import { digitOf, hasModifier } from "../../keys/key-press.ts";
 import { type KeyAction, type KeyTable, actionOf } from "../../keys/key-table.ts";
+import { isDialogOrMenuOpen } from "./use-keys.ts";
 
 const TYPED_IN =
   "textarea, input:not([type=checkbox], [type=radio], [type=range]), .caption-editor *";
@@ -24,7 +25,7 @@ export function useStepKeys<Table extends KeyTable>(
     const name = actionOf(table, event);
     const act = typeof name === "string" ? actions[name] : undefined;
     if (act === undefined || hasModifier(event)) return;
-    if (document.querySelector("dialog[open], [role=menu]") !== null) return;
+    if (isDialogOrMenuOpen()) return;
     if (document.activeElement?.matches(TYPED_IN) === true) return;
     // Leave Space to a focused button or list. The exception is a lesson's button for the next
     // step, which still has the focus from starting this one.
