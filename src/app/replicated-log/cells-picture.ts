@@ -8,6 +8,7 @@ import {
 } from "../../core/stream/cluster/index.ts";
 import {
   type EntryId,
+  type LogColumn,
   type ReplicatedLogs,
   cellAt,
   describeNoOp,
@@ -17,7 +18,7 @@ import {
   whyEarlierTermWaits,
 } from "../../core/stream/replicated-log/index.ts";
 import type { CellLook } from "../ui/log-grid/index.ts";
-import { type Column, logColumnsOf } from "./columns.ts";
+import { logColumnsOf } from "./columns.ts";
 import {
   type LogContext,
   type LogPicture,
@@ -27,7 +28,7 @@ import {
 } from "./log-picture.ts";
 import { logText as text } from "./replicated-log.text.ts";
 
-export interface Cell extends CellLook, Column {
+export interface Cell extends CellLook, LogColumn {
   readonly state: keyof typeof text.states;
   readonly entry?: EntryId | undefined;
   /** What the source calls the entry: "no-op", "x = 1". */
@@ -53,7 +54,7 @@ interface CellRow {
 
 export interface CellsPicture extends LogPicture<CellRow> {
   readonly type: "cells";
-  readonly columns: readonly Column[];
+  readonly columns: readonly LogColumn[];
   /** The index of the entry that is being replayed. */
   readonly followed: number | undefined;
   /** Names that entry in full. A cell has room for a few letters, and its tooltip needs a mouse. */
@@ -112,7 +113,7 @@ export function cellsPicture(
 function rowOf(
   { uuid, isStale }: RowMember,
   logs: ReplicatedLogs,
-  columns: readonly Column[],
+  columns: readonly LogColumn[],
   followed: number | undefined,
 ): CellRow {
   const { members, committed } = logs;

@@ -2,12 +2,14 @@
  * Chooses which log indexes the grid's columns show. The newest entries always have their own. If
  * logs conflict, the columns begin at the conflict; during a replay, they surround the replayed entry.
  */
-import { type ReplicatedLogs, nameIn, termInRuns } from "../../core/stream/replicated-log/index.ts";
-
-export interface Column {
-  readonly first: number;
-  readonly last: number;
-}
+import {
+  type LogColumn,
+  type ReplicatedLogs,
+  endsAround,
+  joinColumns,
+  nameIn,
+  termInRuns,
+} from "../../core/stream/replicated-log/index.ts";
 
 export const COLUMNS = 6;
 /** This many of the newest entries never share a column. */
@@ -15,7 +17,7 @@ const NEWEST = 3;
 /** An overwritten entry stays in view until the log has grown by this many. */
 const OVERWRITTEN_KEPT = 20;
 
-export function logColumnsOf(logs: ReplicatedLogs, followed?: number): readonly Column[] {
+export function logColumnsOf(logs: ReplicatedLogs, followed?: number): readonly LogColumn[] {
   const members = [...logs.members.values()];
   const newest = Math.max(1, ...members.map(({ lastIndex }) => lastIndex));
   const firstKnown = Math.min(
@@ -39,7 +41,7 @@ export function logColumnsOf(logs: ReplicatedLogs, followed?: number): readonly 
   return columnsFrom(Math.max(start, Math.min(formerEnd + 1 - COLUMNS, from, newest + 1 - NEWEST)));
 }
 
-function columnsFrom(start: number): readonly Column[] {
+function columnsFrom(start: number): readonly LogColumn[] {
   return Array.from({ length: COLUMNS }, (_, at) => ({ first: start + at, last: start + at }));
 }
 
@@ -60,24 +62,25 @@ function firstConflict({ members }: ReplicatedLogs): number {
  * alike in every log share a column. If there are still too many, only the entries that matter most
  * are shown.
  */
-function columnsAcross(logs: ReplicatedLogs, conflicts: readonly number[], to: number): Column[] {
+function columnsAcross(
+  logs: ReplicatedLogs,
+  conflicts: readonly number[],
+  to: number,
+): LogColumn[] {
   const from = Math.min(...conflicts);
   const inRange = (indexes: readonly number[]) =>
     new Set(indexes.filter((index) => index >= from && index <= to));
   const latest = Array.from({ length: COLUMNS }, (_, back) => to - back);
   const newest = latest.slice(0, NEWEST);
   const writes = lastWrites(logs, 1);
-  const ownEnds = [...newest, ...writes].flatMap((index) => [index - 1, index]);
+  const ownEnds = endsAround([...newest, ...writes]);
   const ends = inRange([...ownEnds, ...edgesOf(logs)]);
   const isCrowded = ends.size > COLUMNS;
   const wanted = isCrowded
     ? [...newest, ...conflicts, ...writes, ...lastWrites(logs, COLUMNS)]
     : ends;
-  const sorted = [...inRange([...wanted, ...latest])].slice(0, COLUMNS).toSorted((a, b) => a - b);
-  return sorted.map((last, at) => ({
-    first: isCrowded ? last : (sorted[at - 1] ?? from - 1) + 1,
-    last,
-  }));
+  const columns = joinColumns([...inRange([...wanted, ...latest])].slice(0, COLUMNS), from);
+  return isCrowded ? columns.map(({ last }) => ({ first: last, last })) : columns;
 }
 
 /** The indexes of up to `count` known writes among each log's last entries; newest first. */
@@ -95,9 +98,7 @@ function lastWrites(logs: ReplicatedLogs, count: number): readonly number[] {
 /** The indexes after which some log's cells change their look. */
 function edgesOf({ members, committed }: ReplicatedLogs): readonly number[] {
   return [...members.values()].flatMap((log) => [
-    ...[log.runs, log.labels ?? [], log.overwritten ?? [], committed]
-      .flat()
-      .flatMap(({ first, last }) => [first - 1, last]),
+    ...endsAround([log.runs, log.labels ?? [], log.overwritten ?? [], committed].flat()),
     log.lastIndex,
     log.commitIndex ?? 0,
     log.snapshotIndex ?? 0,
@@ -108,7 +109,7 @@ function edgesOf({ members, committed }: ReplicatedLogs): readonly number[] {
 /**
  * The heading of a column. A long index is cut to its last digits; the caption gives one in full.
  */
-export function headingOf({ first, last }: Column): string {
+export function headingOf({ first, last }: LogColumn): string {
   const end = last < 10_000 ? String(last) : `…${String(last).slice(-3)}`;
   if (first === last) return end;
   return last < 1_000 ? `${first}–${end}` : `to ${end}`;

@@ -2,6 +2,7 @@
  * Puts a write's steps into words. No step says what the client was told: no source reports that.
  */
 import { capital, compareNames, displayText, inWords, listOf, plural } from "../../base/index.ts";
+import { majorityOf } from "../../stream/cluster/index.ts";
 import {
   type EntryId,
   type Sentence,
@@ -276,7 +277,7 @@ export class WriteWording implements Record<
 
   #needed(): StepWords["caption"] {
     const { length } = this.#facts.voters;
-    const lead = `A majority takes ${share(Math.floor(length / 2) + 1, length)}.`;
+    const lead = `A majority takes ${share(majorityOf({ voters: length }), length)}.`;
     return length > 1 ? { lead, rest: "" } : undefined;
   }
 

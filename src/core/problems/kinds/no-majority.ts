@@ -10,6 +10,7 @@
  * - Any other text is a whole sentence, and is shown as it is.
  */
 import { countOf, displayText, listOf, plural } from "../../base/index.ts";
+import { majorityOf } from "../../stream/cluster/index.ts";
 import type { NextStep } from "../../stream/protocol/index.ts";
 import { riskyStep, status, step, replicaList } from "../commands.ts";
 import type { Case, KindOfProblem, AffectedGroups, ProblemWords } from "../finding.ts";
@@ -37,7 +38,7 @@ export const NO_MAJORITY: KindOfProblem = {
     const needs =
       voters === undefined
         ? "a majority of the voters"
-        : `${Math.floor(voters / 2) + 1} of the ${countOf(voters, "voter")}`;
+        : `${majorityOf({ voters })} of the ${countOf(voters, "voter")}`;
     if (detail === "out of sight") {
       const brief = `${them} reaches only a minority`;
       const reached = tense(brief, `${them} reached only a minority ${when}`);

@@ -156,7 +156,7 @@ export function saysLeaderless(node: Pick<ClusterNode, "flags">): boolean {
   return node.flags.includes("leaderless");
 }
 
-export function majorityOf({ voters }: VoterCounts): number {
+export function majorityOf({ voters }: Pick<VoterCounts, "voters">): number {
   return Math.floor(voters / 2) + 1;
 }
 

@@ -27,3 +27,4 @@ export {
 } from "./entry-names.ts";
 export { type Sentence, commitSentence, share, whyEarlierTermWaits } from "./commit-text.ts";
 export { describeLateCommit, describeLoss } from "./settled-text.ts";
+export { type LogColumn, endsAround, joinColumns } from "./log-columns.ts";
