@@ -21,7 +21,7 @@ export interface CheckResult {
   /** `wrong`: should never happen. `noted`: unusual, but may be right. */
   readonly level: "wrong" | "noted";
   readonly kind: CheckResultKind;
-  /** Since the first frame. */
+  /** The time since the stream's first frame. */
   readonly at: Instant;
   readonly sentence: string;
   /** The uuids of the nodes concerned. */
@@ -31,19 +31,19 @@ export interface CheckResult {
   readonly title?: string;
   /** What to look for in the program. */
   readonly advice?: string;
-  /** The messages that prove it. */
+  /** The messages that prove the finding. */
   readonly proof?: readonly MessageEvidence[];
-  /** The name of the test in which it happened. */
+  /** The name of the test that the finding belongs to. */
   readonly test?: string;
 }
 
 export interface CheckResults {
   readonly list: readonly CheckResult[];
-  /** The total, listed or not. */
+  /** How many findings there are of each level, including those beyond `LISTED_LIMIT`. */
   readonly wrong: number;
   readonly noted: number;
   readonly add: (finding: CheckResult) => void;
-  /** Takes back the findings on rules of the paper. */
+  /** Removes all findings about the Raft paper's rules, so that they can be checked again. */
   readonly withdrawRules: () => void;
 }
 
@@ -95,7 +95,7 @@ export function findingLines(
   ];
 }
 
-/** Without `names`, nodes are called by their uuids. */
+/** Each message of a finding's proof as text. Without `names`, nodes are called by their uuids. */
 export function proofLines(
   { proof = [] }: Pick<CheckResult, "proof">,
   names?: ReadonlyMap<string, string>,
@@ -114,43 +114,43 @@ export interface CheckReport {
   readonly frames: number;
   readonly messages: number;
   readonly refusals: number;
-  /** Members that are known at the end. */
+  /** How many members are known at the end. */
   readonly nodes: number;
-  /** By uuid, also of members that have left. */
+  /** The members' names by uuid, including members that have left. */
   readonly names: ReadonlyMap<string, string>;
   /** How often a node became leader. */
   readonly leaders: number;
-  /** From the first frame to the end. */
+  /** The time from the first frame to the end of the stream. */
   readonly lastAt: Instant;
   readonly wrong: number;
   readonly noted: number;
-  /** Sorted by time. Only the first of each kind are listed. */
+  /** Sorted by time, with at most `LISTED_LIMIT` findings of each kind. */
   readonly findings: readonly CheckResult[];
   /** The rules of Raft, and whether the messages allowed each to be checked. */
   readonly rules: readonly CheckedRule[];
   /** The kinds of message that were not understood. */
   readonly notUnderstood: readonly string[];
-  /** The stream is of a program's own Raft, and not of a system that is watched. */
+  /** The stream comes from somebody's own Raft, and not from a system that is being monitored. */
   readonly isOwnRaft: boolean;
-  /** The stream is an exporter's, whose author can add fields to it. */
+  /** The stream comes from an exporter, whose author can add fields to it. */
   readonly isExporter: boolean;
-  /** The program does not count entries from 1, as the findings do. */
+  /** The findings count entries from 1, but the program does not. */
   readonly isRenumbered?: true;
-  /** Its replies carry the term from before their requests. */
+  /** The program's replies carry the term that the node had before the request. */
   readonly hasLaggingTerms?: true;
   readonly tests: readonly CheckedTest[];
   /** What was skipped or converted when the file was read. */
   readonly notes?: readonly string[];
 }
 
-// Gives each finding its test, and each test that failed the finding to look at first.
+// A test's result, with the finding to look at first if it failed.
 
 export interface CheckedTest extends Readonly<TestResult> {
   /** The finding that most likely explains why the test failed. */
   readonly cause?: CheckResult;
 }
 
-/** Notes that may cost safety. The others tell less than where progress stopped. */
+/** The kinds that may break safety. Even as notes, they explain a failure better than a stall. */
 const GRAVE: ReadonlySet<string> = new Set([
   "unelected-leader",
   "too-few-votes",
@@ -164,7 +164,10 @@ const GRAVE: ReadonlySet<string> = new Set([
 ]);
 const LATE: readonly string[] = ["stuck-commit", "failed-elections", "stalled"];
 
-/** `findings`: sorted by time. */
+/**
+ * Gives each finding its test, and each failed test its likely cause. `findings` must be sorted by
+ * time.
+ */
 export function withTests(
   findings: readonly CheckResult[],
   results: readonly TestResult[],
@@ -189,14 +192,14 @@ function causeIn(
   findings: readonly CheckResult[],
   { isBlocked }: TestResult,
 ): CheckResult | undefined {
-  // No broken rule keeps a node from answering.
+  // If a node stopped answering, the stall is the cause: no broken rule explains that.
   if (isBlocked === true) return findings.find(({ kind }) => kind === "stalled");
   const first = findings.find(({ level, kind }) => level === "wrong" || GRAVE.has(kind));
-  // If the test went on until another rule was broken, it did not mind the order.
+  // Prefer any other error to "applied-out-of-order", since the test evidently went on after it.
   const isOrder = ({ kind }: CheckResult): boolean => kind === "applied-out-of-order";
   const other = findings.find((each) => each.level === "wrong" && !isOrder(each));
   const grave = first !== undefined && isOrder(first) ? (other ?? first) : first;
   const [late] = LATE.flatMap((each) => findings.filter(({ kind }) => kind === each));
-  // The note on the same elections also says why they fail.
+  // Prefer a note on the stall to "endless-elections", because it also says why they fail.
   return grave?.kind === "endless-elections" ? (late ?? grave) : (grave ?? late);
 }

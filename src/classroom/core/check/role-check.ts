@@ -23,16 +23,16 @@ interface WholeStream {
   readonly showsEachRole: boolean;
   /** Each report is a node's own, so its role and term belong together. */
   readonly hasMemberReports: boolean;
-  /** The nodes of which messages prove that they voted twice in a term. */
+  /** The nodes whose messages prove that they voted twice in a term. */
   readonly doubleVoters: ReadonlySet<string>;
-  /** It has turned out that no stopped instance reports as a running one. */
+  /** Stopped instances report the role "down", so all other reports can be trusted. */
   readonly marksStoppedInstances: boolean;
 }
 
 interface RoleCheck {
   /**
-   * `tracks`: the history up to and including this change. `isOneInstance`: no stopped instance of
-   * the node reports in between.
+   * Checks one change of a node. `tracks` is the history up to and including the change.
+   * `isOneInstance` means that no stopped instance's reports are mixed with the node's.
    */
   readonly check: (change: ClusterChange, tracks: NodeTracks, isOneInstance: boolean) => void;
   readonly onEvent: (event: EventMessage) => void;
@@ -43,7 +43,7 @@ interface RoleCheck {
 /** A change of role that Raft allows only by way of another role. */
 interface Jump {
   readonly finding: CheckResult;
-  /** The node's own reports leave no room for a candidacy, however seldom it is polled. */
+  /** The node went from follower to leader within one term, and never asked for votes in it. */
   readonly isProved: boolean;
 }
 
@@ -56,11 +56,11 @@ interface ChangedVote {
   hasWon: boolean;
 }
 
-/** Vote requests are remembered of at most this many nodes. */
+/** The most nodes whose vote requests are remembered. */
 const CANDIDATES_LIMIT = 10_000;
 
 export function createRoleCheck(all: CheckResults): RoleCheck {
-  /** The nodes whose stopped instances may report too, and the first findings about each. */
+  /** Findings that are held back, by node, because a stopped instance may have caused them. */
   const mixed = new Map<string, CheckResult[]>();
   const findings: Pick<CheckResults, "add"> = {
     add(finding) {
@@ -71,7 +71,7 @@ export function createRoleCheck(all: CheckResults): RoleCheck {
   };
   const jumps: Jump[] = [];
   const changedVotes: ChangedVote[] = [];
-  /** By node: the term in which it last asked for votes. */
+  /** The term in which each node last asked for votes. */
   const askedIn = new Map<string, number | undefined>();
   let jumped = 0;
   let candidates = false;
@@ -79,7 +79,7 @@ export function createRoleCheck(all: CheckResults): RoleCheck {
     if (before.isInactive || after.isInactive || before.isStale) return;
     const term = after.raft?.term;
     const jump = (words: string, isProved: boolean): void => {
-      // In a newer term, what came between may not have been reported.
+      // A jump into a newer term is only a note: the roles in between may not have been reported.
       const isNewTerm = (before.raft?.term ?? 0) < (term ?? 0);
       const finding = findingOf(
         isNewTerm ? "noted" : "wrong",
@@ -136,14 +136,14 @@ export function createRoleCheck(all: CheckResults): RoleCheck {
     finish({ isInOrder, showsEachRole, hasMemberReports, doubleVoters, marksStoppedInstances }) {
       for (const { finding, hasWon } of changedVotes) {
         if (finding.nodes.some((uuid) => doubleVoters.has(uuid))) continue;
-        // The node may only have noted whom it follows, before that leader's own report came.
+        // If the second candidate won, the node may only have stored its new leader in `votedFor`.
         findings.add(hasWon && !isInOrder ? asFollowing(finding) : finding);
       }
       const judged = jumps.map(({ finding, isProved }): CheckResult => {
         const isSure = showsEachRole || (isProved && hasMemberReports && !isInOrder);
         return candidates && isSure ? finding : { ...finding, level: "noted" };
       });
-      // Without candidates in the stream every leader is such a case, so it is reported once.
+      // If the stream never shows candidates, every election is a jump. Report only the first then.
       for (const finding of candidates ? judged : judged.slice(0, 1)) findings.add(finding);
       const [first] = judged;
       if (candidates && first !== undefined)
@@ -159,7 +159,10 @@ function asFollowing(finding: CheckResult): CheckResult {
   return { ...finding, level: "noted", sentence };
 }
 
-/** Two instances that report in turn make many such findings: one of each kind says it. */
+/**
+ * Keeps one finding of each kind and level, as a note. Two instances that report in turn would
+ * cause a flood of them.
+ */
 function inDoubt(findings: readonly CheckResult[]): readonly CheckResult[] {
   const firsts = findings.filter(
     ({ kind, level }, n) =>
@@ -181,13 +184,13 @@ function hasVotedTwice({ before, after }: DescribedChange, tracks: NodeTracks): 
   const is = after.raft;
   const first = was?.votedFor ?? "";
   const second = is?.votedFor ?? "";
-  // Many programs also note there whom they follow.
+  // A change to the term's leader is no second vote: many programs store the leader in `votedFor`.
   const claim = tracks.nodes.get(second)?.lastClaim;
   const isLeader = claim !== undefined && claim.term === is?.term;
   return was?.term === is?.term && first !== "" && second !== "" && first !== second && !isLeader;
 }
 
-/** Reports facts that go back. */
+/** Reports a term or a commit index that has decreased. */
 function checkFacts(
   { at, before, after }: DescribedChange,
   findings: Pick<CheckResults, "add">,
@@ -200,10 +203,10 @@ function checkFacts(
   if ((is.term ?? 0) < (was.term ?? 0) && is.term !== undefined) {
     rule(`went back from term ${was.term} to ${is.term}`);
   }
-  // Only a `start` line gives a node that reports its facts an inferred role.
+  // A node that reports its own state has an inferred role only right after a `start` line.
   const hasRestarted = before.otherWords.includes("inferred");
   if (is.commitIndex !== undefined && is.commitIndex < (was.commitIndex ?? -1) && !hasRestarted) {
-    // The commit index is volatile: a restarted node counts from 0.
+    // This is only a note, because the commit index is volatile and a restart resets it.
     rule(`went back from commit index ${was.commitIndex} to ${is.commitIndex}`, "noted");
   }
 }

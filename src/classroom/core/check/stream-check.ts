@@ -27,9 +27,9 @@ import { createRoleCheck } from "./role-check.ts";
 
 export type { CheckReport, CheckedTest };
 
-/** When leadership moves, the new leader may be reported before the old one steps down. */
+/** How long two leaders may overlap: the new one may be reported before the old one steps down. */
 const HAND_OVER_MS = 100;
-/** Where each member is polled by itself, the old leader's report may be late by this much. */
+/** How late an old leader's report may be if each member is polled separately. */
 const LATE_REPORT_MS = 2_000;
 
 export class StreamCheck {
@@ -53,17 +53,17 @@ export class StreamCheck {
   #history = this.#newHistory();
   /** How often a node became leader in the clusters before this one. */
   #elected = 0;
-  /** Who sent a leader's messages, in case no term tells their times apart. */
+  /** The nodes that sent a leader's messages. They count as the leaders if no election was seen. */
   readonly #senders = new Set<string>();
-  /** A cluster was seen from its first terms on. */
+  /** The stream has shown a cluster from its start, in term 0 or 1. */
   #hasBeginning = false;
-  /** A program has printed terms. */
+  /** The stream is a program's printed lines, and they include terms. */
   #isJudgedByTerms = false;
   #frames = 0;
   #messages = 0;
   #refusals = 0;
   #firstFrameAt: Instant | undefined;
-  /** The last frame, or the opening of the connection if none came since. */
+  /** When the last frame came, or the connection opened if that was later. */
   #quietSince: Instant | undefined;
   #lostAt: Instant | undefined;
   #lastSeq: number | undefined;
@@ -89,7 +89,7 @@ export class StreamCheck {
     }
   }
 
-  /** A frame that is no text. */
+  /** Reports a binary frame, which the Export API does not allow. */
   addBinaryFrame(when: Instant, bytes: number): void {
     this.#frames += 1;
     this.#refusals += 1;
@@ -126,12 +126,12 @@ export class StreamCheck {
     this.#lostAt = undefined;
   }
 
-  /** A line of a file that can't be read. */
+  /** Reports an unreadable line of a file. */
   addUnreadableLine(sentence: string): void {
     this.#addProblem("unreadable", START, sentence);
   }
 
-  /** `when`: the end of the observation. */
+  /** Ends the check at the time `when`, and returns its report. */
   finish(when: Instant): CheckReport {
     const at = this.#sinceFirstFrame(when);
     if (this.#frames > 0) this.#checkSilence(at);
@@ -157,7 +157,7 @@ export class StreamCheck {
     const showsRaft = isPrinted || rules.slice(1).some(({ isChecked }) => isChecked);
     const unknownKinds = showsRaft ? [...coverage.unknownKinds] : [];
     if (hasMemberReports && leaders === 0 && unknownKinds.length === 0) this.#noteNoLeader(at);
-    // This only chooses the words: the author of a program is told what to add to its messages.
+    // `isOwnRaft` affects only the wording: a program's author is told what to add to its messages.
     const isOwnRaft = isProgram && showsRaft;
     const { list, wrong, noted } = this.#findings;
     return {
@@ -195,7 +195,7 @@ export class StreamCheck {
     this.#checkSequence(message, at);
     this.#rules.add(message, at);
     if (message.type === "state") this.#origin = message.origin ?? this.#origin;
-    // Another cluster may have nodes of the same names: one after the other in a test's output.
+    // Start a new history for each cluster: consecutive tests reuse the same node names.
     if (beginsCluster(message)) {
       this.#endCluster(at);
       this.#hasBeginning = true;
@@ -219,7 +219,7 @@ export class StreamCheck {
     this.#history = this.#newHistory();
   }
 
-  /** The new history knows the origin, which says what a silence means. */
+  /** Starts an empty history. It is given the origin, on which the meaning of a silence depends. */
   #newHistory(): MessageHistory {
     const history = new MessageHistory((incident) => this.#checkTwoLeaders(incident));
     const origin = this.#origin;
@@ -230,7 +230,8 @@ export class StreamCheck {
   #checkTwoLeaders(incident: Incident): void {
     if (incident.type !== "two-leaders") return;
     const { begin, end = begin, leaders, inDifferentTerms = false } = incident;
-    // A test cuts leaders off at will, so only what the nodes' own reports prove is timed.
+    // Tests cut leaders off on purpose, so two at once are normal there. For printed lines, report
+    // the overlap only if the nodes' own reports prove two leaders in one term.
     const proved = this.#findings.list.findLast(({ kind }) => kind === "two-leaders");
     const isReported = !("type" in (proved?.proof?.at(-1)?.message ?? {}));
     const isProved = proved?.level === "wrong" && proved.at === begin && isReported;
@@ -240,7 +241,7 @@ export class StreamCheck {
     const isThroughout = incident.beganUnseen === true && incident.cutOff === true;
     const isBrief = end - begin < LATE_REPORT_MS && !isThroughout;
     const mayBeLate = isBrief && !this.#rules.isInOrder && incident.sameTerm === undefined;
-    // Where members report their terms, a role without one is a peer's word, and of any term.
+    // If members report terms, a role without one comes from a peer, and may belong to any term.
     const isHearsay =
       this.#history.fold.tracks.hasTerms &&
       !this.#rules.isInOrder &&
@@ -258,7 +259,9 @@ export class StreamCheck {
     });
   }
 
-  /** A program that does nothing breaks no rule, and must not pass for a sound one. */
+  /**
+   * Notes that no leader was seen. A program that does nothing breaks no rule, but isn't correct.
+   */
   #noteNoLeader(at: Instant): void {
     if (!this.#hasBeginning || this.#findings.wrong > 0) return;
     const sentence = "No leader was elected, or none was reported.";
@@ -266,7 +269,7 @@ export class StreamCheck {
   }
 
   #checkSequence({ seq, type }: Message, at: Instant): void {
-    // A state without a number begins another exporter's stream.
+    // A state without `seq` begins another exporter's stream.
     if (seq === undefined && type === "state") this.#lastSeq = undefined;
     if (seq === undefined) return;
     const last = this.#lastSeq;
@@ -285,7 +288,7 @@ export class StreamCheck {
     const pause = since(this.#quietSince, at);
     const { observer } = this.#history;
     const { usualPause } = observer.pace;
-    // Reading the cluster copies its nodes, so the many short pauses are turned away first.
+    // Rule out the many short pauses first, because reading `observer.cluster` copies its nodes.
     if (usualPause === undefined || pause <= usualPause) return;
     if (sourceFreshness(pause, usualPause, observer.cluster) !== "silent") return;
     const rhythm = `usually something comes every ${formatDuration(usualPause)}`;

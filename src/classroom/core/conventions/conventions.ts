@@ -1,6 +1,7 @@
 /**
- * The choices that the Raft paper leaves to a program, as its lines show them. Rules and picture
- * read every index through this: it counts from 1, or is absent if that can't be settled.
+ * Learns from a program's lines the choices that the Raft paper leaves open, such as where indexes
+ * count from. The rules and the picture read every index through this class, which shifts it to
+ * count from 1, or drops it if the shift is unknown.
  */
 import { type TestMark, testMarkOf } from "../printed/index.ts";
 import {
@@ -17,13 +18,15 @@ import {
 const STATE_INDEXES = ["lastLogIndex", "commitIndex", "lastApplied"] as const;
 
 export class Conventions {
-  /** A candidate sends its request to itself too, so standing is not yet a vote. */
+  /** Candidates send their vote request to themselves too, so a candidacy is not yet a vote. */
   asksItself = false;
-  /** Replies are filled in before the node takes over the request's term. */
+  /** Replies carry outdated terms: they are filled in before the node adopts the request's term. */
   hasLaggingTerms = false;
-  /** Entries travel as bytes, as a count or without their terms. */
+  /**
+   * Entries can't be read, because they are printed as bytes, as a count or without their terms.
+   */
   hasUnreadEntries = false;
-  /** Without that, a missing list does not mean that there are no entries. */
+  /** Some message had an `entries` field. Until then, a missing field doesn't mean "no entries". */
   showsEntries = false;
   inMessages: MessageShifts = {
     prevLogIndex: 0,
@@ -42,18 +45,18 @@ export class Conventions {
   readonly #appends = new AppendCounting();
   readonly #votes = new EndCounting();
   readonly #states = new EndCounting();
-  /** The first value of each field. */
+  /** The first value seen for each of these fields, which hints at where it counts from. */
   readonly #first: Partial<
     Record<"leaderCommit" | "commitIndex" | "lastApplied" | "applied", number | undefined>
   > = {};
   #settled = this.#settle();
 
-  /** Requests for votes were seen to number an entry as append-entries do, after their shift. */
+  /** Whether the indexes in vote requests have been compared with those in append-entries. */
   get areVotesMeasured(): boolean {
     return this.#votes.isMeasured;
   }
 
-  /** States say where logs end, in a way that is understood. */
+  /** Whether nodes report where their logs end, with indexes whose shift is known. */
   get hasStateLogs(): boolean {
     return this.#states.isShown && this.inStates.lastLogIndex !== undefined;
   }
@@ -63,12 +66,12 @@ export class Conventions {
     return this.hasStateLogs && isShown && this.inStates.commitIndex !== undefined;
   }
 
-  /** Some of the program's indexes differ from those that are shown. */
+  /** Whether any index is shown with another number than the program printed. */
   get isRenumbered(): boolean {
     return [this.inMessages, this.inStates].some((shifts) => Object.values(shifts).some(Boolean));
   }
 
-  /** True if the message changes how the stream is read. That happens only a few times. */
+  /** Learns from a message. Returns true if that changes how the stream is read, which is rare. */
   learn(message: Message): boolean {
     if (message.type === "event") this.#learnEvent(message);
     else if (message.type === "nodechange") this.#learnState(message.node);
@@ -114,7 +117,7 @@ export class Conventions {
     if (source === "" || event.payload === undefined) return;
     const fields = new RaftFields(event);
     if (isReply(details)) {
-      // A pre-vote changes nobody's term.
+      // A positive reply in term 0 has an outdated term, except for a pre-vote, which changes none.
       if (details !== "pre-vote-reply")
         this.hasLaggingTerms ||= fields.number("term") === 0 && fields.isGranted === true;
     } else if (details === "request-vote") {
@@ -134,7 +137,9 @@ export class Conventions {
     }
   }
 
-  /** Draws the conclusions, and lists all that a reader may depend on. */
+  /**
+   * Works out all shifts. Returns every value that readers depend on, so that a change is noticed.
+   */
   #settle(): readonly unknown[] {
     const first = this.#first;
     const appends = this.#appends.shift;
@@ -147,7 +152,8 @@ export class Conventions {
       : commitShift(first.leaderCommit, appends);
     const commitIndex = commitShift(first.commitIndex, states);
     const lastApplied = commitShift(first.lastApplied, states);
-    // A service numbers its snapshots, and may count otherwise than its log.
+    // A snapshot's index is trusted only if the log counts from 1: the service may count
+    // differently.
     const lastIncludedIndex = appends === 0 ? 0 : undefined;
     this.inMessages = {
       prevLogIndex: appends,
@@ -175,7 +181,10 @@ export class Conventions {
     ];
   }
 
-  /** States are written for Raftglass, which asks for an empty log to end at 0. */
+  /**
+   * The plausible shifts of `lastLogIndex` in the nodes' reports. It may be 0 even if messages are
+   * shifted, because Raftglass asks programs to report an empty log as 0.
+   */
   #likelyInStates(appends: Shift): readonly Shift[] {
     const { byEmptyLog, hasEntryZero, isShown } = this.#states;
     if (hasEntryZero && (appends === 1 || byEmptyLog === 1))
@@ -191,19 +200,25 @@ const KEPT_LIMIT = 100;
 class AppendCounting {
   shift: Shift = 0;
   #isFinal = false;
-  /** An entry was named whose number fits both ways. */
+  /**
+   * How sure `shift` is. It is `ambiguous` once an entry's index has fitted counting from both 0
+   * and 1, and `final` once a request has decided it.
+   */
   #isInDoubt = false;
-  /** The index after which the log's first entry was sent. */
+  /** The `prevLogIndex` with which the log's first entry was sent. */
   #start: number | undefined;
-  /** By term and follower: how many entries the requests after index -1 had. */
+  /** How many entries the requests from the log's start carried, by term and follower. */
   readonly #lengths = new Map<string, Set<number>>();
 
-  /** -1 alone proves nothing: it may mean “none”, or precede a dummy entry of term 0. */
+  /**
+   * Learns from an append-entries. A `prevLogIndex` of -1 alone proves nothing: it may mean "none",
+   * or precede a dummy entry of term 0.
+   */
   learn(follower: string, fields: RaftFields): void {
     const index = fields.number("prevLogIndex");
     const term = fields.number("prevLogTerm");
     const isUnreadable = fields.isUnreadable("prevLogIndex") || fields.isUnreadable("prevLogTerm");
-    // Once the log's start is known, a careless heartbeat hides nothing.
+    // Give up at an unreadable index, unless it is in a heartbeat and the log's start is known.
     if (isUnreadable && (this.#start === undefined || fields.entryTerms?.length !== 0))
       this.#decide(undefined);
     if (this.#isFinal || index === undefined || term === undefined) return;
@@ -223,10 +238,11 @@ class AppendCounting {
       this.#lengths.set(link, lengths.add(length));
   }
 
-  /** A request goes on after a real entry, and so shows that entry's number. */
+  /** Learns from a request whose `prevLogIndex` names a real entry. */
   #onEntry(index: number, hasEntries: boolean, link: string): void {
     if (this.#start === 0) {
-      // Many programs fill in a heartbeat carelessly. Otherwise 0 has two meanings.
+      // Index 0 can't mean both "no entry" and a real one, so the shift is unknown then. Heartbeats
+      // are excused, because many programs fill them in carelessly.
       if (index > 0 || hasEntries) this.#decide(index > 0 ? 0 : undefined);
     } else if (this.shift !== 0) {
       const lengths = this.#lengths.get(link) ?? new Set();
@@ -249,13 +265,13 @@ class AppendCounting {
 /** Infers where `lastLogIndex` counts from, in vote requests or in states. */
 class EndCounting {
   isShown = false;
-  /** What the index of an empty log suggests. */
+  /** The shift that is suggested by the index which the program gives an empty log. */
   byEmptyLog: Shift;
-  /** Index 0 was named with a real term. */
+  /** A log has ended at index 0 with a real term, so the program has an entry 0. */
   hasEntryZero = false;
-  /** By node: the end of the log with which it stood last. */
+  /** Where each node's log ended when it was last a candidate. */
   readonly #claims = new Map<string, LogPosition & { readonly inTerm: number }>();
-  /** How much higher a winner's append-entries number that same entry. */
+  /** An entry's index in append-entries, minus the same entry's index as `lastLogIndex`. */
   #distance: number | undefined;
   #isFinal = false;
 
@@ -263,7 +279,9 @@ class EndCounting {
     return this.#distance !== undefined;
   }
 
-  /** `likely`: the shifts for which there is a reason. A measurement chooses among them. */
+  /**
+   * Chooses among the `likely` shifts by the measured distance. Undefined if the choice is unclear.
+   */
   shiftAmong(likely: readonly Shift[], ofAppends: Shift): Shift {
     if (this.#distance === undefined || ofAppends === undefined)
       return likely.every((each) => each === likely[0]) ? likely[0] : undefined;
@@ -271,7 +289,9 @@ class EndCounting {
     return likely.includes(measured) ? measured : undefined;
   }
 
-  /** `inTerm`: the term in which the node stands or leads, or else 0. */
+  /**
+   * Learns from the end of a node's log. `inTerm` is its term as candidate or leader, or else 0.
+   */
   learn(node: string, inTerm: number, index?: number, term?: number): void {
     if (index === undefined) return;
     const isEmpty = index === -1 || ((term ?? 1) <= 0 && Math.abs(index) <= 1);
@@ -285,7 +305,10 @@ class EndCounting {
     this.#claims.set(node, { index, term, inTerm });
   }
 
-  /** A leader's own entries begin where its log ended when it stood. */
+  /**
+   * Measures `#distance` from a leader's append-entries. The leader's own entries begin right after
+   * the entry with which its log ended as a candidate.
+   */
   measure(leader: string, fields: RaftFields): void {
     const claim = this.#claims.get(leader);
     if (this.#isFinal || claim === undefined || claim.inTerm !== fields.term) return;
@@ -294,15 +317,18 @@ class EndCounting {
     const place = terms.lastIndexOf(claim.term);
     if (before === undefined || place === -1) return;
     const distance = before + place - claim.index;
-    // No way of counting explains more.
+    // Ignore a distance that is too large to come from a different way of counting.
     if (Math.abs(distance) > (this.byEmptyLog === -1 ? 2 : 1)) return;
     this.#isFinal = terms[place + 1] === claim.inTerm;
-    // A request for a follower that is behind may end earlier.
+    // Keep the largest distance: a request to a lagging follower may end before that entry.
     this.#distance = Math.max(distance, this.#distance ?? distance);
   }
 }
 
-/** In a log that counts from 0, a commit index that starts at 0 may be an index or a count. */
+/**
+ * The shift of a commit index, from its first value and the log's shift. It is unknown if the two
+ * disagree: in a log that counts from 0, a first value of 0 may be an index or a count.
+ */
 function commitShift(first: number | undefined, ofLog: Shift): Shift {
   if (first === undefined) return 0;
   if (ofLog === undefined || (ofLog === 1) !== (first === -1)) return undefined;

@@ -5,7 +5,9 @@
 import type { Message } from "../../../core/stream/protocol/index.ts";
 import { Conventions } from "./conventions.ts";
 
-/** What is settled after so many messages holds only from there on. */
+/**
+ * How many messages are kept to be read again. A convention learned later applies only from then.
+ */
 const OPENING_LIMIT = 20_000;
 
 export class Settling {
@@ -13,12 +15,12 @@ export class Settling {
   readonly #startOver: () => void;
   #opening: (() => void)[] | undefined = [];
 
-  /** `startOver`: the reader forgets all that it has read and found. */
+  /** `startOver` must make the reader forget all that it has read and found. */
   constructor(startOver: () => void) {
     this.#startOver = startOver;
   }
 
-  /** What was read so far is never read again. */
+  /** Drops the kept messages, so that the reader never starts over. */
   dropOpening(): void {
     this.#opening = undefined;
   }

@@ -7,7 +7,7 @@ type Serial = Pick<Operation, "client" | "sequence">;
 
 const serialOf = ({ client, sequence }: Serial): string => `${client}.${sequence}`;
 
-/** The client must give up first. One that has retried the write is waiting for it again. */
+/** Checks for a write that is committed after its client gave up, and while no retry is waiting. */
 function committedUnanswered(): WorldCheck {
   const applied = new Set<string>();
   return ({ hosts, clients }, { ended }) => {

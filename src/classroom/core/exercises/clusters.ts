@@ -17,7 +17,7 @@ import {
 } from "../simulation/index.ts";
 import { type GoalCondition, met, toDo } from "./exercise.ts";
 
-/** Fast enough that an election is over within some seconds, and messages can still be seen. */
+/** A pace at which an election takes a few seconds, but messages can still be seen. */
 const BRISK: ClusterPace = {
   tick: milliseconds(10),
   heartbeat: milliseconds(1_000),
@@ -27,7 +27,9 @@ const BRISK: ClusterPace = {
   diskLatency: milliseconds(20),
 };
 
-/** Elections only begin when the viewer wants it, or after a long time. */
+/**
+ * A pace with such long timeouts that elections normally begin only when the student starts one.
+ */
 const PATIENT: ClusterPace = { ...PACES.classroom, election: seconds(60) };
 
 export function briskCluster(seed: number, options: SetupOptions = {}): SimulationSetup {
@@ -39,7 +41,7 @@ export function patientCluster(seed: number, options: SetupOptions = {}): Simula
   return setupOf({ names: SERVERS, pace: PATIENT, seed, clients, ...options });
 }
 
-/** S1 has been elected in term 1, and everybody knows it. */
+/** The usual start of an exercise: S1 is elected in term 1, and all servers commit its no-op. */
 export function ledByS1(voters = 5): PlayedStep {
   const everybody = Array.from({ length: voters }, (_, index) => index + 1);
   return { actions: [host("time-out-now", 1)], until: committed(1, ...everybody) };
@@ -54,14 +56,14 @@ export function leadingHosts({ hosts }: World): readonly Host[] {
   return hosts.filter((host) => runs(host) && host.raft.role === "leader");
 }
 
-/** "S1 leads", "S1 and S3 lead", "No server leads". */
+/** Says who leads: "S1 leads", "S1 and S3 lead" or "No server leads". */
 export function leadingText(world: World): string {
   const leaders = leadingHosts(world);
   if (leaders.length === 0) return "No server leads";
   return `${hostNames(leaders)} ${leaders.length === 1 ? "leads" : "lead"}`;
 }
 
-/** A leader stays leader when it loses its majority. */
+/** The condition that no server leads. A leader that has lost its majority still counts as one. */
 export function nobodyLeads(world: World): GoalCondition {
   const [first, second] = leadingHosts(world);
   if (first === undefined) return met("No server leads.");
@@ -79,13 +81,13 @@ function reachesMajority({ hosts, network }: World, { id, raft }: Host): boolean
   return isMajority(raft.membership, reached);
 }
 
-/** In joint consensus it takes a majority of the old voters and one of the new. */
+/** Whether the hosts are a majority; in joint consensus, of both the old and the new voters. */
 export function isMajority({ voters, outgoing }: Membership, hosts: readonly Host[]): boolean {
   const isIn = (node: NodeId): boolean => hosts.some(({ id }) => id === node);
   return jointVoteResult(voters, outgoing, isIn) === "won";
 }
 
-/** "S1", "S1 and S2", "S1, S2 and S3". */
+/** Lists the hosts' names, as in "S1, S2 and S3". */
 export function hostNames(hosts: readonly Host[]): string {
   return listOf(hosts.map(({ name }) => name));
 }

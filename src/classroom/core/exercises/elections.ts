@@ -77,11 +77,11 @@ export const TWO_LEADERS_AT_ONCE: Exercise = {
 interface Election {
   /** Whom each server voted for. A vote is on disk before it is sent, and can't be taken back. */
   readonly votes: Map<NodeId, NodeId>;
-  /** Each candidate counts its votes by the configuration in its own log. */
+  /** Each candidate's own membership, by which it counts its votes. */
   readonly members: Map<NodeId, Membership>;
 }
 
-/** The candidates, the one with the most votes first. */
+/** Counts each candidate's votes. The candidate with the most comes first. */
 function tally({ hosts }: World, { votes, members }: Election) {
   const candidates = [...members].filter(([id]) => votes.get(id) === id);
   const counted = candidates.map(([id, membership]) => {
@@ -97,7 +97,10 @@ function tally({ hosts }: World, { votes, members }: Election) {
   return counted.toSorted((a, b) => b.count - a.count);
 }
 
-/** The last vote of a term may be cast when other servers are in a later term already. */
+/**
+ * Checks for a term that none of its candidates can win. Votes are remembered by term, because the
+ * last one may be cast when other servers have already moved on.
+ */
 function split(): WorldCheck {
   const elections = new Map<Term, Election>();
   const electionOf = (term: Term): Election => {
@@ -185,7 +188,10 @@ export const NOBODY_WINS: Exercise = {
 
 const TERMS_AHEAD = 3;
 
-/** The disruptor's request may reach a follower just before it reaches the leader. */
+/**
+ * Whether a majority still follows the leader. Some followers may already have a newer term,
+ * because the disruptor's request can reach them just before it reaches the leader.
+ */
 function isFollowed({ hosts }: World, leader: Host): boolean {
   const { term, membership } = leader.raft;
   const unaware = hosts.filter(({ raft }) => raft.term <= term);

@@ -23,12 +23,12 @@ export interface Exercise {
   /** The section of the Raft paper that has the answer, such as "5.2". */
   readonly section: string;
   readonly setup: SimulationSetup;
-  /** What happens before the viewer takes over. */
+  /** What happens before the student takes over. */
   readonly start: PlayedStep;
   /** The actions that are allowed beyond `BASIC`. */
   readonly alsoAllows: readonly Action["type"][];
   readonly goal: Goal;
-  /** From a first nudge to what to press. */
+  /** The hints, from a gentle nudge to exact instructions. */
   readonly hints: readonly string[];
 }
 
@@ -37,7 +37,7 @@ export interface GoalCondition {
   /** What was achieved, or what is still to do, as a sentence. */
   readonly text: string;
   readonly isMet: boolean;
-  /** How the cluster falls short of it, as a sentence. Empty if it is met. */
+  /** A sentence on how the cluster falls short of the condition. Empty if the condition is met. */
   readonly missing: string;
 }
 
@@ -49,7 +49,7 @@ export function toDo(what: string, missing = ""): GoalCondition {
   return { text: `Still to do: ${what}.`, isMet: false, missing };
 }
 
-/** What a world no longer shows. */
+/** The history that checks need, but that the current world no longer holds. */
 interface Past {
   /** The client operations that were answered or given up. */
   readonly ended: readonly Operation[];
@@ -65,10 +65,10 @@ type Watch<Result> = (world: World, past: Past) => Result;
 
 export type WorldCheck = Watch<readonly GoalCondition[]>;
 
-/** Begins to watch a run. `metAt` is there once all conditions are met. */
+/** Starts watching a run. The watcher's result has a `metAt` once the goal is reached. */
 export type Goal = () => Watch<{ conditions: readonly GoalCondition[]; metAt?: Microseconds }>;
 
-/** Met as soon as all conditions are. */
+/** A goal that is reached as soon as all its conditions are met. */
 export function reached(begin: () => WorldCheck): Goal {
   return () => {
     const check = begin();
@@ -80,7 +80,7 @@ export function reached(begin: () => WorldCheck): Goal {
   };
 }
 
-/** Met when all conditions have held for so many seconds without a break. */
+/** A goal that is reached when all its conditions have held for `count` seconds without a break. */
 export function lasting(count: number, what: string, check: WorldCheck): Goal {
   const task = `keep it that way for ${count}\u{a0}s`;
   return () => {
@@ -100,7 +100,7 @@ export function lasting(count: number, what: string, check: WorldCheck): Goal {
   };
 }
 
-// What a student may do in an exercise. The page and the judge both ask here.
+// The actions that a student may use in an exercise. The page and the judge share these rules.
 
 type ActionType = Action["type"];
 
@@ -130,7 +130,7 @@ const BASIC = [
   "delay-message",
 ] as const satisfies readonly ActionType[];
 
-/** All other actions, as a refusal names them. */
+/** The names of all other actions, for the sentence that refuses them. */
 const NAMES: Readonly<Record<Exclude<ActionType, (typeof BASIC)[number]>, string>> = {
   compact: "compacting a log",
   "clock-speed": "changing the speed of a clock",
@@ -154,7 +154,7 @@ const NAMES: Readonly<Record<Exclude<ActionType, (typeof BASIC)[number]>, string
   "break-rules": "switching off a rule of Raft",
 };
 
-/** While links had version 2, the page offered these in every exercise. */
+/** The actions that every exercise allows in a link of version 2, whose page offered them. */
 export const OFFERED_IN_VERSION_2: readonly ActionType[] = [
   "compact",
   "clock-speed",

@@ -30,7 +30,7 @@ import {
 
 export type Judgement =
   | { readonly type: "done"; readonly at: Microseconds }
-  /** With a sentence that says what is still missing. */
+  /** The goal is not reached yet. `missing` is a sentence that says what is left to do. */
   | { readonly type: "open"; readonly missing: string }
   /** The run does not count, with a sentence that says why. */
   | { readonly type: "refused"; readonly reason: string };
@@ -55,7 +55,7 @@ export class Judge {
   readonly #onFact: FactListener = (fact) => {
     if (fact.type === "returned" || fact.type === "given-up") this.#ended.push(fact.operation);
   };
-  /** An action that happens by itself is the autopilot's. Until then, its switch did no harm. */
+  /** Refuses the run once the autopilot performs an action. Merely switching it on does no harm. */
   readonly #onEvent: FactListener = (fact, world) => {
     this.#onFact(fact, world);
     if (fact.type === "acted") this.#refuse("autopilot");
@@ -70,7 +70,9 @@ export class Judge {
     this.#watch = exercise.goal();
   }
 
-  /** Undefined if `maxSteps` events were not enough. Call it again to go on. */
+  /**
+   * Judges the run. Returns undefined if `maxSteps` events were not enough; call it again to go on.
+   */
   follow(run: Run, maxSteps = NEVER): Judgement | undefined {
     const exercise = underRules(this.#current, run.setup);
     if (exercise !== this.#exercise) {
@@ -99,7 +101,9 @@ export class Judge {
     return this.#judgement;
   }
 
-  /** What the viewer did in the run just judged until it was done, timed from where they began. */
+  /**
+   * The student's actions in the run just judged, up to its goal, timed from when they took over.
+   */
   actionsOfViewer({ actions, until }: Run): Run["actions"] {
     const all = this.#judgement?.type === "done" ? this.#done : actions;
     const own = all.slice(this.#start.actions.length).filter(({ at }) => at <= until);
@@ -110,7 +114,10 @@ export class Judge {
     return this.#judgement !== undefined && this.#judgement.type !== "open";
   }
 
-  /** The viewer takes over where the exercise's own actions end. */
+  /**
+   * Whether the run has the exercise's setup and opening actions, and nothing else before their
+   * end.
+   */
   #beginsLikeExercise({ setup, actions, until }: Run): boolean {
     const { length } = this.#start.actions;
     const first = encodeRun({ setup, actions: actions.slice(0, length), until: 0 });
@@ -164,7 +171,8 @@ export class Judge {
     const committed = this.#committed;
     for (const { disk, raft } of world.hosts) {
       if (raft.commitIndex <= committed.length) continue;
-      // Only what is on disk: a single voter commits an entry before it has written it.
+      // Read the entries from disk, because a single voter commits an entry before it has written
+      // it.
       const { index } = disk.snapshot;
       committed.push(...disk.entries.slice(committed.length - index, raft.commitIndex - index));
     }
@@ -176,7 +184,7 @@ export class Judge {
   }
 }
 
-/** Kept, so that the beginning of each is played only once. */
+/** The exercise as links of version 2 had it. Memoized, so that its opening is played only once. */
 const inVersion2 = memoizeWeak((exercise: Exercise): Exercise => ({
   ...exercise,
   setup: { ...exercise.setup, rules: "hybrid" },
@@ -188,14 +196,17 @@ const withEtcdLease = memoizeWeak((exercise: Exercise): Exercise => ({
   setup: { ...exercise.setup, readOnly: "lease" },
 }));
 
-/** A link keeps its lease. One of version 2 keeps its rules, and the actions offered then. */
+/**
+ * The exercise as it was when a link with this setup was made. An older link keeps its kind of
+ * lease, and one of version 2 also keeps its rules and allowed actions.
+ */
 export function underRules(exercise: Exercise, { rules, readOnly }: SimulationSetup): Exercise {
   const hasEarlierLease = readOnly === "lease" && exercise.setup.readOnly === "timed-lease";
   const asMade = hasEarlierLease ? withEtcdLease(exercise) : exercise;
   return rules === "hybrid" ? inVersion2(asMade) : asMade;
 }
 
-/** Playing the beginning takes some milliseconds. */
+/** Plays an exercise's opening. Memoized, because that takes some milliseconds. */
 export const beginningOf = memoizeWeak(({ id, setup, start }: Exercise): StepEnd =>
   playStep(id, start, { world: createWorld(setup), actions: [] }),
 );
@@ -205,7 +216,7 @@ export function startOf(exercise: Exercise): Run {
   return { setup: exercise.setup, actions, until: world.now };
 }
 
-/** The text of the same run, if it had ended at that time. The text must be that of a run. */
+/** Cuts an encoded run off at the time `until`. Invalid text is returned unchanged. */
 export function runTextUntil(text: string, until: Microseconds): string {
   const run = decodeRun(text);
   return run.ok && run.value.until > until ? encodeRun(runUntil(run.value, until)) : text;

@@ -16,7 +16,10 @@ import {
 import { briskCluster, isMajority, leadingHosts, ledByS1, hostNames, runs } from "./clusters.ts";
 import { type Exercise, type WorldCheck, met, reached, toDo } from "./exercise.ts";
 
-/** A server also makes snapshots of its own, but only of entries that it has applied. */
+/**
+ * Checks that a follower installs the leader's snapshot. Such a snapshot reaches beyond what the
+ * follower has applied, unlike one that it takes itself.
+ */
 function installed(): WorldCheck {
   let before: World | undefined;
   let sentTo: string | undefined;
@@ -68,7 +71,7 @@ export const SEND_SNAPSHOT: Exercise = {
   ],
 };
 
-/** The commands of clients. One that a client sent again is in several entries. */
+/** The clients' commands in these entries. A retried command may appear more than once. */
 function writesIn(entries: readonly LogEntry[]): readonly string[] {
   return entries.flatMap(({ data }) => (data.type === "normal" ? [data.value] : []));
 }
@@ -78,13 +81,13 @@ function textOf(written: string): string {
   return command === undefined ? "The write" : `${command.key} = ${command.value}`;
 }
 
-/** Follows the writes of clients from the first log that they are in. */
+/** Checks for a client's write that was in a log, and then vanished without being committed. */
 function replaced(): WorldCheck {
   const seen = new Set<string>();
   return ({ hosts }, { committed }) => {
     const logged = new Set(hosts.flatMap(({ disk }) => writesIn(disk.entries)));
     for (const each of logged) seen.add(each);
-    // A committed write that is in no log is in a snapshot.
+    // A committed write is never lost: if no log has it, a snapshot does.
     const safe = new Set(writesIn(committed));
     const open = [...seen].filter((each) => !safe.has(each));
     const lost = open.find((each) => !logged.has(each));
@@ -125,7 +128,10 @@ export const LOST_WRITE: Exercise = {
 
 const FAILURES = 2;
 
-/** Three voters can commit with replies that two sent before they crashed. That does not count. */
+/**
+ * Checks that a write is committed while two voters are down. A cluster of three doesn't count,
+ * although it can commit with replies that were sent before the crashes.
+ */
 function writtenWithTwoDown(): WorldCheck {
   let known: number | undefined;
   return (world, { committed }) => {
@@ -175,9 +181,7 @@ export const TOLERATE_TWO: Exercise = {
   ],
 };
 
-// Exercise: a lease holds only as long as clocks run at the same speed.
-
-/** A read is stale if its answer was never the committed value while the client waited. */
+/** Checks for a stale read: its answer was never the committed value while the client waited. */
 function answeredStale(): WorldCheck {
   /** The state machine after each committed entry, by index. */
   const states = [EMPTY_MACHINE];

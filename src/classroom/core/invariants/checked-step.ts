@@ -15,24 +15,22 @@ import {
 /** The state of one node: its memory while it runs, and its disk. */
 export interface CheckedNode {
   readonly id: NodeId;
-  /** Undefined while it is not running. */
+  /** The node's memory. Undefined while the node is not running. */
   readonly node: RaftNode | undefined;
   readonly disk: Disk;
-  /**
-   * The node has lost its disk at some time, and may have forgotten votes and acknowledged entries.
-   */
+  /** The node once lost its disk, so it may have forgotten votes and acknowledged entries. */
   readonly hasLostDisk: boolean;
 }
 
 /** One complete step: its write is on disk, and its messages have not left yet. */
 export interface CheckedStep {
-  /** Undefined when the node starts. */
+  /** The node before the step. Undefined when the node starts. */
   readonly before: RaftNode | undefined;
   readonly after: RaftNode;
   readonly disk: Disk;
-  /** Undefined when the node starts. */
+  /** The step's output. Undefined when the node starts. */
   readonly output: StepOutput | undefined;
-  /** All nodes, including the one that made the step, after it. */
+  /** The state of all nodes after the step. */
   readonly nodes: readonly CheckedNode[];
 }
 

@@ -41,9 +41,9 @@ export const INVARIANTS = Object.keys(CHECKS) as readonly Invariant[];
 
 export interface SimulatedViolation extends InvariantViolation {
   readonly invariant: Invariant | RaftProperty;
-  /** When it was noticed, in the clock of the caller. */
+  /** When the violation was noticed, by the caller's clock. */
   readonly at?: number;
-  /** Why Raft does not promise to prevent this. */
+  /** Why Raft does not promise to prevent this violation, such as a lost disk. */
   readonly excuse?: string;
 }
 

@@ -54,7 +54,7 @@ export function inEveryQuorum(
     const finding = committedOf(after, nodes, onDisk);
     if (finding !== undefined) return finding;
   }
-  // A log that only grew cannot break a quorum of another node.
+  // Check the other nodes' commits only if this log may have lost entries.
   if (before !== undefined && !hasLost(before.log, after.log)) return undefined;
   for (const { node } of nodes) {
     if (node === undefined || node.id === after.id) continue;

@@ -23,21 +23,21 @@ export interface CheckHistory {
 
 export interface KnownEntry {
   readonly entry: LogEntry;
-  /** The term of the entry before it. */
+  /** The term of the preceding entry. */
   readonly previousTerm: Term;
-  /** The first node that had it. */
+  /** The first node that had the entry. */
   readonly node: NodeId;
 }
 
 export interface CommittedEntry {
   readonly entry: LogEntry;
-  /** The term in which it was committed. */
+  /** The term in which the entry was committed. */
   readonly inTerm: Term;
-  /** The first node that considered it committed. */
+  /** The first node that considered the entry committed. */
   readonly node: NodeId;
 }
 
-/** Older entries are forgotten, long after every node has compacted them. */
+/** The most entries that the history remembers. Beyond that, the older half is dropped. */
 const MAX_ENTRIES = 200_000;
 const TERMS = 2 ** 20;
 

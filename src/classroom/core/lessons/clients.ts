@@ -4,7 +4,7 @@ import { PACES, seconds, setupOf } from "../simulation/index.ts";
 import { after, all, answered, committed, inFlight, leads, logEnd, status } from "./condition.ts";
 import { type Lesson, SERVERS, act, firstLeader, host, once, write } from "./lesson.ts";
 
-/** The lesson's second request, x = B, is the one that gets no answer. */
+/** Retries the lesson's second request, x = B, which got no answer. */
 const retryOfB = (keepsSerial: boolean) => act({ type: "retry", node: 3, request: 2, keepsSerial });
 
 const SURVIVORS = [2, 3, 4, 5];
@@ -18,7 +18,7 @@ export const CLIENTS: Lesson = {
   hasCommands: true,
   setup: setupOf({
     names: SERVERS,
-    // The client gives up before anybody starts an election.
+    // A long election timeout, so that the client gives up before anybody starts an election.
     pace: { ...PACES.classroom, election: seconds(12) },
     seed: 11,
     clients: { timeout: seconds(8) },

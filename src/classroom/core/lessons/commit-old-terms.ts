@@ -14,7 +14,7 @@ export const FIGURE_8: Readonly<Record<"a" | "b" | "c" | "e", readonly (readonly
 
 const SIDES = partition([1, 2], [3, 4, 5]);
 
-/** Each returns in an old term, and stands twice to get past the term of the other. */
+/** S1 and S5 each restart in an old term, and need two elections to get past the other's term. */
 const S1_STANDS = [host("restart", 1), ...standsTwice(1, 3)];
 const S5_STANDS = [act({ type: "heal" }), host("restart", 5), ...standsTwice(5, 4)];
 

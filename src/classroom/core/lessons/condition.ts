@@ -10,7 +10,7 @@ import {
 } from "../raft/index.ts";
 import { type Host, type World, hostOf, seconds, storedValue } from "../simulation/index.ts";
 
-/** `since`: when the step last acted, or began. `now` can be later than the last event. */
+/** `since` is the time of the step's last action, or of its start. `now` may lie between events. */
 export type StepTime = Readonly<Record<"since" | "now", World["now"]>>;
 
 export type LessonCondition = (world: World, time: StepTime) => boolean;
@@ -19,7 +19,7 @@ export function all(...of: readonly LessonCondition[]): LessonCondition {
   return (world, time) => of.every((isMet) => isMet(world, time));
 }
 
-/** So many seconds have passed since the step's last action, or since its beginning. */
+/** Met `count` seconds after the step's last action, or after its start if it has had none. */
 export function after(count: number): LessonCondition {
   return (_, { since, now }) => now - since >= seconds(count);
 }
@@ -31,17 +31,17 @@ export function inFlight(kind: RaftMessage["type"]): LessonCondition {
   return ({ network }) => network.inFlight.some(({ message }) => message.type === kind);
 }
 
-/** Any running node has this role. */
+/** Met when any running node has this role. */
 export function someone(name: RaftRole): LessonCondition {
   return ({ hosts }) => hosts.some((host) => hasRole(host, name));
 }
 
-/** All of these nodes exist, and pass the test. */
+/** Met when all of these nodes exist and pass the test. */
 function each(nodes: readonly NodeId[], test: (host: Host) => boolean): LessonCondition {
   return (world) => nodes.map((node) => hostOf(world, node)).every((host) => host && test(host));
 }
 
-/** The node is running in this role, and in this term if there is one. */
+/** Met when the node is running in this role, and in this term if one is given. */
 export function role(node: NodeId, name: RaftRole, term?: Term): LessonCondition {
   return each([node], (host) => hasRole(host, name) && host.raft.term === (term ?? host.raft.term));
 }
@@ -58,23 +58,23 @@ export function reachedTerm(node: NodeId, least: Term): LessonCondition {
   return each([node], ({ raft }) => raft.term >= least);
 }
 
-/** The nodes know that all entries up to this index are committed. */
+/** Met when the nodes know that all entries up to this index are committed. */
 export function committed(index: LogIndex, ...nodes: readonly NodeId[]): LessonCondition {
   return each(nodes, ({ raft }) => raft.commitIndex >= index);
 }
 
-/** The logs on disk have at least this many entries. */
+/** Met when the nodes' logs on disk reach at least this index. */
 export function logEnd(least: LogIndex, ...nodes: readonly NodeId[]): LessonCondition {
   return each(nodes, ({ disk }) => lastIndex(disk) >= least);
 }
 
-/** The terms of all entries on the node's disk, in order. */
+/** Met when the entries on the node's disk have exactly these terms. */
 export function logTerms(node: NodeId, ...terms: readonly Term[]): LessonCondition {
   const isWritten = ({ disk, raft }: Host) => disk.entries.length === raft.log.entries.length;
   return each([node], (host) => isWritten(host) && termsOf(host).join() === terms.join());
 }
 
-/** The same for all nodes, from the first on. */
+/** Met when each node's log has the given terms. The first list is for node 1. */
 export function logs(terms: readonly (readonly Term[])[]): LessonCondition {
   return all(...terms.map((own, index) => logTerms(index + 1, ...own)));
 }
@@ -87,7 +87,7 @@ export function stores(node: NodeId, key: string, value: string): LessonConditio
   return each([node], ({ machine }) => storedValue(machine, key) === value);
 }
 
-/** The nodes take these for the voters. */
+/** Met when each of the nodes has exactly this list of voters. */
 export function voters(list: readonly NodeId[], ...nodes: readonly NodeId[]): LessonCondition {
   return each(nodes, ({ raft }) => raft.membership.voters.join() === list.join());
 }

@@ -21,12 +21,12 @@ export interface LessonStep {
   /** Used in links; unique in the lesson. */
   readonly id: string;
   readonly title: string;
-  /** One paragraph after the other, each when its condition is met; without one, at once. */
+  /** The step's paragraphs. They appear in order, each as soon as its condition, if any, is met. */
   readonly text: readonly (string | TimedText)[];
   readonly marks?: LogMarks;
   /** The logs end in a column with the value that each server holds. */
   readonly hasValues?: true;
-  /** Where picture and logs share one place, the logs come first. */
+  /** Shows the logs rather than the picture, if there is room for only one of them. */
   readonly isAboutLogs?: true;
   /** Shows which members of its configuration agree with each leader or candidate. */
   readonly hasMembers?: true;
@@ -37,12 +37,12 @@ export interface LessonStep {
   /** Ends the step, once all actions are done. */
   readonly until: LessonCondition;
   readonly prediction?: Prediction;
-  /** Continues from the end of that step instead of the previous one: an alternative future. */
+  /** The id of an earlier step to continue from, in order to show another outcome. */
   readonly continuesFrom?: string;
 }
 
 export interface StepAction {
-  /** Without a condition: right after the previous action. */
+  /** When to perform the action. Without a condition, it follows the previous action at once. */
   readonly when: LessonCondition | undefined;
   readonly action: Action;
 }
@@ -73,8 +73,6 @@ export interface LessonEntry {
   readonly index: LogIndex;
   readonly term: Term;
 }
-
-// Short functions to write the actions and paragraphs of a lesson.
 
 /** Names of the servers, as in the Raft paper. */
 export const SERVERS = ["S1", "S2", "S3", "S4", "S5"];

@@ -23,7 +23,7 @@ export const FIGURE_7: readonly (readonly number[])[] = [
   [1, 1, 1, 2, 2, 2, 3, 3, 3, 3, 3],
 ];
 
-/** What f writes in terms 2 and 3, and nobody else gets. */
+/** The entries that server f writes in terms 2 and 3, which no other server gets. */
 const F_ALONE = [4, 5, 6, 7, 8, 9, 10, 11].map((index) => ({ index, term: index < 7 ? 2 : 3 }));
 
 const REPAIRED = [1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 8];

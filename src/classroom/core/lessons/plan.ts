@@ -30,18 +30,18 @@ export interface LessonPlan {
 
 export interface PlannedStep {
   readonly step: LessonStep;
-  /** Before anything in the step has happened. */
+  /** When the step starts, before any of its actions. */
   readonly startsAt: Microseconds;
-  /** After everything in the step has happened. */
+  /** When the step ends, after all of its actions. */
   readonly endsAt: Microseconds;
   /** When the question is asked; without one, when the step ends. */
   readonly pausesAt: Microseconds;
   readonly paragraphs: readonly Paragraph[];
   /** Kinds of messages in flight at some time of the step. */
   readonly kinds: ReadonlySet<string>;
-  /** For the whole run so far, oldest first. */
+  /** The clients' requests since the start of the lesson, oldest first. */
   readonly requests: readonly ClientRequest[];
-  /** From the beginning of the lesson to the end of this step. */
+  /** The run from the start of the lesson to the end of this step. */
   readonly run: Run;
   /** The states at the beginning and at the end of the step. */
   readonly before: World;
@@ -59,7 +59,7 @@ export interface ClientRequest {
   readonly calledAt: Microseconds;
   /** "x = red" for a write, "x?" for a read. */
   readonly text: string;
-  /** Absent while the client waits. If no answer has arrived, it has given up. */
+  /** How the request ended; absent while the client waits. `hasArrived` is false if it gave up. */
   readonly answer?: {
     readonly at: Microseconds;
     readonly text: string;
@@ -69,7 +69,7 @@ export interface ClientRequest {
 
 /** Steps and their actions start at multiples of this. */
 const GRID = milliseconds(10);
-/** A longer step waits for something that never happens. */
+/** The time limit of a step. A longer step must be waiting for something that never happens. */
 const LONGEST_STEP = seconds(300);
 
 /** Where a step ends, and everything that was done until then. */
@@ -90,7 +90,7 @@ export function planLesson(lesson: Lesson): LessonPlan {
   return { lesson, steps };
 }
 
-/** Also finds out when each paragraph appears, and when the question is asked. */
+/** Plays a step, and records when each paragraph appears and when the question is asked. */
 function planStep({ id, setup }: Lesson, step: LessonStep, from?: PlannedStep): PlannedStep {
   const { text, prediction } = step;
   const name = `${id}/${step.id}`;
@@ -121,7 +121,10 @@ function planStep({ id, setup }: Lesson, step: LessonStep, from?: PlannedStep): 
 /** The part of a step that decides what happens. */
 export type PlayedStep = Pick<LessonStep, "actions" | "until">;
 
-/** Actions start after the step's first instant, so that the state before them can be shown. */
+/**
+ * Plays a step to its end. No action happens at its first instant, so that the page can show the
+ * state before the actions.
+ */
 export function playStep(
   name: string,
   step: PlayedStep,

@@ -1,6 +1,6 @@
 /**
- * A node's log as far as the node itself has shown it. Nothing is filled in from another node's
- * log: the rules that would allow that are under test.
+ * A node's log, as far as the node itself has shown it. Nothing is inferred from other nodes' logs,
+ * because the program under test may break the rules that would allow that.
  */
 import type { LogPosition } from "../../../core/stream/protocol/index.ts";
 import {
@@ -14,10 +14,10 @@ import {
 export { termInRuns };
 
 export interface KnownLog {
-  /** Sorted. The term of an entry between two runs is unknown. */
+  /** The known entries, sorted by index. The term of an entry between two runs is unknown. */
   readonly runs: readonly TermRun[];
   readonly length: number;
-  /** The log may be longer. */
+  /** The log's end is unknown: it may be longer than `length`. */
   readonly isOpen: boolean;
   /** Entries that a new leader or a restart may have changed unseen. They are not drawn. */
   readonly doubted: readonly TermRun[];
@@ -25,18 +25,18 @@ export interface KnownLog {
 
 export const UNKNOWN_LOG: KnownLog = { runs: [], length: 0, isOpen: true, doubted: [] };
 
-/** What is known of the node whose log it is. */
+/** What is known of the node that holds a log. */
 export interface LogOwner {
-  /** Its log grows only by entries that it makes itself. */
+  /** The node is the leader, so its log grows only by entries that it creates itself. */
   readonly isLeading: boolean;
   readonly commitIndex: number;
   /**
-   * The node reports where its log ends. A message may be printed late, so it can't move that end.
+   * The node reports where its log ends. Messages, which may be printed late, don't move that end.
    */
   readonly reportsEnd: boolean;
 }
 
-/** The node says that its log ends with this entry. */
+/** The log after the node has said that it ends with this entry. */
 export function withEnd(log: KnownLog, index: number, term: number | undefined, owner: LogOwner) {
   if (!log.isOpen && index === log.length && (term ?? 0) === (termInRuns(log.runs, index) ?? 0))
     return log;
@@ -45,7 +45,7 @@ export function withEnd(log: KnownLog, index: number, term: number | undefined, 
   return { ...shown, runs, length: index, isOpen: false };
 }
 
-/** The node has sent or acknowledged these adjacent entries. */
+/** The log after the node has sent or acknowledged these adjacent entries. */
 export function withEntries(log: KnownLog, positions: readonly LogPosition[], owner: LogOwner) {
   const entries = positions.filter(({ index }) => index > 0);
   const isEndFixed = owner.reportsEnd && !log.isOpen;
@@ -56,7 +56,7 @@ export function withEntries(log: KnownLog, positions: readonly LogPosition[], ow
   return { ...put(log, entries, owner), length: log.length };
 }
 
-/** Whether the node has kept its log is under test, too. */
+/** The log after a restart. All entries are in doubt, since the program may not have saved them. */
 export function afterRestart({ runs, doubted }: KnownLog): KnownLog {
   return { ...UNKNOWN_LOG, doubted: overlay(doubted, runs) };
 }

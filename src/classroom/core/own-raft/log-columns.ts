@@ -21,7 +21,7 @@ export function logColumns(
       if (first <= log.length) ends.add(first - 1).add(Math.min(last, log.length));
     ends.add(log.length).add(commitIndex).add(applied);
   }
-  // A log that may be longer than all others needs room to say so.
+  // If the longest log's end is unknown, add a column in which to show that.
   const longest = Math.max(0, ...ends);
   if (nodes.some(({ log }) => log.isOpen && log.length === longest)) ends.add(longest + 1);
   const newest = Math.max(fewest, ...ends);

@@ -1,4 +1,4 @@
-/** Follows the messages of one test: what each shows of its sender, and what is worth telling. */
+/** Builds a `TestRun` from the messages of one test: each node's state over time, and its news. */
 import { type Instant, entryOf } from "../../../core/base/index.ts";
 import { type ClusterNode, nameOf, statusOf } from "../../../core/stream/cluster/index.ts";
 import type { Conventions } from "../conventions/index.ts";
@@ -13,7 +13,7 @@ import {
 import { type LogOwner, UNKNOWN_LOG, afterRestart, withEnd, withEntries } from "./known-log.ts";
 import type { KnownNodeState, NodeGroups, NodeNews, TestRun } from "./test-run.ts";
 
-/** The picture has no room for more. */
+/** The most nodes that the picture has room for. */
 const NODES_LIMIT = 50;
 const NOTHING_KNOWN = { log: UNKNOWN_LOG, commitIndex: undefined, applied: undefined };
 
@@ -23,7 +23,7 @@ export class RunBuilder {
   readonly #requests = new OpenRequests();
   readonly #reportsEnd = new Set<string>();
   readonly #reportsCommit = new Set<string>();
-  /** By candidate: the votes of its newest term. */
+  /** The votes that each candidate has got in its newest term. */
   readonly #votes = new Map<string, Extract<NodeNews, { type: "votes" }>>();
 
   constructor(from: Instant, conventions: Conventions) {
@@ -45,7 +45,7 @@ export class RunBuilder {
     return this.run;
   }
 
-  /** Role and term are those of the cluster's state. */
+  /** Records a node's role and term when the observed cluster changes. */
   onNode(node: ClusterNode, at: Instant): void {
     const { nodes, leads, news } = this.run;
     const { uuid } = node;
@@ -59,7 +59,7 @@ export class RunBuilder {
       nodes.set(uuid, { uuid, name: nameOf(node), history });
     } else if (before.status === status && before.term === term) return;
     this.#change(uuid, at, { status, term });
-    // Only a candidate's log stands still.
+    // Unless the node is a candidate or down, its log may now grow without our seeing it.
     const mayGrow = status !== "candidate" && status !== "inactive" && !this.#reportsEnd.has(uuid);
     if (mayGrow && before?.log.isOpen === false)
       this.#change(uuid, at, { log: { ...before.log, isOpen: true } });
@@ -73,7 +73,7 @@ export class RunBuilder {
 
   onReport({ uuid, raft = {} }: NodeReport, at: Instant): void {
     const facts = this.#facts(uuid);
-    // The instance that was stopped may still report.
+    // Ignore reports of a node that is down: its stopped instance may still be printing.
     if (facts === undefined || facts.status === "inactive") return;
     const { lastLogIndex, lastLogTerm, commitIndex, lastApplied } = raft;
     if (isIndex(lastLogIndex)) {
@@ -139,7 +139,7 @@ export class RunBuilder {
 
   #onVote({ source, target }: EventMessage, fields: RaftFields, at: Instant): void {
     const { isGranted } = fields;
-    // A reply that lags does not say in which term the vote was given.
+    // If the program's replies carry outdated terms, the term of this vote is unknown.
     const term = this.run.conventions.hasLaggingTerms ? undefined : fields.term;
     if (isGranted === false)
       this.run.news.push({ type: "refused", at, node: source, asker: target, isVote: true });
@@ -182,7 +182,7 @@ function isIndex(value: number | undefined): value is number {
   return Number.isSafeInteger(value) && (value ?? 0) >= 0;
 }
 
-// Finds the entries that a reply acknowledges: those of its request.
+// Matches replies with their requests, to find the entries that a reply acknowledges.
 
 interface SentEntries {
   readonly at: Instant;
@@ -191,12 +191,12 @@ interface SentEntries {
   readonly entries: readonly LogPosition[];
 }
 
-/** Longer than a lab's network holds back a reply. */
+/** How long a request waits for its reply. A lab's test network delays replies by less. */
 const REPLY_MS = 3_000;
 const OPEN_LIMIT = 500;
 
 class OpenRequests {
-  /** By link. Without `call` it is only known how many of the requests were answered. */
+  /** The requests on each link. Replies without a `call` number are only counted, in `answered`. */
   readonly #links = new Map<string, { sent: SentEntries[]; answered: number }>();
 
   add({ source, target }: EventMessage, request: SentEntries): void {
@@ -209,7 +209,9 @@ class OpenRequests {
     }
   }
 
-  /** If the reply may belong to several requests, it acknowledges what all of them have. */
+  /**
+   * The request that a reply answers. If several may, only the entries common to all are returned.
+   */
   answer({ source, target }: EventMessage, { call }: RaftFields): SentEntries | undefined {
     const link = this.#links.get(JSON.stringify([target, source]));
     if (link === undefined) return undefined;
@@ -227,14 +229,14 @@ class OpenRequests {
   }
 }
 
-// Makes steps of the lines that a test prints about itself.
+// Turns the lines that a test prints about itself into the steps of its run.
 
 /** Crashes and cuts that follow each other within this time are one step. */
 const BURST_MS = 15;
 
 interface Burst {
   at: Instant;
-  /** The network before it. */
+  /** The network's groups before the burst. */
   readonly groups: NodeGroups;
   readonly crashed: Set<string>;
   readonly restarted: Set<string>;
@@ -245,7 +247,7 @@ class TestSteps {
   readonly #stopped = new Set<string>();
   #groups: NodeGroups = [];
   #burst: Burst | undefined;
-  /** The place of the step that says how the test ended. */
+  /** The index of the step that says whether the test passed or failed. */
   #verdict: number | undefined;
 
   constructor(run: TestRun) {
@@ -256,7 +258,7 @@ class TestSteps {
     const run = this.#run;
     if (mark.type === "applied" || mark.type === "received" || mark.type === "instance") return;
     if (mark.type === "start" || mark.type === "stop" || mark.type === "network") {
-      // Cleaning up after the verdict is no step.
+      // Ignore the cleanup after the test has passed or failed.
       if (this.#verdict !== undefined) return;
       if (at - (this.#burst?.at ?? at) > BURST_MS) this.endBurst();
       this.#burst ??= { at, groups: this.#groups, crashed: new Set(), restarted: new Set() };
@@ -277,7 +279,7 @@ class TestSteps {
     if (mark.type === "test" || "node" in mark) return;
     const verdict = run.steps[this.#verdict ?? -1];
     if (mark.type === "failed" && verdict?.type === "failed") {
-      // The first line may have no text yet.
+      // Merge repeated failures into one step. The first may have come without a text.
       run.steps[this.#verdict ?? 0] = { ...verdict, text: verdict.text || mark.text };
       return;
     }
@@ -289,7 +291,7 @@ class TestSteps {
     if (this.#burst === undefined) return;
     const { at, groups: before, crashed, restarted } = this.#burst;
     this.#burst = undefined;
-    // A test disconnects what it crashes, and connects what it restarts: that is no cut.
+    // Compare only running nodes: a test disconnects a node to crash it, which is no partition.
     const running = (groups: NodeGroups, also: ReadonlySet<string>): NodeGroups =>
       groups
         .map((group) => group.filter((node) => !this.#stopped.has(node) && !also.has(node)))
@@ -297,7 +299,7 @@ class TestSteps {
         .toSorted((a, b) => b.length - a.length);
     const groups = running(this.#groups, new Set());
     const isSame = keyOf(groups) === keyOf(running(before, restarted));
-    // Setting up a cluster stops and starts each node.
+    // Restarts before the first message are only the test setting up its cluster.
     const isSetUp = this.#run.messages.length === 0;
     const faults = {
       crashed: [...crashed].filter((node) => this.#stopped.has(node)),

@@ -13,7 +13,7 @@ export interface CheckedRuns {
   readonly report: CheckReport;
 }
 
-/** The clock of a recording counts microseconds. */
+/** The resolution of a recording's clock: one microsecond. */
 const TICK_MS = 0.001;
 
 export class RunReader {
@@ -32,7 +32,7 @@ export class RunReader {
     this.#at = frame.at;
     this.#check.addFrame(frame);
     const messages = decode(frame.wire).flatMap((decoded) => (decoded.ok ? [decoded.value] : []));
-    // The role that follows from a message comes after it, but held when it was sent.
+    // An inferred role follows its message in the frame, but must be applied before it.
     if (messages[0]?.type === "event" && messages.length === 2 && !testMarkOf(messages[0]))
       messages.sort((a, b) => Number(b.type === "nodechange") - Number(a.type === "nodechange"));
     for (const message of messages) this.#settling.run(() => this.#add(message, frame.at), message);
@@ -48,7 +48,7 @@ export class RunReader {
       const { at, test } = finding;
       const run =
         runs.findLast(({ from, name }) => from <= at && (test ?? name) === name) ?? runs[0];
-      // What is found when a test ends may bear the time of the next one's first line.
+      // Keep the finding within its test: it may carry the time of the next test's first line.
       run?.findings.push({ ...finding, at: instant(Math.min(at, run.until)) });
     }
     return { runs, report };
@@ -69,7 +69,7 @@ export class RunReader {
     }
     const builder = this.#builder;
     builder.run.until = at;
-    // Before the state changes: a node that the test stops is not down by itself.
+    // Handle the mark first, so that a node which the test stops is not reported as going down.
     if (mark !== undefined) builder.onMark(mark, at);
     this.#observer.apply({ ok: true, value: message }, at, ({ after }) => {
       if (after !== undefined) builder.onNode(after, at);

@@ -10,7 +10,7 @@ export interface KnownNodeState {
   readonly at: Instant;
   readonly status: NodeStatus;
   readonly term: number | undefined;
-  /** The test has crashed it. */
+  /** The test has crashed the node. */
   readonly isStopped: boolean;
   readonly log: KnownLog;
   readonly commitIndex: number | undefined;
@@ -19,7 +19,7 @@ export interface KnownNodeState {
 
 interface TestedNode {
   readonly uuid: string;
-  /** Safe to display. */
+  /** The node's name, made safe to display. */
   readonly name: string;
   readonly history: KnownNodeState[];
 }
@@ -70,7 +70,10 @@ export interface SentMessage {
   readonly isLost: boolean;
 }
 
-/** All lists are sorted by time, except the findings: the likely cause, then the wrong ones. */
+/**
+ * One test. Its lists are sorted by time, except `findings`, which has the likely cause first, then
+ * the errors, then the notes.
+ */
 export interface TestRun {
   name: string | undefined;
   readonly from: Instant;
@@ -90,7 +93,7 @@ interface Timed {
   readonly at: number;
 }
 
-/** How many of the list have happened by then. */
+/** How many items of the sorted list have happened by the time `at`. */
 export function countUntil(list: readonly Timed[], at: number): number {
   return firstIndexWhere(0, list.length, (index) => (list[index]?.at ?? 0) > at);
 }
@@ -107,7 +110,7 @@ export function failedStepOf({ steps }: TestRun) {
   return steps.find((step) => step.type === "failed");
 }
 
-/** A step and the later line that says how it went are one step, at the time when it began. */
+/** Merges each step with the later line that gives its result. The step keeps its starting time. */
 export function joinedSteps(steps: readonly TestStep[]): readonly TestStep[] {
   const joined: TestStep[] = [];
   const open = new Map<string, { readonly place: number; readonly at: Instant }>();
@@ -122,7 +125,7 @@ export function joinedSteps(steps: readonly TestStep[]): readonly TestStep[] {
   return joined;
 }
 
-/** A test that only has notes must not hide a later one that failed, crashed or hung. */
+/** The test to open first. One that failed, stalled or broke a rule beats one with only notes. */
 export function firstToShow(runs: readonly TestRun[]): TestRun | undefined {
   const isGrave = ({ level, kind }: CheckResult): boolean =>
     level === "wrong" || kind === "stalled";
@@ -133,7 +136,7 @@ export function firstToShow(runs: readonly TestRun[]): TestRun | undefined {
   );
 }
 
-/** The first finding, or else the failed check, or else the end. */
+/** The instant at which to open a test: its first finding, or else its result, or else its end. */
 export function openingOf(run: TestRun): Instant {
   return run.findings[0]?.at ?? (failedStepOf(run) ?? passOf(run))?.at ?? run.until;
 }

@@ -1,4 +1,4 @@
-/** Knows a message of Raft by its fields, whatever the program calls it. */
+/** Recognises a Raft message by its name and fields, whatever the program calls it. */
 import {
   KNOWN_KINDS,
   type RaftFields,
@@ -6,7 +6,7 @@ import {
   requestKindOf,
 } from "../../../core/stream/protocol/index.ts";
 
-/** Only a leader sends these. */
+/** The kinds of message that only a leader sends. */
 export const LEADER_KINDS: ReadonlySet<string> = new Set([
   "heartbeat",
   "append-entries",
@@ -15,12 +15,12 @@ export const LEADER_KINDS: ReadonlySet<string> = new Set([
 
 const REPLY = /-(?:response|resp|res|rsp|answer|result|ack|ok)$/;
 const REPLY_FIRST = /^(?:reply|response|resp|answer|ack)-(?:to-)?(.+)$/;
-/** Such as `voted` or `vote-denied`. */
+/** A name in the past tense, such as `voted` or `vote-denied`, suggests a reply. */
 const PAST_TENSE = /(?<!request)ed$/;
 const KNOWN: ReadonlySet<string> = new Set([...KNOWN_KINDS, "pre-vote"]);
-/** A pre-vote has the fields of a vote, so only its name tells. */
+/** The names of pre-votes, which their fields don't distinguish from real votes. */
 const PRE_VOTE = /(?:^|-)pre(?:-|vote|elect)|poll|canvass|straw|probe/;
-/** For messages that have a term, and no other telling field. */
+/** The kind that each name suggests, for messages whose fields don't decide it. */
 const BY_NAME = [
   [/vote|^rv$/, "request-vote"],
   [/heart-?beat|^hb$/, "heartbeat"],
@@ -32,7 +32,7 @@ export function isKnownKind(kind: string): boolean {
   return KNOWN.has(requestKindOf(kind));
 }
 
-/** `Raft.RequestVote` and `AppendEntriesResponse` in the style of the Export API. */
+/** Converts a name to the Export API's style: `Raft.RequestVote` becomes `request-vote`. */
 export function kindName(text: string): string {
   const words = text
     .replace(/^\w+\.(?=\w)/, "")
@@ -44,7 +44,7 @@ export function kindName(text: string): string {
     .replace(REPLY, "-reply");
 }
 
-/** The kind of the Export API; `name` itself if nothing tells. */
+/** The message's kind in the Export API, or `name` itself if the message is not recognised. */
 export function messageKindOf(name: string, fields: RaftFields): string {
   const request = requestKindOf(name);
   const isAnswer = isReply(name) || (!KNOWN.has(name) && hasVerdict(name, fields));
@@ -56,14 +56,15 @@ export function messageKindOf(name: string, fields: RaftFields): string {
 
 function hasVerdict(name: string, fields: RaftFields): boolean {
   if (fields.isGranted === undefined || fields.has("prevLogIndex")) return false;
-  // Some put their log's end into every message; others send `false` in a request's unused fields.
+  // `false` beside a `lastLogTerm` is ambiguous: it may be a refusal, or a request's unused field.
+  // The name decides then.
   return fields.isGranted || !fields.has("lastLogTerm") || PAST_TENSE.test(name);
 }
 
 function requestKindBy(name: string, fields: RaftFields, isAnswer: boolean): string | undefined {
   if (!isAnswer && fields.has("prevLogIndex")) return "append-entries";
   if (!isAnswer && fields.has("lastIncludedIndex")) return "install-snapshot";
-  // A service's own messages may be called PutAppend, and have no term.
+  // Without a term it is not a Raft message, even if it has a name such as PutAppend.
   if (!fields.has("term")) return undefined;
   const named = BY_NAME.find(([pattern]) => pattern.test(name))?.[1];
   if (named !== undefined) return named;

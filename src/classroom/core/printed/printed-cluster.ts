@@ -17,7 +17,7 @@ import { type TestMark, markEvent } from "./test-marks.ts";
 interface Life {
   isStopped: boolean;
   instance: number;
-  /** Its reports of state say their instance. */
+  /** The node's state reports carry an instance number. */
   hasInstances: boolean;
   /** The node reports its role itself. */
   reportsRole: boolean;
@@ -27,7 +27,7 @@ interface Life {
   term: number;
 }
 
-/** The flag beside a role that the node did not report. */
+/** The flag that marks a role as inferred from messages, and not reported by the node. */
 const INFERRED = "|inferred";
 const REQUESTS_LIMIT = 10_000;
 
@@ -37,7 +37,7 @@ export function isInferred({ state }: NodeReport): boolean {
 
 export class PrintedCluster {
   readonly #lives = new Map<string, Life>();
-  /** The kinds of the requests whose names don't say them. */
+  /** The recognised kinds of recent requests, so that their replies can be given the same kind. */
   readonly #requests = new Map<string, string>();
 
   readonly #onLeftOut: () => void;
@@ -56,13 +56,14 @@ export class PrintedCluster {
     const life = this.#lifeOf(writer);
     if (mark?.type === "start" || mark?.type === "stop") {
       life.isStopped = mark.type === "stop";
-      // After a stop, only a larger number is a running instance.
+      // A stop adds a half, so that the stopped instance's number is too low and the next one
+      // passes.
       life.instance = Math.max(
         life.isStopped ? Math.floor(life.instance) + 0.5 : life.instance,
         instance ?? -Infinity,
       );
       life.role = life.isStopped ? "inactive" : "follower";
-      // The node may have forgotten its term.
+      // Reset the term after a restart, because a faulty program may have forgotten it.
       if (!life.isStopped && life.instance > 0) {
         life.term = 0;
         life.hasStood = false;
@@ -81,7 +82,8 @@ export class PrintedCluster {
   #onReport(line: PrintedLine, { uuid, state, raft }: NodeReport, life: Life): readonly string[] {
     life.reportsRole ||= state !== undefined && state !== "inactive";
     if (state === "inactive") {
-      // A stopped instance may go on reporting: its facts say nothing of one that runs again.
+      // A stopped instance may go on reporting. Drop its report if the node has a newer term by
+      // now.
       if ((raft?.term ?? life.term) < life.term) return this.#leaveOut();
       life.role = state;
       const ts = line.message?.ts;
@@ -112,7 +114,7 @@ export class PrintedCluster {
     }
     if (details === name && this.#requests.size === 0) return details;
     if (this.#requests.size >= REQUESTS_LIMIT) {
-      // The oldest were answered long ago.
+      // Forget the older half of the requests, which were answered long ago.
       for (const key of [...this.#requests.keys()].slice(0, REQUESTS_LIMIT / 2))
         this.#requests.delete(key);
     }
@@ -146,7 +148,10 @@ function writerOf(message: Message, mark: TestMark | undefined): string | undefi
   return message.type === "event" ? message.source : message.node.uuid;
 }
 
-/** A request for a vote may be printed late, when its election is already decided. */
+/**
+ * Infers the sender's role from its message. A vote request makes it a candidate only once in a
+ * term, because a request may be printed after its election is decided.
+ */
 function inferredFrom(
   { source, details }: EventMessage,
   fields: RaftFields,
@@ -159,7 +164,7 @@ function inferredFrom(
   if (LEADER_KINDS.has(details)) role = "leader";
   else if (details === "request-vote") role = isNewTerm || !life.hasStood ? "candidate" : undefined;
   else if (details === "request-vote-reply") role = isNewTerm ? "follower" : undefined;
-  // If it refused an old leader, it may stand or lead itself.
+  // A refusal doesn't show a follower: candidates and leaders also refuse an outdated leader.
   else if (LEADER_KINDS.has(requestKindOf(details)))
     role = isNewTerm || fields.isSuccess === true ? "follower" : undefined;
   if (role === undefined || (role === life.role && !isNewTerm)) return [];

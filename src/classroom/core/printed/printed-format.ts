@@ -18,7 +18,7 @@ const TORN = "Two writers may have overwritten each other, or the program ended 
 const EARLIEST_DATE = 946_684_800_000;
 /** The most messages that may come before the first one with a timestamp. */
 const EARLY_LIMIT = 1_000;
-/** The first so many times lie below this in seconds, and above it in milliseconds. */
+/** Timestamps are read as seconds if the first `times` of them are all below `span`. */
 const IN_SECONDS = { times: 50, span: 20 };
 const SECONDS = "Its times were read as seconds: as milliseconds they would be too close.";
 
@@ -29,9 +29,9 @@ async function* messagesInOutput(
   const write = createLineWriter("input");
   /** The first timestamp; "none" if no message has one. */
   let start: number | "none" | undefined;
-  /** Milliseconds per unit of the times. */
+  /** How many milliseconds one unit of the timestamps is. */
   let unit = 1;
-  /** The messages until both are known. */
+  /** The messages that are held back until `start` and `unit` are known. */
   const early: { readonly frame: string; readonly time: number | undefined }[] = [];
   let at = 0;
   let others = 0;
@@ -83,7 +83,7 @@ async function* messagesInOutput(
   if (splitter.note !== undefined) note(splitter.note, true);
 }
 
-/** Our own frames end with their time, which saves parsing them again. */
+/** A frame's timestamp. Our own frames end with it, so most need not be parsed again. */
 function timeOf(frame: string): number | undefined {
   const time = /,"ts":(\d+(?:\.\d+)?)\}\]?$/.exec(frame.slice(-40))?.[1];
   if (time !== undefined) return Number(time);
@@ -91,7 +91,9 @@ function timeOf(frame: string): number | undefined {
   return read?.ok === true ? read.value.ts : undefined;
 }
 
-/** Times since the program's start, with fractions, that lie too close for milliseconds. */
+/**
+ * Whether the timestamps are in seconds: they have fractions, and are too small for milliseconds.
+ */
 function areSeconds(times: readonly number[]): boolean {
   return Math.max(...times) < IN_SECONDS.span && !times.every(Number.isInteger);
 }

@@ -7,7 +7,10 @@ import { RaftFields } from "../../../core/stream/protocol/index.ts";
 import { PrintedCluster } from "./printed-cluster.ts";
 import { type PrintedLine, readLine } from "./printed-line.ts";
 
-/** A cluster that was stopped sends fewer late messages. */
+/**
+ * How many lines must continue the old terms after a repeated `members` line, to show that the
+ * cluster goes on. A stopped cluster prints fewer late lines than this.
+ */
 const GOES_ON_LINES = 10;
 
 /** What a node says of itself in one line. */
@@ -20,9 +23,9 @@ interface Claim {
 /** A repeated `members` line whose meaning is still open. */
 interface Repeat {
   readonly line: PrintedLine;
-  /** How often it came: each time one process may have started again. */
+  /** How often the line was repeated. Each repeat may be one process that has restarted. */
   count: number;
-  /** The newest leader before it. */
+  /** The newest leader before the line. */
   readonly leader: Claim | undefined;
   linesSince: number;
 }
@@ -37,17 +40,19 @@ export class PrintedLineReader {
   /** How many lines of stopped instances were left out. */
   leftOut = 0;
   #members: string | undefined;
-  /** By node: its last term. */
+  /** Each node's last term. */
   readonly #terms = new Map<string, number>();
   #leader: Claim | undefined;
   #repeat: Repeat | undefined;
-  /** By node: its line that went back to term 0, in this cluster or in the next. */
+  /**
+   * Lines in which a node went back to term 0, held until we know whether a new cluster has begun.
+   */
   readonly #held = new Map<string, PrintedLine>();
   #cluster = this.#newCluster();
 
   /**
-   * The frames that are due; undefined if the line says nothing of Raft. `isJoining`: its writer
-   * is known to be one more process of a cluster that runs.
+   * Reads a line, and returns the frames that are now ready, or undefined if it is not about Raft.
+   * `isJoining` means that the line comes from a process that joins the running cluster.
    */
   read(text: string, isJoining = false): readonly string[] | undefined {
     const line = readLine(text);
@@ -65,7 +70,7 @@ export class PrintedLineReader {
     return frames;
   }
 
-  /** The frames that still wait when the lines end. */
+  /** Releases the frames of the lines that were held back. */
   flush(): readonly string[] {
     const frames = [...this.#held.values()].flatMap((line) => this.#cluster.frames(line));
     this.#held.clear();
@@ -79,7 +84,7 @@ export class PrintedLineReader {
       return [...this.flush(), ...this.#begin(line)];
     }
     if (isJoining) return [];
-    // Without terms nothing will show that the cluster goes on.
+    // If the program prints no terms, assume a new cluster once the old one has had a leader.
     if (this.#terms.size === 0) return this.#leader === undefined ? [] : this.#begin(line);
     if (this.#repeat?.linesSince === 0) this.#repeat.count += 1;
     else this.#repeat = { line, count: 1, leader: this.#leader, linesSince: 0 };
@@ -119,14 +124,16 @@ export class PrintedLineReader {
   }
 }
 
-/** The node wants to lead a term that was won before the `members` line. */
+/** Whether the node is candidate or leader in a term that was won before the `members` line. */
 function repeatsElection({ leader, linesSince }: Repeat, { node, term = 0, role }: Claim): boolean {
   if (term > (leader?.term ?? 0)) return false;
   if (role === "candidate") return term === 1;
   return role === "leader" && linesSince === 0 && node !== leader?.node;
 }
 
-/** Replies say nothing here: they may be printed long after they were sent. */
+/**
+ * The term and role that a line shows. Replies are ignored, since they may be printed very late.
+ */
 function claimIn({ message, sent }: PrintedLine): Claim | undefined {
   if (message === undefined || message.type === "state") return undefined;
   if (message.type === "nodechange") {

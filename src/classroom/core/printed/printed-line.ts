@@ -22,27 +22,29 @@ import {
 import { kindName, messageKindOf } from "./message-kind.ts";
 import { type TestMark, markEvent, markIn, readNodeName, readNodeNames } from "./test-marks.ts";
 
-/** Most other output has none of these, and is not parsed. */
+/** A cheap test for our lines' keys, so that most other output need not be parsed. */
 const LOOKS_RIGHT = /"(?:node|from|members|type|start|stop|network|step|failed|passed)"\s*:/;
-/** A piece of one of our lines. */
+/** Matches a fragment of one of our JSON lines. */
 const LOOKS_TORN = /"(?:kind|role|members)"\s*:.*"ts"|\{"(?:node|from|members)"\s*:/;
 const TYPES = new Set<unknown>(["state", "nodechange", "event"]);
 const KIND_KEYS = ["type", "rpc", "method"];
-/** Other names of a node's facts, in lower case and without `_`. */
+/**
+ * Maps the accepted spellings of a node's fields, in lower case and without `_`, to their names.
+ */
 const FACTS: ReadonlyMap<string, string> = new Map([
   ...RAFT_NUMBERS.map((name) => [name.toLowerCase(), name] as const),
   ["currentterm", "term"],
 ]);
 
 export interface PrintedLine {
-  /** Absent if the line is a message of the Export API that is refused. */
+  /** The decoded line. Absent if the line is an invalid message of the Export API. */
   readonly message?: Message;
-  /** A message of the Export API stays as it was written. */
+  /** The original text, if the line is already a message of the Export API. */
   readonly wire?: string;
   readonly mark?: TestMark;
   /** The names in a `members` line. */
   readonly members?: readonly string[];
-  /** Which life of the node wrote it. */
+  /** The number of the node's instance that wrote the line. It grows with each restart. */
   readonly instance?: number;
   /** A message's kind in the program's words, and its fields. */
   readonly sent?: { readonly name: string; readonly fields: RaftFields };
@@ -54,7 +56,7 @@ export function frameInLine(line: string): string | undefined {
   return found && frameOf(found);
 }
 
-/** `more`: what follows from the line. It goes into the same frame. */
+/** Encodes a line as one frame, together with the messages in `more` that were inferred from it. */
 export function frameOf({ message, wire }: PrintedLine, more: readonly Message[] = []): string {
   if (wire !== undefined || message === undefined) return wire ?? "";
   if (more.length === 0) return encode(message);
@@ -62,14 +64,16 @@ export function frameOf({ message, wire }: PrintedLine, more: readonly Message[]
   return `[${[message, ...more].map((each) => encode({ ...each, ...time })).join(",")}]`;
 }
 
-/** For a line that `readLine` does not read: two writers of one file have left pieces in it. */
+/**
+ * Whether an unreadable line has pieces of ours, as when two processes write to one file at once.
+ */
 export function isTorn(line: string): boolean {
   return LOOKS_TORN.test(line) && parseJson(line.slice(line.indexOf("{"))) === undefined;
 }
 
 export function readLine(line: string): PrintedLine | undefined {
   if (!LOOKS_RIGHT.test(line) || !line.trimEnd().endsWith("}")) return undefined;
-  // Loggers put a time before it.
+  // Skip any prefix before the JSON, such as a logger's timestamp.
   const text = line.slice(line.indexOf("{"));
   const json = parseJson(text);
   if (!isObject(json)) return undefined;
@@ -84,11 +88,11 @@ export function readLine(line: string): PrintedLine | undefined {
   return { ...found, message, ...(instance !== undefined && { instance }) };
 }
 
-/** Each node begins as a follower in term 0. */
+/** Reads a `members` line as a state in which each node is a follower in term 0. */
 function membersLine(json: JsonObject): PrintedLine | undefined {
   const { members: listed, test: _test, ts: _ts, time: _time, ...others } = json;
   const members = readNodeNames(listed);
-  // Logs of other systems have members, too.
+  // Reject a line with further fields: other systems' logs also have a `members` field.
   if (members.length === 0 || Object.keys(others).length > 0) return undefined;
   const raft = { term: 0 };
   const nodes = members.map((name) => ({ uuid: name, commonName: name, state: "follower", raft }));
@@ -114,7 +118,7 @@ function nodeLine(json: JsonObject): PrintedLine | undefined {
     else if (plain === "votedfor") facts["votedFor"] = votedForOf(value);
   }
   const raft = raftFacts(facts);
-  // Many logs name a node in each line.
+  // A `node` field alone is not enough, because many unrelated logs have one in each line.
   if (state === undefined && raft === undefined) return undefined;
   return {
     message: nodeChange(name, { ...(state !== undefined && { state }), ...(raft && { raft }) }),
@@ -148,22 +152,27 @@ function eventLine(json: JsonObject): PrintedLine | undefined {
   return { message, sent };
 }
 
-/** Without `kind`, only a term makes it a message of Raft. A `level` makes it a line of a log. */
+/**
+ * Finds a name for a message without a `kind`. The line must have a term, and must not have a
+ * `level`, which marks ordinary log output.
+ */
 function unnamedKind(payload: JsonObject, fields: RaftFields): string | undefined {
   if (!fields.has("term") || own(payload, "level") !== undefined) return undefined;
   const [name = "message"] = KIND_KEYS.flatMap((key) => optionalText(own(payload, key)) ?? []);
   return name;
 }
 
-/** Where nodes are numbered, -1 is often nobody. */
+/**
+ * Normalises `votedFor` to a string. Null and negative numbers mean that the node has not voted.
+ */
 function votedForOf(value: unknown): unknown {
   if (value === null || (numberOf(value) ?? 0) < 0) return "";
   return typeof value === "number" ? String(value) : value;
 }
 
-/** Milliseconds per unit of a Unix time: seconds, microseconds and nanoseconds. */
+/** The factors that convert seconds, microseconds and nanoseconds to milliseconds. */
 const UNITS = [1e3, 1e-3, 1e-6];
-/** From the year 2001 to 2100, in milliseconds. */
+/** The range of plausible Unix times, in milliseconds: the years 2001 to 2100. */
 const EARLIEST = 1e12;
 const LATEST = 4.1e12;
 

@@ -1,6 +1,6 @@
 /**
- * What a test says of itself and of the nodes. In a stream it is an event without source and
- * target, which any release lists and none draws.
+ * Marks are the lines that a test prints about itself and the nodes. In a stream a mark is an event
+ * without source and target, so that every release lists it without drawing it.
  */
 import { type JsonObject, displayText } from "../../../core/base/index.ts";
 import {
@@ -13,9 +13,11 @@ import {
 
 export type TestMark =
   | { readonly type: "test"; readonly name: string }
-  /** `instance`: from here on, what earlier lives of the node report is left out. */
+  /**
+   * A node starts or stops. `instance` says that its reports carry instance numbers from here on.
+   */
   | { readonly type: "start" | "stop" | "instance"; readonly node: string }
-  /** Nodes reach those of their own group. */
+  /** The network has changed: each node reaches only the nodes of its own group. */
   | { readonly type: "network"; readonly groups: readonly (readonly string[])[] }
   | { readonly type: "step"; readonly text: string; readonly passed?: boolean }
   | { readonly type: "failed"; readonly text: string }
@@ -24,7 +26,7 @@ export type TestMark =
       readonly type: "applied";
       readonly node: string;
       readonly index: number;
-      /** As JSON. */
+      /** The applied command, as JSON. */
       readonly command?: string;
       readonly isSnapshot: boolean;
     }
@@ -38,10 +40,12 @@ export type TestMark =
 
 const KIND = "test";
 const TEXT_LIMIT = 500;
-/** Logs of other systems have such fields too, beside others. */
+/**
+ * The extra fields that a mark may have. A line with any other is taken for unrelated log output.
+ */
 const BESIDE = new Set(["ts", "time", "passed", "members", "instance"]);
 
-/** Many programs number their nodes. */
+/** Reads a node's name, which may be a string or a number. */
 export function readNodeName(value: unknown): string | undefined {
   if (typeof value === "number") return String(value);
   return optionalText(value) || undefined;
@@ -51,7 +55,7 @@ export function readNodeNames(value: unknown): readonly string[] {
   return Array.isArray(value) ? value.flatMap((name) => readNodeName(name) ?? []) : [];
 }
 
-/** The event keeps the line's own fields. */
+/** Wraps a mark's line in an event, whose payload has all its fields except the time. */
 export function markEvent({ ts: _ts, time: _time, ...payload }: JsonObject): EventMessage {
   return { type: "event", source: "", target: "", details: KIND, payload };
 }

@@ -105,7 +105,7 @@ export function commitTo(draft: NodeDraft, index: LogIndex): boolean {
   return true;
 }
 
-/** The logs agree up to `index`. */
+/** The reply that accepts a request: the logs agree up to `index`. */
 export function accepted(index: LogIndex): AppendResult {
   return { success: true, index, lastLogIndex: 0 };
 }

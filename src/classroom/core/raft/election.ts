@@ -17,8 +17,9 @@ import { NOBODY, type NodeId, type Term } from "./types.ts";
 type ElectionKind = "pre-vote" | "election" | "transfer";
 
 /**
- * A voter may stand, and so may one whose removal is not committed yet: the others may need it, if
- * only its log has the removal (dissertation, section 4.2.2). It does not count its own vote then.
+ * Whether the node may become a candidate. Voters may, and so may a node whose removal is not
+ * committed yet, because only its log may have that entry (dissertation, section 4.2.2). Such a
+ * node does not count its own vote.
  */
 export function mayStand({ membership, appliedMembership, id }: RaftNode): boolean {
   return isVoter(membership, id) || isVoter(appliedMembership, id);
@@ -68,8 +69,8 @@ function candidateTerm(draft: NodeDraft, kind: ElectionKind): Term {
 }
 
 /**
- * Each node counts once. In etcd its first answer stands. By the paper a vote replaces a refusal,
- * which may have been the answer to a request of an earlier term.
+ * Records a node's answer, and returns the election's result so far. In etcd a node's first answer
+ * is final. By the paper a vote replaces a refusal, which may have answered an earlier request.
  */
 export function countVote(draft: NodeDraft, from: NodeId, granted: boolean): VoteResult {
   const { node } = draft;
@@ -87,7 +88,7 @@ export function countVote(draft: NodeDraft, from: NodeId, granted: boolean): Vot
 export function answerVote(draft: NodeDraft, message: VoteRequest): void {
   const { node } = draft;
   const isPreVote = message.type === "pre-vote";
-  // Figure 2 only asks for the vote. etcd also refuses once it knows the leader of the term.
+  // Figure 2 checks only `votedFor`. etcd also refuses once it knows the term's leader.
   const isDecided = node.leader !== NOBODY && (isPreVote || hasEtcdRpcs(draft));
   const isFree =
     node.vote === message.from ||
@@ -102,7 +103,7 @@ export function answerVote(draft: NodeDraft, message: VoteRequest): void {
     type: isPreVote ? "pre-vote-reply" : "request-vote-reply",
     from: node.id,
     to: message.from,
-    // The candidate is still in an older term than the one it asks about, and would ignore ours.
+    // A granted pre-vote echoes the request's term. The candidate might ignore our older one.
     term: granted ? message.term : node.term,
     granted,
   });

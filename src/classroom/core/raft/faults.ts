@@ -1,6 +1,6 @@
 /**
- * The rules of Raft that can be switched off, each where the code applies it. They show what
- * a rule is for, and test that the checks notice its absence.
+ * The rules of Raft that can be switched off. Doing so shows students what a rule is for, and tests
+ * that the checks notice its absence.
  */
 
 /** The properties of the paper's Figure 3, linearizability and liveness. */

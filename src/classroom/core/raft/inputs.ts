@@ -46,7 +46,7 @@ export interface StepOutput {
    * already in force.
    */
   readonly committed: readonly LogEntry[];
-  /** The nodes that are no members any more, by the changes in `committed`. */
+  /** The nodes that the changes in `committed` have removed from the cluster. */
   readonly removed: readonly NodeId[];
   readonly reads: readonly ReadAnswer[];
   /** Why the input was rejected, as a sentence. */

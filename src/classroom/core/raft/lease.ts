@@ -1,10 +1,10 @@
-/** The lease under which a leader answers reads without asking (dissertation, section 6.4.1). */
+/** The lease that lets a leader answer reads without asking a quorum (dissertation, 6.4.1). */
 import { type NodeDraft, isBroken } from "./draft.ts";
 import type { HeartbeatReply } from "./messages.ts";
 import { progressOf } from "./progress.ts";
 import { isQuorum } from "./quorum.ts";
 
-/** Notes when the heartbeat was sent that a member has now answered. */
+/** Records the sending time of the heartbeat that a member has just answered. */
 export function extendLease({ node }: NodeDraft, { from, sentAt }: HeartbeatReply): void {
   const { lease } = node;
   if (lease === undefined || sentAt === undefined) return;
@@ -14,14 +14,14 @@ export function extendLease({ node }: NodeDraft, { from, sentAt }: HeartbeatRepl
 
 export function holdsLease(draft: NodeDraft): boolean {
   const { id, lease, options, progress } = draft.node;
-  // etcd keeps no time: its lease lasts until CheckQuorum deposes the leader.
+  // etcd doesn't time its lease, which lasts until CheckQuorum deposes the leader.
   if (lease === undefined) return options.readOnly === "lease";
   if (isBroken(draft, "lease-never-ends")) return true;
   return isQuorum(draft, (voter) => {
-    // Entries that a voter has acknowledged were sent no earlier than this leadership began.
+    // A voter that has acknowledged entries has heard from this leader at time 0 or later.
     const hasEntries = (progressOf(progress, voter)?.matchIndex ?? 0) > 0;
     const sentAt = lease.answered[voter] ?? (hasEntries ? 0 : -Infinity);
-    // One tick less, because the voter's next tick may have come at once.
+    // Subtract a tick, because the voter's clock may have ticked right after the heartbeat came.
     return voter === id || lease.now < sentAt + options.electionTicks - 1;
   });
 }

@@ -15,7 +15,9 @@ import {
 
 interface ChangedMembership {
   readonly membership: Membership;
-  /** Members that this change removed, even if it added them again: their progress is void. */
+  /**
+   * Members that this change removed, even if it added them again. The leader drops their progress.
+   */
   readonly forgotten: readonly NodeId[];
 }
 
@@ -93,7 +95,7 @@ export function enterJoint(
   return ok({ membership: { ...joint, autoLeave }, forgotten });
 }
 
-/** From now on only the new voters decide. Voters that were demoted become learners. */
+/** Ends a joint membership: only the new voters decide, and demoted voters become learners. */
 export function leaveJoint(membership: Membership): MembershipResult {
   if (!isJoint(membership)) return fail("The membership is not joint, so it cannot be left.");
   const learners = sorted([...membership.learners, ...membership.learnersNext]);
@@ -107,7 +109,7 @@ function applied(membership: Membership, changes: readonly NodeChange[]): Member
   let after: Membership = { ...membership, autoLeave: false };
   const forgotten: NodeId[] = [];
   for (const { type, node } of changes) {
-    // NOBODY stands for a change that was rejected late.
+    // As in etcd, a change for NOBODY is one that was cancelled.
     if (node === NOBODY || type === "update") continue;
     const wasMember = isMember(after, node);
     if (type === "add-voter") after = withVoter(after, node);
@@ -129,13 +131,13 @@ function withVoter(membership: Membership, node: NodeId): Membership {
 function withLearner(membership: Membership, node: NodeId): Membership {
   if (hasLearner(membership, node)) return membership;
   const rest = without(membership, node);
-  // The node still votes in the outgoing half, and no node is a voter and a learner at once.
+  // An outgoing voter must wait in `learnersNext`: no node is a voter and a learner at once.
   return rest.outgoing.includes(node)
     ? { ...rest, learnersNext: sorted([...rest.learnersNext, node]) }
     : { ...rest, learners: sorted([...rest.learners, node]) };
 }
 
-/** The node may remain a voter of the outgoing half. */
+/** Removes the node from all lists except `outgoing`. */
 function without(membership: Membership, node: NodeId): Membership {
   const others = (nodes: readonly NodeId[]): readonly NodeId[] =>
     nodes.filter((other) => other !== node);

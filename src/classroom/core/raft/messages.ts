@@ -9,7 +9,9 @@ interface Envelope {
   readonly term: Term;
 }
 
-/** Paper, section 5.2. A pre-vote has the same fields, but asks about the sender's next term. */
+/**
+ * RequestVote (paper, section 5.2). A pre-vote has the same fields, but asks about the next term.
+ */
 export interface VoteRequest extends Envelope {
   readonly type: "request-vote" | "pre-vote";
   readonly lastLogIndex: LogIndex;
@@ -23,7 +25,7 @@ export interface VoteReply extends Envelope {
   readonly granted: boolean;
 }
 
-/** Paper, section 5.3. */
+/** The request with which a leader replicates its log (paper, section 5.3). */
 export interface AppendEntries extends Envelope {
   readonly type: "append-entries";
   readonly prevLogIndex: LogIndex;
@@ -37,8 +39,8 @@ interface AppendEntriesReply extends Envelope {
   readonly type: "append-entries-reply";
   readonly success: boolean;
   /**
-   * On success the logs agree up to here; otherwise the rejected prevLogIndex.
-   * A request that is rejected for its old term gets 0, since no logs were compared.
+   * On success, the index up to which the logs agree. Otherwise the rejected `prevLogIndex`, or 0
+   * if the request was rejected for its old term.
    */
   readonly index: LogIndex;
   /** After a rejection: where the follower's log ends, so that the leader can skip. Otherwise 0. */
@@ -63,11 +65,11 @@ interface EtcdHeartbeatReply extends Envelope {
   readonly context?: string;
 }
 
-/** In the paper it is an AppendEntries without entries. etcd's says nothing about the log. */
+/** The paper's heartbeat is an AppendEntries without entries. etcd's says nothing about the log. */
 export type Heartbeat = EtcdHeartbeat | (EtcdHeartbeat & AppendArguments);
 export type HeartbeatReply = EtcdHeartbeatReply | (EtcdHeartbeatReply & AppendResult);
 
-/** Paper, section 7. */
+/** Carries the leader's snapshot to a follower that needs compacted entries (paper, section 7). */
 export interface InstallSnapshot extends Envelope {
   readonly type: "install-snapshot";
   readonly snapshot: Snapshot;
@@ -75,7 +77,7 @@ export interface InstallSnapshot extends Envelope {
 
 export type LeaderMessage = AppendEntries | Heartbeat | InstallSnapshot;
 
-/** Forwarded to the leader. */
+/** The requests that a follower forwards to the leader. */
 export type LeaderRequest = Envelope &
   (
     | { readonly type: "write-request"; readonly data: EntryData }
@@ -102,7 +104,7 @@ export type RaftMessage =
   | LeaderRequest
   | ReadIndexReply;
 
-/** Messages that each role handles in its own way. Votes are the same for all. */
+/** The messages that each role handles in its own way: all except vote requests. */
 export type RoleMessage = Exclude<RaftMessage, VoteRequest>;
 
 export function isFromLeader(message: RaftMessage): message is LeaderMessage {

@@ -20,7 +20,9 @@ export interface MemberProgress {
   readonly pendingSnapshot: LogIndex;
   /** The member has answered since the last quorum check. */
   readonly recentActive: boolean;
-  /** Entries await their reply, and it is too early to repeat them. In etcd only while probing. */
+  /**
+   * Sent entries await a reply, and must not be repeated yet. etcd sets this only while probing.
+   */
   readonly probeSent: boolean;
   /** While replicating: the last index of each message in flight, oldest first. */
   readonly inflight: readonly LogIndex[];
@@ -58,7 +60,7 @@ export interface RaftNode {
   readonly electionElapsed: number;
   /** Ticks since the last round of heartbeats. Only leaders count them. */
   readonly heartbeatElapsed: number;
-  /** In ticks; random. */
+  /** The current election timeout in ticks, drawn at random. */
   readonly electionTimeout: number;
   /** State of the random generator for election timeouts. */
   readonly random: number;
@@ -66,16 +68,16 @@ export interface RaftNode {
   readonly earlyReads: readonly ReadRequest[];
   /** Reads that wait for a round of heartbeats, oldest first. */
   readonly pendingReads: readonly PendingRead[];
-  /** Only a leader that reads by a timed lease has it. */
+  /** The leader's lease. Present only if the option `readOnly` is "timed-lease". */
   readonly lease?: Lease | undefined;
-  /** Index of the last entry on disk. Only with broken rules is it not the end of the log. */
+  /** Index of the last entry on disk. It is the end of the log, unless a rule is switched off. */
   readonly writtenTo: LogIndex;
 }
 
-/** Times are in ticks since the node became the leader. */
+/** A leader's timed lease. Its times are ticks since the node became the leader. */
 interface Lease {
   readonly now: number;
-  /** When the latest heartbeat that each member has answered was sent. */
+  /** For each member, the sending time of the latest heartbeat that it has answered. */
   readonly answered: Readonly<Record<NodeId, number>>;
 }
 
@@ -88,6 +90,6 @@ export interface ReadRequest {
 interface PendingRead extends ReadRequest {
   /** The commit index when the read arrived. */
   readonly index: LogIndex;
-  /** The nodes that have confirmed the leader since. */
+  /** The nodes that have confirmed the leadership since the read arrived. */
   readonly acknowledged: readonly NodeId[];
 }

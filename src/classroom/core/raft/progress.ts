@@ -45,7 +45,7 @@ export function becomeSnapshot(progress: MemberProgress, index: LogIndex): Membe
   return { ...reset(progress), state: "snapshot", pendingSnapshot: index };
 }
 
-/** The member has acknowledged everything up to `index`. */
+/** The member's progress after it has acknowledged everything up to `index`. */
 export function acknowledged(progress: MemberProgress, index: LogIndex): MemberProgress {
   const isNew = progress.matchIndex < index;
   const isBehind = progress.nextIndex <= index;
@@ -99,7 +99,7 @@ export function setProgress({ node }: NodeDraft, progress: MemberProgress): void
   if (place >= 0 && list[place] !== progress) node.progress = list.with(place, progress);
 }
 
-/** Binary search, because it runs for every reply. -1 for an unknown node. */
+/** The node's index in the list, or -1. This runs for every reply, so it uses a binary search. */
 function placeOf(list: readonly MemberProgress[], node: NodeId): number {
   const place = firstIndexWhere(0, list.length, (index) => (list[index]?.node ?? node) >= node);
   return list[place]?.node === node ? place : -1;

@@ -30,7 +30,7 @@ export function committedIndex(
   return indexes[quorumSize(voters.length) - 1] ?? 0;
 }
 
-/** The same for a joint membership: both halves must have it (dissertation, section 4.3). */
+/** The highest index that both halves of a joint membership have (dissertation, section 4.3). */
 export function jointCommittedIndex(
   voters: readonly NodeId[],
   outgoing: readonly NodeId[],
@@ -40,7 +40,8 @@ export function jointCommittedIndex(
 }
 
 /**
- * The result of a vote so far; won without voters. `voteOf` returns undefined for missing votes.
+ * The result of a vote so far. `voteOf` returns undefined for a voter that has not answered. A vote
+ * without any voters is won.
  */
 export function voteResult(
   voters: readonly NodeId[],
@@ -59,7 +60,7 @@ export function voteResult(
   return granted + missing >= needed ? "pending" : "lost";
 }
 
-/** The same for a joint membership: won in both halves, or lost in one. */
+/** The result of a vote in a joint membership: won if won in both halves, lost if lost in one. */
 export function jointVoteResult(
   voters: readonly NodeId[],
   outgoing: readonly NodeId[],
@@ -72,8 +73,6 @@ function bothOf(one: VoteResult, other: VoteResult): VoteResult {
   if (one === other) return one;
   return one === "lost" || other === "lost" ? "lost" : "pending";
 }
-
-// Decisions of a quorum, as far as this node knows them.
 
 /** The previous voters, who must also agree while the membership is joint. */
 function outgoing(draft: NodeDraft): readonly NodeId[] {

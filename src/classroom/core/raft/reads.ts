@@ -16,13 +16,13 @@ export function handleRead(draft: NodeDraft, { from, context }: ReadRequest): vo
   const isSingle = voters.length === 1 && outgoing.length === 0;
   if (isSingle && voters[0] === node.id) answer(draft, request, node.commitIndex);
   else if (isSingle) {
-    // etcd 3.4 answers here, but the only voter may have been elected meanwhile.
+    // etcd 3.4 answers such a read, but it could be stale: the only voter may lead by now.
     draft.refusal = "The leader is not a voter any more; ask the one voter that there is.";
   } else if (knowsCommitIndex(draft)) readNow(draft, request);
   else node.earlyReads = [...node.earlyReads, request];
 }
 
-/** A leader knows the commit index once it has committed an entry of its own term. */
+/** Handles the reads that waited for the leader to commit an entry of its own term. */
 export function releaseEarlyReads(draft: NodeDraft): void {
   const { earlyReads } = draft.node;
   if (earlyReads.length === 0) return;
@@ -30,12 +30,12 @@ export function releaseEarlyReads(draft: NodeDraft): void {
   for (const request of earlyReads) readNow(draft, request);
 }
 
-/** Heartbeats carry the newest read. Confirming it confirms all earlier ones. */
+/** The newest pending read, which heartbeats carry. Confirming it confirms all earlier reads. */
 export function newestRead({ node }: NodeDraft): string {
   return node.pendingReads.at(-1)?.context ?? "";
 }
 
-/** A follower confirms that the leader was still the leader when the read arrived. */
+/** Counts a follower's confirmation of a read. With a quorum, answers it and all earlier reads. */
 export function confirmReads(draft: NodeDraft, from: number, context: string): void {
   const { node } = draft;
   if (node.options.readOnly === "lease" || context === "") return;

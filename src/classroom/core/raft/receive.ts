@@ -46,7 +46,6 @@ import { becomeFollower, becomeLeader } from "./roles.ts";
 import { NOBODY, type NodeId } from "./types.ts";
 import { handleWrite } from "./writes.ts";
 
-/** A message from another node. */
 export function receive(draft: NodeDraft, message: RaftMessage): void {
   const { node } = draft;
   const bringsTerm = message.term > node.term && !hasEtcdRpcs(draft);
@@ -72,10 +71,10 @@ export function stepRole(draft: NodeDraft, message: RoleMessage): void {
   else stepCandidate(draft, message);
 }
 
-/** Returns false when the message needs no further handling. */
+/** Handles a message's higher term. Returns false if the message is to be ignored. */
 function enterHigherTerm(draft: NodeDraft, message: RaftMessage): boolean {
   const { node } = draft;
-  // A node that hears its leader ignores candidates, unless the leader sent them (section 4.2.3).
+  // A node with a live leader ignores candidates, except in a leadership transfer (section 4.2.3).
   if (isVoteRequest(message) && !message.transfer && hearsLeader(draft, message)) return false;
   // A pre-vote and its positive reply carry a term that has not started yet.
   if (message.type === "pre-vote") return true;
@@ -89,7 +88,10 @@ function enterHigherTerm(draft: NodeDraft, message: RaftMessage): boolean {
   return true;
 }
 
-/** A live leader also blocks pre-votes (dissertation, section 9.6), but not in etcd. */
+/**
+ * Whether recent contact with a leader makes the node ignore this vote request. That applies with
+ * CheckQuorum, and outside etcd also to every pre-vote (dissertation, section 9.6).
+ */
 function hearsLeader(draft: NodeDraft, { type }: VoteRequest): boolean {
   const { node } = draft;
   const { checkQuorum, electionTicks } = node.options;
@@ -97,7 +99,7 @@ function hearsLeader(draft: NodeDraft, { type }: VoteRequest): boolean {
   return isBlocking && node.leader !== NOBODY && node.electionElapsed < electionTicks;
 }
 
-/** Returns true when the message is processed anyway, which happens only with broken rules. */
+/** Rejects a message of an older term. Returns true if a switched-off rule lets it through. */
 function answerLowerTerm(draft: NodeDraft, message: RaftMessage): boolean {
   if (message.type === "append-entries" && isBroken(draft, "accepts-old-terms")) return true;
   if (message.type === "request-vote-reply" && isBroken(draft, "counts-old-votes")) return true;
@@ -105,13 +107,13 @@ function answerLowerTerm(draft: NodeDraft, message: RaftMessage): boolean {
   const { checkQuorum, preVote } = draft.node.options;
   if (!hasEtcdRpcs(draft) || type === "pre-vote") refuseOldTerm(draft, message);
   else if ((type === "append-entries" || type === "heartbeat") && (checkQuorum || preVote)) {
-    // etcd only answers a leader that may be ignoring this node's vote requests.
+    // etcd replies only with these options, as the old leader might not learn the term otherwise.
     replyToAppend(draft, message.from, accepted(0));
   }
   return false;
 }
 
-/** The refusal tells the sender the current term (Figures 2 and 13). Old replies get no answer. */
+/** Refuses a request of an older term with the current term (Figures 2 and 13). Ignores replies. */
 function refuseOldTerm(draft: NodeDraft, message: RaftMessage): void {
   const envelope = { from: draft.node.id, to: message.from, term: draft.node.term };
   if (isVoteRequest(message)) {
@@ -136,7 +138,7 @@ function isReply({ type }: RaftMessage): boolean {
 
 // How a follower handles messages of its term (paper, section 5.2 to 5.4 and 7).
 
-/** Replies to a candidacy or leadership that is over are ignored. */
+/** Handles a message as a follower. Replies to its earlier candidacy or leadership are ignored. */
 function stepFollower(draft: NodeDraft, message: RoleMessage): void {
   const { node } = draft;
   if (isFromLeader(message)) {
@@ -147,7 +149,7 @@ function stepFollower(draft: NodeDraft, message: RoleMessage): void {
   else if (message.type === "read-index-reply") {
     draft.reads.push({ context: message.context, index: message.index });
   } else if (message.type === "timeout-now" && isVoter(node.membership, node.id)) {
-    // Without a pre-vote, because the leader itself wants this election (dissertation, 3.10).
+    // Skip the pre-vote, because the leader itself wants this election (dissertation, 3.10).
     campaign(draft, "transfer");
   }
 }
@@ -177,7 +179,7 @@ function appendEntries(draft: NodeDraft, message: AppendArguments): AppendResult
   const { log, commitIndex } = draft.node;
   const { prevLogIndex, prevLogTerm, leaderCommit } = message;
   if (prevLogIndex < commitIndex && hasEtcdRpcs(draft)) return accepted(commitIndex);
-  // What the snapshot stands for is committed, so the leader has the same.
+  // Entries that the snapshot covers are committed, so they match the leader's without a check.
   const compacted = log.snapshot.index - prevLogIndex;
   const agrees =
     compacted > 0 ||
@@ -185,13 +187,13 @@ function appendEntries(draft: NodeDraft, message: AppendArguments): AppendResult
     isBroken(draft, "skips-consistency-check");
   if (prevLogIndex > lastIndex(log) || !agrees) return rejected(draft, prevLogIndex);
   const entries = compacted > 0 ? message.entries.slice(compacted) : message.entries;
-  // Only a conflict drops entries: the message may be old, and later ones already acknowledged.
+  // Cut the log only at a conflict: a delayed message must not delete entries that came after it.
   const missing = isBroken(draft, "truncates-at-first") ? entries[0] : firstMissing(log, entries);
   if (missing !== undefined) {
     appendToLog(draft, message.entries.slice(missing.index - prevLogIndex - 1));
   }
   const lastNew = prevLogIndex + message.entries.length;
-  // Entries after the new ones were not compared, so they may differ from the leader's.
+  // Commit no further than this message reaches: later entries may differ from the leader's.
   const committed = isBroken(draft, "commits-on-receipt") ? lastNew : leaderCommit;
   commitTo(draft, Math.min(committed, lastNew));
   return accepted(lastNew);
@@ -215,7 +217,7 @@ function answerHeartbeat(draft: NodeDraft, message: Heartbeat): void {
 
 function stepCandidate(draft: NodeDraft, message: RoleMessage): void {
   const { role, term } = draft.node;
-  // A reply to another kind of candidacy is outdated.
+  // A candidate counts only votes, and a pre-candidate only pre-votes. Other replies are outdated.
   const awaited = role === "pre-candidate" ? "pre-vote-reply" : "request-vote-reply";
   if (message.type === awaited) count(draft, message);
   else if (isFromLeader(message)) {
@@ -239,14 +241,14 @@ function count(draft: NodeDraft, message: VoteReply): void {
       broadcastAppend(draft);
     }
   } else if (result === "lost" && isEtcd(draft)) {
-    // By the paper it remains a candidate until its timer runs out or another leads (section 5.2).
+    // Only etcd gives up here. By the paper a candidate waits for its timer or a leader (5.2).
     becomeFollower(draft, node.term, NOBODY);
   }
 }
 
 // How a leader handles messages of its term (paper, sections 5.3 and 5.4).
 
-/** Each term has only one leader, so another's messages come only with broken rules: ignored. */
+/** Handles a message as the leader. It ignores a second leader, which only a fault can produce. */
 function stepLeader(draft: NodeDraft, message: RoleMessage): void {
   if (message.type === "write-request") return handleWrite(draft, message.data);
   if (message.type === "read-index") return handleRead(draft, message);
@@ -258,7 +260,7 @@ function stepLeader(draft: NodeDraft, message: RoleMessage): void {
     transferLeadership(draft, message.from, progress);
 }
 
-/** The answer to a request from this node's earlier leadership says nothing about this one. */
+/** Whether the message refuses a request from an earlier term, which says nothing about the log. */
 function refusesEarlierTerm(draft: NodeDraft, message: RoleMessage): boolean {
   return "success" in message && !message.success && message.index === 0 && !hasEtcdRpcs(draft);
 }
@@ -273,7 +275,7 @@ function onAppended(draft: NodeDraft, message: AppendResult, before: MemberProgr
     if (back !== undefined) sendAppend(draft, from, "even-if-empty");
     return;
   }
-  // With that rule broken, a refusal counts for all that the leader had to send.
+  // With "counts-refused-appends", a refusal is taken to acknowledge the leader's whole log.
   const index = message.success || hasEtcdRpcs(draft) ? message.index : lastIndex(node.log);
   const wasPaused = isPaused(progress, node.options.maxInflight);
   const updated = acknowledged(progress, index);
@@ -293,7 +295,7 @@ function onAppended(draft: NodeDraft, message: AppendResult, before: MemberProgr
   if (from === node.transferee) sendTimeoutNow(draft, from);
 }
 
-/** By the paper's rules a member was not told of a commit while its entries were in flight. */
+/** Whether the member missed a commit index that was held back while entries were in flight. */
 function awaitsCommit(draft: NodeDraft, before: MemberProgress, index: number): boolean {
   const isLast = index >= (before.inflight.at(-1) ?? 0);
   return isLast && before.matchIndex < draft.node.commitIndex && !hasEtcdRpcs(draft);
@@ -307,11 +309,13 @@ function afterAcknowledgement(progress: MemberProgress, index: number): MemberPr
   return isRestored ? becomeReplicate(progress) : progress;
 }
 
-/** Tells the new leader to start an election, once its log is complete (section 3.10). */
+/**
+ * Tells the transfer's target to start an election, if its log is complete (dissertation, 3.10).
+ */
 function sendTimeoutNow(draft: NodeDraft, to: NodeId): boolean {
   const { id: from, term, progress, log } = draft.node;
   if (progressOf(progress, to)?.matchIndex !== lastIndex(log)) return false;
-  // The message may arrive at any later time, so this leadership has no lease from now on.
+  // Give up the lease: the message may start an election at any later time.
   draft.node.lease = undefined;
   draft.messages.push({ type: "timeout-now", from, to, term });
   return true;
@@ -322,12 +326,12 @@ function onHeartbeatReply(draft: NodeDraft, reply: HeartbeatReply, before: Membe
   if ("success" in reply) onAppended(draft, reply, before);
   const progress = progressOf(draft.node.progress, from) ?? before;
   if (hasEtcdRpcs(draft) || !progress.probeSent) sendAgain(draft, progress);
-  // A member whose log differs has still accepted the leader.
+  // Even a refusal for a mismatched log shows that the member accepts this leader.
   extendLease(draft, reply);
   confirmReads(draft, from, context);
 }
 
-/** The member answers, so what it has not acknowledged may have been lost. */
+/** Resends unacknowledged entries to a member that answers heartbeats, in case they were lost. */
 function sendAgain(draft: NodeDraft, before: MemberProgress): void {
   const { options, log } = draft.node;
   let progress: MemberProgress =
@@ -337,7 +341,7 @@ function sendAgain(draft: NodeDraft, before: MemberProgress): void {
   const [oldest] = progress.inflight;
   const isFull = progress.inflight.length >= options.maxInflight;
   if (progress.state === "replicate" && isFull && oldest !== undefined) {
-    // The replies may be lost, so one more message is allowed.
+    // The window is full, but its replies may have been lost. Make room for one more message.
     progress = arrived(progress, oldest);
   }
   setProgress(draft, progress);
@@ -357,7 +361,7 @@ function transferLeadership(draft: NodeDraft, to: NodeId, progress: MemberProgre
     draft.refusal = "The node leads already.";
     return;
   }
-  // The transfer may take one election timeout.
+  // Restart the timer, which cancels the transfer after one election timeout.
   node.electionElapsed = 0;
   node.transferee = to;
   if (!sendTimeoutNow(draft, to)) sendAppend(draft, to, "even-if-empty");

@@ -38,15 +38,14 @@ export function advanceCommit(draft: NodeDraft): boolean {
 /** Sends each member the entries that it lacks, or at least the commit index. */
 export function broadcastAppend(draft: NodeDraft): void {
   for (const { node, inflight } of draft.node.progress) {
-    // By the paper, entries in flight would be repeated. The commit index waits for their reply.
+    // By the paper's rules a message would repeat the entries in flight, so wait for their reply
+    // unless there are new ones.
     const waits = inflight.length > 0 && !hasEtcdRpcs(draft);
     if (node !== draft.node.id) sendAppend(draft, node, waits ? "entries" : "even-if-empty");
   }
 }
 
-/**
- * Sends the entries that the member lacks, unless sending is paused. True when it sent any message.
- */
+/** Sends the entries that the member lacks, unless paused. Returns whether it sent a message. */
 export function sendAppend(
   draft: NodeDraft,
   to: NodeId,
@@ -77,7 +76,10 @@ export function sendAppend(
   return true;
 }
 
-/** While probing, waits for the reply. While replicating, etcd assumes that the message arrives. */
+/**
+ * The member's progress after entries were sent to it. Only etcd advances `nextIndex` before the
+ * reply, and only while replicating.
+ */
 function afterSending(draft: NodeDraft, progress: MemberProgress, last: LogEntry): MemberProgress {
   const streamed = hasEtcdRpcs(draft) ? { nextIndex: last.index + 1 } : { probeSent: true };
   const sent: MemberProgress =
@@ -134,7 +136,7 @@ function emptyAppend({ node }: NodeDraft, member: MemberProgress, context: strin
 
 function etcdHeartbeat(draft: NodeDraft, member: MemberProgress, context: string): Heartbeat {
   const { id: from, term, commitIndex } = draft.node;
-  // The member may lack committed entries, or have different ones.
+  // Commit no further than the member's log is known to match: beyond that it may differ.
   const leaderCommit = isBroken(draft, "heartbeat-commits-all")
     ? commitIndex
     : Math.min(member.matchIndex, commitIndex);

@@ -10,7 +10,7 @@ import { NOBODY, type NodeId, type Term } from "./types.ts";
 
 export function becomeFollower(draft: NodeDraft, term: Term, leader: NodeId): void {
   const { node } = draft;
-  // A later term alone does not restart a timer that runs (Figure 2). In etcd it does.
+  // By Figure 2, a higher term alone does not restart the election timer. In etcd it does.
   const isTimerKept = node.role !== "leader" && leader === NOBODY && !isEtcd(draft);
   reset(draft, term);
   if (!isTimerKept) restartElectionTimer(draft);
@@ -27,7 +27,7 @@ export function becomePreCandidate(draft: NodeDraft): void {
   node.role = "pre-candidate";
 }
 
-/** Votes for itself in a new term. Only with broken rules can the term be an old one. */
+/** The node enters `term` and votes for itself. The term is new, unless a rule is switched off. */
 export function becomeCandidate(draft: NodeDraft, term: Term): void {
   const { node } = draft;
   reset(draft, term);
@@ -49,11 +49,11 @@ export function becomeLeader(draft: NodeDraft): void {
     const progress = newProgress(member, last + 1, false);
     return member === node.id ? becomeReplicate({ ...progress, matchIndex: last }) : progress;
   });
-  // The next membership change waits until one in the log is applied. By the paper's rules it also
-  // waits for this term's first entry: others may have a change that was never committed.
+  // Block membership changes until the inherited log is applied. By the paper's rules, also wait
+  // for this term's first entry, because other logs may hold an uncommitted change.
   const lastPending = isEtcd(draft) ? last : last + 1;
   node.pendingChangeIndex = isBroken(draft, "changes-before-own-entry") ? 0 : lastPending;
-  // Older entries are only committed together with one of this term (section 8).
+  // Open the term with a no-op, so that older entries can be committed with it (paper, section 8).
   appendOwn(draft, { type: "no-op" });
 }
 
@@ -68,7 +68,7 @@ export function restartElectionTimer(draft: NodeDraft): void {
   if (isBroken(draft, "fixed-timeouts")) node.electionTimeout = electionTicks;
 }
 
-/** Common to all role changes. Early reads are kept. */
+/** Clears the state that no change of role keeps. `earlyReads` is deliberately left alone. */
 function reset(draft: NodeDraft, term: Term): void {
   const { node } = draft;
   if (node.term !== term) {

@@ -88,7 +88,7 @@ export function restartNode(options: RaftOptions, disk: Disk): StepOutput {
     vote,
     leader: NOBODY,
     log,
-    // By the paper the leader tells it again. With broken rules, committed entries may be lost.
+    // Only etcd stores the commit index. Cap it, since a switched-off rule may have lost entries.
     commitIndex: Math.max(snapshot.index, Math.min(commitIndex, last)),
     applied: snapshot.index,
     membership: snapshot.membership,
@@ -174,7 +174,9 @@ function tickLeader(draft: NodeDraft, count: number): void {
   broadcastHeartbeat(draft, newestRead(draft));
 }
 
-/** A leader that hears from no quorum may already have a successor (dissertation, section 6.2). */
+/**
+ * Steps down if no quorum has answered lately: another node may lead by now (dissertation, 6.2).
+ */
 function checkQuorum(draft: NodeDraft): void {
   const { node } = draft;
   const isActive = (member: number): boolean =>

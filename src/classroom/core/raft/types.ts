@@ -41,9 +41,9 @@ export interface Membership {
 }
 
 /**
- * A change of the membership. `auto` changes a single node in one step and uses a joint membership
- * for more. `implicit` and `explicit` always use a joint membership, which ends by itself or on
- * request. `auto` without changes is that request.
+ * A change of the membership. `auto` changes one node in a single step, and several through a joint
+ * membership. `implicit` always uses a joint membership, which ends by itself. With `explicit`, it
+ * lasts until an `auto` without changes ends it.
  */
 export interface MembershipChange {
   readonly transition: "auto" | "implicit" | "explicit";

@@ -1,4 +1,4 @@
-/** How a leader handles writes and membership changes (section 5.3; chapter 4). */
+/** How a leader handles writes (paper, 5.3) and membership changes (dissertation, chapter 4). */
 import { type NodeDraft, isBroken, isEtcd } from "./draft.ts";
 import { lastIndex } from "./log/log.ts";
 import { changeMembers, isJoint } from "./membership.ts";

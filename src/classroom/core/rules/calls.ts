@@ -8,7 +8,7 @@ import {
 } from "../../../core/stream/protocol/index.ts";
 import type { MessageEvidence } from "../../../core/history/violations/violation.ts";
 
-/** A message between two nodes, as evidence. */
+/** A message between two nodes, with its time and its Raft fields. */
 export interface Sent extends MessageEvidence {
   readonly message: EventMessage;
   readonly fields: RaftFields;
@@ -20,15 +20,15 @@ export interface Sent extends MessageEvidence {
 export interface Call {
   readonly request: Sent;
   readonly reply: Sent;
-  /** Both have the same number, or it can answer no other request. */
+  /** The pairing is certain: both have the same call number, or no other request fits the reply. */
   readonly isCertain: boolean;
-  /** Any other request that it may answer says the same. */
+  /** The reply proves that this request, or one with the same content, has arrived. */
   readonly provesArrival: boolean;
 }
 
-/** No reply takes longer. */
+/** How long a request waits for its reply before it is forgotten. */
 const WAITING_MS = 10_000;
-/** Nearly all take less. */
+/** The time within which nearly all replies come. */
 const REPLY_MS = 1_000;
 const WAITING_LIMIT = 256;
 const ON_THEIR_WAY_LIMIT = 10_000;
@@ -42,11 +42,11 @@ export function hasArrived(proof: MessageEvidence): boolean {
 }
 
 export class Calls {
-  /** By caller, callee and kind: the requests without a reply, the oldest first. */
+  /** The unanswered requests, oldest first, by caller, callee and kind. */
   readonly #waiting = new Map<string, Sent[]>();
   readonly #conventions: Conventions;
 
-  /** By caller and number: the calls whose replies are on their way. */
+  /** The calls whose replies were sent but not received yet, by call number and caller. */
   readonly #onTheirWay = new Map<string, Call>();
   /** The recording says whether a reply reaches its caller. */
   #hasReceipts = false;
@@ -69,7 +69,9 @@ export class Calls {
     asked.push(request);
   }
 
-  /** Without numbers, the newest request that fits the reply's term. */
+  /**
+   * Pairs a reply with its request: by call number, or else with the newest request of its term.
+   */
   onReply(reply: Sent): Call | undefined {
     const { source, target, details } = reply.message;
     const waiting = this.#between(target, source, requestKindOf(details));
@@ -79,7 +81,7 @@ export class Calls {
     let index = waiting.findLastIndex(fits);
     if (call === undefined && (index === -1 || this.#conventions.hasLaggingTerms))
       index = waiting.length - 1;
-    // Nobody accepts a request of an older term than its own.
+    // A positive reply can't belong to a request of an older term.
     const possible = waiting.filter(({ fields }) => !isGranted || (fields.term ?? 0) >= term);
     const isCertain =
       call !== undefined || (possible.length === 1 && possible[0] === waiting[index]);
@@ -95,7 +97,7 @@ export class Calls {
     return found;
   }
 
-  /** The call, if its reply has now arrived. */
+  /** Records whether a reply has reached its caller, and returns the call if it has. */
   onReceipt(caller: string, number: number, isReceived: boolean): Call | undefined {
     this.#hasReceipts = true;
     const key = `${number} ${caller}`;
@@ -116,7 +118,10 @@ export class Calls {
     return call?.isCertain === true && term <= (asked ?? 0) ? asked : undefined;
   }
 
-  /** A request may be answered twice, so for votes the answered ones count too. */
+  /**
+   * Whether all requests that the reply could answer have the same content. For votes that includes
+   * answered requests, because one may be answered twice.
+   */
   #isOnly(request: Sent, reply: Sent, waiting: readonly Sent[]): boolean {
     const { source, target, details } = request.message;
     const { term = 0, isGranted = false } = reply.fields;

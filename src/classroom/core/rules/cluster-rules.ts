@@ -1,4 +1,4 @@
-/** Hands the messages of one cluster to the rules, each with as much trust as it has earned. */
+/** Passes the messages of one cluster to all rules, and keeps doubtful evidence out of proofs. */
 import type { Conventions } from "../conventions/index.ts";
 import type { Instant } from "../../../core/base/index.ts";
 import { LEADER_KINDS, type TestMark } from "../printed/index.ts";
@@ -22,9 +22,9 @@ import { TimerRules } from "./progress/timer-rules.ts";
 
 interface Reports {
   readonly sure: OnViolation;
-  /** Takes what the user of a simulation may have caused at will. */
+  /** Reports a violation, except in a simulation, whose user may have caused it on purpose. */
   readonly unsure: OnViolation;
-  /** Takes what a stopped instance may explain. */
+  /** Reports a violation that a stopped instance's messages may explain. */
   readonly doubtful: OnViolation;
   readonly onConflict: OnConflict;
 }
@@ -36,12 +36,17 @@ function unordered(sentence: string): string {
 export class ClusterRules {
   readonly nodes = new Set<string>();
   readonly test: RunningTest;
-  /** Only a program that prints its lines has stopped instances. */
+  /** Tracks stopped instances. Present only if the stream is a program's printed lines. */
   readonly #lives: NodeLives | undefined;
-  /** `#proved` sees nothing that a stopped instance may have written; `#seen` sees everything. */
+  /**
+   * The safety rules run twice. `#proved` gets no line that a stopped instance may have written,
+   * and `#seen` gets every line.
+   */
   readonly #proved: SafetyRules;
   readonly #seen: SafetyRules;
-  /** The requests that `#proved` gets once they are answered, and whether they were late. */
+  /**
+   * Requests that are withheld from `#proved` until they are answered, and whether each was late.
+   */
   readonly #doubtful = new WeakMap<Sent, boolean>();
   readonly #calls: Calls;
   readonly #majorities: MajorityRules;
@@ -68,7 +73,7 @@ export class ClusterRules {
     this.#majorities = new MajorityRules(sure, this.nodes);
     this.#proved = new SafetyRules(sure, conventions, isInOrder, onConflict, this.#majorities);
     const inDoubt: OnViolation = (kind, nodes, proof, sentence) => {
-      // Where replies lag, one of the two votes may belong to a later term.
+      // If replies carry outdated terms, one of the two votes may really belong to a later term.
       if (kind === "two-votes" && conventions.hasLaggingTerms) return;
       doubtful(kind, nodes, proof, (name) => unproved(sentence(name)));
     };
@@ -78,7 +83,7 @@ export class ClusterRules {
         : new SafetyRules(inDoubt, conventions, isInOrder, onConflict);
     const { terms } = this.#seen;
     this.#messages = new MessageRules(sure, conventions);
-    // The message that overwrote an entry may be reported after the one that shows it gone.
+    // In an unordered stream a lost entry is only a note: the overwrite may be reported later.
     const byOrder: OnViolation = (kind, nodes, proof, sentence) =>
       sure(kind, nodes, proof, (name) => unordered(sentence(name)), "noted");
     this.#promises = new PromiseRules(isInOrder ? sure : byOrder, this.#proved.terms, conventions);
@@ -102,7 +107,10 @@ export class ClusterRules {
     };
   }
 
-  /** Only a printed list is relied on: an exporter may show just some calls, or joint consensus. */
+  /**
+   * Sets the cluster's size for counting votes, but only for printed lines. An exporter may show
+   * just some of the calls, or a cluster in joint consensus.
+   */
   onMembers(count: number): void {
     if (this.#lives !== undefined) this.#majorities.onMembers(count);
   }
@@ -121,7 +129,7 @@ export class ClusterRules {
     }
   }
 
-  /** `isDirect`: the node itself reports, and not an observer. */
+  /** Checks a node's report. `isDirect` means that it comes from the node, and not an observer. */
   onNode(node: NodeReport, proof: MessageEvidence, isDirect: boolean): void {
     const { uuid, state, raft: { term = 0 } = {} } = node;
     const { role, isInactive, isUnknown } = parseNodeState(state ?? "unknown");
@@ -151,7 +159,9 @@ export class ClusterRules {
     if (sent.isUnreceived !== true) this.#onArrival(sent, call);
   }
 
-  /** Only a reply that has arrived obliges its caller to anything. */
+  /**
+   * Runs the rules that expect a reaction. A reply gets here only once its caller has received it.
+   */
   #onArrival(sent: Sent, call: Call | undefined): void {
     const { message, fields } = sent;
     if (fields.term !== undefined) this.#contacts.onEvent(message, fields.term, sent);

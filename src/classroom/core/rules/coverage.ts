@@ -8,16 +8,16 @@ import { whyUnsettled } from "./unsettled.ts";
 
 export interface CheckedRule {
   readonly name: string;
-  /** The kinds of its findings. */
+  /** The kinds of finding that the rule can report. */
   readonly kinds: readonly RuleKind[];
   readonly isChecked: boolean;
-  /** If not: what to add, in a sentence. */
+  /** If the rule was not checked: a sentence on what the program must add. */
   readonly missing?: string;
 }
 
 const LEADER_LOGS =
   "Add `prevLogIndex`, `prevLogTerm` and `entries` with their `term` to append-entries.";
-/** What a stream may show, and how to ask for it. */
+/** Each kind of evidence that rules need, with the advice to give if printed lines lack it. */
 const NEEDS = {
   leaders: "No leader shows its term. If there was one, report `term` in its messages.",
   requests: "No request for a vote is reported with its `term`.",
@@ -38,7 +38,7 @@ type Need = keyof typeof NEEDS;
 
 const SENT_LOGS =
   "an `append-entries` with `term`, `prevLogIndex`, `prevLogTerm` and `entries` in its `payload`";
-/** The same in the fields of the Export API, which has none for commands and restarts. */
+/** Each need in the words of the Export API, which has no fields for commands and restarts. */
 const EXPORTED: Partial<Record<Need, string>> = {
   leaders: "a node with `state` and `raft.term`",
   requests: "a `request-vote` with `payload.term`",
@@ -51,7 +51,7 @@ const EXPORTED: Partial<Record<Need, string>> = {
   replies: "an `append-entries-reply` with `payload.term` and `payload.success`",
 };
 
-/** Asks for the first of the unmet needs, if there is one. */
+/** The sentence that asks for the first missing kind of evidence, if any is missing. */
 function requestFor(unmet: readonly Need[], isExporter: boolean): string | undefined {
   const [first] = unmet;
   if (first === undefined) return undefined;
@@ -106,7 +106,10 @@ export class RuleCoverage {
     this.#conventions = conventions;
   }
 
-  /** Where conventions hold back only some kinds of a group, those are listed apart. */
+  /**
+   * Lists each group of rules as checked or not. A group is split in two if an unknown convention
+   * blocks only some of its rules.
+   */
   rules(isExporter: boolean): readonly CheckedRule[] {
     return GROUPS.flatMap(([name, needs, kinds]): CheckedRule[] => {
       const [why] = kinds.flatMap((kind) => whyUnsettled(kind, this.#conventions) ?? []);

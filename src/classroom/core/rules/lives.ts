@@ -1,7 +1,7 @@
 /**
- * A name is not one life of a node. A test that can't end a node's threads leaves them running:
- * after its crash, or after its test, the old instance still sends and reports. This says which
- * lines such an instance may have written.
+ * Decides which lines a stopped instance may have written. An instance is one run of a node, from a
+ * start to a crash. A test that can't end a node's threads leaves them running, so the old instance
+ * keeps printing under the same name after its crash, and even after its test.
  */
 import type { Instant } from "../../../core/base/index.ts";
 import type { TestMark } from "../printed/index.ts";
@@ -9,9 +9,9 @@ import type { NodeReport } from "../../../core/stream/protocol/index.ts";
 import type { MessageEvidence } from "../../../core/history/violations/violation.ts";
 import type { Sent } from "./calls.ts";
 
-/** Who may have written that a command was applied. */
+/** What is known about the instance that printed an "applied" line. */
 export interface Writer {
-  /** Restarts are reported. */
+  /** The recording shows when nodes stop or restart. */
   readonly hasLives: boolean;
   readonly mayBeStopped: boolean;
   readonly mayBeOfEarlierTest: boolean;
@@ -20,43 +20,45 @@ export interface Writer {
 interface End {
   readonly at: Instant;
   readonly applied: number;
-  /** Its whole cluster has ended. */
+  /** The instance belongs to an earlier cluster, which has ended as a whole. */
   readonly isOfCluster: boolean;
 }
 
-/** A finding's sentence, and why it may be untrue. */
+/** Adds to a finding's sentence that a stopped instance may explain it. */
 export function unproved(sentence: string): string {
   return `Not proved: ${sentence} A stopped instance may explain this.`;
 }
 
 const STATES_LIMIT = 100_000;
-/** A stopped instance has applied all that it can after so long. */
+/** How long a stopped instance may go on applying entries. */
 const APPLYING_MS = 5_000;
 
 export class NodeLives {
-  /** The recording says when nodes stop. */
+  /** The recording has `start` or `stop` lines. */
   #isStated = false;
   #reportsDown = false;
-  /** These may have left an instance behind. */
+  /** The nodes that were ever stopped, and so may have left an instance running. */
   readonly #stopped = new Set<string>();
-  /** In their reports, earlier instances are left out. */
+  /**
+   * The nodes whose reports name their instance. Stopped instances' reports are already dropped.
+   */
   readonly #withInstances = new Set<string>();
-  /** By node and the end of its log: the lowest term in which it had that, in all clusters. */
+  /** The lowest term in which each node has reported each end of its log, over all clusters. */
   readonly #states = new Map<string, number>();
-  /** The same, in earlier clusters only. */
+  /** Like `#states`, but only for earlier clusters. */
   #remains = new Map<string, number>();
-  /** By node: the last index that its running instance has applied, and those of stopped ones. */
+  /** The last index that each node's running instance has applied. */
   readonly #applied = new Map<string, number>();
   readonly #ends = new Map<string, readonly End[]>();
-  /** Until this cluster's first election, what has a term is left from the one before. */
+  /** A new cluster has had no election yet, so any report with a term is from the previous one. */
   #isBeforeElection = false;
 
-  /** Stopped instances call themselves “down”, so all other reports come from running ones. */
+  /** Whether stopped instances report the role "down", so that all other reports can be trusted. */
   get marksStoppedInstances(): boolean {
     return this.#reportsDown;
   }
 
-  /** Another cluster begins. */
+  /** Marks these nodes as stopped, because their cluster has ended and another begins. */
   onCluster(nodes: Iterable<string>, at: Instant): void {
     for (const node of nodes) {
       this.#onStop(node, at, true);
@@ -77,7 +79,7 @@ export class NodeLives {
     this.#onStop(node, at, false);
   }
 
-  /** A stopped instance may go on applying what it has committed. */
+  /** Says who may have applied this index. A stopped instance can still apply what it committed. */
   writerOf(node: string, index: number, { at, message }: MessageEvidence): Writer {
     const hasLives = this.#isStated || this.#reportsDown;
     const hasInstance = "type" in message && message.payload?.["instance"] !== undefined;
@@ -89,14 +91,20 @@ export class NodeLives {
     return { hasLives, mayBeStopped: open.length > 0, mayBeOfEarlierTest };
   }
 
-  /** The network delivers nothing that a stopped instance sends, so a reply ends the doubt. */
+  /**
+   * Whether a stopped instance may have sent the request. A delivered request is never in doubt,
+   * because the test's network delivers nothing for stopped instances.
+   */
   isDoubtfulRequest({ message }: Sent): boolean {
     if (message.payload?.["instance"] !== undefined || message.outcome === "delivered")
       return false;
     return !this.#isStated || this.#stopped.has(message.source);
   }
 
-  /** A stopped instance keeps its log, and its term can only grow. */
+  /**
+   * Whether the report may come from an earlier cluster's instance. Such an instance still has the
+   * same log, and the same term or a higher one.
+   */
   isOfEarlierCluster({ uuid, raft = {}, state }: NodeReport): boolean {
     const { term = 0, lastLogIndex, lastLogTerm } = raft;
     if (this.#withInstances.has(uuid)) return false;
@@ -108,7 +116,9 @@ export class NodeLives {
     return this.#remains.size >= STATES_LIMIT || term >= (this.#remains.get(key) ?? Infinity);
   }
 
-  /** All that the node reports of itself comes from one instance at a time. */
+  /**
+   * Whether the node's reports come from one instance at a time, with no stopped one in between.
+   */
   reportsInOrder(node: string): boolean {
     return this.#withInstances.has(node) || (this.#isStated && !this.#stopped.has(node));
   }
@@ -118,7 +128,7 @@ export class NodeLives {
     const applied = this.#applied.get(node);
     this.#applied.delete(node);
     const ends = this.#ends.get(node) ?? [];
-    // All that is left of this cluster is then of an earlier one.
+    // When the cluster ends, its previously stopped instances belong to an earlier cluster too.
     const all = [...ends, ...(applied === undefined ? [] : [{ at, applied, isOfCluster }])];
     this.#ends.set(node, isOfCluster ? all.map((end) => ({ ...end, isOfCluster })) : all);
   }

@@ -25,10 +25,12 @@ import type { TestResult } from "./progress/test-run.ts";
 import { type OnConflict, RelabelledEntries } from "./safety/relabelled-entries.ts";
 import { whyUnsettled } from "./unsettled.ts";
 
-/** Each kind is reported once for the same nodes. */
+/** The most violations that are reported for one cluster. */
 const REPORTED_LIMIT = 10_000;
 
-/** What can be said only once a cluster has ended: notes, and how its test went. */
+/**
+ * Called when a cluster has ended, with its test's result and the notes that had to wait for it.
+ */
 type OnEnd = (test: TestResult, notes: readonly Violation[]) => void;
 
 export class RaftRules {
@@ -44,24 +46,30 @@ export class RaftRules {
    * lines. An exporter polls and gathers, so its reports of different members prove no order.
    */
   isInOrder = false;
-  /** Only for a program that prints its lines. */
+  /** Tracks stopped instances. Present only if the stream is a program's printed lines. */
   lives: NodeLives | undefined;
   readonly #onViolation: (violation: Violation) => void;
   readonly #onWithdraw: () => void;
   readonly #onEnd: OnEnd | undefined;
-  /** By kind and nodes: the level at which it was reported. */
+  /** The level at which each violation was reported, by kind and nodes, to avoid repeating it. */
   readonly #reported = new Map<string, Violation["level"]>();
-  /** They become notes, unless their kind is proved before the cluster ends. */
+  /**
+   * Violations that a stopped instance may explain. They become notes when the cluster ends, unless
+   * one of the same kind was proved.
+   */
   readonly #doubtful = new Map<string, Violation>();
-  /** There the user starts elections and delays messages at will. */
+  /** The stream is a simulation, whose user can start elections and delay messages at will. */
   #isSimulated = false;
-  /** Only where followers store entries under their own term. */
+  /** Present only for a system whose followers store entries under their own term, as pfsd's do. */
   #relabelled: RelabelledEntries | undefined;
   readonly #note: OnViolation = (...found) => this.#onViolation(this.#violationOf(...found));
   #now = START;
   #cluster = this.#newCluster();
 
-  /** `onWithdraw`: a convention was settled. What still holds under it is reported again. */
+  /**
+   * `onWithdraw` is called when a newly learned convention voids all earlier violations. Those that
+   * still hold are then reported again.
+   */
   constructor(onViolation: (violation: Violation) => void, onWithdraw: () => void, onEnd?: OnEnd) {
     this.#onWithdraw = onWithdraw;
     this.#onViolation = onViolation;
@@ -73,19 +81,21 @@ export class RaftRules {
   }
 
   /**
-   * The cluster has ended, or may have changed unseen: forgets what was shown. `isLast`: the stream
-   * ends here.
+   * Forgets the cluster, because it has ended or may have changed unseen. `isLast` means that the
+   * stream ends here.
    */
   reset(isLast = false): void {
     this.#settling.run(() => this.#endCluster(isLast));
   }
 
-  /** Part of the stream was discarded: its findings must not be reported again. */
+  /**
+   * Call this when part of the stream was discarded, so that its findings are not reported again.
+   */
   onCut(): void {
     this.#settling.dropOpening();
   }
 
-  /** The members' names by uuid, with equal ones told apart. */
+  /** The members' names by uuid. Duplicate names are made distinct. */
   get names(): ReadonlyMap<string, string> {
     const members = [...this.#named.values()];
     const distinct = distinctNames(members);
@@ -134,11 +144,11 @@ export class RaftRules {
         this.lives = new NodeLives();
         this.#cluster = this.#newCluster();
       }
-      // This state only repeats what the program's lines have said: no node says it now.
+      // Take only the nodes' ids: this state just sums up lines that the program printed earlier.
       for (const { uuid } of nodes) this.#cluster.nodes.add(uuid);
       return;
     }
-    // Another cluster may begin here, with the same names.
+    // A full state may begin another cluster whose nodes have the same names.
     if (partial !== true) {
       this.#endCluster(false);
       this.#cluster.onMembers(nodes.length);
@@ -208,7 +218,8 @@ export class RaftRules {
     const { end } = this.#cluster;
     const { passed, failure, until } = end.test.result;
     const found = this.lives === undefined || passed === true ? undefined : findStall(end, isLast);
-    // A broken rule may explain a failed check, but not where a program crashed or hung.
+    // Omit the stall if a broken rule may explain the failed test. A crash or a hang still gets
+    // one.
     const isWrong = passed === false && [...this.#reported.values()].includes("wrong");
     const isExplained = found?.kind === "stalled" && isWrong;
     if (found === undefined || isExplained) return notes;
@@ -239,7 +250,7 @@ function levelOf(kind: RuleKind, given: "noted" | undefined): Violation["level"]
   return given ?? (RULES[kind].isNote === true ? "noted" : "wrong");
 }
 
-/** All nodes run the same code, so one note on such a habit is enough. */
+/** The kinds that are reported once for the whole cluster, because all nodes run the same code. */
 const HABITS: ReadonlySet<string> = new Set(["old-term-reply", "old-term-accepted"]);
 
 function keyOf([kind, nodes]: readonly [string, readonly string[], ...unknown[]]): string {

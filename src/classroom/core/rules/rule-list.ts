@@ -1,4 +1,4 @@
-/** The rules that are checked: their words, and what the messages must prove. */
+/** The title, the section of the paper and the advice for each rule that is checked. */
 import type { RuleKind } from "../../../core/history/violations/violation.ts";
 
 interface Rule {
@@ -7,7 +7,9 @@ interface Rule {
   readonly section: string;
   /** What to look for in the program. */
   readonly advice: string;
-  /** A breach costs no safety by itself, or messages that are not reported may explain it. */
+  /**
+   * A violation is only a note: it is not unsafe by itself, or unreported messages may explain it.
+   */
   readonly isNote?: true;
 }
 

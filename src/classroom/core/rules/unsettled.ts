@@ -1,4 +1,4 @@
-/** The rules that depend on a convention that could not be settled. They report nothing. */
+/** Says which rules can't be checked, because one of the program's conventions is unknown. */
 import type { Conventions } from "../conventions/index.ts";
 import type { RuleKind } from "../../../core/history/violations/violation.ts";
 
@@ -17,7 +17,7 @@ export function whyUnsettled(kind: RuleKind, conventions: Conventions): string |
   const commits = logs ?? unlessKnown(inMessages.leaderCommit, "`leaderCommit`");
   const votes = unlessKnown(inMessages.lastLogIndex, "`lastLogIndex` in requests for votes");
   const states = unlessKnown(inStates.lastLogIndex, "`lastLogIndex` in states");
-  // Many rules can do with either messages or states.
+  // Many rules need only one source of logs: either the messages or the nodes' reported states.
   const anyLogs = hasStateLogs ? undefined : logs;
   const anyCommits = hasStateCommits ? undefined : commits;
   const reasons: Partial<Record<RuleKind, string | undefined>> = {

@@ -45,23 +45,25 @@ export interface ReporterOptions {
   readonly startedAt?: number;
   /** Minimum time between two reports of a node in which only its log has changed. */
   readonly logEvery?: Microseconds;
-  /** Updates describe the end of the log too, so that a recording or relay may begin at any time. */
+  /**
+   * Describes the end of the log in each update, so that a recording or relay may begin anywhere.
+   */
   readonly repeatsLogs?: boolean;
   /** Reports each restart of an election timer. */
   readonly reportsTimers?: boolean;
-  /** Reports the viewer's requests and each node's values. On by default, unless `plain`. */
+  /** Reports the user's requests and each node's values. On by default, unless `plain`. */
   readonly reportsRequests?: boolean;
 }
 
 interface ReportedNode {
-  /** Roles, terms and votes are reported at once, logs a few times a second. */
+  /** The node's role, term and vote, as text to compare. A change here is reported at once. */
   readonly urgent: string;
   readonly log: string;
   readonly at: Microseconds;
 }
 
 export class ClusterReporter {
-  /** Pass it to `advance`, `worldAfter` or `replay`. */
+  /** The listener to pass to `advance`, `worldAfter` or `replay`. */
   readonly onFact: FactListener = (fact, world) => this.#onFact(fact, world);
   readonly #options: ReporterOptions;
   readonly #identify: IdentifyHost;
@@ -69,7 +71,7 @@ export class ClusterReporter {
   readonly #messages: Message[] = [];
   #hosts: readonly Host[] = [];
   #seq = 0;
-  /** The uuids of nodes that have left: a message that named one would bring it back. */
+  /** The uuids of removed nodes. No message may name one, or the viewer would show it again. */
   #deleted = new Set<string>();
   /** The last packet sent, held back until it is known whether it was lost at once. */
   #lastSent: NetworkPacket | undefined;
@@ -77,7 +79,7 @@ export class ClusterReporter {
   readonly #reported = new Map<NodeId, ReportedNode>();
   /** When each node's election timer runs out, according to its last report. */
   readonly #timerEnds = new Map<NodeId, Microseconds>();
-  /** Nodes whose logs have changed, which can wait. */
+  /** The nodes whose logs have changed, but whose next report is not due yet. */
   readonly #deferred = new Set<NodeId>();
   #deferredUntil = NEVER;
 
@@ -149,13 +151,13 @@ export class ClusterReporter {
     const isAtOnce = this.#lastSent?.id === packet.id;
     if (isAtOnce) this.#lastSent = undefined;
     else this.#releasePacket();
-    // Hosts that are not running refuse messages. All others are lost on the way.
+    // A message to a stopped or unknown host is "refused". Any other lost message is "dropped".
     const outcome = reason === "stopped" || reason === "nobody" ? "refused" : "dropped";
-    // A plain exporter reports that a message was sent, and nothing after that.
+    // In plain mode a message is reported only when it is sent, so a later loss is left out.
     if (isAtOnce || this.#options.plain !== true) this.#reportPacket(packet, at, outcome);
   }
 
-  /** The last packet was not lost at once, so it can be reported. */
+  /** Reports the packet that was held back, now that it is known to be in flight. */
   #releasePacket(): void {
     if (this.#lastSent !== undefined) this.#reportPacket(this.#lastSent, this.#lastSent.sentAt);
     this.#lastSent = undefined;
@@ -195,7 +197,7 @@ export class ClusterReporter {
     if (action === "update" && this.#deleted.has(node.uuid)) return;
     if (action === "delete") this.#deleted.add(node.uuid);
     else this.#deleted.delete(node.uuid);
-    // The followers' entries are the leader's, so its names are enough.
+    // Only the leader's report names its entries, because the followers have the same ones.
     const isLeader = host.raft.role === "leader";
     const report = this.#options.repeatsLogs === true ? withLog(node, host.raft, isLeader) : node;
     const timed = this.#withTimer(report, host, at);
@@ -281,7 +283,7 @@ type EventFields = Omit<EventMessage, "type" | "source" | "target">;
 function reportedNode({ state, raft }: NodeReport, world: World, at: Microseconds): ReportedNode {
   const urgent = `${state} ${raft?.term} ${raft?.votedFor}`;
   const log = `${raft?.commitIndex} ${raft?.lastLogIndex} ${raft?.lastLogTerm} ${raft?.snapshotIndex}`;
-  // Values wait with the log only where clients write all the time.
+  // Stored values are reported at once, unless simulated clients keep changing them.
   return world.clients.every(({ isOneOff }) => isOneOff)
     ? { urgent: `${urgent} ${raft?.stored}`, log, at }
     : { urgent, log: `${log} ${raft?.stored}`, at };
@@ -297,7 +299,7 @@ function payloadOf(message: RaftMessage): Readonly<Record<string, unknown>> {
   const { type: _type, from: _from, to: _to, ...fields } = message;
   if ("entries" in fields) return { ...fields, entries: fields.entries.map(entryPayload) };
   if ("snapshot" in fields) {
-    // The state machine's data can be long, and the node's details already show it.
+    // Leave out the state machine's data: it can be long, and the node's details already show it.
     const { data: _data, ...snapshot } = fields.snapshot;
     return { ...fields, snapshot };
   }
@@ -354,7 +356,7 @@ function voteWords(membership: Membership, id: NodeId): readonly string[] {
   return isMember(membership, id) ? ["learner"] : ["learner", "no member"];
 }
 
-/** The members according to the most up-to-date log: who would be elected decides. */
+/** The members according to the most up-to-date log among the hosts that are alive. */
 function newestMembership({ hosts }: World): Membership | undefined {
   let newest: RaftNode | undefined;
   for (const { raft } of hosts.filter(isAlive)) {
@@ -371,13 +373,13 @@ function compareLogs(one: RaftNode, other: RaftNode): number {
   );
 }
 
-/** Whether the node reaches no majority, neither by itself nor through one that could lead it. */
+/** Whether the node can reach neither a majority nor a voter that could lead one. */
 function isCutOff({ id, raft }: Host, newest: Membership, world: World): boolean {
   if (!lacksPaths(id, raft.membership, world)) return false;
   if (raft.role === "leader") return true;
-  // A node that lags may not know all the voters on its side.
+  // Try the newest membership too: a node that lags may not know all the voters on its side.
   if (!lacksPaths(id, newest, world)) return false;
-  // Without a cut link of its own, it reaches all that the others on its side reach.
+  // Unless one of the node's own links is cut, no voter on its side reaches more than it does.
   if (!world.network.cuts.some(({ from, to }) => from === id || to === id)) return true;
   return !newest.voters.some(
     (voter) =>
@@ -387,20 +389,22 @@ function isCutOff({ id, raft }: Host, newest: Membership, world: World): boolean
   );
 }
 
-/** Whether so many paths are cut that the node reaches no majority, though there would be one. */
+/** Whether the network, and not just crashes, keeps the node from reaching a majority. */
 function lacksPaths(id: NodeId, { voters, outgoing }: Membership, world: World): boolean {
   const { groups, isolated, cuts } = world.network;
   if (groups.length + isolated.length + cuts.length === 0) return false;
   const runs = (voter: NodeId): boolean => hostOf(world, voter)?.status === "running";
-  // Where too few run, the paths alone decide: it is not the cuts that cost the majority.
-  // So they do in a partition, whose sides a crash doesn't change.
+  // Stopped voters count as unreachable only if single links are cut and a majority is running.
+  // Otherwise only the network decides, so that a crash alone never makes a node "isolated".
   const isEnough = cuts.length > 0 && jointVoteResult(voters, outgoing, runs) === "won";
   const reaches = (voter: NodeId): boolean =>
     voter === id || (areLinked(world.network, id, voter) && (!isEnough || runs(voter)));
   return jointVoteResult(voters, outgoing, reaches) !== "won";
 }
 
-/** A new viewer has missed the messages that carried the last entries. */
+/**
+ * Adds the end of the log to a report, for a viewer that missed the messages with those entries.
+ */
 function withLog(node: NodeReport, { log }: RaftNode, hasNames: boolean): NodeReport {
   const entries = log.entries.slice(-ENTRIES_LIMIT);
   if (node.raft === undefined || entries.length === 0) return node;

@@ -36,7 +36,7 @@ export function applyOnce(draft: NodeDraft): boolean {
   if (node.applied >= node.commitIndex) return false;
   const entries = entriesBetween(node.log, node.applied + 1, node.commitIndex);
   const last = entries.at(-1);
-  // Only with broken rules can a committed entry be missing.
+  // A committed entry can be missing only if a rule is switched off.
   if (last === undefined) return false;
   for (const entry of entries) {
     draft.committed.push(entry);
@@ -108,7 +108,7 @@ export function compact(draft: NodeDraft, index: LogIndex, data: string): void {
   node.log = compacted(node.log, { index, term, membership, data });
 }
 
-/** The membership as of entry `index` is part of the snapshot (dissertation, section 5.1). */
+/** The membership as of entry `index`, which a snapshot must store (dissertation, section 5.1). */
 function membershipAt({ log, applied, appliedMembership }: RaftNode, index: LogIndex): Membership {
   if (index === applied) return appliedMembership;
   let after = log.snapshot.membership;
@@ -125,14 +125,14 @@ export function installSnapshot(draft: NodeDraft, { from, snapshot }: InstallSna
   replyToAppend(draft, from, accepted(install(draft, snapshot)));
 }
 
-/** Figure 13, with the whole snapshot in one chunk. Returns the index up to which logs agree. */
+/** Installs a snapshot as in Figure 13, in one chunk. Returns the index up to which logs agree. */
 function installByPaper(draft: NodeDraft, snapshot: Snapshot): LogIndex {
   const { node } = draft;
   const { index, term } = snapshot;
   const wipes = index <= node.commitIndex && isBroken(draft, "old-snapshot-wipes-log");
   if (index <= node.log.snapshot.index && !wipes) return index;
   if (termAt(node.log, index) !== term || wipes) return restore(draft, snapshot);
-  // The state machine gets the entries before the snapshot replaces them. Later ones stay.
+  // The log already has the snapshot's entries. Apply and compact them, and keep the later ones.
   commitTo(draft, index);
   applyCommitted(draft);
   node.log = compacted(node.log, snapshot);

@@ -16,7 +16,7 @@ export interface Disk {
   readonly vote: NodeId;
   /** Always 0 by the paper's rules; etcd stores it. */
   readonly commitIndex: LogIndex;
-  /** At index 0 it is the initial state: an empty state machine and the first membership. */
+  /** The newest snapshot. At index 0 it holds an empty state machine and the first membership. */
   readonly snapshot: Snapshot;
   readonly entries: readonly LogEntry[];
 }
@@ -25,7 +25,7 @@ export interface Disk {
 export interface DiskWrite extends Omit<Disk, "snapshot"> {
   /** Replaces the old snapshot and all entries up to its index. */
   readonly snapshot?: Snapshot;
-  /** Older entries after this index are deleted. */
+  /** The stored entries after this index are deleted. */
   readonly keepTo: LogIndex;
   /** Appended after the entries that remain. */
   readonly entries: readonly LogEntry[];

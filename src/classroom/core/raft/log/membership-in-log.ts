@@ -42,7 +42,7 @@ export function adoptLatestMembership(draft: NodeDraft): void {
   adoptMembership(draft, latest, []);
 }
 
-/** A leader starts to replicate to new members, and stops for those that it has to forget. */
+/** Puts a membership in force. A leader starts afresh with new members and `forgotten` ones. */
 export function adoptMembership(
   { node }: NodeDraft,
   membership: Membership,
@@ -57,7 +57,10 @@ export function adoptMembership(
   });
 }
 
-/** Several changes need a joint membership, or two separate majorities could decide. */
+/**
+ * The membership after a change. The fault "many-changes-in-one-step" skips the joint membership,
+ * so that two separate majorities can decide.
+ */
 export function membershipAfter(
   draft: NodeDraft,
   membership: Membership,

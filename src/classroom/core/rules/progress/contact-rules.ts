@@ -1,4 +1,4 @@
-/** Leaders that send no heartbeats any more, or go on in a term that they know is over. */
+/** Finds leaders that stop sending heartbeats, or keep leading after hearing of a newer term. */
 import { type Instant, since, entryOf } from "../../../../core/base/index.ts";
 import type { EventMessage, NodeReport } from "../../../../core/stream/protocol/index.ts";
 import type {
@@ -7,12 +7,15 @@ import type {
 } from "../../../../core/history/violations/violation.ts";
 import { type Sent, isLost } from "../calls.ts";
 
-/** A leader is silent after so many of its longest pauses, once it sent so many messages. */
+/**
+ * A leader counts as silent after `SILENCE_FACTOR` times its longest earlier pause, provided that
+ * it has sent at least `MIN_MESSAGES` messages.
+ */
 const PAUSES = 4;
 const MESSAGES = 10;
-/** No reply is on its way for so long. */
+/** How long a leader may go on after a reply with a newer term, which needs time to arrive. */
 const IGNORED_MS = 1_000;
-/** Where lost messages are not reported, so many replies are unlikely to be all lost. */
+/** How many replies with a newer term a leader must ignore, if lost messages are not reported. */
 const IGNORED_REPLIES = 5;
 
 /** The messages of a leader to one follower, within a term. */
@@ -21,23 +24,25 @@ interface Contact {
   last: MessageEvidence;
   count: number;
   longestPause: number;
-  /** Since the last message, the leader reported that it leads. */
+  /** A report in which the leader still claimed to lead, although its next message was overdue. */
   lastReport?: MessageEvidence;
-  /** The follower answered that there is a newer term. */
+  /** The follower's first reply with a newer term. */
   newerTerm?: MessageEvidence;
   newerTermReplies: number;
 }
 
 export class ContactRules {
   readonly #report: OnViolation;
-  /** By leader, then by follower. */
+  /** The contacts of each leader, by follower. */
   readonly #contacts = new Map<string, Map<string, Contact>>();
-  /** By node: the newest term that it has shown. */
+  /** The newest term that each node has shown. */
   readonly #terms = new Map<string, number>();
-  /** Until one is reported, a cut in the network may explain what a leader does. */
+  /**
+   * The stream has reported a lost message. Until then, an unseen cut may explain any finding here.
+   */
   #hasLostMessages = false;
 
-  /** `reportUnsure` takes what lost messages may explain. */
+  /** `reportUnsure` is used for the findings that unreported message loss may explain. */
   constructor(report: OnViolation, reportUnsure: OnViolation) {
     this.#report = (...found) => (this.#hasLostMessages ? report : reportUnsure)(...found);
   }
@@ -51,7 +56,7 @@ export class ContactRules {
   }
 
   onSent({ message, fields }: Sent): void {
-    // A pre-vote names a term that nobody has entered yet.
+    // Skip pre-votes, which name a term that nobody has entered yet.
     if (!message.details.startsWith("pre-vote")) this.#onTerm(message.source, fields.term);
   }
 
@@ -67,7 +72,7 @@ export class ContactRules {
     }
   }
 
-  /** `term`: that of a leader's message. */
+  /** Records a leader's message of `term`, and reports the leader if it ignores a newer term. */
   onLeaderMessage({ source, target }: EventMessage, term: number, proof: MessageEvidence): void {
     const contacts = entryOf(this.#contacts, source, () => new Map<string, Contact>());
     const known = contacts.get(target);
@@ -80,7 +85,7 @@ export class ContactRules {
     known.last = proof;
     delete known.lastReport;
     const { newerTerm } = known;
-    // A node that has shown a later term only repeats an old call.
+    // If the sender has already shown a later term, this is only a late retry of an old call.
     if (newerTerm === undefined || term < (this.#terms.get(source) ?? 0)) return;
     if (!this.#hasLostMessages && known.newerTermReplies < IGNORED_REPLIES) return;
     if (since(newerTerm.at, proof.at) < IGNORED_MS) return;
@@ -95,7 +100,7 @@ export class ContactRules {
     if (term > (this.#terms.get(node) ?? 0)) this.#terms.set(node, term);
   }
 
-  /** `node` starts an election: did that leader leave it without heartbeats? */
+  /** Checks whether `node` starts an election because `leader` stopped sending it heartbeats. */
   #checkSilence(node: string, leader: string, proof: MessageEvidence): void {
     const contact = this.#contacts.get(leader)?.get(node);
     if (contact?.lastReport === undefined || contact.count < MESSAGES) return;

@@ -1,11 +1,11 @@
-/** Elections that nobody wins, one after the other, though most nodes answer. */
+/** Finds a long series of elections that nobody wins, although most nodes answer. */
 import type { TermRecord, TermRecords } from "../safety/term-record.ts";
 import type {
   MessageEvidence,
   OnViolation,
 } from "../../../../core/history/violations/violation.ts";
 
-/** With random timeouts, so many split votes in a row are next to impossible. */
+/** How many elections must fail in a row. With random timeouts that is next to impossible. */
 const FAILED_ELECTIONS = 10;
 
 export class ElectionRules {
@@ -20,7 +20,7 @@ export class ElectionRules {
     this.#nodes = nodes;
   }
 
-  /** There is a new vote or refusal in that term. */
+  /** Checks for a series of failed elections, after a new vote or refusal in the record's term. */
   onVotes(record: TermRecord, proof: MessageEvidence): void {
     if (this.#failed.has(record) || !this.#hasFailed(record)) return;
     this.#failed.set(record, proof);
@@ -39,7 +39,7 @@ export class ElectionRules {
     });
   }
 
-  /** So many voted against each candidate that the others are no majority. */
+  /** Whether each candidate has so many nodes against it that it can no longer get a majority. */
   #hasFailed({ candidates, votes, refusals }: TermRecord): boolean {
     const count = this.#nodes.size;
     const canWin = (candidate: string): boolean => {

@@ -1,6 +1,7 @@
 /**
- * Elections that go on though they succeed: nobody takes the lead, the leader sends nothing, or its
- * followers don't wait for it. One such term proves nothing, so only a series is reported.
+ * Finds elections that keep coming although they are won: the winner doesn't lead, it sends
+ * nothing, or its followers don't wait for it. One such term proves nothing, so only a series is
+ * reported.
  */
 import { type Instant, since } from "../../../../core/base/index.ts";
 import { type Sent, hasArrived, isLost } from "../calls.ts";
@@ -10,9 +11,9 @@ import type {
   OnViolation,
 } from "../../../../core/history/violations/violation.ts";
 
-/** So many elections are won without any message of a leader in between. */
+/** How many elections must be won, with no leader's message in between, to be reported. */
 const IDLE_WINS = 10;
-/** So many needless elections begin within `NEEDLESS_TERMS`. */
+/** How many needless elections must begin within `NEEDLESS_TERMS` terms to be reported. */
 const NEEDLESS_ELECTIONS = 5;
 const NEEDLESS_TERMS = 10;
 const LISTED = 3;
@@ -31,9 +32,9 @@ export class ProgressRules {
   readonly #report: OnViolation;
   readonly #terms: TermRecords;
   readonly #nodes: ReadonlySet<string>;
-  /** By follower. */
+  /** The heartbeats that were sent to each follower. */
   readonly #heartbeats = new Map<string, Heartbeats>();
-  /** By term, since the last message of a leader: the vote that made a majority. */
+  /** The deciding vote of each term that was won since the last message from any leader. */
   readonly #wins = new Map<number, MessageEvidence>();
   #needlessTerms: readonly number[] = [];
 
@@ -83,7 +84,7 @@ export class ProgressRules {
     if (count * 2 > this.#nodes.size && !this.#wins.has(term)) this.#wins.set(term, proof);
   }
 
-  /** An election begins in that term, so the winners before it have had their time. */
+  /** When an election begins in `term`, reports a series of earlier winners that sent nothing. */
   #checkWins(term: number): void {
     if (this.#wins.size < IDLE_WINS || this.#wins.has(term)) return;
     const wins = [...this.#wins];
@@ -102,13 +103,16 @@ export class ProgressRules {
     });
   }
 
-  /** No election timeout is shorter than the pause between two heartbeats. */
+  /**
+   * Counts an election as needless if it begins less than one heartbeat interval after the node
+   * answered its leader. No election timeout is that short.
+   */
   #checkElection(node: string, term: number, proof: MessageEvidence): void {
     const heartbeats = this.#heartbeats.get(node);
     if (heartbeats?.reply === undefined || heartbeats.term !== term - 1) return;
     this.#heartbeats.delete(node);
     const { firstAt, last, sent, answered, reply } = heartbeats;
-    // With more on their way, the reply may be an old one that was reported late.
+    // If several heartbeats are unanswered, the reply may be an old one that was reported late.
     if (sent < 3 || answered < sent - 1) return;
     const pause = since(firstAt, last.at) / (sent - 1);
     const waited = since(reply.at, proof.at);

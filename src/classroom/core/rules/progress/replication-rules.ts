@@ -1,4 +1,4 @@
-/** A leader commits an entry of its term when a majority has it: not before, and not much later. */
+/** Checks that a leader commits an entry once a majority has it: not before, and not much later. */
 import type { Conventions } from "../../conventions/index.ts";
 import { type Instant, since, entryOf } from "../../../../core/base/index.ts";
 import type {
@@ -8,21 +8,21 @@ import type {
 import { type Call, type Sent } from "../calls.ts";
 import type { TermRecords } from "../safety/term-record.ts";
 
-/** What went between a leader and one follower. */
+/** A summary of the messages between a leader and one follower. */
 export interface FollowerExchange {
   lastSent: Sent;
-  /** The highest index that it acknowledged, and its reply. */
+  /** The highest index that the follower has acknowledged. `matchProof` is that reply. */
   match: number;
   matchProof?: Sent;
-  /** The highest one that the leader has heard of. */
+  /** The highest index whose acknowledgement has reached the leader. */
   heard: number;
-  /** How often the leader has heard that it has the entry that is due. */
+  /** How many replies have told the leader that the follower has the entry that is `due`. */
   confirmed?: { readonly index: number; count: number };
-  /** The calls that it has refused since it last accepted one: the first, the last, how many. */
+  /** The calls that the follower has refused since it last accepted one. */
   refused?: { readonly first: Call; last: Call; count: number };
-  /** The last request that it accepted. */
+  /** The last request that the follower accepted. */
   accepted?: Sent;
-  /** How often it was sent only entries that it had acknowledged. */
+  /** How many requests carried only entries that the follower had already acknowledged. */
   repeats: number;
 }
 
@@ -32,28 +32,31 @@ export interface LeaderProgress {
   readonly term: number;
   readonly first: Sent;
   last: Sent;
-  /** How many messages it has sent. */
+  /** How many messages the leader has sent. */
   sent: number;
-  /** The highest index that it has sent, or sent what follows. */
+  /** The highest index that the leader has sent, as an entry, a snapshot or `prevLogIndex`. */
   lastIndex: number;
   grownAt: Instant;
-  /** Some of the leader's messages reach an unknown index. */
+  /** The entries in some of the leader's messages could not be read. */
   hasUnread?: true;
   commit: number;
   /** The message that first had this commit index. */
   commitProof: Sent;
   readonly followers: Map<string, FollowerExchange>;
-  /** A majority has this entry of the term, which is not committed. */
+  /** An entry of this term that a majority has, but that the leader has not committed yet. */
   due?: { readonly index: number; readonly proof: MessageEvidence };
 }
 
-/** The commit index stands still after so long, and so many replies of each follower. */
+/**
+ * A commit counts as stuck once it is `STUCK_MS` overdue, and enough followers for a majority have
+ * each confirmed the entry `STUCK_REPLIES` times.
+ */
 const STUCK_MS = 1_000;
 const STUCK_REPLIES = 5;
 const LEADERSHIPS_LIMIT = 1_000;
 
 export class ReplicationRules {
-  /** By term, in the order of their first messages. */
+  /** The leadership of each term, in the order of their first messages. */
   readonly leaderships = new Map<number, LeaderProgress>();
   readonly #report: OnViolation;
   readonly #conventions: Conventions;
@@ -72,7 +75,7 @@ export class ReplicationRules {
     this.#nodes = nodes;
   }
 
-  /** `isLate`: its sender is known to be in a newer term. */
+  /** Checks a leader's message. `isLate` means that the sender is already in a newer term. */
   onLeaderMessage(sent: Sent, term: number, isLate: boolean): void {
     const { source: node, target } = sent.message;
     const leadership = this.leaderships.get(term) ?? this.#begin(sent, term);
@@ -126,7 +129,7 @@ export class ReplicationRules {
     }
   }
 
-  /** The leader has got the reply. */
+  /** Records a reply that has reached the leader, and notes whether a commit is now due. */
   onArrival({ request, reply, isCertain }: Call): void {
     const { term = 0 } = request.fields;
     const leadership = this.leaderships.get(term);
@@ -183,7 +186,8 @@ export class ReplicationRules {
     const count = having.length + 1;
     const all = this.#nodes.size;
     const isOld = (leaderLog.termAt(commit) ?? term) < term || commit < (start?.index ?? 0);
-    // Some leaders tell each follower only as much as it has, so the index seems to grow.
+    // Ignore an index that an earlier leader has committed. Some leaders cap `leaderCommit` for
+    // each follower, so that it only seems to grow.
     const isNew = ![...this.leaderships.values()].some(
       (each) => each.term < term && each.commit >= commit,
     );

@@ -16,10 +16,15 @@ export interface EndOfTest {
   readonly applies: ApplyRules;
 }
 
-/** Far more often than heartbeats need to come. */
+/**
+ * A leader sends too often if each follower got over `messages`, on average under `pauseMs` apart.
+ */
 const HASTY = { messages: 20, pauseMs: 25 } as const;
 
-/** `isLast`: the recording ends here, so a test without a verdict has crashed or hung. */
+/**
+ * Explains where a test stalled, if it did. `isLast` means that the recording ends here, so a test
+ * without a result has crashed or hung.
+ */
 export function findStall(
   end: EndOfTest,
   isLast: boolean,
@@ -31,7 +36,7 @@ export function findStall(
   const newest = own.toSorted((a, b) => a.term - b.term).at(-1);
   const failed = lastElections(terms, majority, changedAt);
   const blocked = hasFailed || result.name !== "" ? blockedNode(test) : undefined;
-  // Where the test does not say who is cut off, only replies show that a majority was there.
+  // Count the elections that got replies: the test may have cut a candidate off without saying so.
   const answered = failed.filter(
     ({ refusals, votes }) =>
       refusals.size > 0 || [...votes].some(([voter, { candidate }]) => voter !== candidate),
@@ -54,7 +59,10 @@ export function findStall(
   return { kind: "stalled", stall };
 }
 
-/** We can say that nobody leads or stands only if all that the nodes sent was understood. */
+/**
+ * Says that the cause is unknown if messages are missing or not understood. In that case we can't
+ * claim that there was no leader or candidate.
+ */
 function notShown({ test, terms }: EndOfTest): Stall | undefined {
   const { lastUnread, majority } = test;
   const isSilent = majority.every((node) => test.activityOf(node).lastSent === undefined);
@@ -91,7 +99,9 @@ function nobodyStands(newest: LeaderProgress | undefined, test: RunningTest): St
   };
 }
 
-/** A follower that never catches up may also be why the leaders change. */
+/**
+ * Finds a follower that accepted nothing from any of these leaders, which may be why they change.
+ */
 function refusesAll(
   leaderships: readonly LeaderProgress[],
   majority: readonly string[],
@@ -148,7 +158,7 @@ function changingLeaders(later: readonly LeaderProgress[]): Stall | undefined {
   };
 }
 
-/** The newest leader still sends. */
+/** Explains a failed test whose newest leader was still sending messages at the end. */
 function underLeader(
   leadership: LeaderProgress,
   all: readonly LeaderProgress[],
@@ -243,9 +253,9 @@ function followerBehind(
   };
 }
 
-/** Heartbeats, replies and commits take less. */
+/** A wait of this length counts as a stall. Heartbeats, replies and commits take less. */
 const LONG_MS = 1_000;
-/** So many of anything in a row are no accident. */
+/** How often something must happen, such as a refusal, before it counts as a pattern. */
 const MANY = 3;
 const CRASHED = "The program crashed, hung or was stopped. Its own output says which.";
 
@@ -274,7 +284,9 @@ function blockedNode(test: RunningTest): Stall | undefined {
   };
 }
 
-/** Nothing had stalled. `state`: how the cluster stood. */
+/**
+ * Lists the last messages before a failure that no stall explains. `state` describes the cluster.
+ */
 function beforeFailure(test: RunningTest, state: Stall["sentence"]): Stall {
   const { lastMessages: proof = [] } = test.result;
   const requests = proof.map(({ message }) => message).filter(({ details }) => !isReply(details));
@@ -323,7 +335,7 @@ function lastWords(
   };
 }
 
-/** The follower that is furthest from applying what it was told is committed. */
+/** Finds the follower whose applied index is furthest behind the commit index that it was sent. */
 function toldToApply({ followers }: LeaderProgress, applies: ApplyRules): Stall | undefined {
   const gaps = [...followers].flatMap(([node, { accepted }]) => {
     const applied = applies.lastOf(node);

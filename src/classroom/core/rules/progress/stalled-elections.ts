@@ -1,4 +1,4 @@
-/** Why a cluster has no leader at its end, though a majority can reach each other. */
+/** Explains why a test ends without a leader, although a majority can reach each other. */
 import { countOf, listOf } from "../../../../core/base/index.ts";
 import { isBehind } from "../../../../core/stream/protocol/index.ts";
 import type { MessageEvidence } from "../../../../core/history/violations/violation.ts";
@@ -12,11 +12,14 @@ export interface Stall {
   readonly proof: readonly MessageEvidence[];
   readonly sentence: (name: (uuid: string) => string) => string;
   readonly advice: string;
-  /** If not that of its kind. */
+  /** Replaces the default title of the finding's kind. */
   readonly title?: string;
 }
 
-/** The elections of the majority after the last one that it won, the oldest first. */
+/**
+ * The failed elections of the nodes in `majority`, oldest first. They go back to the time `from`,
+ * or to the last election that had a winner.
+ */
 export function lastElections(
   terms: TermRecords,
   majority: readonly string[],
@@ -55,7 +58,7 @@ export function whyElectionsFail(
 }
 
 function unusedVotes(failed: readonly TermRecord[], nodeCount: number): Stall | undefined {
-  // The last election may not be over.
+  // Skip the last election unless it is the only one, because it may not be over.
   for (const { term, candidates, votes } of failed.length > 1 ? failed.slice(0, -1) : failed) {
     for (const node of candidates.keys()) {
       const own = [...votes.values()].filter(
@@ -75,7 +78,10 @@ function unusedVotes(failed: readonly TermRecord[], nodeCount: number): Stall | 
   return undefined;
 }
 
-/** Without a leader no log changes, so any request of the voter shows its log. */
+/**
+ * Finds a voter that refused a candidate for no reason. Logs don't change without a leader, so any
+ * of the voter's own vote requests shows its log.
+ */
 function needlessRefusal(failed: readonly TermRecord[]): Stall | undefined {
   for (const { term, refusals, votes, requests } of failed) {
     for (const [voter, refused] of refusals) {
@@ -99,7 +105,10 @@ function needlessRefusal(failed: readonly TermRecord[]): Stall | undefined {
   return undefined;
 }
 
-/** One reply with an old term may have been filled in early, so a later one must show it too. */
+/**
+ * Finds a voter that did not adopt a request's newer term. That takes two replies, because some
+ * programs fill in a reply before they adopt the term.
+ */
 function keptOldTerm(failed: readonly TermRecord[]): Stall | undefined {
   const first = new Map<string, { readonly asked: number; readonly reply: Sent }>();
   for (const { term, refusals } of failed) {

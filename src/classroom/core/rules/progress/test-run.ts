@@ -5,13 +5,13 @@ import { requestKindOf } from "../../../../core/stream/protocol/index.ts";
 import { type Sent, isLost } from "../calls.ts";
 
 export interface TestResult {
-  /** Empty if the recording does not say it. */
+  /** The test's name. Empty if the recording doesn't give one. */
   readonly name: string;
   readonly from: Instant;
   until: Instant;
-  /** Absent if the recording does not say it. */
+  /** Absent if the recording doesn't say whether the test passed. */
   passed?: boolean;
-  /** At its end a node answered nothing any more. */
+  /** A node had stopped answering requests by the end of the test. */
   isBlocked?: true;
   failure?: { readonly at: Instant; readonly text: string };
   /** The messages just before the test failed, if it did. */
@@ -21,7 +21,7 @@ export interface TestResult {
 /** A node's last signs of life. */
 interface Activity {
   lastSent?: Sent;
-  /** The requests to it since it last answered one: the first, the last, and how many. */
+  /** The requests that were sent to the node since it last answered one. */
   unanswered?: { readonly first: Sent; last: Sent; count: number };
 }
 
@@ -41,7 +41,9 @@ export class RunningTest {
   readonly #stopped = new Set<string>();
   readonly #activity = new Map<string, Activity>();
   readonly #last: Sent[] = [];
-  /** Routine traffic would soon push it out of the last messages. */
+  /**
+   * The last request other than an append or heartbeat, which would soon push it out of `#last`.
+   */
   #lastUnusual: Sent | undefined;
   #groups: readonly (readonly string[])[] | undefined;
 
@@ -51,12 +53,16 @@ export class RunningTest {
     this.#nodes = nodes;
   }
 
-  /** What the test does after its verdict, such as stopping all nodes, is no part of it. */
+  /**
+   * Whether the test has passed or failed. What follows, such as stopping all nodes, is ignored.
+   */
   get isOver(): boolean {
     return this.result.passed !== undefined;
   }
 
-  /** The running nodes that reach each other and are a majority; none if there are none. */
+  /**
+   * The running nodes that can reach each other and form a majority. Empty if there is no majority.
+   */
   get majority(): readonly string[] {
     const groups = (this.#groups ?? [[...this.#nodes]]).map((group) =>
       group.filter((node) => !this.#stopped.has(node)),
@@ -73,7 +79,7 @@ export class RunningTest {
     else if (mark.type === "passed") this.result.passed ??= true;
     else if (mark.type === "failed") {
       this.result.passed = false;
-      // The first line may have no text yet.
+      // Keep the first failure's time, and the first text that is not empty.
       const { failure = { at, text: "" } } = this.result;
       this.result.failure = { at: failure.at, text: failure.text || mark.text };
       const unusual = this.#lastUnusual;
@@ -121,7 +127,7 @@ export class RunningTest {
     if (this.#last.push(sent) > LAST_MESSAGES) this.#last.shift();
   }
 
-  /** How long before the verdict, or the last message, it was. */
+  /** The milliseconds from `at` to the test's failure, or else to its last message. */
   ago(at: Instant): number {
     return since(at, this.result.failure?.at ?? this.result.until);
   }

@@ -1,4 +1,6 @@
-/** Election timers that a refused vote restarted: only a leader and a granted vote may do that. */
+/**
+ * Finds election timers restarted by a refused vote. Only a leader or a granted vote may do that.
+ */
 import { since } from "../../../../core/base/index.ts";
 import type { NodeReport } from "../../../../core/stream/protocol/index.ts";
 import type { Sent } from "../calls.ts";
@@ -7,14 +9,14 @@ import type {
   OnViolation,
 } from "../../../../core/history/violations/violation.ts";
 
-/** How much longer than the longest timeout a node waits if its timer was restarted. */
+/** A wait of more than this multiple of the longest timeout shows that the timer was restarted. */
 const TOO_LONG = 1.3;
-/** Nodes are a little late, too. */
+/** The factor by which a correct timer may overrun its timeout. */
 const TOLERANCE = 1.1;
 const LISTED_STEPS = 5;
-/** After so many votes whose requests were all reported, the stream counts as complete. */
+/** How many votes must be seen with their requests before the stream counts as complete. */
 const COMPLETE_VOTES = 15;
-/** A leader's messages, and the replies to them, in case the first is missing. */
+/** The messages that restart a timer. Replies count too, in case their request was not reported. */
 const RESTARTING = /^(?:append-entries|heartbeat|install-snapshot|timeout-now)(-reply)?$/;
 
 /** What happened since a leader or a granted vote restarted a node's election timer. */
@@ -28,7 +30,7 @@ export class TimerRules {
   readonly #waits = new Map<string, Wait>();
   readonly #states = new Map<string, string>();
   #longestTimeout = 0;
-  /** By candidate and voter: the last term in which a vote was requested. */
+  /** The last term in which each candidate asked each voter for its vote. */
   readonly #requested = new Map<string, number>();
   #completeVotes = 0;
 
@@ -38,7 +40,7 @@ export class TimerRules {
 
   onReport({ uuid, state, raft }: NodeReport, proof: MessageEvidence): void {
     this.#longestTimeout = Math.max(this.#longestTimeout, raft?.electionTimeoutMs ?? 0);
-    // Whatever changed may come from a leader, a vote or a restart that was not reported.
+    // Assume that any change besides the term restarted the timer: its cause may be unreported.
     const { term: _term, ...facts } = raft ?? {};
     const now = JSON.stringify([state, facts]);
     if (now !== this.#states.get(uuid)) this.#restart(uuid, proof);
@@ -62,7 +64,10 @@ export class TimerRules {
     }
   }
 
-  /** A vote that nobody asked for: messages are missing, and one of them may restart a timer. */
+  /**
+   * Counts a vote whose request was seen. A vote without one turns this rule off, because the
+   * stream then lacks messages that may have restarted a timer.
+   */
   #countVote({ message: vote, fields }: Sent): void {
     const { term = 0 } = fields;
     const requested = this.#requested.get(`${vote.target} ${vote.source}`) ?? 0;
@@ -73,7 +78,10 @@ export class TimerRules {
     this.#waits.set(node, { start: proof, refusals: [] });
   }
 
-  /** Each refusal must have come before the timer, restarted by the one before, ran out. */
+  /**
+   * Reports a node that started its election too late, if its refusals explain the whole wait: each
+   * came within one timeout of the one before.
+   */
   #checkWait(node: string, proof: MessageEvidence): void {
     const wait = this.#waits.get(node);
     const limit = this.#longestTimeout;

@@ -1,4 +1,4 @@
-/** All nodes apply the same commands, in the order of the log. */
+/** Checks that all nodes apply the same commands, in the order of the log. */
 import { displayText } from "../../../../core/base/index.ts";
 import type { TestMark } from "../../printed/index.ts";
 import type { Writer } from "../lives.ts";
@@ -14,15 +14,15 @@ interface Applied extends AppliedMark {
   readonly proof: MessageEvidence;
 }
 
-/** The commands at so many of the newest indexes are kept. */
+/** How many of the newest applied commands are kept for comparison. */
 const COMMANDS_LIMIT = 100_000;
 
 export class ApplyRules {
   readonly #report: OnViolation;
   readonly #terms: TermRecords;
-  /** By index: who applied a command there first. */
+  /** The first command that any node applied at each index. */
   readonly #commands = new Map<number, Applied>();
-  /** By node: its last command or snapshot in this life. */
+  /** The last command or snapshot that each node has applied since it started. */
   readonly #last = new Map<string, Applied>();
 
   constructor(report: OnViolation, terms: TermRecords) {
@@ -34,7 +34,7 @@ export class ApplyRules {
     return this.#last.get(node);
   }
 
-  /** A node that starts again applies its log again. */
+  /** Forgets how far the node has applied its log, because it starts over after a restart. */
   onRestart(node: string): void {
     this.#last.delete(node);
   }
@@ -53,7 +53,7 @@ export class ApplyRules {
     if (!isSnapshot && !mayBeOfEarlierTest) this.#checkCommand(applied);
   }
 
-  /** A leader may begin its term with an empty entry, which nobody applies (§8). */
+  /** Whether all skipped entries may be no-ops that open a term, which nobody applies (§8). */
   #areNoOps(from: number, until: number): boolean {
     for (let index = from; index < until; index += 1) {
       const isFirst = [...this.#terms.before(Infinity)].some(
@@ -72,7 +72,8 @@ export class ApplyRules {
       index === last.index && !last.isSnapshot
         ? `${name(node)} applied entry ${index} twice.`
         : `${name(node)} applied ${what(next)} right after ${what(last)}.`;
-    // An old snapshot leaves the state right. Entries that only Raft needs are applied by nobody.
+    // An old snapshot may be harmless, and a skipped entry may be internal to Raft. So a gap is
+    // proved only if some node has applied the skipped entry.
     const isProved = isBack ? !isSnapshot : this.#commands.has(index - 1);
     const proof = [last.proof, next.proof];
     this.#report("applied-out-of-order", [node], proof, sentence, isProved ? undefined : "noted");

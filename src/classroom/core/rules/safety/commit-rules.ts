@@ -1,4 +1,4 @@
-/** Which entries may be committed, and that they stay: from what nodes report of themselves. */
+/** Checks from the nodes' own reports that entries are committed rightly, and then stay. */
 import type { Instant } from "../../../../core/base/index.ts";
 import type { LogPosition } from "../../../../core/stream/protocol/index.ts";
 import type { TermRecord, TermRecords } from "./term-record.ts";
@@ -21,9 +21,12 @@ interface Shrunk {
   readonly after: CommitReport;
 }
 
-/** Even where lines come in order, one that is printed late gets the time of the one before it. */
+/**
+ * How much later a report must be to count as later. Even in an ordered stream, a line that is
+ * printed late gets the time of the line before it.
+ */
 const LATER_MS = 5;
-/** An exporter has usually reported an entry of the leader within this time. */
+/** How long an exporter may take to report a leader's new entry. */
 const REPORTED_MS = 5_000;
 
 export class CommitRules {
@@ -31,12 +34,12 @@ export class CommitRules {
   readonly #last = new Map<string, CommitReport>();
   readonly #shrunk = new Map<string, Shrunk>();
   readonly #terms: TermRecords;
-  /** By term: the highest entry of that term with which a node's log has ended. */
+  /** For each term, the report of the longest log that ends with an entry of that term. */
   readonly #longest = new WeakMap<TermRecord, CommitReport>();
-  /** By term: the last report of its leader. */
+  /** The last report of each term's leader. */
   readonly #leaders = new WeakMap<TermRecord, CommitReport>();
   readonly #isInOrder: boolean;
-  /** Some programs count from the last snapshot: their logs only seem to be short. */
+  /** The program may count indexes from its last snapshot, so that its logs only seem short. */
   #mayCountFromSnapshot = false;
 
   /** `isInOrder`: the reports of different nodes come in the order in which they were true. */
@@ -52,8 +55,8 @@ export class CommitRules {
   }
 
   /**
-   * A leader counts copies of its own term's entries only. If its commit index grows while it
-   * leads, and still ends before that term, it counted those of an old one.
+   * Reports a leader whose commit index grows but still points at an entry of an older term. A
+   * leader may count copies only for entries of its own term.
    */
   onLeaderCommit(record: TermRecord, report: CommitReport): void {
     const { node, commitIndex: index, lastLog, proof } = report;
@@ -71,8 +74,8 @@ export class CommitRules {
   }
 
   /**
-   * Reported only once the log is as long again: some programs count from the last snapshot, and
-   * their logs only seem to shrink.
+   * Reports a log that shrank below its commit index, but only once it has grown back. Until then
+   * the program may just be counting from its last snapshot.
    */
   onReport(report: CommitReport): void {
     const { node, commitIndex, lastLog } = report;
@@ -101,11 +104,11 @@ export class CommitRules {
   }
 
   /**
-   * Only its leader makes entries of a term, and its log never shrinks while it leads. An entry
-   * that it has sent is one that it has made. Call this whenever the leader has said something.
+   * Reports a follower's entry that lies beyond the log of its term's leader, the only node that
+   * can create it. Call this after each message or report of the leader.
    *
-   * An exporter's report of the leader's log is only a lower bound by the time it arrives. So there
-   * the leader gets time to show the entry, and even then nothing is proved.
+   * An exporter's report of the leader may be out of date. So with an exporter the leader gets time
+   * to show the entry, and the finding is only a note.
    */
   checkMade(record: TermRecord, now: Instant): void {
     const other = this.#longest.get(record);

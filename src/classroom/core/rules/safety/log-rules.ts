@@ -1,4 +1,4 @@
-/** Raft's promises about logs: leaders have what is committed, and logs that match are equal. */
+/** Checks Leader Completeness and Log Matching, and that committed entries are not replaced. */
 import { type LogPosition, isBehind } from "../../../../core/stream/protocol/index.ts";
 import { LogTerms } from "./log-terms.ts";
 import type { OnConflict } from "./relabelled-entries.ts";
@@ -13,7 +13,7 @@ export class LogRules {
   readonly #report: OnViolation;
   readonly #terms: TermRecords;
   readonly #onConflict: OnConflict;
-  /** What all nodes together have committed. */
+  /** The entries that any node has committed. */
   readonly #committed = new LogTerms();
   readonly #committers = new WeakMap<MessageEvidence, string>();
 
@@ -23,7 +23,7 @@ export class LogRules {
     this.#terms = terms;
   }
 
-  /** Some log has this entry. Entries of a term begin where its leader's log ended before it. */
+  /** Records an entry of any log, and checks that it doesn't lie before the start of its term. */
   onEntry(entry: KnownPosition): void {
     if (entry.index === 0) return;
     const record = this.#terms.of(entry.term);
@@ -32,7 +32,7 @@ export class LogRules {
     this.#checkStart(record);
   }
 
-  /** The entry before the first one of `record`, in a log or where its leader's ended. */
+  /** Records the entry that precedes a term's first entry, and checks that all logs agree on it. */
   onStart(record: TermRecord, start: KnownPosition): void {
     const known = record.start;
     if (known === undefined) {
@@ -55,7 +55,9 @@ export class LogRules {
     }
   }
 
-  /** The leader of `record` has these entries. Where the term changes, none is left out. */
+  /**
+   * Records entries of the leader's log. Where the term changes, `log` must have both neighbours.
+   */
   onLeaderLog(
     record: TermRecord,
     node: string,
@@ -84,7 +86,7 @@ export class LogRules {
     if (other === undefined) this.#committers.set(entry.proof, entry.node);
     else {
       const first = this.#committers.get(other.proof) ?? entry.node;
-      // Only an entry at the same index can be compared by its id.
+      // Prefer the committed entry at the same index: only then can the entries' ids be compared.
       const term = this.#committed.termAt(entry.index);
       const rival = {
         ...other,
@@ -119,7 +121,10 @@ export class LogRules {
     );
   }
 
-  /** A leader's commit index may lag, so the last commit before this term is not the furthest. */
+  /**
+   * Checks that the leader has what earlier terms committed. It looks back over several terms,
+   * because a later leader's commit index may lag behind an earlier one's.
+   */
   #checkLeader(record: TermRecord): void {
     let furthest: KnownPosition | undefined;
     for (const { term, committed } of this.#terms.before(record.term)) {
@@ -140,7 +145,7 @@ export class LogRules {
         const leads = `${name(leader.node)} leads term ${term} without a committed entry`;
         return `${leads}: its log ended with ${logPositionText(log)}, but ${committed}.`;
       });
-    // A log that is too short lacks the entry, whatever its terms mean.
+    // A log that is too short lacks the entry, even if the system relabels terms.
     if (log.index < entry.index) accuse();
     else this.#onConflict(entry, log, accuse);
   }

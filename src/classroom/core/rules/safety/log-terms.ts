@@ -13,7 +13,7 @@ interface TermRange {
   lastProof: MessageEvidence;
 }
 
-/** An entry that can't be in the same log. */
+/** A known entry that can't be in the same log as the entry being added. */
 interface Contradiction extends LogPosition {
   readonly proof: MessageEvidence;
 }
@@ -21,7 +21,7 @@ interface Contradiction extends LogPosition {
 const RANGES_LIMIT = 1_000;
 
 export class LogTerms {
-  /** In the order of their terms. */
+  /** The known range of indexes for each term, sorted by term. */
   readonly #ranges: TermRange[] = [];
 
   /** The highest index that is known, or 0. */

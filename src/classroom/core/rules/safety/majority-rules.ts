@@ -20,16 +20,16 @@ interface Ballot {
 
 interface Campaign {
   readonly term: number;
-  /** By voter. */
+  /** The ballot of each voter. */
   readonly ballots: Map<string, Ballot>;
-  /** What first showed that the candidate leads. */
+  /** The first message or report that showed the candidate as leader. */
   win?: MessageEvidence;
 }
 
 export class MajorityRules {
   readonly #report: OnViolation;
   readonly #nodes: ReadonlySet<string>;
-  /** By candidate: its latest. */
+  /** Each candidate's latest campaign. */
   readonly #campaigns = new Map<string, Campaign>();
   /** Undefined unless the program has listed its members. */
   #memberCount: number | undefined;
@@ -96,13 +96,14 @@ export class MajorityRules {
     const losses = against.flatMap(({ refusal, loss }) => (refusal ? [] : (loss ?? [])));
     const votes = size - refusals.length - losses.length;
     if (votes * 2 > size) return;
-    // In joint consensus, half of all nodes can be enough. One node alone never is.
+    // Only a win against all other nodes is proof: in joint consensus, half of them can be enough.
     const isAlone = refusals.length === size - 1;
     const isListed = size === this.#memberCount;
     const isProved = isAlone && isListed;
     const mayHaveBegunUnseen = term > 1 && term === this.#oldestTerm;
     if (mayHaveBegunUnseen && losses.length > 0) return;
-    // Without a list the majority is unknown, and two nodes are likely just a part of the cluster.
+    // Without a list of members the majority is unknown. Then report a winner only if all other
+    // known nodes refused it, and there are at least two of them.
     if (!isListed && (!isAlone || size < 3 || mayHaveBegunUnseen)) return;
     const excuse = isListed ? "the voters have changed" : "the recording misses votes";
     const sentence = (name: (uuid: string) => string): string => {

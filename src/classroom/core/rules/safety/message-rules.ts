@@ -1,10 +1,10 @@
-/** What one message, or a request with its reply, says about terms that can't be so. */
+/** Finds impossible terms in a single message, or in a request and its reply. */
 import type { Conventions } from "../../conventions/index.ts";
 import { LEADER_KINDS } from "../../printed/index.ts";
 import type { OnViolation } from "../../../../core/history/violations/violation.ts";
 import type { Call, Sent } from "../calls.ts";
 
-/** What is left of a sentence that begins “S1 sent”. */
+/** Describes how a message contradicts itself, if it does. The text continues "S1 sent …". */
 export function contradictionIn({ message, fields }: Sent): string | undefined {
   const { term = Infinity, corners: entries, lastLog, snapshot } = fields;
   const named = message.details === "request-vote" ? [lastLog] : [...entries, snapshot];
@@ -18,17 +18,17 @@ export function contradictionIn({ message, fields }: Sent): string | undefined {
   return `entry ${after.index} of term ${after.term} after one of term ${before.term}`;
 }
 
-/** Without numbers on calls, so many replies in a row are unlikely to be all late. */
+/** How many replies in a row must have an old term, if no call number ties them to a request. */
 const OLD_REPLIES = 3;
 
 export class MessageRules {
   readonly #report: OnViolation;
   readonly #conventions: Conventions;
-  /** By node: the first of its messages with its newest term. */
+  /** Each node's first message in its newest term. */
   readonly #newest = new Map<string, Sent>();
-  /** By node: its replies in a row with an older term than their likely requests. */
+  /** Consecutive replies with an older term than their likely requests, by kind and node. */
   readonly #oldReplies = new Map<string, readonly Call[]>();
-  /** By node: the last call that it answered. */
+  /** The last call that each node has answered. */
   readonly #answered = new Map<string, Call>();
 
   constructor(report: OnViolation, conventions: Conventions) {
@@ -36,15 +36,15 @@ export class MessageRules {
     this.#report = report;
   }
 
-  /** Its sender has already used a newer term. */
+  /** Whether the message's sender has already used a newer term. */
   isLate({ message, fields }: Sent): boolean {
     return (fields.term ?? 0) < (this.#newest.get(message.source)?.fields.term ?? 0);
   }
 
-  /** Any request, also one that a stopped instance may have sent. */
+  /** Checks that a request doesn't contradict itself. */
   onAnyRequest(sent: Sent): void {
     const { source } = sent.message;
-    // A stopped instance runs the same code, so this is wrong whoever sent it.
+    // This counts even for a stopped instance, which runs the same code as a running one.
     const contradiction = contradictionIn(sent);
     if (contradiction === undefined) return;
     this.#report("contradictory-message", [source], [sent], (name) => {
@@ -52,7 +52,7 @@ export class MessageRules {
     });
   }
 
-  /** A request of the instance that runs now. */
+  /** Checks a running instance's request for a term that the node forgot in a restart. */
   onRequest(sent: Sent): void {
     const { source, details } = sent.message;
     const { term = Infinity } = sent.fields;
@@ -76,7 +76,7 @@ export class MessageRules {
     const newest = this.#newest.get(node);
     this.#onTerm(reply);
     if (asked === undefined) return;
-    // Where replies lag, only the next one shows whether the node took over a term.
+    // If replies carry outdated terms, only the next reply shows whether the node adopted a term.
     const due = this.#conventions.hasLaggingTerms ? this.#answered.get(node) : call;
     this.#answered.set(node, call);
     if (
@@ -124,7 +124,7 @@ export class MessageRules {
   }
 }
 
-/** The node was restarted between the two messages. */
+/** Whether the sender was restarted between the two messages. */
 export function isOtherLife(before: Sent, after: Sent): boolean {
   const [was, is] = [before, after].map(({ message }) => message.payload?.["instance"]);
   return was !== undefined && is !== undefined && was !== is;

@@ -1,6 +1,6 @@
 /**
- * A node keeps the entries that it has shown or acknowledged, until a leader that lacks them
- * overwrites them. That needs every message, so it is checked only where calls have numbers.
+ * Checks that a node keeps the entries that it has sent or acknowledged, until a leader overwrites
+ * them. That needs every message, so it is checked only if calls have numbers.
  */
 import type { Conventions } from "../../conventions/index.ts";
 import { LEADER_KINDS } from "../../printed/index.ts";
@@ -11,14 +11,17 @@ import { isOtherLife } from "./message-rules.ts";
 import type { TermRecords } from "./term-record.ts";
 import { logPositionText } from "./vote-rules.ts";
 
-/** A node's log reaches at least so far. */
+/** An entry that a node is known to have in its log. */
 interface Held extends LogPosition {
-  /** No leader up to this term may take it away. */
+  /** No leader of this term or an earlier one may overwrite the entry. */
   inTerm: number;
   readonly proof: readonly Sent[];
-  /** The node's own message among them. */
+  /** The message in `proof` that the node sent itself. */
   readonly shown: Sent;
-  /** Some programs reply “success” and refuse in another field: its leader believed it. */
+  /**
+   * The node sent the entry itself, or its leader went on after it. A reply alone is not enough,
+   * because some programs reply "success" and refuse in another field.
+   */
   isCertain: boolean;
 }
 
@@ -27,11 +30,11 @@ export class PromiseRules {
   readonly #conventions: Conventions;
   readonly #terms: TermRecords;
   readonly #held = new Map<string, Held>();
-  /** By node: the newest term in which a leader has sent it something. */
+  /** The newest term in which a leader has sent something to each node. */
   readonly #ledIn = new Map<string, number>();
-  /** Some programs answer every message without entries with “no success”. */
+  /** A heartbeat has been accepted. Some programs refuse them all, which then proves nothing. */
   #acceptsHeartbeats = false;
-  /** By node: where the snapshots sent to it end. Many refuse what begins before that. */
+  /** The end of the furthest snapshot sent to each node. Many programs refuse entries before it. */
   readonly #snapshots = new Map<string, number>();
 
   constructor(report: OnViolation, terms: TermRecords, conventions: Conventions) {
@@ -40,7 +43,7 @@ export class PromiseRules {
     this.#terms = terms;
   }
 
-  /** `isLate`: its sender is known to be in a newer term. */
+  /** Checks a request. `isLate` means that its sender is already in a newer term. */
   onRequest(sent: Sent, isLate: boolean): void {
     const { source, target, details } = sent.message;
     const { term, call, lastLog, entries } = sent.fields;
@@ -62,7 +65,9 @@ export class PromiseRules {
     }
   }
 
-  /** `isLate`: the node is known to be in a newer term than its reply says. */
+  /**
+   * Checks a request with its reply. `isLate` means that the replier is already in a newer term.
+   */
   onCall({ request, reply }: Call, isLate: boolean): void {
     const { source: node, target: caller } = reply.message;
     const { term, lastLog, entries, prevLog } = request.fields;
@@ -80,7 +85,7 @@ export class PromiseRules {
       const proof = [...held.proof, request, reply];
       this.#report("stale-vote", [node, caller], proof, sentence, levelOf(held, reply));
     } else if (isGranted === true) {
-      // Many programs accept a heartbeat without looking at their logs.
+      // Only accepted entries count: many programs accept a heartbeat without checking their log.
       if (entries.length > 1) this.#hold(node, entries.at(-1), term, [request, reply], false);
       else this.#acceptsHeartbeats = true;
     } else if (isGranted === false && prevLog !== undefined && replyTerm === term && !isLate) {
@@ -134,7 +139,7 @@ export class PromiseRules {
     this.#held.set(node, { ...entry, inTerm, proof, shown, isCertain });
   }
 
-  /** What the node held before that term, if a candidate's log is behind it. */
+  /** Returns the entry that the node held before `term`, if the candidate's `log` is behind it. */
   #heldAhead(node: string, term: number, log: LogPosition): Held | undefined {
     const held = this.#held.get(node);
     if (held === undefined || held.inTerm >= term) return undefined;
@@ -152,7 +157,10 @@ export class PromiseRules {
   }
 }
 
-/** A leader may send an entry before it has persisted it. */
+/**
+ * Lowers a lost entry to a note if the node may never have stored it. For example, a leader may
+ * send an entry and crash before saving it.
+ */
 function levelOf({ isCertain, shown }: Held, later: Sent): "noted" | undefined {
   const mayBeUnwritten = LEADER_KINDS.has(shown.message.details) && isOtherLife(shown, later);
   return isCertain && !mayBeUnwritten ? undefined : "noted";

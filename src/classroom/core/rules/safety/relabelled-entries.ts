@@ -1,6 +1,7 @@
 /**
- * Judges entries whose terms differ, in a system whose followers store entries under their own term.
- * Only different ids prove a broken rule there. Anything else is one note for the whole stream.
+ * Judges conflicting entries in a system whose followers store entries under their own term. There
+ * a conflict breaks a rule only if the entries' ids differ. All other conflicts together get one
+ * note.
  */
 import type { OnViolation } from "../../../../core/history/violations/violation.ts";
 import type { EventMessage } from "../../../../core/stream/protocol/index.ts";
@@ -8,7 +9,7 @@ import { EntryIds } from "../../../../core/stream/replicated-log/index.ts";
 import type { KnownPosition } from "./term-record.ts";
 import { logPositionText } from "./vote-rules.ts";
 
-/** Takes two entries whose terms can't be in one log. `accuse` reports the rule that this breaks. */
+/** Called with two entries whose terms conflict. `accuse` reports the rule that this breaks. */
 export type OnConflict = (one: KnownPosition, other: KnownPosition, accuse: () => void) => void;
 
 interface Conflict {
@@ -38,14 +39,14 @@ export class RelabelledEntries {
     this.#open = stillOpen;
   }
 
-  /** The stream ends, so what is open stays unknown. */
+  /** At the end of the stream, notes a conflict whose ids never became known. */
   onEnd(note: OnViolation): void {
     const [first] = this.#open;
     if (first !== undefined)
       this.#note(first, note, `${HABIT}, and no ids show whether these logs differ.`);
   }
 
-  /** False if the ids are not known. */
+  /** Judges a conflict by its entries' ids. Returns false if those are not known yet. */
   #settle(conflict: Conflict, note: OnViolation): boolean {
     const sameness = this.ids.compare(conflict.one, conflict.other);
     if (sameness === "different") conflict.accuse();

@@ -1,7 +1,7 @@
 /**
- * The rules on leaders, votes and logs. No breach of them follows from what is absent: messages may
- * be missing, late, or out of order, and nodes may restart. What one message says of a node was
- * true at one instant, so it is never mixed with what another said.
+ * Checks the rules on leaders, votes and logs. Messages may be missing, late or out of order, and
+ * nodes may restart. So a missing message never proves a violation, and fields from different
+ * messages are never combined into one state of a node.
  */
 import type { Conventions } from "../../conventions/index.ts";
 import { LEADER_KINDS } from "../../printed/index.ts";
@@ -56,7 +56,7 @@ export class SafetyRules {
     const lastLog = positionOf(raft.lastLogIndex, raft.lastLogTerm);
     if (lastLog === undefined || lastLog.term > term) return;
     const log = { ...lastLog, node, proof };
-    // A stopped instance, too, goes on to stand in new terms.
+    // Skip a candidate's log: it may come from a stopped instance, which keeps starting elections.
     if (state !== "candidate") this.#votes.onLog(record, log, raft.votedFor ?? "");
     this.#logs.onEntry(log);
     this.#commits.onReport({ node, commitIndex, lastLog, proof });
@@ -66,13 +66,16 @@ export class SafetyRules {
       this.#logs.onLeaderLog(record, node, [log], proof);
       const report = { node, commitIndex, lastLog, proof };
       this.#commits.onLeader(record, report);
-      // A commit index that is left out is unknown, so the first one that is given has not grown.
+      // Don't take a missing commit index for 0, or the first real one would seem to have grown.
       if (raft.commitIndex !== undefined) this.#commits.onLeaderCommit(record, report);
       this.#onLeaderCommit(record, node, commitIndex, proof);
     } else if (commitIndex > 0 && commitIndex === lastLog.index) this.#logs.onCommit(record, log);
   }
 
-  /** `isLate`: its sender is known to be in a newer term, whose log the message may have. */
+  /**
+   * Checks a request. `isLate` means that the sender is already in a newer term. The request's log
+   * fields may then be from that term, so they are ignored.
+   */
   onRequest(sent: Sent, isLate: boolean): void {
     const { source, details } = sent.message;
     const { term, lastLog, corners, leaderCommit } = sent.fields;
@@ -101,7 +104,7 @@ export class SafetyRules {
     const record = this.terms.of(term);
     const { leader, requests } = record;
     if (leader?.node === node) return;
-    // The cause is reported before its consequences.
+    // Count the votes first, so that too few votes are reported before the two leaders they cause.
     this.#majorities?.onLeader(term, node, proof);
     record.leader = { node, proof };
     if (leader === undefined) {
@@ -120,7 +123,10 @@ export class SafetyRules {
     });
   }
 
-  /** Only a tap that numbers calls and instances shows every request, from the first on. */
+  /**
+   * Reports a leader that never asked for votes. This needs numbered calls and instances, because
+   * only such recordings are known to show every request.
+   */
   #checkElected({ term, candidates }: TermRecord, sent: Sent): void {
     const { source, payload } = sent.message;
     const isTapped = sent.fields.call !== undefined && payload?.["instance"] !== undefined;

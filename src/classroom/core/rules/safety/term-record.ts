@@ -18,19 +18,23 @@ interface KnownVote {
 export class TermRecord {
   readonly term: number;
   leader: { readonly node: string; readonly proof: MessageEvidence } | undefined;
-  /** Then `leaderLog` would mix their logs, so nothing more is added to it. */
+  /**
+   * Two nodes have led this term. `leaderLog` then stops growing, since it would mix their logs.
+   */
   hasTwoLeaders = false;
-  /** With what first showed that each stood. */
+  /** The term's candidates, each with the first evidence of its candidacy. */
   readonly candidates = new Map<string, MessageEvidence>();
-  /** By candidate: where its log ended when it asked for votes. */
+  /** Where each candidate's log ended when it asked for votes. */
   readonly requests = new Map<string, KnownPosition>();
-  /** By voter. A candidate votes for itself, unless it asks itself. */
+  /**
+   * Each node's vote. A candidate's own is assumed, unless the program's candidates ask themselves.
+   */
   readonly votes = new Map<string, KnownVote>();
-  /** By voter: the candidates that it refused, with its reply. */
+  /** Each voter's refusals, by candidate. */
   readonly refusals = new Map<string, Map<string, Sent>>();
-  /** By node: the most up-to-date end of its log in this term, without entries of this term. */
+  /** The most up-to-date end of each node's log during this term, among entries of older terms. */
   readonly logs = new Map<string, KnownPosition>();
-  /** By node: where its log ended when it voted. */
+  /** Where each node's log ended when it voted. */
   readonly logsAtVote = new Map<string, KnownPosition>();
   readonly leaderLog = new LogTerms();
   /** The entry before the first one of this term: the same in each log that has both. */
@@ -49,7 +53,7 @@ export class TermRecord {
 
 const TERMS_LIMIT = 1_000;
 
-/** The newest terms, in their order. */
+/** The records of the newest terms, sorted by term. */
 export class TermRecords {
   readonly #records: TermRecord[] = [];
 
@@ -64,7 +68,7 @@ export class TermRecords {
     return record;
   }
 
-  /** The nearest first. */
+  /** The records of earlier terms, newest first. */
   *before(term: number): Generator<TermRecord> {
     for (let n = this.#records.length - 1; n >= 0; n -= 1) {
       const record = this.#records[n];
@@ -72,7 +76,7 @@ export class TermRecords {
     }
   }
 
-  /** The newest first. */
+  /** The records of later terms, newest first. */
   *after(term: number): Generator<TermRecord> {
     for (let n = this.#records.length - 1; n >= 0; n -= 1) {
       const record = this.#records[n];

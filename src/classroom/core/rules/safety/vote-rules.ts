@@ -1,6 +1,6 @@
 /**
- * A node votes for one candidate in a term, and for none whose log is behind its own. Terms tell
- * what came first, so messages may be missing, late or out of order.
+ * Checks that a node votes once in a term, and never for a log that is behind its own. Events are
+ * ordered by their terms, so messages may be missing, late or out of order.
  */
 import type { Conventions } from "../../conventions/index.ts";
 import { type LogPosition, isBehind } from "../../../../core/stream/protocol/index.ts";
@@ -28,7 +28,7 @@ export class VoteRules {
     this.#report = report;
   }
 
-  /** `log`: where the candidate's log ends, if it says so. */
+  /** Records a candidacy. `log` is where the candidate's log ends, if that is known. */
   onRequest(
     record: TermRecord,
     candidate: string,
@@ -44,7 +44,10 @@ export class VoteRules {
     for (const voter of record.votes.keys()) this.#checkLogs(record, voter);
   }
 
-  /** Only a reply to a known request counts: some programs fill in the term wrongly. */
+  /**
+   * Records a vote or a refusal, but only for a known candidate: some programs reply in a wrong
+   * term.
+   */
   onReply(
     record: TermRecord,
     voter: string,
@@ -54,7 +57,7 @@ export class VoteRules {
   ): void {
     if (!record.candidates.has(candidate)) return;
     if (isGranted) this.#onVote(record, voter, candidate, proof);
-    // A candidate may refuse itself because it has already counted its own vote.
+    // Ignore a candidate that refuses itself: it may already have counted its own vote.
     else if (voter !== candidate) {
       const refused = record.refusals.get(voter) ?? new Map<string, Sent>();
       record.refusals.set(voter, refused.set(candidate, proof));
@@ -62,8 +65,8 @@ export class VoteRules {
   }
 
   /**
-   * A node reports its log, and for whom it voted in that term. If its log was the same in the
-   * report before, it was so when it voted.
+   * Records a node's reported log and vote. If the vote is new and the log is the same as in the
+   * previous report, the node had this log when it voted.
    */
   onLog(record: TermRecord, log: KnownPosition, votedFor: string): void {
     const { node, index, term } = log;
@@ -91,7 +94,8 @@ export class VoteRules {
       this.#checkLogs(record, voter);
     } else if (vote.candidate !== candidate) {
       const nodes = [voter, vote.candidate, candidate];
-      // Many programs note in votedFor whom they follow, and so grant its late request.
+      // A second vote is harmless if it goes to a candidate that has already won. Many programs
+      // store their leader in `votedFor`, and so grant its late request.
       const later = proof.at < vote.proof.at ? vote : { candidate, proof };
       const { leader, hasTwoLeaders } = record;
       const hadWon =
@@ -111,8 +115,9 @@ export class VoteRules {
   }
 
   /**
-   * If the candidate won, nobody else changed the voter's log in this term. So any log that the
-   * voter reports in this term shows if it was ahead when it voted.
+   * Reports a vote for a log that is behind the voter's. If the candidate won, nobody else changed
+   * the voter's log in this term, so any report from the term will do. Otherwise it takes the log
+   * at the time of the vote.
    */
   #checkLogs({ term, votes, requests, logs, logsAtVote, leader }: TermRecord, voter: string): void {
     const vote = votes.get(voter);

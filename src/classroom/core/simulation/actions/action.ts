@@ -1,4 +1,4 @@
-/** Actions on a simulated world, as data for viewers, lessons, tests and the autopilot. */
+/** The actions that users, lessons, tests and the autopilot can perform on a simulated world. */
 
 import { type Result, fail, isObject, ok } from "../../../../core/base/index.ts";
 import { FAULTS } from "../../raft/index.ts";
@@ -14,7 +14,7 @@ import {
 } from "../run/value-checks.ts";
 import { seconds } from "../world/time.ts";
 
-/** Voters and learners together. */
+/** The most nodes that a world can have, counting voters and learners. */
 export const MAX_NODES = 101;
 
 /** Any duration, in microseconds: at most ten minutes. */
@@ -46,7 +46,7 @@ const HOST_FIELDS = {
   "time-out-now": { node: NODE },
   /** The process ends and loses its disk, which Raft does not promise to survive. */
   "wipe-disk": { node: NODE },
-  /** No message reaches or leaves the host. */
+  /** Cuts the host off: no message reaches or leaves it. */
   isolate: { node: NODE },
   /** Undoes `isolate` and all cuts of paths from or to the host. */
   reconnect: { node: NODE },
@@ -54,11 +54,11 @@ const HOST_FIELDS = {
   compact: { node: NODE },
   /** The leader transfers its leadership to this node. */
   "transfer-leadership": { node: NODE },
-  /** A membership change, proposed to the leader. */
+  /** Asks the leader to remove this node from the cluster. */
   "remove-node": { node: NODE },
 };
 
-/** Every type of action. The order of its fields is that of the text in links. */
+/** The fields of each type of action. Links store them by position, so keep their order. */
 export const ACTION_FIELDS = {
   ...HOST_FIELDS,
   /** A client writes through this node. */
@@ -68,24 +68,24 @@ export const ACTION_FIELDS = {
   "local-read": { node: NODE, key: KEY },
   /** Sends an unconfirmed write again: with its serial number, or as a new command. */
   retry: { node: NODE, request: integer(1, Number.MAX_SAFE_INTEGER), keepsSerial: flag },
-  /** `speed` in thousandths of real speed. */
+  /** Makes the host's clock run faster or slower. A `speed` of 1,000 is normal. */
   "clock-speed": { node: NODE, speed: integer(10, 100_000) },
-  /** Messages only pass within a group. Nodes that are in no group form one more. */
+  /** Splits the network into groups. Nodes that are not listed form one more group. */
   partition: { groups: list(list(NODE, MAX_NODES), MAX_NODES) },
   /** Cuts one direction of a connection. */
   cut: { from: NODE, to: NODE },
-  /** Cuts both directions. */
+  /** Cuts both directions of a connection. */
   "cut-link": { from: NODE, to: NODE },
   /** Undoes the cut of one direction, or of `both`. Partitions and isolations stay. */
   "heal-link": { from: NODE, to: NODE, both: flag },
   "slow-path": { from: NODE, to: NODE, latency: SPAN, jitter: SPAN },
   /** Latency of the whole network, except for slow paths. */
   latency: { latency: SPAN, jitter: SPAN },
-  /** Out of 1,000 messages. */
+  /** These three set how many of 1,000 messages are lost, duplicated or reordered. */
   loss: { permille: PERMILLE },
   duplication: { permille: PERMILLE },
   reordering: { permille: PERMILLE },
-  /** A single message in flight. */
+  /** These two act on one message that is in flight. */
   "drop-message": { id: PACKET },
   "delay-message": { id: PACKET, by: SPAN },
   /** Starts a new host, and asks the leader to add it. */
@@ -104,7 +104,7 @@ export const ACTION_FIELDS = {
   "spread-timers": {},
   /** All election timers run out at the same time. */
   "align-timers": {},
-  /** While they are held, no election timer runs out but by `time-out-now`. */
+  /** While the election timers are held, only `time-out-now` makes one run out. */
   "hold-timers": { on: flag },
   /** The shortest election timeout of all hosts, from now on. */
   "election-timeout": { timeout: SPAN },
@@ -118,7 +118,7 @@ export type HostActionType = keyof typeof HOST_FIELDS;
 
 export type ActionType = keyof typeof ACTION_FIELDS;
 
-/** Marks the write of a script. It changes nothing of what happens, so links leave it out. */
+/** Marks a write that a script made, and not the user. Raft ignores the mark, so links omit it. */
 type Background<Type> = Type extends "write" ? { readonly background?: boolean } : unknown;
 
 export type Action = {
@@ -130,7 +130,7 @@ export function isActionType(value: unknown): value is ActionType {
   return typeof value === "string" && Object.hasOwn(ACTION_FIELDS, value);
 }
 
-/** Validates an action from outside, with a sentence about the first problem. */
+/** Validates an untrusted action. The error is a sentence about the first problem. */
 export function checkAction(value: unknown): Result<Action, string> {
   if (!isObject(value) || !isActionType(value["type"])) {
     return fail(`An action must have a type: ${Object.keys(ACTION_FIELDS).join(", ")}.`);

@@ -85,7 +85,7 @@ function crashOther(context: AutopilotContext): FailurePlan | undefined {
 
 const REPAIRS = { crash: "restart", pause: "resume", isolate: "reconnect" } as const;
 
-/** One host fails, if the quorum can spare it. */
+/** Plans the failure of one host, if the quorum can spare it. */
 function failureOf(
   context: AutopilotContext,
   host: Host | undefined,
@@ -97,7 +97,7 @@ function failureOf(
   return forAWhile(context, kind, [{ type, node }], [{ type: REPAIRS[type], node }]);
 }
 
-/** The smaller part has no quorum, and the larger one does. */
+/** Plans a partition in which the larger side keeps its quorum. */
 function splitNetwork(context: AutopilotContext): FailurePlan | undefined {
   const { draft, random } = context;
   const spare = spareVoters(context);
@@ -151,7 +151,7 @@ function handOver({ draft, random }: AutopilotContext): FailurePlan | undefined 
 /** Crashes enough voters to lose the quorum, for less than the longest allowed outage. */
 function loseQuorum(context: AutopilotContext): FailurePlan | undefined {
   const { random, setup } = context;
-  // After the repair, clients also have to wait for an election.
+  // Use only half of the allowed outage, because an election must still follow the repair.
   const duration = Math.floor(setup.longestOutage / 2);
   if (isSplit(context) || spareVoters(context) < 1 || duration < 1) return undefined;
   const count = spareVoters(context) + 1;
@@ -193,7 +193,7 @@ function healthy({ draft }: AutopilotContext): readonly Host[] {
   });
 }
 
-/** According to the leader; without one, to the host that has applied the most. */
+/** The voters according to the leader, or else to the host that has applied the most entries. */
 function votersOf(draft: WorldDraft): readonly NodeId[] {
   let newest = leaderOf(draft);
   for (const host of newest === undefined ? draft.hosts : []) {
@@ -207,7 +207,6 @@ function isSplit({ draft, failures }: AutopilotContext): boolean {
   return groups.length + isolated.length > 0 || failures.some(({ kind }) => kind === "split");
 }
 
-/** In random order. */
 function shuffled<T>(random: RandomGenerator, items: readonly T[]): readonly T[] {
   const left = [...items];
   return items.map((item) => left.splice(random.below(left.length), 1)[0] ?? item);

@@ -45,15 +45,15 @@ export function worldAfter(world: World, action: Action, onFact?: FactListener):
   return refusal === undefined ? { world: closeWorldDraft(draft) } : { world, refusal };
 }
 
-/** Undefined on success. The action must have passed `checkAction`. */
+/** Performs an action that has passed `checkAction`. Returns the reason if it is refused. */
 export function perform(draft: WorldDraft, action: Action): ActionRefusal {
   const { requests } = draft;
   const unknown = namedNodes(action).find((node) => hostOf(draft, node) === undefined);
-  // ACTS has the function for exactly this type of action.
+  // The cast is safe: each handler is stored under the type of action that it takes.
   const done = ACTS[action.type] as (draft: WorldDraft, action: Action) => ActionRefusal;
   const refusal = unknown === undefined ? done(draft, action) : `There is no node ${unknown}.`;
   emitFact(draft, { type: "acted", action, ...(refusal === undefined ? {} : { refusal }) });
-  // A host that is down refuses a request. The request was still made, and its client is told.
+  // A client's request counts as performed even if its host is down, because it was recorded.
   return draft.requests === requests ? refusal : undefined;
 }
 
@@ -248,7 +248,7 @@ function pause(draft: WorldDraft, host: HostDraft): ActionRefusal {
   return undefined;
 }
 
-/** Its clock jumps ahead by the time that has passed, but by at most two election timeouts. */
+/** Resumes a paused host. Its clock catches up, but by at most two election timeouts. */
 function resume(draft: WorldDraft, host: HostDraft): ActionRefusal {
   if (host.status !== "paused") return `${host.name} is not paused.`;
   const { pace } = draft.setup;
@@ -285,7 +285,7 @@ function compactLog(draft: WorldDraft, host: HostDraft): ActionRefusal {
   return hand(draft, host, { type: "compact", index: applied, data: machineText(machine) });
 }
 
-/** Past ticks still count. Only future ticks get shorter or longer. */
+/** Changes the length of the host's future ticks. Ticks that have passed still count. */
 function setClockSpeed(draft: WorldDraft, host: HostDraft, clockSpeed: number): ActionRefusal {
   const tickLength = tickLengthAt(draft.setup.pace, clockSpeed);
   const since = Math.floor(((draft.now - host.tickedAt) * tickLength) / host.tickLength);
@@ -334,7 +334,7 @@ function setRate(
   return undefined;
 }
 
-/** Takes the message out of the network. */
+/** Takes the message with this id out of the network, and passes it to `handle`. */
 function withMessage(
   { network }: WorldDraft,
   id: number,
@@ -347,7 +347,7 @@ function withMessage(
   return undefined;
 }
 
-// Actions on membership, leadership and the rules in force.
+// Actions that change the cluster's members.
 
 function addNode(draft: WorldDraft, { type }: Pick<NodeChange, "type">): ActionRefusal {
   return changeSimply(draft, { type, node: Math.max(...draft.hosts.map(({ id }) => id)) + 1 });

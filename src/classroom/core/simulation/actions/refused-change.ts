@@ -13,8 +13,9 @@ const CHANGES: ReadonlySet<Action["type"]> = new Set([
 ]);
 
 /**
- * The leader's reason, as a sentence. `worldAfter` would still start the new server and leave a no-op,
- * which links must go on replaying, so a viewer's action is tried here before it joins a run.
+ * Returns why the leader would refuse this change of members, if it would. Call it before adding a
+ * user's action to a run: even for a refused change, `worldAfter` starts the new server and appends
+ * a no-op, and existing links depend on that.
  */
 export function refusalOfChange(world: World, action: Action): string | undefined {
   const leader = leaderOf(world);
@@ -26,7 +27,7 @@ export function refusalOfChange(world: World, action: Action): string | undefine
     }
   });
   if (tried.refusal !== undefined) return tried.refusal;
-  // A leader that waits for its disk has the request at the end of its inbox.
+  // If the leader is waiting for its disk, the request is still in its inbox. Try the inbox too.
   const busy = hostOf(tried.world, leader.id) ?? leader;
   let node = busy.raft;
   try {

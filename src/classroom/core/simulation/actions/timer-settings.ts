@@ -4,7 +4,10 @@ import { nodeOptions } from "../world/create.ts";
 import { type WorldDraft, ownHost } from "../world/draft.ts";
 import { timeoutOf } from "../world/host.ts";
 
-/** Returns the reason if it is refused. Each timer keeps its place in the range of timeouts. */
+/**
+ * Applies new timer settings to all hosts, or returns why they are invalid. Each host's random
+ * timeout is scaled in proportion, and not drawn again.
+ */
 export function changeTimers(
   draft: WorldDraft,
   change: Partial<Pick<SimulationSetup, "holdsTimers" | "pace">>,

@@ -7,7 +7,7 @@ import { type Client, type Operation, commandIn, readContext } from "./operation
 import { type HostDraft, type WorldDraft, emitFact, replaceClient } from "../world/draft.ts";
 import { storedValue } from "../world/state-machine.ts";
 
-/** The node has applied the entry. The client gets its answer if it asked this node. */
+/** Confirms a write to its client, if the node that applied the entry is the one that it asked. */
 export function answerWrite(draft: WorldDraft, node: NodeId, entry: LogEntry): void {
   const command = commandIn(entry);
   if (command === undefined) return;
@@ -51,8 +51,8 @@ export function giveUp(draft: WorldDraft, client: Client): void {
 }
 
 /**
- * Ends the operation. One that was given up may have happened or not. The client pauses before its
- * next operation; one with a single operation is removed.
+ * Ends the client's operation. A one-off client is then removed, and any other pauses before its
+ * next operation.
  */
 function finish(
   draft: WorldDraft,

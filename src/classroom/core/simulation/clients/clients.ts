@@ -11,7 +11,7 @@ import type { Microseconds } from "../world/time.ts";
 import { isAlive } from "../world/host.ts";
 import { hostOf } from "../world/world.ts";
 
-/** Purpose of the random states of clients: this number for client 1, the next for client 2. */
+/** The `purpose` of the first client's random state. Each further client takes the next number. */
 const CLIENT_CHANCE = 2_000;
 
 export function newClients(

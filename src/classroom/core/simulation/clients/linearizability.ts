@@ -4,9 +4,8 @@ import type { Operation } from "./operation.ts";
 import { inMilliseconds } from "../world/time.ts";
 
 /**
- * Returns a violation for the first key, in alphabetical order, whose answers no order of the
- * operations explains. Histories that are too long to decide count as linearizable, so check often
- * enough.
+ * Returns a violation for the first key, alphabetically, whose operations are not linearizable. A
+ * history that is too long to decide counts as linearizable, so check often enough.
  */
 export function linearizabilityViolation(
   operations: readonly Operation[],
@@ -42,7 +41,7 @@ type LinearizabilityResult =
 /** An operation, and its place in the order of calls. */
 type Numbered = readonly [place: number, operation: Operation];
 
-/** Gives up after this many attempts, plus a few for each operation. */
+/** The search gives up after this many attempts, plus four for each operation. */
 const MAX_ATTEMPTS = 200_000;
 
 /**
@@ -62,15 +61,15 @@ class OrderSearch {
   /** The order so far, with the register's value before each operation. */
   readonly #frames: { readonly taken: Numbered; readonly before: string }[] = [];
   readonly #seen = new Set<string>();
-  /** All operations before this index are placed. */
+  /** All operations before this index are already placed in the order. */
   #first = 0;
-  /** The highest index that was ever placed. */
+  /** The highest index of an operation that the search has ever placed. */
   #last = -1;
   #value = "";
   #answered: number;
 
   constructor(operations: readonly Operation[]) {
-    // Without an answer, only a write that somebody read must have happened.
+    // An unanswered operation can be ignored, unless it is a write whose value somebody read.
     const read = new Set(operations.map(({ result }) => result));
     this.#operations = operations
       .filter(({ kind, value, returned }) => {
@@ -104,7 +103,7 @@ class OrderSearch {
     return { type: "undecided" };
   }
 
-  /** The operations that can come now: no other returned before their call. */
+  /** The operations that can be placed next: no unplaced operation returned before their call. */
   #open(): readonly Numbered[] {
     const open: Numbered[] = [];
     let earliest = Number.POSITIVE_INFINITY;
@@ -121,7 +120,9 @@ class OrderSearch {
     return kind === "write" || (result ?? "") === this.#value;
   }
 
-  /** Returns false when another order of the same operations has already led to this state. */
+  /**
+   * Places the operation next in the order. Returns false if the resulting state was seen before.
+   */
   #put(taken: Numbered): boolean {
     const [place, operation] = taken;
     this.#frames.push({ taken, before: this.#value });

@@ -13,7 +13,7 @@ export interface Operation {
   /** The node that was asked last. */
   readonly node: NodeId;
   readonly called: Microseconds;
-  /** Absent without an answer: the operation may have happened, or may still happen. */
+  /** When the answer came. Without an answer, the operation may or may not have taken effect. */
   readonly returned?: Microseconds;
   /** The value that was read. Absent for writes, and for keys without a value. */
   readonly result?: string;
@@ -22,17 +22,17 @@ export interface Operation {
 export interface Client {
   readonly id: number;
   readonly randomState: number;
-  /** When it sends its next request or retry. */
+  /** When the client sends its next request or retry. */
   readonly dueAt: Microseconds;
-  /** The sequence number of its newest operation. */
+  /** The sequence number of the client's newest operation. */
   readonly sequence: number;
-  /** The operation that it waits for. */
+  /** The operation that is waiting for an answer. */
   readonly pending?: Operation;
-  /** How many times it has sent that operation. */
+  /** How many times the client has sent the pending operation. */
   readonly attempts: number;
-  /** The viewer's clients have a single operation without retries, and are removed after it. */
+  /** The client makes a single request for the user, without retries, and is then removed. */
   readonly isOneOff: boolean;
-  /** Its read bypasses Raft. Nothing is promised for it, so it is no part of the history. */
+  /** The client's read bypasses Raft, so it is not checked for linearizability. */
   readonly readsLocally?: boolean;
 }
 
@@ -51,7 +51,7 @@ export function commandText({ client, sequence, key, value }: Command): string {
   return `${client}.${sequence} ${key}=${value}`;
 }
 
-/** Undefined for any other text, which is applied without effect. */
+/** Parses the output of `commandText`. Returns undefined for any other text. */
 export function parseCommand(text: string): Command | undefined {
   const dot = text.indexOf(".");
   const space = text.indexOf(" ");

@@ -9,8 +9,9 @@ export interface CandidacyOutcome {
 }
 
 /**
- * A `safe` entry stays for good. The other fates speak only of the next election: every possible
- * winner has an entry that `survives`, some have one that `may-survive`, and none has a `lost` one.
+ * What can become of an entry. A `safe` entry can never be lost. The other fates concern only the
+ * next election: all possible winners have the entry (`survives`), some do (`may-survive`), or none
+ * does (`lost`).
  */
 export const ENTRY_FATES = ["safe", "survives", "may-survive", "lost"] as const;
 export type EntryFate = (typeof ENTRY_FATES)[number];
@@ -20,7 +21,7 @@ function isUpToDate(log: readonly Term[], other: readonly Term[]): boolean {
   return ((log.at(-1) ?? 0) - (other.at(-1) ?? 0) || log.length - other.length) >= 0;
 }
 
-/** What each server would get if it alone timed out. Servers are counted from 0. */
+/** The votes that each server would get as the only candidate. Servers are counted from 0. */
 export function candidaciesOf(
   logs: GivenLogs,
   getsReply: (candidate: number, voter: number) => boolean = () => true,

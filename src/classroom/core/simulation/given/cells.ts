@@ -12,18 +12,21 @@ import { type PastedText, isBorder } from "./pasted-rows.ts";
 
 export interface CellRow extends PastedText {
   readonly cells: readonly string[];
-  /** Separators or alignment show each cell's column. Text from a PDF has lost its empty cells. */
+  /**
+   * Each cell's column is known, from separators or alignment. That is often not so for text from a
+   * PDF, which loses its empty cells.
+   */
   readonly isPlaced: boolean;
 }
 
 export interface Grid {
   readonly heading: CellRow;
-  /** The lines below it, without borders and empty rows. */
+  /** The lines below the headings, without borders and empty rows. */
   readonly body: readonly CellRow[];
 }
 
 const PIPE = /[|│┃]/;
-/** A comma inside brackets separates entries, not cells. */
+/** The separators of cells, in order of preference. A comma inside brackets doesn't count. */
 const SEPARATORS = [PIPE, /\t/, /;/, /,(?![^[\]()]{0,250}[\])])/];
 const PHRASE = /\S+(?: \S+)*/g;
 const WORD = new RegExp(
@@ -31,12 +34,15 @@ const WORD = new RegExp(
     String.raw`(?: \([a-z]{2}[^()]*\))?`,
   "gi",
 );
-/** After a server's name, "follower 1" is a role and a term. */
+/** Like `WORD`, but splits "follower 1" in mid-line, where it is a role followed by a term. */
 const CELL_WORD = new RegExp(String.raw`(?<=\S )follower(?= \d)|${WORD.source}`, "gi");
-/** Headings are looked for in this many lines. */
+/** How many lines at the top of the text may hold the headings. */
 const TOP_LINES = 12;
 
-/** The table as it would be with each of its first lines as the headings, up to the first terms. */
+/**
+ * Splits the table once for each line that could hold its headings. The search ends at the first
+ * line of terms.
+ */
 export function gridsOf(lines: readonly PastedText[]): readonly Grid[] {
   const filled = lines.filter(({ text }) => !isBorder(text) && /[\p{L}\d]/u.test(text));
   const grids: Grid[] = [];
@@ -58,7 +64,7 @@ export function isBlank(cell: string): boolean {
   return cell === "" || NO_ENTRY.test(cell);
 }
 
-/** One number or a list of them, and no words. */
+/** Whether the cell holds a number or a list of numbers, and no words. */
 export function hasNumbers(cell: string): boolean {
   return /^[[({ ]*\d[\d ,;[\](){}]*$/.test(cell);
 }
@@ -75,7 +81,7 @@ export function columnOf(rows: readonly CellRow[], column: number): readonly str
   return rows.map(({ cells }) => cells[column] ?? "");
 }
 
-/** A title such as "Logs of S1, S2, S3". */
+/** Whether the row is a title that lists servers, such as "Logs of S1, S2, S3". */
 function isEnumeration({ text, cells: [first = "", next = ""] }: CellRow): boolean {
   const lastWord = first.split(" ").at(-1) ?? "";
   return (
@@ -83,7 +89,7 @@ function isEnumeration({ text, cells: [first = "", next = ""] }: CellRow): boole
   );
 }
 
-/** A spreadsheet's table need not begin in its first column. */
+/** Removes empty columns on the left, which a table from a spreadsheet may have. */
 function withoutMargin({ heading, body }: Grid): Grid {
   const placed = [heading, ...body.filter(({ isPlaced }) => isPlaced)];
   const margin = heading.cells.findIndex((_, column) => columnOf(placed, column).some(Boolean));
@@ -98,7 +104,7 @@ function gridOf(heading: PastedText, below: readonly PastedText[]): Grid {
   const separator = SEPARATORS.find((each) => each.test(heading.text));
   if (separator !== undefined) return separatedGrid(heading, below, separator);
   const spaced = spacedGrid(heading, below);
-  // Headings may have been typed above pasted cells.
+  // The body may have separators that the headings lack, if those were typed by hand.
   const ofBody = [PIPE, /\t/].find((each) => each.test(below[0]?.text ?? ""));
   return ofBody ? { ...separatedGrid(heading, below, ofBody), heading: spaced.heading } : spaced;
 }
@@ -125,7 +131,7 @@ function spacedGrid(heading: PastedText, below: readonly PastedText[]): Grid {
   const arePhrases = phrases.length > 2 && phrases.every(([phrase]) => !/\d \w*\d/.test(phrase));
   const labels = arePhrases ? phrases : [...heading.text.matchAll(WORD)];
   const keepsSpaces = [heading, ...below].some(({ text }) => /\S {2,}\S/.test(text));
-  // The corner is empty if a whole word stands to the left of the first heading.
+  // Add an empty top left cell if the next line's first word ends left of the first heading.
   const corner = /^ +(?= )/.exec(heading.text);
   const first = /^ *\S+/.exec(below[0]?.text ?? "");
   if (corner && first && first[0].length <= corner[0].length) labels.unshift(corner);
@@ -145,7 +151,10 @@ function spacedGrid(heading: PastedText, below: readonly PastedText[]): Grid {
   };
 }
 
-/** The cells of a line whose parts each stand below a heading of their own, or fill all columns. */
+/**
+ * Splits a line into cells by its alignment with the headings. Returns undefined unless each part
+ * is below a heading of its own, or there is one part for each column.
+ */
 function alignedCells(
   text: string,
   labels: readonly RegExpExecArray[],

@@ -1,4 +1,4 @@
-/** Joins a log that is spread over several lines: it stands below its name, or was wrapped. */
+/** Joins a log that is spread over several lines, because it is below its name or was wrapped. */
 import { type Result, fail, ok } from "../../../../core/base/index.ts";
 import { INDEX_LABEL, isServerName } from "./labels.ts";
 import { namelessQuestion } from "./notes.ts";
@@ -7,11 +7,11 @@ import { hasTerms, isCaption } from "./titles.ts";
 
 export interface JoinedRows {
   readonly rows: readonly PastedRow[];
-  /** The lines that were added to terms above them. */
+  /** The lines that were read as the continuation of the log above. */
   readonly wrapped: readonly PastedRow[];
 }
 
-/** What may stand before the terms in the line below a name. */
+/** The labels that may precede a log which is written below its server's name. */
 const TERMS_LABEL = /^(?:|log|entries|terms?)$/i;
 
 export function joinedRows(rows: readonly PastedRow[]): Result<JoinedRows, string> {
@@ -32,7 +32,7 @@ export function joinedRows(rows: readonly PastedRow[]): Result<JoinedRows, strin
       joined.push(row);
       continue;
     }
-    // All names and then all terms are a table that was copied cell by cell.
+    // If all names come before all terms, the table was copied cell by cell, and can't be joined.
     const isClear = isInBlock
       ? fitsAfter(last, row) && !isUnjoined(joined, heads)
       : isSetAsWrap(last, row);
@@ -60,7 +60,7 @@ function isTerms({ name, words }: PastedRow): boolean {
   return TERMS_LABEL.test(name) && /^\d+$/.test(words[0] ?? "1");
 }
 
-/** The names on lines of their own, if that is how the table is written. */
+/** The rows that hold only a server's name, if the table has each log below its name. */
 function headsIn(rows: readonly PastedRow[]): readonly PastedRow[] {
   const bare = rows.filter((row) => isName(row) && /^[ |,;]*$/.test(row.tail));
   const followed = bare.filter((row) => {
@@ -73,7 +73,7 @@ function headsIn(rows: readonly PastedRow[]): readonly PastedRow[] {
   return followed.length > 1 && !rows.some(isNamedLog) ? followed : [];
 }
 
-/** Whether none of the names above the last has got a log. */
+/** Whether some name is still without a log, and no row before the last has a named log. */
 function isUnjoined(joined: readonly PastedRow[], heads: readonly PastedRow[]): boolean {
   return heads.some((head) => joined.includes(head)) && !joined.slice(0, -1).some(isNamedLog);
 }
@@ -86,7 +86,10 @@ function mayWrap(log: PastedRow, row: PastedRow, named: readonly PastedRow[]): b
   return named.length > 1 && isNamedLog(log) && fitsAfter(log, row);
 }
 
-/** The line is indented, but no further than the terms above; or their bracket is still open. */
+/**
+ * Whether the row is laid out as a continuation of the log: it is indented, but no further than the
+ * log's terms, or the log's bracket is still open.
+ */
 function isSetAsWrap(log: PastedRow, row: PastedRow): boolean {
   const indent = row.text.search(/[^ ]/);
   const isIndented =
@@ -94,7 +97,10 @@ function isSetAsWrap(log: PastedRow, row: PastedRow): boolean {
   return isIndented || /\[[^\]]*$/.test(log.tail);
 }
 
-/** Only the longest lines wrap. One number alone may also be that of the page. */
+/**
+ * Whether the row probably continues the log. Only the longest log would have wrapped, and a single
+ * number may be a page number.
+ */
 function isLikelyWrap(log: PastedRow, row: PastedRow, named: readonly PastedRow[]): boolean {
   return (
     row.words.length > 1 &&

@@ -33,7 +33,10 @@ type ColumnKind = "name" | "log" | "further";
 const WORDS_LABEL = /^(?:role|state|status|notes?|remarks?|comments?)$/i;
 const TERM_LABEL = /^term$/i;
 
-/** Returns nothing unless the line is one of headings, with further columns among them. */
+/**
+ * Removes the columns that are neither name nor log. Returns undefined if the grid has no real
+ * headings, or no such columns.
+ */
 export function withoutFurtherColumns(
   { heading, body }: Grid,
   lines: readonly PastedText[],
@@ -83,7 +86,7 @@ function isTableRow({ cells, isPlaced }: CellRow, heading: CellRow): boolean {
   return (isServerName(first) && isShort) || rest.some((cell) => hasNumbers(cell) || isBlank(cell));
 }
 
-/** The headings, with a corner only if there are names below it. */
+/** The headings, with the top left cell added or removed so that they line up with the rows. */
 function labelsOf({ cells }: CellRow, rows: readonly CellRow[]): readonly string[] {
   const [corner = ""] = cells;
   const hasNoNames = rows.every(
@@ -102,7 +105,7 @@ function labelsOf({ cells }: CellRow, rows: readonly CellRow[]): readonly string
   return isLost ? ["", ...cells] : cells;
 }
 
-/** Neither a title with commas in it, nor the first log. */
+/** Whether the labels are column headings, rather than a title with commas or the first log. */
 function areHeadings(
   labels: readonly string[],
   heading: CellRow,
@@ -119,7 +122,7 @@ function areHeadings(
     return hasCorner || hasState || (hasLists && numbers.length === 0 && !isEmptyLog);
   }
   if (hasCorner && hasLists && rows.every(({ isPlaced }) => isPlaced)) return true;
-  // "Log state" and "Logs in term 8" are titles.
+  // Two plain words, such as "Log state", are a title.
   if (/^\S+ [a-z]+$/i.test(heading.text.trim()) && !/[a-z][A-Z]/.test(heading.text)) return false;
   const hasLog = numbers.length > 1 || labels.some((label) => LOG_LABEL.test(label));
   const known = [STATE_LABEL, WORDS_LABEL, LOG_LABEL, ENTRY_LABEL, NAME_LABEL];
@@ -154,13 +157,13 @@ function kindsOfColumns(
   const logs = logColumnsOf(labels, rows, name);
   return labels.map((label, column) => {
     if (column === name) return "name";
-    // A merged heading spans the empty ones after it.
+    // An empty heading belongs to the one on its left, as in a spreadsheet's merged cells.
     const owner = label === "" ? labels.slice(0, column).findLastIndex(Boolean) : column;
     return logs.includes(owner) || (label === "" && owner <= name) ? "log" : "further";
   });
 }
 
-/** The column's place, or -1. */
+/** The index of the column that holds the servers' names, or -1. */
 function nameColumnOf(labels: readonly string[], rows: readonly CellRow[]): number {
   const named = labels.findIndex((label) => NAME_LABEL.test(label));
   if (named !== -1) return named;
@@ -170,7 +173,7 @@ function nameColumnOf(labels: readonly string[], rows: readonly CellRow[]): numb
   return isData && columnOf(rows, first).some(hasNumbers) ? -1 : first;
 }
 
-/** The columns with the best claim to hold the log, or none if several each hold a whole one. */
+/** The columns that most likely hold the log. Empty if several columns each hold a whole log. */
 function logColumnsOf(
   labels: readonly string[],
   rows: readonly CellRow[],
@@ -199,7 +202,7 @@ function logColumnsOf(
   return [];
 }
 
-/** What each cell of a row is, or nothing if a number could belong to either of two columns. */
+/** The kind of each cell in a row. Undefined if a number could belong to either of two columns. */
 function kindsOfCells(
   { cells, isPlaced }: CellRow,
   labels: readonly string[],
@@ -229,7 +232,7 @@ function indexRowOf(labels: readonly string[], kinds: readonly ColumnKind[]): st
   return indexes.length === 0 ? "" : `index|${indexes.join("|")}`;
 }
 
-/** The row with only its name and log, and a remark if a further cell says that it is down. */
+/** The row's text with only its name and log, marked as crashed if a removed cell said so. */
 function narrowed({ cells }: CellRow, kinds: readonly ColumnKind[], role = ""): string {
   const cellsOf = (kind: ColumnKind) => cells.filter((_, at) => kinds[at] === kind);
   const name = cellsOf("name")[0]?.replace(/^\d+$/, "$&:") ?? role;

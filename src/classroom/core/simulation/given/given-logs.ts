@@ -7,7 +7,7 @@ export type GivenLogs = readonly (readonly Term[])[];
 
 export const GIVEN_LIMITS = { entries: 50, term: 999, name: 16, text: 20_000 } as const;
 
-/** A message quotes this much of what it is about. */
+/** How many characters of the user's text an error message or a note quotes. */
 export const QUOTED_LETTERS = 24;
 
 export function termOf(word: string): Result<Term, string> {
@@ -25,7 +25,10 @@ export function nameInSentence(name: string): string {
   return /^(?:\p{Ll}+(?: \p{Ll}+)*|\p{L}|\d+)$/u.test(name) ? `“${name}”` : name;
 }
 
-/** The first rule that the logs break, with the place. Logs that pass may still be unreachable. */
+/**
+ * Describes the first rule of Raft that the logs break. Even logs that pass may be impossible to
+ * reach in a real run.
+ */
 export function brokenRuleIn(logs: GivenLogs, names: readonly string[]): string | undefined {
   const name = (server: number): string => nameInSentence(names[server] ?? `Server ${server + 1}`);
   for (const [server, log] of logs.entries()) {
@@ -71,7 +74,10 @@ export function highestTermIn(logs: GivenLogs): Term {
   return Math.max(0, ...logs.flat());
 }
 
-/** Fills a server's empty disk. It is in the highest term of any log, and knows of no commit. */
+/**
+ * Puts a server's given log on its empty disk. The server starts in the highest term of any log,
+ * with nothing committed.
+ */
 export function withGivenLog(empty: Disk, logs: GivenLogs, server: number): Disk {
   const data = { type: "normal", value: "" } as const;
   const entries = logs[server]?.map((term, at) => ({ index: at + 1, term, data }));

@@ -24,7 +24,10 @@ const SERVER_NAME = new RegExp(
   "i",
 );
 
-/** A pattern for what a server or a cluster has besides logs. "Term" alone may also label a log. */
+/**
+ * Matches the labels of state other than logs, such as "commit index". Beware that "term" alone may
+ * also label a log.
+ */
 export const STATE = [
   "(?:current|curr?|leader(?:['’]s)?) term",
   "(?:commit(?:ted)?|applied|next|match|snapshot) (?:index|idx)",
@@ -44,7 +47,7 @@ export function isServerName(text: string): boolean {
   return SERVER_NAME.test(text);
 }
 
-/** "Commit index" is no label of the entries' indexes. */
+/** Whether the text labels the entries' indexes: "Log index" does, but "Commit index" doesn't. */
 export function isIndexLabel(text: string): boolean {
   return INDEX_LABEL.test(text) && !STATE_LABEL.test(text);
 }

@@ -89,7 +89,7 @@ function layoutOf(text: string): Result<Layout, string> {
   return layoutByRows({ lines, further: [] });
 }
 
-/** A row that may be no log, and breaks a rule that the plain logs keep. */
+/** Finds a doubtful row that breaks a rule of Raft when it is added to the certain logs. */
 function strayRowIn({ servers, doubtful }: Layout, logs: GivenLogs): PastedRow | undefined {
   const plain = servers.filter((row) => !doubtful.includes(row));
   const breakRule = (rows: readonly PastedRow[]): boolean =>
@@ -100,7 +100,10 @@ function strayRowIn({ servers, doubtful }: Layout, logs: GivenLogs): PastedRow |
   return breakRule(plain) ? undefined : doubtful.find((row) => breakRule([...plain, row]));
 }
 
-/** A refusal calls a log without a name by its place, because the user has never seen our name. */
+/**
+ * The servers' names for error messages. A log without a name is called "Line 3" or "Log 3",
+ * because the user has not seen its default name yet.
+ */
 function namesAsTyped(servers: readonly PastedRow[]): readonly string[] {
   const haveOwnLines = new Set(servers.map(({ line }) => line)).size === servers.length;
   return servers.map(
@@ -108,7 +111,7 @@ function namesAsTyped(servers: readonly PastedRow[]): readonly string[] {
   );
 }
 
-/** "112" may be three terms whose spaces were lost. */
+/** A hint for a term such as "112", which may be three terms that have lost their spaces. */
 function digitsHint(logs: GivenLogs): string | false {
   const term = logs.flat().find((each) => each > 9 && /^1*2*3*4*5*6*7*8*9*$/.test(String(each)));
   if (term === undefined || logs.some((log) => log.length > 1)) return false;
@@ -141,7 +144,10 @@ function logsIn(
   );
 }
 
-/** Logs that share their first entry agree before it, and the terms there change no answer. */
+/**
+ * Pads logs that are shown from index `start` on, so that they begin at 1. They must share their
+ * first entry: then they agree before it, and the terms of the padding don't matter.
+ */
 function fromIndexOne(
   shown: GivenLogs,
   start: number,

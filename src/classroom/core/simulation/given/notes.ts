@@ -3,10 +3,10 @@ import { listOf, plural } from "../../../../core/base/index.ts";
 import { QUOTED_LETTERS } from "./given-logs.ts";
 import type { PastedText } from "./pasted-rows.ts";
 
-/** A note names this many lines or columns. */
+/** The most lines or columns that one note lists. */
 const MOST_NAMED = 6;
 
-/** It quotes the titles, and only numbers the other lines. */
+/** The note that lists the numbers of the skipped lines, and quotes the titles among them. */
 export function skippedNote(
   titles: readonly PastedText[],
   others: readonly PastedText[],
@@ -35,7 +35,7 @@ export function namelessQuestion({ line }: PastedText): string {
   );
 }
 
-/** "Line 2", "Lines 1 and 5", or the first few and "3 more". */
+/** Lists the rows' line numbers, as in "Line 2" or "Lines 1 and 5". */
 export function linesOf(rows: readonly PastedText[]): string {
   const lines = [...new Set(rows.map(({ line }) => line))].toSorted((a, b) => a - b);
   return `${plural(lines.length, "Line")} ${firstOf(lines.map(String))}`;

@@ -4,26 +4,26 @@ import { MAX_VOTERS } from "../run/setup.ts";
 import { CORNER_LABEL, CRASHED, INDEX_LABEL, NO_ENTRY, STATE } from "./labels.ts";
 
 export interface PastedText {
-  /** Counted from 1. */
+  /** The line's number, counted from 1. */
   readonly line: number;
   readonly text: string;
 }
 
 export interface PastedRow extends PastedText {
   readonly name: string;
-  /** What sets the name apart: "S1: 1", "(a) 1", "S1,1" or "S1 1". */
+  /** How the name is separated from the terms: as in "S1: 1", "(a) 1", "S1,1" or "S1 1". */
   readonly mark: "colon" | "bracket" | "cell" | "space" | "none";
   /** The text after the name, with a pipe for each tab. */
   readonly tail: string;
   readonly words: readonly string[];
   readonly remarks: readonly string[];
-  /** The indexes of entries that are written with theirs, as in `[2:t1]`. */
+  /** The entries' indexes, if the row writes them out as in `[2:t1]`. */
   readonly indexes: readonly number[];
 }
 
 export interface PastedTable {
   readonly rows: readonly PastedRow[];
-  /** Lines of dashes, and fences of code. */
+  /** Table borders and Markdown's code fences. */
   readonly borders: readonly PastedText[];
   /** Lines that hold only separators or brackets. */
   readonly emptyRows: readonly PastedText[];
@@ -34,7 +34,7 @@ export interface Layout {
   readonly servers: readonly PastedRow[];
   /** The row of indexes. */
   readonly header: PastedRow | undefined;
-  /** The servers that might be titles or notes. */
+  /** The rows that were read as servers, but might be titles or notes. */
   readonly doubtful: readonly PastedRow[];
   /** Sentences on what was skipped. */
   readonly notes: readonly (string | false)[];
@@ -42,29 +42,29 @@ export interface Layout {
   readonly doubts: readonly (string | false)[];
 }
 
-/** Far more than the logs of a cluster, with all titles around them. */
+/** The most rows that are read: far more than a cluster's logs and their titles need. */
 const MOST_ROWS = 100;
-/** A border of a table or a fence of code. A single dash is an empty log. */
+/** A table border or a Markdown code fence. A single dash doesn't match: it means an empty log. */
 const BORDER = /^(?:(?=.*(?:[-=─━═]{2}|\| *:-|-: *\|))[-=+:|\s\u2500-\u257f]+|\s*```\w*\s*)$/;
-/** Markdown's shortest rule, which looks like an empty log with a dash in each cell. */
+/** A row with one dash in each cell: either Markdown's line below the headings, or an empty log. */
 const DASH_CELLS = /^[ |]*-(?: *\| *-)+[ |]*$/;
-/** A pair of brackets with nothing in it is an empty log. */
+/** A row of only separators and brackets. `[]` and `{}` don't match: they mean an empty log. */
 const EMPTY_ROW = /^(?!.*(?:\[\s*\]|\{\s*\}))[\s,;|│┃[\]{}]*$/;
 /** A list with one number on each line, as JSON is printed. */
 const TALL_LIST = /\[(?:\n[ \t]*\d+,?)+\n[ \t]*\],?/g;
-/** A quoted cell of CSV, whose commas separate no cells. */
+/** A quoted CSV cell, inside which commas are not separators. */
 const QUOTED_CELL = /(?<=[,;] ?)"(?:[^"\n()]|"")*"(?=[,;]|$)|^"[\d, ]+"(?=[,;])/gm;
-/** The "1." of "1. S1: 1 1 2". Without a name after it, it is the name. */
+/** A list marker, such as the "1." of "1. S1: 1 1 2". It matches only if a name follows. */
 const LIST_MARK =
   /^\(?(?:\d+|[a-z])[.)][ |]+(?=(?:\p{L}[\p{L}\d_ -]{0,20}[:=]|\p{L}+ ?\d+ |\(\w\))(?:[^\p{L}]|empty|none)*$)/u;
-/** Such as "currentTerm=3" beside a log. */
+/** A server's state that is written beside its log, such as "currentTerm=3". */
 const STATE_VALUE = new RegExp(
   String.raw`(?<=[^ |])[ ,|]{1,3}(?:${STATE})(?: ?[:=] ?|(?<!\bterm) |(?<=[,|] ?term) )(?:\w+\b|-)(?!,? ?\d)`,
   "gi",
 );
 /** The "log=" of "S1: log=[1, 2]". */
 const LOG_KEY = /(?<=[:,] ?)log ?[:=]/i;
-/** Several logs may share a line. */
+/** What separates two logs that share a line. */
 const BETWEEN_LOGS = / \/ |;(?= ?[\p{L}(])|; (?=\d+ )|(?<=\]), ?(?=\[)/u;
 const ROLE = /\(?\b(leader|follower)\b(?:,? (?:for |of |in )?term \d+)?\)?/i;
 const ROLE_CELL = /^[ |]*(?:leader|follower) *[\t|]/i;
@@ -74,7 +74,7 @@ const ASIDE_BETWEEN_ENTRIES = /(?<=\b\d{1,3}\]?)[ ,]{0,2}\((\p{L}{2}[^()]*)\)(?=
 const SPACED_CORNER = new RegExp(String.raw`^ *(server|node|peer) +1 +(?:2|${STATE})\b`, "i");
 const COLUMN_HEADING = /\b(?:entry|index|idx|slot) ?#?(\d+)\b/gi;
 const INDEXED_ENTRY = /\b(\d+):t(\d+)\b/gi;
-/** In this order: "Server 1:", "(a)" or "1.", "Server 1", and words without a mark. */
+/** The ways to write a server's name: "Server 1:", "(a)" or "1.", "Server 1", and plain words. */
 const NAME_FORMS = [
   /^(\p{L}[^:=|]*|\d+ ?|\(\w+\) ?)[:=]/u,
   /^\(?(\p{L}\w*(?=[).])|\d+(?=[).] ))[).]/u,
@@ -110,7 +110,7 @@ export function isBorder(text: string): boolean {
   return BORDER.test(text);
 }
 
-/** Such as "log index" or "Server | Log", on a line of its own. */
+/** Whether the row is a heading without numbers, such as "log index" or "Server | Log". */
 export function isHeading({ name, words }: Pick<PastedRow, "name" | "words">): boolean {
   return (INDEX_LABEL.test(name) || CORNER_LABEL.test(name)) && !/\d/.test(words.join(""));
 }
@@ -121,7 +121,7 @@ export function countsUp(numbers: readonly (string | number | undefined)[]): boo
   );
 }
 
-/** The lines that are not blank. Tabs are not blank: they are a spreadsheet's empty row. */
+/** The normalised lines, without blank ones. A line of tabs is kept: it is an empty table row. */
 export function linesIn(pasted: string): readonly PastedText[] {
   const lines = pasted
     .normalize("NFKC")
@@ -135,12 +135,18 @@ export function linesIn(pasted: string): readonly PastedText[] {
   return withPlainCorner(lines);
 }
 
-/** "leader, crashed" needs its comma to be understood, and keeps it as a remark. */
+/**
+ * Removes the commas from a quoted cell. A cell such as "leader, crashed" keeps its comma, and is
+ * put in parentheses to become a remark.
+ */
 function withoutCommas(cell: string): string {
   return CRASHED.test(cell.slice(1, -1)) ? `(${cell})` : cell.replace(/[,;]/g, " ");
 }
 
-/** "Server 1 2 3" is a row of indexes if the logs below have other names, or their own Server 1. */
+/**
+ * Rewrites the heading "Server 1 2 3" as "Name 1 2 3", so that it isn't read as Server 1's log. The
+ * line is a heading if the logs below have other names, or include a Server 1.
+ */
 function withPlainCorner(lines: readonly PastedText[]): readonly PastedText[] {
   const at = lines.findIndex(({ text }) => /\d +\d/.test(text) || SPACED_CORNER.test(text));
   const heading = lines[at];
@@ -154,7 +160,7 @@ function withPlainCorner(lines: readonly PastedText[]): readonly PastedText[] {
   return isHeader ? lines.with(at, { ...heading, text }) : lines;
 }
 
-/** The headings "Server, Entry 1, Entry 2" are a row of indexes. */
+/** Rewrites headings such as "Server, Entry 1, Entry 2" as the row of indexes "Server|1|2". */
 function withPlainIndexes(text: string): string {
   const indexes = Array.from(text.matchAll(COLUMN_HEADING), ([, index]) => index);
   if (indexes.length < 2) return text;
@@ -163,7 +169,7 @@ function withPlainIndexes(text: string): string {
   return [CORNER_LABEL.test(corner) ? corner : "index", ...indexes].join("|");
 }
 
-/** Markdown has one rule, below the first row. An empty log has dashes if other logs do. */
+/** Whether a row of dashes is Markdown's line below the headings, rather than an empty log. */
 function isShortRule(
   row: PastedRow,
   rows: readonly PastedRow[],
@@ -177,7 +183,7 @@ function isShortRule(
   return countsUp(first.words) || !others.some(({ text }) => text.includes("-"));
 }
 
-/** In "Host 1", the number is part of the name if it ends a cell or counts the hosts. */
+/** Makes the number in "Host 1" part of the name, if it ends a cell or counts up by row. */
 function withNumberedNames(rows: readonly PastedRow[]): readonly PastedRow[] {
   const open = rows.filter(
     ({ name, mark, tail }) => mark === "space" && /^ \d+\b/.test(tail) && !INDEX_LABEL.test(name),
@@ -192,7 +198,7 @@ function withNumberedNames(rows: readonly PastedRow[]): readonly PastedRow[] {
       const hasTerms = namesakes.some(({ words }) => /^\d+$/.test(words[1] ?? ""));
       return areCells(namesakes) || (hasTerms && countsUp(numbersOf(namesakes)));
     }
-    // "Alice 1" before a tab is a name and a term, unless the other rows begin with a name's cell.
+    // "Alice 1" before a tab is a name and a term, unless other rows have a cell for their name.
     const cells = open.filter(endsCell);
     const hasNameCells =
       rows.some(({ name, mark }) => mark === "cell" && !INDEX_LABEL.test(name)) ||
@@ -214,14 +220,14 @@ function rowOf({ line, text }: PastedText): PastedRow {
   const bare = withoutAsides(
     data
       .replace(INDEXED_ENTRY, "$2")
-      // A tab after a colon only aligns the terms.
+      // Tabs separate cells, except after a colon, where they only align the terms.
       .replace(/(:\s*)|[\t│┃]/g, (_, colon: string | undefined) => colon ?? "|")
       .replace(/\s+/g, " ")
       .replace(/^[ |]*(?:[-•] (?=[\p{L}(]))?/u, ""),
   );
   const { cells, values } = withoutState(bare.cells);
   const remarks = [...bare.asides, ...values, remark].filter(Boolean);
-  // A role is only a remark, unless the server has no other name.
+  // Remove a role such as "leader". It becomes the name if the server has no other.
   const role = /^follower \w+ ?[:|]/i.test(cells) ? undefined : ROLE.exec(cells);
   const rest = (role ? cells.replace(ROLE, " ") : cells)
     .replace(/^[ :|]+/, "")
@@ -235,14 +241,17 @@ function rowOf({ line, text }: PastedText): PastedRow {
     .filter(Boolean);
   if (/^(?:role|state)$/i.test(words.at(-1) ?? "")) words.pop();
   const end = words.findLastIndex((word) => !NO_ENTRY.test(word)) + 1;
-  // Words without terms are a server only if they look like one: "S3", "(c)", "Alice:", "Bob -".
+  // A line without terms is prose, unless it looks like a server: "S3", "(c)", "Alice:", "Bob -".
   const isProse =
     words.length === 0 && !/\d|^.?$/u.test(name) && /^[^:=()[|]+$| \S{2,}:$/.test(rest);
   const shown = isProse && !isHeading({ name, words }) ? [name] : words.slice(0, end);
   return { line, text, name, mark, tail, remarks, indexes, words: shown };
 }
 
-/** Roles stay in the text. So does "crashed" between entries, which may or may not be over. */
+/**
+ * Takes remarks in parentheses out of the text. Roles are left in. So is "(crashed)" between
+ * entries, because it doesn't say whether the server is still down.
+ */
 function withoutAsides(text: string): { cells: string; asides: readonly string[] } {
   const isRole = (aside: string): boolean => ROLE.exec(aside)?.[0] === aside;
   const staysBetween = (aside: string): boolean => isRole(aside) || CRASHED.test(aside);
@@ -254,7 +263,10 @@ function withoutAsides(text: string): { cells: string; asides: readonly string[]
   return { cells, asides: [...between, ...asidesBy(ASIDE)] };
 }
 
-/** A value is a remark only beside a log: in "S1: term=1, term=2", the values are the log. */
+/**
+ * Takes state such as "term=3" out of the text, but only if a log remains. In "S1: term=1, term=2",
+ * the values are the log.
+ */
 function withoutState(text: string): { cells: string; values: readonly string[] } {
   const cells = text.replace(STATE_VALUE, "").replace(LOG_KEY, "");
   if (!/[:=|].*[-\d[]|\d \d/.test(cells)) return { cells: text, values: [] };

@@ -26,7 +26,7 @@ import { type Layout, type PastedRow, type PastedText, countsUp, isBorder } from
 /** Headings such as "Term 1" or "e2" count entries, not servers. */
 const ENTRY_SERIES = /^(?:term|entry|index|idx|slot|pos|position|col|column|[eit#])?[-_= ]?\d+$/i;
 
-/** Returns nothing if the headings are not the names of servers. */
+/** Reads each column as a log. Returns undefined if the headings are not the names of servers. */
 export function layoutByColumns(
   grid: Grid,
   lines: readonly PastedText[],
@@ -106,7 +106,7 @@ function withIndexesFirst({ heading, body }: Grid): Grid {
   return hasServers ? { heading: moved(heading), body: body.map(moved) } : { heading, body };
 }
 
-/** The empty cell above the indexes is easily lost in copying. */
+/** Restores the empty cell above the indexes, which is easily lost in copying. */
 function withCorner({ heading, body }: Grid): Grid {
   const rows = entryRowsIn(body);
   const isLost =
@@ -120,14 +120,17 @@ function isTermCell(cell: string): boolean {
   return isBlank(cell) || hasNumbers(cell);
 }
 
-/** From the first row of entries to the last: one with a mistake must be refused, not skipped. */
+/**
+ * All rows from the first row of entries to the last. Malformed rows in between are included, so
+ * that they cause an error instead of being skipped.
+ */
 function entryRowsIn(body: readonly CellRow[]): readonly CellRow[] {
   const rows = body.filter(({ cells }) => !STATE_LABEL.test(cells[0] ?? ""));
   const step = Math.min(...rows.slice(1).map(({ line }, at) => line - (rows[at]?.line ?? 0)));
   const areEntries = rows.map(({ cells, isPlaced, line, text }, at) => {
     const [first = "", ...rest] = cells;
     const filled = cells.filter((cell) => !isBlank(cell));
-    // A page number stands further from the rows than they do from each other.
+    // A lone number is an entry if it keeps the rows' spacing, and a page number otherwise.
     if (/^[ \f]*\d+ *$/.test(text))
       return at === 0 || rows[at - 1]?.line === line - (at > 1 ? step : 1);
     if (isPlaced && /^\S$/u.test(first)) return filled.some((cell) => /^\d/.test(cell));
@@ -160,7 +163,10 @@ function mayBeServer(label: string, cells: readonly string[]): boolean {
   return label !== "" && !isOther && (cells.some(hasNumbers) || cells.every(isBlank));
 }
 
-/** Words such as "Ann, Bob" may be names or a title. Logs mostly begin with the same term. */
+/**
+ * Guesses whether the logs are the rows or the columns, when a heading such as "Ann, Bob" could be
+ * names or a title. The main clue is that logs usually begin with the same term.
+ */
 function directionOf(
   heading: CellRow,
   names: readonly string[],
@@ -183,7 +189,7 @@ function directionOf(
   return heading.isPlaced && !mayBeIndexes ? "columns" : "unknown";
 }
 
-/** What keeps a row from fitting the headings. */
+/** The error message for the first row that doesn't fit the headings, if there is one. */
 function misfitIn(
   heading: CellRow,
   rows: readonly CellRow[],

@@ -57,7 +57,7 @@ export function layoutByRows({ lines, further }: NarrowedTable): Result<Layout, 
   });
 }
 
-/** A row of indexes above each log says nothing, if they all count from 1. */
+/** The rows of indexes, if there are several and all count from 1. Such rows can be skipped. */
 function repeatedIndexRows(rows: readonly PastedRow[]): readonly PastedRow[] {
   const all = rows.filter(({ name, words }) => isIndexLabel(name) && words.length > 0);
   return all.length > 1 && all.every(({ words }) => countsUp([0, ...words])) ? all : [];
@@ -82,7 +82,7 @@ function sortedRows(
   const above = rows.filter(({ line }) => line <= (unskipped[0]?.line ?? 0));
   const header = unskipped.find((row) => isHeader(row, unskipped, above, borders));
   const logs = unskipped.filter((row) => row !== header);
-  // Titles stand around a table. Between its logs, they may begin a second one.
+  // A title between two logs may begin a second table, so it is not simply skipped.
   const inside = rows
     .filter((_, at) => logs.some((log) => rows.indexOf(log) < at))
     .filter((row) => logs.some((log) => rows.indexOf(log) > rows.indexOf(row)))
@@ -95,7 +95,7 @@ function sortedRows(
     );
   }
   const servers = rows.filter((row) => logs.includes(row) || inside.includes(row));
-  // Under the heading "Server", a number is a name.
+  // Under a heading such as "Server", a row's first number is the server's name.
   const hasNameColumn = above.some(({ name }) => NAME_LABEL.test(name));
   return ok({
     servers: servers.map((row) =>
@@ -109,7 +109,10 @@ function sortedRows(
   });
 }
 
-/** A row of indexes says so, or is the first, has no name, and is set apart from the logs. */
+/**
+ * Whether this is the row of indexes. Either its label says so, or it is the first row, has no
+ * name, counts up, and is set apart from the logs.
+ */
 function isHeader(
   row: PastedRow,
   rows: readonly PastedRow[],
@@ -131,7 +134,7 @@ function spansAll(row: PastedRow, rows: readonly PastedRow[]): boolean {
   return countsUp(row.words) && rows.every(({ words }) => words.length <= row.words.length);
 }
 
-/** A first log that counts up may be the row of indexes, under a label that we don't know. */
+/** A hint that the first log, which counts up, may really be the row of indexes. */
 function indexHint({ servers, header }: SortedRows): string | false {
   const [first] = servers;
   if (header !== undefined || first === undefined || !spansAll(first, servers)) return false;
@@ -146,7 +149,7 @@ function titleHint(doubtful: readonly PastedRow[]): string | false {
   return `${linesOf(doubtful)} ${read}. Delete any that is a title or a page number.`;
 }
 
-/** Beside S1 and S2, "Leader: 1" may say who leads. */
+/** Finds a row such as "Leader: 1", which may say who leads instead of being a log. */
 function loneRoles(servers: readonly PastedRow[]): readonly PastedRow[] {
   const [row, ...more] = servers.filter(({ name }) => ROLE_NAME.test(name));
   return row?.words.length === 1 && more.length === 0 && servers.length > 2 ? [row] : [];

@@ -17,30 +17,32 @@ import { type PastedRow, countsUp, isHeading } from "./pasted-rows.ts";
 /** A `doubtful` row is read as a log, and the user is told. */
 export type RowKind = "log" | "doubtful" | "title";
 
-/** A spreadsheet's row of sums looks just like a log. */
+/** The label of a spreadsheet's row of sums, which otherwise looks just like a log. */
 const SUM = /^(?:total|sum)$/i;
-/** One number on its own, as in "7", "(7)" or "p. 7". Before a colon it is a name. */
+/** A number on its own, as in "7", "(7)" or "p. 7". "7:" doesn't match, because it is a name. */
 const PAGE_NUMBER = /^[^\p{L}\d:]*(?:[pS]\. ?)?\d+[^\p{L}\d:]*$/u;
 
-/** Such as "Current term: 3", "S1.commitIndex = 2" or "nextIndex[S2] 4". */
+/**
+ * A line that gives state, such as "Current term: 3", "S1.commitIndex = 2" or "nextIndex[S2] 4".
+ */
 const STATE_LINE = new RegExp(
   String.raw`^[-•|\s]*(?:\w{1,16}(?:['’]s)?[ .])??(${STATE})(?: ?[:=|,;\t[(]| +\d| (?:is|of|up to) )`,
   "i",
 );
 const LEADER_LINE = /^[-•|\s]*(?:current )?leader(?: is)?[ :=|,;\t]+(\p{L}[\w -]*)/iu;
 
-/** Whether the row tells of something other than a log, such as a term or who leads. */
+/** Whether the row gives state other than a log, such as the current term or who leads. */
 export function isStateRow(row: PastedRow, rows: readonly PastedRow[]): boolean {
   const leader = LEADER_LINE.exec(row.text)?.[1]?.trim();
   if (rows.some((each) => each !== row && each.name === leader)) return true;
   const [start = "", label] = STATE_LINE.exec(row.text) ?? [];
   if (label === undefined) return false;
-  // In "S1 term=3 log=1 1" and "leader term 8: 1 1", a server's log follows.
+  // "S1 term=3 log=1 1" and "leader term 8: 1 1" begin with state, but hold a log too.
   const [owner = ""] = /\w+/.exec(start) ?? [];
   const hasOwner = isServerName(owner) || !label.startsWith(owner);
   if (hasOwner && /\d\D+\d|\[/.test(row.text.slice(start.length - 1))) return false;
   if (!/^term$/i.test(label)) return true;
-  // "Term: 1 1 2" is a log, unless the logs stand elsewhere.
+  // "Term: 1 1 2" is a log, unless other rows hold the logs.
   const isLog = ({ name }: PastedRow): boolean =>
     name === "" ? row.words.length === 1 : isServerName(name) || /^log$/i.test(name);
   return !hasOwner && rows.filter(hasTerms).some(isLog);
@@ -53,26 +55,26 @@ export function kindsOf(rows: readonly PastedRow[]): readonly RowKind[] {
     if (isHeading(row)) return "title";
     if (isLabelled(row)) return "log";
     if (sure.includes(row)) return kindAmongLogs(row, sure);
-    // One log alone doesn't show how the table is written.
+    // Compare the row with the certain logs. With fewer than two of those, use likely logs too.
     const models = sure.length > 1 ? sure : rows.filter((each) => canBeModel(each, row, sure));
     const isAbove = sure.length > 0 && sure.every((each) => rows.indexOf(each) > rows.indexOf(row));
     return kindByLikeness(row, models, isAbove);
   });
-  // "Quiz 3 / 10" was split like two logs that share a line.
+  // A lone number on a title's line is part of the title, like the "10" of "Quiz 3 / 10".
   const titleLines = new Set(rows.filter((_, at) => kinds[at] === "title").map(({ line }) => line));
   return rows.map(({ name, words, line }, at) =>
     name === "" && words.length === 1 && titleLines.has(line) ? "title" : (kinds[at] ?? "log"),
   );
 }
 
-/** Whether it is named as a server is: by its role, or in a series such as S1, S2 or a, b. */
+/** Whether the row is named like a server: by a role, or in a series such as S1, S2 or a, b. */
 export function hasServerName(row: PastedRow, rows: readonly PastedRow[]): boolean {
   if (ROLE_NAME.test(row.name) && hasOnlyNumbers(row)) return true;
   const series = seriesOf(row);
   if (series === undefined) return false;
   const alike = rows.filter((each) => seriesOf(each) === series);
   if (alike.length < 2) return false;
-  // Empty logs stand together, unlike "Q3" above a table and "Q4" below it.
+  // Names without terms are empty logs only if adjacent, unlike titles "Q3" above and "Q4" below.
   const areEmptyLogs =
     alike.every(({ words }) => words.length === 0) &&
     countsUp(alike.map((each) => rows.indexOf(each)));
@@ -84,12 +86,15 @@ export function isCaption({ name }: PastedRow): boolean {
 }
 
 function isLabelled({ name, words }: PastedRow): boolean {
-  // "#" also begins a comment.
+  // A number must follow the label, because "#" may also begin a comment.
   if (INDEX_LABEL.test(name)) return /^\d/.test(words[0] ?? "");
   return CORNER_LABEL.test(name) && countsUp(words);
 }
 
-/** A log with a mistake in it is still a log: it must be refused, not skipped. */
+/**
+ * Whether the row is clearly meant as a log. That includes a log with a mistake in it, which must
+ * cause an error instead of being skipped.
+ */
 function isPlainlyLog(row: PastedRow, rows: readonly PastedRow[]): boolean {
   const { name, words, tail, remarks, indexes } = row;
   if (hasServerName(row, rows) || indexes.length > 0) return true;
@@ -101,7 +106,10 @@ function isPlainlyLog(row: PastedRow, rows: readonly PastedRow[]): boolean {
   return numbers > 1 && 2 * numbers > words.length;
 }
 
-/** A page's number or footer can have the form of a log, and only the other logs cast doubt on it. */
+/**
+ * Classifies a row that looks like a log by comparing it with the other logs. It may still be a
+ * page number or a footer.
+ */
 function kindAmongLogs(row: PastedRow, logs: readonly PastedRow[]): RowKind {
   const isIndexes = (each: PastedRow): boolean =>
     each === logs[0] && each.name === "" && each.words.length > 1 && countsUp(each.words);
@@ -110,20 +118,20 @@ function kindAmongLogs(row: PastedRow, logs: readonly PastedRow[]): RowKind {
   const areNamed = others.length > 1 && others.every(({ name }) => name !== "");
   if (logs.every(({ line, text }) => line !== row.line || PAGE_NUMBER.test(text))) {
     const mayFit = others.some(({ words }) => words[0] === row.words[0]);
-    // Above logs of one entry each, it is their row of indexes.
+    // If the logs have one entry each, a lone number above them may be their row of indexes.
     const mayBeIndex = row === logs[0] && others.every(({ words }) => words.length <= 1);
     return row.name === "" && areNamed && !mayFit && !mayBeIndex ? "title" : "doubtful";
   }
   if (isStrayNumbers(row, logs, others)) return "doubtful";
   if (row.name === "") return areNamed ? "doubtful" : "log";
-  // A footer such as "CS 244 7" stands out where the servers have no names, or those of a series.
+  // A footer such as "CS 244 7" stands out if all other rows have typical server names, or none.
   const isRegular = (each: PastedRow): boolean => each.name === "" || hasServerName(each, logs);
   return row.mark === "space" && !isRegular(row) && others.every(isRegular) ? "doubtful" : "log";
 }
 
 /**
- * A time or a range of pages, such as "10:30" or "7 8", stands above or below the table and has no
- * letters. It stands out if all the other logs begin with one term, and it begins with another.
+ * Whether the first or last row may be a time or page numbers, such as "10:30" or "7 8". It is
+ * suspect if all other logs begin with the same term, and it begins with another.
  */
 function isStrayNumbers(
   row: PastedRow,
@@ -144,12 +152,13 @@ function canBeModel(model: PastedRow, row: PastedRow, sure: readonly PastedRow[]
 function kindByLikeness(row: PastedRow, models: readonly PastedRow[], isAbove: boolean): RowKind {
   if (models.length === 0) return "log";
   if (isCaption(row)) {
-    // Among "Main: 1 1" and "Spare: 1", "Source: 1" may be a server too.
+    // A caption's word may name a server: "Source: 1" fits among "Main: 1 1" and "Spare: 1".
     const isTwin = (model: PastedRow) => model.mark === row.mark && shapeOf(model) === shapeOf(row);
     const mayBeLog = row.mark !== "space" && hasOnlyNumbers(row) && !SUM.test(row.name);
     return mayBeLog && models.some(isTwin) ? "doubtful" : "title";
   }
-  // A name alone has no mark, and a role says nothing of how the other servers are named.
+  // Look for logs whose names are punctuated like this one. Bare names and roles don't show the
+  // table's style, so they match more freely.
   const isBare = ({ mark, tail }: PastedRow): boolean => mark === "space" && tail === "";
   const mayFollowRole = row.mark !== "space" || seriesOf(row) !== undefined;
   const alike = models.filter(
@@ -162,12 +171,12 @@ function kindByLikeness(row: PastedRow, models: readonly PastedRow[], isAbove: b
     row.name.length > GIVEN_LIMITS.name && models.every(({ name }) => isServerName(name));
   if (hasTerms(row)) return isPhrase ? "title" : "doubtful";
   if (alike.some((model) => shapeOf(model) === shapeOf(row))) return "doubtful";
-  // What is left has no terms and an odd name: a title such as "Q3:" or "At noon:", or "spare:".
+  // Here the row has no valid terms and an unusual name, such as "Q3:", "At noon:" or "spare:".
   if (row.words.length > 0) return isMistyped(row) ? "log" : "title";
   return row.name.includes(" ") || (isAbove && /\d/.test(row.name)) ? "title" : "doubtful";
 }
 
-/** It begins like a log and is too short for a sentence, as "Primary: 1 x" is. */
+/** Whether the row begins like a log and is too short for a sentence, as in "Primary: 1 x". */
 function isMistyped({ name, words }: PastedRow): boolean {
   return !name.includes(" ") && words.length <= 2 && /^\d{1,3}\b/.test(words[0] ?? "");
 }
@@ -179,7 +188,7 @@ function seriesOf({ name }: PastedRow): string | undefined {
   return series === lower ? undefined : series;
 }
 
-/** The series of the name, or else its number of words. */
+/** A key that similar names share: their series, or else their number of words. */
 function shapeOf(row: PastedRow): string | number {
   return seriesOf(row) ?? row.name.split(" ").length;
 }

@@ -1,4 +1,4 @@
-/** Makes the viewer's requests. Each has a client that asks one host, once. */
+/** Makes the user's requests. Each gets a client of its own, which asks one host once. */
 import type { ClientRequest } from "../../../../core/stream/protocol/index.ts";
 import type { NodeId } from "../../raft/index.ts";
 import { giveUp } from "../clients/client-answers.ts";
@@ -18,7 +18,10 @@ import {
 
 type Asked = Pick<ClientRequest, "kind" | "key" | "value" | "retryOf" | "background">;
 
-/** Returns a sentence if the host is down. `inherited`: what a retry keeps of an earlier attempt. */
+/**
+ * Sends a request to a host, and returns an error sentence if the host is down. `inherited` is what
+ * a retry keeps from its earlier attempt.
+ */
 export function makeRequest(
   draft: WorldDraft,
   node: NodeId,
@@ -33,7 +36,7 @@ export function makeRequest(
     addRequest(draft, { ...tracked, request: { ...request, answer: "refused", obstacle: "down" } });
     return `${nameOfHost(draft, node)} does not run.`;
   }
-  // With its serial number a retry is the same operation, which began with the first attempt.
+  // A retry that keeps its serial number reuses the operation of the first attempt.
   const operation = { ...(inherited.operation ?? newOperation(draft, asked)), node };
   const client = addClient(draft, operation, kind === "local-read");
   if (kind === "write") {
@@ -72,7 +75,7 @@ function newOperation(draft: WorldDraft, asked: Asked): Omit<Operation, "node"> 
 }
 
 function addClient(draft: WorldDraft, { client: id }: Operation, readsLocally: boolean): Client {
-  // A client waits for one attempt at a time.
+  // A client can wait for only one attempt, so it gives up any earlier one.
   const waiting = draft.clients.find((client) => client.id === id);
   if (waiting !== undefined) giveUp(draft, waiting);
   const oneOff = { id, randomState: 0, dueAt: 0, sequence: 1, attempts: 0, isOneOff: true };

@@ -1,4 +1,4 @@
-/** Notes what the viewer's clients are told. An answer is final. */
+/** Records the answers to the user's requests. An answer never changes afterwards. */
 import type { ClientRequest, RequestObstacle } from "../../../../core/stream/protocol/index.ts";
 import { type NodeId, jointVoteResult } from "../../raft/index.ts";
 import type { Client } from "../clients/operation.ts";
@@ -22,7 +22,7 @@ export function noteSaved(draft: WorldDraft, client: Client, entry: Commit): voi
   if (write !== undefined) tell(draft, confirmedBy(draft, write, entry), { answer: "ok" });
 }
 
-/** A read is stale if it misses a value that was committed before it began. */
+/** Records a read's answer, which is stale if it misses a value committed before the read began. */
 export function noteRead(draft: WorldDraft, client: Client, machine: StateMachine): void {
   const read = waitingRequestOf(draft, client);
   if (read === undefined) return;
@@ -48,7 +48,7 @@ function tell(draft: WorldDraft, tracked: TrackedRequest, told: Partial<ClientRe
   updateRequest(draft, { ...tracked, request: { ...tracked.request, ...told } });
 }
 
-/** What keeps the host from answering now. Nothing does if messages were only slow or lost. */
+/** What keeps the host from answering now. Undefined if messages were only slow or lost. */
 function obstacleAt(world: World, node: NodeId): RequestObstacle | undefined {
   const host = hostOf(world, node);
   if (host === undefined || !isAlive(host)) return "down";

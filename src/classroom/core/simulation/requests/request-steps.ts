@@ -1,4 +1,4 @@
-/** Notes what a host does with a request of the viewer: it refuses, forwards or appends it. */
+/** Records what a host does with a user's request: it refuses, forwards or appends it. */
 import type { ClientRequest } from "../../../../core/stream/protocol/index.ts";
 import { NOBODY, type NodeId, type StepInput, type StepOutput } from "../../raft/index.ts";
 import { commandText, readContext } from "../clients/operation.ts";
@@ -31,7 +31,10 @@ function noteProposal(draft: WorldDraft, host: Host, text: string, output: StepO
   else refuse(draft, write, host);
 }
 
-/** Attempts with one serial number look the same, so the newest without an entry gets this one. */
+/**
+ * Records the entry that the leader made of a forwarded write. Attempts with the same serial number
+ * look alike, so the entry goes to the newest attempt that has none of its own.
+ */
 function noteForwarded(draft: WorldDraft, from: NodeId, text: string, output: StepOutput): void {
   const forwarded = attemptsWith(draft, text).filter(({ isForwarded }) => isForwarded);
   const ofSender = forwarded.filter(({ node }) => node === from);
@@ -50,7 +53,7 @@ function attemptsWith(draft: WorldDraft, text: string): readonly TrackedRequest[
 function refuse(draft: WorldDraft, tracked: TrackedRequest, { raft }: Host): void {
   if (tracked.request.answer !== undefined) return;
   const { outcome: _unlogged, ...asked } = tracked.request;
-  // The reason says more than that the write is in no log.
+  // Without a leader, give that as the reason, in place of the vaguer outcome "unlogged".
   const request: ClientRequest =
     raft.leader === NOBODY
       ? { ...asked, answer: "refused", obstacle: "no-leader" }

@@ -1,4 +1,4 @@
-/** The viewer's requests, as the world remembers them. No host reads them. */
+/** The record of the user's requests. It is only for display: no host reads it. */
 import { type ClientRequest, REQUESTS_LIMIT } from "../../../../core/stream/protocol/index.ts";
 import type { LogIndex, NodeId } from "../../raft/index.ts";
 import type { Operation } from "../clients/operation.ts";
@@ -12,7 +12,7 @@ export interface HostRequest {
 }
 
 export interface TrackedRequest extends HostRequest {
-  /** Absent if the host was down and the request was no retry with a serial number. */
+  /** The client's operation. Absent if the host was down, unless a retry has inherited one. */
   readonly operation?: Operation;
   /** A write's entries. There are several if the network duplicated it on its way to the leader. */
   readonly entries: readonly WriteEntry[];
@@ -20,16 +20,19 @@ export interface TrackedRequest extends HostRequest {
   readonly isForwarded?: boolean;
   /** This write, or another attempt of it, has been applied. */
   readonly hadEffect?: boolean;
-  /** What was committed when a read began. */
+  /** For a read: the last applied index and the key's value at the time when the read began. */
   readonly due?: { readonly index: LogIndex; readonly value: string | undefined };
 }
 
 export interface WriteEntry extends Commit {
-  /** `shared`: the entry of another attempt with the same serial number has answered this one. */
+  /**
+   * What became of the entry. A `shared` entry belongs to another attempt with the same serial
+   * number, and has confirmed this attempt too.
+   */
   readonly fate: "uncommitted" | "committed" | "repeated" | "skipped" | "shared" | "lost";
 }
 
-/** So many of a host's newest requests are always kept. */
+/** How many of a host's newest requests are always kept. */
 const NEWEST = 4;
 const NONE: readonly TrackedRequest[] = [];
 
@@ -51,7 +54,7 @@ export function firstAttemptOf({ request }: HostRequest): number {
 export function addRequest(draft: WorldDraft, added: TrackedRequest): void {
   const all = [...trackedIn(draft), added];
   const older = all.filter(({ node }) => node === added.node).slice(0, -NEWEST);
-  // A script's writes make room before those that somebody may want to retry.
+  // Drop a script's writes before the user's, which the user may want to retry.
   const open = older
     .filter(isOpen)
     .toSorted((a, b) => Number(!a.request.background) - Number(!b.request.background));
@@ -64,7 +67,7 @@ function isOpen({ request: { kind, answer } }: HostRequest): boolean {
   return answer === undefined || (kind === "write" && answer === "none");
 }
 
-/** Replaces the request of the same id, and emits a fact if it reads differently now. */
+/** Replaces the request with the same id, and emits a fact if its `request` field has changed. */
 export function updateRequest(draft: WorldDraft, after: TrackedRequest): void {
   const all = trackedIn(draft);
   const place = all.findIndex(({ request }) => request.id === after.request.id);

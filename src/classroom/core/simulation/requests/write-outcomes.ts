@@ -1,4 +1,4 @@
-/** Follows the entries of the viewer's writes until they are applied or can no longer commit. */
+/** Follows the entries of the user's writes until they are applied or can no longer commit. */
 import { type Log, type LogEntry, type RaftMessage, termAt } from "../../raft/index.ts";
 import { commandIn, commandText } from "../clients/operation.ts";
 import type { WorldDraft } from "../world/draft.ts";
@@ -15,7 +15,7 @@ import {
 
 type Fate = WriteEntry["fate"];
 
-/** Of several entries, the one whose fate comes first here stands for the write. */
+/** The fates by priority. A write with several entries shows the fate that comes first here. */
 const FATES: readonly Fate[] = [
   "repeated",
   "committed",
@@ -25,13 +25,13 @@ const FATES: readonly Fate[] = [
   "lost",
 ];
 
-/** A leader has appended the write. A deposed leader's entry may be lost from the start. */
+/** Records that a leader has appended the write. A deposed leader's entry may be lost at once. */
 export function noteAppended(draft: WorldDraft, write: TrackedRequest, { index, term }: Commit) {
   const fate = term < (draft.newest?.term ?? 0) ? "lost" : "uncommitted";
   updateRequest(draft, withEntries(draft, write, [...write.entries, { index, term, fate }]));
 }
 
-/** A host has applied the entry. The first one to do so decides the fate of the writes. */
+/** Updates the fates of the tracked writes when the first host applies an entry. */
 export function noteApplied(
   draft: WorldDraft,
   entry: LogEntry,
@@ -55,7 +55,10 @@ export function noteApplied(
   if (hasEffect && client !== undefined) noteEffect(draft, client);
 }
 
-/** Terms never fall along a log. Only broken rules or lost disks displace a committed entry. */
+/**
+ * Whether committing another entry rules out this write's entry: it takes the same index, or has a
+ * later term. Only broken rules or lost disks displace an entry that was committed itself.
+ */
 function isDisplaced(own: WriteEntry, committed: Commit): boolean {
   if (own.index === committed.index) return true;
   return own.term < committed.term && (own.index > committed.index || !isCommitted(own));
@@ -70,14 +73,14 @@ function noteEffect(draft: WorldDraft, client: number): void {
   }
 }
 
-/** The write after its host has applied this entry, which has the write's serial number. */
+/** Marks the write as committed, because its host has applied an entry with its serial number. */
 export function confirmedBy(world: World, write: TrackedRequest, entry: Commit): TrackedRequest {
   if (write.entries.some(isCommitted)) return write;
   const { index, term } = entry;
   return withEntries(world, write, [...write.entries, { index, term, fate: "shared" }]);
 }
 
-/** A host has lost its memory or its disk, and with it perhaps the last copy of an entry. */
+/** Marks entries as lost if a crash or a wiped disk has destroyed their last copy. */
 export function noteLostCopies(draft: WorldDraft): void {
   changeFates(draft, (own) => (own.fate !== "lost" && hasCopy(draft, own) ? own.fate : "lost"));
   const { newest } = draft;
@@ -86,7 +89,9 @@ export function noteLostCopies(draft: WorldDraft): void {
   }
 }
 
-/** A host has saved its log, and may have overwritten the last copy of an entry. */
+/**
+ * Updates the writes' outcomes after a disk write, which may have replaced an entry's last copy.
+ */
 export function noteSaved(draft: WorldDraft): void {
   if (draft.requests !== undefined) changeFates(draft, ({ fate }) => fate);
 }
@@ -144,7 +149,7 @@ function withEntries(
   return { ...write, entries, request: isKnown ? request : { ...request, outcome, index, term } };
 }
 
-/** A duplicate of a forwarded write may yet reach another leader. */
+/** Whether a copy of a forwarded write is still undelivered, and so may reach another leader. */
 function isStillOnItsWay(world: World, { operation, isForwarded }: TrackedRequest): boolean {
   if (operation === undefined || isForwarded !== true) return false;
   return unreadMessages(world).some((message) => forwardedText(message) === commandText(operation));

@@ -3,10 +3,10 @@ import { type Result, fail, ok } from "../../../../core/base/index.ts";
 import type { Microseconds } from "../world/time.ts";
 import { integer, list, problemIn, text } from "./value-checks.ts";
 
-/** All of its words are plain text. */
+/** A teacher's remark on one moment of a run. All its texts are plain, without markup. */
 export interface Caption {
   readonly at: Microseconds;
-  /** Without words, the caption only marks the moment. */
+  /** If the text is empty, the caption only marks the moment. */
   readonly text: string;
   readonly question?: Question;
 }
@@ -16,22 +16,22 @@ export interface Question {
   readonly choices: readonly string[];
   /** Index of the correct choice. */
   readonly answer: number;
-  /** Shown with the answer, while the picture plays on. */
+  /** The explanation, which is shown once the student has answered. */
   readonly because: string;
 }
 
-/** What belongs to all captions of a run. */
+/** The settings that apply to all captions of a run. */
 export interface Cover {
-  /** May be empty. */
+  /** The lesson's title, which may be empty. */
   readonly title: string;
-  /** The page then has no editor, which would show the right answers. */
+  /** Hides the captions' editor, which would give away the right answers. */
   readonly isForStudents: boolean;
 }
 
 export const NO_COVER: Cover = { title: "", isForStudents: false };
 const FOR_STUDENTS = "student";
 
-/** The captions of a run, the answers of a question, and the characters of each text. */
+/** The most captions in a run, answers to a question, and characters in each kind of text. */
 export const CAPTION_LIMITS = {
   captions: 50,
   answers: 4,
@@ -50,7 +50,10 @@ export function captionLine(typed: string): string {
   return typed.split(FORBIDDEN).join(" ").replace(/ +/g, " ").trim();
 }
 
-/** `[time, text]`, followed by `question, answers, index of the right one, reason` if it asks. */
+/**
+ * Encodes a caption as `[time, text]`, or with a question as `[time, text, question, answers, index
+ * of the right answer, reason]`.
+ */
 export function writeCaption({ at, text, question: asked }: Caption): unknown {
   if (asked === undefined) return [at, swapSpaces(text)];
   const { question, choices, answer, because } = asked;
@@ -118,7 +121,7 @@ export function readCover([title, mark]: readonly unknown[]): Result<Cover | und
   return ok({ title: swapSpaces(title as string), isForStudents: mark === FOR_STUDENTS });
 }
 
-/** In an address a space takes three characters and an underscore one, so they change places. */
+/** Swaps spaces and underscores. That shortens links, in which a space takes three characters. */
 function swapSpaces(words: string): string {
   return words.replace(/[ _]/g, (sign) => (sign === " " ? "_" : " "));
 }

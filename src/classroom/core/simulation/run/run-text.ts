@@ -14,10 +14,10 @@ import { ACTION_FIELDS, checkAction, isActionType } from "../actions/action.ts";
 import type { Run, TimedAction } from "./run.ts";
 import { PACES, PACE_NAMES, type SimulationSetup, checkSetup, setupOf } from "./setup.ts";
 
-/** Longer text is rejected without reading it. Browsers accept addresses of this length. */
+/** The most characters in a run's text. Browsers accept addresses of this length. */
 export const RUN_TEXT_LIMIT = 65_536;
 
-/** A run is a list, whose end becomes `*`. The page's links have a letter in its place. */
+/** Encoded runs end with `*`, but the page's links have an "e" in its place. */
 const LIST_END = /e$/;
 
 const JSON_SIGNS = `"{}[]`;
@@ -42,7 +42,7 @@ export function decodeRun(text: string): Result<Run, string> {
   return readRun(json);
 }
 
-/** The text that opens a run with captions in the student's view. Any other text stays as it is. */
+/** Marks a run's text so that it opens in the student's view. Only runs with captions change. */
 export function runTextForStudents(text: string): string {
   const run = decodeRun(text);
   if (!run.ok || run.value.captions === undefined) return text;
@@ -60,7 +60,10 @@ function swap(text: string): string {
   });
 }
 
-/** A link must always replay the same way, so rules that change get a new version. */
+/**
+ * The link version of each variant of Raft. A link must always replay the same way, so any change
+ * of the rules needs a new version.
+ */
 const VERSIONS = { etcd: 1, hybrid: 2, paper: 3 } as const satisfies Record<RaftVariant, number>;
 export const ACTIONS_LIMIT = 5_000;
 /** A replay lasts at most a day. */

@@ -14,14 +14,16 @@ export interface Run {
   /** In the order in which they were performed. */
   readonly actions: readonly TimedAction[];
   readonly until: Microseconds;
-  /** In the order of time, one for an instant. They change nothing of what happens. */
+  /** Sorted by time, at most one for each instant. Captions don't affect the simulation. */
   readonly captions?: readonly Caption[];
   readonly cover?: Cover | undefined;
 }
 
 export interface TimedAction {
   readonly at: Microseconds;
-  /** Number of events before the action, where other events of the same instant follow it. */
+  /**
+   * How many events came before the action. Given only if more events follow at the same instant.
+   */
   readonly step?: number;
   readonly action: Action;
 }

@@ -18,18 +18,18 @@ import {
 
 export const MAX_VOTERS = 15;
 
-/** In microseconds, like all times here. */
+/** Checks a timeout, which is in microseconds like all times here. */
 const TIMEOUT = integer(1, seconds(600));
 
 const PACE_FIELDS = {
   /** One tick of a node's clock. Timeouts are multiples of it. */
   tick: integer(100, seconds(10)),
   heartbeat: TIMEOUT,
-  /** Election timeouts are random, from this to just under twice as long. */
+  /** The shortest election timeout. Actual timeouts are random, up to just under twice as long. */
   election: TIMEOUT,
   /** The shortest latency of a message. */
   latency: SPAN,
-  /** The latency can be longer by up to this. */
+  /** The largest random delay that is added to the latency. */
   jitter: SPAN,
   /** Duration of a disk write. */
   diskLatency: SPAN,
@@ -87,7 +87,7 @@ const AUTOPILOT_FIELDS = {
 const FIELDS = {
   /** Seed of all randomness in the run; a 32-bit integer. */
   seed: integer(-2_147_483_648, 4_294_967_295),
-  /** Fixed for the whole run: the version of its text stands for them. */
+  /** The variant of Raft. It is fixed for the whole run, and links store it as their version. */
   rules: oneOf(RAFT_RULES),
   /** Number of voters. They are numbered from 1. */
   voters: integer(1, MAX_VOTERS),
@@ -97,7 +97,7 @@ const FIELDS = {
   names: list(text(64), MAX_NODES),
   /** The terms of the entries that each voter starts with. Without it, all logs are empty. */
   logs: optional(list(list(integer(1, GIVEN_LIMITS.term), GIVEN_LIMITS.entries), MAX_VOTERS)),
-  /** No election timer runs out by itself. Absent in a run that has never held them. */
+  /** Keeps election timers from running out by themselves. Absent if they were never held. */
   holdsTimers: optional(flag),
   pace: object(PACE_FIELDS),
   /** Lost messages, out of 1,000. */
@@ -127,7 +127,7 @@ const FIELDS = {
     /** Reads, out of 1,000 operations. */
     reads: PERMILLE,
   }),
-  /** Injects failures while one client writes. Absent when there should be none. */
+  /** The settings for injecting random failures. Absent if the autopilot is off. */
   autopilot: optional(object(AUTOPILOT_FIELDS)),
 };
 
@@ -139,7 +139,7 @@ export type SimulationSetup = Omit<
 > &
   Partial<Checked<typeof FIELDS>>;
 
-/** Validates a setup from outside, with a sentence about the first problem. */
+/** Validates an untrusted setup. The error is a sentence about the first problem. */
 export function checkSetup(value: unknown): Result<SimulationSetup, string> {
   const problem = problemIn(value, FIELDS);
   if (problem !== undefined) return fail(`The setup is wrong: ${problem}.`);

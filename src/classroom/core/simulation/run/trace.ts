@@ -7,13 +7,13 @@ import { lastIndex, lastTerm } from "../../raft/index.ts";
 import type { WorldFact, FactListener } from "../world/fact.ts";
 
 interface Trace {
-  /** Pass it to `advance`, `worldAfter` or `replay`. */
+  /** The listener to pass to `advance`, `worldAfter` or `replay`. */
   readonly onFact: FactListener;
   /** SHA-256 of all facts so far, as 64 hexadecimal digits. */
   readonly hash: () => string;
 }
 
-/** Hashed in chunks, since a call for each fact would cost more than the hashing. */
+/** How many characters are collected before hashing. A call for each fact would be slower. */
 const PIECE_LENGTH = 16_384;
 
 export function createTrace(): Trace {
@@ -25,7 +25,7 @@ export function createTrace(): Trace {
   };
   return {
     onFact(fact) {
-      // It only restates other facts, and the hashes of released runs were made without it.
+      // Skip "request" facts: they restate others, and released hashes were made without them.
       if (fact.type === "request") return;
       piece += `${lineOf(fact)}\n`;
       if (piece.length > PIECE_LENGTH) take();

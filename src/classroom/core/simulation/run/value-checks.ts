@@ -1,11 +1,11 @@
-/** Checks for values from outside. Each returns what is wrong, or undefined. */
+/** Checks for untrusted values. Each returns what is wrong, or undefined. */
 
 import { isObject } from "../../../../core/base/index.ts";
 
 /** Returns undefined for a valid value, otherwise text like "must be …". */
 interface ValueCheck<Valid = unknown> {
   (value: unknown): string | undefined;
-  /** Never there: it only carries the type of a valid value. */
+  /** Never set at runtime. This field only carries the type of a valid value. */
   readonly valid?: Valid;
 }
 

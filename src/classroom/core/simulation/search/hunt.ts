@@ -16,7 +16,7 @@ import { type FailureScript, type PlayedRun, playScript } from "./play-script.ts
 import { ELECTION_SCRIPTS, LOG_SCRIPTS, MEMBERSHIP_SCRIPTS } from "./scripts.ts";
 
 export interface FoundViolation {
-  /** Ends where the property is violated. */
+  /** The run, cut off at the violation. */
   readonly run: Run;
   readonly violation: SimulatedViolation;
   /** The seed of the random world; absent for a scripted run. */
@@ -38,8 +38,8 @@ function ledByNode1(script: FailureScript): FailureScript {
 }
 
 /**
- * Tries the scripted runs first, because they are the easiest to follow, then random worlds with
- * these seeds and this many events each. Undefined when none violates the property.
+ * Searches for a run in which the fault violates its property. It tries the scripts first, because
+ * they are the easiest to follow, and then `seeds` random runs of `steps` events each.
  */
 export function hunt(
   fault: Fault,
@@ -103,13 +103,13 @@ function endingAt(violation: SimulatedViolation, run: Run): FoundViolation {
   return { run: runUntil(run, violation.at ?? run.until), violation };
 }
 
-// A random run. Its actions are chosen as it goes, and recorded as data.
+// Plays a random run. Its actions are chosen as it goes, and recorded so that it can be replayed.
 
-/** Purpose of the random state of these runs. */
+/** The `purpose` that gives random runs a random state of their own. */
 const RANDOM_RUN_PURPOSE = 9_000;
 
 interface RandomRunOptions {
-  /** The paper's by default. */
+  /** The variant of Raft; "paper" by default. */
   readonly rules?: RaftVariant;
   /** The rule that is switched off. */
   readonly fault?: Fault;
@@ -146,8 +146,7 @@ export function randomRun(
 }
 
 /**
- * Random setups with an unreliable network, made to find violations rather than to watch. Real Raft
- * when there is no fault.
+ * A random setup with an unreliable network, made to provoke violations rather than to be watched.
  */
 function randomSetup(seed: number, random: RandomGenerator, fault?: Fault): SimulationSetup {
   const { requires = {} } = fault ?? {};
@@ -163,7 +162,7 @@ function randomSetup(seed: number, random: RandomGenerator, fault?: Fault): Simu
     reordering: mostlyNone(500),
     preVote: requires.preVote ?? random.happens(200),
     checkQuorum,
-    // With clocks and networks this bad, lease reads can be stale even in real Raft.
+    // Avoid lease reads by default: under these failures they can be stale even in correct Raft.
     readOnly: requires.readOnly ?? "safe",
     broken: fault === undefined ? [] : [fault.id],
     snapshotEvery: random.happens(500) ? 0 : random.between(3, 20),
@@ -178,7 +177,7 @@ function randomSetup(seed: number, random: RandomGenerator, fault?: Fault): Simu
   });
 }
 
-/** Messages are often slower than timeouts, so that elections overlap. */
+/** A pace at which messages are often slower than timeouts, so that elections overlap. */
 function randomPace(random: RandomGenerator): ClusterPace {
   return {
     tick: milliseconds(1),
@@ -238,7 +237,7 @@ const DISRUPTIONS: readonly ActionGenerator[] = [
   },
 ];
 
-/** Repairs are always available. */
+/** The actions that undo failures. Every random run can use all of them. */
 const REPAIRS: readonly ActionGenerator[] = [
   () => ({ type: "heal" }),
   () => ({ type: "heal" }),

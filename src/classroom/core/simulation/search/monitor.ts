@@ -22,7 +22,7 @@ import { type World, hostOf, nameOfHost } from "../world/world.ts";
 
 type PendingStep = Pick<CheckedStep, "before" | "output">;
 
-/** A node starts, or is seen for the first time. */
+/** Stands in for a step when a node starts, or is seen for the first time. */
 const START: PendingStep = { before: undefined, output: undefined };
 
 export class PropertyMonitor {
@@ -31,14 +31,14 @@ export class PropertyMonitor {
   readonly operations: Operation[] = [];
   readonly #invariants: readonly Invariant[];
   readonly #history = emptyHistory();
-  /** Each node after its last step that is complete. */
+  /** Each node's state after its last completed step. */
   readonly #nodes: Mutable<CheckedNode>[] = [];
-  /** Steps whose write is not on disk yet. One that a crash prevents is never checked. */
+  /** Steps whose write is not on disk yet. If the host crashes first, the step is never checked. */
   readonly #pending = new Map<NodeId, PendingStep>();
   #now = 0;
   #isLed = false;
 
-  /** Can start with a new world or a running one. It knows nothing of what happened earlier. */
+  /** The world may already be running. What happened in it earlier is not checked. */
   constructor(world: World, invariants: readonly Invariant[] = INVARIANTS) {
     this.#invariants = invariants;
     // Register all nodes before the first check, which compares their logs.
@@ -59,7 +59,7 @@ export class PropertyMonitor {
     return this.violation;
   }
 
-  /** Pass it to whatever advances the world. */
+  /** The listener to pass to `advance`, `worldAfter` or `replay`. */
   readonly onFact: FactListener = (fact, world) => {
     this.#now = fact.at;
     if (fact.type === "returned" || fact.type === "given-up") this.operations.push(fact.operation);
@@ -93,7 +93,7 @@ export class PropertyMonitor {
     return known;
   }
 
-  /** The step's write is on the host's disk, and its messages are about to leave. */
+  /** Checks a step once its write is on the host's disk, just before its messages are sent. */
   #check(world: World, host: Host, { before, output }: PendingStep): void {
     const after = output?.node ?? host.raft;
     this.#note(host, after);
@@ -106,7 +106,7 @@ export class PropertyMonitor {
   }
 }
 
-/** The checks know nodes by number and commands as quoted text. This words both as the world does. */
+/** Rewrites a violation's sentences with the hosts' names, and with commands as "x=1". */
 function worded(
   violation: SimulatedViolation | undefined,
   world: World,
@@ -122,7 +122,7 @@ function worded(
   return { ...violation, sentence: word(sentence), ...(excuse && { excuse: word(excuse) }) };
 }
 
-/** Most ticks change nothing and send nothing. */
+/** Whether the step changed and sent nothing that needs a check, which is true of most ticks. */
 function isQuiet(before: RaftNode, output: StepOutput): boolean {
   const after = output.node;
   return (
@@ -137,7 +137,7 @@ function isQuiet(before: RaftNode, output: StepOutput): boolean {
   );
 }
 
-/** Raft does not survive a lost disk, so later violations are excused. */
+/** Adds an excuse to the violation if a disk was lost, which Raft does not promise to survive. */
 function withExcuse(
   violation: SimulatedViolation,
   nodes: readonly CheckedNode[],

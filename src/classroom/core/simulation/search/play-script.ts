@@ -27,8 +27,7 @@ export type ScriptedAction = readonly [
 ];
 
 /**
- * Nothing happens by itself except for a heartbeat per second. Each path takes ten milliseconds,
- * and the disk no time.
+ * A pace at which only heartbeats happen by themselves, so that a script controls all elections.
  */
 export const SCRIPT_PACE: ClusterPace = {
   tick: milliseconds(1),

@@ -91,7 +91,8 @@ function delayNewest(type: RaftMessage["type"], until: number) {
 
 export const LOG_SCRIPTS: readonly FailureScript[] = [
   {
-    // The paper's Figure 8, with so many entries of term 1 that they go before the no-op of term 3.
+    // The paper's Figure 8. Node 1 has more entries of term 1 than fit into one message, so they
+    // reach a majority before its no-op of term 3 does.
     faults: ["commits-old-terms"],
     setup: { voters: 5 },
     actions: [
@@ -128,8 +129,8 @@ export const LOG_SCRIPTS: readonly FailureScript[] = [
     until: 300,
   },
   {
-    // The first of two entries arrives again after the second, which is committed by then. Node 2
-    // has not heard of that yet.
+    // A duplicate of entry A reaches node 2 after entry B. By then B is committed, but node 2 does
+    // not know that yet.
     faults: ["truncates-at-first"],
     actions: [
       [100, { type: "isolate", node: 3 }],
@@ -146,7 +147,8 @@ export const LOG_SCRIPTS: readonly FailureScript[] = [
     until: 300,
   },
   {
-    // Node 1 has written more in term 1 than the snapshot of term 2 replaces.
+    // Node 1 has uncommitted entries of term 1 beyond the end of the snapshot that it gets in term
+    // 2.
     faults: ["snapshot-keeps-tail"],
     actions: [
       [100, { type: "isolate", node: 1 }],
@@ -155,7 +157,8 @@ export const LOG_SCRIPTS: readonly FailureScript[] = [
       ...writes(300, 2, "GH"),
       [400, { type: "compact", node: 2 }],
       [500, { type: "reconnect", node: 1 }],
-      // Node 2 takes that tail for copies of its own entries, and commits one alone.
+      // Node 2 mistakes node 1's leftover entries for its own, and commits an entry that only it
+      // has.
       [1_390, { type: "isolate", node: 2 }],
       ...writes(1_400, 2, "I"),
       [1_500, { type: "time-out-now", node: 3 }],
@@ -196,7 +199,7 @@ export const LOG_SCRIPTS: readonly FailureScript[] = [
     until: 500,
   },
   {
-    // Node 2 has the write, but does not know that it is committed. First it must repair node 3.
+    // The new leader, node 2, answers a read before it knows that the last write is committed.
     faults: ["reads-before-commit"],
     actions: [
       [100, { type: "cut", from: 1, to: 3 }],
@@ -241,8 +244,8 @@ function change(
 }
 
 /**
- * Only node 1 and the new nodes use the new membership: by the paper's rules because the others do
- * not get the entry, in etcd because they do not learn that it is committed.
+ * When to cut the network, in milliseconds, so that only node 1 and the new nodes use the new
+ * membership. By the paper's rules the others must miss the entry; in etcd, only its commit.
  */
 const CUT_AT = { paper: 105, etcd: 125 };
 
@@ -275,7 +278,7 @@ export const MEMBERSHIP_SCRIPTS: readonly FailureScript[] = [
     until: 300,
   },
   {
-    // Two nodes more are a majority with node 1, and the others have neither change.
+    // Node 1 and two new nodes form a majority, while nodes 2 and 3 have missed both changes.
     faults: ["two-changes-at-once"],
     actions: [
       change(100, [ADD_4]),
@@ -287,7 +290,7 @@ export const MEMBERSHIP_SCRIPTS: readonly FailureScript[] = [
     until: 3_600,
   },
   {
-    // In etcd one acknowledgement commits both changes, by the majority from before them.
+    // In etcd one acknowledgement commits both changes, because the old majority still applies.
     faults: ["two-changes-at-once"],
     actions: [
       [90, { type: "isolate", node: 1 }],

@@ -1,4 +1,4 @@
-/** Short scripts for the rules whose violations random runs find too, but in ways hard to follow. */
+/** Short scripts for violations that random runs also find, but in ways that are hard to follow. */
 import type { HostActionType } from "../actions/action.ts";
 import type { FailureScript, ScriptedAction } from "./play-script.ts";
 import { partitionAt, writes } from "./scripts.ts";
@@ -23,7 +23,7 @@ export const SHORT_SCRIPTS: readonly FailureScript[] = [
     until: 100,
   },
   {
-    // Node 2 votes in term 1, and then stands in that term itself.
+    // Node 2 votes in term 1, and then becomes a candidate in the same term.
     faults: ["forgets-term", "same-term-election"],
     actions: [
       partitionAt(0, [1, 2], [3]),
@@ -55,7 +55,7 @@ export const SHORT_SCRIPTS: readonly FailureScript[] = [
     until: 200,
   },
   {
-    // Node 2 loses the copy that the commit counted on.
+    // Node 2 crashes and loses an entry that was committed with its acknowledgement.
     faults: ["forgets-tail", "acknowledges-before-disk"],
     actions: [
       ...WRITE_WITHOUT_3,

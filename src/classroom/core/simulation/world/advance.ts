@@ -1,6 +1,6 @@
 /**
- * Advances virtual time, one event after the other in a strict order. At the same instant hosts
- * come first, then clients, the autopilot and arriving messages; among equals the lowest number.
+ * Advances virtual time, one event after the other. Events of the same instant have a fixed order:
+ * hosts, then clients, the autopilot and arriving messages, each by ascending id.
  */
 
 import { runAutopilot } from "../actions/autopilot.ts";
@@ -40,7 +40,7 @@ export function advance(
   return { world: closeWorldDraft(draft), steps };
 }
 
-/** Advances by one event; by none when nothing will ever happen. */
+/** Advances the world by one event, if any is scheduled. */
 export function stepOne(world: World, onFact?: FactListener): AdvanceResult {
   return advance(world, NEVER - 1, { onFact, maxSteps: 1 });
 }

@@ -2,10 +2,13 @@
 import type { WorldDraft } from "./draft.ts";
 import type { Commit, World } from "./world.ts";
 
-/** More than the page shows entries of one log. */
+/** How many terms' commits are remembered. The page shows fewer entries of a log than this. */
 const KEPT_TERMS = 256;
 
-/** A term has one leader, so committing an entry commits all earlier entries of its term. */
+/**
+ * Whether the entry was ever committed. The last commit of its term decides that, because
+ * committing an entry commits all earlier ones.
+ */
 export function wasCommitted({ commits }: Pick<World, "commits">, entry: Commit): boolean {
   return entry.index <= (commits?.findLast(({ term }) => term === entry.term)?.index ?? 0);
 }

@@ -23,7 +23,7 @@ import { type World, newAutopilot } from "./world.ts";
 
 const NETWORK_CHANCE = 1;
 const AUTOPILOT_CHANCE = 2;
-/** The viewer's clients are numbered from here, far from those of the setup. */
+/** The first id for the clients of the user's requests, far above the ids of simulated clients. */
 const FIRST_VIEWER = 1_000;
 
 /** The setup must have passed `checkSetup`. */
@@ -72,7 +72,7 @@ export function newHost(setup: SimulationSetup, id: NodeId, now: Microseconds): 
   return { ...host, dueAt: timeoutOf(host) };
 }
 
-/** A host without a name continues the numbering of the others: S6 follows S1 to S5. */
+/** A host's display name. An added host continues the others' numbering: S6 follows S1 to S5. */
 function hostName({ names }: SimulationSetup, id: NodeId): string {
   const prefix = names[0]?.slice(0, -1);
   const areNumbered = names.length > 0 && names.every((name, at) => name === `${prefix}${at + 1}`);

@@ -15,7 +15,7 @@ export type HostDraft = Mutable<Host>;
 
 export interface WorldDraft extends Mutable<Omit<World, "hosts" | "network" | "clients">> {
   hosts: Host[];
-  /** Which hosts are already copies, by id. */
+  /** Marks, by id, the hosts that were already copied and so may be changed. */
   owned: (true | undefined)[];
   network: Mutable<Omit<Network, "inFlight">> & { inFlight: NetworkPacket[] };
   clients: Client[];
@@ -59,7 +59,7 @@ export function ownHost(draft: WorldDraft, id: NodeId): HostDraft {
   return copy;
 }
 
-/** Ends the process: it loses its memory, and the write that it waits for. */
+/** Ends the host's process, which loses its inbox and its pending disk write and reads. */
 export function halt(host: HostDraft, status: "stopped" | "removed"): void {
   host.status = status;
   host.pendingWrite = undefined;

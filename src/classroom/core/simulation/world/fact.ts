@@ -45,20 +45,20 @@ export type WorldFact = { readonly at: Microseconds } & (
   /** The state machine has applied the entries. */
   | { readonly type: "applied"; readonly host: NodeId; readonly entries: readonly LogEntry[] }
   | { readonly type: "restored"; readonly host: NodeId; readonly snapshot: Snapshot }
-  /** The host already has its new status. */
+  /** A host has started, stopped, paused or resumed. It already has its new status. */
   | {
       readonly type: "status";
       readonly host: NodeId;
       readonly status: HostStatus;
       readonly cause: StatusCause;
-      /** For a failure: the error of the algorithm. */
+      /** If the cause is "failure": the message of the error that the algorithm threw. */
       readonly sentence?: string;
     }
   | { readonly type: "called"; readonly operation: Operation }
   | { readonly type: "returned"; readonly operation: Operation }
   /** No answer came, but the operation may still have happened. */
   | { readonly type: "given-up"; readonly operation: Operation }
-  /** A request of the viewer is new, or has changed. It follows from the other facts. */
+  /** A user's request is new, or has changed. This only sums up other facts. */
   | {
       readonly type: "request";
       readonly node: NodeId;
@@ -71,5 +71,5 @@ export type WorldFact = { readonly at: Microseconds } & (
 
 export type SteppedFact = Extract<WorldFact, { type: "stepped" }>;
 
-/** The world is a mutable draft: read it at once, and do not keep its lists. */
+/** Receives each fact. The world is a mutable draft: read it at once, and don't keep its lists. */
 export type FactListener = (fact: WorldFact, world: World) => void;

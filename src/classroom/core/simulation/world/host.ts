@@ -17,7 +17,7 @@ import { type Microseconds, NEVER } from "./time.ts";
 /** A paused process keeps its memory and does nothing. A removed one never returns. */
 export type HostStatus = "running" | "paused" | "stopped" | "removed";
 
-/** Only `advance` and `worldAfter` change hosts, and they copy them first. The values are immutable. */
+/** Hosts are immutable: `advance` and `worldAfter` copy a host before they change it. */
 export interface Host {
   readonly id: NodeId;
   readonly name: string;
@@ -34,17 +34,17 @@ export interface Host {
   readonly reads: readonly ReadAnswer[];
   /** Clock speed, in thousandths of real speed. */
   readonly clockSpeed: number;
-  /** The real length of a tick of its clock. */
+  /** How long one tick of the host's clock takes in the world's time. */
   readonly tickLength: Microseconds;
   /** When the last tick that the node has processed was due. */
   readonly tickedAt: Microseconds;
   /** When the process acts by itself next: at a timeout, or at the end of a write. */
   readonly dueAt: Microseconds;
-  /** Whether it is a member, according to the entries that it has applied. */
+  /** Whether the host is a member, according to the entries that it has applied. */
   readonly isMember: boolean;
-  /** How many times it was started, including the first. */
+  /** How many times the process was started, including the first time. */
   readonly starts: number;
-  /** Has lost its disk at least once, which Raft does not promise to survive. */
+  /** The host has lost its disk at least once, which Raft does not promise to survive. */
   readonly wiped: boolean;
 }
 
@@ -57,10 +57,10 @@ interface PendingWrite extends Omit<StepOutput, "node" | "write" | "refusal"> {
   readonly doneAt: Microseconds;
 }
 
-/** Further inputs are dropped, like in the full buffers of a process that does not read. */
+/** The most inputs that can wait for a process. More are dropped, as by a full socket buffer. */
 export const INBOX_CAPACITY = 500;
 
-/** Whether there is such a process, running or frozen. */
+/** Whether the host has a process, either running or paused. */
 export function isAlive(host: Host | undefined): boolean {
   return host?.status === "running" || host?.status === "paused";
 }
@@ -72,12 +72,12 @@ export function storedTextOf(host: Host): string | undefined {
   return values.map(({ key, value }) => `${key} = ${value}`).join(", ");
 }
 
-/** The real length of a tick; `clockSpeed` in thousandths of real speed. */
+/** How long a tick takes in the world's time. A `clockSpeed` of 1,000 is normal. */
 export function tickLengthAt(pace: ClusterPace, clockSpeed: number): Microseconds {
   return Math.max(1, Math.floor((pace.tick * PER_THOUSAND) / clockSpeed));
 }
 
-/** When the node acts by itself; never for one that only reacts. */
+/** When the node's next timer runs out; `NEVER` if it has no running timer. */
 export function timeoutOf({ raft, tickedAt, tickLength }: Host): Microseconds {
   const ticks = ticksUntilDue(raft);
   return Number.isSafeInteger(ticks) ? tickedAt + ticks * tickLength : NEVER;

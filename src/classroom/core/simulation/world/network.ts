@@ -10,7 +10,9 @@ export interface NetworkPacket {
   readonly message: RaftMessage;
   readonly sentAt: Microseconds;
   readonly arrivesAt: Microseconds;
-  /** Stays in order with the other packets of its path. Others may overtake it or be overtaken. */
+  /**
+   * The packet keeps its order among those on its path. If false, it can overtake or be overtaken.
+   */
   readonly inOrder: boolean;
   /** The packet that this one duplicates. */
   readonly duplicateOf?: number;
@@ -58,7 +60,7 @@ export interface Network {
   readonly slow: readonly SlowPath[];
 }
 
-/** Further messages are dropped, to protect the viewer's memory. */
+/** The most messages that can be in flight. More are dropped, to limit the page's memory. */
 export const NETWORK_CAPACITY = 20_000;
 
 export function isCut(

@@ -63,7 +63,7 @@ function work(draft: WorldDraft, host: HostDraft, first?: StepInput): void {
   host.dueAt = host.status === "running" ? (host.pendingWrite?.doneAt ?? timeoutOf(host)) : NEVER;
 }
 
-/** In this order: compaction, the ticks that have passed, then waiting inputs. */
+/** Picks the process's next input: first a due compaction, then elapsed ticks, then the inbox. */
 function nextInput(
   draft: WorldDraft,
   host: HostDraft,
@@ -117,7 +117,7 @@ function take(draft: WorldDraft, host: HostDraft, input: StepInput): void {
   if (write !== undefined && mustWait(host, write)) {
     const { messages, restore, committed, reads, removed } = output;
     const { diskLatency } = draft.setup.pace;
-    // The data is safe before the process learns of it. A crash in between loses only the messages.
+    // The data is on disk before the process knows it. A crash in between loses only the messages.
     const onDiskAt = draft.now + Math.floor(diskLatency / 2);
     const doneAt = draft.now + diskLatency;
     host.pendingWrite = { write, onDiskAt, doneAt, messages, restore, committed, reads, removed };
@@ -127,7 +127,10 @@ function take(draft: WorldDraft, host: HostDraft, input: StepInput): void {
   releaseOutput(draft, host, output);
 }
 
-/** No message depends on the commit index being on disk, so it can be written without waiting. */
+/**
+ * Whether the process must wait for this write. It need not if only the commit index changed,
+ * because no message depends on that being on disk.
+ */
 function mustWait({ disk }: Host, write: DiskWrite): boolean {
   return (
     write.term !== disk.term ||
@@ -180,7 +183,7 @@ function apply(draft: WorldDraft, host: HostDraft, entries: readonly LogEntry[])
   for (const entry of entries) answerWrite(draft, host.id, entry);
 }
 
-/** In etcd a process that applies its own removal ends. */
+/** Updates `isMember`. As in etcd, a process ends once it has applied its own removal. */
 function noteMembership(draft: WorldDraft, host: HostDraft): void {
   const belongs = isMember(host.raft.appliedMembership, host.id);
   if (belongs === host.isMember) return;
@@ -189,8 +192,8 @@ function noteMembership(draft: WorldDraft, host: HostDraft): void {
 }
 
 /**
- * By the paper's rules a removed node gets no more messages, so it does not learn of its removal
- * (dissertation, section 4.2.3). Whoever asked for the removal shuts it down once it is committed.
+ * Shuts down nodes whose removal is committed, as an operator would. By the paper's rules a removed
+ * node gets no more messages, so it can't find out itself (dissertation, section 4.2.3).
  */
 function shutDown(draft: WorldDraft, removed: readonly NodeId[]): void {
   for (const id of removed) {

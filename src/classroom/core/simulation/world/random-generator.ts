@@ -23,13 +23,13 @@ export class RandomGenerator {
     return count < 1 ? 0 : value % count;
   }
 
-  /** True with this probability out of 1,000. 0 and 1,000 do not draw a number. */
+  /** Returns true in `permille` of 1,000 cases. For 0 and 1,000 it leaves the state unchanged. */
   happens(permille: number): boolean {
     if (permille <= 0) return false;
     return permille >= PER_THOUSAND || this.below(PER_THOUSAND) < permille;
   }
 
-  /** From the first to the last, both included. */
+  /** A random whole number from `first` to `last`, both included. */
   between(first: number, last: number): number {
     return first + this.below(last - first + 1);
   }

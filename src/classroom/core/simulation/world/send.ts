@@ -7,7 +7,7 @@ import { type LossReason, NETWORK_CAPACITY, type NetworkPacket, isCut } from "./
 import { isAlive } from "./host.ts";
 import { hostOf } from "./world.ts";
 
-/** Messages that may be overtaken take up to this many times as long. */
+/** The largest factor by which a reordered message's latency is multiplied. */
 const STRAGGLING = 4;
 
 export function send(draft: WorldDraft, message: RaftMessage): void {
@@ -30,7 +30,7 @@ export function losePacket(draft: WorldDraft, packet: NetworkPacket, reason: Los
   reportSnapshot(draft, packet, false);
 }
 
-/** If two packets are due at the same time, the older one arrives first. */
+/** Queues the packet by its arrival time. Of two that are due together, the older arrives first. */
 export function putInFlight(draft: WorldDraft, packet: NetworkPacket): void {
   const { inFlight } = draft.network;
   const { arrivesAt, id } = packet;

@@ -15,10 +15,12 @@ export interface StateMachine {
   readonly sessions: readonly ClientSession[];
 }
 
-/** A client and its newest command. Older ones are no longer applied. */
+/**
+ * A client and its newest applied command. The client's older commands are skipped from then on.
+ */
 type ClientSession = Pick<Command, "client" | "sequence">;
 
-/** A client is forgotten after this many others. */
+/** How many clients the state machine remembers. */
 const SESSION_LIMIT = 256;
 
 export const EMPTY_MACHINE: StateMachine = { applied: 0, values: [], sessions: [] };
@@ -42,12 +44,12 @@ export function applyEntry(machine: StateMachine, entry: LogEntry): StateMachine
   };
 }
 
-/** Converts the state machine to the text in a snapshot, and back. */
+/** Converts the state machine to the text that a snapshot stores. */
 export function machineText({ values, sessions }: StateMachine): string {
   return JSON.stringify({ values, sessions });
 }
 
-/** Snapshots only ever hold text written by `machineText`. */
+/** Restores a state machine from a snapshot, whose text `machineText` has written. */
 export function machineFrom({ index, data }: Snapshot): StateMachine {
   if (data === "") return { ...EMPTY_MACHINE, applied: index };
   const { values, sessions } = JSON.parse(data) as Pick<StateMachine, "values" | "sessions">;

@@ -29,7 +29,7 @@ export interface World {
   /** The state machine that has got furthest, and the term of its last entry. No host reads it. */
   readonly newest?: { readonly term: number; readonly machine: StateMachine };
   readonly requests?: readonly TrackedRequest[];
-  /** How many writes the viewer has asked for, without retries. */
+  /** How many writes the user has asked for, not counting retries. */
   readonly writes?: number;
 }
 
@@ -46,7 +46,7 @@ export function nameOfHost(world: World, id: NodeId): string {
   return hostOf(world, id)?.name ?? `node-${id}`;
 }
 
-/** Hosts are numbered from 1 and rarely missing, so the first guess is usually right. */
+/** The host's index in the list, or -1. It is usually `id - 1`, so that is tried first. */
 export function indexOfHost(hosts: readonly Host[], id: NodeId): number {
   return hosts[id - 1]?.id === id ? id - 1 : hosts.findIndex((host) => host.id === id);
 }
@@ -66,7 +66,7 @@ export function leaderOf(world: World): Host | undefined {
 export interface Autopilot {
   readonly setup: AutopilotSetup;
   readonly randomState: RandomState;
-  /** When it injects or repairs the next failure. */
+  /** When the autopilot next injects or repairs a failure. */
   readonly dueAt: Microseconds;
   readonly nextFailureAt: Microseconds;
   readonly failures: readonly InjectedFailure[];
@@ -89,7 +89,7 @@ export function newAutopilot(
   return { setup, randomState: random.state, dueAt: nextFailureAt, nextFailureAt, failures: [] };
 }
 
-/** Between half the average and one and a half times the average. */
+/** A random duration from 0.5 to 1.5 times the average. */
 export function randomPause(random: RandomGenerator, average: Microseconds): Microseconds {
   return Math.floor(average / 2) + random.below(average) + 1;
 }
