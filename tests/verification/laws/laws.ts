@@ -1,4 +1,4 @@
-/** The laws of docs/reference/laws.md: each changes a run, and says how the answers must agree. */
+/** The laws of README.md: each changes a run, and says how the answers must agree. */
 import { memoizeWeak } from "../../../src/core/base/index.ts";
 import { REPLICATION_TIMEOUT_MS } from "../../../src/core/stream/observer/index.ts";
 import { type Message, habitsOf } from "../../../src/core/stream/protocol/index.ts";
