@@ -1,5 +1,5 @@
 #!/usr/bin/env node
-/** The program `raftglass`. What needs a recent Node is imported after the version is checked. */
+/** The entry point of `raftglass`. It checks Node's version before it imports the rest. */
 import { fileURLToPath } from "node:url";
 import { engines, version } from "../package.json";
 import { nodeProblem } from "./shared/node-version.ts";

@@ -12,7 +12,7 @@ import type { BridgeFlags, BridgeKind } from "../diagnosis/bridge/bridge.ts";
 
 export const BRIDGE_NAMES = BRIDGE_KINDS.map(({ name }) => name);
 
-/** 10 requests a second to each member. */
+/** The default interval at which each member is polled. */
 const POLL_MS = 100;
 
 export function addBridge(program: Command, { io, installed, ended }: CommandContext): void {
@@ -45,7 +45,10 @@ export function addClusterOptions(command: Command, kind: BridgeKind): void {
   kind.addOptions(command);
 }
 
-/** For a command that finds out the kind itself, so that none of the options is required. */
+/**
+ * Adds the options of all bridges, none of them required, to a command that detects the system
+ * itself.
+ */
 export function addOptionsOfAllKinds(command: Command): void {
   for (const kind of BRIDGE_KINDS) {
     const own = new Command();
@@ -80,7 +83,9 @@ ${BRIDGE_EXIT_CODES}`;
 
 // `raftglass record --bridge KIND URL…`: records a real cluster, without an exporter.
 
-/** Each kind has a hidden command with its own options. `toBridgeCommand` selects it. */
+/**
+ * Adds a hidden command for each bridge, with that bridge's options. `toBridgeCommand` selects it.
+ */
 export function addRecordBridge(program: Command, { io, ended }: CommandContext): void {
   for (const kind of BRIDGE_KINDS) {
     const command = program

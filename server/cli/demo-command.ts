@@ -12,10 +12,12 @@ import {
 import * as read from "../shared/option-parsers.ts";
 
 const NODES = 5;
-/** The page shows the cells of the replicated log for up to nine members. */
+/** The largest etcd cluster, since the page draws the logs' cells for at most nine members. */
 const MAX_ETCD_NODES = 9;
 const OF_OWN_CLUSTER = ["exportPort", "nodes", "seed", "speed", "chaos", "etcd"];
-/** `--etcd` without a path, and the values with which its variable is a switch. */
+/**
+ * Values of `--etcd` or `RAFTGLASS_ETCD` that mean "use the etcd on the PATH" rather than a path.
+ */
 const SWITCHED_ON = /^(?:1|true|yes|on|)$/i;
 
 type Flags = DemoFlags & { readonly etcd?: string | true };

@@ -38,7 +38,10 @@ import { expandWildcards } from "./wildcards.ts";
 import { addCheck, addDoctor, addHistory, addRecord, addStatus } from "./reading-commands.ts";
 import { addPfsd, addSim, fromGoFlags } from "./simulation-commands.ts";
 
-/** Runs the command that `words` name. Its code is loaded only then: help appears at once. */
+/**
+ * Runs the command that `words` name. Commands are imported on demand, so that help appears
+ * quickly.
+ */
 export async function runCommandLine(
   words: readonly string[],
   io: Io,
@@ -88,7 +91,10 @@ export function createProgram(
   return program;
 }
 
-/** Only lists of arguments: the value of an option may be a `*` that means something else. */
+/**
+ * Expands wildcards in a list of arguments. Single values stay, as their `*` may mean something
+ * else.
+ */
 function expanded(argument: unknown): unknown {
   if (!Array.isArray(argument)) return argument;
   return argument.flatMap((word: unknown) =>
@@ -96,7 +102,7 @@ function expanded(argument: unknown): unknown {
   );
 }
 
-/** On a terminal each command prints something at once. These print their own first line. */
+/** Commands that print their own first line. All others print "Starting…" on a terminal. */
 const REPORTS_ITS_START = /^(record|check|doctor|status)\b/;
 
 function emptyProgram(io: Io, { version, script }: Installation): Command {
@@ -110,20 +116,20 @@ function emptyProgram(io: Io, { version, script }: Installation): Command {
     .configureOutput({
       writeOut: (text) => eachLine(text, (line) => io.out(line)),
       writeErr: (text) => eachLine(text, (line) => io.err(line)),
-      // Commander quotes the value that it refuses.
+      // Commander's errors quote the rejected value, which may hold a token or a password.
       outputError: (text, write) => write(text.replaceAll(/(?<= ').+?(?='(?:\s|$))/g, hideSecrets)),
     })
     .showHelpAfterError("Run it with --help to see what it takes.")
     .addHelpText("after", `${installHint(script)}${EXAMPLES}`);
 }
 
-/** What is followed need not exist yet, so any word may be a path. */
+/** With this option, any argument may be a path, because a followed file need not exist yet. */
 const FOLLOW = /^(?:-f|--follow)$/;
 const OPTION_OF_SHOW = /^(?:--(?:listen|kubectl|namespace|context)(?:=|$)|-n)/;
 
 /**
- * `serve` and `show` may be left out. As commander's default they would take mistyped commands as
- * arguments.
+ * Inserts `serve` or `show` if the user named no command. Commander's own default command won't do,
+ * because it would take a mistyped command as an argument.
  */
 function withDefaultCommand(
   words: readonly string[],
@@ -143,7 +149,7 @@ function withDefaultCommand(
   return named ? words : ["serve", ...words];
 }
 
-/** A file, stdin or an address, rather than a mistyped command. */
+/** Whether the word names a file, stdin or an address, rather than a mistyped command. */
 function isTarget(word: string): boolean {
   if (word.startsWith("-")) return word === "-";
   return word === "localhost" || /[:.,/\\*?]/.test(word) || existsSync(word);

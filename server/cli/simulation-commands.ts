@@ -52,7 +52,7 @@ export function addSim(program: Command, { io, ended }: CommandContext): void {
     .addOption(
       new Option("--rules <name>", "figure-2: the Raft paper's; paper: those with etcd's RPCs")
         .choices(["etcd", "figure-2", "paper"])
-        // The hash of a seed has always been that of etcd's rules.
+        // The default must stay etcd's rules, or the hash of each seed would change.
         .default("etcd"),
     )
     .option("--list-faults", "print the rules that can be switched off")
@@ -68,7 +68,9 @@ export function addSim(program: Command, { io, ended }: CommandContext): void {
     });
 }
 
-/** Go's long options may have one dash, and `=false` switches one off. Returns our own style. */
+/**
+ * Converts Go's style of options, such as `-enable-export=true`, to the style that Commander reads.
+ */
 export function fromGoFlags(words: readonly string[]): readonly string[] {
   return words.flatMap((word) => {
     const long = /^--?([a-z][a-z-]+)(=.*)?$/.exec(word);

@@ -13,7 +13,7 @@ import {
 import { runCommandLine } from "./program.ts";
 
 const LARGE_HEAP_BYTES = 40e6;
-/** By so many percent a large heap may grow between two collections. */
+/** How much a large heap may grow between two garbage collections, in percent. */
 const GROWTH = { whileReading: 40, afterwards: 5 } as const;
 
 /**
@@ -46,7 +46,7 @@ export async function start(installed: Installation, threadScript: URL): Promise
   const lines = escapedLinesTo({ out: to(process.stdout), err: to(process.stderr) });
   const write = (text: string): Promise<void> => {
     progress("");
-    // The listener below gets any error.
+    // Errors are handled by the "error" listener on stdout, below.
     return new Promise((resolve) => void process.stdout.write(text, () => resolve()));
   };
   const io = {
@@ -90,7 +90,10 @@ export async function start(installed: Installation, threadScript: URL): Promise
   removeListeners();
 }
 
-/** Whether stdout and stderr are one file or pipe, as after `2>&1`. Windows numbers no pipes. */
+/**
+ * Whether stdout and stderr are the same file or pipe, as after `2>&1`. Pipes on Windows have no
+ * inode number, so they never count as the same.
+ */
 function goTogether(): boolean {
   try {
     const out = fstatSync(1, { bigint: true });
@@ -113,12 +116,15 @@ type Signal = keyof typeof NUMBERS;
 
 const NUMBERS = { SIGHUP: 1, SIGINT: 2, SIGTERM: 15 } as const;
 
-/** npm forwards a Ctrl-C that we already got from the terminal: two signals this close are one. */
+/**
+ * Two signals within this time count as one: npm forwards the Ctrl-C that the terminal also sends
+ * us.
+ */
 const SAME_PRESS_MS = 400;
 
 interface SignalHandlers {
   first(signal: Signal): void;
-  /** With the exit code that shells use for that signal. */
+  /** Called at the second signal, with the exit code that shells use for that signal. */
   second(exitCode: number): void;
 }
 
@@ -153,13 +159,17 @@ interface Terminal {
   write(text: string): unknown;
 }
 
-/** `elapsedMs`: since the command began. The result shows a text, or erases it if that is empty. */
+/**
+ * Returns a function that shows a progress text, or erases it if the text is empty. `elapsedMs`
+ * gives the time since the command began.
+ */
 export function progressLine(stream: Terminal, elapsedMs: () => number): (text: string) => void {
   let shown = "";
   return (text) => {
     if (text === shown || stream.isTTY !== true || elapsedMs() < SHOWN_AFTER_MS) return;
     shown = text;
-    // A line that wraps can't be erased. Other scripts than ours may take two columns a letter.
+    // The line must not wrap, or it can't be erased. Non-ASCII characters may be two columns wide,
+    // so they are replaced.
     const line = terminalText(text).replaceAll(/[^ -~]/gu, "?");
     stream.write(ERASE + line.slice(0, (stream.columns || 80) - 1));
   };

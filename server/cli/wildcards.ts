@@ -1,7 +1,10 @@
 /** Expands `*` and `?` in paths, which the shells of Windows leave to the program. */
 import { existsSync, readdirSync } from "node:fs";
 
-/** The folder before the first name with a wildcard, that name, and the rest. `\\?\` is no wildcard. */
+/**
+ * Splits a path around its first segment with a wildcard: folder, segment and rest. The `?` in
+ * Windows' prefix `\\?\` is not a wildcard.
+ */
 const PARTS = /^((?:\\\\\?\\)?(?:[^*?]*[\\/])?)([^\\/]*[*?][^\\/]*)(.*)$/;
 
 /** The paths that match, in order. As in a shell, a word that matches nothing stays as it is. */

@@ -30,7 +30,7 @@ export class AnyLines implements LiveLines {
   news(): Past | undefined {
     const news = this.#found.news();
     if (news === undefined || !this.#isPrinted || this.#hasToldOrigin) return news;
-    // A viewer that came before the first line was told to expect logs.
+    // Viewers who connected before the first line expect logs, so tell them that this is a program.
     this.#hasToldOrigin = true;
     return { ...news, frames: [{ at: START, wire: ORIGIN_FRAME }, ...news.frames] };
   }
@@ -47,7 +47,7 @@ export class AnyLines implements LiveLines {
     return this.#found.greeting();
   }
 
-  /** For the terminal, once no more lines come. */
+  /** A sentence about what was read, to print when the input ends. */
   summary(): string {
     const { lineCount, messageCount } = this.printed;
     const lines = countOf(lineCount, "line");
@@ -57,7 +57,9 @@ export class AnyLines implements LiveLines {
     return `None of the ${lines} mentions Raft.`;
   }
 
-  /** One message is enough: no log has such lines. */
+  /**
+   * Whether the lines are a Raft program's output. One message proves it, since logs contain none.
+   */
   get #isPrinted(): boolean {
     return this.printed.messageCount > 0;
   }

@@ -9,7 +9,10 @@ export class FieldFindings {
   readonly #findings: CheckResult[] = [];
   #start: Instant | undefined;
 
-  /** Times count from here, or else from the first frame, as those of other findings do. */
+  /**
+   * Sets the instant from which the findings' times count. By default it is that of the first
+   * frame.
+   */
   begin(at: Instant): void {
     this.#start ??= at;
   }

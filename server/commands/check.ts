@@ -141,7 +141,10 @@ function checkLive(
 
 const WIDTH_LIMIT = 60;
 
-/** One target may also be stdin or an exporter, and is reported in full. */
+/**
+ * Checks several files, and prints a line for each. A single target gets the full report, and may
+ * also be stdin or an exporter.
+ */
 export async function checkAll(
   targets: readonly string[],
   flags: CheckFlags,
@@ -150,7 +153,7 @@ export async function checkAll(
   const [only = ""] = targets;
   if (targets.length === 1) return check(only, flags, io);
   const width = Math.min(WIDTH_LIMIT, Math.max(...targets.map(({ length }) => length)));
-  // Notes on how a file was read would appear between the lines.
+  // Suppress the notes on how each file was read, which would interrupt the table.
   const quiet = { ...io, err: (): void => {} };
   let code: ExitCode = EXIT.done;
   const errors: string[] = [];
@@ -174,7 +177,7 @@ export async function checkAll(
   return code;
 }
 
-/** A row has no room for the advice that follows. */
+/** Shortens an error to its first sentence, because a table row has no room for advice. */
 function firstSentence(text: string): string {
   return /^.*?\.(?= |$)/.exec(text)?.[0] ?? text;
 }
@@ -232,7 +235,7 @@ function coverageLines(report: CheckReport): readonly string[] {
     ...namesOf(({ isChecked }) => isChecked),
   ];
   const missing = [...new Set(rules.flatMap((rule) => rule.missing ?? []))];
-  // Nobody can add fields to what a bridge or a log shows.
+  // Name the missing fields only if the user can add them, which isn't so for a bridge or a log.
   const others =
     isOwnRaft || isExporter
       ? missing.map(
@@ -278,7 +281,7 @@ function failureLines(test: CheckedTest, names: CheckReport["names"]): readonly 
   ];
 }
 
-/** The kinds of what is wrong, the rules and fields that are only noted, and what was not checked. */
+/** The report in one line: the kinds of violation, the notes, and what was not checked. */
 export function checkSummary(checked: CheckReport): string {
   const { findings, wrong, isOwnRaft, rules, notUnderstood, tests } = checked;
   const kindsOf = (level: string, isRule: boolean): string => {

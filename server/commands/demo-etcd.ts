@@ -28,6 +28,6 @@ export async function demoEtcd(
       listenOn,
     }),
   );
-  // Ctrl-C while the members start is no failure.
+  // Ctrl-C while the members are starting doesn't count as a failure.
   return io.stop.aborted ? EXIT.done : code;
 }

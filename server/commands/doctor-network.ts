@@ -7,7 +7,7 @@ import { connectionProblemOf } from "../exporter/exporter-client.ts";
 import type { DoctorStep } from "./doctor-step.ts";
 
 interface ProbeTarget {
-  /** As `baseUrlOf` returns it. */
+  /** The exporter's scheme, host and port, without a path or query. */
   readonly baseUrl: string;
   readonly host: string;
   readonly port: number;
@@ -17,7 +17,7 @@ interface ProbeTarget {
 const PATIENCE_MS = 5_000;
 const ADDRESSES = 4;
 const DAY_MS = 86_400_000;
-/** A certificate that expires sooner is noted. */
+/** A certificate that expires within this many days gets a warning. */
 const SOON_DAYS = 14;
 
 export function probeTargetOf(url: string, baseUrl: string): ProbeTarget {

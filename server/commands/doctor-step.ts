@@ -12,11 +12,11 @@ export interface DoctorStep {
     | "ping"
     | "second client"
     | "no origin";
-  /** `noted`: Raftglass can handle it. `bad`: it can't. */
+  /** `noted` marks an oddity that Raftglass can handle, and `bad` one that it can't. */
   readonly verdict: "good" | "noted" | "bad";
-  /** A sentence. */
+  /** What the step found, as a sentence. */
   readonly found: string;
-  /** A sentence: what to do. */
+  /** What the user should do, as a sentence. */
   readonly advice?: string;
 }
 

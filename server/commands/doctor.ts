@@ -14,7 +14,7 @@ import {
 } from "./doctor-stream.ts";
 
 export interface DoctorFlags {
-  /** The origin to send; without it the exporter's own. */
+  /** The Origin header to send. By default, that of a page on the exporter's own host. */
   readonly origin?: string;
   /** How many seconds each step waits for a frame. */
   readonly wait: number;
@@ -46,7 +46,9 @@ export async function doctor(url: string, flags: DoctorFlags, io: Io): Promise<E
   return isBad ? EXIT.wrong : EXIT.done;
 }
 
-/** Only promises that Raftglass can show an exporter if it sent messages that were understood. */
+/**
+ * The last line if no step failed. It promises a picture only if messages came and were understood.
+ */
 function conclusion(steps: readonly DoctorStep[]): string {
   return steps.some(({ step, verdict }) => step === "dialect" && verdict === "good")
     ? "Raftglass can show it."
@@ -71,7 +73,8 @@ async function* examine(
     const { found, advice, mayBeExporter } = opened.problem;
     const step: DoctorStep = { step: "handshake", verdict: "bad", found, advice };
     yield mayBeExporter === true ? step : withLogAdvice(step, target.host);
-    // If that fails too, the Origin header is not the reason.
+    // Retry without an Origin header. Report only a success, which shows that the header was the
+    // cause.
     const without = await checkWithoutOrigin(url, stop);
     if (without.verdict === "good") yield without;
     return undefined;
@@ -85,7 +88,7 @@ async function* examine(
     yield probe.frameCount > 0 ? first : withLogAdvice(first, target.host);
     if (probe.frameCount > 0) {
       const dialect = await checkDialect(probe, flags.wait * 1_000);
-      // The exporter has sent nothing but states without nodes.
+      // "noted" means here that the exporter has sent nothing but states without nodes.
       yield dialect.verdict === "noted" ? withLogAdvice(dialect, target.host) : dialect;
       yield* checkFields(probe);
     }
@@ -110,7 +113,9 @@ export function withLogAdvice(step: DoctorStep, host: string): DoctorStep {
   return { ...step, advice: step.advice === undefined ? advice : `${step.advice} ${advice}` };
 }
 
-/** Safe to paste into a shell: the host of a URL may hold `$`, `;` and quotes. */
+/**
+ * `HOST:PATH` of pfsd's log, safe to paste into a shell. A URL's host may hold `$`, `;` and quotes.
+ */
 function targetOn(host: string): string {
   if (/^[\da-f]*:[\da-f:.]+$/.test(host)) return `'[${host}]:${PFSD_LOG}'`;
   return `${/^\w[\w.-]*$/.test(host) ? host : "HOST"}:${PFSD_LOG}`;

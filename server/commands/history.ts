@@ -44,10 +44,10 @@ export interface HistoryFlags extends KubectlFlags {
   readonly for: number;
   readonly json?: boolean;
   readonly markdown?: boolean;
-  /** Where to write it as a recording. */
+  /** The file to which the history is also written, as a recording. */
   readonly output?: string;
   readonly force?: boolean;
-  /** One of many Raft groups: a stream, a queue. */
+  /** The Raft group to show if the logs have several, such as a NATS stream or a RabbitMQ queue. */
   readonly group?: string;
 }
 
@@ -55,13 +55,13 @@ const GROUPS_LISTED = 20;
 const WRITER = "`raftglass history --markdown`";
 const ONLY_LOGS = "Only logs have groups. Leave out --group.";
 
-/** What differs between the commands that read a history. */
+/** The parts in which `history` and `status` differ. Both run `withHistory`. */
 export interface HistoryUse {
   /** Records a running cluster, in place of opening the targets. */
   readonly ask?: (() => Promise<Result<OpenedBytes, FilesFailure>>) | undefined;
-  /** What to say if no exporter is at the addresses either. */
+  /** The error to print if the addresses have neither a known cluster nor an exporter. */
   readonly notFound?: string;
-  /** Gets the notes on the input, in place of stderr. */
+  /** Receives the notes about the input, which otherwise go to stderr. */
   readonly onNote?: (note: string) => void;
   readonly refuse: (failure: FilesFailure) => ExitCode;
   readonly print: (found: HistoryForms, isLive: boolean) => ExitCode | Promise<ExitCode>;
@@ -112,7 +112,7 @@ export async function withHistory(
     ? (ask?.() ?? openFiles(targets, { ...io, readsInPlace }))
     : openPods({ selector, namespace, context }, noting));
   if (!opened.ok) return use.refuse(opened.error);
-  // The answer has these too, and one terminal or file would get both.
+  // The answer repeats these notes, so omit them on stderr if it goes to the same place as stdout.
   const twice = "logs" in opened.value ? (opened.value.logs.skipped ?? []) : opened.value.notes;
   for (const note of opened.value.notes)
     if (noting.isMerged !== true || !twice.includes(note)) noting.err(note);
@@ -152,7 +152,9 @@ function noExporterText(
     : `${sentence} There is no file of that name either.`;
 }
 
-/** The warnings help even with a system that we don't know. */
+/**
+ * Prints why there is no history, and the logs' warnings, which help even with an unknown system.
+ */
 function refuse({ sentence, logs }: FilesFailure, flags: HistoryFlags, io: Io): ExitCode {
   io.err(sentence);
   const found = logs && warningsOf(logs);
@@ -175,7 +177,7 @@ function ofLogs(
   const groups = found.groups.map(({ name }) => name);
   if (group !== undefined && !groups.includes(group)) return fail(noSuchGroup(group, groups));
   const report = reportOfLogs(found, logs);
-  // The older fields of the JSON are about one group.
+  // The history of a single group, for the JSON fields that can't describe several.
   const single = (): LogHistory => (found.allGroups ? historyOf(logs) : found);
   return ok({
     report,
@@ -238,7 +240,7 @@ function hasFallenSilent({ history: { observer }, end }: RecordingHistory, stopp
   return sourceFreshness(age, observer.pace.likelyPause, observer.cluster) !== "live";
 }
 
-/** Writes the recording that `--output` asks for. Returns why that failed. */
+/** Writes the recording that `--output` asks for. Returns an error message if that fails. */
 async function save(
   found: HistoryForms,
   { output, force = false }: HistoryFlags,

@@ -14,10 +14,13 @@ import { type Run, decodeRun, inMilliseconds } from "../../src/classroom/core/si
 import { type HandIn, readHandIns } from "../classroom/marking/hand-ins.ts";
 import { EXIT, type ExitCode, type Io, exitWith } from "../shared/io.ts";
 
-/** Signals are handled after this many events. */
+/** How many events are simulated before the event loop gets a turn to handle Ctrl-C. */
 const EVENTS_AT_ONCE = 2_000;
 const LISTED_LINES = 20;
-/** Time passes in frames, so in a large class a single gap between actions is equal by chance. */
+/**
+ * Runs are compared by rhythm only if they act at this many different times. Time advances in
+ * animation frames, so in a large class two runs share a single gap by chance.
+ */
 const RHYTHM_MOMENTS = 3;
 const NO_RUN = "The link opens the task, but holds no run. Use “Copy link to hand in”.";
 
@@ -26,7 +29,7 @@ type Verdict = Judgement | { readonly type: "no-run"; readonly missing: string }
 interface Marked {
   readonly handIn: HandIn;
   readonly verdict: Verdict;
-  /** The student's own, up to the moment when the run was done. */
+  /** The student's own actions, up to the moment when the exercise was solved. */
   readonly actions: Run["actions"];
 }
 
@@ -43,7 +46,7 @@ export async function judgeExercises(path: string, isJson: boolean, io: Io): Pro
     marked.push(one);
   }
   const copies = identicalRuns(marked);
-  // An object names later copies too, so it has to wait for all verdicts.
+  // JSON is printed only now, because each object lists identical runs, including later ones.
   for (const { handIn, verdict } of isJson ? marked : []) {
     const same = copies.find(({ members }) => members.includes(handIn))?.members ?? [];
     io.out(jsonOf(handIn, verdict, same));
@@ -59,7 +62,7 @@ export async function judgeExercises(path: string, isJson: boolean, io: Io): Pro
     io.err(`Skipped ${lines}: found neither a student nor a link.`);
   }
   for (const { exercise, members, actions } of copies) {
-    // At the paused start, equal times are no surprise.
+    // Actions taken while paused at the start all have time 0, so equal times prove no copying.
     const isInstant = actions.every(({ at }) => at === 0);
     const names = listStudents(members);
     const chance = isInstant
@@ -85,7 +88,10 @@ async function readBytes(path: string, { input }: Io): Promise<Result<Buffer, st
   }
 }
 
-/** Runs of different students with the same actions at the same microseconds, wherever they end. */
+/**
+ * Groups different students' runs that have the same actions at the same microseconds, even if
+ * their lengths differ.
+ */
 function identicalRuns(marked: readonly Marked[]) {
   const played = marked.flatMap(({ handIn, actions }) =>
     typeof handIn.link === "string" || actions.length === 0
@@ -98,13 +104,16 @@ function identicalRuns(marked: readonly Marked[]) {
     .filter(({ members }) => new Set(members.map(({ name, line }) => name || line)).size > 1);
 }
 
-/** The timings that a copy keeps when its values are changed, or its actions are shifted in time. */
+/**
+ * Fingerprints of a run's timing. A copied run keeps one even if its values are changed, or its
+ * actions are shifted in time.
+ */
 function fingerprintsOf(actions: Run["actions"], doneAt: number): readonly string[] {
   const timed = actions.filter(({ at }) => at > 0);
   const moments = timed.map(({ at, action }) =>
     [action.type, ...[at, doneAt].map((time) => Math.round(inMilliseconds(time)))].join(),
   );
-  // The actions at the paused start may or may not have been shifted with the others.
+  // Compute the rhythm with and without the actions at time 0, which a copier may not have shifted.
   const rhythms = [actions, timed]
     .filter((some) => new Set(some.map(({ at }) => at)).size >= RHYTHM_MOMENTS)
     .map((some) =>
@@ -113,7 +122,9 @@ function fingerprintsOf(actions: Run["actions"], doneAt: number): readonly strin
   return [...moments, ...rhythms];
 }
 
-/** Runs that differ, but have a fingerprint in common. */
+/**
+ * Notes on runs that are not identical, but share a timing fingerprint and so may be edited copies.
+ */
 function describeSimilarRuns(marked: readonly Marked[]): ReadonlySet<string> {
   const timed = marked.flatMap(({ handIn, verdict, actions }) => {
     if (typeof handIn.link === "string" || verdict.type !== "done") return [];
@@ -134,7 +145,10 @@ function describeSimilarRuns(marked: readonly Marked[]): ReadonlySet<string> {
   return new Set(notes);
 }
 
-/** A link of version 2 keeps its verdict, but anybody can write that version into a link. */
+/**
+ * Warns of a run with an action that only links of version 2 allow. Such a run still counts, but
+ * anybody can edit a link's version.
+ */
 function describeOldAction({ handIn, verdict, actions }: Marked): string[] {
   const { link } = handIn;
   const exercise = EXERCISES.find(({ id }) => typeof link !== "string" && id === link.exercise);
@@ -144,7 +158,10 @@ function describeOldAction({ handIn, verdict, actions }: Marked): string[] {
   return [`${run} counts only because its link has version 2. ${refusalOf(old.action.type)}`];
 }
 
-/** A slow enough network meets some goals by itself, and teaches nothing about majorities. */
+/**
+ * Warns of a run that only changes the latency. A slow network meets some goals by itself, but
+ * teaches nothing about majorities.
+ */
 function describeLatencyOnly({ handIn, verdict, actions }: Marked): string[] {
   const { link } = handIn;
   if (typeof link === "string" || verdict.type !== "done" || actions.length === 0) return [];
@@ -156,7 +173,10 @@ function listStudents(handIns: readonly HandIn[]): string {
   return listOf(handIns.map(({ name, line }) => name || `line ${line}`));
 }
 
-/** An earlier link keeps etcd's lease and its verdict, but anybody can write that into a link. */
+/**
+ * Warns of a run that may rely on the lease of earlier releases. Such a run still counts, but
+ * anybody can edit that setting into a link.
+ */
 function describeOldLease({ handIn, verdict, actions }: Marked): string[] {
   const { link } = handIn;
   if (typeof link === "string" || verdict.type !== "done") return [];
@@ -169,7 +189,7 @@ function describeOldLease({ handIn, verdict, actions }: Marked): string[] {
   ];
 }
 
-/** Undefined if it was stopped. */
+/** Replays and judges one hand-in. Undefined if the user stopped the command. */
 async function judgeHandIn(handIn: HandIn, stop: AbortSignal): Promise<Marked | undefined> {
   const { link } = handIn;
   const mark = (verdict: Verdict, actions: Run["actions"] = []) => ({ handIn, verdict, actions });

@@ -66,7 +66,8 @@ export async function openFiles(
         room,
         ahead,
         onUnpacked,
-        // New memory for each block costs more than reading it, and makes the collector run.
+        // Reuse each block's buffer. Allocating one costs more than reading it, and triggers
+        // garbage collection.
         onUsed: ({ buffer }) => {
           spare[0] = buffer;
         },
@@ -99,7 +100,8 @@ export async function openBytes(
   path: string,
   { input, stop, progress, threadScript }: Omit<FileOptions, "nameOf" | "readsInPlace">,
 ): Promise<Result<OpenedBytes, OpenFailure>> {
-  // In a folder, `etcd-a/0.log` says whose log it is, and `0.log` does not.
+  // Name files by their path in the folder: `etcd-a/0.log` identifies a member, and `0.log`
+  // doesn't.
   const nameOf = (file: string): string => relative(path, file) || recordingName(file);
   const opened = await openFiles([path], {
     input,

@@ -1,4 +1,6 @@
-/** `raftglass pfsd`: replaces pfsd, the daemon that defined the Export API, with its options. */
+/**
+ * `raftglass pfsd`: imitates pfsd, the daemon that defined the Export API, and takes its options.
+ */
 import { countOf } from "../../src/core/base/index.ts";
 import { createWorld } from "../../src/classroom/core/simulation/index.ts";
 import { GOING_AWAY, NORMAL_CLOSURE } from "../exporter/close-codes.ts";
@@ -38,7 +40,10 @@ export interface PfsdFlags
   readonly pong: boolean;
 }
 
-/** The longest interval of a timer: a stalled viewer must not be disconnected by a ping. */
+/**
+ * The longest delay that a timer allows. It turns off pings, which would disconnect a stalled
+ * viewer.
+ */
 const NEVER_MS = 2 ** 31 - 1;
 
 function quirksOf(flags: PfsdFlags): Partial<SimulationExporterOptions> {

@@ -31,7 +31,7 @@ export interface RecordFlags {
 }
 
 export interface RecordSource {
-  /** Its name in the header and in messages. */
+  /** The source's name, for the recording's header and for messages to the user. */
   readonly name: string;
   readonly connect: ConnectSource;
 }
@@ -49,7 +49,9 @@ export async function record(list: string, flags: RecordFlags, io: Io): Promise<
   return code;
 }
 
-/** `open` finds the source, or says in a sentence why it can't. */
+/**
+ * Records a source until it ends or is stopped. `open` finds the source, or fails with a sentence.
+ */
 export async function recordSource(
   flags: RecordFlags,
   io: Io,
@@ -90,7 +92,7 @@ export async function recordSource(
   return reportRecording(closeSink(sink, recorded), sink, flags, io);
 }
 
-/** A gzipped file writes its trailer only now, which can fail like any other write. */
+/** Closes the file, and turns an error into a failed result: gzip writes its trailer only now. */
 function closeSink(sink: RecordingSink, recorded: RecordingResult): RecordingResult {
   try {
     sink.close();
@@ -132,7 +134,7 @@ function reportRecording(
   if (frames === 0) {
     if (how !== "failed") io.err("Nothing came that can be played. Try raftglass doctor.");
   } else if (sink.files.length > 0 || writeProblem(io.stdoutClosed?.reason) === undefined) {
-    // If stdout failed, it is unknown how much was written.
+    // This summary is skipped if stdout failed, because it is then unknown how much was written.
     const missed = gaps === 0 ? "" : `, with ${countOf(gaps, "gap")}`;
     const count = countOf(frames, "frame");
     const names = sink.files.length > 1 ? sink.files.map(recordingName) : [fileName(flags)];

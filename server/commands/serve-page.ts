@@ -19,7 +19,7 @@ export interface PageFlags extends ListenFlags {
   /** The WebSocket URL of another exporter; without it our own is started. */
   readonly exporter?: string;
   readonly exportPort: number;
-  /** These give way to a free port if they are taken. */
+  /** The ports that may be replaced by a free one if they are taken. */
   readonly movablePorts?: readonly ("port" | "exportPort")[];
   /** The exporter's address for the page, if it is behind a proxy. */
   readonly publicExporter?: string;
@@ -53,14 +53,16 @@ export async function servePage(
   const own = opened?.value;
   const address = own?.address ?? exporter ?? "";
   const close = async (): Promise<void> => own?.close(GOING_AWAY, "the exporter was stopped");
-  // Open loopback has one address. Otherwise the browser's own host name counts, as for its cookie.
+  // On loopback without a token, every browser uses the same address. Otherwise the exporter's
+  // address needs the host name by which the browser reached the page, so that its cookie is sent.
   const hasOneAddress = isLoopbackHost(host) && guard.token === undefined;
   const exporterFor = (name: string): string => {
     if (own === undefined) return address;
     const { query = "" } = own;
     return `${hasOneAddress ? address : `ws://${hostInUrl(name)}:${own.port}`}${query}`;
   };
-  // The port is offered untested: some exporters drop their viewer for a new one.
+  // If our port was taken, the page offers it as a possible exporter. We don't probe it, because
+  // some exporters drop their viewer when another connects.
   const isTaken = own !== undefined && hasMoved(flags.exportPort, own.port);
   const page = await openPage(flags, io, {
     ...(isTaken && { offeredPort: flags.exportPort }),
@@ -68,7 +70,7 @@ export async function servePage(
     folder,
     ...(own?.log !== undefined && { log: own.log }),
     ...(own?.files && { files: own.files }),
-    // Behind a proxy every viewer seems to be on this machine.
+    // No buttons behind a proxy, where every viewer would seem to be on this machine.
     demo: flags.publicExporter === undefined ? own?.demo : undefined,
     audience: own?.audience,
     exporterFor: (name) => flags.publicExporter ?? exporterFor(name),

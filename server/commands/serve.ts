@@ -7,7 +7,7 @@ import { openBytes } from "./open-files.ts";
 import { type PageFlags, servePage } from "./serve-page.ts";
 
 const CAPTURE = join("recordings", "five-nodes-three-crashes.ndjson");
-/** The capture's first leader wins at 6.9 s, so the viewer sees it soon. */
+/** Playback starts here, just after the capture's first election ends at 6.9 s. */
 const CAPTURE_START_S = 7;
 
 /** `folder` holds the built page. */
@@ -17,7 +17,7 @@ export function serve(flags: PageFlags, folder: string, io: Io): Promise<ExitCod
     const playing = { file, openBytes, speed: 1, loop: true, startS: CAPTURE_START_S };
     const opened = await openRecordingExporter({ ...playing, guard, listenOn });
     if (!opened.ok) return opened;
-    // The page shows the file's name itself.
+    // Drop the title, because the page already shows the file's name.
     const { title: _title, ...own } = opened.value;
     return ok(own);
   });

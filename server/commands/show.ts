@@ -141,9 +141,11 @@ async function* textOf(blocks: AsyncIterable<Buffer> | Iterable<Buffer>): AsyncG
   }
 }
 
-// Serves the page with files that it opens by itself.
+// Serves files together with the page, which fetches and reads them itself.
 
-/** A browser takes longer addresses, but nobody could read or copy them. */
+/**
+ * The most files to show. Each is listed in the page's URL, which must stay short enough to copy.
+ */
 const FILES_LIMIT = 200;
 
 async function serveFiles(
@@ -165,7 +167,8 @@ async function serveFiles(
   const guarded = guardFromFlags(flags);
   if (!guarded.ok) return exitWith(io, guarded.error, EXIT.usage);
   const guard = guarded.value;
-  // The page counts a file that can't be fetched as a missing log, and an empty one as none.
+  // Serve a file that is not a log as empty, so the page ignores it. An unreadable file gets no
+  // path, so its fetch fails and the page reports a missing log.
   const served = found.value.map(({ path, refusal }) =>
     refusal === undefined ? path : refusal.fault === "no-log" ? devNull : "",
   );
@@ -197,7 +200,10 @@ async function serveFiles(
   return EXIT.done;
 }
 
-/** Relative to their common folder: `etcd-a/0.log` says whose log it is, `0.log` does not. */
+/**
+ * The files' paths below their common folder: `etcd-a/0.log` identifies a member, and `0.log`
+ * doesn't.
+ */
 function namesOf(files: readonly string[]): readonly string[] {
   const paths = files.map((file) => resolve(file).split(sep));
   const [first = []] = paths;

@@ -19,12 +19,15 @@ import { EXIT, type ExitCode, type Io, exitWith } from "../shared/io.ts";
 import { type SimulatedClusterFlags, faultySetup } from "../classroom/simulation/cluster-setup.ts";
 import { judgeExercises } from "./judge-exercises.ts";
 
-/** By the words of `--rules`. Each keeps the hashes that it was released with. */
+/**
+ * Maps each value of `--rules` to the simulator's variant. Changing this would change released
+ * hashes.
+ */
 const RULES = { etcd: "etcd", paper: "hybrid", "figure-2": "paper" } as const;
 
 export interface SimFlags extends SimulatedClusterFlags {
   readonly steps: number;
-  /** Ids as the user wrote them. */
+  /** The ids of the rules to switch off, not yet validated. */
   readonly faults: readonly string[];
   readonly rules: keyof typeof RULES;
   readonly json?: boolean;
@@ -82,12 +85,12 @@ function jsonLine({ seed, nodes, chaos, faults }: SimFlags, simulated: Simulatio
     virtualMs: inMilliseconds(run.until),
     hash,
     violation: violation ?? null,
-    // As in the page's links: chats cut a final `*` off.
+    // Write the final `*` as `e`, as the page's links do, because chat programs cut it off.
     run: encodeRun(run).replace(/\*$/, "e"),
   });
 }
 
-/** `steps`: the number that ran. */
+/** The command that repeats this run. `steps` is the number of events that were simulated. */
 function commandOf({ seed, nodes, faults, chaos, rules }: SimFlags, steps: number): string {
   const broken = faults.length === 0 ? "" : ` --faults ${faults.join(",")}`;
   const calm = chaos ? "" : " --no-chaos";
@@ -107,19 +110,18 @@ function faultLines(): readonly string[] {
 export interface SimulationResult {
   /** The number of events, up to the violation if there was one. */
   readonly steps: number;
-  /** SHA-256 of all events up to the end of the last moment. */
+  /** The SHA-256 of all events, including all those at the run's last instant. */
   readonly hash: string;
   readonly violation: SimulatedViolation | undefined;
   /** The run as data, to be replayed. */
   readonly run: Run;
-  /** The final world. */
   readonly world: World;
 }
 
-/** After this many events, signals and sockets are served. */
+/** How many events are simulated before the event loop gets a turn to handle Ctrl-C. */
 const STEPS_AT_ONCE = 2_000;
 
-/** Undefined if it was stopped early. */
+/** Simulates `mostSteps` events, or until a violation. Undefined if `stop` aborted it. */
 export async function runSimulation(
   setup: SimulationSetup,
   mostSteps: number,
@@ -147,7 +149,7 @@ export async function runSimulation(
     if (advanced.steps < maxSteps) break;
     await setImmediate();
   }
-  // Completes the current moment: a run ends at an instant, and its replay has the same hash.
+  // Finish the events of the current instant. A replay ends at a time, and must give the same hash.
   ({ world } = advance(world, world.now, limits));
   const run = { setup, actions: [], until: violated.at?.now ?? world.now };
   const steps = violated.at?.steps ?? world.steps;

@@ -30,7 +30,7 @@ export async function status(
   flags: StatusFlags,
   io: Io,
 ): Promise<ExitCode> {
-  // What `history` says on stderr belongs to the twelve lines here.
+  // Notes about the input. `history` prints them to stderr, but here they are part of the answer.
   let notes: string[] = [];
   const show = (answer: ShortAnswer, json: object, files: readonly string[] = []): ExitCode => {
     const whole = { ...answer, limits: [...new Set([...answer.limits, ...notes])] };
@@ -56,7 +56,7 @@ export async function status(
       const short = shortAnswerOf(answer, isLive && !found.report.isOfLogs);
       const caveat = isHealthy ? shortListenNote(found) : doubt && `${capital(doubt)}.`;
       const limits = [caveat ?? "", ...short.limits];
-      // Notes on single files are left to `history` and to JSON.
+      // To save space, the text omits notes about individual files. JSON and `history` have them.
       if (answer.files.length > 0 && flags.json !== true)
         notes = notes.filter((note) => !answer.notes.includes(note));
       const names = [
@@ -68,7 +68,10 @@ export async function status(
   });
 }
 
-/** How to ask the cluster that the words name; nothing for files and exporters. */
+/**
+ * Detects a running cluster at the targets, and returns how to query it. Empty for files and
+ * exporters.
+ */
 async function clusterAmong(
   targets: readonly string[],
   flags: StatusFlags,
@@ -117,43 +120,48 @@ function print(answer: ShortAnswer, json: object, flags: StatusFlags, io: Io): v
       else io.out(line, { isBold: index === 0 && io.isTerminal === true });
 }
 
-// Picks from an answer what is wrong, the line that shows it, one step, and what is not known.
+// Shortens an answer to what is wrong, the log line that shows it, one next step, and what is
+// unknown.
 
 export type Verdict = "healthy" | "wrong" | "unknown";
 
 interface ShortAnswer {
   readonly verdict: Verdict;
   readonly headline: string;
-  /** The first cause, unless the headline has it. */
+  /** The main problem's sentence, unless the headline already contains it. */
   readonly cause?: string | undefined;
   readonly evidence?: Evidence | undefined;
   readonly next?: NextStep | undefined;
   /** The other problems, in a sentence. */
   readonly others?: string;
-  /** What the source doesn't show. */
+  /** Caveats about what the input doesn't show. */
   readonly limits: readonly string[];
   /** The members that the sentences may name. */
   readonly names?: readonly string[];
 }
 
 const OTHERS_NAMED = 2;
-/** It would take the place of the error, at the end of a quote that is cut. */
+/**
+ * The logger's class at the end of a Java log line. It is removed, because a shortened quote keeps
+ * the line's end, which should show the error.
+ */
 const JAVA_LOGGER = / \((?:\w+\.){2,9}[A-Z][\w$]*\)$/;
 const PATH_LIMIT = 40;
 
-/** `isLive`: the source ends now, which needs no saying. */
+/** Shortens an answer. If `isLive`, the input ends at the present, so its end is not mentioned. */
 export function shortAnswerOf(answer: Answer, isLive: boolean): ShortAnswer {
   const { status, problems, unexplained, members } = answer;
   const lasting = problems.filter(({ until }) => until === undefined);
   const verdict = verdictOf(answer, lasting);
   const unlogged = members.flatMap(({ name, files }) => (files?.length === 0 ? name : []));
   const limits = [
-    // In that state the sentence asks for them.
+    // If the state is unknown, the status sentence already asks for the missing logs.
     status.state === "unknown" ? "" : unloggedText(unlogged),
     ...(isLive ? answer.notes : [...answer.progress, answer.plainEnding]),
   ];
   const open = unexplained?.lasts === true ? (unexplained.sentence ?? "") : "";
-  // A member that misses most of its peers may be the one that is cut off, so none is blamed first.
+  // A member that can't reach most of its peers may itself be cut off. So begin with the missing
+  // majority, rather than blame one of the peers.
   const isOwnView = status.state === "unknown" && answer.files.length === 0;
   const first =
     lasting.find(
@@ -172,14 +180,17 @@ export function shortAnswerOf(answer: Answer, isLive: boolean): ShortAnswer {
   const next = { ...first.next, check: first.next.check.replace(addLog, "") };
   const evidence = first.evidence[0] ?? rest.find((each) => !isCause(each))?.evidence[0];
   const common = { verdict, evidence, next };
-  // One that ended only as the next began, as by a shutdown, may well come back.
+  // Also mention a problem that ended just as an ongoing one began, as at a shutdown: it may
+  // return.
   const cut = problems.filter(({ until }) => lasting.some(({ from }) => from === until));
   const besides = (told: string) => `${alsoText(rest, told)} ${earlierText(cut.slice(-1))}`.trim();
   if (status.state === "unknown" && isCause(first)) {
-    // The cause is what is known, and the rest of the status is what isn't.
+    // The cause becomes the headline. The other sentences of the status say what is unknown, and
+    // become caveats.
     const unknown = status.sentence.split(/(?<=\.) /).filter((each) => !tells(each, first));
     const others = besides(unknown.join(" "));
-    // Except that some members have no leader, with which a dated status then begins.
+    // A status with a start time begins with a fact: some members have no leader. It stays in the
+    // headline.
     const isKnown = status.since !== undefined && !tells(status.sentence, first);
     const headline = [first.sentence, ...(isKnown ? unknown.splice(0) : [])].join(" ");
     return { ...common, headline, others, limits: [...unknown, ...limits] };
@@ -206,7 +217,10 @@ function unloggedText(names: readonly string[]): string {
   return `No log from ${names.length > 3 ? `${names.length} members` : listOf(names)}.`;
 }
 
-/** A problem that lasts is wrong whoever leads, unless it is that nobody answers Raftglass. */
+/**
+ * Decides the exit code. An ongoing problem means "wrong" even if the leader is unknown, unless
+ * Raftglass merely can't reach any member.
+ */
 function verdictOf(
   { status, members, files, unexplained }: Answer,
   lasting: readonly Problem[],
@@ -223,7 +237,7 @@ function verdictOf(
   return lasting.length > 0 && !isBlind ? "wrong" : "unknown";
 }
 
-/** Without a recognised problem, the most telling warning and where to read on. */
+/** If no problem was recognised, picks the most relevant warning, and advice on what to check. */
 function leadIn(found: Answer["unexplained"]): Pick<ShortAnswer, "evidence" | "next"> {
   const { warnings = [], check = "", lasts, isStarting } = found ?? {};
   const warning = warnings.find(({ isOver }) => !isOver && lasts !== false && !isStarting);
@@ -233,7 +247,10 @@ function leadIn(found: Answer["unexplained"]): Pick<ShortAnswer, "evidence" | "n
   };
 }
 
-/** The status speaks for the majority. */
+/**
+ * The "Also: …" sentence, for problems that `told` doesn't mention. It omits a lost majority, which
+ * the status already reports.
+ */
 function alsoText(problems: readonly Problem[], told: string): string {
   const untold = problems.filter((each) => each.kind !== "no-majority" && !tells(told, each));
   const briefs = [...new Set(untold.map(({ brief }) => brief))];
@@ -253,7 +270,10 @@ function earlierText(ended: readonly Problem[]): string {
   return `${lead}: ${last.sentence}`;
 }
 
-/** The headline comes first. The least lines of all parts add up to twelve. */
+/**
+ * The answer's parts in printing order, each with its least and most lines. The least add up to
+ * twelve.
+ */
 export function partsOf(answer: ShortAnswer): readonly Part[] {
   const { headline, cause = "", evidence, next, others = "", limits, names = [] } = answer;
   const short = nameShortener(names);
@@ -275,7 +295,7 @@ function quoteOf(evidence: Evidence): string {
   return `${place}  ${quote.replace(JAVA_LOGGER, "")}`;
 }
 
-/** The last folders of a long path. */
+/** Shortens a long path to its last segments. */
 function shortPath(path: string): string {
   if (path.length <= PATH_LIMIT) return path;
   return `…${path.slice(-PATH_LIMIT).replace(/^[^/\\]*(?=[/\\])/, "")}`;

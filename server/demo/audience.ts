@@ -1,10 +1,12 @@
-/** Knows whether a browser that has asked for the demo's page has seen the healthy cluster yet. */
+/** Delays the demo's first failure until a browser has shown the healthy cluster. */
 import type { PageAudience } from "../http/demo-requests.ts";
 import { type ProcessClock, systemClock } from "../shared/clock.ts";
 
 /** How long the whole page is in view before anything fails. */
 const FIRST_LOOK_MS = 3_000;
-/** A page may never show the demo, for example because its tab was closed. */
+/**
+ * How long to wait for a requested page to appear. It may never do so, as when its tab is closed.
+ */
 const LONGEST_WAIT_MS = 60_000;
 
 export class Audience implements PageAudience {
@@ -27,7 +29,10 @@ export class Audience implements PageAudience {
     this.#readyAt = this.#clock.now() + FIRST_LOOK_MS;
   }
 
-  /** Also true if no browser has come: a program such as `record` needs no time to look. */
+  /**
+   * Whether failures may begin. True if no browser has come, since `record` and the like need no
+   * delay.
+   */
   isReady(): boolean {
     return this.#clock.now() >= this.#readyAt;
   }

@@ -1,4 +1,4 @@
-/** Plans the presses for which the demo chooses the members. */
+/** Plans the buttons that act on the whole cluster, for which the demo chooses the members. */
 import type { DemoAction, RetryAction, StoryAction } from "../../src/core/stream/protocol/index.ts";
 import { isWhole } from "./demo-network.ts";
 import {
@@ -64,7 +64,7 @@ function write(leader: DemoMember, cluster: DemoCluster): Plan {
   return planned(sentence, ...writeToLeaders(cluster));
 }
 
-/** One follower goes with the leader, if the other side can elect a leader without it. */
+/** Splits off the leader, together with one follower if the rest can still elect a new leader. */
 function cutOffLeader(cluster: DemoCluster): Plan {
   if (cluster.network.groups.length > 0) return refused("The cluster is already split.");
   const voters = votersFromLeader(cluster);
@@ -80,7 +80,10 @@ function cutOffLeader(cluster: DemoCluster): Plan {
   return planned(sentence, { type: "partition", groups: [side] });
 }
 
-/** Leaves the leader one short of a majority. So after one restart, only its longer log can win. */
+/**
+ * Crashes followers until the leader is one short of a majority. When one of them restarts, only a
+ * member with the old leader's longer log can be elected.
+ */
 function crashFollowers(leader: DemoMember, cluster: DemoCluster): Plan {
   const voters = votersFromLeader(cluster);
   if (voters.length < 2) return refused("A cluster of one has no followers.");

@@ -1,4 +1,7 @@
-/** Turns the demo's buttons into steps, for a simulated or a real cluster. The first ends the script. */
+/**
+ * Turns the demo's buttons into steps, for a simulated or a real cluster. The first press of a
+ * button ends the script.
+ */
 import type { DemoChoices, DemoCommand, DemoWrite } from "../../src/core/stream/protocol/index.ts";
 import { DEMO_ACTIONS, MEMBER_ACTIONS, STORY_ACTIONS } from "../http/demo-command.ts";
 import type { DemoControls } from "../http/demo-requests.ts";
@@ -12,7 +15,7 @@ import { type Plan, isPossible, memberOf, refused } from "./plan.ts";
 export interface DemoStage {
   cluster(): DemoCluster;
   perform(steps: readonly DemoStep[]): void;
-  /** The last writes of the buttons, if a real client waits for their results. */
+  /** The results of the user's last writes. Only a real cluster provides them. */
   writes?(): readonly DemoWrite[];
 }
 
@@ -36,13 +39,17 @@ export class DemoDirector {
     }
   }
 
-  /** The user has killed or frozen this member without the buttons. That ends the script too. */
+  /**
+   * Records that the user has killed or frozen a member from outside the page, and ends the script.
+   */
   onInterference(node: number): void {
     this.#isScripted = false;
     this.#noteCrashes([{ type: "crash", node }], "user");
   }
 
-  /** A remark for the state of a member that is down, so that a staged crash passes for no fault. */
+  /**
+   * A remark for a member that the script has crashed, so that nobody takes it for a real failure.
+   */
   remarkOn(node: number): string | undefined {
     return this.#victims.has(node) ? SCRIPTED_CRASH : undefined;
   }

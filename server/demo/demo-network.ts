@@ -1,11 +1,11 @@
 /** Which links of the demo's cluster are cut, and by what. */
 
-/** The simulator's network has these fields too. */
+/** The cuts in the network. The simulator's network has the same fields, so it fits this type. */
 export interface DemoNetwork {
-  /** The sides of a split. The members that are in no group form one more. */
+  /** The sides of a partition. The members that are in no group form one more side. */
   readonly groups: readonly (readonly number[])[];
   readonly isolated: readonly number[];
-  /** A link that was cut by itself is listed in both directions. */
+  /** The links that were cut individually, each listed in both directions. */
   readonly cuts: readonly { readonly from: number; readonly to: number }[];
 }
 

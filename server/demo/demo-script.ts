@@ -9,13 +9,13 @@ export interface DemoMember {
   readonly id: number;
   readonly uuid: string;
   readonly name: string;
-  /** A member that starts or is frozen is neither running nor down. */
+  /** A member that is starting or frozen is neither running nor down. */
   readonly isRunning: boolean;
   readonly isDown: boolean;
   readonly isFrozen: boolean;
-  /** It runs and believes that it leads. */
+  /** Whether the member is running and believes that it is the leader. */
   readonly isLeading: boolean;
-  /** The ids of the writes that were asked of it, got no answer, and can be retried. */
+  /** The ids of the writes that this member didn't answer, and that can be retried. */
   readonly unanswered: readonly number[];
 }
 
@@ -24,11 +24,11 @@ export interface DemoCluster {
   readonly members: readonly DemoMember[];
   /** The leader of the highest term. */
   readonly leader: number | undefined;
-  /** As that leader knows them. */
+  /** The ids of the voters, according to the leader. */
   readonly voters: readonly number[];
   readonly network: DemoNetwork;
   readonly canFreeze: boolean;
-  /** The values count the writes from 1. */
+  /** The value of the next write. The demo writes 1, 2, 3 and so on. */
   readonly nextValue: number;
 }
 
@@ -43,7 +43,9 @@ export type ClientStep =
       readonly keepsSerial: boolean;
     };
 
-/** These are actions of the simulator too. */
+/**
+ * One thing that the demo does to its cluster. Each step is also a valid action of the simulator.
+ */
 export type DemoStep =
   | ClientStep
   | NetworkStep
@@ -55,7 +57,7 @@ export type DemoStep =
   | { readonly type: "resume-all" };
 
 export interface ScriptLine {
-  /** From the script's beginning. */
+  /** When the line is due, in milliseconds since the script began. */
   readonly atMs: number;
   /** The steps depend on the cluster at that time. */
   readonly steps: (cluster: DemoCluster) => readonly DemoStep[];
@@ -64,32 +66,38 @@ export interface ScriptLine {
 interface ScriptOptions {
   /** Whether anything fails between the writes. */
   readonly chaos: boolean;
-  /** Writes right after the leader is cut off, for a leader that steps down before the next write. */
+  /**
+   * Adds a write right after the leader is cut off. A real etcd leader may step down before the
+   * next regular write.
+   */
   readonly writesIntoSplit?: boolean;
   /** The first failure, and all that follows it, waits until this audience is ready. */
   readonly audience?: Audience | undefined;
 }
 
-/** The first write is committed before the first failure. */
+/** The time of the first write, early enough for it to be committed before the first failure. */
 const FIRST_WRITE_AFTER_MS = 500;
 const WRITE_EVERY_MS = 8_000;
 const WRITE_INTO_SPLIT_AFTER_MS = 1_500;
-/** Leaves time for a split vote within a viewer's first 15 s. */
+/** The time of the first failure. Even after a split vote, viewers see a new leader within 15 s. */
 const FIRST_AFTER_MS = 3_000;
-/** The script waits in whole steps, so that a seed gives the same run on any quick machine. */
+/**
+ * The script waits for its audience in multiples of this time, so that small differences in loading
+ * time don't change a seed's run.
+ */
 const WAIT_STEP_MS = 2_000;
 const CALM_MS = 14_000;
 
 interface StagedFailure {
   readonly lastsMs: number;
   readonly cutsOffLeader?: boolean;
-  /** `voters`: the leader first. */
+  /** The steps that cause the failure. `voters` begins with the leader. */
   steps(voters: readonly number[]): DemoStep[];
 }
 
 const crash = (node: number): DemoStep => ({ type: "crash", node });
 export const majorityOf = ({ length }: readonly number[]): number => Math.floor(length / 2) + 1;
-/** The largest minority; of two voters, one. */
+/** The size of the largest minority, but at least one. */
 export const minorityOf = (voters: readonly number[]): number =>
   Math.max(1, voters.length - majorityOf(voters));
 
@@ -108,7 +116,9 @@ const MAJORITY_CRASH: StagedFailure = {
   steps: (voters) => voters.slice(0, majorityOf(voters)).map(crash),
 };
 
-/** Cuts off a minority. Without the leader, it returns with a newer term and an older log. */
+/**
+ * Cuts off a minority. A minority without the leader rejoins with a newer term and an older log.
+ */
 function partition(side: "with the leader" | "without it"): StagedFailure {
   const cutsOffLeader = side === "with the leader";
   return {
@@ -122,7 +132,9 @@ function partition(side: "with the leader" | "without it"): StagedFailure {
   };
 }
 
-/** Crashes are more than a minute apart, so that no node seems to keep going down. */
+/**
+ * The cycle of failures. Crashes are over a minute apart, so that no node seems to keep crashing.
+ */
 const FAILURES = [
   LEADER_CRASH,
   partition("with the leader"),
@@ -136,7 +148,10 @@ const FAILURES = [
 
 const REPAIR: readonly DemoStep[] = [{ type: "resume-all" }, { type: "partition", groups: [] }];
 
-/** Take each line only after performing the one before: its time may depend on the audience. */
+/**
+ * The endless script. Perform each line before taking the next, whose time may depend on the
+ * audience.
+ */
 export function* demoScript({
   chaos,
   writesIntoSplit = false,
@@ -164,7 +179,7 @@ function* waitFor(audience: Audience): Generator<ScriptLine, number> {
   }
 }
 
-/** Who wins each election decides whom the next failure hits. */
+/** Yields each failure and its repair, for ever. The victims depend on who leads at that time. */
 function* failures(fromMs: number, writesIntoSplit: boolean): Iterable<ScriptLine> {
   let atMs = fromMs;
   for (;;) {
@@ -183,14 +198,20 @@ function stepsOf(failure: StagedFailure, cluster: DemoCluster): readonly DemoSte
   return voters.length === 0 ? [] : failure.steps(voters);
 }
 
-/** Neighbours on the ring fail together, so the voters are listed from the leader onwards. */
+/**
+ * The voters in ring order, starting at the leader, so that members who fail together are
+ * neighbours.
+ */
 export function votersFromLeader({ leader, voters }: DemoCluster): readonly number[] {
   if (leader === undefined) return [];
   const first = voters.indexOf(leader);
   return [...voters.slice(first), ...voters.slice(0, first)];
 }
 
-/** A leader that is cut off accepts a write too, which is how one gets lost. */
+/**
+ * Sends a write to every member that claims to lead. A leader that is cut off loses its write
+ * later.
+ */
 export function writeToLeaders({ members, nextValue }: DemoCluster): readonly DemoStep[] {
   return members
     .filter(({ isLeading }) => isLeading)

@@ -1,4 +1,4 @@
-/** Plans the presses that are aimed at one member or one link. */
+/** Plans the buttons that act on one member or one link. */
 import type { MemberAction } from "../../src/core/stream/protocol/index.ts";
 import { type NetworkStep, areLinked, hasOwnCut, networkAfter } from "./demo-network.ts";
 import { DEMO_KEY, type DemoCluster, type DemoMember } from "./demo-script.ts";
@@ -64,7 +64,7 @@ export const MEMBER_PLANS: Readonly<Record<MemberAction, MemberPlanner>> = {
   },
 };
 
-/** A member on the side that a split has cut off moves over to the other side. */
+/** Heals a member's links. If a partition has cut it off, it moves to the other side. */
 function reconnect({ id, name }: DemoMember, cluster: DemoCluster): Plan {
   const { groups, isolated, cuts } = cluster.network;
   const steps: NetworkStep[] = [];

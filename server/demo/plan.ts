@@ -1,10 +1,10 @@
-/** What a press would do to the demo's cluster, and the sentence that says so. */
+/** What a button would do to the demo's cluster, and a sentence that describes it. */
 import { listOf } from "../../src/core/base/index.ts";
 import { areLinked } from "./demo-network.ts";
 import type { DemoCluster, DemoMember, DemoStep } from "./demo-script.ts";
 
 export interface Plan {
-  /** Empty if the press is refused. The sentence then says why. */
+  /** Empty if the action is impossible now. The sentence then says why. */
   readonly steps: readonly DemoStep[];
   readonly sentence: string;
 }

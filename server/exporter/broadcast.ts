@@ -24,7 +24,7 @@ export interface HubViewer {
 }
 
 export interface Hub {
-  /** Treats the frame as played without sending it. */
+  /** Applies the frame to the state that new viewers get, without sending it. */
   readonly skip: (frame: Frame) => void;
   /** Sends the frame to all viewers, byte for byte except for secrets. */
   readonly broadcast: (frame: Frame) => void;
@@ -32,16 +32,22 @@ export interface Hub {
   readonly join: (viewer: HubViewer) => () => void;
 }
 
-/** A viewer is too slow when more bytes than this, plus the longest frame, wait for it. */
+/** A viewer is disconnected once its unsent bytes exceed this limit plus the longest frame. */
 export const BUFFER_LIMIT = 4_194_304;
 
-/** `origin`: for a stream without one. `greet` replaces the first message built from the frames. */
+/**
+ * `origin` is the default for a stream that names none. `greet` supplies a new viewer's first
+ * message, which is otherwise a `state` built from the frames so far.
+ */
 export function createHub(origin?: Origin, greet?: () => string): Hub {
   const cluster = openDraft(EMPTY_CLUSTER);
   const viewers = new Set<HubViewer>();
   const problems = new Problems();
   let playedAt: Instant | undefined;
-  /** Size of the longest text so far: one long frame makes nobody too slow. */
+  /**
+   * The size of the longest frame so far. It is added to the limit, so one long frame drops no
+   * viewer.
+   */
   let longest = 0;
 
   const skip = ({ at, wire }: Frame): void => {

@@ -13,26 +13,42 @@ import {
 import { measureDelay } from "./measure-delay.ts";
 
 interface ClusterOptions {
-  /** For a short look, which begins with the past, and waits only so long for a first message. */
+  /**
+   * Set by commands that listen only briefly, such as `status`. The stream then begins with the
+   * exporter's past, and the client gives up if no message comes within `patienceMs`.
+   */
   readonly look?: {
     readonly patienceMs: number;
-    /** Called before any handler. `failed`: the problems of those that were named before it. */
+    /**
+     * Called with the exporter in use, before any handler. `failed` explains each URL listed before
+     * it.
+     */
     onFound(url: string, failed: readonly ConnectionProblem[]): void;
-    /** With a problem for each URL. No handler is called. */
+    /**
+     * Called instead of any handler if no exporter sent a message. `failed` has a problem for each
+     * URL.
+     */
     onNone(failed: readonly ConnectionProblem[]): void;
   };
 }
 
-/** Longer than the merger waits for another exporter to continue a lost stream. */
+/**
+ * The shortest delay before reconnecting. It leaves the merger time to switch to another exporter.
+ */
 const MIN_RETRY_MS = 2_000;
 const OFFERS_NAMED = 3;
-/** A short look connects to so many exporters at once, and to further ones as they are needed. */
+/** With `look`, this many exporters are connected at once. Further ones follow only when needed. */
 const ASKED_LIMIT = 9;
-/** An offered address comes from the stream, and users paste it into a shell. */
+/**
+ * Addresses that are safe to suggest. They come from the stream, and users paste them into a shell.
+ */
 const PLAIN_ADDRESS = /^[\w:/.~%[\]-]+$/;
 const now = (): Instant => instant(clock.now());
 
-/** Counts as one connection, which ends when no exporter can continue it. */
+/**
+ * Presents several exporters as one connection, which ends when none of them can continue the
+ * stream.
+ */
 export class ClusterClient {
   readonly #urls: readonly string[];
   readonly #handlers: RecordedSource;
@@ -66,7 +82,8 @@ export class ClusterClient {
       },
       onLost: () => this.#endIfLost(),
     });
-    // A short look asks all, because only its two ends notice a cut between followers.
+    // With `look`, connect to all exporters: a cut between two followers is visible only to those
+    // two.
     this.#merger.setExporters(urls, look === undefined ? [] : urls.slice(0, ASKED_LIMIT));
   }
 
@@ -80,14 +97,14 @@ export class ClusterClient {
     return this.usable.filter((url) => this.#merger.mergedUrls.has(url));
   }
 
-  /** What the user should know once it is closed. */
+  /** Notes for the user about unused or missing exporters. They are complete after `close`. */
   get notes(): readonly string[] {
     const notes = [...this.#foreign].map(
       (url) => `${baseUrlOf(url)} lists no member of this cluster.`,
     );
     for (const url of this.#outsiders)
       notes.push(`The node at ${baseUrlOf(url)} is no member of this cluster.`);
-    // The stream tells of members that are down, but not of those that turn us away.
+    // Mention an exporter that refused us, because the stream shows only members that are down.
     const refusal = [...this.#ends.values()].find(({ problem }) => problem.mayBeExporter)?.problem;
     if (refusal !== undefined && this.#hasBegun) notes.push(refusal.found, refusal.advice);
     const offers = this.#offers
@@ -111,7 +128,8 @@ export class ClusterClient {
   };
 
   #connect(url: string, events: LinkEvents): () => void {
-    // A recording of one exporter has exactly its frames, or the lines of the recording it plays.
+    // A single exporter is recorded verbatim: its frames, or the lines of the recording that it
+    // plays.
     const isVerbatim = this.#look === undefined && this.#urls.length === 1;
     const isWatched = (): boolean => url === this.#merger.watched;
     let failures = 0;

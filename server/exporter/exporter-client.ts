@@ -8,7 +8,7 @@ import { type FrameLimit, limitMessages } from "./frame-limit.ts";
 import { LINES_HEADER, LINES_VERSION } from "./raw-lines.ts";
 
 export interface ExporterHandlers {
-  /** `lines`: the exporter will send the lines of a recording, as requested. */
+  /** `lines` is true if the exporter has agreed to send a recording's original lines. */
   onOpen(lines: boolean): void;
   onText(text: string): void;
   /** A binary frame, or invalid UTF-8. */
@@ -23,13 +23,13 @@ export interface ConnectionEnd {
   /** The WebSocket close code; 1006 if the connection broke or was never open. */
   readonly code: number;
   /**
-   * The exporter has ended the stream: code 1000 with a reason. Go's WebSocket packages send that
-   * code without one for any program that closes a connection, also for one that restarts.
+   * Whether the exporter ended the stream for good, by code 1000 with a reason. The code alone is
+   * not enough, because Go's WebSocket packages also send it when a program restarts.
    */
   readonly isGoodbye: boolean;
   /** The HTTP status with which the handshake was refused. */
   readonly status?: number | undefined;
-  /** The reason in words. */
+  /** Why the connection ended, for the user. */
   readonly problem: ConnectionProblem;
 }
 
@@ -39,12 +39,17 @@ interface ExporterConnectionOptions {
 }
 
 const HANDSHAKE_MS = 10_000;
-/** Longer frames are left out. */
+/** Frames with more bytes than this are skipped. */
 const FRAME_BYTES_LIMIT = 67_108_864;
-/** Detects a host that vanished. WebSocket pings would not: pfsd never answers them. */
+/**
+ * The delay of TCP keep-alive, which detects a vanished host. pfsd never answers WebSocket pings.
+ */
 const KEEP_ALIVE_MS = 15_000;
 
-/** `url`: a WebSocket URL. Returns a function that disconnects; then no handler is called. */
+/**
+ * Connects to a WebSocket URL. Returns a function that disconnects, after which no handler is
+ * called.
+ */
 export function connectToExporter(
   url: string,
   handlers: ExporterHandlers,
@@ -128,16 +133,18 @@ export function pageOriginOf(url: string): string {
 // Explains why a connection failed, and what to do about it.
 
 export interface ConnectionProblem {
-  /** A sentence: what happened. */
+  /** What happened, as a sentence. */
   readonly found: string;
-  /** A sentence: what to do. */
+  /** What the user should do, as a sentence. */
   readonly advice: string;
   /** The server speaks WebSocket, or refuses a viewer as an exporter would. */
   readonly mayBeExporter?: boolean;
   readonly isUnknownHost?: boolean;
 }
 
-/** `where`: the address for the sentence. The error comes from Node or from the package `ws`. */
+/**
+ * Explains an error from Node or the package `ws`. `where` is the address to name in the sentence.
+ */
 export function connectionProblemOf(error: Error, where: string): ConnectionProblem {
   const code = "code" in error ? String(error.code) : "";
   const known =
@@ -156,7 +163,7 @@ export function connectionProblemOf(error: Error, where: string): ConnectionProb
   };
 }
 
-/** The server answered the handshake with an HTTP status. Ends the connection. */
+/** Explains an HTTP response that refused the WebSocket handshake, and closes the connection. */
 export async function handshakeRefusal(
   response: IncomingMessage,
   url: string,
@@ -171,7 +178,10 @@ export async function handshakeRefusal(
 
 const REASON = { ms: 1_000, read: 4_096, shown: 300 };
 
-/** The beginning of a body in plain text. A proxy's error page in HTML says nothing more. */
+/**
+ * Reads the start of a plain-text response. HTML is ignored, since a proxy's error page adds
+ * nothing.
+ */
 function reasonIn(response: IncomingMessage): Promise<string> {
   if (!/^text\/plain/i.test(response.headers["content-type"] ?? "")) return Promise.resolve("");
   return new Promise((resolve) => {
@@ -189,7 +199,7 @@ function reasonIn(response: IncomingMessage): Promise<string> {
   });
 }
 
-/** For HTTP 401. It has no example of a token, which would be masked as a secret. */
+/** The advice for HTTP 401. It shows no example of a token, which would be masked as a secret. */
 export function tokenAdvice(url: string): string {
   const step = new URL(url).searchParams.has("token")
     ? "It refused the token in the address, or needs a login."
@@ -210,7 +220,10 @@ const SLOW = "WHERE did not answer in time.";
 const UNKNOWN = "Can't resolve WHERE: there is no such host name.";
 const BROKEN = "WHERE reset the connection.";
 const CHECK_ROUTE = "Is the host up, and does the firewall allow the connection?";
-/** A tunnel accepts a connection before it knows whether anything listens at its far end. */
+/**
+ * The advice for a reset connection. Tunnels accept a connection first, and reset it if nothing
+ * listens at their far end.
+ */
 const CHECK_FAR_END =
   "Is the exporter running? A tunnel such as ssh -L hangs up when nothing listens at its far end. If it runs, check whether its port uses TLS.";
 

@@ -17,7 +17,7 @@ const FRAME_BYTES_LIMIT = 67_108_864;
 const FRAMES_LIMIT = 1_000;
 const BYTES_LIMIT = 67_108_864;
 
-/** `origin` is sent as a header; without it none is. `stop` cuts the connection. */
+/** Opens a test connection, with `origin` as its Origin header if given. `stop` closes it. */
 export function openProbe(
   url: string,
   origin: string | undefined,
@@ -48,7 +48,7 @@ export function openProbe(
 export class ExporterProbe {
   /** The first frames: texts, and the size of each binary frame. */
   readonly frames: (string | number)[] = [];
-  /** The number of all frames. */
+  /** How many frames have come, including those that were not kept. */
   frameCount = 0;
   /** How the connection ended; undefined while it is open. */
   closedWith: string | undefined;

@@ -22,10 +22,10 @@ import { POLICY_VIOLATION } from "./close-codes.ts";
 import { LINES_HEADER, LINES_VERSION, type RawLineFeed } from "./raw-lines.ts";
 
 export interface RunningExporter {
-  /** Its address on this machine. */
+  /** The WebSocket URL at which this machine reaches the exporter. */
   readonly address: string;
   readonly port: number;
-  /** Closes every connection with this code and reason, and waits for that. Can be repeated. */
+  /** Closes every connection with this code and reason, and waits for that. Safe to call twice. */
   readonly close: (code: number, reason: string) => Promise<void>;
 }
 
@@ -37,7 +37,9 @@ export interface ExporterOptions {
   readonly subProtocol?: string;
   /** Handles a plain HTTP request; false if there is nothing at that path. */
   readonly onRequest?: (request: IncomingMessage, response: ServerResponse) => boolean;
-  /** Viewers that request the original lines join this, not the hub; absent without a recording. */
+  /**
+   * Serves the viewers that request a recording's original lines. Absent if no recording is played.
+   */
   readonly rawLines?: Pick<RawLineFeed, "join">;
   /** Called first when the exporter is closed. */
   readonly onClose?: (code: number, reason: string) => void;
@@ -46,11 +48,11 @@ export interface ExporterOptions {
   readonly limits?: ServerLimits;
   /** Refuses programs that send no Origin, as Go's WebSocket package does. */
   readonly requiresOrigin?: boolean;
-  /** False: answers no ping. */
+  /** Set this to false to ignore the viewers' pings. */
   readonly answersPings?: boolean;
 }
 
-/** Takes each viewer with its request. */
+/** Receives each admitted viewer, together with its HTTP request. */
 interface ViewerHub {
   /** Returns a function that removes the viewer. */
   join(viewer: WebSocket, request: IncomingMessage): () => void;
@@ -113,14 +115,15 @@ export async function openExporter(
         clearInterval(pinging);
         for (const viewer of sockets.clients) viewer.close(code, reason);
         sockets.close();
-        // Also waits for the viewers, at most `closeTimeout`.
+        // The callback waits until the viewers have disconnected, which takes at most
+        // `closeTimeout`.
         server.close(() => resolve());
         server.closeAllConnections();
       }),
   });
 }
 
-/** Returns why a handshake is refused, or undefined, for the current number of viewers. */
+/** Returns a check that gives the reason to refuse a handshake, or undefined to accept it. */
 function createHandshakeCheck(
   guard: AccessGuard,
   limits: ServerLimits,
@@ -156,7 +159,10 @@ function socketOptions(
   return wanted;
 }
 
-/** Every ping is answered, so a viewer that sends many and reads nothing would fill the memory. */
+/**
+ * Disconnects a viewer that sends too many frames. Otherwise one that pings but never reads would
+ * fill our memory with pongs.
+ */
 function limitFramesOf(viewer: WebSocket, limits: ServerLimits): void {
   const isWithinRate = createRateLimiter(
     { perSecond: limits.framesPerSecond, burst: limits.frameBurst },

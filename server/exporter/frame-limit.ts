@@ -1,6 +1,6 @@
 /**
- * Cuts WebSocket messages that are too long out of a client's connection, before the package `ws`
- * sees them: it would end the connection.
+ * Removes oversized WebSocket messages from a client's connection before the package `ws` sees
+ * them, because `ws` would close the connection.
  */
 import type { Duplex } from "node:stream";
 
@@ -17,7 +17,9 @@ const CONTROL_FRAMES = 0x08;
 const MASK = 0x80;
 const LENGTH = 0x7f;
 
-/** `stream`: the socket after the handshake, whose data nobody has read yet. */
+/**
+ * Limits messages to `limit` bytes. Call this right after the handshake, before `stream` is read.
+ */
 export function limitMessages(stream: Duplex, limit: number): FrameLimit {
   const cut = new Map<number, number>();
   let received = 0;
@@ -29,7 +31,7 @@ export function limitMessages(stream: Duplex, limit: number): FrameLimit {
   const push = stream.push.bind(stream);
   const unshift = stream.unshift.bind(stream);
   stream.push = (chunk: Buffer | null) => push(chunk === null ? chunk : filter(chunk));
-  // `ws` puts back what arrived together with the handshake.
+  // `ws` uses `unshift` for bytes that arrived with the handshake, so filter those too.
   stream.unshift = (chunk: Buffer) => unshift(filter(chunk));
   return {
     nextCutLength() {
@@ -55,7 +57,7 @@ function readHeader(bytes: Buffer, at: number): FrameHeader | undefined {
   if (first === undefined || second === undefined) return undefined;
   const short = second & LENGTH;
   const lengthBytes = short === 126 ? 2 : short === 127 ? 8 : 0;
-  // No server may mask its frames; `ws` then ends the connection.
+  // A masked frame has four more header bytes. Servers must not send one, and `ws` will reject it.
   const headerLength = 2 + lengthBytes + ((second & MASK) === 0 ? 0 : 4);
   if (at + headerLength > bytes.length) return undefined;
   if (lengthBytes === 0) return { first, headerLength, payloadLength: short };
@@ -122,7 +124,7 @@ function createFrameFilter(
 
 const NO_BYTES = Buffer.alloc(0);
 
-/** Copies nothing where nothing was cut. */
+/** Concatenates the parts. A single part, the usual case, is returned without copying. */
 function join(parts: readonly Buffer[]): Buffer {
   const [only] = parts;
   return parts.length === 1 && only !== undefined ? only : Buffer.concat(parts);

@@ -1,4 +1,6 @@
-/** Serves lines that are still being written as an exporter. */
+/**
+ * An exporter for input that is still being written, such as a followed log or a program's output.
+ */
 import type { IncomingMessage } from "node:http";
 import type { WebSocket } from "ws";
 import { type Result, START } from "../../src/core/base/index.ts";
@@ -16,7 +18,7 @@ import { type ProcessClock, systemClock } from "../shared/clock.ts";
 
 interface LiveExporterOptions extends Pick<ExporterOptions, "listenOn" | "guard"> {
   readonly lines: LiveLines;
-  /** Resolves when no more lines can come; viewers learn that. */
+  /** Resolves when the input has ended. The viewers' connections are then closed. */
   readonly ended?: Promise<void>;
 }
 
@@ -59,7 +61,9 @@ export async function openLiveExporter({
 
 const ENDED = "the input ended";
 
-/** Sends the frames of live lines to viewers; with their times to those that asked for the past. */
+/**
+ * Sends new frames to viewers. Those who asked for the past also get each frame's original time.
+ */
 class LineHub {
   readonly #lines: LiveLines;
   readonly #plain: Hub;
@@ -86,25 +90,26 @@ class LineHub {
     const news = this.#lines.news();
     if (news === undefined) return;
     this.#timed.broadcast({ at: START, wire: writePast(news) });
-    // The Export API can't take anything back: its viewers get the cluster as it is now.
+    // The plain Export API can't correct earlier frames, so send the current state after a
+    // correction.
     const wires = news.frames.map(({ wire }) => wire);
     for (const wire of news.revises ? [wires.at(-1) ?? this.#lines.state()] : wires)
       this.#plain.broadcast({ at: START, wire });
   }
 }
 
-// Lines that are still being written, as an exporter's messages, and when to read them.
+// The interface of a live input, and the timer that polls it.
 
 export interface LiveLines {
-  /** How many have come. */
+  /** How many lines have been read. */
   readonly lineCount: number;
   /** What has happened since the last call, with its times; undefined if nothing has. */
   news(): Past | undefined;
-  /** The cluster as the newest lines leave it, as a `state` message. */
+  /** The cluster after the newest line, as a `state` message. */
   state(): string;
-  /** All that came so far, and what the time is now. */
+  /** All frames so far with their times, and the current time. */
   past(): Past;
-  /** The frame that follows the past, if that says nothing, or a viewer may skip it. */
+  /** An extra frame to send after the past, in case the past is empty or the viewer skips it. */
   greeting(): string | undefined;
 }
 
@@ -113,8 +118,8 @@ const PAUSE_MS = { least: 20, most: 100 };
 export const BACKLOG_LINES = 200;
 
 /**
- * Calls `update` again and again. While a backlog comes in, that takes at most half of the time.
- * Returns a function that ends it.
+ * Calls `update` repeatedly. While a backlog is being read, updates take at most half of the time.
+ * Returns a function that stops the calls.
  */
 export function paceUpdates(
   lines: Pick<LiveLines, "lineCount">,

@@ -2,7 +2,7 @@
 import { LINE, readRecordingLine } from "../../src/core/stream/recording/index.ts";
 import { NORMAL_CLOSURE } from "./close-codes.ts";
 
-/** The header in both the request and the response. Its value is the version of the format. */
+/** The HTTP header that requests and confirms original lines. Its value is the format's version. */
 export const LINES_HEADER = "raftglass-lines";
 export const LINES_VERSION = "1";
 
@@ -16,12 +16,12 @@ interface RawLineViewer {
 /** At most this many bytes wait for one viewer. Later lines follow when it has read them. */
 const BUFFER_LIMIT = 1_048_576;
 
-/** `lines` gives the lines of the recording, from the first on, to each viewer. */
+/** `lines` is called once for each viewer, and returns the recording's lines from the start. */
 export function createRawLineFeed(lines: () => Iterable<string>) {
   const pumps = new Set<() => void>();
   let playedFrames = 0;
   return {
-    /** Lines up to this number of frames may be sent. */
+    /** Sets how many frames have been played, and sends viewers the lines up to there. */
     setPlayedFrames(frames: number) {
       // A loop starts again at 0, but lines that were played stay available.
       playedFrames = Math.max(playedFrames, frames);
@@ -57,11 +57,14 @@ export type RawLineFeed = ReturnType<typeof createRawLineFeed>;
 
 interface NumberedLine {
   readonly line: string;
-  /** The number of frames up to and with this line. */
+  /** The number of frames up to and including this line. */
   readonly frames: number;
 }
 
-/** Only complete lines: a crash may have left a part of one. */
+/**
+ * Pairs each line with the count of frames so far. Skips invalid lines, such as one that a crash
+ * cut off.
+ */
 function* numberLines(lines: Iterable<string>): Generator<NumberedLine> {
   let frames = 0;
   for (const line of lines) {

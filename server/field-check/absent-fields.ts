@@ -1,4 +1,4 @@
-/** Names the optional fields that an exporter has not sent, and what each would bring. */
+/** Lists the optional fields that an exporter has not sent, and what each would enable. */
 import type { Message, NodeReport, RaftFacts } from "../../src/core/stream/protocol/index.ts";
 import type { FieldRemark } from "./field-check.ts";
 

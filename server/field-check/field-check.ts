@@ -14,13 +14,16 @@ import { specifiedForm } from "./go-dialect.ts";
 import { SHAPES, type Shape, expectationFor, fieldOf, resolved } from "./shapes.ts";
 import { meantName } from "./spelling.ts";
 
-/** Two sentences about one field. */
+/** What is wrong with one field, and what to do about it. */
 export interface FieldRemark {
   readonly found: string;
   readonly advice: string;
 }
 
-/** An object in a message. `path` ends in a dot, unless it is the message itself. */
+/**
+ * A JSON object within a message. `path` is a prefix such as `node.`, and empty for the message
+ * itself.
+ */
 interface Place {
   readonly json: JsonObject;
   readonly shape: Shape;
@@ -61,7 +64,7 @@ export class FieldCheck {
       if (origin !== undefined) this.isExporter = originTraits(origin).showsRealCalls;
     }
     const shape = MESSAGES.get(type);
-    // The decoder refuses other types, and says why.
+    // Unknown types need no remark here, because the decoder reports them.
     if (shape === undefined || !this.isExporter) return;
     this.#checkObject({ json: specifiedForm(message), shape, path: "" });
     if (typeof ts === "number" && !isPlausibleTime(ts))
@@ -97,7 +100,8 @@ export class FieldCheck {
       this.#say(found, "Leave out what is unknown.");
     } else if (Array.isArray(value) && shape.items !== undefined) {
       const items = resolved(shape.items);
-      // A node has one name in both types of message, so that its mistakes are told once.
+      // Use the path `node` in both `state` and `nodechange`, so that each mistake is reported
+      // once.
       const itemPath = items === SHAPES.RaftNode ? "node" : `${path}[]`;
       for (const item of value) this.#checkValue(item, items, itemPath, parent);
     } else if (isObject(value) && shape.properties !== undefined) {
@@ -106,7 +110,7 @@ export class FieldCheck {
     }
   }
 
-  /** Returns the path of the field that was probably meant. */
+  /** Reports an unknown field, and returns the path of the field that was probably meant. */
   #checkUnknown(name: string, place: Place): string | undefined {
     // A payload may have any field, so only near misses are worth a remark there.
     const isOpen = place.shape.additionalProperties === true;
@@ -141,7 +145,10 @@ function meantIn({ json, shape, path }: Place, name: string): string | undefined
   return meant === undefined || meant in json ? undefined : path + meant;
 }
 
-/** Looks one level down and one level up: `term` beside `state` belongs in `raft`. */
+/**
+ * Finds a misplaced field one level down or up. For example, `term` beside `state` belongs in
+ * `raft`.
+ */
 function meantNear({ json, shape, path, parent }: Place, name: string): string | undefined {
   for (const [key, field] of Object.entries(shape.properties ?? {})) {
     const inner = isObject(json[key]) ? json[key] : {};

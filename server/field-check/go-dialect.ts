@@ -8,7 +8,9 @@ function isZero(value: unknown): boolean {
   return Object.values(value).every((each) => each === "");
 }
 
-/** Drops the zero-valued fields of other types of message, and lifts a nested event. */
+/**
+ * Drops the empty fields that belong to other message types, and moves `data.event` up into `data`.
+ */
 export function specifiedForm(message: JsonObject): JsonObject {
   const { type, data } = message;
   if (!isObject(data)) return message;
@@ -16,7 +18,7 @@ export function specifiedForm(message: JsonObject): JsonObject {
   if (!hasSiblings) return message;
   const used = Object.entries(data).filter(([key, value]) => !SIBLINGS.has(key) || !isZero(value));
   const { event, ...others } = Object.fromEntries(used);
-  // Go leaves out an empty list.
+  // Go omits an empty list of nodes, so add it back.
   if (type === "state") return { ...message, data: { nodes: [], ...others } };
   if (type === "nodechange") return { ...message, data: others };
   if (isObject(event)) return { ...message, data: { ...others, ...event } };

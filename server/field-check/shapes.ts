@@ -32,7 +32,7 @@ export function fieldOf({ properties = {} }: Shape, name: string): Shape | undef
   return Object.hasOwn(properties, name) ? properties[name] : undefined;
 }
 
-/** Says what the value should be, or nothing if it is that. Its content is not examined. */
+/** Describes the expected value if `value` doesn't fit the shape. Nested values are not checked. */
 export function expectationFor(value: unknown, shape: Shape): string | undefined {
   // The schema lists several types only to allow null.
   const type = typeof shape.type === "string" ? shape.type : shape.type?.[0];

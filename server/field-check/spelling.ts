@@ -23,7 +23,7 @@ const SYNONYMS: ReadonlyMap<string, readonly string[]> = new Map([
   ["electionTimeoutMs", ["electiontimeout"]],
 ]);
 const LONGEST_NAME = 40;
-/** Among shorter names, a difference of one letter is usually another word. */
+/** The shortest name in which typos are guessed. In shorter ones, one letter makes another word. */
 const SHORTEST_TYPO = 4;
 
 /** Finds the name that differs only in case and separators, is a synonym, or is one typo away. */

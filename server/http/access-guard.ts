@@ -37,7 +37,9 @@ export interface AccessGuard {
   linkTo(address: string): string;
 }
 
-/** Allows nothing that `URL` would read as a user name, path or query. */
+/**
+ * A valid Host header. It excludes anything that `URL` would read as a user name, path or query.
+ */
 const HOST_HEADER = /^(?:[a-z0-9._-]+|\[[0-9a-f:.]+\])(?::[0-9]{1,5})?$/i;
 
 export function createAccessGuard(allowed: GuardOptions): AccessGuard {
@@ -47,7 +49,7 @@ export function createAccessGuard(allowed: GuardOptions): AccessGuard {
     const name = machineName().toLowerCase();
     names.add(name).add(`${name}.local`);
   }
-  // DNS can't redirect an address. A wildcard server does not know its own, so any is allowed.
+  // A server on all interfaces accepts any IP address as Host, since DNS rebinding needs a name.
   const anyAddress = isWildcard(host);
   return {
     hostOf(header) {
@@ -61,7 +63,7 @@ export function createAccessGuard(allowed: GuardOptions): AccessGuard {
       // Only browsers send an origin. Without a browser there is no page to keep out.
       if (origin === undefined) return true;
       if (origins.includes(origin.toLowerCase())) return true;
-      // "null" is the origin of file:// pages and sandboxed frames, and no URL.
+      // This also rejects "null", the origin of file:// pages and sandboxed frames.
       if (!ORIGIN.test(origin) || !URL.canParse(origin)) return false;
       const { hostname } = new URL(origin);
       // Any port is allowed: the page may come from our server, another static server or Vite.
@@ -79,7 +81,7 @@ export function createAccessGuard(allowed: GuardOptions): AccessGuard {
   };
 }
 
-/** A browser sends only scheme, host and port. */
+/** A valid Origin header, which has only a scheme, a host and a port. */
 const ORIGIN = /^https?:\/\/(?:[a-z0-9._-]+|\[[0-9a-f:.]+\])(?::[0-9]{1,5})?$/i;
 
 function normalHost(host: string): string | undefined {
@@ -88,14 +90,16 @@ function normalHost(host: string): string | undefined {
 
 // Checks every request and handshake: host, origin and token.
 
-/** The sentence says what is wrong and what to do. It never repeats what was sent. */
+/**
+ * Why a request is refused, and what to do. The sentence never echoes anything from the request.
+ */
 export interface AccessRefusal extends PlainResponse {
   readonly status: 400 | 401 | 403 | 429 | 503;
 }
 
 /** A request that passed the check. */
 interface AdmittedRequest {
-  /** The host name that it used, as in a URL. */
+  /** The host name from the request's Host header, normalised as in a URL. */
   readonly host: string;
 }
 
@@ -107,7 +111,7 @@ export function checkAccess(
   guard: AccessGuard,
 ): Result<AdmittedRequest, AccessRefusal> {
   const { headers, headersDistinct, url } = request;
-  // A proxy on the way may have read the other one.
+  // With two Host headers, a proxy may have checked a different one than we do.
   if ((headersDistinct["host"] ?? []).length > 1) {
     return fail({ status: 400, sentence: "A request must have only one Host header." });
   }
@@ -130,15 +134,18 @@ export function checkAccess(
 
 // Creates the secret token of a link, finds it in requests, and compares it in constant time.
 
-/** The name of the parameter in an address. */
+/** The query parameter that carries the token. */
 const TOKEN_PARAMETER = "token";
-/** The environment variable for a token that stays the same. */
+/** The environment variable with which users set a fixed token instead of a random one. */
 export const TOKEN_VARIABLE = "RAFTGLASS_TOKEN";
 
-/** 128 bits can't be guessed. */
+/** The size of a random token: 128 bits, which can't be guessed. */
 const RANDOM_BYTES = 16;
 const GIVEN = /^[A-Za-z0-9_-]{16,128}$/;
-/** All ports of a host share their cookies, so the name includes the port. */
+/**
+ * The prefix of the cookie's name. The port follows, because all ports of a host share their
+ * cookies.
+ */
 const COOKIE = "raftglass-";
 
 export function randomToken(): string {
@@ -178,7 +185,10 @@ export function pathWithoutToken(address: string): string {
   return parameters.size === 0 ? path : `${path}?${parameters}`;
 }
 
-/** Scripts can't read the cookie, and other sites can't send it, except by a link to the page. */
+/**
+ * The `Set-Cookie` value for the token. Scripts can't read the cookie, and requests from other
+ * sites carry it only when the user follows a link.
+ */
 export function tokenCookie(token: string, port: number): string {
   return `${COOKIE}${port}=${token}; Path=/; HttpOnly; SameSite=Lax`;
 }

@@ -16,14 +16,17 @@ export const PAGE_PORT = 10_101;
 export const HOST = "127.0.0.1";
 
 const HOST_AND_PORT = /^(\[[0-9a-f:.]+\]|[a-z0-9._-]+)(?::([0-9]{1,5}))?$/i;
-/** The `=` tells a query from a pattern of file names, such as `m?.log`. */
+/** A URL's query. It must contain `=`, so that a file pattern such as `m?.log` doesn't match. */
 const QUERY = /\/?\?[\w-]+=\S*$/;
 const FILE_NAME = /[\\/]|\.(?:log|txt|json|ndjson|jsonl|gz|tgz|xz|txz|zst|tzst|tar|zip|har|out)$/i;
 /** `user:password@host`, without a scheme. */
 const BARE_LOGIN = /^[^\s/\\:]+:(?![/\\]).*@/;
 const NO_LOGIN = "A browser sends no user name or password to a WebSocket.";
 
-/** The addresses as they are written, with lists taken apart; undefined if the words name files. */
+/**
+ * The addresses in the arguments, with comma-separated lists split. Undefined if the arguments name
+ * files.
+ */
 export function addressesAmong(words: readonly string[]): readonly string[] | undefined {
   if (words.some((word) => word === "-" || existsSync(word))) return undefined;
   const addresses = listedAddresses(words);
@@ -31,7 +34,7 @@ export function addressesAmong(words: readonly string[]): readonly string[] | un
 }
 
 export function listedAddresses(words: readonly string[]): readonly string[] {
-  // The halves of a password with a comma would not be recognised as secret.
+  // Don't split a word with a login: the halves of a password with a comma would not be masked.
   return words.flatMap((word) => (word.includes("@") ? word : splitAddresses(word)));
 }
 
@@ -40,7 +43,9 @@ function isAddress(word: string): boolean {
   return !FILE_NAME.test(word.replace(QUERY, "")) && exporterUrl(word).ok;
 }
 
-/** An address without scheme, port and query may as well be a mistyped file name. */
+/**
+ * Whether an address is only a name, without scheme, port or query. It may be a mistyped file name.
+ */
 export function isBareName(address: string): boolean {
   return !/[:?]/.test(address) && !isIPv4(address);
 }
@@ -57,7 +62,7 @@ export function exporterUrls(addresses: readonly string[]): Result<readonly stri
   return list.ok ? ok(splitAddresses(list.value)) : list;
 }
 
-/** An address or a list as it may be printed, valid or not. */
+/** Masks tokens and passwords in an address or a list of addresses, even in an invalid one. */
 export function hideSecrets(text: string): string {
   if (!/[@?]|:\/\//.test(text)) return text;
   const hide = (part: string): string =>
@@ -71,7 +76,7 @@ export function hideSecrets(text: string): string {
 /** Reads `host`, `host:port` or a URL, with any query, as a WebSocket URL, or says why it can't. */
 export function exporterUrl(text: string): Result<string, string> {
   const written = text.trim();
-  // An exporter serves its page and its stream at the same address.
+  // Accept http(s):// too, because an exporter serves its page and its stream at the same address.
   if (/^(?:ws|http)s?:\/\//i.test(written)) return webSocketUrl(written.replace(/^http/i, "ws"));
   if (written.includes("://"))
     return fail("A URL must begin with ws://, wss://, http:// or https://.");
@@ -94,7 +99,7 @@ function webSocketUrl(written: string): Result<string, string> {
   return ok(root ? `${url.protocol}//${url.host}` : url.href);
 }
 
-/** An IPv6 address stands in brackets in a URL. */
+/** Puts an IPv6 address in brackets, as URLs require. */
 export function hostInUrl(host: string): string {
   return isIPv6(host) ? `[${host}]` : host;
 }
@@ -106,7 +111,7 @@ export function isLoopbackHost(host: string): boolean {
   return name === "::1" || name === "localhost" || name.endsWith(".localhost");
 }
 
-/** Whether listening there means all addresses of the machine. */
+/** Whether the host stands for all interfaces, as `0.0.0.0` and `::` do. */
 export function isWildcard(host: string): boolean {
   return host === "0.0.0.0" || (isIPv6(host) && /^[0:]+$/.test(host));
 }

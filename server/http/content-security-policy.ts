@@ -22,7 +22,7 @@ export function contentSecurityPolicy({ inPage, embedFrom = [] }: PolicyOptions)
     "connect-src 'self' ws: wss: http: https:",
     "base-uri 'none'",
     "form-action 'none'",
-    // Only these may be started, by name: simulation, reader of files, interval, service worker.
+    // Only our four workers may start. Each has its own Trusted Types policy, listed below.
     "worker-src 'self'",
     "require-trusted-types-for 'script'",
     "trusted-types raftglass-worker raftglass-reading raftglass-interval raftglass-offline",
@@ -35,8 +35,8 @@ export function contentSecurityPolicy({ inPage, embedFrom = [] }: PolicyOptions)
 }
 
 /**
- * A worker has the policy of its own script. The one that reads files runs the decompressors of xz
- * and zstd, which are WebAssembly and load from `data:` addresses. It opens no connection.
+ * The policy of the worker that reads files; workers don't inherit the page's. It allows the xz and
+ * zstd decompressors, which are WebAssembly in `data:` URLs, and no network connection.
  */
 export const READING_WORKER = {
   path: /^\/assets\/reading-worker-[\w-]+\.js$/,

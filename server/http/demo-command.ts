@@ -1,4 +1,4 @@
-/** Reads a press of the demo's buttons from the address that it was posted to. */
+/** Parses the URL to which one of the demo's buttons posts. */
 import { type Result, fail, ok } from "../../src/core/base/index.ts";
 import type {
   DemoAction,
@@ -34,7 +34,10 @@ const FORMS: readonly (readonly [actions: readonly string[], query: string])[] =
 
 export const ACTION_NAMES: readonly string[] = [...new Set(FORMS.flatMap(([actions]) => actions))];
 
-/** The parameters must fit exactly: otherwise a misspelt `member` would crash the leader. */
+/**
+ * Parses an action and its parameters, which must match exactly. Otherwise `crash` with a misspelt
+ * `member` would crash the leader.
+ */
 export function readDemoCommand(name: string, query: URLSearchParams): Result<DemoCommand, string> {
   const given = [...query.keys()].toSorted().join(" ");
   const member = query.get("member") ?? "";

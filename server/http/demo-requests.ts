@@ -1,4 +1,4 @@
-/** Takes the demo's actions, only from its own page on the machine that it runs on. */
+/** Handles the demo's HTTP actions. It accepts them only from its own page, on its own machine. */
 import type { IncomingMessage, ServerResponse } from "node:http";
 import type { DemoChoices, DemoCommand } from "../../src/core/stream/protocol/index.ts";
 import { isLoopbackHost } from "./address.ts";
@@ -6,7 +6,10 @@ import { ACTION_NAMES, readDemoCommand } from "./demo-command.ts";
 import { createRateLimiter } from "./limits.ts";
 import { sendPlainResponse } from "./plain-response.ts";
 
-/** GET lists the choices. POST, with an action's name appended, performs that action first. */
+/**
+ * A GET of this path lists the possible actions. A POST to `/demo/ACTION` performs one, then lists
+ * them.
+ */
 export const DEMO_PATH = "/demo/";
 
 export interface DemoControls {
@@ -30,7 +33,10 @@ export interface PageAudience {
 const RATE = { perSecond: 10, burst: 50 };
 const PROXY_HEADER = /^(?:forwarded|via|x-forwarded-.+|x-real-ip)$/;
 
-/** The token proves nothing here, because every link to watch has it. `host`: as requested. */
+/**
+ * Whether the request comes directly from this machine. `host` is the name in its Host header. The
+ * token can't decide this, because every viewer has it.
+ */
 export function isFromThisMachine(
   {
     socket,

@@ -19,7 +19,9 @@ export interface ServerLimits {
   readonly stalledMs: number;
   /** WebSocket handshakes per second from one address, on average. */
   readonly handshakesPerSecond: number;
-  /** Handshakes at once, for a class that reconnects through one proxy. */
+  /**
+   * The largest burst of handshakes from one address, as when a class reconnects through one proxy.
+   */
   readonly handshakeBurst: number;
   readonly viewers: number;
   /** Size of a viewer's message, in bytes. Viewers have no reason to send any. */
@@ -27,14 +29,16 @@ export interface ServerLimits {
   readonly fragments: number;
   /** The most chunks in which one frame may arrive. */
   readonly frameChunks: number;
-  /** Frames per second from one viewer, on average. Pongs make two a minute. */
+  /**
+   * Frames per second from one viewer, on average. A normal viewer sends only two pongs a minute.
+   */
   readonly framesPerSecond: number;
   readonly frameBurst: number;
 }
 
 export const SERVER_LIMITS: ServerLimits = {
   connections: 1_000,
-  // As many as the kernel may hand over at once, before the first can be read.
+  // The kernel may hand over this many connections at once, before we can read any request.
   halfOpen: 512,
   headerBytes: 16_384,
   headers: 100,
@@ -57,7 +61,7 @@ const CHECKS_PER_TIMEOUT = 5;
 /** Handles a handshake, and closes the socket itself. */
 type UpgradeHandler = (request: IncomingMessage, socket: Duplex, head: Buffer) => void;
 
-/** An HTTP server with these limits. Without `upgrade` a handshake is a plain request. */
+/** An HTTP server with these limits. Without `upgrade`, WebSocket handshakes go to `answer`. */
 export function createLimitedServer(
   limits: ServerLimits,
   answer: RequestListener,
@@ -88,7 +92,10 @@ export function createLimitedServer(
   return server;
 }
 
-/** Returns a function to call when a connection has sent a complete request. */
+/**
+ * Closes the oldest connection when more than `most` have yet to send a request. Returns a function
+ * to call when a connection has sent one.
+ */
 function limitHalfOpen(server: Server, most: number): (socket: Socket) => void {
   const waiting = new Set<Socket>();
   server.on("connection", (socket: Socket) => {
@@ -110,7 +117,10 @@ interface RateLimit {
   readonly burst: number;
 }
 
-/** Returns a function that is true while the rate is kept. `now`: milliseconds. */
+/**
+ * A token bucket. The returned function takes a token, or is false if none is left. `now` gives the
+ * time in milliseconds.
+ */
 export function createRateLimiter(
   { perSecond, burst }: RateLimit,
   now: () => number,
@@ -127,7 +137,7 @@ export function createRateLimiter(
   };
 }
 
-/** Addresses that are remembered. Beyond it the least recently seen is dropped. */
+/** How many addresses have a rate limiter. Beyond that, the least recently seen is dropped. */
 const REMEMBERED = 4_096;
 
 /** A separate limit for each address. */
@@ -147,7 +157,10 @@ export function createAddressRateLimiter(
   };
 }
 
-/** One machine may use 2^64 IPv6 addresses, which share their first half. */
+/**
+ * The key for rate limits: an IPv4 address, or an IPv6 /64 network, all of which one machine may
+ * use.
+ */
 function networkOf(address: string): string {
   const mapped = /^::ffff:([0-9.]+)$/i.exec(address);
   if (mapped?.[1] !== undefined) return mapped[1];

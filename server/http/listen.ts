@@ -6,7 +6,7 @@ import { hostInUrl } from "./address.ts";
 export interface ListenOptions {
   readonly host: string;
   readonly port: number;
-  /** The option that selects another port. */
+  /** The command-line option to suggest if the port can't be used, such as `--port`. */
   readonly portOption: string;
   /** A sentence with further advice for a port that is in use. */
   readonly hintIfTaken?: string;
@@ -14,7 +14,9 @@ export interface ListenOptions {
   readonly mayMove?: boolean;
 }
 
-/** Resolves with the port: for 0 the one that was chosen. */
+/**
+ * Starts listening, and resolves with the actual port, which the system chooses if 0 was asked for.
+ */
 export function listen(server: Server, place: ListenOptions): Promise<Result<number, string>> {
   return new Promise((resolve) => {
     const failed = (error: NodeJS.ErrnoException): void => {
@@ -27,7 +29,7 @@ export function listen(server: Server, place: ListenOptions): Promise<Result<num
     };
     const opened = (): void => {
       server.off("error", failed);
-      // Later errors concern single connections, as when no file handle is free.
+      // Ignore later errors. They affect only single connections, as when no file handle is free.
       server.on("error", () => {});
       const address = server.address();
       assert(address !== null && typeof address === "object", "a listening server has an address");

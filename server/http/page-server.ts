@@ -43,13 +43,16 @@ export interface PageServerOptions {
   readonly exporterFor: (host: string) => string;
   /** Origins that may embed the page in a frame; none by default. */
   readonly embedFrom?: readonly string[];
-  /** Further files to serve, by their path in the address. */
+  /** Further files to serve: a map from URL path to file path. */
   readonly files?: ReadonlyMap<string, string>;
-  /** The path of the one that holds the log behind the live view. */
+  /** The URL path, among `files`, of the log that the live view is made from. */
   readonly log?: string | undefined;
-  /** The query that opens `files`. */
+  /** The query string that makes the page open `files`. */
   readonly query?: string;
-  /** A port of this machine that may have another exporter. */
+  /**
+   * A local port that the page offers to connect to, because another exporter may be listening
+   * there.
+   */
   readonly offeredPort?: number;
   readonly demo?: DemoControls | undefined;
   readonly audience?: PageAudience | undefined;
@@ -62,11 +65,11 @@ const HEADERS = {
   "Referrer-Policy": "same-origin",
   "Cross-Origin-Opener-Policy": "same-origin",
   "Cross-Origin-Resource-Policy": "same-origin",
-  // Not listed, and so allowed: local network access, clipboard, full screen.
+  // Features that are not listed stay allowed: local network access, clipboard and full screen.
   "Permissions-Policy": "camera=(), microphone=(), geolocation=(), usb=(), serial=(), payment=()",
 } as const;
 
-/** Built files have plain names: no decoding, no leading dot, no empty part. */
+/** The paths that built files can have: no percent escapes, leading dots or empty segments. */
 const PLAIN_PATH = /^(?:\/[A-Za-z0-9_-][A-Za-z0-9_.-]*)+$/;
 /** Vite puts a hash of the content into these files' names. */
 const HASHED = "/assets/";
@@ -158,7 +161,9 @@ function cacheControl(path: string): string {
   return path.startsWith(HASHED) ? `public, max-age=${YEAR_S}, immutable` : "no-cache";
 }
 
-/** Moves the token from the address to a cookie: out of history, projectors and copied links. */
+/**
+ * Moves the token from the URL to a cookie, to keep it out of history, projectors and copied links.
+ */
 function moveTokenToCookie(
   request: IncomingMessage,
   response: ServerResponse,
@@ -186,7 +191,7 @@ function protectFileServer(request: IncomingMessage, response: ServerResponse): 
   });
 }
 
-/** As it is on the disk, whatever it is: the page finds that out. */
+/** Sends a file as raw bytes. The page detects its format. */
 async function sendFile(response: ServerResponse, file: string): Promise<void> {
   response.setHeader("Content-Type", "application/octet-stream");
   response.setHeader("Cache-Control", "no-store");
@@ -210,7 +215,7 @@ async function sendIndex(
   const fetchSite = typeof site === "string" ? site : undefined;
   try {
     const html = await readFile(join(folder, "index.html"), "utf8");
-    // The content differs from visit to visit.
+    // The page must not be cached, because its `<meta>` tags differ between requests.
     response.writeHead(200, {
       "Content-Type": "text/html; charset=utf-8",
       "Cache-Control": "no-store",
@@ -228,7 +233,7 @@ interface IndexPageFacts {
   readonly exporter: string;
   /** The browser's `Sec-Fetch-Site` header, which tells whether another site opened the page. */
   readonly fetchSite: string | undefined;
-  /** Where the log is that comes in live. */
+  /** The URL path of the log that the live view is made from. */
   readonly log?: string | undefined;
   /** The query to use if the page's address asks for nothing. */
   readonly query?: string | undefined;
@@ -267,25 +272,30 @@ function escaped(text: string): string {
   return text.replace(/[&<>"']/g, (character) => `&#${character.charCodeAt(0)};`);
 }
 
-// Compresses the page's scripts and styles when first asked for, so the package has them once.
+// Gzips the page's scripts and styles on first request, so the package needs no compressed copies.
 
 const TYPES = new Map([
   [".js", "text/javascript"],
   [".css", "text/css"],
 ]);
 
-/** False if nothing was sent: the file is missing, or is to be sent as it is. */
+/**
+ * Sends an asset gzipped. Resolves with false, having sent nothing, if it is missing or can't be
+ * gzipped.
+ */
 type SendGzipped = (
   name: string,
   request: IncomingMessage,
   response: ServerResponse,
 ) => Promise<boolean>;
 
-/** The names in `folder` hold a hash of the content, so what is kept never gets stale. */
+/**
+ * Caches the gzipped files of `folder`. Their names contain a content hash, so they never go stale.
+ */
 function gzippedAssets(folder: string): SendGzipped {
   const kept = new Map<string, Buffer>();
   const compress = async (name: string): Promise<Buffer | undefined> => {
-    // A file system that ignores case would let any number of spellings fill the memory.
+    // Require the exact name. On a case-insensitive disk, other spellings could fill the cache.
     if (!(await readdir(folder)).includes(name)) return undefined;
     return promisify(gzip)(await readFile(join(folder, name)));
   };

@@ -5,7 +5,7 @@ import type { Duplex } from "node:stream";
 export interface PlainResponse {
   readonly status: number;
   readonly sentence: string;
-  /** Headers beside those of every response. */
+  /** Headers to send in addition to the standard ones. */
   readonly headers?: Readonly<Record<string, string>>;
 }
 
@@ -15,7 +15,7 @@ const HEADERS = {
   "X-Content-Type-Options": "nosniff",
 } as const;
 
-/** For exporters: any page may check whether something answers here. */
+/** A header of exporters' responses, which lets any page check whether the port answers. */
 export const CROSS_ORIGIN_READABLE = { "Cross-Origin-Resource-Policy": "cross-origin" } as const;
 
 export function sendPlainResponse(
@@ -26,10 +26,10 @@ export function sendPlainResponse(
   response.end(`${sentence}\n`);
 }
 
-/** The response is dropped if it is not read within this time. */
+/** How long a refused client has to read the response before its socket is destroyed. */
 const UNREAD_MS = 1_000;
 
-/** The same on the socket of a handshake, which is closed afterwards. */
+/** Sends a plain response on the raw socket of a WebSocket handshake, and closes the socket. */
 export function refuseHandshake(
   socket: Duplex,
   { status, sentence, headers }: PlainResponse,

@@ -18,7 +18,10 @@ const UNDECODABLE =
   "The picture is incomplete: some of etcd's messages could not be decoded. They were passed on.";
 const STRANGERS =
   "The picture is incomplete: the cluster has a member that Raftglass did not start.";
-/** Nothing of such a member is seen, not even whether it runs. */
+/**
+ * A stranger is a member that the user has added. It has no proxy, so we can't even tell whether it
+ * runs.
+ */
 const STRANGERS_DOUBT = "the cluster has a member that Raftglass did not start, and can't see";
 const CORRUPT_DOUBT = "etcd has raised its CORRUPT alarm, and refuses writes";
 const KEEP_ALIVE_MS = 1_000;
@@ -37,7 +40,7 @@ export interface ReporterOptions {
   readonly version: string;
   /** False if the members are connected directly, so that their messages are not seen. */
   readonly seesMessages: boolean;
-  /** A word to add to the state of a member that is down. */
+  /** Returns a remark for the state of a member that is down, such as who crashed it. */
   readonly remarkOn: (member: Member) => string | undefined;
   readonly onMessage: (message: Message) => void;
   /** Called once for each reason why the picture is incomplete. */
@@ -48,12 +51,12 @@ export class ClusterReporter {
   readonly #options: ReporterOptions;
   /** The ids of the members, as the newest leader last listed them. Users may change them. */
   #roster: readonly string[];
-  /** The ids of members that have said that they were removed. etcd never takes an id back. */
+  /** The ids of members whose logs say that they were removed. etcd never reuses an id. */
   readonly #removed = new Set<string>();
   #survey: ClusterSurvey = { members: [], alarms: [] };
   #cuts: ReadonlySet<string> = new Set();
   #isUndecodable = false;
-  /** By member: why it has ended by itself, until it runs again. */
+  /** Why each member exited by itself. A member's entry is deleted when it restarts. */
   readonly #failures = new Map<Member, string>();
   readonly #links = new Map<string, PeerLink>();
   readonly #reported = new Map<Member, string>();
@@ -67,12 +70,15 @@ export class ClusterReporter {
       for (const other of options.members) if (one.number < other.number) this.#connect(one, other);
   }
 
-  /** Those of our members that have not been removed from the cluster. */
+  /** The members that we started, except those that were removed from the cluster. */
   get members(): readonly Member[] {
     return this.#options.members.filter(({ uuid }) => this.#roster.includes(uuid));
   }
 
-  /** A stranger may lead, and its entries reach our members unseen. */
+  /**
+   * Whether every Raft message passes our proxies and is decoded. That is not so once the user adds
+   * a member, because its messages bypass the proxies.
+   */
   get seesAllMessages(): boolean {
     return this.#options.seesMessages && !this.#isUndecodable && this.#strangers().length === 0;
   }
@@ -109,7 +115,7 @@ export class ClusterReporter {
   onSurvey(survey: ClusterSurvey): void {
     const shown = (): string => JSON.stringify([this.#describeStrangers(), this.#survey.alarms]);
     const before = shown();
-    // An alarm stays until a member says that it is gone.
+    // A survey without a list of alarms keeps the previous alarms.
     this.#survey = { ...survey, alarms: survey.alarms ?? this.#survey.alarms };
     if (shown() !== before) this.emit(this.state());
   }
@@ -157,7 +163,10 @@ export class ClusterReporter {
     for (const member of this.members) this.#report(member);
   }
 
-  /** The logs come first, so that no outcome is ahead of them. */
+  /**
+   * Reports the client's requests to this member. The other members' logs are reported first, so
+   * that a write is never shown as committed before its entry has appeared in them.
+   */
   reportRequests(member: Member): void {
     for (const other of this.members) if (other !== member) this.#report(other);
     this.#report(member, { requests: member.requests });
@@ -166,7 +175,7 @@ export class ClusterReporter {
   onStatus(member: Member, { progress }: MemberStatus): void {
     this.#report(member);
     if (progress.size === 0 || member !== this.leader) return;
-    // A leader that was cut off may not know of the last change.
+    // Ignore the member list of an outdated leader, which may have missed a membership change.
     if (this.members.some(({ state }) => state.term > member.state.term)) return;
     this.#setRoster([...progress.keys()]);
   }
@@ -235,7 +244,7 @@ export class ClusterReporter {
     const text = JSON.stringify(described);
     if (news === undefined && text === this.#reported.get(member)) return;
     this.#reported.set(member, text);
-    // The followers' entries are the leader's, so its names are enough.
+    // Only the leader's report names its entries, because the followers hold copies of them.
     const node = member.state.role === "leader" ? this.#withNames(described, member) : described;
     this.emit({ type: "nodechange", action: "update", node: { ...node, ...news } });
   }
@@ -268,8 +277,8 @@ export class ClusterReporter {
   }
 
   /**
-   * The cuts leave it no majority to lead, and if it doesn't lead, no leader to follow. The links
-   * alone decide, so a crash cuts nobody off.
+   * Whether cut links separate a leader from the majority, or another member from everyone who
+   * could lead one. Only links count, so a crash cuts nobody off.
    */
   #isCutOff(member: Member): boolean {
     if (this.#cuts.size === 0) return false;
@@ -286,9 +295,9 @@ export class ClusterReporter {
   }
 
   /**
-   * Why sound messages don't show that all is well. A member that starts takes part in Raft at once,
-   * but serves clients only when its own first entry is committed. If that entry is lost, it waits
-   * for seconds before it tries again.
+   * Why the cluster may be unhealthy although its Raft messages look normal. For example, a
+   * starting member takes part in Raft at once, but serves clients only after its own first entry
+   * is committed. If that entry is lost, the member waits for seconds before it tries again.
    */
   #doubt(): string | undefined {
     if (this.#survey.alarms?.includes("corrupt")) return CORRUPT_DOUBT;

@@ -7,7 +7,7 @@ import type { WireEntry } from "./wire-decoder.ts";
 
 const OTHER: EntryName = { kind: "other" };
 const LABEL_LENGTH = 60;
-/** Enough for a label, and for the masking of secrets to see where one ends. */
+/** How many bytes of a key or value are read: enough for a label, and to mask a whole secret. */
 const TEXT_BYTES = 512;
 
 const CHANGE_OF_ONE_MEMBER = 1;
@@ -74,7 +74,7 @@ function nameOfRequest(data: Buffer): EntryName {
 function nameOfPut(put: Buffer): EntryName {
   const keepsValue = numberIn(put, 5) !== 0;
   const key = textIn(put, 1);
-  // In the finished label, a password would seem to end at its first space.
+  // Mask the value by itself: within the label, a password would be masked only up to a space.
   const value = maskField(key, textIn(put, 2));
   return named("write", keepsValue ? `touch ${key}` : `${key} = ${value}`);
 }
@@ -84,7 +84,7 @@ function nameOfDelete(request: Buffer): EntryName {
   return named("write", `delete ${textIn(request, 1)}${isRange ? "…" : ""}`);
 }
 
-/** The log doesn't say which branch was taken, so the name must not claim one. */
+/** Names a transaction. The log doesn't say which branch was taken, so the name claims neither. */
 function nameOfTxn(txn: Buffer): EntryName {
   if (attemptOf(txn) !== undefined)
     return nameOfPut(bytesIn(bytesIn(txn, TXN.success), OPERATION.put));
@@ -96,7 +96,7 @@ function nameOfTxn(txn: Buffer): EntryName {
   return named("txn", only && `txn: maybe ${only}`);
 }
 
-/** Names the first change in a branch, and hints at further ones. */
+/** Names the first change in a transaction's branch, and adds "…" if there are more. */
 function changesIn(txn: Buffer, branch: number): string | undefined {
   const reader = new FieldReader(txn);
   let first: string | undefined;
@@ -116,7 +116,10 @@ function changeBy(operation: Buffer): string | undefined {
   return reader.field === OPERATION.txn ? "another txn" : undefined;
 }
 
-/** Up to 3.5, members announce themselves and their version in the form of etcd 2. */
+/**
+ * Names a request in the format of etcd 2, in which members up to 3.5 announce their names and the
+ * cluster's version.
+ */
 function nameOfOldRequest(request: Buffer): EntryName {
   const path = textIn(request, 3);
   if (path === "/0/version") return named("set-up", `v${textIn(request, 4)}`);

@@ -29,8 +29,8 @@ import { LOOPBACK, type PeerProxy, openPeerProxy } from "./peer-proxy.ts";
 import { type Workspace, openWorkspace } from "./workspace.ts";
 
 /**
- * A leader that is cut off steps down after one to two election timeouts. This leaves a person
- * at least four seconds to send it a write.
+ * Slow timeouts for teaching. A leader that is cut off steps down after one to two election
+ * timeouts, which leaves the user at least four seconds to send it a write.
  */
 export const TEACHING_PACE: EtcdPace = { heartbeatMs: 500, electionMs: 5_000 };
 const START_TIMEOUT_MS = 60_000;
@@ -44,15 +44,15 @@ export interface EtcdClusterOptions {
   readonly pace?: EtcdPace;
   /** Connects the members directly, to compare speeds. No message is seen, and nothing is cut. */
   readonly isDirect?: boolean;
-  /** Gives up the start. */
+  /** Aborts the start of the cluster. */
   readonly stop?: AbortSignal;
-  /** Gets the stream from its first `state`, which comes before any member runs. */
+  /** Called with each message of the Export API. The first is a `state`, before any member runs. */
   readonly onMessage?: (message: Message) => void;
-  /** Gets what the user should know while the cluster runs. */
+  /** Called with warnings for the user while the cluster runs. */
   readonly onWarning?: (sentence: string) => void;
-  /** A member has ended or was frozen, and not through this cluster's `crash`. */
+  /** Called when a member is frozen, or exits without a call of `crash`. */
   readonly onInterference?: (member: Member) => void;
-  /** A word to add to the state of a member that is down, such as who has crashed it. */
+  /** Returns a remark for the state of a member that is down, such as who crashed it. */
   readonly remarkOn?: (member: Member) => string | undefined;
 }
 
@@ -85,7 +85,10 @@ export class EtcdCluster {
   #ticking: NodeJS.Timeout | undefined;
   #phase: "starting" | "running" | "closed" = "starting";
   #startProblem: string | undefined;
-  /** What the user was told since the last restart. A full disk ends all members, and is told once. */
+  /**
+   * The warnings printed since the last restart. A full disk stops every member, but should be
+   * reported only once.
+   */
   readonly #told = new Set<string>();
 
   constructor(options: EtcdClusterOptions, program: EtcdProgram, workspace: Workspace) {
@@ -95,7 +98,7 @@ export class EtcdCluster {
     this.#workspace = workspace;
   }
 
-  /** In the order of their names, without those that a user has removed from the cluster. */
+  /** The members, sorted by name, without those that the user has removed from the cluster. */
   get members(): readonly Member[] {
     return this.#reporter.members;
   }
@@ -105,7 +108,7 @@ export class EtcdCluster {
     return this.#reporter.leader;
   }
 
-  /** Otherwise `entries` and the ends of the members' logs may be outdated. */
+  /** Whether every Raft message is decoded. If not, what we know of the logs may be outdated. */
   get seesAllMessages(): boolean {
     return this.#reporter.seesAllMessages;
   }
@@ -129,7 +132,7 @@ export class EtcdCluster {
     await process.ended;
   }
 
-  /** Starts a member that is down, from its data. */
+  /** Restarts a member that is down, with the data on its disk. */
   restart(member: Member): void {
     if (member.process !== undefined || this.#phase === "closed") return;
     const { pace = TEACHING_PACE, connect } = this.#options;
@@ -148,7 +151,7 @@ export class EtcdCluster {
     for (const proxy of this.#proxies) proxy.review();
   }
 
-  /** Kills every member and removes their data. Can be repeated. */
+  /** Kills every member and removes their data. It is safe to call this twice. */
   async close(): Promise<void> {
     this.#phase = "closed";
     clearInterval(this.#ticking);
@@ -156,7 +159,10 @@ export class EtcdCluster {
     await this.#workspace.close();
   }
 
-  /** For `openEtcdCluster`. `ports`: two for each member. Resolves with why it failed, if it did. */
+  /**
+   * Starts all members, for which `ports` has two ports each. Resolves with an error message if
+   * that fails. Only `openEtcdCluster` calls this.
+   */
   async start(ports: readonly number[]): Promise<string | undefined> {
     const { size, isDirect = false, onMessage, onWarning, remarkOn } = this.#options;
     const { entries } = this;
@@ -256,7 +262,8 @@ export class EtcdCluster {
 
   #onEnd(member: Member, log: string): void {
     const hadStarted = member.condition !== "starting" && this.#phase === "running";
-    // A removed member may end before a leader has listed the others. It did not go down.
+    // A removed member may exit before the leader reports the new member list. Drop it from the
+    // list now, so that it isn't shown as crashed.
     if (saysItWasRemoved(log)) this.#reporter.remove(member);
     member.onEnd();
     if (member.isKilled || this.#phase === "closed") return;
@@ -272,7 +279,10 @@ export class EtcdCluster {
     this.#told.add(sentence);
   }
 
-  /** Undefined for a member that ran and gave no reason: somebody has killed or removed it. */
+  /**
+   * Explains why a member exited. Undefined if it had been running and logged no fatal error, which
+   * means that somebody killed or removed it.
+   */
   #whyEnded({ place: { name } }: Member, hadStarted: boolean, log: string): string | undefined {
     if (saysDiskIsFull(log)) return fullDiskSentence(this.#options.size);
     const fatal = fatalWordsIn(log);

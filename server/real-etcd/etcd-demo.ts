@@ -17,7 +17,7 @@ export interface EtcdDemoOptions
   extends
     Omit<EtcdClusterOptions, "onInterference" | "remarkOn">,
     Pick<ExporterOptions, "guard" | "listenOn"> {
-  /** The script begins with the first viewer. `none` leaves the cluster to the caller. */
+  /** What the script does once the first viewer connects. With `none`, no script runs. */
   readonly script: "failures" | "writes" | "none";
 }
 
@@ -30,7 +30,8 @@ export async function openEtcdDemo(options: EtcdDemoOptions): Promise<Result<Etc
   const { guard, listenOn, script, onWarning = () => {} } = options;
   const director = new DemoDirector();
   const past = new KeptPast();
-  // The past begins once the cluster has formed: its start would look like an outage.
+  // Keep messages for later viewers only once the cluster has formed, because its startup would
+  // look like an outage.
   let hasFormed = false;
   const hub = createHub(undefined, () => encode(cluster.state()));
   const onMessage = (message: Message): void => {

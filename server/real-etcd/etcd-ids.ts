@@ -1,11 +1,14 @@
-/** Derives ids as etcd does. They must be known before the first connection, to follow every one. */
+/**
+ * Computes member and cluster ids as etcd does. The proxies need them before the members start, to
+ * recognise even the first connection.
+ */
 import { createHash } from "node:crypto";
 
 export function memberIdOf(advertisedUrl: string, token: string): string {
   return idOf(Buffer.from(advertisedUrl + token));
 }
 
-/** A cluster keeps the id that its first members gave it. */
+/** The cluster's id, which is a hash of its initial members' ids and never changes. */
 export function clusterIdOf(memberIds: readonly string[]): string {
   const sorted = memberIds.map((id) => id.padStart(16, "0")).toSorted();
   return idOf(Buffer.from(sorted.join(""), "hex"));

@@ -1,4 +1,6 @@
-/** The `etcd` program: whether it will do, how a member is run, and why one has ended. */
+/**
+ * Finds the `etcd` program, builds a member's command line, and reads from its log why it exited.
+ */
 import { execFile } from "node:child_process";
 import { tmpdir } from "node:os";
 import { basename } from "node:path";
@@ -39,7 +41,10 @@ export function findEtcd(path: string): Promise<Result<EtcdProgram, string>> {
   }).catch(() => fail(`${path} can't be run: ${howToGet()}.`));
 }
 
-/** An etcd that is too old probably came from the system's packages, so they won't help. */
+/**
+ * Advice on installing etcd. It omits the package managers if the etcd found is too old, because
+ * that one probably came from them.
+ */
 function howToGet(oldVersion?: string): string {
   const hasPackage = !IS_WINDOWS && oldVersion === undefined;
   const ways = hasPackage ? `apt install etcd-server, brew install etcd, or ${RELEASES}` : RELEASES;
@@ -60,19 +65,22 @@ function isAtLeast(version: string, major: number, minor: number): boolean {
 }
 
 /**
- * etcd reads every option from `ETCD_*` too, and would send its peer traffic to a proxy. Our own
- * variables hold a token and passwords, which no other program needs.
+ * The environment for etcd. It omits `ETCD_*`, which would set options, `*_PROXY`, which would
+ * redirect peer traffic, and `RAFTGLASS_*`, which may hold a token and passwords.
  */
 export function etcdEnvironment(own: NodeJS.ProcessEnv = process.env): NodeJS.ProcessEnv {
   const kept = Object.entries(own).filter(([name]) => !/^ETCD_|^RAFTGLASS_|_PROXY$/i.test(name));
-  // 3.4 refuses to start on Arm without it.
+  // etcd 3.4 refuses to start on Arm without this variable.
   const consent = process.arch === "arm64" && { ETCD_UNSUPPORTED_ARCH: "arm64" };
   return { ...Object.fromEntries(kept), ...consent };
 }
 
 export interface EtcdPace {
   readonly heartbeatMs: number;
-  /** At least five heartbeats. Each member draws its own timeout, up to twice as long. */
+  /**
+   * The election timeout, which must last at least five heartbeats. Each member picks a random
+   * timeout of up to twice this length.
+   */
   readonly electionMs: number;
 }
 
@@ -80,12 +88,14 @@ export interface MemberPlace {
   readonly name: string;
   readonly dataFolder: string;
   readonly clientUrl: string;
-  /** Where it listens for its peers, and where they are told to connect. */
+  /**
+   * Where the member really listens for peers. They connect to `advertisedUrl`, which is our proxy.
+   */
   readonly peerUrl: string;
   readonly advertisedUrl: string;
 }
 
-/** All else keeps the defaults of that version, such as whether members ask for pre-votes. */
+/** A member's command line. All other settings, such as pre-vote, keep that version's defaults. */
 export function memberFlags(
   { version }: EtcdProgram,
   member: MemberPlace,
@@ -104,12 +114,12 @@ export function memberFlags(
     `--initial-cluster-token=${cluster.token}`,
     `--heartbeat-interval=${pace.heartbeatMs}`,
     `--election-timeout=${pace.electionMs}`,
-    // The default since 3.6. Before, it took 100,000 writes to see a snapshot.
+    // Use the default of etcd 3.6. Older versions take a snapshot only after 100,000 writes.
     ...(isAtLeast(version, 3, 6) ? [] : ["--snapshot-count=10000"]),
   ];
 }
 
-/** Each member reserves two log files of 64 MB at once. */
+/** The disk space that one member needs: etcd preallocates two log files of 64 MB. */
 export const MEMBER_BYTES = 135_000_000;
 
 export function fullDiskSentence(members: number): string {
@@ -121,7 +131,10 @@ export function saysDiskIsFull(log: string): boolean {
   return /no space left on device|disk quota exceeded|not enough space on the disk/i.test(log);
 }
 
-/** The second is the panic of a removed member that a client has asked for its status. */
+/**
+ * Whether a member's log says that it was removed. "failed to find local ID" is the panic of a
+ * removed member that is asked for its status.
+ */
 export function saysItWasRemoved(log: string): boolean {
   return /the member has been permanently removed from the cluster|failed to find local ID/.test(
     log,

@@ -19,14 +19,15 @@ export class EtcdStage implements DemoStage {
   #hasPlayed = false;
   #timer: NodeJS.Timeout | undefined;
 
-  /** `tell` gets what the user at the terminal should know. */
+  /** `tell` prints a sentence on the user's terminal. */
   constructor(cluster: EtcdCluster, tell: (sentence: string) => void) {
     this.#cluster = cluster;
     this.#tell = tell;
     this.#client = new StageClient(cluster, ({ number, isServing }, kind) => {
-      // After its start, a member answers not even a local read until it has found a leader.
+      // A member that has just started needs a leader even to answer a local read.
       const asksOthers = kind !== "local-read" || !isServing;
-      // A member that we can't see may lead, or complete a majority.
+      // Blame the other members only if we see them all: an unseen one may lead, or complete a
+      // majority.
       return obstacleAt(this.cluster(), number, asksOthers && cluster.seesAllMessages);
     });
   }
@@ -60,7 +61,10 @@ export class EtcdStage implements DemoStage {
     return this.#client.results.writes;
   }
 
-  /** Plays the first script that it is given. After a sleep of the machine it goes on in step. */
+  /**
+   * Starts the script; later calls do nothing. Each line is timed from the previous one, so the
+   * lines don't all fire at once after the machine has slept.
+   */
   play(script: Iterable<ScriptLine>): void {
     if (this.#hasPlayed) return;
     this.#hasPlayed = true;

@@ -6,8 +6,8 @@ import { listen } from "../http/listen.ts";
 import { LOOPBACK } from "./peer-proxy.ts";
 
 /**
- * Below the range from which systems pick the ports of outgoing connections. Such a connection
- * could take the port of a crashed member, which then couldn't restart.
+ * The members' ports lie below the range that systems use for outgoing connections. Otherwise such
+ * a connection could take a crashed member's port, and the member couldn't restart.
  */
 const PORTS = { first: 12_000, end: 20_000 };
 const ATTEMPTS = 1_000;

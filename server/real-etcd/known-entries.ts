@@ -13,27 +13,40 @@ import { nameOfEntry } from "./entry-names.ts";
 import type { WireEntry, WireMessage } from "./wire-decoder.ts";
 
 interface TermStart {
-  /** The term's first entry, or without `previousTerm` the first that was seen. */
+  /**
+   * The index of the term's first entry. If `previousTerm` is unknown, only the lowest index seen.
+   */
   readonly first: number;
   readonly previousTerm: number | undefined;
 }
 
 const TERMS_KEPT = 1_000;
 const ENTRIES_KEPT = 4 * ENTRIES_LIMIT;
-/** An entry holds on to the whole buffer that it came in. From a larger one only its name is kept. */
+/**
+ * The largest network buffer that a stored entry may keep in memory. If an entry is a slice of a
+ * larger buffer, only its name is stored.
+ */
 const HELD_BYTES = 65_536;
-/** As many as `raft.logTerms` may have. */
+/** The most terms that the field `raft.logTerms` may list. */
 const RUNS_LIMIT = 16;
 
 export class KnownEntries {
-  /** Where every member's log ends at first: one entry of term 1 for each member, never sent. */
+  /**
+   * Where every log ends at startup. Each member begins with one entry of term 1 per member, and
+   * these entries are never sent.
+   */
   readonly firstEnd: LogPosition;
   /** The newest entry that a leader is known to have committed. */
   committed: LogPosition;
-  /** Gets the entries of every append, so most of them several times. */
+  /**
+   * Called with the entries of every append. Most entries come several times, once per follower.
+   */
   onEntries: ((entries: readonly WireEntry[]) => void) | undefined;
   readonly #starts = new Map<number, TermStart>([[1, { first: 1, previousTerm: 0 }]]);
-  /** The newest entries. Most are replaced unread under load, so they are named only on demand. */
+  /**
+   * The newest entries, by index and term. Under load most are dropped before anyone looks at them,
+   * so their names are worked out only on demand.
+   */
   readonly #recent = new Map<string, WireEntry | EntryName>();
   #newest: LogPosition = { index: 0, term: 0 };
 
@@ -42,7 +55,7 @@ export class KnownEntries {
     this.committed = this.firstEnd;
   }
 
-  /** Takes an append, and returns its last entry. */
+  /** Records the entries of an append, and returns the position of the last one. */
   addAppend({ index, logTerm, entries }: WireMessage): LogPosition {
     let last: LogPosition = { index, term: logTerm };
     this.addEntry(last);
@@ -55,21 +68,21 @@ export class KnownEntries {
     return { index: last.index, term: last.term };
   }
 
-  /** The entries of `term` begin right after `previous`. */
+  /** Records that the entries of `term` begin right after `previous`. */
   addStart(term: number, previous: LogPosition): void {
     if (previous.term >= term) return;
     this.#starts.set(term, { first: previous.index + 1, previousTerm: previous.term });
     dropOldest(this.#starts, TERMS_KEPT);
   }
 
-  /** Some log has this entry. */
+  /** Records that some member's log has an entry at this position. */
   addEntry({ index, term }: LogPosition): void {
     if (term === 0 || index >= (this.#starts.get(term)?.first ?? Infinity)) return;
     this.#starts.set(term, { first: index, previousTerm: undefined });
     dropOldest(this.#starts, TERMS_KEPT);
   }
 
-  /** The leader of `term` has committed its log up to `index`. */
+  /** Records that the leader of `term` has committed its log up to `index`. */
   addCommit(term: number, index: number): void {
     if (index > this.committed.index) this.committed = this.entryAt(term, index) ?? this.committed;
   }
@@ -88,7 +101,10 @@ export class KnownEntries {
     return index <= end.index && this.entryAt(end.term, index)?.term === term;
   }
 
-  /** An entry is lost once one is committed that can't be in the same log. Undefined if unknown. */
+  /**
+   * What became of an entry, or undefined if that is unknown. An entry is lost once a conflicting
+   * entry is committed.
+   */
   fateOf({ index, term }: LogPosition): "committed" | "uncommitted" | "lost" | undefined {
     const { committed } = this;
     if (index > committed.index) return term < committed.term ? "lost" : "uncommitted";
@@ -96,7 +112,7 @@ export class KnownEntries {
     return winner && (winner.term === term ? "committed" : "lost");
   }
 
-  /** Whether messages have lately shown each entry after index `after` in the log with this end. */
+  /** Whether we still have every entry above the index `after` in the log that ends at `end`. */
   hasSeenAll(after: number, end: LogPosition): boolean {
     for (let index = end.index; index > after; index -= 1) {
       const entry = this.entryAt(end.term, index);
@@ -108,7 +124,7 @@ export class KnownEntries {
     return true;
   }
 
-  /** Where a log ends once it has `entry`. What conflicts with that entry was overwritten. */
+  /** The new end of a log after it has stored `entry`, which overwrites any conflicting entries. */
   endWith(end: LogPosition, entry: LogPosition): LogPosition {
     if (entry.index > end.index || entry.term > end.term) return entry;
     const own = this.entryAt(end.term, entry.index) ?? entry;
@@ -144,7 +160,10 @@ export class KnownEntries {
     return entry && "data" in entry ? nameOfEntry(entry) : entry;
   }
 
-  /** Each follower is sent the same entries, and one that catches up is sent old ones. */
+  /**
+   * Stores an entry if it is newer than all before it. Repeats are common: every follower gets the
+   * same entries, and one that catches up gets old ones.
+   */
   #keep(entry: WireEntry): void {
     const { index, term } = this.#newest;
     if (entry.term < term || (entry.term === term && entry.index <= index)) return;

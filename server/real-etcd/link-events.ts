@@ -32,7 +32,7 @@ const ANSWERED: ReadonlyMap<number, number> = new Map([
   [MESSAGE.preVoteReply, MESSAGE.preVote],
 ]);
 
-/** For each type of message on a link. Elections never come near it. */
+/** How many messages of one type become events on one link. Elections stay far below this limit. */
 export const EVENT_RATE = { perSecond: 10, burst: 40 };
 
 interface WaitingCall {
@@ -51,17 +51,17 @@ export class LinkEvents {
   readonly #name: string;
   readonly #now: () => number;
   readonly #rates = new Map<number, () => boolean>();
-  /** By the type of their replies' calls: those that became events and have no reply yet. */
+  /** The calls that became events and have no reply yet, by message type. */
   readonly #waiting = new Map<number, WaitingCall[]>();
   #count = 0;
 
-  /** `name` begins the ids of its events. `now`: milliseconds. */
+  /** `name` is the prefix of the events' ids. `now` returns the time in milliseconds. */
   constructor(name: string, now: () => number) {
     this.#name = name;
     this.#now = now;
   }
 
-  /** Undefined if the call is left out. */
+  /** Returns the event for a call, or undefined if its type is unknown or over the rate limit. */
   onCall(message: WireMessage, isLost: boolean): LinkEvent | undefined {
     const { type, term, index, entries } = message;
     const details = CALLS.get(type);
@@ -78,7 +78,10 @@ export class LinkEvents {
     return { details, id, payload: callPayload(message) };
   }
 
-  /** Undefined if the reply is left out. One that settles a reported call never is. */
+  /**
+   * Returns the event for a reply, or undefined if it is over the rate limit. A reply to a call
+   * that became an event is exempt from the limit.
+   */
   onReply(message: WireMessage): LinkEvent | undefined {
     const callType = ANSWERED.get(message.type) ?? 0;
     const waiting = entryOf(this.#waiting, callType, () => []);
@@ -98,18 +101,24 @@ export class LinkEvents {
   }
 }
 
-/** An accepted append is named by its last index, and a refused one by its previous index. */
+/**
+ * Finds the call that a reply answers, or returns -1. A reply that accepts an append carries the
+ * append's last index, and a refusal carries its previous index.
+ */
 function placeOfCall(waiting: readonly WaitingCall[], reply: WireMessage): number {
   const { type, term, index, isRejected } = reply;
   if (type === MESSAGE.appendReply)
     return waiting.findIndex(
       (call) => call.term === term && (isRejected ? call.previous : call.last) === index,
     );
-  // A refused vote has the voter's own term.
+  // A refusal carries the voter's own term, which may differ from that of the call.
   return waiting.findLastIndex((call) => isRejected || call.term === term);
 }
 
-/** A follower may answer several appends at once, the last of which was left out. */
+/**
+ * Counts the waiting appends that this reply confirms indirectly, by accepting a later append that
+ * did not become an event.
+ */
 function countCovered(waiting: readonly WaitingCall[], reply: WireMessage): number {
   if (reply.type !== MESSAGE.appendReply || !isAccepted(reply)) return 0;
   return waiting.findLastIndex(({ term, last }) => term === reply.term && last < reply.index) + 1;
@@ -121,7 +130,7 @@ function callPayload(message: WireMessage): Record<string, unknown> {
     return { term, lastLogIndex: index, lastLogTerm: logTerm };
   if (type === MESSAGE.snapshot)
     return { term, lastIncludedIndex: index, lastIncludedTerm: logTerm };
-  // A heartbeat's commit index is capped for each follower, so it is no `leaderCommit`.
+  // Only appends report `leaderCommit`: etcd caps a heartbeat's commit index for each follower.
   if (type !== MESSAGE.append) return term > 0 ? { term } : {};
   const named = entries
     .slice(-ENTRIES_LIMIT)

@@ -1,4 +1,7 @@
-/** What is asked of a member at its client port. The entry point passes in the bridge's client. */
+/**
+ * The requests that the demo sends to a member's client port. The command passes in an
+ * implementation that uses the etcd bridge's client.
+ */
 import type { Result } from "../../src/core/base/index.ts";
 import type { NodeRole } from "../../src/core/stream/protocol/index.ts";
 
@@ -7,29 +10,34 @@ export interface MemberStatus {
   readonly id: string;
   readonly role: NodeRole;
   readonly term: number;
-  /** Empty if it gave no vote in its term. */
+  /** The id of the member that it voted for in this term; empty if it has not voted. */
   readonly votedFor: string;
   readonly commitIndex: number;
   readonly lastApplied: number;
-  /** By the id of every member. Empty except on the leader. */
+  /** The leader's match index for each member, by id. Empty if this member doesn't lead. */
   readonly progress: ReadonlyMap<string, { readonly match?: number | undefined }>;
 }
 
-/** What a member has applied about the whole cluster. */
+/** The cluster's member list and alarms, as one member knows them. */
 export interface ClusterSurvey {
-  /** A name is empty until that member has run. */
+  /** The members. A member's name is empty until it has started for the first time. */
   readonly members: readonly {
     readonly id: string;
     readonly name: string;
     readonly learner: boolean;
   }[];
-  /** The kinds of problem that etcd's alarms stand for. Undefined if the member doesn't tell. */
+  /**
+   * The active alarms, such as `quota` or `corrupt`. Undefined if the member didn't report them.
+   */
   readonly alarms: readonly string[] | undefined;
 }
 
 export interface CallFailure {
   readonly text: string;
-  /** After all but `refused`, the request may still take effect. An `error` is etcd's own. */
+  /**
+   * Only `refused` guarantees that the request had no effect. `error` means that etcd sent an
+   * error.
+   */
   readonly kind: "refused" | "timeout" | "error" | "unknown";
 }
 
@@ -38,7 +46,7 @@ export interface Pair {
   readonly value: string;
 }
 
-/** Its value is shortened and masked, ready to be shown. */
+/** A key and its value in the store. The value is shortened and its secrets masked, for display. */
 export interface StoredPair extends Pair {
   /** The store's revision when the key was last written. */
   readonly revision: number;
@@ -54,7 +62,10 @@ export interface StoredRange {
   readonly pairs: readonly StoredPair[];
 }
 
-/** One transaction. It puts pairs, depending on the key `guard`, and then reads `prefix`. */
+/**
+ * A transaction that puts `ifAbsent` or `ifPresent`, depending on whether the key `guard` exists,
+ * and then reads all keys with `prefix`.
+ */
 export interface GuardedWrite {
   readonly guard: string;
   readonly ifAbsent: readonly Pair[];
@@ -63,11 +74,17 @@ export interface GuardedWrite {
 }
 
 export interface MemberClient {
-  /** Undefined without an answer. A member that starts gives none until it has found a leader. */
+  /**
+   * Fetches the member's Raft state, or undefined if it doesn't answer. A starting member doesn't
+   * answer until it has found a leader.
+   */
   readonly status: () => Promise<MemberStatus | undefined>;
-  /** Undefined without an answer. It adds no entry to the log. `id` is the member's own. */
+  /**
+   * Fetches the member list and the alarms without adding an entry to the log, or undefined if the
+   * member doesn't answer. `id` is that member's id.
+   */
   readonly survey: (id: string) => Promise<ClusterSurvey | undefined>;
-  /** Looks into the member's own store, for the picture. Undefined without an answer. */
+  /** Reads keys from the member's local store, for display. Undefined if it doesn't answer. */
   readonly peek: (range: KeyRange) => Promise<StoredRange | undefined>;
   readonly read: (key: string, isLocal: boolean) => Promise<Result<StoredRange, CallFailure>>;
   readonly write: (write: GuardedWrite) => Promise<Result<StoredRange, CallFailure>>;

@@ -1,7 +1,7 @@
 /**
- * What one member has shown of its Raft state. Its messages tell most, and at once: only a leader
- * sends entries, and only a follower accepts them. Its status tells the rest, such as a leader that
- * steps down. The status has no log end, so the log is followed through the messages.
+ * Tracks one member's Raft state. Most of it follows at once from the member's messages: only a
+ * leader sends entries, and only a follower accepts them. Its polled status adds the rest, such as
+ * a leader stepping down. The status lacks the end of the log, which is known only from messages.
  */
 import type { LogPosition, NodeRole, RaftFacts } from "../../src/core/stream/protocol/index.ts";
 import type { KnownEntries } from "./known-entries.ts";
@@ -9,18 +9,24 @@ import type { MemberStatus } from "./member-client.ts";
 import { MESSAGE, type WireMessage } from "./wire-decoder.ts";
 
 export class MemberState {
-  /** Undefined until it has shown one since its start. */
+  /** Undefined after a start, until a message or a status reveals the role. */
   role: NodeRole | undefined;
   term = 0;
   end: LogPosition;
-  /** Counts what its messages have changed. A status that was asked for earlier may be outdated. */
+  /**
+   * How often a message has changed the role, term or vote. A status is outdated if this count rose
+   * while it was being fetched.
+   */
   changes = 0;
   readonly #uuid: string;
   readonly #entries: KnownEntries;
   #votedFor: string | undefined;
   #commitIndex = 0;
   #status: MemberStatus | undefined;
-  /** The term in which it last asked for votes. Its log can't change before it wins that term. */
+  /**
+   * The last term in which the member was a candidate. If it wins that term, its log still ends
+   * where its vote request said.
+   */
   #stoodIn = 0;
   #snapshotIndex = 0;
 
@@ -30,7 +36,9 @@ export class MemberState {
     this.end = entries.firstEnd;
   }
 
-  /** Only its log is sure to survive a restart. */
+  /**
+   * Forgets everything but the log when the member starts, since the rest may not have survived.
+   */
   onStart(): void {
     this.role = undefined;
     this.term = 0;
@@ -39,7 +47,7 @@ export class MemberState {
     this.#status = undefined;
   }
 
-  /** Takes a message that it sent, whether or not that arrived. */
+  /** Updates the state from a message that the member sent, whether or not it arrived. */
   onSent(message: WireMessage, target: string): void {
     const { type, index, logTerm, commit } = message;
     const role = roleShownBy(message);
@@ -73,7 +81,8 @@ export class MemberState {
     this.#status = status;
     this.#votedFor = status.votedFor;
     if (role === "leader") {
-      // A leader's own progress is the end of its log. A cluster of one shows nothing else.
+      // A leader's own match index is the end of its log. A cluster of one sends no messages, so
+      // this is the only way to learn it there.
       const index = status.progress.get(this.#uuid)?.match ?? 0;
       if (index > this.end.index) {
         this.#entries.addEntry({ index, term });
@@ -84,12 +93,15 @@ export class MemberState {
     this.#commitUpTo(commitIndex);
   }
 
-  /** It has installed a snapshot. */
+  /** Records that the member has installed a snapshot up to `index`. */
   onSnapshot(index: number): void {
     this.#snapshotIndex = index;
   }
 
-  /** `knowsLog` is false if messages were missed: the log's end is then left out. */
+  /**
+   * The member's `raft` fields. If messages were missed, `knowsLog` is false, and the log is left
+   * out.
+   */
   facts(knowsLog: boolean): RaftFacts {
     const { term, end } = this;
     const status = this.#status;
@@ -107,7 +119,10 @@ export class MemberState {
     };
   }
 
-  /** Within one term. A message may be a moment older than the status that ended its role. */
+  /**
+   * Whether a message may change the role within the current term. A delayed message must not bring
+   * back a role that a newer status has ended.
+   */
   #mayBecome(role: NodeRole): boolean {
     if (role === this.role || role === "candidate") return false;
     return role === "leader" ? this.role === "candidate" : this.role !== "leader";
@@ -119,9 +134,11 @@ export class MemberState {
       this.#votedFor = role === "leader" || role === "candidate" ? this.#uuid : undefined;
     this.role = role;
     this.term = term;
-    // What we knew may be too low. Catching up would look like a commit of an older term's entry.
+    // Forget a new leader's commit index, which we may have known too low. Correcting it later
+    // would look as if the leader had committed an entry of an older term.
     if (hasWon) this.#commitIndex = 0;
-    // A member that is alone asks nobody. Before the second term, nobody has added an entry.
+    // We know where the winner's log ends if we saw its vote request. In term 2 we know it anyway,
+    // since no log has grown yet. That covers a cluster of one, which sends no requests.
     if (hasWon && (this.#stoodIn === term || term === 2)) {
       this.#entries.addStart(term, this.end);
       // Every new leader appends a no-op.
@@ -130,8 +147,9 @@ export class MemberState {
   }
 
   /**
-   * A member has what it has committed. Its status may say so before its reply does, and the
-   * commit index must never be reported beside an entry that was overwritten meanwhile.
+   * Raises the commit index, and extends the log to the committed entry. A status may report the
+   * commit before we see the member accept that entry, and an overwritten entry must never be shown
+   * as committed.
    */
   #commitUpTo(index: number): void {
     if (index <= this.#commitIndex) return;
@@ -147,7 +165,10 @@ export class MemberState {
   }
 }
 
-/** etcd answers a leader of an older term with an append reply that confirms nothing. */
+/**
+ * Whether a reply accepts its call. An append reply with index 0 does not: etcd sends it to a
+ * leader of an older term.
+ */
 export function isAccepted({ type, index, isRejected }: WireMessage): boolean {
   return !isRejected && (type !== MESSAGE.appendReply || index > 0);
 }

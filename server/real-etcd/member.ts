@@ -11,7 +11,7 @@ import { MemberState } from "./member-state.ts";
 import { StoredValue } from "./stored-value.ts";
 import type { MemberProcess } from "./workspace.ts";
 
-/** `silent`: it runs, and has sent nothing for a while, not even its status. */
+/** `silent` means that the process runs, but has sent no message and no status for a while. */
 export type Condition = "down" | "starting" | "up" | "frozen" | "silent";
 
 export interface MemberListener {
@@ -21,28 +21,33 @@ export interface MemberListener {
 }
 
 export const TICK_MS = 100;
-/** Time is counted in ticks, so that nobody seems silent after our own process was stopped. */
+/**
+ * A member counts as silent after this many ticks without a sign of life. Ticks, unlike the clock,
+ * don't advance while our own process is suspended.
+ */
 const SILENT_TICKS = 30;
 const POLL_TICKS = 3;
-/** Most messages are answered within this time. Otherwise the status is the next sign of life. */
+/** How long to wait for a reply to a message before polling the member for a sign of life. */
 const ANSWER_MS = 10;
 
 export class Member {
-  /** From 1, as in its name. */
+  /** The number in the member's name, counted from 1. */
   readonly number: number;
   readonly uuid: string;
   readonly place: MemberPlace;
   readonly state: MemberState;
   readonly stored = new StoredValue();
-  /** What the demo's client has asked of it. The list is replaced when it changes. */
+  /**
+   * The requests that the demo's client has sent to this member. A change replaces the whole list.
+   */
   requests: readonly ClientRequest[] = [];
   condition: Condition = "down";
-  /** Both are undefined while it is down. */
+  /** `process` and `client` are undefined while the member is down. */
   process: MemberProcess | undefined;
   client: MemberClient | undefined;
-  /** It has answered a client since its start. */
+  /** Whether the member has answered on its client port since it started. */
   isServing = false;
-  /** We have killed its latest process, which may take a moment to end. */
+  /** Whether we have killed the member's latest process, which may take a moment to exit. */
   isKilled = false;
   readonly #listener: MemberListener;
   #unconfirmed: EventMessage[] = [];
@@ -105,7 +110,10 @@ export class Member {
     if (this.#ticks % POLL_TICKS === 0) void this.#poll();
   }
 
-  /** Anything came from it. So what it sends is always reported after what it has received. */
+  /**
+   * Records a sign of life, which confirms the delivery of all messages forwarded to the member.
+   * They are reported now, so that they appear before its replies.
+   */
   onHeard(): void {
     this.#hasSpoken = true;
     this.#quietTicks = 0;
@@ -115,7 +123,7 @@ export class Member {
     for (const event of this.#unconfirmed.splice(0)) this.#listener.onDelivered(event);
   }
 
-  /** The message of this event was passed on to it. */
+  /** Holds the event of a forwarded message until the member's next sign of life confirms it. */
   onPassed(event: EventMessage): void {
     if (this.condition !== "up") return;
     if (this.#unconfirmed.length === 0)
@@ -145,7 +153,7 @@ export class Member {
     const condition = this.#conditionNow();
     if (condition === this.condition) return;
     this.condition = condition;
-    // Nobody knows whether these have arrived or ever will, so they are left out.
+    // Drop the unconfirmed messages, because we can't tell whether they arrived.
     this.#unconfirmed = [];
     clearTimeout(this.#confirming);
     this.#listener.onCondition(this);

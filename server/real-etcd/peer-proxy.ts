@@ -28,7 +28,7 @@ export type Loss = Exclude<DeliveryOutcome, "delivered">;
 export interface PeerLink {
   /** Why a message can't pass now; undefined if it can. */
   obstacle(): Loss | undefined;
-  /** Without `loss`, the message was passed on. */
+  /** Called for each decoded message. `loss` is undefined if the message was forwarded. */
   onMessage(message: WireMessage, loss: Loss | undefined): void;
   onUndecodable(): void;
   /** Bytes came from the sender. */
@@ -39,34 +39,43 @@ export interface PeerLink {
 
 export interface ProxiedMember {
   clusterId(): string;
-  /** Where it really listens; undefined while it is down, when the port may be anybody's. */
+  /**
+   * The port on which the member really listens. Undefined while it is down, because another
+   * program may then have taken the port.
+   */
   peerPort(): number | undefined;
-  /** Both are undefined for an id that is not one of our members. */
+  /** The links to and from another member; undefined for an id that is not one of our members. */
   linkTo(id: string): PeerLink | undefined;
   linkFrom(id: string): PeerLink | undefined;
 }
 
 export interface PeerProxy {
   readonly port: number;
-  /** Call this when an obstacle may have come or gone. */
+  /**
+   * Opens or closes each stream to match its link. Call this when a link may have been cut or
+   * healed.
+   */
   readonly review: () => void;
   readonly close: () => void;
 }
 
 const STREAM_PATH = /^\/raft\/stream\/(message|msgapp)\/([0-9a-f]{1,16})$/;
-/** These concern one connection only. `Transfer-Encoding` stays: Node frames the body by it. */
+/**
+ * Hop-by-hop headers, which a proxy must not forward. `Transfer-Encoding` is forwarded all the
+ * same, because Node frames the body by it.
+ */
 const HOP_HEADER = /^(?:connection|expect|keep-alive|proxy-.*|te|trailer|upgrade)$/;
 
 export async function openPeerProxy(member: ProxiedMember): Promise<Result<PeerProxy, string>> {
   const reviews = new Set<() => void>();
-  // Streams never end, and a snapshot takes as long as it takes.
+  // No timeouts, because streams never end and a snapshot may take long.
   const server = createServer({ requestTimeout: 0, keepAliveTimeout: 0 }, (request, response) => {
     const exchange = { member, request, response };
     const [, format, receiver = ""] = STREAM_PATH.exec(request.url ?? "") ?? [];
     const outgoing = request.method === "GET" ? member.linkTo(receiver) : undefined;
     const incoming = member.linkFrom(String(request.headers["x-server-from"]));
     const posted = postedFormat(request);
-    // etcd refuses Raft's messages without its cluster's id, so they don't belong in the picture.
+    // etcd rejects requests with a wrong cluster id, so forward them without reporting a message.
     if (request.headers["x-etcd-cluster-id"] !== member.clusterId()) forward(exchange);
     else if (outgoing)
       passStream(exchange, outgoing, format === "msgapp" ? format : "message", reviews);
@@ -123,7 +132,7 @@ function forwardTo(port: number, { request, response }: Exchange): ClientRequest
     response.writeHead(answer.statusCode ?? 502, endToEnd(answer.headers)).flushHeaders();
     answer.pipe(response);
   });
-  // Otherwise Node would check the headers later, where nothing catches its error.
+  // Flush now, so that invalid headers throw here, where the caller catches the error.
   upstream.flushHeaders();
   request.pipe(upstream);
   return upstream;
@@ -134,11 +143,12 @@ function endToEnd(headers: IncomingHttpHeaders): IncomingHttpHeaders {
 }
 
 /**
- * The append stream has state, so a single message can't be left out of it. A cut closes the
- * receiver's connection instead, and its next request waits until the link is whole again.
+ * Forwards and decodes a stream. Appends depend on earlier ones, so single messages can't be
+ * dropped. A cut closes the receiver's connection instead, and its next request waits until the
+ * link is healed.
  *
- * The sender's connection stays open, as it would behind a real cut, so its lost messages are
- * seen. The sender closes that connection itself when the receiver is back.
+ * The sender's connection stays open, as it would behind a real cut, so we see its lost messages.
+ * The sender closes that connection itself when the receiver is back.
  */
 function passStream(
   exchange: Exchange,
@@ -149,7 +159,8 @@ function passStream(
   const { member, request, response } = exchange;
   const decoder = new WireDecoder(format);
   const onBytes = (bytes: Buffer, isPassedOn: boolean): void => {
-    // Only a cut drops messages. Without one, the receiver has died or has yet to connect again.
+    // If bytes can't be forwarded although the link isn't cut, the receiver has died or has not
+    // reconnected yet. That counts as "refused".
     const loss = isPassedOn ? undefined : (link.obstacle() ?? "refused");
     link.onSenderHeard();
     for (const message of decoder.push(bytes)) link.onMessage(message, loss);
@@ -172,7 +183,7 @@ function passStream(
   review();
 }
 
-/** Only the message is kept, so a snapshot's database flows through. */
+/** Forwards a POST and decodes its one message. A snapshot's database is streamed, not buffered. */
 function passPost(exchange: Exchange, link: PeerLink, format: WireFormat): void {
   const { request, response } = exchange;
   const decoder = new WireDecoder(format);
@@ -193,7 +204,7 @@ function passPost(exchange: Exchange, link: PeerLink, format: WireFormat): void 
   if (upstream === undefined) request.on("end", () => response.destroy());
   else upstream.on("finish", () => report(upstream.destroyed ? "refused" : undefined));
   upstream?.on("response", ({ statusCode = 0 }) => {
-    // What etcd has refused too is no missed message.
+    // Undecodable bytes count as a missed message only if etcd accepted them.
     if (decoder.isBroken && statusCode < 300) link.onUndecodable();
   });
   response.on("close", () => report(obstacle ?? link.obstacle() ?? "refused"));

@@ -7,11 +7,13 @@ import type { ValueReading } from "./stored-value.ts";
 
 interface NewestValue {
   readonly reading: ValueReading | undefined;
-  /** False if something newer may be committed, on members that can't be asked. */
+  /** False if a newer value may be committed on members that didn't answer. */
   readonly isCertain: boolean;
 }
 
-/** A member that hangs holds up the client's read for no longer than this. */
+/**
+ * How long to wait for the members' stores, so that a hung member doesn't block the client's read.
+ */
 const PATIENCE_MS = 2_000;
 
 export async function findNewestValue(cluster: EtcdCluster): Promise<NewestValue> {

@@ -1,6 +1,7 @@
 /**
- * etcd knows no serial numbers, so each write of the demo's client is a transaction that leaves a
- * receipt in the store. If its serial number has one already, it only notes that it was skipped.
+ * Gives writes the serial numbers that etcd lacks. Each write of the demo's client is a transaction
+ * that also stores a receipt: a key with its serial number. If that receipt exists already, the
+ * transaction only records that it was skipped.
  */
 import type { RequestOutcome } from "../../src/core/stream/protocol/index.ts";
 import type { GuardedWrite, StoredPair } from "./member-client.ts";
@@ -36,13 +37,13 @@ export function transactionOf(attempt: Attempt): GuardedWrite {
   };
 }
 
-/** The id of the attempt that puts this key when it is skipped. */
+/** Reads the attempt's id from a key like `raftglass/3/skipped-5`; undefined for other keys. */
 export function attemptSkippedAs(key: string): number | undefined {
   const id = SKIPPED.exec(key)?.[1];
   return id === undefined ? undefined : Number(id);
 }
 
-/** Undefined if the attempt has left no receipt so far. */
+/** What the receipts say became of an attempt. Undefined if it has left no receipt yet. */
 export function outcomeIn(
   receipts: readonly StoredPair[],
   { id }: Attempt,

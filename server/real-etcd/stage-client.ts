@@ -1,4 +1,7 @@
-/** The demo's client: it asks real members, and lists on each what it was told and what happened. */
+/**
+ * The demo's client. It sends reads and writes to real members, and reports for each request both
+ * the client's answer and what really happened.
+ */
 import { type Result, fail } from "../../src/core/base/index.ts";
 import { canRetry } from "../../src/core/stream/clients/index.ts";
 import {
@@ -19,7 +22,7 @@ import { WriteResults } from "./write-results.ts";
 
 interface Call {
   readonly member: Member;
-  /** Without what became of a write, which may still change. */
+  /** The request and its answer. A write's outcome may still change, so `write` tracks that. */
   request: ClientRequest;
   readonly write?: WriteOutcome;
 }
@@ -27,7 +30,10 @@ interface Call {
 type CallResult = Result<StoredRange, CallFailure>;
 type FindObstacle = (member: Member, kind: ClientRequest["kind"]) => RequestObstacle | undefined;
 
-/** Of a member's older requests, only those that wait or can be retried are kept. */
+/**
+ * How many of a member's newest requests are kept. Older ones stay only while they are pending or
+ * can be retried.
+ */
 const NEWEST_KEPT = 4;
 const DOWN: CallFailure = { kind: "refused", text: "it is down" };
 
@@ -94,7 +100,7 @@ export class StageClient {
     this.#publish();
   }
 
-  /** Notes in the call what the client was told. */
+  /** Sends the request, and stores the answer in `call.request`. */
   async #send(
     call: Call,
     send: (client: MemberClient) => Promise<CallResult>,
@@ -127,7 +133,10 @@ export class StageClient {
     return call;
   }
 
-  /** This runs for every append, so entries are opened only while a write's own is missing. */
+  /**
+   * Finds the log entries of our own writes. This runs for every append, so it decodes entries only
+   * while some write's entry is still unknown.
+   */
   #findEntries(entries: readonly WireEntry[]): void {
     if (
       !this.#calls.some(

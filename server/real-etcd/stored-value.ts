@@ -1,4 +1,7 @@
-/** What a member's own store holds under the demo's key. The log can't tell: an entry may fail. */
+/**
+ * Polls the value of the demo's key in a member's local store. The log can't tell the value,
+ * because a committed entry may fail when it is applied.
+ */
 import { DEMO_KEY } from "../demo/demo-script.ts";
 import { createRateLimiter } from "../http/limits.ts";
 import type { MemberClient } from "./member-client.ts";
@@ -8,20 +11,25 @@ export interface ValueReading {
   readonly value: string | undefined;
   /** The revision of the whole store. It means the same on every member. */
   readonly revision: number;
-  /** The member's applied index just before. */
+  /** The member's applied index just before the value was read. */
   readonly applied: number;
 }
 
-/** A single write shows at once, and a flood of them costs one range a second. */
+/**
+ * Limits the reads: a single write shows at once, and a flood of writes costs one read a second.
+ */
 const RATE = { perSecond: 1, burst: 8 };
-/** etcd calls an entry applied before its store has it. So it is asked again, ever more rarely. */
+/**
+ * etcd reports an entry as applied before its store has the value. So the value is read again after
+ * this pause, and then after ever longer ones.
+ */
 const FIRST_PAUSE_MS = 200;
 const LONGEST_PAUSE_MS = 10_000;
 
 export class StoredValue {
-  /** It stays when the member goes down, as a witness of what was committed. */
+  /** The last reading. It is kept when the member goes down, as evidence of what was committed. */
   last: ValueReading | undefined;
-  /** The client that got the last reading, unless a later question has failed. */
+  /** The client that got the last reading; undefined if a later read has failed. */
   #answered: MemberClient | undefined;
   #asked: { readonly client: MemberClient; readonly applied: number } | undefined;
   #isWaiting = false;
@@ -29,7 +37,7 @@ export class StoredValue {
   #dueAt = 0;
   readonly #isWithinRate = createRateLimiter(RATE, () => performance.now());
 
-  /** `raft.stored`, if the process of this client has told it. */
+  /** The text for `raft.stored`. Undefined unless `client` read it, so that a restart clears it. */
   textFor(client: MemberClient | undefined): string | undefined {
     const value = client && client === this.#answered ? this.last?.value : undefined;
     return value === undefined ? undefined : `${DEMO_KEY} = ${value}`;

@@ -14,14 +14,17 @@ const HOP_HEADERS: ReadonlySet<string> = new Set([
   "content-length",
   "transfer-encoding",
 ]);
-/** With a length that is never reached, the receiver takes a closed stream for a broken one. */
+/**
+ * Announces a length that is never reached, so that the receiver sees a closed stream as broken.
+ */
 const ENDLESS = `\r\nContent-Length: ${Number.MAX_SAFE_INTEGER}`;
-/** All tunnels read into this, and copy what they have read at once. */
+/** The read buffer that all tunnels share. Each copies its bytes out of it immediately. */
 const READ_BUFFER = Buffer.alloc(65_536);
 
 /**
- * `onBytes` gets the stream, also after the receiver's connection was closed: the sender's stays
- * open until the sender closes it. An answer other than 200 is only passed on.
+ * Connects the requester to the member's stream. `onBytes` gets the stream's bytes until the sender
+ * closes it, even if the receiver has disconnected. A response other than 200 is forwarded without
+ * calling `onBytes`.
  */
 export function openTunnel(
   request: IncomingMessage,

@@ -23,18 +23,21 @@ export const MESSAGE = {
 } as const;
 
 export interface WireEntry {
-  /** 0 for a request, otherwise a change of members. */
+  /** 0 for a normal entry; any other value is a membership change. */
   type: number;
   term: number;
   index: number;
   data: Buffer;
 }
 
-/** The connection tells who sends a message to whom. */
+/** A Raft message. It has no sender or receiver, because the connection identifies both. */
 export interface WireMessage {
   type: number;
   term: number;
-  /** With `logTerm`: the entry before an append, a candidate's last one, or a snapshot's last. */
+  /**
+   * `index` and `logTerm` identify the entry before an append, a candidate's last entry, or the
+   * last entry in a snapshot.
+   */
   index: number;
   logTerm: number;
   entries: WireEntry[];
@@ -48,18 +51,20 @@ export interface WireMessage {
  */
 export type WireFormat = "message" | "msgapp" | "snapshot" | number;
 
-/** etcd's messages have about 2.5 MB at most. A longer one is passed on, but not decoded. */
+/** The longest message that is decoded, in bytes. etcd's have about 2.5 MB at most. */
 export const MESSAGE_LIMIT = 16_777_216;
 
-/** Yields how many bytes it needs next, and is resumed with exactly those. */
+/**
+ * A generator that yields how many bytes it needs next, and is resumed with exactly those bytes.
+ */
 type Parser<Result = void> = Generator<number, Result, Buffer>;
 
 export class WireDecoder {
-  /** It met bytes that it can't decode, and ignores the rest of this connection. */
+  /** Set once bytes could not be decoded. The rest of the connection is then ignored. */
   isBroken = false;
   readonly #parser: Parser;
   #decoded: WireMessage[] = [];
-  /** Undefined once the parser has ended. */
+  /** How many bytes the parser is waiting for; undefined once it has ended. */
   #needed: number | undefined = 0;
   #parts: Buffer[] = [];
   #held = 0;
@@ -106,7 +111,7 @@ function* parse(format: WireFormat, emit: (message: WireMessage) => void): Parse
   else {
     for (;;) {
       const message = readMessage(yield* withLength());
-      // A heartbeat without a term comes from nobody: it only keeps the connection alive.
+      // A heartbeat without a term is not a Raft message: it only keeps the connection alive.
       if (message.type !== MESSAGE.heartbeat || message.term > 0) emit(message);
     }
   }
@@ -116,7 +121,10 @@ const KEEP_ALIVE = 0;
 const NEXT_ENTRIES = 1;
 const WHOLE_APPEND = 2;
 
-/** An append that continues the last one on this connection leaves out its term and index. */
+/**
+ * Parses the `msgapp` stream, in which an append that continues the previous one omits its term and
+ * index.
+ */
 function* parseAppends(emit: (message: WireMessage) => void): Parser {
   let term = 0;
   let index = 0;
@@ -203,7 +211,7 @@ function readEntry(bytes: Buffer): WireEntry {
 
 const TYPES: ReadonlySet<number> = new Set(Object.values(MESSAGE));
 
-/** Other bytes may happen to be protobuf too, and must not be shown as Raft. */
+/** Throws unless the message is plausible for Raft, since other bytes may be valid protobuf too. */
 function checked(message: WireMessage): WireMessage {
   const { type, term, index, logTerm, commit, entries } = message;
   const isInOrder =

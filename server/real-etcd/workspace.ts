@@ -19,8 +19,9 @@ import {
 } from "./etcd-program.ts";
 
 /**
- * Each line on its stdin lists the processes that run now. It is a shell, and its command line
- * doesn't name the folder, so that it survives whoever kills every `node` or `raftglass` by name.
+ * The watchdog's script. Each line on its stdin lists the running members' process ids. It is a
+ * shell script, and its command line doesn't name the folder, so it survives when somebody kills
+ * every `node` or `raftglass` by name.
  */
 const WATCHDOG = `
 trap '' INT TERM HUP
@@ -29,7 +30,7 @@ while read -r line; do pids=$line; done
 for pid in $pids; do kill -s KILL -- "-$pid"; done
 for attempt in 1 2 3; do rm -rf -- "$FOLDER" && break; sleep 1; done`;
 
-/** The same for Windows, which has no such shell and no process groups. */
+/** The watchdog's script for Windows, which has no POSIX shell and no process groups. */
 const WINDOWS_WATCHDOG = `
 let pids = [];
 for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"]) process.on(signal, () => {});
@@ -45,10 +46,10 @@ lines.on("close", () => {
   require("node:fs").rm(process.env.FOLDER, { recursive: true, force: true, maxRetries: 10 }, () => {});
 });`;
 
-/** With these options, util-linux's `setpriv` becomes a program that is killed when we end. */
+/** Options for util-linux's `setpriv`, which make Linux kill its program when our process exits. */
 const DIE_WITH_US = ["--pdeathsig", "KILL", "--"];
 
-/** So much of the end of a member's log is kept, to say why it has ended. */
+/** How many characters are kept from the end of a member's log, to explain why it exited. */
 const LOG_LENGTH = 32_768;
 
 export const CAN_FREEZE: boolean = process.platform !== "win32";
@@ -56,12 +57,15 @@ export const CAN_FREEZE: boolean = process.platform !== "win32";
 export interface MemberProcess {
   /** Undefined if the program could not be run. */
   readonly pid: number | undefined;
-  /** Resolves with the end of its log. */
+  /** Resolves with the last part of the log when the process has exited. */
   readonly ended: Promise<string>;
   readonly kill: () => void;
-  /** Only if `CAN_FREEZE`. */
+  /** Suspends or resumes the process. Call this only if `CAN_FREEZE` is true. */
   readonly setFrozen: (isFrozen: boolean) => void;
-  /** Only Linux tells of a signal that is not ours; elsewhere such a member just falls silent. */
+  /**
+   * Whether the process is suspended. Only Linux reveals that somebody else has suspended it; on
+   * other systems such a member just falls silent.
+   */
   readonly isFrozen: () => boolean;
 }
 
@@ -79,7 +83,7 @@ export async function openWorkspace(members: number): Promise<Result<Workspace, 
   const isWindows = process.platform === "win32";
   const script = isWindows ? ["-e", WINDOWS_WATCHDOG] : ["-c", WATCHDOG];
   const watchdog = spawn(isWindows ? process.execPath : "/bin/sh", script, {
-    // In a group of its own, it survives a signal to ours.
+    // In its own process group, the watchdog survives a signal that is sent to our group.
     detached: true,
     windowsHide: true,
     stdio: ["pipe", "ignore", "ignore"],
@@ -111,13 +115,13 @@ export async function openWorkspace(members: number): Promise<Result<Workspace, 
       await Promise.all([...running].map(({ ended }) => ended));
       watchdog.stdin.end();
       await watchdogEnded;
-      // Somebody may have killed the watchdog.
+      // Remove the folder here too, in case somebody has killed the watchdog.
       await rm(folder, { recursive: true, force: true, maxRetries: 10 });
     },
   });
 }
 
-/** It is tried, because BusyBox's `setpriv` and older ones lack the option. */
+/** Tests whether `setpriv --pdeathsig` works. BusyBox and older versions lack that option. */
 function canSetDeathSignal(): Promise<boolean> {
   if (process.platform !== "linux") return Promise.resolve(false);
   return new Promise((resolve) => {
@@ -140,7 +144,8 @@ async function makeFolder(members: number): Promise<Result<string, string>> {
 }
 
 function runMember(program: string, flags: readonly string[]): MemberProcess {
-  // With a group of its own, it doesn't get our Ctrl-C, and a script around etcd dies with it.
+  // In its own process group, the member doesn't get our Ctrl-C. Killing the group also kills etcd
+  // if `program` is a wrapper script.
   const child = spawn(program, flags, {
     detached: true,
     windowsHide: true,
@@ -158,11 +163,12 @@ function runMember(program: string, flags: readonly string[]): MemberProcess {
     try {
       process.kill(process.platform === "win32" ? pid : -pid, signal);
     } catch {
-      // It has just ended.
+      // The process has just exited.
     }
   };
   const kill = (): void => send("SIGKILL");
-  // Our signal to stop counts at once, although the system takes a moment to confirm it.
+  // True between our SIGSTOP and the system's confirmation, so that the member counts as frozen at
+  // once.
   let isStopping = false;
   const setFrozen = (shallStop: boolean): void => {
     isStopping = shallStop;

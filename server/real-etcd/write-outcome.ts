@@ -1,4 +1,7 @@
-/** Follows one attempt at a write through the members' logs and stores, whatever its client heard. */
+/**
+ * Finds out from the members' logs and stores what became of one attempt to write, even if the
+ * client got no answer.
+ */
 import type {
   ClientRequest,
   LogPosition,
@@ -10,15 +13,15 @@ import { type Attempt, outcomeIn, receiptsPrefix } from "./serial-numbers.ts";
 
 export class WriteOutcome {
   readonly attempt: Attempt;
-  /** Its entry, once a message has shown it. */
+  /** The position of the write's entry, once a message has carried it. */
   entry: LogPosition | undefined;
   readonly #cluster: EtcdCluster;
-  /** What its receipt says, or that it is lost. Neither can change. */
+  /** The outcome once it can no longer change: the receipt was found, or the entry is lost. */
   #final: RequestOutcome | undefined;
-  /** The revision of the store in which its receipt was last looked for. */
+  /** The store's revision at the last search for the write's receipt. */
   #searchedRevision = 0;
   #isSearching = false;
-  /** It is none of the committed entries up to this index. */
+  /** The write is known not to be among the committed entries up to this index. */
   #absentUpTo: number;
 
   constructor(attempt: Attempt, cluster: EtcdCluster) {
@@ -31,7 +34,7 @@ export class WriteOutcome {
     this.#final ??= outcomeIn(receipts, this.attempt);
   }
 
-  /** Looks for its receipt, if a store has changed since the last time. */
+  /** Looks for the write's receipt, if a member's store has changed since the last search. */
   async search(): Promise<void> {
     if (this.#final !== undefined || this.#isSearching) return;
     const witness = this.#cluster.members.find(
@@ -59,13 +62,16 @@ export class WriteOutcome {
     if (entry === undefined) return answer === "none" && this.#isInNoLog() ? "unlogged" : undefined;
     const fate = entries.fateOf(entry);
     const isHeld = members.some(({ state }) => entries.isInLog(entry, state.end));
-    // The loss is told when the audience can see it: once the last copy is overwritten.
+    // Report the loss only when viewers can see it: once the entry's last copy is overwritten.
     if (fate === "lost" && isHeld) return "uncommitted";
-    // Only its receipt tells what a committed retry has done.
+    // A committed retry may have been skipped or applied twice, so wait for its receipt.
     return fate === "committed" && attempt.id !== attempt.first ? undefined : fate;
   }
 
-  /** A leader may hold entries that it has sent to nobody, and any of them may be this write. */
+  /**
+   * Whether the write is certainly in no member's log. That requires having seen all new entries,
+   * because a leader may hold some that it has sent to nobody.
+   */
   #isInNoLog(): boolean {
     const { entries, members } = this.#cluster;
     if (!entries.hasSeenAll(this.#absentUpTo, entries.committed)) return false;

@@ -1,4 +1,4 @@
-/** Words the results of the user's last writes, for `writes` in the demo's choices. */
+/** Describes the results of the user's last writes, for the field `writes` of `DemoChoices`. */
 import type { Result } from "../../src/core/base/index.ts";
 import type { DemoWrite } from "../../src/core/stream/protocol/index.ts";
 import type { CallFailure } from "./member-client.ts";
@@ -9,7 +9,7 @@ const WRITES_KEPT = 16;
 export class WriteResults {
   writes: readonly DemoWrite[] = [];
 
-  /** Without a result, the client still waits. */
+  /** Adds or updates a write. `result` is absent while the client is still waiting. */
   note({ id, key, value }: Attempt, member: string, result?: Result<unknown, CallFailure>): void {
     const write = `${key} = ${value}`;
     const sentence = result
@@ -25,7 +25,9 @@ export class WriteResults {
   }
 }
 
-/** A client that gets no answer can't know what became of its write. */
+/**
+ * Describes a write as its client sees it. Without an answer, the client can't know the outcome.
+ */
 function resultSentence(
   write: string,
   member: string,

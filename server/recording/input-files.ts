@@ -1,4 +1,4 @@
-/** Reads the bytes of files and pipes for `core/inputs`, and stores the recording in them. */
+/** Reads files and pipes for `core/inputs`, and keeps a recording's lines on disk. */
 import { createReadStream, statSync } from "node:fs";
 import { type Readable, addAbortSignal } from "node:stream";
 import { setImmediate } from "node:timers/promises";
@@ -7,7 +7,7 @@ import { InputError, type OpenedRecording } from "../../src/core/inputs/index.ts
 import { type FoundFile, STDIN, reasonOf, reasonSentence, recordingName } from "./log-files.ts";
 import { type StoredBytes, createTemporary, openStored } from "./stored-bytes.ts";
 
-/** `notes`: what was converted or skipped. Whoever gets a recording closes it. */
+/** An open recording, which the caller must close. `notes` say what was converted or skipped. */
 export interface OpenedBytes {
   readonly recording: StoredBytes;
   readonly notes: readonly string[];
@@ -15,28 +15,33 @@ export interface OpenedBytes {
   readonly isPartial?: boolean;
   /** How long an exporter was watched, from its first message. */
   readonly listenedMs?: number;
-  /** The instant of the recording at which listening ended. It may begin with a past. */
+  /**
+   * When listening ended, in the recording's time. That includes any past which the exporter sent
+   * first.
+   */
   readonly stoppedAt?: number;
-  /** Its connection ended early, without a goodbye. */
+  /** Whether the connection was lost before the exporter had ended its stream. */
   readonly isBrokenOff?: boolean;
 }
 
 export interface OpenFailure {
   readonly sentence: string;
-  /** The same without the file's name, if the file's content is at fault. */
+  /** The error without the file's name. Present only if the file's content is at fault. */
   readonly reason?: string;
 }
 
 export interface FileOptions {
-  /** What `-` reads. */
+  /** The stream to read for the path `-`, instead of stdin. */
   readonly input?: Readable | undefined;
   readonly stop?: AbortSignal | undefined;
   readonly progress?: ((text: string) => void) | undefined;
   /** How a file is named in messages and in the history of logs. By default, by its path. */
   readonly nameOf?: (path: string) => string;
-  /** A single plain recording is not copied, so it must not be overwritten while it is open. */
+  /**
+   * Reads a single plain recording without copying it. It must then not be overwritten while open.
+   */
   readonly readsInPlace?: boolean;
-  /** The script of the threads that may read logs beside this one. */
+  /** The script for worker threads that read logs in parallel. */
   readonly threadScript?: URL | undefined;
 }
 
@@ -46,7 +51,7 @@ export type OpenBytes = (
   options: Pick<FileOptions, "input" | "stop">,
 ) => Promise<Result<OpenedBytes, OpenFailure>>;
 
-/** A file, or the copy of a pipe: each is read twice, which a pipe does not allow. */
+/** A file to read. Input is read twice, so a pipe is first saved to the temporary file `copy`. */
 export interface InputSource extends Pick<FoundFile, "refusal"> {
   readonly file: string;
   readonly size?: number;
@@ -91,14 +96,17 @@ export async function* blocksOf(
     }
   } catch (error) {
     stop.throwIfAborted();
-    // An `InputError` costs only this file, not those opened with it.
+    // With an `InputError` only this file is skipped, and the others are still read.
     throw new InputError(name, reasonSentence(error));
   } finally {
     if (stored !== copy) stored?.close();
   }
 }
 
-/** A temporary copy of the lines; or `only` itself, if it holds exactly these lines. */
+/**
+ * Copies a recording's lines to a temporary file. If `only`, the sole input, already holds exactly
+ * these lines, it is used instead.
+ */
 export async function storedLines(
   { parts }: OpenedRecording,
   only?: InputSource,
@@ -124,7 +132,7 @@ export function failureOf(title: string, error: unknown): OpenFailure {
   return { sentence: `${name} ${error.refusal}`, reason: error.message };
 }
 
-// Says how far the files are read, and lets the user stop between two parts of one.
+// Reports the progress of reading, and lets the user stop in the middle of a file.
 
 export function trackProgress(files: readonly InputSource[], { progress, stop }: FileOptions) {
   const furthest = new Map<string, number>();
@@ -138,7 +146,7 @@ export function trackProgress(files: readonly InputSource[], { progress, stop }:
     progress?.(`Reading ${what}: ${megabytes(bytes)} of ${all} MB${more}`);
   };
   return {
-    /** A file is read up to that byte. Its beginning is read more than once. */
+    /** Records that a file was read up to byte `read`. Bytes that are read twice count once. */
     onRead: (name: string, read: number) => {
       const before = furthest.get(name) ?? 0;
       furthest.set(name, Math.max(before, read));
@@ -148,7 +156,7 @@ export function trackProgress(files: readonly InputSource[], { progress, stop }:
     onUnpacked: async (length: number) => {
       unpacked += length;
       show();
-      // Signals and the messages of other threads arrive only now.
+      // Yield to the event loop, so that signals and messages from worker threads are handled.
       await setImmediate();
       stop?.throwIfAborted();
     },

@@ -10,12 +10,12 @@ import { hideSecrets } from "../http/address.ts";
 /** Stands for stdin in place of a file. */
 export const STDIN = "-";
 const FILES_LIMIT = 10_000;
-/** With folders and links, so that a link to a whole disk is refused before it is walked. */
+/** The most files, folders and links to visit, so that a link to a whole disk is refused early. */
 const ENTRIES_LIMIT = 100_000;
 
 export interface FoundFile {
   readonly path: string;
-  /** Why it is not opened, though it is in a folder. */
+  /** Why this file, which was found in a folder, is skipped. */
   readonly refusal?: Pick<InputError, "message" | "fault">;
 }
 
@@ -39,7 +39,10 @@ export async function findLogFiles(
   return ok(files);
 }
 
-/** A file that links lead to comes once, by its own name if it can. Undefined: too many. */
+/**
+ * Lists the files below `root`, or undefined if there are too many. A file that links also lead to
+ * is listed once, preferably under its own name.
+ */
 async function filesIn(root: string): Promise<readonly FoundFile[] | undefined> {
   const top = await realpath(root);
   const found: FoundFile[] = [];
@@ -49,7 +52,8 @@ async function filesIn(root: string): Promise<readonly FoundFile[] | undefined> 
   const skip = (path: string, message: string, fault: InputError["fault"]): void =>
     void found.push({ path, refusal: { message, fault } });
   const visit = async (path: string, isLink: boolean): Promise<void> => {
-    // Waiting for another thread takes longer than these calls, and a bundle has thousands.
+    // Synchronous calls are faster here than the thread pool, and a folder may have thousands of
+    // files.
     const real = realpathSync.native(path);
     if (seen.has(real)) return;
     seen.add(real);
@@ -60,7 +64,7 @@ async function filesIn(root: string): Promise<readonly FoundFile[] | undefined> 
       for (const entry of await readdir(path, { withFileTypes: true }))
         (entry.isSymbolicLink() ? links : plain).push(join(path, entry.name));
     } else if (!status.isFile()) skip(path, "It is a pipe, a socket or a device.", "no-log");
-    // The files of /proc have no size, and reading some of them never ends.
+    // Skip files of size 0. Those in /proc report that size, and reading some of them never ends.
     else if (status.size === 0) skip(path, "This file is empty.", "no-log");
     else found.push({ path });
   };
@@ -94,7 +98,10 @@ export function reasonOf(error: unknown): string {
   return error instanceof Error ? error.message : "the reason is unknown.";
 }
 
-/** A fact needs up to a kilobyte, with its share of the history. The program needs 64 MB. */
+/**
+ * How many facts from logs fit into the heap. Each needs up to 1 kB, including its share of the
+ * history, and the program itself needs 64 MB.
+ */
 export function roomForFacts(): number {
   const facts = (getHeapStatistics().heap_size_limit - 64e6) / 1_000;
   return Math.max(1, Math.floor(facts / 50_000)) * 50_000;

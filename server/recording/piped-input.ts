@@ -1,4 +1,4 @@
-/** Stores piped input, and tells a file from lines that are still being written. */
+/** Stores piped input, and decides whether it is a complete file or a live stream. */
 import {
   appendFileSync,
   closeSync,
@@ -19,7 +19,7 @@ interface Arrival {
 }
 
 export interface PipedInput {
-  /** Holds everything so far. */
+  /** The path of a temporary file with all input so far. */
   readonly file: string;
   /** The input has ended. Otherwise `rest` continues where the file ends, and appends to it. */
   readonly isWhole: boolean;
@@ -29,16 +29,19 @@ export interface PipedInput {
   readonly remove: () => void;
 }
 
-/** A program that follows a log prints what is there at once, and then waits. */
+/**
+ * Input that pauses for this long is live: `tail -f` prints the existing lines at once, and then
+ * waits.
+ */
 const QUIET_MS = 1_000;
-/** Input beyond this is followed but not stored, so that it can't fill the disk. */
+/** The most bytes to store. Further input is still shown, but can't fill the disk. */
 export const STORED_BYTES = 2_000_000_000;
 /** Input that never pauses becomes a live view after this time. */
 const PATIENCE_MS = 5_000;
 
 /**
- * `mustEnd`: by its first bytes the input is a file, however slowly it comes. Throws the system's
- * error, such as a full disk.
+ * Stores input until it ends or turns out to be live. If `mustEnd` recognises the first bytes as a
+ * file, such as an archive, it waits for the end. Throws system errors, such as a full disk.
  */
 export async function storeInput(
   input: Readable,
@@ -84,7 +87,10 @@ export async function storeInput(
   }
 }
 
-/** The stored blocks once more. `onArrival` gets the time of each before it is read. */
+/**
+ * Reads the stored blocks again. Before each block, `onArrival` gets the time at which it first
+ * came.
+ */
 export function* storedBlocks(
   { file, arrivals }: PipedInput,
   onArrival: (at: number) => void,
@@ -107,7 +113,9 @@ function quietAfter(milliseconds: number): Promise<"quiet"> {
   });
 }
 
-/** Also adds each block to the file, until the disk refuses it. */
+/**
+ * Yields the blocks, and appends each to the file until the size limit is reached or a write fails.
+ */
 async function* stored(
   blocks: AsyncIterable<Buffer>,
   file: string,

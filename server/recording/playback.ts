@@ -10,14 +10,16 @@ interface PlaybackHandlers {
   onEnd(): void;
 }
 
-/** After this many frames at once, sockets are served first. */
+/** The most frames to send in one go before the event loop gets a turn. */
 const BURST_LIMIT = 2_000;
-/** Beyond this delay the machine slept or is too slow. The lost time is skipped, not caught up. */
+/**
+ * If playback is later than this, as after the machine slept, it resumes instead of catching up.
+ */
 const LATE_MS = 2_000;
-/** Timers can wait at most 2^31 ms. A day is enough. */
+/** The longest delay of one timer: a day, which is well below Node's limit of 2^31 ms. */
 const MAX_DELAY_MS = 86_400_000;
 
-/** Starts at once. Returns a function that stops it. */
+/** Starts playing at once. Returns a function that stops the playback. */
 export function startPlayback(
   schedule: FrameSchedule,
   clock: ProcessClock,
@@ -53,7 +55,7 @@ export function startPlayback(
   };
 }
 
-/** Without a next frame it returns at once, to end. */
+/** The delay until the next frame. It is 0 if there is none, so that playback ends at once. */
 function delayUntil(dueAt: number | undefined, elapsed: number): number {
   return dueAt === undefined ? 0 : clamp(dueAt - elapsed, 0, MAX_DELAY_MS);
 }
@@ -69,15 +71,18 @@ interface PlaybackOptions {
 }
 
 export interface FrameSchedule {
-  /** How many frames are before `start`: part of the state, but never sent. */
+  /** How many frames precede `start`. They make up the initial state, but are not sent. */
   readonly skippedCount: number;
   /** The `n`th frame to play, from 0; undefined after the end. */
   frame(n: number): Frame | undefined;
-  /** When it is due, since the start of the first pass. */
+  /** When the `n`th frame is due, counted from the start of playback. */
   dueAt(n: number): Duration | undefined;
 }
 
-/** A pause between two passes, in recorded time. Without it one frame would loop endlessly fast. */
+/**
+ * The pause before a loop repeats, in recorded time. Without it, a single frame would loop at full
+ * speed.
+ */
 const BETWEEN_PASSES_MS = 1_000;
 
 /** `start` must not be after the last frame. */

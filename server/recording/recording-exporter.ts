@@ -29,7 +29,7 @@ export interface RecordingExporterOptions extends Omit<ExporterOptions, "hub" | 
 }
 
 export interface RecordingExporter extends RunningExporter {
-  /** Describes the recording. */
+  /** The recording's name and length, for the user. */
   readonly title: string;
   /** Sentences about lines that were skipped. */
   readonly complaints: readonly string[];

@@ -31,9 +31,12 @@ interface OpenRecording {
   close(): void;
 }
 
-/** The entries between two pauses for signals and sockets. */
+/** How many entries are read before the event loop gets a turn to handle signals and sockets. */
 const ENTRIES_A_TASK = 20_000;
-/** Texts this small are freed cheaply. Parts of a megabyte make V8 collect its whole heap. */
+/**
+ * How many bytes are decoded at a time. V8 frees small strings cheaply, whereas strings of a
+ * megabyte make it collect the whole heap.
+ */
 const PART_BYTES = 65_536;
 
 /**
@@ -70,7 +73,9 @@ function* entriesOf(bytes: StoredBytes): Generator<RecordingEntry> {
   if (last !== undefined) yield last;
 }
 
-/** `input`: what `-` reads, until its end or until `stop`. */
+/**
+ * Opens a recording to be played. The path `-` reads `input` until it ends or `stop` is aborted.
+ */
 export async function openRecording(
   openBytes: OpenBytes,
   path: string,
@@ -105,7 +110,9 @@ export async function openRecording(
   });
 }
 
-/** Reads frames again when they are needed. That is quick in their order, and slow backwards. */
+/**
+ * Reads frames from the disk on demand. Going forwards is fast; going back rereads from the start.
+ */
 class StoredFrames implements FrameList {
   readonly length: number;
   readonly #bytes: StoredBytes;
@@ -154,12 +161,12 @@ export function recordingSizeText(frames: FrameList): string {
   return `${countOf(frames.length, "frame")}, ${seconds} s`;
 }
 
-/** The recording as it may be passed on. */
+/** The recording's text in parts, with its secrets masked. */
 export function* redactedParts(bytes: StoredBytes): Generator<string> {
   for (const part of partsOf(bytes)) yield redactRecording(part);
 }
 
-/** The bytes as texts of whole lines; only the last may lack its end. */
+/** Decodes the bytes into parts that consist of whole lines. Only the last may lack its newline. */
 function* partsOf(bytes: StoredBytes): Generator<string> {
   const cutter = new PartCutter();
   for (const block of bytes.blocks(PART_BYTES))

@@ -1,6 +1,6 @@
 /**
- * Writes the lines of a recording at once, so that a crash loses only the last one. A file whose
- * name ends in `.gz` is compressed, and loses its last second.
+ * Writes each line of a recording immediately, so that a crash loses at most the last line. A `.gz`
+ * file is compressed, and a crash loses its last second.
  */
 import {
   closeSync,
@@ -23,9 +23,11 @@ export interface RecordingSink {
   readonly files: readonly string[];
   /** `line` includes its line end. Throws the system's error, such as a full disk. */
   write(line: string): void;
-  /** Further lines go to a new file. Returns its path; undefined for stdout, which goes on. */
+  /**
+   * Switches to a new file and returns its path. On stdout it does nothing, and returns undefined.
+   */
   startNextFile(): string | undefined;
-  /** Throws like `write`: a compressed file writes its end. */
+  /** May throw like `write`, because a compressed file writes its trailer when it is closed. */
   close(): void;
 }
 
@@ -91,7 +93,8 @@ class FileSink implements RecordingSink {
 
   #writeBytes(data: Uint8Array): void {
     const { descriptor, isNew } = this.#file;
-    // The file may be a device, which has no length.
+    // Empty an existing file before the first write, unless it is a device, which can't be
+    // truncated.
     if (this.#isUntouched && !isNew && fstatSync(descriptor).isFile()) ftruncateSync(descriptor);
     this.#isUntouched = false;
     for (let place = 0; place < data.length;) {
@@ -185,7 +188,7 @@ class GzipLines {
   #hasWaiting = false;
   #isEmpty = true;
 
-  /** Like all methods, `write` may throw the system's error. */
+  /** `write` receives the compressed bytes. If it throws, so does the method that called it. */
   constructor(write: (compressed: Uint8Array) => void) {
     this.#deflate = new Deflate({ gzip: true });
     this.#deflate.onData = write;
@@ -203,7 +206,7 @@ class GzipLines {
     this.#hasWaiting = false;
   }
 
-  /** Without a line nothing is written. */
+  /** Writes gzip's trailer, unless no line was ever added. */
   end(): void {
     if (this.#isEmpty) return;
     this.#deflate.push(new Uint8Array(), Z_FINISH);

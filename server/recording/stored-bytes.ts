@@ -15,13 +15,14 @@ import { setImmediate } from "node:timers/promises";
 import { promisify } from "node:util";
 
 const BLOCK_BYTES = 1_048_576;
-/** After so much, blocks that are read ahead are this large: each costs more than its lines do. */
+/**
+ * After this many bytes, `blocksAhead` reads blocks of this size, to lower the overhead per block.
+ */
 const LARGE_BYTES = 4 * BLOCK_BYTES;
-/** For a smaller file, asking another thread takes longer than reading it. */
+/** Files below this size are read synchronously, which is faster than using the thread pool. */
 const SMALL_BYTES = BLOCK_BYTES / 4;
 const readLater = promisify(read);
 
-/** An open file. */
 export class StoredBytes {
   #file: number | undefined;
 
@@ -33,7 +34,7 @@ export class StoredBytes {
     return this.#file === undefined ? 0 : fstatSync(this.#file).size;
   }
 
-  /** Everything from the beginning; nothing once it is closed. */
+  /** Reads the file in blocks from its beginning, and stops if the file is closed. */
   *blocks(blockBytes = BLOCK_BYTES): Generator<Buffer> {
     for (let at = 0; this.#file !== undefined;) {
       const block = Buffer.allocUnsafe(blockBytes);
@@ -44,13 +45,13 @@ export class StoredBytes {
     }
   }
 
-  /** The same, while another thread reads the next block. `spare`: memory to read into. */
+  /** Like `blocks`, but reads the next block in the background. `spare` holds buffers to reuse. */
   async *blocksAhead(spare: ArrayBufferLike[]): AsyncGenerator<Buffer> {
     const { size } = this;
     if (size > 0 && size < SMALL_BYTES && this.#file !== undefined) {
       const all = Buffer.allocUnsafeSlow(size);
       const length = readSync(this.#file, all, 0, size, 0);
-      // Signals and timers get their turn between the files of a folder.
+      // Yield to the event loop, so that signals and timers are handled between small files.
       yield await setImmediate(all.subarray(0, length));
       return;
     }
@@ -60,12 +61,12 @@ export class StoredBytes {
       for (let block = await next; block.length > 0; block = await next) {
         at += block.length;
         next = this.#blockAt(at, spare.pop());
-        // Its error is thrown when its turn comes.
+        // Avoid an unhandled rejection. The error is still thrown when the loop awaits this block.
         next.catch(() => undefined);
         yield block;
       }
     } finally {
-      // The file may be closed only after that.
+      // Wait for the pending read, so that the caller can safely close the file.
       await next.catch(() => undefined);
     }
   }
@@ -94,12 +95,16 @@ export function openStored(path: string): StoredBytes {
   return new StoredBytes(openSync(path, "r"));
 }
 
-/** Only this user can read it, and a crash leaves nothing behind, except on Windows. */
+/**
+ * Creates a file that only this user can read. Except on Windows, even a crash leaves nothing
+ * behind.
+ */
 export function createTemporary(): StoredBytes {
   const folder = mkdtempSync(join(tmpdir(), "raftglass-"));
   const remove = (): void => rmSync(folder, { recursive: true, force: true });
   const stored = new StoredBytes(openSync(join(folder, "recording"), "wx+", 0o600));
-  // The file stays readable without a name. Windows refuses that while it is open.
+  // An open file stays readable after it is deleted. Windows can't delete it yet, so wait until
+  // exit.
   if (process.platform === "win32") process.once("exit", remove);
   else remove();
   return stored;

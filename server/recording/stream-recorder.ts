@@ -26,11 +26,11 @@ import type { ProcessClock } from "../shared/clock.ts";
 import { recordingName } from "./log-files.ts";
 import type { RecordingSink } from "./recording-writer.ts";
 
-/** `time` is by the recorder's clock, for what is reported later than it happened. */
+/** Receives a stream to record. `time` backdates an event, and is on the recorder's clock. */
 export interface RecordedSource extends ExporterHandlers {
   onOpen(lines: boolean, time?: number): void;
   onText(text: string, time?: number): void;
-  /** Nothing is known from then until now. */
+  /** Called when the stream was interrupted from `time` until now. */
   onGap(time: number): void;
 }
 
@@ -38,7 +38,9 @@ export interface RecordedSource extends ExporterHandlers {
 export type ConnectSource = (handlers: RecordedSource) => () => void;
 
 export interface RecordingResult {
-  /** `failed`: the user did not stop it. */
+  /**
+   * How the recording ended: it was `stopped`, its stream was `over`, or it `failed` with an error.
+   */
   readonly how: "stopped" | "over" | "failed";
   /** The reason, if it failed. */
   readonly sentence?: string;
@@ -62,9 +64,9 @@ const MAX_RETRY_MS = 10_000;
 
 export class StreamRecorder implements RecordedSource {
   readonly done: Promise<RecordingResult>;
-  /** A frame was too long, and is left out. */
+  /** Whether any frame was skipped because it was too long. */
   lacksFrames = false;
-  /** The recording ended with its connection, and the exporter had not said goodbye. */
+  /** Whether the connection was lost before the exporter had ended its stream. */
   isBrokenOff = false;
   readonly #options: StreamRecorderOptions;
   readonly #files: RecordingFiles;
@@ -93,7 +95,7 @@ export class StreamRecorder implements RecordedSource {
     this.#connect();
   }
 
-  /** The time since the recording's instant 0. */
+  /** Milliseconds since the recording began. */
   get age(): number {
     return this.#now();
   }
@@ -102,7 +104,7 @@ export class StreamRecorder implements RecordedSource {
     this.#end("stopped");
   }
 
-  /** The recording can't be written any further, for that reason. */
+  /** Ends the recording because it can't be written any further. */
   fail(why: string): void {
     this.#end("failed", `The recording can't be written any further: ${why}.`);
   }
@@ -147,7 +149,7 @@ export class StreamRecorder implements RecordedSource {
     if (isFrame) this.#countFrame();
   }
 
-  /** A frame that could not be written has ended the recording, and is not in it. */
+  /** Counts a frame, unless writing it has failed and thereby ended the recording. */
   #countFrame(): void {
     if (this.#isOver) return;
     this.#frames += 1;
@@ -243,21 +245,23 @@ const NOT_RECORDING_LINES =
 const OTHER_RECORDING =
   "A recording is played there now: it is not what was recorded. Record it to another file.";
 
-// Divides a recording into files that each can be opened: with a header, a keyframe, and less than
-// the limits.
+// Splits a long recording into files that stay within the size limits. Each further file begins
+// with a header and a keyframe, so that it can be played alone.
 
 type RecordingLimits = Readonly<Record<keyof typeof RECORDING_LIMITS, number>>;
 
 interface RecordingFilesOptions {
   readonly sink: RecordingSink;
-  /** `age`: how many milliseconds ago the instant 0 of the file was. */
+  /** Builds the header of a file whose time began `age` milliseconds ago. */
   readonly header: (age: number) => RecordingHeader;
   readonly limits?: RecordingLimits;
   /** Called when the next file begins, with its path; undefined if the sink has only one. */
   readonly onNextFile: (path: string | undefined) => void;
 }
 
-/** Binary frames are held back up to this many characters; the rest are dropped. */
+/**
+ * Before the first text frame, binary frames are buffered up to this many characters, then dropped.
+ */
 const HELD_LIMIT = 65_536;
 
 export class RecordingFiles {
@@ -267,12 +271,15 @@ export class RecordingFiles {
   #cluster = openDraft(EMPTY_CLUSTER);
   readonly #problems = new Problems();
   #lastLineAt: Instant = START;
-  /** These three count what is in the current file. */
+  /** `#bytes`, `#frames` and `#marks` count only what is in the current file. */
   #bytes = 0;
   /** A frame counts once for each message in it: the page needs memory for each. */
   #frames = 0;
   #marks = 0;
-  /** Lines before the first frame: an old file is overwritten only when there is one. */
+  /**
+   * Lines buffered until the first frame, so that an empty recording never overwrites an existing
+   * file.
+   */
   #held: string[] | undefined = [];
 
   constructor(options: RecordingFilesOptions) {
@@ -310,7 +317,9 @@ export class RecordingFiles {
     }
   }
 
-  /** Copies a line of another recording. That one was within the limits. */
+  /**
+   * Copies a line of another recording, which is already within the limits and needs no splitting.
+   */
   writeCopy(line: string, isFrame: boolean): void {
     this.#write(`${redactRecording(line)}\n`, isFrame);
   }
@@ -332,7 +341,7 @@ export class RecordingFiles {
     const cluster = closeDraft(this.#cluster);
     this.#cluster = openDraft(cluster);
     const keyframe = keyframeOf(cluster, carriedProblems(this.#problems, this.#lastLineAt));
-    // Readers count it as a frame.
+    // Readers count the keyframe as a frame.
     this.#frames = keyframe === undefined ? 0 : 1;
     if (keyframe !== undefined)
       this.#write(createLineWriter()(START, LINE.keyframe, keyframe), true);

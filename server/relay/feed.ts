@@ -16,20 +16,25 @@ import { KeptPast } from "../../src/core/stream/merge/index.ts";
 import type { DecodedFrame } from "./upstream.ts";
 
 interface RelayFeedOptions {
-  /** Differs from the name of every other relay, and of this one before a restart. */
+  /** A unique name for this run of the relay. It is part of every position in the stream. */
   readonly name: string;
   readonly limits?: RingLimits;
   readonly exporter: () => ExporterLink;
 }
 
-/** Eight times what a viewer may be behind, to catch up after longer pauses. */
+/**
+ * The ring holds eight times the bytes that a viewer may lag, so that one can resume after a long
+ * pause.
+ */
 const RING_LIMITS: RingLimits = { bytes: 8_388_608, frames: 65_536 };
 
-/** A viewer that was too slow learns of the problems that ended within this time. */
+/**
+ * A `state` includes the problems that ended within this time, for slow viewers who missed them.
+ */
 const ENDED_MS = 600_000;
-/** And of so many that were taken back. */
+/** The most ids of withdrawn problems that a `state` repeats for viewers who missed them. */
 const WITHDRAWN_LIMIT = 100;
-/** A state with problems has a time, so it is built again after so long. */
+/** How long a `state` with problems is cached. It carries a timestamp, which must stay fresh. */
 const DATED_STATE_MS = 200;
 
 export class RelayFeed {
@@ -46,7 +51,7 @@ export class RelayFeed {
   #cluster: ClusterDraft = openDraft(EMPTY_CLUSTER);
   #problems = new Problems();
   #withdrawn: string[] = [];
-  /** Built once for all viewers that join between two changes. */
+  /** The cached `state` message, shared by all viewers that join before the next change. */
   #state: { readonly text: string; readonly goodUntil: number } | undefined;
 
   constructor({ name, exporter, limits = RING_LIMITS }: RelayFeedOptions) {
@@ -62,7 +67,9 @@ export class RelayFeed {
     return this.#cluster.isDescribed;
   }
 
-  /** There is a state for viewers, if only the members of an earlier connection. */
+  /**
+   * Whether there is a state to send, even if it has only the members from an earlier connection.
+   */
   get isKnown(): boolean {
     const { isDescribed, nodes, counts } = this.#cluster;
     return isDescribed || nodes.size > counts.ghosts || this.#problems.size > 0;
@@ -122,13 +129,16 @@ export class RelayFeed {
     this.#withdrawn = [...this.#withdrawn, ...ids].slice(-WITHDRAWN_LIMIT);
   }
 
-  /** All frames since then are still stored. */
+  /** Whether all frames after this position are still stored. */
   hasFramesSince({ epoch, seq }: StreamPosition): boolean {
     const { tail, head } = this.ring;
     return epoch === this.epoch && seq <= head && seq + 1 >= tail;
   }
 
-  /** The exporter is gone: the state is out of date, and frames are numbered from 1 again. */
+  /**
+   * Call this when the exporter is lost. It marks the state as stale, and numbers frames from 1
+   * again.
+   */
   startNewEpoch(): void {
     this.past.interrupt();
     this.#run += 1;
@@ -149,11 +159,11 @@ export interface RingFrame {
   readonly bytes: Buffer;
   /** Length of the text, in UTF-16 units. */
   readonly length: number;
-  /** The number of events in it. */
+  /** The number of events in the frame. */
   readonly events: number;
-  /** When it arrived, by the relay's clock. */
+  /** When the frame arrived, by the relay's clock. */
   readonly at: number;
-  /** The totals up to and with this frame. */
+  /** The stream's total bytes and events, up to and including this frame. */
   readonly totals: RingTotals;
 }
 

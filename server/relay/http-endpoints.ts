@@ -13,7 +13,7 @@ const HEADERS = {
   Vary: "Origin",
 } as const;
 
-/** The access check has admitted the request, so a page of its origin may read the answer. */
+/** Lets the requesting page read the response. The access check has already approved its origin. */
 function allowOrigin({ headers: { origin } }: IncomingMessage, response: ServerResponse): void {
   if (origin !== undefined) response.setHeader("Access-Control-Allow-Origin", origin);
 }
@@ -57,7 +57,7 @@ function say(
   response.end(text.endsWith("\n") ? text : `${text}\n`);
 }
 
-/** Lasts until the reader or the exporter disconnects. */
+/** Sends server-sent events until the reader or the exporter disconnects. */
 function stream({ hub }: RelayState, request: IncomingMessage, response: ServerResponse): void {
   response.writeHead(200, {
     ...HEADERS,
@@ -70,7 +70,7 @@ function stream({ hub }: RelayState, request: IncomingMessage, response: ServerR
     return;
   }
   response.on("error", () => {});
-  // The server's timeout for stalled readers does not apply to a quiet stream.
+  // Turn off the server's idle timeout, because a stream may be quiet for long.
   request.socket.setTimeout(0).setKeepAlive(true, KEEP_ALIVE_MS);
   // Sends the headers at once, so that a proxy starts to pass the stream on.
   response.flushHeaders();
@@ -82,7 +82,7 @@ function stream({ hub }: RelayState, request: IncomingMessage, response: ServerR
       send: (bytes) => void response.write(bytes),
       close(_code, reason) {
         response.end(`: ${reason}\n\n`);
-        // A reader that reads nothing never ends the connection itself.
+        // Force the connection closed, in case the reader has stopped reading.
         setTimeout(() => response.destroy(), CLOSE_MS).unref();
       },
       onDrain: (call) => void response.on("drain", call),
@@ -94,10 +94,12 @@ function stream({ hub }: RelayState, request: IncomingMessage, response: ServerR
 }
 
 const CLOSE_MS = 1_000;
-/** Detects a reader whose machine vanished. */
+/** The delay of TCP keep-alive, which detects a reader whose machine has vanished. */
 const KEEP_ALIVE_MS = 30_000;
 
-/** An EventSource sends its last position as a header. Other clients may use `?since=`. */
+/**
+ * The position from which a viewer wants to resume: an EventSource's `Last-Event-ID`, or `?since=`.
+ */
 export function requestedPosition(request: IncomingMessage): StreamPosition | undefined {
   const { headers, url = "" } = request;
   const last = headers["last-event-id"];
@@ -109,7 +111,7 @@ export function requestedPosition(request: IncomingMessage): StreamPosition | un
 
 // The relay's metrics in Prometheus' text format, version 0.0.4.
 
-/** The labels between the braces, and the value. */
+/** One line of a metric: its labels, such as `quantile="0.5"`, and its value. */
 type MetricSample = readonly [labels: string, value: number];
 
 const QUANTILES = [0.5, 0.99, 1];

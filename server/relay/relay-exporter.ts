@@ -28,7 +28,10 @@ interface RelayOptions extends Pick<ExporterOptions, "listenOn" | "guard"> {
   readonly name?: string;
 }
 
-/** Below the server's limit for connections, so that one viewer more still gets an answer. */
+/**
+ * The most WebSocket viewers. It is below the limit on connections, so that further ones can be
+ * told why they are refused.
+ */
 const VIEWERS_LIMIT = 900;
 const EVENTS_LIMIT = 50;
 const NAME_BYTES = 6;
@@ -88,7 +91,8 @@ function viewerOf(socket: WebSocket, { socket: stream }: IncomingMessage): Relay
       return socket.bufferedAmount;
     },
     send(bytes) {
-      // One system call for everything that is sent at once: it is the main cost of a frame.
+      // Cork the socket, so that all frames of this tick share one system call, which is their main
+      // cost.
       if (!isCorked) {
         isCorked = true;
         stream.cork();

@@ -17,7 +17,7 @@ interface Lag {
   readonly bytes: number;
 }
 
-/** The length of a batch, in milliseconds. */
+/** How long frames are collected before they are sent as one batch. */
 export const BATCH_MS = 16;
 const BOOKMARK_MS = 5_000;
 /** A viewer that is behind and reads nothing is disconnected after this time. */
@@ -49,7 +49,9 @@ export class RelayHub {
   readonly #limits: ViewerLimits;
   readonly #immediate = new Set<Subscriber>();
   readonly #batched = new Set<Subscriber>();
-  /** Batches since the last frame, so that viewers at the same position share the same bytes. */
+  /**
+   * The last batch of each format, cached until the next frame for viewers at the same position.
+   */
   readonly #batches = new Map<
     StreamFormat,
     { readonly from: number; readonly batch: FrameBatch }
@@ -80,7 +82,7 @@ export class RelayHub {
     if (this.#batched.size === 0) return;
     this.#unsent += bytes.length;
     if (this.#unsent >= BATCH_LIMIT) this.#flush();
-    // The first frame after a pause is sent at once, and those that follow closely go together.
+    // The first frame after a pause is sent at once. Frames that follow closely are batched.
     else this.#cancelFlush ??= this.#clock.after(this.#untilFlush(now), () => this.#flush());
   }
 
@@ -93,12 +95,12 @@ export class RelayHub {
     this.#flush();
   }
 
-  /** The exporter is connected. Viewers who joined before learn it at once. */
+  /** Tells the waiting viewers that the exporter is now connected. */
   onExporterConnected(): void {
     this.#sendBookmarks();
   }
 
-  /** The exporter is gone: disconnects every viewer, to reconnect later. */
+  /** Disconnects every viewer, with a code that tells it to reconnect later. */
   onExporterLost(): void {
     this.#feed.startNewEpoch();
     this.#batches.clear();
@@ -125,7 +127,7 @@ export class RelayHub {
     };
   }
 
-  /** One for each viewer. */
+  /** How far each viewer is behind. */
   lags(): readonly Lag[] {
     const now = this.#clock.now();
     return [...this.#immediate, ...this.#batched].map(({ waitingSince, bytesBehind }) => ({
@@ -218,9 +220,8 @@ export class RelayHub {
   }
 }
 
-// One viewer's position in the stream. Only what its socket has not taken waits for it; all other
-// frames are in the shared ring. A viewer that is too far behind skips frames and gets one current
-// `state` instead.
+// Tracks one viewer's position in the stream. A viewer has no queue of its own, but reads from the
+// shared ring. If it falls too far behind, it skips frames and gets the current `state` instead.
 
 /** The part of a socket that is used here. */
 export interface RelayViewer {
@@ -261,9 +262,12 @@ class Subscriber {
   #sums: RingTotals;
   /** Why the viewer needs a `state`; undefined if it needs none. */
   #stateReason: StateReason | undefined;
-  /** Since when it is too slow; undefined while it is not. */
+  /** When the viewer fell too far behind; undefined while it keeps up. */
   #slowSince: number | undefined;
-  /** The viewer's progress at the last check, and since when there was none. */
+  /**
+   * The unsent bytes and the position at the last call of `stuckFor`. `at` is when the viewer last
+   * made progress.
+   */
   #lastCheck = { at: 0, waiting: 0, seq: 0 };
 
   constructor(viewer: RelayViewer, format: StreamFormat, { feed, limits, since }: SubscriberDeps) {
@@ -291,7 +295,7 @@ class Subscriber {
     return this.#slowSince === undefined ? this.#feed.ring.totals.bytes - this.#sums.bytes : 0;
   }
 
-  /** When the next frame for it arrived; undefined if there is none. */
+  /** Since when the viewer has been waiting for a frame; undefined if it is up to date. */
   get waitingSince(): number | undefined {
     if (this.#slowSince !== undefined) return this.#slowSince;
     const { ring } = this.#feed;
@@ -307,14 +311,14 @@ class Subscriber {
     return now - at;
   }
 
-  /** Sends what the socket takes. Returns how many events the viewer missed. */
+  /** Sends as many frames as the socket has room for. Returns how many events were skipped. */
   sendPending(take: TakeBatch, now: number): number {
     const slowSince = this.#slowSince;
     if (slowSince !== undefined) {
-      // Waits until everything old has been read, and continues with the current state.
+      // A slow viewer first has to empty its socket, and then gets the current state.
       if (this.viewer.bufferedAmount > 0) return 0;
       if (this.#feed.isKnown) return this.#restate(now);
-      // Without a known state it gets every frame that is still stored.
+      // There is no state to send, so continue with the frames that are still stored.
       this.#slowSince = undefined;
     }
     this.#send(take);
@@ -348,7 +352,9 @@ class Subscriber {
     }
   }
 
-  /** The viewer has everything before a frame that was left out, and room for the state. */
+  /**
+   * Whether the next frame was too long to store, and the socket has room for a state in its place.
+   */
   #isAtLeftOutFrame(): boolean {
     const { ring } = this.#feed;
     const next = this.#seq + 1;
@@ -359,7 +365,7 @@ class Subscriber {
   #isTooFarBehind(): boolean {
     const { ring } = this.#feed;
     const next = this.#seq + 1;
-    // One long frame makes nobody too slow.
+    // The next frame doesn't count, so that a single long frame can't make a viewer too slow.
     return (
       !ring.holds(next) ||
       this.bytesBehind - ring.frame(next).bytes.length > this.#limits.queueBytes

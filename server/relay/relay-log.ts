@@ -4,7 +4,10 @@ import { displayText } from "../../src/core/base/index.ts";
 type LogFields = Readonly<Record<string, string | number | undefined>>;
 
 export interface RelayLog {
-  /** Only in JSON, because every viewer that joins or leaves is logged. */
+  /**
+   * Written only in the JSON format. A line for every viewer that joins or leaves would flood a
+   * terminal.
+   */
   debug(event: string, facts: LogFields): void;
   info(event: string, facts: LogFields): void;
   warn(event: string, facts: LogFields): void;
@@ -12,7 +15,7 @@ export interface RelayLog {
 
 export type LogFormat = "text" | "json";
 
-/** Longer texts from outside are cut. */
+/** The most characters of a logged text, which may come from an exporter or a viewer. */
 const TEXT_LIMIT = 300;
 
 export function createRelayLog(
@@ -37,7 +40,7 @@ function safe(facts: LogFields): LogFields {
   return Object.fromEntries(pairs) as LogFields;
 }
 
-/** "viewer cut (protocol plain, code 1013)". */
+/** Formats an entry as text, such as "viewer cut (protocol plain, code 1013)". */
 function sentence(event: string, facts: LogFields): string {
   const known = Object.entries(safe(facts)).filter(([, fact]) => fact !== undefined);
   const listed = known.map(([name, fact]) => `${name} ${fact}`).join(", ");

@@ -13,7 +13,7 @@ import type { FrameRing, RingFrame } from "./feed.ts";
 
 export interface FrameBatch {
   readonly bytes: Buffer;
-  /** The number of its last frame. */
+  /** The sequence number of the batch's last frame. */
   readonly until: number;
 }
 
@@ -24,7 +24,7 @@ export interface StreamFormat {
   /** A batch that starts with frame `from`: one frame, or as many as fit. */
   batch(ring: FrameRing, epoch: string, from: number): FrameBatch;
   state(packet: Omit<StatePacket, "type">): Buffer;
-  /** Undefined if the format has no bookmarks. */
+  /** Encodes a bookmark, which tells a viewer its position. Undefined if the format has none. */
   bookmark(packet: Omit<BookmarkPacket, "type">): Buffer | undefined;
 }
 
@@ -84,7 +84,7 @@ export const SSE_FORMAT: StreamFormat = {
 };
 
 function block(event: string, at: StreamPosition, text: string): string {
-  // A line end would end the field, so each line is a field of its own.
+  // A newline ends a field in server-sent events, so each line needs its own `data:` field.
   const data = text.split(/\r\n|\r|\n/).map((line) => `data: ${line}\n`);
   return `event: ${event}\nid: ${positionText(at)}\n${data.join("")}\n`;
 }

@@ -51,7 +51,6 @@ interface UpstreamDeps {
   /** A number in [0, 1). */
   readonly random: () => number;
   readonly log: RelayLog;
-  /** The next frame. */
   readonly onFrame: (bytes: Buffer) => void;
   /** The next frame was too long, and is lost. */
   readonly onLeftOut: () => void;
@@ -62,21 +61,26 @@ interface UpstreamDeps {
   readonly onNotReached?: () => void;
 }
 
-/** A connection that ends sooner counts as another failure, so that the delay keeps growing. */
+/**
+ * A connection that lasts less than this counts as a failed attempt, so the retry delay keeps
+ * growing.
+ */
 const LASTING_MS = 5_000;
 /**
- * A busy connection is reopened after this much silence: the host may be gone, or another client
- * may have taken the stream, of which pfsd has only one.
+ * A busy connection is reopened after being silent for this long. The host may be gone, or another
+ * client may have taken over pfsd's only stream.
  */
 export const UPSTREAM_SILENCE_MS = 60_000;
-/** A connection with at least this many frames is lively. Others may be silent. */
+/**
+ * A connection counts as busy after this many frames. Until then, silence doesn't cause a
+ * reconnect.
+ */
 export const LIVELY_FRAMES = 20;
 
 export class Upstream {
   isOpen = false;
   /** How many connections have opened. */
   connections = 0;
-  /** The number of binary frames. */
   binaryFrames = 0;
   /** The number of frames that were too long. */
   longFrames = 0;
@@ -100,7 +104,7 @@ export class Upstream {
     return this.#lastFrameAt === undefined ? undefined : this.#deps.clock.now() - this.#lastFrameAt;
   }
 
-  /** What viewers learn of this connection. */
+  /** The state of this connection, as it is reported to viewers. */
   link(): ExporterLink {
     const quietMs = this.lastFrameAge();
     const { usualPause } = this.#pace;
@@ -178,7 +182,7 @@ export class Upstream {
     for (const read of decode(bytes.toString())) if (read.ok) this.#pace.note(read.value, at);
   }
 
-  /** Reconnects if a lively connection has become silent. */
+  /** Reconnects if a busy connection has fallen silent. */
   #checkSilence(): void {
     const { clock } = this.#deps;
     const silence = clock.now() - Math.max(this.#openedAt, this.#lastFrameAt ?? 0);
@@ -210,10 +214,10 @@ export class Upstream {
   }
 }
 
-/** Longer frames are left out. A state of 20,000 nodes has about 4 MB. */
+/** Frames with more bytes than this are skipped. A state of 20,000 nodes has about 4 MB. */
 const FRAME_BYTES_LIMIT = 16_777_216;
 const HANDSHAKE_MS = 10_000;
-/** Detects a host that vanished: its system answers, not the exporter. */
+/** The delay of TCP keep-alive, which detects a vanished host without the exporter's help. */
 const KEEP_ALIVE_MS = 30_000;
 
 export const connectUpstream: ConnectUpstream = (url, handlers) => {
@@ -222,7 +226,7 @@ export const connectUpstream: ConnectUpstream = (url, handlers) => {
     perMessageDeflate: false,
     followRedirects: false,
     handshakeTimeout: HANDSHAKE_MS,
-    // One frame of invalid UTF-8 must not end the connection either.
+    // One frame of invalid UTF-8 must not end the connection.
     skipUTF8Validation: true,
   });
   let failure = "";
@@ -266,14 +270,16 @@ export type RelaySource = Pick<Upstream, keyof Upstream>;
 
 interface SharedDeps extends Omit<UpstreamDeps, "url" | "loggedUrl" | "onFrame"> {
   readonly onFrame: (bytes: Buffer, decoded: DecodedFrame) => void;
-  /** `now` is its present, by the relay's clock. */
+  /**
+   * Called with an exporter's past. `now` is the time on the relay's clock that matches `past.now`.
+   */
   readonly onPast: (past: Past, now: number) => void;
 }
 
 export interface DecodedFrame {
   readonly wire: string;
   readonly messages: readonly DecodeResult[];
-  /** When it happened, which may be before it arrived. */
+  /** When the frame's content happened, which may be before the frame arrived. */
   readonly at: number;
 }
 
@@ -286,7 +292,10 @@ export class Upstreams implements RelaySource {
   readonly #deps: SharedDeps;
   readonly #merger: Merger;
   readonly #stopMeasuring: () => void;
-  /** The newest frame, whose bytes are passed on if the merger leaves it as it is. */
+  /**
+   * The last frame received. If the merger doesn't change it, its bytes are forwarded without
+   * re-encoding.
+   */
   #received: { readonly wire: string; readonly bytes: Buffer } | undefined;
   readonly #upstreams = new Map<string, Upstream>();
 
@@ -361,7 +370,8 @@ export class Upstreams implements RelaySource {
       onConnected: () => {
         events.onOpen();
         if (!isWatched()) return;
-        // The exporter may be back before another has taken over.
+        // If the exporter returns before another has taken over, report the loss first: frames are
+        // missing.
         if (this.#merger.isBridging) this.#setOpen(false);
         this.#setOpen(true);
       },

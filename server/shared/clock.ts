@@ -1,6 +1,6 @@
 /** The clock and timers of this process. Tests replace them with a manual clock. */
 export interface ProcessClock {
-  /** Milliseconds that never go back. */
+  /** A monotonic time in milliseconds. */
   now(): number;
   /** Calls once, after at least that many milliseconds. Returns a function that cancels it. */
   after(milliseconds: number, call: () => void): () => void;

@@ -11,23 +11,29 @@ export interface Io {
   readonly outAll?: (lines: Iterable<string>) => Promise<void>;
   /** Prints a line to stderr, for the user. Control characters are escaped. */
   err(line: string): void;
-  /** Prints a line to stdout byte for byte. Never to a terminal. */
+  /** Prints a line to stdout without escaping it. Don't use this if stdout is a terminal. */
   data(line: string): void;
   /** Shows how far a slow command is, on a terminal, until the next output or an empty text. */
   readonly progress?: (text: string) => void;
-  /** Before a long computation, during which no timer can watch the heap. */
+  /**
+   * Makes V8 collect garbage sooner. Call it before a long computation, when no timer can watch the
+   * heap.
+   */
   readonly saveMemory?: (() => void) | undefined;
   /** The script of the threads that read logs; absent in tests. */
   readonly threadScript?: URL;
   /** Aborted when the user asks to stop. */
   readonly stop: AbortSignal;
-  /** From then on a signal ends the process: no listener runs while it only computes. */
+  /**
+   * Lets signals kill the process directly. Call it before a long computation, which blocks their
+   * listeners.
+   */
   readonly stopAtOnce?: () => void;
   /** Replaces the process's own stdin. */
   readonly input?: Readable;
   /** Stdout is a terminal. */
   readonly isTerminal?: boolean;
-  /** The width of that terminal. */
+  /** The terminal's width, if stdout is one. */
   readonly columns?: number | undefined;
   /** Stdout and stderr go to the same terminal, file or pipe. */
   readonly isMerged?: boolean;
@@ -56,7 +62,10 @@ export function escapedLinesTo({ out, err }: Streams): Pick<Io, "out" | "err" | 
   };
 }
 
-/** The same for a line in parts. Each waits for the one before: a pipe would keep all in memory. */
+/**
+ * Escapes and writes one long line in parts. It awaits each write, or a slow pipe would buffer them
+ * all.
+ */
 export function escapedPartsTo(
   write: (text: string) => Promise<void>,
 ): NonNullable<Io["outInParts"]> {
@@ -66,7 +75,7 @@ export function escapedPartsTo(
   };
 }
 
-/** The same for many lines. */
+/** Escapes many lines, and writes them in batches. */
 export function escapedBatchesTo(
   write: (text: string) => Promise<void>,
 ): NonNullable<Io["outAll"]> {
@@ -83,7 +92,6 @@ export function eachLine(text: string, say: (line: string) => void): void {
   for (const line of text.trimEnd().split("\n")) say(line);
 }
 
-/** The exit codes. */
 export const EXIT = {
   done: 0,
   failed: 1,
@@ -107,7 +115,7 @@ export function exitWith(io: Io, sentence: string, code: ExitCode = EXIT.failed)
 /** Why stdout can't be written; undefined if its reader is gone, as after `| head -1`. */
 export function writeProblem(error: unknown): string | undefined {
   if (!(error instanceof Error) || !("code" in error)) return undefined;
-  // Only the system's errors have a text as their code.
+  // Only system errors have a string as their code.
   return typeof error.code === "string" && error.code !== "EPIPE" ? error.message : undefined;
 }
 

@@ -18,9 +18,11 @@ export interface ListenFlags {
   readonly host: string;
   readonly allowHost: readonly string[];
   readonly allowOrigin: readonly string[];
-  /** Requests to any address but loopback need the token. */
+  /**
+   * Whether a server that listens beyond loopback requires the token. `--no-token` turns this off.
+   */
   readonly token: boolean;
-  /** Requests to loopback need it too. */
+  /** Whether a server on loopback requires the token too. */
   readonly requireToken?: boolean;
   /** Print the addresses as JSON. */
   readonly json?: boolean;
@@ -52,7 +54,10 @@ export function addPageOptions(command: Command): void {
     );
 }
 
-/** Sets `movablePorts` to the ports that nobody asked for. A proxy relies on both. */
+/**
+ * Lets ports that the user didn't set move to a free one, unless `--public-exporter` names a proxy,
+ * which needs fixed ports.
+ */
 export function allowFreePorts(command: Command): void {
   command.hook("preAction", () => {
     if (command.getOptionValue("publicExporter") !== undefined) return;
@@ -88,7 +93,9 @@ export function addListenOptions(command: Command): void {
     .option("--json", "print the addresses as one JSON object");
 }
 
-/** The access guard for these options, or why there is none. `chosen`: the user's own token. */
+/**
+ * Creates the access guard for these options. Fails if `chosen`, the user's own token, is invalid.
+ */
 export function guardFromFlags(
   { host, allowHost, allowOrigin, token, requireToken = false }: ListenFlags,
   chosen: string | undefined = process.env[TOKEN_VARIABLE],
@@ -106,7 +113,7 @@ export function guardFromFlags(
 /** At most this many of the machine's addresses are printed. */
 const ADDRESSES = 4;
 
-/** Prints who can watch `address`, unless that is every user of this machine. */
+/** Prints who can watch `address`. It prints nothing for the default: loopback without a token. */
 export function reportAccess(host: string, guard: AccessGuard, address: string, io: Io): void {
   if (isLoopbackHost(host) && guard.token === undefined) return;
   if (guard.token === undefined) {

@@ -17,7 +17,10 @@ export function host(text: string): string {
   throw new InvalidArgumentError("Write a host name or an address, without a port.");
 }
 
-/** Several values are separated by commas, as in an environment variable. */
+/**
+ * Adds comma-separated host names to those given before. An environment variable can only list them
+ * so.
+ */
 export function hosts(text: string, before: readonly string[]): readonly string[] {
   return [...before, ...text.split(",").map(host)];
 }
@@ -40,14 +43,17 @@ export function exporter(text: string): string {
   throw new InvalidArgumentError(url.error);
 }
 
-/** A list of one cluster's exporters. `before`: those of the earlier arguments. */
+/** Adds an argument's exporters to `before`, the list from the earlier arguments. */
 export function exporters(text: string, before?: string): string {
   const list = parseAddresses(before === undefined ? text : `${before}, ${text}`, exporterUrl);
   if (list.ok) return list.value;
   throw new InvalidArgumentError(list.error);
 }
 
-/** Below this nothing seems to move; above, a capture is over at once. */
+/**
+ * The range of `--speed`. At lower speeds nothing seems to move, and at higher ones a capture ends
+ * at once.
+ */
 const MIN_SPEED = 0.01;
 const MAX_SPEED = 1_000;
 
@@ -63,7 +69,7 @@ export function seconds(text: string): number {
   throw new InvalidArgumentError("Write a number of seconds, 0 or more.");
 }
 
-/** Timers can wait at most 2^31 ms. */
+/** The longest duration that an option may have, because a timer can wait at most 2^31 ms. */
 const MAX_SPAN_S = 2_000_000;
 
 export function span(text: string): number {
@@ -72,7 +78,9 @@ export function span(text: string): number {
   throw new InvalidArgumentError(`Write a number of seconds, more than 0, at most ${MAX_SPAN_S}.`);
 }
 
-/** Faster polling shows nothing new, and slower polling misses most. */
+/**
+ * The range of `--every`. Faster polling shows nothing new, and slower polling misses most changes.
+ */
 const MIN_POLL_MS = 20;
 const MAX_POLL_MS = 60_000;
 
@@ -94,7 +102,9 @@ export function seed(text: string): number {
   return wholeNumber(text, 0, MAX_SEED);
 }
 
-/** A run keeps every client's response in memory; this many fit. */
+/**
+ * The limit of `--steps`. A run keeps every client's response in memory, so it can't be endless.
+ */
 const MAX_STEPS = 10_000_000;
 
 export function steps(text: string): number {
@@ -112,7 +122,7 @@ function wholeNumber(text: string, least: number, most: number): number {
   throw new InvalidArgumentError(`Write a whole number from ${least} to ${most}.`);
 }
 
-/** NaN for other texts, which fails every comparison. */
+/** Parses a decimal number. Any other text gives NaN, which fails every range check. */
 function decimal(text: string): number {
   return /^[0-9]{1,9}(?:\.[0-9]{1,9})?$/.test(text) ? Number(text) : NaN;
 }

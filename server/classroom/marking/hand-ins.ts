@@ -7,7 +7,7 @@ import { type ExerciseLink, LINK, type LinkedLine, linkedLines } from "./links-i
 export interface HandIn {
   readonly line: number;
   readonly name: string;
-  /** The name as it begins a printed line. */
+  /** The student's name as it is printed at the start of a line, such as `Ada:`. */
   readonly label: string;
   /** The link, or why there is none. */
   readonly link: ExerciseLink | string;
@@ -25,13 +25,16 @@ export function readHandIns(bytes: Uint8Array): HandIns {
   return isMail ? fromMail(text) : fromList(linkedLines(text));
 }
 
-/** Excel saves "CSV" in the code page of Windows. */
+/** Decodes a file as Unicode, or else as Windows-1252, in which Excel saves CSV. */
 function textOf(bytes: Uint8Array): string {
   const isUnicode = encodingOf(bytes.subarray(0, 256)) !== "utf-8" || isUtf8(bytes);
   return isUnicode ? decodeText(bytes) : new TextDecoder("windows-1252").decode(bytes);
 }
 
-/** One for each link, which HTML and Markdown repeat, or one that says why there is no link. */
+/**
+ * One hand-in for each distinct link in the line; HTML and Markdown repeat their links. A line
+ * without a link gives one hand-in that says why.
+ */
 function handInsOf(line: LinkedLine, name: string, label = name && `${name}:`): readonly HandIn[] {
   const links = new Map(line.links.map((link) => [`${link.exercise}/${link.runText}`, link]));
   const found = links.size > 0 ? [...links.values()] : [whyNoLink(line.text)];
@@ -49,7 +52,7 @@ function whyNoLink(text: string): string {
   return "The link names no exercise. It was cut off, or replaced by a link scanner or shortener.";
 }
 
-/** What stands before the first link of a line of text. */
+/** The text before the line's first link, which is usually the student's name. */
 function labelOf({ text }: LinkedLine): string {
   return text
     .slice(0, text.indexOf(LINK))
@@ -58,14 +61,14 @@ function labelOf({ text }: LinkedLine): string {
 }
 
 const withoutColon = (label: string): string => label.replace(/:$/, "").trim();
-/** Up to five words, of which the first and the last begin with a capital. */
+/** A person's name: up to five words, of which the first and the last begin with a capital. */
 const NAME =
   /^(?:[\p{Lu}\p{Lo}][\p{L}\p{M}'’.-]*,? (?:\S+ ){0,3})?[\p{Lu}\p{Lo}][\p{L}\p{M}'’-]*$/u;
 
 function fromMail(text: string): HandIns {
   const isEscaped = /^Content-Transfer-Encoding: quoted-printable/im.test(text);
   const mails: LinkedLine[][] = [[]];
-  // Blank lines make up for the joined ones, so that lines keep their numbers.
+  // Joins lines that quoted-printable has wrapped, and adds blank lines to keep the line numbers.
   const joined = (all: string): string =>
     unquoted(all.replace(/=\r?\n/g, "")) + "\n".repeat(all.split("\n").length - 1);
   for (const line of linkedLines(isEscaped ? text.replace(/(?:.*=\r?\n)*.+/g, joined) : text)) {
@@ -78,7 +81,7 @@ function fromMail(text: string): HandIns {
 
 function handInsOfMail(lines: readonly LinkedLine[]): readonly HandIn[] {
   const linked = lines.filter(({ links }) => links.length > 0);
-  // A tutor may send a whole list.
+  // A mail with several names before its links is a tutor's list, not one student's hand-in.
   const names = linked.map(labelOf).filter((label) => NAME.test(withoutColon(label)));
   const from = lines[0];
   const body = lines.slice(lines.findIndex(({ text }) => text === ""));
@@ -88,12 +91,12 @@ function handInsOfMail(lines: readonly LinkedLine[]): readonly HandIn[] {
     text: lines.map(({ text }) => text).join("\n"),
     links: linked.flatMap(({ links }) => links),
   };
-  // A reply quotes the link of the task.
+  // Prefer links with a run, because a reply also quotes the teacher's link to the task.
   const runs = whole.links.filter(({ runText }) => runText !== "");
   return handInsOf(runs.length > 0 ? { ...whole, links: runs } : whole, senderIn(from?.text ?? ""));
 }
 
-/** Names outside ASCII are encoded words (RFC 2047). */
+/** The sender's name or address in a `From:` header. Decodes non-ASCII names (RFC 2047). */
 function senderIn(header: string): string {
   const [name = "", address = ""] = header.slice(header.indexOf(":") + 1).split(/[<>]/);
   const decoded = name.replace(/=\?[\w-]+\?([bq])\?([^?]*)\?=(?: (?==\?))?/gi, (_, kind, word) =>
@@ -111,12 +114,12 @@ function unquoted(text: string): string {
 }
 
 const SEPARATORS = ["\t", ";", ",", "|"];
-/** A quoted cell that has more lines is probably not closed. */
+/** The most lines that one row may span. Beyond that, a closing quote is probably missing. */
 const CELL_LINES = 100;
 const NAME_COLUMN = /^(?!.*(?:user|file|group|course)).*name\b|^(?:student|nom|prénom)$/i;
 const OTHER_COLUMN = /\b(?:links?|url|e-?mail|submission|answer)\b/i;
 
-/** The separator with which the line is a row of a table that has a link in a cell of its own. */
+/** Guesses a table's separator: the one that puts this line's link into a cell of its own. */
 function separatorIn({ text }: LinkedLine): string | undefined {
   const isLink = (cell: string): boolean => cell.replace(/[<>\s]/g, "") === LINK;
   return SEPARATORS.find((sign) => text.includes(sign) && cellsIn(text, sign)?.some(isLink));
@@ -136,7 +139,7 @@ function headerIn({ text, links }: LinkedLine): [string, number[]] | undefined {
   return undefined;
 }
 
-/** The row that begins with that line, whose quoted cells may go on in further lines. */
+/** Reads the row that begins at line `first`. Its quoted cells may span several lines. */
 function rowAt(lines: readonly LinkedLine[], first: number, separator: string) {
   for (let count = 1; count <= CELL_LINES; count++) {
     const parts = lines.slice(first, first + count);
@@ -147,7 +150,10 @@ function rowAt(lines: readonly LinkedLine[], first: number, separator: string) {
   return undefined;
 }
 
-/** Without a header: the cells before the link, or else the first that has anything. */
+/**
+ * The student's name in a row, from the name `columns`. A table without a header has none, so the
+ * cells before the link are used, or else the first cell with text.
+ */
 function nameIn(cells: readonly string[], columns: readonly number[], linkColumn: number): string {
   const chosen = columns.length > 0 ? columns.map((at) => cells[at]) : cells.slice(0, linkColumn);
   const isText = (cell = ""): boolean => cell !== "" && !cell.includes(LINK);
@@ -155,7 +161,10 @@ function nameIn(cells: readonly string[], columns: readonly number[], linkColumn
   return name === "" && columns.length === 0 ? (cells.find(isText) ?? "") : name;
 }
 
-/** A line without a link is a student if it has the form of the lines that have one. */
+/**
+ * Reads a list or table. A line without a link counts as a student who handed in nothing if it has
+ * the same form as the lines with links.
+ */
 function fromList(all: readonly LinkedLine[]): HandIns {
   const lines = all.filter(({ text }) => /[^\s,;"|-]/.test(text) && !/^#|^sep=.$/.test(text));
   const firstLinked = lines.findIndex(({ links }) => links.length > 0);
@@ -179,9 +188,9 @@ function fromList(all: readonly LinkedLine[]): HandIns {
     if (row !== undefined && row.cells.length > 1) {
       const own = row.cells.findIndex((cell) => cell.includes(LINK));
       const name = nameIn(row.cells, columns, own >= 0 ? own : Math.max(0, linkColumn));
-      // Above the first link, words in the links' column are a header in another language.
+      // A row above the first link, with words in the link column, is a header in another language.
       const isStudent = isLinked || isInList || /^$|:\/\//.test(row.cells[linkColumn] ?? "-");
-      // A row without name and link has a heading in another column.
+      // Skip a repeated header, and a row that has only a heading but no name or link.
       const isEntry =
         (name !== "" || row.links.length > 0 || !readsLikeHeading(row.text, [])) &&
         line.text !== header?.text;
@@ -220,22 +229,29 @@ function withoutHeadings(
 const HAS_NONE = /:\s*(?:none|nothing|missing|later|absent|[-–])\W*$/i;
 const HEADING = /^(?:subject|date|to|from|due|deadline|notes?|total|links?|exercises?|tasks?)$/i;
 
-/** `Cem: later`, or `cem https://…` with a link that leads elsewhere. */
+/**
+ * Whether a line without an exercise link names a student, as in `Cem: later` or `cem https://…`.
+ */
 function isStudentsLine({ text }: LinkedLine, before: string): boolean {
   const isName = NAME.test(before) || /^[\p{L}\d._@-]+$/u.test(before);
   return (isName || text.includes("#run=")) && !HEADING.test(before);
 }
 
-// Tells the headings in a list from the names of students who handed in nothing.
+// The rest of this file tells a list's headings from the names of students who handed in nothing.
 
-/** Nobody's name has these words, except some as a surname, or with a number as a login. */
+/**
+ * Words that mark a heading. Some count only at the start, as they may be surnames, and none counts
+ * before a digit, as in the login `student7`.
+ */
 const PART = new RegExp(
   String.raw`(?<!\p{L})(?:groupe?|gruppe|grupp?o|groep|team|section|^class|cohort|course|lab|` +
     String.raw`tutorial|seminar|session|^room|^batch|(?:re)?submission|hand-in|student|exercise|` +
     String.raw`assignment|homework|morning|afternoon|evening|retake|resit|^late)s?(?![\p{L}\d])`,
   "iu",
 );
-/** These may be part of a name, so they count only alone, or with a number or letter. */
+/**
+ * Words that mark a heading only alone or with a number or letter, as they may be part of a name.
+ */
 const WHOLE = new RegExp(
   String.raw`^(?:(?:mon|tues|wednes|thurs|fri)day|week|part|task|year|missing|others?|total)` +
     String.raw`(?: (?:\d.*|\w|[ap]m|[ivx]+|one|two|three))?$`,
@@ -247,7 +263,10 @@ const UNDERLINE = /^\s*(?:-{3,}|={3,})\s*$/;
 const firstWord = (text: string): string => /\p{L}+/u.exec(text)?.[0].toLowerCase() ?? "";
 const indentOf = (text: string): number => text.search(/[^\s*•-]/);
 
-/** `names`: of those who handed in a link. They may be teams, and then so are the others. */
+/**
+ * Whether the text has a word that is typical of headings. `names` are the students with links. If
+ * most of them have that word too, as in "Team 1", the text is a name.
+ */
 function readsLikeHeading(text: string, names: readonly string[]): boolean {
   if (text.includes("@")) return false;
   const word = (PART.exec(text) ?? WHOLE.exec(text))?.[0];
@@ -256,7 +275,10 @@ function readsLikeHeading(text: string, names: readonly string[]): boolean {
   return 2 * names.filter((name) => same.test(name)).length <= names.length;
 }
 
-/** The numbers of the lines set off from the entries below them. `lines`: blank ones too. */
+/**
+ * The numbers of the lines that are laid out as headings, such as by underlining, indentation or
+ * blank lines. `lines` must include the blank ones.
+ */
 function setOffLines(lines: readonly LinkedLine[]): ReadonlySet<number> {
   const isBlank = (at: number): boolean => (lines[at]?.text ?? "").trim() === "";
   const isLinked = (at: number): boolean => (lines[at]?.links.length ?? 0) > 0;
@@ -273,9 +295,9 @@ function setOffLines(lines: readonly LinkedLine[]): ReadonlySet<number> {
     if (titles.has(stemOf(text) ?? "")) return true;
     if (UNDERLINE.test(next) && !UNDERLINE.test(lines[at - 1]?.text ?? "")) return true;
     if (isLinked(at + 1) && indentOf(next) > indentOf(text)) return true;
-    // With a colon it has the form of an entry.
+    // What remains is a heading only after a blank line, and without the colon of a student's line.
     if (text.includes(":") || !isBlank(at - 1)) return false;
-    // In a list that begins without a heading, a blank line is too little to drop a full name.
+    // If the list doesn't begin with a heading, a full name after a blank line is still a student.
     if (isUntitled && FULL_NAME.test(text.trim())) return false;
     return isLinked(at + 1) || (isDense && isBlank(at + 1) && isLinked(at + 2));
   });

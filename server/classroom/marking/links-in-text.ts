@@ -1,6 +1,9 @@
 /** Finds links to exercises in text, and undoes what mail programs have done to them. */
 
-/** Stands for a link in a line, so that the link's commas and quotes are out of the way. */
+/**
+ * A placeholder for a link, so that the link's commas and quotes don't confuse the parsing of a
+ * line.
+ */
 export const LINK = "\u{e000}";
 
 export interface ExerciseLink {
@@ -10,14 +13,14 @@ export interface ExerciseLink {
 }
 
 export interface LinkedLine {
-  /** From 1 on; of a wrapped link, its first line. */
+  /** The line's number, from 1. If a link was wrapped, the number of its first line. */
   readonly number: number;
-  /** With `LINK` in place of each link. */
+  /** The line's text, with the placeholder `LINK` for each link. */
   readonly text: string;
   readonly links: readonly ExerciseLink[];
 }
 
-/** A link that has more lines is longer than any run. */
+/** The most lines that a wrapped link may span. No valid run needs more. */
 const WRAPPED_LINES = 2_000;
 const QUOTED = /^[>\s]+/;
 
@@ -32,7 +35,10 @@ export function linkedLines(text: string): readonly LinkedLine[] {
   return found;
 }
 
-/** The line with those that continue its link, and their number. Only a whole run joins lines. */
+/**
+ * Rejoins a link that was wrapped over several lines, if that gives a complete run. Returns the
+ * joined text and the number of lines used.
+ */
 function unwrapped(lines: readonly string[], first: number): [string, number] {
   const line = lines[first] ?? "";
   let link = line.trimEnd().split(/\s/).at(-1) ?? "";
@@ -64,7 +70,8 @@ const BASE_64 = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-
 function restored(line: string): string {
   return line
     .replace(PROOFPOINT_3, (_, address: string, taken: string) => {
-      // A `*` stands for one character of the list after the address, `**A` for two, and so on.
+      // Proofpoint moves special characters into a list after the address. In the address, `*`
+      // stands for the next character of that list, `**A` for the next two, and so on.
       const signs = Buffer.from(taken, "base64url").toString();
       let used = 0;
       return address.replace(/\*(?:\*([\w-]))?/g, (_star, length?: string) => {
@@ -85,11 +92,14 @@ function unescaped(text: string, signs = /%[2-7][\da-f]/gi): string {
   return text.replace(signs, (code) => decodeURIComponent(code));
 }
 
-/** As little as possible, but texts only whole; `%5C` escapes a quote in them. */
+/**
+ * Matches as little of a run as possible, but never stops inside a quoted text, in which `%5C`
+ * escapes a quote.
+ */
 const PARTS = "(?:[^']|'(?:%5C(?:%5C|[^%])|%(?!5C)|[^'%])*')*?";
 /**
- * A run ends with its list of actions, its length, maybe captions, and `*` or the letter that
- * stands for it. The lookahead keeps the search from trying later ends of the actions.
+ * Matches a complete run. It ends with its actions, its length, optional captions, and `*` or `e`.
+ * The lookahead prevents backtracking to a later end of the actions.
  */
 const RUN = new RegExp(
   String.raw`^(?=(!${PARTS}\*,\d+)(?:[e*]|,!!))\1(?:,!${PARTS}(?<=')\*\*)?[e*]`,
@@ -105,12 +115,13 @@ function takeLinks(line: string): Omit<LinkedLine, "number"> {
   for (let found = EXERCISE.exec(rest); found !== null; found = EXERCISE.exec(rest)) {
     const [all, exercise = "", tail = "/"] = found;
     const plain = unescaped(tail.slice(1), ESCAPED_SIGNS).replace(APOSTROPHES, "'");
-    // Without a recognisable end, all of it is the run.
+    // Punctuation right after the exercise's name means that there is no run. A run without a
+    // recognisable end extends to the next parameter.
     const isRunless = /^(?:[&,;.)]|$)/.test(plain);
     const runText = isRunless ? "" : (RUN.exec(plain)?.[0] ?? plain.replace(/[&;].*/, ""));
     links.push({ exercise, runText });
     text += withoutAddress(rest.slice(0, found.index)) + LINK;
-    // Further parameters change nothing in the run.
+    // Drop any URL parameters after the run, which don't affect it.
     const after = plain.slice(runText.length).replace(/^[&/][^,;]*/, "");
     rest = after + rest.slice(found.index + all.length);
   }

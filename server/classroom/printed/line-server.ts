@@ -10,9 +10,11 @@ interface LineServer {
 }
 
 const CONNECTIONS_LIMIT = 1_000;
-/** The longest first line. */
+/** How many characters of the first line to wait for before checking whether it is HTTP. */
 const BEGINNING_LIMIT = 10_000;
-/** A web page can make a browser write to this port, but its request always starts like this. */
+/**
+ * The start of an HTTP request. It is refused, because any web page could send one to this port.
+ */
 const HTTP = /^[A-Z]+ \S+ HTTP\/|^PRI \*/;
 
 export async function openLineServer(
@@ -23,8 +25,10 @@ export async function openLineServer(
   const server = createServer((socket) => {
     sockets.add(socket);
     const source = lines.open();
-    // Nothing is ever sent back, so a client never has to read.
-    /** Up to the end of the first line; undefined once it is known not to be from a browser. */
+    /**
+     * The text received until the first line is complete; undefined once it is known not to be
+     * HTTP.
+     */
     let beginning: string | undefined = "";
     const add = (part: string): void => {
       if (beginning !== undefined) {

@@ -13,20 +13,24 @@ import { type Past, writePast } from "../../../src/core/stream/relay/index.ts";
 import type { LiveLines } from "../../exporter/live-exporter.ts";
 
 const ORIGIN = { kind: "Raft program" };
-/** The unfinished lines of all sources together. Beyond it, the longest is skipped. */
+/**
+ * The most characters in all sources' unfinished lines together. Beyond it, the longest is skipped.
+ */
 const HELD_LIMIT = 32_000_000;
 const TOO_MUCH_HELD =
   `Skipped a line: the unfinished lines of all connections reached the limit of ` +
   `${HELD_LIMIT / 1e6} MB. End each message with a newline.`;
-/** A page that opens later gets so much of the newest frames. */
+/**
+ * How many recent frames, and how many characters of them, are kept for a page that opens later.
+ */
 const PAST_LIMIT = { frames: 100_000, length: 24_000_000 };
-/** Any line shows that its writer is alive: the page hears of that at this interval. */
+/** While a program prints only other output, viewers are told at this interval that it is alive. */
 const SIGN_OF_LIFE_MS = 1_000;
 
 /** One stream of lines: stdin, or a connection. */
 interface PrintedSource {
   readonly add: (part: string) => void;
-  /** Its program is gone, or no longer connected: what its nodes do is not known any more. */
+  /** Call this when the program exits or disconnects. Its nodes are then shown as unreachable. */
   readonly end: () => void;
 }
 
@@ -37,11 +41,11 @@ interface TimedFrame {
 }
 
 export class PrintedLines implements LiveLines {
-  /** Gets each reason for which lines are skipped, once. */
+  /** Called once for each reason why lines are skipped. */
   onSkip: (sentence: string) => void = () => {};
   readonly #reasons = new Set<string>();
   readonly #splitters = new Set<LineSplitter>();
-  /** The length of their unfinished lines. */
+  /** The total length of all sources' unfinished lines. */
   #held = 0;
   readonly #unixTime: () => number;
   readonly #cluster = openDraft(EMPTY_CLUSTER);
@@ -49,23 +53,28 @@ export class PrintedLines implements LiveLines {
   readonly #reader = new PrintedLineReader();
   /** The clocks of the open sources that have written a message. */
   readonly #writers = new Set<ProgramClock>();
-  /** By node: the source that reported its role last. */
+  /** For each node's uuid, the clock of the source that last reported its role. */
   readonly #reporters = new Map<string, ProgramClock>();
   /** How far the times in the lines have run ahead of our clock. */
   #ahead = 0;
   #newestAt: number | undefined;
-  /** When the last cluster replaced another. No later line is sorted before that. */
+  /**
+   * When a `state` message last replaced the cluster. Later lines are never sorted before that
+   * time.
+   */
   #replacedAt = 0;
-  /** The first state names the members, and stays before all lines, however early they are. */
+  /**
+   * The first `state`, which lists the members. It is backdated to stay before all other frames.
+   */
   #firstState: TimedFrame | undefined;
   #lineCount = 0;
   #messageCount = 0;
-  /** How many lines there were when viewers last heard of them, and when. */
+  /** The line count and the time at the last update that was sent to viewers. */
   #told = { lines: 0, at: 0 };
   #new: TimedFrame[] = [];
   #past: TimedFrame[] = [];
   #pastLength = 0;
-  /** The cluster before the first frame of the past. */
+  /** A `state` message with the cluster as it was before the first frame in `#past`. */
   #before: string | undefined;
 
   constructor(unixTime: () => number) {
@@ -90,7 +99,8 @@ export class PrintedLines implements LiveLines {
         const { held, skipped } = splitter;
         for (const line of splitter.add(part)) this.#take(line, clock);
         this.#held += splitter.held - held;
-        // Until a message comes, stdin may be a log, which has its own limit.
+        // Before its first message, stdin may be a log, to which this limit on line length doesn't
+        // apply.
         const isPrinted = source !== this.#stdin || this.#messageCount > 0;
         if (skipped === 0 && isPrinted) this.#tell(splitter.note);
         while (this.#held > HELD_LIMIT) this.#dropLongest();
@@ -120,7 +130,8 @@ export class PrintedLines implements LiveLines {
     const now = this.#unixTime();
     const isAlive = this.#lineCount > this.#told.lines && now - this.#told.at >= SIGN_OF_LIFE_MS;
     if (frames.length === 0 && !isAlive) return undefined;
-    // A later sign of life for these lines would overtake those that are still in a buffer.
+    // Count all lines as reported. A later sign of life for them could overtake lines that a
+    // program still has in its buffer.
     this.#told = { lines: this.#lineCount, at: now };
     this.#new = [];
     return frames.length === 0
@@ -132,7 +143,7 @@ export class PrintedLines implements LiveLines {
     return writePast(this.stateAsPast());
   }
 
-  /** `state`, at the time of the newest line. */
+  /** The current state as a `Past` of one frame, which has the time of the newest line. */
   stateAsPast(): Past {
     const now = this.#unixTime();
     const frame = { at: this.#newestAt ?? now, wire: this.state() };
@@ -150,7 +161,7 @@ export class PrintedLines implements LiveLines {
     return { ...past, frames: [first, ...past.frames] };
   }
 
-  /** Sorted, because each process has a buffer of its own. */
+  /** Builds a `Past`. It sorts the frames by time, because each process buffers its own output. */
   #pastOf(timed: readonly TimedFrame[], unixTime: number): Past {
     const sorted = timed.toSorted((a, b) => a.at - b.at);
     const present = Math.max(unixTime + this.#ahead, this.#newestAt ?? 0);
@@ -212,22 +223,28 @@ export class PrintedLines implements LiveLines {
   }
 }
 
-/** A time this close to its line's arrival is the time of day. */
+/** A timestamp that is this close to its line's arrival is taken to be Unix time. */
 const NEAR_MS = 600_000;
 /** Milliseconds per unit: many programs print seconds, microseconds or nanoseconds. */
 const UNITS = [1, 1e3, 1e-3, 1e-6];
-/** Any other clock that goes back by more has restarted. */
+/** A clock that doesn't show Unix time counts as restarted if it goes back by more than this. */
 const RESTART_MS = 1_000;
-/** A longer step is a mistake, or a line with another clock. */
+/** A timestamp that jumps further ahead than this is a mistake, or comes from another clock. */
 const STEP_LIMIT_MS = 86_400_000;
 
-/** Turns the times in one program's lines into Unix times: buffered lines come long after them. */
+/**
+ * Converts one program's timestamps to Unix time. The arrival time won't do, because buffered lines
+ * arrive late.
+ */
 class ProgramClock {
   #unit: number | undefined;
   #offset = 0;
   #last: number | undefined;
 
-  /** `arrival`: by our clock. `present`: later than that, if a simulated clock has run ahead. */
+  /**
+   * The Unix time of a line. `arrival` is when we received it. `present` is the stream's current
+   * time, which is later if a simulated clock has run ahead.
+   */
   timeOf(ts: number | undefined, arrival: number, present: number): number {
     // As in a file, a line without its time came right after the one before.
     if (ts === undefined) return this.#last ?? present;

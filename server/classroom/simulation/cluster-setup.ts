@@ -26,13 +26,15 @@ import { randomFrom } from "../../../src/core/base/index.ts";
 export interface SimulatedClusterFlags {
   /** The number of all nodes. Those beyond 15 are learners. */
   readonly nodes: number;
-  /** Decides everything that happens. */
+  /** The random seed. The same seed gives the same run. */
   readonly seed: number;
-  /** Whether anything fails. */
+  /** Whether failures are simulated. */
   readonly chaos: boolean;
 }
 
-/** Elections as in pfsd, with messages that take about 600 ms, as their packets do on the page. */
+/**
+ * The demo has pfsd's election timeouts. A message takes about 600 ms, like its packet on the page.
+ */
 const DEMO_PACE: ClusterPace = {
   ...PACES.pfsd,
   latency: milliseconds(500),
@@ -40,9 +42,9 @@ const DEMO_PACE: ClusterPace = {
   diskLatency: milliseconds(20),
 };
 
-/** Writes and failures come from `demoSchedule`. */
+/** The cluster of `demo`. Its writes and failures come separately, from `demoSchedule`. */
 export function demoSetup(options: SimulatedClusterFlags): SimulationSetup {
-  // As long as etcdctl waits.
+  // Clients time out after 5 s, as etcdctl does.
   const clients = { timeout: seconds(5) };
   return setupOf({ ...nodesOf(options.nodes), seed: options.seed, pace: DEMO_PACE, clients });
 }
@@ -87,7 +89,7 @@ function nodesOf(nodes: number): { readonly voters: number; readonly learners: n
   return { voters, learners: nodes - voters };
 }
 
-/** Ends the search for a first leader. */
+/** How much simulated time the first election may take before `worldWithLeader` gives up. */
 const MAX_ELECTION_TIME = seconds(120);
 
 /** The world just after its first election, so that viewers see a leader at once. */

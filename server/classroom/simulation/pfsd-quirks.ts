@@ -1,4 +1,4 @@
-/** Makes an exporter serve its viewers as builds of pfsd do, against the Export API. */
+/** Makes an exporter imitate the ways in which builds of pfsd deviate from the Export API. */
 import { type World, leaderOf } from "../../../src/classroom/core/simulation/index.ts";
 import type { Hub, HubViewer } from "../../exporter/broadcast.ts";
 
@@ -16,13 +16,13 @@ export interface PfsdQuirks {
 }
 
 interface QuirkyHub extends Hub {
-  /** A viewer holds up the cluster. */
+  /** Whether the simulation must pause because a viewer has stopped reading. */
   readonly isFrozen: () => boolean;
   /** Call this with each new world, before its messages are sent. */
   readonly onAdvance: (world: World) => void;
 }
 
-/** `emptyState`: the text of a `state` without nodes. */
+/** Wraps a hub to add the quirks. `emptyState` is the text of a `state` without nodes. */
 export function createQuirkyHub(hub: Hub, quirks: PfsdQuirks, emptyState: string): QuirkyHub {
   const { firstState, silentAfterElection, sendNothing, oneViewer, freezeOnStall } = quirks;
   const viewers = new Set<HubViewer>();

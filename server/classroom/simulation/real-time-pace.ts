@@ -11,7 +11,7 @@ import type { ProcessClock } from "../../shared/clock.ts";
 
 /** Actions on a simulated world at fixed times, such as the crash of the leader in the demo. */
 export interface ScheduledActions {
-  /** In the world's time. */
+  /** When the actions happen, in simulated time. */
   readonly at: Microseconds;
   /** The actions may depend on the world at that time. */
   readonly actions: (world: World) => readonly Action[];
@@ -21,7 +21,7 @@ interface RealTimeOptions {
   readonly world: World;
   /** Simulated time per real time. */
   readonly speed: number;
-  /** Sorted by time; it may be endless. */
+  /** The actions to perform, sorted by time. The sequence may be endless. */
   readonly schedule: Iterable<ScheduledActions>;
   readonly clock: ProcessClock;
   /** Asked before each slice: whether the world is paused. */
@@ -31,9 +31,9 @@ interface RealTimeOptions {
   readonly onAdvance: (world: World) => void;
 }
 
-/** The time between two slices. */
+/** The world advances in slices of time, with this many real milliseconds between them. */
 const SLICE_MS = 20;
-/** Beyond this delay the machine slept or is too slow. The rest of the time is skipped. */
+/** The most real time that one slice makes up for. A longer delay, as after sleep, is skipped. */
 const LATE_MS = 2_000;
 /** At most this many events run in a slice, so that sockets are served in between. */
 export const STEPS_PER_SLICE = 2_000;
@@ -45,14 +45,16 @@ export interface RunningSimulation {
   readonly stop: () => void;
 }
 
-/** Starts at once. */
+/** Starts to advance the world at once, until `stop` is called. */
 export function runInRealTime(options: RealTimeOptions): RunningSimulation {
   const { speed, clock, onFact, onAdvance, isPaused = () => false } = options;
   let { world } = options;
   const schedule = options.schedule[Symbol.iterator]();
   let next = schedule.next();
   let last = clock.now();
-  /** In the world's time, with fractions: a slow world advances less than 1 µs per slice. */
+  /**
+   * The simulated time to reach. It keeps fractions: a slow world may advance under 1 µs a slice.
+   */
   let target = world.now;
   let undo = (): void => {};
 
@@ -84,7 +86,7 @@ export function runInRealTime(options: RealTimeOptions): RunningSimulation {
     target += Math.min(now - last, LATE_MS) * speed * 1_000;
     last = now;
     moveTo(Math.floor(target));
-    // Events that did not fit into this slice are skipped, not caught up.
+    // If the slice ran out of steps, let the world fall behind instead of catching up later.
     if (world.now < Math.floor(target)) target = world.now;
     undo = clock.after(SLICE_MS, slice);
     onAdvance(world);

@@ -13,7 +13,10 @@ import { DemoDirector, type DemoStage } from "../../demo/demo-director.ts";
 import { type DemoCluster, demoScript, votersFromLeader } from "../../demo/demo-script.ts";
 import type { RunningSimulation, ScheduledActions } from "./real-time-pace.ts";
 
-/** How the demo reports. A follower exports, because the first failure hits the leader. */
+/**
+ * The options of the demo's exporter. It runs on a follower, because the first failure hits the
+ * leader.
+ */
 export function demoReporting(world: World) {
   return {
     current: votersFromLeader(demoClusterOf(world))[1],
@@ -25,7 +28,7 @@ export function demoReporting(world: World) {
   };
 }
 
-/** The script in the world's time. `chaos`: whether anything fails between the writes. */
+/** The demo's script in simulated time. Without `chaos` it has only writes, and no failures. */
 export function* demoSchedule(
   from: Microseconds,
   chaos = true,

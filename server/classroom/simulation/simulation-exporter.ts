@@ -79,11 +79,11 @@ interface SimulationMessageOptions extends Pick<
   readonly dialect?: Dialect;
   /** Reports every node's state as `unknown`. */
   readonly unknownStates?: boolean;
-  /** Says each second that it is still there: a cluster without a leader may send nothing. */
+  /** Sends an empty update after each quiet second, since a leaderless cluster may send nothing. */
   readonly keepsAlive?: boolean;
   /** Leaves out the `write` event from a node to itself, which the new entry makes redundant. */
   readonly omitsClients?: boolean;
-  /** A word to add to the state of a node that is down, such as who has crashed it. */
+  /** Returns a remark for the state of a node that is down, such as who crashed it. */
   readonly remarkOn?: (node: number) => string | undefined;
   /** Simulated time per real time. */
   readonly speed: number;
@@ -93,10 +93,10 @@ const KEEP_ALIVE_MS = 1_000;
 
 export function createSimulationMessages(world: World, options: SimulationMessageOptions) {
   const { dialect = "spec", speed, remarkOn, ...reporting } = options;
-  // Like pfsd, an exporter keeps what is stored to itself unless it is asked for it.
+  // Like pfsd, the exporter reports no client requests or stored values by default.
   const forReporter = { reportsRequests: false, ...reporting, startedAt: 0 };
   const reporter = new ClusterReporter(forReporter);
-  // Counts as sent, because every new viewer gets the current state.
+  // The reporter treats this state as sent. That is fine, because each new viewer gets its own.
   const uuid = reporter.state(world).nodes[0]?.uuid;
   let sentAt: number | undefined;
   const written = (message: Message, { now, hosts }: World, wallMs: number): string => {
@@ -117,7 +117,8 @@ export function createSimulationMessages(world: World, options: SimulationMessag
     onFact,
     /** The first message for a new viewer. */
     initialState(world: World, wallMs: number) {
-      // Uses its own reporter, so that other viewers miss nothing.
+      // Use a new reporter: the shared one would mark changes as sent that other viewers still
+      // need.
       const { seq: _seq, ...state } = new ClusterReporter(forReporter).state(world);
       return written(state, world, wallMs);
     },
@@ -186,7 +187,7 @@ function withNodes(message: Message, change: (node: NodeReport) => NodeReport): 
 
 const unknownNode = (node: NodeReport): NodeReport => ({ ...node, state: "unknown" });
 
-/** Version 0.1 knows five words for a node's state. An inactive node has no role. */
+/** Keeps only the five state words of Export API 0.1, in which an inactive node has no role. */
 const inSpecification = (message: Message): Message => withNodes(message, nodeInSpecification);
 
 function nodeInSpecification(node: NodeReport): NodeReport {
