@@ -2,11 +2,11 @@
 import { type Instant, backoffDelay, instant } from "../../src/core/base/index.ts";
 import { type LinkEvents, Merger, outsidersAmong } from "../../src/core/stream/merge/index.ts";
 import { type Past, mayRefuseQuery, withPast } from "../../src/core/stream/relay/index.ts";
-import type { RecordedSource } from "../recording/stream-recorder.ts";
 import { systemClock as clock } from "../shared/clock.ts";
 import {
   type ConnectionEnd,
   type ConnectionProblem,
+  type RecorderHandlers,
   baseUrlOf,
   connectToExporter,
 } from "./exporter-client.ts";
@@ -51,7 +51,7 @@ const now = (): Instant => instant(clock.now());
  */
 export class ClusterClient {
   readonly #urls: readonly string[];
-  readonly #handlers: RecordedSource;
+  readonly #handlers: RecorderHandlers;
   readonly #look: ClusterOptions["look"];
   readonly #merger: Merger;
   readonly #stalls = measureDelay(clock);
@@ -64,7 +64,7 @@ export class ClusterClient {
   #hasBegun = false;
   #isClosed = false;
 
-  constructor(urls: readonly string[], handlers: RecordedSource, { look }: ClusterOptions = {}) {
+  constructor(urls: readonly string[], handlers: RecorderHandlers, { look }: ClusterOptions = {}) {
     this.#urls = urls;
     this.#handlers = handlers;
     this.#look = look;
@@ -178,7 +178,7 @@ export class ClusterClient {
     return () => stop();
   }
 
-  #begin(at: number, lines = false): RecordedSource {
+  #begin(at: number, lines = false): RecorderHandlers {
     if (this.#hasBegun) return this.#handlers;
     this.#hasBegun = true;
     this.#cancelDeadline?.();

@@ -19,6 +19,14 @@ export interface ExporterHandlers {
   onClose(end: ConnectionEnd): void;
 }
 
+/** Receives a stream to record. `time` backdates an event, and is on the recorder's clock. */
+export interface RecorderHandlers extends ExporterHandlers {
+  onOpen(lines: boolean, time?: number): void;
+  onText(text: string, time?: number): void;
+  /** Called when the stream was interrupted from `time` until now. */
+  onGap(time: number): void;
+}
+
 export interface ConnectionEnd {
   /** The WebSocket close code; 1006 if the connection broke or was never open. */
   readonly code: number;

@@ -21,21 +21,13 @@ import {
   redactRecording,
 } from "../../src/core/stream/recording/index.ts";
 import { NORMAL_CLOSURE } from "../exporter/close-codes.ts";
-import type { ConnectionEnd, ExporterHandlers } from "../exporter/exporter-client.ts";
+import type { ConnectionEnd, RecorderHandlers } from "../exporter/exporter-client.ts";
 import type { ProcessClock } from "../shared/clock.ts";
 import { recordingName } from "./log-files.ts";
 import type { RecordingSink } from "./recording-writer.ts";
 
-/** Receives a stream to record. `time` backdates an event, and is on the recorder's clock. */
-export interface RecordedSource extends ExporterHandlers {
-  onOpen(lines: boolean, time?: number): void;
-  onText(text: string, time?: number): void;
-  /** Called when the stream was interrupted from `time` until now. */
-  onGap(time: number): void;
-}
-
 /** Connects, and returns a function that disconnects. */
-export type ConnectSource = (handlers: RecordedSource) => () => void;
+export type ConnectSource = (handlers: RecorderHandlers) => () => void;
 
 export interface RecordingResult {
   /**
@@ -62,7 +54,7 @@ interface StreamRecorderOptions extends Omit<RecordingFilesOptions, "onNextFile"
 const MIN_RETRY_MS = 500;
 const MAX_RETRY_MS = 10_000;
 
-export class StreamRecorder implements RecordedSource {
+export class StreamRecorder implements RecorderHandlers {
   readonly done: Promise<RecordingResult>;
   /** Whether any frame was skipped because it was too long. */
   lacksFrames = false;
