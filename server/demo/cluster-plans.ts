@@ -1,10 +1,10 @@
 /** Plans the buttons that act on the whole cluster, for which the demo chooses the members. */
+import { majorityOf } from "../../src/core/stream/cluster/index.ts";
 import type { DemoAction, RetryAction, StoryAction } from "../../src/core/stream/protocol/index.ts";
 import { isWhole } from "./demo-network.ts";
 import {
   type DemoCluster,
   type DemoMember,
-  majorityOf,
   minorityOf,
   votersFromLeader,
   writeToLeaders,
@@ -92,7 +92,7 @@ function crashFollowers(leader: DemoMember, cluster: DemoCluster): Plan {
     const member = memberOf(cluster, id);
     return linked.includes(id) && !member?.isDown && !member?.isFrozen;
   });
-  const victims = followers.slice(majorityOf(voters) - 2);
+  const victims = followers.slice(majorityOf({ voters: voters.length }) - 2);
   if (victims.length === 0) return refused(`${leader.name} has already lost its majority.`);
   const sentence = `${namesOf(cluster, victims)} ${victims.length > 1 ? "have" : "has"} crashed.`;
   return planned(sentence, ...victims.map((node) => ({ type: "crash", node }) as const));

@@ -1,4 +1,5 @@
 /** What the demo does when left alone: slow writes, and one failure at a time, for ever. */
+import { majorityOf } from "../../src/core/stream/cluster/index.ts";
 import type { Audience } from "./audience.ts";
 import type { DemoNetwork, NetworkStep } from "./demo-network.ts";
 
@@ -96,10 +97,9 @@ interface StagedFailure {
 }
 
 const crash = (node: number): DemoStep => ({ type: "crash", node });
-export const majorityOf = ({ length }: readonly number[]): number => Math.floor(length / 2) + 1;
 /** The size of the largest minority, but at least one. */
 export const minorityOf = (voters: readonly number[]): number =>
-  Math.max(1, voters.length - majorityOf(voters));
+  Math.max(1, voters.length - majorityOf({ voters: voters.length }));
 
 const LEADER_CRASH: StagedFailure = {
   lastsMs: 16_000,
@@ -113,7 +113,7 @@ const HANDOVER: StagedFailure = {
 
 const MAJORITY_CRASH: StagedFailure = {
   lastsMs: 8_000,
-  steps: (voters) => voters.slice(0, majorityOf(voters)).map(crash),
+  steps: (voters) => voters.slice(0, majorityOf({ voters: voters.length })).map(crash),
 };
 
 /**

@@ -1,4 +1,5 @@
 /** Reports the members and their messages in the Export API, and knows which links are cut. */
+import { majorityOf } from "../../src/core/stream/cluster/index.ts";
 import {
   type EventMessage,
   type Message,
@@ -284,7 +285,7 @@ export class ClusterReporter {
     if (this.#cuts.size === 0) return false;
     const { members } = this;
     const isMajority = ({ length }: readonly Member[]): boolean =>
-      2 * (length + this.#strangers().length) > this.#roster.length;
+      length + this.#strangers().length >= majorityOf({ voters: this.#roster.length });
     const reachedBy = ({ uuid }: Member): readonly Member[] =>
       members.filter(
         (other) =>

@@ -1,6 +1,7 @@
 /** Says what keeps a member from answering a client. */
+import { majorityOf } from "../../src/core/stream/cluster/index.ts";
 import type { RequestObstacle } from "../../src/core/stream/protocol/index.ts";
-import { type DemoCluster, majorityOf } from "../demo/demo-script.ts";
+import type { DemoCluster } from "../demo/demo-script.ts";
 import { linkedTo, memberOf } from "../demo/plan.ts";
 
 /** Undefined if nothing is known to be in the way. */
@@ -16,7 +17,7 @@ export function obstacleAt(
   const runningPeersOf = (id: number): readonly number[] =>
     linkedTo(cluster, id).filter((peer) => memberOf(cluster, peer)?.isRunning);
   const hasMajority = (id: number): boolean =>
-    runningPeersOf(id).length + 1 >= majorityOf(cluster.voters);
+    runningPeersOf(id).length + 1 >= majorityOf({ voters: cluster.voters.length });
   const reached = member.isLeading ? [node] : runningPeersOf(node);
   if (reached.some((id) => memberOf(cluster, id)?.isLeading && hasMajority(id))) return undefined;
   if (!hasMajority(node)) return "no-majority";
