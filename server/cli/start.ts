@@ -60,7 +60,7 @@ export async function start(installed: Installation, threadScript: URL): Promise
     stopAtOnce: () => removeListeners(),
     isTerminal: process.stdout.isTTY,
     columns: process.stdout.columns || undefined,
-    isMerged: process.stdout.isTTY || goTogether(),
+    isMerged: process.stdout.isTTY || isOutputMerged(),
     stdoutClosed: unread.signal,
   };
   let exitCode: number = EXIT.done;
@@ -94,7 +94,7 @@ export async function start(installed: Installation, threadScript: URL): Promise
  * Whether stdout and stderr are the same file or pipe, as after `2>&1`. Pipes on Windows have no
  * inode number, so they never count as the same.
  */
-function goTogether(): boolean {
+function isOutputMerged(): boolean {
   try {
     const out = fstatSync(1, { bigint: true });
     const err = fstatSync(2, { bigint: true });

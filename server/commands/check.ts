@@ -101,7 +101,7 @@ function checkLive(
     let opened = false;
     const now = (): Frame["at"] => instant(systemClock.now());
     const end = (): void => {
-      undo();
+      cancelTimer();
       hangUp();
       resolve(
         opened
@@ -124,7 +124,7 @@ function checkLive(
       onTooLong: (bytes) => check.addTooLongFrame(now(), bytes),
       onClose: ({ code, problem }) => {
         if (!opened) {
-          undo();
+          cancelTimer();
           resolve(fail({ sentence: `${problem.found} ${problem.advice}` }));
           return;
         }
@@ -132,7 +132,7 @@ function checkLive(
         end();
       },
     });
-    const undo = systemClock.after(seconds * 1_000, end);
+    const cancelTimer = systemClock.after(seconds * 1_000, end);
     void untilStopped(io.stop).then(end);
   });
 }
@@ -212,11 +212,11 @@ export function checkReportLines(source: string, checked: CheckReport): readonly
       : []),
     ...coverageLines(checked),
     ...tests.flatMap((test) => failureLines(test, checked.names)),
-    wrong === 0 ? calmVerdict(checked) : `${countOf(wrong, "thing is", "things are")} wrong.`,
+    wrong === 0 ? noViolationText(checked) : `${countOf(wrong, "thing is", "things are")} wrong.`,
   ];
 }
 
-function calmVerdict({ findings, isOwnRaft, rules }: CheckReport): string {
+function noViolationText({ findings, isOwnRaft, rules }: CheckReport): string {
   const hasNotes = findings.some(
     ({ kind, section }) => section !== undefined || kind === "no-leader" || kind === "field",
   );
@@ -311,7 +311,7 @@ export function checkSummary(checked: CheckReport): string {
   ].join("; ");
 }
 
-export function checkJson(source: string, report: CheckReport): string {
+function checkJson(source: string, report: CheckReport): string {
   const {
     findings,
     lastAt,

@@ -14,8 +14,8 @@ interface ProbeTarget {
   readonly secure: boolean;
 }
 
-const PATIENCE_MS = 5_000;
-const ADDRESSES = 4;
+const CONNECT_TIMEOUT_MS = 5_000;
+const ADDRESSES_SHOWN = 4;
 const DAY_MS = 86_400_000;
 /** A certificate that expires within this many days gets a warning. */
 const SOON_DAYS = 14;
@@ -32,7 +32,7 @@ export async function checkName({ host, baseUrl }: ProbeTarget): Promise<DoctorS
     return { step: "name", verdict: "good", found: `${host} is an IP address.` };
   try {
     const all = await lookup(host, { all: true });
-    const addresses = all.slice(0, ADDRESSES).map(({ address }) => address);
+    const addresses = all.slice(0, ADDRESSES_SHOWN).map(({ address }) => address);
     return { step: "name", verdict: "good", found: `${host} resolves to ${addresses.join(", ")}.` };
   } catch (error) {
     const { found, advice } = connectionProblemOf(errorOf(error), baseUrl);
@@ -82,7 +82,7 @@ export async function checkCertificate(target: ProbeTarget): Promise<DoctorStep>
 /** Waits for the event. Resolves with the error, if there was one. */
 function untilEvent(socket: Socket, word: "connect" | "secureConnect"): Promise<Error | undefined> {
   return new Promise((resolve) => {
-    socket.setTimeout(PATIENCE_MS, () => {
+    socket.setTimeout(CONNECT_TIMEOUT_MS, () => {
       resolve(Object.assign(new Error("no answer"), { code: "ETIMEDOUT" }));
     });
     socket.once("error", resolve);

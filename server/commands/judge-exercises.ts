@@ -24,11 +24,11 @@ const LISTED_LINES = 20;
 const RHYTHM_MOMENTS = 3;
 const NO_RUN = "The link opens the task, but holds no run. Use “Copy link to hand in”.";
 
-type Verdict = Judgement | { readonly type: "no-run"; readonly missing: string };
+type HandInResult = Judgement | { readonly type: "no-run"; readonly missing: string };
 
-interface Marked {
+interface MarkedHandIn {
   readonly handIn: HandIn;
-  readonly verdict: Verdict;
+  readonly verdict: HandInResult;
   /** The student's own actions, up to the moment when the exercise was solved. */
   readonly actions: Run["actions"];
 }
@@ -38,7 +38,7 @@ export async function judgeExercises(path: string, isJson: boolean, io: Io): Pro
   const read = await readBytes(path, io);
   if (!read.ok) return exitWith(io, read.error);
   const { handIns, skipped } = readHandIns(read.value);
-  const marked: Marked[] = [];
+  const marked: MarkedHandIn[] = [];
   for (const handIn of handIns) {
     const one = await judgeHandIn(handIn, io.stop);
     if (one === undefined) return exitWith(io, "Stopped before the end.");
@@ -92,7 +92,7 @@ async function readBytes(path: string, { input }: Io): Promise<Result<Buffer, st
  * Groups different students' runs that have the same actions at the same microseconds, even if
  * their lengths differ.
  */
-function identicalRuns(marked: readonly Marked[]) {
+function identicalRuns(marked: readonly MarkedHandIn[]) {
   const played = marked.flatMap(({ handIn, actions }) =>
     typeof handIn.link === "string" || actions.length === 0
       ? []
@@ -125,7 +125,7 @@ function fingerprintsOf(actions: Run["actions"], doneAt: number): readonly strin
 /**
  * Notes on runs that are not identical, but share a timing fingerprint and so may be edited copies.
  */
-function describeSimilarRuns(marked: readonly Marked[]): ReadonlySet<string> {
+function describeSimilarRuns(marked: readonly MarkedHandIn[]): ReadonlySet<string> {
   const timed = marked.flatMap(({ handIn, verdict, actions }) => {
     if (typeof handIn.link === "string" || verdict.type !== "done") return [];
     const { exercise } = handIn.link;
@@ -149,7 +149,7 @@ function describeSimilarRuns(marked: readonly Marked[]): ReadonlySet<string> {
  * Warns of a run with an action that only links of version 2 allow. Such a run still counts, but
  * anybody can edit a link's version.
  */
-function describeOldAction({ handIn, verdict, actions }: Marked): string[] {
+function describeOldAction({ handIn, verdict, actions }: MarkedHandIn): string[] {
   const { link } = handIn;
   const exercise = EXERCISES.find(({ id }) => typeof link !== "string" && id === link.exercise);
   const old = exercise && actions.find(({ action }) => !allows(exercise, action.type));
@@ -162,7 +162,7 @@ function describeOldAction({ handIn, verdict, actions }: Marked): string[] {
  * Warns of a run that only changes the latency. A slow network meets some goals by itself, but
  * teaches nothing about majorities.
  */
-function describeLatencyOnly({ handIn, verdict, actions }: Marked): string[] {
+function describeLatencyOnly({ handIn, verdict, actions }: MarkedHandIn): string[] {
   const { link } = handIn;
   if (typeof link === "string" || verdict.type !== "done" || actions.length === 0) return [];
   if (actions.some(({ action }) => action.type !== "latency")) return [];
@@ -177,7 +177,7 @@ function listStudents(handIns: readonly HandIn[]): string {
  * Warns of a run that may rely on the lease of earlier releases. Such a run still counts, but
  * anybody can edit that setting into a link.
  */
-function describeOldLease({ handIn, verdict, actions }: Marked): string[] {
+function describeOldLease({ handIn, verdict, actions }: MarkedHandIn): string[] {
   const { link } = handIn;
   if (typeof link === "string" || verdict.type !== "done") return [];
   if (actions.some(({ action }) => action.type === "clock-speed")) return [];
@@ -190,9 +190,13 @@ function describeOldLease({ handIn, verdict, actions }: Marked): string[] {
 }
 
 /** Replays and judges one hand-in. Undefined if the user stopped the command. */
-async function judgeHandIn(handIn: HandIn, stop: AbortSignal): Promise<Marked | undefined> {
+async function judgeHandIn(handIn: HandIn, stop: AbortSignal): Promise<MarkedHandIn | undefined> {
   const { link } = handIn;
-  const mark = (verdict: Verdict, actions: Run["actions"] = []) => ({ handIn, verdict, actions });
+  const mark = (verdict: HandInResult, actions: Run["actions"] = []) => ({
+    handIn,
+    verdict,
+    actions,
+  });
   if (typeof link === "string") return mark({ type: "no-run", missing: link });
   if (link.runText === "") return mark({ type: "no-run", missing: NO_RUN });
   const exercise = EXERCISES.find((known) => known.id === link.exercise);
@@ -209,28 +213,33 @@ async function judgeHandIn(handIn: HandIn, stop: AbortSignal): Promise<Marked | 
   }
 }
 
-function lineOf({ label, link }: HandIn, verdict: Verdict): string {
+function lineOf({ label, link }: HandIn, verdict: HandInResult): string {
   const exercise = typeof link === "string" ? "" : `${link.exercise}:`;
   return [label, exercise, textOf(verdict)].filter((part) => part !== "").join(" ");
 }
 
-function textOf(verdict: Verdict): string {
+function textOf(verdict: HandInResult): string {
   if (verdict.type === "refused") return `does not count. ${verdict.reason}`;
   if (verdict.type !== "done") return `not done. ${verdict.missing}`;
   // Rounded down, as the page's clock is.
   return `done at ${(Math.floor(inMilliseconds(verdict.at) / 100) / 10).toFixed(1)} s`;
 }
 
-const VERDICTS = { done: "done", open: "not-done", refused: "does-not-count", "no-run": "no-run" };
+const JSON_VERDICTS = {
+  done: "done",
+  open: "not-done",
+  refused: "does-not-count",
+  "no-run": "no-run",
+};
 
-function jsonOf(handIn: HandIn, verdict: Verdict, same: readonly HandIn[]): string {
+function jsonOf(handIn: HandIn, verdict: HandInResult, same: readonly HandIn[]): string {
   const { line, name, link } = handIn;
   const reason = "reason" in verdict ? verdict.reason : null;
   return JSON.stringify({
     line,
     name,
     exercise: typeof link === "string" ? null : link.exercise,
-    verdict: VERDICTS[verdict.type],
+    verdict: JSON_VERDICTS[verdict.type],
     doneAtMs: verdict.type === "done" ? inMilliseconds(verdict.at) : null,
     reason: "missing" in verdict ? verdict.missing : reason,
     sameRunAs: same.filter((other) => other !== handIn).map((other) => other.line),

@@ -86,9 +86,10 @@ export async function recordSource(
       else recorder.fail(why);
     });
   }
-  const undo = flags.for === undefined ? () => {} : systemClock.after(flags.for * 1_000, stop);
+  const cancelTimer =
+    flags.for === undefined ? () => {} : systemClock.after(flags.for * 1_000, stop);
   const recorded = await recorder.done;
-  undo();
+  cancelTimer();
   return reportRecording(closeSink(sink, recorded), sink, flags, io);
 }
 

@@ -55,7 +55,7 @@ export async function sim(flags: SimFlags, io: Io): Promise<ExitCode> {
     return exitWith(io, "It was stopped before its end, and nothing had fallen until then.");
   const { steps, violation } = simulated;
   io.out(flags.json === true ? jsonLine(flags, simulated) : simulated.hash);
-  io.err(`Seed ${flags.seed}: ${sizeOf(simulated)}. ${verdictOf(violation)}`);
+  io.err(`Seed ${flags.seed}: ${sizeOf(simulated)}. ${violationText(violation)}`);
   if (violation === undefined) {
     if (flags.faults.length > 0) io.err("It may fall with another --seed, or with more --steps.");
     return EXIT.done;
@@ -69,7 +69,7 @@ function sizeOf({ steps, run, world }: SimulationResult): string {
   return `${countOf(world.hosts.length, "node")}, ${steps} events, ${seconds} s of virtual time`;
 }
 
-function verdictOf(violation: SimulatedViolation | undefined): string {
+function violationText(violation: SimulatedViolation | undefined): string {
   if (violation === undefined) return "Every property held.";
   return `${violation.invariant} fell. ${violation.sentence}`;
 }

@@ -123,10 +123,10 @@ function print(answer: ShortAnswer, json: object, flags: StatusFlags, io: Io): v
 // Shortens an answer to what is wrong, the log line that shows it, one next step, and what is
 // unknown.
 
-export type Verdict = "healthy" | "wrong" | "unknown";
+type StatusVerdict = "healthy" | "wrong" | "unknown";
 
 interface ShortAnswer {
-  readonly verdict: Verdict;
+  readonly verdict: StatusVerdict;
   readonly headline: string;
   /** The main problem's sentence, unless the headline already contains it. */
   readonly cause?: string | undefined;
@@ -168,7 +168,7 @@ export function shortAnswerOf(answer: Answer, isLive: boolean): ShortAnswer {
       ({ kind, effect, evidence }) =>
         isOwnView && kind === "no-majority" && effect === "risk" && evidence.length === 0,
     ) ??
-    lasting.find((each) => isCause(each) && tells(status.sentence, each)) ??
+    lasting.find((each) => isCause(each) && mentions(status.sentence, each)) ??
     lasting[0];
   if (first === undefined) {
     const lead = verdict === "healthy" ? {} : leadIn(unexplained);
@@ -187,11 +187,11 @@ export function shortAnswerOf(answer: Answer, isLive: boolean): ShortAnswer {
   if (status.state === "unknown" && isCause(first)) {
     // The cause becomes the headline. The other sentences of the status say what is unknown, and
     // become caveats.
-    const unknown = status.sentence.split(/(?<=\.) /).filter((each) => !tells(each, first));
+    const unknown = status.sentence.split(/(?<=\.) /).filter((each) => !mentions(each, first));
     const others = besides(unknown.join(" "));
     // A status with a start time begins with a fact: some members have no leader. It stays in the
     // headline.
-    const isKnown = status.since !== undefined && !tells(status.sentence, first);
+    const isKnown = status.since !== undefined && !mentions(status.sentence, first);
     const headline = [first.sentence, ...(isKnown ? unknown.splice(0) : [])].join(" ");
     return { ...common, headline, others, limits: [...unknown, ...limits] };
   }
@@ -208,7 +208,7 @@ function isCause({ kind }: Problem): boolean {
   return kind !== "no-majority" && kind !== "churn";
 }
 
-function tells(text: string, { brief }: Problem): boolean {
+function mentions(text: string, { brief }: Problem): boolean {
   return text.toLowerCase().includes(brief.toLowerCase());
 }
 
@@ -224,7 +224,7 @@ function unloggedText(names: readonly string[]): string {
 function verdictOf(
   { status, members, files, unexplained }: Answer,
   lasting: readonly Problem[],
-): Verdict {
+): StatusVerdict {
   if (unexplained?.isStarting) return "unknown";
   if (status.state !== "unknown") return status.state === "healthy" ? "healthy" : "wrong";
   const isBlind = lasting.some(
@@ -252,7 +252,7 @@ function leadIn(found: Answer["unexplained"]): Pick<ShortAnswer, "evidence" | "n
  * the status already reports.
  */
 function alsoText(problems: readonly Problem[], told: string): string {
-  const untold = problems.filter((each) => each.kind !== "no-majority" && !tells(told, each));
+  const untold = problems.filter((each) => each.kind !== "no-majority" && !mentions(told, each));
   const briefs = [...new Set(untold.map(({ brief }) => brief))];
   // The count comes first, since long names may cut off the end.
   const count =

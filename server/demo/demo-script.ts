@@ -81,7 +81,7 @@ const FIRST_WRITE_AFTER_MS = 500;
 const WRITE_EVERY_MS = 8_000;
 const WRITE_INTO_SPLIT_AFTER_MS = 1_500;
 /** The time of the first failure. Even after a split vote, viewers see a new leader within 15 s. */
-const FIRST_AFTER_MS = 3_000;
+const FIRST_FAILURE_AFTER_MS = 3_000;
 /**
  * The script waits for its audience in multiples of this time, so that small differences in loading
  * time don't change a seed's run.
@@ -162,10 +162,10 @@ export function* demoScript({
     for (; atMs < end; atMs += WRITE_EVERY_MS) yield { atMs, steps: writeToLeaders };
   }
   if (!chaos) yield* writesUntil(Infinity);
-  yield* writesUntil(FIRST_AFTER_MS);
+  yield* writesUntil(FIRST_FAILURE_AFTER_MS);
   const waitedMs = audience === undefined ? 0 : yield* waitFor(audience);
   atMs += waitedMs;
-  for (const failure of failures(FIRST_AFTER_MS + waitedMs, writesIntoSplit)) {
+  for (const failure of failures(FIRST_FAILURE_AFTER_MS + waitedMs, writesIntoSplit)) {
     yield* writesUntil(failure.atMs);
     yield failure;
   }
@@ -174,7 +174,7 @@ export function* demoScript({
 /** Yields empty lines until the audience is ready, and returns the first failure's delay. */
 function* waitFor(audience: Audience): Generator<ScriptLine, number> {
   for (let waitedMs = 0; ; waitedMs += WAIT_STEP_MS) {
-    yield { atMs: FIRST_AFTER_MS + waitedMs, steps: () => [] };
+    yield { atMs: FIRST_FAILURE_AFTER_MS + waitedMs, steps: () => [] };
     if (audience.isReady()) return waitedMs;
   }
 }

@@ -141,12 +141,12 @@ export const TOKEN_VARIABLE = "RAFTGLASS_TOKEN";
 
 /** The size of a random token: 128 bits, which can't be guessed. */
 const RANDOM_BYTES = 16;
-const GIVEN = /^[A-Za-z0-9_-]{16,128}$/;
+const VALID_TOKEN = /^[A-Za-z0-9_-]{16,128}$/;
 /**
  * The prefix of the cookie's name. The port follows, because all ports of a host share their
  * cookies.
  */
-const COOKIE = "raftglass-";
+const COOKIE_PREFIX = "raftglass-";
 
 export function randomToken(): string {
   return randomBytes(RANDOM_BYTES).toString("base64url");
@@ -154,7 +154,7 @@ export function randomToken(): string {
 
 /** Checks a token that the user chose. The error never repeats it. */
 export function parseToken(text: string): Result<string, string> {
-  if (GIVEN.test(text)) return ok(text);
+  if (VALID_TOKEN.test(text)) return ok(text);
   return fail(
     `${TOKEN_VARIABLE} must have 16 to 128 letters, digits, "-" or "_". ` +
       "Make one with: openssl rand -hex 16.",
@@ -190,7 +190,7 @@ export function pathWithoutToken(address: string): string {
  * sites carry it only when the user follows a link.
  */
 export function tokenCookie(token: string, port: number): string {
-  return `${COOKIE}${port}=${token}; Path=/; HttpOnly; SameSite=Lax`;
+  return `${COOKIE_PREFIX}${port}=${token}; Path=/; HttpOnly; SameSite=Lax`;
 }
 
 function hashOf(text: string): Buffer {
@@ -211,7 +211,7 @@ function inCookies({ cookie = "" }: IncomingHttpHeaders): readonly string[] {
   return cookie
     .split(";")
     .map((pair) => splitAt(pair.trim(), "="))
-    .filter(([name]) => name?.startsWith(COOKIE))
+    .filter(([name]) => name?.startsWith(COOKIE_PREFIX))
     .map(([, value = ""]) => value);
 }
 

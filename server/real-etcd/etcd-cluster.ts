@@ -89,7 +89,7 @@ export class EtcdCluster {
    * The warnings printed since the last restart. A full disk stops every member, but should be
    * reported only once.
    */
-  readonly #told = new Set<string>();
+  readonly #warnings = new Set<string>();
 
   constructor(options: EtcdClusterOptions, program: EtcdProgram, workspace: Workspace) {
     this.#options = options;
@@ -141,7 +141,7 @@ export class EtcdCluster {
     const process = this.#workspace.run(this.program.path, flags);
     member.onStart(process, connect(member.place.clientUrl));
     this.#reporter.setFailure(member, undefined);
-    this.#told.clear();
+    this.#warnings.clear();
     void process.ended.then((log) => this.#onEnd(member, log));
   }
 
@@ -275,8 +275,8 @@ export class EtcdCluster {
     this.#options.onInterference?.(member);
     if (sentence === undefined || !this.members.includes(member)) return;
     this.#reporter.setFailure(member, sentence);
-    if (!this.#told.has(sentence)) this.#options.onWarning?.(sentence);
-    this.#told.add(sentence);
+    if (!this.#warnings.has(sentence)) this.#options.onWarning?.(sentence);
+    this.#warnings.add(sentence);
   }
 
   /**

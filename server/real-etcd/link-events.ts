@@ -24,7 +24,7 @@ const CALLS: ReadonlyMap<number, string> = new Map([
 ]);
 
 /** For each reply, the type of its call. */
-const ANSWERED: ReadonlyMap<number, number> = new Map([
+const CALL_OF_REPLY: ReadonlyMap<number, number> = new Map([
   [MESSAGE.appendReply, MESSAGE.append],
   [MESSAGE.voteReply, MESSAGE.vote],
   [MESSAGE.heartbeatReply, MESSAGE.heartbeat],
@@ -33,7 +33,7 @@ const ANSWERED: ReadonlyMap<number, number> = new Map([
 ]);
 
 /** How many messages of one type become events on one link. Elections stay far below this limit. */
-export const EVENT_RATE = { perSecond: 10, burst: 40 };
+const EVENT_RATE = { perSecond: 10, burst: 40 };
 
 interface WaitingCall {
   readonly id: string;
@@ -44,7 +44,7 @@ interface WaitingCall {
 }
 
 export function isWireReply({ type }: WireMessage): boolean {
-  return ANSWERED.has(type);
+  return CALL_OF_REPLY.has(type);
 }
 
 export class LinkEvents {
@@ -83,9 +83,9 @@ export class LinkEvents {
    * that became an event is exempt from the limit.
    */
   onReply(message: WireMessage): LinkEvent | undefined {
-    const callType = ANSWERED.get(message.type) ?? 0;
+    const callType = CALL_OF_REPLY.get(message.type) ?? 0;
     const waiting = entryOf(this.#waiting, callType, () => []);
-    const place = placeOfCall(waiting, message);
+    const place = indexOfCall(waiting, message);
     const call = waiting[place];
     const settled = waiting.splice(0, call ? place + 1 : countCovered(waiting, message));
     if (settled.length === 0 && !this.#isWithinRate(message.type)) return undefined;
@@ -105,7 +105,7 @@ export class LinkEvents {
  * Finds the call that a reply answers, or returns -1. A reply that accepts an append carries the
  * append's last index, and a refusal carries its previous index.
  */
-function placeOfCall(waiting: readonly WaitingCall[], reply: WireMessage): number {
+function indexOfCall(waiting: readonly WaitingCall[], reply: WireMessage): number {
   const { type, term, index, isRejected } = reply;
   if (type === MESSAGE.appendReply)
     return waiting.findIndex(

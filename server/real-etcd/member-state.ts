@@ -27,7 +27,7 @@ export class MemberState {
    * The last term in which the member was a candidate. If it wins that term, its log still ends
    * where its vote request said.
    */
-  #stoodIn = 0;
+  #candidateTerm = 0;
   #snapshotIndex = 0;
 
   constructor(uuid: string, entries: KnownEntries) {
@@ -64,13 +64,13 @@ export class MemberState {
     if (type === MESSAGE.vote || type === MESSAGE.preVote) {
       this.end = { index, term: logTerm };
       this.#entries.addEntry(this.end);
-      if (type === MESSAGE.vote) this.#stoodIn = term;
+      if (type === MESSAGE.vote) this.#candidateTerm = term;
     } else if (type === MESSAGE.voteReply) {
       this.#votedFor = target;
       this.changes += 1;
-    } else if (type === MESSAGE.appendReply) this.#hold(this.#entries.entryAt(term, index));
+    } else if (type === MESSAGE.appendReply) this.#extendLog(this.#entries.entryAt(term, index));
     else if (last !== undefined) {
-      this.#hold(last);
+      this.#extendLog(last);
       this.#commitUpTo(commit);
     }
   }
@@ -86,7 +86,7 @@ export class MemberState {
       const index = status.progress.get(this.#uuid)?.match ?? 0;
       if (index > this.end.index) {
         this.#entries.addEntry({ index, term });
-        this.#hold({ index, term });
+        this.#extendLog({ index, term });
       }
       this.#entries.addCommit(term, commitIndex);
     }
@@ -139,7 +139,7 @@ export class MemberState {
     if (hasWon) this.#commitIndex = 0;
     // We know where the winner's log ends if we saw its vote request. In term 2 we know it anyway,
     // since no log has grown yet. That covers a cluster of one, which sends no requests.
-    if (hasWon && (this.#stoodIn === term || term === 2)) {
+    if (hasWon && (this.#candidateTerm === term || term === 2)) {
       this.#entries.addStart(term, this.end);
       // Every new leader appends a no-op.
       this.end = { index: this.end.index + 1, term };
@@ -156,11 +156,11 @@ export class MemberState {
     const { committed } = this.#entries;
     const entry = this.#entries.entryAt(committed.term, Math.min(index, committed.index));
     if (entry === undefined) return;
-    this.#hold(entry);
+    this.#extendLog(entry);
     this.#commitIndex = entry.index;
   }
 
-  #hold(entry: LogPosition | undefined): void {
+  #extendLog(entry: LogPosition | undefined): void {
     if (entry !== undefined) this.end = this.#entries.endWith(this.end, entry);
   }
 }

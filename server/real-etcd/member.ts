@@ -77,7 +77,7 @@ export class Member {
 
   setFrozen(isFrozen: boolean): void {
     this.process?.setFrozen(isFrozen);
-    this.#review();
+    this.#updateCondition();
   }
 
   /** Brings `stored` up to date. Resolves with whether the member has answered. */
@@ -92,7 +92,7 @@ export class Member {
     this.isKilled = false;
     this.#hasSpoken = false;
     this.state.onStart();
-    this.#review();
+    this.#updateCondition();
   }
 
   onEnd(): void {
@@ -100,13 +100,13 @@ export class Member {
     this.client = undefined;
     this.process = undefined;
     this.isServing = false;
-    this.#review();
+    this.#updateCondition();
   }
 
   tick(): void {
     this.#ticks += 1;
     this.#quietTicks = this.condition === "frozen" ? 0 : this.#quietTicks + 1;
-    this.#review();
+    this.#updateCondition();
     if (this.#ticks % POLL_TICKS === 0) void this.#poll();
   }
 
@@ -117,7 +117,7 @@ export class Member {
   onHeard(): void {
     this.#hasSpoken = true;
     this.#quietTicks = 0;
-    if (this.condition !== "up") this.#review();
+    if (this.condition !== "up") this.#updateCondition();
     if (this.#unconfirmed.length === 0) return;
     clearTimeout(this.#confirming);
     for (const event of this.#unconfirmed.splice(0)) this.#listener.onDelivered(event);
@@ -149,7 +149,7 @@ export class Member {
     this.#listener.onStatus(this, status);
   }
 
-  #review(): void {
+  #updateCondition(): void {
     const condition = this.#conditionNow();
     if (condition === this.condition) return;
     this.condition = condition;

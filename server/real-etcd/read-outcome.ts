@@ -14,18 +14,20 @@ interface NewestValue {
 /**
  * How long to wait for the members' stores, so that a hung member doesn't block the client's read.
  */
-const PATIENCE_MS = 2_000;
+const STORE_TIMEOUT_MS = 2_000;
 
 export async function findNewestValue(cluster: EtcdCluster): Promise<NewestValue> {
   const { members, leader } = cluster;
   const { committed } = cluster.entries;
-  const late = sleep(PATIENCE_MS, false, { ref: false });
+  const late = sleep(STORE_TIMEOUT_MS, false, { ref: false });
   const answers = await Promise.all(
     members.map((member) => Promise.race([member.readStore(), late])),
   );
   const readings = members.flatMap(({ stored }) => stored.last ?? []);
-  const hasLeadersWord = leader?.state.term === committed.term && answers[members.indexOf(leader)];
-  const isComplete = hasLeadersWord || readings.some(({ applied }) => applied >= committed.index);
+  const hasLeaderAnswered =
+    leader?.state.term === committed.term && answers[members.indexOf(leader)];
+  const isComplete =
+    hasLeaderAnswered || readings.some(({ applied }) => applied >= committed.index);
   return {
     reading: readings.toSorted((a, b) => b.revision - a.revision)[0],
     isCertain: isComplete && cluster.seesAllMessages,

@@ -52,7 +52,7 @@ export interface WireMessage {
 export type WireFormat = "message" | "msgapp" | "snapshot" | number;
 
 /** The longest message that is decoded, in bytes. etcd's have about 2.5 MB at most. */
-export const MESSAGE_LIMIT = 16_777_216;
+const MESSAGE_LIMIT = 16_777_216;
 
 /**
  * A generator that yields how many bytes it needs next, and is resumed with exactly those bytes.

@@ -37,7 +37,7 @@ const QUIET_MS = 1_000;
 /** The most bytes to store. Further input is still shown, but can't fill the disk. */
 export const STORED_BYTES = 2_000_000_000;
 /** Input that never pauses becomes a live view after this time. */
-const PATIENCE_MS = 5_000;
+const LIVE_AFTER_MS = 5_000;
 
 /**
  * Stores input until it ends or turns out to be live. If `mustEnd` recognises the first bytes as a
@@ -61,7 +61,7 @@ export async function storeInput(
   let began: number | undefined;
   try {
     for (;;) {
-      const hasWaited = began !== undefined && performance.now() - began > PATIENCE_MS;
+      const hasWaited = began !== undefined && performance.now() - began > LIVE_AFTER_MS;
       const patience = began === undefined || isFile ? Infinity : hasWaited ? 0 : QUIET_MS;
       const got: IteratorResult<Buffer> | "quiet" = await Promise.race([
         next,

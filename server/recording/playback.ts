@@ -27,7 +27,7 @@ export function startPlayback(
 ): () => void {
   let began = clock.now();
   let next = 0;
-  let undo = (): void => {};
+  let cancelTimer = (): void => {};
   let stopped = false;
 
   const step = (): void => {
@@ -46,12 +46,13 @@ export function startPlayback(
       next += 1;
       handlers.onFrame(frame);
     }
-    if (!stopped) undo = clock.after(delayUntil(schedule.dueAt(next), clock.now() - began), step);
+    if (!stopped)
+      cancelTimer = clock.after(delayUntil(schedule.dueAt(next), clock.now() - began), step);
   };
   step();
   return () => {
     stopped = true;
-    undo();
+    cancelTimer();
   };
 }
 

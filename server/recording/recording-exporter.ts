@@ -89,11 +89,11 @@ export async function openRecordingExporter(
 }
 
 const CHECK_EVERY_MS = 50;
-const PATIENCE_MS = 30_000;
+const DRAIN_TIMEOUT_MS = 30_000;
 
-/** Waits, at most `PATIENCE_MS`, for viewers that still read the recording's lines. */
+/** Waits, at most `DRAIN_TIMEOUT_MS`, for viewers that still read the recording's lines. */
 function whenIdle(lines: RawLineFeed, clock: ProcessClock, call: () => void): void {
-  const until = clock.now() + PATIENCE_MS;
+  const until = clock.now() + DRAIN_TIMEOUT_MS;
   const check = (): void => {
     if (lines.isIdle() || clock.now() > until) call();
     else clock.after(CHECK_EVERY_MS, check);

@@ -185,8 +185,7 @@ function reasonOf(error: unknown): string {
 /** Compresses lines with gzip so that a file which is never closed can be read up to its last flush. */
 class GzipLines {
   readonly #deflate: Deflate;
-  #hasWaiting = false;
-  #isEmpty = true;
+  #state: "empty" | "buffered" | "flushed" = "empty";
 
   /** `write` receives the compressed bytes. If it throws, so does the method that called it. */
   constructor(write: (compressed: Uint8Array) => void) {
@@ -196,19 +195,19 @@ class GzipLines {
 
   add(line: Uint8Array): void {
     this.#deflate.push(line);
-    this.#hasWaiting = true;
-    this.#isEmpty = false;
+    this.#state = "buffered";
   }
 
   /** Writes everything that was added. */
   flush(): void {
-    if (this.#hasWaiting) this.#deflate.push(new Uint8Array(), Z_SYNC_FLUSH);
-    this.#hasWaiting = false;
+    if (this.#state !== "buffered") return;
+    this.#deflate.push(new Uint8Array(), Z_SYNC_FLUSH);
+    this.#state = "flushed";
   }
 
   /** Writes gzip's trailer, unless no line was ever added. */
   end(): void {
-    if (this.#isEmpty) return;
+    if (this.#state === "empty") return;
     this.#deflate.push(new Uint8Array(), Z_FINISH);
   }
 }

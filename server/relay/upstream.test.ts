@@ -3,7 +3,7 @@ import { backoffDelay } from "../../src/core/base/index.ts";
 import { createManualClock } from "../../tests/support/server/manual-clock.ts";
 import { createRelayLog } from "./relay-log.ts";
 import {
-  LIVELY_FRAMES,
+  BUSY_FRAMES,
   UPSTREAM_SILENCE_MS,
   type UpstreamHandlers,
   Upstream,
@@ -89,7 +89,7 @@ describe("the connection to the exporter", () => {
   it("is opened anew when it was lively and falls silent", () => {
     const { clock, calls, attempts, last, dropped } = upstreamOf();
     last().onOpen();
-    for (let sent = 0; sent < LIVELY_FRAMES; sent += 1) last().onText(Buffer.from(`${sent}`));
+    for (let sent = 0; sent < BUSY_FRAMES; sent += 1) last().onText(Buffer.from(`${sent}`));
     clock.advance(UPSTREAM_SILENCE_MS - 1);
     expect(attempts).toHaveLength(1);
     clock.advance(1 + FIRST_RETRY_MS);

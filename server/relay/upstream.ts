@@ -75,7 +75,7 @@ export const UPSTREAM_SILENCE_MS = 60_000;
  * A connection counts as busy after this many frames. Until then, silence doesn't cause a
  * reconnect.
  */
-export const LIVELY_FRAMES = 20;
+export const BUSY_FRAMES = 20;
 
 export class Upstream {
   isOpen = false;
@@ -186,7 +186,7 @@ export class Upstream {
   #checkSilence(): void {
     const { clock } = this.#deps;
     const silence = clock.now() - Math.max(this.#openedAt, this.#lastFrameAt ?? 0);
-    if (silence >= UPSTREAM_SILENCE_MS && this.#frames >= LIVELY_FRAMES) {
+    if (silence >= UPSTREAM_SILENCE_MS && this.#frames >= BUSY_FRAMES) {
       this.#disconnect();
       this.#ended(`no frames for ${UPSTREAM_SILENCE_MS / 1_000} s`);
     } else {

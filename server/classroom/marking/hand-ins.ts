@@ -227,14 +227,15 @@ function withoutHeadings(
 }
 
 const HAS_NONE = /:\s*(?:none|nothing|missing|later|absent|[-–])\W*$/i;
-const HEADING = /^(?:subject|date|to|from|due|deadline|notes?|total|links?|exercises?|tasks?)$/i;
+const FIELD_LABEL =
+  /^(?:subject|date|to|from|due|deadline|notes?|total|links?|exercises?|tasks?)$/i;
 
 /**
  * Whether a line without an exercise link names a student, as in `Cem: later` or `cem https://…`.
  */
 function isStudentsLine({ text }: LinkedLine, before: string): boolean {
   const isName = NAME.test(before) || /^[\p{L}\d._@-]+$/u.test(before);
-  return (isName || text.includes("#run=")) && !HEADING.test(before);
+  return (isName || text.includes("#run=")) && !FIELD_LABEL.test(before);
 }
 
 // The rest of this file tells a list's headings from the names of students who handed in nothing.
@@ -243,7 +244,7 @@ function isStudentsLine({ text }: LinkedLine, before: string): boolean {
  * Words that mark a heading. Some count only at the start, as they may be surnames, and none counts
  * before a digit, as in the login `student7`.
  */
-const PART = new RegExp(
+const HEADING_WORD = new RegExp(
   String.raw`(?<!\p{L})(?:groupe?|gruppe|grupp?o|groep|team|section|^class|cohort|course|lab|` +
     String.raw`tutorial|seminar|session|^room|^batch|(?:re)?submission|hand-in|student|exercise|` +
     String.raw`assignment|homework|morning|afternoon|evening|retake|resit|^late)s?(?![\p{L}\d])`,
@@ -252,7 +253,7 @@ const PART = new RegExp(
 /**
  * Words that mark a heading only alone or with a number or letter, as they may be part of a name.
  */
-const WHOLE = new RegExp(
+const WHOLE_HEADING = new RegExp(
   String.raw`^(?:(?:mon|tues|wednes|thurs|fri)day|week|part|task|year|missing|others?|total)` +
     String.raw`(?: (?:\d.*|\w|[ap]m|[ivx]+|one|two|three))?$`,
   "i",
@@ -269,7 +270,7 @@ const indentOf = (text: string): number => text.search(/[^\s*•-]/);
  */
 function readsLikeHeading(text: string, names: readonly string[]): boolean {
   if (text.includes("@")) return false;
-  const word = (PART.exec(text) ?? WHOLE.exec(text))?.[0];
+  const word = (HEADING_WORD.exec(text) ?? WHOLE_HEADING.exec(text))?.[0];
   if (word === undefined) return false;
   const same = new RegExp(String.raw`\b${firstWord(word)}(?![a-z])`, "i");
   return 2 * names.filter((name) => same.test(name)).length <= names.length;

@@ -56,7 +56,7 @@ export function runInRealTime(options: RealTimeOptions): RunningSimulation {
    * The simulated time to reach. It keeps fractions: a slow world may advance under 1 µs a slice.
    */
   let target = world.now;
-  let undo = (): void => {};
+  let cancelTimer = (): void => {};
 
   const perform = (actions: readonly Action[]): void => {
     for (const action of actions) ({ world } = worldAfter(world, action, onFact));
@@ -80,7 +80,7 @@ export function runInRealTime(options: RealTimeOptions): RunningSimulation {
     const now = clock.now();
     if (isPaused()) {
       last = now;
-      undo = clock.after(SLICE_MS, slice);
+      cancelTimer = clock.after(SLICE_MS, slice);
       return;
     }
     target += Math.min(now - last, LATE_MS) * speed * 1_000;
@@ -88,9 +88,9 @@ export function runInRealTime(options: RealTimeOptions): RunningSimulation {
     moveTo(Math.floor(target));
     // If the slice ran out of steps, let the world fall behind instead of catching up later.
     if (world.now < Math.floor(target)) target = world.now;
-    undo = clock.after(SLICE_MS, slice);
+    cancelTimer = clock.after(SLICE_MS, slice);
     onAdvance(world);
   };
-  undo = clock.after(0, slice);
-  return { world: () => world, perform, stop: () => undo() };
+  cancelTimer = clock.after(0, slice);
+  return { world: () => world, perform, stop: () => cancelTimer() };
 }
