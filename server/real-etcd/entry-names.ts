@@ -1,7 +1,16 @@
 /** Says what an entry of etcd's log does. The numbers are those of its `raft_internal.proto`. */
 import { displayText, isObject, maskField, parseJson } from "../../src/core/base/index.ts";
 import type { EntryName } from "../../src/core/stream/protocol/index.ts";
-import { FieldReader, bytesIn, numberIn } from "./field-reader.ts";
+import {
+  bytesIn,
+  bytesTag,
+  numberIn,
+  numberTag,
+  readBytes,
+  readerOf,
+  seekField,
+  skipField,
+} from "./protobuf-fields.ts";
 import { attemptSkippedAs } from "./serial-numbers.ts";
 import type { WireEntry } from "./wire-decoder.ts";
 
@@ -13,25 +22,46 @@ const TEXT_BYTES = 512;
 const CHANGE_OF_ONE_MEMBER = 1;
 const MEMBER_CHANGES = ["add voter", "remove member", "update member", "add learner"];
 
-const TXN = { request: 6, compare: 1, success: 2, failure: 3 };
+const REQUEST = {
+  range: bytesTag(3),
+  put: bytesTag(4),
+  delete: bytesTag(5),
+  txn: bytesTag(6),
+  compaction: bytesTag(7),
+  leaseGrant: bytesTag(8),
+  leaseRevoke: bytesTag(9),
+  alarm: bytesTag(10),
+  leaseCheckpoint: bytesTag(11),
+  setVersion: bytesTag(1_300),
+  setAttributes: bytesTag(1_301),
+};
+const V2_REQUEST = { method: bytesTag(2), path: bytesTag(3), value: bytesTag(4) };
+const MEMBER_CHANGE = { type: numberTag(2) };
+const PUT = { key: bytesTag(1), value: bytesTag(2), ignoreValue: numberTag(5) };
+const DELETE = { key: bytesTag(1), rangeEnd: bytesTag(2) };
+const TXN = { compare: bytesTag(1), success: bytesTag(2), failure: bytesTag(3) };
 /** The fields of one operation in a transaction. */
-const OPERATION = { put: 2, delete: 3, txn: 4 };
+const OPERATION = { put: bytesTag(2), delete: bytesTag(3), txn: bytesTag(4) };
+const SET_VERSION = { version: bytesTag(1) };
+const SET_ATTRIBUTES = { attributes: bytesTag(2) };
+const ATTRIBUTES = { name: bytesTag(1) };
 
 /** The requests whose content is not shown. */
 const PLAIN_REQUESTS: ReadonlyMap<number, EntryName> = new Map([
-  [3, { kind: "read" }],
-  [7, { kind: "compaction" }],
-  [8, { kind: "lease", label: "lease granted" }],
-  [9, { kind: "lease", label: "lease revoked" }],
-  [10, { kind: "alarm" }],
-  [11, { kind: "lease", label: "lease checkpoint" }],
+  [REQUEST.range, { kind: "read" }],
+  [REQUEST.compaction, { kind: "compaction" }],
+  [REQUEST.leaseGrant, { kind: "lease", label: "lease granted" }],
+  [REQUEST.leaseRevoke, { kind: "lease", label: "lease revoked" }],
+  [REQUEST.alarm, { kind: "alarm" }],
+  [REQUEST.leaseCheckpoint, { kind: "lease", label: "lease checkpoint" }],
 ]);
 /** These requests hold passwords and tokens, so they are never opened. */
-const AUTH = { first: 1_000, last: 1_299 };
+const AUTH = { first: bytesTag(1_000), last: bytesTag(1_299) };
 
 export function nameOfEntry({ type, data }: Pick<WireEntry, "type" | "data">): EntryName {
   try {
-    if (type === CHANGE_OF_ONE_MEMBER) return named("members", MEMBER_CHANGES[numberIn(data, 2)]);
+    if (type === CHANGE_OF_ONE_MEMBER)
+      return named("members", MEMBER_CHANGES[numberIn(data, MEMBER_CHANGE.type)]);
     if (type !== 0) return { kind: "members" };
     return data.length === 0 ? { kind: "no-op" } : nameOfRequest(data);
   } catch {
@@ -42,46 +72,50 @@ export function nameOfEntry({ type, data }: Pick<WireEntry, "type" | "data">): E
 /** The id of the attempt, if the entry is a write of the demo's client. */
 export function attemptIn({ type, data }: WireEntry): number | undefined {
   try {
-    return type === 0 ? attemptOf(bytesIn(data, TXN.request)) : undefined;
+    return type === 0 ? attemptOf(bytesIn(data, REQUEST.txn)) : undefined;
   } catch {
     return undefined;
   }
 }
 
 function attemptOf(txn: Buffer): number | undefined {
-  return attemptSkippedAs(textIn(bytesIn(bytesIn(txn, TXN.failure), OPERATION.put), 1));
+  return attemptSkippedAs(textIn(bytesIn(bytesIn(txn, TXN.failure), OPERATION.put), PUT.key));
 }
 
 /** A request has an id, a header, and one field that says what to do. */
 function nameOfRequest(data: Buffer): EntryName {
-  const reader = new FieldReader(data);
-  while (reader.next()) {
-    const { field } = reader;
-    const body = reader.bytes();
-    if (field === 2) return nameOfOldRequest(data);
-    if (field === 4) return nameOfPut(body);
-    if (field === 5) return nameOfDelete(body);
-    if (field === TXN.request) return nameOfTxn(body);
-    if (field === 1_300) return named("set-up", `v${textIn(body, 1)}`);
-    if (field === 1_301) return named("set-up", `${textIn(bytesIn(body, 2), 1)} up`);
-    if (field >= AUTH.first && field <= AUTH.last) return { kind: "auth" };
-    const plain = PLAIN_REQUESTS.get(field);
+  const reader = readerOf(data);
+  while (reader.pos < reader.len) {
+    const tag = reader.tag();
+    if (tag === V2_REQUEST.method) return nameOfOldRequest(data);
+    if (tag === REQUEST.put) return nameOfPut(readBytes(reader));
+    if (tag === REQUEST.delete) return nameOfDelete(readBytes(reader));
+    if (tag === REQUEST.txn) return nameOfTxn(readBytes(reader));
+    if (tag === REQUEST.setVersion)
+      return named("set-up", `v${textIn(readBytes(reader), SET_VERSION.version)}`);
+    if (tag === REQUEST.setAttributes) {
+      const attributes = bytesIn(readBytes(reader), SET_ATTRIBUTES.attributes);
+      return named("set-up", `${textIn(attributes, ATTRIBUTES.name)} up`);
+    }
+    skipField(reader, tag);
+    if (tag >= AUTH.first && tag <= AUTH.last) return { kind: "auth" };
+    const plain = PLAIN_REQUESTS.get(tag);
     if (plain !== undefined) return plain;
   }
   return OTHER;
 }
 
 function nameOfPut(put: Buffer): EntryName {
-  const keepsValue = numberIn(put, 5) !== 0;
-  const key = textIn(put, 1);
+  const keepsValue = numberIn(put, PUT.ignoreValue) !== 0;
+  const key = textIn(put, PUT.key);
   // Mask the value by itself: within the label, a password would be masked only up to a space.
-  const value = maskField(key, textIn(put, 2));
+  const value = maskField(key, textIn(put, PUT.value));
   return named("write", keepsValue ? `touch ${key}` : `${key} = ${value}`);
 }
 
 function nameOfDelete(request: Buffer): EntryName {
-  const isRange = bytesIn(request, 2).length > 0;
-  return named("write", `delete ${textIn(request, 1)}${isRange ? "…" : ""}`);
+  const isRange = bytesIn(request, DELETE.rangeEnd).length > 0;
+  return named("write", `delete ${textIn(request, DELETE.key)}${isRange ? "…" : ""}`);
 }
 
 /** Names a transaction. The log doesn't say which branch was taken, so the name claims neither. */
@@ -98,10 +132,10 @@ function nameOfTxn(txn: Buffer): EntryName {
 
 /** Names the first change in a transaction's branch, and adds "…" if there are more. */
 function changesIn(txn: Buffer, branch: number): string | undefined {
-  const reader = new FieldReader(txn);
+  const reader = readerOf(txn);
   let first: string | undefined;
-  while (reader.next()) {
-    const change = reader.field === branch ? changeBy(reader.bytes()) : undefined;
+  while (seekField(reader, branch)) {
+    const change = changeBy(readBytes(reader));
     if (first !== undefined && change !== undefined) return `${first}, …`;
     first ??= change;
   }
@@ -109,11 +143,12 @@ function changesIn(txn: Buffer, branch: number): string | undefined {
 }
 
 function changeBy(operation: Buffer): string | undefined {
-  const reader = new FieldReader(operation);
-  reader.next();
-  if (reader.field === OPERATION.put) return nameOfPut(reader.bytes()).label;
-  if (reader.field === OPERATION.delete) return nameOfDelete(reader.bytes()).label;
-  return reader.field === OPERATION.txn ? "another txn" : undefined;
+  if (operation.length === 0) return undefined;
+  const reader = readerOf(operation);
+  const tag = reader.tag();
+  if (tag === OPERATION.put) return nameOfPut(readBytes(reader)).label;
+  if (tag === OPERATION.delete) return nameOfDelete(readBytes(reader)).label;
+  return tag === OPERATION.txn ? "another txn" : undefined;
 }
 
 /**
@@ -121,16 +156,16 @@ function changeBy(operation: Buffer): string | undefined {
  * cluster's version.
  */
 function nameOfOldRequest(request: Buffer): EntryName {
-  const path = textIn(request, 3);
-  if (path === "/0/version") return named("set-up", `v${textIn(request, 4)}`);
+  const path = textIn(request, V2_REQUEST.path);
+  if (path === "/0/version") return named("set-up", `v${textIn(request, V2_REQUEST.value)}`);
   if (!/^\/0\/members\/\w+\/attributes$/.test(path)) return OTHER;
-  const attributes = parseJson(textIn(request, 4));
+  const attributes = parseJson(textIn(request, V2_REQUEST.value));
   const name = isObject(attributes) ? attributes["name"] : undefined;
   return named("set-up", typeof name === "string" ? `${name} up` : undefined);
 }
 
-function textIn(message: Buffer, field: number): string {
-  return bytesIn(message, field).toString("utf8", 0, TEXT_BYTES);
+function textIn(message: Buffer, tag: number): string {
+  return bytesIn(message, tag).toString("utf8", 0, TEXT_BYTES);
 }
 
 function named(kind: string, label: string | undefined): EntryName {

@@ -1,5 +1,6 @@
 import { readFileSync } from "node:fs";
 import fc from "fast-check";
+import protobuf from "protobufjs/minimal.js";
 import { expect, it } from "vitest";
 import { nameOfEntry } from "./entry-names.ts";
 import { KnownEntries } from "./known-entries.ts";
@@ -62,6 +63,28 @@ it.each([0, 1])("reads a vote whose field `reject` is %i", (reject) => {
   expect(decoded(bytes.length, bytes).messages.map((each) => events.onReply(each))).toEqual([
     { details: "request-vote-reply", payload: { term: 7, granted: reject === 0 } },
   ]);
+});
+
+function snapshotAt(index: string): Buffer {
+  const writer = protobuf.Writer.create();
+  writer.uint32(1 * 8).uint32(MESSAGE.snapshot);
+  // The receiver's id has all 64 bits set.
+  writer.uint32(2 * 8).uint64("18446744073709551615");
+  writer.uint32(9 * 8 + 2).fork();
+  writer.uint32(2 * 8 + 2).fork();
+  writer.uint32(2 * 8).uint64(index);
+  writer.uint32(3 * 8).uint64(7);
+  return Buffer.from(writer.ldelim().ldelim().finish());
+}
+
+it.each([2 ** 31, 2 ** 32, Number.MAX_SAFE_INTEGER])("reads the index %d exactly", (index) => {
+  const bytes = snapshotAt(`${index}`);
+  expect(decoded(bytes.length, bytes).messages).toMatchObject([{ index, logTerm: 7 }]);
+});
+
+it.each(["9007199254740993", "18446744073709551615"])("refuses to round the index %s", (index) => {
+  const bytes = snapshotAt(index);
+  expect(decoded(bytes.length, bytes)).toEqual({ messages: [], isBroken: true });
 });
 
 it("gives up at a length that no message has", () => {

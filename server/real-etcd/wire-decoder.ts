@@ -2,7 +2,37 @@
  * Decodes what etcd's members send each other, from chunks that may end anywhere. The framing is
  * that of etcd's `rafthttp`, and the fields are those of its `raft.proto`.
  */
-import { FieldReader, NO_BYTES, bytesIn, numberIn } from "./field-reader.ts";
+import type { Reader } from "protobufjs/minimal.js";
+import {
+  NO_BYTES,
+  bytesIn,
+  bytesTag,
+  numberIn,
+  numberTag,
+  readBytes,
+  readNumber,
+  readerOf,
+  skipField,
+} from "./protobuf-fields.ts";
+
+const MESSAGE_FIELD = {
+  type: numberTag(1),
+  term: numberTag(4),
+  logTerm: numberTag(5),
+  index: numberTag(6),
+  entries: bytesTag(7),
+  commit: numberTag(8),
+  snapshot: bytesTag(9),
+  reject: numberTag(10),
+};
+const ENTRY_FIELD = {
+  type: numberTag(1),
+  term: numberTag(2),
+  index: numberTag(3),
+  data: bytesTag(4),
+};
+const SNAPSHOT_FIELD = { metadata: bytesTag(2) };
+const METADATA_FIELD = { index: numberTag(2), term: numberTag(3) };
 
 /** The values of `MessageType` that travel between members. */
 export const MESSAGE = {
@@ -55,9 +85,9 @@ export type WireFormat = "message" | "msgapp" | "snapshot" | number;
 const MESSAGE_LIMIT = 16_777_216;
 
 /**
- * A generator that yields how many bytes it needs next, and is resumed with exactly those bytes.
+ * A generator that yields how many bytes it needs next, and is resumed with a reader of them.
  */
-type Parser<Result = void> = Generator<number, Result, Buffer>;
+type Parser<Result = void> = Generator<number, Result, Reader>;
 
 export class WireDecoder {
   /** Set once bytes could not be decoded. The rest of the connection is then ignored. */
@@ -86,31 +116,39 @@ export class WireDecoder {
   }
 
   #read(chunk: Buffer): void {
+    // Moving one reader along the chunk is much cheaper than making a Buffer for each part.
+    const reader = readerOf(chunk);
     let at = 0;
     while (this.#needed !== undefined) {
       const end = at + this.#needed - this.#held;
-      const part = chunk.subarray(at, end);
       if (end > chunk.length) {
-        if (part.length > 0) this.#parts.push(part);
-        this.#held += part.length;
+        if (at < chunk.length) this.#parts.push(chunk.subarray(at));
+        this.#held += chunk.length - at;
         return;
       }
-      const bytes = this.#held === 0 ? part : Buffer.concat([...this.#parts, part]);
-      this.#parts = [];
-      this.#held = 0;
+      reader.pos = at;
+      reader.len = end;
+      const part = this.#held === 0 ? reader : this.#joinParts(chunk.subarray(at, end));
       at = end;
-      this.#needed = this.#parser.next(bytes).value ?? undefined;
+      this.#needed = this.#parser.next(part).value ?? undefined;
     }
+  }
+
+  #joinParts(last: Buffer): Reader {
+    const bytes = Buffer.concat([...this.#parts, last]);
+    this.#parts = [];
+    this.#held = 0;
+    return readerOf(bytes);
   }
 }
 
 function* parse(format: WireFormat, emit: (message: WireMessage) => void): Parser {
   if (format === "msgapp") yield* parseAppends(emit);
-  else if (format === "snapshot") emit(readMessage(yield* withLength()));
+  else if (format === "snapshot") emit(readMessage(yield readLength(yield 8)));
   else if (format !== "message") emit(readMessage(yield withinLimit(format)));
   else {
     for (;;) {
-      const message = readMessage(yield* withLength());
+      const message = readMessage(yield readLength(yield 8));
       // A heartbeat without a term is not a Raft message: it only keeps the connection alive.
       if (message.type !== MESSAGE.heartbeat || message.term > 0) emit(message);
     }
@@ -129,10 +167,10 @@ function* parseAppends(emit: (message: WireMessage) => void): Parser {
   let term = 0;
   let index = 0;
   for (;;) {
-    const form = (yield 1)[0];
+    const form = (yield 1).uint32();
     if (form === KEEP_ALIVE) continue;
     let message: WireMessage;
-    if (form === WHOLE_APPEND) message = readMessage(yield* withLength());
+    if (form === WHOLE_APPEND) message = readMessage(yield readLength(yield 8));
     else if (form === NEXT_ENTRIES && term > 0) message = yield* nextEntries(term, index);
     else throw new RangeError("an append has an unknown form");
     term = message.term;
@@ -144,18 +182,18 @@ function* parseAppends(emit: (message: WireMessage) => void): Parser {
 function* nextEntries(term: number, index: number): Parser<WireMessage> {
   const entries: WireEntry[] = [];
   let size = 0;
-  for (let left = readNumber(yield 8); left > 0; left -= 1) {
-    const length = readNumber(yield 8);
+  for (let left = readBigEndian(yield 8); left > 0; left -= 1) {
+    const length = readBigEndian(yield 8);
     size = withinLimit(size + 8 + length);
     entries.push(readEntry(yield length));
   }
-  const commit = readNumber(yield 8);
+  const commit = readBigEndian(yield 8);
   const type = MESSAGE.append;
   return checked({ type, term, index, logTerm: term, entries, commit, isRejected: false });
 }
 
-function* withLength(): Parser<Buffer> {
-  return yield withinLimit(readNumber(yield 8));
+function readLength(reader: Reader): number {
+  return withinLimit(readBigEndian(reader));
 }
 
 function withinLimit(length: number): number {
@@ -163,11 +201,13 @@ function withinLimit(length: number): number {
   throw new RangeError("a message is too long");
 }
 
-function readNumber(bytes: Buffer): number {
-  return bytes.readUInt32BE(0) * 2 ** 32 + bytes.readUInt32BE(4);
+/** Reads a number of the framing, which is not protobuf: it has eight bytes, the highest first. */
+function readBigEndian({ buf, pos }: Reader): number {
+  const bytes = buf as Buffer;
+  return bytes.readUInt32BE(pos) * 2 ** 32 + bytes.readUInt32BE(pos + 4);
 }
 
-function readMessage(bytes: Buffer): WireMessage {
+function readMessage(reader: Reader): WireMessage {
   const message: WireMessage = {
     type: 0,
     term: 0,
@@ -177,34 +217,38 @@ function readMessage(bytes: Buffer): WireMessage {
     commit: 0,
     isRejected: false,
   };
-  const reader = new FieldReader(bytes);
-  while (reader.next()) {
-    const { field, value } = reader;
-    if (field === 1) message.type = value;
-    else if (field === 4) message.term = value;
-    else if (field === 5) message.logTerm = value;
-    else if (field === 6) message.index = value;
-    else if (field === 7) message.entries.push(readEntry(reader.bytes()));
-    else if (field === 8) message.commit = value;
-    else if (field === 10) message.isRejected = value !== 0;
+  const start = reader.pos;
+  while (reader.pos < reader.len) {
+    const tag = reader.tag();
+    if (tag === MESSAGE_FIELD.type) message.type = readNumber(reader);
+    else if (tag === MESSAGE_FIELD.term) message.term = readNumber(reader);
+    else if (tag === MESSAGE_FIELD.logTerm) message.logTerm = readNumber(reader);
+    else if (tag === MESSAGE_FIELD.index) message.index = readNumber(reader);
+    else if (tag === MESSAGE_FIELD.entries)
+      message.entries.push(readEntry(readerOf(readBytes(reader))));
+    else if (tag === MESSAGE_FIELD.commit) message.commit = readNumber(reader);
+    else if (tag === MESSAGE_FIELD.reject) message.isRejected = reader.bool();
+    else skipField(reader, tag);
   }
   if (message.type === MESSAGE.snapshot) {
-    const metadata = bytesIn(bytesIn(bytes, 9), 2);
-    message.index = numberIn(metadata, 2);
-    message.logTerm = numberIn(metadata, 3);
+    // The snapshot is read in a second pass, because every other message may have an empty one.
+    const snapshot = bytesIn(reader.raw(start, reader.len) as Buffer, MESSAGE_FIELD.snapshot);
+    const metadata = bytesIn(snapshot, SNAPSHOT_FIELD.metadata);
+    message.index = numberIn(metadata, METADATA_FIELD.index);
+    message.logTerm = numberIn(metadata, METADATA_FIELD.term);
   }
   return checked(message);
 }
 
-function readEntry(bytes: Buffer): WireEntry {
+function readEntry(reader: Reader): WireEntry {
   const entry: WireEntry = { type: 0, term: 0, index: 0, data: NO_BYTES };
-  const reader = new FieldReader(bytes);
-  while (reader.next()) {
-    const { field, value } = reader;
-    if (field === 1) entry.type = value;
-    else if (field === 2) entry.term = value;
-    else if (field === 3) entry.index = value;
-    else if (field === 4) entry.data = reader.bytes();
+  while (reader.pos < reader.len) {
+    const tag = reader.tag();
+    if (tag === ENTRY_FIELD.type) entry.type = readNumber(reader);
+    else if (tag === ENTRY_FIELD.term) entry.term = readNumber(reader);
+    else if (tag === ENTRY_FIELD.index) entry.index = readNumber(reader);
+    else if (tag === ENTRY_FIELD.data) entry.data = readBytes(reader);
+    else skipField(reader, tag);
   }
   return entry;
 }
