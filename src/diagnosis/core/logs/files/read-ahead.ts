@@ -1,17 +1,20 @@
 /**
- * Has other threads read the last files while this one reads the first. A thread costs as much as
- * 100 MB of a quiet log, so one starts only if the files that wait would take long.
+ * Lets worker threads read the last files while the main thread reads the first. Starting a worker
+ * takes as long as reading 100 MB of a quiet log, so one starts only if much work is waiting.
  */
 import type { PackedLog } from "../read/log-reader.ts";
 import { buffersOf } from "../read/records/packed-records.ts";
 
-/** Without a `log`, the file is left to the first thread. `lost`: the thread has ended. */
+/**
+ * A worker's message to the main thread. A `read` without a `log` leaves the file to the main
+ * thread, and `lost` means that the worker has exited.
+ */
 export type ThreadEvent =
   | { readonly type: "progress"; readonly length: number }
   | { readonly type: "read"; readonly log?: PackedLog | undefined }
   | { readonly type: "lost" };
 
-/** For `postMessage`. */
+/** The buffers of an event that `postMessage` should transfer instead of copying. */
 export function transferListOf(event: ThreadEvent): ArrayBuffer[] {
   return event.type === "read" && event.log !== undefined ? buffersOf(event.log.log.facts) : [];
 }
@@ -22,14 +25,14 @@ interface Thread<File> {
 }
 
 export interface Threads<File> {
-  /** How many may run beside this one. */
+  /** The maximum number of worker threads. */
   readonly most: number;
   readonly start: (onEvent: (event: ThreadEvent) => void) => Thread<File>;
-  /** In milliseconds. */
+  /** Returns the current time in milliseconds. */
   readonly now: () => number;
 }
 
-/** Another thread has read `length` more bytes of that file, and `read` in all. */
+/** Called when a worker has read `length` more bytes of the file `name`, and `read` in total. */
 type OnProgress = (name: string, read: number, length: number) => void;
 
 export interface SizedFile {
@@ -37,12 +40,18 @@ export interface SizedFile {
   readonly size: number;
 }
 
-/** The pace is that of the last `spanMs`. A thread is worth `worthMs` of reading. */
+/**
+ * The reading speed is measured over `spanMs`. A worker starts if the waiting files would take at
+ * least `worthMs` at that speed.
+ */
 const PACE = { spanMs: 200, worthMs: 1_500 } as const;
-/** Each needs 75 MB of memory, so the second and third start only while so many bytes wait. */
+/**
+ * A worker needs 75 MB of memory, so there are at most three. The second and third start only if at
+ * least `worthBytes` are waiting to be read.
+ */
 const THREADS = { most: 3, worthBytes: 100_000_000 } as const;
 
-/** A compressed log holds about so many times its size. */
+/** The typical ratio of a log's size to its compressed size. */
 const COMPRESSION_RATIO = 15;
 
 function textBytesOf({ name, size }: SizedFile): number {
@@ -52,7 +61,7 @@ function textBytesOf({ name, size }: SizedFile): number {
 export class ReadAhead<File extends SizedFile> {
   readonly #threads: Threads<File>;
   readonly #onProgress: OnProgress;
-  /** By name, in the order in which this thread would read them. */
+  /** The files that no thread has begun to read, by name and in reading order. */
   readonly #waiting: Map<string, File>;
   readonly #fromLast: File[];
   readonly #taken = new Map<string, Promise<PackedLog | undefined>>();
@@ -65,13 +74,16 @@ export class ReadAhead<File extends SizedFile> {
     this.#waiting = new Map(files.map((file) => [file.name, file]));
     this.#fromLast = [...files];
     this.#waitingBytes = files.reduce((sum, file) => sum + textBytesOf(file), 0);
-    // Files are told apart by their names.
+    // Files are identified by name, so use no workers if two have the same name.
     this.#most = this.#waiting.size < files.length ? 0 : Math.min(threads.most, THREADS.most);
     this.#threads = threads;
     this.#onProgress = onProgress;
   }
 
-  /** Before a file is read here. Gives its log instead, if another thread has read it. */
+  /**
+   * Claims a file for the main thread. If a worker has already taken the file, waits for the
+   * worker's result and returns it.
+   */
   async take(name: string): Promise<PackedLog | undefined> {
     this.#span ??= { since: this.#threads.now(), isFirst: true, bytes: 0 };
     this.#claim(name);
@@ -80,7 +92,7 @@ export class ReadAhead<File extends SizedFile> {
     return taken;
   }
 
-  /** This thread has read so many more bytes of text. */
+  /** Counts bytes that the main thread has read, and starts a worker if that is worthwhile. */
   add(length: number): void {
     const span = this.#span;
     const running = this.#started.length;
@@ -89,12 +101,12 @@ export class ReadAhead<File extends SizedFile> {
     span.bytes += length;
     if (now - span.since < PACE.spanMs) return;
     this.#span = { since: now, isFirst: false, bytes: 0 };
-    // At first the code is not compiled yet.
+    // Ignore the first measurement: the engine had not optimised the code yet.
     if (span.isFirst || (running > 0 && this.#waitingBytes < THREADS.worthBytes)) return;
     try {
       if (((now - span.since) * this.#waitingBytes) / span.bytes >= PACE.worthMs) this.#start();
     } catch {
-      // A policy forbids threads.
+      // A security policy may forbid workers. The main thread then reads all files.
       this.#most = 0;
     }
   }
@@ -105,7 +117,7 @@ export class ReadAhead<File extends SizedFile> {
     for (const thread of this.#started) thread.close();
   }
 
-  /** Returns whether the file was still waiting. */
+  /** Removes a file from the waiting list. Returns whether it was still there. */
   #claim(name: string): boolean {
     const file = this.#waiting.get(name);
     if (file !== undefined) this.#waitingBytes -= textBytesOf(file);

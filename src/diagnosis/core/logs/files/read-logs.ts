@@ -1,4 +1,4 @@
-/** Reads what logs say about Raft, or says that they say nothing. */
+/** Feeds opened files to the log reader, and words the error for files without Raft lines. */
 import { countOf, joinBytes } from "../../../../core/base/index.ts";
 import {
   InputError,
@@ -17,22 +17,22 @@ import type { ReadAhead, SizedFile, ThreadEvent } from "./read-ahead.ts";
 interface NamedText {
   readonly name: string;
   readonly parts: AsyncIterable<Uint8Array | string>;
-  /** The parts are the file's own, and no unpacker holds them. */
+  /** True if the parts come straight from the file, rather than from an unpacker. */
   readonly isPlain?: boolean;
-  /** The name of the opened file that holds it. */
+  /** The name of the opened file, such as an archive, that contains this text. */
   readonly file?: string;
 }
 
 export interface ReadOptions {
-  /** It is called after each text. */
+  /** Called after each text has been read. */
   readonly onRead?: (name: string, isAboutRaft: boolean) => void;
   /** Gets each part of a plain file once nothing needs its bytes any more. */
   readonly onUsed?: ((part: Uint8Array) => void) | undefined;
-  /** How many facts the memory has room for. */
+  /** The number of facts that fit into the available memory. */
   readonly room?: number;
-  /** The threads that may read files beside this one. */
+  /** Reads other files on worker threads in the meantime. */
   readonly ahead?: Pick<ReadAhead<SizedFile>, "take" | "add"> | undefined;
-  /** Is awaited after each part of a file that is not plain: one block of it may take seconds. */
+  /** Awaited after each unpacked part, because one compressed block may take seconds to read. */
   readonly onUnpacked?: (length: number) => Promise<void>;
 }
 
@@ -40,15 +40,20 @@ const SUPPORTED =
   "Supported logs: etcd, Consul, Nomad, Vault, rqlite, NATS, RabbitMQ, TiKV, Kafka, Redpanda, " +
   "OVSDB and pfsd.";
 const MORE = "the lines before and after the trouble began, and the other members' logs.";
-/** What is kept of all logs together. A line about Raft gives one fact, or a few. */
+/** The maximum number of facts from all logs together. A Raft line gives one fact, or a few. */
 const FACTS_LIMIT = 2_000_000;
-/** After so many texts without facts it is a bundle, whose other texts are searched first. */
+/**
+ * After this many texts without facts, the input is treated as a support bundle: further texts are
+ * read only if a quick search finds something in them.
+ */
 const OTHERS_READ = 10;
 const UNDATED = "Lines without a date and time are all placed at 00:00:00.";
 
 /**
- * `year`: for times without one. A text that can't be read to its end costs a note; if it is beyond
- * a limit and no text mentions Raft, that is thrown instead.
+ * Reads all opened texts. `year` is used for timestamps that have none.
+ *
+ * A text that can't be read to its end normally adds a note. If it exceeded a limit and no text
+ * mentions Raft, its error is thrown instead.
  */
 export async function readLogs(
   opened: {
@@ -96,7 +101,7 @@ export async function readLogs(
   return { logs, notes: [...skipped, ...(isUndated ? [UNDATED] : [])] };
 }
 
-/** Stops once the reader has more facts than there is room for. */
+/** Feeds one text to the reader. Stops early if the facts no longer fit into memory. */
 async function readText(
   reader: LogReader,
   file: TextSink,
@@ -116,7 +121,10 @@ async function readText(
   }
 }
 
-/** What another thread does with a file. All that needs a note is left to the first thread. */
+/**
+ * Reads one file on a worker thread. Archives, recordings and files with errors are left to the
+ * main thread, which writes the notes about them.
+ */
 export async function readAlone(
   file: NamedBytes,
   year: number,
@@ -151,7 +159,10 @@ function tooManyText(most: number): string {
   return `With it, the logs have more than ${count} events of Raft. Open a shorter period.${heap}`;
 }
 
-/** A file without a time or a level is no log, and can't be opened. */
+/**
+ * The error for input without facts about Raft. It has the fault `no-raft` only if the input looks
+ * like a log, for example by its timestamps or log levels.
+ */
 export function noRaftError(name: string, logs: ReadLogs): InputError {
   const isLog = logs.begins.size + logs.warnings.length + logs.raftLines + logs.unreadCount > 0;
   if (!isLog) return new InputError(name, noRaftText(logs));
@@ -174,17 +185,19 @@ export function noRaftText(
   return [quiet, ...notes].join(" ");
 }
 
-// Skips the texts that show no sign of being a member's log. A support bundle has thousands, and
-// reading one costs many times as much as this search.
 
-/** A longer text is read in any case. */
+/** `sieve` buffers at most this many bytes. A longer text is always read. */
 const HELD_BYTES = 64_000_000;
 const PROBED_BYTES = 262_144;
 const LINE_END = 10;
 
 type TextSink = ReturnType<LogReader["open"]>;
 
-/** Holds the parts of a text until `probe` accepts some of its lines. Only then it calls `open`. */
+/**
+ * Skips a text that doesn't look like a member's log. It buffers the text, and calls `open` only
+ * once `probe` accepts some lines. A support bundle has thousands of texts, and probing one is many
+ * times cheaper than reading it.
+ */
 function sieve(probe: (lines: Uint8Array) => boolean, open: () => TextSink): TextSink {
   const held: Uint8Array[] = [];
   let length = 0;
@@ -195,7 +208,7 @@ function sieve(probe: (lines: Uint8Array) => boolean, open: () => TextSink): Tex
       const piece = part.subarray(at, at + PROBED_BYTES);
       const bytes = rest.length > 0 ? joinBytes([rest, piece]) : piece;
       rest = new Uint8Array(bytes.subarray(bytes.lastIndexOf(LINE_END) + 1));
-      // An export may be one line.
+      // Always accept a very long line: a log store's whole export may be a single line.
       if (rest.length > PROBED_BYTES || probe(bytes)) return true;
     }
     return false;
@@ -210,7 +223,7 @@ function sieve(probe: (lines: Uint8Array) => boolean, open: () => TextSink): Tex
       length += part.length;
       if (sink || typeof part === "string" || length > HELD_BYTES || shows(part))
         opened().add(part);
-      // Its memory is used again.
+      // Copy the part, because the caller reuses its buffer.
       else held.push(new Uint8Array(part));
     },
     end() {

@@ -20,7 +20,7 @@ import { diagnosisOf } from "../causes/log-problems.ts";
 import { type TimedMessage, messagesOf } from "../recording/to-recording.ts";
 import { RecentFacts } from "./recent-facts.ts";
 
-/** Up to twice this many facts are processed again for each new one. */
+/** The number of recent facts to keep. Normally up to twice as many are analysed at each update. */
 const KEPT_FACTS = 800;
 
 export interface HistoryChange {
@@ -30,25 +30,25 @@ export interface HistoryChange {
   readonly wrongFrom: number | undefined;
   /** New and changed explanations, and the ids of those that later lines have refuted. */
   readonly explanations: readonly (Explanation | { readonly id: string })[];
-  /** The same for problems. */
+  /** New and changed problems, and the ids of problems that later lines have refuted. */
   readonly problems: readonly (Problem | { readonly id: string })[];
 }
 
 export class LiveHistory {
-  /** In the order of time; the first is a `state`. */
+  /** All messages so far, oldest first. The first one is a `state`. */
   readonly messages: TimedMessage[] = [];
-  /** In the order of time. */
+  /** All explanations so far, oldest first. */
   explanations: readonly Explanation[] = [];
   problems: readonly Problem[] = [];
   lastSigns: readonly LastSign[] = [];
-  /** Covers only the recent facts once there are many. */
+  /** The history from the last update. For long logs it covers only the recent facts. */
   recent: LogHistory | undefined;
-  /** The same for the group whose roles the messages give. */
+  /** Like `recent`, but for the Raft group whose roles are shown in `messages`. */
   drawn: LogHistory | undefined;
   #facts: RecentFacts | undefined;
   readonly #origin: (logs: ReadLogs) => Origin;
   readonly #kept: number;
-  /** The last change of each node before `#folded`, an index into `messages`. */
+  /** The last change of each node among the first `#folded` messages. */
   #nodes = new Map<string, Message>();
   #folded = 0;
 
@@ -57,13 +57,13 @@ export class LiveHistory {
     this.#kept = kept;
   }
 
-  /** When the logs end so far; undefined while they say nothing of Raft. */
+  /** The time at which the logs currently end. Undefined until they have a fact about Raft. */
   get end(): number | undefined {
     const history = this.recent;
     return history === undefined || history.facts.length === 0 ? undefined : historyEnd(history);
   }
 
-  /** Only the recent lines are read again for each new one. */
+  /** True once old facts have been dropped, so that updates analyse only the recent ones. */
   get isShortened(): boolean {
     return (this.#facts?.from ?? -Infinity) > -Infinity;
   }
@@ -77,7 +77,10 @@ export class LiveHistory {
     return Math.min(next, lasts ? after + NOTICE_MS : Infinity);
   }
 
-  /** `present`: by the clock of the logs. `unfetched`: files that can't be read at present. */
+  /**
+   * Brings the history up to date, and returns what has changed. `present` is the current time on
+   * the logs' clock, and `unfetched` names the files that can't be read at the moment.
+   */
   update(logs: ReadLogs, present: number, unfetched?: ReadonlySet<string>): HistoryChange {
     const { from: recent = -Infinity, begin: kept = recent } = this.#facts ?? {};
     const open = this.problems.filter(({ until = Infinity }) => until >= recent);
@@ -91,7 +94,7 @@ export class LiveHistory {
     }
     const begin = Math.min(from, this.#facts?.begin ?? from);
     const isOpen = ({ until = Infinity }: Problem): boolean => until >= from;
-    // What can't be fetched is not known to be quiet.
+    // While a log can't be fetched, its silence means nothing, so don't let time pass.
     const now = unfetched?.size ? 0 : present;
     const whole = analyse(evidence, logs, now, unfetched);
     const history = hasRoles(whole) ? whole : diagnosed(historyIn(evidence, logs, now, unfetched));
@@ -105,7 +108,7 @@ export class LiveHistory {
     const isRecent = ({ at, until = at }: Explanation): boolean => at >= begin && until >= from;
     const explanations = replaced(this.explanations, explanationsOf(history), isRecent);
     this.explanations = explanations.all.toSorted((a, b) => a.at - b.at);
-    // Done now, so that the next line does not have to wait for it.
+    // Drop old facts now, so that this work doesn't delay the next line.
     this.#facts?.forget(history.leaders, this.problems);
     return {
       ...this.#replaceMessages(from, told),
@@ -141,7 +144,7 @@ export class LiveHistory {
   }
 }
 
-/** What is recent in `told` takes the place of what is recent in `known`. */
+/** Replaces the recent items of `known` with those of `told`, and lists what has changed. */
 function replaced<Item extends { readonly id: string }>(
   known: readonly Item[],
   told: readonly Item[],

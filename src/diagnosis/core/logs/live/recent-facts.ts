@@ -18,25 +18,25 @@ import { anonymousSources } from "../place/members/anonymous-sources.ts";
 import { findMembers } from "../place/members/members.ts";
 import { lineKey } from "../read/log-fact.ts";
 
-/** During a long outage, up to this many times more facts are kept. */
+/** During a long outage, the number of kept facts may grow by this factor. */
 const OUTAGE_FACTOR = 4;
 
 export class RecentFacts {
   /** From this time on, the recent facts give the same result as all facts would. */
   from = -Infinity;
-  /** From here on no fact is left out. */
+  /** All facts from this time on are kept. */
   begin = -Infinity;
   #evidence: LogEvidence;
   #facts: readonly TimedFact[];
   /** How many facts have been read in total. */
   #count: number;
   readonly #kept: number;
-  /** The writers of the cluster, with their last facts. */
+  /** The last fact of each writer that belongs to the cluster. */
   readonly #writers = new Map<string, TimedFact>();
   /** The kinds of line that were used to decide who belongs to the cluster. */
   readonly #kinds: ReadonlySet<string>;
 
-  /** `evidence`: computed from all of `logs`. `kept`: how many facts are always kept. */
+  /** `evidence` must come from all of `logs`. At least `kept` facts are always kept. */
   constructor(evidence: LogEvidence, logs: ReadLogs, kept: number) {
     this.#evidence = evidence;
     this.#facts = evidence.facts;
@@ -46,7 +46,10 @@ export class RecentFacts {
     for (const fact of evidence.facts) this.#writers.set(clusterWriterOf(fact), fact);
   }
 
-  /** Undefined if the new facts change what the old ones mean: then all must be read again. */
+  /**
+   * Adds the new facts of `logs` to the evidence. Returns undefined if they change what the old
+   * facts mean; the caller must then analyse all facts again.
+   */
   evidenceWith(logs: ReadLogs, signsSince: number): LogEvidence | undefined {
     const { members: before, clocks } = this.#evidence;
     const added = logs.facts.slice(this.#count);
@@ -64,7 +67,7 @@ export class RecentFacts {
       fact.time.at - offsetOf(fact) < this.from ||
       fact.time.at < (this.#writers.get(clusterWriterOf(fact))?.time.at ?? 0) - JUMP_MS;
     if (own.some(isOld)) return undefined;
-    // With lines left out between them, the older facts could seem to be of several members.
+    // Check only the recent facts. The older ones have gaps, so one member could look like several.
     const anonymous = anonymousSources([
       ...this.#facts.filter(({ at }) => at >= this.begin),
       ...own,
@@ -88,7 +91,8 @@ export class RecentFacts {
   }
 
   /**
-   * The older half of the kept facts is only context for the newer half. An outage is kept whole.
+   * Drops old facts, except each group's last state and the facts of an ongoing outage. The older
+   * half of the kept facts serves only as context for the newer half.
    */
   forget(leaders: readonly LogLeadership[], problems: readonly Problem[]): void {
     const facts = this.#facts;
@@ -96,7 +100,8 @@ export class RecentFacts {
     const { until = Infinity } = leaders.findLast((leadership) => leadership.from < from) ?? {};
     const open = problems.filter((problem) => (problem.until ?? Infinity) >= from);
     const troubleAt = Math.min(from, until, ...open.map((problem) => problem.from));
-    // Earlier changes of leader may yet turn out to be the first of many.
+    // Keep some time before the trouble: a leader change there may turn out to be the first of
+    // many.
     const beforeOutage = firstFrom(facts, troubleAt - QUIET_MS);
     const most = facts.length - OUTAGE_FACTOR * this.#kept;
     const first = Math.min(facts.length - this.#kept, Math.max(beforeOutage, most));
@@ -108,7 +113,10 @@ export class RecentFacts {
   }
 }
 
-/** The last fact of each kind, and the first since its group's last win, which dates a state. */
+/**
+ * Picks the old facts that describe the current state. Among equal facts it keeps the last one, and
+ * the first one since their group's last election win, which shows when the state began.
+ */
 function lastStates(facts: readonly TimedFact[]): readonly TimedFact[] {
   const isWin = ({ fact }: TimedFact): boolean => fact.role === "leader" || Boolean(fact.leader);
   const wins = new Map(facts.filter(isWin).map(({ group, at }) => [group, at]));
@@ -123,7 +131,10 @@ function clusterWriterOf(fact: LoggedFact): string {
   return `${writerOf(fact)}\n${fact.system}`;
 }
 
-/** A program belongs to a cluster once it logs a role; a request for votes shows all members. */
+/**
+ * Classifies a fact by what it reveals about membership. A program belongs to a cluster once it
+ * logs a role or a leader, and vote requests name all members.
+ */
 function kindOf(logged: LoggedFact): string {
   const { type } = logged.fact;
   if (type === "requested") return type;
@@ -131,7 +142,7 @@ function kindOf(logged: LoggedFact): string {
 }
 
 function meaningOf({ source, owner, group, fact }: TimedFact): string {
-  // The ports of connections are new each time.
+  // Ignore ephemeral ports, which differ for each connection.
   const other = fact.other?.replace(/:\d{5}$/, "");
   return `${source}\n${owner.name}\n${group}\n${JSON.stringify({ ...fact, other, forMs: 0 })}`;
 }

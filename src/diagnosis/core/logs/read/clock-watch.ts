@@ -6,7 +6,9 @@ import { LINE_END } from "./search/word-search.ts";
 import type { UnwrappedLine } from "./wrappers/unwrap.ts";
 import { JUMP_MS } from "./times.ts";
 
-/** Small logs are less dense, and need samples that are closer together. */
+/**
+ * The first `until` bytes are sampled more closely, because small logs have fewer lines a second.
+ */
 const SMALL = { sampleBytes: 8_192, until: 4_000_000 } as const;
 /** A log with more jumps than this is sorted newest first, or mixes many clocks. */
 const JUMPS_LIMIT = 100;
@@ -14,7 +16,7 @@ const JUMPS_LIMIT = 100;
 export interface TimeJump {
   /** The machine or container, where lines name it. */
   readonly host: string | undefined;
-  /** The first line after the jump; negative in a file that was read from its end. */
+  /** The number of the first line after the jump. Negative if the file was read from its end. */
   readonly line: number;
   readonly byMs: number;
   /** The time before the jump, as written. */
@@ -27,7 +29,7 @@ export function isAfterJump(line: number, jump: TimeJump): boolean {
 
 export class ClockWatch {
   jumps: TimeJump[] = [];
-  /** By `clockOf`. */
+  /** The latest time seen on each clock, keyed by `clockOf`. */
   readonly #latest = new Map<string, number>();
   #isOver = false;
   #bytes = 0;
@@ -38,7 +40,7 @@ export class ClockWatch {
     this.#context = context;
   }
 
-  /** Takes whole lines; `first` is the number of the first one. */
+  /** Samples a block of lines for jumps. `first` is the number of the block's first line. */
   add(block: LineBlock, first: number): void {
     const { bytes } = block;
     const step = this.#bytes < SMALL.until ? SMALL.sampleBytes : SAMPLE_BYTES;
@@ -46,10 +48,11 @@ export class ClockWatch {
     let line: UnwrappedLine | undefined;
     let end = 0;
     for (let from = 0; from < bytes.length && !this.#isOver; from = end) {
-      // With the first line, these are the samples of `LatestLines`.
+      // Take the same samples as `LatestLines`, starting with the first line, to share their
+      // parsing.
       end = nextSample(bytes, from, from && step, line);
       const start = lineBefore(bytes, end);
-      // No later sample would show a jump before the last line.
+      // Also compare the last line with the one before it: no later sample would show a jump there.
       const isLast = end === bytes.length && start > from;
       const before = isLast
         ? this.#read(block.text(lineBefore(bytes, start), start - 1))
@@ -86,7 +89,10 @@ export class ClockWatch {
   }
 }
 
-/** A journal has local times on some lines, and UTC on others. */
+/**
+ * Identifies the clock behind a line's time. A host has two, because a journal may have local time
+ * on some lines and UTC on others.
+ */
 function clockOf({ host, time }: UnwrappedLine): string {
   return `${host} ${time?.hasZone}`;
 }
@@ -97,7 +103,7 @@ function lineEndsIn(bytes: Uint8Array): number {
   return count;
 }
 
-/** Some log stores export the newest line first. */
+/** Whether the times mostly go backwards. Some log stores export the newest line first. */
 export function isNewestFirst<Item>(
   items: readonly Item[],
   timeOf: (item: Item) => number,

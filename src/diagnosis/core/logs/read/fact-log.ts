@@ -1,4 +1,4 @@
-/** Keeps the facts and the signs of problems that lines have given, with the place of each. */
+/** Collects the facts and the signs of problems found in log lines, each with its file and line. */
 import { FactRecord, termIn } from "./records/fact-record.ts";
 import { store } from "./records/line-record.ts";
 import { sharedName } from "./records/shared-names.ts";
@@ -19,10 +19,13 @@ export type FactPlace = Pick<LoggedFact, "file" | "line" | "time" | "source">;
 
 const NO_FACTS: readonly OwnedFact[] = [];
 const WEIGHTS = { election: 3, group: 2 } as const;
-/** What stands in a name's place where the line was cut. */
+/** Matches the debris that a pattern captures instead of a name when a line was cut off. */
 const CUT_NAME = /^["{]|^\[cut|>$/;
 
-/** In the log of a whole machine, the lines of other programs are no sign of a member's life. */
+/**
+ * Identifies a line's writer by source and program. The program matters in the log of a whole
+ * machine, where other programs' lines don't show that the member is alive.
+ */
 export function writerOf(line: {
   readonly source: string;
   readonly program?: string | undefined;
@@ -34,17 +37,17 @@ export class FactLog {
   readonly facts: FactRecord<unknown>[] = [];
   /** All systems, with the most recently matched one first. */
   likely = SYSTEMS;
-  /** For each source, the machine of its latest fact that names one. */
+  /** For each source, the machine that its lines named most recently. */
   readonly machines = new Map<string, { readonly name: string; readonly at: number }>();
   readonly #signs = new SignLog();
-  /** Consul, Nomad or Vault: the latest of each source, and the sources that several share. */
+  /** The product (Consul, Nomad or Vault) that last wrote to each source. */
   readonly products = new Map<string, string>();
   readonly #shared = new Set<string>();
   /** The system of each writer's last fact. */
   readonly #writers = new Map<string, LogSystem>();
-  /** The system of a writer's routine lines, which tell whose crash a later line is. */
+  /** The system of each writer that has logged only routine lines. Used to attribute a crash. */
   readonly #suspects = new Map<string, LogSystem>();
-  /** The terms of elections; where a line has none, a number below zero. */
+  /** The terms that had an election. An election without a known term gets a negative number. */
   readonly #elections = new Set<number>();
   readonly #groups = new Set<string>();
   #lastElection = -1;
@@ -54,12 +57,12 @@ export class FactLog {
     return this.#signs.signs;
   }
 
-  /** Grows with each line that says something. */
+  /** The number of facts and signs so far, including repeated signs. */
   get count(): number {
     return this.facts.length + this.#signs.count;
   }
 
-  /** How much memory the history will need, in facts. */
+  /** An estimate of the memory that the history will need, in units of one fact. */
   get weight(): number {
     const more = WEIGHTS.election * this.#elections.size + WEIGHTS.group * this.#groups.size;
     return this.facts.length + this.signs.length + more;
@@ -69,7 +72,10 @@ export class FactLog {
     return this.#writers.has(writerOf({ source, program }));
   }
 
-  /** Returns whether the line has a fact or a sign. `isCut`: its end is missing. */
+  /**
+   * Stores a line's facts and signs, and returns whether it has any. `isCut` says that the end of
+   * the line is missing.
+   */
   add(place: FactPlace, candidate: CandidateLine, isCut: boolean): boolean {
     const { file, line, source, time } = place;
     const { text, found, line: unwrapped } = candidate;
@@ -117,7 +123,7 @@ export class FactLog {
     return { facts, signs, products: this.products, machines: this.machines };
   }
 
-  /** Takes over what another log holds of other files. */
+  /** Adds the facts and signs that another thread has read from other files. */
   absorb({ facts, signs, products, machines }: ReturnType<FactLog["pack"]>): void {
     unpackFacts(facts, (record) => this.#keep(record));
     for (const sign of unpackSigns(signs)) this.#signs.signs.push(sign);
@@ -145,7 +151,10 @@ export class FactLog {
     }
   }
 
-  /** Undefined unless several write to this source. A line without a signature follows the last. */
+  /**
+   * The product that wrote a line, if several products share its source. A line that doesn't show
+   * its product is attributed to the one seen last.
+   */
   #productOf(source: string, { found, text, line }: CandidateLine): string | undefined {
     if (found?.system.name === "hashicorp/raft") {
       const known: Partial<Repeat> = line.repeat ?? {};
@@ -177,7 +186,7 @@ export class FactLog {
       for (const each of all) if (each.source === old) Object.assign(each, { source });
   }
 
-  /** Reuses one string for all lines of a source. */
+  /** The key of a source, which is one host's lines in one file. All its lines share the string. */
   sourceOf(file: string, host = ""): string {
     const last = this.#lastSource;
     if (last.file === file && last.host === host) return last.source;
@@ -187,10 +196,13 @@ export class FactLog {
   }
 }
 
-/** Part of a member list would pass for all of it, and part of an address for another member's. */
+/**
+ * The facts that can be trusted in a line that was cut off. A partial member list would pass for
+ * the whole list, and a partial address for another member's.
+ */
 function survivorsOfCut(facts: readonly OwnedFact[]): readonly OwnedFact[] {
   const isCut = (value: unknown): boolean => typeof value === "string" && CUT_NAME.test(value);
-  // One name gives several facts, and NATS makes an id of it.
+  // If a name is damaged, drop all facts: others may be derived from it, such as NATS's peer id.
   const lacksName = facts.some(
     ({ fact, group }) => isCut(group) || Object.values(fact).some(isCut),
   );

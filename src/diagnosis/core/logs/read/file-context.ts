@@ -1,4 +1,7 @@
-/** What a line leaves open, and others in its file tell: year, zone, and the writer's label. */
+/**
+ * Completes a log line with what other lines of its file show: the year, the time zone, and the
+ * label that names the writer.
+ */
 import { groupBy, median, entryOf } from "../../../../core/base/index.ts";
 import { type LogTime, ZONE_LIMIT_MS, offsetIn, writeLogTime } from "./log-time.ts";
 import { timestampAt } from "./wrappers/timestamps.ts";
@@ -6,25 +9,31 @@ import { type LineHabits, type UnwrappedLine, unwrap } from "./wrappers/unwrap.t
 import type { WriterKey } from "./wrappers/writer-labels.ts";
 import { CLOCK_ERROR_MS, DAY_MS, QUIET_MS, REPEAT_MS } from "./times.ts";
 
-/** journald's first line. */
+/** The header that journalctl prints, which includes the year. */
 const JOURNAL = /^-- (?:Logs begin|Journal begins) at \D*((\d{4})-.*)/;
-/** The start in `systemctl status`. If it is months ago, the lines below may be of any year. */
+/**
+ * The `Active: … since` line of `systemctl status`, which includes the year. If that date is months
+ * ago, the log lines below may be from another year.
+ */
 const STATUS = /^\s*Active: .* since \D*((\d{4})-[^;]*);(.*(?:month|year))?/;
-/** At each start, pfsd logs the time of day a second time, with its offset. */
+/** The line in which pfsd, at each start, logs the time together with its UTC offset. */
 const OWN_TIME = /^intercom: \d{4}-\d\d-\d\d /;
-/** The longest banner that a program prints at startup. */
+/** The maximum number of lines in a program's startup banner. */
 const BANNER_LINES = 40;
-/** With a store's labels on each of its lines. */
+/** The maximum length of a banner in characters, allowing for a log store's labels on each line. */
 const BANNER_LETTERS = 64_000;
 const NEAR_LETTERS = 8_000;
-/** Enough to get past the banners of several members. */
+/** How much text is sampled to measure a log store's delay. It must reach past several banners. */
 const LAG_SAMPLE = { lines: 150, letters: 64_000 } as const;
 const MOST_OF_A_YEAR_MS = 300 * DAY_MS;
 
 /** The text before and after a line, of about the given length. */
 export type LinesAround = Readonly<Record<"earlier" | "later", (length: number) => string>>;
 
-/** `fromEnd`: 1 for what follows the last line end, 2 for the line before that. */
+/**
+ * A line with its time. `fromEnd` counts lines backwards: 1 is the text after the last newline, and
+ * 2 is the last complete line.
+ */
 type TimedLine = UnwrappedLine & { readonly at: number; readonly fromEnd: number };
 
 type Habits = Pick<FileContext, "year" | "zoneMs" | "prefixWords"> & LineHabits;
@@ -40,25 +49,30 @@ export class FileContext {
   year: number;
   /** How far times without a zone are ahead of UTC, once a line with both has shown it. */
   zoneMs: number | undefined;
-  /** A line has stated `zoneMs` for its machine. */
+  /** True if a line has stated the machine's UTC offset, so that `zoneMs` is not just inferred. */
   statesZone = false;
-  /** A line has given the year. */
+  /** True if `year` comes from the file, rather than being assumed. */
   hasYear = false;
   writerKey: WriterKey | undefined;
   /** How many words of an unknown prefix each line begins with. */
   prefixWords = 0;
   module: LineHabits["module"];
-  /** A banner has no time of its writer after it, and got that of another line. */
+  /** True if a startup banner had to borrow its time because its writer logged none after it. */
   hasLateBanner = false;
   #hasLookedAhead = false;
-  /** The program's lines have dates, beside which the seconds since a boot are no time. */
+  /** Whether the first lines have dates. If so, times in seconds since boot are ignored. */
   #hasDates: boolean | undefined;
-  /** How long after they were written a store has stamped the first lines. */
+  /**
+   * The delay between the program's timestamps and the log store's, measured on the first lines.
+   */
   #lagMs: number | undefined;
-  /** The program's times have no zone either: `zoneMs` is only how far the journal's are ahead. */
+  /**
+   * True if neither the journal's nor the program's times have a zone. `zoneMs` is then only the
+   * difference between the two, and not an offset from UTC.
+   */
   #isZoneUnknown = false;
   #usual: UsualZone | undefined;
-  /** How many lines came before the first time. */
+  /** The number of lines that were read before the first timestamp. */
   #undated = 0;
   #firstYear: number;
   #journalBegin: number | undefined;
@@ -70,7 +84,10 @@ export class FileContext {
     this.#firstYear = year;
   }
 
-  /** All that decides how a line is read. It is the same object for as long as nothing changes. */
+  /**
+   * The settings that decide how a line is parsed. Returns the same object until one of them
+   * changes, so that caches can compare it by identity.
+   */
   get habits(): Habits {
     const { year, zoneMs, prefixWords, module } = this;
     const writerKey = this.writerKey?.key;
@@ -84,10 +101,10 @@ export class FileContext {
 
   unwrap(text: string, year = this.year): UnwrappedLine {
     const line = unwrap(text, year, this.habits);
-    // A copy from a log viewer has the viewer's own time in a line above each message.
+    // Ignore times that aren't the program's, such as one that a log viewer prints on its own line.
     const isOther = line.message === "" || (this.#hasDates && line.time?.lacks === "boot");
     const lagMs = this.#lagMs ?? 0;
-    // A late stamp fits neither the lines around a banner, nor tells a zone.
+    // Also ignore a log store's delayed timestamp: it would misplace a banner among its neighbours.
     if (isOther || (lagMs > CLOCK_ERROR_MS && !line.own && !line.isInside && !line.program))
       return { ...line, time: undefined };
     if (lagMs > REPEAT_MS && line.own) return { ...line, time: line.own.time };
@@ -95,8 +112,9 @@ export class FileContext {
   }
 
   /**
-   * One logger of a program may write the zone, and another not. Both mean the same local time,
-   * unless the line is close to the one before it as it is.
+   * Converts a line's time to the convention of most lines in the file. One logger of a program may
+   * write the zone while another omits it, though both use local time. A time that is already close
+   * to the previous line's is left alone.
    */
   #likeMost(line: UnwrappedLine, text: string): UnwrappedLine {
     const { time } = line;
@@ -108,7 +126,7 @@ export class FileContext {
     return { ...line, time: { ...time, at: time.at + byMs, hasZone: usual.hasZone } };
   }
 
-  /** Like `unwrap`, for the samples of a block: several readers take the same ones. */
+  /** A cached `unwrap`, for sampled lines: several readers sample the same lines of a block. */
   sample(text: string): UnwrappedLine {
     const { habits } = this;
     if (text.length > SAMPLES.letters) return this.unwrap(text);
@@ -117,15 +135,18 @@ export class FileContext {
     return entryOf(sampled.lines, text, () => this.unwrap(text));
   }
 
-  /** The line in the year that is nearest to the time of the line before it. */
+  /** Unwraps a line. If it has no year, picks the year that puts it closest to `before`. */
   unwrapNear(text: string, before: number | undefined, line = this.unwrap(text)): UnwrappedLine {
     const apartMs = line.time?.lacks === "year" ? (before ?? line.time.at) - line.time.at : 0;
-    // New Year lies between them, in either order.
+    // A gap of almost a year means that New Year lies between the two lines.
     if (Math.abs(apartMs) < MOST_OF_A_YEAR_MS) return line;
     return this.unwrap(text, this.year + Math.sign(apartMs));
   }
 
-  /** Takes lines in their order. One without a time has `borrowed` that of a line nearby. */
+  /**
+   * Unwraps the file's next line, and learns the year and the zone from it. A line without a
+   * timestamp gets a nearby line's time in `borrowed`.
+   */
   read(
     text: string,
     around: LinesAround,
@@ -138,7 +159,7 @@ export class FileContext {
       this.#firstYear = Number(journal[2]);
       this.year = this.#firstYear;
       const at = timestampAt(journal[1] ?? "", this.year)?.time.at;
-      // A unit's lines may be older than its last change.
+      // `systemctl status` may show lines from before its `since` date, so allow some months.
       this.#journalBegin = at && status ? at - MOST_OF_A_YEAR_MS / 2 : at;
       this.hasYear = true;
       return this.unwrap("");
@@ -164,7 +185,10 @@ export class FileContext {
     return { borrowed: time, ...line, host, program };
   }
 
-  /** In place of `read`, for a line like an earlier one. False if its year may be another. */
+  /**
+   * A shortcut for `read` when a line's time is already parsed. Returns false if the year may have
+   * changed; the caller must then use `read`.
+   */
   goOn(time: LogTime): boolean {
     const isNear = Math.abs(time.at - (this.#last?.at ?? 0)) < ZONE_LIMIT_MS;
     if (!isNear || (time.lacks === "year" && this.#journalBegin !== undefined)) return false;
@@ -172,7 +196,7 @@ export class FileContext {
     return true;
   }
 
-  /** The end of these lines, if it is a banner whose time must come from the next line. */
+  /** Returns the startup banner that ends these lines, if no timestamp has followed it yet. */
   undatedBanner(lines: string): string {
     const end = lines.slice(-NEAR_LETTERS);
     if (!end.includes("==> ")) return "";
@@ -217,7 +241,7 @@ export class FileContext {
     return isLater || time.lacks === undefined ? this.unwrap(text) : line;
   }
 
-  /** Takes the year from a later line if the first has none. Returns the time of that line. */
+  /** If the first line has no year, takes it from a later line, and returns that line's time. */
   #yearAhead(text: string, around: LinesAround): number | undefined {
     const own = this.unwrap(text).time;
     if (this.hasYear || this.#hasLookedAhead || (own && own.lacks !== "year")) return undefined;
@@ -230,7 +254,10 @@ export class FileContext {
     return at;
   }
 
-  /** A line without a time continues the one before it. A banner announces what follows. */
+  /**
+   * Finds the neighbour from which a line without a timestamp borrows its time. That is normally
+   * the line before it, but for a startup banner it is the line after.
+   */
   #lineNear(
     { message, host }: UnwrappedLine,
     around: LinesAround,
@@ -276,7 +303,7 @@ export class FileContext {
     const lines = later(LAG_SAMPLE.letters).split(/\n+/, LAG_SAMPLE.lines).filter(Boolean);
     const lags = lines.flatMap((text) => this.unwrap(text).own?.lagMs ?? []).map(Math.abs);
     if (3 * lags.length < lines.length) return 0;
-    // In a backlog, some lines are late by just as much as a zone is ahead.
+    // Prefer any long delay to the median: in a backlog, some delays are mistaken for zone offsets.
     return lags.find((lag) => lag > REPEAT_MS) ?? median(lags) ?? 0;
   }
 

@@ -1,4 +1,4 @@
-/** What the times of all lines say of each file: where it begins and ends, and in which order. */
+/** Sums up the timestamps of each file: when it begins and ends, and how its lines are ordered. */
 import { groupBy } from "../../../../core/base/index.ts";
 import { type FactLog, writerOf } from "./fact-log.ts";
 import type { LineOrder } from "./forms/line-order.ts";
@@ -10,25 +10,25 @@ export interface FileTimes {
   readonly begins: ReadonlyMap<string, number>;
   /** The timestamp of each writer's last line, as written; keyed by `writerOf`. */
   readonly ends: ReadonlyMap<string, number>;
-  /** The words in those last lines, understood or not, with which programs say that they end. */
+  /** For each writer whose last line announces an exit, its words, such as "shutting down". */
   readonly farewells: ReadonlyMap<string, string>;
-  /** Where the times of a file go back. */
+  /** For each file, the places at which its timestamps jump back. */
   readonly timeJumps: ReadonlyMap<string, readonly TimeJump[]>;
-  /** The same, with the smaller steps among its last lines. No time is corrected by those. */
+  /** `timeJumps` plus the smaller jumps among a file's last lines, which correct no times. */
   readonly stepsBack: ReadonlyMap<string, readonly TimeJump[]>;
   /** The files whose lines are not in the order in which they were written. */
   readonly unordered: ReadonlySet<string>;
-  /** The files that begin with their newest line, and those that were read from their ends. */
+  /** The files that begin with their newest line. Those in `turned` were read from their ends. */
   readonly newestFirst: ReadonlySet<string>;
   readonly turned: ReadonlySet<string>;
-  /** A member's state at the end depends on lines that `sort` may have swapped. */
+  /** True if a member's final state depends on the order of lines that `sort` may have swapped. */
   readonly isOrderAssumed: boolean;
 }
 
-/** The lines of a file; in the output of `tail`, those of one of its files. */
+/** The readers of one file's times. In the output of `tail`, each listed file is a section. */
 export interface TimedSection {
   readonly file: string;
-  /** In the output of `tail`, the name of one of its files. */
+  /** The name in the section's header, such as the file name that `tail` prints. */
   readonly header: string | undefined;
   readonly watch: ClockWatch;
   readonly edges: LogEdges;
@@ -41,7 +41,7 @@ const FAREWELL = new RegExp(
   "i",
 );
 
-/** As plain data, which another thread can send. */
+/** Sums up a section's times as plain data, which can be sent between threads. */
 export function timesOf({ file, header, edges, watch, order }: TimedSection, log: FactLog) {
   const { isUnordered, earliest } = order.steps;
   const ends = Array.from(

@@ -1,4 +1,4 @@
-/** Notices logs that went through grep. What their lines don't say may still have happened. */
+/** Detects logs that were filtered with grep. In such a log, a missing line proves nothing. */
 import { SETTLE_MS } from "./times.ts";
 import { joinedLinesIn } from "./forms/joined-lines.ts";
 import { type LoggedFact, startsUp } from "./log-fact.ts";
@@ -9,7 +9,7 @@ import type { Sign } from "./signs/sign.ts";
 
 type TimedFact = LoggedFact & { readonly at: number; readonly owner: unknown };
 
-/** What people search for, by its subject. */
+/** The patterns that people commonly grep for, keyed by the subject's name in the caveat. */
 const SEARCHES = {
   "leaders or elections": /leader|(?<!s)elect/i,
   Raft: /raft/i,
@@ -20,7 +20,7 @@ export const SUBJECTS = Object.keys(SEARCHES) as readonly Subject[];
 
 const SAMPLE_BYTES = 64_000;
 
-/** Those of the subjects that each of the block's first lines has. */
+/** Narrows `subjects` to those that every line at the start of the block mentions. */
 export function subjectsOfAll(
   block: LineBlock,
   subjects: readonly Subject[],
@@ -30,19 +30,23 @@ export function subjectsOfAll(
   const end = block.bytes.indexOf(LINE_END, SAMPLE_BYTES) + 1 || block.bytes.length;
   const records = block.text(0, end).split("\n").slice(0, -1);
   const lines = records.flatMap((text) => joinedLinesIn(text, year) ?? text);
-  // A shell's prompt or a title has no time.
+  // Ignore lines without a time, such as shell prompts and titles.
   const timed = lines.filter((line) => /\d:\d\d:\d|\b1\d{9}/.test(line));
   if (timed.length === 0) return lines.length > 1 ? [] : subjects;
   return subjects.filter((subject) => timed.every((line) => SEARCHES[subject].test(line)));
 }
 
-/** A caveat, if all lines have one subject, and not just in their writer's name. */
+/**
+ * Returns a caveat if all lines mention one subject, which suggests a grep for it. A subject that
+ * is part of the writer's name doesn't count.
+ */
 export function doubtOfSearch(
   subjects: readonly Subject[],
   facts: readonly TimedFact[],
 ): string | undefined {
   const [first] = facts;
-  // etcd's alarms, like its name, are logged outside Raft. Other programs may log nothing else.
+  // A grep for "raft" matters only for etcd, which logs its alarms and its name outside Raft. Other
+  // programs may really log nothing but Raft lines.
   const lacksServer =
     first?.system === "etcd" && besideElections(facts).every(({ fact }) => fact.type !== "named");
   const writer = `${first?.source.slice(first.file.length)} ${first?.program}`;
@@ -52,28 +56,34 @@ export function doubtOfSearch(
   return subject && `All lines mention ${subject}: those left out may show a problem`;
 }
 
-/** The caveat for `hasOnlyComplaints`. Gossip's word of a new leader is no warning. */
+/**
+ * The caveat for logs of which `hasOnlyComplaints` is true. It says "some lines" if gossip
+ * announced a new leader, because that line isn't a warning.
+ */
 export function doubtOfComplaints(signs: readonly { readonly sign: Sign }[]): string {
   const kept = signs.some(({ sign }) => sign.kind === "leads") ? "some lines" : "warnings";
   return `If only ${kept} were kept, the trouble may be over: add the rest`;
 }
 
-/** Wins and starts are logged as information, so `grep -i warn` keeps no end of any trouble. */
+/**
+ * Whether the logs seem to have been filtered down to warnings. Election wins and starts are logged
+ * at info level, so `grep -i warn` hides every recovery.
+ */
 export function hasOnlyComplaints(facts: readonly TimedFact[], writers: number): boolean {
   const isNews = ({ fact, system }: TimedFact): boolean =>
     startsUp(fact) ||
-    // etcd logs a new stream as a warning.
+    // etcd logs a reconnection as a warning, so that line would survive the filter.
     (fact.type === "reconnected" && system !== "etcd") ||
     fact.type === "role" ||
     fact.type === "requested" ||
     fact.type === "pinged" ||
     (fact.type === "follows" && fact.leader !== undefined);
-  // One member's lines speak only for that member anyway.
+  // A single member's log needs no caveat: the answer covers only that member anyway.
   if (writers < 2 || facts.some(isNews)) return false;
   const end = facts.at(-1)?.at ?? 0;
   const stalled = facts.filter(
     ({ fact, at }) => end - at < SETTLE_MS && fact.trouble === "lost-majority",
   );
-  // If several say at the end that they lack a majority, that much is known.
+  // No caveat is needed if several members still report a lost majority at the end.
   return new Set(stalled.map(({ owner }) => owner)).size < 2;
 }

@@ -1,4 +1,7 @@
-/** Finds the first of a table's patterns that a message fits. An outage repeats a few messages. */
+/**
+ * Finds the first pattern in a table that matches a message. Results are cached, because an outage
+ * repeats a few messages very often.
+ */
 import { copyString, memoizeWeak } from "../../../../core/base/index.ts";
 import { sharedName } from "./records/shared-names.ts";
 
@@ -12,22 +15,26 @@ interface Match<Line> {
   readonly found: readonly string[];
 }
 
-/** What is known of a table's messages. */
+/** The cached matches of one table, by message. `false` means that no pattern matches. */
 interface Memory {
   readonly known: Map<string, Match<Row> | false>;
-  /** Since the last message that was known. */
+  /** The number of messages since the last cache hit. */
   misses: number;
 }
 
 /**
- * One new message in so many is remembered. After `patience` new ones in a row, only one in
- * `seldom` is even looked up: where none repeats, that costs little.
+ * The cache's policy. It stores one in `oneIn` new messages, up to `most` messages of at most
+ * `letters` characters. After `patience` misses in a row only one in `seldom` messages is looked
+ * up, which keeps the cache cheap for logs without repeats.
  */
 const REMEMBERED = { oneIn: 7, most: 200, letters: 1_000, patience: 2_000, seldom: 61 } as const;
 const memoryOf = memoizeWeak((): Memory => ({ known: new Map(), misses: 0 }));
 let unknown = 0;
 
-/** `table`: a constant of the program. `alike`: what is known of messages like this one. */
+/**
+ * Returns the first row that matches `message`. `table` must be a constant, since it is the cache's
+ * key. `alike` is the cache for messages that differ from this one only in digits.
+ */
 export function firstMatch<Line extends Row>(
   table: readonly Line[],
   message: string,
@@ -55,27 +62,27 @@ export function firstMatch<Line extends Row>(
   return match;
 }
 
-/** What a table has for messages of one length that differ only in digits. */
+/** A table's cached result for messages that have the same length and differ only in digits. */
 interface AlikeMatch {
   readonly table: readonly Row[];
   readonly length: number;
-  /** The rows before the match that tell digits apart, and must be tried each time. */
+  /** The rows before the match that depend on specific digits, and so must be tried each time. */
   readonly picky: readonly Row[];
   readonly match: Match<Row> | undefined;
-  /** The groups of the match that may differ, and where each begins. */
+  /** The capture groups that contain variable digits, with their offsets in the message. */
   readonly open: readonly { readonly group: number; readonly from: number }[];
 }
 
-/** The digits of an id are no number: a member keeps its id. */
+/** A hexadecimal id. Its digits don't count as variable, because a member keeps its id. */
 const ID = /\b(?=\d*[a-f])[\da-f]{8,}\b/g;
 
-/** The places at which messages may have other digits, and still be alike. */
+/** The offsets of the digits that may vary between otherwise equal messages. */
 export function digitsIn(message: string): readonly number[] {
   const bare = message.replaceAll(ID, (id) => " ".repeat(id.length));
   return Array.from(bare.matchAll(/\d/g), ({ index }) => index);
 }
 
-/** Messages that differ only in `digitsIn` fit the same patterns, at the same places. */
+/** Caches matches for messages that differ only in digits, and so match at the same offsets. */
 export class AlikeMessages {
   readonly #known: AlikeMatch[] = [];
 
@@ -110,7 +117,7 @@ export class AlikeMessages {
   }
 }
 
-/** It has a digit of its own, or refers back to a group. */
+/** Whether a pattern depends on specific digits: it has a literal digit or a backreference. */
 const isPicky = memoizeWeak((pattern: RegExp): boolean =>
   /\d|\\k</.test(pattern.source.replaceAll(/0-9|\{\d+,?\d*\}/g, "")),
 );

@@ -1,4 +1,4 @@
-/** Decides for each line about Raft whether it is used or counted, and notes what was assumed. */
+/** Decides whether each Raft line is used or counted as unread, and records any assumptions. */
 import type { FactLog, FactPlace } from "./fact-log.ts";
 import type { FileContext } from "./file-context.ts";
 import type { LineOrder } from "./forms/line-order.ts";
@@ -17,9 +17,11 @@ import { MARK } from "./search/line-block.ts";
 import { tellsOfProblem } from "./signs/signs-in-line.ts";
 import type { UnreadLines } from "./unread-lines.ts";
 
-/** For the lines of logs that have no times at all. */
+/**
+ * The maximum number of lines without a time that are held in case the logs have no times at all.
+ */
 const UNDATED_LIMIT = 20_000;
-/** A field of pretty-printed JSON, in a file that begins in another form. */
+/** A line with one field of pretty-printed JSON, in a file that wasn't recognised as JSON. */
 const LONE_FIELD = /^\s+"[\w@.]+" ?: "/;
 const HAS_CLOCK = /^.{0,60}\d:\d\d:\d\d/;
 
@@ -36,8 +38,8 @@ export class LineIntake {
   }
 
   /**
-   * After the last file: lines without a time are used if no line has one, and counted otherwise.
-   * Returns whether they are used.
+   * Call this after the last file. It uses the lines without a time if no other line gave a fact,
+   * and counts them as unread otherwise. Returns whether they were used.
    */
   takeUndated(): boolean {
     const lines = this.#undated.splice(0);
@@ -55,7 +57,7 @@ export class LineIntake {
     return this.#undated.length > 0;
   }
 
-  /** Other lines of this file have a time, so those without one are only counted. */
+  /** Counts a file's lines without a time as unread. Call it if its other lines have times. */
   skipUndated(file: string): void {
     const from = this.#undated.findLastIndex((place) => place.file !== file) + 1;
     for (const { candidate, ...place } of this.#undated.splice(from)) this.#skip(place, candidate);
@@ -78,7 +80,7 @@ export class LineIntake {
       if (this.#undated.length < UNDATED_LIMIT) this.#undated.push({ ...place, candidate });
       else this.#skip(place, candidate);
     }
-    // It has a time of its own, in a form that is not known.
+    // The line has a timestamp in an unknown format, so a borrowed time could be wrong.
     else if (isBorrowed && HAS_CLOCK.test(candidate.text)) this.#skip(place, candidate);
     else if (this.#take(place as FactPlace, candidate)) {
       order.use(candidate);
@@ -94,7 +96,7 @@ export class LineIntake {
     }
   }
 
-  /** Returns whether the line has said anything. */
+  /** Stores a line's facts and signs, or counts it as unread. Returns whether it gave any. */
   #take(place: FactPlace, candidate: CandidateLine): boolean {
     const { line, text, found } = candidate;
     if (this.#endsInCutTerm(place, candidate)) {
@@ -106,19 +108,22 @@ export class LineIntake {
       (isKnown && hasPagerMark(line)) ||
       (isTruncatedLine(line) && (found !== undefined || hasRaftWords(line, text)));
     const isUsed = this.#log.add(place, candidate, isCut);
-    // A system's own table says which of its lines matter.
+    // For a known writer, trust its system's patterns rather than the generic Raft words.
     const isRaft = found !== undefined || (!(isKnown && line.isInside) && hasRaftWords(line, text));
     if (isCut || (!isUsed && found?.facts === undefined && (isRaft || tellsOfLeading(candidate))))
       this.#unread.add({ file: place.file, line: place.line, text }, line.time && place.time.at);
     return isUsed;
   }
 
-  /** A narrow terminal leaves “at term 500” of the 50024 in the writer's line before. */
+  /**
+   * Whether the line was cut off in the middle of its term. For example, it ends with "at term
+   * 500", and the writer's previous line has term 50024.
+   */
   #endsInCutTerm({ source }: FactPlace, { text, found }: CandidateLine): boolean {
     const own = found?.facts?.[0];
     const last = this.#log.facts.at(-1);
     const term = own && termIn(own.fact);
-    // No longer number begins with 0.
+    // A truncated term has fewer digits than the previous one, and can't be 0.
     if (!term || last?.term === undefined || 10 * term > last.term) return false;
     const isSame =
       last.source === source && last.member === own?.member && last.group === own?.group;
@@ -126,7 +131,8 @@ export class LineIntake {
   }
 
   #skip({ file, line: number }: LinePlace, { line, text, marks, found }: CandidateLine): void {
-    // Banners have no time, and any program may say that it starts.
+    // Count only facts with a peer or a term: any program may print a startup banner without a
+    // time.
     const tells = found?.facts?.some(({ fact }) => "other" in fact || "term" in fact);
     const isRaft = found?.facts?.length !== 0 && (tells || hasRaftWords(line, text));
     const isKnown = tells || tellsOfProblem({ text, marks }, line, found);

@@ -9,10 +9,16 @@ import { LINE_END, type MarkedLine } from "./search/word-search.ts";
 import type { UnwrappedLine } from "./wrappers/unwrap.ts";
 import { JUMP_MS } from "./times.ts";
 
-/** The first or last line may have no timestamp, as in a stack trace, but a nearby one has. */
+/**
+ * How many bytes are kept from each end of a log. The first or last line may have no timestamp, as
+ * in a stack trace, but a nearby one has.
+ */
 const EDGE_BYTES = 32_000;
 
-/** A time of day or since 1970, in any form. An indented line continues the one before it. */
+/**
+ * Matches a line with a time of day or a Unix time in any format. Indented lines don't match,
+ * because they continue the previous line.
+ */
 const SOME_TIME = new RegExp(
   String.raw`^(?=\S).{0,80}?(?:\d:\d\d:\d\d|(?<![\d.:])` +
     String.raw`(?:[0-2]?\d(?:[:h][0-5]\d|([.-])[0-5]\d\1[0-5]\d)(?!\d|\.\d+:)|` +
@@ -21,9 +27,9 @@ const SOME_TIME = new RegExp(
 
 export class LogEdges {
   begin: number | undefined;
-  /** By the first lines, once `lastLines` has read them. */
+  /** Whether the first lines go back in time. Set by `lastLines`. */
   isNewestFirst = false;
-  /** Among the last lines. Samples miss those that are smaller than the time between them. */
+  /** The jumps back in time among the last lines, including small ones that sampling misses. */
   jumps: readonly TimeJump[] = [];
   readonly #context: FileContext;
   readonly #lastLines = new Map<string, LastLine>();
@@ -41,7 +47,7 @@ export class LogEdges {
     this.#latest = new LatestLines(context);
   }
 
-  /** For a line of the block that is added next. */
+  /** Gives access to the text around a line. Call it before the line's block is added. */
   around(block: LineBlock, { from, to }: MarkedLine): LinesAround {
     return {
       earlier: (length) =>
@@ -50,14 +56,14 @@ export class LogEdges {
     };
   }
 
-  /** One of several lines in a record. Samples see only the first. */
+  /** Notes the time of a line that shares a record with others. Sampling sees only the first. */
   addJoined({ host, program, time }: UnwrappedLine): void {
     if (time === undefined) return;
     const line = { host, program, at: time.at };
     if (line.at > (this.#joined.get(keyOf(line))?.at ?? 0)) this.#joined.set(keyOf(line), line);
   }
 
-  /** `last`: the number of the last of these lines. */
+  /** Adds the next lines of the log. `last` is the line number of the last of them. */
   add(lines: Uint8Array, last: number, { hosts }: TimeSteps): void {
     this.#lastNumber = last;
     if (this.#head.length < EDGE_BYTES)
@@ -69,7 +75,7 @@ export class LogEdges {
     this.#latest.add(lines, hosts);
   }
 
-  /** Lines are parsed only on demand: for a file, once at its end. */
+  /** The last line of each writer. Lines are parsed only when this is called. */
   lastLines({ isUnordered }: TimeSteps): Iterable<LastLine> {
     if (this.#unread > 0) this.#read();
     const all = new Map(isUnordered || this.#latest.hasSeveralHosts ? this.#latest.lines : []);
@@ -80,7 +86,7 @@ export class LogEdges {
     return all.values();
   }
 
-  /** After the last line with a known time come lines with a time in another form. */
+  /** True if the log ends with lines whose timestamps are in an unknown format. */
   get endsUndated(): boolean {
     const lines = DECODER.decode(this.#tail).split("\n");
     const last = lines.findLastIndex((text) => this.#context.sample(text).time !== undefined);
@@ -88,7 +94,9 @@ export class LogEdges {
     return lines.slice(last + 1).some(isUndated);
   }
 
-  /** Their times mean something else now. */
+  /**
+   * Discards the parsed first and last lines, so that they are parsed again with a new time zone.
+   */
   forget(): void {
     this.#lastLines.clear();
     this.#isHeadRead = false;

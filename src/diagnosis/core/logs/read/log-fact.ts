@@ -1,4 +1,7 @@
-/** The facts about Raft in one line of a log. Members are named as the line names them. */
+/**
+ * The facts about Raft that a log line can state, and the description of a system that logs them.
+ * The *writer* is the member that logged the line. Members are named as the line names them.
+ */
 import type { JsonObject } from "../../../../core/base/index.ts";
 import type { Program, Setup } from "../../../../core/problems/index.ts";
 import type { LogTime } from "./log-time.ts";
@@ -6,58 +9,60 @@ import type { Sign, TellingLine } from "./signs/sign.ts";
 
 export type LogRole = "follower" | "pre-candidate" | "candidate" | "leader";
 
-/** What may have made a leader fail, or a follower believe so. */
+/** Something that may have made a leader fail, or made a follower think that it had failed. */
 export type Trouble =
-  /** Its disk was slow. */
+  /** The writer's disk was slow. */
   | "slow-disk"
-  /** It took long to apply an entry. */
+  /** The writer took too long to apply an entry. */
   | "slow-apply"
-  /** It sent heartbeats too late. */
+  /** The writer sent heartbeats too late. */
   | "late-heartbeat"
-  /** It lost the connection to a member. */
+  /** The writer lost its connection to a member. */
   | "lost-connection"
-  /** It reached no majority, and stepped down. */
+  /** The writer couldn't reach a majority, and stepped down. */
   | "lost-majority"
-  /** It gave up the lead by itself. */
+  /** The writer stepped down voluntarily. */
   | "resigned"
-  /** It was told to stop. */
+  /** The writer was told to stop. */
   | "shutdown"
-  /** Its process died of an error. */
+  /** The writer's process exited with an error. */
   | "crashed"
-  /** It was sealed, which stops its Raft while the process goes on. */
+  /** Vault was sealed, which stops its Raft while the process keeps running. */
   | "sealed"
-  /** Its process was frozen. */
+  /** The writer's process was frozen. */
   | "stood-still"
-  /** Its clock is ahead of a member's. */
+  /** The writer's clock is ahead of another member's. */
   | "clock-drift";
 
 /** How a connection was lost: the other end closed or refused it, or stopped responding. */
 export type Loss = "closed" | "silent";
 
 export type LogFact =
-  /** `isSole`: the line says that it has won as the only voter. */
+  /** The writer took this role. `isSole` means that it won as the only voter. */
   | {
       readonly type: "role";
       readonly role: LogRole;
       readonly term?: number;
       readonly isSole?: true;
     }
-  /** Its leader from now on; if `leader` is absent, it knows of none. It followed `lost` before. */
+  /**
+   * The writer now follows `leader`, or nobody if that is absent. `lost` is its previous leader.
+   */
   | {
       readonly type: "follows";
       readonly leader?: string;
       readonly lost?: string;
-      /** Its connection to the leader has ended. */
+      /** The writer's connection to the leader has ended. */
       readonly isDisconnected?: true;
-      /** It was told that the leader is shutting down. */
+      /** The writer was told that the leader is shutting down. */
       readonly isShutDown?: true;
       readonly term?: number;
     }
-  /** It remembers that leader, and has not heard from it since. */
+  /** The writer remembers `leader` from earlier, but has not heard from it again. */
   | { readonly type: "expects"; readonly leader: string; readonly term: number }
   /**
-   * The program around its Raft says, perhaps late, that it has got or lost the lead. `isTally`:
-   * Raft has counted the votes, and logs the role next.
+   * The application reports, perhaps late, that its Raft gained or lost leadership. With `isTally`
+   * the line is Raft's own vote count, which comes just before the change of role.
    */
   | {
       readonly type: "noticed";
@@ -66,67 +71,68 @@ export type LogFact =
       readonly isSole?: true;
       readonly term?: number;
     }
-  /** It has heard from the leader of that term. */
+  /** The writer has heard from the leader of `term`. */
   | { readonly type: "replicates"; readonly term: number }
-  /** It sent a request for a vote, or received one. */
+  /** The writer sent a vote request to `other`, or received one from it. */
   | { readonly type: "requested" | "was-requested"; readonly other: string; readonly term: number }
-  /** It answered a request for its vote, or received the answer to its own. */
+  /** The writer answered a vote request from `other`, or received an answer from it. */
   | {
       readonly type: "voted" | "received-vote";
       readonly other: string;
       readonly term?: number;
       readonly granted: boolean;
     }
-  /** Its process started. `isLate`: its Raft may log some seconds before this line. */
+  /** The writer's process started. With `isLate`, its Raft may have logged some seconds earlier. */
   | {
       readonly type: "started";
       readonly isLate?: true;
-      /** The line ends a start that has failed, which an earlier line may have announced. */
+      /** The line reports a failed start. An earlier line may have announced the same start. */
       readonly hasFailed?: true;
     }
-  /** Its process has exited at once, because another one has its port: probably the member. */
+  /** The process exited at once because its port was in use, probably by the running member. */
   | { readonly type: "port-taken" }
-  /** Its Raft started, which may happen again within one process. */
+  /** The writer's Raft started. This can happen several times in one process. */
   | { readonly type: "raft-started" }
-  /**
-   * It is transferring leadership, perhaps to a named member. `isLikely`: the line is ambiguous.
-   */
+  /** The writer is transferring leadership. `isLikely` means that the line is ambiguous. */
   | { readonly type: "transfer"; readonly to?: string; readonly isLikely?: true }
-  /** It has handed the lead over. */
+  /** The writer has completed a leadership transfer. */
   | { readonly type: "transferred" }
-  /** The leader told it to start an election at once. */
+  /** The leader, `other`, told the writer to start an election at once. */
   | { readonly type: "was-handed"; readonly other: string }
-  /** The other one has a higher term than it knew. `isReply`: it only answered a request. */
+  /** The writer learned of a higher term from `other`; with `isReply`, through a response. */
   | { readonly type: "outdated"; readonly other: string; readonly isReply?: true }
   | { readonly type: "added" | "removed"; readonly other: string; readonly address?: string }
-  /** It has a connection to the other one again, or got one of its regular pings. */
+  /** The writer is connected to `other` again, or received one of its regular pings. */
   | ({ readonly type: "reconnected" | "pinged"; readonly other: string } & PeerAddress)
-  /** A telling line shows that the writer exists, and perhaps another member. */
+  /** The line shows only that the writer exists, and `other` too if that is given. */
   | ({ readonly type: "mentions"; readonly other?: string; readonly address?: string } & Labels)
-  /** It has started as the only member. */
+  /** The writer started as the only member of its cluster. */
   | { readonly type: "mentions"; readonly isSole: true }
-  /** Its process is a client of the servers, and runs no Raft. */
+  /** The writer is a client of the servers, and runs no Raft. */
   | { readonly type: "client" }
-  /** It was started with a member list that somebody has replaced by hand. */
+  /** The writer started with a member list that an operator had replaced by hand. */
   | { readonly type: "forced" }
-  /** It has given up the cluster that it had on its own, and joined that of other members. */
+  /** The writer gave up its own single-member cluster and joined another one. */
   | { readonly type: "joined" }
-  /** It has met a server of another cluster, which has other ids for the same members. */
+  /** The writer met a server from another cluster, which has different ids for the same members. */
   | { readonly type: "met-stranger" }
-  /** It answered a request for a pre-vote. */
+  /** The writer answered a pre-vote request from `other`. */
   | { readonly type: "pre-voted"; readonly other: string }
-  /** `isSole`: it has one such name at a time, which can change only when it restarts. */
+  /**
+   * The writer gives its own name. With `isSole` it has only one name of this kind at a time, which
+   * can change only at a restart.
+   */
   | ({ readonly type: "named"; readonly name: string; readonly isSole?: true } & Labels)
-  /** The members as it knows them; `also` has their other names, in the same order. */
+  /** The members that the writer knows. `also` has a second name for each, in the same order. */
   | {
       readonly type: "members";
       readonly names: readonly string[];
       readonly also?: readonly string[];
       /** The members without a vote. Present only if the line lists all members. */
       readonly learners?: readonly string[];
-      /** They have a vote, whatever an earlier list has said. */
+      /** The listed members are voters, even if an earlier list said otherwise. */
       readonly areVoters?: true;
-      /** The writer only reads the log, and is no member unless it gets a vote later. */
+      /** The writer only observes the Raft log. It isn't a member unless it becomes a voter. */
       readonly isObserver?: true;
     }
   | ({
@@ -135,18 +141,18 @@ export type LogFact =
       readonly other?: string;
       readonly loss?: Loss | undefined;
       readonly forMs?: number | undefined;
-      /** It stood still because it was computing. */
+      /** The process was unresponsive because it was busy computing. */
       readonly isBusy?: true;
-      /** Why it resigned, as a clause or in the words of the line. */
+      /** Why the writer resigned, in our words or in those of the line. */
       readonly why?: string;
-      /** The connection was to a member, and may have been a spare one. */
+      /** The connection was a NATS route to another member, possibly a redundant one. */
       readonly isRoute?: true;
-      /** Its line has no time: it happened at the time of the line before, or later. */
+      /** The line has no timestamp, so the event may be later than the time that it borrowed. */
       readonly mayBeLater?: true;
     } & PeerAddress);
 
 interface Labels {
-  /** What people call the servers at these addresses. Another one may have the address later. */
+  /** Display names for the servers at these addresses. An address may later be reused. */
   readonly labels?: readonly (readonly [name: string, address: string])[];
 }
 
@@ -161,12 +167,13 @@ type Kept<Fact> = Fact extends unknown
   : never;
 
 /**
- * A fact as it is kept. Without their terms, a million facts are a few dozen different ones. It may
- * have the fields of other types, without values: don't ask with `in`.
+ * A fact as it is stored, without its term. That lets a million facts share a few dozen objects.
+ *
+ * Fields of other fact types may be present and undefined, so don't test for them with `in`.
  */
 export type KeptFact = Kept<LogFact>;
 
-/** Its process started, or its Raft did. */
+/** Whether the fact is the start of a process or of its Raft. */
 export function startsUp({ type }: KeptFact): boolean {
   return type === "started" || type === "raft-started";
 }
@@ -191,19 +198,22 @@ export interface LinePlace {
 
 export const lineKey = ({ file, line }: LinePlace): string => `${line} ${file}`;
 
-/** Its fields may be getters: copy it with `factRecord`, never with a spread. */
+/**
+ * A fact with the place and time at which it was logged. Its fields may be getters, so copy it with
+ * `factRecord`, never with a spread.
+ */
 export interface LoggedFact extends LinePlace {
   readonly fact: KeptFact;
   readonly term: number | undefined;
   readonly time: LogTime;
-  /** Its file, and its host or the file that `tail` names, with a line end between them. */
+  /** The file and the host, joined by a newline. A section's header can stand in for the host. */
   readonly source: string;
   readonly system: string;
-  /** In a log of a whole machine. */
+  /** The program that wrote the line, if the log covers a whole machine. */
   readonly program?: string | undefined;
-  /** The id of its process, where the line has it. */
+  /** The writer's process id, if the line has it. */
   readonly pid?: number | undefined;
-  /** Who wrote it, where the line says so. */
+  /** The member that wrote the line, if the line says so. */
   readonly member?: string | undefined;
   readonly group?: string | undefined;
 }
@@ -211,7 +221,7 @@ export interface LoggedFact extends LinePlace {
 /** One kind of line: a pattern, and what it means. */
 export interface LinePattern {
   readonly pattern: RegExp;
-  /** Commands print the same words, as `kubectl describe` and `docker info` do. */
+  /** The line counts only with a timestamp, since `kubectl describe` and the like print it too. */
   readonly needsTime?: true;
   /** `found` has the whole message, followed by the pattern's capture groups. */
   readonly read: (found: readonly string[], fields: JsonObject) => readonly OwnedFact[];
@@ -221,9 +231,9 @@ export interface LinePattern {
 interface GroupNaming {
   /** The names that the group of the cluster's own metadata may have. */
   readonly metadata: readonly string[];
-  /** “stream”, “queue”; undefined for a name that some lines use in place of the usual one. */
+  /** What a group is, such as "stream" or "queue". Undefined if `group` is only an internal id. */
   readonly kindOf: (group: string) => string | undefined;
-  /** A running leader that is replaced logs it. */
+  /** A group's leader logs that it steps down when it is replaced while running. */
   readonly logsStepDown?: true;
 }
 
@@ -231,37 +241,42 @@ export type Product = Pick<Setup, "program" | "process" | "embedder">;
 
 export interface LogSystem {
   readonly name: string;
-  /** Whose commands apply. A library tells that from some of its lines. */
+  /**
+   * The product whose commands the advice should use. For a library that several products embed,
+   * this is a function that recognises the product from the logs.
+   */
   readonly product?: Program | ((lines: string, facts: readonly LoggedFact[]) => Product);
-  /** Its own address is among those of the peers that it dials. */
+  /** A member also dials its own address, as if it were a peer's. */
   readonly dialsItself?: true;
-  /** Only lines that have one of these are parsed. `#` stands for any number. */
+  /** A line is parsed only if it contains one of these words. `#` stands for any number. */
   readonly words: readonly string[];
   readonly lines: readonly LinePattern[];
-  /** The lines that tell of problems, beyond what the facts of `lines` say. */
+  /** The patterns for lines about problems that the facts from `lines` don't cover. */
   readonly signs?: readonly TellingLine[];
-  /** What only its lines have, such as the name of a logger: it tells whose crash a line is. */
+  /**
+   * Text that only this system logs, such as a logger's name. Used to attribute a generic crash.
+   */
   readonly logger?: RegExp;
   /** A leader that reaches no majority says so, and steps down, within seconds. */
   readonly stepsDown?: true;
-  /** It logs no reconnection, but repeats at least this often that a connection fails. */
+  /** The system logs no reconnections, but repeats a connection error at least this often. */
   readonly complainsEveryMs?: number;
-  /** In a complaint, it shows that earlier attempts have failed too. */
+  /** Matches a connection error which shows that earlier attempts have failed too. */
   readonly retry?: RegExp;
   /** A member that is added again keeps its name, but is a new one with a new id. */
   readonly renewsIds?: true;
-  /** Lines that look like this system's Raft; those that match no pattern are counted. */
+  /** Matches this system's Raft lines. One that fits none of `lines` is counted as unread. */
   readonly looksLikeRaft: RegExp;
   readonly groups?: GroupNaming;
-  /** An alarm is an entry of the Raft log: it holds for all, and each member logs it. */
+  /** Alarms are replicated through Raft, so each one applies to all members, and all log it. */
   readonly sharesAlarms?: true;
   /** A member that restarts doesn't log the leader that it hears of first. */
   readonly rejoinsSilently?: true;
   /** A leader says that it steps down, and logs its new role in another line. */
   readonly announcesStepDown?: true;
-  /** A leader that is shut down names its followers, as it does when it starts. */
+  /** A leader logs its followers' names when it shuts down, as it does when it starts to lead. */
   readonly namesPeersOnExit?: true;
-  /** It logs its member list again for each member that it adds, or at each change of role. */
+  /** When the member list is logged again: for each added member, or at every change of role. */
   readonly listsMembers?: "one by one" | "always";
   /** The note for a server that runs without Raft. */
   readonly withoutRaft?: string;
@@ -271,9 +286,9 @@ export interface LogSystem {
   readonly namesLeader?: true;
   /** A running member logs at least this often. Absent if it may stay silent indefinitely. */
   readonly paceMs?: number;
-  /** How its lines name members. `peer ids`: a server has another id in each group. */
+  /** How the system's lines name members. With `peer ids`, a server's id differs in each group. */
   readonly knowsMembersBy?: "ids" | "peer ids" | "addresses" | "names";
-  /** Several products that use it may run on one host, each with its own cluster. */
+  /** Several products with this library may run on one host, each with its own cluster. */
   readonly sharesHosts?: true;
   /** A follower that is asked for its vote may name its old leader again. */
   readonly namesStaleLeader?: true;
@@ -283,7 +298,10 @@ export interface LogSystem {
   readonly candidacyMs?: number;
 }
 
-/** What the stages after `read` know of a system. It is plain data, which threads can pass on. */
+/**
+ * What a system logs and what it leaves out, for the later stages. It is plain data, so that it can
+ * be sent between threads.
+ */
 export type Habits = Omit<
   LogSystem,
   "name" | "product" | "words" | "lines" | "signs" | "logger" | "looksLikeRaft" | "groups"
@@ -292,7 +310,7 @@ export type Habits = Omit<
 const CLOSED = /EOF|refused|reset by peer|broken pipe|closed by peer/i;
 const SILENT = /timed? ?out|no route to host|unreachable|deadline exceeded|inactivity probe/i;
 
-/** What an error says of the other end of a connection. */
+/** Classifies a connection error by whether the other end closed the connection or went silent. */
 export function lossIn(error: string): Loss | undefined {
   if (CLOSED.test(error)) return "closed";
   return SILENT.test(error) ? "silent" : undefined;
@@ -300,7 +318,7 @@ export function lossIn(error: string): Loss | undefined {
 
 export interface LineSigns {
   readonly signs: readonly Sign[];
-  /** Absent if any system may write such a line. */
+  /** The system that wrote the line. Undefined if any system could have written it. */
   readonly system: LogSystem | undefined;
   /** The message, and the error or alarm that its fields give. */
   readonly said: string;
@@ -308,7 +326,10 @@ export interface LineSigns {
 
 type Stamped = Pick<LoggedFact, "line" | "source" | "time">;
 
-/** The lines within one record have the same number. */
+/**
+ * Whether two facts come from the same log line. The line number alone isn't enough, because
+ * several lines in one record share it.
+ */
 export function areOfOneLine(one: Stamped, other: Stamped | undefined): boolean {
   return other?.line === one.line && other.source === one.source && other.time.at === one.time.at;
 }

@@ -32,27 +32,30 @@ import { entryOf } from "../../../../core/base/index.ts";
 export type { LinePlace, LoggedFact };
 
 export interface ReadLogs extends Unread, FileTimes {
-  /** All that were read, also those that are no member's log. */
+  /** All files that were read, including those that aren't a member's log. */
   readonly files: readonly string[];
-  /** File by file, in the order of their lines. */
+  /** The facts about Raft, file by file and in line order. */
   readonly facts: readonly LoggedFact[];
-  /** What lines say about problems, in the same order. */
+  /** The signs of problems, file by file and in line order. */
   readonly signs: readonly LoggedSign[];
   readonly systems: readonly string[];
-  /** Consul, Nomad or Vault, for each source whose lines tell. */
+  /** The product (Consul, Nomad or Vault) of each source whose lines reveal it. */
   readonly products: ReadonlyMap<string, string>;
   readonly machines: FactLog["machines"];
   readonly lines: number;
-  /** Those of a module called Raft, whatever they say, and Raft's routine lines elsewhere. */
+  /** The number of lines from a module called Raft, plus routine Raft lines from other modules. */
   readonly raftLines: number;
-  /** What every line is about. */
+  /** The subjects that every line mentions, which suggest that the logs went through grep. */
   readonly subjects: readonly Subject[];
-  /** Files in which JSON objects share a line, and count as lines; with all that ends one. */
+  /**
+   * The files in which several JSON objects share a line, so that each object is numbered as a
+   * line. The value matches the line boundaries in that file.
+   */
   readonly objectFiles: ReadonlyMap<string, RegExp>;
   readonly warnings: readonly ShapeTally[];
 }
 
-/** What a reader of one whole file has found, as it can be sent to another thread. */
+/** The result of reading one whole file, in a form that can be sent to another thread. */
 export interface PackedLog extends Pick<ReadLogs, "lines" | "raftLines" | "objectFiles"> {
   readonly log: ReturnType<FactLog["pack"]>;
   readonly unread: UnreadLines["files"];
@@ -77,7 +80,9 @@ export class LogReader {
   readonly #alike = new AlikeLines();
   readonly #unread = new UnreadLines();
   readonly #warnings = new WarningCollector();
-  /** The warnings of files without facts. They must not push out those of members. */
+  /**
+   * The warnings from files without facts, kept apart so that they can't evict members' warnings.
+   */
   readonly #otherWarnings = new WarningCollector();
   readonly #membersLogs = new MembersLogs();
   readonly #intake: LineIntake;
@@ -91,12 +96,13 @@ export class LogReader {
   }
 
   /**
-   * Takes a file in parts, in their order. Several files may be open at once. `isWhole`: it is not
-   * followed, so its lines may wait for its end.
+   * Opens a file, whose parts are then added in order. Several files may be open at once. `isWhole`
+   * says that the file isn't being followed, so lines may be buffered until it ends.
    */
   open(file: string, isWhole = false): Pick<FileBlocks, "add" | "end"> {
     const sections = new Map<string, Section>();
-    // A whole file gives the same, whichever thread reads it and whatever was read before.
+    // Start a whole file afresh, so that its result doesn't depend on the thread or on earlier
+    // files.
     const warnings = isWhole ? new WarningCollector() : this.#warnings;
     if (isWhole) this.#log.likely = SYSTEMS;
     const factsBefore = this.factsFound;
@@ -152,7 +158,10 @@ export class LogReader {
     return { add: (part) => blocks.add(part), end };
   }
 
-  /** Undefined if what becomes of some lines depends on the other files. */
+  /**
+   * Packs the result for another thread. Returns undefined if lines without a time are pending,
+   * because their use depends on the other files.
+   */
   pack(): PackedLog | undefined {
     if (this.#intake.hasUndated) return undefined;
     return {
@@ -166,7 +175,7 @@ export class LogReader {
     };
   }
 
-  /** In place of opening a whole file. */
+  /** Adds a file that another thread has read and packed. */
   absorb(packed: PackedLog): void {
     const factsBefore = this.factsFound;
     this.#log.absorb(packed.log);
@@ -178,7 +187,7 @@ export class LogReader {
     this.#keepWarnings(packed.warnings, factsBefore);
   }
 
-  /** After the last file. Returns whether lines without a time are used, as no line has one. */
+  /** Call this after the last file. Returns whether lines without a time had to be used. */
   takeUndated(): boolean {
     return this.#intake.takeUndated();
   }
@@ -187,17 +196,17 @@ export class LogReader {
     return this.#log.facts.length;
   }
 
-  /** Grows with each line that says something about Raft. */
+  /** The number of facts, signs and unread Raft lines so far. */
   get factCount(): number {
     return this.#log.count + this.#unread.count;
   }
 
-  /** How much memory the history will need, in facts. */
+  /** An estimate of the memory that the history will need, in units of one fact. */
   get weight(): number {
     return this.#log.weight;
   }
 
-  /** The result for all lines so far: of the members' logs, or of all files if there is none. */
+  /** The result so far. It covers the members' logs, or all files if none is a member's log. */
   get result(): ReadLogs {
     const { facts, signs, products, machines } = this.#log;
     const writers = this.#membersLogs.choose(facts);
@@ -227,7 +236,10 @@ export class LogReader {
     };
   }
 
-  /** A log that lacks the line with its zone must not end up hours away from the others. */
+  /**
+   * Applies the time zone that one log states to the logs that have none. Otherwise they would end
+   * up hours apart.
+   */
   #shareZone(files: ReadonlySet<string>): void {
     const sections = this.#sections.filter((section) => "context" in section);
     const zoneMs = sections.find(({ context }) => context.statesZone)?.context.zoneMs;
@@ -245,7 +257,7 @@ export class LogReader {
     if (order.finding !== undefined) this.#unread.assume(order.finding, file);
   }
 
-  /** Its zone has become known. */
+  /** Converts the times already read from a section to UTC, once its zone is known. */
   #moveToUtc({ file, context, edges, warnings }: Section): void {
     this.#log.changeTimes(file, (time) => context.inUtc(time));
     if (this.#unread.has("zone", file))
@@ -276,7 +288,7 @@ export class LogReader {
     return section;
   }
 
-  /** `before`: how many lines of the file came before these; negative if they are turned. */
+  /** Reads a block. `before` is the number of the line before it, negative in a reversed file. */
   #read(section: Section, block: LineBlock, before: number): void {
     const { file, context, finder, watch, edges, order } = section;
     const known = order.finding;

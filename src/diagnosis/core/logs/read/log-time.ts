@@ -4,24 +4,26 @@ import { DAY_MS, HOUR_MS } from "./times.ts";
 export interface LogTime {
   /** Unix time in milliseconds. Without a time zone it is read as UTC. */
   readonly at: number;
-  /** How exact it is, in milliseconds. */
+  /** The timestamp's resolution in milliseconds. */
   readonly precisionMs: number;
   readonly hasZone: boolean;
-  /** What the line leaves open: its year, whether `1/5` is in January, or when its host booted. */
+  /** What the timestamp omits: the year, the order of day and month, or when the host booted. */
   readonly lacks?: "year" | "order" | "boot";
 }
 
-/** Lines without a time are put at the beginning of 1970. */
+/** Whether `at` is a placeholder. Lines without a time are placed on the first day of 1970. */
 export function isUndated(at: number): boolean {
   return at < DAY_MS;
 }
 
 const MONTHS = ["Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec"];
 
-/** Most times are on the day of the one before, and a `Date` is slow. */
+/**
+ * Caches the last formatted day, because `Date` is slow and consecutive times mostly share a day.
+ */
 let lastDay = { number: 0, text: "1970-01-01" };
 
-/** “2026-03-10 09:14:52”, in UTC. */
+/** Formats a time as "2026-03-10 09:14:52", in UTC. */
 export function writeLogTime(at: number): string {
   const number = Math.floor(at / DAY_MS);
   if (number !== lastDay.number)
@@ -30,7 +32,7 @@ export function writeLogTime(at: number): string {
   return `${lastDay.text} ${clockTime(at - number * DAY_MS)}`;
 }
 
-/** Makes “Mar 10 09:14:52” of “2026-03-10 09:14:52”, and “Mar 10” of the day alone. */
+/** Turns "2026-03-10 09:14:52" into "Mar 10 09:14:52", and "2026-03-10" into "Mar 10". */
 export function withoutYear(written: string): string {
   return written.replace(/^\d{4}-(\d\d)-/, (_, month: string) => `${MONTHS[Number(month) - 1]} `);
 }
@@ -46,16 +48,16 @@ function twoDigits(value: number): string {
   return whole >= 0 && whole < 10 ? `0${whole}` : `${whole}`;
 }
 
-/** No two time zones are further apart. */
+/** The largest difference between two time zones. */
 export const ZONE_LIMIT_MS = 26 * HOUR_MS;
 const ZONE_STEP_MS = HOUR_MS / 4;
 
-/** The nearest difference that two time zones can have. */
+/** Rounds a duration to a possible difference between time zones: a multiple of 15 minutes. */
 export function nearestZone(ms: number): number {
   return Math.round(ms / ZONE_STEP_MS) * ZONE_STEP_MS || 0;
 }
 
-/** The first offset from UTC that is written behind a time of day, in milliseconds. */
+/** The first UTC offset that follows a time of day in `text`, in milliseconds. */
 export function offsetIn(text: string): number | undefined {
   const found = /:\d\d:\d\d[.,\d]{0,10} ?(?:Z|([+-])([01]\d):?([0-5]\d))/.exec(text);
   if (found === null) return undefined;
@@ -63,7 +65,7 @@ export function offsetIn(text: string): number | undefined {
   return (sign === "-" ? -60_000 : 60_000) * (60 * Number(hours) + Number(minutes));
 }
 
-/** `10:00:08 UTC`; `10:00:08 log time` if the log gave no zone. */
+/** Formats a time as `10:00:08 UTC`, or as `10:00:08 log time` if the log gave no zone. */
 export function timeOfDay(at: number, { hasZone }: LogTime): string {
   return `${clockTime(at)} ${hasZone ? "UTC" : "log time"}`;
 }
@@ -79,7 +81,7 @@ const PART_MS: Readonly<Record<string, number>> = {
   ns: 0.000001,
 };
 
-/** A duration as Go writes it: `1m2.5s`, `350ms`. */
+/** Parses a Go duration, such as `1m2.5s` or `350ms`, into milliseconds. */
 export function readDuration(text: unknown): number | undefined {
   if (typeof text !== "string") return undefined;
   const parts = [...text.matchAll(PART)];

@@ -3,10 +3,10 @@ import { FileBlocks } from "./forms/file-blocks.ts";
 import { unwrap } from "./wrappers/unwrap.ts";
 
 const LINES = 20;
-/** Any year will do: what counts is that there is a time. */
+/** An arbitrary year for parsing. All that matters here is whether a line has a timestamp. */
 const YEAR = 2000;
 
-/** `beginning`: the first few kilobytes. Most lines of a log have a time. */
+/** Whether most of a file's first lines have a timestamp. `beginning` is a few kilobytes long. */
 export function looksLikeLog(beginning: string): boolean {
   let lines = "";
   const blocks = new FileBlocks({
@@ -18,7 +18,7 @@ export function looksLikeLog(beginning: string): boolean {
     heldBack: () => "",
   });
   blocks.add(beginning);
-  // The records of a document wait for its end.
+  // An export's records are buffered until its end, so flush them.
   if (blocks.isExport) blocks.end();
   const first = lines
     .split("\n")

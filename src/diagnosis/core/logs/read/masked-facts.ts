@@ -1,21 +1,22 @@
 /**
- * Keeps secrets out of the facts and signs of a line. They are parsed from its unmasked text, because
- * an innocent word may look like a secret's name: masking may cost a quoted word, but never a fact.
+ * Keeps secrets out of a line's facts and signs. They are parsed from the unmasked text and masked
+ * afterwards, because a harmless word may look like the name of a secret. That way masking can hide
+ * a quoted word, but never loses a fact.
  */
 import { MASK, maskSecrets, memoizeWeak, rewriteJson } from "../../../../core/base/index.ts";
 import type { LineContent, MaskedContent } from "./wrappers/unwrapped-line.ts";
 
-/** Their values come from our own tables. */
+/** Fields that need no masking, because their values are our own constants. */
 const CONSTANT_FIELD = /^(?:type|role|trouble|loss|kind|basis|fault)$/;
 const NAME_FIELD =
   /^(?:member|writer|group|leader|lost|other|peer|to|names?|also|learners|labels|address)$/;
-/** An Erlang node, an address or an id of etcd. Any other masked word may really be a secret. */
+/** Names that are safe to show: an Erlang node, an address or an etcd member id. */
 const MEMBER_NAME = /^(?:[\w.-]+@[\w.-]+|[\w.-]+:\d{1,5}|\d+(?:\.\d+){3}|[\da-f]{12,16})$/;
 const WORD = /[\p{L}\p{N}]+/gu;
-/** Each word is searched for, so a longer text is cut. */
+/** The maximum length of an excerpt to mask. It is limited because each word costs a search. */
 const QUOTE_LETTERS = 8_000;
 
-/** `parsed`: facts or signs from the unmasked text of `line`. */
+/** Masks the secrets in facts or signs that were parsed from the unmasked text of `line`. */
 export function maskParsed<Parsed>(parsed: Parsed, line: MaskedContent): Parsed {
   if (line.unmasked === undefined) return parsed;
   return rewriteJson(parsed, {
@@ -26,7 +27,10 @@ export function maskParsed<Parsed>(parsed: Parsed, line: MaskedContent): Parsed 
   });
 }
 
-/** An excerpt of the unmasked text may hold a secret without its name, or only part of one. */
+/**
+ * Masks an excerpt of a line's unmasked text. The excerpt may hold part of a secret, or a secret
+ * without its name, so it is compared with the words that were masked in the whole line.
+ */
 export function maskExcerpt(excerpt: string, line: MaskedContent): string {
   const shows = (text: unknown): boolean => typeof text === "string" && text.includes(excerpt);
   if (shows(line.message) || Object.values(line.fields).flat().some(shows)) return excerpt;

@@ -12,7 +12,7 @@ import { unwrap } from "./wrappers/unwrap.ts";
 interface Writer extends Pick<LoggedFact, "file" | "system" | "program"> {
   isOfRaft: boolean;
   isClient: boolean;
-  /** It has logged nothing but starts and shutdowns. */
+  /** True if the program has logged nothing but starts and shutdowns. */
   isBare: boolean;
 }
 
@@ -21,9 +21,12 @@ export class MembersLogs {
   #seen = 0;
 
   /**
-   * Rule 9: choose the members' logs first. Any program may log a start or a shutdown. So where
-   * some log roles or votes, the facts of other systems, other programs and clients don't make a
-   * member's log, nor do starts and shutdowns in a file that lies elsewhere. `facts` only grows.
+   * Returns the writers that are members (rule 9 of the diagnosis). `facts` may only grow between
+   * calls.
+   *
+   * Any program may log a start or a shutdown. So if some writers log roles or votes, another
+   * writer counts only if it has the same system and program and isn't a client. If it logs only
+   * starts and shutdowns, its file must also be near theirs.
    */
   choose(facts: readonly LoggedFact[]): readonly Writer[] {
     let writer: Writer | undefined;
@@ -51,21 +54,21 @@ export class MembersLogs {
   }
 }
 
-/** The paths differ in one folder at most. */
+/** Whether the two paths differ in at most one folder. */
 function liesAlike(...files: readonly [string, string]): boolean {
   const [one = [], other = []] = files.map((file) => file.split(/[/\\]/).slice(0, -1));
   return one.filter((folder) => !other.includes(folder)).length <= 1;
 }
 
 const HAS_TIME = /\d:\d\d:\d\d|\b1\d{9}/;
-/** The programs of Kubernetes say which of their statements has written a line. */
+/** The source file and line in a klog header, which identify the logging statement. */
 const KLOG_SITE = /[IWE]\d{4} [\d:.]{15} +\d+ (\w+\.go:\d+)\]/;
 const KNOWN_LIMIT = 200_000;
 
-/** Returns a quick test whether some bytes of a file may be of a member's log. */
+/** Returns a quick test of whether some lines could be from a member's log. */
 export function logProbe(year: number): (lines: Uint8Array) => boolean {
   const search = wordSearch();
-  /** The fingerprints and sites of lines that told nothing. */
+  /** The fingerprints and source locations of the lines that have already been rejected. */
   const known = new Set<number | string>();
   return (lines) => {
     const block = new LineBlock(lines, search);

@@ -1,4 +1,4 @@
-/** Finds a system's message in the lines of one file, also behind a prefix of unknown form. */
+/** Finds a known system's message in each line of a file, even after an unknown prefix. */
 import type { FileContext } from "./file-context.ts";
 import { holdsBreaks } from "./forms/html-breaks.ts";
 import { STRING, joinedLinesIn } from "./forms/joined-lines.ts";
@@ -21,27 +21,33 @@ import type { Statement } from "./search/statement.ts";
 
 const OF_LEADING = /^[a-z ,]{0,80}\b(?:leader(?:ship)?|quorum|election)\b/i;
 const LOGGER = /\b(?:raft|rafthttp|etcdserver|etcdmain): /;
-/** `TIME raft | message`. Behind the name of a service of compose, a time would follow. */
+/**
+ * Matches the module in `TIME raft | message`. Docker Compose's `service | ` looks similar, but is
+ * followed by a timestamp or JSON.
+ */
 const BARRED_MODULE = /^[^|]{0,60}:\d\d:\d\d[^|]{0,60} ([a-z._]+) +\| (?!\{|.{0,60}:\d\d:\d\d)/i;
 const NEXT_LINE = /\\n(?=.{0,60}?\d:\d\d:\d\d)/;
-/** Within a text of JSON: the end of a line, or of a text in the JSON that it quotes. */
+/** Inside a JSON string, matches an escaped newline or the end of a string of nested JSON. */
 const NEXT_TEXT = /\\n|\\"[\]}]*,/;
 const LEFT_OPEN = /="(?<=[\w-]=")[^"]*$|\{\w+ [^}]*$/;
-/** How many lines to learn from: of a file's beginning, and of each later block. */
+/** How many lines to sample: from the first block, from each later block, and in total. */
 const SAMPLE = { first: 300, later: 8, most: 2_000 } as const;
 const SEVERAL = { letters: 600, messages: 3 } as const;
-/** A log that is followed comes line by line, and only its first small blocks count. */
+/**
+ * Blocks below this size count as small. A followed log arrives line by line, so only the first
+ * `SMALL_BLOCKS` of them are sampled.
+ */
 const BLOCK_BYTES = 32_000;
 const SMALL_BLOCKS = 20;
 
 interface FoundMessage {
-  /** Without the prefix. */
+  /** The line without its prefix. */
   readonly line: UnwrappedLine;
   readonly prefix: string;
   readonly found: LineFacts | undefined;
 }
 
-/** A line that has a word of a system. */
+/** A line that contains one of a system's search words, with the message found in it. */
 export interface CandidateLine extends FoundMessage {
   readonly text: string;
   readonly marks: number;
@@ -50,7 +56,7 @@ export interface CandidateLine extends FoundMessage {
 export class MessageFinder {
   readonly #context: FileContext;
   readonly #sample: LabelledLine[] = [];
-  /** How many more of Raft's latest messages had an unknown prefix than had none. */
+  /** Rises with each Raft message that has an unknown prefix, and falls with each that has none. */
   #prefixed = 0;
   #searches = 0;
   #smallBlocks = 0;
@@ -61,8 +67,9 @@ export class MessageFinder {
   }
 
   /**
-   * Before its lines are read: whether they have a prefix, and which label names their writer.
-   * `rename`: that shows only now, with a second writer, so the first had another name so far.
+   * Samples a block before it is read, to learn the lines' prefix and the label that names their
+   * writer. That label may become clear only when a second writer appears. `rename` is then called
+   * to correct the first writer's name.
    */
   learnFrom(block: LineBlock, rename: (before: string | undefined, host: string) => void): void {
     const isSmall = this.#isBegun && block.bytes.length < BLOCK_BYTES;
@@ -101,12 +108,14 @@ export class MessageFinder {
     if (first !== undefined && second === undefined) rename(earlier[0]?.host, first);
   }
 
-  /** A label that differs between the lines, and was not taken for their writer. */
+  /** The key of a label that varies between lines, but wasn't taken as the writer's name. */
   get doubtfulKey(): string | undefined {
     return this.#context.writerKey ? undefined : doubtfulKeyIn(this.#sample);
   }
 
-  /** `likely`: all systems, in the order in which they are tried. */
+  /**
+   * Finds a line's message and facts. `likely` lists all systems in the order in which to try them.
+   */
   find(
     line: UnwrappedLine,
     text: string,
@@ -125,7 +134,8 @@ export class MessageFinder {
       if (this.#prefixed > 0 && hasRaftWords(line, text)) this.#prefixed -= 1;
       return whole;
     }
-    // Any program may say "added member": that counts only where Raft's lines have a prefix too.
+    // Any program may log "added member". So look behind a prefix only if the line has Raft's words
+    // or logger, or if this file's Raft lines have prefixes too.
     const isRaft = hasRaftWords(line, text);
     if (!isRaft && this.#prefixed <= 0 && !this.#namesLogger(line, text, marks, systems))
       return whole;
@@ -134,7 +144,10 @@ export class MessageFinder {
     return behind ?? whole;
   }
 
-  /** A paste may consist of complaints only, and then the logger's name says whose they are. */
+  /**
+   * Whether the line names a logger of etcd or Raft. In a pasted excerpt that has only errors, this
+   * may be the only clue to the system.
+   */
   #namesLogger(
     { message, fields }: UnwrappedLine,
     text: string,
@@ -147,7 +160,10 @@ export class MessageFinder {
   }
 }
 
-/** Facts come first: the pattern of a sign may also fit with a rest of the prefix before it. */
+/**
+ * Tries each position at which a message could begin. A match with facts is preferred to a sign,
+ * because a sign's pattern may match with part of the prefix still attached.
+ */
 function behindPrefix(
   line: UnwrappedLine,
   marks: number,
@@ -181,7 +197,10 @@ function maskFound(
   };
 }
 
-/** The fields of a program's own record may quote anything. */
+/**
+ * Whether the line has words that are typical of Raft. In a program's structured record only the
+ * message is searched, because the other fields may quote anything.
+ */
 export function hasRaftWords(line: UnwrappedLine, text: string): boolean {
   const { message, fields } = line.unmasked ?? line;
   const known: Partial<Statement> = line.alike ?? {};
@@ -189,16 +208,17 @@ export function hasRaftWords(line: UnwrappedLine, text: string): boolean {
   return known.hasRaftWords;
 }
 
-/** A module called Raft does, in whatever words: those of a newer version, perhaps. */
+/** Whether a `raft:` line mentions leaders, elections or quorum, perhaps in unknown wording. */
 export function tellsOfLeading({ line, text, marks }: CandidateLine): boolean {
   const [words] = ((marks & MARK.module) !== 0 && OF_LEADING.exec(line.message)) || [];
   return words !== undefined && text.includes(`raft: ${words}`);
 }
 
-/** It holds several lines about Raft, of which only one is read: their line ends were lost. */
+/** Whether the text holds several Raft lines whose line breaks were lost. */
 export function holdsSeveralLines(text: string): boolean {
   if (!hasSeveralMessages(text)) return false;
-  // Had the texts of a record been more than copies of each other, it would have been split.
+  // In valid JSON, check each string alone. Different messages in separate strings would already
+  // have been split into records.
   return parseJson(text) === undefined || (text.match(STRING) ?? []).some(hasSeveralMessages);
 }
 
@@ -216,7 +236,7 @@ function hasSeveralMessages(text: string): boolean {
   if (text.length < SEVERAL.letters) return false;
   const parts = text.split(/:\d\d:\d\d/);
   if (parts.length < SEVERAL.messages) return false;
-  // A store may keep copies of a message, with other quotation marks.
+  // Compare messages without punctuation: a log store may keep copies with different quoting.
   const messages = parts.flatMap((part) => {
     const at = part.search(RAFT_WORDS);
     return at < 0
@@ -232,25 +252,25 @@ function hasSeveralMessages(text: string): boolean {
 
 function differInRaftWords(texts: readonly string[]): boolean {
   const [first = "", ...others] = texts.flatMap((text) => {
-    // A list of servers is a field of any message.
+    // A list of servers is only a field of a message, so don't count it as another message.
     const at = text.includes("Suffrage:") ? -1 : text.search(RAFT_WORDS);
     return at < 0 ? [] : text.slice(at, at + 100).replaceAll(/\W/g, "");
   });
   return others.some((other) => !other.startsWith(first) && !first.startsWith(other));
 }
 
-/** It says who its writer is, which holds at any time. */
+/** Whether the line gives its writer's name. That is useful even without a timestamp. */
 export function namesWriter({ found }: CandidateLine): boolean {
   return found?.facts?.some(({ fact }) => fact.type === "named") === true;
 }
 
-/** `less -S` and `journalctl` end a line with this sign where the window ends. */
+/** Whether the line ends with the `>` that `less -S` and `journalctl` put at the window's edge. */
 export function hasPagerMark({ message }: UnwrappedLine): boolean {
-  // In a quotation, an empty line has the same mark.
+  // Exclude closing brackets, arrows, and the empty lines of a quoted email.
   return message.endsWith(">") && !/<|[-=>]>$|^[\s>]*$/.test(message);
 }
 
-/** Its end is missing, or is in the next line. */
+/** Whether the end of the line is missing, or has wrapped onto the next line. */
 export function isTruncatedLine(line: UnwrappedLine): boolean {
   const { message, isCut } = line.unmasked ?? line;
   const known: Partial<Statement> = line.alike ?? {};
@@ -265,7 +285,7 @@ function messageAt(text: string, place: number): string {
   const quoted = /^((?:[^"\\]|\\.)*)"(.*)/s.exec(text[place - 1] === '"' ? text.slice(place) : "");
   if (quoted === null) return text.slice(place);
   const [, message = "", rest = ""] = quoted;
-  // After a comma come the other fields of a damaged record.
+  // Drop the rest if a comma follows the message: it is the other fields of a damaged record.
   return message.replaceAll('\\"', '"') + (/^\}*,/.test(rest) ? "" : rest);
 }
 

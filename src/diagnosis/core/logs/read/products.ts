@@ -18,7 +18,10 @@ export function productBehind(
   return product([...signs.slice(0, 20).map(textOf), ...paths].join("\n"), facts);
 }
 
-/** Their banners and the names of their loggers. Old versions log only `raft:`, but have a port. */
+/**
+ * Recognises Consul, Nomad and Vault by their banners and logger names. Old versions call their
+ * logger just `raft:`, so the default ports count too.
+ */
 const SIGNATURE = new RegExp(
   String.raw`(==> Starting Consul|\bagent\.server\.raft\b|\] +consul: (?:[Aa]dding|shutting)|` +
     String.raw`:8300\b)|(==> Starting Nomad|\bnomad\.raft\b|\] +nomad: |:4647\b)|` +

@@ -1,4 +1,4 @@
-/** Counts the lines about Raft that could not be read, and what had to be assumed of the others. */
+/** Counts the Raft lines that could not be read, and records what was assumed about the others. */
 import { shortened } from "./signs/sign-log.ts";
 import { unwrap } from "./wrappers/unwrap.ts";
 import { withoutRecord } from "./wrappers/cut-record.ts";
@@ -8,17 +8,17 @@ import { OWN_WORDS } from "./search/raft-words.ts";
 import type { LinePlace } from "./log-fact.ts";
 
 export interface Unread {
-  /** The first of them: of a newer version, in an unknown wrapper, or cut off. */
+  /** The first few unread lines. They may be from a newer version, oddly wrapped, or cut off. */
   readonly unread: readonly (LinePlace & { readonly text: string })[];
   readonly unreadCount: number;
   /** The times, as written, between which lines are missing; infinite if that is not known. */
   readonly missing: { readonly from: number; readonly to: number } | undefined;
   /** A sentence for each assumption. */
   readonly assumed: readonly string[];
-  /** The same without the names of files, for a recording. That has its own field for the zone. */
+  /** The assumptions without file names, for recordings. The zone's is left out: it has a field. */
   readonly assumedOfAll: readonly string[];
   readonly isYearAssumed: boolean;
-  /** The files that go on after their last time that could be read. */
+  /** The files that continue after their last readable timestamp. */
   readonly undatedEnds: readonly string[];
   /** Sentences about the files that were skipped, or read only in part. */
   readonly skipped?: readonly string[];
@@ -29,7 +29,7 @@ const ORDER_CAVEAT = "The state depends on lines with the same time that may be 
 const LISTED = 20;
 const FILES_NAMED = 3;
 
-/** `files`: the names, as a list. */
+/** The sentence for each kind of assumption. `files` is a formatted list of file names. */
 const ASSUMPTIONS = {
   year: (files: string, year: string) => `The times in ${files} have no year: ${year} was assumed.`,
   zone: (files: string) => `The times in ${files} have no zone, and are taken as written.`,
@@ -92,15 +92,17 @@ interface Tally {
   readonly lines: Unread["unread"][number][];
   count: number;
   missing?: NonNullable<Unread["missing"]>;
-  /** By their kinds and details. */
+  /** The assumptions made about the file, each as its kind followed by its detail. */
   readonly assumed: Set<`${Assumption} ${string}`>;
-  /** A line has words that only Raft uses: it is a member's log in a form that is not known. */
+  /**
+   * True if an unread line is clearly Raft's, so the file is a member's log in an unknown format.
+   */
   isOfRaft?: boolean;
 }
 
 export class UnreadLines {
   readonly files = new Map<string, Tally>();
-  /** The number of lines that were added here. */
+  /** The number of unread lines, not counting those from other threads. */
   count = 0;
 
   of(isChosen: (file: string) => boolean): Unread {
@@ -124,7 +126,9 @@ export class UnreadLines {
     };
   }
 
-  /** `at`: its time, if that is known. `isKnown`: a system's table has such a line. */
+  /**
+   * Counts an unread line. `at` is its time, and `isKnown` says that a system's pattern fits it.
+   */
   add(line: LinePlace & { readonly text: string }, at: number | undefined, isKnown = false): void {
     const own = this.#tallyOf(line.file);
     this.count += 1;
@@ -149,7 +153,7 @@ export class UnreadLines {
     return this.files.get(file)?.assumed.has(`${kind} `) === true;
   }
 
-  /** A later line has told it. */
+  /** Withdraws an assumption that later lines have made unnecessary. */
   retract(kind: Assumption, file: string): void {
     this.files.get(file)?.assumed.delete(`${kind} `);
   }
@@ -163,7 +167,7 @@ function spanning(a: NonNullable<Unread["missing"]>, b: typeof a): typeof a {
   return { from: Math.min(a.from, b.from), to: Math.max(a.to, b.to) };
 }
 
-/** Its time is not needed, so any year will do. */
+/** Shortens a record for quoting. The year is arbitrary, because the time isn't used. */
 function quotable(record: string): string {
   return shortened(ownLine(shortened(record), withoutRecord(unwrap(record, 2_000).message)));
 }
@@ -173,7 +177,7 @@ function sentenceOf(key: string, files: string): string {
   return ASSUMPTIONS[kind as Assumption](files, detail.join(" "));
 }
 
-/** What a recording keeps of all this. It names no folders. */
+/** The notes on unread lines and assumptions that go into a recording. They contain no paths. */
 export function notesFor({ unreadCount, skipped = [], assumedOfAll }: Unread): readonly string[] {
   return [
     ...(unreadCount > 0 ? [`${countOf(unreadCount, "line")} about Raft could not be read.`] : []),
@@ -197,7 +201,7 @@ export function unreadSentence({
   return `${lines}${unreadCount === 1 ? ":" : ", such as"} ${place}`;
 }
 
-/** Whether lines are missing that may have been written in this time. */
+/** Whether lines may be missing between the times `from` and `to`. */
 export function lacksLines(
   { missing }: Pick<Unread, "missing">,
   from: number,
@@ -207,8 +211,9 @@ export function lacksLines(
 }
 
 /**
- * What a history lacks. `unowned`: lines about problems whose writers are not known. The `caveat`
- * says so, if what is missing may be later than the `lastWin`.
+ * Returns the period in which a history may lack lines, and a caveat if that could change the
+ * answer. `unowned` are lines about problems whose writer is unknown. Lines that are missing before
+ * `lastWin`, the last election win, need no caveat.
  */
 export function lackIn(
   logs: Unread & { readonly isOrderAssumed: boolean },
@@ -219,7 +224,7 @@ export function lackIn(
   if (unowned.length > 0) return { missing: { from: -Infinity, to: Infinity }, caveat };
   if (logs.isOrderAssumed) return { missing: logs.missing, caveat: ORDER_CAVEAT };
   if (!lacksLines(logs, lastWin)) return { missing: logs.missing, caveat: undefined };
-  // Recordings carry it, and they name no folders.
+  // Strip the folders, because the caveat is stored in recordings, which contain no paths.
   const unread = logs.unread.map((each) => ({ ...each, file: each.file.replace(/.*[/\\]/, "") }));
   return { missing: logs.missing, caveat: unreadSentence({ ...logs, unread }) };
 }

@@ -6,17 +6,20 @@ import { parseJson } from "../../../../../core/base/index.ts";
 import { isProse } from "../wrappers/records.ts";
 import { type LineForm, Placer, RECORD_LETTERS } from "./line-form.ts";
 
-/** Before each record of `-o verbose`: its time and its cursor. */
+/** The line that begins each record of `journalctl -o verbose`, with its time and cursor. */
 const VERBOSE = /^(\w{3} \d{4}-.*) \[s=[\da-f]+;.*\]$/;
 const JOURNAL_FIELD = /^( {0,4})([A-Z_][A-Z\d_]*)(?:=(.*))?$/;
 const YAML_FIELD = /^( *)'?([\w@./-]+)'?:(?: (.*))?$/;
 const ITEM = /^ {0,4}- _\w+:/;
-/** `-o export` writes a message with colours in the next line, after its length in eight bytes. */
+/** The binary length that `journalctl -o export` writes before a message with colour codes. */
 const LENGTH = /^[^]{0,3}\0{5,7}/;
-/** One of the lines in a text of JSON. After the last, the document goes on. */
+/** One log line within a multi-line JSON string. More JSON may follow the string's last line. */
 const PIECE = /^"?((?:[^"\\]|\\.){20,9000})(?:(?<=\\n)$|"(?:[\]}]|, ?(?:$|"[^"]*":)|$))/;
 const FIELDS_LIMIT = 2_000;
-/** Each line of a value copies those before it. Only the lists of a manifest have this many. */
+/**
+ * The maximum number of lines joined into one value, since each join copies the value so far. Only
+ * the lists in a manifest are longer.
+ */
 const FOLDS_LIMIT = 500;
 
 interface Field {
@@ -75,7 +78,10 @@ function formOf(pattern: RegExp, between: string): LineForm {
   }, finish);
 }
 
-/** The first of these lines, or its value: a piece of a JSON text, or a folded field of YAML. */
+/**
+ * Returns the log line that begins at the first of these lines. It is decoded if it is part of a
+ * JSON string, and joined with its continuation lines if it is a folded YAML field.
+ */
 export function unfolded([first = "", ...rest]: readonly string[]): string {
   const [, piece = ""] = PIECE.exec(first) ?? [];
   const text = isProse(piece) || piece.startsWith("{") ? parseJson(`"${piece}"`) : undefined;
@@ -86,7 +92,7 @@ export function unfolded([first = "", ...rest]: readonly string[]): string {
   return String(unquoted(rest.slice(0, end < 0 ? undefined : end).reduce(joined, value)));
 }
 
-/** YAML folds long values at spaces; within double quotes also after a backslash. */
+/** Appends a continuation line. YAML folds at spaces, and in double quotes also at a backslash. */
 function joined(text: string, more: string): string {
   const rest = more.replace(LENGTH, "").trim();
   if (text.startsWith('"') && text.endsWith("\\"))

@@ -19,17 +19,17 @@ const HEADER = new RegExp(
     String.raw`(\S+) \| (?:CHANGED|SUCCESS|FAILED) \| rc=\d+ >>|ok: \[(\S+)\] => ?\{?)\n`,
   "gm",
 );
-/** So much of a file's beginning tells its form. */
+/** How many characters at the start of a file are examined to detect its format. */
 const BEGINNING = 65_536;
 const PART_BYTES = 1_048_576;
 
 interface BlockReader {
-  /** The file is not followed. A short one comes as one block, to be judged as a whole. */
+  /** True if the file isn't being followed. A short file is then delivered as one block. */
   readonly isWhole: boolean;
   readonly onBlock: (block: LineBlock) => void;
-  /** The lines that follow are of this file, pod or host. It takes a line itself. */
+  /** Called for a header line, which names the file, pod or host of the lines below it. */
   readonly onHeader: (name: string) => void;
-  /** The end of these lines, if it must wait for the next ones. */
+  /** Returns the trailing part of `lines` that must be held back until more lines arrive. */
   readonly heldBack: (lines: string) => string;
 }
 
@@ -51,7 +51,7 @@ export class FileBlocks {
     return this.#cutter?.objectEnd;
   }
 
-  /** Tells what was done to its lines so far, and what is in doubt. */
+  /** Reports to `assume` whether lines were joined or truncated so far, or may need joining. */
   report(assume: (kind: Assumption, detail?: string) => void): void {
     const { wrapsAt, mayWrap } = this.#form ?? {};
     if (wrapsAt) assume("wrapped", `${wrapsAt}`);
@@ -67,7 +67,10 @@ export class FileBlocks {
     return this.#form?.isExport === true;
   }
 
-  /** Given bytes, decodes only the lines at both ends, unless the others are irregular. */
+  /**
+   * Adds the next part of the file. For speed, only the lines at both ends of a byte array are
+   * decoded, unless the lines between them need splitting or joining.
+   */
   add(part: Uint8Array | string): void {
     if (typeof part === "string") return this.#addText(part);
     const from = this.#cutter === undefined ? BEGINNING : 0;
@@ -88,7 +91,7 @@ export class FileBlocks {
   }
 
   #addBytes(bytes: Uint8Array): void {
-    // The cutter shortens only a line that goes on in its next part.
+    // Pass small parts, because the cutter truncates a long line only at the end of a part.
     for (let at = 0; at < bytes.length; at += PART_BYTES)
       this.#addText(this.#decoder.decode(bytes.subarray(at, at + PART_BYTES), { stream: true }));
   }

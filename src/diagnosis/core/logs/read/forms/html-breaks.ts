@@ -16,7 +16,10 @@ const ENTITIES: Readonly<Record<string, string>> = {
   amp: "&",
 };
 
-/** Not those within a record: its labels would be lost. */
+/**
+ * Whether `<br>` ends these lines. One inside a JSON record doesn't count, because splitting there
+ * would separate the message from its labels.
+ */
 export function endWithBreaks(lines: readonly string[]): boolean {
   return lines.some((text) => (/^\s*\{"/.test(text) ? ENDS_OBJECT : ENDS_LINE).test(text));
 }

@@ -1,4 +1,4 @@
-/** Log stores, Ansible and Salt may join several lines of a log in one record. */
+/** Splits records in which a log store, Ansible or Salt has joined several lines of a log. */
 import { parseJson } from "../../../../../core/base/index.ts";
 import type { LinesAround } from "../file-context.ts";
 import { isMessage, recordIn } from "../wrappers/records.ts";
@@ -7,19 +7,24 @@ import { RANK, rankOfText } from "./json/json-parts.ts";
 import { directionOf } from "./turned-log.ts";
 
 export const STRING = /"(?:[^"\\]|\\.)*"/g;
-/** A line end within a text, but not Docker's at its end; or a list of JSON there. */
+/**
+ * Suggests that a JSON string holds several lines: it has an escaped newline, other than the one
+ * that Docker puts at the end, or a nested JSON list.
+ */
 const SEVERAL = /\\n(?!")|\[[[{]?\\"/;
-/** What surrounds the message is repeated for each of its lines. */
+/**
+ * The limits for splitting one record. Its other fields are copied for each line, which adds up.
+ */
 export const JOINED_LIMIT = { lines: 10_000, letters: 12_000_000 } as const;
-/** The only field that a playbook's `debug` prints. */
+/** The single field that Ansible's `debug` task prints. */
 const DEBUG_FIELD = /^ {4}"(?:msg|\w+\.std(?:out|err))": (".*")$/;
-/** Most records are passed over by this: they are a program's own, flat, and quote no line. */
+/** Matches a program's own flat JSON record that quotes no log line, and so needs no splitting. */
 const OWN_RECORD = /^\{"@?level":(?=.*"(?:msg|@message)":)(?!.*": ?"?[[{]|.*:\d\d:\d\d[^"]{30})/;
 const NEAR_LINES = 40;
 
 /**
- * The record once for each line that it holds, oldest first. Undefined if it holds only one, and
- * empty if it holds too many.
+ * Splits a record into one record for each log line in it, oldest first. Returns undefined if it
+ * holds only one line, and an empty list if it holds too many.
  */
 export function joinedLinesIn(whole: string, year: number): readonly string[] | undefined {
   if (!whole.includes('"') || OWN_RECORD.test(whole)) return undefined;
@@ -48,7 +53,9 @@ function recordsIn(text: string): readonly string[] {
   return records.length > 0 ? records : [text];
 }
 
-/** Two of its texts may be messages. Asking this is cheaper than reading it as a document. */
+/**
+ * Whether at least two of a record's strings look like messages. This is cheaper than parsing it.
+ */
 function mayHoldSeveral(record: string): boolean {
   const texts = (record.match(STRING) ?? []).map((text) => text.slice(1, -1));
   const sentences = texts.flatMap((text, at) =>
@@ -59,7 +66,7 @@ function mayHoldSeveral(record: string): boolean {
   return sentences.length > 1 && sentences.filter(tells).length > 1;
 }
 
-/** The lines of its message, and what is around that. */
+/** Splits a record into the lines of its message, and the JSON text around that message. */
 function messageLinesIn(
   text: string,
   year: number,
@@ -67,7 +74,7 @@ function messageLinesIn(
   const record = text.startsWith("{") && SEVERAL.test(text) ? recordIn(text, year) : undefined;
   if (record === undefined) return undefined;
   const { message, fields } = record;
-  // A program that writes records itself has one message in each.
+  // A program's own structured record has exactly one message, even if that has line breaks.
   if (fields["msg"] === message || "@level" in fields) return undefined;
   const texts = message.split(/\r?\n/).filter((line) => line.trim() !== "");
   const inner = texts.map((line) => joinedLinesIn(line, year) ?? [line]);
@@ -77,7 +84,7 @@ function messageLinesIn(
   return written === undefined ? undefined : [lines, text.split(written)];
 }
 
-/** A line's neighbours are first of all those in its own record. */
+/** The text around one line of a split record: the record's other lines first, then the file's. */
 export function aroundJoined(
   lines: readonly string[] | undefined,
   at: number,

@@ -7,7 +7,7 @@ import type { FileContext } from "../file-context.ts";
 import { SAMPLE_BYTES, lineBefore, nextSample } from "../search/samples.ts";
 import type { UnwrappedLine } from "../wrappers/unwrap.ts";
 
-/** So many lines are tried for one with a time. */
+/** How many lines in a row are tried before the search for a timestamped line gives up. */
 const MISSES_LIMIT = 40;
 const HOSTS_LIMIT = 50;
 const SOUGHT_LIMIT = 9;
@@ -24,14 +24,14 @@ export class LatestLines {
   hasSeveralHosts = false;
   readonly #context: FileContext;
   readonly #latest = new Map<string, LastLine>();
-  /** By host: the time of its latest sample, and the lines from the one before to the next. */
+  /** For each host, the time of its latest sample, and the unparsed lines around that sample. */
   readonly #samples = new Map<string | undefined, { readonly at: number; near?: Uint8Array }>();
 
   constructor(context: FileContext) {
     this.#context = context;
   }
 
-  /** By `keyOf`. */
+  /** The latest line of each writer, keyed by `keyOf`. */
   get lines(): ReadonlyMap<string, LastLine> {
     for (const sample of this.#samples.values()) {
       for (const line of this.#linesIn(sample.near)) this.#take(line);
@@ -40,13 +40,13 @@ export class LatestLines {
     return this.#latest;
   }
 
-  /** Takes whole lines. `hosts`: those that matter. */
+  /** Samples a block of whole lines. `hosts` are the hosts that have logged about Raft. */
   add(bytes: Uint8Array, hosts: readonly (string | undefined)[]): void {
     this.#sample(bytes);
     const named = new Set([...hosts, ...this.#samples.keys()].filter(Boolean));
     this.hasSeveralHosts = hosts.length > 1 || named.size > 1;
     if (!this.hasSeveralHosts || hosts.length > SOUGHT_LIMIT) return;
-    // Samples miss a quiet writer among busy ones.
+    // Also search for each host by name, because sampling misses a quiet writer among busy ones.
     const text = DECODER.decode(bytes);
     for (const host of hosts) if (host) this.#takeLastOf(host, text);
   }
@@ -63,7 +63,7 @@ export class LatestLines {
     }
   }
 
-  /** The first and the last line are among the samples. */
+  /** Finds each host's latest sample in a block. The first and last lines are always sampled. */
   #sample(bytes: Uint8Array): void {
     const best = new Map<string | undefined, { readonly at: number; readonly index: number }>();
     const ends: number[] = [];
@@ -85,7 +85,7 @@ export class LatestLines {
       if (!this.#samples.has(host) && this.#samples.size >= HOSTS_LIMIT) continue;
       const stepBack = lineBefore(bytes, Math.max(1, (ends[index] ?? 0) - SAMPLE_BYTES));
       const from = Math.max(ends[index - 1] ?? 0, stepBack);
-      // The caller may use the bytes again, and `slice` of a Buffer makes no copy.
+      // Copy the bytes, because the caller may reuse them. `slice` wouldn't copy a Node Buffer.
       const near = new Uint8Array(bytes.subarray(from, ends[index + 1]));
       this.#samples.set(host, { at, near });
     }

@@ -6,7 +6,9 @@ import { BREAK, withoutEntities } from "./html-breaks.ts";
 
 /** Anything beyond this length in a line is dropped. */
 export const LINE_LIMIT = 1_000_000;
-/** Inside a JSON string the quotation marks would be escaped. */
+/**
+ * The start of a JSON object. It can't match inside a string, where the quotes would be escaped.
+ */
 const OBJECT = String.raw`\{"[\w@.$-]{1,64}":`;
 const LETTER = String.raw`(?:[^"\\\n]|\\.)`;
 const NEXT_OBJECT = new RegExp(String.raw`(?<=\})(?=${OBJECT})`, "g");
@@ -14,26 +16,29 @@ const TIMED = String.raw`${LETTER}{0,200}:\d\d:\d\d`;
 const BEFORE_ITEM = [
   String.raw`(?<=\}|\}, |\},)(?=${OBJECT})`,
   String.raw`(?<=\], ?)(?=\[(?:"[\w{]|${OBJECT}))`,
-  // A column of times or ids would be longer than a line may be.
+  // Split a column of timestamps or ids, which could exceed the limit on a line's length.
   String.raw`(?<=", ?)(?="\d{10}\w{0,40}", ?"\d{10})`,
-  // In a list of lines, a long text is followed by one with a time.
+  // Split a list of log lines, recognised by a long string followed by one with a timestamp.
   String.raw`(?<=", ?)(?="${TIMED})(?<=(?:^|\[|", ?)"${LETTER}{40,4000}", ?)`,
   String.raw`(?<=.\[)(?="${LETTER}{40,4000}", ?"${TIMED})`,
-  // A text with the lines of a log is cut before the first of them, and after each.
+  // Split before a string that holds several log lines. `NEXT_ITEM` also splits after each line.
   String.raw`(?<=": ?)(?="[^"\\]{0,4000}\\)(?="${LETTER}{0,4000}?\\n${TIMED})`,
 ].join("|");
 const NEXT_ITEM = new RegExp(
   String.raw`(?=["[{])(?:${BEFORE_ITEM})|(?<=[^\\]\\n)(?=${TIMED})`,
   "g",
 );
-/** At the very end of a part, a line end may still follow. */
+/** A `<br>` that ends a line. One at the very end of a part must wait, as a newline may follow. */
 const BREAKS = new RegExp(String.raw`${BREAK}(?:\n|(?!\r?$))`, "g");
 const LAST_BREAK = new RegExp(`${BREAK}$`);
 /** Container runtimes cut long lines: all pieces but the last are marked with `P`. */
 const PIECE = /^(?:\[[^\]]+\] )?\S+ (?:stdout|stderr) ([PF]) /;
 
 export class LineCutter {
-  /** Once objects have followed each other without line ends: all that ends a line. */
+  /**
+   * Matches every line boundary in this file. Set once a line was split elsewhere than at a
+   * newline.
+   */
   objectEnd: RegExp | undefined;
   /** How many lines were cut at the limit. */
   longLines = 0;
@@ -42,18 +47,20 @@ export class LineCutter {
   #rest = "";
   #isSkipping = false;
 
-  /** `isDocument`: the items of JSON lists count as lines too. `hasBreaks`: `<br>` ends one. */
+  /**
+   * With `isDocument`, each item of a JSON list is a line. With `hasBreaks`, `<br>` ends a line.
+   */
   constructor(isDocument = false, hasBreaks = false) {
     this.#hasBreaks = hasBreaks;
     this.#isDocument = isDocument;
   }
 
-  /** No line has begun, and the next ones may be read as they are. */
+  /** True if no partial line is pending, so that the next lines may bypass the cutter. */
   get isIdle(): boolean {
     return this.#rest === "" && !this.#hasBreaks;
   }
 
-  /** A part of the file; its last line may end in the next part. Each line ends with `\n`. */
+  /** Adds a part of the file, and returns the lines that are now complete, each ending in `\n`. */
   add(part: string): string {
     const from = this.#isSkipping ? part.search(/[\r\n]/) : 0;
     if (from < 0) return "";
@@ -70,7 +77,7 @@ export class LineCutter {
     return whole;
   }
 
-  /** The last line, which may have no end. */
+  /** Returns the file's last line if it is still pending, with a newline added. */
   end(): string {
     const last = this.#plain(this.#rest.trimEnd(), /\r\n?/g);
     const rest = this.#hasBreaks ? withoutEntities(last.replace(LAST_BREAK, "")) : last;
@@ -96,7 +103,10 @@ export class LineCutter {
   }
 }
 
-/** Pieces joined to an earlier one leave empty lines behind. `begun` is an unfinished line. */
+/**
+ * Joins the pieces of lines that a container runtime has split, and inserts empty lines to keep the
+ * numbering. `begun` has the pieces of a line that isn't complete yet.
+ */
 function joinPieces(lines: string): { readonly whole: string; readonly begun: string } {
   const all = lines.split("\n");
   all.pop();

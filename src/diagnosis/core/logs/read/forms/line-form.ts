@@ -1,28 +1,28 @@
-/** What the forms of files share in which a record is not a line. */
+/** Shared parts of the converters for file formats that don't have one record per line. */
 import type { Assumption } from "../unread-lines.ts";
 
-/** Takes whole lines, and returns whole lines with one record each, at the same line numbers. */
+/** Converts the lines of one file format to one record per line, keeping the line numbers. */
 export interface LineForm {
   readonly add: (lines: readonly string[]) => string;
-  /** What was still waiting for more lines. */
+  /** Returns the records that are still buffered at the end of the file. */
   readonly end: () => string;
-  /** Lines of this length were taken to go on in the next one. */
+  /** The width at which lines were assumed to be wrapped, and were joined. */
   readonly wrapsAt?: number;
-  /** The longest line may go on in the next one, and was left as it is. */
+  /** True if the longest line may have been wrapped, but wasn't joined with the next one. */
   readonly mayWrap?: boolean;
-  /** A store has chosen the order of its records. */
+  /** True if the file is an export, so that a log store chose the order of its records. */
   readonly isExport?: true;
-  /** What shows only at the end of the file. */
+  /** Returns the assumptions that are known only at the end of the file. */
   readonly doubts?: () => readonly Assumption[];
 }
 
-/** An unfinished record is given up beyond this length. */
+/** The maximum length of a record in characters. No further lines are joined to a longer one. */
 export const RECORD_LETTERS = 1_000_000;
 
-/** A prompt with its command, a fence of Markdown, or what stern and journalctl say first. */
+/** A line before the real output: a shell prompt, a Markdown fence, or a tool's own header. */
 const PREAMBLE = /^(?:```|[$#%+>] |-- |\[?[\w.-]+@[^$#]{1,200}[$#] |PS .*> |\s*$)/;
 
-/** How many lines of a copy come before the output itself. */
+/** The number of lines in a pasted text that come before the real output. */
 export function preambleOf(lines: readonly string[]): number {
   return Math.max(
     0,
@@ -30,21 +30,24 @@ export function preambleOf(lines: readonly string[]): number {
   );
 }
 
-/** Puts records on their lines, with empty lines between them. */
+/** Writes each record at its original line number, and fills the gaps with empty lines. */
 export class Placer {
   /** The number of the line that is being read, from 1. */
   line = 0;
   #written = 0;
   #text = "";
 
-  /** If that line is taken, the record gets the next one. */
+  /** Writes a record at `line`, or at the next free line if that one is taken. */
   put(record: string, line = this.line): void {
     const gap = Math.max(0, line - this.#written - 1);
     this.#text += `${"\n".repeat(gap)}${record}\n`;
     this.#written += gap + 1;
   }
 
-  /** The form that hands each line to `onLine`. */
+  /**
+   * Creates a `LineForm` that calls `onLine` for each line, and outputs the records that were
+   * `put`.
+   */
   form(onLine: (text: string) => void, onEnd?: () => void): LineForm {
     const taken = (): string => {
       const text = this.#text;

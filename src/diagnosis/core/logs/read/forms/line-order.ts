@@ -1,6 +1,6 @@
 /**
- * Notices a log whose lines are not in the order in which they were written: `sort` was used, or
- * a store has returned them stream by stream. A step back in time is no clock jump there.
+ * Detects a log whose lines are out of order, because it went through `sort` or a log store
+ * returned it stream by stream. In such a log, a step back in time isn't a clock jump.
  */
 import type { CandidateLine } from "../message-finder.ts";
 import type { LogTime } from "../log-time.ts";
@@ -13,41 +13,45 @@ import { TiedChanges, tellsState } from "./ties.ts";
 export class LineOrder {
   readonly texts = new TextOrder();
   readonly steps = new TimeSteps(this.texts);
-  /** It begins with its newest line, and its lines come from its end. */
+  /** True if the file is newest first, and is being read from its end. */
   isTurned = false;
-  /** It is newest first, or two excerpts, and its lines come from its beginning. */
+  /**
+   * True if the file is read from its start, but may be newest first or consist of two excerpts.
+   */
   mayBeNewestFirst = false;
-  /** Its file has lines between its headers, which `sort` would have moved together. */
+  /**
+   * True if the file has lines between its headers. `sort` would have moved the headers together.
+   */
   isOfUnsortedFile = false;
   readonly #ties = new TiedChanges();
   #text: string | undefined;
-  /** A change of state has no time, or only whole seconds. */
+  /** True if some change of state has no timestamp, or one with only whole seconds. */
   #hasLooseChange = false;
 
-  /** Some member's last change of state is among lines that may have been swapped. */
+  /** True if some member's last change of state is among lines that may have been swapped. */
   get decidesState(): boolean {
-    // The levels no longer say how their lines took turns within a second, or where a banner was.
+    // Grouping by log level loses the order of lines within a second, and the position of banners.
     if (this.steps.isByLevel && this.#hasLooseChange) return true;
     return (this.finding === "sorted" || this.finding === "alphabetical") && this.#ties.decideState;
   }
 
-  /** What the answer must say. */
+  /** The assumption about the lines' order that the answer must mention, if any. */
   get finding(): "sorted" | "alphabetical" | "unordered" | "newest" | "unclear" | undefined {
     const { texts, steps } = this;
     if (texts.isSorted) return "sorted";
     const hasTies = this.#ties.count > 0;
-    // A few lines are often in alphabetical order by chance.
+    // A few lines are often in alphabetical order by chance, so report it only if it could matter.
     const matters = this.#ties.isOpen || texts.hasTiesAround || (hasTies && steps.isLong);
     const isInOrder = texts.mayRun(steps.isNewestFirst ? "down" : "up");
     if (matters && isInOrder && !this.isOfUnsortedFile) return "alphabetical";
     if (steps.isUnordered && !steps.isSlight) return "unordered";
-    // A store may keep the order of ties, or turn it with the rest.
+    // In a newest-first export, lines with the same time may or may not have been reversed too.
     const isOpen = this.isTurned && steps.isOfStore && hasTies;
     if (this.mayBeNewestFirst) return "unclear";
     return isOpen || (steps.isNewestFirst && steps.isLong) ? "newest" : undefined;
   }
 
-  /** Takes the lines with a system's words. */
+  /** Call this for each line that contains one of a system's search words. */
   add(text: string, line: UnwrappedLine): void {
     const before = this.#text;
     this.#text = text;
@@ -55,7 +59,7 @@ export class LineOrder {
     this.steps.add(before ?? "", text, line);
   }
 
-  /** Takes those of them that have said anything. */
+  /** Call this for each line that gave a fact or a sign. */
   use(candidate: CandidateLine): void {
     const { line, found } = candidate;
     if (!this.#hasLooseChange && (line.time?.precisionMs ?? Infinity) >= 1_000)
@@ -64,9 +68,11 @@ export class LineOrder {
   }
 }
 
-/** Fewer lines may be in any order by chance, and are read as excerpts anyway. */
+/** The minimum number of lines for judging a log's order. Fewer may be in any order by chance. */
 const LINES = 10;
-/** A log is shuffled if this many of its steps, and this share, go against the others. */
+/**
+ * A log counts as shuffled if at least this number and share of its time steps go the wrong way.
+ */
 const SHUFFLED = { steps: 4, share: 0.2 } as const;
 const LEVEL =
   /\b(?:trace|debug|info|notice|warn(?:ing)?|error|fatal|dbg|inf|wrn|err)\b| [DINWEC] \| /i;
@@ -74,7 +80,7 @@ const LEVEL =
 const levelOf = (text: string): string | undefined =>
   LEVEL.exec(text.slice(0, 200))?.[0].toLowerCase();
 
-/** All lines of one level follow each other. */
+/** Whether the lines of each log level are all next to each other. */
 function isGroupedByLevel(block: LineBlock): boolean {
   const levels: string[] = [];
   return block.found.marked.every(({ from, to }) => {
@@ -84,20 +90,20 @@ function isGroupedByLevel(block: LineBlock): boolean {
   });
 }
 
-/** Counts the steps in time from each line of a host to its next, and finds what they amount to. */
+/** Counts how often time goes forward and back between a host's lines, to judge the log's order. */
 export class TimeSteps {
-  /** The file is a table or a JSON document. */
+  /** True if the file is a table or a JSON document. */
   isExport = false;
-  /** A log store has chosen the order. */
+  /** True if a log store chose the order of the lines. */
   isOfStore = false;
   earliest = Infinity;
   readonly #texts: TextOrder;
   #lines = 0;
   readonly #last = new Map<string | undefined, { time: LogTime; isInside: boolean }>();
   readonly #steps = { up: 0, down: 0 };
-  /** Steps of more than a clock's jitter. */
+  /** Counts only the steps that are too large to be clock jitter. */
   readonly #leaps = { up: 0, down: 0 };
-  /** The times began again where the lines began otherwise, as with a new level. */
+  /** True if time started over where the lines' prefix changed, for example at a new log level. */
   #isGrouped = false;
   /** Undefined while a step back to another level waits for the end of its block. */
   #isByLevel: boolean | undefined = false;
@@ -108,7 +114,7 @@ export class TimeSteps {
     this.#texts = texts;
   }
 
-  /** Those with lines about Raft. */
+  /** The hosts that have logged about Raft. */
   get hosts(): readonly (string | undefined)[] {
     return [...this.#last.keys()];
   }
@@ -117,7 +123,7 @@ export class TimeSteps {
     return this.#steps.down > this.#steps.up;
   }
 
-  /** Its order is no matter of chance. */
+  /** True if the log has enough lines that their order isn't chance. */
   get isLong(): boolean {
     return this.#lines >= LINES;
   }
@@ -126,7 +132,7 @@ export class TimeSteps {
     return this.#isByLevel === true;
   }
 
-  /** Its facts must be put in the order of their times. */
+  /** True if the log is out of order, so that its facts must be sorted by time. */
   get isUnordered(): boolean {
     const { up, down } = this.#steps;
     const against = this.#steps[this.#against];
@@ -136,7 +142,9 @@ export class TimeSteps {
     return this.isLong && (isShuffled || (this.#isGrouped && this.#texts.isPossible));
   }
 
-  /** A store sorts by its own times, which are a little later or less exact. */
+  /**
+   * True if the disorder is small enough to come from a log store sorting by its own timestamps.
+   */
   get isSlight(): boolean {
     return this.isOfStore && !this.#hasTwoClocks && this.#leaps[this.#against] === 0;
   }
@@ -145,7 +153,7 @@ export class TimeSteps {
     return this.isNewestFirst ? "up" : "down";
   }
 
-  /** `before`: the text of the line before, of any host. */
+  /** Counts the step to a line. `before` is the text of the previous line, from any host. */
   add(before: string, text: string, { time, host, program, isInside }: UnwrappedLine): void {
     if (time === undefined) return;
     this.#lines += 1;
@@ -159,17 +167,17 @@ export class TimeSteps {
     const hasOtherClock = isInside !== last.isInside;
     last.time = time;
     last.isInside = isInside;
-    // A banner has only the time at which the store received it.
+    // A banner has only the log store's timestamp, which can't be compared with the program's.
     this.#hasTwoClocks ||= hasOtherClock;
     if (hasOtherClock && text.startsWith("{")) return;
     const stepMs = Math.abs(time.at - at);
-    // Some logs mix whole seconds with fractions.
+    // Ignore a step below the timestamps' resolution: some logs mix whole seconds with fractions.
     if (stepMs < Math.max(precisionMs, time.precisionMs)) return;
-    // The journal keeps the order in which lines arrive.
+    // A line that names its program is from the journal, which never reorders lines.
     this.isOfStore ||= program === undefined && (this.isExport || (!!host && text.startsWith("{")));
     const direction = time.at > at ? "up" : "down";
     this.#steps[direction] += 1;
-    // Only a step against the others matters, and those are rare.
+    // Compare the prefixes only at a step in the wrong direction, which is rare.
     if (this.#texts.isPossible && direction === this.#against)
       this.#isGrouped ||= headOf(before) !== headOf(text);
     if (direction === "down" && !this.#hasMixedLevels && !this.isNewestFirst) {
@@ -179,7 +187,7 @@ export class TimeSteps {
     if (stepMs > JUMP_MS + time.precisionMs) this.#leaps[direction] += 1;
   }
 
-  /** After the lines of a block. */
+  /** Call this after a block's lines. It checks a suspicion that they are grouped by log level. */
   endBlock(block: LineBlock): void {
     if (this.#isByLevel !== undefined) return;
     this.#isByLevel = isGroupedByLevel(block);

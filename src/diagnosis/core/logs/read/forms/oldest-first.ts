@@ -30,14 +30,14 @@ export function oldestFirst(
   return files.every(isAsBefore) ? facts : ([] as LoggedFact[]).concat(...files);
 }
 
-/** All lines have one time, and only their election shows that it runs backwards. */
+/** Whether all facts have the same time, and the steps of an election appear in reverse. */
 function isTurnedTie(facts: readonly LoggedFact[]): boolean {
   if (facts.some(({ time }) => time.at !== facts[0]?.time.at)) return false;
   const { forward, backward } = stepsInTies(facts);
   return backward > 1 && forward === 0;
 }
 
-/** How many pairs of lines with the same time are in the order of an election, and against it. */
+/** Counts the pairs of lines with the same time that are in an election's order, and in reverse. */
 function stepsInTies(facts: readonly LoggedFact[]): Record<"forward" | "backward", number> {
   const latest = new Map<string, LoggedFact>();
   let forward = 0;

@@ -4,10 +4,10 @@ import { bestOf, hasSystemWords } from "../wrappers/records.ts";
 import { weightAsWriter } from "../wrappers/writer-labels.ts";
 import { type LineForm, Placer, RECORD_LETTERS, preambleOf } from "./line-form.ts";
 
-/** No message has more lines; its quotation mark is probably not closed. */
+/** The maximum number of lines in a row. A longer row probably has an unclosed quotation mark. */
 const ROW_LINES = 500;
 
-/** Undefined unless the first lines of a file have a header. */
+/** Returns a converter if the file's first lines have a table header. */
 export function tableForm(first: readonly string[]): LineForm | undefined {
   const header = headerIn(first.slice(0, ROW_LINES));
   if (header === undefined) return undefined;
@@ -28,7 +28,7 @@ export function tableForm(first: readonly string[]): LineForm | undefined {
     if (cells === undefined && row.length < ROW_LINES && (whole ?? "").length < RECORD_LETTERS)
       return;
     if (cells === undefined || cells.length < columns.length) return giveUp();
-    // A separator in a message without quotation marks.
+    // Surplus cells come from separators in an unquoted message, so join them again.
     const surplus = cells.splice(message, cells.length - columns.length + 1);
     cells.splice(message, 0, surplus.join(separator.replace("|", " | ")));
     // Kibana writes a dash for a field that a record doesn't have.
@@ -42,11 +42,11 @@ export function tableForm(first: readonly string[]): LineForm | undefined {
   return { ...form, isExport: true };
 }
 
-/** It may stand below a title, and have two rows. */
+/** A table's header. It may come after a title, and may have two rows. */
 interface TableHeader {
   readonly columns: readonly string[];
   readonly separator: string;
-  /** There are spaces around the cells. */
+  /** True if the cells are padded with spaces. */
   readonly isPadded: boolean;
   /** How many lines come before the first row. */
   readonly lines: number;
@@ -54,15 +54,17 @@ interface TableHeader {
 
 const COLUMN = /^[([]?[\p{L}@_#][\p{L}\d@_.\-/()[\]"]*(?: [\p{L}\d()+-]+){0,3}$/u;
 const MESSAGE = /message|msg|line|log|raw|text|content/i;
-/** A row of a table in Markdown or on a terminal, and the line below its header. */
+/**
+ * A row of a table that is drawn with bars, as in Markdown. `RULE` is the line below its header.
+ */
 const BARS = /^\|[^|]*\|.*\|$/;
 const RULE = /^[|+][-+|: ]+$/;
-/** CloudWatch prints the query first. */
+/** How many lines are searched for the header. CloudWatch, for example, prints the query first. */
 const PREAMBLE_LINES = 40;
 const LOG_LINE = /^.*?(?:\d:\d\d:\d\d|\d{10})/;
 const USUAL_NAME = /^[@_]?(?:message|msg|line|raw|content|time|timestamp|date)$/i;
 
-/** Undefined unless a header that fits the next row comes before any line of a log. */
+/** Finds a header that fits the row below it, and comes before the first log line. */
 function headerIn(lines: readonly string[]): TableHeader | undefined {
   const top = lines.slice(0, PREAMBLE_LINES);
   const drawn = top.findIndex((text) => BARS.test(text.trimEnd()));
@@ -70,19 +72,20 @@ function headerIn(lines: readonly string[]): TableHeader | undefined {
     const columns = cellsIn(lines[drawn] ?? "", "|") ?? [];
     return { columns, separator: "|", isPadded: false, lines: drawn + 1 };
   }
-  // Excel reads this line as the choice of a separator.
+  // Skip a `sep=` line, which tells Excel the separator.
   const start = lines[0]?.startsWith("sep=") ? 1 : preambleOf(lines);
   const found: TableHeader[] = [];
   for (const [below, text] of lines.slice(start, start + PREAMBLE_LINES).entries()) {
-    // A title may have a time and Raft's words too, but hardly in this order.
+    // Stop at the first log line: a time followed by a system's words. Titles rarely look like
+    // that.
     if (LOG_LINE.test(text) && hasSystemWords(text.replace(LOG_LINE, ""))) break;
     for (const separator of ["\t", ",", ";"]) {
       const header = headerAt(lines, start + below, separator);
-      // Further down, words with commas between them may be any program's output.
+      // Below the first line, require two known column names: any output may have words and commas.
       if (header && (below === 0 || header.columns.filter(weightOf).length > 1)) found.push(header);
     }
   }
-  // A title that was saved from a spreadsheet has cells too.
+  // Pick the most plausible header, because a title saved from a spreadsheet has cells too.
   return bestOf(found, ({ columns }) => columns.reduce((sum, name) => sum + weightOf(name), 0));
 }
 
@@ -96,7 +99,7 @@ function headerAt(
   const next = namesAt(lines, upper.end, separator);
   const isSecond = next?.names.length === upper.names.length && !hasSystemWords(next.names.join());
   const { names, end } = isSecond ? next : upper;
-  // One of two rows has groups or units.
+  // In a two-row header, one row has only groups or units. Take the better name for each column.
   const columns = upper.names.map(
     (name, column) => bestOf([name, names[column] ?? ""].filter(Boolean), weightOf) ?? "",
   );
@@ -105,14 +108,14 @@ function headerAt(
     const [first = "", second = ""] = text.replace(/^"[^"]*"/, "").split(separator, 2);
     return first.endsWith(" ") || second.startsWith(" ");
   });
-  // A sentence has spaces after its commas too.
+  // With spaces after the separators and no known column name, this is probably a sentence.
   if (lines[at]?.includes(`${separator} `) && !columns.some(weightOf)) return undefined;
   const cells = row === undefined ? undefined : cellsIn(row, separator, isPadded);
   if ((cells ?? columns).length < columns.length) return undefined;
   return { columns, separator, isPadded, lines: end };
 }
 
-/** The cells of the row that begins there, if all are names. A quoted one may have line breaks. */
+/** The cells of the row at line `at`, if all look like column names. A row may span lines. */
 function namesAt(lines: readonly string[], at: number, separator: string) {
   for (let end = at + 1; end <= Math.min(lines.length, at + PREAMBLE_LINES); end += 1) {
     const names = cellsIn(lines.slice(at, end).join(" "), separator)?.map((name) => name.trim());
@@ -123,7 +126,7 @@ function namesAt(lines: readonly string[], at: number, separator: string) {
   return undefined;
 }
 
-/** How surely it is the name of a column in a log. */
+/** Scores how likely `name` is to be the name of a column in a log export. */
 function weightOf(name: string): number {
   if (USUAL_NAME.test(name)) return 2;
   return weightAsWriter(name) || Number(MESSAGE.test(name) || /time|date/i.test(name));

@@ -1,11 +1,14 @@
-/** Text from a terminal or a mail, where long lines are wrapped, or cut off by a pager. */
+/** Repairs text copied from a terminal or an email, whose long lines were wrapped or cut off. */
 import { CUT_MARK } from "../search/line-block.ts";
 import { type LineForm, Placer, RECORD_LETTERS } from "./line-form.ts";
 
 const WIDTH = { least: 40, most: 400 } as const;
 const SHAPE_LETTERS = 12;
 const TIME = /\d:\d\d:\d\d|^.{0,6}\{"|^\d{10,19}\b/;
-/** A banner, left-out lines, the Raft library of etcd 3.4, a whole object or row. */
+/**
+ * Lines that never continue the previous one: a banner, a panic, an ellipsis, a Raft line of etcd
+ * 3.4, or a whole JSON object or CSV row.
+ */
 const OWN_LINE =
   /^(?:==> |panic: |\t|\.\.\.$|raft\d{4}\/|\{".*\} *$| +\],?$|"[\w.-]+","(?![^"]*":).*"$)/;
 const SYSLOG = /^[A-Z][a-z]{2} [ \d]\d \d\d:\d\d:\d\d \S+ [\w.-]+\[\d+\]: /;
@@ -14,11 +17,11 @@ const STACK_FRAME = new RegExp(
   String.raw`^(?:goroutine \d+ \[|(?: +|/)\S+\.go:\d+| +at [\w.$/]+\(|` +
     String.raw`[\w./-]+\.(?:\(\*\w+\)\.)?\w+\((?:\{?0x|\)$|\.{3}))`,
 );
-/** Not an arrow, nor the end of an Erlang process id. */
+/** A pager's mark at the end of a cut line. Excludes `=>` and the end of an Erlang process id. */
 const PAGER_MARK = /(?:[^\d=][$…]|(?<!\W=|<\d+(?:\.\d+){2,4})>)$/;
-/** On a single line it is that only if it closes nothing. */
+/** A stricter `PAGER_MARK` for when only one line has it: a final `>` that closes no `<`. */
 const LONE_MARK = /^(?:[^<]|<[^<>]*>)*(?:[^<=>-]|\w=|[\w ]-)>$/;
-/** A fence of Markdown, or a prompt. */
+/** A Markdown fence or a shell prompt, which ends the pasted output. */
 const END_OF_COPY = /^(?:```|\$(?: |$)|\[?[\w.-]+@[^$#]{1,200}[$#](?: |$))/;
 const PASTE_LINES = 40;
 /** Some terminals fill each line with spaces up to their width. */
@@ -35,8 +38,8 @@ export function terminalCopyForm(first: readonly string[]): LineForm | undefined
   });
   const continued = lines.filter((text) => !begins(text));
   const full = broken.filter(({ length }) => length >= width - 1);
-  // Banners and stack traces also have lines that begin otherwise, but after lines of any length.
-  // One line that repeats says nothing of a width.
+  // Evidence of wrapping needs different lines that break at the same width. Banners and stack
+  // traces continue after lines of any length, and one repeated line proves nothing.
   const differ = (some: readonly string[]): boolean => new Set(some.map(shapeOf)).size >= 2;
   const areEven =
     full.length > 1 &&
@@ -55,18 +58,18 @@ export function terminalCopyForm(first: readonly string[]): LineForm | undefined
   const mark = widest.length >= 2 ? PAGER_MARK : LONE_MARK;
   const isMarked =
     (widest.every((text) => /[>$…]$/.test(text)) && widest.some((text) => mark.test(text))) ||
-    // A whole line may be just as wide.
+    // In a short paste one marked line is enough, since an uncut line may have the same width.
     widest.some((text) => LONE_MARK.test(text) && TIME.test(text) && lines.length < PASTE_LINES);
   const isCut = endings.size >= 4 && widest.length >= lines.length / 5;
   if (isMarked || isCut) return cutOff(width);
-  // What follows the longest line of a paste may as well be a remark.
+  // Only warn here: the text after a paste's longest line could also be the author's remark.
   const mayWrap = lines.length < PASTE_LINES && full.length > 0 && full.length === continued.length;
   return mayWrap && !continued.some((text) => TIME.test(text) || END_OF_COPY.test(text))
     ? { ...cutOff(Infinity), mayWrap }
     : undefined;
 }
 
-/** It ends within quotation marks or braces, or with the space at which `fold -s` breaks. */
+/** Whether a line ends inside quotes or braces, or with the space at which `fold -s` breaks. */
 function isOpen(text: string): boolean {
   const count = (sign: string): number => text.split(sign).length - 1;
   return count('"') % 2 === 1 || count("{") > count("}") || /[,:] $/.test(text);
@@ -79,7 +82,10 @@ function shapeOf(text: string): string {
     .replaceAll(/ +/g, " ");
 }
 
-/** A record has a time, and begins like one that follows a line with room to spare. */
+/**
+ * Returns a test of whether a line begins a new record. It learns how records begin from the
+ * timestamped lines that follow a short line, since those can't be continuations.
+ */
 function beginningTest(lines: readonly string[], width: number): (text: string) => boolean {
   const beginning = (text: string): string =>
     shapeOf(text.slice(0, 4 * SHAPE_LETTERS))
@@ -95,13 +101,16 @@ function beginningTest(lines: readonly string[], width: number): (text: string) 
     (TIME.test(text) && (shapes.has(beginning(text)) || text.startsWith(first)));
 }
 
-/** The first word of the next line had no room in this one. */
+/** Whether the first word of `next` would not have fitted at the end of `text`. */
 function overflows(text: string, next: string, width: number): boolean {
   const [word = ""] = next.split(/\s/, 1);
   return text.trimEnd().length + 1 + word.length >= width;
 }
 
-/** `isAnywhere`: lines break in the middle of words. A space at their end may have been dropped. */
+/**
+ * Joins lines that were wrapped at `width`. With `isAnywhere`, lines break even within words, and a
+ * trailing space may have been dropped.
+ */
 function wrapped(width: number, begins: (text: string) => boolean, isAnywhere: boolean): LineForm {
   const placer = new Placer();
   let record = "";
@@ -132,7 +141,9 @@ function wrapped(width: number, begins: (text: string) => boolean, isAnywhere: b
   return { ...form, wrapsAt: width };
 }
 
-/** The last word of a line may be incomplete, and is dropped. */
+/**
+ * Marks the lines that were cut off at `width`, and drops their last word, which may be partial.
+ */
 function cutOff(width: number): LineForm {
   const placer = new Placer();
   const whole = (text: string): string => text.slice(0, text.search(/[ ,][^ ,]*$|$/)) + CUT_MARK;

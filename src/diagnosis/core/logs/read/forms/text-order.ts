@@ -2,11 +2,14 @@
 import type { LinesAround } from "../file-context.ts";
 
 const STAMP = /^.{0,80}?\d:\d\d:\d\d[\d.,]*/;
-/** So many different pairs of lines that no time orders are not in alphabetical order by chance. */
+/**
+ * A log counts as sorted if this many different pairs of lines are in alphabetical order, although
+ * their timestamps are equal or missing.
+ */
 const TIES = 5;
 const NEAR_LETTERS = 4_000;
 
-/** `sort` compares bytes in the C locale, and in others letters and digits first. */
+/** The keys that `sort` may use: bytes in the C locale, and mainly letters and digits in others. */
 const KEYS: readonly ((line: string) => string)[] = [
   (line) => line,
   (line) => line.toLowerCase(),
@@ -15,7 +18,10 @@ const KEYS: readonly ((line: string) => string)[] = [
 
 const ORDERS = KEYS.flatMap((keyOf) => [1, -1].map((sign) => ({ keyOf, sign })));
 
-/** The step between the first characters that differ, if they are digits: all locales agree. */
+/**
+ * Compares two lines whose first difference is a digit, which all locales sort alike. Returns the
+ * difference between the digits, or undefined if the lines first differ in another character.
+ */
 export function digitStep(before: string, text: string): number | undefined {
   let at = 0;
   while (at < text.length && before.charCodeAt(at) === text.charCodeAt(at)) at += 1;
@@ -24,7 +30,7 @@ export function digitStep(before: string, text: string): number | undefined {
   return Math.min(one, other) >= 48 && Math.max(one, other) <= 57 ? other - one : undefined;
 }
 
-/** Those of the orders that these two lines are in. */
+/** Narrows `orders` to those in which `before` comes before `text`. */
 function ordersOf(before: string, text: string, orders: typeof ORDERS): typeof ORDERS {
   const step = digitStep(before, text);
   if (step !== undefined && orders.every(({ sign }) => step * sign > 0)) return orders;
@@ -36,15 +42,15 @@ function ordersOf(before: string, text: string, orders: typeof ORDERS): typeof O
 
 const shapeOf = (text: string): string => text.replaceAll(/\d+/g, "").slice(0, 160);
 
-/** How a line begins, up to its time, without digits. */
+/** A line's prefix up to the end of its timestamp, with the digits removed. */
 export const headOf = (text: string): string => shapeOf(STAMP.exec(text)?.[0] ?? "");
 
 export class TextOrder {
-  /** It went through `sort`, so a line's neighbours say nothing about its time. */
+  /** True if the log went through `sort`, so that a line can't borrow its neighbour's time. */
   isSorted = false;
-  /** Around a line without a time, several others have no time to order them. */
+  /** True if, near a line without a time, several lines have equal or missing timestamps. */
   hasTiesAround = false;
-  /** In which the lines so far may be sorted. Most logs leave none after a few lines. */
+  /** The sort orders that fit all lines so far. Most logs rule them all out within a few lines. */
   #orders = ORDERS;
 
   get isPossible(): boolean {
@@ -55,12 +61,15 @@ export class TextOrder {
     return this.#orders.some(({ sign }) => sign < 0 === (direction === "down"));
   }
 
-  /** Takes two lines that follow each other. */
+  /** Rules out the sort orders that two consecutive lines contradict. */
   add(before: string, text: string): void {
     if (this.#orders.length > 0) this.#orders = ordersOf(before, text, this.#orders);
   }
 
-  /** `sort` moves a line without a time among others of its kind, far from where it was written. */
+  /**
+   * Checks whether the lines around a line without a time are sorted. `sort` moves such a line far
+   * from where it was written.
+   */
   lookAround(text: string, { earlier, later }: LinesAround): void {
     if (this.isSorted || this.#orders.length === 0) return;
     const before = earlier(NEAR_LETTERS).split("\n");

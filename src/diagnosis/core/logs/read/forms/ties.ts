@@ -1,29 +1,33 @@
-/** What is known of the order of two lines that one member has written at the same time. */
+/**
+ * Judges whether the order of a *tie* matters: two lines from one member with the same timestamp.
+ */
 import { type KeptFact, type LogFact, type OwnedFact, isStop } from "../log-fact.ts";
 import type { CandidateLine } from "../message-finder.ts";
 import { termIn } from "../records/fact-record.ts";
 import { digitStep } from "./text-order.ts";
 
-/** So many facts with the same time are compared. */
+/** The maximum number of facts with the same time that are compared with each other. */
 const TIED_FACTS = 30;
 const TIMELESS: ReadonlySet<string> = new Set(["named", "members", "mentions"]);
 
-/** Its place among the lines that one member writes in one election. */
+/**
+ * A fact's position in the sequence that a member logs during an election, or NaN if it has none.
+ */
 export function stepOf(fact: KeptFact, term = termIn(fact)): number {
   if (fact.type === "raft-started") return 0;
   if (fact.type === "role") return fact.role === "leader" ? 5 : fact.role === "follower" ? 1 : 3;
   if (fact.type === "requested" || fact.type === "received-vote") return 4;
-  // With a term, it follows the change of role.
+  // A lost leader is logged before the change of role only if the line has no term.
   const isTimeout = fact.type === "follows" && fact.leader === undefined && term === undefined;
   return isTimeout ? 2 : Number.NaN;
 }
 
-/** It says whether its writer runs, leads or has a leader. */
+/** Whether the fact says if its writer is running, is leading or has a leader. */
 export function tellsState(fact: LogFact): boolean {
   return ["role", "follows", "started"].includes(fact.type) || isStop(fact);
 }
 
-/** The member may have written `second` first, and would then be in another state. */
+/** Whether the two facts could have been logged in reverse order, with a different final state. */
 function mayChangeState(first: LogFact, second: LogFact): boolean {
   if (!tellsState(first) || !tellsState(second)) return false;
   if (isStop(first) || isStop(second)) return first.type === "started" || second.type === "started";
@@ -38,13 +42,15 @@ function mayChangeState(first: LogFact, second: LogFact): boolean {
   return other < one || mayStepDown;
 }
 
-/** A member loses its leader, stands for election, and then leads or has a leader. */
+/**
+ * Orders the facts within a term: first losing a leader or campaigning, then winning or following.
+ */
 function rankOf(fact: LogFact): number {
   if (fact.type === "follows" && fact.leader !== undefined) return 2;
   return Number(stepOf(fact) === 5);
 }
 
-/** The same for any part of the answer, such as a reason that comes after its effect. */
+/** Whether swapping the two facts could change any part of the answer, such as a cause. */
 function mayChangeAnswer(first: LogFact, second: LogFact): boolean {
   if (mayChangeState(first, second)) return true;
   if ("other" in first && "other" in second && first.other !== undefined)
@@ -55,30 +61,30 @@ function mayChangeAnswer(first: LogFact, second: LogFact): boolean {
   return first.type === "role" && isReason;
 }
 
-/** What is kept of each host. */
+/** One host's most recent change. */
 interface LastChange {
-  /** The last line that told of a change, and all facts with its time. */
+  /** The last line that reported a change. `tied` has all facts that share its time, `at`. */
   text: string;
   at: number;
   tied: readonly OwnedFact[];
-  /** When its state last changed, and when that last depended on the order of a tie. */
+  /** When the host's state last changed. `doubtAt` is when it last depended on a tie's order. */
   stateAt: number;
   doubtAt: number;
 }
 
-/** The order of two lines with the same time matters if both tell of a change. */
+/** Tracks the lines that report changes and share a timestamp, so that their order may matter. */
 export class TiedChanges {
   count = 0;
-  /** The other order of some tie could give another answer. */
+  /** True if swapping two lines with the same time could change the answer. */
   isOpen = false;
   readonly #last = new Map<string | undefined, LastChange>();
 
-  /** Some member's last change of state is among them. */
+  /** True if some member's final state depends on the order of lines with the same time. */
   get decideState(): boolean {
     return [...this.#last.values()].some(({ doubtAt, stateAt }) => doubtAt >= stateAt);
   }
 
-  /** `isTurned`: the lines come from the end of their file. */
+  /** Compares a line with its host's previous ones. `isTurned`: the file is read from its end. */
   add({ text, line: { host, time }, found }: CandidateLine, isTurned: boolean): void {
     if (time === undefined || !found?.facts?.some(({ fact }) => !TIMELESS.has(fact.type))) return;
     const last = this.#last.get(host) ?? {
@@ -89,7 +95,7 @@ export class TiedChanges {
       doubtAt: -Infinity,
     };
     this.#last.set(host, last);
-    // A counter after the time keeps the order.
+    // Lines with a sequence number after the time aren't tied, because sorting keeps their order.
     const isTie = last.at === time.at && digitStep(last.text, text) === undefined;
     const tied = last.at === time.at ? last.tied : [];
     if (isTie && last.text !== text) {
@@ -97,7 +103,7 @@ export class TiedChanges {
       for (const { fact, member, group } of found.facts)
         for (const first of tied.filter((each) => each.member === member && each.group === group)) {
           this.isOpen ||= mayChangeAnswer(first.fact, fact);
-          // Newest first, the ties may yet be taken in the order of the file.
+          // In a reversed file the ties may have been oldest first already, so check both orders.
           const isOpen = isTurned && mayChangeState(fact, first.fact);
           if (isOpen || mayChangeState(first.fact, fact))
             last.doubtAt = Math.max(last.doubtAt, time.at);

@@ -1,32 +1,35 @@
 /**
- * Reads a file that begins with its newest line from its end, so that all else sees the order in
- * which it was written. Its lines then count up from minus their number to -1.
+ * Reverses a file that begins with its newest line, so that later code sees the oldest line first.
+ * The reversed lines get negative numbers, which still rise: from -N to -1.
  */
 import type { LinePlace } from "../log-fact.ts";
 import { LineBlock } from "../search/line-block.ts";
 import { unwrap } from "../wrappers/unwrap.ts";
 import { preambleOf } from "./line-form.ts";
 
-/** A longer file is read from its beginning. */
+/** The size of the largest file that is buffered and reversed. A larger one is read as it is. */
 const HELD_BYTES = 16_000_000;
 const SAMPLE = { bytes: 65_536, lines: 48 } as const;
 const EXCERPT_LINES = 100;
-/** Streams may follow each other, and a clock may jump. */
+/**
+ * A file is newest first if it has more than this many steps back in time for each step forward.
+ * Some steps forward are allowed, for concatenated streams and clock jumps.
+ */
 const STEPS_BACK_PER_STEP = 3;
 
-/** `before`: the number of the line before the first. */
+/** Receives a block. `before` is the number of the line before the block's first line. */
 type BlockTaker = (block: LineBlock, before: number) => void;
 
 export class TurnedLog {
-  /** The lines that it hands over go back in time, but too seldom to be turned. */
+  /** True if the lines go back in time, but too rarely to justify reversing them. */
   isUnclear = false;
   readonly #take: BlockTaker;
   readonly #year: number;
-  /** Undefined until its beginning has come. */
+  /** The direction of time in the file. Undefined until enough lines have arrived. */
   #direction: "forward" | "backward" | undefined;
   #held: { readonly texts: string[]; readonly before: number; bytes: number } | undefined;
 
-  /** `isWhole`: the file has an end to wait for. */
+  /** `isWhole` says that the file will end. A followed file doesn't, so it is never reversed. */
   constructor(take: BlockTaker, year: number, isWhole: boolean) {
     this.#take = take;
     this.#year = year;
@@ -55,7 +58,7 @@ export class TurnedLog {
     this.#direction = direction === "backward" ? direction : "forward";
   }
 
-  /** Hands over what is held. Any later lines are taken as they come. */
+  /** Passes on the buffered lines, reversed if necessary. Later lines pass straight through. */
   end(): void {
     if (this.#held === undefined) return;
     const { texts, before } = this.#held;
@@ -76,7 +79,7 @@ export class TurnedLog {
   #turn(text: string, before: number): void {
     const lines = text.split("\n").slice(0, -1);
     const after = before + lines.length + 1;
-    // `journalctl -r` still begins with the line that has the year.
+    // Keep the preamble first: even `journalctl -r` begins with the header that has the year.
     const preamble = lines.splice(0, preambleOf(lines));
     if (preamble.length > 0) this.#take(new LineBlock(`${preamble.join("\n")}\n`), before);
     this.#take(new LineBlock(`${lines.toReversed().join("\n")}\n`), -after);
@@ -104,15 +107,17 @@ export function directionOf(
     if (time.at > last.at) up += 1;
     else down += 1;
   }
-  // One step back may be between two excerpts.
+  // In a short text, a single step back may only be the boundary between two excerpts.
   const isShort = lines.length <= EXCERPT_LINES;
   if (down > Math.max(Number(isShort), STEPS_BACK_PER_STEP * up)) return "backward";
-  // The times alone order all other lines.
+  // The direction matters only if some lines share a time. All others can be sorted by time.
   const hasTies = timed > latest.size + up + down;
   return isShort && down > up && hasTies ? "unclear" : "forward";
 }
 
-/** Grows with each line that was written to a file. `turned`: the files read from their ends. */
+/**
+ * A key that sorts a file's lines in writing order. `turned` names the files that were reversed.
+ */
 export function placeIn(
   turned: ReadonlySet<string> | undefined,
   { file, line }: LinePlace,

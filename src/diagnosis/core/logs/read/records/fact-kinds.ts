@@ -1,4 +1,6 @@
-/** Most facts of a long history are of its elections. Searches for any other kind skip them. */
+/**
+ * Filters that speed up searches among facts, by leaving out the many election facts and repeats.
+ */
 import type { KeptFact, LoggedFact } from "../log-fact.ts";
 import { memoizeWeak } from "../../../../../core/base/index.ts";
 
@@ -7,7 +9,7 @@ type Ballot = Extract<
   { readonly type: "requested" | "was-requested" | "voted" | "received-vote" }
 >;
 
-/** A request for a vote, or its answer. */
+/** Whether the fact is a vote request or the answer to one. */
 export function isBallot(fact: KeptFact): fact is Ballot {
   const { type } = fact;
   return (
@@ -15,10 +17,10 @@ export function isBallot(fact: KeptFact): fact is Ballot {
   );
 }
 
-/** With the length that a list had: the reader's own grows. */
+/** The cache of `besideElections`. It notes each list's length, because the reader's list grows. */
 const foundIn = memoizeWeak(() => ({ length: 0, facts: [] as readonly unknown[] }));
 
-/** All but roles, leaders that are followed, and ballots. Each list is searched only once. */
+/** The facts that aren't about roles, followed leaders or votes. The result is cached. */
 export function besideElections<Item extends { readonly fact: KeptFact }>(
   all: readonly Item[],
 ): readonly Item[] {
@@ -32,10 +34,10 @@ export function besideElections<Item extends { readonly fact: KeptFact }>(
   return known.facts as readonly Item[];
 }
 
-/** So many writers of one fact are remembered, and so many facts. */
+/** How many different facts `distinctFacts` remembers, and how many writers for each. */
 const SEEN = { writers: 9, facts: 10_000 } as const;
 
-/** Without most of those that their writer has logged before, in any term. */
+/** Drops the facts that their writer has logged before, in any term. A few repeats may remain. */
 export function distinctFacts<Item extends LoggedFact & { readonly owner: unknown }>(
   all: readonly Item[],
 ): readonly Item[] {

@@ -1,4 +1,6 @@
-/** Makes the objects that hold facts. Each is made once, with room for what later stages add. */
+/**
+ * The objects that store facts. Later stages fill in owner and aligned time without copying them.
+ */
 import { LineRecord, type StoredLine, store } from "./line-record.ts";
 import type { KeptFact, LogFact, LoggedFact } from "../log-fact.ts";
 import { keptOf } from "./kept-facts.ts";
@@ -22,7 +24,7 @@ export class FactRecord<Owner> extends LineRecord implements LoggedFact {
   }
 }
 
-/** A new record. Another `fact` has only the term that it brings along. */
+/** Copies a record with a new owner. If `fact` is given, it replaces both the fact and the term. */
 export function factRecord<Owner>(
   logged: LoggedFact & { readonly at?: number },
   owner: Owner,
@@ -37,7 +39,7 @@ export function factRecord<Owner>(
   return record;
 }
 
-/** The first history of some logs takes over the reader's records. Later ones get copies. */
+/** Sets a fact's owner: in place if the record has none yet, and otherwise in a copy. */
 export function ownedBy(logged: LoggedFact, owner: string): FactRecord<string> {
   if (!(logged instanceof FactRecord) || logged.owner !== undefined)
     return factRecord(logged, owner);
@@ -47,14 +49,14 @@ export function ownedBy(logged: LoggedFact, owner: string): FactRecord<string> {
 
 type TimedRecord<Owner> = LoggedFact & { readonly owner: Owner; readonly at: number };
 
-/** A copy without getters. */
+/** Copies a record into a plain object without getters. */
 export function plainFact<Owner>(timed: TimedRecord<Owner>): TimedRecord<Owner> {
   const { fact, term, file, line, time, source, system, member, owner, at, program, pid, group } =
     timed;
   return { fact, term, file, line, time, source, system, member, owner, at, program, pid, group };
 }
 
-/** The term of a fact that a line has just given. */
+/** The term of a freshly parsed fact. A stored fact has its term in its record instead. */
 export function termIn(fact: KeptFact): number | undefined {
   return (fact as { readonly term?: number }).term;
 }

@@ -1,19 +1,21 @@
 /** Keeps one copy of each fact that recurs, without its term. */
 import type { KeptFact, LogFact } from "../log-fact.ts";
 
-/** A fact as a line has given it, and as it is kept. */
+/** A fact as it was parsed (`told`), and its shared copy without the term (`kept`). */
 export interface KnownFact {
   readonly told: KeptFact;
   readonly kept: KeptFact;
 }
 
-/** So many facts are remembered. TiKV has three names for each of its thousands of regions. */
+/** The limits of the cache of facts. It is large because TiKV has thousands of regions. */
 const RECENT = { perKey: 24, inAll: 100_000 } as const;
-/** By the member that they name, or else by their type. */
+/** The cached facts, keyed by the member that they name, or else by their type. */
 const recent = new Map<string, KnownFact[]>();
 let added = 0;
 
-/** Mostly one that was returned before. `likely[place]` is tried first, and then set to it. */
+/**
+ * Returns the shared copy of a fact. `likely[place]` caches the last result, and is tried first.
+ */
 export function keptOf(fact: LogFact | KeptFact, likely?: KnownFact[], place = 0): KeptFact {
   if (likely === undefined) return knownOf(fact).kept;
   const last = likely[place];
@@ -51,7 +53,7 @@ function isSame(one: unknown, other: unknown): boolean {
   return one.every((item, at) => isSame(item, other[at]));
 }
 
-/** Engines read a field quickly only from objects of up to four shapes, so facts have three. */
+/** An empty fact in one of three shapes. Engines access fields quickly for up to four shapes. */
 // oxfmt-ignore
 function blankOf(type: KeptFact["type"]): Partial<Record<keyof KeptFact, unknown>> {
   const _ = undefined;

@@ -10,16 +10,16 @@ type LoggedLine = Omit<LoggedFact, "fact" | "term" | "system"> & {
   readonly system?: string;
 };
 
-/** The numbers of some records. In an object, each time would be one more object. */
+/** The line numbers and times of many records. Typed arrays save a heap object for each time. */
 export class Page {
   readonly lines: Uint32Array<ArrayBuffer>;
   readonly written: Float64Array<ArrayBuffer>;
-  /** The same array as `written`, until a time differs. */
+  /** The times after clock alignment. This is the same array as `written` until one differs. */
   aligned: Float64Array;
   groups: (string | undefined)[] | undefined;
   rows = 0;
 
-  /** `sent`: one from another thread, whose arrays it takes over. */
+  /** Creates an empty page, or takes over the arrays of a page `sent` from another thread. */
   constructor(sent?: Page) {
     this.lines = sent?.lines ?? new Uint32Array(PAGE_ROWS);
     this.written = sent?.written ?? new Float64Array(PAGE_ROWS);
@@ -36,7 +36,7 @@ export interface LineOrigin extends Omit<LoggedLine, "line" | "time" | "group"> 
   readonly system: string;
   readonly form: Omit<LogTime, "at" | "lacks"> & { readonly lacks?: LogTime["lacks"] };
   readonly page: Page;
-  /** Who has written them, once that is known. */
+  /** The member that wrote the lines, once that is known. */
   readonly writer: unknown;
 }
 
@@ -48,7 +48,7 @@ export interface StoredLine {
 
 export function store(logged: LoggedLine, writer: unknown): StoredLine {
   const { time, group } = logged;
-  // A page that was handed to another thread has no room left.
+  // A page that was transferred to another thread has length 0, so it counts as full too.
   if (openPage === undefined || openPage.rows >= openPage.lines.length) openPage = new Page();
   const page = openPage;
   const row = page.rows;
@@ -142,7 +142,7 @@ export class LineRecord implements StoredLine {
     written[row] = time.at;
   }
 
-  /** Its time as written, until the clocks are aligned. */
+  /** The line's time on the aligned clock. Before alignment, it is the time as written. */
   get at(): number {
     return this.origin.page.aligned[this.row] as number;
   }
@@ -155,11 +155,11 @@ export class LineRecord implements StoredLine {
   }
 }
 
-/** So many writers may take turns in a log and still share. */
+/** The number of origins cached for reuse, and so of writers that can alternate and still share. */
 const ORIGINS_LIMIT = 16;
-/** The newest first. */
+/** The cached origins, newest first. */
 const origins: LineOrigin[] = [];
-/** The last change of a writer. The next record mostly makes the same. */
+/** Caches the last change of an origin's writer, because the next record usually needs the same. */
 let rewritten: { readonly from?: LineOrigin; readonly to?: LineOrigin } = {};
 
 export function originOf(
@@ -175,7 +175,7 @@ export function originOf(
     const isSameLog = known.source === source && known.file === file && known.system === system;
     if (isSameWriter && isSameLog && isSameForm(known.form, form)) return known;
   }
-  // Times come in many shapes, which would be slow to read.
+  // Copy the fields into an object of one fixed shape, which engines access faster.
   const own = { precisionMs: form.precisionMs, hasZone: form.hasZone, lacks: form.lacks };
   const origin = { file, source, system, program, pid, member, form: own, page, writer };
   if (origins.unshift(origin) > ORIGINS_LIMIT) origins.pop();

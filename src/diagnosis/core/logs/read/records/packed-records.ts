@@ -17,7 +17,7 @@ export function packFacts(records: readonly FactRecord<unknown>[]) {
   return { ...packLines(records), facts, terms: columnOf(records, ({ term }) => term) };
 }
 
-/** What a thread should hand over rather than copy. Its own records can't be read after that. */
+/** The buffers to transfer instead of copying. The sender can't read its records afterwards. */
 export function buffersOf({ origins, rows, facts, terms }: PackedFacts): ArrayBuffer[] {
   const pages = origins.values.flatMap(({ page }) => [page.lines, page.written]);
   const arrays = [...new Set(pages), rows, origins.indexes, facts.indexes, terms.indexes];
@@ -58,7 +58,10 @@ function packLines(records: readonly StoredLine[]) {
   return { origins: columnOf(records, ({ origin }) => origin), rows };
 }
 
-/** Clones have other shapes than this thread's objects, which would slow down every getter. */
+/**
+ * Rebuilds the received origins and pages, and returns a lookup by record index. Structured clones
+ * have different object shapes, which would slow down every getter.
+ */
 function linesIn({ origins, rows }: ReturnType<typeof packLines>): (index: number) => StoredLine {
   const pages = new Map<Page, Page>();
   const own = origins.values.map((origin) => {
@@ -71,7 +74,7 @@ function linesIn({ origins, rows }: ReturnType<typeof packLines>): (index: numbe
   });
 }
 
-/** A few different values, and for each record the index of its own. */
+/** Encodes a column as its distinct values, and an index into them for each item. */
 function columnOf<Item, Value>(items: readonly Item[], valueOf: (item: Item) => Value) {
   const known = new Map<Value, number>();
   const indexes = new Uint32Array(items.length);
@@ -82,7 +85,7 @@ function columnOf<Item, Value>(items: readonly Item[], valueOf: (item: Item) => 
   return { values: [...known.keys()], indexes };
 }
 
-/** A clone has copies of its own, which are slow to compare. */
+/** Replaces a clone's strings with this thread's shared copies, which are faster to compare. */
 function shareTexts<Clone extends object>(object: Clone): Clone {
   for (const [key, value] of Object.entries(object))
     if (typeof value === "string") (object as Record<string, unknown>)[key] = sharedName(value);

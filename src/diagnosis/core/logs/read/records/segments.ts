@@ -1,6 +1,6 @@
 /**
- * A segment is a row of facts from one source, system, program and group: often a whole log. A
- * question about those needs only one fact of each.
+ * A *segment* is a sequence of facts with the same source, system, program and group, often a whole
+ * log. Code that needs only those fields can look at one fact per segment.
  */
 import type { LoggedFact } from "../log-fact.ts";
 import { memoizeWeak } from "../../../../../core/base/index.ts";
@@ -10,7 +10,7 @@ type Group<Item> = readonly [Item, ...Item[]];
 
 const knownEnds = memoizeWeak((): number[] => []);
 
-/** The index after each segment. Each list is searched only once, unless it grows. */
+/** The index after each segment. The result is cached until the list grows. */
 function endsIn(facts: readonly Segment[]): readonly number[] {
   const ends = knownEnds(facts);
   if (ends.at(-1) === facts.length) return ends;
@@ -27,7 +27,7 @@ export function segmentsOf(facts: readonly Segment[]): readonly Segment[] {
   return endsIn(facts).map((end) => facts[end - 1] as Segment);
 }
 
-/** Like `groupBy`, but it copies a first run at once, and nothing if there is only one. */
+/** A faster `groupBy` that works on whole segments. With only one group, it copies nothing. */
 export function groupSegments<Item extends Segment, Key>(
   facts: readonly Item[],
   keyOf: (segment: Segment) => Key,

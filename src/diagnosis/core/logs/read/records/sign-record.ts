@@ -1,33 +1,37 @@
-/** The objects that hold signs. Like those of facts, they have room for what a history adds. */
+/**
+ * The objects that store signs. Later stages fill in writer and aligned time without copying them.
+ */
 import { LineRecord, type StoredLine, store } from "./line-record.ts";
 import type { LinePlace } from "../log-fact.ts";
 import type { LogTime } from "../log-time.ts";
 import type { Sign } from "../signs/sign.ts";
 import type { Wording } from "./wording.ts";
 
-/** A sign, and those like it that followed closely. Its fields may be getters. */
+/** A sign of a problem, with the repeats that closely followed it. Its fields may be getters. */
 export interface LoggedSign extends Wording, LinePlace {
   readonly sign: Sign;
   readonly source: string;
   readonly program: string | undefined;
   time: LogTime;
   count: number;
-  /** Some of them have another message. */
+  /** True if some of the repeats have a different message. */
   isMixed: boolean;
-  /** From the first to the last of them. */
+  /** The time from the first occurrence to the last repeat. */
   spanMs: number;
 }
 
 /**
- * A sign of a problem, on the first member's clock. Members go by their names. Its fields may be
- * getters: copy it with `plainSign`.
+ * A sign with its time aligned to the first member's clock, and its members resolved to names. Its
+ * fields may be getters, so copy it with `plainSign`.
  */
 export interface TimedSign extends Omit<LoggedSign, "time" | "spanMs" | "program"> {
   readonly at: number;
   /** The time of the sign's last repeat. */
   readonly lastAt: number;
   readonly by: string;
-  /** Who `sign.peer` is. If no member is known by it, the id or address as it stands. */
+  /**
+   * The name of the member that `sign.peer` refers to, or the raw id or address if none matches.
+   */
   readonly peer: string | undefined;
 }
 
@@ -52,7 +56,7 @@ export class SignRecord extends LineRecord implements LoggedSign, TimedSign {
     this.spanMs = told.spanMs ?? 0;
   }
 
-  /** Empty until a history has taken it. */
+  /** The name of the member that logged the sign. Empty until `writtenBy` sets it. */
   get by(): string {
     return this.writer as string;
   }
@@ -66,7 +70,7 @@ export class SignRecord extends LineRecord implements LoggedSign, TimedSign {
   }
 }
 
-/** The first history of some logs takes over the reader's records. Later ones get copies. */
+/** Sets a sign's writer and aligned time: in place the first time, and afterwards in a copy. */
 export function writtenBy(logged: LoggedSign, by: string, at: number): SignRecord {
   const record =
     logged instanceof SignRecord && logged.by === ""

@@ -1,6 +1,10 @@
-/** The text of a sign. Most differ from an earlier one in a few digits, and keep only those. */
+/**
+ * Stores a sign's text compactly, as its differences from an earlier line: usually a few digits.
+ */
 
-/** A line, followed by its message unless that is part of it. */
+/**
+ * The text that similar signs share: a line, followed by its message unless the line contains it.
+ */
 interface Model {
   readonly letters: string;
   readonly textLength: number;
@@ -10,16 +14,19 @@ interface Model {
 
 export interface Wording {
   readonly model: Model;
-  /** Pairs of characters: a place in the model's letters, and what is there instead. */
+  /** The differences from the model, as pairs of characters: an offset and its replacement. */
   readonly changes: string;
 }
 
-/** Lines that differ in more places are kept whole. */
+/** A line that differs from its model in more characters than this becomes a new model. */
 const CHANGES_LIMIT = 32;
 
-/** `text`: the line. `said`: its message with its error. `model`: that of a line of its kind. */
+/**
+ * Encodes a line, `text`, and its message, `said`. It reuses `model`, which comes from an earlier
+ * line of the same kind, if the two are similar enough.
+ */
 export function wordingOf(text: string, said: string, model: Model | undefined): Wording {
-  // Mostly it stands where the model's does.
+  // The message is usually at the same offset as in the model, which saves a search.
   const isThere =
     model !== undefined && text.slice(model.saidFrom, model.saidFrom + said.length) === said;
   const inside = isThere ? model.saidFrom : text.lastIndexOf(said);
@@ -43,7 +50,7 @@ function changesTo(model: string, letters: string): string | undefined {
   return String.fromCharCode(...codes);
 }
 
-/** Messages that differ only in their numbers are the same. */
+/** Removes numbers and durations, so that messages that differ only in those compare as equal. */
 export function withoutNumbers(said: string): string {
   return said.replaceAll(/\d+(?:\.\d+)?(?:[nµm]?s\b)?/g, "");
 }

@@ -10,33 +10,36 @@ import { type LineClock, clocksIn, timeByClocks } from "./line-clocks.ts";
 import type { MarkedLine } from "./word-search.ts";
 import { Statement } from "./statement.ts";
 
-/** A line that stands for all that are like it. */
+/** An unwrapped line that serves as the template for lines that differ from it only in digits. */
 interface Model {
-  /** Pairs for each four bytes: which bits must be the same, and those bits. */
+  /** Two numbers for every four bytes: a mask of the bits that must match, and their values. */
   readonly bits: Int32Array;
   readonly length: number;
   readonly line: UnwrappedLine;
   readonly clocks: readonly LineClock[];
-  /** Negative if the message must be the same. */
+  /** The message's offset in the line. Negative if the message's digits must match too. */
   readonly messageAt: number;
-  /** The hash of the line that last followed one like it. */
+  /** The hash of the line that followed this template last time. It predicts the next line. */
   nextHash: number;
   isUsed: boolean;
 }
 
 const LIMITS = { letters: 1_000, hashes: 300, perHash: 12, retry: 97 } as const;
-/** A line that is found earns a credit, and a model costs some: where none repeats, few exist. */
+/**
+ * The budget for building templates. A cache hit earns 1, a miss earns `miss`, and a template costs
+ * `model`. So a log without repeats builds few templates.
+ */
 const CREDIT = { most: 2_000, model: 8, miss: 0.125 } as const;
-/** The upper four bits, which all digits share. */
+/** The mask that accepts any digit: all ASCII digits have the same upper four bits. */
 const ANY_DIGIT = 0xf0;
 
 export class AlikeLines {
   readonly #models = new Map<number, Model[]>();
   #credit: number = CREDIT.most;
   #inVain = 0;
-  /** The model of the line before. */
+  /** The template that matched the previous line. */
   #last: Model | undefined;
-  /** Those with which the models were unwrapped. */
+  /** The format with which the templates were unwrapped. They are discarded when it changes. */
   #habits: FileContext["habits"] | undefined;
 
   /** What `context.read` would return, if a line like this one is known. */
@@ -49,7 +52,7 @@ export class AlikeLines {
     if (!isFit(text, to - from)) return undefined;
     const models = this.#modelsOf(context);
     const before = this.#last;
-    // Statements mostly come in the same order again, and a hash costs as much as the comparison.
+    // Try the predicted template first, to save hashing. Statements mostly recur in the same order.
     const expected = before && this.#among(models.get(before.nextHash), context, block, from, text);
     if (expected !== undefined) return expected;
     const hash = hashOf(block.view, from, to);
@@ -81,7 +84,9 @@ export class AlikeLines {
     return undefined;
   }
 
-  /** `line`: what `context.read` has just returned for it. */
+  /**
+   * Makes a line into a template if the budget allows. `line` is its result from `context.read`.
+   */
   add(
     context: FileContext,
     block: LineBlock,
@@ -94,7 +99,8 @@ export class AlikeLines {
     const models = this.#modelsOf(context);
     const hash = hashOf(block.view, from, to);
     const others = models.get(hash) ?? [];
-    // A field of this statement is new each time, such as a duration.
+    // If none of this statement's templates ever matched, one of its fields always varies. Then
+    // build new ones only rarely.
     const isInVain = others.length === LIMITS.perHash && !others.some(({ isUsed }) => isUsed);
     if (isInVain) {
       this.#inVain += 1;
@@ -115,7 +121,7 @@ export class AlikeLines {
   }
 }
 
-/** A spread would take several times as long. */
+/** Copies a line with a new message and time. A spread would take several times as long. */
 function lineLike(
   line: UnwrappedLine,
   message: string,
@@ -130,7 +136,7 @@ function lineLike(
   };
 }
 
-/** With a byte for each letter, a place in the text is the same in its bytes. */
+/** Whether a line can be cached. It needs one byte per character, so that offsets agree. */
 function isFit(text: string, bytes: number): boolean {
   return text.length === bytes && bytes >= 4 && bytes <= LIMITS.letters;
 }
@@ -145,7 +151,7 @@ function modelOf(text: string, line: UnwrappedLine, bytes: Uint8Array): Model | 
   for (const { from, to } of clocks) free(from, to);
   const { message } = line;
   const messageAt = line.unmasked ? -1 : placeOfMessage(text, line);
-  // With other digits, its first word might be a time.
+  // Let the message's digits vary, except in its first word, which could turn into a timestamp.
   if (messageAt >= 0) free(messageAt + `${message} `.indexOf(" "), messageAt + message.length);
   const masks = new DataView(mask.buffer);
   const view = new DataView(bytes.buffer, bytes.byteOffset);
@@ -159,14 +165,17 @@ function modelOf(text: string, line: UnwrappedLine, bytes: Uint8Array): Model | 
   return { bits, length: text.length, line: known, clocks, messageAt, nextHash: 0, isUsed: false };
 }
 
-/** Negative if it does not stand there as it is, or if its digits may say more than it does. */
+/**
+ * The message's offset in the line, or -1 if its digits must not vary. That is so if it doesn't
+ * appear exactly once, contains the host's name, or may still include a prefix.
+ */
 function placeOfMessage(text: string, { message, isInside, host }: UnwrappedLine): number {
   const at = text.indexOf(message);
   const namesHost = host !== undefined && message.includes(host);
   return isInside && !namesHost && at === text.lastIndexOf(message) ? at : -1;
 }
 
-/** The same for lines that differ only in digits. */
+/** A hash that is equal for lines that differ only in digits. */
 function hashOf(view: DataView, from: number, to: number): number {
   let hash = to - from;
   for (let at = from; at + 4 <= to; at += 4)
@@ -174,13 +183,13 @@ function hashOf(view: DataView, from: number, to: number): number {
   return hash & 0x3fffffff;
 }
 
-/** From the end, where lines with one hash differ. */
+/** Whether a line matches a template's bits. Starts at the end, where such lines usually differ. */
 function hasBits(bits: Int32Array, view: DataView, from: number, to: number): boolean {
   let at = to - 4;
   for (let index = bits.length - 2; index >= 0; index -= 2) {
     const four = view.getInt32(at, true);
     const same = bits[index] as number;
-    // Six signs share their upper bits with the digits, but not once 6 is added.
+    // The characters `:;<=>?` have the same upper bits as digits. Adding 6 changes only theirs.
     const raised = four + (~same & 0x06060606);
     if ((four & same) !== bits[index + 1] || ((four ^ raised) & same) !== 0) return false;
     at = from + 2 * (index - 2);

@@ -1,36 +1,36 @@
-/** Whole lines of a log as bytes. Most have no word that matters, and are never decoded. */
+/** A block of whole log lines, kept as bytes. Most have no search word, and are never decoded. */
 import type { LogSystem } from "../log-fact.ts";
 import { ANY_SYSTEM, SYSTEMS } from "../systems/index.ts";
 import { type FoundLines, type MarkedWords, WordSearch } from "./word-search.ts";
 import { memoizeWeak } from "../../../../../core/base/index.ts";
 
-/** Each system has a bit, by its place in `SYSTEMS`; these follow. */
+/** The bit for a mark. The lowest bits are taken by the systems, in the order of `SYSTEMS`. */
 const bit = (place: number): number => 1 << (SYSTEMS.length + place);
 const ALL_SYSTEMS = bit(0) - 1;
 
 export const MARK = {
-  /** It has a word of a system, and must be parsed. */
+  /** The line has a search word of some system, and must be parsed. */
   raft: ALL_SYSTEMS,
-  /** It may tell of a problem. */
+  /** The line may report a problem. */
   sign: bit(0),
   warning: bit(1),
   errorField: bit(2),
-  /** The lines must be cut or joined first, which is done to their text. */
+  /** The block must be decoded, and its lines split or joined, before it can be read. */
   irregular: bit(3),
   cut: bit(4),
-  /** It names Raft as its module. */
+  /** The line comes from a module or logger called Raft. */
   module: bit(5),
 } as const;
 
 /** We put this in place of the rest of a line that a pager has cut off. */
 export const CUT_MARK = " [cut off]";
 
-/** Words in the lines that say whose log follows. */
+/** Search words for header lines, which name the file, pod or host of the lines below. */
 export const HEADER_WORDS = ["ok: [", "==> ", "= START logs", " | rc="];
 
-/** These give the year: journald's first line, and one of `systemctl status`. */
+/** Search words for the lines of journalctl and `systemctl status` that give the year. */
 const JOURNAL_WORDS = ["Logs begin", "Journal begins", "Active: "];
-/** A message that journald wrote as an array of bytes may have any word. */
+/** Search words for messages that journald wrote as byte arrays, which could hide any word. */
 const BYTES_WORDS = ['MESSAGE":[', 'MESSAGE": [', 'MESSAGE" : ['];
 const WARNING_WORDS = [
   ..."warn error [erro fatal panic WRN WARN ERR EROR FATAL FTL CRIT EMER".split(" "),
@@ -71,7 +71,7 @@ function allWords(): readonly MarkedWords[] {
       ["raft: ", 'raft"', "|raft|", "RAFT [", "raft - ", "[raft]", "raft_server", "[RaftManager"],
     ],
     [ALL_SYSTEMS, [">\n"]],
-    // `systemctl status` says so below its lines.
+    // `systemctl status` prints "were ellipsized" below lines that it has shortened.
     [MARK.cut, [CUT_MARK, "were ellipsized"]],
     [MARK.errorField, ['rror":"']],
     [MARK.irregular, ["\r", '}{"', "stderr P ", "stdout P ", ...HEADER_WORDS]],
@@ -80,7 +80,7 @@ function allWords(): readonly MarkedWords[] {
 
 let shared: WeakRef<WordSearch> | undefined;
 
-/** Its tables take 8 MB, and are freed when no open file holds it. */
+/** Returns the shared word search. It takes 8 MB, so it may be freed when no open file uses it. */
 export function wordSearch(): WordSearch {
   let search = shared?.deref();
   if (search === undefined) {
@@ -93,14 +93,14 @@ export function wordSearch(): WordSearch {
 export const DECODER = new TextDecoder();
 
 export class LineBlock {
-  /** Each line has its line end. */
+  /** The lines in UTF-8, each ending with a newline. */
   readonly bytes: Uint8Array;
   readonly view: DataView;
   readonly found: FoundLines;
 
   constructor(lines: Uint8Array | string, search = wordSearch()) {
     const bytes = typeof lines === "string" ? new TextEncoder().encode(lines) : lines;
-    // Node's buffers are a subclass, and code that sees both kinds is slower.
+    // Convert a Node Buffer to a plain Uint8Array: code that sees both classes runs slower.
     this.bytes = new Uint8Array(bytes.buffer, bytes.byteOffset, bytes.length);
     this.view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
     this.found = search.linesIn(this.bytes);
@@ -113,7 +113,7 @@ export class LineBlock {
 
 const subsetsOf = memoizeWeak((): (readonly LogSystem[])[] => []);
 
-/** Those of the systems whose words a line has. */
+/** The systems in `among` whose search words a line contains, according to its `marks`. */
 export function systemsMarked(marks: number, among: readonly LogSystem[]): readonly LogSystem[] {
   const subsets = subsetsOf(among);
   const key = marks & ALL_SYSTEMS;

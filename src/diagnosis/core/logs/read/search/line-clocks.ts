@@ -1,25 +1,28 @@
-/** Reads a line's time from the places at which a line like it, of the same day, had its own. */
+/** Reads a line's time quickly, from the offsets at which a similar line of the same day had it. */
 import { type LogTime, nearestZone } from "../log-time.ts";
 import { timestampAt } from "../wrappers/timestamps.ts";
 import type { UnwrappedLine } from "../wrappers/unwrap.ts";
 import { CLOCK_ERROR_MS } from "../times.ts";
 
-/** A time of day in a line: the program's, or a wrapper's. */
+/** The position of a time of day in a line, written by the program or by a wrapper. */
 export interface LineClock {
   readonly from: number;
   readonly to: number;
-  /** When it showed 00:00:00. */
+  /** The Unix time in milliseconds at which this clock showed 00:00:00. */
   readonly midnight: number;
-  /** It gave the line its time. */
+  /** True if this clock shows exactly the line's time. */
   readonly isExact: boolean;
 }
 
 const CLOCK = /(?<!\d)\d\d?:\d\d:\d\d(?:[.,]\d+)?(?!\d)/g;
-/** With two digits for the hour, of 24. */
+/** A time of day in 24-hour format, with two digits for the hour. */
 const IN_FULL = /^\d\d:\d\d:\d\d(?:[.,]\d{1,9})?(?!\d|[.,]\d| [AP]M)/;
 const WHOLE = "00:00:00".length;
 
-/** Those around the message. Empty unless all show the line's time, and one of them exactly. */
+/**
+ * Finds the times of day outside a line's message. Returns none unless all are close to the line's
+ * time, and one matches it exactly.
+ */
 export function clocksIn(
   text: string,
   { time, message, fields }: UnwrappedLine,
@@ -45,7 +48,10 @@ function isTimestamp(value: unknown): boolean {
   return typeof value === "string" && timestampAt(value, 0)?.length === value.length;
 }
 
-/** `like`: the time of the line that they were found in. Undefined if they disagree here. */
+/**
+ * Reads the time of the line that starts at `begin`, or undefined if its clocks disagree. `like` is
+ * the time of the line in which the clocks were found.
+ */
 export function timeByClocks(
   clocks: readonly LineClock[],
   like: LogTime,

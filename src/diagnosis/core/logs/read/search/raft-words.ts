@@ -1,4 +1,4 @@
-/** What only Raft says, in any of the systems. */
+/** Phrases that only a Raft implementation logs, in any of the supported systems. */
 
 export const OWN_WORDS = new RegExp(
   [
@@ -9,18 +9,19 @@ export const OWN_WORDS = new RegExp(
     String.raw`newRaft(?!\()|\[logterm: \d|\balarm raised\b`,
     String.raw`failed to (?:heartbeat to|appendEntries|make requestVote)|Completed transition to`,
     "JetStream cluster (?:new|no) .{0,20}leader|Self is new JetStream|entering leader state",
-    // SeaweedFS with its default library, goraft, which has no patterns.
+    // SeaweedFS's default library, goraft. We recognise its lines, but have no patterns to read
+    // them.
     String.raw`\.go:\d+\]? (?:leader change event|current cluster leader):| becomes leader\.`,
   ].join("|"),
   "i",
 );
 
-/** With the words that other programs also use for their leases. */
+/** Phrases typical of Raft, including some that other programs log for lease-based elections. */
 export const RAFT_WORDS = new RegExp(
   [
     OWN_WORDS.source,
     "(?:Started|Stopped) leading",
-    // Not the holder of a lease in Kubernetes.
+    // The lookbehind excludes Kubernetes components that have acquired a lease.
     String.raw`\b(?:entering|became) leader\b(?<!(?:_[\da-f-]{36}|LeaderElection.{0,200}) \w+ \w+)`,
   ].join("|"),
   "i",

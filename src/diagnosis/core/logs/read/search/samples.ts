@@ -1,20 +1,22 @@
-/** Picks lines at even distances, for the readers that follow the times of all lines of a log. */
+/**
+ * Picks evenly spaced lines, so that a log's timestamps can be tracked without parsing every line.
+ */
 import type { UnwrappedLine } from "../wrappers/unwrap.ts";
 import { LINE_END } from "./word-search.ts";
 
 export const SAMPLE_BYTES = 65_536;
-/** A time of day this near a line's beginning, and the date before it. */
+/** How far into a line a timestamp is sought, and the lengths of its date and its time of day. */
 const STAMP = { within: 100, date: "2026-01-05T".length, clock: "10:00:00".length } as const;
 const DECODER = new TextDecoder();
 
-/** Where the line begins that ends at `end`, after its line end. */
+/** The start of the line that ends at `end`, which is the offset just after its newline. */
 export function lineBefore(bytes: Uint8Array, end: number): number {
   return bytes.subarray(0, end - 1).lastIndexOf(LINE_END) + 1;
 }
 
 /**
- * Where the sample ends that follows `last`, which ends at `end`. Parsing is slow, so of samples
- * from one writer whose times rise as text only the last is taken.
+ * The end offset of the next sample after the line `last`, which ends at `end`. Parsing is slow, so
+ * in a single writer's log it skips ahead for as long as the timestamps rise when compared as text.
  */
 export function nextSample(
   bytes: Uint8Array,

@@ -1,21 +1,26 @@
-/** Runs an automaton over bytes, as fast as an engine can. */
+/**
+ * Runs the word search's automaton over bytes. Every byte of a log passes here, so speed is all.
+ */
 
 export const LINE_END = 10;
-/** Each state has a row with an entry for each byte. At 256, rows would share places in a cache. */
+/**
+ * The length of a state's row in the transition table, which has an entry for each byte value. It
+ * is padded beyond 256 so that rows don't collide in the CPU cache.
+ */
 export const ROW = 272;
-/** It fits into the processor's cache, beside the automaton. */
+/** The number of bytes scanned at a time, chosen to fit into the CPU cache with the automaton. */
 const WINDOW = 262_144;
 const LANES = 4;
 
-/** Gets the position of each byte at which a word ends, in their order, and the state reached. */
+/** Called for each match in order, with the offset of its last byte and the state reached. */
 type OnHit = (at: number, state: number) => void;
 
 interface Automaton {
-  /** By row and byte the next row. A line end leads to the same row from all. */
+  /** The transition table: `next[row + byte]` is the next row. A newline resets the search. */
   readonly next: Int32Array;
   /**
-   * Where a word ends, `next` has this plus the number of the state. No byte leads out of the
-   * entries from here on, so one look tells of four steps.
+   * Marks a match: where a word ends, `next` holds `trap` plus the state's number. Every step from
+   * there leads to `trap` again, so one check after four steps is enough.
    */
   readonly trap: number;
 }
@@ -26,13 +31,17 @@ export function emptyAutomaton(states: number): Automaton {
 }
 
 /**
- * Each step waits for the one before it, so four lanes of lines side by side take little longer
- * than one. The bytes are copied: loops over constant arrays are twice as fast.
+ * Creates a scanner that searches four parts of its input, called lanes, side by side. Each table
+ * lookup must wait for the previous one, so four lanes take little longer than one. The input is
+ * copied into a fixed array, which makes the loops twice as fast.
  */
 export function createScanner(automaton: Automaton): (bytes: Uint8Array, onHit: OnHit) => void {
   const { next, trap } = automaton;
   const window = new Uint8Array(WINDOW);
-  /** Pairs of position and state. Those of a lane begin at twice its start, and end at `ends`. */
+  /**
+   * The matches, as pairs of offset and state. A lane's pairs begin at twice its start offset, and
+   * end at `ends[lane]`.
+   */
   const hits = new Int32Array(2 * WINDOW);
   const ends = new Int32Array(LANES);
   const rows = new Int32Array(LANES);
@@ -75,8 +84,8 @@ export function createScanner(automaton: Automaton): (bytes: Uint8Array, onHit: 
 }
 
 /**
- * Returns a function that takes four lanes `length` bytes on from their starts. The steps are
- * written out, because engines inline only so much, and calls would take half as long again.
+ * Returns a function that advances all four lanes by `length` bytes. The steps are unrolled by
+ * hand, because engines limit inlining, and calls would take 50% longer.
  */
 function createLanes(
   view: DataView,

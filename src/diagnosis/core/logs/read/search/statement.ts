@@ -1,10 +1,10 @@
-/** Remembers what lines that differ only in digits have said, so that it is worked out once. */
+/** Caches what was parsed from one logging statement, whose lines differ only in digits. */
 import { AlikeMessages } from "../first-match.ts";
 import type { KeptFact, LineSigns, LogSystem, OwnedFact } from "../log-fact.ts";
 import type { KnownFact } from "../records/kept-facts.ts";
 import type { LineFacts } from "../systems/index.ts";
 
-/** What one message has given, each with what it depends on. */
+/** The cached results for one exact message, with the inputs from which they were computed. */
 export class Repeat {
   product: string | undefined;
 
@@ -17,17 +17,19 @@ export class Repeat {
   kept: KeptFact[] = [];
 }
 
-/** Enough for a message about each of two members of five. */
+/** The number of distinct messages cached per statement: enough for every pair of five members. */
 const REPEATS_LIMIT = 25;
 
 export class Statement extends AlikeMessages {
-  /** By their places in the last line. */
+  /** The facts of this statement's previous line, in order. The next line probably has the same. */
   readonly lastFacts: KnownFact[] = [];
-  /** These don't depend on digits. */
+  /** This and the next two fields cache tests whose results don't depend on digits. */
   hasRaftWords: boolean | undefined;
   isTruncatedLine: boolean | undefined;
   isFatal: boolean | undefined;
-  /** Absent once it is clear that most messages are new, as those with a term are. */
+  /**
+   * The cached results by exact message. Dropped if most messages are new, as those with terms are.
+   */
   #repeats: Map<string, Repeat> | undefined = new Map();
   #lines = 0;
 

@@ -1,6 +1,6 @@
 /**
- * Finds the lines that contain any of many words, in one pass over bytes that are never decoded.
- * This is Aho and Corasick's automaton, with numbers as one letter.
+ * Finds the lines that contain any of many words, in one pass over undecoded bytes. It uses an
+ * Aho-Corasick automaton that treats a whole number as one symbol.
  */
 import { LINE_END, ROW, createScanner, emptyAutomaton } from "./scanner.ts";
 
@@ -10,10 +10,10 @@ export { LINE_END };
 export type MarkedWords = readonly [mark: number, words: readonly string[]];
 
 export interface MarkedLine {
-  /** Among the lines that were searched, counting from 0. */
+  /** The line's index in its block, counting from 0. */
   readonly index: number;
   readonly from: number;
-  /** Where its line end is. */
+  /** The offset of the line's newline. */
   readonly to: number;
   readonly marks: number;
 }
@@ -28,9 +28,12 @@ export interface FoundLines {
 const END_MARK = 1 << 30;
 const NUMBER = "#".charCodeAt(0);
 const NUMBER_BYTES = Array.from("0123456789.#", (letter) => letter.charCodeAt(0));
-/** The backslashes of nested JSON, and the first bytes of no-break spaces and smart quotes. */
+/**
+ * Bytes that the search ignores: backslashes, and the lead bytes of no-break spaces and smart
+ * quotes.
+ */
 const SKIPPED = [0x5c, 0xc2, 0xe2, 0x80];
-/** Their last bytes count as a space and as quotation marks. */
+/** Maps the last bytes of no-break spaces and smart quotes to their ASCII equivalents. */
 const ALIKE = [
   { byte: 0xa0, same: 0x20 },
   { byte: 0x9c, same: 0x22 },
@@ -38,7 +41,7 @@ const ALIKE = [
 ] as const;
 
 interface Prefix {
-  /** Its last one. */
+  /** The last byte of the prefix. */
   readonly letter: number;
   readonly next: Prefix[];
   marks: number;
@@ -52,7 +55,8 @@ export class WordSearch {
     const { root, size } = treeOf([...all, [END_MARK, ["\n"]]]);
     const { next, trap } = emptyAutomaton(size);
     const marks = new Int32Array(size);
-    // `fallback`: the row of the longest other prefix that this one ends with.
+    // Fill the table breadth first. `fallback` is the row of the longest shorter prefix that this
+    // prefix ends with.
     const queue = [{ prefix: root, fallback: 0, endsInNumber: false }];
     const fill = ({ prefix, fallback, endsInNumber }: (typeof queue)[0], row: number): void => {
       next.copyWithin(row, fallback, fallback + ROW);
@@ -79,7 +83,7 @@ export class WordSearch {
     this.#marks = marks;
   }
 
-  /** `bytes`: whole lines, each with its line end. */
+  /** Finds the lines with search words. `bytes` must end with a newline. */
   linesIn(bytes: Uint8Array): FoundLines {
     const marked: MarkedLine[] = [];
     const marksOf = this.#marks;

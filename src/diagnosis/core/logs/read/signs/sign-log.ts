@@ -11,22 +11,24 @@ import { CLOCK_ERROR_MS } from "../times.ts";
 import type { Sign } from "./sign.ts";
 
 interface SignLine extends Omit<LoggedSign, "count" | "isMixed" | "spanMs" | keyof Wording> {
-  /** The whole line, and its message with its error. */
+  /** The whole line. `said` is only its message, with any error field appended. */
   readonly text: string;
   readonly said: string;
 }
 
-/** A run lasts a second. Beyond `EXACT_RUNS` of the same sign, runs get ever longer. */
+/** The first this many runs of a repeated sign last a second each. Later runs get ever longer. */
 const EXACT_RUNS = 200;
 const TEXT_LIMIT = 2_000;
-/** The messages of about so many repeats are compared: a flood goes on as it has begun. */
+/** Only about this many repeats are checked for a different message, as a flood rarely changes. */
 const COMPARED = 50;
 const RECENT_KEYS = 24;
 
 interface Runs {
   last: LoggedSign;
   count: number;
-  /** How often its writer had made a new beginning by then. */
+  /**
+   * How often the writer had started, reconnected or changed its leader when the last run began.
+   */
   turn: number;
 }
 
@@ -37,15 +39,15 @@ interface RecentKey extends Pick<Sign, "kind" | "peer"> {
 }
 
 export class SignLog {
-  /** File by file, in the order of their lines. */
+  /** One record for each run of repeats, file by file and in line order. */
   readonly signs: SignRecord[] = [];
-  /** Grows with each sign, also with a repeat. */
+  /** The number of signs so far, including repeats. */
   count = 0;
   readonly #runs = new Map<string, Runs>();
   readonly #turns = new Map<string, number>();
   readonly #recent: RecentKey[] = [];
 
-  /** Returns whether its writer has never logged this sign before. */
+  /** Stores a sign, or counts it as a repeat. Returns true if its writer never logged it before. */
   add(logged: SignLine): boolean {
     const { sign, source, time } = logged;
     const { settings } = sign;
@@ -83,7 +85,7 @@ export class SignLog {
     return runs === undefined;
   }
 
-  /** A key that was used lately is much quicker to look up than a new string. */
+  /** A cached `keyOf`. A map finds a string that it has seen much faster than a newly built one. */
   #keyOf(sign: Sign, source: string): string {
     const { kind, peer, group } = sign;
     if (group !== undefined) return keyOf(sign, source);
@@ -96,26 +98,28 @@ export class SignLog {
     return key;
   }
 
-  /** What follows a start or a reconnection is no repeat of what came before. */
+  /**
+   * Ends a source's runs of repeats if the fact is a start, a reconnection or a change of leader.
+   */
   notice(source: string, { type }: KeptFact): void {
     if (type === "started" || type === "reconnected" || type === "follows")
       this.#turns.set(source, (this.#turns.get(source) ?? 0) + 1);
   }
 }
 
-/** The same for a sign's repeats. */
+/** A key that is equal for a sign and its repeats. */
 function keyOf(sign: Sign, source: string): string {
   const { kind, peer, writer, group, detail, fault, isOver, isOwn, isFatal, settings } = sign;
-  // The ports of incoming connections are new each time.
+  // Ignore ephemeral ports, which differ for each incoming connection.
   const other = peer?.replace(/:\d{5}$/, "");
   const whom = `${source}\n${writer}\n${other}\n${group}`;
-  // Fatal lines are alike whatever they say, but one with a reason is no repeat of one without.
+  // Fatal lines count as repeats even if their reasons differ, unless only one gives a reason.
   const said = isFatal ? detail !== undefined : detail;
   const what = settings === undefined ? `${isFatal} ${said} ${fault}` : JSON.stringify(settings);
   return `${kind} ${isOver} ${isOwn} ${sign.basis} ${whom}\n${what}`;
 }
 
-/** Without a stack trace. The end of an error says most, so the middle is cut. */
+/** Drops a line's stack trace, and cuts a long line in the middle: an error's end says the most. */
 export function shortened(text: string, limit = TEXT_LIMIT): string {
   const line = text.replace(/,"stacktrace":"(?:[^"\\]|\\.)*"/, "");
   if (line.length <= limit) return line;

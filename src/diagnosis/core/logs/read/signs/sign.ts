@@ -1,4 +1,7 @@
-/** What a telling line says about a problem. Members are named as the line names them. */
+/**
+ * A *sign* is what one log line says about a problem. This file has its type, and helpers for the
+ * patterns that find signs. Members are named as the line names them.
+ */
 import type {
   Basis,
   MemberSettings,
@@ -8,52 +11,59 @@ import type {
 import type { LinkFault } from "../../../../../core/stream/protocol/index.ts";
 
 export interface Sign extends Particulars {
-  /** `settings` only tells paths and addresses; `leads` and `added` are kept as evidence. */
+  /**
+   * The kind of problem. `settings` only carries paths and addresses, and `leads` and `added` are
+   * only evidence about other problems.
+   */
   readonly kind: ProblemKind | "settings" | "leads" | "added";
   /**
-   * The other member that the line is about: its id, name or address. Absent: the writer. Empty:
-   * the line doesn't say who.
+   * The id, name or address of the member that the line is about. It is absent if the line is about
+   * its writer, and empty if it is about an unnamed member.
    */
   readonly peer?: string | undefined;
-  /** It happened to the writer, and `peer` is only the other end. */
+  /** The writer has the problem, and `peer` is only the other end of the connection. */
   readonly isOwn?: true;
   /** `peer` is certainly a member, even if no other line names it. */
   readonly isMember?: true;
   /** The line says that the problem is over. */
   readonly isOver?: true;
   /**
-   * Absent if the line states the problem. From strong to weak: `inferred`, it follows from the
-   * line; `hinted`, the line has harmless causes too; `symptom`, any problem may cause the line;
-   * `supporting`, the line is only quoted beside another.
+   * How strong the evidence is. Absent if the line states the problem; otherwise, strongest first:
+   * - `inferred`: the problem follows from the line.
+   * - `hinted`: the line also has harmless causes.
+   * - `symptom`: any problem may cause the line.
+   * - `supporting`: the line is only quoted next to other evidence.
    */
   readonly basis?: Exclude<Basis, "stated"> | "symptom" | "supporting";
   /** Only a leader writes such a line. */
   readonly isOfLeader?: true;
-  /** It counts only in lines that show no leader, as a paste: whole logs have better signs. */
+  /**
+   * The sign counts only if the logs show no leader, as in an excerpt. Full logs have better signs.
+   */
   readonly needsNoLeader?: true;
-  /** It is only a hint unless `peer` is a known member: clients cause such lines too. */
+  /** The sign is only a hint unless `peer` is a known member, as clients cause such lines too. */
   readonly needsMember?: true;
-  /** It counts only if its writer was down: a second process that fails harms nobody. */
+  /** The sign counts only if its writer was down. A duplicate process that fails is harmless. */
   readonly needsDowntime?: true;
-  /** It counts only if its writer has none of these addresses, which spaces separate. */
+  /** A space-separated list of addresses. The sign is ignored if its writer has one of them. */
   readonly unlessAt?: string;
-  /** It tells of the last probe, which may be older than a reconnection. */
+  /** The line reports the last probe's result, so it may still appear after a reconnection. */
   readonly lags?: true;
   /** The line has no time of its own, and got that of the line before. */
   readonly isUndated?: boolean;
-  /** It lasts until the member is restarted, however long the log is silent. */
+  /** The problem lasts until the member restarts, even if it is never logged again. */
   readonly isLasting?: true;
-  /** It is over once it has not been logged for a while, whatever its kind says. */
+  /** The problem ends when it hasn't been logged for a while, whatever the rule for its kind. */
   readonly fades?: true;
   readonly fault?: LinkFault | undefined;
   readonly settings?: MemberSettings;
   /** The Raft group, in logs that have many. */
   readonly group?: string | undefined;
-  /** No other line may name that group. */
+  /** Registers `group` with the history, because this may be the only line that names it. */
   readonly namesGroup?: true;
-  /** Its `detail` only repeats in short what another line says. */
+  /** The sign's `detail` only summarises what another line says. */
   readonly isSummary?: true;
-  /** Whom the line names as its writer's leader. */
+  /** The writer's leader, if the line names it. */
   readonly leader?: string | undefined;
   /** Who wrote the line, if it says so. */
   readonly writer?: string | undefined;
@@ -63,34 +73,40 @@ export function isHint({ basis }: Sign): boolean {
   return basis === "hinted" || basis === "symptom";
 }
 
-/** It may stand alone, but doesn't state the problem. */
+/** Whether the sign suggests a problem by itself, without stating it outright. */
 export function isProbable(sign: Sign | undefined): boolean {
   return sign?.basis !== undefined && sign.basis !== "supporting";
 }
 
-/** The value of the first of these fields, or of these `key=value` pairs, that has one. */
+/**
+ * Looks up keys in a line's fields and `key=value` pairs, and returns the first non-empty value.
+ */
 export type ValueOf = (...keys: readonly string[]) => string | undefined;
 
 export interface TellingLine {
-  /** The kind that the sample shows, and a line as the system writes it. A test reads them all. */
+  /** An example line, and the kind of sign that it must give. A test checks every example. */
   readonly sample: readonly [kind: Sign["kind"], line: string];
-  /** Every such line has one of these, and only those are parsed. `#` stands for any number. */
+  /** A line is parsed only if it contains one of these words. `#` stands for any number. */
   readonly words: readonly string[];
-  /** For the message. If there is a field `error`, `err` or `alarm`, it follows after a colon. */
+  /**
+   * Matched against the message, with any `error`, `err` or `alarm` field appended after a colon.
+   */
   readonly pattern: RegExp;
-  /** `found`: that whole text, then the pattern's groups. */
+  /** Builds the line's signs. `found` has the whole message, then the pattern's capture groups. */
   readonly read: (found: readonly string[], valueOf: ValueOf) => readonly Sign[];
 }
 
 interface Row extends Pick<TellingLine, "pattern"> {
-  /** By default, the longest plain words that each alternative of the pattern requires. */
+  /** The search words. By default, the longest literal text in each alternative of the pattern. */
   readonly words?: readonly string[];
   readonly sample: string;
-  /** What it says beyond its kind, as a new object; or all of its signs, which may be none. */
+  /** Returns either the sign's other fields, as a new object, or a complete list of signs. */
   readonly read?: (found: readonly string[], valueOf: ValueOf) => Partial<Sign> | readonly Sign[];
 }
 
-/** A row of a system's table. Its sign is of this kind, unless `read` names another. */
+/**
+ * Defines a pattern for a line that reports a problem of this `kind`. `read` may override the kind.
+ */
 export function tellsOf(kind: Sign["kind"], { sample, words, pattern, read }: Row): TellingLine {
   const signsOf: TellingLine["read"] = (found, valueOf) => {
     const told = read?.(found, valueOf) ?? {};
@@ -103,7 +119,7 @@ export function tellsOf(kind: Sign["kind"], { sample, words, pattern, read }: Ro
 
 function wordsIn({ source }: RegExp): readonly string[] {
   let rest = source.replaceAll(/\\.|\[(?:\\.|[^\]])*\]/g, ".");
-  // What stands in a group may be optional, or one of several choices.
+  // Leave out groups, because their text may be optional or one of several alternatives.
   while (rest.includes("(")) rest = rest.replaceAll(/\([^()]*\)/g, ".");
   return rest.split("|").map((choice) => {
     const pieces = choice.split(/.[?*{]|[^\w -]/).map((piece) => piece.trim());
@@ -134,23 +150,23 @@ const CERTIFICATE_FAULTS: readonly (readonly [string, RegExp])[] = [
   ],
 ];
 
-/** Ports from here on are mostly those of outgoing connections. */
+/** The first ephemeral port. Ports from here on mostly belong to outgoing connections. */
 export const FIRST_CLIENT_PORT = 32_768;
-/** The address that an error was dialling. */
+/** Captures the address or host from a Go `dial tcp` error. */
 const DIALLED = /dial tcp (?:\S+->)?(\S+:\d+):|dial tcp: lookup ([^\s:]+)/;
 
-/** The name that a certificate lacks. */
+/** Captures the host name that a certificate should have had, from a TLS error. */
 const WANTED_NAME = /(?:, not|wanted to match) ([\w.:-]{0,99}\w)/;
 
-/** What the error of a connection to `peer` means. */
+/** Turns the error of a connection to `peer` into a sign. */
 export function failedConnection(peer: string | undefined, error: string): Sign {
   const [, hostAndPort, host] = DIALLED.exec(error) ?? [];
   const about = { peer: peer ?? hostAndPort ?? host, address: hostAndPort ?? host };
   if (/cluster ID mismatch/i.test(error)) return { kind: "other-cluster", ...about };
-  // The writer has closed its own end.
+  // The writer closed the connection itself, so this doesn't show that the peer is down.
   if (/nats: connection closed|transport shutdown/.test(error))
     return { kind: "unreachable", ...about, fault: "closed", basis: "supporting" };
-  // It has answered.
+  // The peer answered, so the problem is one of membership rather than of the network.
   if (error.includes("failed to find local node"))
     return { kind: "not-a-member", ...about, isOwn: true, basis: "hinted" };
   const detail = CERTIFICATE_FAULTS.find(([, pattern]) => pattern.test(error))?.[0];
@@ -165,14 +181,14 @@ export function failedConnection(peer: string | undefined, error: string): Sign 
   return { kind: "unreachable", ...about, fault };
 }
 
-/** `10.0.0.1:2380` of `https://10.0.0.1:2380`, or of the first URL in a list. */
+/** The host and port of the first URL in `urls`, such as `10.0.0.1:2380`. */
 export function addressIn(urls: string | undefined): string | undefined {
   return (
     /\w+:\/\/(?:[^\s,/"@]*@)?((?:\[[^\s\]]+\])?[^\s,/"\]]*)/.exec(urls ?? "")?.[1] || undefined
   );
 }
 
-/** A setting of the writer, or of `peer`. */
+/** A sign that carries one setting of the writer, or of `peer`. Empty if there is no value. */
 export function setting(
   key: keyof MemberSettings,
   value: string | undefined,
@@ -182,7 +198,7 @@ export function setting(
   return value === undefined ? [] : [{ kind: "settings", settings: { [key]: value }, ...about }];
 }
 
-/** In a file that mixes several members, only the line itself says who wrote it. */
+/** Extends a pattern so that its signs name their writer, for files that mix several members. */
 export function withWriter(writerOf: (said: string, valueOf: ValueOf) => string | undefined) {
   return (line: TellingLine): TellingLine => ({
     ...line,
@@ -193,13 +209,16 @@ export function withWriter(writerOf: (said: string, valueOf: ValueOf) => string 
   });
 }
 
-/** A crash, if the line is fatal. */
+/** A crash with `detail` as its reason. It counts only if the line turns out to be fatal. */
 export function lastWords(detail: string): Sign {
   const isPortTaken = detail.includes("address already in use");
   return { kind: "crash", detail, ...(isPortTaken && { needsDowntime: true }) };
 }
 
-/** systemd's word that a server has died. `units`: a pattern; `unit`: one of them, as a sample. */
+/**
+ * The pattern for systemd's report that a server has died. `units` is a regular expression for the
+ * unit names, and `unit` is one such name for the example.
+ */
 export function exitOf(units: string, unit: string): TellingLine {
   const how = String.raw`code=(?:exited, status=[1-9]|dumped|killed, status=9)\S*`;
   return tellsOf("crash", {

@@ -1,4 +1,6 @@
-/** Finds what one line says about problems: by the tables of telling lines, and by its facts. */
+/**
+ * Finds the signs of problems in one line, from the systems' patterns and from the line's facts.
+ */
 import { withoutRecord } from "../wrappers/cut-record.ts";
 import { isObject, mapSome } from "../../../../../core/base/index.ts";
 import { KINDS } from "../../../../../core/problems/index.ts";
@@ -11,7 +13,7 @@ import type { UnwrappedLine } from "../wrappers/unwrap.ts";
 import { type Sign, type TellingLine, type ValueOf, failedConnection } from "./sign.ts";
 import type { Statement } from "../search/statement.ts";
 
-/** The level of a line after which the process exits, in each way to write it. */
+/** Matches a fatal log level, after which the process exits, in every known format. */
 const FATAL = new RegExp(
   // In a store's export, quotation marks and tabs are escaped.
   String.raw`level(?:[\\"“”]{1,16}: ?[\\"“”]{1,16}|=)(?:fatal|d?panic)|(?:^|[\dZ.…] )[CF] \| |` +
@@ -20,22 +22,25 @@ const FATAL = new RegExp(
 );
 const DYING =
   /^(?:panic: |fatal error: )|Error (?:starting agent|initializing (?:core|storage|listener))/;
-/** A line names its logger near its beginning. */
+/** How many characters at the start of a line are searched for the logger's name. */
 const LOGGER_LETTERS = 2_000;
-/** In hashicorp/raft. Any member of etcd may fail "to heartbeat" on a stream. */
+/**
+ * Errors that only a hashicorp/raft leader logs. Any etcd member may fail "to heartbeat" on a
+ * stream.
+ */
 const REPLICATING = /^failed to (?:heartbeat|appendEntries) to\b/i;
-/** The writer has ended the connection itself: it stops, or has removed the peer. */
+/** Errors that mean that the writer closed the connection, as it stopped or removed the peer. */
 const CANCELED = /context canceled|\(net\/http: request canceled\)/;
 const TIME = /\d:\d\d:\d\d|"ts": ?\d|_TIMESTAMP/;
 const PAIR = /\s([\w-]+)=(?:"((?:[^"\\]|\\.)*)"|(\S*))/g;
 
-/** A whole line, and which words it has. */
+/** A whole line, with the marks that the word search gave it. */
 interface MarkedText {
   readonly text: string;
   readonly marks: number;
 }
 
-/** `known`: the system that this writer's earlier lines are of. */
+/** Returns a line's signs, if any. `known` is the system of the writer's earlier lines. */
 export function signsIn(
   { text, marks }: MarkedText,
   line: UnwrappedLine,
@@ -53,7 +58,7 @@ export function signsIn(
     const kept = keptOf(told.signs, text, line);
     if (kept.length > 0) return { signs: kept, system: told.system, said };
   }
-  // The word of a fatal level may be part of any other line.
+  // Fall back on the facts. This includes lines that only mention a word such as "fatal".
   const signs = mapSome(facts, (owned) => ownedSignOf(owned, said));
   return signs.length > 0 ? { signs, system: undefined, said } : undefined;
 }
@@ -66,7 +71,9 @@ function saidIn(line: UnwrappedLine): string {
   return error === undefined ? message : `${message}: ${error}`;
 }
 
-/** A crash counts only in a fatal line, in which all other signs are fatal too. */
+/**
+ * Marks the signs of a fatal line as fatal. In other lines, drops crashes unless they are lasting.
+ */
 function keptOf(told: readonly Sign[], text: string, line: UnwrappedLine): readonly Sign[] {
   const signs = told.map(withPeer);
   const known: Partial<Statement> = line.alike ?? {};
@@ -77,12 +84,12 @@ function keptOf(told: readonly Sign[], text: string, line: UnwrappedLine): reado
   return signs.map((sign) => (sign.kind === "settings" ? sign : { ...sign, isFatal, isUndated }));
 }
 
-/** A line that should name a peer and doesn't is still not about its writer. */
+/** Turns a `peer` that wasn't found into "", so that the sign isn't blamed on the writer. */
 function withPeer(sign: Sign): Sign {
   return "peer" in sign && sign.peer === undefined ? { ...sign, peer: "" } : sign;
 }
 
-/** Whether the line by itself tells of a problem in a system that we know. */
+/** Whether the line alone is enough to show a problem in a supported system. */
 export function tellsOfProblem(
   text: MarkedText,
   line: UnwrappedLine,
@@ -99,7 +106,10 @@ function mayStandAlone({ basis }: Sign): boolean {
   return basis !== "supporting";
 }
 
-/** A writer's first lines, such as one about a signal, may have passed for another system's. */
+/**
+ * The systems whose patterns are tried on a line. Unless the line has facts, all are tried: the
+ * writer's first lines, such as one about a signal, may have suggested the wrong system.
+ */
 function systemsToTry(
   known: LogSystem | undefined,
   facts: readonly OwnedFact[],
@@ -142,8 +152,8 @@ function valuesOf(said: string, fields: UnwrappedLine["fields"]): ValueOf {
 }
 
 /**
- * What the history must know of a sign. `isNew`: its writer has not logged it before. `isFirst`:
- * nor anything else about Raft.
+ * The facts that a sign implies. `isNew` says that the writer has not logged this sign before, and
+ * `isFirst` that it has logged nothing about Raft at all.
  */
 export function factsOfSign(
   sign: Sign,
@@ -155,7 +165,7 @@ export function factsOfSign(
   else if (isFirst && kind !== "settings" && mayStandAlone(sign)) facts.push({ type: "mentions" });
   if (isNew && kind === "other-cluster") facts.push({ type: "met-stranger" });
   if (kind === "forced-cluster") facts.push({ type: "forced" });
-  // A runtime gives no time, and the log may have been quiet for hours before.
+  // A runtime's panic has no timestamp, and may come hours after the previous line.
   if (isFatal && !needsDowntime)
     facts.push({ type: "trouble", trouble: "crashed", ...(isUndated && { mayBeLater: true }) });
   const member = writer !== undefined && { member: writer };
@@ -165,11 +175,11 @@ export function factsOfSign(
   return owned;
 }
 
-/** What every system's facts say about problems, without a table of its own. */
+/** The sign that a fact implies in any system, with the fact's writer and group. */
 function ownedSignOf({ fact, member: writer, group }: OwnedFact, said: string): Sign | undefined {
   const sign = signOf(fact, said);
   if (sign === undefined) return undefined;
-  // Connections and processes serve all groups.
+  // Other signs get no group, because connections and processes are shared by all groups.
   const isOfGroup = sign.kind === "no-majority" || sign.kind === "leads";
   return Object.assign(sign, { writer, group: isOfGroup ? group : undefined });
 }
@@ -182,10 +192,10 @@ function signOf(fact: LogFact, said: string): Sign | undefined {
   if (fact.type !== "trouble") return undefined;
   const { trouble, other: peer, forMs } = fact;
   if (trouble === "lost-connection" && peer !== undefined) {
-    // An address may be that of a client, or another name of a known member.
+    // An id proves that the peer is a member. An address could be a client's, or a member's alias.
     const sign = failedConnection(peer, said);
     const isId = /^[0-9a-f]{12,16}$/.test(peer) || sign.detail === "turned away";
-    // The system's table knows when a closed connection means nothing.
+    // A system's pattern leaves `loss` undefined where a closed connection is harmless.
     const isIdle = sign.fault === "closed" ? fact.loss === undefined : CANCELED.test(said);
     const role = REPLICATING.test(said) && { isOfLeader: true };
     return Object.assign(

@@ -1,11 +1,11 @@
-/** Telling lines that the operating system or Go's runtime gives to any program. */
+/** Patterns for errors from the operating system or the Go runtime, which any program may log. */
 import { type TellingLine, lastWords, tellsOf } from "../signs/sign.ts";
 
 export const ANY_SYSTEM: readonly TellingLine[] = [
   tellsOf("disk-full", {
     sample: 'failed to commit logs: error="write raft.db: no space left on device"',
     words: ["o space left", "enough space on the"],
-    // Linux says the same when it runs out of file watches.
+    // Exclude inotify: Linux also reports "no space left" when it runs out of file watches.
     pattern:
       /^(?!.*(?:inotify|watch)).*(?:[Nn]o space left on device|not enough space on the disk)/,
   }),
@@ -17,7 +17,7 @@ export const ANY_SYSTEM: readonly TellingLine[] = [
     read: ([detail]) => ({ detail, isFatal: true }),
   }),
   tellsOf("crash", {
-    // Counts only if the line is fatal.
+    // This pattern matches any message, but the crash counts only if the line is fatal.
     sample: "panic: runtime error: index out of range [3] with length 3",
     words: [
       ..."panic fatal FATAL FTL PANIC EMER".split(" "),

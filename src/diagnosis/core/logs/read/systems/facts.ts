@@ -1,4 +1,4 @@
-/** What the systems' tables of facts are made of. */
+/** Helpers for writing the patterns that turn a system's log lines into facts. */
 import type { JsonObject } from "../../../../../core/base/index.ts";
 import type { LinePattern, LogFact, LogRole, Loss, OwnedFact } from "../log-fact.ts";
 
@@ -10,7 +10,7 @@ export function owned(facts: Facts, member?: string, group?: string): readonly O
   return facts.map((fact: LogFact) => ({ fact, member, group }));
 }
 
-/** A line that names neither its writer nor a group. Without `factsOf` it is routine. */
+/** A pattern for a line that names no writer or group. Without `factsOf`, the line is ignored. */
 export function line(pattern: RegExp | string, factsOf: FactsOf = () => []): LinePattern {
   return { pattern: new RegExp(pattern), read: (found, fields) => owned(factsOf(found, fields)) };
 }
@@ -22,7 +22,7 @@ export const LOST_MAJORITY: LogFact = { type: "trouble", trouble: "lost-majority
 /** The name of a member that has only a number. */
 export const node = (id: string | undefined): string => `node ${id}`;
 
-/** Its id in one of many groups. */
+/** The name for a member's id within one of many Raft groups. */
 export const peer = (id = ""): string => `peer:${id}`;
 
 export function became(role: LogRole, term?: string): Extract<LogFact, { type: "role" }> {

@@ -1,4 +1,4 @@
-/** Every system whose logs are read. A new one is a file of patterns, and an entry here. */
+/** Lists the supported systems. To add one, write a file of patterns and add it to `SYSTEMS`. */
 import { memoizeWeak } from "../../../../../core/base/index.ts";
 import { type AlikeMessages, firstMatch } from "../first-match.ts";
 import type { Habits, LogSystem, OwnedFact } from "../log-fact.ts";
@@ -43,7 +43,7 @@ export const SYSTEMS: readonly LogSystem[] = [
   RABBITMQ,
 ];
 
-/** All of them, with this one first. */
+/** All systems, with `first` moved to the front. */
 export const systemsFrom = memoizeWeak((first: LogSystem) => [...new Set([first, ...SYSTEMS])]);
 
 export interface LineFacts {
@@ -57,7 +57,7 @@ interface Statement extends MaskedContent {
   readonly alike?: AlikeMessages | undefined;
 }
 
-/** Undefined if the line is not about Raft. */
+/** Parses a line with the first system that recognises it. Undefined if it isn't about Raft. */
 export function factsIn(line: Statement, systems: readonly LogSystem[]): LineFacts | undefined {
   const { message, fields, alike } = line.unmasked ?? line;
   for (const system of systems) {

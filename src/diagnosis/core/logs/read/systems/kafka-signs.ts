@@ -1,11 +1,11 @@
-/** The lines in which Kafka's controllers tell of a problem. */
+/** Patterns for the lines in which Kafka's controllers report a problem. */
 import { type TellingLine, tellsOf } from "../signs/sign.ts";
 import { node } from "./facts.ts";
 
-/** `[RaftManager id=1] `, before every line of Raft's, and after a thread or a class. */
+/** The prefix of every Raft message, `[RaftManager id=1] `. A thread or class may precede it. */
 export const MANAGER = String.raw`\[RaftManager (?:id|nodeId)=(\d+)\] `;
 
-/** The same, or what stands before the lines of a connection to the active controller. */
+/** Like `MANAGER`, but also matches the prefix of a connection to the active controller. */
 const TO_CONTROLLER = String.raw`\[(?:RaftManager|\w+ToController\w+) \w+=(\d+)[^\]]*\] `;
 
 export const KAFKA_SIGNS: readonly TellingLine[] = [
@@ -35,7 +35,7 @@ export const KAFKA_SIGNS: readonly TellingLine[] = [
     sample: "Leader sent a voter key (Optional[ReplicaKey(id=2)]) that doesn't match the local key",
     words: ["a voter key"],
     pattern: /sent a voter key(?: \S*\(id=(\d+))?.* doesn't match the local key(?: \(\D*(\d+))?/,
-    // A key is a node id and a directory id.
+    // A key is a node id and a directory id. If the node ids agree, the directory was reformatted.
     read: ([, peer, own]) =>
       peer !== undefined && peer === own
         ? { kind: "lost-data", detail: "reformatted", basis: "inferred" }
@@ -58,7 +58,7 @@ export const KAFKA_SIGNS: readonly TellingLine[] = [
     pattern: new RegExp(
       String.raw`${TO_CONTROLLER}(Error connecting to node ((\S+):\d+)) (?:\(id: (\d+))?`,
     ),
-    // A controller also calls itself, and is not its own peer.
+    // A controller also connects to itself. That failure doesn't mean that a peer is unreachable.
     read: ([, id, detail, address, peer, peerId]) =>
       peerId === id
         ? { kind: "not-joined", writer: node(id), detail, basis: "hinted" }
@@ -91,7 +91,7 @@ export const KAFKA_SIGNS: readonly TellingLine[] = [
     read: () => ({ detail: "id", isLasting: true }),
   }),
   tellsOf("not-joined", {
-    // A node that joins a dynamic quorum begins like this too, and then finds the leader.
+    // A healthy node that joins a dynamic quorum also starts with no voters, then finds the leader.
     sample: "INFO [RaftManager id=1] Starting voters are VoterSet(voters={})",
     pattern: new RegExp(String.raw`${MANAGER}Starting voters are VoterSet\(voters=\{\}`),
     read: () => ({ detail: "alone" }),
@@ -106,7 +106,7 @@ export const KAFKA_SIGNS: readonly TellingLine[] = [
   tellsOf("certificate", {
     sample: "javax.net.ssl.SSLHandshakeException: No subject alternative DNS name matching b found",
     words: ["No subject altern", "PKIX path"],
-    // Clients and other connections have the same errors.
+    // This is weak evidence, because connections that aren't Raft's cause the same errors.
     pattern: /SSLHandshakeException: (?:(No subject alt)|PKIX path (building)?)/,
     read: ([, name, authority]) => ({
       peer: "",
@@ -129,7 +129,7 @@ export const KAFKA_SIGNS: readonly TellingLine[] = [
     read: ([, id]) => ({ writer: node(id), basis: "inferred", needsNoLeader: true }),
   }),
   tellsOf("unreachable", {
-    // An idle connection is closed too.
+    // This is only supporting evidence, because Kafka also closes idle connections.
     sample: "INFO [RaftManager id=1] Node 2 disconnected.",
     words: ["Node # disconnected"],
     pattern: new RegExp(String.raw`${MANAGER}Node (\d+) disconnected`),
@@ -172,7 +172,7 @@ export const KAFKA_SIGNS: readonly TellingLine[] = [
     pattern: new RegExp(`${MANAGER}Election has timed out`),
     read: () => ({ detail: "timeouts" }),
   }),
-  // The rest count only in a paste: whole logs have better signs.
+  // The remaining patterns count only in pasted excerpts. Full logs have better evidence.
   tellsOf("not-joined", {
     sample:
       "INFO [BrokerLifecycleManager id=4] Unable to register the broker because the RPC got " +
@@ -185,7 +185,7 @@ export const KAFKA_SIGNS: readonly TellingLine[] = [
     read: ([, id, detail]) => ({ writer: node(id), detail, basis: "hinted" }),
   }),
   tellsOf("not-joined", {
-    // Until it has the metadata, for which it needs a leader, it lets only super users in.
+    // The authorizer admits only super users until it has loaded the metadata from a leader.
     sample: "org.apache.kafka.common.errors.AuthorizerNotReadyException",
     words: ["AuthorizerNotR"],
     pattern: /^org\.apache\.kafka\S+(AuthorizerNotReadyException)/,

@@ -15,10 +15,10 @@ import {
 } from "./facts.ts";
 import { KAFKA_SIGNS, MANAGER } from "./kafka-signs.ts";
 
-/** Before the lines of `controller.log`, which has none of Raft's own. */
+/** The prefix of the lines in `controller.log`, a file that has no `RaftManager` lines. */
 const CONTROLLER = String.raw`\[(?:QuorumController id=|Controller )(\d+)\] `;
 
-/** `self`: the member that logs it. */
+/** A pattern for a line whose prefix names its writer. `factsOf` gets that writer as `self`. */
 function raftLine(
   rest: string,
   factsOf: (words: readonly string[], self: string) => Facts,
@@ -32,7 +32,10 @@ function raftLine(
 
 const RESIGNED: LogFact = { type: "trouble", trouble: "resigned" };
 
-/** A node that isn't among the voters only observes: a broker, or a controller to be added. */
+/**
+ * Parses a list of voters. A writer that isn't in it is an observer: a broker, or a controller that
+ * has yet to be added.
+ */
 function voters(text: string, id: RegExp, self: string): readonly LogFact[] {
   const names = [...new Set(Array.from(text.matchAll(id), ([, each]) => node(each)))];
   if (names.length === 0) return [];
@@ -40,7 +43,7 @@ function voters(text: string, id: RegExp, self: string): readonly LogFact[] {
   return [{ type: "members", names: [...names, self], learners: [self], isObserver: true }];
 }
 
-/** `leader=2`, `leaderId=2`, `leader=host:9093 (id: 2 …)`. */
+/** Captures the leader's id from `leader=2`, `leaderId=2` or `leader=host:9093 (id: 2 …)`. */
 const LEADER = /leader(?:Id)?=(?:\S+ \(id: )?(\d+)/;
 const VOTED = /voted(?:Id=|Key=(?:Optional\[)?ReplicaKey\(id=)(\d+)/;
 const ROLES: Readonly<Record<string, LogRole>> = {
@@ -49,19 +52,19 @@ const ROLES: Readonly<Record<string, LogRole>> = {
   Prospective: "pre-candidate",
 };
 
-/** FollowerState(…, epoch=3, leader=2, …), Unattached(epoch=3, votedKey=ReplicaKey(id=2, …), …) */
+/** The facts of a transition to a state such as `FollowerState(…, epoch=3, leader=2, …)`. */
 function transition([state = "", values = "", from, fromTerm]: readonly string[]): LogFact[] {
   const term = Number(/epoch=(\d+)/.exec(values)?.[1]);
   const follower = { type: "role", role: "follower", term } as const;
   const id = state === "Follower" ? LEADER.exec(values)?.[1] : undefined;
   const expected: LogFact[] = id === undefined ? [] : [{ type: "expects", leader: node(id), term }];
-  // It has read this state from its disk.
+  // A transition from null means that the node has just started, and loaded its state from disk.
   if (from === "null") return [STARTED, follower, ...expected];
   const role = ROLES[state];
   if (role !== undefined) return [{ type: "role", role, term }];
   if (state === "Resigned") return [RESIGNED, follower];
   const isSameTerm = Number(fromTerm) === term;
-  // After a failed pre-vote it goes back to the leader that it has lost, and hears nothing.
+  // After a failed pre-vote, the node returns to its old leader without having heard from it.
   if (from === "Prospective" && isSameTerm) return id === undefined ? [follower] : expected;
   if (id !== undefined) return [follower, { type: "follows", leader: node(id), term }];
   if (from === "Follower" && isSameTerm) return [follower, { type: "follows" }];
@@ -119,12 +122,13 @@ const LINES: readonly LinePattern[] = [
     CONTROLLER,
   ),
   raftLine("Renouncing the leadership", () => [{ type: "noticed", leads: false }], CONTROLLER),
-  // Only a broker that uses ZooKeeper has this name. It is no member, but its start ends a crash.
+  // Only a ZooKeeper-based broker logs as `KafkaServer`. It isn't a Raft member, but its start
+  // shows that an earlier crash is over.
   line(/\[KafkaServer id=\d+\] started/, () => [
     { type: "started", isLate: true },
     { type: "client" },
   ]),
-  // The next transition says what came of these.
+  // Ignore these lines: the next state transition shows their outcome.
   raftLine(
     "(?:Attempting durable transition|Election (?:has timed|timed out|was not)|Re-elect|" +
       "Insufficient|Starting voters|Transitioning to|High watermark|Truncated to|Fully trunc|" +

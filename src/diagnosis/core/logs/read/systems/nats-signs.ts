@@ -1,12 +1,12 @@
-/** The lines in which nats-server tells of a problem. */
+/** Patterns for the lines in which nats-server reports a problem. */
 import { readDuration } from "../log-time.ts";
 import { type TellingLine, failedConnection, setting, tellsOf } from "../signs/sign.ts";
 
 /** The Raft group of JetStream's metadata. */
 export const META = "_meta_";
-/** `10.0.0.2:6222 - rid:8 - `; newer servers add what they know of the other end. */
+/** The prefix of a line about a route, `10.0.0.2:6222 - rid:8 - `. Newer servers add details. */
 export const ROUTE = String.raw`^(\S+:\d+) - rid:\d+ - (?:.* - )?`;
-/** Newer servers end it with the other one's name. */
+/** The line about a closed route. Newer servers append the remote server's name. */
 export const CLOSED_ROUTE = new RegExp(
   String.raw`${ROUTE}Router connection closed: (Client Closed|Read Error|Stale|Write)` +
     String.raw`(?:.* Remote: (\S+)$)?`,
@@ -14,7 +14,8 @@ export const CLOSED_ROUTE = new RegExp(
 
 export const NATS_SIGNS: readonly TellingLine[] = [
   tellsOf("unreachable", {
-    // The route that replaces it is logged without a name, so nothing would end the problem.
+    // Blame the address rather than the name. A new route is logged without the name, so a problem
+    // under that name would never end.
     sample: "[INF] 10.0.0.2:6222 - rid:8 - Router connection closed: Read Error - Remote: b",
     words: [" - Remote: "],
     pattern: CLOSED_ROUTE,
@@ -33,11 +34,11 @@ export const NATS_SIGNS: readonly TellingLine[] = [
     sample: '[ERR] 10.0.0.2:6222 - rid:8 - Remote server has a duplicate name: "a"',
     words: ["a duplicate name"],
     pattern: /(Remote server has a duplicate name.*)/,
-    // Either server may be the one that has the name twice.
+    // Blame no particular server, because either of the two may have the wrong name.
     read: ([, detail]) => ({ detail, peer: "", needsNoLeader: true }),
   }),
   tellsOf("behind", {
-    // Each is routine for a while after a start.
+    // These warnings are normal for a while after a start.
     sample: `[WRN] Healthcheck failed: "JetStream stream 'a > S' is not current"`,
     words: ["is not current", "Falling behind in", "' stalled"],
     pattern: /JetStream .*is not current|Falling behind in health|^Catchup for stream .* stalled/,
@@ -55,7 +56,7 @@ export const NATS_SIGNS: readonly TellingLine[] = [
     read: ([whole = "", time]) => ({
       forMs: readDuration(time),
       basis: "inferred",
-      // A client is also held up by the slow consumers of what it publishes.
+      // On a client's connection this is only a symptom, as slow consumers also delay a publisher.
       ...(/ - (?!rid)\w+id:\d/.test(whole) && { basis: "symptom" }),
     }),
   }),
@@ -114,7 +115,7 @@ export const NATS_SIGNS: readonly TellingLine[] = [
     read: () => ({ isLasting: true }),
   }),
   tellsOf("crash", {
-    // Any error in writing has this effect: only another line can say that the disk is full.
+    // Any write error disables JetStream, so this line alone doesn't prove that the disk is full.
     sample: "[ERR] JetStream out of File resources, will be DISABLED",
     pattern: /^JetStream out of .*DISABLED|^File system permission denied.*/,
     read: ([detail]) => [
@@ -126,11 +127,11 @@ export const NATS_SIGNS: readonly TellingLine[] = [
     sample: "[ERR] RAFT [yrzKKRBu - _meta_] Critical write error: malformed or corrupt message",
     words: ["orrupt"],
     pattern: /^RAFT \[.*(?:Critical write error: .*corrupt|(Corrupt WAL|Snapshot corrupt))/,
-    // It tries to mend its log from the leader's.
+    // The server tries to repair a corrupt WAL or snapshot from the leader, so that may pass.
     read: ([, mends]) => (mends ? { fades: true } : { isLasting: true }),
   }),
   tellsOf("crash", {
-    // It may be the Raft of only one stream.
+    // Outside the metadata group, this error may stop only one stream's Raft.
     sample: "[ERR] RAFT [yrzKKRBu - _meta_] Critical write error: input/output error",
     words: ["Critical write"],
     pattern: /^RAFT \[\S+ - (\S+)\] (Critical write error: (?!.*no space left).*)/,

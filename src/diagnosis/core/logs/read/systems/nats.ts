@@ -23,7 +23,7 @@ import { CLOSED_ROUTE, META, NATS_SIGNS, ROUTE } from "./nats-signs.ts";
 
 const DIGITS = "0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz";
 
-/** A server's id in Raft follows from its name. */
+/** Computes a server's Raft id from its name, as NATS does. */
 export function natsPeerId(name: string): string {
   const bytes = sha256(utf8ToBytes(name)).subarray(0, 8);
   return Array.from(bytes, (byte) => DIGITS.charAt(byte % DIGITS.length)).join("");
@@ -36,7 +36,7 @@ function metaLine(pattern: RegExp | string, factsOf: FactsOf): LinePattern {
   };
 }
 
-/** A line of debug output, which begins with the server's id in Raft, and the group. */
+/** A pattern for a debug line, which begins with the server's Raft id and the group. */
 function debug(rest: string, factOf: (words: readonly string[]) => LogFact): LinePattern {
   return {
     pattern: new RegExp(String.raw`^RAFT \[(\S+) - (\S+)\] ${rest}`),
@@ -47,7 +47,10 @@ function debug(rest: string, factOf: (words: readonly string[]) => LogFact): Lin
 
 const LOST = { type: "trouble", trouble: "lost-connection", isAddress: true } as const;
 
-/** Other lines say what came of these. A stream's warnings have only its id, which says nothing. */
+/**
+ * Raft lines that are ignored. Other lines show their outcome, or they name their stream only by an
+ * internal id.
+ */
 const ROUTINE = [
   "Leader falling behind|Detected another leader|Stepping down|Being asked|Term higher",
   "Not (?:switching|current|sending)|Ignoring|(?:Multi p|P)roposal ignored|Cancel|Catch",
@@ -68,7 +71,7 @@ const LINES: readonly LinePattern[] = [
     needsTime: true,
   },
   metaLine(/^Self is new JetStream cluster metadata leader/, () => became("leader")),
-  // `name/cluster`. Without the slash the name may be cut off, so the line counts as unread.
+  // The leader is given as `name/cluster`. Without the slash, the name may have been cut off.
   metaLine(/^JetStream cluster new metadata leader: ([^/\s]+)\//, ([, leader = ""]) => [
     { type: "members", names: [leader], also: [peer(natsPeerId(leader))] },
     { type: "follows", leader },
@@ -92,7 +95,7 @@ const LINES: readonly LinePattern[] = [
   ),
   metaLine(/^JetStream cluster no metadata leader/, () => ({ type: "follows" })),
   metaLine(/^JetStream cluster new remote metadata leader/, () => became("follower")),
-  // A telling line counts only in a group that the history knows.
+  // Register the metadata group, because signs count only in groups that the history knows.
   metaLine(/JetStream has not established contact with a meta|^Waiting for routing to be/, () => ({
     type: "mentions",
   })),
@@ -112,7 +115,7 @@ const LINES: readonly LinePattern[] = [
   debug(String.raw`Received a voteRequest &\{term:(\d+) .*candidate:(\w+)`, ([term, id]) =>
     request("was-requested", peer(id), term),
   ),
-  // Its term is the one that the voter had before.
+  // Ignore the response's term, which is the voter's term from before the request.
   debug(String.raw`Received a voteResponse .*peer:(\w+) granted:(\w+)`, ([id, granted]) =>
     gotVote(peer(id), granted === "true"),
   ),
@@ -170,7 +173,7 @@ export const NATS: LogSystem = {
   ),
   groups: {
     metadata: [META],
-    // `account > stream > consumer`; debug lines have ids such as `S-R3F-IcgE1bel` instead.
+    // Groups are named `account > stream > consumer`. Debug lines use ids such as `S-R3F-IcgE1bel`.
     kindOf: (group) => [undefined, "stream", "consumer"][group.split(" > ", 3).length - 1],
   },
   namesLeader: true,

@@ -1,10 +1,10 @@
-/** The lines in which ovsdb-server tells of a problem. */
+/** Patterns for the lines in which ovsdb-server reports a problem. */
 import { type TellingLine, failedConnection, tellsOf } from "../signs/sign.ts";
 
 const ANY_ADDRESS = String.raw`((?:tcp|ssl):\S+)`;
 /** A peer's address. Only clients, such as ovn-northd, connect to the ports 6640 to 6642. */
 export const ADDRESS = `${ANY_ADDRESS}(?<!:664[0-2])`;
-/** How long one round of its main loop took, and how much of that it computed. */
+/** The warning about a slow pass of the main loop. Captures the elapsed time and the CPU times. */
 export const POLL = /^Unreasonably long (\d+)ms poll interval(?: \((\d+)ms user, (\d+)ms sys)?/;
 
 export function wasBusy([, forMs, userMs, systemMs]: readonly string[]): boolean {
@@ -26,7 +26,7 @@ export const OVSDB_SIGNS: readonly TellingLine[] = [
   tellsOf("not-joined", {
     sample: "adding c3c3 (c3c3 at tcp:c:6644) to cluster ef37 failed (timeout)",
     words: [") to cluster "],
-    // A request that is repeated, or sent to a follower, fails too.
+    // Match only these two reasons: a repeated request, or one to a follower, fails harmlessly.
     pattern: /^adding (\w+) \(.*\) to cluster \w+ (?:succeeded|failed \((timeout|lost l.*)\))/,
     read: ([, peer, why]) => ({
       peer,
@@ -34,7 +34,7 @@ export const OVSDB_SIGNS: readonly TellingLine[] = [
     }),
   }),
   tellsOf("not-joined", {
-    // A client logs this.
+    // This line comes from a client's log, and `peer` is the server.
     sample: "tcp:c:6641: clustered database server is disconnected from cluster",
     words: ["disconnected from cluster"],
     pattern: new RegExp(
@@ -47,7 +47,8 @@ export const OVSDB_SIGNS: readonly TellingLine[] = [
     words: ["SSL_connect: ", "SSL_accept: "],
     pattern:
       /^SSL_(connect|accept): .*?(?:(alert) .*(?:certificate|unknown ca)|certificate verify)/,
-    // An alert is the other side's answer. What connects to it may be a client.
+    // An alert means that the other side rejected the writer's certificate. A failed `accept` is
+    // weaker evidence, because the other side may be a client.
     read: ([whole = "", side, alert]) => ({
       detail: failedConnection("", `x509: ${whole}`).detail,
       ...(alert === undefined && { peer: "" }),

@@ -17,7 +17,8 @@ const LINES: readonly LinePattern[] = [
     ...became("leader", term),
     ...(servers === "1" && { isSole: true }),
   })),
-  // ovn-northd and ovn-controller log connections and signals in the same words as a server.
+  // Recognise ovn-northd and ovn-controller as clients, since their other lines look like a
+  // server's.
   line(/^OVN (?:[NS]B IDL reconnected|internal version)/, () => ({ type: "client" })),
   line(/^server (\w+) is leader for term (\d+)/, ([, leader = "", term]) => follows(leader, term)),
   // The server that sent this reply has a higher term than the leader had.
@@ -66,7 +67,7 @@ const LINES: readonly LinePattern[] = [
     ...(wasBusy(found) && { isBusy: true }),
   })),
   line(/^disconnected from the cluster \(election timeout\)/, () => LOST_MAJORITY),
-  // Its tools give up waiting with SIGALRM, and write to the same journal.
+  // Exclude SIGALRM (14): OVSDB's tools time out with it, and write to the same journal.
   line(/^terminating with signal (?!14\b)/, () => SHUTDOWN),
 ];
 

@@ -1,4 +1,4 @@
-/** The lines of pfsd's own Raft (master of 2017). Only a leader logs its term, and who leads. */
+/** The lines of pfsd's own Raft (master of 2017). Only the leader logs the term and who leads. */
 import type { LinePattern, LogFact, LogSystem } from "../log-fact.ts";
 import { SHUTDOWN, STARTED, became, line } from "./facts.ts";
 
@@ -16,7 +16,7 @@ const LINES: readonly LinePattern[] = [
     { type: "named", name, isSole: true },
   ]),
   line(/^RaftNetworkServer started/, () => [{ type: "raft-started" }]),
-  // With `type:FutureConfiguration` in front it is only the first half of a change.
+  // This doesn't match `type:FutureConfiguration`, which is only the first half of a change.
   line(/^New configuration applied: (nodes:.*)/, ([, nodes = ""]) => membersIn(nodes)),
   line(/^Starting new election$/, () => became("candidate")),
   line(/^Started leading for term +(\d+)/, ([, term]) => became("leader", term)),
@@ -27,7 +27,7 @@ const LINES: readonly LinePattern[] = [
     /^(?:main: SIG(?:TERM|HUP) received\.|Exiting (?:election timeout|heartbeat) loop$)/,
     () => SHUTDOWN,
   ),
-  // "Got response from" is no sign of life: it is also written when the call has failed.
+  // Use pings as signs of life. "Got response from" won't do, as it is logged for failed calls too.
   line(/^pnetserver: Got Ping from Node:.*globals\.Node=([^)\s]+)/, ([, other = ""]) => [
     { type: "pinged", other, isAddress: true },
   ]),

@@ -1,14 +1,14 @@
-/** The lines in which RabbitMQ tells of a problem. */
+/** Patterns for the lines in which RabbitMQ reports a problem. */
 import { type Sign, type TellingLine, tellsOf } from "../signs/sign.ts";
 
-/** Erlang's process, and before it a level that 3.9 cuts to four letters. */
+/** A line's prefix: the log level, which 3.9 cuts to four letters, and the Erlang process id. */
 export const PROCESS = String.raw`^(?:\[\w{4}\] )?(?:<[\d.]+> )?`;
-/** `queue 'orders' in vhost '/': `, in three capture groups. */
+/** The prefix that names a Raft group. Captures a queue and its vhost, or another group's name. */
 export const GROUP =
   PROCESS + String.raw`(?:queue '([^']*)' in vhost '([^']*)'|(RabbitMQ metadata store|\S+)): `;
-/** Erlang quotes a name that has a hyphen or a dot. */
+/** Captures a node name such as `rabbit@a`. Erlang quotes names that have a hyphen or a dot. */
 export const NODE = String.raw`'?([^\s'@]+@[\w.-]*\w)'?`;
-/** `{'%2F_orders','rabbit@a'}` */
+/** Captures the node from a group member's id, such as `{'%2F_orders','rabbit@a'}`. */
 export const MEMBER = String.raw`\{'?[^,]*'?,\s*'?([^'}]+)'?\}`;
 
 export function groupName(queue?: string, vhost?: string, other = ""): string {
@@ -25,7 +25,7 @@ function inGroup(rest: string, signOf: (word?: string) => Partial<Sign> = () => 
   };
 }
 
-/** Erlang prints only the codes. */
+/** The meanings of socket errors, for which Erlang prints only the codes. */
 const SOCKET_ERRORS: Readonly<Record<string, string>> = {
   eaddrinuse: "address already in use",
   eaddrnotavail: "cannot assign requested address",
@@ -54,7 +54,7 @@ export const RABBITMQ_SIGNS: readonly TellingLine[] = [
     pattern: /\benospc\b/,
   }),
   tellsOf("corrupt", {
-    // Ra's start fails while it reads its write-ahead log. An error of the system has its name.
+    // Ra failed to parse its write-ahead log. Exclude system errors, such as `{error,eacces}`.
     sample: "[error] <0.9.0> {{case_clause,{ok,<<0>>}},[{ra_log_wal,open_existing,1",
     words: ["ra_log_wal,open_ex"],
     pattern: /(?:case_clause|badmatch),(?!\{error,e).*ra_log_wal,open_existing/,
@@ -70,13 +70,13 @@ export const RABBITMQ_SIGNS: readonly TellingLine[] = [
     }),
   }),
   tellsOf("quota", {
-    // A node doesn't log that its alarms end with its process.
+    // A restart clears a node's alarms, although no line says so.
     sample: "[info] <0.9.0>  Starting RabbitMQ 4.2.5 on Erlang 27.3.4",
     pattern: /Starting RabbitMQ \d/,
     read: () => ({ isOver: true, basis: "supporting" }),
   }),
   tellsOf("behind", {
-    // Once is routine. A follower that is stuck asks again every 30 s.
+    // One such line is normal. A follower that is stuck repeats it every 30 s.
     sample: "[info] <0.9.0> queue 'q' in vhost '/': follower did not have entry at 7",
     words: ["term mismatch", "not have entry"],
     ...inGroup(
@@ -103,12 +103,12 @@ export const RABBITMQ_SIGNS: readonly TellingLine[] = [
     sample:
       "[error] <0.9.0> ** Connection attempt from node 'rabbit@d' rejected. Invalid challenge " +
       "reply. **",
-    // Command-line tools connect as nodes too.
+    // Exclude the command-line tools, which connect as Erlang nodes too.
     pattern: new RegExp(`from node (?!'?rabbitmqcli)${NODE} rejected. Invalid challenge`),
     read: ([, peer]) => ({ peer, detail: "cookie", basis: "inferred" }),
   }),
   tellsOf("lost-data", {
-    // So does a node that was down when the queue was declared.
+    // This is weak evidence: a node that was down when the queue was declared logs it too.
     sample:
       "[warning] <0.9.0> Quorum queue recovery: configured member of queue 'q' in vhost '/' " +
       "was not found on this node. Starting member as a new one.",
@@ -126,7 +126,7 @@ export const RABBITMQ_SIGNS: readonly TellingLine[] = [
     read: () => ({ basis: "inferred" }),
   }),
   tellsOf("crash", {
-    // Only one queue's member, which is then restarted.
+    // Only one queue's member has crashed, and the node restarts it.
     sample: "[error] <0.9.0> ** State machine '%2F_q' terminating",
     words: ["State machine '%2F"],
     pattern: /State machine '%2F\S+ terminating/,
@@ -137,18 +137,18 @@ export const RABBITMQ_SIGNS: readonly TellingLine[] = [
     }),
   }),
   tellsOf("crash", {
-    // The line that says why, some lines after `BOOT FAILED`.
+    // This line gives the reason for a failed start, a few lines after `BOOT FAILED`.
     sample: "[error] <0.9.0> Error during startup: {error,failed_to_prepare_configuration}",
     words: ["#> exit:", "#> error:", "#> throw:", "Error during startup"],
     pattern: /^(?:\[\w{4}\] )?<[\d.]+> ((?:Error during startup: |exit:|error:|throw:)\S.*)/,
-    // An error that spans many lines says nothing in its first.
+    // Drop the detail if it is only the opening of a multi-line error.
     read: ([, detail]) => ({
       detail: detail?.endsWith("{error,") ? undefined : detail,
       isFatal: true,
     }),
   }),
   tellsOf("crash", {
-    // The innermost reason of such an error. A node that goes on may log it too.
+    // The innermost reason in a multi-line startup error. A node that keeps running may log it too.
     sample: "[error] <0.9.0>                 eaddrinuse}}}},",
     words: ["eaddrinuse}", "eaddrnotavail}"],
     pattern: /^(?:\[\w{4}\] )?<[\d.]+> +(?:\S*,)?(eaddrinuse|eaddrnotavail)\}+,?$/,

@@ -30,14 +30,16 @@ function groupLine(rest: string, factsOf: (words: readonly string[]) => Facts): 
   };
 }
 
-/** Lines of the node, which concern all its queues. */
+/** A pattern for a line about the whole node, which applies to all its queues. */
 function nodeLine(rest: string, read: (words: readonly string[]) => LogFact): LinePattern {
   return line(String.raw`${PROCESS}\s*${rest}`, ([, ...words]) => read(words));
 }
 
-/** Other programs also put a word and a colon first. */
+/**
+ * A stricter `GROUP` that accepts only RabbitMQ's own names, since any program may log `word: `.
+ */
 const OURS = `${PROCESS}(?:queue '[^']*' in vhost '[^']*'|RabbitMQ metadata store|rabbit_\\w+):? `;
-/** The next change of state says what came of these. */
+/** Raft lines that are ignored, because the next change of state shows their outcome. */
 const ROUTINE = [
   "(?:pre_vote )?election (?:called|triggered)|(?:pre_)?vote granted|is not new",
   "(?:granting|declining) pre-vote|candidate |follower (?:ignored|got|rec|req|leader)",
@@ -47,7 +49,7 @@ const ROUTINE = [
 
 const LINES: readonly LinePattern[] = [
   nodeLine("Starting RabbitMQ", () => ({ type: "started", isLate: true })),
-  // A start may fail before it is announced.
+  // Count this as a start, because a boot may fail before it logs "Starting RabbitMQ".
   nodeLine("BOOT FAILED", () => ({ type: "started", isLate: true, hasFailed: true })),
   nodeLine(String.raw`node {2,}: ${NODE}$`, ([name = ""]) => ({ type: "named", name })),
   nodeLine("(?:SIGTERM received|RabbitMQ is asked to stop)", () => SHUTDOWN),
@@ -59,7 +61,7 @@ const LINES: readonly LinePattern[] = [
     pattern: new RegExp(`${PROCESS}Khepri clustering: Node ${NODE} successfully added`),
     read: () => owned({ type: "joined" }, undefined, METADATA),
   },
-  // It waits until another one leads, or for its write-ahead log.
+  // This is probably a leadership transfer, but the leader may be waiting for its write-ahead log.
   groupLine("leader -> await_condition", () => [{ type: "transfer", isLikely: true }]),
   groupLine(String.raw`\w+ -> (\w+) in term: (\d+)`, ([state = "", term]) => {
     const role = ROLES[state];
@@ -85,7 +87,7 @@ const LINES: readonly LinePattern[] = [
   groupLine(String.raw`(?:\w+ - )?Leader monitor down(?: with (\w+))?`, ([how]) => [
     { type: "follows", isDisconnected: true, ...(how === "shutdown" && { isShutDown: true }) },
   ]),
-  // A telling line counts only in a group that the history knows.
+  // Register the group, because signs count only in groups that the history knows.
   groupLine("(?:term mismatch|follower did not have|.* unknown peer|terminating with [{r])", () => [
     { type: "mentions" },
   ]),

@@ -1,12 +1,14 @@
-/** The lines in which Redpanda tells of a problem. */
+/** Patterns for the lines in which Redpanda reports a problem. */
 import { type TellingLine, tellsOf } from "../signs/sign.ts";
 import { node } from "./facts.ts";
 
-/** The number is padded on machines with more than ten cores. */
+/** The `[shard 0]` prefix. Its number is padded on machines with more than ten cores. */
 export const SHARD = String.raw`^\[shard +\d+[^\]]*\] `;
-/** `[shard 0:raft] raft - [group_id:4, {kafka/orders/0}] vote_stm.cc:443 - `, after the time. */
+/**
+ * A Raft line's prefix: `[shard 0:raft] raft - [group_id:4, {kafka/orders/0}] vote_stm.cc:443 - `.
+ */
 export const RAFT = String.raw`${SHARD}raft - \[group_id: ?\d+, \{([^}]*)\}\] \S+ - `;
-/** Numbers may have braces around them: `{id: {2}, revision: {441}}`. */
+/** Captures a node's id from `{id: 2, revision: 441}`. The numbers may have braces of their own. */
 export const NODE = String.raw`\{id: \{?(\d+)\}?, revision: \{?-?\d+\}?\}`;
 
 const after = (words: string): RegExp => new RegExp(`${SHARD}.*?${words}`);
@@ -50,7 +52,7 @@ export const REDPANDA_SIGNS: readonly TellingLine[] = [
     read: ([, detail]) => ({ detail }),
   }),
   tellsOf("not-joined", {
-    // It may pass on the request of another node.
+    // Don't blame the writer, which may only be forwarding another node's request.
     sample: `${CLUSTER}Error while dispatching join request to leader node - timeout`,
     words: ["dispatching join"],
     pattern: after(" - (Error while dispatching join request to leader node.*)"),
@@ -63,7 +65,7 @@ export const REDPANDA_SIGNS: readonly TellingLine[] = [
     read: ([, detail]) => ({ detail, basis: "hinted" }),
   }),
   tellsOf("quota", {
-    // It logs this once an hour at most, and never that the alert is over.
+    // Redpanda logs this alert at most once an hour, and never logs its end.
     sample:
       `${CLUSTER}storage space alert: free space at 0.1% on /data. Please adjust retention ` +
       "policies as needed to allow writing again",
@@ -81,7 +83,8 @@ export const REDPANDA_SIGNS: readonly TellingLine[] = [
     read: () => ({ basis: "inferred", needsNoLeader: true }),
   }),
   tellsOf("crash", {
-    // What follows the first sentence may advise deleting a file.
+    // Quote only the first sentence about a crash loop, because the rest may advise deleting a
+    // file.
     sample: `${MAIN}Crash loop detected. Too many consecutive crashes 6`,
     words: ["Crash loop det", "Assert failure", "during startup:", "Failed to allocate #"],
     pattern: after(

@@ -23,7 +23,7 @@ const PRE_VOTE = String.raw`(?:\[prev?-vote:? (\w+)\] )?`;
 const named = (id: string | undefined): LogFact => ({ type: "named", name: node(id) });
 const inTouch = (id: string | undefined): LogFact => ({ type: "reconnected", other: node(id) });
 
-/** A connection serves all groups. */
+/** Whether a fact is about a connection. Connections are shared, so such a fact gets no group. */
 const isOfLink = (fact: LogFact): boolean =>
   fact.type === "reconnected" || ("trouble" in fact && "other" in fact);
 
@@ -38,7 +38,9 @@ function groupLine(rest: string, factsOf: (words: readonly string[]) => Facts): 
   };
 }
 
-/** What the reason for stepping down says beyond that. Most only mean that it was replaced. */
+/**
+ * The facts in a leader's reason for stepping down. Most reasons only mean that it was replaced.
+ */
 function stepDown(reason = ""): readonly LogFact[] {
   if (reason === "heartbeats_majority") return [LOST_MAJORITY];
   if (reason === "leadership_transfer") return [{ type: "transferred" }];
@@ -46,7 +48,7 @@ function stepDown(reason = ""): readonly LogFact[] {
   return [{ type: "trouble", trouble: "resigned", why: reason.replace(/^external.*? - /, "") }];
 }
 
-/** The lines around these say what came of them. */
+/** Raft lines that are ignored, because nearby lines show their outcome. */
 const ROUTINE = [
   "(?:[sS]ending (?:pre)?vote|[vV]ote failed|vote dispatch|no longer a candidate)",
   "Starting with voted_for|started raft|Recovered persistent|Current log offsets|Truncating",
@@ -96,7 +98,7 @@ const LINES: readonly LinePattern[] = [
   groupLine(`Node ${NODE} recovery failed`, ([other]) => [
     { type: "mentions", other: node(other) },
   ]),
-  // It has no term, and the reply says whether the other one got it.
+  // Note only that the peer exists. The line has no term, and the reply is logged separately.
   groupLine(`${PRE_VOTE}[sS]ending (?:pre)?vote request to ${NODE}`, ([, other]) => [
     { type: "mentions", other: node(other) },
   ]),

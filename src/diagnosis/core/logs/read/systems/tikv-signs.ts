@@ -1,4 +1,4 @@
-/** The lines in which TiKV tells of a problem. */
+/** Patterns for the lines in which TiKV reports a problem. */
 import { type TellingLine, failedConnection, tellsOf } from "../signs/sign.ts";
 
 const sample = (message: string, fields = ""): string =>
@@ -6,7 +6,7 @@ const sample = (message: string, fields = ""): string =>
 
 export const TIKV_SIGNS: readonly TellingLine[] = [
   tellsOf("unreachable", {
-    // It logs the same whether the connection is refused or gets no answer.
+    // TiKV logs the same line whether the connection was refused or got no answer.
     sample: sample("wait connect timeout", " [addr=b:20160] [store_id=2]"),
     words: ["wait connect t", "connection aborted"],
     pattern: /^(?:connection aborted|wait connect timeout)$/,
@@ -35,7 +35,7 @@ export const TIKV_SIGNS: readonly TellingLine[] = [
     read: () => ({ isLasting: true }),
   }),
   tellsOf("corrupt", {
-    // The end of its log is gone, as after a power failure.
+    // The end of the store's Raft log is missing, for example after a power failure.
     sample: sample("unexpected raft log index: last_index 7 < applied_index 9"),
     words: ["< applied_index", "may lose data", "> last index, "],
     pattern: /< applied_index \d|exist, may lose data|index\) > last index/,
@@ -69,7 +69,7 @@ export const TIKV_SIGNS: readonly TellingLine[] = [
     },
   }),
   tellsOf("no-majority", {
-    // A replica that was removed without being told says the same.
+    // This isn't proof: a replica that was removed without being told logs the same line.
     sample: sample("leader missing longer than abnormal_leader_missing_duration", " [region_id=4]"),
     pattern: /(?:^|\[region (\d+)\] \d+ )leader missing longer than/,
     read: ([, region], valueOf) => ({
@@ -79,7 +79,7 @@ export const TIKV_SIGNS: readonly TellingLine[] = [
     }),
   }),
   tellsOf("not-a-member", {
-    // PD's answer when it is asked for the address of a region's peer.
+    // PD returns this error when it is asked for the address of a store that it doesn't know.
     sample: sample("request failed", ' [err="\\"invalid store ID 4, not found\\""]'),
     pattern: /^(?:request|resolve store address) failed.*invalid store ID (\d+), not found/,
     read: ([, id]) => ({ peer: `store ${id}`, detail: "unlisted", needsNoLeader: true }),

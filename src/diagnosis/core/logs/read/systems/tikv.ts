@@ -24,7 +24,7 @@ import {
 import { RAFT } from "./etcd/etcd-library.ts";
 import { TIKV_SIGNS } from "./tikv-signs.ts";
 
-/** In JSON, ids are numbers and votes are booleans. */
+/** A field's value as a string. In JSON logs, ids are numbers and votes are booleans. */
 const text = (value: unknown): string =>
   typeof value === "string" || typeof value === "number" || typeof value === "boolean"
     ? String(value)
@@ -43,7 +43,7 @@ function regionLine(pattern: RegExp, factsOf: FactsOf): LinePattern {
   };
 }
 
-/** Other stores go by their addresses. */
+/** A pattern for a line about a connection. The other store is named by its address, if given. */
 function connection(pattern: RegExp, factOf: (other: string, fields: JsonObject) => LogFact) {
   return line(pattern, (_, fields) => {
     const store = text(fields["store_id"]);
@@ -51,7 +51,7 @@ function connection(pattern: RegExp, factOf: (other: string, fields: JsonObject)
   });
 }
 
-/** The lines around these say what came of them. */
+/** Raft lines that are ignored, because nearby lines show their outcome. */
 const ROUTINE = new RegExp(
   String.raw`^(?:starting a new election|ignored a message with lower|` +
     String.raw`(?:\d+ )?\[(?:log_term|commit): |no leader(?: at term|;)|cannot campaign|` +
@@ -59,7 +59,7 @@ const ROUTINE = new RegExp(
     String.raw`\[term \d+\] (?:transfer leadership|abort prev))`,
 );
 
-/** A pre-vote is logged in the same words as a vote. */
+/** Whether a line is about a real vote. A pre-vote has the same message, but another type field. */
 const isReal = (fields: JsonObject): boolean =>
   !/PreVote/.test(text(fields["msg type"]) + text(fields["type"]));
 
@@ -75,7 +75,7 @@ const LINES: readonly LinePattern[] = [
   regionLine(/^\[logterm.*\] ignored vote from (\d+)/, ([from], fields) => [
     isReal(fields) ? voted(peer(from), false) : { type: "pre-voted", other: peer(from) },
   ]),
-  // It says which peer of the region this store is.
+  // This line is read only for its fields, which give the store's peer id in the region.
   regionLine(/^switched to configuration$/, () => [{ type: "mentions" }]),
   regionLine(/^received votes response/, (_, fields) => {
     const granted = text(fields["vote"]) === "true";
@@ -98,7 +98,7 @@ const LINES: readonly LinePattern[] = [
   regionLine(/^stepped down to follower since quorum is not active/, () => LOST_MAJORITY),
   regionLine(/^leader missing longer than/, () => [{ type: "follows" }]),
   regionLine(ROUTINE, () => []),
-  // Lines of the store, which concern all its regions.
+  // The remaining lines are about the whole store, and apply to all its regions.
   line(/^Welcome to TiKV/, () => STARTED),
   line(/^receive signal \w+, (?:stopping server|starting graceful)/, () => SHUTDOWN),
   line(/^put store to PD/, (_, fields) => {
@@ -112,7 +112,10 @@ const LINES: readonly LinePattern[] = [
   connection(/^connection established$/, (other) => ({ type: "reconnected", other })),
 ];
 
-/** Up to 3.0 the lines are etcd's, behind the region and with other names for the messages. */
+/**
+ * Adapts an etcd pattern to TiKV 3.0 and older, which log etcd's lines with a region prefix and
+ * different names for the vote messages.
+ */
 function oldLine({ pattern, read }: LinePattern): LinePattern {
   const words = pattern.source
     .slice(1)

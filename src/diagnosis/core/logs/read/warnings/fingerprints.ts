@@ -1,6 +1,6 @@
 /**
- * Gives the same number to lines that differ only in digits, hexadecimal ones too. Of a line in
- * JSON it takes nothing after the message, unless an error follows.
+ * Hashes lines so that those that differ only in decimal or hexadecimal digits get the same
+ * fingerprint. In a JSON line, the fields after the message are ignored unless there is an error.
  */
 import { MARK } from "../search/line-block.ts";
 import type { MarkedLine } from "../search/word-search.ts";
@@ -8,14 +8,17 @@ import type { MarkedLine } from "../search/word-search.ts";
 const QUOTE = 34;
 const BACKSLASH = 92;
 const COLON = 58;
-/** The end of the key `msg`. */
+/** The bytes of "s" and "g", by which the key `msg` is recognised. */
 const S = 115;
 const G = 103;
 const COUNTS = Int32Array.from({ length: 256 }, (_, code) =>
   /[\da-f.]/.test(String.fromCharCode(code)) ? 0 : 1,
 );
 
-/** What a fingerprint keeps of a name. The lines of writers with the same stem count together. */
+/**
+ * The characters of a name that affect a fingerprint. Writers with the same stem are counted as
+ * one.
+ */
 export function stemOf(name = ""): string {
   return name.replaceAll(/[\da-f.]/g, "");
 }
@@ -23,7 +26,7 @@ export function stemOf(name = ""): string {
 export class Fingerprints {
   readonly #bytes: Uint8Array;
   readonly #view: DataView;
-  /** The last line, and how many of its bytes were looked at. */
+  /** The previous line. `#length` is the number of its bytes that were hashed. */
   #last: MarkedLine | undefined;
   #length = 0;
   #hash = 0;
@@ -39,7 +42,7 @@ export class Fingerprints {
     return this.#hash;
   }
 
-  /** Most lines are, and four bytes can be compared at once. */
+  /** Whether a line has the previous line's fingerprint. Most do, and comparing beats hashing. */
   #isLikeLast({ from, to, marks }: MarkedLine): boolean {
     const last = this.#last;
     const end = this.#length - 4;
@@ -63,7 +66,7 @@ export class Fingerprints {
   #read({ from, to, marks }: MarkedLine): void {
     const bytes = this.#bytes;
     const mayEndEarly = (marks & MARK.errorField) === 0;
-    // A bundle turns constants into variables, which the loop would read for each byte.
+    // Copy the constants: bundling makes them variables, which the loop would reload for each byte.
     const counts = COUNTS;
     const quote = QUOTE;
     let hash = 0;

@@ -12,15 +12,15 @@ import { type WarningLine, warningIn } from "./warning-line.ts";
 
 /** Lines of one shape that were written close together. */
 interface WarningBurst {
-  /** As written, in whole seconds. Absent if the file has no times. */
+  /** The first line's time, rounded down to a second. Undefined if the file has no timestamps. */
   readonly from: number | undefined;
   to: number | undefined;
-  /** The number of the first. */
+  /** The line number of the burst's first line. */
   readonly line: number;
   count: number;
 }
 
-/** The lines of one shape and writer in one file. `message` is that of the first. */
+/** The warnings with one shape and writer in one file. `message` comes from the first of them. */
 export interface ShapeTally extends WarningLine {
   readonly file: string;
   bursts: WarningBurst[];
@@ -29,23 +29,23 @@ export interface ShapeTally extends WarningLine {
 const SHAPES_LIMIT = 2_000;
 const BURSTS_LIMIT = 40_000;
 const FINGERPRINTS_LIMIT = 20_000;
-/** A panic follows the last line with a time within so many bytes. */
+/** How many bytes before a line without a time, such as a panic, are searched for a timestamp. */
 const NEAR_BYTES = 4_000;
 
-/** One file. */
+/** The file, or section of a file, that warnings come from. */
 interface WarningSource {
   readonly file: string;
-  /** In the output of `tail`, the name of one of its files. */
+  /** The name in the section's header, such as the file name that `tail` prints. */
   readonly header?: string | undefined;
   readonly context: FileContext;
 }
 
 /** What the lines with one fingerprint have in common. */
 interface KnownLine {
-  /** It is a record that holds several lines. */
+  /** True if the line is a record that holds several log lines. */
   readonly isJoined: boolean;
   readonly tally: ShapeTally | undefined;
-  /** A hash of the last one's timestamp up to its hour, and the Unix time of that hour. */
+  /** The hour of the last such line: a hash of its date and hour as written, and its Unix time. */
   hour?: { readonly hash: number; readonly at: number };
 }
 
@@ -54,14 +54,14 @@ export class WarningCollector {
   readonly #known = new Map<number, KnownLine>();
   #source: WarningSource | undefined;
   #bursts = 0;
-  /** The length of a burst. It doubles when there are too many. */
+  /** The maximum duration of a burst. It doubles whenever there are too many bursts. */
   #grainMs = 1_000;
 
   get tallies(): readonly ShapeTally[] {
     return [...this.#byShape.values()];
   }
 
-  /** Takes whole lines. `before`: how many lines of the file came before these. */
+  /** Counts the warnings in a block. `before` is the number of the line before the block. */
   add(source: WarningSource, block: LineBlock, before: number): void {
     if (source !== this.#source) this.#known.clear();
     this.#source = source;
@@ -130,7 +130,10 @@ export class WarningCollector {
     return tally;
   }
 
-  /** Makes room: the shapes that matter come late, when the trouble begins. */
+  /**
+   * Evicts the rarer half of the shapes. New ones must fit, since trouble tends to come late in a
+   * log.
+   */
   #forgetRarest(): void {
     const weighed = this.tallies.map((tally) => ({
       tally,
@@ -149,7 +152,7 @@ export class WarningCollector {
     while (this.#bursts > BURSTS_LIMIT) this.#coarsen();
   }
 
-  /** Returns whether the burst became part of the last one. */
+  /** Appends a burst, or merges it into the last one if they are close. Returns true if merged. */
   #join(bursts: WarningBurst[], burst: WarningBurst): boolean {
     const last = bursts.at(-1);
     const { from = 0, to = 0 } = last ?? {};
@@ -181,10 +184,10 @@ function keyOf(file: string, { shape, host, program }: WarningLine): string {
 
 const COLON = 58;
 const ZERO = 48;
-/** `2026-01-05T10`. */
+/** The length of a timestamp up to its hour, as in `2026-01-05T10`. */
 const HOUR_BYTES = 13;
 
-/** Within an hour, the digits of minute and second say it. */
+/** A warning's time. While the hour stays the same, only the minute and second are parsed. */
 function timeOf(
   block: LineBlock,
   { from, to }: MarkedLine,
@@ -201,7 +204,7 @@ function timeOf(
     hour = (Math.imul(hour, 31) + (bytes[at] as number)) | 0;
   if (known.hour?.hash === hour) return known.hour.at + inHour;
   const at = parsedTime(block.text(from, to), source);
-  // Zones differ by quarters of an hour. Any other digits are not the line's time.
+  // Cache the hour only if these digits are the line's time, allowing for zones in 15-minute steps.
   if (at !== undefined && (at - inHour) % (HOUR_MS / 4) === 0)
     known.hour = { hash: hour, at: at - inHour };
   return at;
@@ -212,7 +215,7 @@ function isMinuteAndSecond(bytes: Uint8Array, at: number): boolean {
   return pairAt(bytes, at + 1) < 60 && pairAt(bytes, at + 4) < 60;
 }
 
-/** Infinity unless two digits stand there. */
+/** The two-digit number at offset `at`, or Infinity if there is none. */
 function pairAt(bytes: Uint8Array, at: number): number {
   const tens = (bytes[at] as number) - ZERO;
   const ones = (bytes[at + 1] as number) - ZERO;
@@ -225,7 +228,7 @@ function parsedTime(text: string, { context }: WarningSource): number | undefine
   return Number.isFinite(at) ? Math.floor(at / 1_000) * 1_000 : undefined;
 }
 
-/** The time of the last line before this one that has one. */
+/** The time of the nearest earlier line that has a timestamp. */
 function near(block: LineBlock, { from }: MarkedLine, source: WarningSource): number | undefined {
   const before = block.text(from - NEAR_BYTES, from).split("\n");
   const last = before.findLast((text) => /\d:\d\d:\d\d|"ts":\d/.test(text));

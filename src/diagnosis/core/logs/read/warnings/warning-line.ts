@@ -1,4 +1,7 @@
-/** Reads one line as a warning: its level, its message, and the shape that others share. */
+/**
+ * Parses a line as a warning: its level, its message, and a shape by which similar ones are
+ * grouped.
+ */
 import { withoutRecord } from "../wrappers/cut-record.ts";
 import { copyString } from "../../../../../core/base/index.ts";
 import { FAILURES } from "../search/line-block.ts";
@@ -6,13 +9,13 @@ import type { UnwrappedLine } from "../wrappers/unwrap.ts";
 
 export interface WarningLine {
   readonly isFatal: boolean;
-  /** It has no time, and counts with that of the line before. */
+  /** True if the line has no timestamp, and is counted at the previous line's time. */
   readonly isUndated: boolean;
-  /** With the error that a structured line has in a field. */
+  /** The message, followed by the error field if the line has one. */
   readonly message: string;
   /** The message with “…” for its numbers, ids, addresses and durations. */
   readonly shape: string;
-  /** Its writer, as far as the line names it. */
+  /** The host that wrote the line, if the line names it. */
   readonly host: string | undefined;
   readonly program: string | undefined;
 }
@@ -20,11 +23,13 @@ export interface WarningLine {
 const FATAL = "fatal|panic|dpanic|ftl|crit|critical|emer|emergency";
 const SERIOUS = `warn|warning|wrn|error|erro|eror|err|${FATAL}`;
 const WORD = `${SERIOUS}|trace|trc|debug|dbg|info|inf|notice`;
-/** Where keys are sorted, a long error comes before it. */
+/**
+ * A field with the log level. It may come late in a line, after a long error, if keys are sorted.
+ */
 const LEVEL_FIELD = new RegExp(
   String.raw`(?:level|severity|lvl)\\?"?[:=] ?\\?"?(${WORD}|${WORD.toUpperCase()})\b`,
 );
-/** The first of these in a line is its level. */
+/** Matches a log level in any known format. The first match in a line counts. */
 const LEVEL = new RegExp(
   [
     LEVEL_FIELD.source,
@@ -37,16 +42,18 @@ const LEVEL = new RegExp(
 );
 const IS_SERIOUS = new RegExp(`^(?:${SERIOUS}|[WECF])$`, "i");
 const IS_FATAL = new RegExp(`^(?:${FATAL}|[CF])$`, "i");
-/** What the runtimes of Go and Rust print, mostly without a time or a level. */
+/** A panic from the Go or Rust runtime, which usually has no timestamp or level. */
 const CRASH = /^(?:panic: |fatal error: )|(?:^|\] )thread '[^']*' panicked /;
 const FAILURE = new RegExp(FAILURES.join("|"));
-/** What `unwrap` leaves of a level, of the header of klog, and of logfmt's first fields. */
+/**
+ * Prefixes that `unwrap` may leave on a message: a level, a klog header, or logfmt's first fields.
+ */
 const HEAD = new RegExp(
   String.raw`^(?:\[?(?:${SERIOUS.toUpperCase()})\]?:? +|[WEF]\d{4,8} [^\]]*\] ` +
     String.raw`|.*?\blevel=\w+ (?:msg=)?)`,
 );
 
-/** Servers warn of these at each start, and run well. */
+/** Harmless warnings that healthy servers log at every start. */
 const ROUTINE = new RegExp(
   [
     "single port|simple token is not crypto|should not be used in production|in a production env",
@@ -54,13 +61,13 @@ const ROUTINE = new RegExp(
     "ignored .* for peer|scheme (?:of .* )?is HTTP|the server is already initialized",
     "bootstrap(?:_expect)? (?:=|>|mode)|mlock|no .api_addr. value|not running as root",
     "failed to (?:set|raise|increase) .*limit|mTLS is not configured|gRPC.* disabled",
-    // A banner may name the level.
+    // A startup banner may show the configured level, as in "Log Level: warn".
     String.raw`^log.?level\b`,
     "Waiting for routing to be established|JetStream has not established contact",
   ].join("|"),
   "i",
 );
-/** A log's advice to delete data is not repeated. */
+/** Matches a log's advice to delete data, which we remove from the quoted message. */
 const DESTRUCTIVE =
   /\b(?:must|should|please|try|need to)\b[^.;]{0,80}\b(?:remov|delet|wip)[^.;]*/gi;
 
@@ -68,7 +75,7 @@ const VARIABLE = new RegExp(
   [
     String.raw`\b[a-z]+:\/\/[^\s"']+`,
     String.raw`\[[\da-f]*:[\da-f:]+\](?::\d+)?`,
-    // A Raft group of NATS.
+    // The id of a NATS Raft group.
     String.raw`\b[SC]-R\d[FM]-\w{8}\b`,
     String.raw`\b[a-z][\w.-]{0,253}:\d{2,5}\b`,
     String.raw`\b(?:0x)?(?=[a-f]{0,64}\d)[\da-f]{6,}(?:-[\da-f]{4,})*\b`,
@@ -79,7 +86,10 @@ const VARIABLE = new RegExp(
 const MESSAGE_LETTERS = 400;
 const LEVEL_LETTERS = 400;
 
-/** Undefined if the line is no warning, or a routine one. `read` unwraps it, which is slow. */
+/**
+ * Parses a warning. Returns undefined for other lines and for routine warnings. `read` unwraps the
+ * line, which is slow, so it is called only when needed.
+ */
 export function warningIn(text: string, read: () => UnwrappedLine): WarningLine | undefined {
   const found = LEVEL.exec(text.slice(0, LEVEL_LETTERS)) ?? LEVEL_FIELD.exec(text) ?? [];
   const level = found.slice(1).find(Boolean);
@@ -110,7 +120,7 @@ function messageOf({ message, fields }: UnwrappedLine): string {
   return shortened(whole).replace(DESTRUCTIVE, "…").trim();
 }
 
-/** The end of an error says most, so the cut is in the middle. */
+/** Cuts a long message in the middle, because the end of an error says the most. */
 function shortened(text: string): string {
   const half = MESSAGE_LETTERS / 2;
   return text.length <= MESSAGE_LETTERS ? text : `${text.slice(0, half)}…${text.slice(1 - half)}`;

@@ -7,7 +7,7 @@ const MESSAGE = new RegExp(
 );
 const BEGINS_AS_RECORD = /^(?:data: |\[)?\{ ?"|^[^"{]*", ?"[\w@.-]+" ?:/;
 
-/** Any other message stays as it is. */
+/** Extracts the message from a damaged JSON record. Any other text is returned unchanged. */
 export function withoutRecord(message: string): string {
   if (!message.includes('"') || !BEGINS_AS_RECORD.test(message)) return message;
   const inner = MESSAGE.exec(message)?.[1]?.replaceAll(/\\(["\\])/g, "$1");

@@ -4,48 +4,58 @@ import { pairsIn } from "./records.ts";
 import { timeOf, timestampAt } from "./timestamps.ts";
 import { type Unwrapping, setTime, addLabels } from "./unwrapped-line.ts";
 
-/** `[pod/NAME/CONTAINER] ` of kubectl, `NAME-1  | ` of compose. */
+/** kubectl's prefix `[pod/NAME/CONTAINER] `, or Docker Compose's `NAME-1  | `. */
 const SOURCE = /^(?:\[pod\/([^/\]]+)\/[^\]]+\]|([\w.-]+)\s+\|) /;
-/** `stderr F ` of container runtimes, after a time. */
+/** The `stderr F ` that container runtimes write after their timestamp. */
 const RUNTIME = /^(?:stdout|stderr) [FP] /;
-/** `HOST PROGRAM[PID]: `, after a time of journald or syslog, and perhaps an unknown zone. */
+/**
+ * The `HOST PROGRAM[PID]: ` after a journald or syslog timestamp. An unknown zone may come first.
+ */
 const PROGRAM = /^(?:(?:[A-Z]{2,3}T )?([\w.:@-]*\w) ([\w./@-]+)(?:\[\d+\])?|([\w./@-]+)\[\d+\]): /;
-/** A message that looks like that: `vote granted: from=a`, `Build Time: …`, `a panic: …`. */
+/** Messages that could be mistaken for `HOST PROGRAM: `, such as `vote granted: from=a`. */
 const TWO_WORDS =
   /^[a-z]+ [a-z]+: (?:(?!time=|level=|ts?=)[\w-]+=|\S+$)|^\S+ (?:panic|SIG\w+|raft\.node): /i;
-/** RFC 5424: time, host, program, process, kind of message and structured data. */
+/** An RFC 5424 syslog header: time, host, program, process, message id and structured data. */
 const SYSLOG = /^<\d+>1 (\S+) (\S+) (\S+) \S+ \S+ (?:-|(?:\[(?:[^\]\\]|\\.)*\])+) /;
-/** `journalctl -o short-monotonic` and `short-delta`. */
+/** The seconds since boot that `journalctl -o short-monotonic` and `short-delta` print. */
 const SINCE_BOOT = /^\[ *(\d+)\.(\d{6})(?: <[ \d.*]+>| +)?\] /;
-/** Loki's labels. */
+/** Loki's labels, such as `{app="etcd", pod="etcd-0"}`. */
 const LABELS = /^\{((?:[\w.]+="(?:[^"\\]|\\.)*",? ?)*)\}\s+/;
-/** `INFO`, `[INFO]`, `I |`, `[11]`: what stands between a time and its message. */
+/** The log levels that may come between a timestamp and its message. */
 const LEVELS = "TRACE|DEBUG|INFO|WARN|WARNING|ERROR|NOTICE|INF|DBG|WRN|ERR|FTL|TRC";
 const LEVEL = new RegExp(
   String.raw`^(?:\[?(?:${LEVELS})\]?:?|\[(?:debug|info|notice|warning|error)\]|[A-Z] \||` +
     String.raw`(?:\d+ )?[\w.-]+\.go:\d+[\]:]|Warning:|Info:)\s+`,
 );
 const PROCESS = /^\[(\d+)\] (?=\d{4}\/|\[[A-Z]{3}\])/;
-/** `raft: ` of etcd's old log, `agent.server.raft: ` and `[raft] `. */
+/**
+ * A logger's name before the message, such as `raft: `, `etcdserver: ` or `agent.server.raft: `.
+ */
 const MODULE = new RegExp(
   String.raw`^(?:(?:nomad: )?[\w.]*raft|etcd(?:main|server(?:/\w+)?|\[\d+\])?|` +
     String.raw`embed|rafthttp|sender|wal|pkg/\w+): +(?=\S)`,
 );
-/** TiKV and PD: `[TIME] [INFO] [file.rs:1] ["the message"] [key=value] …`. */
+/** The log format of TiKV and PD: `[TIME] [INFO] [file.rs:1] ["the message"] [key=value] …`. */
 const BRACKETS =
   /^\[?([\d/]+ [\d:.]+ [+-]\d\d:\d\d)\] \[\w+\] \[[^\]]*\] \["?(.*?)"?\](?= \[|$)(.*)$/;
 const BRACKETED_PAIR = /\["?([\w -]+)"?="?((?:[^"\\]|\\.)*?)"?\](?= \[|$)/g;
-/** Also syslog's priority, `journalctl -o json-sse`, a left-out time, and logrus on a terminal. */
+/**
+ * Short prefixes that carry nothing of use: `[raft] `, syslog's priority, the `data: ` of
+ * `journalctl -o json-sse`, an ellipsis in place of the time, and a bracket before the time, with
+ * logrus's level if any.
+ */
 const PREFIX = new RegExp(
   String.raw`^(?:\[raft\] |raft(?=\d{4}\/)|<\d+>(?=\S)|data: (?=\{)|` +
     String.raw`(?:\.{3}|…) (?=[A-Z] \| |\[[A-Z]+\] )|` +
     String.raw`(?:[A-Z]{4})?\[(?=\d{4}-\d\d-\d\d[ T][\d:.,Z+-]+\]))`,
 );
-/** `|00003|raft|INFO|` of Open vSwitch after its time, `]` of Kafka. */
+/** What follows the timestamp in Open vSwitch (`|00003|raft|INFO|`) and in Kafka (`]`). */
 const AFTER_TIME = /^(?:\|\d+\|[\w()-]+\|\w+\||\]\s+)/;
-/** etcd's console format: level, logger and caller; behind the message its fields in JSON. */
+/** The level, logger and caller in etcd's console format, where JSON fields follow the message. */
 const CONSOLE = /^(?:debug|info|warn|error)\s+(?:[\w.-]+\s+)?\S+\.go:\d+\s+/i;
-/** All that `cutPrefixes` cuts from a text that begins with no time. Most messages have none. */
+/**
+ * Matches any prefix other than a timestamp, so that `cutPrefixes` can return early for most texts.
+ */
 const ANY_PREFIX = new RegExp(
   `^(?:${[BRACKETS, SOURCE, SYSLOG, PREFIX, PROCESS, SINCE_BOOT, RUNTIME, LEVEL, MODULE]
     .map(({ source }) => source.slice(1))
@@ -82,7 +92,7 @@ export function cutPrefixes(state: Unwrapping, year: number): void {
     state.time ??= { ...timeOf(Number(seconds) * 1_000, fraction, false), lacks: "boot" };
   if (found !== undefined || seconds !== undefined) {
     setTime(state, found?.time);
-    // The fields so far were those of a wrapper, whose `id` or `error` is not the program's.
+    // Drop a wrapper's fields, so that its `id` or `error` isn't mistaken for the program's.
     if (!state.isInside) state.fields = {};
     state.message = state.message.slice(found?.length).trimStart();
     const isProgram = cut(AFTER_TIME) !== null;

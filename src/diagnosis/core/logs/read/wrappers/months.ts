@@ -1,20 +1,22 @@
-/** Knows the months by their names, which journald and syslog write in the machine's language. */
+/** Parses month names, which journald and syslog write in the machine's language. */
 import { DAY_MS } from "../times.ts";
 
-/** If languages disagree about an abbreviation, the earlier one counts. */
+/**
+ * The supported languages besides English. If an abbreviation is ambiguous, the earlier one wins.
+ */
 const LANGUAGES =
   "de de-AT fr es pt it nl sv da nb fi pl cs sk hu ro tr ru uk bg el ca id he th zh ja ko".split(
     " ",
   );
 const ENGLISH = /^(?:(jan)|(feb)|(mar(?!r))|(apr)|(may)|(jun)|(jul)|(aug)|(sep)|(oct)|(nov)|(dec))/;
-/** Abbreviations of the C library that begin no name. */
+/** The C library's month abbreviations that aren't a prefix of the month's name. */
 const IRREGULAR: Readonly<Record<string, number>> = { mrz: 2, čen: 5, čec: 6, мая: 4 };
-/** The first line of a paste often lacks its first letter. */
+/** The months without their first letter, which is often lost at the start of a pasted text. */
 export const CUT_MONTHS = "an eb ar pr ay un ul ug ep ct ov ec".split(" ");
 
 let names: readonly (readonly [string, number])[] | undefined;
 
-/** From 0 to 11; undefined if the word is no month. */
+/** The month that a name or number stands for, from 0 to 11. Undefined for an unknown name. */
 export function monthOf(word: string): number | undefined {
   const name = word.toLowerCase().replace(/\.$/, "");
   const number = /^\d\d?/.exec(name)?.[0];

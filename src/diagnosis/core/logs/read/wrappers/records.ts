@@ -1,6 +1,7 @@
 /**
- * Finds message, time and writer in a record of any shape: JSON, logfmt, or a row of a table. Known
- * keys come first; otherwise the message is what reads like one, and the time what looks like one.
+ * Finds the message, time and writer in a record of any shape: JSON, logfmt or a table row. It
+ * tries well-known keys first, and otherwise picks the values that look most like a message and a
+ * time.
  */
 import { type JsonObject, isObject, parseJson } from "../../../../../core/base/index.ts";
 import type { LogTime } from "../log-time.ts";
@@ -9,23 +10,26 @@ import { timestampAt } from "./timestamps.ts";
 
 export interface LogRecord {
   readonly message: string;
-  /** The values beside the message, then all others, by the last part of their keys. */
+  /** All values by the last part of their keys. In a conflict, those next to the message win. */
   readonly fields: JsonObject;
   readonly time: LogTime | undefined;
-  /** The short texts that may name the writer, by their whole keys. */
+  /** The short strings that may name the writer, keyed by their full paths. */
   readonly labels: readonly Label[];
 }
 
-/** `isOwn`: the program wrote it beside its message, so it may well be about another member. */
+/**
+ * A key and value that may name a line's writer. `isOwn` means that the program logged it, rather
+ * than a wrapper, so it may well be about another member.
+ */
 export type Label = readonly [key: string, value: string, isOwn?: boolean];
 
 interface Leaf {
-  /** With the keys around it: `kubernetes.pod_name`. */
+  /** The key with its enclosing keys, such as `kubernetes.pod_name`. */
   readonly path: string;
   readonly key: string;
   readonly value: unknown;
   readonly parent: JsonObject;
-  /** The leaf whose value it is in. */
+  /** The entry whose value contains this one. */
   readonly above: Leaf | undefined;
 }
 
@@ -33,7 +37,7 @@ export const MESSAGE_KEYS =
   "msg @message message log MESSAGE Message _raw textPayload line Line".split(" ");
 const TIME_KEYS = ["__REALTIME_TIMESTAMP", "ts", "@timestamp", "time", "timestamp", "Timestamp"];
 const TIME_KEY = /time|date|^_?ts?(?:[A-Z_]|$)/i;
-/** When a store received the line, or what the message is about. */
+/** Keys of times other than the time of logging, such as when a log store received the line. */
 const OTHER_TIME = /ingest|receiv|index|observ|creat|start|end|boot|expir|last|first/i;
 const LABELS_KEY = /label|tags|^_stream$/i;
 const DEPTH_LIMIT = 32;
@@ -48,13 +52,15 @@ const FLUENT_BIT =
   /^\[\d+\] (\S+?):? \[\[?(\d{10}\.\d+), (?:\{[^}]*\}\], )?\{("[\w.@-]+"=>.*)\}\]$/;
 const CELL = /(?:"((?:[^"]|"")*)"|([^",;]*))(?:[,;]|$)/gy;
 
-/** The record that a text is as a whole. */
+/** Parses a text as one record. Returns undefined if it isn't a record with a message. */
 export function recordIn(text: string, year: number): LogRecord | undefined {
   const json = objectOf(text);
   return json && (usualRecordOf(json, year) ?? recordOf(json, year));
 }
 
-/** What `recordOf` finds in a flat record with the first of the known keys, without its search. */
+/**
+ * A fast path of `recordOf` for the commonest case: a flat record with `msg` and a known time key.
+ */
 function usualRecordOf(json: JsonObject, year: number): LogRecord | undefined {
   const message = json["msg"];
   if (typeof message !== "string" || message === "") return undefined;
@@ -72,7 +78,7 @@ function usualRecordOf(json: JsonObject, year: number): LogRecord | undefined {
 
 const plainKeys = new Set<string>();
 
-/** It has no parts, and its text holds no labels. */
+/** Whether a key has no dots, and isn't one such as `labels`, whose value needs further parsing. */
 function isPlainKey(key: string): boolean {
   if (plainKeys.has(key)) return true;
   if (key.includes(".") || LABELS_KEY.test(key)) return false;
@@ -86,7 +92,7 @@ function isLabel(value: unknown): value is string {
 
 function objectOf(text: string): JsonObject | undefined {
   if (text.startsWith("{")) {
-    // Columns of a table may follow.
+    // Parse only up to the last brace, because more columns of a table may follow.
     const json = parseJson(text.slice(0, text.lastIndexOf("}") + 1));
     return isObject(json) ? json : undefined;
   }
@@ -109,7 +115,7 @@ function objectOf(text: string): JsonObject | undefined {
   );
 }
 
-/** Its values stand in quotation marks, and those within them are not escaped. */
+/** Parses Fluent Bit's `"key"=>"value"` pairs, in which quotes inside values aren't escaped. */
 function fluentFieldsIn(text: string): JsonObject {
   const [, ...parts] = text.split(/(?:^|, |(?<==>)\{)"([\w./@-]{1,100})"=>/);
   return Object.fromEntries(
@@ -119,7 +125,7 @@ function fluentFieldsIn(text: string): JsonObject {
   );
 }
 
-/** Empty unless the whole text consists of `key=value`. */
+/** Parses logfmt. Returns no pairs unless the whole text consists of `key=value` pairs. */
 export function pairsIn(text: string): readonly (readonly [string, string])[] {
   if (!text.includes("=") || !FIRST_KEY.test(text)) return [];
   const pairs = [...text.matchAll(PAIR)];
@@ -150,7 +156,9 @@ export function recordOf(json: JsonObject, year: number): LogRecord | undefined 
   };
 }
 
-/** A script may keep lines under the name of their writer. */
+/**
+ * Turns the keys that lead to a message into labels, since a script may key logs by their writer.
+ */
 function keysAbove(message: Leaf): readonly Label[] {
   const names: string[] = [];
   for (let leaf: Leaf | undefined = message; leaf !== undefined; leaf = leaf.above)
@@ -178,7 +186,9 @@ function collect(parent: JsonObject, above: Leaf | undefined, depth: number, lea
   }
 }
 
-/** Stores keep labels as objects, as lists of names and values, and as text. */
+/**
+ * A value's nested fields. Log stores keep labels as objects, as name-value lists, or as strings.
+ */
 function innerOf(value: unknown, key: string): JsonObject | undefined {
   if (typeof value === "string") {
     if (!LABELS_KEY.test(key)) return undefined;
@@ -194,7 +204,7 @@ function innerOf(value: unknown, key: string): JsonObject | undefined {
   );
 }
 
-/** `{"field": "@message", "value": "…"}` of CloudWatch; OpenTelemetry says `key`. */
+/** Parses a name-value pair, such as CloudWatch's `{"field": …, "value": …}` or OpenTelemetry's. */
 export function namedValue(json: unknown): readonly [string, unknown] | undefined {
   if (!isObject(json) || !("value" in json)) return undefined;
   const { field, key = field, name = key, value } = json;
@@ -202,20 +212,20 @@ export function namedValue(json: unknown): readonly [string, unknown] | undefine
   return [name, isObject(value) ? (value["stringValue"] ?? value) : value];
 }
 
-/** Elasticsearch has each of its `fields` in a list. */
+/** Unwraps a list with a single string, which is how Elasticsearch returns each of its `fields`. */
 function unlisted(value: unknown): unknown {
   const isOneText = Array.isArray(value) && value.length === 1 && typeof value[0] === "string";
   return isOneText ? value[0] : value;
 }
 
-/** journald writes a message that is no plain text as an array of its bytes. */
+/** Decodes the byte array that journald writes for a message that isn't plain text. */
 function fromBytes(value: unknown): unknown {
   return Array.isArray(value) ? new TextDecoder().decode(Uint8Array.from(value, Number)) : value;
 }
 
 function messageAmong(leaves: readonly Leaf[]): Leaf | undefined {
   const texts = leaves.filter(({ value }) => typeof value === "string" && value !== "");
-  // Graylog's `message` may be only the beginning.
+  // Prefer Graylog's `full_message`, because its `message` may be truncated.
   const full = texts.find(({ key }) => key === "full_message");
   if (full && String(full.value).startsWith(String(full.parent["message"]))) return full;
   for (const known of MESSAGE_KEYS) {
@@ -232,7 +242,9 @@ function messageAmong(leaves: readonly Leaf[]): Leaf | undefined {
   );
 }
 
-/** By its key. A `line` may also be a place in the source. */
+/**
+ * Whether the key marks a message. `line` counts only with prose, as it may be a source location.
+ */
 export function isMessage(key: string, value: unknown): boolean {
   return MESSAGE_KEYS.includes(key) && (key.toLowerCase() !== "line" || isProse(value));
 }
@@ -241,18 +253,20 @@ export function hasSystemWords(text: string): boolean {
   return (new LineBlock(`${text.replaceAll("\n", " ")}\n`).found.marks & MARK.raft) !== 0;
 }
 
-/** A program wrote this record itself: its message has no prefix. */
+/**
+ * Whether the program wrote this record itself, rather than a wrapper. Its message has no prefix.
+ */
 export function isOwnRecord(fields: JsonObject): boolean {
   return "msg" in fields || "@message" in fields || ("caller" in fields && "level" in fields);
 }
 
-/** It has words, as a message has and a name or a time hasn't. */
+/** Whether a value reads like a message, rather than like a name or a timestamp. */
 export function isProse(value: unknown): boolean {
   return typeof value === "string" && /[a-z]{2}[:,]? +[a-z=]|^\{"|\],? /i.test(value);
 }
 
 function timeIn(value: unknown, year: number): LogTime | undefined {
-  // zap writes seconds with as many decimals as they need.
+  // zap omits trailing zeros from its seconds, so pad them to get the true precision.
   const text = typeof value === "number" && value < 1e11 ? value.toFixed(6) : value;
   if (typeof text !== "string" && typeof text !== "number") return undefined;
   return timestampAt(String(text), year)?.time;
@@ -271,7 +285,7 @@ function timeAmong(leaves: readonly Leaf[], year: number): LogTime | undefined {
     const time = timeIn(value, year);
     if (time === undefined) return [];
     const byKey = OTHER_TIME.test(path) ? 0 : TIME_KEY.test(key) ? 4 : 2;
-    // A number may be anything.
+    // A bare number could be anything, so trust it only under a key that suggests a time.
     const isSure = byKey === 4 || /\d:\d/.test(String(value));
     const fit = Number(isSure) + Number(time.hasZone) / 2 + Number(time.precisionMs < 1_000) / 4;
     return { time, rank: byKey + fit };
@@ -279,7 +293,7 @@ function timeAmong(leaves: readonly Leaf[], year: number): LogTime | undefined {
   return bestOf(times, ({ rank }) => rank)?.time;
 }
 
-/** The first of those with the highest rank. */
+/** The item with the highest rank. In a tie, the first one wins. */
 export function bestOf<T>(all: readonly T[], rankOf: (each: T) => number): T | undefined {
   const ranks = all.map(rankOf);
   return all[ranks.indexOf(Math.max(...ranks))];

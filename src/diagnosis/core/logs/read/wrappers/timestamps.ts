@@ -4,13 +4,13 @@ import { CUT_MONTHS, monthOf } from "./months.ts";
 
 interface Timestamp {
   readonly time: LogTime;
-  /** How much of the text it takes. */
+  /** The number of characters that the timestamp takes up. */
   readonly length: number;
 }
 
 const CLOCK =
   String.raw`(?<hour>\d\d?):(?<minute>\d\d):(?<second>\d\d)(?:[.,](?<fraction>\d{1,9}))?` +
-  // In small letters it may be the name of a host.
+  // A lower-case "am" or "pm" could be a host's name, so check what follows it.
   String.raw`(?: (?<half>[AP]M(?![A-Za-z])|[ap]m(?=$|[,\]\t]| [ |\d{[])))?`;
 const WEEKDAY = "(?:(?:Mon|Tue|Wed|Thu|Fri|Sat|Sun),? )?";
 const NAME = String.raw`(?<month>[\p{L}\p{M}]{3,12}\.?|\d\d?[月월]|${CUT_MONTHS.join("|")})`;
@@ -19,26 +19,28 @@ const DAY = String.raw`(?<day>\d\d?)`;
 const THEN = "(?:,? +| @ | at |[T_:-])";
 
 const SHAPES: readonly RegExp[] = [
-  // The first line of a paste often lacks its first character.
+  // Year first. The year may lack its first digit, which is often lost at the start of a paste.
   String.raw`(?<year>\d{4}|0[1-3]\d)[-/.](?<month>\d\d)[-/.]${DAY}${THEN}${CLOCK}`,
-  // syslog, `date`, and Kibana's `Jan 5, 2026 @ 10:00:08.400`.
+  // Month name first, as in syslog, `date`, and Kibana's `Jan 5, 2026 @ 10:00:08.400`.
   String.raw`${NAME} +${DAY}(?:st|nd|rd|th)?(?:,? ${YEAR})?${THEN}${CLOCK}(?: (?<late>20\d\d) )?`,
   String.raw`${DAY}\.?[ /-]${NAME}[ /-]${YEAR}${THEN}${CLOCK}`,
   String.raw`${DAY}\.(?<month>\d\d?)\.${YEAR}${THEN}${CLOCK}`,
   String.raw`(?<first>\d\d?)/${DAY}/(?<year>\d\d(?:\d\d)?)${THEN}${CLOCK}`,
-  // stern's short form.
+  // The short format of stern: `01-05 10:00:08`.
   String.raw`(?<month>\d\d)-(?<day>\d\d) ${CLOCK}`,
-  // glog and klog, with the level first.
+  // The format of glog and klog, which begins with the level: `I0105 10:00:08`.
   String.raw`[IWEF](?<month>\d\d)(?<day>\d\d) ${CLOCK}`,
 ].map((shape) => new RegExp(`^${WEEKDAY}${shape}`, "u"));
 
-/** Most lines have this shape, whose digits are read many times faster by their places. */
+/**
+ * An ISO 8601 time in UTC. Most lines have one, so it gets a fast path that reads fixed offsets.
+ */
 const USUAL = /^\d{4}-(?:0[1-9]|1[0-2])-\d\dT\d\d:\d\d:\d\d(?:\.\d{1,9})?Z/;
-/** By the number of decimals. */
+/** The divisor for a fraction of a second, indexed by its number of decimals. */
 const PARTS_OF_SECOND = Array.from({ length: 10 }, (_, decimals) => Number(`1e${decimals}`));
 const HAS_CLOCK = /:\d\d:\d\d/;
 
-/** Hours ahead of UTC. Names that mean several zones, such as CST and IST, are left out. */
+/** Each zone's hours ahead of UTC. Ambiguous names, such as CST and IST, are left out. */
 const ZONES: ReadonlyMap<string, number> = new Map(
   Array.from(
     (
@@ -52,10 +54,12 @@ const ZONE = new RegExp(
   String.raw`^(?: ?(?:UTC|GMT)?([+-])(\d\d)(?::?(\d\d)|(?=\s|$))(?: [A-Z]{3,4}(?= m=|$))?|` +
     String.raw`Z| ?(${[...ZONES.keys()].join("|")})\b)`,
 );
-/** Seconds since 1970, or their fractions: from 2008 to 2036, which leaves out 2 ** 31. */
+/** A Unix time in seconds or a finer unit. Only 2008 to 2036 match, which excludes 2 ** 31. */
 const UNIX = /^((?:1[2-9]|20)\d{8})(?:\.(\d{1,9})|((?:\d{3}){1,3}))?(?![\w.-])/;
 
-/** Undefined if the text does not begin with a time. `year`: for a time that has none. */
+/**
+ * Parses the timestamp at the start of `text`, if any. `year` is used if the timestamp has none.
+ */
 export function timestampAt(text: string, year: number): Timestamp | undefined {
   if (USUAL.test(text)) return usualAt(text);
   for (const shape of HAS_CLOCK.test(text) ? SHAPES : []) {

@@ -28,38 +28,43 @@ import { withoutEntities } from "../forms/html-breaks.ts";
 
 export type { UnwrappedLine };
 
-// Colours, also where the escape character itself was lost or is spelt out, as in JSON.
+// ANSI colour codes, even if the escape character was lost or is spelt out, as in JSON.
 const COLOURS =
   // oxlint-disable-next-line no-control-regex -- it is what a colour begins with
   /(?:\u{1b}|#033|\^\[|\\{1,4}(?:u001[bB]|x1[bB]|033|e))?\[[0-9;]{1,8}m|[\0\u{1e}\u{feff}]/gu;
-/** What Markdown leaves at the beginning of a paste, and Ctrl+C before the next line. */
+/** Debris at the start of a pasted line: Markdown markup, or the `^C` that a terminal echoes. */
 const MARKUP = /^(?:\*\*|`{1,3}|> )(?=[\w[{])|^(?:\^[CZ\\])+\s*/;
-/** A chat makes a link of whatever looks like an address, such as `raft.rs:12`. */
+/**
+ * A Markdown link that a chat app has made from something like an address, such as `raft.rs:12`.
+ */
 const LINK = /\[([\w.:/-]{1,253})\]\((?:https?:\/\/)?\1\/?\)/g;
 const ALL_ESCAPED = /^[^"{]*\{\\"(?:[^"\\]|\\.)*$/;
 const UNUSUAL = /[^ -~]|\[[0-9;]{1,8}m/;
-/** What may begin a program's line: a record, or a time with more behind it. */
+/** The possible start of a program's own line: a record, or a timestamp followed by more text. */
 const INNER_LINE =
   /^(?:\{ ?"|(?:time|ts|t|level)=|.{0,22}\d:\d\d:\d\d.{15}|[\w.-]+ +\| \d{4}-|\d{10}.{15})/;
-/** What follows a line that stands in quotation marks, as in Fluent Bit's own output. */
+/** The closing quote of a quoted log line and all that follows it, as in Fluent Bit's output. */
 const AFTER_QUOTES = /'$|"(?:, ?"[\w.@-]+"(?:=>|:).*|[\]}),]*)$/;
-/** grep, pdsh and stern put a file, a host or a pod first. `[store]` and `db/12` are neither. */
+/** The file, host or pod that grep, pdsh and stern put first. Excludes `[store]` and `db/12`. */
 const FIRST_NAME = new RegExp(
   String.raw`^(?!\[[a-z-]+\]|[a-z]+/\d+\s)\[?(?:\./)?` +
     String.raw`(?=[a-z]|\S*[a-z]\S*:|\d+\.\d+\.\d+\.)([\w.@/-]+?)(?:\.log)?[\]:\s]`,
 );
-/** `a.log:12:` before a match, `a.log-13-` before the lines around it. A date is no number. */
+/**
+ * grep's prefix: `a.log:12:` for a match, and `a.log-13-` for a context line. The lookaheads keep a
+ * date from being taken for the line number.
+ */
 export const GREP =
   /^(?:\.\/)?([\w.@/-]{1,200}?)\.log([-:])(?!\d{8}|[\d-]{10}[:.])(?:\d+\2(?!\d\d\2\d\d))? */;
-/** Log stores export tables, with the host or a time in the last column. */
+/** The last column of a log store's tab-separated export, with a host or a Unix time. */
 const LAST_COLUMN = /\t(?:([a-z][\w.-]*)|\d{10,19})$/;
 const MESSAGE_FIELD = /"@?m(?:sg|essage)": ?"/;
-/** A harness puts only names and signs before a line that it quotes: no words, and no fields. */
+/** The minutes and seconds of a time of day. */
 const CLOCK = /:\d\d:\d\d/;
 const OWN_WORDS = /(?:^| )[A-Za-z]+ [a-z]+\b|[="]/;
 /** No real line has more nested wrappers than this. */
 const DEPTH_LIMIT = 8;
-/** A longer message loses its middle: patterns may take time in its length squared. */
+/** Messages longer than this are cut in the middle, because patterns may take quadratic time. */
 const MESSAGE_LETTERS = 8_000;
 
 /** Undoes what terminals, web pages and word processors do to a line. */
@@ -70,23 +75,23 @@ export function plain(text: string): string {
   return bare.replaceAll("\u{a0}", " ").replaceAll(/[“”„]/g, '"').replaceAll(/[‘’]/g, "'");
 }
 
-/** A copy from a web page's source, or from within a string of JSON, has no bare quotation mark. */
+/** Undoes JSON or HTML escaping, if the line has no unescaped quotation mark. */
 function unescaped(text: string): string {
   if (text.includes('"'))
     return ALL_ESCAPED.test(text) ? text.replaceAll(/\\(["\\/])/g, "$1") : text;
   return text.includes("&") ? withoutEntities(text) : text;
 }
 
-/** What the other lines of a file have shown. */
+/** What has been learned about a file's format from its other lines. */
 export interface LineHabits {
   /** The label that names the writer. */
   readonly writerKey?: string | undefined;
   readonly prefixWords?: number | undefined;
-  /** It stands where a host might, but names a part of the program. */
+  /** A module's name that appears where a host's name could, and must not be taken for one. */
   readonly module?: string | undefined;
 }
 
-/** `year`: for times that have none. */
+/** Strips a line's wrappers and masks its secrets. `year` is used if its timestamp has none. */
 export function unwrap(line: string, year: number, habits: LineHabits = {}): UnwrappedLine {
   const { writerKey, prefixWords = 0 } = habits;
   const copied = unescaped(plain(line)).trim().replace(MARKUP, "");
@@ -97,14 +102,14 @@ export function unwrap(line: string, year: number, habits: LineHabits = {}): Unw
   else cutUnknownPrefix(state, year);
   if (!state.isInside && state.prefixWords < prefixWords)
     cutWords(state, prefixWords - state.prefixWords, year);
-  // Before anything is cut out of it, which could part a secret from its name.
+  // Mask before shortening the message, which could separate a secret from its name.
   const masked = maskMessage(state.message, text);
   if (masked !== state.message)
     state.unmasked = setMessage({ ...state }, maskForms(state.message), year);
   setMessage(state, masked, year);
   if (state.fields !== NO_FIELDS && mayHoldSecret(text)) maskFields(state);
   if (state.host === habits.module) state.host = undefined;
-  // A record names the machine, and the line in it may name one of several containers there.
+  // Keep the prefix's host as a label. It may name a container, where the record names the machine.
   if (state.host !== undefined && state.labels.length > 0)
     addLabels(state, [["prefix.source", state.host]]);
   const labels = writerKey ? [...state.labels, ...labelsIn(state.message, "word")] : state.labels;
@@ -113,7 +118,10 @@ export function unwrap(line: string, year: number, habits: LineHabits = {}): Unw
   return state;
 }
 
-/** In `[INFO] password: …`, the secret's name has been cut off as if it were a module's. */
+/**
+ * Masks a message together with the word before it. In `[INFO] password: …`, the secret's name has
+ * been stripped as if it were a module's.
+ */
 function maskMessage(message: string, line: string): string {
   const at = line.indexOf(`: ${message.slice(0, 8)}`);
   const module = at < 0 ? "" : line.slice(line.lastIndexOf(" ", at) + 1, at + 2);
@@ -169,7 +177,8 @@ function cutUnknownPrefix(state: Unwrapping, year: number, kind = "prefix"): voi
     const inner = cutWrappers(begun(text.slice(place, text.length - after.length)), year);
     // In `key=name | `, the name belongs to the prefix.
     if (inner.time === undefined || (inner.host !== undefined && text[place - 1] === "=")) continue;
-    // Any message may mention a time.
+    // The message may only be mentioning a time. Require one near the wrapper's, with text after
+    // it.
     const isNear = Math.abs(inner.time.at - (state.time ?? inner.time).at) < ZONE_LIMIT_MS;
     if (!inner.isInside && (!isNear || inner.message.length < 10)) return;
     if (!inner.isInside && kind === "prefix") cutUnknownPrefix(inner, year, "second prefix");
@@ -186,7 +195,10 @@ function cutUnknownPrefix(state: Unwrapping, year: number, kind = "prefix"): voi
   }
 }
 
-/** Behind its own time and level, a test may quote a server's line, which has both too. */
+/**
+ * Strips the prefix of a test harness that quotes a server's line after its own time and level.
+ * Such a prefix has only names and punctuation.
+ */
 function cutHarness(state: Unwrapping, year: number): void {
   const text = state.message;
   if (!CLOCK.test(text)) return;
@@ -203,7 +215,7 @@ function cutHarness(state: Unwrapping, year: number): void {
   }
 }
 
-/** A banner or a panic has no time to show where the prefix ends. */
+/** Strips a prefix of `count` words. A banner or panic has no timestamp to show where it ends. */
 function cutWords(state: Unwrapping, count: number, year: number): void {
   const [prefix] = new RegExp(String.raw`^(?:\S+\s+){${count}}`).exec(state.message) ?? [];
   if (prefix === undefined) return;
@@ -213,7 +225,7 @@ function cutWords(state: Unwrapping, count: number, year: number): void {
   cutWrappers(state, year);
 }
 
-/** A line of JSON that has lost its beginning or its end keeps the fields that are left. */
+/** Recovers the remaining fields of a JSON line that has lost its beginning or its end. */
 function openCutJson(state: Unwrapping, year: number): void {
   // The last word of a message that is cut off may be incomplete.
   const isOpen = /"@?msg": ?"(?:[^"\\]|\\.)*$/.test(state.message);
@@ -240,7 +252,7 @@ function open(state: Unwrapping, { message, fields, time, labels }: LogRecord): 
   setTime(state, time);
 }
 
-/** A record within a record counts its keys from 1 again. */
+/** Renames a nested record's `key N` label, which would clash with the outer record's. */
 function asInner(label: Label): Label {
   return label[0].startsWith("key ") ? [`inner ${label[0]}`, label[1]] : label;
 }

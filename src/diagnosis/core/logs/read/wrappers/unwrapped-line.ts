@@ -1,4 +1,4 @@
-/** A line without its wrappers, and while they are taken off. */
+/** The result of stripping a log line's wrappers, and helpers for building it. */
 import type { JsonObject } from "../../../../../core/base/index.ts";
 import type { Repeat, Statement } from "../search/statement.ts";
 import { type LogTime, ZONE_LIMIT_MS, nearestZone } from "../log-time.ts";
@@ -14,8 +14,9 @@ export interface LineContent {
 
 export interface MaskedContent extends LineContent {
   /**
-   * Present if anything was masked: the line with the values that only their names call secret.
-   * Parse it, never quote it, and pass the result through `maskParsed`.
+   * Present if anything was masked. In this version, values that were masked only because of their
+   * names are still visible. Parse it, but never quote it, and pass the result through
+   * `maskParsed`.
    */
   readonly unmasked?: UnwrappedLine | undefined;
 }
@@ -23,27 +24,29 @@ export interface MaskedContent extends LineContent {
 export interface UnwrappedLine extends MaskedContent {
   /** The innermost time, which the program itself wrote. */
   readonly time: LogTime | undefined;
-  /** Where a wrapper has a time too: the inner one as written, and how much later that one is. */
+  /** If a wrapper has a timestamp too: the program's time as written, and the wrapper's delay. */
   readonly own: { readonly time: LogTime; readonly lagMs: number } | undefined;
   /** The pod, container or machine, where the wrapper names it. */
   readonly host: string | undefined;
-  /** The program that wrote it, in a log of a whole machine. */
+  /** The program that wrote the line, if the log covers a whole machine. */
   readonly program: string | undefined;
-  /** The id of its process, where the program writes that itself. */
+  /** The process id, if the program itself logs it. */
   readonly pid: number | undefined;
   /** How far the wrapper's time, which has no zone, is ahead of the program's. */
   readonly zoneMs: number | undefined;
-  /** What the wrappers say beside the message, the outermost first. */
+  /** The labels that the wrappers add, outermost first. */
   readonly labels: readonly Label[];
-  /** The message itself has begun: after a level, or in the program's own record. */
+  /**
+   * True once unwrapping has reached the real message: after a level, or in the program's record.
+   */
   readonly isInside: boolean;
-  /** How many words an unknown prefix has, if the program's own line was found behind one. */
+  /** The number of words in the unknown prefix that was stripped from the line, if any. */
   readonly prefixWords: number;
-  /** It is JSON that has lost its beginning or its end. */
+  /** True if the line is JSON that was cut off. */
   readonly isCut: boolean;
-  /** It is shared by the lines whose messages differ from this one only in digits. */
+  /** The cache shared by all lines that differ from this one only in digits. */
   readonly alike: Statement | undefined;
-  /** And this by those with the very same message. */
+  /** The cache shared by all such lines that have exactly the same message. */
   readonly repeat: Repeat | undefined;
 }
 
@@ -75,7 +78,9 @@ export function addLabels(state: Unwrapping, ...more: readonly (readonly Label[]
   state.labels = state.labels.concat(...more);
 }
 
-/** The inner time is the program's own. The wrapper's may add the zone, or fractions. */
+/**
+ * Sets a line's time to `inner`. The wrapper's time may supply a missing zone, year or fraction.
+ */
 export function setTime(state: Unwrapping, inner: LogTime | undefined): void {
   const outer = state.time;
   if (inner === undefined) return;
@@ -86,7 +91,7 @@ export function setTime(state: Unwrapping, inner: LogTime | undefined): void {
     state.own = { time: inner, lagMs: outer.at - inner.at - (inner.hasZone ? 0 : zoneMs) };
   const isLocal = outer.lacks === "year" && !inner.lacks && Math.abs(zoneMs) <= ZONE_LIMIT_MS;
   if (!outer.hasZone && (inner.hasZone || (isLocal && zoneMs !== 0))) state.zoneMs = zoneMs;
-  // A wrapper that comes long after the line, as in a dump of logs, tells nothing of the zone.
+  // Infer the zone only if the wrapper stamped the line promptly, which a later dump doesn't.
   const isPrompt = zoneMs === 0 || Math.abs(outer.at - inner.at - zoneMs) <= REPEAT_MS;
   if (outer.hasZone && !inner.hasZone && Math.abs(zoneMs) <= ZONE_LIMIT_MS && isPrompt)
     state.time = { precisionMs: inner.precisionMs, at: inner.at + zoneMs, hasZone: true };

@@ -1,7 +1,10 @@
 /** Decides which of the labels around a message names the member that wrote it. */
 import { type Label, bestOf } from "./records.ts";
 
-/** The best first. A machine may run several members, and all their containers have one name. */
+/**
+ * The keys that name a writer, best first. Pods come first because a machine may run several
+ * members, and because the members' containers often share one name.
+ */
 const KNOWN: readonly RegExp[] = [
   /(?:^|[._@])pod(?:[._ -]?name)?$/i,
   /(?:^|[._@])(?:host(?:[._ -]?name)?|computer|machine|instance(?:_id|_name)?)$/i,
@@ -9,41 +12,43 @@ const KNOWN: readonly RegExp[] = [
   /(?:^|[._@])log_?stream(?:_?name)?$/i,
   /(?:^|[._@])(?:file(?:\.path|name)?|source|node_?name)$/i,
 ];
-/** Keys of what differs between the lines of one member, or is about another member. */
+/**
+ * Keys that don't name the writer: they vary within one member's log, or refer to another member.
+ */
 const OTHER = new RegExp(
   "level|sever|prior|status|stream|module|logger|caller|compon|thread|func|action|type|unit|" +
     "class|ident|comm|exe|transport|peer|remote|from|target|leader|addr|err|group|region|" +
     "^to$|id$|shard|partition|tenant|version|release|build|image|(?:^|_)env|^splunk",
   "i",
 );
-/** Programs use these for other members too, so they count only if every line has them. */
+/** Keys such as `node`. They may refer to a peer, so they count only if every line has them. */
 const MEMBER =
   /(?:^|[._@ -])(?:member|node|server|replica|vm)(?:[_ -]?name)?$|^(?:member|node)[_ ]?id$/i;
-/** Around a line, these say whom a tool has asked for it. */
+/** Keys with which a collecting tool, such as Salt, names the host that it fetched a line from. */
 const ASKED = /^(?:target|addr(?:ess)?|(?:minion|instance|host|server)_?id)$/i;
-/** A member stays in its place, but may share it. */
+/** Keys for a location, such as a zone. They rank last, because members may share a location. */
 const PLACE = /zone|rack|site|data_?cent|(?:^|[._])(?:az|dc)$/i;
-/** A member may get a new one at each start. */
+/** A random id. It is a poor name, because a member may get a new one at each start. */
 const RANDOM_ID = /[\da-f]{8}/;
 const MEMBERS_LIMIT = 9;
 const PASTE = { facts: 20, members: 5 } as const;
 const COUNTER = /\d+|(?<![a-z])[a-z](?=$|\.)/g;
-/** It has a place but no key, which might have said that it is something else. */
+/** The keys that we give to labels that have only a position, such as `column 2`. */
 const BY_PLACE = /^(?:column|(?:inner )?key|prefix|second prefix|harness) \d+$|^record\.\d+$/;
 const NAME = /^(?=.*[a-z]|\d+\.\d+\.\d+\.\d+$)[\w.@/-]{1,253}$/i;
-/** Streams, levels, durations, versions and source files. */
+/** Values that can't be a writer's name: streams, levels, durations, versions and source files. */
 const NO_NAME = new RegExp(
   String.raw`^(?:std(?:out|err)\w*|trace|debug|info?|notice|wa?rn\w*|err\w*|[DIWE])$|` +
     String.raw`^[\d.]+[mµn]?s$|\.(?:go|rs|java)\b|:\d+$|^v\d+\.\d`,
   "i",
 );
 
-/** Stands for the program's name in syslog. */
+/** A pseudo-key which means that syslog's program name identifies the writer. */
 export const TAG_KEY = "syslog tag";
 
 const ranks = new Map<string, number>();
 
-/** 0 for a key that is not known. */
+/** How well a key identifies the writer. Higher is better, and an unknown key gets 0. */
 export function rankOf(key: string): number {
   let rank = ranks.get(key);
   if (rank !== undefined) return rank;
@@ -58,27 +63,28 @@ export function weightAsWriter(key: string): number {
   return MEMBER.test(key) ? 2 : rankOf(key);
 }
 
-/** etcd names the peer that it can't resolve like this. */
+/** Whether a `host` label has a port. etcd logs a peer that it can't resolve that way. */
 const isDialled = ([key, value]: Label): boolean => key === "host" && /:\d+$/.test(value);
 
-/** `key`: what `writerKeyIn` has found for this file. */
+/** The writer's name: the label with `key`, from `writerKeyIn`, or else the best-known label. */
 export function writerAmong(labels: readonly Label[], key: string | undefined): string | undefined {
   const known = labels.filter((label) =>
     key === undefined ? rankOf(label[0]) > 1 && !isDialled(label) : label[0] === key,
   );
   if (known.length === 0) return undefined;
-  // Datadog puts quotation marks into its cells.
+  // Strip the quotation marks that Datadog puts into its cells.
   return bestOf(known, ([each]) => rankOf(each))?.[1].replace(/^"(.*)"$/, "$1");
 }
 
 const HOST_RANK = rankOf("host");
-/** What Kubernetes calls a pod's machine. */
+/** The key under which Kubernetes names a pod's machine. */
 const NODE = /(?:^|[._@])node(?:[._ -]?name)?$/i;
 
 /** The machine that a line was written on. A pod's own host name doesn't count. */
 export function machineAmong(labels: readonly Label[], writer: string): string | undefined {
   const pod = labels.find(([key]) => rankOf(key) === KNOWN.length);
-  // A program's own fields may be about a peer, unless the writer is among them.
+  // Ignore the program's own fields, which may be about a peer, unless the pod's name is among
+  // them.
   const [, , isFlat = false] = pod ?? [];
   const others = labels.filter(
     ([, value, isOwn]) => (isFlat || !isOwn) && !(pod && value === writer),
@@ -90,7 +96,7 @@ export function machineAmong(labels: readonly Label[], writer: string): string |
 }
 
 export interface LabelledLine {
-  /** By the usual label. */
+  /** The writer according to the well-known labels. */
   readonly host: string | undefined;
   readonly program: string | undefined;
   readonly labels: readonly Label[];
@@ -99,7 +105,7 @@ export interface LabelledLine {
 
 export interface WriterKey {
   readonly key: string;
-  /** Only its values suggest it. */
+  /** True if the key isn't a well-known one, and was chosen because its values look like names. */
   readonly isGuessed: boolean;
 }
 
@@ -125,7 +131,7 @@ export function writerKeyIn(lines: readonly LabelledLine[]): WriterKey | undefin
   );
 }
 
-/** Where `writerKeyIn` finds none: a label that may name the writers, or anything else. */
+/** A label that may or may not name the writers. It is reported if `writerKeyIn` finds none. */
 export function doubtfulKeyIn(lines: readonly LabelledLine[]): string | undefined {
   return bestKeyOf(pasteColumnsIn(lines))?.key;
 }
@@ -134,13 +140,13 @@ function haveHosts(lines: readonly LabelledLine[]): boolean {
   return lines.some(({ host }) => host !== lines[0]?.host);
 }
 
-/** In a paste a name need not repeat, and most lines may be complaints. */
+/** The candidate labels in a short paste, where names need not repeat and few lines have facts. */
 function pasteColumnsIn(lines: readonly LabelledLine[]): readonly Column[] {
   if (haveHosts(lines) || lines.filter(({ hasFacts }) => hasFacts).length > PASTE.facts) return [];
   return columnsIn(lines).filter(({ isOwn, count }) => !isOwn && count <= PASTE.members);
 }
 
-/** The labels that all lines have, with different names in them. */
+/** The labels that every line has, and whose values vary and look like names. */
 function columnsIn(lines: readonly LabelledLine[]): readonly Column[] {
   const hasKnown = (): boolean =>
     lines.some(({ labels }) => writerAmong(labels, undefined) !== undefined);
@@ -159,7 +165,8 @@ function columnsIn(lines: readonly LabelledLine[]): readonly Column[] {
       values.push(value);
     }
     const count = new Set(values).size;
-    // The one host may be that of a collector, or run all members.
+    // A member label may override a host that never varies, which could be a collector or run them
+    // all.
     const fits = count > 1 && (isKnown || (isMember ? !hasPod : !hasKnown()));
     const rank = isKnown ? rankOf(key) + 1 : isMember ? 1 : -Number(PLACE.test(key));
     return fits ? { key, values, count, rank, isOwn } : [];
@@ -168,12 +175,12 @@ function columnsIn(lines: readonly LabelledLine[]): readonly Column[] {
 
 function bestKeyOf(columns: readonly Column[]): WriterKey | undefined {
   const finest = columns.filter((one) => !columns.some((other) => divides(other, one)));
-  // Of several that change together, an id is the longest.
+  // Among labels of equal rank, prefer short values: the long ones tend to be ids.
   const key = bestOf(finest, ({ rank, values }) => rank + 1 / (values[0]?.length ?? 1))?.key;
   return key === undefined ? undefined : { key, isGuessed: rankOf(key) === 0 };
 }
 
-/** They are numbered or lettered, as the members of a cluster are: `db-1`, `db-b`. */
+/** Whether names differ only in a number or letter, as members' names do: `db-1`, `db-2`. */
 export function areAlike(names: readonly string[]): boolean {
   const stems = new Set(names.map((name) => name.replace(COUNTER, "#")));
   return stems.size === 1 && new Set(names).size > 1;
@@ -181,23 +188,25 @@ export function areAlike(names: readonly string[]): boolean {
 
 interface Column {
   readonly key: string;
-  /** One for each line. */
+  /** The label's value in each line. */
   readonly values: readonly string[];
   /** The number of different values. */
   readonly count: number;
-  /** By its key alone. */
+  /** How well the label identifies the writer, judging by its key alone. */
   readonly rank: number;
   readonly isOwn: boolean;
 }
 
-/** As members divide zones: each is in only one, and some share theirs. */
+/**
+ * Whether the first column subdivides `coarse`, as members subdivide the zones that they are in.
+ */
 function divides({ values, count, rank }: Column, coarse: Column): boolean {
   if (rank !== coarse.rank || count <= coarse.count || count > MEMBERS_LIMIT) return false;
   if (rankOf(coarse.key) > 0 || RANDOM_ID.test(values[0] ?? "")) return false;
   return new Set(values.map((value, at) => `${value} ${coarse.values[at]}`)).size === count;
 }
 
-/** Docker's syslog driver puts the container where the program belongs. */
+/** Detects writers that are named by their syslog tag, where Docker's driver puts the container. */
 function tagKeyIn(lines: readonly LabelledLine[]): WriterKey | undefined {
   const tags = lines.map(({ program = "" }) => program);
   return areAlike(tags) ? { key: TAG_KEY, isGuessed: true } : undefined;

@@ -1,11 +1,14 @@
-/** A table with a list for each column, as Grafana's data frames, ClickHouse and pandas have it. */
+/** Converts JSON with a list for each column, as from Grafana, ClickHouse or pandas, into rows. */
 import { isObject, parseJson } from "../../../../../../core/base/index.ts";
 import { type JsonContainer, type JsonPart, RANK, jsonOf, plainPart } from "./json-parts.ts";
 
 const COLUMNS_LIMIT = 100;
 const NAME_LETTERS = 100;
 
-/** Its rows, if it is such a table. `around`: the open objects, which may name the columns. */
+/**
+ * Returns the rows of `table`, or undefined if it isn't a table of columns. `around` are the
+ * enclosing containers, which may name the columns.
+ */
 export function rowsIn(
   table: JsonContainer,
   around: readonly JsonContainer[],
@@ -20,14 +23,14 @@ export function rowsIn(
     .filter(({ parts }) => parts?.every((cell) => cell.kind === "plain"))
     .toSorted((a, b) => b.message.rank - a.message.rank)[0]?.parts;
   const worded = columns.filter(({ message }) => message.rank > RANK.prose);
-  // These are the lines of several hosts, or rows already.
+  // If most of the lists hold messages, they aren't columns, but rows or several hosts' logs.
   const isOfHosts =
     2 * worded.length > columns.length || columns.every(({ message }) => message.rank > RANK.none);
   if (lines === undefined || isOfHosts) return undefined;
   const cells = columns.map((column): readonly unknown[] =>
     Object.values(parseJson(jsonOf(column)) as object),
   );
-  // The last one may be cut off.
+  // All columns must be equally long, except the last one, which may be cut off.
   const whole = kind === "list" && cells.length > 2 ? cells.slice(0, -1) : cells;
   if (whole.some(({ length }) => length !== lines.length)) return undefined;
   const given =
@@ -44,7 +47,7 @@ export function rowsIn(
   return { key, kind: "list", parts };
 }
 
-/** A panel of Grafana has each column as `{"name": …, "values": […]}`. */
+/** Unwraps a column of a Grafana panel, which has the form `{"name": …, "values": […]}`. */
 function valuesOf(field: JsonPart): JsonPart {
   const json = parseJson(jsonOf(field));
   if (!isObject(json) || !Array.isArray(json["values"])) return field;
@@ -58,7 +61,7 @@ function isColumn({ kind, json, parts }: JsonPart): boolean {
   return kind === "list" || /^\{"\d+":/.test(json) || /^\d+$/.test(parts?.[0]?.key ?? "");
 }
 
-/** Splunk lists them as `fields`, and Grafana as `schema.fields`. */
+/** Finds the column names, which Splunk lists as `fields` and Grafana as `schema.fields`. */
 function namesIn(around: readonly JsonContainer[]): readonly unknown[] {
   const part = around
     .slice(-2)

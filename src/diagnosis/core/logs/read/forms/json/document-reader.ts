@@ -1,6 +1,7 @@
 /**
- * Reads JSON line by line, and hands over its records. They wait for the end of the document, as
- * labels may follow them; of a long one, the oldest go first.
+ * Reads a JSON document line by line, and emits its log records. Records are buffered until the
+ * document ends, because their labels may come later. If the buffer fills up, the oldest are
+ * emitted early.
  */
 import { RAFT_WORDS } from "../../search/raft-words.ts";
 import type { Assumption } from "../../unread-lines.ts";
@@ -17,7 +18,7 @@ import { type JsonContainer, type JsonPart, closedPart, plainPart } from "./json
 import { TOKEN, asList, endsInText, valueOf, withCutMark } from "./json-tokens.ts";
 
 export const LOG_LINE = /^[^"]{0,80}\d:\d\d:\d\d/;
-/** `["db1"] ` before a line of text. */
+/** A prefix such as `["db1"] ` before a line of text. It only looks like the start of JSON. */
 export const QUOTED_PREFIX = /^\s*\["[^[\]\\]{0,300}"\]:?\s+[^\s,\]}]/;
 const OPENING = /^\s*(?:\{\s*(?:"|$)|\[\s*(?:["[{]|[\d.]+,|$))/;
 /** What Ansible prints before the result of a task or a command: its host, and a loop's item. */
@@ -25,25 +26,30 @@ export const TASK_RESULT = new RegExp(
   String.raw`^(?:(?:ok|changed|fatal|failed): \[([^\]\s]{1,253})|(\S{1,253}) \| [A-Z]+!?(?= =>))` +
     String.raw`(?:[^(]{1,300}\(item=([\w./@-]{1,253})\))?.*? => (?=\{(?:"|$))`,
 );
-/** A loop over earlier results repeats each, with its whole output, before what it prints. */
+/** An Ansible loop item that repeats an earlier result with its whole output, and is skipped. */
 const LONG_ITEM = /^ok: \[\S{1,253}\] => \(item=\{'(?!.*\) => \{")/;
-/** So long a list without lines is a column of labels. */
+/** A list without log lines that has more characters than this is taken for a column of labels. */
 const COLUMN_LETTERS = 100_000;
-/** CloudWatch, Google and Datadog name it. Elasticsearch and Logs Insights count all hits. */
+/**
+ * The keys with which CloudWatch, Google and Datadog point to a next page of results. Elasticsearch
+ * and Logs Insights give the total number of hits instead.
+ */
 const NEXT_PAGE = /^\.(?:next(?:Page)?Token|meta\.page\.after)$/i;
 const DEPTH_LIMIT = 100;
-/** These tell whether what is still open is a collection. */
+/** How many of an open container's last parts are examined to see if it holds several records. */
 const LATEST_PARTS = 100;
-/** In letters. Each part that is kept costs some beside its text. */
+/** The buffer's capacity, and the overhead of a buffered log line or other part, in characters. */
 const WAITING = { most: 24_000_000, line: 200, other: 80 } as const;
 
 interface Open extends JsonContainer {
   readonly parts: JsonPart[];
   /** The key of the value that comes next. */
   nextKey: string | undefined;
-  /** What its parts cost. */
+  /** The size of the buffered parts in characters, including their overhead. */
   letters: number;
-  /** Once some of its records have gone, so that the rest get the same labels. */
+  /**
+   * The container's labels. They are fixed when its first records are emitted, so that all agree.
+   */
   level?: JsonLevel;
 }
 
@@ -53,10 +59,10 @@ export class DocumentReader {
   readonly #stack: Open[] = [];
   #task: JsonPath = [];
   #line = 0;
-  /** The beginning of a task's result whose item is being skipped. */
+  /** The start of an Ansible result, kept while its long loop item is being skipped. */
   #head = "";
   #isInText = false;
-  /** How many were open before the last line, if that was cut off. */
+  /** If the previous line was cut off, the number of containers that were open before it. */
   #cutDepth: number | undefined;
   #documents = 0;
   #hits = 0;
@@ -66,7 +72,7 @@ export class DocumentReader {
     this.#take = take;
   }
 
-  /** Returns false for a line that is no JSON. */
+  /** Reads the next line. Returns false if it isn't part of a JSON document. */
   add(piece: string, line: number): boolean {
     this.#line = line;
     this.#closeCutLine();
@@ -86,7 +92,8 @@ export class DocumentReader {
     const [whole, isInText] = asList(text.slice(prefix.length), this.#isInText);
     this.#isInText = isInText;
     const isCut = endsInText(whole);
-    // The rest of a line that a terminal has wrapped, or a log that follows an unfinished document.
+    // This line isn't JSON: it is the rest of a wrapped line, or a log after an unfinished
+    // document.
     if (isCut ? !/^\s*["[{]/.test(whole) : LOG_LINE.test(whole)) {
       if (isCut || this.#stack.some(holdsRecords)) this.#giveUp(0);
       else this.end();
@@ -101,13 +108,14 @@ export class DocumentReader {
   end(): void {
     const depth = this.#stack.findLastIndex(holdsRecords);
     if (this.#stack.length > 0) this.doubts.add("unclosed");
-    // An unfinished record may lack its writer, and would be a member beside the others.
+    // Drop an unfinished record. It may lack its writer's label, and would look like an extra
+    // member.
     if (depth >= 0 || this.#documents > 1) this.#stack.length = depth + 1;
     if (firstTimeIn(this.#stack.at(-1)) !== undefined) this.#giveUp(0);
     while (this.#stack.length > 0) this.#close();
   }
 
-  /** It must not take the following lines with it. */
+  /** Closes the containers that a cut-off line opened, so that they don't swallow later lines. */
   #closeCutLine(): void {
     if (this.#cutDepth === undefined) return;
     while (this.#stack.length > this.#cutDepth) this.#close();
@@ -121,7 +129,7 @@ export class DocumentReader {
     const key = open?.nextKey ?? "";
     if (token === "}" || token === "]") return this.#close();
     if (token === "{" || token === "[") {
-      // The object before it is torn.
+      // A bracket in place of a key means that the open object was truncated, so close it.
       if (open?.kind === "object" && open.nextKey === undefined) this.#close();
       if (this.#stack.length >= DEPTH_LIMIT) this.end();
       const kind = token === "[" ? "list" : "object";
@@ -154,7 +162,7 @@ export class DocumentReader {
       this.#total = Number(/\d+/.exec(part.json)?.[0]);
     open.parts.push(part);
     open.letters += letters + (part.message.rank > 0 ? WAITING.line : WAITING.other);
-    // A list of records may be followed while it grows.
+    // Emit the records of a top-level list at once, because the file may be followed as it grows.
     const isItem = this.#stack.length === 1 && open.kind === "list" && part.kind === "object";
     if (isItem && part.message.rank > 0 && (open.level || open.parts.length > 2)) this.#release(0);
     else this.#giveUp(WAITING.most);
@@ -171,7 +179,7 @@ export class DocumentReader {
     this.#add(part, part.parts === undefined ? part.json.length : open.letters);
   }
 
-  /** Writes what waits, from the outside in, until no more than these letters do. */
+  /** If more than `most` characters are buffered, emits records, outermost container first. */
   #giveUp(most: number): void {
     let letters = this.#stack.reduce((sum, open) => sum + open.letters, 0);
     if (letters <= most) return;
@@ -183,7 +191,7 @@ export class DocumentReader {
     }
   }
 
-  /** Those around it have been released before. */
+  /** Emits the records of the container at `depth`. The enclosing ones must be released first. */
   #release(depth: number): void {
     const [outer, open, inner] = [-1, 0, 1].map((at) => this.#stack[depth + at]);
     if (open === undefined) return;
@@ -192,7 +200,7 @@ export class DocumentReader {
     if (open.parts.some(({ kind, json }) => kind === "list" && json.length > COLUMN_LETTERS))
       this.doubts.add("late");
     open.level ??= levelOf(open, inner);
-    // Loki's labels have not come yet: its stream is named after its first time, to keep it apart.
+    // If a Loki stream's labels haven't arrived yet, name the stream after its first timestamp.
     const time = firstTimeIn(inner);
     if (open.level.names === "" && outer?.kind === "list" && time !== undefined)
       open.level = { ...open.level, names: `,"pod":"stream-${time}"` };

@@ -1,6 +1,6 @@
 /**
- * Writes a document once for each of its records, without all the others. So a record keeps the
- * keys above it and the labels around it, and either may name its writer.
+ * Turns each record of a JSON document into a line of its own. The line keeps the enclosing keys
+ * and the nearby labels, since either may name the record's writer.
  */
 import { parseJson } from "../../../../../../core/base/index.ts";
 import { isMessage, isProse, leavesOf } from "../../wrappers/records.ts";
@@ -15,34 +15,34 @@ import {
   logsIn,
 } from "./json-parts.ts";
 
-/** What surrounds a record is repeated for each, so the labels with known keys come first. */
+/** The maximum number of characters of enclosing keys and labels that are copied into a record. */
 const AROUND_LETTERS = 1_000;
 const SHARED_LETTERS = 8_000;
 const LABELS = { parts: 100, letters: 500 } as const;
-/** More keys than this are ids, and no hosts. */
+/** If an object has logs under more keys than this, the keys are ids rather than host names. */
 const HOSTS_LIMIT = 30;
 const HAS_TIME = /\d:\d\d:\d|\d{10}/;
 const NAME = /^(?:[a-z_@]|\d+\.\d+\.\d+\.)/i;
 
 export type RecordTaker = (record: string, line: number) => void;
 
-/** A collection above a record. */
+/** The labels of one list or object that encloses a record. */
 export interface JsonLevel {
   readonly isList: boolean;
   readonly hasIds: boolean;
-  /** As fields of JSON, each behind a comma. */
+  /** The labels that aren't times, as JSON fields that each begin with a comma. */
   readonly names: string;
   readonly times: string;
 }
 
-/** The innermost level first, each with the key under which it has the record. */
+/** The containers around a record, innermost first, each with the key that leads to the record. */
 export type JsonPath = readonly (readonly [JsonLevel, key: string])[];
 
-/** `open`: the part that is still being read. */
+/** Collects a container's labels. `open` is its child that is still being read, if any. */
 export function levelOf(container: JsonContainer, open?: Pick<JsonPart, "kind">): JsonLevel {
   const isList = container.kind === "list";
   const logs = logsIn(container);
-  // An object with labels may have sentences too.
+  // Labels may contain prose too, so a nested object counts as a log only with a clear message.
   const taken = new Set(
     logs.filter(
       ({ kind, message }) =>
@@ -53,7 +53,7 @@ export function levelOf(container: JsonContainer, open?: Pick<JsonPart, "kind">)
   const others = container.parts
     .filter((part) => !taken.has(part) && (part.kind === "plain" || part.kind !== itemKind))
     .slice(0, LABELS.parts);
-  // The lines of a list count as one item.
+  // When labels are numbered by position, all log lines of a list together take one position.
   const first = container.parts.findIndex((part) => taken.has(part));
   const entries = others.map((part, at): readonly [string, unknown] => [
     isList ? `${first >= 0 && at >= first ? at + 1 : at}` : part.key,
@@ -80,7 +80,7 @@ export function writeRecords(
   take: RecordTaker,
 ): void {
   const logs = logsIn(container);
-  // A time beside lines that have their own is when they were collected.
+  // Use the container's time only if the lines have none. Otherwise it is just the collection time.
   const isUndated = !logs.some(({ json, isSeveral }) => isSeveral || HAS_TIME.test(json));
   const isList = hasItems(container);
   for (const part of isList ? byLines(logs) : logs) {
@@ -89,7 +89,9 @@ export function writeRecords(
   }
 }
 
-/** Texts that share a line of the file stay together, so that the later ones keep their numbers. */
+/**
+ * Merges the strings that share a line of the file, so that later records keep their line numbers.
+ */
 function byLines(items: readonly JsonPart[]): readonly JsonPart[] {
   const all: JsonPart[] = [];
   for (const item of items) {
@@ -120,7 +122,8 @@ export function writePart(
     if (level.isList && labels === "") continue;
     if (record.length + own.length + labels.length > most) break;
     const name = JSON.stringify(own);
-    // Labels are compared by their whole keys, which must not differ from record to record.
+    // Nest under a fixed key if the real one may vary, because labels are compared by their full
+    // paths.
     if (level.isList || isMessage(own, "a message")) record = `{"record":${record}${labels}}`;
     else if (level.hasIds || !NAME.test(own))
       record = `{"record":${record},"key":${name}${labels}}`;

@@ -1,17 +1,17 @@
-/** JSON that is more than one record in each line: lists, answers of an API, or pretty-printed. */
+/** Detects and converts JSON documents: lists, API responses and pretty-printed records. */
 import { hasSystemWords } from "../../wrappers/records.ts";
 import { plain } from "../../wrappers/unwrap.ts";
 import { type LineForm, Placer } from "../line-form.ts";
 import { DocumentReader, LOG_LINE, QUOTED_PREFIX, TASK_RESULT } from "./document-reader.ts";
 
-/** A bracket alone, or a list of records. */
+/** A first line that is a lone opening bracket, or that begins a list of records. */
 const BEGINNING = /^\s*(?:[[{]\s*$|\[\s*(?:\{\s*(?:"|$)|\[|"|\d{10}[\d.]*,))/;
-/** As the only line of a file, it may hold the lines of several members under their names. */
+/** JSON without a message key. As a file's only line, it may hold logs keyed by member name. */
 const NO_RECORD = /^\s*[[{] ?"(?!(?:.*")?(?:msg|@?message|log|MESSAGE)": ?(?:"|\[ ?\d))/;
-/** An object with a bracket that stays open, or with a list of records; and no message before. */
+/** An object in which a list of records, or a bracket left open, comes before any message key. */
 const HOLDER =
   /^\s*\{(?:(?!"(?:msg|@?message|log|MESSAGE)":).){0,4000}?": ?(?:[[{]\s*$|\[ ?[[{].*\D \D)/;
-/** An object with a list of lines. */
+/** An object that contains a list of timestamped log lines. */
 const BATCH = /^\{".*?", ?"(?:[^"\\]|\\.){0,60}:\d\d:\d\d(?:[^"\\]|\\.){20,2000}"[,\]]/;
 const PRETTY = /^\s+(?:"[^"]{1,200}" ?: |[[\]{}],?$)/;
 const LOG_LINES = 3;
@@ -19,7 +19,7 @@ const INTRODUCTION_LINES = 10;
 
 export function isJsonDocument(beginning: readonly string[]): boolean {
   const lines = beginning.map(withoutColours);
-  // A few words may stand above it.
+  // Skip a short introduction above the JSON.
   const start = lines.findIndex((text) => /^\s*[[{]|\d:\d\d/.test(text));
   const [first = "", second = ""] = lines.slice(
     start > INTRODUCTION_LINES ? 0 : Math.max(0, start),
@@ -31,7 +31,7 @@ export function isJsonDocument(beginning: readonly string[]): boolean {
   return lines.some((text) => BATCH.test(text)) || isOfPlaybook(lines);
 }
 
-/** Not a log that was pasted beside the result of a task. */
+/** Whether the lines are Ansible's output, rather than a log pasted next to one task's result. */
 function isOfPlaybook(lines: readonly string[]): boolean {
   const isOfLog = (text: string): boolean =>
     (LOG_LINE.test(text) || text.startsWith('{"')) &&

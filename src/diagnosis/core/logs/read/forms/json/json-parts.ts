@@ -1,4 +1,4 @@
-/** Decides whether an object or a list is one record, or holds several: it is a collection then. */
+/** Decides whether a JSON object or list is a single log record or a *collection* of several. */
 import { parseJson } from "../../../../../../core/base/index.ts";
 import { RAFT_WORDS } from "../../search/raft-words.ts";
 import { hasSystemWords, isMessage, isProse, namedValue } from "../../wrappers/records.ts";
@@ -8,14 +8,14 @@ import { areAlike } from "../../wrappers/writer-labels.ts";
 /** How much a text looks like a line about Raft. */
 export const RANK = { none: 0, prose: 1, dated: 2, words: 3, raft: 4 } as const;
 
-/** A value of a document. Only a collection keeps its parts. */
+/** A value in a JSON document. Only a collection of records keeps its children, in `parts`. */
 export interface JsonPart {
-  /** Empty in a list. */
+  /** The value's key in its parent object. Empty for an item of a list. */
   readonly key: string;
   readonly kind: "plain" | "list" | "object";
   readonly json: string;
   readonly message: JsonMessage;
-  /** It is a collection, or a text with several lines of a log. */
+  /** True for a collection of records, and for a string with several log lines. */
   readonly isSeveral: boolean;
   readonly parts?: readonly JsonPart[];
 }
@@ -25,9 +25,9 @@ interface JsonMessage {
   readonly text: string;
   readonly line: number;
   readonly rank: number;
-  /** Its key says that it is one. */
+  /** True if the string has a usual key for messages, such as `msg` or `log`. */
   readonly isNamed: boolean;
-  /** The keys from the part down to it. */
+  /** The keys that lead from the part to the string, joined by dots. */
   readonly path: string;
 }
 
@@ -41,17 +41,22 @@ const DATED = /\d[ T_@,:-]{1,3}\d?\d:\d\d:\d|"ts": ?\d{10}/;
 const CONTENT_KEY = /message|^msg$|^log$|original|_raw|payload|^std|output/i;
 const OUTPUT_KEY = /^std(?:out|err)$/;
 const ERROR_KEY = /^(?:err|error\w*|stack_?(?:trace)?|exception)$/i;
-/** These quote what was searched for. */
+/** Keys whose values repeat the user's query, and so aren't log lines. */
 const QUERY_KEY = /^(?:highlight|module_args)$/;
 const SEARCH_KEY = /^(?:cmd|_cmdline|command|expr|filter|search|key|pattern|template)$|query/i;
-/** What a list of servers begins with, and a request that quotes what a client has stored. */
+/**
+ * The start of a field that only resembles a message: a server list, or a client's quoted request.
+ */
 const FIELD = /^(?:\[*\{Suffrage|[a-z_]+:["<])/;
 const OWN_KEY = /^(?:@?level|ts)$/;
-/** What stands in a copy that was shortened, redacted or made a template. */
+/** The placeholders in a copy of a message that was shortened, redacted or made into a template. */
 const LEFT_OUT = /\b\w+(?:\.{3}|…)$|<\w{1,20}>|\[[a-zA-Z_]{2,20}\]|\b(?:x+|[A-Z_]+)\b/g;
-/** A record has no more copies of its message. */
+/** The maximum number of copies of its message that one record is expected to have. */
 const COPIES_LIMIT = 8;
-/** Two texts of a record that begin with the same time, level and logger are one line. */
+/**
+ * Two strings in a record are the same log line if this many leading characters are equal. That
+ * covers the time, the level and the logger.
+ */
 const HEAD_LETTERS = 50;
 const KNOWN = { most: 500, letters: 2_000 } as const;
 
@@ -62,7 +67,7 @@ export function plainPart(key: string, value: unknown, line: number): JsonPart {
     ? RANK.none
     : rankOfText(text) || (isMessage(key, text) && hasSystemWords(text) ? RANK.prose : RANK.none);
   const isNamed = rank > RANK.none && isMessage(key, text);
-  // A store's record keeps its time, however many lines its message has.
+  // Don't split a log store's message field here, so that it stays with its record's time.
   const isSeveral =
     (OUTPUT_KEY.test(key) && value === text) ||
     ((!isNamed || key === "msg") && rank > RANK.prose && hasLines(text));
@@ -75,7 +80,8 @@ const ranks = new Map<string, number>();
 export function rankOfText(text: string): number {
   if (!text.includes(" ") && !text.startsWith("{")) return RANK.none;
   const rank = ranks.get(text) ?? rankOf(text);
-  // A store repeats its own sentences in every record. A copy lets go of the block that it is from.
+  // Cache plain prose, which a log store repeats in every record. Copy the key, because a substring
+  // would keep its whole block in memory.
   if (rank === RANK.prose && ranks.size < KNOWN.most && text.length < KNOWN.letters)
     if (!ranks.has(text)) ranks.set(text.split("").join(""), rank);
   return rank;
@@ -104,7 +110,7 @@ function under(key: string, message: JsonMessage): JsonMessage {
   return { ...message, rank: Math.min(message.rank, RANK.prose), isNamed: false };
 }
 
-/** `line`: where it ends. */
+/** Turns a finished list or object into a part. `line` is the line on which it ends. */
 export function closedPart(container: JsonContainer, line: number): JsonPart {
   const { key, kind, parts } = container;
   const isQuery = QUERY_KEY.test(key) || (key === "cmd" && kind === "list");
@@ -118,7 +124,7 @@ export function closedPart(container: JsonContainer, line: number): JsonPart {
   const { text, path } = best.message;
   // journald writes a message with colours as a list of its bytes.
   const rank = best.message.rank || (key === "MESSAGE" ? RANK.prose : RANK.none);
-  // Elasticsearch has each of its `fields` in a list.
+  // Elasticsearch wraps each value of `fields` in a list, so the list's key counts too.
   const isNamed = best.message.isNamed || (kind === "list" && rank > 0 && isMessage(key, text));
   const message = isQuery
     ? { ...best.message, rank: Math.min(rank, RANK.prose), isNamed: false }
@@ -145,7 +151,7 @@ function isCollection(container: JsonContainer): boolean {
   const named = told.find(({ message, isSeveral }) => message.isNamed && !isSeveral);
   if (named === undefined)
     return told.some(({ isSeveral }) => isSeveral) || logsIn(container).length > 1;
-  // The fields of a program's own record may quote anything, so only a whole line counts there.
+  // A program's own record may quote anything in its fields, so only a whole log line counts there.
   const isOwn = named.kind === "plain" && container.parts.some(({ key }) => OWN_KEY.test(key));
   return told.some((other) => {
     const { text, rank, isNamed } = other.message;
@@ -159,7 +165,7 @@ function isCollection(container: JsonContainer): boolean {
   });
 }
 
-/** The parts of a collection that are records or lines, or hold some. */
+/** The children of a container that are or contain log lines, without copies of one another. */
 export function logsIn(container: JsonContainer): readonly JsonPart[] {
   const { parts } = container;
   if (hasItems(container)) return parts.filter(({ message }) => message.rank > RANK.none);
@@ -172,11 +178,13 @@ export function logsIn(container: JsonContainer): readonly JsonPart[] {
   );
 }
 
-/** It is a list, but neither a row with its time nor a list of names with values. */
+/**
+ * Whether the container is a list of separate items, rather than a table row or name-value pairs.
+ */
 export function hasItems({ key, kind, parts }: JsonContainer): boolean {
   if (kind !== "list") return false;
   const [line, rest, third] = parts.slice(0, 3).map(({ message }) => message.text);
-  // Logstash's grok adds the rest of a line to its `message`.
+  // Logstash's grok turns `message` into a pair: the whole line and its tail. That is one item.
   if (key === "message" && rest && !third && line?.endsWith(rest)) return false;
   const { json = "" } = parts[0] ?? {};
   if (json.includes('"value":') && namedValue(parseJson(json)) !== undefined) return false;
@@ -189,7 +197,9 @@ function tells({ message, isSeveral }: JsonPart): boolean {
   return isSeveral || message.isNamed || message.rank > RANK.prose;
 }
 
-/** Two hosts may say the same. */
+/**
+ * Whether two parts look like the logs of two hosts. If so, equal text doesn't make them copies.
+ */
 function arePeers(one: JsonPart, other: JsonPart): boolean {
   if ([one, other].some(({ key }) => key === "" || CONTENT_KEY.test(key))) return false;
   // Elasticsearch indexes `text` as `text.keyword` too.
@@ -201,7 +211,10 @@ function arePeers(one: JsonPart, other: JsonPart): boolean {
   return isSameShape || areAlike([one.key, other.key]);
 }
 
-/** A store keeps a line beside its parsed message, and Ansible its `stdout` as a list too. */
+/**
+ * Whether `copy` only repeats `original`. Log stores keep the raw line beside the parsed message,
+ * and Ansible repeats `stdout` as `stdout_lines`.
+ */
 function isCopy(copy: JsonPart, original: JsonPart): boolean {
   if (original.key === `${copy.key}_lines`) return textOf(copy).includes(original.message.text);
   if (copy.key === `${original.key}_lines` || arePeers(copy, original)) return false;

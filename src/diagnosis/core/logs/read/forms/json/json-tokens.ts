@@ -1,4 +1,4 @@
-/** The tokens in a line of JSON, which may begin or end within a text. */
+/** Tokenises a line of JSON, which may begin or end inside a string. */
 import { parseJson } from "../../../../../../core/base/index.ts";
 import { CUT_MARK } from "../../search/line-block.ts";
 
@@ -17,7 +17,10 @@ export function endsInText(json: string): boolean {
   return isOpen;
 }
 
-/** A text that was cut after each of its lines is read as a list of them. */
+/**
+ * Rewrites one piece of a multi-line string, so that the string parses as a list of its lines.
+ * `goesOn` says that the string continues in the next piece.
+ */
 export function asList(piece: string, isInText: boolean): readonly [json: string, goesOn: boolean] {
   const json = isInText ? `"${piece}`.replace(FIRST_TEXT, "$&]") : piece;
   if (!piece.endsWith("\\n") || !endsInText(json)) return [json, false];
@@ -25,14 +28,17 @@ export function asList(piece: string, isInText: boolean): readonly [json: string
   return [isInText && before === "" ? `${text}"` : `${before}[${text}"`, true];
 }
 
-/** The beginning of a message is kept. That of a name would be another name. */
+/**
+ * Closes JSON that was cut off inside a string. A partial message is kept and marked. A single word
+ * is dropped, because a partial name would pass for another name.
+ */
 export function withCutMark(json: string): string {
   const [before, text] = atLastText(json.replace(/\\{1,8}(?:u\w{0,3})?>?$/, ""));
   const end = text.lastIndexOf(" ");
   return end < 0 ? before : `${before}${text.slice(0, end)}${CUT_MARK}"`;
 }
 
-/** `json` ends within that text. */
+/** Splits JSON that ends inside a string at that string's opening quote. */
 function atLastText(json: string): readonly [before: string, text: string] {
   const at = json.length + 1 - (`${json}"`.match(TOKEN)?.at(-1)?.length ?? 1);
   return [json.slice(0, at), json.slice(at)];

@@ -1,4 +1,4 @@
-/** Lines of JSON after `fmt` or a mail program: broken at spaces only, and perhaps run together. */
+/** Repairs JSON lines that `fmt` or a mail program has wrapped at spaces, or run together. */
 import { parseJson } from "../../../../../../core/base/index.ts";
 import { type LineForm, Placer, RECORD_LETTERS } from "../line-form.ts";
 
@@ -7,7 +7,7 @@ const BETWEEN = /(?<=\}) +(?=\{")/;
 export function reflowedJsonForm(first: readonly string[]): LineForm | undefined {
   const isOpen = (text: string): boolean => text.startsWith('{"') && !text.trimEnd().endsWith("}");
   const open = first.filter(isOpen);
-  // A terminal breaks all lines at the same place, also within words.
+  // If all lines break at the same column, a terminal wrapped them, which is handled elsewhere.
   if (new Set(open.map(({ length }) => length >> 2)).size < 2) return undefined;
   const records = first.join(" ").split(BETWEEN);
   const whole = records.filter((text) => parseJson(text) !== undefined);

@@ -11,15 +11,15 @@ import {
   request,
 } from "../facts.ts";
 
-/** The beginning of a line: ID, TERM and TIME each stand for one value, which is captured. */
+/** Builds a pattern for the start of a message. ID, TERM and TIME each become a capture group. */
 export function beginning(text: string): RegExp {
-  // Where line ends were lost, the next line's year follows a term at once.
+  // Stop before a date: if line breaks were lost, the next line's year directly follows the term.
   const TERM = String.raw`(\d+?)(?=\D|$|\d{4}[-/]\d\d[-/])`;
   const values = { ID: "([0-9a-f]+)", TERM, TIME: "([0-9.a-zµ]+)" };
   return new RegExp(`^${text.replaceAll(/ID|TERM|TIME/g, (name) => values[name as "ID"])}`);
 }
 
-/** Its first value is the id of its writer, and `factsOf` gets the others. */
+/** A pattern whose first capture group is the writer's id. `factsOf` gets the other groups. */
 function raftLine(text: string, factsOf: (values: string[], whole: string) => Facts): LinePattern {
   return {
     pattern: beginning(text),
@@ -31,12 +31,12 @@ function lostLeader([lost = "", term]: readonly string[]): Facts {
   return { type: "follows", lost, term: Number(term) };
 }
 
-/** Only configurations have decimal ids. */
+/** Converts the decimal ids of a configuration line to hexadecimal, which all other lines use. */
 function fromDecimal(ids: string): readonly string[] {
   return (ids.match(/\d+/g) ?? []).map((id) => BigInt(id).toString(16));
 }
 
-/** Another line tells of the same, or they change nothing. */
+/** Raft lines that are ignored, because they change nothing or repeat another line. */
 const NO_NEWS = [
   "is starting a new election",
   "no leader at",
@@ -88,7 +88,7 @@ export const RAFT: readonly LinePattern[] = [
     type: "was-handed",
     other: from,
   })),
-  // The term in this line is its own, not that of the request.
+  // Ignore this line's term, which is the writer's own rather than the request's.
   raftLine(String.raw`ID \[.*\] ignored (?:MsgVote|vote) from ID`, ([from = ""]) =>
     voted(from, false),
   ),

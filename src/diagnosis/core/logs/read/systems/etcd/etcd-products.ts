@@ -1,21 +1,23 @@
 /** Tells etcd from the products that embed it, or only its Raft library. */
 import type { LoggedFact, Product } from "../../log-fact.ts";
 
-/** They use etcd's library, but etcdctl can't ask them. */
+/**
+ * Recognises products that use only etcd's Raft library, so that etcdctl doesn't work with them.
+ */
 const BORROWERS = new RegExp(
   String.raw`dockerd|swarm|manager stopped|module=raft|dgraph|raft\.go:\d+: INFO| log\.go:\d+\] |` +
     String.raw`level=info msg="\w+ became|INFO\[\d`,
 );
-/** So do those that count their members from 1: etcd's own ids are hashes. */
+/** Matches a small member id, which reveals another product: etcd's own ids are hashes. */
 const COUNTED_ID = /\s\d{1,3} (?:state\.commit|became \S+ at term|\[(?:log)?term:)/;
-/** Products that run etcd themselves: by their name, their paths, or PD's form of lines. */
+/** Products that embed a whole etcd, recognised by their name, their paths or their log format. */
 const EMBEDDERS: readonly (readonly [RegExp, Partial<Product>])[] = [
   [/^rke2|\/rancher\/rke2\//, { embedder: "rke2" }],
   [/^k3s|\/rancher\/k3s\//, { embedder: "k3s", process: "k3s" }],
   [/\] \[\w+\.go:\d+\] \["/, { embedder: "pd", process: "pd-server" }],
   [/openshift-etcd|\/static-pod-certs\//, { embedder: "openshift" }],
 ];
-/** Consul, Nomad and Vault store their logs with bbolt too. */
+/** A panic of bbolt. It doesn't identify etcd, because Consul, Nomad and Vault use bbolt too. */
 const OF_BBOLT = /panic: (?:freepages|invalid database)/;
 
 export function productWithEtcd(lines: string, facts: readonly LoggedFact[]): Product {

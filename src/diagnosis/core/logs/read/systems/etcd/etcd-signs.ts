@@ -1,4 +1,4 @@
-/** The lines in which etcd tells of a problem: those of zap, and of capnslog up to 3.4. */
+/** Patterns for the lines in which etcd reports a problem, through zap or (up to 3.4) capnslog. */
 import {
   type TellingLine,
   type ValueOf,
@@ -11,13 +11,13 @@ import {
   withWriter,
 } from "../../signs/sign.ts";
 
-/** For samples: a line of JSON, and the ids of two members. */
+/** Builds an example line in zap's JSON format. `A` and `B` are member ids for the examples. */
 const zap = (msg: string, fields: object = {}, level = "warn"): string =>
   JSON.stringify({ level, msg, ...fields });
 const A = "8211f1d0f64f3269";
 const B = "fd422379fda50e48";
 
-/** Parts of the errors of its log, its snapshots and its database. */
+/** Fragments of the errors about a damaged write-ahead log, snapshot or database. */
 const DAMAGED = [
   "crc mismatch",
   "read wal error",
@@ -45,7 +45,9 @@ const DAMAGED = [
   "conflict with committed entry",
 ];
 
-/** It exits after these. journald and k3s may not show that they are fatal. */
+/**
+ * Errors after which etcd exits. They are listed because journald and k3s may hide the fatal level.
+ */
 const LAST_WORDS = [
   "bind: cannot assign requested",
   "cannot access data dir",
@@ -59,7 +61,7 @@ const LAST_WORDS = [
   "leaderelection lost for",
 ];
 
-/** Why it isn't added, in the words of etcd, of k3s, and of the start script in Bitnami's image. */
+/** Reasons why a member wasn't added, as logged by etcd, k3s and Bitnami's start script. */
 const NOT_ADDED = [
   "bad member ID arg",
   "member_id: No such file",
@@ -71,7 +73,10 @@ const NOT_ADDED = [
   "Error: etcdserver: member not found",
 ];
 
-/** Both ends give the same text. A structured line has them only in fields, which aren't quoted. */
+/**
+ * The two cluster ids of a mismatch, sorted so that both ends give the same text. They are
+ * extracted because the quote of a structured line omits its fields.
+ */
 function clusterIdsIn(valueOf: ValueOf): string | undefined {
   const ids = ["local-member-cluster-id", "remote-peer-cluster-id"].map((key) => valueOf(key));
   return ids.includes(undefined) ? undefined : ids.map(String).toSorted().join(" and ");
@@ -80,11 +85,11 @@ function clusterIdsIn(valueOf: ValueOf): string | undefined {
 const anyOf = (texts: readonly string[]): RegExp =>
   new RegExp(`(${texts.map((text) => text.replaceAll(/[.\]]/g, "\\$&")).join("|")})`);
 
-/** The lines in which etcd tells of a problem with a member's own data or its start. */
+/** The lines in which etcd reports a problem with a member's own data or its start. */
 const STORAGE: readonly TellingLine[] = [
   exitOf("etcd2?|k3s|rke2-server", "etcd"),
   tellsOf("corrupt", {
-    // It has set a damaged file aside, and may run well since.
+    // This is only a hint: etcd set a damaged file aside, and may have run well ever since.
     sample: "W | wal: ignored file 000000000000000c-0000000000019eff.wal.broken in wal",
     words: [".wal.broken"],
     pattern: /^ignored file .*\.wal\.broken/,
@@ -111,11 +116,11 @@ const STORAGE: readonly TellingLine[] = [
     sample: "Unable to add member: etcdserver: too many learner members in cluster",
     words: ["too many learner", "duplicate node"],
     pattern: /(membership: )?(too many learner members in cluster|duplicate node name found)/,
-    // The members that refuse have the error from `membership`; the one that asks, `etcdserver`.
+    // Only the refusing members log the prefix `membership`. Their line is about another member.
     read: ([, isRefusal, detail]) => ({ detail, ...(isRefusal && { peer: "" }) }),
   }),
   tellsOf("corrupt", {
-    // Go's runtime repeats a panic of the database library.
+    // The Go runtime prints these panics of bbolt, etcd's database library.
     sample: "panic: invalid page type: 0: 4",
     words: ["panic: invalid", "panic: page", "panic: assert"],
     pattern:
@@ -126,7 +131,7 @@ const STORAGE: readonly TellingLine[] = [
     words: LAST_WORDS,
     pattern: anyOf(LAST_WORDS),
     read: ([whole = "", words = ""]) =>
-      // Other programs can't bind either.
+      // Any program may fail to bind, so assume that it is fatal only on etcd's own ports.
       words.startsWith("bind") && !/listen tcp \S+:23(?:79|80):/.test(whole)
         ? { kind: "crash", detail: whole }
         : { kind: "crash", detail: whole.replace(/^discovery failed: /, ""), isFatal: true },
@@ -144,7 +149,7 @@ const STORAGE: readonly TellingLine[] = [
     read: () => ({ isFatal: true }),
   }),
   tellsOf("quota", {
-    // Of an alarm that was raised earlier, a member logs nothing until its health is checked.
+    // A member mentions an alarm that was raised earlier only when its health is checked.
     sample: zap("serving /health false due to an alarm", { alarm: "alarm:NOSPACE" }),
     words: [
       "due to an alarm",
@@ -226,9 +231,9 @@ const STORAGE: readonly TellingLine[] = [
       const over = change === "disarmed" && { isOver: true as const };
       const alarm = raised ?? disarmed ?? valueOf("alarm");
       if (alarm === "NOSPACE") return { kind: "quota", ...over };
-      // Its name may have been cut off.
+      // Ignore an unknown alarm, whose name may have been cut off.
       if (alarm !== "CORRUPT") return [];
-      // Version 3.4 raises it for the member 0.
+      // etcd 3.4 raises this alarm for member 0, which doesn't say who is corrupt.
       const peer = (by ?? valueOf("from"))?.replace(/^0$/, "");
       return { kind: "corrupt", detail: "alarm", peer, isLasting: true, ...over };
     },
@@ -262,7 +267,7 @@ const STORAGE: readonly TellingLine[] = [
 
 const CONNECTIONS: readonly TellingLine[] = [
   tellsOf("unreachable", {
-    // A new member asks the others for the member list.
+    // A new member logs this when it can't fetch the member list from a peer.
     sample: "W | etcdserver: could not get cluster response from http://b:2380: EOF",
     pattern: /^(?:failed to|could not) get cluster response(?: from (\S+): )?/,
     read([whole = "", url], valueOf) {
@@ -276,7 +281,7 @@ const CONNECTIONS: readonly TellingLine[] = [
     read: ([whole = "", peer], valueOf) => ({
       peer: peer ?? valueOf("remote-peer-id", "remote-peer-server-name"),
       detail: clusterIdsIn(valueOf),
-      // It sends requests only to those in its member list.
+      // etcd sends requests only to peers in its member list.
       ...(whole.startsWith("request sent") && { isMember: true }),
     }),
   }),
@@ -300,7 +305,7 @@ const CONNECTIONS: readonly TellingLine[] = [
     }),
   }),
   tellsOf("unreachable", {
-    // The prober of version 2.
+    // This is how etcd 2 words a failed health probe.
     sample: `W | rafthttp: the connection to peer ${B} is unhealthy`,
     pattern: /^the connection to peer (\w+) is unhealthy/,
     read: ([, peer]) => ({ peer, isMember: true, lags: true }),
@@ -321,12 +326,12 @@ const CONNECTIONS: readonly TellingLine[] = [
     pattern: /^rejected connection(?! on client)( on peer)?(?: from ["“](\S+)["”])?.*(?:x509|tls):/,
     read([whole = "", isPeer, from], valueOf) {
       const sign = failedConnection(from ?? valueOf("remote-addr"), whole);
-      // Older versions write the same of any client, but check only the names of peers.
+      // Older versions log this for clients too, but they check certificate names only for peers.
       if (sign.kind !== "certificate") return [];
       const isOfPeer = isPeer !== undefined || sign.detail === "name";
       // Anybody can connect to the peer port, such as a health probe.
       if (isOfPeer) return sign.detail === "name" ? sign : { ...sign, needsMember: true };
-      // From loopback it is mostly etcd's own gateway, or a health check.
+      // A connection from loopback is usually etcd's own gateway, or a health check.
       const isLocal = sign.peer?.startsWith("127.") === true;
       return { ...sign, basis: isLocal ? "supporting" : "hinted" };
     },
@@ -358,7 +363,7 @@ const CONNECTIONS: readonly TellingLine[] = [
     read([, to], valueOf) {
       if (valueOf("remote-peer-active") === "false") return [];
       const peer = to ?? valueOf("remote-peer-id");
-      // Without its fields it doesn't say whether the peer is connected.
+      // A line that has lost its fields is only a hint: the peer may simply be disconnected.
       const bare = peer === undefined && ({ detail: "dropped", basis: "hinted" } as const);
       return { peer, basis: "inferred", ...bare };
     },
@@ -418,7 +423,7 @@ const ELECTIONS: readonly TellingLine[] = [
     pattern: /^forcing restart/,
   }),
   tellsOf("restored", {
-    // Whenever a member starts with data. It was restored if the terms start again.
+    // Every start with existing data logs this. It means a restore only if the terms start over.
     sample: zap("restarting local member", { "commit-index": 3 }, "info"),
     pattern: /^restarting (?:local )?member/,
     read: () => ({ basis: "supporting" }),
@@ -464,7 +469,7 @@ const SETTINGS: readonly TellingLine[] = [
   }),
 ];
 
-/** The lines in which etcd, or k3s, PD or Swarm around it, tells why it doesn't start or join. */
+/** The lines in which etcd, k3s, PD or Swarm reports why it can't start or join. */
 const STARTING: readonly TellingLine[] = [
   tellsOf("not-joined", {
     sample: "failed to join the cluster: failed to start etcd: listen tcp :2380",
@@ -487,7 +492,7 @@ const STARTING: readonly TellingLine[] = [
     read: () => ({ detail: "at start", isFatal: true, needsDowntime: true, basis: "symptom" }),
   }),
   tellsOf("crash", {
-    // What follows advises deleting files.
+    // Quote only up to "newer than datastore", because the rest advises deleting files.
     sample: 'level=fatal msg="/a/passwd newer than datastore. Remove the file(s)"',
     words: ["than datastore", "preparing server:", "temporary etcd"],
     pattern: new RegExp(
@@ -506,7 +511,7 @@ const STARTING: readonly TellingLine[] = [
     read: ([, detail]) => ({ detail, needsNoLeader: true }),
   }),
   tellsOf("not-joined", {
-    // It looks up peer URLs only to compare them, before it is a member.
+    // etcd logs this only before it has joined, when it resolves peer URLs to compare them.
     sample: zap("failed to resolve URL Host", { error: "lookup b: no such host" }),
     words: ["resolve URL Host", "resolving host", "not resolve host"],
     pattern: /^(?:failed to resolve URL Host|failed resolving host|could not resolve host \S+:\d)/,
@@ -520,7 +525,7 @@ const STARTING: readonly TellingLine[] = [
     read: ([, detail]) => ({ detail, needsNoLeader: true }),
   }),
   tellsOf("not-joined", {
-    // These pass in a sound start too.
+    // These lines are only hints, because they also appear briefly during a healthy start.
     sample: "N | discovery: found 1 peer(s), waiting for 2 more",
     words: ["peer(s), wait", "discovery: error", "the file lock", "is flocked"],
     pattern:
@@ -528,7 +533,7 @@ const STARTING: readonly TellingLine[] = [
     read: ([, detail]) => ({ detail, basis: "hinted" }),
   }),
   tellsOf("not-joined", {
-    // Either of the two may be the new one.
+    // Blame no particular member, because either end may be the one that is joining.
     sample: `E | rafthttp: request sent was ignored by peer ${B} (server version incompatible)`,
     words: ["version incompat"],
     pattern: /^request .*?((?:server )?version incompatib\w+(?: \(.*)?)/,
@@ -552,11 +557,14 @@ const STARTING: readonly TellingLine[] = [
 ];
 
 const LOG = String.raw`\[logterm: (\d+), index: (\d+)`;
-/** Clients log the same errors, so the server's own words must stand before them. */
+/**
+ * How the server reports its own failed requests. This rules out clients, which log the same
+ * errors.
+ */
 const OWN_REQUEST =
   "(?:^failed to revoke|(?:QGET|Range) fail|http: (?:got )?unexpected|^got unexp)";
 
-/** The lines of etcd that count only in a paste: whole logs have better signs. */
+/** Patterns that count only in pasted excerpts. Full logs have better evidence. */
 const SYMPTOMS: readonly TellingLine[] = [
   tellsOf("no-majority", {
     sample: zap("failed to revoke lease", { error: "etcdserver: no leader" }),
@@ -574,7 +582,7 @@ const SYMPTOMS: readonly TellingLine[] = [
     sample: zap("request stats", { "time spent": "7.0s", "response type": "/etcdserverpb.KV/Txn" }),
     words: ['spent":"#s'],
     pattern: /^request stats$/,
-    // Locks, compactions and defragmentations take long by their nature.
+    // Count only key and lease requests. Locks, compactions and defragmentations are always slow.
     read: (_, valueOf) =>
       /pb\.(?:KV\/(?!Compact)|Lease)/.test(valueOf("response type") ?? "") &&
       /\ds$/.test(valueOf("time spent") ?? "")
@@ -640,7 +648,7 @@ const SYMPTOMS: readonly TellingLine[] = [
     read: () => ({ detail: "alarm", peer: "", needsNoLeader: true }),
   }),
   tellsOf("unreachable", {
-    // It drops all its connections when it takes a member list from a snapshot.
+    // This can be harmless: etcd drops all connections when it loads a member list from a snapshot.
     sample: `rafthttp: stopped peer ${B}`,
     words: ["stopped peer", "stopped remote peer"],
     pattern: /^stopped (?:remote )?peer(?: (\w+))?$/,
@@ -652,21 +660,21 @@ const SYMPTOMS: readonly TellingLine[] = [
     }),
   }),
   tellsOf("unreachable", {
-    // Its transport has dropped all peers by then.
+    // By the time that etcd logs this, it has closed all peer connections itself.
     sample: "W | rafthttp: failed to process raft message (raft: stopped)",
     words: ["raft: stopped"],
     pattern: /^failed to process [Rr]aft message.*raft: stopped/,
     read: () => ({ detail: "closes", basis: "supporting", needsNoLeader: true }),
   }),
   tellsOf("unreachable", {
-    // Docker Swarm.
+    // Docker Swarm logs this line.
     sample: "error sending message to peer: dial tcp 10.0.0.3:2377: i/o timeout",
     pattern: /^error (?:sending|streaming) message to peer.*dial tcp/,
     read: ([whole = ""]) => ({ ...failedConnection(undefined, whole), needsNoLeader: true }),
   }),
   tellsOf("no-majority", {
     sample: "Error response from daemon: The swarm does not have a leader.",
-    // A worker's agent passes on what a manager has answered.
+    // Exclude lines from a worker's agent, which only repeats a manager's answer.
     pattern: /^(?!.*agent).*The swarm does not have a leader/,
     read: () => ({ basis: "hinted" }),
   }),

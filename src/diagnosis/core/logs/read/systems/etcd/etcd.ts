@@ -29,7 +29,9 @@ const lasting = (trouble: Trouble, time: unknown, peer?: unknown): LogFact => {
   return { type: "trouble", trouble, forMs: readDuration(time), ...other(peer) };
 };
 
-/** In a file that mixes several members, only a field says who wrote a line. */
+/**
+ * A pattern for a line of the etcd server. Its `local-member-id` field, if any, names the writer.
+ */
 function serverLine(words: string, factsOf: FactsOf): LinePattern {
   return {
     pattern: beginning(words),
@@ -46,7 +48,8 @@ const SERVER: readonly LinePattern[] = [
       "Welcome to Placement Driver)",
     () => STARTED,
   ),
-  // The first line of version 2.0. From 3.4 on it comes late, and has no URL.
+  // This is etcd 2.0's first line. The pattern excludes 3.4 and newer, which log it late, without a
+  // URL.
   serverLine("(?:etcd: )?listening for peers on http", () => STARTED),
   serverLine(
     "(?:listen tcp .*|(?:discovery|creating peer listener|run server) failed)$",
@@ -66,7 +69,7 @@ const SERVER: readonly LinePattern[] = [
   serverLine("(?:slow fdatasync|sync duration of TIME, expected less than)", ([, took], fields) =>
     lasting("slow-disk", took ?? fields["took"]),
   ),
-  // Reads are slow whenever there is no leader: they say nothing of the member.
+  // Ignore slow reads. They happen whenever there is no leader, so they don't show a slow member.
   serverLine(
     String.raw`(?:apply request|request .*) took too long(?: \(TIME)?`,
     ([whole = "", took], fields) =>
@@ -88,7 +91,8 @@ const SERVER: readonly LinePattern[] = [
   serverLine("(?:peer|the connection with) (?:ID )?became active", ([, peer], fields) =>
     change("reconnected", peer ?? fields["peer-id"]),
   ),
-  // A stale stream may be closed after the peer became active again. Then it is read anew.
+  // Count a new stream reader as a reconnection, because a stale stream may be reported as lost
+  // after the peer became active again.
   serverLine(
     "established (?:a )?TCP streaming connection with (?:remote )?peer(?: ID)?",
     ([whole = "", peer], fields) =>
@@ -107,7 +111,7 @@ const SERVER: readonly LinePattern[] = [
     return { type: "mentions", ...about };
   }),
   serverLine("(?:ID|started) as single-node;", () => ({ type: "mentions", isSole: true })),
-  // Unlike “added member”, it never says this of itself.
+  // Unlike "added member", this line never names the writer itself.
   serverLine(String.raw`starting peer ID\.\.\.`, ([, peer]) => ({
     type: "mentions",
     ...other(peer),

@@ -1,4 +1,4 @@
-/** The lines in which hashicorp/raft, Consul, Nomad and Vault tell of a problem. */
+/** Patterns for the lines in which hashicorp/raft, Consul, Nomad and Vault report a problem. */
 import { readDuration } from "../../log-time.ts";
 import {
   type TellingLine,
@@ -10,7 +10,7 @@ import {
 } from "../../signs/sign.ts";
 import { RETRY_MS } from "../../times.ts";
 
-/** The lines in which a server of Consul, Nomad or Vault tells that it can't join. */
+/** The lines in which a Consul, Nomad or Vault server reports that it can't join. */
 const JOINING: readonly TellingLine[] = [
   tellsOf("wrong-address", {
     sample: "[ERR] memberlist: Conflicting address for b. Mine: 10.0.0.2:8301",
@@ -27,7 +27,8 @@ const JOINING: readonly TellingLine[] = [
     },
   }),
   tellsOf("wrong-address", {
-    // A candidate that is that one voter wins at once.
+    // A sole voter wins at once. If no leader follows, the candidate isn't the voter that is
+    // listed.
     sample: "[DEBUG] raft: calculated votes needed: needed=1 term=7",
     words: ["needed=1", 'needed":1'],
     pattern: /^(?:calculated )?votes(?: needed)?(?::|$)/,
@@ -37,7 +38,8 @@ const JOINING: readonly TellingLine[] = [
         : [],
   }),
   tellsOf("not-a-member", {
-    // Up to Raft protocol 2, ids are addresses. Later ones stay when the address changes.
+    // This counts only if the writer's address isn't listed. Up to Raft protocol 2, ids are
+    // addresses, so the writer then isn't a member. With later ids, its address may have changed.
     sample:
       "[INFO] raft: Initial configuration (index=9): [{Suffrage:Voter ID:b:8300 Address:b:8300}]",
     words: ["nitial configuration"],
@@ -54,7 +56,7 @@ const JOINING: readonly TellingLine[] = [
     },
   }),
   tellsOf("not-joined", {
-    // What follows advises deleting its data.
+    // Quote only the start of this error, because the rest advises deleting the server's data.
     sample:
       '[ERROR] agent: startup error: error="refusing to rejoin cluster because server has been ' +
       'offline for more than the configured server_rejoin_age_max (168h0m0s)"',
@@ -73,11 +75,11 @@ const JOINING: readonly TellingLine[] = [
     sample: "* Preventing server addition that would require removal of too many",
     words: ["server addition"],
     pattern: /^\* (Preventing server addition.*)/,
-    // The leader logs that of the server that it wants to add.
+    // The leader logs this about the server that it wants to add, so don't blame the writer.
     read: ([, detail]) => ({ detail, peer: "" }),
   }),
   tellsOf("not-joined", {
-    // Each such server leads a cluster of its own.
+    // Each server in bootstrap mode leads a cluster of its own.
     sample: "[ERR] consul: 'a' and 'b' are both in bootstrap mode.",
     pattern: /(?:'(\S+)' and '\S+' are both|Two nodes are|an existing peer is) in bootstrap mode/,
     read: ([, peer], valueOf) => ({
@@ -86,7 +88,8 @@ const JOINING: readonly TellingLine[] = [
     }),
   }),
   tellsOf("not-joined", {
-    // Each attempt to join goes to the API of a server that is thought to lead.
+    // Vault joins through the presumed leader's API, so a certificate error here concerns that
+    // server.
     sample:
       '[ERROR] core: failed to get raft challenge: leader_addr=https://a:8200 error="x509: ' +
       'certificate signed by unknown authority"',
@@ -95,7 +98,7 @@ const JOINING: readonly TellingLine[] = [
       /^(?:core: |\* )?(?:failed to get raft challenge|join attempt failed|failed to join raft)/,
     read([whole = ""], valueOf) {
       const sign = failedConnection(addressIn(valueOf("leader_addr")), whole);
-      // Older versions don't escape the quotes in an error, nor its line ends.
+      // Extract the error by hand, because older versions don't escape its quotes or newlines.
       const detail =
         (/error="(.*)"/.exec(whole) ?? /error="(.*)/.exec(whole))?.[1] ?? valueOf("error");
       return [{ kind: "not-joined", detail }, ...(sign.kind === "certificate" ? [sign] : [])];
@@ -107,11 +110,11 @@ const JOINING: readonly TellingLine[] = [
     read: ([, detail]) => ({ detail }),
   }),
   tellsOf("not-joined", {
-    // Weaviate.
+    // Weaviate logs these lines.
     sample: 'level=fatal msg="no meta store" error="could not join raft join list"',
     words: ["not join raft", "not join a cluster"],
     pattern: /(could not join (?:raft|(a) cluster from).*)/,
-    // A sound start logs the second too.
+    // "could not join a cluster" is only a hint, because a healthy start logs it too.
     read: ([, detail, isEarly]) => ({ detail, ...(isEarly && { basis: "hinted" }) }),
   }),
   tellsOf("not-joined", {
@@ -129,7 +132,7 @@ const JOINING: readonly TellingLine[] = [
     read: ([, detail]) => ({ detail, basis: "hinted" }),
   }),
   tellsOf("not-joined", {
-    // Both ends log these, and only the one that joins says so.
+    // Both ends log these errors. Blame the writer only if the line says that its own join failed.
     sample: "[ERR] memberlist: Member 'b' part of wrong datacenter 'dc2'",
     words: ["state is encrypted", "state is not enc", "wrong datacenter", "name conflicts"],
     pattern: new RegExp(
@@ -149,13 +152,13 @@ const JOINING: readonly TellingLine[] = [
     read: () => ({ detail: "alone" }),
   }),
   tellsOf("not-joined", {
-    // “Vault is sealed” in this error is about the server that it tries to join.
+    // "Vault is sealed" in this error refers to the server being joined, not to the writer.
     sample:
       '[ERROR] core: failed to retry join raft cluster: retry=2s err="failed to get raft ' +
       'challenge"',
     pattern: /failed to retry join raft cluster/,
     read: ([whole = ""], valueOf) =>
-      // Then it has reached the leader, and is only sealed.
+      // A server that waits for unseal keys has reached the leader, and is only sealed.
       whole.includes("waiting for unseal keys")
         ? { kind: "not-joined", isOver: true }
         : { kind: "not-joined", detail: valueOf("err", "error"), isSummary: true },
@@ -167,7 +170,7 @@ const JOINING: readonly TellingLine[] = [
     read: ([, peer, detail]) => ({ peer, detail, basis: "hinted" }),
   }),
   tellsOf("not-joined", {
-    // All of these pass in a sound start too.
+    // These lines are only hints, because they also appear briefly during a healthy start.
     sample: '[WARN]  agent: Join cluster failed, will retry: error="No servers to join"',
     words: ["failed, will retry", "join failed", "Join failed", "join retry", "ting Raft peers"],
     pattern:
@@ -196,19 +199,22 @@ const JOINING: readonly TellingLine[] = [
     pattern: /^(?!.*Error starting).*?((?:failed to unseal core|found duplicate address in).*)/,
     read: ([, detail = ""]) => ({
       detail,
-      // The leader logs that of the server that it wants to add.
+      // The leader logs a duplicate address about the server that it wants to add, not about
+      // itself.
       ...(detail.startsWith("found") && { peer: "" }),
       basis: "hinted",
     }),
   }),
 ];
 
-/** `server`: `{Voter server-b 10.0.0.2:8300}`, an id or an address. */
+/**
+ * Extracts the id from `{Voter server-b 10.0.0.2:8300}`. A bare id or address is returned as is.
+ */
 function idOf(server: string | undefined): string | undefined {
   return /^\{\w+ (\S+) /.exec(server ?? "")?.[1] ?? server;
 }
 
-/** The lines in which hashicorp/raft tells that a snapshot is sent to a server that is behind. */
+/** The lines about sending a snapshot to a server that has fallen behind. */
 const SNAPSHOTS: readonly TellingLine[] = [
   tellsOf("behind", {
     sample: "[INFO]  storage.raft: snapshot network transfer progress: read-bytes=72",
@@ -246,7 +252,7 @@ const SNAPSHOTS: readonly TellingLine[] = [
     }),
   }),
   tellsOf("behind", {
-    // The leader logs the first of these, the receiver the others.
+    // The leader logs "failed to install", and the receiver logs the other three errors.
     sample: '[ERROR] storage.raft: failed to copy snapshot: error="i/o timeout"',
     words: ["install snapshot", "copy snapshot", "whole snapshot", "finalize snapshot"],
     pattern: /^failed to (?:(install)|copy|finalize|receive whole) snapshot(?!.*o space left)/i,
@@ -259,7 +265,7 @@ const SNAPSHOTS: readonly TellingLine[] = [
   }),
 ];
 
-/** The lines in which a server of Consul, Nomad or Vault tells of its own data or its start. */
+/** The lines in which Consul, Nomad or Vault reports a problem with its own data or its start. */
 const STORAGE: readonly TellingLine[] = [
   exitOf("consul|nomad|vault", "consul"),
   tellsOf("corrupt", {
@@ -269,11 +275,12 @@ const STORAGE: readonly TellingLine[] = [
       "^panic: log not found|" +
         "(?:start Raft|open store).*(?:log not found|mmap too large|checksum error)",
     ),
-    // An older version finds no entries either if it can't read the snapshot that replaced them.
+    // Older versions also log "log not found" if they can't read the snapshot that replaced the
+    // entries.
     read: ([whole = ""]) => ({ ...(whole.includes("log not found") && { detail: "entries" }) }),
   }),
   tellsOf("corrupt", {
-    // It tries an older one next.
+    // This is only a hint, because the server tries an older snapshot next.
     sample: '[ERROR] raft: failed to restore snapshot: id=2-9-1 error="EOF"',
     words: ["to restore snapshot"],
     pattern: /^failed to restore snapshot/i,
@@ -327,7 +334,7 @@ const STORAGE: readonly TellingLine[] = [
     read: ([, detail], valueOf) => ({ detail: valueOf("error") ?? detail }),
   }),
   tellsOf("cannot-lead", {
-    // It also fails if the server loses the lead meanwhile.
+    // Exclude the errors that only mean that the server lost leadership in the meantime.
     sample:
       '[ERROR] agent.server: failed to establish leadership: error="Failed to apply an entry"',
     pattern: new RegExp(
@@ -355,7 +362,7 @@ const STORAGE: readonly TellingLine[] = [
 export const HASHICORP_SIGNS: readonly TellingLine[] = [
   ...JOINING,
   tellsOf("unreachable", {
-    // Only servers make these calls.
+    // Only servers make these calls, so the writer isn't a client.
     sample:
       '[ERROR] worker: failed to dequeue evaluation: error="dial tcp 10.0.0.3:4647: i/o timeout"',
     words: ["to dequeue eval", "server health", "confirm peer", "forwarded RPC"],
@@ -399,7 +406,7 @@ export const HASHICORP_SIGNS: readonly TellingLine[] = [
     read: ([, peer]) => ({ peer, isOwn: true, needsNoLeader: true }),
   }),
   tellsOf("behind", {
-    // At a start it names the snapshot, and tries an older one.
+    // Exclude lines with a snapshot id. They come from a start, which then tries an older snapshot.
     sample: "[ERR] raft: Failed to restore snapshot: Unrecognized msg type: [9]",
     words: ["to restore snapshot:"],
     pattern: /^failed to restore snapshot: (?!id=|.*(?:CRC|no space))/i,
@@ -450,21 +457,21 @@ export const HASHICORP_SIGNS: readonly TellingLine[] = [
     read: () => ({ basis: "inferred" }),
   }),
   tellsOf("unreachable", {
-    // It is in Raft's member list, but has left the gossip, or never joined that.
+    // The peer is in Raft's member list, but has left the gossip pool or never joined it.
     sample: "[WARN] Unable to get address for server id 80032531-85be, using fallback address",
     words: ["get address for"],
     pattern: /^unable to get address for se\w+(?: id ([^\s,]+))?/i,
     read: ([, id], valueOf) => ({
       peer: id ?? valueOf("id"),
       detail: "no gossip",
-      // The address that it falls back to may work.
+      // The peer may still be reachable at the fallback address.
       lags: true,
       isMember: true,
       basis: "inferred",
     }),
   }),
   tellsOf("unreachable", {
-    // A paste may lack the beginning of its lines.
+    // This matches pasted lines that have lost their beginning.
     sample: '[ERROR] requestVote RPC: target="{Voter c 10.0.0.3:8300}" error="EOF"',
     words: ["RPC: target", "to: peer"],
     pattern: /^(?!failed to).*(?:requestVote RPC: target|(?:appendEntries|heartbeat) to: peer)=/,
@@ -502,7 +509,7 @@ export const HASHICORP_SIGNS: readonly TellingLine[] = [
     read: (_, valueOf) => ({ peer: valueOf("from") }),
   }),
   tellsOf("not-a-member", {
-    // A member without a vote says the same when it loses its leader.
+    // This isn't proof: a non-voter logs the same line when it loses its leader.
     sample: "[WARN] raft: not part of stable configuration, aborting election",
     pattern: /not part of (?:a )?stable configuration/,
     read: () => ({ basis: "inferred" }),
@@ -526,7 +533,7 @@ export const HASHICORP_SIGNS: readonly TellingLine[] = [
     read([, server, time], valueOf) {
       const about = { peer: server ?? valueOf("server-id"), basis: "inferred" } as const;
       const amount = readDuration(time ?? valueOf("time")) ?? 0;
-      // No link is that slow.
+      // A silence this long means an unreachable peer rather than a slow network.
       return amount > RETRY_MS
         ? { kind: "unreachable", isMember: true, amount, ...about, basis: "hinted" }
         : { kind: "slow-network", detail: "unanswered", amount, isOfLeader: true, ...about };
@@ -534,7 +541,7 @@ export const HASHICORP_SIGNS: readonly TellingLine[] = [
   }),
   tellsOf("no-majority", {
     sample: '[ERROR] agent: Coordinate update error: error="No cluster leader"',
-    // An agent passes on what another server has answered.
+    // Exclude "rpc error", with which an agent only repeats another server's answer.
     pattern: /^(?!.*rpc error).*No cluster leader/,
     read: () => ({ basis: "inferred" }),
   }),

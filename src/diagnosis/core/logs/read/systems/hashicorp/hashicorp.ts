@@ -23,13 +23,18 @@ import {
 } from "../facts.ts";
 import { HASHICORP_SIGNS } from "./hashicorp-signs.ts";
 
-/** The value of the first of these keys that has one. */
+/**
+ * Looks up keys in a line's `key=value` pairs and fields, and returns the first non-empty value.
+ */
 type ValueOf = (...keys: readonly string[]) => string;
 
 const SERVER = /^\{\w+ (\S+) (\S+)\}/;
 const PAIR = /\s([\w-]+)=(?:"([^"]*)"|(\S*))/g;
 
-/** `words`: the whole message, then the groups of the pattern. */
+/**
+ * A pattern whose `factsOf` can look up values by key. `words` has the whole message, then the
+ * capture groups.
+ */
 function line(
   pattern: RegExp,
   factsOf: (words: readonly string[], valueOf: ValueOf) => Facts,
@@ -53,13 +58,13 @@ function line(
 
 function pairsIn(message: string): ReadonlyMap<string, string> {
   const pairs = new Map<string, string>();
-  // `matchAll` would copy the pattern each time.
+  // Loop with `exec`, because `matchAll` would copy the pattern at each call.
   for (let pair = PAIR.exec(message); pair !== null; pair = PAIR.exec(message))
     pairs.set(pair[1] ?? "", pair[2] ?? pair[3] ?? "");
   return pairs;
 }
 
-/** A value of JSON, as the text format has it. */
+/** Formats a field of a JSON log as the text log would show it. */
 function textOf(value: unknown): string {
   if (typeof value === "string" || typeof value === "number") return String(value);
   if (!isObject(value)) return "";
@@ -72,7 +77,10 @@ function sameMember(id: string, address: string): readonly LogFact[] {
   return id === "" || address === "" ? [] : [{ type: "members", names: [id], also: [address] }];
 }
 
-/** `server`: `{Voter server-b 10.0.0.2:8300}`, an id or an address. */
+/**
+ * Builds a fact about `server`, which is an id, an address or `{Voter server-b 10.0.0.2:8300}`. The
+ * last form also gives a fact that links the id to the address.
+ */
 function about(server: string, factOf: (other: string) => LogFact): readonly LogFact[] {
   const [, id = server, address = ""] = SERVER.exec(server) ?? [];
   if (id === "") return [];
@@ -96,7 +104,9 @@ const STATE =
   /^(?:(?:Node at \S+ )?\[\w+\] )?entering (follower|candidate|leader) state(?: in term (\d+))?/i;
 const FAILED =
   /^failed to (?:heartbeat|make requestVote RPC|appendEntries)(?: to (\{.*?\}|\S+): )?/i;
-/** Lines of the programs around Raft. Other signals make them read their settings again. */
+/**
+ * The products' shutdown lines. Only some signals count, as others just reload the configuration.
+ */
 const STOPPING = new RegExp(
   String.raw`^(?:[\w.]+: |==> )?(?:Caught:? signal[:= ]+(?:terminated|interrupt)|` +
     "Gracefully shutting down|[Rr]equesting shutdown|shutting down (?:server|raft sub-system)|" +
@@ -109,7 +119,7 @@ const ADDING = new RegExp(
     String.raw`(?:server=|name=)?"?([^\s"]+) ` +
     String.raw`(?:\(Addr: (?:tcp/)?|addr=)([^\s)]+)`,
 );
-/** Another line tells of the same, or they change nothing. */
+/** Raft lines that are ignored, because they change nothing or repeat another line. */
 const NO_NEWS = new RegExp(
   "^(?:election timeout reached|pre-vot(?:e|ing) |asking for (?:pre-)?vote|" +
     "(?:calculated )?votes needed|duplicate requestVote|newer term discovered|lost leadership|" +
@@ -128,11 +138,12 @@ const LINES: readonly LinePattern[] = [
   line(/^==> Starting (?:Consul|Nomad) agent/, () => STARTED),
   // Vault starts sealed. Its banner goes to stdout, and so may be missing from its log.
   line(/^(?:==> (?:Vault|OpenBao) server conf|proxy environment)/, () => [STARTED, SEALED]),
-  // It also seals itself once it is initialised.
+  // Vault also seals itself after initialisation, when it has generated the root token.
   line(/^core: (?:vault is sealed|root token generated)/, () => SEALED),
   line(/^Node name: '([^']+)'/, ([, name = ""]) => [{ type: "named", name }]),
   line(/^Server: false\b/, () => [{ type: "client" }]),
-  // Nomad adds its region to the name. Only Consul's clients write “adding server” with `tcp/`.
+  // Strip the region that Nomad adds to a name. `ADDING` excludes "adding server" with `tcp/`,
+  // which only Consul's clients log.
   line(ADDING, ([whole = "", name = "", address = ""]) => {
     const label = whole.includes("LAN") ? name : name.replace(/\.[^.]+$/, "");
     return [{ type: "mentions", labels: [[label, address]] }];
@@ -141,7 +152,7 @@ const LINES: readonly LinePattern[] = [
     const role = state.toLowerCase() as LogRole;
     const change: LogFact = { type: "role", role, ...inTerm(term ?? valueOf("term")) };
     const name = /Node at (\S+) \[/.exec(`${whole} ${valueOf("node", "follower", "leader")}`)?.[1];
-    // JSON logs never give a member's own address, so a leader's address would match nobody.
+    // Skip the leader in JSON logs. They never give a member's own address, so none would match it.
     if (name === undefined) return [change];
     const own: readonly LogFact[] = [{ type: "named", name, isSole: true }, change];
     const leader = /\(Leader: "(.*)"\)/.exec(whole)?.[1] ?? valueOf("leader-address", "leader");
@@ -180,7 +191,7 @@ const LINES: readonly LinePattern[] = [
     const lost = id || address;
     return [...sameMember(id, address), { type: "follows", ...(lost !== "" && { lost }) }];
   }),
-  // A member without a vote says so once, instead of starting an election.
+  // A non-voter logs this once when it loses its leader, instead of starting an election.
   line(/^(?:heartbeat timeout reached, )?not part of (?:a )?stable configuration/i, () => [
     { type: "follows" },
   ]),
@@ -190,8 +201,8 @@ const LINES: readonly LinePattern[] = [
   ),
   line(FAILED, ([whole = "", server], valueOf) => {
     const error = valueOf("error");
-    // A candidate's idle connection may have been closed long ago, by an earlier process. A
-    // running server also resets a connection when it rejects the certificate.
+    // A closed connection during a vote request doesn't show that the peer is down. It may have
+    // been closed long ago while idle, or reset by a running server that rejected the certificate.
     const isIdle = /requestVote.*\b(?:EOF|broken pipe|reset by peer)\b/.test(`${whole} ${error}`);
     const loss = isIdle ? undefined : lossIn(error || whole);
     return about(server ?? valueOf("target", "peer"), (other) => lostLink(other, loss));
@@ -206,7 +217,7 @@ const LINES: readonly LinePattern[] = [
     })),
     ...about(server ?? valueOf("peer"), (other) => ({ type: "reconnected", other })),
   ]),
-  // A paste may name the other members nowhere else.
+  // In a pasted excerpt, this may be the only line that names the other members.
   line(/^aborting pipeline replication(?: to peer (.+))?/, ([, server], valueOf) => {
     const [, id = "", address = ""] = SERVER.exec(server ?? valueOf("peer")) ?? [];
     return id === "" ? [] : [...sameMember(id, address), { type: "mentions", other: id }];
@@ -219,7 +230,7 @@ const LINES: readonly LinePattern[] = [
   line(/^(?:core: )?stepping down from active operation/, () => [{ type: "transfer" }]),
   line(/^(?:[\w.]+: )?successfully transferred leadership/i, () => [{ type: "transferred" }]),
   line(/^updating configuration(?: with (\w+) \(([^,]+),)?/i, ([whole = "", how, id], valueOf) => {
-    // JSON has the command's number.
+    // JSON logs give the command as a number: 2 is DemoteVoter, 3 RemoveServer and 4 Promote.
     const command = how ?? valueOf("command");
     const members = membersIn(whole.includes("Suffrage") ? whole : valueOf("servers"));
     if (/^(?:DemoteVoter|2|Promote|4|)$/.test(command)) return members;
@@ -227,11 +238,11 @@ const LINES: readonly LinePattern[] = [
     return [...members, ...about(id ?? valueOf("server-id"), (other) => ({ type, other }))];
   }),
   line(
-    // Some versions say "sever".
+    // Some versions misspell "server" as "sever".
     /^unable to get address for ser?ver(?: id (\S+), using fallback address (\S+):)?/i,
     ([, id, address], valueOf) => sameMember(id ?? valueOf("id"), address ?? valueOf("fallback")),
   ),
-  // They have many causes, and are shown among the warnings.
+  // These errors have many causes, so they are only listed among the warnings.
   line(/^failed to (?:take snapshot|get log|commit logs|append to logs)\b/i, () => [
     { type: "mentions" },
   ]),
@@ -239,18 +250,19 @@ const LINES: readonly LinePattern[] = [
   line(NO_NEWS, () => []),
 ];
 
-/** Older versions of Weaviate put the logger's name before each message, without a colon. */
+/** Lets a pattern accept the `raft ` that older versions of Weaviate put before each message. */
 function afterName<Line extends { readonly pattern: RegExp }>(line: Line): Line {
   const { source, flags } = line.pattern;
   return { ...line, pattern: new RegExp(source.replace(/^\^/, "^(?:raft )?"), flags) };
 }
 
-/** Programs with this library, by the names of their loggers. */
+/** Recognises the products that use this library, by their logger names and ports. */
 const LOGGERS = [
   ["nomad", /\bnomad(?:\.raft|:)|:4647\b/],
   ["vault", /\b(?:storage\.raft|ha\.raft|core:)|:8201\b/],
   ["consul", /\bagent(?:\.server|:)/],
-  // Weaviate has Consul's port, and any program may have a host in Consul's domain.
+  // Rule out Weaviate first, as it uses Consul's port. A host name in `.consul` proves nothing
+  // either.
   [undefined, /weaviate|build_git_commit|\baction"?[:=]"?(?:raft|bootstrap)/],
   ["consul", /(?<!\.)\bconsul\b|:8300\b/],
 ] as const;
@@ -303,7 +315,7 @@ export const HASHICORP: LogSystem = {
     String.raw`\] +(?:(?:agent\.server|nomad|storage)\.(?:raft|snapshot|fsm)|raft|snapshot):|` +
       "Error (?:starting agent: .*(?:Consul server|server setup)|initializing listener of type)",
   ),
-  // It changes the configuration, or a follower has accepted its entries.
+  // Only a leader changes the configuration, or logs that a follower accepts its entries.
   leadersOnly: ["added", "removed", "reconnected"],
   stepsDown: true,
   announcesStepDown: true,
