@@ -3,7 +3,7 @@ import type { FileContext } from "./file-context.ts";
 import type { LineBlock } from "./search/line-block.ts";
 import { SAMPLE_BYTES, lineBefore, nextSample } from "./search/samples.ts";
 import { LINE_END } from "./search/word-search.ts";
-import type { UnwrappedLine } from "./wrappers/unwrap.ts";
+import type { UnwrappedLine } from "./unwrapped-line.ts";
 import { JUMP_MS } from "./times.ts";
 
 /**

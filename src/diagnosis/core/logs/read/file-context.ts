@@ -5,7 +5,8 @@
 import { groupBy, median, entryOf } from "../../../../core/base/index.ts";
 import { type LogTime, ZONE_LIMIT_MS, offsetIn, writeLogTime } from "./log-time.ts";
 import { timestampAt } from "./wrappers/timestamps.ts";
-import { type LineHabits, type UnwrappedLine, unwrap } from "./wrappers/unwrap.ts";
+import type { UnwrappedLine } from "./unwrapped-line.ts";
+import { type LineHabits, unwrap } from "./wrappers/unwrap.ts";
 import type { WriterKey } from "./wrappers/writer-labels.ts";
 import { CLOCK_ERROR_MS, DAY_MS, QUIET_MS, REPEAT_MS } from "./times.ts";
 

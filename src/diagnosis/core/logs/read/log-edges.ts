@@ -6,7 +6,7 @@ import { type LastLine, LatestLines, keyOf } from "./forms/latest-lines.ts";
 import type { TimeSteps } from "./forms/line-order.ts";
 import { type LineBlock, DECODER } from "./search/line-block.ts";
 import { LINE_END, type MarkedLine } from "./search/word-search.ts";
-import type { UnwrappedLine } from "./wrappers/unwrap.ts";
+import type { UnwrappedLine } from "./unwrapped-line.ts";
 import { JUMP_MS } from "./times.ts";
 
 /**

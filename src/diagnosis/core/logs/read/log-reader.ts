@@ -19,7 +19,7 @@ import { LogEdges } from "./log-edges.ts";
 import type { LinePlace, LoggedFact } from "./log-fact.ts";
 import { MembersLogs } from "./members-logs.ts";
 import { MessageFinder, hasRaftWords, holdsSeveralLines } from "./message-finder.ts";
-import { AlikeLines } from "./search/alike-lines.ts";
+import { AlikeLines } from "./wrappers/alike-lines.ts";
 import { type LineBlock, MARK } from "./search/line-block.ts";
 import type { MarkedLine } from "./search/word-search.ts";
 import type { LoggedSign } from "./records/sign-record.ts";

@@ -4,7 +4,7 @@
  * a quoted word, but never loses a fact.
  */
 import { MASK, maskSecrets, memoizeWeak, rewriteJson } from "../../../../core/base/index.ts";
-import type { LineContent, MaskedContent } from "./wrappers/unwrapped-line.ts";
+import type { LineContent, MaskedContent } from "./unwrapped-line.ts";
 
 /** Fields that need no masking, because their values are our own constants. */
 const CONSTANT_FIELD = /^(?:type|role|trouble|loss|kind|basis|fault)$/;

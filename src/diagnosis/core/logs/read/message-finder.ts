@@ -1,6 +1,6 @@
 /** Finds a known system's message in each line of a file, even after an unknown prefix. */
 import type { FileContext } from "./file-context.ts";
-import { holdsBreaks } from "./forms/html-breaks.ts";
+import { holdsBreaks } from "./wrappers/html-breaks.ts";
 import { STRING, joinedLinesIn } from "./forms/joined-lines.ts";
 import type { LogSystem } from "./log-fact.ts";
 import { maskExcerpt, maskParsed } from "./masked-facts.ts";
@@ -9,7 +9,7 @@ import { RAFT_WORDS } from "./search/raft-words.ts";
 import { type LineFacts, SYSTEMS, factsIn } from "./systems/index.ts";
 import { labelsIn, placesIn } from "./wrappers/prefix-words.ts";
 import { isOwnRecord } from "./wrappers/records.ts";
-import type { UnwrappedLine } from "./wrappers/unwrap.ts";
+import type { UnwrappedLine } from "./unwrapped-line.ts";
 import {
   type LabelledLine,
   doubtfulKeyIn,

@@ -4,7 +4,7 @@ import { LINE_END } from "../search/word-search.ts";
 import type { Assumption } from "../unread-lines.ts";
 import { titlesIn } from "./excerpt-titles.ts";
 import { fieldLinesForm } from "./field-lines.ts";
-import { endWithBreaks } from "./html-breaks.ts";
+import { endWithBreaks } from "../wrappers/html-breaks.ts";
 import { isJsonDocument, jsonDocumentForm } from "./json/json-document.ts";
 import { LINE_LIMIT, LineCutter } from "./line-cutter.ts";
 import { type LineForm, preambleOf } from "./line-form.ts";

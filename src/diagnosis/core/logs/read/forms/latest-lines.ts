@@ -5,7 +5,7 @@
 import { copyString } from "../../../../../core/base/index.ts";
 import type { FileContext } from "../file-context.ts";
 import { SAMPLE_BYTES, lineBefore, nextSample } from "../search/samples.ts";
-import type { UnwrappedLine } from "../wrappers/unwrap.ts";
+import type { UnwrappedLine } from "../unwrapped-line.ts";
 
 /** How many lines in a row are tried before the search for a timestamped line gives up. */
 const MISSES_LIMIT = 40;

@@ -2,7 +2,7 @@
  * Splits a log into blocks of whole lines with plain line ends, keeping the line numbers that an
  * editor would show. JSON objects that follow each other without line ends count as lines too.
  */
-import { BREAK, withoutEntities } from "./html-breaks.ts";
+import { BREAK, withoutEntities } from "../wrappers/html-breaks.ts";
 
 /** Anything beyond this length in a line is dropped. */
 export const LINE_LIMIT = 1_000_000;

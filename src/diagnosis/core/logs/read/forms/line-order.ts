@@ -6,7 +6,7 @@ import type { CandidateLine } from "../message-finder.ts";
 import type { LogTime } from "../log-time.ts";
 import type { LineBlock } from "../search/line-block.ts";
 import { JUMP_MS } from "../times.ts";
-import type { UnwrappedLine } from "../wrappers/unwrap.ts";
+import type { UnwrappedLine } from "../unwrapped-line.ts";
 import { TextOrder, headOf } from "./text-order.ts";
 import { TiedChanges, tellsState } from "./ties.ts";
 

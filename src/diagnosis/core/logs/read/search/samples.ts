@@ -1,7 +1,7 @@
 /**
  * Picks evenly spaced lines, so that a log's timestamps can be tracked without parsing every line.
  */
-import type { UnwrappedLine } from "../wrappers/unwrap.ts";
+import type { UnwrappedLine } from "../unwrapped-line.ts";
 import { LINE_END } from "./word-search.ts";
 
 export const SAMPLE_BYTES = 65_536;

@@ -9,7 +9,7 @@ import type { LineSigns, LogFact, LogSystem, OwnedFact } from "../log-fact.ts";
 import { maskParsed } from "../masked-facts.ts";
 import { MARK } from "../search/line-block.ts";
 import { ANY_SYSTEM, type LineFacts, SYSTEMS, systemsFrom } from "../systems/index.ts";
-import type { UnwrappedLine } from "../wrappers/unwrap.ts";
+import type { UnwrappedLine } from "../unwrapped-line.ts";
 import { type Sign, type TellingLine, type ValueOf, failedConnection } from "./sign.ts";
 import type { Statement } from "../search/statement.ts";
 

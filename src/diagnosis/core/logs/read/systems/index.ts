@@ -4,7 +4,7 @@ import { type AlikeMessages, firstMatch } from "../first-match.ts";
 import type { Habits, LogSystem, OwnedFact } from "../log-fact.ts";
 import type { LogTime } from "../log-time.ts";
 import { maskParsed } from "../masked-facts.ts";
-import type { MaskedContent } from "../wrappers/unwrapped-line.ts";
+import type { MaskedContent } from "../unwrapped-line.ts";
 import { ETCD } from "./etcd/etcd.ts";
 import { HASHICORP } from "./hashicorp/hashicorp.ts";
 import { KAFKA } from "./kafka.ts";

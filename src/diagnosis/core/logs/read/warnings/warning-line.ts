@@ -5,7 +5,7 @@
 import { withoutRecord } from "../wrappers/cut-record.ts";
 import { copyString } from "../../../../../core/base/index.ts";
 import { FAILURES } from "../search/line-block.ts";
-import type { UnwrappedLine } from "../wrappers/unwrap.ts";
+import type { UnwrappedLine } from "../unwrapped-line.ts";
 
 export interface WarningLine {
   readonly isFatal: boolean;

@@ -2,7 +2,7 @@
 import { isObject, parseJson } from "../../../../../core/base/index.ts";
 import { pairsIn } from "./records.ts";
 import { timeOf, timestampAt } from "./timestamps.ts";
-import { type Unwrapping, setTime, addLabels } from "./unwrapped-line.ts";
+import { type Unwrapping, setTime, addLabels } from "../unwrapped-line.ts";
 
 /** kubectl's prefix `[pod/NAME/CONTAINER] `, or Docker Compose's `NAME-1  | `. */
 const SOURCE = /^(?:\[pod\/([^/\]]+)\/[^\]]+\]|([\w.-]+)\s+\|) /;

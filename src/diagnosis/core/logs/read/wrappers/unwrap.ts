@@ -22,11 +22,9 @@ import {
   begun,
   setTime,
   addLabels,
-} from "./unwrapped-line.ts";
+} from "../unwrapped-line.ts";
 import { TAG_KEY, writerAmong } from "./writer-labels.ts";
-import { withoutEntities } from "../forms/html-breaks.ts";
-
-export type { UnwrappedLine };
+import { withoutEntities } from "./html-breaks.ts";
 
 // ANSI colour codes, even if the escape character was lost or is spelt out, as in JSON.
 const COLOURS =

@@ -1,7 +1,7 @@
 /** Reads a line's time quickly, from the offsets at which a similar line of the same day had it. */
 import { type LogTime, nearestZone } from "../log-time.ts";
-import { timestampAt } from "../wrappers/timestamps.ts";
-import type { UnwrappedLine } from "../wrappers/unwrap.ts";
+import { timestampAt } from "./timestamps.ts";
+import type { UnwrappedLine } from "../unwrapped-line.ts";
 import { CLOCK_ERROR_MS } from "../times.ts";
 
 /** The position of a time of day in a line, written by the program or by a wrapper. */

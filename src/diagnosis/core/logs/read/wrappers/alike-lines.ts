@@ -4,11 +4,11 @@
  */
 import type { FileContext } from "../file-context.ts";
 import { digitsIn } from "../first-match.ts";
-import type { UnwrappedLine } from "../wrappers/unwrap.ts";
-import type { LineBlock } from "./line-block.ts";
+import type { UnwrappedLine } from "../unwrapped-line.ts";
+import type { LineBlock } from "../search/line-block.ts";
 import { type LineClock, clocksIn, timeByClocks } from "./line-clocks.ts";
-import type { MarkedLine } from "./word-search.ts";
-import { Statement } from "./statement.ts";
+import type { MarkedLine } from "../search/word-search.ts";
+import { Statement } from "../search/statement.ts";
 
 /** An unwrapped line that serves as the template for lines that differ from it only in digits. */
 interface Model {

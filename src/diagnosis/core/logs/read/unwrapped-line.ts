@@ -1,9 +1,9 @@
 /** The result of stripping a log line's wrappers, and helpers for building it. */
-import type { JsonObject } from "../../../../../core/base/index.ts";
-import type { Repeat, Statement } from "../search/statement.ts";
-import { type LogTime, ZONE_LIMIT_MS, nearestZone } from "../log-time.ts";
-import type { Label } from "./records.ts";
-import { JUMP_MS, REPEAT_MS } from "../times.ts";
+import type { JsonObject } from "../../../../core/base/index.ts";
+import type { Repeat, Statement } from "./search/statement.ts";
+import { type LogTime, ZONE_LIMIT_MS, nearestZone } from "./log-time.ts";
+import type { Label } from "./wrappers/records.ts";
+import { JUMP_MS, REPEAT_MS } from "./times.ts";
 
 export interface LineContent {
   /** The message alone, without time, level and module. */
