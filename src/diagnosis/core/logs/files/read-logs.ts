@@ -185,7 +185,6 @@ export function noRaftText(
   return [quiet, ...notes].join(" ");
 }
 
-
 /** `sieve` buffers at most this many bytes. A longer text is always read. */
 const HELD_BYTES = 64_000_000;
 const PROBED_BYTES = 262_144;

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { FactRecord } from "../read/records/fact-record.ts";
-import { store } from "../read/records/line-record.ts";
+import { storeLine } from "../read/records/line-record.ts";
 import { LogReader, type ReadLogs } from "../read/log-reader.ts";
 import { LiveHistory } from "./live-history.ts";
 
@@ -33,7 +33,7 @@ function workAfter(minutes: number): number {
           return Reflect.get(fact, key);
         },
       });
-      return new FactRecord(store(logged, undefined), watched, logged.term);
+      return new FactRecord(storeLine(logged, undefined), watched, logged.term);
     }),
   });
   const live = new LiveHistory(() => ({ kind: "Raft logs" }), 40);

@@ -1,6 +1,6 @@
 /** Collects the facts and the signs of problems found in log lines, each with its file and line. */
 import { FactRecord, termIn } from "./records/fact-record.ts";
-import { store } from "./records/line-record.ts";
+import { storeLine } from "./records/line-record.ts";
 import { sharedName } from "./records/shared-names.ts";
 import { packFacts, packSigns, unpackFacts, unpackSigns } from "./records/packed-records.ts";
 import type { LogSystem, LoggedFact, OwnedFact } from "./log-fact.ts";
@@ -111,7 +111,7 @@ export class FactLog {
       const group = sharedName(said);
       const logged = { file, line, time, source, system: system.name, program, pid, member, group };
       const kept = repeat?.kept[at] ?? keptOf(fact, alike?.lastFacts, at);
-      this.#keep(new FactRecord(store(logged, undefined), kept, termIn(fact)));
+      this.#keep(new FactRecord(storeLine(logged, undefined), kept, termIn(fact)));
       this.#signs.notice(source, kept);
     }
     return true;

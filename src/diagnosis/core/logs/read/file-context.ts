@@ -6,7 +6,7 @@ import { groupBy, median, entryOf } from "../../../../core/base/index.ts";
 import { type LogTime, ZONE_LIMIT_MS, offsetIn, writeLogTime } from "./log-time.ts";
 import { timestampAt } from "./wrappers/timestamps.ts";
 import type { UnwrappedLine } from "./unwrapped-line.ts";
-import { type LineHabits, unwrap } from "./wrappers/unwrap.ts";
+import { type LineFormat, unwrap } from "./wrappers/unwrap.ts";
 import type { WriterKey } from "./wrappers/writer-labels.ts";
 import { CLOCK_ERROR_MS, DAY_MS, QUIET_MS, REPEAT_MS } from "./times.ts";
 
@@ -37,13 +37,13 @@ export type LinesAround = Readonly<Record<"earlier" | "later", (length: number) 
  */
 type TimedLine = UnwrappedLine & { readonly at: number; readonly fromEnd: number };
 
-type Habits = Pick<FileContext, "year" | "zoneMs" | "prefixWords"> & LineHabits;
+type FileFormat = Pick<FileContext, "year" | "zoneMs" | "prefixWords"> & LineFormat;
 
 /** The time zone of most of a file's first lines. */
 type UsualZone = { readonly hasZone: boolean; readonly offsetMs: number };
 
 const SAMPLES = { most: 100, letters: 4_000 } as const;
-let sampled: { habits?: Habits; lines: Map<string, UnwrappedLine> } = { lines: new Map() };
+let sampled: { format?: FileFormat; lines: Map<string, UnwrappedLine> } = { lines: new Map() };
 
 export class FileContext {
   /** The year for timestamps that have none. */
@@ -57,7 +57,7 @@ export class FileContext {
   writerKey: WriterKey | undefined;
   /** How many words of an unknown prefix each line begins with. */
   prefixWords = 0;
-  module: LineHabits["module"];
+  module: LineFormat["module"];
   /** True if a startup banner had to borrow its time because its writer logged none after it. */
   hasLateBanner = false;
   #hasLookedAhead = false;
@@ -78,7 +78,7 @@ export class FileContext {
   #firstYear: number;
   #journalBegin: number | undefined;
   #last: LogTime | undefined;
-  #habits: Habits | undefined;
+  #format: FileFormat | undefined;
 
   constructor(year: number) {
     this.year = year;
@@ -89,27 +89,27 @@ export class FileContext {
    * The settings that decide how a line is parsed. Returns the same object until one of them
    * changes, so that caches can compare it by identity.
    */
-  get habits(): Habits {
+  get format(): FileFormat {
     const { year, zoneMs, prefixWords, module } = this;
     const writerKey = this.writerKey?.key;
-    const known = this.#habits;
+    const known = this.#format;
     const isSameTime = known?.year === year && known.zoneMs === zoneMs;
     const isSameWriter = known?.writerKey === writerKey && known?.module === module;
     if (isSameTime && isSameWriter && known.prefixWords === prefixWords) return known;
-    this.#habits = { year, zoneMs, prefixWords, writerKey, module };
-    return this.#habits;
+    this.#format = { year, zoneMs, prefixWords, writerKey, module };
+    return this.#format;
   }
 
   unwrap(text: string, year = this.year): UnwrappedLine {
-    const line = unwrap(text, year, this.habits);
+    const line = unwrap(text, year, this.format);
     // Ignore times that aren't the program's, such as one that a log viewer prints on its own line.
     const isOther = line.message === "" || (this.#hasDates && line.time?.lacks === "boot");
     const lagMs = this.#lagMs ?? 0;
     // Also ignore a log store's delayed timestamp: it would misplace a banner among its neighbours.
-    if (isOther || (lagMs > CLOCK_ERROR_MS && !line.own && !line.isInside && !line.program))
+    if (isOther || (lagMs > CLOCK_ERROR_MS && !line.programTime && !line.isInside && !line.program))
       return { ...line, time: undefined };
-    if (lagMs > REPEAT_MS && line.own) return { ...line, time: line.own.time };
-    return this.#likeMost(line, text);
+    if (lagMs > REPEAT_MS && line.programTime) return { ...line, time: line.programTime.time };
+    return this.#inUsualZone(line, text);
   }
 
   /**
@@ -117,7 +117,7 @@ export class FileContext {
    * write the zone while another omits it, though both use local time. A time that is already close
    * to the previous line's is left alone.
    */
-  #likeMost(line: UnwrappedLine, text: string): UnwrappedLine {
+  #inUsualZone(line: UnwrappedLine, text: string): UnwrappedLine {
     const { time } = line;
     const usual = this.#usual;
     if (!time || !usual || time.hasZone === usual.hasZone || time.lacks) return line;
@@ -129,10 +129,10 @@ export class FileContext {
 
   /** A cached `unwrap`, for sampled lines: several readers sample the same lines of a block. */
   sample(text: string): UnwrappedLine {
-    const { habits } = this;
+    const { format } = this;
     if (text.length > SAMPLES.letters) return this.unwrap(text);
-    if (sampled.habits !== habits || sampled.lines.size > SAMPLES.most)
-      sampled = { habits, lines: new Map() };
+    if (sampled.format !== format || sampled.lines.size > SAMPLES.most)
+      sampled = { format, lines: new Map() };
     return entryOf(sampled.lines, text, () => this.unwrap(text));
   }
 
@@ -190,7 +190,7 @@ export class FileContext {
    * A shortcut for `read` when a line's time is already parsed. Returns false if the year may have
    * changed; the caller must then use `read`.
    */
-  goOn(time: LogTime): boolean {
+  tryAdvanceTo(time: LogTime): boolean {
     const isNear = Math.abs(time.at - (this.#last?.at ?? 0)) < ZONE_LIMIT_MS;
     if (!isNear || (time.lacks === "year" && this.#journalBegin !== undefined)) return false;
     this.#last = time;
@@ -302,7 +302,7 @@ export class FileContext {
 
   #lagIn({ later }: LinesAround): number {
     const lines = later(LAG_SAMPLE.letters).split(/\n+/, LAG_SAMPLE.lines).filter(Boolean);
-    const lags = lines.flatMap((text) => this.unwrap(text).own?.lagMs ?? []).map(Math.abs);
+    const lags = lines.flatMap((text) => this.unwrap(text).programTime?.lagMs ?? []).map(Math.abs);
     if (3 * lags.length < lines.length) return 0;
     // Prefer any long delay to the median: in a backlog, some delays are mistaken for zone offsets.
     return lags.find((lag) => lag > REPEAT_MS) ?? median(lags) ?? 0;

@@ -16,7 +16,7 @@ interface Match<Line> {
 }
 
 /** The cached matches of one table, by message. `false` means that no pattern matches. */
-interface Memory {
+interface MatchCache {
   readonly known: Map<string, Match<Row> | false>;
   /** The number of messages since the last cache hit. */
   misses: number;
@@ -27,8 +27,8 @@ interface Memory {
  * `letters` characters. After `patience` misses in a row only one in `seldom` messages is looked
  * up, which keeps the cache cheap for logs without repeats.
  */
-const REMEMBERED = { oneIn: 7, most: 200, letters: 1_000, patience: 2_000, seldom: 61 } as const;
-const memoryOf = memoizeWeak((): Memory => ({ known: new Map(), misses: 0 }));
+const CACHE = { oneIn: 7, most: 200, letters: 1_000, patience: 2_000, seldom: 61 } as const;
+const cacheOf = memoizeWeak((): MatchCache => ({ known: new Map(), misses: 0 }));
 let unknown = 0;
 
 /**
@@ -41,21 +41,21 @@ export function firstMatch<Line extends Row>(
   alike?: AlikeMessages,
 ): Match<Line> | undefined {
   if (alike !== undefined) return alike.firstMatch(table, message);
-  if (message.length > REMEMBERED.letters) return search(table, message);
-  const memory = memoryOf(table);
-  const { known } = memory;
-  memory.misses += 1;
-  const { misses } = memory;
-  const isPatient = misses < REMEMBERED.patience;
-  if (!isPatient && misses % REMEMBERED.seldom !== 0) return search(table, message);
+  if (message.length > CACHE.letters) return search(table, message);
+  const cache = cacheOf(table);
+  const { known } = cache;
+  cache.misses += 1;
+  const { misses } = cache;
+  const isPatient = misses < CACHE.patience;
+  if (!isPatient && misses % CACHE.seldom !== 0) return search(table, message);
   const remembered = known.get(message) as Match<Line> | false | undefined;
   if (remembered !== undefined) {
-    memory.misses = 0;
+    cache.misses = 0;
     return remembered || undefined;
   }
-  unknown = (unknown + 1) % REMEMBERED.oneIn;
+  unknown = (unknown + 1) % CACHE.oneIn;
   if (unknown !== 0) return search(table, message);
-  if (known.size >= REMEMBERED.most) known.clear();
+  if (known.size >= CACHE.most) known.clear();
   const copy = copyString(message);
   const match = search(table, copy);
   known.set(copy, match ?? false);
@@ -67,10 +67,10 @@ interface AlikeMatch {
   readonly table: readonly Row[];
   readonly length: number;
   /** The rows before the match that depend on specific digits, and so must be tried each time. */
-  readonly picky: readonly Row[];
+  readonly digitRows: readonly Row[];
   readonly match: Match<Row> | undefined;
   /** The capture groups that contain variable digits, with their offsets in the message. */
-  readonly open: readonly { readonly group: number; readonly from: number }[];
+  readonly variableGroups: readonly { readonly group: number; readonly from: number }[];
 }
 
 /** A hexadecimal id. Its digits don't count as variable, because a member keeps its id. */
@@ -87,12 +87,12 @@ export class AlikeMessages {
   readonly #known: AlikeMatch[] = [];
 
   firstMatch<Line extends Row>(table: readonly Line[], message: string): Match<Line> | undefined {
-    const { picky, match, open } = this.#knownOf(table, message);
-    const own = search(picky, message);
+    const { digitRows, match, variableGroups } = this.#knownOf(table, message);
+    const own = search(digitRows, message);
     if (own !== undefined || match === undefined) return own as Match<Line> | undefined;
     const found = match.found.slice();
     found[0] = message;
-    for (const { group, from } of open)
+    for (const { group, from } of variableGroups)
       found[group] = sharedName(message.slice(from, from + (found[group] as string).length));
     return { line: match.line as Line, found };
   }
@@ -100,25 +100,25 @@ export class AlikeMessages {
   #knownOf(table: readonly Row[], message: string): AlikeMatch {
     for (const known of this.#known)
       if (known.table === table && known.length === message.length) return known;
-    const blind = table.filter(({ pattern }) => !isPicky(pattern));
-    const match = search(blind, message);
+    const otherRows = table.filter(({ pattern }) => !dependsOnDigits(pattern));
+    const match = search(otherRows, message);
     const before = table.slice(0, match && table.indexOf(match.line));
-    const picky = before.filter(({ pattern }) => isPicky(pattern));
+    const digitRows = before.filter(({ pattern }) => dependsOnDigits(pattern));
     const { pattern } = match?.line ?? {};
     const groups = pattern && new RegExp(pattern, `${pattern.flags}d`).exec(message)?.indices;
     const digits = digitsIn(message);
-    const open = (groups ?? []).flatMap((span: readonly number[] | undefined, group) => {
+    const variableGroups = (groups ?? []).flatMap((span: readonly number[] | undefined, group) => {
       const [from = 0, to = 0] = span ?? [];
       return group > 0 && digits.some((at) => at >= from && at < to) ? { group, from } : [];
     });
-    const known = { table, length: message.length, picky, match, open };
+    const known = { table, length: message.length, digitRows, match, variableGroups };
     this.#known.push(known);
     return known;
   }
 }
 
 /** Whether a pattern depends on specific digits: it has a literal digit or a backreference. */
-const isPicky = memoizeWeak((pattern: RegExp): boolean =>
+const dependsOnDigits = memoizeWeak((pattern: RegExp): boolean =>
   /\d|\\k</.test(pattern.source.replaceAll(/0-9|\{\d+,?\d*\}/g, "")),
 );
 

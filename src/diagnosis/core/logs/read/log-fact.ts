@@ -5,7 +5,7 @@
 import type { JsonObject } from "../../../../core/base/index.ts";
 import type { Program, Setup } from "../../../../core/problems/index.ts";
 import type { LogTime } from "./log-time.ts";
-import type { Sign, TellingLine } from "./signs/sign.ts";
+import type { Sign, SignPattern } from "./signs/sign.ts";
 
 export type LogRole = "follower" | "pre-candidate" | "candidate" | "leader";
 
@@ -252,7 +252,7 @@ export interface LogSystem {
   readonly words: readonly string[];
   readonly lines: readonly LinePattern[];
   /** The patterns for lines about problems that the facts from `lines` don't cover. */
-  readonly signs?: readonly TellingLine[];
+  readonly signs?: readonly SignPattern[];
   /**
    * Text that only this system logs, such as a logger's name. Used to attribute a generic crash.
    */

@@ -254,7 +254,7 @@ export class LogReader {
   #ruleOutSort({ file, order }: Section): void {
     order.isOfUnsortedFile = true;
     this.#unread.retract("alphabetical", file);
-    if (order.finding !== undefined) this.#unread.assume(order.finding, file);
+    if (order.assumption !== undefined) this.#unread.assume(order.assumption, file);
   }
 
   /** Converts the times already read from a section to UTC, once its zone is known. */
@@ -291,7 +291,7 @@ export class LogReader {
   /** Reads a block. `before` is the number of the line before it, negative in a reversed file. */
   #read(section: Section, block: LineBlock, before: number): void {
     const { file, context, finder, watch, edges, order } = section;
-    const known = order.finding;
+    const known = order.assumption;
     order.isTurned ||= before < 0;
     finder.learnFrom(block, (old, host) => this.#log.changeHost(file, old ?? section.header, host));
     section.subjects = subjectsOfAll(block, section.subjects, context.year);
@@ -310,7 +310,7 @@ export class LogReader {
     }
     order.steps.endBlock(block);
     if (known !== undefined) this.#unread.retract(known, file);
-    if (order.finding !== undefined) this.#unread.assume(order.finding, file);
+    if (order.assumption !== undefined) this.#unread.assume(order.assumption, file);
     watch.add(block, before + 1);
     edges.add(block.bytes, before + block.found.count, order.steps);
     section.warnings.add(section, block, before);

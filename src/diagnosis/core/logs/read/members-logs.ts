@@ -2,7 +2,7 @@
 import { entryOf } from "../../../../core/base/index.ts";
 import type { LoggedFact } from "./log-fact.ts";
 import { MARK, LineBlock, systemsMarked, wordSearch } from "./search/line-block.ts";
-import { OWN_WORDS } from "./search/raft-words.ts";
+import { RAFT_ONLY_WORDS } from "./search/raft-words.ts";
 import { signsIn } from "./signs/signs-in-line.ts";
 import { SYSTEMS, factsIn } from "./systems/index.ts";
 import { Fingerprints } from "./warnings/fingerprints.ts";
@@ -48,14 +48,14 @@ export class MembersLogs {
         (each) =>
           each.system === system &&
           (program ?? each.program) === each.program &&
-          (!isBare || liesAlike(file, each.file)),
+          (!isBare || areNearby(file, each.file)),
       );
     return sure.length === 0 ? all : all.filter((each) => each.isOfRaft || isAlike(each));
   }
 }
 
 /** Whether the two paths differ in at most one folder. */
-function liesAlike(...files: readonly [string, string]): boolean {
+function areNearby(...files: readonly [string, string]): boolean {
   const [one = [], other = []] = files.map((file) => file.split(/[/\\]/).slice(0, -1));
   return one.filter((folder) => !other.includes(folder)).length <= 1;
 }
@@ -79,7 +79,7 @@ export function logProbe(year: number): (lines: Uint8Array) => boolean {
       const fingerprint = fingerprints.of(marked);
       if (known.has(fingerprint)) return false;
       const text = block.text(from, to);
-      if (OWN_WORDS.test(text)) return true;
+      if (RAFT_ONLY_WORDS.test(text)) return true;
       const site = KLOG_SITE.exec(text)?.[1];
       const statement = site === undefined ? fingerprint : `${marks} ${site}`;
       if (!known.has(statement) && tells(text, marks, year)) return true;

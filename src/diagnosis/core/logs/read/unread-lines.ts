@@ -4,7 +4,7 @@ import { unwrap } from "./wrappers/unwrap.ts";
 import { withoutRecord } from "./wrappers/cut-record.ts";
 import { ownLine } from "../../../../core/stream/protocol/index.ts";
 import { countOf, displayText, entryOf, groupBy, listOf } from "../../../../core/base/index.ts";
-import { OWN_WORDS } from "./search/raft-words.ts";
+import { RAFT_ONLY_WORDS } from "./search/raft-words.ts";
 import type { LinePlace } from "./log-fact.ts";
 
 export interface Unread {
@@ -133,7 +133,7 @@ export class UnreadLines {
     const own = this.#tallyOf(line.file);
     this.count += 1;
     own.count += 1;
-    own.isOfRaft ||= isKnown || OWN_WORDS.test(line.text);
+    own.isOfRaft ||= isKnown || RAFT_ONLY_WORDS.test(line.text);
     if (own.lines.length < LISTED) own.lines.push({ ...line, text: quotable(line.text) });
     this.miss(line.file, at);
   }

@@ -25,7 +25,7 @@ export interface UnwrappedLine extends MaskedContent {
   /** The innermost time, which the program itself wrote. */
   readonly time: LogTime | undefined;
   /** If a wrapper has a timestamp too: the program's time as written, and the wrapper's delay. */
-  readonly own: { readonly time: LogTime; readonly lagMs: number } | undefined;
+  readonly programTime: { readonly time: LogTime; readonly lagMs: number } | undefined;
   /** The pod, container or machine, where the wrapper names it. */
   readonly host: string | undefined;
   /** The program that wrote the line, if the log covers a whole machine. */
@@ -54,11 +54,11 @@ export const NO_FIELDS: JsonObject = {};
 
 export type Unwrapping = { -readonly [Key in keyof UnwrappedLine]: UnwrappedLine[Key] };
 
-export function begun(message: string): Unwrapping {
+export function startUnwrapping(message: string): Unwrapping {
   return {
     message,
     time: undefined,
-    own: undefined,
+    programTime: undefined,
     host: undefined,
     program: undefined,
     pid: undefined,
@@ -88,7 +88,7 @@ export function setTime(state: Unwrapping, inner: LogTime | undefined): void {
   if (outer === undefined || outer.lacks === "boot") return;
   const zoneMs = nearestZone(outer.at - inner.at);
   if (outer.hasZone && inner.lacks === undefined)
-    state.own = { time: inner, lagMs: outer.at - inner.at - (inner.hasZone ? 0 : zoneMs) };
+    state.programTime = { time: inner, lagMs: outer.at - inner.at - (inner.hasZone ? 0 : zoneMs) };
   const isLocal = outer.lacks === "year" && !inner.lacks && Math.abs(zoneMs) <= ZONE_LIMIT_MS;
   if (!outer.hasZone && (inner.hasZone || (isLocal && zoneMs !== 0))) state.zoneMs = zoneMs;
   // Infer the zone only if the wrapper stamped the line promptly, which a later dump doesn't.

@@ -4,7 +4,7 @@
  */
 import { parseJson } from "../../../../../core/base/index.ts";
 import { isProse } from "../wrappers/records.ts";
-import { type LineForm, Placer, RECORD_LETTERS } from "./line-form.ts";
+import { type LineForm, RecordPlacer, RECORD_LETTERS } from "./line-form.ts";
 
 /** The line that begins each record of `journalctl -o verbose`, with its time and cursor. */
 const VERBOSE = /^(\w{3} \d{4}-.*) \[s=[\da-f]+;.*\]$/;
@@ -35,7 +35,7 @@ export function fieldLinesForm([line = "", next = ""]: readonly string[]): LineF
 }
 
 function formOf(pattern: RegExp, between: string): LineForm {
-  const placer = new Placer();
+  const placer = new RecordPlacer();
   let fields: Field[] = [];
   const finish = (): void => {
     const message = fields

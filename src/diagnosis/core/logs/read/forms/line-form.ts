@@ -31,7 +31,7 @@ export function preambleOf(lines: readonly string[]): number {
 }
 
 /** Writes each record at its original line number, and fills the gaps with empty lines. */
-export class Placer {
+export class RecordPlacer {
   /** The number of the line that is being read, from 1. */
   line = 0;
   #written = 0;

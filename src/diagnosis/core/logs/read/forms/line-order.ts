@@ -32,23 +32,25 @@ export class LineOrder {
   get decidesState(): boolean {
     // Grouping by log level loses the order of lines within a second, and the position of banners.
     if (this.steps.isByLevel && this.#hasLooseChange) return true;
-    return (this.finding === "sorted" || this.finding === "alphabetical") && this.#ties.decideState;
+    return (
+      (this.assumption === "sorted" || this.assumption === "alphabetical") && this.#ties.decideState
+    );
   }
 
   /** The assumption about the lines' order that the answer must mention, if any. */
-  get finding(): "sorted" | "alphabetical" | "unordered" | "newest" | "unclear" | undefined {
+  get assumption(): "sorted" | "alphabetical" | "unordered" | "newest" | "unclear" | undefined {
     const { texts, steps } = this;
     if (texts.isSorted) return "sorted";
     const hasTies = this.#ties.count > 0;
     // A few lines are often in alphabetical order by chance, so report it only if it could matter.
-    const matters = this.#ties.isOpen || texts.hasTiesAround || (hasTies && steps.isLong);
+    const matters = this.#ties.decideAnswer || texts.hasTiesAround || (hasTies && steps.isLong);
     const isInOrder = texts.mayRun(steps.isNewestFirst ? "down" : "up");
     if (matters && isInOrder && !this.isOfUnsortedFile) return "alphabetical";
     if (steps.isUnordered && !steps.isSlight) return "unordered";
     // In a newest-first export, lines with the same time may or may not have been reversed too.
-    const isOpen = this.isTurned && steps.isOfStore && hasTies;
+    const hasUnsureTies = this.isTurned && steps.isOfStore && hasTies;
     if (this.mayBeNewestFirst) return "unclear";
-    return isOpen || (steps.isNewestFirst && steps.isLong) ? "newest" : undefined;
+    return hasUnsureTies || (steps.isNewestFirst && steps.isLong) ? "newest" : undefined;
   }
 
   /** Call this for each line that contains one of a system's search words. */
@@ -105,9 +107,11 @@ export class TimeSteps {
   readonly #leaps = { up: 0, down: 0 };
   /** True if time started over where the lines' prefix changed, for example at a new log level. */
   #isGrouped = false;
-  /** Undefined while a step back to another level waits for the end of its block. */
-  #isByLevel: boolean | undefined = false;
-  #hasMixedLevels = false;
+  /**
+   * Whether the lines are grouped by log level. That is `suspected` when time goes back at a change
+   * of level. The end of the block then decides on `grouped` or `mixed`, and `mixed` is final.
+   */
+  #levels: "unknown" | "suspected" | "grouped" | "mixed" = "unknown";
   #hasTwoClocks = false;
 
   constructor(texts: TextOrder) {
@@ -129,7 +133,7 @@ export class TimeSteps {
   }
 
   get isByLevel(): boolean {
-    return this.#isByLevel === true;
+    return this.#levels === "grouped";
   }
 
   /** True if the log is out of order, so that its facts must be sorted by time. */
@@ -180,17 +184,16 @@ export class TimeSteps {
     // Compare the prefixes only at a step in the wrong direction, which is rare.
     if (this.#texts.isPossible && direction === this.#against)
       this.#isGrouped ||= headOf(before) !== headOf(text);
-    if (direction === "down" && !this.#hasMixedLevels && !this.isNewestFirst) {
+    if (direction === "down" && this.#levels !== "mixed" && !this.isNewestFirst) {
       const levels = [levelOf(before), levelOf(text)];
-      if (!levels.includes(undefined) && levels[0] !== levels[1]) this.#isByLevel = undefined;
+      if (!levels.includes(undefined) && levels[0] !== levels[1]) this.#levels = "suspected";
     }
     if (stepMs > JUMP_MS + time.precisionMs) this.#leaps[direction] += 1;
   }
 
   /** Call this after a block's lines. It checks a suspicion that they are grouped by log level. */
   endBlock(block: LineBlock): void {
-    if (this.#isByLevel !== undefined) return;
-    this.#isByLevel = isGroupedByLevel(block);
-    this.#hasMixedLevels = !this.#isByLevel;
+    if (this.#levels !== "suspected") return;
+    this.#levels = isGroupedByLevel(block) ? "grouped" : "mixed";
   }
 }

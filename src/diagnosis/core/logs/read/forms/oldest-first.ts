@@ -51,8 +51,8 @@ function stepsInTies(facts: readonly LoggedFact[]): Record<"forward" | "backward
     if (before === undefined || before.line === line || before.time.at !== time.at) continue;
     const terms = (term ?? Number.NaN) - (before.term ?? Number.NaN);
     // A member may step down within a term, so a follower may come first or last.
-    const isOpen = [fact, before.fact].some((each) => each.type === "role" && stepOf(each) === 1);
-    const step = terms || (isOpen ? 0 : stepOf(fact, term) - stepOf(before.fact, before.term));
+    const hasFollower = [fact, before.fact].some((each) => each.role === "follower");
+    const step = terms || (hasFollower ? 0 : stepOf(fact, term) - stepOf(before.fact, before.term));
     if (step > 0) forward += 1;
     if (step < 0) backward += 1;
   }

@@ -1,5 +1,5 @@
 /** `RSYSLOG_DebugFormat` has each message three times. Each record becomes a syslog line. */
-import { type LineForm, Placer } from "./line-form.ts";
+import { type LineForm, RecordPlacer } from "./line-form.ts";
 
 const BEGINS = "Debug line with all properties:";
 const PROPERTY = /\b(HOSTNAME|programname|TIMESTAMP): '([^']*)'/g;
@@ -7,7 +7,7 @@ const COPY = /^(?:escaped msg|inputname|rawmsg|\$[!./]):/;
 
 export function rsyslogDebugForm(first: readonly string[]): LineForm | undefined {
   if (!first.slice(0, 12).includes(BEGINS)) return undefined;
-  const placer = new Placer();
+  const placer = new RecordPlacer();
   const values = new Map<string, string>();
   let part: "properties" | "message" | "copies" = "properties";
   return placer.form((text) => {

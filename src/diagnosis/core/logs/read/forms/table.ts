@@ -2,7 +2,7 @@
 import { cellsIn } from "../../../../../core/base/index.ts";
 import { bestOf, hasSystemWords } from "../wrappers/records.ts";
 import { weightAsWriter } from "../wrappers/writer-labels.ts";
-import { type LineForm, Placer, RECORD_LETTERS, preambleOf } from "./line-form.ts";
+import { type LineForm, RecordPlacer, RECORD_LETTERS, preambleOf } from "./line-form.ts";
 
 /** The maximum number of lines in a row. A longer row probably has an unclosed quotation mark. */
 const ROW_LINES = 500;
@@ -12,7 +12,7 @@ export function tableForm(first: readonly string[]): LineForm | undefined {
   const header = headerIn(first.slice(0, ROW_LINES));
   if (header === undefined) return undefined;
   const { columns, separator, isPadded, lines: headerLines } = header;
-  const placer = new Placer();
+  const placer = new RecordPlacer();
   const named = columns.findIndex((name) => MESSAGE.test(name));
   const message = named < 0 ? columns.length - 1 : named;
   let row: string[] = [];

@@ -1,6 +1,6 @@
 /** Repairs text copied from a terminal or an email, whose long lines were wrapped or cut off. */
 import { CUT_MARK } from "../search/line-block.ts";
-import { type LineForm, Placer, RECORD_LETTERS } from "./line-form.ts";
+import { type LineForm, RecordPlacer, RECORD_LETTERS } from "./line-form.ts";
 
 const WIDTH = { least: 40, most: 400 } as const;
 const SHAPE_LETTERS = 12;
@@ -112,7 +112,7 @@ function overflows(text: string, next: string, width: number): boolean {
  * trailing space may have been dropped.
  */
 function wrapped(width: number, begins: (text: string) => boolean, isAnywhere: boolean): LineForm {
-  const placer = new Placer();
+  const placer = new RecordPlacer();
   let record = "";
   let last = "";
   let line = 0;
@@ -145,7 +145,7 @@ function wrapped(width: number, begins: (text: string) => boolean, isAnywhere: b
  * Marks the lines that were cut off at `width`, and drops their last word, which may be partial.
  */
 function cutOff(width: number): LineForm {
-  const placer = new Placer();
+  const placer = new RecordPlacer();
   const whole = (text: string): string => text.slice(0, text.search(/[ ,][^ ,]*$|$/)) + CUT_MARK;
   return placer.form((text) => placer.put(text.length === width ? whole(text) : text));
 }

@@ -9,17 +9,19 @@ import { digitStep } from "./text-order.ts";
 /** The maximum number of facts with the same time that are compared with each other. */
 const TIED_FACTS = 30;
 const TIMELESS: ReadonlySet<string> = new Set(["named", "members", "mentions"]);
+/** The order in which a member logs the steps of an election. */
+const STEP = { start: 0, follower: 1, timeout: 2, candidate: 3, votes: 4, leader: 5 } as const;
 
 /**
  * A fact's position in the sequence that a member logs during an election, or NaN if it has none.
  */
 export function stepOf(fact: KeptFact, term = termIn(fact)): number {
-  if (fact.type === "raft-started") return 0;
-  if (fact.type === "role") return fact.role === "leader" ? 5 : fact.role === "follower" ? 1 : 3;
-  if (fact.type === "requested" || fact.type === "received-vote") return 4;
+  if (fact.type === "raft-started") return STEP.start;
+  if (fact.type === "role") return fact.role === "pre-candidate" ? STEP.candidate : STEP[fact.role];
+  if (fact.type === "requested" || fact.type === "received-vote") return STEP.votes;
   // A lost leader is logged before the change of role only if the line has no term.
   const isTimeout = fact.type === "follows" && fact.leader === undefined && term === undefined;
-  return isTimeout ? 2 : Number.NaN;
+  return isTimeout ? STEP.timeout : Number.NaN;
 }
 
 /** Whether the fact says if its writer is running, is leading or has a leader. */
@@ -38,7 +40,8 @@ function mayChangeState(first: LogFact, second: LogFact): boolean {
   const one = rankOf(first);
   const other = rankOf(second);
   // Without terms, a leader that steps down looks like a follower that wins.
-  const mayStepDown = first.type === "role" && first.role === "follower" && stepOf(second) === 5;
+  const mayStepDown =
+    first.type === "role" && first.role === "follower" && stepOf(second) === STEP.leader;
   return other < one || mayStepDown;
 }
 
@@ -47,7 +50,7 @@ function mayChangeState(first: LogFact, second: LogFact): boolean {
  */
 function rankOf(fact: LogFact): number {
   if (fact.type === "follows" && fact.leader !== undefined) return 2;
-  return Number(stepOf(fact) === 5);
+  return Number(stepOf(fact) === STEP.leader);
 }
 
 /** Whether swapping the two facts could change any part of the answer, such as a cause. */
@@ -76,7 +79,7 @@ interface LastChange {
 export class TiedChanges {
   count = 0;
   /** True if swapping two lines with the same time could change the answer. */
-  isOpen = false;
+  decideAnswer = false;
   readonly #last = new Map<string | undefined, LastChange>();
 
   /** True if some member's final state depends on the order of lines with the same time. */
@@ -102,7 +105,7 @@ export class TiedChanges {
       this.count += 1;
       for (const { fact, member, group } of found.facts)
         for (const first of tied.filter((each) => each.member === member && each.group === group)) {
-          this.isOpen ||= mayChangeAnswer(first.fact, fact);
+          this.decideAnswer ||= mayChangeAnswer(first.fact, fact);
           // In a reversed file the ties may have been oldest first already, so check both orders.
           const isOpen = isTurned && mayChangeState(fact, first.fact);
           if (isOpen || mayChangeState(first.fact, fact))

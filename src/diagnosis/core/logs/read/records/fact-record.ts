@@ -1,7 +1,7 @@
 /**
  * The objects that store facts. Later stages fill in owner and aligned time without copying them.
  */
-import { LineRecord, type StoredLine, store } from "./line-record.ts";
+import { LineRecord, type StoredLine, storeLine } from "./line-record.ts";
 import type { KeptFact, LogFact, LoggedFact } from "../log-fact.ts";
 import { keptOf } from "./kept-facts.ts";
 
@@ -30,7 +30,7 @@ export function factRecord<Owner>(
   owner: Owner,
   fact?: LogFact | KeptFact,
 ): FactRecord<Owner> {
-  const line = store(logged, owner);
+  const line = storeLine(logged, owner);
   const record =
     fact === undefined
       ? new FactRecord<Owner>(line, logged.fact, logged.term)

@@ -46,7 +46,7 @@ export interface StoredLine {
   readonly row: number;
 }
 
-export function store(logged: LoggedLine, writer: unknown): StoredLine {
+export function storeLine(logged: LoggedLine, writer: unknown): StoredLine {
   const { time, group } = logged;
   // A page that was transferred to another thread has length 0, so it counts as full too.
   if (openPage === undefined || openPage.rows >= openPage.lines.length) openPage = new Page();

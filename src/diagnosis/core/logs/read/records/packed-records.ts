@@ -7,7 +7,7 @@ import type { KeptFact } from "../log-fact.ts";
 import { FactRecord } from "./fact-record.ts";
 import { sharedName } from "./shared-names.ts";
 import { type LineOrigin, Page, type StoredLine, originOf } from "./line-record.ts";
-import { SignRecord, type Told } from "./sign-record.ts";
+import { SignRecord, type SignFields } from "./sign-record.ts";
 import { keptOf } from "./kept-facts.ts";
 
 type PackedFacts = ReturnType<typeof packFacts>;
@@ -38,7 +38,7 @@ export function unpackFacts(
 }
 
 export function packSigns(records: readonly SignRecord[]) {
-  const rest = records.map(({ sign, model, changes, count, isMixed, spanMs }): Told => {
+  const rest = records.map(({ sign, model, changes, count, isMixed, spanMs }): SignFields => {
     return { sign, model, changes, count, isMixed, spanMs };
   });
   return { ...packLines(records), rest };

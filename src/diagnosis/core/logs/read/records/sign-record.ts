@@ -1,7 +1,7 @@
 /**
  * The objects that store signs. Later stages fill in writer and aligned time without copying them.
  */
-import { LineRecord, type StoredLine, store } from "./line-record.ts";
+import { LineRecord, type StoredLine, storeLine } from "./line-record.ts";
 import type { LinePlace } from "../log-fact.ts";
 import type { LogTime } from "../log-time.ts";
 import type { Sign } from "../signs/sign.ts";
@@ -35,7 +35,7 @@ export interface TimedSign extends Omit<LoggedSign, "time" | "spanMs" | "program
   readonly peer: string | undefined;
 }
 
-export type Told = Pick<LoggedSign, "sign" | keyof Wording> & Partial<LoggedSign>;
+export type SignFields = Pick<LoggedSign, "sign" | keyof Wording> & Partial<LoggedSign>;
 
 export class SignRecord extends LineRecord implements LoggedSign, TimedSign {
   readonly sign: Sign;
@@ -46,7 +46,7 @@ export class SignRecord extends LineRecord implements LoggedSign, TimedSign {
   spanMs: number;
   peer: string | undefined = undefined;
 
-  constructor(line: StoredLine, told: Told) {
+  constructor(line: StoredLine, told: SignFields) {
     super(line);
     this.sign = told.sign;
     this.model = told.model;
@@ -75,7 +75,7 @@ export function writtenBy(logged: LoggedSign, by: string, at: number): SignRecor
   const record =
     logged instanceof SignRecord && logged.by === ""
       ? logged
-      : new SignRecord(store(logged, by), logged);
+      : new SignRecord(storeLine(logged, by), logged);
   record.by = by;
   record.at = at;
   return record;

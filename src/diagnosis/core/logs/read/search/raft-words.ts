@@ -1,6 +1,6 @@
 /** Phrases that only a Raft implementation logs, in any of the supported systems. */
 
-export const OWN_WORDS = new RegExp(
+export const RAFT_ONLY_WORDS = new RegExp(
   [
     String.raw`\b(?:at|in|for) term:? \d|\[term:? \d+\]|\bterm \d+: |Vote request to|voters=\(`,
     String.raw`\b(?:entering|became) (?:follower|candidate|pre-candidate)\b|Suffrage:`,
@@ -19,7 +19,7 @@ export const OWN_WORDS = new RegExp(
 /** Phrases typical of Raft, including some that other programs log for lease-based elections. */
 export const RAFT_WORDS = new RegExp(
   [
-    OWN_WORDS.source,
+    RAFT_ONLY_WORDS.source,
     "(?:Started|Stopped) leading",
     // The lookbehind excludes Kubernetes components that have acquired a lease.
     String.raw`\b(?:entering|became) leader\b(?<!(?:_[\da-f-]{36}|LeaderElection.{0,200}) \w+ \w+)`,

@@ -1,5 +1,5 @@
 /**
- * Runs the word search's automaton over bytes. Every byte of a log passes here, so speed is all.
+ * Runs the word search's automaton over bytes. Every byte of a log passes here, so it must be fast.
  */
 
 export const LINE_END = 10;

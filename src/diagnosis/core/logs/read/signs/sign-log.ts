@@ -4,7 +4,7 @@
  */
 import { hasSameFields } from "../records/fact-record.ts";
 import type { KeptFact } from "../log-fact.ts";
-import { store } from "../records/line-record.ts";
+import { storeLine } from "../records/line-record.ts";
 import { type LoggedSign, SignRecord } from "../records/sign-record.ts";
 import { type Wording, saidOf, withoutNumbers, wordingOf } from "../records/wording.ts";
 import { CLOCK_ERROR_MS } from "../times.ts";
@@ -79,7 +79,7 @@ export class SignLog {
     const said = shortened(logged.said);
     const { model, changes } = wordingOf(text, said, runs?.last.model);
     const kept = runs !== undefined && hasSameFields(runs.last.sign, sign) ? runs.last.sign : sign;
-    const last = new SignRecord(store(logged, ""), { sign: kept, model, changes });
+    const last = new SignRecord(storeLine(logged, ""), { sign: kept, model, changes });
     this.signs.push(last);
     this.#runs.set(key, { last, turn, count: (runs?.count ?? 0) + 1 });
     return runs === undefined;

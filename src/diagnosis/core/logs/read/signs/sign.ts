@@ -83,7 +83,7 @@ export function isProbable(sign: Sign | undefined): boolean {
  */
 export type ValueOf = (...keys: readonly string[]) => string | undefined;
 
-export interface TellingLine {
+export interface SignPattern {
   /** An example line, and the kind of sign that it must give. A test checks every example. */
   readonly sample: readonly [kind: Sign["kind"], line: string];
   /** A line is parsed only if it contains one of these words. `#` stands for any number. */
@@ -96,7 +96,7 @@ export interface TellingLine {
   readonly read: (found: readonly string[], valueOf: ValueOf) => readonly Sign[];
 }
 
-interface Row extends Pick<TellingLine, "pattern"> {
+interface Row extends Pick<SignPattern, "pattern"> {
   /** The search words. By default, the longest literal text in each alternative of the pattern. */
   readonly words?: readonly string[];
   readonly sample: string;
@@ -107,8 +107,8 @@ interface Row extends Pick<TellingLine, "pattern"> {
 /**
  * Defines a pattern for a line that reports a problem of this `kind`. `read` may override the kind.
  */
-export function tellsOf(kind: Sign["kind"], { sample, words, pattern, read }: Row): TellingLine {
-  const signsOf: TellingLine["read"] = (found, valueOf) => {
+export function tellsOf(kind: Sign["kind"], { sample, words, pattern, read }: Row): SignPattern {
+  const signsOf: SignPattern["read"] = (found, valueOf) => {
     const told = read?.(found, valueOf) ?? {};
     if (Array.isArray(told)) return told as readonly Sign[];
     (told as { kind?: string }).kind ??= kind;
@@ -200,7 +200,7 @@ export function setting(
 
 /** Extends a pattern so that its signs name their writer, for files that mix several members. */
 export function withWriter(writerOf: (said: string, valueOf: ValueOf) => string | undefined) {
-  return (line: TellingLine): TellingLine => ({
+  return (line: SignPattern): SignPattern => ({
     ...line,
     read: (found, valueOf) =>
       line.read(found, valueOf).map((sign) => {
@@ -219,7 +219,7 @@ export function lastWords(detail: string): Sign {
  * The pattern for systemd's report that a server has died. `units` is a regular expression for the
  * unit names, and `unit` is one such name for the example.
  */
-export function exitOf(units: string, unit: string): TellingLine {
+export function exitOf(units: string, unit: string): SignPattern {
   const how = String.raw`code=(?:exited, status=[1-9]|dumped|killed, status=9)\S*`;
   return tellsOf("crash", {
     sample: `${unit}.service: Main process exited, code=exited, status=1/FAILURE`,

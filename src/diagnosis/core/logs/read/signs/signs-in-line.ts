@@ -10,7 +10,7 @@ import { maskParsed } from "../masked-facts.ts";
 import { MARK } from "../search/line-block.ts";
 import { ANY_SYSTEM, type LineFacts, SYSTEMS, systemsFrom } from "../systems/index.ts";
 import type { UnwrappedLine } from "../unwrapped-line.ts";
-import { type Sign, type TellingLine, type ValueOf, failedConnection } from "./sign.ts";
+import { type Sign, type SignPattern, type ValueOf, failedConnection } from "./sign.ts";
 import type { Statement } from "../search/statement.ts";
 
 /** Matches a fatal log level, after which the process exits, in every known format. */
@@ -53,9 +53,11 @@ export function signsIn(
   }
   const said = saidIn(line);
   const told =
-    (marks & MARK.sign) !== 0 ? toldIn(text, said, line, systemsToTry(known, facts)) : undefined;
+    (marks & MARK.sign) !== 0
+      ? matchSignPatterns(text, said, line, systemsToTry(known, facts))
+      : undefined;
   if (told !== undefined) {
-    const kept = keptOf(told.signs, text, line);
+    const kept = applyFatalLevel(told.signs, text, line);
     if (kept.length > 0) return { signs: kept, system: told.system, said };
   }
   // Fall back on the facts. This includes lines that only mention a word such as "fatal".
@@ -74,7 +76,11 @@ function saidIn(line: UnwrappedLine): string {
 /**
  * Marks the signs of a fatal line as fatal. In other lines, drops crashes unless they are lasting.
  */
-function keptOf(told: readonly Sign[], text: string, line: UnwrappedLine): readonly Sign[] {
+function applyFatalLevel(
+  told: readonly Sign[],
+  text: string,
+  line: UnwrappedLine,
+): readonly Sign[] {
   const signs = told.map(withPeer);
   const known: Partial<Statement> = line.alike ?? {};
   known.isFatal ??= FATAL.test(text) || DYING.test(line.message);
@@ -118,13 +124,13 @@ function systemsToTry(
   return facts.length > 0 ? [known] : systemsFrom(known);
 }
 
-function toldIn(
+function matchSignPatterns(
   text: string,
   said: string,
   { fields, alike }: UnwrappedLine,
   systems: readonly LogSystem[],
 ): Omit<LineSigns, "said"> | undefined {
-  const readBy = (lines?: readonly TellingLine[]): readonly Sign[] | undefined => {
+  const readBy = (lines?: readonly SignPattern[]): readonly Sign[] | undefined => {
     const match = lines && firstMatch(lines, said, alike);
     return match?.line.read(match.found, valuesOf(said, fields));
   };

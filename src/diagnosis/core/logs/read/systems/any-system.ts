@@ -1,7 +1,7 @@
 /** Patterns for errors from the operating system or the Go runtime, which any program may log. */
-import { type TellingLine, lastWords, tellsOf } from "../signs/sign.ts";
+import { type SignPattern, lastWords, tellsOf } from "../signs/sign.ts";
 
-export const ANY_SYSTEM: readonly TellingLine[] = [
+export const ANY_SYSTEM: readonly SignPattern[] = [
   tellsOf("disk-full", {
     sample: 'failed to commit logs: error="write raft.db: no space left on device"',
     words: ["o space left", "enough space on the"],

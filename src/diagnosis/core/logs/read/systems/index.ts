@@ -52,13 +52,13 @@ export interface LineFacts {
   readonly facts?: readonly OwnedFact[];
 }
 
-interface Statement extends MaskedContent {
+interface LineToParse extends MaskedContent {
   readonly time?: LogTime | undefined;
   readonly alike?: AlikeMessages | undefined;
 }
 
 /** Parses a line with the first system that recognises it. Undefined if it isn't about Raft. */
-export function factsIn(line: Statement, systems: readonly LogSystem[]): LineFacts | undefined {
+export function factsIn(line: LineToParse, systems: readonly LogSystem[]): LineFacts | undefined {
   const { message, fields, alike } = line.unmasked ?? line;
   for (const system of systems) {
     const match = firstMatch(system.lines, message, alike);

@@ -1,5 +1,5 @@
 /** Patterns for the lines in which Kafka's controllers report a problem. */
-import { type TellingLine, tellsOf } from "../signs/sign.ts";
+import { type SignPattern, tellsOf } from "../signs/sign.ts";
 import { node } from "./facts.ts";
 
 /** The prefix of every Raft message, `[RaftManager id=1] `. A thread or class may precede it. */
@@ -8,7 +8,7 @@ export const MANAGER = String.raw`\[RaftManager (?:id|nodeId)=(\d+)\] `;
 /** Like `MANAGER`, but also matches the prefix of a connection to the active controller. */
 const TO_CONTROLLER = String.raw`\[(?:RaftManager|\w+ToController\w+) \w+=(\d+)[^\]]*\] `;
 
-export const KAFKA_SIGNS: readonly TellingLine[] = [
+export const KAFKA_SIGNS: readonly SignPattern[] = [
   tellsOf("lost-data", {
     sample: "org.apache.kafka.common.KafkaException: No `meta.properties` found in /data",
     words: ["meta.properties"],

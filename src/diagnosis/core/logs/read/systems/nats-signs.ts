@@ -1,6 +1,6 @@
 /** Patterns for the lines in which nats-server reports a problem. */
 import { readDuration } from "../log-time.ts";
-import { type TellingLine, failedConnection, setting, tellsOf } from "../signs/sign.ts";
+import { type SignPattern, failedConnection, setting, tellsOf } from "../signs/sign.ts";
 
 /** The Raft group of JetStream's metadata. */
 export const META = "_meta_";
@@ -12,7 +12,7 @@ export const CLOSED_ROUTE = new RegExp(
     String.raw`(?:.* Remote: (\S+)$)?`,
 );
 
-export const NATS_SIGNS: readonly TellingLine[] = [
+export const NATS_SIGNS: readonly SignPattern[] = [
   tellsOf("unreachable", {
     // Blame the address rather than the name. A new route is logged without the name, so a problem
     // under that name would never end.

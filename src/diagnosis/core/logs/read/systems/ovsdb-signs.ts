@@ -1,5 +1,5 @@
 /** Patterns for the lines in which ovsdb-server reports a problem. */
-import { type TellingLine, failedConnection, tellsOf } from "../signs/sign.ts";
+import { type SignPattern, failedConnection, tellsOf } from "../signs/sign.ts";
 
 const ANY_ADDRESS = String.raw`((?:tcp|ssl):\S+)`;
 /** A peer's address. Only clients, such as ovn-northd, connect to the ports 6640 to 6642. */
@@ -11,7 +11,7 @@ export function wasBusy([, forMs, userMs, systemMs]: readonly string[]): boolean
   return 2 * (Number(userMs) + Number(systemMs)) > Number(forMs);
 }
 
-export const OVSDB_SIGNS: readonly TellingLine[] = [
+export const OVSDB_SIGNS: readonly SignPattern[] = [
   tellsOf("removed", {
     sample: "nb.db: record 7 shows that the server left the cluster",
     pattern: /record \d+ .*server (?:has )?left the cluster|server does not belong to cluster/,

@@ -1,5 +1,5 @@
 /** Patterns for the lines in which RabbitMQ reports a problem. */
-import { type Sign, type TellingLine, tellsOf } from "../signs/sign.ts";
+import { type Sign, type SignPattern, tellsOf } from "../signs/sign.ts";
 
 /** A line's prefix: the log level, which 3.9 cuts to four letters, and the Erlang process id. */
 export const PROCESS = String.raw`^(?:\[\w{4}\] )?(?:<[\d.]+> )?`;
@@ -31,7 +31,7 @@ const SOCKET_ERRORS: Readonly<Record<string, string>> = {
   eaddrnotavail: "cannot assign requested address",
 };
 
-export const RABBITMQ_SIGNS: readonly TellingLine[] = [
+export const RABBITMQ_SIGNS: readonly SignPattern[] = [
   tellsOf("unreachable", {
     sample: "[info] <0.9.0> node 'rabbit@b' down: net_tick_timeout",
     words: ["down: net_tick", "down: conn", "down: disc"],

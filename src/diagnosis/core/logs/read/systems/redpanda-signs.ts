@@ -1,5 +1,5 @@
 /** Patterns for the lines in which Redpanda reports a problem. */
-import { type TellingLine, tellsOf } from "../signs/sign.ts";
+import { type SignPattern, tellsOf } from "../signs/sign.ts";
 import { node } from "./facts.ts";
 
 /** The `[shard 0]` prefix. Its number is padded on machines with more than ten cores. */
@@ -16,7 +16,7 @@ const MAIN = "[shard 0] main - application.cc:1 - ";
 const CLUSTER = "[shard 0] cluster - members_manager.cc:1 - ";
 const GROUP = "[shard 0] raft - [group_id:0, {redpanda/controller/0}] consensus.cc:1 - ";
 
-export const REDPANDA_SIGNS: readonly TellingLine[] = [
+export const REDPANDA_SIGNS: readonly SignPattern[] = [
   tellsOf("lost-data", {
     sample: `${MAIN}Cluster UUID mismatch. Controller log value: {a}`,
     pattern: after("Cluster UUID mismatch"),

@@ -1,10 +1,10 @@
 /** Patterns for the lines in which TiKV reports a problem. */
-import { type TellingLine, failedConnection, tellsOf } from "../signs/sign.ts";
+import { type SignPattern, failedConnection, tellsOf } from "../signs/sign.ts";
 
 const sample = (message: string, fields = ""): string =>
   `[2026/03/10 00:00:00.000 +00:00] [WARN] [a.rs:1] ["${message}"]${fields}`;
 
-export const TIKV_SIGNS: readonly TellingLine[] = [
+export const TIKV_SIGNS: readonly SignPattern[] = [
   tellsOf("unreachable", {
     // TiKV logs the same line whether the connection was refused or got no answer.
     sample: sample("wait connect timeout", " [addr=b:20160] [store_id=2]"),

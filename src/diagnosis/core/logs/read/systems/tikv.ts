@@ -60,7 +60,7 @@ const ROUTINE = new RegExp(
 );
 
 /** Whether a line is about a real vote. A pre-vote has the same message, but another type field. */
-const isReal = (fields: JsonObject): boolean =>
+const isRealVote = (fields: JsonObject): boolean =>
   !/PreVote/.test(text(fields["msg type"]) + text(fields["type"]));
 
 const LINES: readonly LinePattern[] = [
@@ -70,21 +70,21 @@ const LINES: readonly LinePattern[] = [
   regionLine(
     /^\[logterm.*\] (cast|rejected) vote (?:for|from) (\d+) .* at term (\d+)/,
     ([answer, other, term], fields) =>
-      isReal(fields) ? voted(peer(other), answer === "cast", term) : [],
+      isRealVote(fields) ? voted(peer(other), answer === "cast", term) : [],
   ),
   regionLine(/^\[logterm.*\] ignored vote from (\d+)/, ([from], fields) => [
-    isReal(fields) ? voted(peer(from), false) : { type: "pre-voted", other: peer(from) },
+    isRealVote(fields) ? voted(peer(from), false) : { type: "pre-voted", other: peer(from) },
   ]),
   // This line is read only for its fields, which give the store's peer id in the region.
   regionLine(/^switched to configuration$/, () => [{ type: "mentions" }]),
   regionLine(/^received votes response/, (_, fields) => {
     const granted = text(fields["vote"]) === "true";
-    return isReal(fields) ? gotVote(peer(text(fields["from"])), granted, fields["term"]) : [];
+    return isRealVote(fields) ? gotVote(peer(text(fields["from"])), granted, fields["term"]) : [];
   }),
   regionLine(/^broadcasting vote request/, (_, fields) => {
     const others = text(fields["to"]).match(/\d+/g) ?? [];
     const term = Number(fields["term"]);
-    return isReal(fields) ? others.map((other) => request("requested", peer(other), term)) : [];
+    return isRealVote(fields) ? others.map((other) => request("requested", peer(other), term)) : [];
   }),
   regionLine(/^received a message with higher term from (\d+)/, ([other]) => [
     { type: "outdated", other: peer(other) },

@@ -11,7 +11,7 @@ import type { MarkedLine } from "../search/word-search.ts";
 import { Statement } from "../search/statement.ts";
 
 /** An unwrapped line that serves as the template for lines that differ from it only in digits. */
-interface Model {
+interface Template {
   /** Two numbers for every four bytes: a mask of the bits that must match, and their values. */
   readonly bits: Int32Array;
   readonly length: number;
@@ -27,20 +27,20 @@ interface Model {
 const LIMITS = { letters: 1_000, hashes: 300, perHash: 12, retry: 97 } as const;
 /**
  * The budget for building templates. A cache hit earns 1, a miss earns `miss`, and a template costs
- * `model`. So a log without repeats builds few templates.
+ * `template`. So a log without repeats builds few templates.
  */
-const CREDIT = { most: 2_000, model: 8, miss: 0.125 } as const;
+const CREDIT = { most: 2_000, template: 8, miss: 0.125 } as const;
 /** The mask that accepts any digit: all ASCII digits have the same upper four bits. */
 const ANY_DIGIT = 0xf0;
 
 export class AlikeLines {
-  readonly #models = new Map<number, Model[]>();
+  readonly #templates = new Map<number, Template[]>();
   #credit: number = CREDIT.most;
   #inVain = 0;
   /** The template that matched the previous line. */
-  #last: Model | undefined;
+  #last: Template | undefined;
   /** The format with which the templates were unwrapped. They are discarded when it changes. */
-  #habits: FileContext["habits"] | undefined;
+  #format: FileContext["format"] | undefined;
 
   /** What `context.read` would return, if a line like this one is known. */
   find(
@@ -49,33 +49,35 @@ export class AlikeLines {
     { from, to }: MarkedLine,
     text: string,
   ): UnwrappedLine | undefined {
-    if (!isFit(text, to - from)) return undefined;
-    const models = this.#modelsOf(context);
+    if (!isCacheable(text, to - from)) return undefined;
+    const templates = this.#templatesOf(context);
     const before = this.#last;
     // Try the predicted template first, to save hashing. Statements mostly recur in the same order.
-    const expected = before && this.#among(models.get(before.nextHash), context, block, from, text);
+    const expected =
+      before && this.#among(templates.get(before.nextHash), context, block, from, text);
     if (expected !== undefined) return expected;
     const hash = hashOf(block.view, from, to);
     if (before !== undefined) before.nextHash = hash;
     this.#last = undefined;
-    return this.#among(models.get(hash), context, block, from, text);
+    return this.#among(templates.get(hash), context, block, from, text);
   }
 
   #among(
-    models: readonly Model[] | undefined,
+    templates: readonly Template[] | undefined,
     context: FileContext,
     block: LineBlock,
     from: number,
     text: string,
   ): UnwrappedLine | undefined {
     const to = from + text.length;
-    for (const model of models ?? []) {
-      if (model.length !== text.length || !hasBits(model.bits, block.view, from, to)) continue;
-      const { line, clocks, messageAt } = model;
+    for (const template of templates ?? []) {
+      if (template.length !== text.length || !hasBits(template.bits, block.view, from, to))
+        continue;
+      const { line, clocks, messageAt } = template;
       const time = line.time && timeByClocks(clocks, line.time, block.bytes, from);
-      if (time === undefined || !context.goOn(time)) continue;
-      this.#last = model;
-      model.isUsed = true;
+      if (time === undefined || !context.tryAdvanceTo(time)) continue;
+      this.#last = template;
+      template.isUsed = true;
       this.#credit = Math.min(CREDIT.most, this.#credit + 1);
       const message =
         messageAt < 0 ? line.message : text.slice(messageAt, messageAt + line.message.length);
@@ -95,10 +97,11 @@ export class AlikeLines {
     line: UnwrappedLine,
   ): void {
     this.#credit += CREDIT.miss;
-    if (this.#credit < CREDIT.model || line.time === undefined || !isFit(text, to - from)) return;
-    const models = this.#modelsOf(context);
+    if (this.#credit < CREDIT.template || line.time === undefined || !isCacheable(text, to - from))
+      return;
+    const templates = this.#templatesOf(context);
     const hash = hashOf(block.view, from, to);
-    const others = models.get(hash) ?? [];
+    const others = templates.get(hash) ?? [];
     // If none of this statement's templates ever matched, one of its fields always varies. Then
     // build new ones only rarely.
     const isInVain = others.length === LIMITS.perHash && !others.some(({ isUsed }) => isUsed);
@@ -106,18 +109,18 @@ export class AlikeLines {
       this.#inVain += 1;
       if (this.#inVain % LIMITS.retry !== 0) return;
     }
-    this.#credit -= CREDIT.model;
-    const model = modelOf(text, line, block.bytes.subarray(from, to));
-    if (model === undefined) return;
-    if (models.size >= LIMITS.hashes) models.clear();
-    models.set(hash, [model, ...others].slice(0, LIMITS.perHash));
+    this.#credit -= CREDIT.template;
+    const template = templateOf(text, line, block.bytes.subarray(from, to));
+    if (template === undefined) return;
+    if (templates.size >= LIMITS.hashes) templates.clear();
+    templates.set(hash, [template, ...others].slice(0, LIMITS.perHash));
   }
 
-  #modelsOf(context: FileContext): Map<number, Model[]> {
-    const { habits } = context;
-    if (habits !== this.#habits) this.#models.clear();
-    this.#habits = habits;
-    return this.#models;
+  #templatesOf(context: FileContext): Map<number, Template[]> {
+    const { format } = context;
+    if (format !== this.#format) this.#templates.clear();
+    this.#format = format;
+    return this.#templates;
   }
 }
 
@@ -127,21 +130,32 @@ function lineLike(
   message: string,
   time: UnwrappedLine["time"],
 ): UnwrappedLine {
-  const { own, host, program, pid, zoneMs, fields, labels, isInside, prefixWords, isCut, alike } =
-    line;
+  const {
+    programTime,
+    host,
+    program,
+    pid,
+    zoneMs,
+    fields,
+    labels,
+    isInside,
+    prefixWords,
+    isCut,
+    alike,
+  } = line;
   // oxfmt-ignore
   return {
-    message, time, own, host, program, pid, zoneMs, fields, labels, isInside, prefixWords, isCut,
-    alike, repeat: alike?.repeatOf(message), unmasked: line.unmasked,
+    message, time, programTime, host, program, pid, zoneMs, fields, labels, isInside, prefixWords,
+    isCut, alike, repeat: alike?.repeatOf(message), unmasked: line.unmasked,
   };
 }
 
 /** Whether a line can be cached. It needs one byte per character, so that offsets agree. */
-function isFit(text: string, bytes: number): boolean {
+function isCacheable(text: string, bytes: number): boolean {
   return text.length === bytes && bytes >= 4 && bytes <= LIMITS.letters;
 }
 
-function modelOf(text: string, line: UnwrappedLine, bytes: Uint8Array): Model | undefined {
+function templateOf(text: string, line: UnwrappedLine, bytes: Uint8Array): Template | undefined {
   const clocks = clocksIn(text, line, bytes);
   if (clocks.length === 0 || /[^\0-~]/.test(text)) return undefined;
   const mask = new Uint8Array(bytes.length).fill(0xff);

@@ -35,7 +35,14 @@ interface Leaf {
 
 export const MESSAGE_KEYS =
   "msg @message message log MESSAGE Message _raw textPayload line Line".split(" ");
-const TIME_KEYS = ["__REALTIME_TIMESTAMP", "ts", "@timestamp", "time", "timestamp", "Timestamp"];
+const TIMESTAMP_FIELDS = [
+  "__REALTIME_TIMESTAMP",
+  "ts",
+  "@timestamp",
+  "time",
+  "timestamp",
+  "Timestamp",
+];
 const TIME_KEY = /time|date|^_?ts?(?:[A-Z_]|$)/i;
 /** Keys of times other than the time of logging, such as when a log store received the line. */
 const OTHER_TIME = /ingest|receiv|index|observ|creat|start|end|boot|expir|last|first/i;
@@ -273,7 +280,7 @@ function timeIn(value: unknown, year: number): LogTime | undefined {
 }
 
 function knownTimeIn(json: JsonObject, year: number): LogTime | undefined {
-  for (const key of TIME_KEYS) {
+  for (const key of TIMESTAMP_FIELDS) {
     const time = timeIn(json[key], year);
     if (time !== undefined) return time;
   }

@@ -19,7 +19,7 @@ import {
   NO_FIELDS,
   type UnwrappedLine,
   type Unwrapping,
-  begun,
+  startUnwrapping,
   setTime,
   addLabels,
 } from "../unwrapped-line.ts";
@@ -59,14 +59,14 @@ const LAST_COLUMN = /\t(?:([a-z][\w.-]*)|\d{10,19})$/;
 const MESSAGE_FIELD = /"@?m(?:sg|essage)": ?"/;
 /** The minutes and seconds of a time of day. */
 const CLOCK = /:\d\d:\d\d/;
-const OWN_WORDS = /(?:^| )[A-Za-z]+ [a-z]+\b|[="]/;
+const PROSE_OR_FIELDS = /(?:^| )[A-Za-z]+ [a-z]+\b|[="]/;
 /** No real line has more nested wrappers than this. */
 const DEPTH_LIMIT = 8;
 /** Messages longer than this are cut in the middle, because patterns may take quadratic time. */
 const MESSAGE_LETTERS = 8_000;
 
 /** Undoes what terminals, web pages and word processors do to a line. */
-export function plain(text: string): string {
+export function plainText(text: string): string {
   if (!UNUSUAL.test(text)) return text;
   const bare = text.replace(COLOURS, "");
   if (!/[^\0-~]/.test(bare)) return bare;
@@ -81,7 +81,7 @@ function unescaped(text: string): string {
 }
 
 /** What has been learned about a file's format from its other lines. */
-export interface LineHabits {
+export interface LineFormat {
   /** The label that names the writer. */
   readonly writerKey?: string | undefined;
   readonly prefixWords?: number | undefined;
@@ -90,12 +90,12 @@ export interface LineHabits {
 }
 
 /** Strips a line's wrappers and masks its secrets. `year` is used if its timestamp has none. */
-export function unwrap(line: string, year: number, habits: LineHabits = {}): UnwrappedLine {
-  const { writerKey, prefixWords = 0 } = habits;
-  const copied = unescaped(plain(line)).trim().replace(MARKUP, "");
+export function unwrap(line: string, year: number, format: LineFormat = {}): UnwrappedLine {
+  const { writerKey, prefixWords = 0 } = format;
+  const copied = unescaped(plainText(line)).trim().replace(MARKUP, "");
   const text = copied.includes("](http") ? copied.replaceAll(LINK, "$1") : copied;
   const [grepped = "", file] = GREP.exec(text) ?? [];
-  const state = cutWrappers(begun(text.slice(grepped.length)), year);
+  const state = cutWrappers(startUnwrapping(text.slice(grepped.length)), year);
   if (state.isInside) cutHarness(state, year);
   else cutUnknownPrefix(state, year);
   if (!state.isInside && state.prefixWords < prefixWords)
@@ -106,7 +106,7 @@ export function unwrap(line: string, year: number, habits: LineHabits = {}): Unw
     state.unmasked = setMessage({ ...state }, maskForms(state.message), year);
   setMessage(state, masked, year);
   if (state.fields !== NO_FIELDS && mayHoldSecret(text)) maskFields(state);
-  if (state.host === habits.module) state.host = undefined;
+  if (state.host === format.module) state.host = undefined;
   // Keep the prefix's host as a label. It may name a container, where the record names the machine.
   if (state.host !== undefined && state.labels.length > 0)
     addLabels(state, [["prefix.source", state.host]]);
@@ -160,7 +160,7 @@ function cutWrappers(state: Unwrapping, year: number): Unwrapping {
     const before = state.message;
     const record = recordIn(before, year);
     if (record === undefined) cutPrefixes(state, year);
-    else open(state, record);
+    else openRecord(state, record);
     if (state.message === before) break;
   }
   return state;
@@ -172,7 +172,7 @@ function cutUnknownPrefix(state: Unwrapping, year: number, kind = "prefix"): voi
     if (!INNER_LINE.test(text.slice(place, place + 60))) continue;
     const [after = ""] =
       (/["']/.test(text[place - 1] ?? "") && AFTER_QUOTES.exec(text.slice(place))) || [];
-    const inner = cutWrappers(begun(text.slice(place, text.length - after.length)), year);
+    const inner = cutWrappers(startUnwrapping(text.slice(place, text.length - after.length)), year);
     // In `key=name | `, the name belongs to the prefix.
     if (inner.time === undefined || (inner.host !== undefined && text[place - 1] === "=")) continue;
     // The message may only be mentioning a time. Require one near the wrapper's, with text after
@@ -185,7 +185,7 @@ function cutUnknownPrefix(state: Unwrapping, year: number, kind = "prefix"): voi
     state.host ??= inner.host ?? FIRST_NAME.exec(prefix)?.[1];
     state.program ??= inner.program;
     setTime(state, inner.time);
-    state.own ??= inner.own;
+    state.programTime ??= inner.programTime;
     const { message, fields, pid, isInside } = inner;
     const prefixWords = prefix.trim().split(/\s+/).length + inner.prefixWords;
     Object.assign(state, { message, fields, pid, isInside, prefixWords });
@@ -202,8 +202,8 @@ function cutHarness(state: Unwrapping, year: number): void {
   if (!CLOCK.test(text)) return;
   for (const place of placesIn(text)) {
     const prefix = text.slice(0, place);
-    if (OWN_WORDS.test(prefix)) return;
-    const inner = cutWrappers(begun(text.slice(place)), year);
+    if (PROSE_OR_FIELDS.test(prefix)) return;
+    const inner = cutWrappers(startUnwrapping(text.slice(place)), year);
     const { message, fields, pid, time } = inner;
     if (time === undefined || !inner.isInside) continue;
     const labels = [...state.labels, ...labelsIn(prefix, "harness"), ...inner.labels];
@@ -236,12 +236,12 @@ function openCutJson(state: Unwrapping, year: number): void {
   const record = hasMessage ? recordOf(json, year) : undefined;
   state.isCut = !/\}\W*$/.test(state.message);
   if (record === undefined) return;
-  open(state, record);
+  openRecord(state, record);
   cutWrappers(state, year);
 }
 
-function open(state: Unwrapping, { message, fields, time, labels }: LogRecord): void {
-  state.message = plain(message).trim();
+function openRecord(state: Unwrapping, { message, fields, time, labels }: LogRecord): void {
+  state.message = plainText(message).trim();
   state.fields = fields;
   state.labels = state.labels.length === 0 ? labels : [...state.labels, ...labels.map(asInner)];
   state.isInside = isOwnRecord(fields);

@@ -49,7 +49,7 @@ export const TAG_KEY = "syslog tag";
 const ranks = new Map<string, number>();
 
 /** How well a key identifies the writer. Higher is better, and an unknown key gets 0. */
-export function rankOf(key: string): number {
+export function rankOfKey(key: string): number {
   let rank = ranks.get(key);
   if (rank !== undefined) return rank;
   const place = KNOWN.findIndex((pattern) => pattern.test(key));
@@ -58,9 +58,9 @@ export function rankOf(key: string): number {
   return rank;
 }
 
-/** Like `rankOf`, but keys such as `member` count too. */
+/** Like `rankOfKey`, but keys such as `member` count too. */
 export function weightAsWriter(key: string): number {
-  return MEMBER.test(key) ? 2 : rankOf(key);
+  return MEMBER.test(key) ? 2 : rankOfKey(key);
 }
 
 /** Whether a `host` label has a port. etcd logs a peer that it can't resolve that way. */
@@ -69,20 +69,20 @@ const isDialled = ([key, value]: Label): boolean => key === "host" && /:\d+$/.te
 /** The writer's name: the label with `key`, from `writerKeyIn`, or else the best-known label. */
 export function writerAmong(labels: readonly Label[], key: string | undefined): string | undefined {
   const known = labels.filter((label) =>
-    key === undefined ? rankOf(label[0]) > 1 && !isDialled(label) : label[0] === key,
+    key === undefined ? rankOfKey(label[0]) > 1 && !isDialled(label) : label[0] === key,
   );
   if (known.length === 0) return undefined;
   // Strip the quotation marks that Datadog puts into its cells.
-  return bestOf(known, ([each]) => rankOf(each))?.[1].replace(/^"(.*)"$/, "$1");
+  return bestOf(known, ([each]) => rankOfKey(each))?.[1].replace(/^"(.*)"$/, "$1");
 }
 
-const HOST_RANK = rankOf("host");
+const HOST_RANK = rankOfKey("host");
 /** The key under which Kubernetes names a pod's machine. */
 const NODE = /(?:^|[._@])node(?:[._ -]?name)?$/i;
 
 /** The machine that a line was written on. A pod's own host name doesn't count. */
 export function machineAmong(labels: readonly Label[], writer: string): string | undefined {
-  const pod = labels.find(([key]) => rankOf(key) === KNOWN.length);
+  const pod = labels.find(([key]) => rankOfKey(key) === KNOWN.length);
   // Ignore the program's own fields, which may be about a peer, unless the pod's name is among
   // them.
   const [, , isFlat = false] = pod ?? [];
@@ -90,7 +90,7 @@ export function machineAmong(labels: readonly Label[], writer: string): string |
     ([, value, isOwn]) => (isFlat || !isOwn) && !(pod && value === writer),
   );
   const label =
-    others.find(([key, value]) => rankOf(key) === HOST_RANK && !/^[^:]*:\d+$/.test(value)) ??
+    others.find(([key, value]) => rankOfKey(key) === HOST_RANK && !/^[^:]*:\d+$/.test(value)) ??
     (pod && others.find(([key]) => NODE.test(key)));
   return label && writerAmong([label], label[0]);
 }
@@ -117,7 +117,7 @@ export function writerKeyIn(lines: readonly LabelledLine[]): WriterKey | undefin
   const ofRaft = lines.filter(({ hasFacts }) => hasFacts);
   if (haveHosts(ofRaft)) return undefined;
   const repeated = columnsIn(ofRaft).filter(
-    ({ key, count }) => rankOf(key) > 0 || count <= (ofRaft.length + 1) / 2,
+    ({ key, count }) => rankOfKey(key) > 0 || count <= (ofRaft.length + 1) / 2,
   );
   return (
     bestKeyOf(repeated) ??
@@ -125,7 +125,7 @@ export function writerKeyIn(lines: readonly LabelledLine[]): WriterKey | undefin
     bestKeyOf(
       pasteColumnsIn(lines).filter(
         ({ key, values }) =>
-          rankOf(key) > 1 || (areAlike(values) && (BY_PLACE.test(key) || MEMBER.test(key))),
+          rankOfKey(key) > 1 || (areAlike(values) && (BY_PLACE.test(key) || MEMBER.test(key))),
       ),
     )
   );
@@ -151,9 +151,9 @@ function columnsIn(lines: readonly LabelledLine[]): readonly Column[] {
   const hasKnown = (): boolean =>
     lines.some(({ labels }) => writerAmong(labels, undefined) !== undefined);
   const first = new Map(lines[0]?.labels.map(([key, , isOwn = false]) => [key, isOwn]));
-  const hasPod = [...first.keys()].some((key) => rankOf(key) === KNOWN.length);
+  const hasPod = [...first.keys()].some((key) => rankOfKey(key) === KNOWN.length);
   return [...first].flatMap(([key, isOwn]): Column | [] => {
-    const isKnown = rankOf(key) > 0;
+    const isKnown = rankOfKey(key) > 0;
     const isMember = MEMBER.test(key);
     const lastPart = key.replace(/.*\./, "");
     const mayName = isKnown || (!isOwn && ASKED.test(lastPart));
@@ -168,7 +168,7 @@ function columnsIn(lines: readonly LabelledLine[]): readonly Column[] {
     // A member label may override a host that never varies, which could be a collector or run them
     // all.
     const fits = count > 1 && (isKnown || (isMember ? !hasPod : !hasKnown()));
-    const rank = isKnown ? rankOf(key) + 1 : isMember ? 1 : -Number(PLACE.test(key));
+    const rank = isKnown ? rankOfKey(key) + 1 : isMember ? 1 : -Number(PLACE.test(key));
     return fits ? { key, values, count, rank, isOwn } : [];
   });
 }
@@ -177,7 +177,7 @@ function bestKeyOf(columns: readonly Column[]): WriterKey | undefined {
   const finest = columns.filter((one) => !columns.some((other) => divides(other, one)));
   // Among labels of equal rank, prefer short values: the long ones tend to be ids.
   const key = bestOf(finest, ({ rank, values }) => rank + 1 / (values[0]?.length ?? 1))?.key;
-  return key === undefined ? undefined : { key, isGuessed: rankOf(key) === 0 };
+  return key === undefined ? undefined : { key, isGuessed: rankOfKey(key) === 0 };
 }
 
 /** Whether names differ only in a number or letter, as members' names do: `db-1`, `db-2`. */
@@ -202,7 +202,7 @@ interface Column {
  */
 function divides({ values, count, rank }: Column, coarse: Column): boolean {
   if (rank !== coarse.rank || count <= coarse.count || count > MEMBERS_LIMIT) return false;
-  if (rankOf(coarse.key) > 0 || RANDOM_ID.test(values[0] ?? "")) return false;
+  if (rankOfKey(coarse.key) > 0 || RANDOM_ID.test(values[0] ?? "")) return false;
   return new Set(values.map((value, at) => `${value} ${coarse.values[at]}`)).size === count;
 }
 

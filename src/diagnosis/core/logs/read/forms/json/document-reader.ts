@@ -41,7 +41,7 @@ const LATEST_PARTS = 100;
 /** The buffer's capacity, and the overhead of a buffered log line or other part, in characters. */
 const WAITING = { most: 24_000_000, line: 200, other: 80 } as const;
 
-interface Open extends JsonContainer {
+interface OpenContainer extends JsonContainer {
   readonly parts: JsonPart[];
   /** The key of the value that comes next. */
   nextKey: string | undefined;
@@ -56,7 +56,7 @@ interface Open extends JsonContainer {
 export class DocumentReader {
   readonly doubts = new Set<Assumption>();
   readonly #take: RecordTaker;
-  readonly #stack: Open[] = [];
+  readonly #stack: OpenContainer[] = [];
   #task: JsonPath = [];
   #line = 0;
   /** The start of an Ansible result, kept while its long loop item is being skipped. */
@@ -95,7 +95,7 @@ export class DocumentReader {
     // This line isn't JSON: it is the rest of a wrapped line, or a log after an unfinished
     // document.
     if (isCut ? !/^\s*["[{]/.test(whole) : LOG_LINE.test(whole)) {
-      if (isCut || this.#stack.some(holdsRecords)) this.#giveUp(0);
+      if (isCut || this.#stack.some(holdsRecords)) this.#flushBeyond(0);
       else this.end();
       return false;
     }
@@ -111,7 +111,7 @@ export class DocumentReader {
     // Drop an unfinished record. It may lack its writer's label, and would look like an extra
     // member.
     if (depth >= 0 || this.#documents > 1) this.#stack.length = depth + 1;
-    if (firstTimeIn(this.#stack.at(-1)) !== undefined) this.#giveUp(0);
+    if (firstTimeIn(this.#stack.at(-1)) !== undefined) this.#flushBeyond(0);
     while (this.#stack.length > 0) this.#close();
   }
 
@@ -165,7 +165,7 @@ export class DocumentReader {
     // Emit the records of a top-level list at once, because the file may be followed as it grows.
     const isItem = this.#stack.length === 1 && open.kind === "list" && part.kind === "object";
     if (isItem && part.message.rank > 0 && (open.level || open.parts.length > 2)) this.#release(0);
-    else this.#giveUp(WAITING.most);
+    else this.#flushBeyond(WAITING.most);
   }
 
   #close(): void {
@@ -180,7 +180,7 @@ export class DocumentReader {
   }
 
   /** If more than `most` characters are buffered, emits records, outermost container first. */
-  #giveUp(most: number): void {
+  #flushBeyond(most: number): void {
     let letters = this.#stack.reduce((sum, open) => sum + open.letters, 0);
     if (letters <= most) return;
     for (const [depth, open] of this.#stack.entries()) {
@@ -213,12 +213,12 @@ export class DocumentReader {
   }
 }
 
-function holdsRecords(open: Open): boolean {
+function holdsRecords(open: OpenContainer): boolean {
   const parts = open.parts.slice(-LATEST_PARTS);
   return open.level !== undefined || closedPart({ ...open, parts }, 0).isSeveral;
 }
 
 /** The first time in a list of Loki's rows. */
-function firstTimeIn(rows: Open | undefined): string | undefined {
+function firstTimeIn(rows: OpenContainer | undefined): string | undefined {
   return /^\["(\d{19})"/.exec(rows?.parts[0]?.json ?? "")?.[1];
 }

@@ -4,7 +4,7 @@
  */
 import { parseJson } from "../../../../../../core/base/index.ts";
 import { isMessage, isProse, leavesOf } from "../../wrappers/records.ts";
-import { rankOf } from "../../wrappers/writer-labels.ts";
+import { rankOfKey } from "../../wrappers/writer-labels.ts";
 import {
   type JsonContainer,
   type JsonPart,
@@ -62,7 +62,9 @@ export function levelOf(container: JsonContainer, open?: Pick<JsonPart, "kind">)
   const leaves = leavesOf(Object.fromEntries(entries));
   let names = "";
   let times = "";
-  for (const { path, key, value } of leaves.toSorted((a, b) => rankOf(b.path) - rankOf(a.path))) {
+  for (const { path, key, value } of leaves.toSorted(
+    (a, b) => rankOfKey(b.path) - rankOfKey(a.path),
+  )) {
     if (typeof value !== "string" && typeof value !== "number") continue;
     const text = `${value}`;
     const field = `,${JSON.stringify(path)}:${JSON.stringify(value)}`;

@@ -1,7 +1,7 @@
 /** Detects and converts JSON documents: lists, API responses and pretty-printed records. */
 import { hasSystemWords } from "../../wrappers/records.ts";
-import { plain } from "../../wrappers/unwrap.ts";
-import { type LineForm, Placer } from "../line-form.ts";
+import { plainText } from "../../wrappers/unwrap.ts";
+import { type LineForm, RecordPlacer } from "../line-form.ts";
 import { DocumentReader, LOG_LINE, QUOTED_PREFIX, TASK_RESULT } from "./document-reader.ts";
 
 /** A first line that is a lone opening bracket, or that begins a list of records. */
@@ -41,7 +41,7 @@ function isOfPlaybook(lines: readonly string[]): boolean {
 }
 
 export function jsonDocumentForm(): LineForm {
-  const placer = new Placer();
+  const placer = new RecordPlacer();
   const reader = new DocumentReader((record, line) => placer.put(record, line));
   const form = placer.form(
     (text) => reader.add(withoutColours(text), placer.line) || placer.put(text),
@@ -51,5 +51,5 @@ export function jsonDocumentForm(): LineForm {
 }
 
 function withoutColours(text: string): string {
-  return text.includes("\u{1b}") ? plain(text) : text;
+  return text.includes("\u{1b}") ? plainText(text) : text;
 }

@@ -1,6 +1,6 @@
 /** Repairs JSON lines that `fmt` or a mail program has wrapped at spaces, or run together. */
 import { parseJson } from "../../../../../../core/base/index.ts";
-import { type LineForm, Placer, RECORD_LETTERS } from "../line-form.ts";
+import { type LineForm, RecordPlacer, RECORD_LETTERS } from "../line-form.ts";
 
 const BETWEEN = /(?<=\}) +(?=\{")/;
 
@@ -12,7 +12,7 @@ export function reflowedJsonForm(first: readonly string[]): LineForm | undefined
   const records = first.join(" ").split(BETWEEN);
   const whole = records.filter((text) => parseJson(text) !== undefined);
   if (2 * whole.length <= Math.max(records.length, open.length)) return undefined;
-  const placer = new Placer();
+  const placer = new RecordPlacer();
   let record = "";
   let line = 0;
   const finish = (): void => {

@@ -12,7 +12,7 @@ import {
 } from "../facts.ts";
 
 /** Builds a pattern for the start of a message. ID, TERM and TIME each become a capture group. */
-export function beginning(text: string): RegExp {
+export function messagePattern(text: string): RegExp {
   // Stop before a date: if line breaks were lost, the next line's year directly follows the term.
   const TERM = String.raw`(\d+?)(?=\D|$|\d{4}[-/]\d\d[-/])`;
   const values = { ID: "([0-9a-f]+)", TERM, TIME: "([0-9.a-zµ]+)" };
@@ -22,7 +22,7 @@ export function beginning(text: string): RegExp {
 /** A pattern whose first capture group is the writer's id. `factsOf` gets the other groups. */
 function raftLine(text: string, factsOf: (values: string[], whole: string) => Facts): LinePattern {
   return {
-    pattern: beginning(text),
+    pattern: messagePattern(text),
     read: (found) => owned(factsOf(found.slice(2), found[0] ?? ""), found[1]),
   };
 }
@@ -37,7 +37,7 @@ function fromDecimal(ids: string): readonly string[] {
 }
 
 /** Raft lines that are ignored, because they change nothing or repeat another line. */
-const NO_NEWS = [
+const ROUTINE = [
   "is starting a new election",
   "no leader at",
   ".* MsgPreVote",
@@ -105,7 +105,7 @@ export const RAFT: readonly LinePattern[] = [
     ([from = ""]) => ({ type: "pre-voted", other: from }),
   ),
   raftLine("ID forgetting leader ID at term TERM", lostLeader),
-  raftLine(String.raw`ID (?:\[.*?\] )?(?:${NO_NEWS.join("|")})`, () => []),
+  raftLine(String.raw`ID (?:\[.*?\] )?(?:${ROUTINE.join("|")})`, () => []),
   raftLine("ID stepped down to follower since quorum is not active", () => LOST_MAJORITY),
   raftLine(String.raw`ID \[term:? \d+\] starts to transfer leadership to ID`, ([to = ""]) => ({
     type: "transfer",

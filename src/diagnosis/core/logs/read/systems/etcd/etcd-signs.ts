@@ -1,6 +1,6 @@
 /** Patterns for the lines in which etcd reports a problem, through zap or (up to 3.4) capnslog. */
 import {
-  type TellingLine,
+  type SignPattern,
   type ValueOf,
   addressIn,
   exitOf,
@@ -86,7 +86,7 @@ const anyOf = (texts: readonly string[]): RegExp =>
   new RegExp(`(${texts.map((text) => text.replaceAll(/[.\]]/g, "\\$&")).join("|")})`);
 
 /** The lines in which etcd reports a problem with a member's own data or its start. */
-const STORAGE: readonly TellingLine[] = [
+const STORAGE: readonly SignPattern[] = [
   exitOf("etcd2?|k3s|rke2-server", "etcd"),
   tellsOf("corrupt", {
     // This is only a hint: etcd set a damaged file aside, and may have run well ever since.
@@ -265,7 +265,7 @@ const STORAGE: readonly TellingLine[] = [
   }),
 ];
 
-const CONNECTIONS: readonly TellingLine[] = [
+const CONNECTIONS: readonly SignPattern[] = [
   tellsOf("unreachable", {
     // A new member logs this when it can't fetch the member list from a peer.
     sample: "W | etcdserver: could not get cluster response from http://b:2380: EOF",
@@ -370,7 +370,7 @@ const CONNECTIONS: readonly TellingLine[] = [
   }),
 ];
 
-const ELECTIONS: readonly TellingLine[] = [
+const ELECTIONS: readonly SignPattern[] = [
   tellsOf("unreachable", {
     sample:
       `INFO: ${A} [term: 4] received a MsgAppResp message with higher term ` +
@@ -432,7 +432,7 @@ const ELECTIONS: readonly TellingLine[] = [
 
 const firstUrl = (urls: string | undefined): string | undefined => urls?.split(",")[0];
 
-const SETTINGS: readonly TellingLine[] = [
+const SETTINGS: readonly SignPattern[] = [
   tellsOf("settings", {
     sample: zap("starting an etcd server", { "data-dir": "/var/lib/etcd" }, "info"),
     words: ["an etcd server", "data dir =", "client URLs ="],
@@ -470,7 +470,7 @@ const SETTINGS: readonly TellingLine[] = [
 ];
 
 /** The lines in which etcd, k3s, PD or Swarm reports why it can't start or join. */
-const STARTING: readonly TellingLine[] = [
+const STARTING: readonly SignPattern[] = [
   tellsOf("not-joined", {
     sample: "failed to join the cluster: failed to start etcd: listen tcp :2380",
     pattern: /^failed to join .*failed to start etcd: (?!.*o space left)(.+)/,
@@ -565,7 +565,7 @@ const OWN_REQUEST =
   "(?:^failed to revoke|(?:QGET|Range) fail|http: (?:got )?unexpected|^got unexp)";
 
 /** Patterns that count only in pasted excerpts. Full logs have better evidence. */
-const SYMPTOMS: readonly TellingLine[] = [
+const SYMPTOMS: readonly SignPattern[] = [
   tellsOf("no-majority", {
     sample: zap("failed to revoke lease", { error: "etcdserver: no leader" }),
     words: ["er: no leader"],
@@ -680,7 +680,7 @@ const SYMPTOMS: readonly TellingLine[] = [
   }),
 ];
 
-export const ETCD_SIGNS: readonly TellingLine[] = [
+export const ETCD_SIGNS: readonly SignPattern[] = [
   ...CONNECTIONS,
   ...STORAGE,
   ...ELECTIONS,

@@ -9,7 +9,7 @@ import {
 import { readDuration } from "../../log-time.ts";
 import { addressIn } from "../../signs/sign.ts";
 import { type Facts, type FactsOf, SHUTDOWN, STARTED, owned } from "../facts.ts";
-import { RAFT, beginning } from "./etcd-library.ts";
+import { RAFT, messagePattern } from "./etcd-library.ts";
 import { productWithEtcd } from "./etcd-products.ts";
 import { ETCD_SIGNS } from "./etcd-signs.ts";
 
@@ -34,7 +34,7 @@ const lasting = (trouble: Trouble, time: unknown, peer?: unknown): LogFact => {
  */
 function serverLine(words: string, factsOf: FactsOf): LinePattern {
   return {
-    pattern: beginning(words),
+    pattern: messagePattern(words),
     read: (found, fields) =>
       owned(factsOf(found, fields), text(fields["local-member-id"]) || undefined),
   };

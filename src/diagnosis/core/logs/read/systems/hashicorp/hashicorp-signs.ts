@@ -1,7 +1,7 @@
 /** Patterns for the lines in which hashicorp/raft, Consul, Nomad and Vault report a problem. */
 import { readDuration } from "../../log-time.ts";
 import {
-  type TellingLine,
+  type SignPattern,
   addressIn,
   exitOf,
   failedConnection,
@@ -11,7 +11,7 @@ import {
 import { RETRY_MS } from "../../times.ts";
 
 /** The lines in which a Consul, Nomad or Vault server reports that it can't join. */
-const JOINING: readonly TellingLine[] = [
+const JOINING: readonly SignPattern[] = [
   tellsOf("wrong-address", {
     sample: "[ERR] memberlist: Conflicting address for b. Mine: 10.0.0.2:8301",
     pattern: /Conflicting address for (\S+)\. Mine(?:: (\S+):(\d+)(?: Theirs: (\S+):\d)?)?/,
@@ -215,7 +215,7 @@ function idOf(server: string | undefined): string | undefined {
 }
 
 /** The lines about sending a snapshot to a server that has fallen behind. */
-const SNAPSHOTS: readonly TellingLine[] = [
+const SNAPSHOTS: readonly SignPattern[] = [
   tellsOf("behind", {
     sample: "[INFO]  storage.raft: snapshot network transfer progress: read-bytes=72",
     pattern: /^snapshot network transfer progress/,
@@ -266,7 +266,7 @@ const SNAPSHOTS: readonly TellingLine[] = [
 ];
 
 /** The lines in which Consul, Nomad or Vault reports a problem with its own data or its start. */
-const STORAGE: readonly TellingLine[] = [
+const STORAGE: readonly SignPattern[] = [
   exitOf("consul|nomad|vault", "consul"),
   tellsOf("corrupt", {
     sample: "==> Error starting agent: Failed to start Raft: mmap too large",
@@ -359,7 +359,7 @@ const STORAGE: readonly TellingLine[] = [
   }),
 ];
 
-export const HASHICORP_SIGNS: readonly TellingLine[] = [
+export const HASHICORP_SIGNS: readonly SignPattern[] = [
   ...JOINING,
   tellsOf("unreachable", {
     // Only servers make these calls, so the writer isn't a client.

@@ -120,7 +120,7 @@ const ADDING = new RegExp(
     String.raw`(?:\(Addr: (?:tcp/)?|addr=)([^\s)]+)`,
 );
 /** Raft lines that are ignored, because they change nothing or repeat another line. */
-const NO_NEWS = new RegExp(
+const ROUTINE = new RegExp(
   "^(?:election timeout reached|pre-vot(?:e|ing) |asking for (?:pre-)?vote|" +
     "(?:calculated )?votes needed|duplicate requestVote|newer term discovered|lost leadership|" +
     "received a requestPreVote|(?:added|removed|updating) peer|" +
@@ -247,7 +247,7 @@ const LINES: readonly LinePattern[] = [
     { type: "mentions" },
   ]),
   line(STOPPING, () => SHUTDOWN),
-  line(NO_NEWS, () => []),
+  line(ROUTINE, () => []),
 ];
 
 /** Lets a pattern accept the `raft ` that older versions of Weaviate put before each message. */
