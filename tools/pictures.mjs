@@ -15,7 +15,7 @@ const FULL_DISK = "samples/full-disk";
 const SETTLE_MS = 1_500;
 /** How long a step of slow motion is shown, and a frame of a film. */
 const STEP_MS = 2_200;
-const FILM_FRAME_MS = 140;
+const FILM_FRAME_MS = 200;
 /** The last frame stays, so that the result can be read. */
 const LAST_FRAME_MS = 4_000;
 const MOST_BYTES = 1_500_000;
