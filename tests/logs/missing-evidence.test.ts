@@ -172,3 +172,50 @@ test.each([
   });
   expect(text.includes("in the member list of")).toBe(isTold);
 });
+
+const timesOut = (second: number, leader: number): string =>
+  raft(second, `heartbeat timeout reached, starting election: last-leader=${hostOf(leader)}`);
+const stands = (second: number, id: number, term: number): string =>
+  raft(second, enters("Candidate", hostOf(id), `term=${term}`));
+
+test.each<[string, string[], string[]]>([
+  ["the leader loses another leader", [timesOut(200, 2), stands(200, 1, 4)], []],
+  ["another member replicates", [], [raft(200, `pipelining replication: ${peer(3)}`)]],
+  ["a follower skips terms", [], [timesOut(200, 3), stands(200, 2, 7), stands(230, 2, 8)]],
+])("a leadership doesn't last across a gap after which %s", (_, first, second) => {
+  const { leaders } = historyOfLines({
+    "kv-1.log": [...LEADER, ...first],
+    "kv-2.log": [...starts(1, hostOf(2)), ...second, raft(230, "snapshot complete up to: index=9")],
+  });
+  expect(leaders[0]!.leader.name).toBe("kv-1");
+  expect(leaders[0]!.until).toBeLessThan(Date.parse(timeAt(3)));
+  expect(leaders[0]!.end).toMatchObject({ isInGap: true });
+});
+
+const ONE = "8e9e05c52164694d";
+const TWO = "91bc3c398fb3c146";
+const zap = (second: number, msg: string, fields = {}): string =>
+  JSON.stringify({ level: "warn", ts: timeAt(second), msg, ...fields });
+
+test("another program's lines don't keep a leader alive whose port is closed", () => {
+  const elected = (id: string) => zap(2, `raft.node: ${id} elected leader ${ONE} at term 2`);
+  const probe = zap(40, "prober detected unhealthy status", {
+    "remote-peer-id": ONE,
+    error: "dial tcp 192.0.2.1:2380: connect: connection refused",
+  });
+  const first = [zap(2, `${ONE} became leader at term 2`), elected(ONE), zap(45, "cart saved")];
+  const endOf = (...more: string[]) =>
+    historyOfLines({ "m1.log": first, "m2.log": [elected(TWO), ...more] }).leaders[0]!.end;
+  expect(endOf()).toBeUndefined();
+  expect(endOf(probe)).toMatchObject({ latest: Infinity });
+});
+
+test("a member that closes its connections has dropped nobody, even if no line lists its peers", () => {
+  const unknown = zap(1, "failed to find remote peer in cluster", {
+    "local-member-id": ONE,
+    "remote-peer-id-from": TWO,
+  });
+  const closes = zap(1, "stopped remote peer", { "remote-peer-id": TWO });
+  expect(textOf({ "m1.log": [unknown] })).toContain("member list");
+  expect(textOf({ "m1.log": [closes, unknown] })).not.toContain("member list");
+});

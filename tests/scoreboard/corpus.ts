@@ -43,7 +43,8 @@ const CORPUS = fileURLToPath(new URL("corpus/", import.meta.url));
 const SAMPLES = join(CORPUS, "../../fixtures/logs");
 const CUTS = 9;
 const TAIL = 25;
-const OWN_NAME = /(?:"local-member-id":"|Node at )([^\s"]+)|\b([\da-f]{12,16}) became [cflp]/;
+const OWN_NAME =
+  /(?:"local-member-id":"|(?:Node at|route connections on) )([^\s"]+)|\b([\da-f]{12,16}) became [cflp]/;
 
 /** A number that looks random, and is the same in every run. */
 export function lotOf(name: string): number {

@@ -89,9 +89,9 @@ export function historyIn(
   };
   const lives = new Lives(lines);
   const covered = { coverage, begins, ends, uncovered: uncoveredIn(begins, lives) };
-  const sources = { ...lines, ...covered, lives, roster: new Roster(facts, evidence, ends) };
-  const leaders = leadershipsOf(sources);
   const signs = signsOfGroup(facts, evidence);
+  const sources = { ...lines, ...covered, signs, lives, roster: new Roster(facts, evidence, ends) };
+  const leaders = leadershipsOf(sources);
   const { missing, caveat } = lackIn(logs, unowned, leaders.at(-1)?.from);
   const history: LogHistory = {
     members: members.all,

@@ -8,7 +8,7 @@ import { PerMember } from "../place/members/per-member.ts";
 import { peerIn } from "../place/members/unnamed-writers.ts";
 import { startsUp } from "../read/log-fact.ts";
 import { besideElections, isBallot } from "../read/records/fact-kinds.ts";
-import { CLOCK_ERROR_MS, NOTICED_MS, RETRY_MS, STARTING_MS } from "../read/times.ts";
+import { CLOCK_ERROR_MS, NOTICED_MS, RETRY_MS, SETTLE_MS, STARTING_MS } from "../read/times.ts";
 import { timeAfter } from "./fact-index.ts";
 import type { LogLeadership, TimedFact } from "./log-history.ts";
 import { formerLeaderIn } from "./lost-leaders.ts";
@@ -53,7 +53,8 @@ class MemberState {
   side: object | undefined;
   /** It began as a one-member cluster and has not joined the others yet. */
   isAlone = false;
-  hasLed = false;
+  /** When its own log last ended a leadership of its own. Infinite while that log says it leads. */
+  ledUntil = -Infinity;
   /** Since its start it has had a leader, so it hears of the next one at once. */
   hasFollowed = false;
   /** It has rejected a server of another cluster, or was rejected by one. */
@@ -106,8 +107,10 @@ class LeadershipReader {
     return this.#leaderships;
   }
 
-  #note({ fact, owner }: TimedFact): void {
+  #note({ fact, owner, at }: TimedFact): void {
     const state = this.#states.of(owner);
+    if (fact.type === "role" || fact.type === "started")
+      state.ledUntil = Math.min(state.ledUntil, at);
     if (fact.type === "started") state.hasFollowed = false;
     else if (fact.type === "follows" && fact.leader === undefined) state.hasFollowed = true;
     else if (fact.type === "met-stranger") state.hasMetStranger = true;
@@ -140,7 +143,7 @@ class LeadershipReader {
     const state = this.#sources.roster.terms.of(leader);
     // hashicorp/raft names the term only when somebody starts an election.
     const term = said ?? state.term;
-    this.#states.of(leader).hasLed = true;
+    this.#states.of(leader).ledUntil = Infinity;
     const own = this.#open.find(({ leadership }) => leadership.leader === leader);
     const isSame =
       own !== undefined && own.leadership.term === term && state.resetAt < own.leadership.from;
@@ -212,7 +215,8 @@ class LeadershipReader {
     const soon = index.own(leader, at, at + STARTING_MS);
     if (soon.some(({ fact }) => fact.role === "leader")) return true;
     if (lives.downtimeAt(leader, at) !== undefined) return true;
-    return !isBack && this.#states.of(leader).hasLed && lives.lastLine(leader, Infinity) >= at;
+    const hasLed = this.#states.of(leader).ledUntil > -Infinity;
+    return !isBack && hasLed && lives.lastLine(leader, Infinity) >= at;
   }
 
   #begin(leadership: LogLeadership): OpenLeadership {
@@ -278,13 +282,16 @@ class LeadershipReader {
 
   /** Handles a line from the leader: a new role, a restart, or just a sign of life. */
   #hearLeader(open: OpenLeadership, { fact, term: own, at }: TimedFact): void {
-    const { from, term } = open.leadership;
+    const { leader, from, term } = open.leadership;
     if (fact.type === "started") {
       if (at > from) open.restart(at);
       return;
     }
     // With coarse timestamps, a follower may name the leader before its own election lines.
     if (!open.isOwnWord && at - from <= STARTING_MS) return;
+    // A member can only lose another leader after it has stepped down itself.
+    const lost = fact.lost === undefined ? leader : this.#sources.members.named(fact.lost);
+    if (lost !== leader && at - open.confirmedAt > SETTLE_MS) return open.endUnseen(at);
     const isOver =
       fact.type === "role" ||
       fact.type === "follows" ||
@@ -306,7 +313,17 @@ class LeadershipReader {
     if (stepsDown && down?.how === "shutdown" && down.at === last.leadership.until) last.end(at);
   }
 
-  #hearOther(open: OpenLeadership, { fact, term, owner, at }: TimedFact): void {
+  /** Whether a member does a leader's work, although its log lacks the win that came before. */
+  #hasWonUnseen({ fact, owner, at }: TimedFact, open: OpenLeadership): boolean {
+    const { habits } = this.#sources;
+    if (!habits.leadersOnly?.includes(fact.type) || at - open.confirmedAt <= NOTICED_MS)
+      return false;
+    // A leader's last calls may return after it has stepped down.
+    return at - this.#states.of(owner).ledUntil > NOTICED_MS;
+  }
+
+  #hearOther(open: OpenLeadership, timed: TimedFact): void {
+    const { fact, term, owner, at } = timed;
     const { doubts, leadership } = open;
     const { named, all } = this.#sources.members;
     if (this.#states.of(owner).side !== this.#states.of(leadership.leader).side) return;
@@ -315,6 +332,7 @@ class LeadershipReader {
     const isRemoved = !roster.present.has(owner) && roster.present.has(leadership.leader);
     if (isRemoved || (fact.type === "role" && roster.isSoleVoter(owner))) return;
     if (fact.type === "started") open.loseWitness(owner, at);
+    else if (this.#hasWonUnseen(timed, open)) open.endUnseen(at);
     else if (fact.type === "follows") {
       if (fact.lost === undefined || named(fact.lost) === leadership.leader) doubts.add(owner, at);
     } else if (fact.type === "role") {
@@ -328,7 +346,10 @@ class LeadershipReader {
       const isSame = term === undefined && at - leadership.from <= CLOCK_ERROR_MS;
       if (asked <= (leadership.term ?? -1) || isSame) return;
       const skipsTerm = term !== undefined && asked > (leadership.term ?? Infinity) + 1;
-      if (doubts.size === 0 && (skipsTerm || this.#beginsAmid(owner, at))) open.missedAt = at;
+      const lacksLines = skipsTerm
+        ? doubts.first() >= at - CLOCK_ERROR_MS
+        : doubts.size === 0 && this.#beginsAmid(owner, at);
+      if (lacksLines) open.missedAt = at;
       doubts.add(owner, at);
     } else if (fact.type === "pinged" || fact.type === "reconnected") {
       if (named(fact.other) === leadership.leader) doubts.refute(at);

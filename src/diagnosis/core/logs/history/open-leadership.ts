@@ -12,14 +12,15 @@ import {
 } from "../read/times.ts";
 import { Doubts } from "./doubts.ts";
 import { justAfter } from "./fact-index.ts";
-import type { LifeSources, Lives } from "./lives.ts";
+import { type LifeSources, type Lives, heardIn } from "./lives.ts";
 import type { LogHistory, LogLeadership, TimedFact } from "./log-history.ts";
 import type { Roster } from "./roster.ts";
 
 /** If more terms than this pass without a line about their elections, lines are missing. */
 const SKIPPED_TERMS = 2;
 
-export interface LeadershipSources extends LifeSources, Pick<LogHistory, "begins" | "uncovered"> {
+export interface LeadershipSources
+  extends LifeSources, Pick<LogHistory, "begins" | "uncovered" | "signs"> {
   readonly lives: Lives;
   readonly roster: Roster;
 }
@@ -133,7 +134,7 @@ export class OpenLeadership {
     const isAlive = lives.livesOn(leader, Math.min(first, at - NOTICED_MS));
     if (!isAlive && leader.files.length === 0 && this.#lapse(at, at - NOTICED_MS)) return;
     if (this.doubts.size === 0 && term > (this.leadership.term ?? term) + SKIPPED_TERMS)
-      return this.end(justAfter(this.confirmedAt), at, true);
+      return this.endUnseen(at);
     // An old doubt marks the end only if the leader's own log has been silent since.
     const doubtedAt = Math.min(at, this.doubts.first(isAlive ? at - NOTICED_MS : -Infinity));
     this.end(this.#closedBy(doubtedAt));
@@ -187,6 +188,31 @@ export class OpenLeadership {
     this.doubts.refute(justAfter(this.#lastOfLeader(lives.end)));
     if (!this.#lapse(lives.end, Infinity) && this.#uncoveredBefore(lives.end) !== undefined)
       this.end(lives.end, Infinity);
+    if (this.isOpen) this.#endIfPortClosed();
+  }
+
+  /**
+   * Ends the known part of the leadership if the leader's port was found closed, and its log has
+   * had only unrecognised lines since. Those may be another program's.
+   */
+  #endIfPortClosed(): void {
+    const { index, lives, signs } = this.#sources;
+    const { leader } = this.leadership;
+    const known = Math.max(this.confirmedAt, index.last(leader, Infinity)?.at ?? Infinity);
+    const closed = signs.findLast(
+      ({ sign, peer }) =>
+        peer === leader.name && (sign.fault === "refused" || sign.fault === "closed"),
+    );
+    if (closed === undefined || closed.at <= known + CLOCK_ERROR_MS) return;
+    if (!lives.livesOn(leader, closed.at)) return;
+    const isBack = index.about(leader, closed.at, Infinity).some(({ fact }) => heardIn(fact));
+    const complains = signs.some(({ by, lastAt }) => by === leader.name && lastAt >= closed.at);
+    if (!isBack && !complains) this.end(justAfter(known), Infinity);
+  }
+
+  /** A line at that time shows that the leadership is over, but the lines of its end are missing. */
+  endUnseen(at: number): void {
+    this.end(justAfter(this.confirmedAt), at, true);
   }
 
   /** Ends the known part of the leadership if no witness outlives a doubt raised before `before`. */

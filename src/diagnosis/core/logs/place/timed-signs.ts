@@ -79,6 +79,8 @@ export function signsOf(
     const isOfLink =
       kind === "unreachable" || kind === "not-a-member" || (kind === "slow-network" && said !== "");
     const isStranger = said !== undefined && memberAt(said) === undefined;
+    // That the writer closes its connections matters even if the peer is not known.
+    if (isStranger && each.sign.detail === "closes") return each;
     // What was not dialled may be a client.
     if (isStranger && kind === "unreachable" && address === undefined) return undefined;
     if (isOfLink && said !== undefined && (peer ?? each.by) === each.by) return undefined;
