@@ -7,6 +7,7 @@ import { once } from "node:events";
 import { writeFileSync } from "node:fs";
 import { availableParallelism, cpus, loadavg, totalmem } from "node:os";
 import { fileURLToPath } from "node:url";
+import { version } from "../package.json";
 import { benchSequence } from "./sequence.ts";
 import { benchDrawing } from "./drawing.ts";
 import { benchEtcdPuts } from "./etcd-puts.ts";
@@ -36,28 +37,29 @@ import { formatResults, isFailure, verdictOf } from "./verdicts.ts";
 import { FORM } from "./form.ts";
 import type { Sites } from "./viewer.ts";
 
+/** In the order of the table, which begins with what most users notice: watching a cluster. */
 const BENCHES: Readonly<Record<string, () => Promise<void> | void>> = {
   everyday: () => startSites().then(benchEveryday),
-  throttled: () => startPages().then(benchThrottled),
-  drawing: () => startPages().then(benchDrawing),
-  "taking-in": () => startSites().then(benchTakingIn),
-  flood: () => startSites().then(benchFlood),
-  "to-picture": () => startSites().then(benchToPicture),
   weight: () => startSites().then(benchWeight),
+  "to-picture": () => startSites().then(benchToPicture),
+  "taking-in": () => startSites().then(benchTakingIn),
+  "exporter-cost": benchExporterCost,
+  throttled: () => startPages().then(benchThrottled),
   "one-file": benchOneFile,
+  "etcd-puts": benchEtcdPuts,
+  "simulated-picture": () => startSites().then(benchSimulatedPicture),
+  logs: benchLogs,
+  follow: benchFollow,
+  status: benchStatus,
+  "time-page": benchTimePage,
+  time: benchTime,
+  drawing: () => startPages().then(benchDrawing),
+  flood: () => startSites().then(benchFlood),
+  timeline: () => startPages().then(benchTimeline),
+  sequence: () => startPages().then(benchSequence),
   simulation: benchSimulation,
   "fan-out": benchFanOut,
   "slow-viewers": benchSlowViewers,
-  "simulated-picture": () => startSites().then(benchSimulatedPicture),
-  timeline: () => startPages().then(benchTimeline),
-  sequence: () => startPages().then(benchSequence),
-  time: benchTime,
-  "time-page": benchTimePage,
-  status: benchStatus,
-  logs: benchLogs,
-  follow: benchFollow,
-  "exporter-cost": benchExporterCost,
-  "etcd-puts": benchEtcdPuts,
 };
 const ALIASES = new Map([
   ["tape", "timeline"],
@@ -96,7 +98,7 @@ async function describeMachine(): Promise<string> {
   const chromium = await openChromium({ uncapped: false });
   await chromium.close();
   return (
-    `${cpus()[0]?.model}, ${availableParallelism()} cores, ` +
+    `Raftglass ${version} on ${cpus()[0]?.model}, ${availableParallelism()} cores, ` +
     `${(totalmem() / 2 ** 30).toFixed(0)} GB of memory, Node ${process.versions.node}, ` +
     `Chromium ${chromium.version.split("/").at(-1)}.\n` +
     `The ${FORM} form, with a load of ${load} at the start.`

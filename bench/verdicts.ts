@@ -3,7 +3,7 @@ import { FORM } from "./form.ts";
 import { LIMITS } from "./limits.ts";
 import { type Result, type Target, formatNumber } from "./targets.ts";
 
-type Verdict = "ok" | "aim missed" | "limit broken" | "no limit" | "not judged";
+type RowVerdict = "ok" | "aim missed" | "limit broken" | "no limit" | "not judged";
 
 function limitOf(bench: string, { what, limit }: Result): Target | undefined {
   return limit ?? LIMITS[bench]?.[what];
@@ -14,7 +14,7 @@ function holds(value: number, [sign, bound]: Target): boolean {
   return Number.isFinite(value) && bySign[sign];
 }
 
-export function verdictOf(bench: string, result: Result): Verdict {
+export function verdictOf(bench: string, result: Result): RowVerdict {
   const { value, aim } = result;
   const limit = limitOf(bench, result);
   if (value === undefined || FORM === "tiny") return "not judged";
@@ -24,7 +24,7 @@ export function verdictOf(bench: string, result: Result): Verdict {
 }
 
 /** A row without a limit fails too, or renaming it would hide its regressions. */
-export function isFailure(verdict: Verdict): boolean {
+export function isFailure(verdict: RowVerdict): boolean {
   return verdict === "limit broken" || verdict === "no limit";
 }
 
