@@ -4,6 +4,7 @@
  * packets in flight change with every frame, so they stay in the graph.
  */
 import { type StateCreator, type StoreApi, createStore } from "zustand/vanilla";
+import type { Actions, MountedStage } from "./actions.ts";
 import { Attachments } from "./attachments.ts";
 import { type ObservedActions, type ObservedState, createClusterSlice } from "./slices/cluster.ts";
 import { type DemoActions, type DemoState, createDemoSlice } from "./slices/demo.ts";
@@ -39,7 +40,7 @@ export interface AppState
     PanelState,
     FeedState,
     DemoState,
-    ScreenState,
+    ScreenState<PaneApp>,
     NoticesState,
     PreferencesState {}
 
@@ -53,12 +54,9 @@ export interface StoreActions
     PanelActions,
     FeedActions,
     DemoActions,
-    ScreenActions,
+    ScreenActions<PaneApp>,
     NoticesActions,
     PreferencesActions {}
-
-/** The function that creates one part of the store, as in zustand's “slices” pattern. */
-export type Slice<Part> = StateCreator<AppState & StoreActions, [], [], Part>;
 
 /** The store has no `setState`: call an action, as in `store.getState().select(uuid)`. */
 export interface AppStore extends Omit<StoreApi<AppState & StoreActions>, "setState"> {
@@ -66,19 +64,26 @@ export interface AppStore extends Omit<StoreApi<AppState & StoreActions>, "setSt
   readonly attachments: Attachments;
 }
 
+/** Each of two recordings side by side runs in an app of its own. */
+export interface PaneApp {
+  readonly store: AppStore;
+  readonly actions: Actions;
+  readonly mountStage: (host: HTMLElement) => MountedStage;
+}
+
 /** Joins all slices. Without `storage`, the viewer's preferences are neither loaded nor saved. */
-export function combineSlices(storage?: PreferenceStorage): Slice<AppState & StoreActions> {
-  return (...api) => ({
-    ...createSourceSlice(...api),
-    ...createClusterSlice(...api),
-    ...createPlaybackSlice(...api),
-    ...createSelectionSlice(...api),
-    ...createPanelSlice(storage)(...api),
-    ...createFeedSlice(...api),
-    ...createDemoSlice(...api),
-    ...createScreenSlice(...api),
-    ...createNoticesSlice(...api),
-    ...createPreferencesSlice(storage)(...api),
+export function combineSlices(storage?: PreferenceStorage): StateCreator<AppState & StoreActions> {
+  return (set, get) => ({
+    ...createSourceSlice(set, get),
+    ...createClusterSlice(set, get),
+    ...createPlaybackSlice(set, get),
+    ...createSelectionSlice(set, get),
+    ...createPanelSlice(storage)(set, get),
+    ...createFeedSlice(set, get),
+    ...createDemoSlice(set, get),
+    ...createScreenSlice<PaneApp>()(set, get),
+    ...createNoticesSlice(set, get),
+    ...createPreferencesSlice(storage)(set, get),
   });
 }
 

@@ -30,7 +30,7 @@ export type {
   SimulationPlayback,
 } from "./simulation-view.ts";
 export type { TimeMarker, Playhead, TimeView } from "./playhead.ts";
-export { type AppState, type AppStore, createAppStore } from "./app-store.ts";
+export { type AppState, type AppStore, type PaneApp, createAppStore } from "./app-store.ts";
 export { Attachments } from "./attachments.ts";
 export {
   type Session,
@@ -50,6 +50,6 @@ export {
   type Theme,
   type TimeFormat,
 } from "./slices/preferences.ts";
-export type { LessonPlace, PaneApp } from "./slices/screen.ts";
+export type { LessonPlace } from "./slices/screen.ts";
 export type { LoadingState } from "./slices/source.ts";
 export { type DemoRemote, linkCommand } from "./slices/demo.ts";

@@ -2,7 +2,7 @@
 import type { Instant } from "../../../core/base/index.ts";
 import type { NodePair } from "../../../core/picture/layout/index.ts";
 import type { DemoChoices, DemoCommand } from "../../../core/stream/protocol/index.ts";
-import type { Slice } from "../app-store.ts";
+import type { Slice } from "./slice.ts";
 
 export interface DemoRemote extends DemoChoices {
   readonly send: (command: DemoCommand) => void;

@@ -1,7 +1,7 @@
 /** Which messages the Messages tab lists. The choice outlasts a visit to another tab. */
 import type { Instant } from "../../../core/base/index.ts";
 import type { Loop } from "../../../core/history/playhead/index.ts";
-import type { Slice } from "../app-store.ts";
+import type { Slice } from "./slice.ts";
 
 /** Stands for whichever node is selected in the picture. */
 export const SELECTED_NODE = Symbol("the selected node");

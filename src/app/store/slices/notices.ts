@@ -1,5 +1,5 @@
 /** What the page tells the viewer, in the reading line above the timeline or by screen reader. */
-import type { Slice } from "../app-store.ts";
+import type { Slice } from "./slice.ts";
 
 type Picture = "sequence" | "timeline";
 

@@ -1,9 +1,10 @@
 /** The side panel: whether it is unfolded, and what it shows. */
 import type { Instant } from "../../../core/base/index.ts";
-import type { Slice } from "../app-store.ts";
 import type { LogLinePlace } from "../session-logs.ts";
 import type { SourceName } from "../session.ts";
 import type { PreferenceStorage } from "./preferences.ts";
+import type { ScreenState } from "./screen.ts";
+import type { Slice } from "./slice.ts";
 
 export type PanelTab = "incidents" | "nodes" | "events" | "inspector" | "protocol" | "logs";
 
@@ -41,7 +42,11 @@ export interface PanelActions {
 
 export const PANEL_RESET = { incidentAt: undefined, isSharing: false };
 
-export function createPanelSlice(storage?: PreferenceStorage): Slice<PanelState & PanelActions> {
+type Used = Pick<ScreenState, "exercise">;
+
+export function createPanelSlice(
+  storage?: PreferenceStorage,
+): Slice<PanelState & PanelActions, Used> {
   // The viewer's choices are kept here too, because the browser may refuse to store them.
   const chosen = { live: storage?.loadPanelOpen("live"), files: storage?.loadPanelOpen("files") };
   let kind: keyof typeof chosen | undefined;

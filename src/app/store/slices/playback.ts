@@ -1,9 +1,9 @@
 /** Where the viewer is in time: live, in the past, or stepping through an election or a write. */
 import type { Replay, WriteView } from "../../../core/history/replay/index.ts";
-import type { Slice } from "../app-store.ts";
 import type { Session } from "../session.ts";
 import type { TimeView } from "../playhead.ts";
 import type { ObservedState } from "./cluster.ts";
+import type { Slice } from "./slice.ts";
 
 /** An election or a write that the picture shows step by step, while the header shows the present. */
 export interface SlowMotion {
@@ -41,7 +41,12 @@ export interface PlaybackActions {
 
 export const PLAYBACK_RESET: PlaybackState = { time: undefined, slowMotion: undefined };
 
-export const createPlaybackSlice: Slice<PlaybackState & PlaybackActions> = (set, get) => ({
+interface Used extends ObservedState {
+  readonly session: Session | undefined;
+  readonly isSharing: boolean;
+}
+
+export const createPlaybackSlice: Slice<PlaybackState & PlaybackActions, Used> = (set, get) => ({
   ...PLAYBACK_RESET,
   publishPast: (past) => set(past),
   leavePast: (session) => set({ session, time: undefined }),

@@ -1,5 +1,5 @@
 /** The viewer's choices that hold for every source and are remembered between visits. */
-import type { Slice } from "../app-store.ts";
+import type { Slice } from "./slice.ts";
 
 export type Theme = "system" | "light" | "dark";
 /** How instants are written: as local time, as UTC, or as time since the source began. */

@@ -1,6 +1,6 @@
 /** Which screen the page shows: the operator's view, a lesson, an exercise or a comparison. */
-import type { Actions, MountedStage } from "../actions.ts";
-import type { AppStore, Slice } from "../app-store.ts";
+import type { PlaybackState } from "./playback.ts";
+import type { Slice } from "./slice.ts";
 
 /** A place in the lessons. It may come from a link, and so may not exist. */
 export interface LessonPlace {
@@ -14,19 +14,13 @@ export interface LessonPlace {
   readonly isSteered?: true;
 }
 
-/** Each of two recordings side by side runs in an app of its own. */
-export interface PaneApp {
-  readonly store: AppStore;
-  readonly actions: Actions;
-  readonly mountStage: (host: HTMLElement) => MountedStage;
-}
-
-interface SideBySide {
+/** `Pane` is the app of one pane. It is a parameter because that app contains a whole store. */
+interface SideBySide<Pane> {
   /** The apps of the two panes, once both exist. The left one shows the page's recording. */
-  readonly panes?: readonly [PaneApp, PaneApp];
+  readonly panes?: readonly [Pane, Pane];
 }
 
-export interface ScreenState {
+export interface ScreenState<Pane = unknown> {
   /** Only the graph and the health line are shown. */
   readonly stageOnly: boolean;
   /** A simulation or a test is shown like a live cluster, instead of on its own screen. */
@@ -39,7 +33,7 @@ export interface ScreenState {
   /** The id of the exercise that the open simulation belongs to. */
   readonly exercise: string | undefined;
   /** Present while the open recording is compared with another one. */
-  readonly sideBySide: SideBySide | undefined;
+  readonly sideBySide: SideBySide<Pane> | undefined;
 }
 
 /** What an entry of the browser's history remembers about the screen. */
@@ -48,7 +42,7 @@ interface SavedScreen extends Pick<ScreenState, "exercise" | "isOperatorView"> {
   readonly isSlowMotion: boolean;
 }
 
-export interface ScreenActions {
+export interface ScreenActions<Pane> {
   setStageOnly: (isOn: boolean) => void;
   setOperatorView: (isOn: boolean) => void;
   setListingLessons: (isOpen: boolean) => void;
@@ -57,7 +51,7 @@ export interface ScreenActions {
   markStepOpened: (place: LessonPlace) => void;
   setExercise: (id: string | undefined) => void;
   openSideBySide: () => void;
-  showPanes: (panes: readonly [PaneApp, PaneApp]) => void;
+  showPanes: (panes: readonly [Pane, Pane]) => void;
   closeSideBySide: () => void;
   restoreScreen: (saved: SavedScreen) => void;
 }
@@ -67,27 +61,31 @@ export interface ScreenActions {
  */
 export const SCREEN_RESET = { isOperatorView: false, exercise: undefined };
 
-export const createScreenSlice: Slice<ScreenState & ScreenActions> = (set) => ({
-  ...SCREEN_RESET,
-  stageOnly: false,
-  isListingLessons: false,
-  lesson: undefined,
-  openedStep: undefined,
-  sideBySide: undefined,
-  setStageOnly: (stageOnly) => set({ stageOnly }),
-  setOperatorView: (isOperatorView) => set({ isOperatorView }),
-  setListingLessons: (isListingLessons) => set({ isListingLessons }),
-  setLesson: (lesson) => set({ lesson }),
-  markStepOpened: (openedStep) => set({ openedStep }),
-  setExercise: (exercise) => set({ exercise }),
-  openSideBySide: () => set({ sideBySide: {} }),
-  showPanes: (panes) => set({ sideBySide: { panes } }),
-  closeSideBySide: () => set({ sideBySide: undefined }),
-  restoreScreen: ({ exercise, isOperatorView, isSideBySide, isSlowMotion }) =>
-    set(({ sideBySide, slowMotion }) => ({
-      exercise,
-      isOperatorView,
-      sideBySide: isSideBySide ? (sideBySide ?? {}) : undefined,
-      slowMotion: isSlowMotion ? slowMotion : undefined,
-    })),
-});
+type Used = Pick<PlaybackState, "slowMotion">;
+
+export function createScreenSlice<Pane>(): Slice<ScreenState<Pane> & ScreenActions<Pane>, Used> {
+  return (set) => ({
+    ...SCREEN_RESET,
+    stageOnly: false,
+    isListingLessons: false,
+    lesson: undefined,
+    openedStep: undefined,
+    sideBySide: undefined,
+    setStageOnly: (stageOnly) => set({ stageOnly }),
+    setOperatorView: (isOperatorView) => set({ isOperatorView }),
+    setListingLessons: (isListingLessons) => set({ isListingLessons }),
+    setLesson: (lesson) => set({ lesson }),
+    markStepOpened: (openedStep) => set({ openedStep }),
+    setExercise: (exercise) => set({ exercise }),
+    openSideBySide: () => set({ sideBySide: {} }),
+    showPanes: (panes) => set({ sideBySide: { panes } }),
+    closeSideBySide: () => set({ sideBySide: undefined }),
+    restoreScreen: ({ exercise, isOperatorView, isSideBySide, isSlowMotion }) =>
+      set(({ sideBySide, slowMotion }) => ({
+        exercise,
+        isOperatorView,
+        sideBySide: isSideBySide ? (sideBySide ?? {}) : undefined,
+        slowMotion: isSlowMotion ? slowMotion : undefined,
+      })),
+  });
+}

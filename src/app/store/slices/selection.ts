@@ -1,8 +1,9 @@
 /** What the viewer has selected, hidden or marked in the open source. */
 import type { Instant } from "../../../core/base/index.ts";
 import type { Loop } from "../../../core/history/playhead/index.ts";
-import type { Slice } from "../app-store.ts";
 import type { TimeMarker } from "../playhead.ts";
+import type { Session } from "../session.ts";
+import type { Slice } from "./slice.ts";
 
 export interface SelectionState {
   /** The selected node's uuid. */
@@ -33,7 +34,11 @@ export const SELECTION_RESET: SelectionState = {
   timeRange: undefined,
 };
 
-export const createSelectionSlice: Slice<SelectionState & SelectionActions> = (set, get) => ({
+interface Used {
+  readonly session: Session | undefined;
+}
+
+export const createSelectionSlice: Slice<SelectionState & SelectionActions, Used> = (set, get) => ({
   ...SELECTION_RESET,
   select: (selected) => set({ selected }),
   toggleKind(kind) {

@@ -1,15 +1,15 @@
 /** Which source is open, or about to be opened. */
 import type { Violation } from "../../../core/history/violations/violation.ts";
-import type { Slice } from "../app-store.ts";
 import type { Session } from "../session.ts";
 import type { SimulationPlayback } from "../simulation-view.ts";
 import { CLUSTER_RESET } from "./cluster.ts";
 import { FEED_RESET } from "./feed.ts";
 import { NOTICES_RESET } from "./notices.ts";
-import { PANEL_RESET } from "./panel.ts";
+import { PANEL_RESET, type PanelActions } from "./panel.ts";
 import { PLAYBACK_RESET } from "./playback.ts";
 import { SCREEN_RESET } from "./screen.ts";
 import { SELECTION_RESET } from "./selection.ts";
+import type { Slice } from "./slice.ts";
 
 export interface LoadingState {
   readonly title: string;
@@ -60,7 +60,10 @@ const SOURCE_RESET: Omit<SourceState, "loading"> = {
   urlToConfirm: undefined,
 };
 
-export const createSourceSlice: Slice<SourceState & SourceActions> = (set, get) => ({
+/** `clearSession` also resets other slices, with values that they supply. */
+type Used = Pick<PanelActions, "fitPanelTo">;
+
+export const createSourceSlice: Slice<SourceState & SourceActions, Used> = (set, get) => ({
   ...SOURCE_RESET,
   loading: undefined,
   showSession(session) {
