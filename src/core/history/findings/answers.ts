@@ -1,6 +1,5 @@
 /** The first question of the health rule: does each member answer the leader? */
 import { entryOf } from "../../base/index.ts";
-import { changeBy } from "../../problems/index.ts";
 import {
   type ClusterChange,
   type ClusterNode,
@@ -10,7 +9,6 @@ import {
 } from "../../stream/cluster/index.ts";
 import {
   type LeaderTerm,
-  type MessageTime,
   type Replies,
   REPLICATION_TIMEOUT_MS,
   UNANSWERED_ROUNDS,
@@ -18,47 +16,22 @@ import {
 } from "../../stream/observer/index.ts";
 import { originTraits } from "../../stream/protocol/index.ts";
 import { isOutOfReach, isReachFinal } from "../../stream/splits/index.ts";
+import {
+  type Attendance,
+  type CallCoverage,
+  answerStateOf,
+  judgementOf,
+  updateAttendance,
+} from "./answer-state.ts";
 import { FINDING_DEFAULTS } from "./findings.ts";
 import {
   type Judgement,
   type Scan,
   type ReplicationFinding,
   PROVEN,
-  RESUME_MS,
   UNCHECKED,
-  newestOf,
-  silenceOf,
 } from "./judgement.ts";
 import { judgeByReach, judgeByWitness, judgeNamedLeader } from "./witnessed-answers.ts";
-
-/**
- * A reply usually comes within this time. It is also all the time that a member gets if the
- * leader's exporter reports it as out of reach.
- */
-const PROMPT_MS = 2_000;
-
-/** What is remembered of a member's presence: since when it could answer, and when it failed to. */
-export interface Attendance {
-  /** When it was first seen, or came back. */
-  readonly since: MessageTime;
-  /** The member was down or out of reach before `since`. */
-  readonly isBack: boolean;
-  /** Only the member's exporter was out of reach, so the member may have been running all along. */
-  readonly wasUnreachable?: boolean;
-  /** When it last failed to answer; it can't have caught up before that. */
-  silent?: MessageTime;
-  /** The leader and term that it failed to answer then. */
-  silentIn?: LeaderTerm;
-  /** When the leader was first seen to call it after it came back. */
-  recalled?: MessageTime;
-  /** When the leader was first seen to call anybody after this member's last answer. */
-  asked?: MessageTime;
-  /**
-   * When the member was last seen in the leader's term or an earlier one. This stands in for an
-   * answer while the stream has shown no replies.
-   */
-  followed?: MessageTime;
-}
 
 export class Answers {
   readonly #replies: Replies;
@@ -150,91 +123,17 @@ export class Answers {
     return judgement.isUnchecked && hasReplied ? PROVEN : judgement;
   }
 
-  #judge(node: ClusterNode, scan: Scan, led: LeaderTerm, { seenSince, dueAt }: View): Judgement {
-    const { cluster, ledger, now } = scan;
+  #judge(node: ClusterNode, scan: Scan, led: LeaderTerm, coverage: CallCoverage): Judgement {
     const member = this.attendanceOf(node);
-    const log = ledger.logOf(node.uuid);
-    const { calls = [], answered: replied } = led.exchanges.get(node.uuid) ?? {};
-    // Growth of the member's log in this term counts as an answer: only the leader can cause it.
-    const grew = log.grew?.term === led.term ? log.grew.time : undefined;
-    const answered = replied === undefined ? grew : newestOf(replied, grew);
-    // Without reported replies, assume that the member follows unless it is in a later term.
-    const { areReported } = this.#replies;
-    if (!areReported && (node.raft?.term ?? 0) <= led.term) member.followed = now;
-    const followed = areReported ? undefined : member.followed;
-    const calledAt = calls.at(-1) ?? -Infinity;
-    if (member.isBack && calledAt > member.since.at) member.recalled ??= now;
-
-    const begin = newestOf(scan.since, member.since);
-    const hasAnswered = (answered?.at ?? -Infinity) >= Math.max(led.since.at, member.since.at);
-    const last = newestOf(begin, answered, followed, seenSince);
-    // Where only some calls show, the time in which nobody was called doesn't count.
-    if (led.called && (member.asked?.at ?? -Infinity) <= last.at) member.asked = led.called;
-    const asked = newestOf(last, seenSince ? member.recalled : member.asked);
-
-    // Judge only a member whose replies the stream would show. Seeing no call to it doesn't settle
-    // that: pfsd reports calls where they arrive, so an unanswered one may never show.
-    const reports = node.role !== "unknown" && !isUnreachable(node);
-    const isInOtherTerm = (node.raft?.term || led.term) !== led.term;
-    const { includesPeerReports } = originTraits(cluster.origin);
-    const wouldShow =
-      calls.length > 0 ||
-      replied !== undefined ||
-      (reports && (includesPeerReports || isInOtherTerm));
-    if (!wouldShow) return UNCHECKED;
-    // Only who was asked can fail to answer, and a leader that has met a higher term stops calling.
-    if (led.refusal !== undefined && (led.called?.at ?? 0) - led.refusal.at < PROMPT_MS / 2)
-      return { doubt: { reason: "later term", member: led.refusal.member } };
-
-    // A member that came back in a later term can only refuse this leader, so don't wait for it.
-    const hasLeft =
-      seenSince !== undefined && member.isBack && !hasAnswered && (node.raft?.term ?? 0) > led.term;
-    const isPaused = member.isBack && !member.recalled && calledAt > (answered?.at ?? -Infinity);
-    if (isPaused && !hasLeft && elapsed(member.since, now) < RESUME_MS)
-      return { doubt: { reason: "uncalled", member: node.uuid } };
-    const isOverdue = isOutOfReach(cluster.origin, led.leader, node.uuid)
-      ? elapsed(newestOf(answered ?? asked, seenSince), now) >= PROMPT_MS
-      : elapsed(asked, now) >= REPLICATION_TIMEOUT_MS;
-    const wasSilent = (member.silent?.at ?? -Infinity) > (answered?.at ?? -Infinity);
-    // A silent member stays silent until it answers, even if its exporter is in reach again.
-    const staysSilent =
-      seenSince !== undefined &&
-      areReported &&
-      wasSilent &&
-      member.silentIn === led &&
-      (member.silent?.at ?? 0) >= scan.since.at;
-    if (staysSilent || hasLeft || (isOverdue && last.at < dueAt)) {
-      member.silent = now;
+    const subject = { node, member, scan, led, coverage, areReported: this.#replies.areReported };
+    const times = updateAttendance(subject);
+    const state = answerStateOf(subject, times);
+    if (state === "silent") {
+      member.silent = scan.now;
       member.silentIn = led;
-      const sign = node.isExporter ? now : log.sentAt;
-      // The start of the silence is exact only if `last` is something that we saw happen. Otherwise
-      // it is just when we began to watch this leader or this member.
-      const sawElection = scan.leader.changedAt !== undefined && !scan.leader.isFirstSight;
-      const isSeen =
-        last === answered ||
-        last === followed ||
-        (last === member.since && member.isBack && !member.wasUnreachable) ||
-        (last === scan.since && sawElection);
-      const silence = silenceOf(node.uuid, led.leader, last.at, sign);
-      return { finding: { ...silence, began: changeBy(last.at, isSeen) } };
     }
-    if (!areReported) return UNCHECKED;
-    const isExpected = seenSince !== undefined || calledAt >= begin.at;
-    const isLate = member.isBack || wasSilent || elapsed(begin, now) >= PROMPT_MS;
-    return !hasAnswered && isExpected && isLate
-      ? { doubt: { reason: "unanswered", member: node.uuid } }
-      : PROVEN;
+    return judgementOf(state, subject, times);
   }
-}
-
-/** How much of the leader's calls the stream shows. */
-interface View {
-  /** Since when the stream has shown all of the leader's calls; absent if it may show only some. */
-  readonly seenSince?: MessageTime;
-  /**
-   * A member whose last answer is before this instant has missed enough rounds to count as silent.
-   */
-  readonly dueAt: number;
 }
 
 /**

@@ -4,7 +4,7 @@ import { changeBy } from "../../problems/index.ts";
 import { type ClusterNode, isTakingPart } from "../../stream/cluster/index.ts";
 import { type MessageTime, REPLICATION_TIMEOUT_MS, elapsed } from "../../stream/observer/index.ts";
 import { CATCH_UP_LIMIT_MS, GapTrend } from "../../stream/replicated-log/index.ts";
-import type { Attendance } from "./answers.ts";
+import type { Attendance } from "./answer-state.ts";
 import { isFarBehind } from "./commits.ts";
 import type { Doubt } from "./doubts.ts";
 import { FINDING_DEFAULTS } from "./findings.ts";
