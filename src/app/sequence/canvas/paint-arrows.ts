@@ -28,7 +28,7 @@ export interface ArrowStyle {
 /** With more arrows than this on a strip, all are hairlines. */
 const DETAILED = 250;
 const WIDTH = 1.3;
-const FOLD_WIDTH = 3;
+const BUNDLE_WIDTH = 3;
 
 /** Paints all arrows of a strip. `ratio`: device pixels per CSS pixel. */
 export function paintArrows(
@@ -52,7 +52,7 @@ export function paintArrow(pen: Pen, arrows: Arrows, n: number, style: ArrowStyl
 
 /** Paints the selected arrow bold, with a border. */
 export function paintSelected(pen: Pen, arrows: Arrows, n: number, style: ArrowStyle): void {
-  const border = { stroke: PALETTES[style.theme].selection, width: FOLD_WIDTH + 4 };
+  const border = { stroke: PALETTES[style.theme].selection, width: BUNDLE_WIDTH + 4 };
   pen.path((path) => traceShaft(path, arrows, n, style.orientation), { ...border, cap: "round" });
   paintDetailed(pen, arrows, { ...groupOf(arrows, n, style), isBold: true }, style);
   paintOutcomes(pen, arrows, n, n + 1, style);
@@ -69,14 +69,14 @@ interface ArrowGroup {
 /** Creates a group with the look of arrow `n`, and that arrow as its only member. */
 function groupOf(arrows: Arrows, n: number, { theme, kindName, lookOf }: ArrowStyle): ArrowGroup {
   const { color, hollow } = kindStyle(lookOf(kindName(arrows.kind[n] ?? 0)));
-  const isBold = has(arrows, n, ARROW_FLAG.fold);
+  const isBold = has(arrows, n, ARROW_FLAG.bundle);
   return { color: color[theme], isReply: hollow, isBold, members: [n] };
 }
 
 function groupsOf(arrows: Arrows, style: ArrowStyle): Iterable<ArrowGroup> {
   const groups = new Map<number, ArrowGroup>();
   for (let n = 0; n < arrows.count; n++) {
-    const key = (arrows.kind[n] ?? 0) * 2 + Number(has(arrows, n, ARROW_FLAG.fold));
+    const key = (arrows.kind[n] ?? 0) * 2 + Number(has(arrows, n, ARROW_FLAG.bundle));
     const group = groups.get(key);
     if (group === undefined) groups.set(key, groupOf(arrows, n, style));
     else group.members.push(n);
@@ -110,7 +110,7 @@ function paintDetailed(pen: Pen, arrows: Arrows, group: ArrowGroup, style: Arrow
     }
   };
   const dash = group.isReply ? REPLY_DASH : undefined;
-  pen.path(shafts, { stroke: color, width: group.isBold ? FOLD_WIDTH : WIDTH, dash });
+  pen.path(shafts, { stroke: color, width: group.isBold ? BUNDLE_WIDTH : WIDTH, dash });
   pen.path(heads, { fill: color, stroke: color, width: WIDTH });
   pen.path(rings, { fill: PALETTES[style.theme].background, stroke: color, width: WIDTH });
 }

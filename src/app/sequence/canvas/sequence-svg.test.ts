@@ -130,7 +130,7 @@ describe("the SVG", () => {
     expect(all(svg, "text").map(({ text }) => text)).toContain(HOSTILE[4]);
   });
 
-  it("has a title for each arrow, a line for each node, and says what a fold stands for", () => {
+  it("has a title for each arrow, a line for each node, and says what a bundle stands for", () => {
     const fixture = createSequenceFixture();
     fixture.state(0, { a: "leader", b: "follower" });
     fixture.send(100, "a", "b", { latencyMs: 30 });

@@ -57,7 +57,7 @@ export interface Remarks {
   isBacklogUnchecked: boolean;
 }
 
-interface Verdict extends Remarks {
+interface ScanResult extends Remarks {
   readonly found: ReplicationFinding[];
   readonly doubts: Doubt[];
 }
@@ -120,46 +120,46 @@ export class Replication extends Findings<ReplicationFinding["kind"]> {
     this.ledger.update(cluster, leader, now);
     if (isLeftToSource) return;
     this.#begin ??= now;
-    const verdict = leader && this.#judge(cluster, leader, now);
+    const result = leader && this.#judge(cluster, leader, now);
     if (leader === undefined) this.#leadership = undefined;
     // Remarks and doubts are only for exporters: a bridge says itself what it could not check.
-    this.remarks = showsRealCalls ? verdict : undefined;
-    this.#setDoubt(showsRealCalls ? verdict?.doubts[0] : undefined, now.at);
-    const found = verdict?.found ?? [];
+    this.remarks = showsRealCalls ? result : undefined;
+    this.#setDoubt(showsRealCalls ? result?.doubts[0] : undefined, now.at);
+    const found = result?.found ?? [];
     const { membersDown, up, voters } = cluster.counts;
-    this.#wasHealthy = verdict !== undefined && found.length + membersDown === 0 && up === voters;
+    this.#wasHealthy = result !== undefined && found.length + membersDown === 0 && up === voters;
     if (found.length + this.open.size > 0) this.#keep(found, cluster, leader, now.at);
   }
 
-  #judge(cluster: KnownNodes, leader: ClusterNode, now: MessageTime): Verdict {
+  #judge(cluster: KnownNodes, leader: ClusterNode, now: MessageTime): ScanResult {
     const key = `${leader.raft?.term} ${leader.uuid}`;
     if (this.#leadership?.key !== key) this.#leadership = { key, since: now, able: now };
     const leadership = this.#leadership;
     const { witness } = this.#observer;
     const scan = { cluster, witness, ledger: this.ledger, leader, since: leadership.since, now };
-    const verdict = emptyVerdict();
+    const result = emptyResult();
     const { doubt } = this.#answers.judgeLeader(scan);
-    if (doubt !== undefined) verdict.doubts.push(doubt);
-    const silentVoters = this.#judgeMembers(scan, verdict);
+    if (doubt !== undefined) result.doubts.push(doubt);
+    const silentVoters = this.#judgeMembers(scan, result);
 
     // Seeing only a minority counts as lacking a majority: the rest may have a leader of their own.
     const lacksMajority = hasMajority(cluster.counts) === "no" || seesOnlyMinority(cluster.counts);
     const unanswered = lacksMajority ? undefined : lostMajority(silentVoters, scan);
-    if (unanswered !== undefined) verdict.found.push(unanswered);
+    if (unanswered !== undefined) result.found.push(unanswered);
     // Judge the backlog only while the leader has a majority. Without one, entries wait however
     // fast the disks are.
     if (lacksMajority || unanswered !== undefined) leadership.able = now;
     else if (originTraits(cluster.origin).showsRealCalls) {
       const backlog = judgeBacklog(scan, leadership.able);
-      if (backlog.finding !== undefined) verdict.found.push(backlog.finding);
-      if (backlog.doubt !== undefined) verdict.doubts.push(backlog.doubt);
-      verdict.isBacklogUnchecked = backlog.isUnchecked === true;
+      if (backlog.finding !== undefined) result.found.push(backlog.finding);
+      if (backlog.doubt !== undefined) result.doubts.push(backlog.doubt);
+      result.isBacklogUnchecked = backlog.isUnchecked === true;
     }
-    return verdict;
+    return result;
   }
 
-  /** Adds what is found about each member to the verdict, and returns the voters' silences. */
-  #judgeMembers(scan: Scan, verdict: Verdict): readonly ReplicationFinding[] {
+  /** Adds what is found about each member to the result, and returns the voters' silences. */
+  #judgeMembers(scan: Scan, result: ScanResult): readonly ReplicationFinding[] {
     const judgeAnswers = this.#answers.judgeMembers(scan);
     const silentVoters: ReplicationFinding[] = [];
     for (const node of scan.cluster.nodes.values()) {
@@ -169,7 +169,7 @@ export class Replication extends Findings<ReplicationFinding["kind"]> {
       const isVoter = !isLearner(node);
       const answers = judgeAnswers(node);
       if (answers.finding !== undefined) {
-        verdict.found.push(answers.finding);
+        result.found.push(answers.finding);
         if (isVoter) silentVoters.push(answers.finding);
         continue;
       }
@@ -178,13 +178,13 @@ export class Replication extends Findings<ReplicationFinding["kind"]> {
       const lag = isInView
         ? this.#lags.judge(node, this.#answers.attendanceOf(node), scan)
         : UNCHECKED;
-      if (lag.finding !== undefined) verdict.found.push(lag.finding);
-      if (lag.catchingUp !== undefined) verdict.catchingUp.set(node.uuid, lag.catchingUp);
-      if (lag.relabelled !== undefined) verdict.relabelled.set(node.uuid, lag.relabelled);
+      if (lag.finding !== undefined) result.found.push(lag.finding);
+      if (lag.catchingUp !== undefined) result.catchingUp.set(node.uuid, lag.catchingUp);
+      if (lag.relabelled !== undefined) result.relabelled.set(node.uuid, lag.relabelled);
       const doubt = laterTermOf(node, scan.leader) ?? lag.doubt ?? answers.doubt;
-      if (doubt !== undefined) (isVoter ? verdict.doubts : verdict.ofLearners).push(doubt);
-      if (isVoter && answers.isUnchecked) verdict.withoutReplies.push(node.uuid);
-      if (isVoter && lag.isUnchecked) verdict.withoutLog.push(node.uuid);
+      if (doubt !== undefined) (isVoter ? result.doubts : result.ofLearners).push(doubt);
+      if (isVoter && answers.isUnchecked) result.withoutReplies.push(node.uuid);
+      if (isVoter && lag.isUnchecked) result.withoutLog.push(node.uuid);
     }
     return silentVoters;
   }
@@ -249,7 +249,7 @@ function laterTermOf(node: ClusterNode, leader: ClusterNode): Doubt | undefined 
     : undefined;
 }
 
-function emptyVerdict(): Verdict {
+function emptyResult(): ScanResult {
   return {
     found: [],
     doubts: [],

@@ -86,14 +86,14 @@ export class Series {
    * The index of the span that holds this instant. Spans are merged first if it lies past the last.
    */
   #spanOf(at: number): number {
-    while (at >= this.spanMs * SPANS_LIMIT) this.#fold();
+    while (at >= this.spanMs * SPANS_LIMIT) this.#doubleSpans();
     const span = Math.floor(at / this.spanMs);
     if (span >= this.used) this.used = span + 1;
     return span;
   }
 
   /** Merges each two spans into one. */
-  #fold(): void {
+  #doubleSpans(): void {
     const counts = this.#counts;
     const width = KINDS + 1;
     for (let span = 0; span < SPANS_LIMIT; span += 1) {

@@ -65,11 +65,11 @@ export function composeEdges(scene: Scene, input: EdgeInput): Instant {
 }
 
 /**
- * The width of the band that shows how busy a wire is. `fold` is the wire's thinning: one in 2^fold
- * packets is drawn. So the band is one step wider for each doubling of the rate.
+ * The width of the band that shows how busy a wire is. One in 2^thinning packets is drawn, so the
+ * band is one step wider for each doubling of the rate.
  */
-function flowWidth(fold: number): number {
-  return fold === 0 ? 0 : Math.min(WIDEST_FLOW, THINNEST_FLOW + FLOW_STEP * (fold - 1));
+function flowWidth(thinning: number): number {
+  return thinning === 0 ? 0 : Math.min(WIDEST_FLOW, THINNEST_FLOW + FLOW_STEP * (thinning - 1));
 }
 
 /** Joins the two directed edges between two nodes into a pair, which is drawn as one line. */

@@ -47,11 +47,11 @@ export class ArrowLabels {
     }
   }
 
-  /** Labels the folded ones among `arrows`. `dx` and `dy` are the arrows' offset on the canvas. */
+  /** Labels the bundled ones among `arrows`. `dx` and `dy` are the arrows' offset on the canvas. */
   add(arrows: Arrows, dx = 0, dy = 0): void {
     for (let n = 0; n < arrows.count && this.list.length < MAX_LABELS; n++) {
-      const isFold = ((arrows.flags[n] ?? 0) & ARROW_FLAG.fold) !== 0;
-      if (isFold && (arrows.repeats[n] ?? 0) >= MIN_REPEATS) this.#put(arrows, n, dx, dy);
+      const isBundle = ((arrows.flags[n] ?? 0) & ARROW_FLAG.bundle) !== 0;
+      if (isBundle && (arrows.repeats[n] ?? 0) >= MIN_REPEATS) this.#put(arrows, n, dx, dy);
     }
   }
 

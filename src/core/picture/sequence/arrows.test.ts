@@ -89,13 +89,13 @@ describe("an arrow", () => {
   });
 });
 
-describe("folding", () => {
+describe("bundling", () => {
   it("makes one of what lies closer together than can be read, and says how many", () => {
     const fixture = three();
     for (let n = 0; n < 38; n++) fixture.send(500 + n / 4, "a", "b");
     const [arrow, ...others] = arrowsOf(fixture.scene(0, 1_000));
     expect(others).toEqual([]);
-    expect(arrow).toMatch(/^38 heartbeats from a to b: \d+ 76 \d+ 176 noLatency fold$/);
+    expect(arrow).toMatch(/^38 heartbeats from a to b: \d+ 76 \d+ 176 noLatency bundle$/);
   });
 
   it("keeps kinds, directions and outcomes apart", () => {
@@ -160,7 +160,7 @@ describe("folding", () => {
           const { arrows } = fixture.scene(from, from + 700);
           const seen = Array.from({ length: arrows.count }, (_, n) => arrows.repeats[n]!);
           expect(seen.reduce((sum, n) => sum + n, 0)).toBe(arrows.events);
-          // A fold may reach beyond the edge: what lies wholly inside must be counted once.
+          // A bundle may reach beyond the edge: what lies wholly inside must be counted once.
           const { columns } = fixture.eventLog;
           const inside = { real: 0, outside: 0 };
           for (let seq = 0; seq < fixture.eventLog.next; seq++) {
@@ -225,11 +225,13 @@ describe("what lies under a point", () => {
     expect(laneUnder(scene, { x: 600, y: 5 })).toBeUndefined();
   });
 
-  it("is an arrow that can be selected by its event, also in a fold", () => {
+  it("is an arrow that can be selected by its event, also in a bundle", () => {
     const fixture = three();
     for (let n = 0; n < 5; n++) fixture.send(505 + n, "a", "b");
     const seq = fixture.eventLog.seqAt(instant(507));
-    expect(arrowsOf(fixture.scene(0, 1_000, { selectedEvent: seq }))[0]).toMatch(/fold selected$/);
+    expect(arrowsOf(fixture.scene(0, 1_000, { selectedEvent: seq }))[0]).toMatch(
+      /bundle selected$/,
+    );
     const near = arrowsOf(fixture.scene(500, 520, { selectedEvent: seq }));
     expect(near.map((line) => line.endsWith(" selected"))).toEqual([
       false,

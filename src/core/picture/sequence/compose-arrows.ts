@@ -1,6 +1,6 @@
 /**
  * Composes the sequence view's arrows for a time range. It reads the events twice: first to count
- * the repeats that are folded into one arrow, and then to place the arrows.
+ * the repeats that are bundled into one arrow, and then to place the arrows.
  */
 import { type Instant, instant } from "../../base/index.ts";
 import { recordsLaterLost } from "../../history/replay/index.ts";
@@ -77,8 +77,8 @@ const FLAG_SETS = 257;
 const HASH = 0x9e3779b1;
 
 export class ArrowComposer {
-  readonly #folds = new ArrowFolds();
-  /** For each record in the range, its slot in `#folds`; `NO_SLOT` if it is not drawn. */
+  readonly #bundles = new ArrowBundles();
+  /** For each record in the range, its slot in `#bundles`; `NO_SLOT` if it is not drawn. */
   #slotOf = new Uint32Array(0);
   #selectedSlot = NO_SLOT;
   #matchCount = 0;
@@ -89,7 +89,7 @@ export class ArrowComposer {
     const { eventLog, range, axes } = input;
     const division = divisionMs(axes.msPerPx);
     const reach = eventLog.longestLatency;
-    // Widen the range to whole divisions of time, so that folding doesn't depend on where the
+    // Widen the range to whole divisions of time, so that bundling doesn't depend on where the
     // window begins.
     const since = Math.floor((range.from - reach) / division) * division;
     const until = Math.ceil(range.to / division) * division;
@@ -104,8 +104,8 @@ export class ArrowComposer {
   #count(input: ArrowInput, begin: number, end: number, division: number): void {
     const { eventLog, matcher, laneOf, axes, selected } = input;
     const { columns } = eventLog;
-    const folds = this.#folds;
-    folds.clear(end - begin);
+    const bundles = this.#bundles;
+    bundles.clear(end - begin);
     if (this.#slotOf.length < end - begin) this.#slotOf = new Uint32Array((end - begin) * 2);
     this.#selectedSlot = NO_SLOT;
     this.#matchCount = 0;
@@ -123,7 +123,7 @@ export class ArrowComposer {
       const kind = (columns.kind[index] ?? 0) * FLAG_SETS + messageFlags(columns, index);
       const group = (columns.edge[index] ?? 0) * (KINDS * FLAG_SETS) + kind;
       const at = columns.at[index] ?? 0;
-      const slot = folds.add(group, Math.floor(at / division), at, latency, i);
+      const slot = bundles.add(group, Math.floor(at / division), at, latency, i);
       this.#slotOf[i] = slot;
       this.#matchCount += 1;
       if (seq === selected) this.#selectedSlot = slot;
@@ -132,7 +132,7 @@ export class ArrowComposer {
 
   #place(arrows: Arrows, input: ArrowInput, begin: number, end: number): void {
     const { axes } = input;
-    const folds = this.#folds;
+    const bundles = this.#bundles;
     ensureCapacity(arrows, Math.min(this.#matchCount, MAX_ARROWS));
     const total = this.#countArrows(axes.msPerPx, end - begin);
     const share = total > MAX_ARROWS ? (MAX_ARROWS * 0.98 * 2 ** 32) / total : Infinity;
@@ -142,9 +142,9 @@ export class ArrowComposer {
     for (let i = 0; i < end - begin; i++) {
       const slot = this.#slotOf[i] ?? NO_SLOT;
       if (slot === NO_SLOT) continue;
-      const isFolded = folds.isFolded(slot, axes.msPerPx);
-      if (isFolded && folds.begin[slot] !== i) continue;
-      const repeats = isFolded ? (folds.count[slot] ?? 1) : 1;
+      const isBundled = bundles.isBundled(slot, axes.msPerPx);
+      if (isBundled && bundles.begin[slot] !== i) continue;
+      const repeats = isBundled ? (bundles.count[slot] ?? 1) : 1;
       const n = arrows.count;
       const isSpared =
         n >= arrows.x1.length || (Math.imul(begin + i, HASH) >>> 0 >= share && share < Infinity);
@@ -153,8 +153,8 @@ export class ArrowComposer {
         arrows.events += repeats;
         continue;
       }
-      this.#write(arrows, input, begin + i, isFolded ? slot : NO_SLOT);
-      const isSelected = isFolded ? slot === this.#selectedSlot : begin + i === input.selected;
+      this.#write(arrows, input, begin + i, isBundled ? slot : NO_SLOT);
+      const isSelected = isBundled ? slot === this.#selectedSlot : begin + i === input.selected;
       if (isSelected) arrows.flags[n] = (arrows.flags[n] ?? 0) | ARROW_FLAG.selected;
       if (isOutside(arrows, n, input.range)) continue;
       arrows.events += repeats;
@@ -163,13 +163,13 @@ export class ArrowComposer {
   }
 
   #countArrows(msPerPx: number, records: number): number {
-    const folds = this.#folds;
+    const bundles = this.#bundles;
     if (this.#matchCount <= MAX_ARROWS) return this.#matchCount;
     let drawn = 0;
     for (let i = 0; i < records; i++) {
       const slot = this.#slotOf[i] ?? NO_SLOT;
       if (slot === NO_SLOT) continue;
-      if (folds.begin[slot] === i || !folds.isFolded(slot, msPerPx)) drawn += 1;
+      if (bundles.begin[slot] === i || !bundles.isBundled(slot, msPerPx)) drawn += 1;
     }
     return drawn;
   }
@@ -180,15 +180,17 @@ export class ArrowComposer {
    */
   #write(arrows: Arrows, { eventLog, axes, laneOf }: ArrowInput, seq: number, slot: number): void {
     const { columns, kinds } = eventLog;
-    const folds = this.#folds;
+    const bundles = this.#bundles;
     const index = eventLog.indexOf(seq);
     const n = arrows.count;
-    const isFold = slot !== NO_SLOT;
+    const isBundle = slot !== NO_SLOT;
     const at = columns.at[index] ?? 0;
-    const repeats = isFold ? (folds.count[slot] ?? 1) : 1;
-    const first = isFold ? (folds.first[slot] ?? at) : at;
-    const last = isFold ? (folds.last[slot] ?? at) : at;
-    const latency = isFold ? (folds.latency[slot] ?? 0) / repeats : (columns.latency[index] ?? 0);
+    const repeats = isBundle ? (bundles.count[slot] ?? 1) : 1;
+    const first = isBundle ? (bundles.first[slot] ?? at) : at;
+    const last = isBundle ? (bundles.last[slot] ?? at) : at;
+    const latency = isBundle
+      ? (bundles.latency[slot] ?? 0) / repeats
+      : (columns.latency[index] ?? 0);
     const source = laneOf[columns.source[index] ?? 0] ?? 0;
     const target = laneOf[columns.target[index] ?? 0] ?? 0;
     const kind = columns.kind[index] ?? 0;
@@ -206,13 +208,13 @@ export class ArrowComposer {
       messageFlags(columns, index) |
       (isReply ? ARROW_FLAG.reply : 0) |
       (source === target ? ARROW_FLAG.self : 0) |
-      (isFold ? ARROW_FLAG.fold : 0);
+      (isBundle ? ARROW_FLAG.bundle : 0);
     const shiftMs = Math.max(0, REPLY_GAP_PX * axes.msPerPx - replyDelayMs(eventLog, seq));
     placeEnds(arrows, n, axes, (first + last) / 2 + shiftMs);
   }
 }
 
-/** The flags that follow from the record alone. Only arrows that agree in them are folded. */
+/** The flags that follow from the record alone. Only arrows that agree in them are bundled. */
 function messageFlags(columns: EventLogColumns, index: number): number {
   const isLost = isLostAt(columns, index);
   return (
@@ -299,7 +301,7 @@ export function messagesInFlight(
 }
 
 /**
- * Time is cut into divisions, within which repeats are folded. A division is at least this many
+ * Time is cut into divisions, within which repeats are bundled. A division is at least this many
  * pixels wide, and less than twice that.
  */
 const DIVISION_PX = 20;
@@ -308,7 +310,7 @@ const READABLE_PX = 6;
 
 /**
  * The length of a division of time at this zoom. It is a power of two, so that a small zoom doesn't
- * change which arrows are folded.
+ * change which arrows are bundled.
  */
 export function divisionMs(msPerPx: number): number {
   return 2 ** Math.ceil(Math.log2(DIVISION_PX * msPerPx));
@@ -316,11 +318,11 @@ export function divisionMs(msPerPx: number): number {
 
 /**
  * Groups repeats of a message that are too close together to read, so that they can be drawn as one
- * arrow, a fold. Each combination of kind, edge and outcome gets a slot in each division of time,
- * and the arrays are indexed by slot. Divisions begin at fixed instants, so that folds stay the
+ * arrow, a bundle. Each combination of kind, edge and outcome gets a slot in each division of time,
+ * and the arrays are indexed by slot. Divisions begin at fixed instants, so that bundles stay the
  * same while the window moves.
  */
-class ArrowFolds {
+class ArrowBundles {
   count = new Uint32Array(0);
   first = new Float64Array(0);
   last = new Float64Array(0);
@@ -373,7 +375,7 @@ class ArrowFolds {
     return slot;
   }
 
-  isFolded(slot: number, msPerPx: number): boolean {
+  isBundled(slot: number, msPerPx: number): boolean {
     const count = this.count[slot] ?? 0;
     if (count < 2) return false;
     const lasted = (this.last[slot] ?? 0) - (this.first[slot] ?? 0);

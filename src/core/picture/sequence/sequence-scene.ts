@@ -63,7 +63,7 @@ export const ARROW_FLAG = {
   /** The message goes from a node to itself. */
   self: 16,
   /** The arrow stands for several events. */
-  fold: 32,
+  bundle: 32,
   selected: 64,
   /**
    * Set together with `lost` if the receiver did not accept the message. The arrow looks the same,

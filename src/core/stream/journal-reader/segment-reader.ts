@@ -16,7 +16,7 @@ import {
   REFUSAL,
   STATE,
   type Template,
-  type Templates,
+  type TemplateTable,
 } from "../observer/index.ts";
 
 const NOTHING: readonly DecodeResult[] = [];
@@ -91,7 +91,7 @@ export class SegmentReader<Status extends ConnectionStatus> {
 /** Reads back the messages of a `MessageWriter`, which may still be adding more. */
 class MessageReader {
   readonly numbers: NumberReader;
-  readonly #templates: Templates;
+  readonly #templates: TemplateTable;
   readonly #objects: readonly unknown[];
   #nextObject = 0;
   readonly #last = new LastNumbers();

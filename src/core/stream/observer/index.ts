@@ -13,7 +13,7 @@ export {
 } from "./journal-segment.ts";
 export { LastNumbers, MESSAGE, type MessageWriter, REFUSAL, STATE } from "./message-log.ts";
 export { FLOAT_BYTES, type NumberLog } from "./number-log.ts";
-export type { Template, Templates } from "./templates.ts";
+export type { Template, TemplateTable } from "./templates.ts";
 export { type NumberedRefusal, NO_COUNTS, type ProtocolCounts, REFUSALS_LIMIT } from "./tally.ts";
 export {
   type LeaderTerm,

@@ -7,7 +7,7 @@ import { bytesOfNode } from "../cluster/index.ts";
 import type { DecodeResult } from "../protocol/index.ts";
 import { MessageWriter } from "./message-log.ts";
 import type { Observer, ConnectionStatus } from "./observer.ts";
-import { Templates } from "./templates.ts";
+import { TemplateTable } from "./templates.ts";
 
 export interface JournalFrame {
   readonly at: Instant;
@@ -67,7 +67,7 @@ export class JournalSegment<Status extends ConnectionStatus> {
     this.observer = observer;
     const known = previous?.messages.templates;
     const hasRoom = known !== undefined && known.bytes < TEMPLATES_LIMIT;
-    this.messages = new MessageWriter(hasRoom ? known : new Templates());
+    this.messages = new MessageWriter(hasRoom ? known : new TemplateTable());
     const before = previous?.observer.cluster.nodes;
     let bytes = OBSERVER_BYTES;
     for (const [uuid, node] of observer.cluster.nodes) {

@@ -8,7 +8,7 @@ import {
   requestKindOf,
 } from "../protocol/index.ts";
 import { NumberLog } from "./number-log.ts";
-import type { Template, Templates } from "./templates.ts";
+import type { Template, TemplateTable } from "./templates.ts";
 
 const KINDS: ReadonlySet<string> = new Set(KNOWN_KINDS);
 
@@ -34,14 +34,14 @@ export class MessageWriter {
   readonly log = new NumberLog();
   /** Refusals and other objects, which are stored as they are. */
   readonly objects: unknown[] = [];
-  readonly templates: Templates;
+  readonly templates: TemplateTable;
   readonly #last = new LastNumbers();
   #lastRefusal: DecodeResult | undefined;
   /** An estimate of the memory of objects and new templates. */
   #objectBytes = 0;
   #lastNodes: readonly StoredReport[] = [];
 
-  constructor(templates: Templates) {
+  constructor(templates: TemplateTable) {
     this.templates = templates;
   }
 

@@ -23,7 +23,7 @@ const WORD_LIMIT = 1_024;
 const WORDS_LIMIT = 64;
 const TEMPLATE_BYTES = 500;
 
-export class Templates {
+export class TemplateTable {
   /** The estimated memory of all templates, in bytes. */
   bytes = 0;
   readonly #all: Template[] = [];

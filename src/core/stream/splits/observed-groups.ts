@@ -85,13 +85,14 @@ function areApart(
   const there = times(a, b, "lostAt");
   const back = times(b, a, "lostAt");
   const losses = [...there, ...back];
-  if (there.length > 0 && back.length > 0) return newest(losses) - oldest(losses) >= EVIDENCE_MS;
+  if (there.length > 0 && back.length > 0)
+    return newestTime(losses) - oldestTime(losses) >= EVIDENCE_MS;
   const activity = (own: MemberGroup, other: MemberGroup): number[][] => [
     ...times(own, other, "sentAt"),
     ...times(own, own, "sentAt").filter((rounds) => rounds.length >= LEAST_ROUNDS),
   ];
   const both = [activity(a, b), activity(b, a)];
-  return Math.min(...both.map(newest)) - Math.max(...both.map(oldest)) >= EVIDENCE_MS;
+  return Math.min(...both.map(newestTime)) - Math.max(...both.map(oldestTime)) >= EVIDENCE_MS;
 }
 
 export function pathsAcross(
@@ -108,10 +109,10 @@ export function lastContact(paths: readonly MemberPath[]): number {
   return Math.max(...paths.map(({ contactAt }) => contactAt));
 }
 
-function newest(lists: readonly (readonly number[])[]): number {
+function newestTime(lists: readonly (readonly number[])[]): number {
   return Math.max(...lists.map((times) => times[0] ?? -Infinity));
 }
 
-export function oldest(lists: readonly (readonly number[])[]): number {
+export function oldestTime(lists: readonly (readonly number[])[]): number {
   return Math.min(...lists.map((times) => times.at(-1) ?? Infinity));
 }

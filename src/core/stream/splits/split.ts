@@ -23,7 +23,7 @@ import {
   SAME_CUT_MS,
   lastContact,
   observedGroups,
-  oldest,
+  oldestTime,
   pathsAcross,
 } from "./observed-groups.ts";
 
@@ -277,7 +277,7 @@ function onsetOf(
   const across = pathsAcross(groups, contacts.paths);
   const contactAt = lastContact(across);
   const firstOf = (key: "sentAt" | "lostAt"): number =>
-    oldest(across.map((path) => path[key].filter((at) => at > contactAt)));
+    oldestTime(across.map((path) => path[key].filter((at) => at > contactAt)));
   const lostAt = firstOf("lostAt");
   // A crash may leave every side without a majority. That gets reported as a cut, but begins none.
   const told = members
