@@ -25,7 +25,7 @@ import { TimeBar } from "../app/timeline/TimeBar.tsx";
 import { Views } from "./Views.tsx";
 import { DemoSkipLink } from "../app/demo/DemoButtons.tsx";
 import { StepDock, useFocusAfterReplay } from "../app/slow-motion/index.ts";
-import { FirstCard } from "../app/incidents/problems/index.ts";
+import { FirstCard } from "../app/incidents/cards/FirstCard.tsx";
 import { ErrorBoundary } from "../app/ui/ErrorBoundary.tsx";
 import { lazyPart } from "../app/ui/lazy-part.tsx";
 import { toggleProjector, useProjectedScreen } from "../app/ui/projector.ts";

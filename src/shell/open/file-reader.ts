@@ -10,7 +10,7 @@ import { ReadAhead, type Threads } from "../../diagnosis/core/logs/index.ts";
 import { TEXT_FORMATS } from "../text-formats.ts";
 import type { HistoryChoice } from "../../diagnosis/app/opened-logs.ts";
 import type { OpenedFile } from "../../app/store/index.ts";
-import type { ResumePoint } from "../../app/files/open/stored-recordings.ts";
+import type { ResumePoint } from "../../app/files/reading/stored-recordings.ts";
 import { BatchWriter, type EntryBatch } from "../../app/files/reading/batch.ts";
 import { namedBytes } from "../../app/files/reading/blob-bytes.ts";
 import { EntryReader, type RecordingIndex } from "../../app/files/reading/entry-reader.ts";

@@ -7,7 +7,7 @@ import { instant } from "../../core/base/index.ts";
 import { EntryReader } from "../../app/files/reading/entry-reader.ts";
 import { readFiles } from "./read-files.ts";
 import { type OpenReadingPort, type ReadingEvent, openHere } from "./file-reader.ts";
-import { StoredRecording } from "../../app/files/open/stored-recordings.ts";
+import { StoredRecording } from "../../app/files/reading/stored-recordings.ts";
 
 /** The worker's work in this thread; its answers are copied, as between threads. */
 const besideUs: OpenReadingPort = (onEvent, onFailure) =>

@@ -3,7 +3,7 @@ import { BatchedEntries } from "../../app/files/reading/batched-entries.ts";
 import type { OpenLogs } from "../../diagnosis/app/play-logs.ts";
 import type { OpenedFile } from "../../app/store/index.ts";
 import type { LoadingTask } from "../../app/files/open/loading-progress.ts";
-import { StoredRecording } from "../../app/files/open/stored-recordings.ts";
+import { StoredRecording } from "../../app/files/reading/stored-recordings.ts";
 import type { EntrySource } from "../../app/files/reading/entry-reader.ts";
 import type {
   FilesRefused,

@@ -9,7 +9,7 @@ import { instant } from "../../core/base/index.ts";
 import { createLineWriter, headerLine, readRecording } from "../../core/stream/recording/index.ts";
 import { EntryReader } from "../../app/files/reading/entry-reader.ts";
 import { readFiles } from "./read-files.ts";
-import type { StoredRecording } from "../../app/files/open/stored-recordings.ts";
+import type { StoredRecording } from "../../app/files/reading/stored-recordings.ts";
 
 /** A reader of the bytes in parts of that length. With an `error`, they end with it. */
 function readerOf(bytes: Uint8Array, length: number, error?: Error): EntryReader {

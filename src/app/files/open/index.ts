@@ -5,4 +5,4 @@ export {
   createRecordingOpener,
 } from "./open-recording.ts";
 export { LINK_BYTES, deflateText, toBase64Url, inflateText } from "./link-encoding.ts";
-export { StoredRecording, type StoredEntry } from "./stored-recordings.ts";
+export { StoredRecording, type StoredEntry } from "../reading/stored-recordings.ts";

@@ -13,7 +13,7 @@ import {
 } from "./player.ts";
 import { startLoading } from "./loading-progress.ts";
 import { EntryReader } from "../reading/entry-reader.ts";
-import { StoredRecording } from "./stored-recordings.ts";
+import { StoredRecording } from "../reading/stored-recordings.ts";
 
 /**
  * The sample recording. It plays from after the first election, so that new viewers see a working

@@ -8,7 +8,7 @@ import type { SessionLogs } from "../../store/session-logs.ts";
 import type { LoadingTask } from "./loading-progress.ts";
 import { EntryReader, type EntrySource } from "../reading/entry-reader.ts";
 import { recordingSource } from "./recording-source.ts";
-import { StoredRecording } from "./stored-recordings.ts";
+import { StoredRecording } from "../reading/stored-recordings.ts";
 
 /** Finds the test runs in a recording that was made from a student's Raft program's output. */
 export interface RunsReader {

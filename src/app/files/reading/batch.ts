@@ -1,7 +1,7 @@
 /** Packs the entries of a recording into typed arrays, which the worker sends to the page. */
 import { instant } from "../../../core/base/index.ts";
 import type { RecordingEntry } from "../../../core/stream/recording/index.ts";
-import type { ResumePoint } from "../open/stored-recordings.ts";
+import type { ResumePoint } from "./stored-recordings.ts";
 
 export interface EntryBatch {
   readonly type: "batch";

@@ -3,7 +3,7 @@ import { type Result, countOf, fail, ok } from "../../../core/base/index.ts";
 import type { OpenedRecording, RecordingPart } from "../../../core/inputs/index.ts";
 import { ORIGIN_FRAME } from "../../../core/stream/protocol/index.ts";
 import { type RecordingEntry, RecordingReader } from "../../../core/stream/recording/index.ts";
-import type { StoredRecording } from "../open/stored-recordings.ts";
+import type { StoredRecording } from "./stored-recordings.ts";
 
 /**
  * Supplies a recording's entries one by one, whether they are parsed on the page or in a worker.

@@ -13,7 +13,7 @@ import { useStatusLine } from "../../ui/use-status-line.ts";
 import { CardView } from "./CardView.tsx";
 import { calmSince } from "./calm-since.ts";
 import { cardAt, cardSentence, incidentCards, isFirstCard } from "./incident-cards.ts";
-import { FirstCard } from "../problems/index.ts";
+import { FirstCard } from "./FirstCard.tsx";
 import { type KeyboardEvent, useState } from "react";
 
 const LISTED = 200;

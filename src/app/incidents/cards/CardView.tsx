@@ -13,7 +13,7 @@ import {
 import { SlowMotionButton, replayOf, watchElection } from "../../slow-motion/index.ts";
 import { type Actions, type Session, instantFormat } from "../../store/index.ts";
 import { CardEvidence } from "./CardEvidence.tsx";
-import { CardText } from "./CardText.tsx";
+import { CardText } from "../CardText.tsx";
 import { formatOffset, incidentsText } from "../incidents.text.ts";
 import { LogTime } from "../../ui/LogTime.tsx";
 import { usePassFocusOn } from "../../ui/pass-focus-on.ts";
@@ -21,7 +21,7 @@ import { dayOf, useActions, usePage, useAppStore } from "../../ui/page/index.ts"
 import { Button, StatusGlyph } from "../../ui/controls/index.ts";
 import { type IncidentCard, cardSteps } from "./incident-cards.ts";
 import { jumpToStart, timeRangeAround } from "../../ui/session-history.ts";
-import { ProblemDetails } from "../problems/index.ts";
+import { ProblemDetails } from "../problems/ProblemDetails.tsx";
 
 export function CardView(props: {
   card: IncidentCard;

@@ -7,7 +7,7 @@ import { displayText } from "../../../core/base/index.ts";
 import { isOutageState } from "../../../core/stream/analysis/index.ts";
 import type { Session } from "../../store/index.ts";
 import type { SessionLogs } from "../../store/session-logs.ts";
-import { CardText } from "../cards/CardText.tsx";
+import { CardText } from "../CardText.tsx";
 import { MemberList } from "./MemberList.tsx";
 import { QUOTES_LIMIT, Quotes } from "./Quotes.tsx";
 import { problemsText as text } from "./problems.text.ts";

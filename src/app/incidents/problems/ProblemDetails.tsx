@@ -4,7 +4,7 @@ import { displayText } from "../../../core/base/index.ts";
 import { safeStep } from "../../../core/problems/index.ts";
 import type { Problem, ReportedProblem } from "../../../core/stream/protocol/index.ts";
 import { CopyButton } from "../../ui/CopyButton.tsx";
-import { CardText } from "../cards/CardText.tsx";
+import { CardText } from "../CardText.tsx";
 import { Button, Icon } from "../../ui/controls/index.ts";
 import { Quotes, quotedIn } from "./Quotes.tsx";
 import { problemsText as text } from "./problems.text.ts";

@@ -2,10 +2,10 @@
  * Renders a sentence on a card. Sources write times in UTC, so if the page shows local time, "UTC"
  * is added after each time in the sentence.
  */
-import { WholeNames } from "../../ui/controls/index.ts";
-import { keepUnits } from "../../store/format.text.ts";
-import { useAppStore } from "../../ui/page/index.ts";
-import { instantFormat } from "../../store/index.ts";
+import { WholeNames } from "../ui/controls/index.ts";
+import { keepUnits } from "../store/format.text.ts";
+import { useAppStore } from "../ui/page/index.ts";
+import { instantFormat } from "../store/index.ts";
 
 const BARE_TIME =
   /\b(?:since|from|to|at|until) (?:[\d-]{10} )?\d\d:\d\d:\d\d(?!\w|[.:]\d| UTC| log time)/g;

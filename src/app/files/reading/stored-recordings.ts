@@ -6,7 +6,7 @@ import {
   type RecordingPosition,
   RecordingReader,
 } from "../../../core/stream/recording/index.ts";
-import { blobBytes } from "../reading/blob-bytes.ts";
+import { blobBytes } from "./blob-bytes.ts";
 
 /** The most characters that `text()` returns as one string. */
 const TEXT_LIMIT = 256_000_000;

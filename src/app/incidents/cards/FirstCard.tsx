@@ -25,17 +25,17 @@ import {
   newestSituation,
 } from "../../store/index.ts";
 import { type SessionLogs, needsAnswer } from "../../store/session-logs.ts";
-import { CardEvidence } from "../cards/CardEvidence.tsx";
-import { CardText } from "../cards/CardText.tsx";
+import { CardEvidence } from "./CardEvidence.tsx";
+import { CardText } from "../CardText.tsx";
 import { dayOf, useActions, useSampled, useAppStore } from "../../ui/page/index.ts";
 import { Button, shortLabel } from "../../ui/controls/index.ts";
-import { cardAt, cardSentence, incidentCards, isFirstCard } from "../cards/incident-cards.ts";
+import { cardAt, cardSentence, incidentCards, isFirstCard } from "./incident-cards.ts";
 import { incidentsText } from "../incidents.text.ts";
 import { jumpToStart, sessionHistory } from "../../ui/session-history.ts";
-import { LogAnswer, AnswerSentence, Warnings } from "./LogAnswer.tsx";
-import { MemberList } from "./MemberList.tsx";
-import { ProblemDetails } from "./ProblemDetails.tsx";
-import { problemsText as text } from "./problems.text.ts";
+import { LogAnswer, AnswerSentence, Warnings } from "../problems/LogAnswer.tsx";
+import { MemberList } from "../problems/MemberList.tsx";
+import { ProblemDetails } from "../problems/ProblemDetails.tsx";
+import { problemsText as text } from "../problems/problems.text.ts";
 import "./first-card.css";
 
 /** The most failing links that are described for screen readers: as many as the graph can show. */

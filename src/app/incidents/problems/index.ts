@@ -1,2 +1,0 @@
-export { FirstCard } from "./FirstCard.tsx";
-export { ProblemDetails } from "./ProblemDetails.tsx";
