@@ -45,8 +45,7 @@ async function writeFolder(folder: string, entries: readonly string[]): Promise<
   const options = { recursive: true, filter: (path: string) => !path.endsWith("_test.go") };
   const server = join(folder, "pfsd/exportapi");
   await rm(folder, { recursive: true, force: true });
-  await cp(`${SOURCE}/pfsd`, join(folder, "pfsd"), options);
-  await cp(`${SOURCE}/hashicorp`, join(folder, "hashicorp"), options);
+  await cp(`${SOURCE}/_adapters`, folder, options);
   await cp(`${SOURCE}/exportapi`, server, options);
   await cp("LICENSE", join(server, "LICENSE"));
   const lines = [

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { afterAll, afterEach, expect, it } from "vitest";
 import { readPast } from "../../src/core/stream/relay/index.ts";
-import { ExportedRaft, type RaftMember } from "../support/exporter/exported-raft.ts";
+import { ExportedRaft, type RaftMember, runGo } from "../support/exporter/exported-raft.ts";
 import { runCommand } from "../support/server/run-command.ts";
 import { watch } from "../support/server/test-viewer.ts";
 
@@ -13,6 +13,7 @@ const cluster = new ExportedRaft();
 afterEach(() => cluster.stop());
 afterAll(() => cluster.remove());
 
+const SOURCE = "clients/go-exporter";
 /** An unwatched exporter is asleep this long after an election. Looking would wake it. */
 const ASLEEP_MS = 6_000;
 
@@ -67,11 +68,22 @@ async function agrees(
 /** On a busy machine the leader may change at any time. */
 const askLeader = (command: string) => async () => (await cluster.leader()).ask(command);
 
-it("passes gofmt, go vet, and its tests with the race detector", async () => {
-  const folders = ["clients/go-exporter", "dist/exporter", "tests/support/exporter"];
+it("is a module that passes go vet and go test without a network", async () => {
+  const options = { cwd: SOURCE, env: { ...process.env, GOPROXY: "off" } };
+  await runGo(["vet", "./..."], options);
+  expect(await runGo(["test", "./..."], options)).toMatch(/^ok/);
+});
+
+it("passes gofmt, go vet and the race detector with the adapter for hashicorp/raft", async () => {
+  const folders = [
+    `${SOURCE}/exportapi`,
+    `${SOURCE}/_adapters`,
+    "dist/exporter",
+    "tests/support/exporter",
+  ];
   expect(execFileSync("gofmt", ["-l", ...folders], { encoding: "utf8" })).toBe("");
-  cluster.copy("clients/go-exporter/exportapi", "exportapi");
-  cluster.copy("clients/go-exporter/hashicorp", "exportapi");
+  cluster.copy(`${SOURCE}/exportapi`, "exportapi");
+  cluster.copy(`${SOURCE}/_adapters/hashicorp`, "exportapi");
   await cluster.go("vet", "exportapi", "member");
   expect(await cluster.go("test", "-race", "exportapi")).toMatch(/^ok/);
 });

@@ -37,6 +37,19 @@ function block(from: readonly RaftMember[], to: readonly RaftMember[]): Promise<
   return from.map((member) => member.ask(`cut ${addresses.join(" ")}`));
 }
 
+/** Runs the `go` command, and returns what it printed. */
+export async function runGo(
+  words: readonly string[],
+  options: { cwd: string; env: NodeJS.ProcessEnv },
+): Promise<string> {
+  try {
+    return (await promisify(execFile)("go", words, options)).stdout;
+  } catch (error) {
+    // Failed tests are reported on stdout.
+    throw new Error(`${String(error)}${(error as { stdout?: string }).stdout}`, { cause: error });
+  }
+}
+
 export class ExportedRaft {
   /** A GOPATH, with the exporter's files copied as the docs say. */
   readonly folder: string;
@@ -59,15 +72,9 @@ export class ExportedRaft {
     cpSync(source, join(this.folder, "src", goPackage), { recursive: true });
   }
 
-  async go(command: string, ...words: string[]): Promise<string> {
+  go(command: string, ...words: string[]): Promise<string> {
     const env = { ...process.env, GO111MODULE: "off", GOPATH: `${this.folder}:${GO_LIBRARIES}` };
-    const options = { cwd: this.folder, env };
-    try {
-      return (await promisify(execFile)("go", [command, ...words], options)).stdout;
-    } catch (error) {
-      // Failed tests are reported on stdout.
-      throw new Error(`${String(error)}${(error as { stdout?: string }).stdout}`, { cause: error });
-    }
+    return runGo([command, ...words], { cwd: this.folder, env });
   }
 
   /** Builds the program `name`, whose exporter in src/NAME/vendor is that of the release. */
