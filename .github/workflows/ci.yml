@@ -1,0 +1,52 @@
+name: CI
+
+on:
+  push:
+    branches: [main]
+  pull_request:
+
+permissions:
+  contents: read
+
+concurrency:
+  group: ${{ github.workflow }}-${{ github.ref }}
+  cancel-in-progress: ${{ github.event_name == 'pull_request' }}
+
+jobs:
+  linux:
+    name: All tests on Linux
+    runs-on: ubuntu-latest
+    timeout-minutes: 60
+    # .ci/run installs Debian's browsers and servers, which needs root. The runner itself is Ubuntu,
+    # whose packages differ, and its user is not root.
+    container:
+      image: node:20-bookworm
+      # The init process reaps the servers that tests kill. Browsers need the shared memory.
+      options: --init --shm-size=2g
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      # The checks of installing clone the checkout, which Git refuses if another user owns it.
+      - name: Take ownership of the checkout and the home folder
+        run: chown -R root:root "$GITHUB_WORKSPACE" "$HOME"
+      - run: bash .ci/run
+
+  quick:
+    name: Quick tests on ${{ matrix.os }}
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [macos-latest, windows-latest]
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@v5
+        with:
+          node-version: 22
+          cache: npm
+      - run: npm ci
+      - run: npm test
