@@ -9,7 +9,7 @@ import {
   groupsLed,
   groupsNotes,
   groupsHistoryIn,
-} from "./groups/groups-answer.ts";
+} from "./parts/groups-answer.ts";
 import { type AnswerHistory, answerHistoryIn } from "./parts/episodes.ts";
 import { leaderLines } from "./parts/leaders.ts";
 import { type AnswerMember, membersIn } from "./parts/members.ts";

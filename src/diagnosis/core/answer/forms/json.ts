@@ -2,7 +2,7 @@
 import type { Place } from "../report.ts";
 import type { AnswerClock } from "../answer-clock.ts";
 import type { Answer } from "../answer.ts";
-import { type AnswerGroups, ledBy } from "../groups/groups-answer.ts";
+import { type AnswerGroups, ledBy } from "../parts/groups-answer.ts";
 
 /** JSON leaves out what is undefined. */
 export function answerJson(answer: Answer): object {

@@ -2,7 +2,7 @@
 import { countOf } from "../../../../core/base/index.ts";
 import type { NextStep, Problem } from "../../../../core/stream/protocol/index.ts";
 import type { Answer } from "../answer.ts";
-import { ledBy } from "../groups/groups-answer.ts";
+import { ledBy } from "../parts/groups-answer.ts";
 
 /** A problem keeps its number in every section. A single one has none. */
 export interface Numbered<Content> {

@@ -31,7 +31,7 @@ import {
   originTraits,
 } from "../../../../core/stream/protocol/index.ts";
 import type { Report } from "../report.ts";
-import { groupsStatusOf, knownFirst } from "../groups/groups-status.ts";
+import { groupsStatusOf, knownFirst } from "./groups-status.ts";
 import { leaderHint, leaderNamed } from "./leaders.ts";
 
 export interface AnswerStatus extends Pick<ReportedHealth, "state" | "headline" | "trouble"> {

@@ -10,8 +10,8 @@ import {
   wavesIn,
 } from "../../logs/index.ts";
 import type { Report } from "../report.ts";
-import { type AnswerHistory, type Episode, answerHistoryIn, linesOf } from "../parts/episodes.ts";
-import { placeRanges } from "../parts/places.ts";
+import { type AnswerHistory, type Episode, answerHistoryIn, linesOf } from "./episodes.ts";
+import { placeRanges } from "./places.ts";
 import { partText } from "./groups-status.ts";
 
 export interface AnswerGroups {
