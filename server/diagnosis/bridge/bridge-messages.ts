@@ -11,7 +11,8 @@ import type {
 } from "../../../src/core/stream/protocol/index.ts";
 import { definedFields } from "./client/json.ts";
 import type { ClusterFacts, MemberCondition, MemberFacts } from "./cluster-facts.ts";
-import { deriveEvents, membersById } from "./derive.ts";
+import { deriveEvents } from "./derive.ts";
+import { membersById } from "./derived-event.ts";
 import { createProblemTracker } from "./problems/problem-tracker.ts";
 
 /** The first message for a new viewer: the cluster as it is now. */

@@ -5,7 +5,8 @@ import type { ProcessClock } from "../../shared/clock.ts";
 import { createFactsReporter, stateMessageOf } from "./bridge-messages.ts";
 import type { Bridge } from "./bridge.ts";
 import { type ClusterFacts, type MemberFacts, isLeader } from "./cluster-facts.ts";
-import { answers, knownPosition } from "./problems/symptoms.ts";
+import { answers } from "./problems/symptoms.ts";
+import { knownPosition } from "./problems/lag-watch.ts";
 
 interface LookOptions {
   readonly clock: ProcessClock;

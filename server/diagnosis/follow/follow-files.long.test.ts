@@ -7,7 +7,7 @@ import { needsSymlinks } from "../../../tests/support/server/platform.ts";
 import { LogWriter } from "../../../tests/support/server/log-writer.ts";
 import { RecordingSink } from "../../../tests/support/server/recording-sink.ts";
 import { folderOf } from "../../../tests/support/server/temporary.ts";
-import { BLOCK_BYTES } from "./files/file-access.ts";
+import { BLOCK_BYTES } from "./files/file-content.ts";
 import { LOGS_LIMIT } from "./files/file-watch.ts";
 import { followFiles } from "./follow-files.ts";
 import { ENTRIES_LIMIT } from "./files/log-finder.ts";

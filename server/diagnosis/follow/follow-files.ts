@@ -3,9 +3,11 @@ import { setMaxListeners } from "node:events";
 import { existsSync } from "node:fs";
 import { type Result, displayText, fail, groupBy, ok } from "../../../src/core/base/index.ts";
 import { ProgramError } from "./child-program.ts";
-import { FileWatch, type FileWatchOptions, FolderChanges } from "./files/file-watch.ts";
+import { FileWatch, type FileWatchOptions } from "./files/file-watch.ts";
+import { FolderChanges } from "./files/folder-changes.ts";
 import { localFiles } from "./files/local-files.ts";
-import { SHELL_SETUP, SshShell, remoteFiles } from "./files/remote-files.ts";
+import { SHELL_SETUP, remoteFiles } from "./files/remote-files.ts";
+import { SshShell } from "./files/ssh-shell.ts";
 import { type Follower, pauseAfterFailures } from "./follower.ts";
 
 type MachineOptions = Omit<FileWatchOptions, "files" | "changes" | "host">;

@@ -10,17 +10,11 @@ import {
   explained,
   mixedLinesNote,
 } from "../../../src/diagnosis/core/logs/index.ts";
-import {
-  type Cluster,
-  EMPTY_CLUSTER,
-  assess,
-  reduce,
-  snapshotOf,
-} from "../../../src/core/stream/cluster/index.ts";
 import { type Origin, type StateMessage, encode } from "../../../src/core/stream/protocol/index.ts";
 import type { Past } from "../../../src/core/stream/relay/index.ts";
 import { BACKLOG_LINES, type LiveLines } from "../../exporter/live-exporter.ts";
 import { LogClock } from "./log-clock.ts";
+import { ClusterStates } from "./cluster-states.ts";
 
 /** A page gets at most this many past messages, the newest ones. */
 const PAST_LIMIT = 50_000;
@@ -223,71 +217,4 @@ function lostPlacesNotes(lost: readonly [string, { problem?: string | undefined 
 
 function kindOf({ systems }: ReadLogs): string {
   return `${systems.join(" and ") || "Raft"} logs`;
-}
-
-// The cluster after any number of a history's messages, without reading all of them again.
-
-/** The interval, in messages, at which a copy of the cluster is kept. */
-const STEP = 256;
-/** The most messages that are resent just to tell a page when its state began. */
-const REPLAY_LIMIT = 2_000;
-
-class ClusterStates {
-  readonly #messages: readonly TimedMessage[];
-  readonly #kept: Cluster[] = [EMPTY_CLUSTER];
-
-  /** `messages` may grow, and change where `forgetFrom` says so. */
-  constructor(messages: readonly TimedMessage[]) {
-    this.#messages = messages;
-  }
-
-  forgetFrom(place: number): void {
-    this.#kept.length = Math.min(this.#kept.length, Math.floor(place / STEP) + 1);
-  }
-
-  after(count: number): StateMessage {
-    let last = EMPTY_CLUSTER;
-    this.#read(count, count, (cluster) => {
-      last = cluster;
-    });
-    return snapshotOf(last);
-  }
-
-  /**
-   * Where to begin, to send the messages from `place` and `time` on again: before the last change
-   * of leadership, which a `state` would not date.
-   */
-  replayFrom(place: number, time: number): number {
-    const messages = this.#messages;
-    let first = Math.min(place, messages.length);
-    while (first > 0 && (messages[first - 1]?.at ?? 0) >= time) first -= 1;
-    const end = first;
-    for (let from = end; from > Math.max(0, end - REPLAY_LIMIT); from -= STEP) {
-      let before: string | undefined;
-      this.#read(Math.max(0, from - STEP), from, (cluster, count) => {
-        const { leadership, claimants } = assess(cluster);
-        const now = `${leadership} ${claimants.map(({ uuid }) => uuid).join()}`;
-        if (now !== (before ?? now)) first = count - 1;
-        before = now;
-      });
-      if (first < end) break;
-    }
-    // Messages of one instant stay together.
-    while (first > 1 && messages[first - 1]?.at === messages[first]?.at) first -= 1;
-    return end === 0 ? 0 : Math.max(1, first);
-  }
-
-  /** Passes on the cluster after `from` messages, and after each further one up to `to`. */
-  #read(from: number, to: number, take: (cluster: Cluster, count: number) => void): void {
-    const kept = this.#kept;
-    const start = Math.min(kept.length - 1, Math.floor(from / STEP));
-    let cluster = kept[start] ?? EMPTY_CLUSTER;
-    for (let count = start * STEP; ; count += 1) {
-      if (count === kept.length * STEP) kept.push(cluster);
-      if (count >= from) take(cluster, count);
-      const timed = this.#messages[count];
-      if (count >= to || timed === undefined) return;
-      cluster = reduce(cluster, timed.message, instant(timed.at));
-    }
-  }
 }

@@ -1,7 +1,7 @@
 /** For tests: reports of etcd members, and the states that the bridge makes of them. */
 import { definedFields } from "../../../server/diagnosis/bridge/client/json.ts";
 import { nodeOf } from "../../../server/diagnosis/bridge/bridge-messages.ts";
-import type { LastReplies } from "../../../server/diagnosis/bridge/etcd/etcd-metrics.ts";
+import type { LastReplies } from "../../../server/diagnosis/bridge/etcd/last-replies.ts";
 import { memberFactsOf } from "../../../server/diagnosis/bridge/etcd/member-facts.ts";
 import type {
   MemberReport,

@@ -1,24 +1,14 @@
 /** The client for one address of an etcd: its HTTP pages, its API and its errors. */
-import * as v from "valibot";
-import { type Result, displayText, fail, ok, parseJson } from "../../../../src/core/base/index.ts";
+import { type Result, fail, ok, parseJson } from "../../../../src/core/base/index.ts";
 import type { EndpointKind } from "../client/endpoint.ts";
-import {
-  CONNECTION_LOST,
-  MAX_TEXT_LENGTH,
-  NEEDS_USER,
-  NO_ANSWER,
-  type RequestFailure,
-  failureIn,
-  statusFailure,
-} from "../client/failure.ts";
-import { type GrpcReply, createGrpcClient } from "../client/grpc-client.ts";
+import { createGrpcClient } from "../client/grpc-client.ts";
 import {
   type HttpClient,
   REQUEST_TIMEOUT_MS,
   type TlsKeys,
   createHttpClient,
 } from "../client/http-client.ts";
-import { TEXT, objectWith, validate } from "../client/json.ts";
+import { type EtcdRefusal, gatewayRefusal, grpcRefusal } from "./etcd-refusal.ts";
 
 export const ETCD_ENDPOINT: EndpointKind = { server: "an etcd", port: "2379" };
 
@@ -113,69 +103,4 @@ export function createEtcdClient(
 export function maySendPassword(url: string, written: readonly string[]): boolean {
   if (written.includes(url) || url.startsWith("https:")) return true;
   return written.every((other) => other.startsWith("http:"));
-}
-
-// Describes in a few words why etcd refused a request, and detects that it wants a login.
-
-interface EtcdRefusal extends RequestFailure {
-  /** The error came from etcd itself, so the transport works. */
-  readonly isFromEtcd?: true;
-  /** The server wants a token, or does not know ours. A user without permission is logged in. */
-  readonly wantsLogin?: true;
-  /** The server refused the request itself, such as a password. */
-  readonly isInvalid?: true;
-}
-
-/** For a page such as `/debug/vars`. */
-export function pageRefusal(status: number, body: string): RequestFailure {
-  return status === 401 || status === 403 ? NEEDS_USER : statusFailure(status, body);
-}
-
-const IS_LEARNER: RequestFailure = {
-  text: "it is a learner and can't list the members",
-  kind: "learner",
-};
-/** A learner answers nothing but its status (`isRPCSupportedForLearner`, 3.4 to 3.6). */
-const LEARNER = "rpc not supported for learner";
-/** A missing or outdated token: an invalid argument, like other mistakes (`rpctypes/error.go`). */
-const WANTS_TOKEN = /user name is empty|revision of auth store is old/;
-/** All of etcd's own texts begin with it. */
-const OWN_TEXT = "etcdserver: ";
-
-const INVALID_ARGUMENT = 3;
-const DEADLINE_EXCEEDED = 4;
-const PERMISSION_DENIED = 7;
-const UNAVAILABLE = 14;
-const UNAUTHENTICATED = 16;
-
-function grpcRefusal({ status, statusText }: Omit<GrpcReply, "message">): EtcdRefusal {
-  const wantsToken = status === INVALID_ARGUMENT && WANTS_TOKEN.test(statusText);
-  const isInvalid = status === INVALID_ARGUMENT && !wantsToken;
-  return {
-    ...grpcFailure(status, statusText),
-    ...(statusText.startsWith(OWN_TEXT) && { isFromEtcd: true }),
-    ...((wantsToken || status === UNAUTHENTICATED) && { kind: "login", wantsLogin: true }),
-    ...(isInvalid && { isInvalid }),
-  };
-}
-
-function grpcFailure(status: number, statusText: string): RequestFailure {
-  if (statusText.includes(LEARNER)) return IS_LEARNER;
-  if (status === UNAUTHENTICATED || status === PERMISSION_DENIED) return NEEDS_USER;
-  // These two also come from the client itself, for a connection that failed.
-  if (status === DEADLINE_EXCEEDED) return NO_ANSWER;
-  if (status === UNAVAILABLE && !statusText.startsWith(OWN_TEXT)) {
-    return failureIn(statusText) ?? CONNECTION_LOST;
-  }
-  const words = statusText === "" ? "" : `: ${displayText(statusText, MAX_TEXT_LENGTH)}`;
-  return { text: `it returned gRPC status ${status}${words}` };
-}
-
-/** The gateway sends gRPC's status and text as JSON. */
-const GATEWAY_ERROR = objectWith({ code: v.number(), message: TEXT });
-
-function gatewayRefusal(status: number, body: string): EtcdRefusal {
-  const error = validate(GATEWAY_ERROR, parseJson(body));
-  if (error === undefined) return pageRefusal(status, body);
-  return grpcRefusal({ status: error.code, statusText: error.message });
 }

@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { ok, requireValue } from "../../../../src/core/base/index.ts";
 import { nodeOf } from "../bridge-messages.ts";
 import { memberFactsOf } from "./member-facts.ts";
-import { type LastReplies, type LastReply, lastRepliesIn } from "./etcd-metrics.ts";
+import { type LastReplies, type LastReply, lastRepliesIn } from "./last-replies.ts";
 import {
   NOW,
   follows,
@@ -13,7 +13,7 @@ import {
   statesOf,
 } from "../../../../tests/support/bridge/etcd-member-report-fixture.ts";
 import type { MemberReport } from "./member-report.ts";
-import { areMetricsDue, createMetricsReader } from "./member.ts";
+import { areMetricsDue, createMetricsReader } from "./metrics-reader.ts";
 
 describe("a follower that answers", () => {
   const heard = { after: 4_000, by: NOW };

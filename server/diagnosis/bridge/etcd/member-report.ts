@@ -1,5 +1,6 @@
 /** The report of one etcd member, before it is compared with the others' reports. */
-import type { EtcdMetrics, LastReplies } from "./etcd-metrics.ts";
+import type { EtcdMetrics } from "./etcd-metrics.ts";
+import type { LastReplies } from "./last-replies.ts";
 import type { ListedMember } from "./etcd-responses.ts";
 import type { EtcdMemberStatus } from "./member-status.ts";
 import type { RequestFailure } from "../client/failure.ts";

@@ -1,7 +1,8 @@
 /** Requests one member's Raft state, in the long form or in the short one. */
 import { type Result, fail, ok } from "../../../../src/core/base/index.ts";
 import type { RequestFailure } from "../client/failure.ts";
-import { type EtcdClient, pageRefusal } from "./etcd-client.ts";
+import type { EtcdClient } from "./etcd-client.ts";
+import { pageRefusal } from "./etcd-refusal.ts";
 import {
   type MaintenanceStatus,
   type RaftStatus,

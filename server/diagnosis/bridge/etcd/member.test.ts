@@ -1,6 +1,6 @@
 import { expect, it, onTestFinished } from "vitest";
 import type { ListedMember } from "./etcd-responses.ts";
-import { createMemberAddress } from "./member.ts";
+import { createMemberAddress } from "./member-address.ts";
 import {
   CONNECTION_LOST,
   CONNECTION_REFUSED,

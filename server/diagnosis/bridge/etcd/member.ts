@@ -1,16 +1,15 @@
 /** Watches one member of an etcd cluster: its Raft state, its metrics, and why it is silent. */
 import { type Result, fail, ok } from "../../../../src/core/base/index.ts";
 import type { ProcessClock } from "../../../shared/clock.ts";
-import { parseEndpoint } from "../client/endpoint.ts";
 import type { RequestFailure } from "../client/failure.ts";
-import type { HttpClient, TlsKeys } from "../client/http-client.ts";
 import { SILENT_AFTER_MS, createByteBudget, createSingleRequest } from "../client/pacing.ts";
-import { ETCD_ENDPOINT, type EtcdClient, createEtcdClient } from "./etcd-client.ts";
-import { lastRepliesIn, readEtcdMetrics } from "./etcd-metrics.ts";
+import type { EtcdClient } from "./etcd-client.ts";
 import type { ListedMember } from "./etcd-responses.ts";
-import type { MemberReport, MetricsReading } from "./member-report.ts";
+import type { MemberReport } from "./member-report.ts";
 import { type EtcdMemberStatus, requestFullStatus, requestShortStatus } from "./member-status.ts";
 import type { EtcdSession } from "./session.ts";
+import { type MemberAddressOptions, createMemberAddress } from "./member-address.ts";
+import { createMetricsReader } from "./metrics-reader.ts";
 
 export interface EtcdMemberOptions extends MemberAddressOptions {
   readonly listed: ListedMember;
@@ -113,142 +112,4 @@ export function createEtcdMember(options: EtcdMemberOptions): EtcdMember {
     close: address.close,
   };
   return member;
-}
-
-// Keeps a connection to one member, and tries its next address when one fails.
-
-interface MemberAddressOptions {
-  /** URLs that the user wrote and where the member answered. They precede the advertised ones. */
-  readonly known: readonly string[];
-  /** All URLs that the user wrote, for any member. */
-  readonly written: readonly string[];
-  readonly tls: TlsKeys;
-}
-
-export function createMemberAddress({ known, written, tls }: MemberAddressOptions) {
-  let urls: readonly string[] = [];
-  let attempt = 0;
-  let open: { readonly url: string; readonly client: EtcdClient } | undefined;
-  let bytesBefore = 0;
-  const reasons = new Map<string, RequestFailure>();
-
-  const bytes = (): number => bytesBefore + (open?.client.bytes() ?? 0);
-  const close = (): void => {
-    bytesBefore = bytes();
-    open?.client.close();
-    open = undefined;
-  };
-  return {
-    /** Undefined without an address. */
-    client(listed: ListedMember) {
-      urls = urlsOf(listed, known);
-      const url = urls[attempt % Math.max(1, urls.length)];
-      if (url === undefined) return undefined;
-      if (open?.url !== url) {
-        close();
-        open = { url, client: createEtcdClient(url, tls, written) };
-      }
-      return open.client;
-    },
-    /**
-     * The current address failed for that reason: the next one will be used. Returns the reason of
-     * the first address, which does not change while they are tried in turn.
-     */
-    fail(reason: RequestFailure) {
-      attempt += 1;
-      if (open !== undefined) reasons.set(open.url, reason);
-      return urls.map((url) => reasons.get(url)).find((known) => known !== undefined) ?? reason;
-    },
-    /** The member answered at the current address. */
-    succeed: () => reasons.clear(),
-    /** Why the member has no address; undefined if it has one. */
-    missingReason(listed: ListedMember) {
-      if (urlsOf(listed, known).length > 0) return undefined;
-      return { text: listed.name === "" ? "it has not joined yet" : "it advertises no client URL" };
-    },
-    /** The address that was used last. */
-    url: () => open?.url,
-    /** Bytes over HTTP in both directions, over all addresses. */
-    bytes,
-    close,
-  };
-}
-
-export function urlsOf({ clientUrls }: ListedMember, known: readonly string[]): readonly string[] {
-  const advertised = clientUrls.flatMap((url) => {
-    const read = parseEndpoint(url, false, ETCD_ENDPOINT);
-    return read.ok ? [read.value] : [];
-  });
-  return [...new Set([...known, ...advertised])];
-}
-
-// Reads a member's `/metrics` when they are due. Missing ones say nothing about the member.
-
-export function createMetricsReader(clock: ProcessClock, wallClock: () => number) {
-  let askedAt: number | undefined;
-  let hasFailed = false;
-  let latest: MetricsReading | undefined;
-  return {
-    async read(client: Pick<HttpClient, "request">, status: EtcdMemberStatus) {
-      const at = clock.now();
-      askedAt = at;
-      const answer = await client.request({ path: "/metrics", isLong: true });
-      hasFailed = !answer.ok || answer.value.status !== 200;
-      if (!answer.ok || hasFailed) {
-        latest &&= { ...latest, isOutdated: true };
-        return;
-      }
-      const readAt = Math.round(wallClock());
-      const reading = { at, readAt, status, ...readEtcdMetrics(answer.value.text) };
-      const heardAfter = new Map<string, number>();
-      for (const [id, bytes] of reading.receivedBytes) {
-        const hasGrown = bytes > (latest?.receivedBytes.get(id) ?? 0);
-        heardAfter.set(id, (hasGrown ? latest?.at : latest?.heardAfter?.get(id)) ?? -Infinity);
-      }
-      latest = { ...reading, heardAfter, lastReplies: lastRepliesIn(reading, latest) };
-    },
-    /** When they were last requested; undefined if they never were. */
-    askedAt: () => askedAt,
-    hasFailed: () => hasFailed,
-    latest: () => latest,
-  };
-}
-
-/** A reading takes 6 to 12 ms of a member's processor. The leader's covers both directions. */
-const LEADER_EVERY_MS = 6_000;
-const OTHERS_EVERY_MS = 60_000;
-/** While a member is silent or without a leader, the others' contacts say what is wrong. */
-const TROUBLE_EVERY_MS = 500;
-
-/** Metrics are read often when trouble starts, and less often the longer it lasts. */
-export function areMetricsDue(
-  { listed, status, leaderSince = -Infinity, metricsAskedAt: askedAt }: MemberReport,
-  reports: readonly MemberReport[],
-  now: number,
-  isShortLook = false,
-): boolean {
-  if (askedAt === undefined) return true;
-  // Two readings of one term are needed to see who replies to a leader.
-  if (status?.role === "leader" && askedAt < leaderSince) return true;
-  const age = now - askedAt;
-  if (isShortLook) return age >= TROUBLE_EVERY_MS;
-  if (age >= (status?.role === "leader" ? LEADER_EVERY_MS : OTHERS_EVERY_MS)) return true;
-  if (age >= LEADER_EVERY_MS && isLagging(listed.id, reports, now)) return true;
-  const troubles = reports.flatMap(({ troubledSince }) => troubledSince ?? []);
-  if (troubles.length === 0) return false;
-  // A member that comes back changes the others' contacts, too.
-  const since = Math.max(...troubles, ...reports.flatMap(({ backAt }) => backAt ?? []));
-  const every = Math.min(LEADER_EVERY_MS, Math.max(TROUBLE_EVERY_MS, (now - since) / 2));
-  return askedAt < since || age >= every;
-}
-
-/** A follower that lacks what was committed so long ago may have a slow disk. */
-const LAGGING_MS = 1_000;
-
-function isLagging(id: string, reports: readonly MemberReport[], now: number): boolean {
-  return reports.some(({ status, metrics, silent }) => {
-    if (metrics === undefined || silent !== undefined || now - metrics.at < LAGGING_MS)
-      return false;
-    return (status?.progress?.get(id)?.match ?? Infinity) < metrics.status.commitIndex;
-  });
 }

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import type { ListedMember } from "./etcd-responses.ts";
 import type { EtcdMemberStatus } from "./member-status.ts";
-import { isListingDue } from "./roster.ts";
+import { isListingDue } from "./member-listing.ts";
 
 const listed = (id: string, more: Partial<ListedMember> = {}): ListedMember => ({
   id,

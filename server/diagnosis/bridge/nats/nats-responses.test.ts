@@ -2,16 +2,8 @@ import { describe, expect, it } from "vitest";
 import * as recorded from "../../../../tests/support/bridge/nats-recorded-fixture.ts";
 import type { RequestFailure } from "../client/failure.ts";
 import { validate } from "../client/json.ts";
-import {
-  NOT_NATS,
-  PEER_ID,
-  type RaftzGroup,
-  peerOf,
-  readJsz,
-  readRaftz,
-  readRoutez,
-  readVarz,
-} from "./nats-responses.ts";
+import { NOT_NATS, PEER_ID, peerOf, readJsz, readRoutez, readVarz } from "./nats-responses.ts";
+import { type RaftzGroup, readRaftz } from "./raftz.ts";
 
 describe("/varz", () => {
   it("tells who answers", () => {

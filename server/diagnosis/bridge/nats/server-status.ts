@@ -6,16 +6,15 @@ import type { MemberFacts } from "../cluster-facts.ts";
 import {
   type Jsz,
   LIST_LIMIT,
-  type RaftzGroup,
   type Replica,
   type ReplicaGroup,
   type ServerIdentity,
   type StreamGroup,
   peerOf,
   readJsz,
-  readRaftz,
   readVarz,
 } from "./nats-responses.ts";
+import { type RaftzGroup, readRaftz } from "./raftz.ts";
 
 /** The group of a stream, or the meta group without one. */
 export interface WatchedGroup {

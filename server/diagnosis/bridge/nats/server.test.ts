@@ -2,7 +2,7 @@ import { expect, it, onTestFinished } from "vitest";
 import { createManualClock } from "../../../../tests/support/server/manual-clock.ts";
 import { fakeServer } from "../../../../tests/support/bridge/fake-server.ts";
 import { createHttpClient } from "../client/http-client.ts";
-import { createRouteCounter } from "./server.ts";
+import { createRouteCounter } from "./route-counter.ts";
 
 const route = (rid: number, sent: number, received: number): object => ({
   rid,

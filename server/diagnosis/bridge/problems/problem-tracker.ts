@@ -4,15 +4,10 @@ import { KINDS, type Setup, changeBy, problemOf } from "../../../../src/core/pro
 import { distinctNames } from "../../../../src/core/stream/cluster/index.ts";
 import { EFFECTS, type Problem } from "../../../../src/core/stream/protocol/index.ts";
 import type { ClusterFacts, MemberFacts, Symptom } from "../cluster-facts.ts";
-import {
-  HOLD_MS,
-  answers,
-  createChurnWatch,
-  createLagWatch,
-  createPartitionWatch,
-  isBlind,
-  symptomsOf,
-} from "./symptoms.ts";
+import { HOLD_MS, answers, isBlind, symptomsOf } from "./symptoms.ts";
+import { createPartitionWatch } from "./partition-watch.ts";
+import { createLagWatch } from "./lag-watch.ts";
+import { createChurnWatch } from "./churn-watch.ts";
 
 export interface ProblemTracker {
   /** The problems that are new, have changed or have ended since the last call. */

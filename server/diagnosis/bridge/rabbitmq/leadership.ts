@@ -1,6 +1,7 @@
 /** Tracks the queue's leader, its term, and whether RabbitMQ's record of it is outdated. */
 import type { ProcessClock } from "../../../shared/clock.ts";
-import type { MemberFigures, ReadFigures } from "./node-metrics.ts";
+import type { ReadFigures } from "./node-metrics.ts";
+import type { MemberFigures } from "./member-figures.ts";
 
 export function createQueueLeadership(first: string | undefined, clock: ProcessClock) {
   const lastLeader = createLastKnownLeader();

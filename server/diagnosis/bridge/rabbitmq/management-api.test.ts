@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { NOT_RABBITMQ, readOverview, readQueue } from "./management-api.ts";
+import { NOT_RABBITMQ, readOverview, readQueue } from "./management-responses.ts";
 import {
   OVERVIEW,
   OVERVIEW_WITHOUT_NODES,

@@ -4,7 +4,8 @@ import type { MemberFacts } from "../cluster-facts.ts";
 import { firstLeaderTerm, nextLeaderTerm } from "./leadership.ts";
 import { type MemberSources, rabbitMemberFacts } from "./member-facts.ts";
 import type { ReadFigures } from "./node-metrics.ts";
-import type { ClusterView, QueueView } from "./queue-client.ts";
+import type { QueueView } from "./queue-client.ts";
+import type { ClusterView } from "./cluster-view.ts";
 
 const NOW = 100_000;
 

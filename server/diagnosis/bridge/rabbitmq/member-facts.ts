@@ -2,8 +2,8 @@
 import { displayText } from "../../../../src/core/base/index.ts";
 import { faultOf } from "../client/failure.ts";
 import type { MemberFacts } from "../cluster-facts.ts";
-import type { ClusterView } from "./queue-client.ts";
-import type { NodeAddress } from "./management-api.ts";
+import type { ClusterView } from "./cluster-view.ts";
+import type { NodeAddress } from "./management-responses.ts";
 import type { NodeMetricsClient } from "./node-metrics.ts";
 import { type QueueLeadership, isOfLeaderTerm } from "./leadership.ts";
 

@@ -5,7 +5,8 @@ import {
   METRICS_OF_4_2,
 } from "../../../../tests/support/bridge/rabbitmq-recorded-fixture.ts";
 import { createManualClock } from "../../../../tests/support/server/manual-clock.ts";
-import { createNodeMetricsClient, readRabbitMetrics } from "./node-metrics.ts";
+import { createNodeMetricsClient } from "./node-metrics.ts";
+import { readRabbitMetrics } from "./member-figures.ts";
 
 const NAME = { vhost: "/", queue: "orders" };
 const FIGURES = "/metrics/detailed?family=ra_metrics";

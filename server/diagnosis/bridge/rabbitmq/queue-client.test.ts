@@ -3,7 +3,8 @@ import { fakeServer } from "../../../../tests/support/bridge/fake-server.ts";
 import { QUEUE_OF } from "../../../../tests/support/bridge/rabbitmq-recorded-fixture.ts";
 import { createManualClock } from "../../../../tests/support/server/manual-clock.ts";
 import { createManagementApi } from "./management-api.ts";
-import { type QueueView, compareViews, createQueueClient } from "./queue-client.ts";
+import { type QueueView, createQueueClient } from "./queue-client.ts";
+import { compareViews } from "./cluster-view.ts";
 
 const NAME = { vhost: "/", queue: "orders" };
 const QUEUE = "/api/queues/%2F/orders?disable_stats=true";

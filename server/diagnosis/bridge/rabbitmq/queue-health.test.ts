@@ -9,7 +9,7 @@ import { createFactsReporter, nodeOf, stateMessageOf } from "../bridge-messages.
 import type { ClusterFacts } from "../cluster-facts.ts";
 import { createDoubtWatch } from "../short-look.ts";
 import { createManagementApi } from "./management-api.ts";
-import { createRabbitCluster } from "./open-rabbitmq.ts";
+import { createRabbitCluster } from "./rabbit-cluster.ts";
 
 const NODES = ["r1@localhost", "r2@localhost", "r3@localhost"];
 const ORIGIN = { kind: "rabbitmq" };

@@ -2,7 +2,8 @@
 import { displayText } from "../../../../src/core/base/index.ts";
 import { decodeText } from "../../../../src/core/inputs/index.ts";
 import { looksLikeLog } from "../../../../src/diagnosis/core/logs/index.ts";
-import { type FileAccess, FileError, contentOf, isBinary, orFileError } from "./file-access.ts";
+import { type FileAccess, FileError, orFileError } from "./file-access.ts";
+import { contentOf, isBinary } from "./file-content.ts";
 import { hasLogEnding, logsAmong } from "./rotation-names.ts";
 
 /** The paths of each log's files, oldest first, by the path of the log. */

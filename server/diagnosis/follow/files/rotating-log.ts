@@ -1,19 +1,15 @@
 /** Reads one log, whose lines lie in a file and its rotated siblings, in order and once. */
 import type { FollowedLog } from "../follower.ts";
-import { LineDecoder } from "../line-decoder.ts";
 import {
-  BLOCK_BYTES,
   type FileAccess,
   FileError,
   type FileStatus,
-  HEAD_BYTES,
-  type ReadAt,
-  contentOf,
-  isBinary,
   orFileError,
   stampOf,
 } from "./file-access.ts";
+import { contentOf, isBinary } from "./file-content.ts";
 import { logsAmong } from "./rotation-names.ts";
+import { LogSegment } from "./log-segment.ts";
 
 /** What the logs of one machine share. */
 export interface LogSurroundings {
@@ -221,59 +217,5 @@ export class RotatingLog {
       (file) =>
         file.role !== "pinned" || found.every((other) => other === file || other.id !== file.id),
     );
-  }
-}
-
-// What a log holds between two rotations, and how far that has been read. A segment is recognised
-// by its bytes, because rotation renames, copies and compresses files, and inodes are reused.
-
-/** Each read repeats this many bytes, to prove that the file is still the same. */
-const OVERLAP_BYTES = 1_024;
-
-class LogSegment {
-  /** The id of the file in which it was found. */
-  readonly fileId: string;
-  readonly #add: (lines: string) => void;
-  readonly #decoder = new LineDecoder();
-  #head = Buffer.alloc(0);
-  #overlap = Buffer.alloc(0);
-  #offset = 0;
-
-  constructor(fileId: string, add: (lines: string) => void) {
-    this.fileId = fileId;
-    this.#add = add;
-  }
-
-  beginsLike(head: Buffer): boolean {
-    const length = Math.min(head.length, this.#head.length);
-    return this.#head.compare(head, 0, length, 0, length) === 0;
-  }
-
-  /** Reads the rest of a file, unless it is shorter than what has been read, or differs from it. */
-  async readOn(read: ReadAt, stop: AbortSignal): Promise<"read" | "shorter" | "different"> {
-    for (;;) {
-      const known = this.#overlap.length;
-      const bytes = await read(this.#offset - known, known + BLOCK_BYTES);
-      stop.throwIfAborted();
-      if (bytes.length < known) return "shorter";
-      if (!bytes.subarray(0, known).equals(this.#overlap)) return "different";
-      this.take(bytes.subarray(known));
-      if (bytes.length < known + BLOCK_BYTES) return "read";
-    }
-  }
-
-  /** Takes the next bytes. */
-  take(bytes: Buffer): void {
-    if (this.#offset < HEAD_BYTES)
-      this.#head = Buffer.concat([this.#head, bytes.subarray(0, HEAD_BYTES - this.#offset)]);
-    const last = Buffer.concat([this.#overlap, bytes.subarray(-OVERLAP_BYTES)]);
-    this.#overlap = last.subarray(-OVERLAP_BYTES);
-    this.#offset += bytes.length;
-    this.#add(this.#decoder.add(bytes));
-  }
-
-  /** The next segment has begun, so a last line without a line end is complete. */
-  end(): void {
-    this.#add(this.#decoder.end());
   }
 }

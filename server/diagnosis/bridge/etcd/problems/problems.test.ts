@@ -14,9 +14,10 @@ import {
 } from "../../../../../tests/support/bridge/fake-etcd.ts";
 import { createManualClock } from "../../../../../tests/support/server/manual-clock.ts";
 import type { ClusterFacts, MemberFacts, Symptom } from "../../cluster-facts.ts";
-import { areMetricsDue } from "../member.ts";
+import { areMetricsDue } from "../metrics-reader.ts";
 import { openEtcd } from "../open-etcd.ts";
-import { askPeerPort, flawOf } from "./shut-out.ts";
+import { flawOf } from "./shut-out.ts";
+import { askPeerPort } from "./peer-port.ts";
 import { createDiskWatch } from "./slow-disks.ts";
 
 async function fakes(): Promise<readonly [FakeMember, FakeMember, FakeMember]> {

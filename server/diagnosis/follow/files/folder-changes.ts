@@ -1,0 +1,55 @@
+// Lets polling rest while the operating system reports no change in the logs' folders.
+import { type FSWatcher, watch } from "node:fs";
+
+/** Network and container mounts may report nothing. */
+const REST_MS = 500;
+
+export class FolderChanges {
+  /** Undefined for what can't be watched. */
+  readonly #watchers = new Map<string, FSWatcher | undefined>();
+  #isReported = false;
+  #wasWoken = true;
+  #isReliable = true;
+  #wake = (): void => {};
+
+  /** `hasChanged`: the poll after the last rest found a change. */
+  async rest(folders: ReadonlySet<string>, hasChanged: boolean): Promise<void> {
+    if (hasChanged && !this.#wasWoken && !this.#isReported) this.#isReliable = false;
+    if (!this.#isReliable) return this.close();
+    for (const [folder, watcher] of this.#watchers) {
+      if (folders.has(folder)) continue;
+      watcher?.close();
+      this.#watchers.delete(folder);
+    }
+    for (const folder of folders)
+      if (this.#watchers.get(folder) === undefined) this.#watchers.set(folder, this.#watch(folder));
+    if (!this.#isReported)
+      await new Promise<void>((resolve) => {
+        const timer = setTimeout(resolve, REST_MS);
+        this.#wake = () => resolve(clearTimeout(timer));
+      });
+    this.#wasWoken = this.#isReported;
+    this.#isReported = false;
+  }
+
+  close(): void {
+    for (const watcher of this.#watchers.values()) watcher?.close();
+    this.#watchers.clear();
+    this.#wake();
+  }
+
+  #watch(folder: string): FSWatcher | undefined {
+    const report = (): void => {
+      this.#isReported = true;
+      this.#wake();
+    };
+    try {
+      const watcher = watch(folder, report).on("error", report);
+      // Something may have been written since the last poll.
+      report();
+      return watcher;
+    } catch {
+      return undefined;
+    }
+  }
+}
