@@ -18,7 +18,7 @@ export interface ChildProgram {
 export const PROGRAM_TIMEOUT_MS = 15_000;
 const STDERR_KEPT = 4_096;
 /** How long to wait for stderr after exit: a grandchild process may hold it open. */
-const LAST_WORDS_MS = 500;
+const STDERR_WAIT_MS = 500;
 /** In its own session it has no terminal to prompt on, and is killed with its child processes. */
 const HAS_SESSIONS = process.platform !== "win32";
 
@@ -53,7 +53,7 @@ export function startProgram(
       failure.isNotInstalled = isNotInstalled;
       resolve();
     });
-    child.once("exit", () => setTimeout(resolve, LAST_WORDS_MS).unref());
+    child.once("exit", () => setTimeout(resolve, STDERR_WAIT_MS).unref());
     child.once("close", () => resolve());
   });
   // Node throws away the output of a program that has ended, unless somebody listens for it.

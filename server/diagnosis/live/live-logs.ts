@@ -124,7 +124,7 @@ export class LiveLogs implements LiveLines {
     const all = [
       ...before,
       ...messages.slice(first),
-      this.#lastWord({ explanations: [], problems }),
+      this.#closingState({ explanations: [], problems }),
     ];
     return { ...this.#pastOf([...explained(all, recent)]), revises: "all" };
   }
@@ -166,7 +166,7 @@ export class LiveLogs implements LiveLines {
     const firstAt = messages[unchanged]?.at ?? Infinity;
     const isInOrder = wrongFrom === Infinity && firstAt >= this.#sentUntil;
     if (isInOrder) {
-      const added = [...messages.slice(unchanged), this.#lastWord(change)];
+      const added = [...messages.slice(unchanged), this.#closingState(change)];
       return { ...this.#pastOf(added), continues: true };
     }
     const first = this.#states.replayFrom(unchanged, Math.min(wrongFrom, firstAt));
@@ -174,12 +174,12 @@ export class LiveLogs implements LiveLines {
     if (at === undefined) return { ...this.#pastOf([]), revises: "all" };
     this.#sentUntil = at;
     const state = { at, message: { ...this.#states.after(first), ts: at } };
-    const again = [state, ...messages.slice(first), this.#lastWord(change)];
+    const again = [state, ...messages.slice(first), this.#closingState(change)];
     return { ...this.#pastOf(again), continues: true, revises: "since" };
   }
 
   /** The cluster once more, at the time of the newest line. */
-  #lastWord({
+  #closingState({
     explanations,
     problems,
   }: Pick<HistoryChange, "explanations" | "problems">): TimedMessage {

@@ -10,8 +10,11 @@ export class LogClock {
   /** How far it is ahead of ours. */
   #aheadMs = 0;
   #hasZone = true;
-  #isMeasured = false;
-  #hasLines = false;
+  /**
+   * How well `#aheadMs` is known. It is `guessed` from old lines, and `measured` once a line has
+   * arrived just after it was written.
+   */
+  #offsetState: "unknown" | "guessed" | "measured" = "unknown";
 
   present(unixTime: number): number {
     return unixTime + this.#aheadMs;
@@ -27,18 +30,18 @@ export class LogClock {
     // A line has told the zone, which moves all times.
     if (hasZone && !this.#hasZone) {
       this.#aheadMs = 0;
-      this.#isMeasured = false;
+      this.#offsetState = "guessed";
     }
     this.#hasZone = hasZone;
-    if (!this.#hasLines && !hasZone) {
+    if (this.#offsetState === "unknown" && !hasZone) {
       // Times without a zone are UTC or those of this machine: whichever makes them the newest.
       const localMs = -new Date(unixTime).getTimezoneOffset() * 60_000;
       const possible = [0, localMs].filter((ms) => ms >= aheadMs - NEAR_MS);
       this.#aheadMs = possible.length > 0 ? Math.min(...possible) : aheadMs;
     }
-    this.#hasLines = true;
-    const isBehind = isNew && !this.#isMeasured && aheadMs < this.#aheadMs - DELAY_MS;
-    this.#isMeasured ||= isNew;
+    if (this.#offsetState === "unknown") this.#offsetState = "guessed";
+    const isBehind = isNew && this.#offsetState === "guessed" && aheadMs < this.#aheadMs - DELAY_MS;
+    if (isNew) this.#offsetState = "measured";
     this.#aheadMs = isBehind ? aheadMs : Math.max(this.#aheadMs, aheadMs);
   }
 }

@@ -16,7 +16,7 @@ export interface MemberListing {
 const UNSETTLED_EVERY_MS = 50;
 const SETTLED_EVERY_MS = 1_000;
 /** Applies even if nothing was committed. */
-const ANYHOW_EVERY_MS = 5_000;
+const IDLE_EVERY_MS = 5_000;
 
 /** The membership changes only with a commit; the leader's progress shows a change at once. */
 export function isListingDue(
@@ -32,7 +32,7 @@ export function isListingDue(
   const isUnsettled = members.some(({ name, learner }) => name === "" || learner);
   const every = isUnsettled ? UNSETTLED_EVERY_MS : SETTLED_EVERY_MS;
   if (by.commitIndex !== commitIndex && now - at >= every) return true;
-  return now - at >= ANYHOW_EVERY_MS;
+  return now - at >= IDLE_EVERY_MS;
 }
 
 /** The member to ask for the member list. Learners can't list the members. */

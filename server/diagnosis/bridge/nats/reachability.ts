@@ -91,7 +91,7 @@ function hasLostContact({ contacts }: ServerReport, id: string): boolean {
 /**
  * The server missed the leader's heartbeats. Its requests for votes still count as contact there.
  */
-function isDeafTo(leader: ServerReport, report: ServerReport): boolean {
+function missesHeartbeatsOf(leader: ServerReport, report: ServerReport): boolean {
   return (
     report.leader === "" && Math.min(leader.leaderForMs, report.leaderForMs) > RECENT_CONTACT_MS
   );
@@ -103,7 +103,8 @@ function isolatedFrom(
 ): ReadonlyMap<string, ServerReport> {
   const lost = reports.filter(
     (report) =>
-      report.id !== leader.id && (hasLostContact(leader, report.id) || isDeafTo(leader, report)),
+      report.id !== leader.id &&
+      (hasLostContact(leader, report.id) || missesHeartbeatsOf(leader, report)),
   );
   return new Map(lost.map(({ id }) => [id, leader]));
 }

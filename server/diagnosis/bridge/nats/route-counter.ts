@@ -52,7 +52,7 @@ export function createRouteCounter(clock: ProcessClock, wallClock: () => number)
       const answer = await client.request({ path: `${base}/routez` });
       if (!answer.ok || answer.value.status !== 200) return;
       const routes = readRoutez(answer.value.text);
-      count = { at: Math.round(wallClock()), carried: countedOn(count, before, routes) };
+      count = { at: Math.round(wallClock()), carried: addTraffic(count, before, routes) };
       connected = new Map(routes.map((route) => [route.remoteServerId, route.remoteName]));
       connectedAt = isUrgent ? clock.now() : -Infinity;
       before = new Map(routes.map((route) => [route.key, route]));
@@ -62,7 +62,7 @@ export function createRouteCounter(clock: ProcessClock, wallClock: () => number)
   };
 }
 
-function countedOn(
+function addTraffic(
   count: RouteTraffic | undefined,
   before: ReadonlyMap<string, NatsRoute> | undefined,
   routes: readonly NatsRoute[],

@@ -4,7 +4,7 @@ import { KINDS, type Setup, changeBy, problemOf } from "../../../../src/core/pro
 import { distinctNames } from "../../../../src/core/stream/cluster/index.ts";
 import { EFFECTS, type Problem } from "../../../../src/core/stream/protocol/index.ts";
 import type { ClusterFacts, MemberFacts, Symptom } from "../cluster-facts.ts";
-import { HOLD_MS, answers, isBlind, symptomsOf } from "./symptoms.ts";
+import { HOLD_MS, answers, noMemberAnswers, symptomsOf } from "./symptoms.ts";
 import { createPartitionWatch } from "./partition-watch.ts";
 import { createLagWatch } from "./lag-watch.ts";
 import { createChurnWatch } from "./churn-watch.ts";
@@ -126,7 +126,9 @@ function isDue(
   const mostMs = canWait ? Infinity : symptom.confidence === "proven" ? 0 : LAST_HOLD_MS;
   if (sent === undefined) return seenAt - from >= Math.min(mostMs, symptom.holdMs ?? 0);
   if (sent.problem.until !== until) return true;
-  return until === undefined && (at - sent.at >= RESEND_MS || isOtherStory(symptom, sent.symptom));
+  return (
+    until === undefined && (at - sent.at >= RESEND_MS || hasChangedMeaning(symptom, sent.symptom))
+  );
 }
 
 /** Members that are back get the time for an election, before it is said that none succeeds. */
@@ -142,7 +144,7 @@ function isRecovering(
 /** A problem ends on evidence, and silence is none. */
 function mayLast({ symptom, seenAt }: Tracked, facts: ClusterFacts): boolean {
   if (symptom.topic === "all") return false;
-  if (isBlind(facts)) return true;
+  if (noMemberAnswers(facts)) return true;
   if (symptom.sides !== undefined) return false;
   const isStillCutOff = ({ id, condition, leaderless }: MemberFacts): boolean =>
     symptom.detail === "cut off" &&
@@ -167,7 +169,7 @@ function rankOf({ kind, effect = KINDS[kind].effect, confidence }: Symptom): num
   return 2 * EFFECTS.indexOf(effect) + Number(confidence === "probable");
 }
 
-function isOtherStory(a: Symptom, b: Symptom): boolean {
+function hasChangedMeaning(a: Symptom, b: Symptom): boolean {
   if (a.members.length !== b.members.length) return true;
   return a.detail !== b.detail || a.effect !== b.effect || a.confidence !== b.confidence;
 }

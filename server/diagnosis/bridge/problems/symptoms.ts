@@ -16,7 +16,7 @@ export function symptomsOf(
   partitions: readonly Symptom[],
 ): readonly Symptom[] {
   const { members, symptoms: own = [] } = facts;
-  if (isBlind(facts)) return [...own, noAnswer(members)];
+  if (noMemberAnswers(facts)) return [...own, noAnswer(members)];
   const explained = explainedIn(facts);
   const apart = new Set(partitions.flatMap((each) => each.members));
   const isSplit = own.some(({ kind }) => kind === "split-brain");
@@ -35,7 +35,7 @@ export function symptomsOf(
   ];
 }
 
-export function isBlind({ members }: ClusterFacts): boolean {
+export function noMemberAnswers({ members }: ClusterFacts): boolean {
   return members.length > 0 && !members.some(answers);
 }
 

@@ -44,7 +44,7 @@ export interface NodeMetricsOptions {
 /** The figures change every five seconds, but a failure should be seen sooner. */
 const EVERY_MS = 1_000;
 /** For an address at which this member has not answered. */
-const STRANGE_EVERY_MS = 5_000;
+const UNPROVEN_EVERY_MS = 5_000;
 /** The response grows by 600 bytes with each queue of the node. */
 const BYTES_PER_SECOND = 40_000;
 
@@ -77,7 +77,7 @@ export function createNodeMetricsClient(options: NodeMetricsOptions): NodeMetric
   };
   const readFigures = async (client: HttpClient): Promise<Result<void, RequestFailure>> => {
     askedAt = clock.now();
-    notBefore = askedAt + (isProven ? EVERY_MS : STRANGE_EVERY_MS);
+    notBefore = askedAt + (isProven ? EVERY_MS : UNPROVEN_EVERY_MS);
     const read = await metricsOf(client, name);
     if (read.ok && read.value?.node === node) {
       isProven = true;

@@ -42,7 +42,7 @@ export function createRabbitCluster(options: RabbitClusterOptions): PolledCluste
   const clients = new Map<string, NodeMetricsClient>();
   const addresses = createAddressBook(options.overview, queueClient, clock);
   let isClosed = false;
-  const partitionWatch = createPartitionWatch(queueClient, clock);
+  const partitionWatch = createPartitionCheck(queueClient, clock);
   const leadership = createQueueLeadership(options.first.leader, clock);
   const backlogOf = createCommitWatch();
 
@@ -171,9 +171,9 @@ function figuresOf(
 // Checks for a partition, after which nodes may name different leaders until they restart.
 
 /** A partition is reported until somebody repairs it. */
-const EVERY_MS = 5_000;
+const PARTITIONS_EVERY_MS = 5_000;
 
-function createPartitionWatch(queueClient: QueueClient, clock: ProcessClock) {
+function createPartitionCheck(queueClient: QueueClient, clock: ProcessClock) {
   let isPartitioned = false;
   let askedAt = -Infinity;
   let isAsking = false;
@@ -186,7 +186,7 @@ function createPartitionWatch(queueClient: QueueClient, clock: ProcessClock) {
   };
   return {
     /** Sends the request if it is time and none is pending. */
-    poll: () => (isAsking || clock.now() - askedAt < EVERY_MS ? undefined : request()),
+    poll: () => (isAsking || clock.now() - askedAt < PARTITIONS_EVERY_MS ? undefined : request()),
     /** The last known answer. Always false for users who may not see the nodes. */
     isPartitioned: () => isPartitioned,
   };

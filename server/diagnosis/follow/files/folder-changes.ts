@@ -7,15 +7,19 @@ const REST_MS = 500;
 export class FolderChanges {
   /** Undefined for what can't be watched. */
   readonly #watchers = new Map<string, FSWatcher | undefined>();
+  /** The operating system has reported a change since the last rest ended. */
   #isReported = false;
-  #wasWoken = true;
-  #isReliable = true;
+  /**
+   * How the last rest ended: it was `woken` by a report, or it `timed out`. Once a poll finds a
+   * change that was never reported, the reports are `unreliable`, and polling never rests again.
+   */
+  #state: "woken" | "timed out" | "unreliable" = "woken";
   #wake = (): void => {};
 
   /** `hasChanged`: the poll after the last rest found a change. */
   async rest(folders: ReadonlySet<string>, hasChanged: boolean): Promise<void> {
-    if (hasChanged && !this.#wasWoken && !this.#isReported) this.#isReliable = false;
-    if (!this.#isReliable) return this.close();
+    if (hasChanged && this.#state === "timed out" && !this.#isReported) this.#state = "unreliable";
+    if (this.#state === "unreliable") return this.close();
     for (const [folder, watcher] of this.#watchers) {
       if (folders.has(folder)) continue;
       watcher?.close();
@@ -28,7 +32,7 @@ export class FolderChanges {
         const timer = setTimeout(resolve, REST_MS);
         this.#wake = () => resolve(clearTimeout(timer));
       });
-    this.#wasWoken = this.#isReported;
+    this.#state = this.#isReported ? "woken" : "timed out";
     this.#isReported = false;
   }
 

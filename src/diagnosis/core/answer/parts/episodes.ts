@@ -35,7 +35,7 @@ export interface AnswerHistory {
 }
 
 export function answerHistoryIn(report: Report): AnswerHistory {
-  const elections = besideProblems(report);
+  const elections = withoutRepeatedReasons(report);
   const churns = report.problems.filter(({ kind }) => kind === "churn");
   const counted = report.leaderChanges && new Set(report.leaderChanges.map(({ begin }) => begin));
   const churnOf = (at: number): Problem | undefined => {
@@ -98,7 +98,7 @@ function isNewBeginning({ kind }: Problem): boolean {
 }
 
 /** An election gives no reason of its own where a problem or the failed try before it does. */
-function besideProblems(report: Report): readonly ReportElection[] {
+function withoutRepeatedReasons(report: Report): readonly ReportElection[] {
   const { problems, elections } = report;
   const beginnings = problems.filter(isNewBeginning);
   return elections.map((election, index) => {

@@ -50,7 +50,7 @@ const STALE_CLAIM_MS = 1_000;
 
 /** By their beginnings, without the stale claims of a leader that was lost, or of its followers. */
 export function leadershipsIn({ history }: RecordingHistory): readonly Leadership[] {
-  const leaderships = wholeReigns(history.read().leaderships.list).toSorted(
+  const leaderships = joinedLeaderships(history.read().leaderships.list).toSorted(
     (a, b) => a.begin - b.begin,
   );
   const isOwnWord = originTraits(history.observer.cluster.origin).hasMemberReports;
@@ -64,16 +64,16 @@ export function leadershipsIn({ history }: RecordingHistory): readonly Leadershi
 }
 
 /** Joins the parts of each reign that a daemon's view has lost sight of in between. */
-function wholeReigns(parts: readonly Leadership[]): readonly Leadership[] {
-  const reigns: Leadership[] = [];
+function joinedLeaderships(parts: readonly Leadership[]): readonly Leadership[] {
+  const joined: Leadership[] = [];
   for (const part of parts) {
-    const index = part.continues ? reigns.findLastIndex(({ uuid }) => uuid === part.uuid) : -1;
-    const first = reigns[index];
-    if (first === undefined) reigns.push(part);
+    const index = part.continues ? joined.findLastIndex(({ uuid }) => uuid === part.uuid) : -1;
+    const first = joined[index];
+    if (first === undefined) joined.push(part);
     else if ((part.end ?? Infinity) - part.begin >= STALE_CLAIM_MS) {
       const { hasReturned: _returned, beganUnseen: _unseen, ...end } = part;
       const { begin, beganUnseen, hasReturned } = first;
-      reigns[index] = {
+      joined[index] = {
         ...end,
         begin,
         ...(beganUnseen && { beganUnseen }),
@@ -81,7 +81,7 @@ function wholeReigns(parts: readonly Leadership[]): readonly Leadership[] {
       };
     }
   }
-  return reigns;
+  return joined;
 }
 
 function explainedElections({ explanations, nameOf }: RecordingHistory): readonly ReportElection[] {

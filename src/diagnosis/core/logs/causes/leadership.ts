@@ -94,7 +94,11 @@ function restores(lookup: Lookup, forced: readonly ProblemFinding[]): readonly P
 }
 
 /** Rule 11: a handover, a shutdown, a restart or a removal is history, not instability. */
-function isOperated({ leader, from }: LogLeadership, next: LogLeadership, lookup: Lookup): boolean {
+function isHandoverOrStop(
+  { leader, from }: LogLeadership,
+  next: LogLeadership,
+  lookup: Lookup,
+): boolean {
   const own = between(lookup.history.elections, from + 1, next.from + 1);
   return (
     own.some(({ cause }) => HANDOVERS.has(cause)) ||
@@ -129,7 +133,7 @@ function churns(
       (leadership.term ?? Infinity) <= (before.term ?? -1)
     )
       return false;
-    return !isOperated(before, leadership, lookup) && !isExplained(before, leadership);
+    return !isHandoverOrStop(before, leadership, lookup) && !isExplained(before, leadership);
   });
   return churnRuns(changes, ({ from }) => from).map((run) => {
     const from = run[0]?.from ?? 0;

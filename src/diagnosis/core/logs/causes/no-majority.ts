@@ -32,7 +32,7 @@ export function findNoMajority(
 ): readonly ProblemFinding[] {
   // Members that have come back unseen would add up.
   const counted = lookup.history.isInconclusive ? [] : tooFewVoters(lookup, causes);
-  const all = [...counted, ...unanswered(lookup, causes)];
+  const all = [...counted, ...reportedOutages(lookup, causes)];
   return overlapping(all, ({ until }) => until - 1).map((parts) => {
     const until = lastEnd(parts);
     // What a count has shown for a while doesn't hold for an outage that outlasts it.
@@ -118,7 +118,7 @@ function runningAt(at: number, since: number, lookup: Lookup): readonly string[]
 }
 
 /** Without a known leader, members that have no problem of their own keep saying so. */
-function unanswered(lookup: Lookup, causes: readonly ProblemFinding[]): readonly Outage[] {
+function reportedOutages(lookup: Lookup, causes: readonly ProblemFinding[]): readonly Outage[] {
   const { views, habits, leaders } = lookup.history;
   const own = causes.filter(({ kind, effect }) => kind !== "unreachable" && effect === "no-vote");
   const isSlow = lastingAt(causes, lookup.end).some(({ kind }) => STALLING.has(kind));
@@ -157,7 +157,7 @@ function unanswered(lookup: Lookup, causes: readonly ProblemFinding[]): readonly
     if ((signs[index + 1]?.at ?? Infinity) < again) continue;
     const run = signs.slice(first, index + 1);
     first = index + 1;
-    const isOver = elected > lastAt + REPEAT_MS && isOverUnsaid(by, lastAt, lookup);
+    const isOver = elected > lastAt + REPEAT_MS && hasEndedUnlogged(by, lastAt, lookup);
     const from = run[0]?.at ?? 0;
     const until = Math.min(elected, found, isOver ? lastAt : Infinity);
     if (isOrdinary({ from, until }, run, causes, lookup)) continue;
@@ -170,7 +170,7 @@ function unanswered(lookup: Lookup, causes: readonly ProblemFinding[]): readonly
 }
 
 /** The member stopped complaining, or somebody has led since without a line about its election. */
-function isOverUnsaid(by: string, lastAt: number, lookup: Lookup): boolean {
+function hasEndedUnlogged(by: string, lastAt: number, lookup: Lookup): boolean {
   // Among warnings, no win shows.
   const later = lastAt + (lookup.history.isInconclusive ? RETRY_MS : REPEAT_MS);
   return (

@@ -25,7 +25,7 @@ export function findStated(lookup: Lookup): readonly ProblemFinding[] {
 function isRoutine(condition: Condition, lookup: Lookup): boolean {
   const { kind, member = "", from, until, lastAt, basis, lines } = condition;
   const { leaders, coverage } = lookup.history;
-  if (kind === "removed") return hasLeftAsTold(condition, lookup);
+  if (kind === "removed") return isOrderlyRemoval(condition, lookup);
   if (lines.some(({ sign }) => sign.isFatal || sign.isLasting)) return false;
   const telling = lines.filter(({ sign }) => sign.basis !== "supporting");
   // A new leader finds out by a rejected append where a follower's log ends. Both may log that.
@@ -71,7 +71,7 @@ function isRoutine(condition: Condition, lookup: Lookup): boolean {
 }
 
 /** The others have removed it, and it has exited for good. */
-function hasLeftAsTold({ member, from, lastAt, lines }: Condition, lookup: Lookup): boolean {
+function isOrderlyRemoval({ member, from, lastAt, lines }: Condition, lookup: Lookup): boolean {
   const { events, coverage } = lookup.history;
   const removal = events.findLast(
     (each) => each.type === "removed" && each.member.name === member && each.at < from + NOTICE_MS,

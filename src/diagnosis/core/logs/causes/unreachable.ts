@@ -34,11 +34,11 @@ export function findUnreachable(lookup: Lookup): readonly ProblemFinding[] {
 }
 
 function downtimes(lookup: Lookup): readonly Absence[] {
-  const farewells = [...lookup.signs("sealed"), ...lookup.signs("unreachable")]
+  const shutdownSigns = [...lookup.signs("sealed"), ...lookup.signs("unreachable")]
     .filter(({ peer }) => peer === undefined)
     .toSorted((a, b) => a.at - b.at);
   return lookup.history.members.flatMap(({ name: member }) => {
-    const own = farewells.filter(({ by }) => by === member);
+    const own = shutdownSigns.filter(({ by }) => by === member);
     return lookup.downtimesOf(member).flatMap(({ at: from, until, how }, place, all) => {
       if (from > lookup.end) return [];
       // A leader that is told to stop counts as down only once it has stepped down.

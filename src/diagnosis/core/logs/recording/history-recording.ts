@@ -20,12 +20,12 @@ import { notesFor } from "../read/unread-lines.ts";
 
 const PART_LINES = 250;
 
-export function recordingText(history: LogHistory, logs: ReadLogs, told?: Told): string {
+export function recordingText(history: LogHistory, logs: ReadLogs, told?: CarriedAnswer): string {
   return [...recordingParts(history, logs, told)].join("");
 }
 
 /** The answer that a recording carries. It may be about more groups than the one that is drawn. */
-interface Told {
+interface CarriedAnswer {
   readonly status?: ReportedHealth;
   readonly problems?: readonly Problem[];
   /** It will be opened without its logs, and names files without their folders. */
@@ -36,7 +36,7 @@ interface Told {
 export function* recordingParts(
   history: LogHistory,
   logs: ReadLogs,
-  { status, problems = diagnosisOf(history).problems, isShared }: Told = {},
+  { status, problems = diagnosisOf(history).problems, isShared }: CarriedAnswer = {},
 ): Generator<string> {
   const names = isShared && shortNames([...logs.begins.keys()]);
   const kind = `${logs.systems.join(" and ")} logs`;

@@ -44,7 +44,7 @@ export interface LossContext {
 }
 
 /** Something happened to `culprit`, if there are lines for it. */
-export function befell(
+export function causeBy(
   culprit: LogMember,
   cause: CauseKind,
   basis: Basis,
@@ -71,7 +71,7 @@ function soonAfter({ leader, at, index }: LossContext, ms: number): number {
 }
 
 /** What lines say became of the leader. Minor problems of one that `ledOn` are not the cause. */
-export function fateOf(loss: LossContext, ledOn: boolean): Cause | undefined {
+export function leaderFate(loss: LossContext, ledOn: boolean): Cause | undefined {
   const { leader, from, at, index } = loss;
   const next = index.next(leader, at)?.at ?? at;
   if (!index.hasEvents(Math.min(from, at), next + QUIET_MS)) return undefined;
@@ -111,13 +111,13 @@ function removed(
 ): Cause | undefined {
   const changes = loss.index.events(member, "membership", from, loss.at);
   const lines = changes.slice(changes.findLastIndex(({ fact }) => fact.type === "added") + 1);
-  return befell(member, "removed", "stated", `${what} removed from the cluster`, lines);
+  return causeBy(member, "removed", "stated", `${what} removed from the cluster`, lines);
 }
 
 function left(loss: LossContext): Cause | undefined {
   const { leader, from, at, index } = loss;
   const said = (topic: "shutdown" | "sealed", what: string): Cause | undefined =>
-    befell(leader, "shutdown", "stated", what, index.events(leader, topic, from, at));
+    causeBy(leader, "shutdown", "stated", what, index.events(leader, topic, from, at));
   const isBack = index.events(leader, "started", justAfter(from), at).length > 0;
   // A leader that starts the election itself, without a restart, has not finished shutting down.
   if (loss.candidates[0] === leader && !isBack && steppedDown(loss)) return undefined;
@@ -138,7 +138,7 @@ function stopped({ leader, from, at, index, starts, history }: LossContext): Cau
     const successor = index.last(leader, at)?.fact.leader;
     if (ranOn || (successor !== undefined && !leader.names.includes(successor))) return undefined;
     const detail = "it closed or refused connections";
-    return befell(leader, "stopped", "inferred", "stopped", closed, detail);
+    return causeBy(leader, "stopped", "inferred", "stopped", closed, detail);
   }
   // If its log continues without a start, the process was still running.
   if (start === undefined || next.at < start.until - STARTING_MS) return undefined;
@@ -155,7 +155,7 @@ function stopped({ leader, from, at, index, starts, history }: LossContext): Cau
   const then = isLate ? ", when it first names the new leader" : "";
   const detail = `it started again at ${time}${then}`;
   const basis = closed.length > 0 || (next.at <= at && !isLate) ? "stated" : "inferred";
-  return befell(leader, "stopped", basis, "stopped", [last, ...evidence], detail);
+  return causeBy(leader, "stopped", basis, "stopped", [last, ...evidence], detail);
 }
 
 /** Each explains those after it. */
@@ -180,7 +180,7 @@ function stalled({ leader, from, at, index }: LossContext): Cause | undefined {
   const what = ms > 0 ? `${how} for ${(ms / 1_000).toFixed(1)} s` : how;
   // If the stall outlasted the start of the election, the leader can't have sent heartbeats.
   const outlasts = lines.some((line) => line.at >= at && msOf(line) >= CLOCK_ERROR_MS);
-  return befell(leader, kind.cause, outlasts ? "stated" : "hinted", what, lines);
+  return causeBy(leader, kind.cause, outlasts ? "stated" : "hinted", what, lines);
 }
 
 const STEPPED_DOWN = "lost contact with the majority and stepped down";
@@ -189,13 +189,13 @@ const STEPPED_DOWN = "lost contact with the majority and stepped down";
 function steppedDown(loss: LossContext): Cause | undefined {
   const { leader, from, at, index } = loss;
   const alone = index.events(leader, "lost-majority", from, soonAfter(loss, 2 * CLOCK_ERROR_MS));
-  if (alone.length > 0) return befell(leader, "lost-majority", "stated", STEPPED_DOWN, alone);
+  if (alone.length > 0) return causeBy(leader, "lost-majority", "stated", STEPPED_DOWN, alone);
   const lines = index.events(leader, "resigned", from, at);
-  return befell(leader, "resigned", "stated", "gave up the lead", lines);
+  return causeBy(leader, "resigned", "stated", "gave up the lead", lines);
 }
 
 /** Nobody won and the leader stayed, so the trouble is the candidate's. */
-export function lonely(candidate: LogMember, loss: LossContext): Cause | undefined {
+export function candidateCutOff(candidate: LogMember, loss: LossContext): Cause | undefined {
   const { leader, at, index, history } = loss;
   const near = [at - NOTICED_MS, at + NOTICED_MS] as const;
   const links = during(history.links, ...near).filter(isSilent);
@@ -214,12 +214,14 @@ export function lonely(candidate: LogMember, loss: LossContext): Cause | undefin
     history.habits.complainsEveryMs !== undefined &&
     history.ends.has(leader) &&
     index.own(leader, at - NOTICED_MS, at + SETTLE_MS).length === 0;
-  const cut = mayBeFrozen ? undefined : befell(candidate, "lost-contact", basis, what, ends.flat());
+  const cut = mayBeFrozen
+    ? undefined
+    : causeBy(candidate, "lost-contact", basis, what, ends.flat());
   const gaveUp =
     cut?.basis === "inferred" ? index.events(candidate, "lost-majority", at - NOTICED_MS, at) : [];
   const unaware = removed(candidate, "did not know that it had been", 0, loss);
   return (
-    unaware ?? befell(candidate, "lost-majority", "hinted", `had ${STEPPED_DOWN}`, gaveUp) ?? cut
+    unaware ?? causeBy(candidate, "lost-majority", "hinted", `had ${STEPPED_DOWN}`, gaveUp) ?? cut
   );
 }
 
@@ -253,10 +255,10 @@ export function circumstance(loss: LossContext): Cause | undefined {
   const slow = index
     .events(leader, "slow-apply", from, at + REPEAT_MS)
     .filter((line) => line.at - (line.fact.forMs ?? 0) <= at);
-  if (slow[0]) return befell(leader, "slow-apply", "hinted", "was slow to apply entries", slow);
+  if (slow[0]) return causeBy(leader, "slow-apply", "hinted", "was slow to apply entries", slow);
   const { member, evidence = [] } =
     between(events, from, at).find(({ type }) => type === "added") ?? {};
-  if (member) return befell(member, "added", "hinted", "was added to the cluster", evidence);
+  if (member) return causeBy(member, "added", "hinted", "was added to the cluster", evidence);
   const jump = clockJumps.find(
     (each) => [leader, ...candidates].includes(each.member) && each.at >= from && each.at <= at,
   );
@@ -267,7 +269,7 @@ export function circumstance(loss: LossContext): Cause | undefined {
 }
 
 /** The leader was running and received the vote request, so only its heartbeats were lost. */
-export function unheard({ leader, at, index }: LossContext): Cause | undefined {
+export function heartbeatsLost({ leader, at, index }: LossContext): Cause | undefined {
   const evidence = index
     .own(leader, at, at + CLOCK_ERROR_MS)
     .filter(({ fact }) => ["was-requested", "outdated", "voted"].includes(fact.type));
@@ -286,7 +288,7 @@ export function fellSilent({ leader, at, index, history }: LossContext): Cause |
   const last = index.last(leader, at);
   if (end >= at || last === undefined || hadGivenUp(leader, at, index)) return undefined;
   const detail = `its log ends at ${timeOfDay(end, last.time)}`;
-  return befell(leader, "unreachable", "inferred", "stopped or was cut off", [last], detail);
+  return causeBy(leader, "unreachable", "inferred", "stopped or was cut off", [last], detail);
 }
 
 /** Rule 2: by its last word it no longer led, and a follower has nothing to log. */

@@ -70,7 +70,7 @@ export function addReasons(indexed: IndexedHistory, findings: readonly ProblemFi
   elections.forEach((election, place) => {
     const { at, winner, candidates } = election;
     const turn: Turn = { election, before: lost[place] };
-    const cause = allStarted(turn, sources) ?? causeOf(turn, previous, sources);
+    const cause = clusterStarted(turn, sources) ?? causeOf(turn, previous, sources);
     turn.cause = cause;
     // A member with a problem asks in vain; a leader with one is replaced.
     const reason = cause
@@ -124,7 +124,7 @@ function causeOf(turn: Turn, previous: Turn | undefined, sources: Sources): Caus
   if (failed?.cause && !wasAlone && at - failed.election.at < RETRY_MS) {
     // Why another member stood in vain is not why the leader has stepped down since.
     const hasEndedSince = failed.election.at < until && until <= at;
-    const deposed = culprit !== leader && hasEndedSince && outranked(before, sources);
+    const deposed = culprit !== leader && hasEndedSince && sawNewerTerm(before, sources);
     if (deposed) return deposed;
     // Candidates try again at once. A follower that names no leader may have had one meanwhile.
     const mayHaveWon = !history.habits.namesLeader && history.ends.size < history.members.length;
@@ -135,20 +135,22 @@ function causeOf(turn: Turn, previous: Turn | undefined, sources: Sources): Caus
   const from = Math.max(before.from, Math.min(at, latestEnd(before) ?? until) - NOTICED_MS);
   // With times in whole seconds, a voter's line may seem to come before the candidate's own.
   const own = candidates.flatMap(
-    (one) => index.find(one, at, at + CLOCK_ERROR_MS - 1, stands)?.at ?? [],
+    (one) => index.find(one, at, at + CLOCK_ERROR_MS - 1, isCandidacy)?.at ?? [],
   );
   const stoodAt = own.length > 0 ? Math.min(...own) : at;
   const loss: LossContext = { leader, from, at: stoodAt, candidates, index, history, starts };
   const next = index.next(leader, at);
   const livesOn = next ? next.at <= until && next.at < (end?.latest ?? until) : until === Infinity;
   const ledOn = livesOn && winner === undefined && until > at && first !== leader;
-  const fate = causes.fateOf(loss, ledOn);
-  if (fate !== undefined || ledOn) return fate ?? (first && causes.lonely(first, loss));
+  const fate = causes.leaderFate(loss, ledOn);
+  if (fate !== undefined || ledOn) return fate ?? (first && causes.candidateCutOff(first, loss));
   const back =
     returnedMeanwhile(election, before, loss, sources) ??
-    (wasAlone && failed ? returned(failed.election, loss, sources) : disturbed(loss, sources));
+    (wasAlone && failed
+      ? returned(failed.election, loss, sources)
+      : deposedAfterRefusal(loss, sources));
   // A leader that starts the next election itself was not lost.
-  if (back !== undefined || first === leader) return back ?? outranked(before, sources);
+  if (back !== undefined || first === leader) return back ?? sawNewerTerm(before, sources);
   const wonAt = lookup.nextWin(at);
   const isConfirmed =
     (wonAt - at < RETRY_MS && lookup.leadershipsBefore(wonAt).at(-1)?.leader !== leader) ||
@@ -159,14 +161,14 @@ function causeOf(turn: Turn, previous: Turn | undefined, sources: Sources): Caus
   return (
     causes.unreachable(loss, isConfirmed) ??
     causes.circumstance(loss) ??
-    causes.unheard(loss) ??
+    causes.heartbeatsLost(loss) ??
     disconnected(loss, sources) ??
-    outranked(before, sources) ??
+    sawNewerTerm(before, sources) ??
     (isConfirmed && !isHeardAgain() ? causes.fellSilent(loss) : undefined)
   );
 }
 
-function stands({ fact }: TimedFact): boolean {
+function isCandidacy({ fact }: TimedFact): boolean {
   return fact.role === "candidate" || fact.role === "pre-candidate";
 }
 
@@ -188,11 +190,11 @@ function returned(
   const sender = said.find(({ fact }) => fact.type === "outdated")?.fact.other;
   const member = sender === undefined ? candidates[0] : members.named(sender);
   const what = rejoined(leader, term);
-  if (said.length > 0) return member && causes.befell(member, "returned", "stated", what, said);
+  if (said.length > 0) return member && causes.causeBy(member, "returned", "stated", what, said);
   // Without such a line it must be the leader itself that starts the next election.
-  if (!member || !index.find(leader, at, at + 1, stands)) return undefined;
-  const tries = index.own(member, at - NOTICED_MS, at).filter(stands);
-  return causes.befell(member, "returned", "inferred", what, tries);
+  if (!member || !index.find(leader, at, at + 1, isCandidacy)) return undefined;
+  const tries = index.own(member, at - NOTICED_MS, at).filter(isCandidacy);
+  return causes.causeBy(member, "returned", "inferred", what, tries);
 }
 
 /**
@@ -210,14 +212,14 @@ function returnedMeanwhile(
   if (line === undefined || line.at < at) return undefined;
   if (members.named(line.fact.other ?? "") !== first) return undefined;
   const wonAt = lookup.nextWin(at);
-  const winnerStoodAt = index.find(winner, at, wonAt, stands)?.at ?? wonAt;
+  const winnerStoodAt = index.find(winner, at, wonAt, isCandidacy)?.at ?? wonAt;
   if (winnerStoodAt - line.at <= AT_ONCE_MS) return undefined;
-  if (causes.lonely(first, loss)?.cause !== "lost-contact") return undefined;
-  return causes.befell(first, "returned", "stated", rejoined(loss.leader, term), [line]);
+  if (causes.candidateCutOff(first, loss)?.cause !== "lost-contact") return undefined;
+  return causes.causeBy(first, "returned", "stated", rejoined(loss.leader, term), [line]);
 }
 
 /** The leader refused a member its vote, and then heard of that member's higher term. */
-function disturbed(
+function deposedAfterRefusal(
   { leader, from, at, index }: LossContext,
   { members }: Sources,
 ): Cause | undefined {
@@ -229,13 +231,13 @@ function disturbed(
     const culprit = members.named(fact.other);
     const refusal = refusals.get(culprit);
     const what = rejoined(leader);
-    if (refusal) return causes.befell(culprit, "returned", "inferred", what, [refusal, line]);
+    if (refusal) return causes.causeBy(culprit, "returned", "inferred", what, [refusal, line]);
   }
   return undefined;
 }
 
 /** It has no culprit: the member with the newer term may only have followed another leader. */
-function outranked(before: LogLeadership, { history }: Sources): Cause | undefined {
+function sawNewerTerm(before: LogLeadership, { history }: Sources): Cause | undefined {
   const said = newerTermOf(before, history);
   return said && { cause: "newer-term", what: said.clause, basis: "stated", evidence: [said.line] };
 }
@@ -271,7 +273,7 @@ function disconnected(
 }
 
 /** The cluster started, or a majority that included the leader restarted. */
-function allStarted({ election, before }: Turn, sources: Sources): Cause | undefined {
+function clusterStarted({ election, before }: Turn, sources: Sources): Cause | undefined {
   const { at, candidates } = election;
   const { starts, index, history } = sources;
   const recent = during(starts, Math.max(before?.from ?? -Infinity, at - REPEAT_MS), at + 1).filter(
@@ -281,8 +283,8 @@ function allStarted({ election, before }: Turn, sources: Sources): Cause | undef
   const stoodFirst = (one: LogMember): boolean => {
     const own = index.own(one, at, at + 1);
     return (
-      own.some(stands) &&
-      own.findLastIndex(stands) < own.findIndex(({ fact }) => fact.type === "started")
+      own.some(isCandidacy) &&
+      own.findLastIndex(isCandidacy) < own.findIndex(({ fact }) => fact.type === "started")
     );
   };
   if (recent.length === 0 || candidates.some(stoodFirst)) return undefined;

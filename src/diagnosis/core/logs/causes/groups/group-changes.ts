@@ -110,11 +110,11 @@ export class GroupLeaders {
       for (; next < events.length; next++) {
         const event = events[next];
         if (event === undefined || event[0] > timed.at) break;
-        this.#befall(event);
+        this.#applyServerEvent(event);
       }
       this.#add(timed, known.members);
     }
-    for (const event of events.slice(next)) this.#befall(event);
+    for (const event of events.slice(next)) this.#applyServerEvent(event);
     this.#end();
     this.changes.sort((a, b) => a.at - b.at);
   }
@@ -123,7 +123,7 @@ export class GroupLeaders {
     return entryOf(this.servers, name, () => new Server());
   }
 
-  #befall([at, type, name]: ServerEvent): void {
+  #applyServerEvent([at, type, name]: ServerEvent): void {
     const server = this.#server(name);
     if (type === "returns") {
       server.returnedAt = at;
@@ -150,11 +150,11 @@ export class GroupLeaders {
     else if (fact.type === "follows" && fact.leader !== undefined)
       this.#follow(group, timed, named(fact.leader).name);
     else if (fact.trouble === "lost-majority") {
-      if (!this.#outlives(group, timed)) this.#complain(group, timed);
+      if (!this.#leaderRemains(group, timed)) this.#complain(group, timed);
     } else if (fact.type === "role" || fact.type === "follows") {
       // A pre-vote deposes nobody.
       const isNewer = fact.role === "candidate" && (timed.term ?? 0) > (group.term ?? 0);
-      const isLost = (isNewer || fact.type === "follows") && !this.#outlives(group, timed);
+      const isLost = (isNewer || fact.type === "follows") && !this.#leaderRemains(group, timed);
       if (group.last?.state === "led" && (leads || isLost))
         this.#set(group, { at, state: "unknown" });
       if (fact.type === "role" && fact.role !== "follower") this.#try(group, timed, fact.role);
@@ -199,7 +199,7 @@ export class GroupLeaders {
   }
 
   /** As in rule 10, a leader's own log outranks what another server says that it has lost. */
-  #outlives({ last, deposed }: GroupState, { owner, at }: TimedFact): boolean {
+  #leaderRemains({ last, deposed }: GroupState, { owner, at }: TimedFact): boolean {
     const { leader, at: since = at } = last ?? {};
     if (leader === undefined || leader === owner.name) return false;
     // It tells of the end of its own leadership.
@@ -214,7 +214,7 @@ export class GroupLeaders {
   }
 
   #try(group: GroupState, timed: TimedFact, role: string): void {
-    if (this.#outlives(group, timed)) return;
+    if (this.#leaderRemains(group, timed)) return;
     const { at, owner } = timed;
     const key = `${role} ${owner.name}`;
     const before = group.tries?.get(key);

@@ -105,7 +105,7 @@ function stallsIn(changes: readonly GroupChange[]): readonly Stall[] {
 }
 
 /** Fewer groups that change their leader together say nothing about a server. */
-const TELLING_GROUPS = 3;
+const LEAST_LOST_GROUPS = 3;
 
 /**
  * A server that loses most of its groups without a word has probably stopped. Unless it
@@ -134,7 +134,7 @@ export function silentServers(
     const stalledAt = stalls[firstFrom(stalls, from - STARTING_MS)]?.at ?? Infinity;
     if (!logsStepDown && stalledAt > Math.min(until, from + 2 * NOTICED_MS)) return [];
     const isGap = lookup.history.uncovered.some((gap) => gap.from <= from && from < gap.to);
-    if (!isSilent || isKnown || isGap || lost < TELLING_GROUPS || 2 * lost <= led) return [];
+    if (!isSilent || isKnown || isGap || lost < LEAST_LOST_GROUPS || 2 * lost <= led) return [];
     const about = { members: [server], from, until: unlessLasting(until), began: changeBy(from) };
     const how = { confidence: "probable", detail: "stopped", effect: "no-vote" } as const;
     return [{ kind: "unreachable", ...about, ...how, count: lost, evidence: [] }];
