@@ -1,4 +1,6 @@
-/** What the side panel shows of logs. It needs their parsers, so it is loaded with them. */
+/**
+ * The side panel's components for logs. They need the log parsers, so they are loaded on demand.
+ */
 import { lazyParts } from "../../app/ui/lazy-part.tsx";
 
 const part = lazyParts(() => import("./panel/index.ts"));

@@ -1,22 +1,22 @@
-/** Reads a log file's lines by their numbers. Of its text only a few blocks stay in memory. */
+/** Reads a log file's lines by their numbers, and keeps only a few blocks of text in memory. */
 import type { LogLine, ReadLines } from "./opened-logs.ts";
 
 /** The offset of every block of this many lines is remembered. */
 const BLOCK_LINES = 256;
 const COUNTED_BYTES = 4_000_000;
-/** A file without line ends is one line: the rest of it is not read. */
+/** The most bytes read at once, since a file without line ends is one huge line. */
 const READ_BYTES = 16_000_000;
 const CACHED_BLOCKS = 64;
 const LINE_END = /\r\n|\n|\r/;
 const LF = 10;
 const CR = 13;
 
-/** The most bytes of a line end, including the context that identifies it. */
+/** The longest separator between two JSON objects, including the context needed to recognise it. */
 const LINE_END_BYTES = 10_000;
 
 /**
- * Each file is counted when the first of its lines is wanted. `objectFiles`: those in which JSON
- * objects share a line and count as lines, with what ends one.
+ * Returns a function that reads lines from these files. A file is indexed on first use. In
+ * `objectFiles`, each JSON object counts as a line, and the pattern matches the end of one.
  */
 export function readerOf(
   files: readonly { readonly name: string; readonly data: Blob }[],
@@ -31,13 +31,13 @@ export function readerOf(
 export class LineFile {
   readonly #data: Blob;
   readonly #objectEnd: RegExp | undefined;
-  /** The offset of each block. */
+  /** The byte offset at which each block of lines begins. */
   readonly #offsets = [0];
   readonly #blocks = new Map<number, Promise<readonly string[]>>();
   #lines = 0;
   #counted: Promise<void> | undefined;
 
-  /** `data`: a text in UTF-8. */
+  /** `data` must be text in UTF-8. */
   constructor(data: Blob, objectEnd?: RegExp) {
     this.#data = data;
     this.#objectEnd = objectEnd;
@@ -59,7 +59,7 @@ export class LineFile {
     });
   }
 
-  /** The lines of those blocks; the last one or two are cached. */
+  /** The lines of the blocks `first` to `last`. Reads of one or two blocks use the cache. */
   async #textsOf(first: number, last: number): Promise<readonly string[]> {
     if (last - first > 1) return this.#read(first, last);
     const blocks = [this.#block(first), ...(last > first ? [this.#block(last)] : [])];
@@ -103,7 +103,8 @@ export class LineFile {
         await this.#data.slice(from, from + COUNTED_BYTES).arrayBuffer(),
       );
       if (before !== CR && !bytes.includes(CR)) {
-        // Faster than byte by byte.
+        // Without carriage returns, `indexOf` finds the line ends faster than a loop over the
+        // bytes.
         for (let at = bytes.indexOf(LF); at >= 0; at = bytes.indexOf(LF, at + 1))
           end(from + at + 1);
         continue;
@@ -119,7 +120,7 @@ export class LineFile {
   }
 }
 
-/** Where each line begins after the first, in bytes, where objects count as lines. */
+/** Yields the byte offset after each line end, for a file in which JSON objects count as lines. */
 async function* lineEndsIn(data: Blob, objectEnd: RegExp): AsyncGenerator<number> {
   // In this encoding each byte is one character.
   const decoder = new TextDecoder("latin1");

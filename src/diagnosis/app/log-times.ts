@@ -1,24 +1,26 @@
-/** The times of opened logs, on the page's clock. A live page doesn't load this. */
+/**
+ * Converts between the times in opened logs and the page's clock. A live page doesn't load this.
+ */
 import { type Instant, instant } from "../../core/base/index.ts";
 import type { LogHistory, MemberGap } from "../core/logs/index.ts";
 import type { ReadHistory } from "./opened-logs.ts";
 
-/** The page's instant of a corrected time: a history begins with its first fact. */
+/** Converts a corrected log time to the page's clock, which starts at the history's first fact. */
 export function instantIn({ facts }: LogHistory, at: number): Instant {
   return instant(at - (facts[0]?.at ?? 0));
 }
 
-/** The reverse. A recording rounds its times, so an instant stands for a whole millisecond. */
+/** The reverse of `instantIn`. Recordings round their times, so it gives the millisecond's end. */
 export function timeIn({ facts }: LogHistory, at: Instant): number {
   return at + (facts[0]?.at ?? 0) + 0.999;
 }
 
-/** The gaps of a history, on the page's clock. */
+/** The periods that a member's log doesn't cover, on the page's clock. */
 interface LogGap {
   readonly member: string;
   readonly why: MemberGap["why"];
   readonly parts: readonly { readonly begin: Instant; readonly end: Instant }[];
-  /** The members whose logs tell of it meanwhile. */
+  /** The other members whose logs mention this member during the gap. */
   readonly others: readonly string[];
 }
 

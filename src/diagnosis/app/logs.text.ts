@@ -20,7 +20,9 @@ export const logsText = {
     `${formatCount(count, "line")}${isCut ? "; only the first matches in each log" : ""}`,
   searching: (lines: number) => `Searching… ${formatCount(lines, "line")} so far`,
   none: "No matching lines.",
-  /** `isObject`: its lines are JSON objects that follow each other without line ends. */
+  /**
+   * `isObject`: the file is a sequence of JSON objects without line ends, so objects are counted.
+   */
   place: (file: string, line: number, isObject = false) =>
     `${file}, ${isObject ? "object" : "line"} ${formatNumber(line)}`,
   copy: "Copy the line",

@@ -1,4 +1,4 @@
-/** The report of `raftglass history --markdown`, of what is open. Loaded when it is asked for. */
+/** Writes the report of `raftglass history --markdown` for the open source. Loaded on demand. */
 import { LOG_LINE_REDACTION } from "../../app/share/log-lines.ts";
 import { rewriteJson } from "../../core/base/index.ts";
 import {

@@ -4,7 +4,7 @@ import type { AppState } from "../../app/store/app-store.ts";
 import type { LogsAnswer, SessionLogs } from "../../app/store/session-logs.ts";
 
 export interface LogLine {
-  /** From 1 on, as `LinePlace` counts. */
+  /** The line number, counted from 1. */
   readonly line: number;
   readonly text: string;
 }
@@ -12,11 +12,13 @@ export interface LogLine {
 /** The lines `from` to `to` of a file, named as in `LinePlace`. Fewer at the ends of the file. */
 export type ReadLines = (file: string, from: number, to: number) => Promise<readonly LogLine[]>;
 
-/** What the viewer chose: one of many Raft groups, and clocks corrected by hand. */
+/** What the user chose: one of many Raft groups, and clocks corrected by hand. */
 export interface HistoryChoice {
-  /** Absent for all groups, or where there is no view of all, for the one with most elections. */
+  /**
+   * The group to show. By default all are shown or, failing that, the one with the most elections.
+   */
   readonly group?: string | undefined;
-  /** How far each member's clock was ahead, in milliseconds, by its name. */
+  /** How far each member's clock was ahead, in milliseconds, by member name. */
   readonly clocks?: ReadonlyMap<string, number> | undefined;
 }
 
@@ -35,7 +37,7 @@ export interface OpenedLogs extends ReadHistory, Omit<SessionLogs, keyof ReadHis
   readonly reopen: (choice: HistoryChoice) => Promise<void>;
 }
 
-/** A session's logs always come from `withViewerParts`, but the store knows only those parts. */
+/** Recovers the full type of a session's logs. This is safe: `withViewerParts` makes them all. */
 export function asOpened(logs: SessionLogs): OpenedLogs {
   return logs as OpenedLogs;
 }

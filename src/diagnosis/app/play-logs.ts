@@ -1,4 +1,4 @@
-/** Makes logs that have been read the page's source. */
+/** Shows logs that have been read, as the page's source. */
 import { displayText, instant } from "../../core/base/index.ts";
 import type { FileOpenerDeps } from "../../app/files/open/index.ts";
 import { inputFromText } from "../../app/files/open/player.ts";
@@ -19,8 +19,8 @@ export interface OpenLogs extends LogsRead {
 }
 
 /**
- * Plays the history of logs, and again whenever the viewer chooses another group or clock. It opens
- * at the end, with the last leader; after a change of clocks it stays at the time in view.
+ * Plays the history of logs, and replays it whenever the user chooses another group or clock. It
+ * opens at the end, with the last leader. After a change of clocks it stays at the time in view.
  */
 export async function playLogs(
   { store, environment, play, isWanted }: FileOpenerDeps,
@@ -70,7 +70,7 @@ export async function playLogs(
   if (!isShown()) return reading.close();
   const stop = store.subscribe(() => {
     if (isShown()) return;
-    // Between two sources there is none for a moment.
+    // Check again a moment later, since the store briefly has no source while logs are reopened.
     queueMicrotask(() => {
       if (isShown()) return;
       stop();

@@ -1,4 +1,4 @@
-/** Log lines with their corrected times: those about Raft in one list, and any other. */
+/** Gives log lines their corrected times and writers, and lists the lines that are about Raft. */
 import { type Instant, firstIndexWhere, memoizeWeak } from "../../core/base/index.ts";
 import {
   type LinePlace,
@@ -18,7 +18,7 @@ export interface TimedLine extends LinePlace {
 }
 
 export const raftLinesOf = memoizeWeak((history: LogHistory): readonly TimedLine[] => {
-  // A line may say several things.
+  // One line may hold several facts, but is listed only once.
   const lines = new Map<string, TimedLine>();
   for (const { file, line, at, owner } of history.facts) {
     const key = `${line} ${file}`;
@@ -52,7 +52,7 @@ export class LineTimes {
     return this.#facts.keys();
   }
 
-  /** Undefined if the file does not mention Raft, because its writer is unknown then. */
+  /** The line's time and writer. Undefined if its file has no line about Raft to tell them from. */
   of(file: string, { line, text }: LogLine): TimedLine | undefined {
     const facts = this.#facts.get(file) ?? [];
     const next = firstIndexWhere(0, facts.length, (index) => (facts[index]?.line ?? 0) > line);
@@ -64,10 +64,10 @@ export class LineTimes {
   }
 }
 
-/** Instants of the timeline are exact to a microsecond. */
+/** The tolerance for comparing times, since the timeline's instants are exact to a microsecond. */
 const EXACT_MS = 0.002;
 
-/** The line behind a message or a change; if several lines imply it, the last one before it. */
+/** The line behind a message or a change of role. If none matches, the last line up to its time. */
 export function lineOf(history: LogHistory, shown: ShownFact): TimedLine | undefined {
   const lines = raftLinesOf(history);
   const named = (name: string): string | undefined =>

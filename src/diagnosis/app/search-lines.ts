@@ -6,11 +6,11 @@ export interface SearchProgress {
   readonly lines: readonly TimedLine[];
   readonly searched: number;
   readonly isDone: boolean;
-  /** A log has more such lines than are listed. */
+  /** Some log has more matches than are listed. */
   readonly isCut: boolean;
 }
 
-/** From each file. */
+/** The most matches that are listed from each file. */
 const FOUND_LIMIT = 1_000;
 const PART_LINES = 10_000;
 
@@ -24,7 +24,7 @@ export async function* searchLines(
   let isCut = false;
   let searched = 0;
   const progress = (isDone: boolean): SearchProgress => {
-    // Lines of one time stay in their order.
+    // The sort is stable, so lines with the same time keep their order.
     return { lines: found.toSorted((a, b) => a.at - b.at), searched, isDone, isCut };
   };
   for (const file of times.files) {

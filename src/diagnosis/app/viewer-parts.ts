@@ -1,4 +1,6 @@
-/** Adds to opened logs what the viewer's cards, lists and timeline ask of them. */
+/**
+ * Extends opened logs with the data and functions that the viewer's cards, lists and timeline need.
+ */
 import { historyEnd, isUndated } from "../core/logs/index.ts";
 import type { SessionLogs } from "../../app/store/session-logs.ts";
 import { instantIn, logGapsOf } from "./log-times.ts";

@@ -1,4 +1,6 @@
-/** A cell with a count of Raft groups, and a square for each; of many groups, a bar. */
+/**
+ * A table cell with a count of Raft groups. It draws a square for each, or a bar if there are many.
+ */
 import type { CSSProperties } from "react";
 import { displayText, groupBy } from "../../../core/base/index.ts";
 import type { GroupChange } from "../../core/logs/index.ts";
@@ -10,7 +12,7 @@ const MOST_SQUARES = 100;
 const COLUMNS = 16;
 const LOOKS = ["kept", "moved", "none", "unknown"] as const;
 
-/** `moves`: the groups that were taken over. `most`: the largest count of any cell. */
+/** `moves` has the groups that changed their leader. `most` is the largest count in any cell. */
 export function GroupMarks(props: {
   changes: readonly GroupChange[];
   moves: ReadonlyMap<string, string> | undefined;

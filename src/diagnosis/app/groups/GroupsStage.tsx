@@ -1,4 +1,7 @@
-/** In place of the graph: who leads how many Raft groups, before the latest problem and now. */
+/**
+ * A table, shown instead of the graph, of how many Raft groups each server leads now and led before
+ * the latest problem.
+ */
 import { useId, useMemo, useRef } from "react";
 import { type Instant, compareNames, displayText } from "../../../core/base/index.ts";
 import { memberState, problemsByMember } from "../../../core/problems/index.ts";
@@ -163,7 +166,7 @@ function LegendEntry({ look, label }: { look: string; label: string }) {
   );
 }
 
-/** The groups that have another leader than before, with the former one. */
+/** Maps each group whose leader has changed to its former leader. */
 function movesOf(before: GroupTally | undefined, after: GroupTally): ReadonlyMap<string, string> {
   const leaders = new Map([...after.led.values()].flat().map((each) => [each.group, each.leader]));
   const moves = new Map<string, string>();

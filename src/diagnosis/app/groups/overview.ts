@@ -1,4 +1,6 @@
-/** What the header and the timeline say of all Raft groups, in place of one group's leader. */
+/**
+ * Sums up all Raft groups for the header and the timeline, instead of showing one group's leader.
+ */
 import { groupsStatusOf } from "../../core/answer/index.ts";
 import { displayText, memoizeWeak } from "../../../core/base/index.ts";
 import {

@@ -6,15 +6,15 @@ import { instantIn } from "../log-times.ts";
 import { groupsText } from "./groups.text.ts";
 
 const text = groupsText.timeline;
-/** Changes that follow each other more closely share a bar, which has no count. */
+/** Neighbouring bars narrower than this are merged into one bar without a count. */
 const LEAST_PX = 24;
-/** A longer word does not fit beside the band. */
+/** The longest label that fits beside the timeline's band. */
 const LABEL_LETTERS = 10;
 
-/** The others may notice a failure this much after the last line of the server that failed. */
+/** How long the other servers may take to notice a failure, after the failed server's last line. */
 const NOTICED_MS = 5_000;
 
-/** What is so from `at` on. Without a type, nothing is drawn. */
+/** A count of groups that holds from `at` until the next step. Without a type, nothing is drawn. */
 interface CountStep {
   readonly at: number;
   readonly type: "leader" | "leaderless" | undefined;
@@ -62,8 +62,9 @@ export function timelineGroupsOf(history: LogHistory, groups: AllGroups): Timeli
 }
 
 /**
- * Tells a group that has lost its leader from one that may have been deleted, or whose leader may
- * be in a log that we lack: a server complains of it, or its leader has failed.
+ * Returns a test of whether a group without a known leader has really lost it: a server complains
+ * about the group, or its leader has failed. Otherwise the group may have been deleted, or its
+ * leader may be in a missing log.
  */
 function lossTest({ members }: LogHistory, { problems }: AllGroups): (of: GroupChange) => boolean {
   const isWhole = members.every(({ files }) => files.length > 0);
@@ -94,7 +95,7 @@ function barsOf(
     const x0 = Math.max(left, placeOf(index), bars.at(-1)?.x1 ?? left);
     const x1 = placeOf(index + 1);
     if (type === undefined) continue;
-    // However short, a time without a leader is seen.
+    // A time without a leader is at least two pixels wide, so that it is always visible.
     const end = type === "leader" ? x1 : Math.min(right, Math.max(x1, placeOf(index) + 2));
     if (end <= x0) continue;
     const last = bars.at(-1);

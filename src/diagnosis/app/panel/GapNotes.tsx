@@ -15,7 +15,7 @@ export function GapNotes({ logs }: { logs: OpenedLogs }) {
   const vague = gaps.filter(({ why }) => why === "seconds").map(({ member }) => member);
   const notes = gaps.map((gap) => {
     const { why, parts } = gap;
-    // One sentence for all of them.
+    // All members that log in whole seconds share one note.
     if (why === "seconds" && gap.member !== vague[0]) return null;
     const writers = why === "no log" && possibleWriters(logs.history).get(gap.member);
     const member = why === "seconds" ? listOf(vague) : gap.member;

@@ -18,7 +18,7 @@ import { chooseLine, isSameLine } from "./line-choice.ts";
 import { useMessages } from "./use-messages.ts";
 
 const EVERY_MS = 200;
-/** Instants of the timeline are exact to a microsecond. */
+/** The tolerance for comparing times, since the timeline's instants are exact to a microsecond. */
 const EXACT_MS = 0.001;
 
 export function LineList(props: {
@@ -91,12 +91,15 @@ export function LineList(props: {
   );
 }
 
-/** The name is already shown beside the message. */
+/** Removes the member's name from the start of a message, since it is shown beside it. */
 function withoutName(message = "", member: string): string {
   return message.startsWith(`${member} `) ? message.slice(member.length + 1) : message;
 }
 
-/** The chosen line while the playhead is there, else the last one up to the playhead. */
+/**
+ * The index of the line to highlight: the chosen line if the playhead is at its time, or else the
+ * last line up to the playhead.
+ */
 function useCurrentLine(lines: readonly TimedLine[], chosen: LinePlace | undefined): number {
   const now = useSampled((_view, at) => at, Object.is, EVERY_MS, viewedSession);
   const next = firstIndexWhere(

@@ -12,7 +12,7 @@ import { chooseLine } from "./line-choice.ts";
 
 const AROUND = 20;
 const MORE = 100;
-/** Longer lines are cut here, but not when they are copied. */
+/** Lines are shown up to this length. Copying gives the whole line. */
 const LENGTH = 4_000;
 
 export function LineReader({ logs, chosen }: { logs: OpenedLogs; chosen: LinePlace }) {
@@ -70,7 +70,7 @@ export function LineReader({ logs, chosen }: { logs: OpenedLogs; chosen: LinePla
   );
 }
 
-/** Called when a line is chosen. The page itself must not scroll. */
+/** Scrolls the chosen line into view, without scrolling the page itself. */
 function scrollTo(row: HTMLLIElement | null): void {
   const scroller = row?.closest(".log-text");
   if (row && scroller) scroller.scrollTop = row.offsetTop - scroller.clientHeight / 3;
@@ -84,7 +84,7 @@ interface LoadedLines {
 function useLinesAround(logs: OpenedLogs, { file, line }: LinePlace) {
   const [shown, setShown] = useState<LoadedLines>({ from: line - AROUND, to: line + AROUND });
   const [lines, setLines] = useState<readonly LogLine[]>([]);
-  // A line further away has other lines around it.
+  // If the chosen line is outside the loaded range, load the lines around it instead.
   if (line < shown.from || line > shown.to) setShown({ from: line - AROUND, to: line + AROUND });
   const { from, to } = shown;
   useEffect(() => {

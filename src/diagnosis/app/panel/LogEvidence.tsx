@@ -16,7 +16,9 @@ const WARNINGS_SHOWN = 2;
 
 type Place = Explanation["evidence"][number];
 
-/** `logs`: absent where others have them, as of a live view or a shared recording. */
+/**
+ * `logs` is undefined if the page doesn't have the files, as in a live view or a shared recording.
+ */
 export function LogEvidence({
   logs,
   explanation,
@@ -47,7 +49,7 @@ export function LogEvidence({
   );
 }
 
-/** Where no line explains it: what the members complained of at that time. */
+/** For an incident that no line explains: the warnings that the members logged at that time. */
 function Warnings({ logs, explanation }: ComponentProps<typeof LogEvidence>) {
   const actions = useActions();
   const { warnings = [], at } = explanation;
@@ -90,7 +92,7 @@ function Warnings({ logs, explanation }: ComponentProps<typeof LogEvidence>) {
   );
 }
 
-/** The log of a live view opens in a tab of its own: here it would take the view's place. */
+/** Links to a followed log's line. It opens in a new tab, so that the live view stays open. */
 function LiveLine(place: Place) {
   const address = addressOfLogLine(place.file, place.line);
   if (address === undefined) return <PlaceName {...place} />;

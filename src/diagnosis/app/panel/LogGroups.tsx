@@ -1,4 +1,4 @@
-/** The list of Raft groups: all of them are shown, or one. */
+/** The list from which the user chooses one Raft group, or all of them. */
 import { useState } from "react";
 import { displayText } from "../../../core/base/index.ts";
 import type { OpenedLogs } from "../opened-logs.ts";
@@ -7,7 +7,7 @@ import { Button, Icon, SearchField } from "../../../app/ui/controls/index.ts";
 import "./log-groups.css";
 
 const text = logsText.groups;
-/** Nobody reads a longer list; the rest can be searched. */
+/** The most groups that are listed. The rest can be found by searching. */
 const LISTED = 100;
 const SEARCHED_FROM = 10;
 

@@ -13,7 +13,7 @@ import { MemberLogs } from "./MemberLogs.tsx";
 import { chooseLine } from "./line-choice.ts";
 import "./logs.css";
 
-/** The line in the address is shown once: the viewer goes on from there. */
+/** Whether the line named in the URL has been shown. That happens only once per page load. */
 let isLinkFollowed = false;
 
 export function LogsTab() {

@@ -1,4 +1,4 @@
-/** The chosen log line, which cards and lists choose and the panel of log lines shows. */
+/** Lets cards and lists choose a log line, which the panel of log lines then shows. */
 import type { LinePlace, LogHistory } from "../../core/logs/index.ts";
 import { START, instant } from "../../../core/base/index.ts";
 import type { Evidence } from "../../../core/stream/protocol/index.ts";
@@ -6,7 +6,7 @@ import type { ShownFact } from "../../../app/store/session-logs.ts";
 import { type TimedLine, lineOf } from "../raft-lines.ts";
 import type { Actions } from "../../../app/store/index.ts";
 
-/** Opens the panel with the line that says what is shown. */
+/** Opens the log panel at the line behind a message or a change of role. */
 export function showLineOf(actions: Actions, history: LogHistory, fact: ShownFact): void {
   openLine(actions, lineOf(history, fact));
 }

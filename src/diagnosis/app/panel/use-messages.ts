@@ -4,7 +4,7 @@ import { type LinePlace, type LogHistory, unfolded, unwrap } from "../../core/lo
 import type { OpenedLogs } from "../opened-logs.ts";
 import { displayText } from "../../../core/base/index.ts";
 
-/** The messages that have been read so far, in the same order. */
+/** The message of each line, in the order of `lines`. It is undefined until it has been read. */
 export function useMessages(
   logs: OpenedLogs,
   lines: readonly LinePlace[],
@@ -36,14 +36,14 @@ export function useMessages(
 }
 
 const LENGTH = 400;
-/** How many more lines a message of that length takes in YAML. */
+/** How many continuation lines a message of `LENGTH` characters can take in YAML. */
 const FOLDED_LINES = 8;
-/** Any year will do: the time is not wanted. */
+/** `unwrap` needs a year. Any will do, because the time is not used here. */
 const YEAR = 2000;
-/** What every line has, and what carriers add. */
+/** Fields that are not worth showing: those of every line, and those that log collectors add. */
 const COMMON =
   /^(?:[A-Z_@].*|level|ts|time|timestamp|msg|message|log|stream|logger|caller|stacktrace)$/;
-/** Ids and addresses; a shorter word may mean something else. */
+/** Matches members' ids and addresses. Shorter hex strings may be something else. */
 const ID = /[\da-f]{8,16}|[\w.-]+:\d+/g;
 
 /** A line's message and values, without time, level and module. Names replace members' ids. */

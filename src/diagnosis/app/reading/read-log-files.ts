@@ -23,7 +23,7 @@ export interface PlayableHistory extends ReadHistory {
   readonly recording: string;
 }
 
-/** What all logs together say. */
+/** The result of reading all the logs. */
 export interface LogsRead extends Omit<PlayableHistory, "type"> {
   readonly type: "logs";
   /** The logs in UTF-8, named as in the history. */
@@ -33,7 +33,7 @@ export interface LogsRead extends Omit<PlayableHistory, "type"> {
 
 export interface LogFilesReading {
   readonly read: LogsRead;
-  /** The same logs with another choice. */
+  /** Builds the history again, for another Raft group or other clock offsets. */
   readonly choose: (choice: HistoryChoice) => PlayableHistory;
 }
 
@@ -78,7 +78,9 @@ export async function readLogFiles(
   return { read: { ...read, type: "logs" }, choose };
 }
 
-/** The warnings help even with a system that we don't know. */
+/**
+ * The error for logs without Raft lines. It quotes their warnings, which may still help the user.
+ */
 function refusalOf(name: string, logs: ReadLogs): InputError {
   const error = noRaftError(name, logs);
   const found = warningsOf(logs);

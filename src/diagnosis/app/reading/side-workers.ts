@@ -16,7 +16,7 @@ export function sideWorkers(script: string): Threads<SideRequest> {
       const worker = new Worker(script, { type: "module" });
       worker.addEventListener("message", ({ data }: MessageEvent<ThreadEvent>) => onEvent(data));
       worker.addEventListener("error", (event) => {
-        // Otherwise it would count as an error of the first worker.
+        // Keep the error from propagating to the worker that started this one.
         event.preventDefault();
         onEvent({ type: "lost" });
       });
@@ -25,7 +25,10 @@ export function sideWorkers(script: string): Threads<SideRequest> {
   };
 }
 
-/** The first worker must keep the text of a file that is not plain, so it reads those itself. */
+/**
+ * Reads one file in a side worker. A file that needs unpacking or decoding is left to the first
+ * worker, which must keep its text.
+ */
 export async function readAside(
   file: SideRequest,
   send: (event: ThreadEvent) => void,

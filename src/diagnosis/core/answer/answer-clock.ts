@@ -1,24 +1,24 @@
-/** Writes the times of an answer. A recording may not say when it began, nor a log its zone. */
+/** Formats the times in an answer. A recording may lack its start time, and a log its time zone. */
 import { withoutYear, writeLogTime } from "../logs/index.ts";
 
 export interface AnswerClock {
-  /** For JSON. Undefined without a time of day. */
+  /** An ISO time for JSON. Undefined if the time of day is unknown. */
   readonly iso: (at: number) => string | undefined;
-  /** “09:14:52.031”; with its day, if the source spans several. */
+  /** Formats as “09:14:52.031”, with the date if the source spans several days. */
   readonly exact: (at: number) => string;
-  /** “09:14:52”. */
+  /** Formats as “09:14:52”. */
   readonly time: (at: number) => string;
-  /** “09:18:00 UTC on 2026-03-10”. */
+  /** Formats as “09:18:00 UTC on 2026-03-10”. */
   readonly dated: (at: number) => string;
   /** “UTC”; undefined if it is not known. */
   readonly zone: string | undefined;
 }
 
 const DAY_LETTERS = "2026-03-10 ".length;
-/** The Unix times whose years have four digits. A recording may claim any. */
+/** The range of Unix times with four-digit years. A recording may claim a time outside it. */
 const YEARS = { from: -62_167_219_200_000, to: 253_402_300_800_000 };
 
-/** `start`: the Unix time of the time 0. `from` and `to`: what the source spans. */
+/** `start` is the Unix time of the source's time 0. The source lasts from `from` to `to`. */
 export function clockOf(
   start: number | undefined,
   from: number,
@@ -27,7 +27,7 @@ export function clockOf(
 ): AnswerClock {
   const hasZone = origin?.zoneAssumed !== true;
   const known = (date: string): string => (origin?.yearAssumed ? withoutYear(date) : date);
-  /** “2026-03-10 09:14:52.031”. */
+  /** Formats as “2026-03-10 09:14:52.031”. */
   const stamp = (at: number): string | undefined => {
     const time = Math.round((start ?? Number.NaN) + at);
     if (!(time >= YEARS.from && time < YEARS.to)) return undefined;

@@ -16,16 +16,16 @@ import { type AnswerMember, membersIn } from "./parts/members.ts";
 import { type AnswerStatus, endingOf, statusIn } from "./parts/status.ts";
 import { type Unexplained, unexplainedIn } from "./parts/unexplained.ts";
 
-/** Any of its texts may hold what a log or an exporter said: each form keeps that text. */
+/** Any text here may come from a log or an exporter, so each output format must make it safe. */
 export interface Answer {
   readonly status: AnswerStatus;
-  /** “etcd, 3 voters.” May be empty. */
+  /** The system and its size, such as “etcd, 3 voters.” May be empty. */
   readonly about: string;
-  /** When the source ends, so that old logs don't sound live. */
+  /** A sentence that says when the source ends, so that old logs don't sound live. */
   readonly ending: string;
-  /** The same without “5 s later”, for where other times stand between it and the headline. */
+  /** `ending` without “5 s later”, for use where it doesn't directly follow the headline. */
   readonly plainEnding: string;
-  /** Those that last come first. Members go by their names. */
+  /** Ongoing problems come first. Members are given by name. */
   readonly problems: readonly Problem[];
   readonly unexplained: Unexplained | undefined;
   readonly members: readonly AnswerMember[];
@@ -34,12 +34,12 @@ export interface Answer {
   readonly history: AnswerHistory;
   readonly leaders: Iterable<string>;
   readonly notes: readonly string[];
-  /** Those of the notes that tell of a member's progress. Even the short answer has them. */
+  /** The notes about a member's progress in catching up. Even the short answer shows them. */
   readonly progress: readonly string[];
-  /** The evidence is what an exporter sent, and not what a bridge was told by an API. */
+  /** Whether the evidence comes from an exporter, rather than from an API that a bridge polled. */
   readonly isOfExporter: boolean;
   readonly clock: AnswerClock;
-  /** The logs that it is made of; none for a recording. */
+  /** The log files behind the answer; empty for a recording. */
   readonly files: readonly string[];
 }
 
@@ -58,7 +58,7 @@ export function answerOf(report: Report): Answer {
     : [listed > 0 && countOf(voters, "voter")];
   const about = [system, ...size].filter(Boolean).join(", ");
   const files = logs?.members.flatMap((member) => member.files) ?? [];
-  // In any other state, the table of members says it.
+  // Missing logs need a note only if the cluster is healthy: otherwise the member table shows them.
   const missing = report.standing.state === "healthy" ? report.missing.join(", ") : "";
   const unseen = missing === "" ? [] : [`No log from ${missing}; using what the others logged.`];
   return {

@@ -1,4 +1,4 @@
-/** What logs or a recording tell of a cluster, before it is put in words. */
+/** The facts about a cluster from logs or a recording, before they are put into words. */
 import type { LogHistory, LogStatus, MemberEvent, LogOutline } from "../logs/index.ts";
 import type {
   Explanation,
@@ -8,14 +8,14 @@ import type {
 } from "../../../core/stream/protocol/index.ts";
 import type { AnswerClock } from "./answer-clock.ts";
 
-/** Its fields may be getters, which a spread does not copy. */
+/** A line in a log file. Its fields may be getters, which a spread does not copy. */
 export type Place = Explanation["evidence"][number];
 
 export type Vote = Readonly<{ from: string; for: string; granted: boolean }>;
 
-/** Members go by their names. */
+/** An election, with its members given by name. */
 export interface ReportElection extends Pick<Explanation, "at" | "confidence" | "evidence"> {
-  /** When the leader was lost, if the reason tells of that. */
+  /** When the previous leader was lost, if that is the election's reason. */
   readonly causedAt?: number;
   readonly term?: number | undefined;
   readonly candidates: readonly string[];
@@ -31,38 +31,41 @@ interface ReportLeader {
   readonly name: string;
   readonly term?: number | undefined;
   readonly from: number;
-  /** The latest time at which it may have led; absent while it leads. */
+  /** The latest time at which the member may have led; absent while it leads. */
   readonly until?: number | undefined;
-  /** It may have stopped leading before `until`. */
+  /** The leadership may have ended before `until`. */
   readonly endedUnseen?: boolean | undefined;
-  /** It may have led earlier. */
+  /** The leadership may have begun before `from`. */
   readonly beganUnseen?: boolean | undefined;
-  /** It may have led after `until`. */
+  /** The leadership may have continued after `until`. */
   readonly mayHaveLedOn?: boolean | undefined;
-  /** The source lost sight of it in between, so it may have been elected again unseen. */
+  /** The source lost sight of the leader for a while, and may have missed a re-election. */
   readonly wasOutOfSight?: boolean | undefined;
-  /** After the term: “ (in its own one-member cluster)”. */
+  /** Text to show after the term, such as “ (in its own one-member cluster)”. */
   readonly remark?: string;
-  /** “10:00:01.206 to the end of the logs”. There may be very many, so it is worded on demand. */
+  /**
+   * Words the period, such as “10:00:01.206 to the end of the logs”. It is a function because there
+   * may be very many leaders.
+   */
   readonly span: () => string;
 }
 
 export interface ReportEvent {
   readonly type: MemberEvent["type"] | "snapshot" | "stepped-down";
   readonly at: number;
-  /** Its words, if the page has the same. */
+  /** A ready-made sentence, for events that the page words in the same way. */
   readonly sentence?: string;
   readonly name: string;
   readonly until?: number | undefined;
-  /** A restart that followed a shutdown at `at`. */
+  /** For a restart: the member was shut down on purpose, at `at`. */
   readonly wasShutDown?: boolean;
-  /** It led until it was removed. */
+  /** For a removal: the member was the leader until then. */
   readonly wasLeader?: boolean;
   readonly evidence: readonly Place[];
 }
 
 export interface ReportProblem extends Problem {
-  /** The time in which, as its sentence says, nothing could be committed. */
+  /** The period in which nothing could be committed, if the problem's sentence mentions one. */
   readonly stall?: { readonly from: number; readonly until: number };
 }
 
@@ -71,18 +74,18 @@ export interface Report extends LogStatus {
   readonly system: string | undefined;
   readonly isOfLogs: boolean;
   readonly clock: AnswerClock;
-  /** The times that the source speaks of. The status is that of the end. */
+  /** The source covers the time from `begin` to `end`. The status applies to `end`. */
   readonly begin: number;
   readonly end: number;
   readonly nameOf: (uuid: string) => string;
-  /** Members go by their uuids in these two. */
+  /** In `problems` and `lastSigns`, members are given by uuid. */
   readonly problems: readonly ReportProblem[];
   readonly lastSigns: readonly LastSign[];
-  /** These are sorted by time. */
+  /** Elections, attempts and leaders are sorted by time. */
   readonly elections: readonly ReportElection[];
   readonly attempts: LogHistory["attempts"];
   readonly leaders: readonly ReportLeader[];
-  /** The changes that a problem of churn counts, unless the source counted them itself. */
+  /** The leader changes that count as churn. Absent if the source reports its own problems. */
   readonly leaderChanges?: readonly { readonly begin: number; readonly uuid: string }[];
   readonly events: readonly ReportEvent[];
   /** The sentence that goes with “Healthy” if the stream lacks evidence of replication. */
@@ -91,9 +94,9 @@ export interface Report extends LogStatus {
   readonly progress?: readonly string[];
   /** What a reader should know about the input. */
   readonly notes: readonly string[];
-  /** In a recording of logs, their last status, with instants for times. */
+  /** The final status stored in a recording of logs. Its times count from the recording's start. */
   readonly keptStatus?: ReportedHealth;
-  /** Only where the logs themselves are at hand. Their members' names are their uuids. */
+  /** The full history, if the source is logs. Members' names serve as their uuids there. */
   readonly logs?: LogHistory;
   /** The leaderships of the logs from which `leaders` were made. */
   readonly leaderships?: LogHistory["leaders"];

@@ -1,6 +1,7 @@
 /**
- * The one way from evidence to history, for files and followed logs. With many Raft groups, that is
- * the history of the servers and their metadata group, and beside it the leaders of the others.
+ * Builds a diagnosed history from the evidence in logs, both for files and for followed logs. With
+ * many Raft groups, the history covers the servers and their metadata group, and lists only the
+ * leaders of the other groups.
  */
 import { groupBy, mapSome } from "../../../core/base/index.ts";
 import { factRecord } from "./read/records/fact-record.ts";
@@ -19,12 +20,13 @@ import { doubtOfLeaderless } from "./causes/leaderless-members.ts";
 import { diagnosisFrom } from "./causes/log-problems.ts";
 import { healthRankOf } from "./causes/status.ts";
 
-/** Each cluster that is compared takes another pass over the logs. */
+/** The most clusters that are compared, because each takes another pass over the logs. */
 const CLUSTERS_LIMIT = 32;
 
 /**
- * `wanted`: the Raft group to read; by default the worst cluster's with the most elections.
- * `clocksByHand`: clock offsets that the user entered, by member name.
+ * Builds the history of the Raft group `wanted`. The default is the group with the most elections
+ * in the least healthy cluster. `clocksByHand` has the clock offsets that the user entered, by
+ * member name.
  */
 export function historyOf(
   logs: ReadLogs,
@@ -38,7 +40,10 @@ export function historyOf(
   return diagnosed(historyIn(evidence, logs));
 }
 
-/** Rule 11: one cluster's health says nothing of another's. `history`: if the choice needed it. */
+/**
+ * Picks the least healthy cluster in the logs. Rule 11: one cluster's health says nothing about
+ * another's. Also returns that cluster's history if the comparison has already built it.
+ */
 export function worstClusterIn(
   logs: ReadLogs,
   clocksByHand?: ReadonlyMap<string, number>,
@@ -64,7 +69,7 @@ export function diagnosed(indexed: IndexedHistory): LogHistory {
   return { ...indexed.history, caveat, diagnosis: diagnosisFrom(findings, indexed.lookup) };
 }
 
-/** It has `allGroups` if the cluster has several groups; otherwise it is that of `historyOf`. */
+/** Like `historyOf`, but covers all Raft groups, in `allGroups`, if the cluster has several. */
 export function wholeHistoryOf(
   logs: ReadLogs,
   clocksByHand?: ReadonlyMap<string, number>,
@@ -73,12 +78,18 @@ export function wholeHistoryOf(
   return history ?? analyse(evidence, logs);
 }
 
-/** Servers without a metadata group have none, so one of their groups is drawn instead. */
+/**
+ * Whether the history's members have Raft roles. Servers without a metadata group don't, so the
+ * page draws one of their other groups instead.
+ */
 export function hasRoles({ allGroups }: LogHistory): boolean {
   return allGroups?.hasMetadata !== false;
 }
 
-/** For followed logs, `now` is the time up to which they are quiet; `unfetched` can't be read. */
+/**
+ * Builds and diagnoses the history of all Raft groups in the evidence. For followed logs, `now` is
+ * the current time, and `unfetched` names the logs that can't be read at the moment.
+ */
 export function analyse(
   evidence: LogEvidence,
   logs: ReadLogs,
@@ -93,7 +104,7 @@ export function analyse(
     return diagnosed(historyIn(evidence, logs, now, unfetched));
   const key = naming.metadata.find((name) => keys.has(name));
   const names = [...keys].filter((name) => name !== key);
-  // A second name of a group counts only where the logs have no other.
+  // A group may be logged under two names. Prefer the names that show what kind of group it is.
   const known = names.filter((name) => naming.kindOf(name) !== undefined);
   const kinds = new Map(
     (known.length > 0 ? known : names).map((name) => [name, naming.kindOf(name) ?? "Raft group"]),
@@ -129,21 +140,24 @@ export function analyse(
   return { ...history, caveat, allGroups: { ...groups, ...diagnosisFrom(findings, lookup) } };
 }
 
-/** A line about another group shows only that its server runs. */
+/**
+ * Reduces the evidence to the servers and their metadata group. A line about any other group is
+ * kept only as proof that its server was running.
+ */
 function ofServers(evidence: LogEvidence): LogEvidence {
   const latest = new Map<TimedFact["owner"], TimedFact>();
   const facts = mapSome(evidence.facts, (timed): TimedFact | undefined => {
     const before = latest.get(timed.owner);
     latest.set(timed.owner, timed);
     if (isOfGroup(timed, evidence)) return timed;
-    // Another fact of its line has shown that.
+    // One such proof per line is enough.
     if (areOfOneLine(timed, before)) return undefined;
     return factRecord(timed, timed.owner, { type: "named", name: timed.owner.name });
   });
   return { ...evidence, facts, written: evidence.facts };
 }
 
-/** A server has no role of its own. */
+/** Removes roles and terms from the statuses, for servers that have no metadata group. */
 function withoutRoles({ times, kinds, terms }: StatusChanges): StatusChanges {
   return {
     times,

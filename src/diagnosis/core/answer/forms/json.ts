@@ -4,7 +4,7 @@ import type { AnswerClock } from "../answer-clock.ts";
 import type { Answer } from "../answer.ts";
 import { type AnswerGroups, ledBy } from "../parts/groups-answer.ts";
 
-/** JSON leaves out what is undefined. */
+/** Fields may be undefined here, since `JSON.stringify` leaves those out. */
 export function answerJson(answer: Answer): object {
   const { status, problems, clock, groups } = answer;
   const { state, leaders, since, at, sentence, view } = status;
@@ -18,7 +18,7 @@ export function answerJson(answer: Answer): object {
       sentence,
       ...(view && { view }),
     },
-    // Such times are as written, though they end in Z.
+    // If the zone is unknown, the times are as the logs wrote them, although they end in Z.
     zoneAssumed: (clock.zone === undefined && clock.iso(at ?? 0) !== undefined) || undefined,
     problems: problems.map((problem) => ({
       kind: problem.kind,
@@ -37,7 +37,10 @@ export function answerJson(answer: Answer): object {
   };
 }
 
-/** A time under its key; without a time of day, in milliseconds under `keyMs`. */
+/**
+ * Returns a function that makes the JSON field for a time: an ISO time under `key`, or milliseconds
+ * under `keyMs` if the time of day is unknown.
+ */
 export function timeFields({ iso }: AnswerClock): (key: string, at: number | undefined) => object {
   return (key, at) => {
     if (at === undefined) return {};

@@ -1,14 +1,14 @@
 /**
- * Keeps text from logs and exporters text in Markdown. Nothing is escaped: a word is either plain
- * or stands in a code span, where no link, mention or HTML has a meaning.
+ * Makes text from logs and exporters safe in Markdown. Nothing is escaped: a word is either plain
+ * or goes into a code span, where links, mentions and HTML have no effect.
  */
 import { displayText } from "../../../../core/base/index.ts";
 
 const TEXT_LIMIT = 4_000;
 const NAME_WORDS = 16;
-/** Words, numbers, times and durations. */
+/** What needs no code span: words, numbers, times and durations. */
 const PLAIN = /^(?:\p{L}+(?:['’-]\p{L}+)*'?|\d+(?:[,:-]\d+)*(?:\.\d+)?|[…±%])?$/u;
-/** Punctuation around a word stays outside its span. */
+/** Splits off the punctuation around a word, which stays outside its code span. */
 const PARTS = /^([("“]*)(.*?)((?:'s)?[.,:;?)"”]{0,4})$/su;
 
 function oneLine(text: string): string {
@@ -27,7 +27,7 @@ export function codeSpan(raw: string): string {
   return text === "" ? "" : `${ticks}${pad}${text}${pad}${ticks}`;
 }
 
-/** Parsers disagree on a backslash before a pipe in a table, so a pipe stands between spans. */
+/** A code span for a table cell. Parsers disagree on escaped pipes, so pipes go between spans. */
 export function cellSpan(text: string): string {
   return text.split("|").map(codeSpan).join("&#124;");
 }
@@ -43,11 +43,11 @@ export type WriteProse = (sentence: string, span?: typeof codeSpan) => string;
 const wordsOf = (text: string): string[] => oneLine(text).split(/\s+/).filter(Boolean);
 
 /**
- * Writes sentences with these names, and all that is not a plain word, in code spans. The name of
- * one of the `files` is one span even if it has spaces.
+ * Returns a function that writes a sentence in Markdown, with `names` and anything but plain words
+ * in code spans. The name of one of the `files` is a single span even if it has spaces.
  */
 export function proseWith(names: readonly string[], files: readonly string[]): WriteProse {
-  // Such a name can't be told from the article, or from a count.
+  // Skip names like "a" or "3", which can't be told from the article or from a count.
   const known = new Set(names.map(oneLine).filter((name) => !/^(?:a|\d+)$/i.test(name)));
   let mostWords = 1;
   for (const words of [...names, ...files].map(wordsOf)) {

@@ -10,7 +10,7 @@ import { type Numbered, type MemberTable, sectionsOf } from "./sections.ts";
 
 type Block = readonly string[];
 
-/** `writer`: what made the report, in Markdown. */
+/** Yields the report's lines. `writer` names the program for the last line, in Markdown. */
 export function* answerMarkdown(answer: Answer, writer: string): Generator<string> {
   const { status, about, ending, unexplained, members, notes, files } = answer;
   const sections = sectionsOf(answer);
@@ -71,7 +71,10 @@ export function withoutFolders(files: readonly string[]): Shorten {
   return (text) => long.reduce((rest, [file, short]) => rest.replaceAll(file, () => short), text);
 }
 
-/** For notes on files that were skipped: they lie beside the logs, or in a folder above. */
+/**
+ * Returns a function that removes the first log's folder, or a parent of it, from the paths in a
+ * text. It is for notes about skipped files, which are in those folders.
+ */
 export function withoutFoldersOf([first = ""]: readonly string[]): Shorten {
   const ends = [...first.matchAll(/(?<=\w)[\\/]/g)].map(({ index }) => index + 1);
   const folders = ends.map((end) => ` ${first.slice(0, end)}`).toReversed();
@@ -79,7 +82,9 @@ export function withoutFoldersOf([first = ""]: readonly string[]): Shorten {
     folders.reduce((rest, folder) => rest.replaceAll(folder, " "), ` ${text}`).trim();
 }
 
-/** A renderer would renumber a list whose numbers skip, so those are written as text. */
+/**
+ * A titled list. If its numbers skip, they are written as text so that no renderer changes them.
+ */
 function listed<Content>(
   title: string,
   items: readonly Numbered<Content>[],
@@ -117,7 +122,9 @@ function memberBlocks(table: MemberTable, prose: WriteProse, short: Shorten): re
   return [rows.length === 0 ? [] : [...headOf(head), ...rows.map(rowOf)], more ? [more] : []];
 }
 
-/** A link shows its address: it may come from a recording. */
+/**
+ * Writes a next step. A link shows its full address, since it may come from an untrusted recording.
+ */
 function stepText({ check, command, url }: NextStep, prose: WriteProse): string {
   const text = prose(check).replace(DATA_LOSS, `**${DATA_LOSS}**`);
   return [text, command && codeSpan(command), url && `<${url}>`].filter(Boolean).join(" ");
@@ -129,7 +136,7 @@ function warningBlocks({ heading, warnings }: Unexplained, short: Shorten): read
   return quoteBlocks(heading.replace(/:$/, ""), quotes);
 }
 
-/** Each quote is a head, which may be empty, and a line. */
+/** A titled code block of quotes. Each quote is a heading, which may be empty, and a log line. */
 function quoteBlocks(title: string, quotes: readonly Block[]): readonly Block[] {
   const lines = joined(quotes.map((quote) => quote.filter(Boolean)));
   return quotes.length === 0 ? [] : [[`**${title}**`], fenced(lines)];

@@ -1,10 +1,12 @@
-/** What the terminal and the report both show of problems and members, and under which number. */
+/** Selects and numbers the problems and members that the terminal and the Markdown report show. */
 import { countOf } from "../../../../core/base/index.ts";
 import type { NextStep, Problem } from "../../../../core/stream/protocol/index.ts";
 import type { Answer } from "../answer.ts";
 import { ledBy } from "../parts/groups-answer.ts";
 
-/** A problem keeps its number in every section. A single one has none. */
+/**
+ * An item with its problem's number, which is the same in every section. A sole problem has none.
+ */
 export interface Numbered<Content> {
   readonly number?: number | undefined;
   readonly content: Content;
@@ -34,7 +36,7 @@ export function sectionsOf(answer: Answer) {
     ...(more > 0 ? [{ content: `--json lists ${countOf(more, "more problem")}.` }] : []),
   ];
   const urgent = now.length > 0 ? now : past;
-  // Rule 2: what is over needs no check.
+  // Rule 2: only ongoing problems get a next step.
   const steps = withoutRepeats(numbered(now, ({ next }) => next));
   if (lasts === undefined && check !== "") steps.push({ content: { check } });
   const isOfLogs = all.some(({ evidence }) => evidence.some(({ file }) => file !== undefined));
@@ -48,7 +50,7 @@ export function sectionsOf(answer: Answer) {
   };
 }
 
-/** Each step is given once, and each link. */
+/** Removes repeated steps and repeated links. */
 function withoutRepeats(steps: readonly Numbered<NextStep>[]): Numbered<NextStep>[] {
   return steps.flatMap(({ number, content: { url, ...step } }, index) => {
     const earlier = steps.slice(0, index).map(({ content }) => content);
@@ -61,7 +63,10 @@ function withoutRepeats(steps: readonly Numbered<NextStep>[]): Numbered<NextStep
   });
 }
 
-/** A healthy cluster needs no table, and a large one only those of its members that stand out. */
+/**
+ * The table of members. It is empty for a healthy cluster. For a large cluster it lists only the
+ * leaders and the members in trouble.
+ */
 function tableOf({ members, status, problems, groups }: Answer) {
   // A table of one member would only repeat its problem.
   const isTold = members.length === 1 && problems.some(({ label }) => label === members[0]?.state);

@@ -11,7 +11,7 @@ import { type Numbered, type MemberTable, sectionsOf } from "./sections.ts";
 const COLUMNS = 100;
 const TEXT_LIMIT = 4_000;
 
-/** `headline`: the state, to be printed in bold. */
+/** Returns the answer's lines. The headline is separate, so that it can be printed in bold. */
 export function answerLines(answer: Answer) {
   const { status, ending, unexplained, history, leaders, notes, clock } = answer;
   const sections = sectionsOf(answer);
@@ -53,12 +53,14 @@ export function warningLines({ heading, warnings }: Unexplained): readonly strin
   ];
 }
 
-/** Where the warnings are all of the answer. */
+/** The "Check next" section for an answer that consists only of warnings. */
 export function checkLines({ check }: Unexplained): readonly string[] {
   return ["", "Check next:", ...wrapped(check, "  ")];
 }
 
-/** `lead`: what stands before an item's first line. */
+/**
+ * A titled list. `write` gets the number or indent to put before an item's first line as `lead`.
+ */
 function numbered<Content>(
   title: string,
   items: readonly Numbered<Content>[],
@@ -127,10 +129,12 @@ function blank(lead: string): string {
   return " ".repeat(lead.length);
 }
 
-/** Nothing in it needs a change. */
+/** Matches printable ASCII with single spaces, which needs no cleaning. */
 const PLAIN_WORDS = /^[!-~]+(?: [!-~]+)*$/;
 
-/** No text can indent itself, and so pass for a command. */
+/**
+ * Wraps a text. Whitespace is collapsed, so that text from a log can't pose as an indented command.
+ */
 function wrapped(text: string, lead: string, indent = blank(lead)): readonly string[] {
   if (lead.length + text.length <= COLUMNS && PLAIN_WORDS.test(text)) return [lead + text];
   return filled(safe(text).split(/\s+/).filter(Boolean), lead, indent);
@@ -147,7 +151,7 @@ function filled(words: readonly string[], lead: string, indent: string): readonl
       width += 1 + (words[to]?.length ?? 0);
       if (width > COLUMNS) break;
     }
-    // Joined, it is one string in memory, not a tree of its parts.
+    // `join` makes a flat string, which takes less memory than a concatenation.
     lines.push([start, words.slice(from, to).join(" ")].join(""));
     from = to;
   }

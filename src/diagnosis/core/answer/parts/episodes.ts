@@ -20,17 +20,17 @@ import { leaderNamed, namedLeaderText } from "./leaders.ts";
 
 export interface Episode {
   readonly at: number;
-  /** Each begins a line in a terminal. */
+  /** In a terminal, each sentence begins a new line. */
   readonly sentences: readonly string[];
-  /** “etcd-1.log:7”, “etcd-2.log:1985 to 2760”. */
+  /** The log lines that show the episode, such as “etcd-2.log:1985 to 2760”. */
   readonly places: readonly PlaceRange[];
-  /** The member, if the episode is only its restart. */
+  /** The member's name, if the episode is just that member's restart. */
   readonly restarted?: string;
 }
 
 export interface AnswerHistory {
   readonly episodes: readonly Episode[];
-  /** “1 leader, 124 failed elections”. */
+  /** The totals, such as “1 leader, 124 failed elections”. */
   readonly summary: string;
 }
 
@@ -40,7 +40,7 @@ export function answerHistoryIn(report: Report): AnswerHistory {
   const counted = report.leaderChanges && new Set(report.leaderChanges.map(({ begin }) => begin));
   const churnOf = (at: number): Problem | undefined => {
     const won = leadershipFrom(report.leaders, at)?.from ?? Number.NaN;
-    // A change that a crash or a handover explains is told as that.
+    // A leader change that a crash or a handover explains is not part of the churn.
     if (counted?.has(won) === false) return undefined;
     return churns.find((churn) => isInChurn(won, churn));
   };
@@ -77,7 +77,10 @@ export function linesOf(all: readonly { place?: Place | undefined }[], { logs }:
   return logs === undefined ? places : placesOf(places, logs);
 }
 
-/** The failed elections before an announcement may tell of it already. */
+/**
+ * Episodes for leaders that are known only from an announcement or a step-down. One is left out if
+ * the preceding episode of failed elections already mentions it.
+ */
 function ofNamedLeaders(report: Report, failures: readonly Episode[]): readonly Episode[] {
   const news = (report.logs?.namedLeaders ?? []).filter(
     ({ how }) => how === "announced" || how === "stepped down",
@@ -85,7 +88,7 @@ function ofNamedLeaders(report: Report, failures: readonly Episode[]): readonly 
   return news.flatMap((named, place) => {
     const { at, file, line, how, name } = named;
     const sentence = namedLeaderText(named);
-    // Each member hears of the same winner.
+    // Every member logs the same announcement, so keep only the first.
     if (news[place - 1]?.name === name && news[place - 1]?.how === how) return [];
     const before = lastBy(failures, at);
     const isTold = before?.sentences.some((each) => each.includes(sentence.slice(0, -1)));
@@ -97,7 +100,9 @@ function isNewBeginning({ kind }: Problem): boolean {
   return kind === "forced-cluster" || kind === "restored";
 }
 
-/** An election gives no reason of its own where a problem or the failed try before it does. */
+/**
+ * The elections, without the reasons that a problem or the preceding failed attempt already gives.
+ */
 function withoutRepeatedReasons(report: Report): readonly ReportElection[] {
   const { problems, elections } = report;
   const beginnings = problems.filter(isNewBeginning);
@@ -117,9 +122,9 @@ function withoutRepeatedReasons(report: Report): readonly ReportElection[] {
       return { ...election, reason: "", evidence: [] };
     const isExplained = confidence === "unknown" && hasCauseNear(problems, at, at);
     if (!isExplained || election.reason === "" || candidates.length === 0) return election;
-    // The lines may begin with the win.
+    // If the logs begin with the win, they don't show who started the election.
     const isSeen = winner === undefined || leadershipFrom(report.leaders, at)?.from !== at;
-    // The others may have joined in much later.
+    // Name only the first candidate, since the others may have joined much later.
     return { ...election, reason: isSeen ? `${candidates[0]} started an election.` : "" };
   });
 }
@@ -130,7 +135,7 @@ function ofProblem({ from, sentence, evidence: [first] }: Problem): Episode {
   return { at: from, sentences: [sentence], places };
 }
 
-/** A member that crashes at each start would fill the history. */
+/** Merges consecutive restarts of one member, so that a crash loop doesn't fill the history. */
 function withRestartsJoined(episodes: readonly Episode[], { clock }: Report): readonly Episode[] {
   const rows: [Episode, ...Episode[]][] = [];
   for (const episode of episodes) {
@@ -149,7 +154,10 @@ function withRestartsJoined(episodes: readonly Episode[], { clock }: Report): re
   });
 }
 
-/** A member that starts or returns hears of a leader that may have been elected long before. */
+/**
+ * The episode for a win. If the leader is known only from a member that started or rejoined, its
+ * election may have been long before, and the episode says that it wasn't seen.
+ */
 function ofWin(election: ReportElection, { logs, leaders }: Report): Episode {
   const { at, term, winner, confidence, reason, evidence } = election;
   const leadership = logs && leadershipFrom(leaders, at);
@@ -160,7 +168,9 @@ function ofWin(election: ReportElection, { logs, leaders }: Report): Episode {
   return { at, sentences: [reason, sentence].filter(Boolean), places: evidence };
 }
 
-/** `news`: what is heard of a winner that the election itself lacks. */
+/**
+ * The episode for one election. `news` replaces "No winner was logged" if a leader was announced.
+ */
 function ofElection(election: ReportElection, news?: string): Episode {
   const { at, term, candidates, votes, winner, reason, evidence } = election;
   const inTerm = term === undefined ? "" : ` in term ${term}`;
@@ -192,7 +202,7 @@ function ofFailures(run: FailedRun<ReportElection>, report: Report): Episode {
   const count = attempts.length || elections.reduce((sum, it) => sum + (it.tries?.all ?? 1), 0);
   const isOne = !isEpisode(run) && count <= Math.max(1, names.length);
   if (first !== undefined && elections.length > 0 && isOne) return ofElection(first, news);
-  // A late candidacy is counted, but belongs to no election.
+  // Include the attempts' terms too, because a late candidacy belongs to no election.
   const votes = attempts.filter(({ stage }) => stage === "vote");
   const terms = [...elections, ...votes]
     .flatMap(({ term }) => term ?? [])
@@ -254,7 +264,7 @@ function ofEvent(event: ReportEvent, { clock }: Report): Episode | [] {
     const end = until > at ? `, until ${clock.time(until)}` : "";
     return told(`probably had no contact with a majority${end}`);
   }
-  // Without a shutdown, the time it stopped is unknown: its log only went silent earlier.
+  // Without a shutdown we don't know when the member stopped, so date the episode by its restart.
   if (wasShutDown !== true) return { ...told("restarted"), at: until, restarted: name };
   return told(`was shut down, and started again at ${clock.time(until)}`);
 }

@@ -15,15 +15,15 @@ import { placeRanges } from "./places.ts";
 import { partText } from "./groups-status.ts";
 
 export interface AnswerGroups {
-  /** “Streams led”. */
+  /** The table's title, such as “Streams led”. */
   readonly title: string;
-  /** Just before the latest problem, if there is one. */
+  /** The time just before the latest problem, if there is one. */
   readonly beforeAt: number | undefined;
   readonly before: GroupTally | undefined;
   readonly after: GroupTally;
 }
 
-/** Between single quotes, no shell gives these characters a meaning. */
+/** Matches group names that are safe between single quotes in any shell. */
 const PLAIN_NAME = /^[\w$/][\w$>./@:-]*(?: [\w$>./@:-]+)*$/;
 const NAME_LIMIT = 40;
 const SERVERS_NAMED = 5;

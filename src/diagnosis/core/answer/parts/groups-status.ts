@@ -19,7 +19,7 @@ const METADATA_TROUBLES: Partial<Record<ClusterState, string>> = {
 
 const DOUBTS = { "ends soon": ENDS_TOO_SOON, "one server": "these lines are from only one server" };
 
-/** `lasting`: causes before their effects. */
+/** Words the status of all groups. `lasting` has the ongoing problems, causes first. */
 export function groupsStatusOf(
   standing: GroupsStanding,
   cluster: Cluster,
@@ -39,7 +39,7 @@ export function groupsStatusOf(
     metadata?.state === "unknown" && metadata.leaders.length > 0
       ? caveat || "it is not known if the metadata group has a majority"
       : metadata && METADATA_TROUBLES[metadata.state];
-  // The headline tells of the groups' own majority.
+  // Leave out a lost majority if the status already reports it for some group.
   const told = lasting.filter(
     ({ kind }) => kind !== "no-majority" || (none.length === 0 && ofMetadata === undefined),
   );
@@ -77,7 +77,7 @@ export function groupsStatusOf(
   return { headline, sentence: `${sentences.filter(Boolean).join(". ")}.`, trouble };
 }
 
-/** No group has said that it lacks a majority, but most of the servers that hold some are down. */
+/** Words the case in which no group has logged a lost majority, but too many servers are down. */
 function strandedWords(standing: GroupsStanding): Record<"headline" | "sentence", string> {
   const { groups, tally, metadata, stranded } = standing;
   const { length } = stranded;
@@ -99,7 +99,7 @@ function strandedWords(standing: GroupsStanding): Record<"headline" | "sentence"
   return { headline, sentence: `${sentences.filter(Boolean).join(". ")}.` };
 }
 
-/** “2 of 60 streams”, “all 60 streams”. One group alone is said to be all that was found. */
+/** Words a share of the groups, such as “2 of 60 streams” or “all 60 streams”. */
 export function partText(count: number, total: number, { noun }: AllGroups): string {
   if (total === 1) return `the one ${noun.one} that Raftglass found`;
   if (total === 2 && count === 2) return `both ${noun.many}`;
@@ -107,9 +107,9 @@ export function partText(count: number, total: number, { noun }: AllGroups): str
   return `${part} ${total.toLocaleString("en")} ${noun.many}`;
 }
 
-/** Where the state is unknown, what is known comes before what is not. May be empty. */
+/** A sentence about the known problems, to go before “Leader not known”. May be empty. */
 export function knownFirst(cluster: Cluster, lasting: readonly Problem[]): string {
   const cause = briefsOf(causesOf("unknown", cluster, lasting), cluster);
-  // Filtered lines may lack its end.
+  // Filtered logs may not show that the problem has ended.
   return cause && `${cluster.origin?.inconclusive ? "Last reported: " : ""}${cause}. `;
 }

@@ -1,10 +1,12 @@
-/** Who led when, a line each, and who leads at the end if nobody does. */
+/**
+ * Words the list of leaders: one line for each leadership, and one more if nobody leads at the end.
+ */
 import type { ReportedHealth } from "../../../../core/stream/protocol/index.ts";
 import { displayText } from "../../../../core/base/index.ts";
 import { type LogHistory, isUndated, between } from "../../logs/index.ts";
 import type { Report } from "../report.ts";
 
-/** There may be very many, so each line is made when it is read. */
+/** The lines are made lazily, because there may be very many leaders. */
 export function leaderLines(report: Report, { state, since }: Omit<ReportedHealth, "lastSigns">) {
   const { leaders, clock, isOfLogs } = report;
   return {
@@ -28,7 +30,10 @@ export function namedLeaderText({ how, name, by }: NamedLeader, when = ""): stri
   return `${by} took ${name === by ? "itself" : leader} for the leader${when}.`;
 }
 
-/** Words the last such line of a time, if it still holds when that time ends. */
+/**
+ * Words the last line between `from` and `to` that names a leader in the way `how`. Undefined if
+ * that line no longer holds at `to`, or if its writer is in `without`.
+ */
 export function leaderNamed(
   { logs, clock, end }: Report,
   how: NamedLeader["how"],
@@ -42,7 +47,7 @@ export function leaderNamed(
   return namedLeaderText(last, isUndated(last.at) ? "" : ` at ${clock.time(last.at)}`);
 }
 
-/** A sentence on who may lead when the lines end. */
+/** A sentence about who may be leading when the logs end. */
 export function leaderHint(report: Report): string | undefined {
   const { outline, problems } = report;
   const doubt = outline?.lastLeaderless ?? -Infinity;

@@ -13,17 +13,20 @@ import type { Report } from "../report.ts";
 
 export interface AnswerMember {
   readonly name: string;
-  /** “follower”, “crashed: disk full”. */
+  /** The state in words, such as “follower” or “crashed: disk full”. */
   readonly state: string;
-  /** It takes part, and has no problem. */
+  /** The member takes part in the cluster, and has no problem. */
   readonly isWell: boolean;
-  /** “09:11:40, seen by etcd-2”; empty if the source doesn't say. */
+  /** The last sign of life, such as “09:11:40, seen by etcd-2”. Empty if it is unknown. */
   readonly lastSign: string;
-  /** Its own logs. Absent if the source is not logs, or if it may have written one of them. */
+  /**
+   * The member's log files. Undefined if the source is not logs, or if it is unclear whose they
+   * are.
+   */
   readonly files: readonly string[] | undefined;
 }
 
-/** Only members are sent entries. */
+/** Kinds of problem that prove a peer to be a member, since only members are sent entries. */
 const OF_PEERS = new Set(["slow-network", "behind"]);
 
 export function membersIn(report: Report, lasting: readonly Problem[]): readonly AnswerMember[] {
@@ -34,7 +37,8 @@ export function membersIn(report: Report, lasting: readonly Problem[]): readonly
   );
   const labels = problemsByMember(lasting);
   const isOfMetadata = logs?.allGroups?.hasMetadata ?? showsMetadata(cluster);
-  // Lines may complain of a peer that no member list names. With more logs it may be a writer.
+  // Add peers that have a problem but are in no member list. With several logs, don't: the peer may
+  // be another log's writer under a different name.
   const isOneLog = logs?.members.filter(({ files }) => files.length > 0).length === 1;
   const unlisted = [...labels].flatMap(([name, { kind, label }]): AnswerMember | [] => {
     if (logs === undefined || !OF_PEERS.has(kind) || possibleWriters(logs).has(name)) return [];
@@ -80,7 +84,7 @@ export function membersIn(report: Report, lasting: readonly Problem[]): readonly
     .toSorted((a, b) => compareNames(a.name, b.name));
 }
 
-/** Its last word is that it leads, but the status doesn't vouch for that. */
+/** Whether the node last logged that it leads, although the status doesn't name it as leader. */
 function isFormerLeader(node: ClusterNode, { logs, groups, standing }: Report): boolean {
   if (logs === undefined || groups !== undefined || statusOf(node) !== "leader") return false;
   return !standing.leaders.some(({ uuid }) => uuid === node.uuid);

@@ -1,4 +1,4 @@
-/** Names lines of logs, and counts them. */
+/** Formats references to log lines, and counts of lines. */
 import { groupBy } from "../../../../core/base/index.ts";
 import type { Place } from "../report.ts";
 import { fileName } from "../../logs/index.ts";
@@ -7,20 +7,20 @@ export interface PlaceRange extends Place {
   readonly lastLine?: number;
 }
 
-/** As editors and terminals open it: “etcd-1.log:7”, “etcd-2.log:1985 to 2760”. */
+/** Formats a place so that editors can open it: “etcd-1.log:7”, “etcd-2.log:1985 to 2760”. */
 export function placeText({ file, line, isObject, lastLine = line }: PlaceRange): string {
   const last = lastLine > line ? ` to ${lastLine}` : "";
   return `${fileName(file)}${isObject ? ", object " : ":"}${line}${last}`;
 }
 
-/** What stands above a quoted line: its place, if it has one, and the notes. */
+/** The heading above a quoted line: its place, if it has one, and the notes. */
 export function quoteHead(place: Partial<Place>, ...notes: (string | false | undefined)[]): string {
   const { file, line } = place;
   const where = file !== undefined && line !== undefined && placeText({ ...place, file, line });
   return [where, ...notes].filter(Boolean).join(", ");
 }
 
-/** The first and the last line in each file. */
+/** Reduces places to one range per file, from the first line to the last. */
 export function placeRanges(places: readonly Place[]): readonly PlaceRange[] {
   return [...groupBy(places, ({ file }) => file).values()].map((own) => {
     const [{ file, isObject }] = own;
@@ -30,7 +30,7 @@ export function placeRanges(places: readonly Place[]): readonly PlaceRange[] {
   });
 }
 
-/** “once”, “7,380 times”. */
+/** Formats a count as “once” or “7,380 times”. */
 export function timesText(count: number): string {
   return count === 1 ? "once" : `${count.toLocaleString("en")} times`;
 }

@@ -38,7 +38,7 @@ export interface AnswerStatus extends Pick<ReportedHealth, "state" | "headline" 
   readonly leaders: readonly string[];
   /** When the state began, as far as the source shows; absent if it doesn't. */
   readonly since: number | undefined;
-  /** The time that it is true of; absent if no line of the logs could be used. */
+  /** The time to which the status applies; absent if no line of the logs could be used. */
   readonly at: number | undefined;
   readonly sentence: string;
   /** The member whose own view this is, if the source is one daemon's exporter. */
@@ -53,7 +53,7 @@ interface StatusWords {
 interface StatusCase extends Omit<Situation, "leaders"> {
   readonly report: Report;
   readonly leaders: readonly string[];
-  /** Causes before their effects. */
+  /** The ongoing problems, causes before their effects. */
   readonly lasting: readonly Problem[];
 }
 
@@ -86,12 +86,12 @@ export function statusIn(report: Report): AnswerStatus {
   };
 }
 
-/** For a recording of logs, and for the viewers of followed ones. */
+/** The status as it is stored in a recording of logs, or sent to viewers of followed logs. */
 export function statusToKeep(report: Report): ReportedHealth {
   return { ...statusIn(report), lastSigns: report.lastSigns };
 }
 
-/** A real name keeps its case. */
+/** Capitalises a sentence that starts with `THIS_MEMBER`. A member's real name keeps its case. */
 const begun = (text: string): string => (text.startsWith(THIS_MEMBER) ? capital(text) : text);
 
 const WORDS: Readonly<Record<ClusterState, (found: StatusCase) => StatusWords>> = {
@@ -107,7 +107,7 @@ const WORDS: Readonly<Record<ClusterState, (found: StatusCase) => StatusWords>> 
     const isLate = ({ members, beganUnseen, from }: Problem): boolean =>
       beganUnseen === true && from >= (since ?? 0) && members[0] === report.leaders.at(-1)?.name;
     const when = sinceText(since, isSeen && !(report.isOfLogs && lasting.some(isLate)), report);
-    // This is one of many groups, and the others have leaders of their own.
+    // If this is one of many Raft groups, the others may still accept writes.
     const isOfGroup =
       report.cluster.origin?.kind === "nats" || report.logs?.habits.groups !== undefined;
     // Members without a log that belong to another cluster may have a leader there.
@@ -146,7 +146,9 @@ function startText({ logs, begin, clock }: Report): string {
   return `${who} started at ${clock.time(begin)}, and the logs end before an election is due.`;
 }
 
-/** The lines show a cluster of one member, so there are no other logs or peers to ask about. */
+/**
+ * Whether the cluster has only one member, so that there are no other logs or peers to ask about.
+ */
 export function hasOneMember({ cluster: { counts, nodes }, logs }: Report): boolean {
   if (nodes.size !== 1) return false;
   return (
@@ -154,7 +156,7 @@ export function hasOneMember({ cluster: { counts, nodes }, logs }: Report): bool
   );
 }
 
-/** What an exporter's picture says of an election. Logs and bridges report a problem instead. */
+/** A sentence on why there is no leader, for exporters only. Logs and bridges report a problem. */
 function whyNoLeader({ cluster, majority, out, candidates }: Situation): string {
   if (!originTraits(cluster.origin).showsRealCalls) return "";
   const { counts } = cluster;
@@ -171,14 +173,14 @@ function degraded(found: StatusCase): StatusWords {
   const { counts, nodes } = report.cluster;
   const voteless = lasting.filter(({ effect }) => effect === "no-vote");
   const absent = lasting.filter(({ members }) => members.some((uuid) => nodes.get(uuid)?.absence));
-  // Slow commits hold up every client, which a member that is out doesn't.
+  // Slow commits come first: they delay every client, and a lost member doesn't.
   const slow = lasting.find(({ kind }) => kind === "no-commit");
   const worst = slow ?? voteless[0] ?? absent[0] ?? lasting[0];
   const how = out.every(({ isInactive }) => isInactive) ? "down" : "down or cut off";
   const who =
     out.length > 3 ? `${out.length} members` : listOf(out.map(({ uuid }) => report.nameOf(uuid)));
   const unheard = [...nodes.keys()].filter((uuid) => nodes.get(uuid)?.absence).map(report.nameOf);
-  // A member that is out of reach may be as lost as one that is down, so the headline has both.
+  // An unreachable member may matter as much as one that is down, so the headline names both.
   const [lostClause] = clausesOf(voteless, report.cluster);
   const [absentClause] = clausesOf(
     absent.filter((each) => !voteless.includes(each)),
@@ -235,17 +237,19 @@ function healthy(found: StatusCase): StatusWords {
       : `has led since ${timeOf(leadership.from, !leadership.beganUnseen, report)}`;
   const up = working + lost === voters ? "up" : "known to be up";
   const among = voters === 1 ? "as the only voter" : `with ${working} of ${voters} voters ${up}`;
-  // Followers that are well may log nothing, and a minority would read as an outage.
+  // Omit a count below a majority: healthy followers may log nothing, and it would suggest an
+  // outage.
   const count = listed === 0 || 2 * working <= voters ? "" : `, ${among}`;
-  // It has been healthy only since its last problem ended.
+  // The cluster has been healthy only since its last problem ended.
   const ends = report.problems.flatMap(({ until }) => until ?? []);
   const since = leadership && latest([leadership.from, ...ends]);
-  // What the source has not checked is part of the answer. Our exporter only leaves messages out.
+  // Pass on the source's warning about what it has not checked. Skip our own exporter's, which only
+  // says that messages were left out.
   const { origin } = report.cluster;
   const warning =
     report.isOfLogs || originTraits(origin).includesPeerReports ? undefined : origin?.warning;
   const but = warning === undefined ? "" : ` ${warningSentence(warning)}`;
-  // A cluster's first leader has term 2.
+  // etcd's first leader has term 2, so any other term means that the logs miss the cluster's start.
   const beginsLate = report.logs?.habits.sharesAlarms && report.logs.leaders[0]?.term !== 2;
   const unseen = beginsLate ? " Logs may not show an older alarm." : "";
   const unchecked = report.unchecked === undefined ? "" : ` ${report.unchecked}`;
@@ -266,15 +270,15 @@ function unheardText(heard: number | undefined, voters: number): string {
 }
 
 /**
- * A source's warning as a sentence. Its case is kept, since it may begin with a name, so “But” can
- * only go before one that begins in lower case.
+ * Turns a source's warning into a sentence. The warning may begin with a name, so its case is kept,
+ * and “But” is added only if it begins in lower case.
  */
 function warningSentence(warning: string): string {
   const sentence = displayText(warning, 400).replace(/[^.?!…]$/, "$&.");
   return /^\p{Ll}/u.test(sentence) ? `But ${sentence}` : sentence;
 }
 
-/** Why a leader doesn't show that the cluster is healthy. */
+/** The headline for a cluster that has a leader, but too little evidence to be called healthy. */
 function unconfirmed(leader: string, report: Report): string {
   const { cluster, isOfLogs, standing } = report;
   const { origin, nodes } = cluster;
@@ -293,7 +297,7 @@ function unconfirmed(leader: string, report: Report): string {
         `No problem was recognised.${more}`;
 }
 
-/** What is lacking about a leader's peers. It asks only for logs that were not given. */
+/** Says what is unknown about the leader's peers, and asks for the logs that are missing. */
 function lackOfOthers({ cluster, missing, logs }: Report): string {
   const tooLittle = "They say too little about other members";
   if (cluster.nodes.size === 1) return `${tooLittle}; add their logs, if there are any.`;
@@ -302,7 +306,10 @@ function lackOfOthers({ cluster, missing, logs }: Report): string {
   return logs?.areAllMembersKnown === false ? "Raftglass found no member list." : `${tooLittle}.`;
 }
 
-/** Which logs would show who leads. `missing` is absent if it is not known whose they are. */
+/**
+ * Asks for the logs that would show who leads. `missing` is undefined if we can't tell whose logs
+ * are missing.
+ */
 function logsToAdd(missing: readonly string[] | undefined, report: Report): string {
   const { logs, system } = report;
   if (logs === undefined || system === undefined) return "";
@@ -321,7 +328,7 @@ function unknown({ report, leaders, lasting, doubt, majority }: StatusCase): Sta
     return { sentence: `${cause}Leader not known. ${displayText(warning, 400)}`.trim() };
   if (doubt?.isOfLeader) return { sentence: `Health not confirmed: ${doubt.clause}.` };
   if (leaders.length > 0) return { sentence: unconfirmed(listOf(leaders), report) };
-  // One of those that seem to lack a log has written this one.
+  // If a log's writer is unknown, it may be one of the members that seem to have no log.
   const isUnplaced = report.logs !== undefined && possibleWriters(report.logs).size > 0;
   const missing = isUnplaced && report.missing.length === 0 ? undefined : report.missing;
   if (witnesses !== undefined) return ofWitnesses(witnesses, missing, report);
@@ -348,7 +355,10 @@ function unknown({ report, leaders, lasting, doubt, majority }: StatusCase): Sta
   };
 }
 
-/** The members whose logs we lack could form a majority, so only the witnesses are spoken for. */
+/**
+ * The headline when some members (the witnesses) report having no leader. It speaks only for them,
+ * because the members without logs could still form a majority.
+ */
 function ofWitnesses(
   witnesses: NonNullable<Report["witnesses"]>,
   missing: readonly string[] | undefined,
@@ -374,7 +384,7 @@ function ofWitnesses(
   const unnamed = lacksSome ? "Others" : "Other members, if any,";
   const part = !missing?.length && others.length > 0 ? "more of " : "";
   const add = part + plural(named.length, "its log", "their logs");
-  // Nothing listens at an address that refuses connections, so no leader is to be expected there.
+  // A member that refuses connections is not running, so it can't have a leader.
   const refusing = named.filter((name) => refusesConnections(name, report));
   const open = named.filter((name) => !refusing.includes(name));
   if (refusing.length > 0) {
@@ -382,7 +392,7 @@ function ofWitnesses(
     const rest = open.length > 0 ? `, and ${listOf(open)} may have a leader` : "";
     return { sentence: `${own} ${refuse}${rest}; add ${add}.`, since };
   }
-  // Those that are named can't outvote the witnesses.
+  // If the other known members are no majority, they could elect a leader only with unknown ones.
   const isTooFew = others.length > 0 && others.length <= names.length;
   const more = isTooFew ? " if there are more members" : "";
   return { sentence: `${own} ${listOf(named) || unnamed} may have one${more}; add ${add}.`, since };
@@ -396,14 +406,14 @@ function refusesConnections(name: string, { problems, nameOf }: Report): boolean
   );
 }
 
-/** The newest leadership of those who lead. */
+/** The newest ongoing leadership of the current leaders. */
 function leadershipOf({ report, leaders }: Pick<StatusCase, "report" | "leaders">) {
   return report.leaders.findLast(
     ({ name, until }) => until === undefined && leaders.includes(name),
   );
 }
 
-/** `isSeen`: the source shows the beginning, so that it was not earlier. */
+/** Since when the cluster has had no leader. Unless `isSeen`, the outage may have begun earlier. */
 function leaderlessIn({ leaders, cluster, elections }: Report) {
   const last = leaders.toSorted((a, b) => (a.until ?? Infinity) - (b.until ?? Infinity)).at(-1);
   if (last?.until !== undefined && last.mayHaveLedOn !== true)

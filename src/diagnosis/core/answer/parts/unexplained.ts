@@ -1,4 +1,6 @@
-/** When no cause is recognised: the warnings and errors near the trouble, and where to read on. */
+/**
+ * For trouble without a recognised cause: lists the warnings near it, and says where to read on.
+ */
 import { displayText, listOf, plural } from "../../../../core/base/index.ts";
 import {
   type FrequentWarning,
@@ -19,13 +21,13 @@ import { type AnswerStatus, hasOneMember } from "./status.ts";
 import { leaderNamed } from "./leaders.ts";
 
 interface AnswerWarning {
-  /** “212 times”. */
+  /** How often the warning appears, such as “212 times”. */
   readonly often: string;
   readonly place: Place;
   readonly at: number | undefined;
-  /** “new at 16:19:51, in 2 logs”; may be empty. */
+  /** Details such as “new at 16:19:51, in 2 logs”. May be empty. */
   readonly note: string;
-  /** The part of the note that says which other program wrote it. */
+  /** The part of `note` that names the writer, if that is not a member. */
   readonly outsider?: string;
   readonly text: string;
   readonly isOver: boolean;
@@ -34,14 +36,14 @@ interface AnswerWarning {
 export interface Unexplained {
   /** The logs end before the first election is due, so the lack of a leader is no fault yet. */
   readonly isStarting?: true;
-  /** What has no recognised cause. Absent without visible trouble. */
+  /** Describes the trouble that has no recognised cause. Absent if no trouble is visible. */
   readonly sentence?: string;
-  /** The trouble lasts to the end. */
+  /** The trouble lasts until the end of the logs. */
   readonly lasts?: boolean;
-  /** Above the warnings; without any, a sentence that says so, or nothing. */
+  /** The heading above the warnings. If there are none, it says so or is empty. */
   readonly heading: string;
   readonly warnings: readonly AnswerWarning[];
-  /** May be empty. */
+  /** What to check next. May be empty. */
   readonly check: string;
 }
 
@@ -81,7 +83,7 @@ export function unexplainedIn(report: Report, status: AnswerStatus): Unexplained
     if (isExplained && !isGuess) return undefined;
     const warnings = frequentWarnings(logs);
     const found = ofAll(warnings, clock);
-    // Beside a leader and without trouble, nothing says that a warning matters.
+    // With a leader and no visible trouble, only a fatal warning is worth a next step.
     const isCalm = status.leaders.length > 0 && !warnings[0]?.isFatal;
     if (status.state === "healthy" || isCalm) return found && { ...found, check: "" };
     if (status.state !== "unknown" || status.leaders.length > 0 || isGuess) return found;
@@ -98,15 +100,15 @@ export function unexplainedIn(report: Report, status: AnswerStatus): Unexplained
   const dated = first === last ? `at ${first}` : `from ${first} to ${last}`;
   const lacksTime = isUndated(end) || found.some((each) => each.at === undefined);
   const when = lacksTime ? "in these lines" : dated;
-  // Whether a shape is new is known only if the logs go back further.
+  // We can tell new warnings from old ones only if the logs begin before the time span.
   const before = begin < span.from ? `also before ${first}` : undefined;
-  // The lines that a problem quotes may be warnings, though routine ones elsewhere.
+  // Don't claim that there are no warnings if a problem is shown, since it may quote some.
   const none = problems.length > 0 ? "" : `Raftglass found no unusual warnings or errors ${when}.`;
   const add = `Add the ${plural(missing.length, "log")} of ${listOf(missing)}, if you can.`;
   const checks = [
     readOn(found, before !== undefined),
     end - at < NOTICE_MS / 3 && !isUndated(end) && ENDS_EARLY,
-    // Where the state is unknown, the first line asks for them.
+    // If the state is unknown, the headline already asks for the missing logs.
     missing.length > 0 && (status.state !== "unknown" || report.groups) && add,
   ];
   return {
@@ -133,16 +135,16 @@ function ofAll(found: readonly FrequentWarning[], clock: AnswerClock): Unexplain
 interface UnexplainedTrouble {
   readonly sentence: string;
   readonly at: number;
-  /** Absent if it lasts. */
+  /** When the trouble ended. Absent if it is ongoing. */
   readonly until?: number;
 }
 
-/** What is wrong at the end; or else the last change of leader without a known reason. */
+/** Finds unexplained trouble at the end of the logs, or else the last unexplained leader change. */
 function troubleIn(report: Report, status: AnswerStatus): UnexplainedTrouble | undefined {
   const { problems, elections, leaders, clock, groups } = report;
   const lasting = problems.filter(({ until }) => until === undefined);
   if (hasCauseNear(lasting, report.end, Infinity)) return undefined;
-  // A group that nobody complains of may have been deleted: no cause is missing then.
+  // A leaderless group that nobody complains about may have been deleted, which needs no cause.
   const isQuiet = groups?.state === "unknown" && !groups.tally.unknown.some((it) => it.complaint);
   const since = (isQuiet ? undefined : status.since) ?? lasting[0]?.from;
   if (status.state !== "healthy" && since !== undefined)
@@ -166,7 +168,10 @@ function lastStepDown({ logs, groups }: Report): string | undefined {
   return said && `${said.clause}. Raftglass doesn't recognise what began that term.`;
 }
 
-/** `before`: the note of a shape that is not new; undefined if earlier times are unknown. */
+/**
+ * Words one warning. `before` is the note for a warning that also occurred before the trouble, and
+ * is undefined if the logs don't go back that far.
+ */
 function worded(warning: FrequentWarning, clock: AnswerClock, before?: string): AnswerWarning {
   const { file, line, text, count, isRough, isFatal, isNew, isOver, files, at } = warning;
   const first = before !== undefined ? "new at" : count === 1 ? "at" : "first at";

@@ -54,7 +54,7 @@ export function notesOn(
   return notes.concat(unusedFilesNotes(history, outline), logs.skipped ?? [], logs.assumed);
 }
 
-/** A member has "no log" also if its log has no line that Raftglass knows. */
+/** Notes on logs in which no line was recognised. They may explain why a member has "no log". */
 function unusedFilesNotes(history: LogHistory, { isWhole }: LogOutline): readonly string[] {
   const { members } = history;
   const lacksLog = !history.areAllMembersKnown || members.some(({ files }) => files.length === 0);
@@ -105,7 +105,7 @@ function seconds(ms: number): string {
   return `${(ms / 1_000).toFixed(3)} s`;
 }
 
-/** Finds when the lines leave it open whether two of their names are one member's. */
+/** A note for logs in which two names may belong to the same member. */
 function doubleNameNotes(logs: LogHistory): readonly string[] {
   const writers = [...new Set([...possibleWriters(logs).values()].flat())].toSorted();
   if (writers.length > 0) {

@@ -1,4 +1,4 @@
-/** The report that logs give. */
+/** Builds a report from the history of logs. */
 import { firstIndexWhere, entryOf } from "../../../../core/base/index.ts";
 import {
   type LogHistory,
@@ -19,7 +19,7 @@ import { type UnreadSummary, notesOn } from "./log-notes.ts";
 
 type LogLeadership = LogHistory["leaders"][number];
 
-/** Followed logs bring their own diagnosis, and `now`: the time up to which they are quiet. */
+/** For followed logs, the caller passes its own diagnosis, and the current time as `now`. */
 export function reportOfLogs(
   history: LogHistory,
   unread: UnreadSummary,
@@ -71,7 +71,10 @@ export function reportOfLogs(
   };
 }
 
-/** A leadership lasts to the end only if the status names its leader. Otherwise it is in doubt. */
+/**
+ * The history's leaderships, made to agree with the status. An open leadership whose leader the
+ * status doesn't name gets an uncertain end.
+ */
 function leadershipsBy(
   { standing, groups }: LogStatus,
   history: LogHistory,
@@ -92,7 +95,7 @@ function leadershipsBy(
 }
 
 function electionsOf(history: LogHistory): readonly ReportElection[] {
-  // Elections share their lists of votes and of candidates.
+  // Elections share their lists of votes and candidates, so convert each list only once.
   const votes = new Map<object, ReportElection["votes"]>();
   const names = new Map<object, readonly string[]>();
   return history.elections.map((each) => ({
@@ -140,7 +143,7 @@ function endText(leadership: LogLeadership, time: AnswerClock["exact"]): string 
   return `to some time between ${time(until)} and ${time(untilLatest)}, ${why}`;
 }
 
-/** No line shows its election, so it may be much older. */
+/** Whether a leadership is known only from other members' lines, and so may be much older. */
 function isOnlyHeardOf(
   { isHearsay, from }: LogLeadership,
   { elections: all }: LogHistory,

@@ -13,7 +13,7 @@ import type { ReportElection } from "../report.ts";
 import type { RecordingHistory } from "./recording-history.ts";
 import { NOTICE_MS } from "../../logs/index.ts";
 
-/** The same account that the page has of this stream, apart from what the source itself explains. */
+/** Builds the account of episodes as the page would, but without the source's own explanations. */
 export function accountIn(recording: RecordingHistory, setup: Setup): Account {
   const { history, findings, outages } = recording;
   const { ongoing, absences } = history.read();
@@ -48,7 +48,10 @@ export function electionsIn(
 /** A leader that was frozen or cut off learns of its successor within this time. */
 const STALE_CLAIM_MS = 1_000;
 
-/** By their beginnings, without the stale claims of a leader that was lost, or of its followers. */
+/**
+ * The leaderships, sorted by their beginning. Leaves out brief, stale claims that a lost leader
+ * still leads, whether from that leader or from its followers.
+ */
 export function leadershipsIn({ history }: RecordingHistory): readonly Leadership[] {
   const leaderships = joinedLeaderships(history.read().leaderships.list).toSorted(
     (a, b) => a.begin - b.begin,
@@ -63,7 +66,7 @@ export function leadershipsIn({ history }: RecordingHistory): readonly Leadershi
   });
 }
 
-/** Joins the parts of each reign that a daemon's view has lost sight of in between. */
+/** Joins the parts of a leadership that was split because a daemon lost sight of the leader. */
 function joinedLeaderships(parts: readonly Leadership[]): readonly Leadership[] {
   const joined: Leadership[] = [];
   for (const part of parts) {

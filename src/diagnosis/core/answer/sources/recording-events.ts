@@ -35,7 +35,7 @@ function changeOfMembers(incident: Incident, { nameOf }: RecordingHistory): read
     return [{ type: incident.event, name: nameOf(incident.uuid ?? ""), at, evidence: [] }];
   if (incident.type !== "leaderless" || incident.lost?.how !== "left") return [];
   const { lost, winner, candidacies } = incident;
-  // Otherwise the election says that it led.
+  // If an election followed, its reason already says that the leader left.
   if (winner !== undefined || candidacies.length > 0) return [];
   return [
     { type: "removed", name: nameOf(lost.uuid), at: lost.at ?? at, wasLeader: true, evidence: [] },

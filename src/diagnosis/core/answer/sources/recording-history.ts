@@ -1,4 +1,6 @@
-/** Feeds the entries of a recording to the history, and keeps the votes that it does not. */
+/**
+ * Feeds a recording's entries to the history, and also keeps the votes, which the history drops.
+ */
 import { type Instant, START, displayText, entryOf, instant } from "../../../../core/base/index.ts";
 import { INCIDENTS_LIMIT, LEADERSHIPS_LIMIT } from "../../../../core/history/fold/index.ts";
 import type { Incident } from "../../../../core/history/incidents/index.ts";
@@ -17,7 +19,7 @@ import type { RecordingEntry } from "../../../../core/stream/recording/index.ts"
 import { LATE_REPORT_MS } from "../../../../core/history/replay/index.ts";
 import type { Vote } from "../report.ts";
 
-/** The most nodes and votes. Reading stops there, and at the limits of the history. */
+/** Reading stops at this many nodes or votes, or when the history reaches one of its own limits. */
 const NODES_LIMIT = 10_000;
 const VOTES_LIMIT = 200_000;
 
@@ -25,12 +27,12 @@ export class RecordingHistory {
   /** Unix time of the instant 0, if the recording says it. */
   start: number | undefined;
   headerStatus: unknown;
-  /** It was made of logs: its messages have their own times, and explain every election. */
+  /** The recording was made from logs, so its messages have their own times and explanations. */
   isOfLogs = false;
   messages = 0;
   unread = 0;
   isFull = false;
-  /** The incidents that tell of elections and of changes of members, once they have ended. */
+  /** The finished incidents that concern elections or changes of membership. */
   readonly outages: Incident[] = [];
   readonly history = new MessageHistory((incident) => this.#addIncident(incident), {
     afterMessage: (message, at) => this.#afterMessage(message, at),
@@ -40,9 +42,9 @@ export class RecordingHistory {
   readonly findings = this.history.intake.findings;
   /** The instant of the last message. */
   end = START;
-  /** By uuid. Each once, however often its reply was repeated. */
+  /** All votes, with members given by uuid. A repeated reply counts only once. */
   readonly votes = new Map<string, Vote & { readonly term: number }>();
-  /** By term and candidate. */
+  /** The votes received, keyed by term and candidate. */
   readonly #ballots = new Map<string, Ballot>();
   #at = START;
 
@@ -80,7 +82,7 @@ export class RecordingHistory {
       if (decoded.ok) this.history.add(decoded.value, this.#loggedAt(decoded.value) ?? arrivedAt);
   }
 
-  /** A message that was made of a log line counts at the time of that line. */
+  /** The time of the log line from which a message was made. */
   #loggedAt({ ts }: Message): Instant | undefined {
     if (ts === undefined) return undefined;
     this.start ??= ts;
@@ -111,8 +113,9 @@ export class RecordingHistory {
   }
 
   /**
-   * False for a vote that was lost, or came long after the win. The votes date the win, because the
-   * winner's role may be reported any time after them. Its report does so if votes are missing.
+   * Counts a granted vote. Returns false if it was lost, or came long after the win. The win is
+   * dated by the vote that completes the majority, since the winner may report its role much later.
+   * If votes are missing, that report dates it instead.
    */
   #countVote({ source, target, outcome = "delivered" }: EventMessage, term: number): boolean {
     const { nodes, counts, origin } = this.history.observer.known;

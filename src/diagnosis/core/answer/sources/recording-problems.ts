@@ -10,7 +10,9 @@ import { leadershipsIn } from "./recording-elections.ts";
 import type { RecordingHistory } from "./recording-history.ts";
 import type { ReportProblem } from "../report.ts";
 
-/** A commit just before or after a stall may be reported within it, by up to this time. */
+/**
+ * Commits this close to either end of a stall are ignored, because their reported times are rough.
+ */
 const REPORTED_MS = 500;
 
 export function problemsIn(
@@ -23,7 +25,10 @@ export function problemsIn(
   return recording.isOfLogs ? found : withStalls(found, recording, clock);
 }
 
-/** Earlier bridges called a restart a cut, and told a partition member by member. */
+/**
+ * The problems that the source reported. Recordings from older bridges are corrected: they called a
+ * restarted member "cut off", and reported a partition once for each member.
+ */
 function reportedProblems(recording: RecordingHistory, clock: AnswerClock): readonly Problem[] {
   const reported = recording.problems.list.map((each) => ({
     ...each,
@@ -53,7 +58,10 @@ function observedProblems(recording: RecordingHistory, { time }: AnswerClock): r
   return streamProblems(findings, past, cluster, setupOf(cluster, nameOf, time));
 }
 
-/** Says when the cluster had to wait for a member to catch up. Until it has, the state says so. */
+/**
+ * Extends each past `behind` problem with the period, if any, in which the cluster couldn't commit
+ * until that member caught up. An ongoing stall shows in the status instead.
+ */
 function withStalls(
   problems: readonly Problem[],
   { history, findings, nameOf }: RecordingHistory,
@@ -62,7 +70,7 @@ function withStalls(
   const { counts, nodes } = history.observer.cluster;
   const { commits } = findings.detectors.replication.ledger;
   const tracks = [...history.fold.tracks.nodes.values()];
-  // Only a removed member's last report is gone; it is taken for a voter.
+  // A removed member has no report any more, so assume that it was a voter.
   const isVoter = (uuid: string): boolean => !isLearner(nodes.get(uuid) ?? { flags: [] });
   const votersAt = (at: number): number =>
     tracks.filter(

@@ -1,4 +1,4 @@
-/** The report that a recording or an exporter gives. Its times are instants. */
+/** Builds a report from a recording or an exporter's stream. Its times count from the start. */
 import { displayText } from "../../../../core/base/index.ts";
 import { situationOf } from "../../../../core/stream/analysis/index.ts";
 import { setupOf, wordDoubt } from "../../../../core/history/findings/index.ts";
@@ -69,7 +69,7 @@ export function reportOfRecording(recording: RecordingHistory): Report {
     ...(cluster.origin?.abridged && { unchecked: ONLY_PAST, progress: [] }),
     nameOf,
     problems,
-    // A member may be up in logs, and have been quiet for long.
+    // In logs, a running member may have been quiet for long, so the end is no sign of life.
     lastSigns: isOfLogs
       ? []
       : running
@@ -111,7 +111,7 @@ export function reportOfRecording(recording: RecordingHistory): Report {
   };
 }
 
-/** A recording that is old or cut short has no status, but shows who lacks a leader. */
+/** The members that lack a leader, for a recording that is too old or short to carry a status. */
 function witnessesIn(
   cluster: Cluster,
   lasting: readonly Problem[],
@@ -126,7 +126,10 @@ function witnessesIn(
   return { names, since, isSeen: leaderships.some(({ end }) => end === since), isSole: false };
 }
 
-/** The header's status holds only if the recording ends where its logs did. */
+/**
+ * The status that a recording of logs carries. The one in the header is used only if the recording
+ * is complete, that is, ends where its logs did.
+ */
 function keptStatusOf({
   headerStatus: status,
   history,

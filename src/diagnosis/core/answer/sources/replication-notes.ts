@@ -1,4 +1,4 @@
-/** Words for what the health rule has seen besides problems, and for what it could not check. */
+/** Notes about replication: what was seen that is not a problem, and what could not be checked. */
 import { countOf, listOf, plural } from "../../../../core/base/index.ts";
 import { type Remarks, wordDoubt } from "../../../../core/history/findings/index.ts";
 
@@ -38,7 +38,7 @@ function namesOf(members: readonly string[], nameOf: NameOf): string {
   return members.length > NAMED_LIMIT ? `${members.length} members` : listOf(members.map(nameOf));
 }
 
-/** What “Healthy” doesn't vouch for. Undefined if the stream had all the evidence. */
+/** A sentence on what “Healthy” could not check. Undefined if the stream had all the evidence. */
 export function uncheckedText(
   remarks: Remarks,
   voters: number,
@@ -59,7 +59,7 @@ export function uncheckedText(
   return `Replication was not checked in full: the stream doesn't show ${listOf(lacking)}.`;
 }
 
-/** Says that the ledger began anew, if it did. */
+/** A note that the record of committed entries (the ledger) was reset, if it was. */
 export function resetNotes(
   reset: { readonly index: number; readonly time: { readonly at: number } } | undefined,
   time: (at: number) => string,

@@ -1,4 +1,4 @@
-/** Finds in a history what is wrong with the cluster, or was. */
+/** Finds the cluster's current and past problems in a history. */
 import { during, extended, groupBy } from "../../../../core/base/index.ts";
 import { type ProblemFinding, KINDS } from "../../../../core/problems/index.ts";
 import { LOOP_MS, NOTICE_MS, RETRY_MS } from "../read/times.ts";
@@ -15,7 +15,10 @@ import { findUnreachable } from "./unreachable.ts";
 
 const ORDER: readonly string[] = Object.keys(KINDS);
 
-/** Faults explain elections, and the elections' causes tell churn from handovers. */
+/**
+ * Collects all findings. The order matters: members' faults explain elections, and the elections'
+ * causes are needed to tell leader churn from planned handovers.
+ */
 export function findingsIn(indexed: IndexedHistory): readonly ProblemFinding[] {
   const { lookup } = indexed;
   const found = [...withoutNameless(findStated(lookup)), ...findUnreachable(lookup)];
@@ -33,13 +36,16 @@ export function findingsIn(indexed: IndexedHistory): readonly ProblemFinding[] {
   ];
 }
 
-/** Lines that don't say whom it happened to are probably about the member that others name. */
+/**
+ * Drops a finding that names no member if another of the same kind, at about the same time, does
+ * name one. Both are probably about that member.
+ */
 function withoutNameless(findings: readonly ProblemFinding[]): readonly ProblemFinding[] {
   const named = groupBy(findings, ({ kind, members }) => members.length > 0 && kind);
   return findings.filter((each) => each.members[0] ?? !near(named.get(each.kind) ?? [], each)[0]);
 }
 
-/** The same crash again and again is one problem, though the member works in between. */
+/** Merges repeats of the same crash into one problem, even if the member worked in between. */
 export function withCrashLoops(findings: readonly ProblemFinding[]): readonly ProblemFinding[] {
   const isPastCrash = ({ isFatal, until }: ProblemFinding): boolean =>
     isFatal === true && until !== undefined;
@@ -63,7 +69,10 @@ export function withCrashLoops(findings: readonly ProblemFinding[]): readonly Pr
   return [...findings.filter((each) => !isPastCrash(each)), ...loops];
 }
 
-/** A crash from a full disk is not also a crash, a member out of reach and a slow link. */
+/**
+ * Keeps only the most specific of a member's overlapping findings. For example, a crash from a full
+ * disk is not also reported as a crash, an unreachable member and a slow link.
+ */
 function mostSpecific(findings: readonly ProblemFinding[]): readonly ProblemFinding[] {
   const keepsOut = ({ kind }: ProblemFinding): boolean => KINDS[kind].effect === "no-vote";
   const rank = (finding: ProblemFinding): number =>
@@ -91,12 +100,15 @@ function near(
   return during(all, from - NOTICE_MS, until + NOTICE_MS);
 }
 
-/** What is left of a symptom well before its cause, or after. The cause takes over its links. */
+/**
+ * Returns the parts of a symptom that lie well before or after its cause. If the cause has no
+ * failing links, it is given the symptom's.
+ */
 function outside(symptom: ProblemFinding, cause: ProblemFinding): readonly ProblemFinding[] {
   if (near([cause], symptom).length === 0) return [symptom];
-  // The links to a member that has crashed fail too. Those of a rejected one are named already.
+  // A crash finding has no links yet, but a finding about a rejected member already has its own.
   if (!cause.links?.length) Object.assign(cause, { links: symptom.links ?? [] });
-  // A member that has just come back catches up.
+  // Drop other symptoms entirely. For example, a member that has just come back is bound to lag.
   if (!KINDS[symptom.kind].mayBeEffect) return [];
   const { from, until = Infinity } = symptom;
   const end = cause.until ?? Infinity;

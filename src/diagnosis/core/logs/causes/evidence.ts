@@ -19,8 +19,8 @@ export function countIn(signs: readonly { readonly count: number }[]): number {
 }
 
 /**
- * One line for each of the two most telling kinds of line among these signs. `isSource` picks those
- * that the sentence was made from, which come first.
+ * Picks up to two lines to quote, one for each of the most informative kinds of line. `isSource`
+ * marks the signs that the problem's sentence was made from, which come first.
  */
 export function evidenceOf(
   signs: readonly TimedSign[],
@@ -88,13 +88,13 @@ function noteOf(
   if (same.some(isOther) && shown.sign.forMs === undefined)
     return `one of ${all.toLocaleString("en")} related lines${logs > 1 ? ` in ${logs} logs` : ""}`;
   if (all === 1 && shown.sign.isUndated && !isUndated(shown.at)) return "or later";
-  // Without fractions of a second, later lines may have the same time.
+  // If times are in whole seconds, we can't tell that this line is the last of its log.
   const isLast = shown.at >= lookup.endOf(shown.by) && shown.at % 1_000 > 0 && !isUndated(shown.at);
   if (all === 1) return shown.sign.isFatal && isLast ? "its last line" : undefined;
   const times = all.toLocaleString("en");
   const like = signs.some(({ sign }) => (sign.forMs ?? 0) > (shown.sign.forMs ?? 0));
   if (shown.sign.forMs !== undefined) return `the longest of ${times}${like ? " like it" : ""}`;
-  // A run of another shape may hold more of these.
+  // The count is a lower bound if the member has a mixed run of lines, which may hide more repeats.
   const isAll = !signs.some((other) => other.isMixed && other.by === shown.by);
   return `${isAll ? "" : "at least "}${times} times${logs > 1 ? ` in ${logs} logs` : ""}`;
 }

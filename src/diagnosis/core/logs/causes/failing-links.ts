@@ -1,4 +1,4 @@
-/** Both ends of a failing link complain of each other. This decides whom it has happened to. */
+/** Decides which member to blame for a failing link, since both ends complain about each other. */
 import { during, groupBy } from "../../../../core/base/index.ts";
 import { CLOCK_ERROR_MS, NOTICE_MS, RETRY_MS, AT_ONCE_MS } from "../read/times.ts";
 import { lastBy } from "../history/fact-index.ts";
@@ -8,7 +8,7 @@ import type { Lookup } from "../history/lookup.ts";
 import { sidesOf } from "../../../../core/problems/index.ts";
 import type { Sides } from "../../../../core/stream/protocol/index.ts";
 
-/** A time in which a member was down, or at the wrong end of a failing link. */
+/** A period in which a member was down, or was blamed for a failing link. */
 export interface Absence extends Period {
   readonly member: string;
   readonly signs: readonly TimedSign[];
@@ -18,17 +18,17 @@ export interface Absence extends Period {
 
 /** What is known of one end of a failing link. */
 interface LinkEnd {
-  /** It is not down, and its log goes on. */
+  /** The member is not down, and its log continues. */
   readonly runs: boolean;
   readonly isWithLeader: boolean;
-  /** With how many members it has a failing link. */
+  /** The number of members to which it has a failing link. */
   readonly lost: number;
 }
 
 /**
- * Rule 4: unless the peer is down (`Lives`), only a link is known to fail. Blame the end that is
- * without the leader, or else the one that has lost more members. If neither stands out, name the
- * link as its witness does.
+ * Rule 4: unless the peer is down, only a link is known to fail. Blames the end that is cut off
+ * from the leader, or else the end that has lost more members. If neither stands out, it blames the
+ * link itself. The witness is the member that logged the failure.
  */
 export function endToBlame(witness: LinkEnd, peer: LinkEnd): "witness" | "peer" | "link" {
   if (!peer.runs) return "peer";
@@ -37,14 +37,14 @@ export function endToBlame(witness: LinkEnd, peer: LinkEnd): "witness" | "peer" 
   return witness.lost > peer.lost ? "witness" : "peer";
 }
 
-/** If it has happened to `member`, it is over when that member has a leader again. */
+/** Blames `member` for a failing link, until the link recovers or the member has a leader again. */
 function absenceOf(member: string, link: Link, lookup: Lookup): Absence {
   const { from, signs } = link;
   const until = Math.min(link.until, lookup.next(`joins ${member}`, signs.at(-1)?.lastAt ?? from));
   return { member, from, until, signs, link };
 }
 
-/** `links`: in the order of time. */
+/** Blames one member for each failing link. `links` must be sorted by time. */
 export function blamedFor(links: readonly Link[], lookup: Lookup): readonly Absence[] {
   const early = links.map((link) => ({ ...link, from: link.from - CLOCK_ERROR_MS }));
   const steps = lostPeers(early);
@@ -55,9 +55,9 @@ export function blamedFor(links: readonly Link[], lookup: Lookup): readonly Abse
     const late = lookup.lastMoment(own.until);
     const lost = (name: string, at: number): number =>
       lastBy(steps.get(name) ?? [], at)?.count ?? 0;
-    // Rule 12: links that end together do so a moment apart, which may look like a tie.
+    // Rule 12: links recover a moment apart, which can fake a tie. If so, count a little earlier.
     const countedAt = lost(by, late) === lost(peer, late) ? late - AT_ONCE_MS : late;
-    // Rule 12: the witness has lost several peers, and this one has no log that could clear it.
+    // Rule 12: a witness that has lost several peers may be at fault, even if this peer has no log.
     if (lookup.endOf(peer) === -Infinity && lost(by, countedAt) > 1) {
       const missing = (name: string) => during(towards.get(name) ?? [], from, late);
       const hasWonSince = lookup.leads(peer, late) && !lookup.leads(peer, from);
@@ -65,12 +65,12 @@ export function blamedFor(links: readonly Link[], lookup: Lookup): readonly Abse
       if ((hasWonSince || isMissed) && missing(peer).every((each) => each.by === by)) return own;
     }
     const peerLeads = lookup.leads(peer, late);
-    // The leader's own connections carry the messages both ways, unless it complains too.
+    // If the leader logs no failure itself, its own connections still carry messages both ways.
     const isHeard = (): boolean =>
       lookup.history.habits.namesLeader === true &&
       lookup.endOf(peer) > from + CLOCK_ERROR_MS &&
       !during(towards.get(by) ?? [], from, late).some(({ until }) => until > from);
-    // A leader that has just been lost may be about to fall.
+    // A leader that was only just lost may have died, so check that it goes on leading.
     const soon = late + NOTICE_MS / 2;
     const stays = late - from > NOTICE_MS / 2 || (lookup.leads(peer, soon) && lookup.end > soon);
     const isWithLeader =
@@ -93,12 +93,12 @@ function peerRuns({ peer, from, until }: Link, late: number, lookup: Lookup): bo
     lookup.next(`writes ${peer}`, early),
     lookup.next(`complains ${peer}`, early),
   );
-  // A follower may be quiet. Any other member would complain too, unless it is frozen.
+  // A running peer would log the failure too, unless it is a follower, which may stay quiet.
   const mayFollow = lookup.leadershipAt(late) !== undefined && !lookup.leads(peer, late);
   return logs < until - CLOCK_ERROR_MS || (mayFollow && lookup.endOf(peer) > late - NOTICE_MS);
 }
 
-/** Those with more than one member apart. A single one is found by blaming its links. */
+/** Finds the partitions that cut off two or more members. `blamedFor` handles single members. */
 export function partitionsIn(lookup: Lookup): readonly { sides: Sides; absences: Absence[] }[] {
   const isDown = (name: string, at: number): boolean => lookup.statusAt(name, at)?.life === "down";
   const links = lookup.history.links.filter(
@@ -122,7 +122,7 @@ export function partitionsIn(lookup: Lookup): readonly { sides: Sides; absences:
         ? absenceOf(order < 0 ? link.by : link.peer, link, lookup)
         : [];
     };
-    // The links of a member that dies meanwhile say nothing of the end.
+    // A link to a member that dies during the partition never recovers, so end it at that death.
     const until = lastEnd(
       together.flatMap((link) => {
         const deaths = [link.by, link.peer].flatMap((name) => lookup.downtimesOf(name));
@@ -138,7 +138,7 @@ export function partitionsIn(lookup: Lookup): readonly { sides: Sides; absences:
   });
 }
 
-/** Those that fail at the moment when most do. `links`: in the order of time. */
+/** The largest set of links that are failing at the same moment. `links` must be sorted by time. */
 function mostAtOnce(links: readonly Link[]): readonly Link[] {
   const ends = links.map(({ until }) => until).toSorted((a, b) => a - b);
   let over = 0;
@@ -154,7 +154,10 @@ function mostAtOnce(links: readonly Link[]): readonly Link[] {
   return links.filter(({ from, until }) => from <= peak && peak < until);
 }
 
-/** The largest is last, or the one with the leader. One that does not complain may be down. */
+/**
+ * Groups the members into the sides of a partition. The largest side is last, and the leader's wins
+ * a tie. A side on which nobody logs a failure is left out, because it may be down.
+ */
 function sidesAt(links: readonly Link[], at: number, lookup: Lookup): Sides {
   const members = [...new Set(links.flatMap(({ by, peer }) => [by, peer]))];
   const hasLog = (name: string): boolean => lookup.endOf(name) > -Infinity;
@@ -164,7 +167,7 @@ function sidesAt(links: readonly Link[], at: number, lookup: Lookup): Sides {
   const sides = (sidesOf(members.filter(hasLog), pairs) ?? [])
     .filter((side) => side.some((name) => witnesses.has(name)))
     .map((side) => [...side]);
-  // A member without a log is on the one side that does not miss it.
+  // Put a member without a log on the only side that reports no failing link to it.
   for (const name of members.filter((each) => !hasLog(each))) {
     const missedBy = new Set(towards.get(name)?.map(({ by }) => by));
     const near = sides.filter((side) => !side.some((each) => missedBy.has(each)));

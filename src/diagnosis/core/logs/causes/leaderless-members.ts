@@ -1,4 +1,4 @@
-/** Rules 2 and 11: a cluster is not healthy while a member's last word is that it has no leader. */
+/** Finds members that last logged having no leader. Rules 2 and 11: they rule out "Healthy". */
 import { displayText } from "../../../../core/base/index.ts";
 import { type ProblemFinding, changeBy } from "../../../../core/problems/index.ts";
 import { between } from "../history/fact-index.ts";
@@ -9,7 +9,7 @@ import { viewsAt } from "../history/views.ts";
 import { CLOCK_ERROR_MS, RETRY_MS } from "../read/times.ts";
 import { countIn, evidenceOf } from "./evidence.ts";
 
-/** The members that keep asking for votes beside a leader, and that `known` doesn't explain. */
+/** Finds members that keep asking for votes although there is a leader, unless `known` says why. */
 export function findLeaderless(
   lookup: Lookup,
   known: readonly ProblemFinding[],
@@ -29,7 +29,7 @@ export function findLeaderless(
       ({ by, sign, lastAt }) => by === name && sign.detail === "votes" && lastAt >= from,
     );
     if (signs.length === 0) return [];
-    // If the leader logs its requests to the last, at most the way back is blocked.
+    // If the leader logs even the member's last requests, only the way back can be blocked.
     const lastAsked = (signs.at(-1)?.lastAt ?? from) - CLOCK_ERROR_MS;
     const arrives = reachedBy(view.member, lookup.history, lastAsked, Infinity).has(led.leader);
     return {
@@ -48,7 +48,10 @@ export function findLeaderless(
   });
 }
 
-/** A last word that is too little for a problem still rules out "Healthy". Without a full stop. */
+/**
+ * A caveat, without a full stop, for a member that last logged having no leader. That can be too
+ * little evidence for a problem, and still rule out "Healthy".
+ */
 export function doubtOfLeaderless(
   lookup: Lookup,
   findings: readonly ProblemFinding[],
@@ -58,12 +61,15 @@ export function doubtOfLeaderless(
   return view && `The log of ${displayText(view.member.name)} last says that it has no leader`;
 }
 
-/** The followers of a NATS stream never name their leader, so a later win is the last word. */
+/**
+ * Whether only the winner logs an election, as in a NATS stream. Followers then never name their
+ * leader, so any later win ends their time without one.
+ */
 function onlyWinnerLogs({ habits, facts }: Lookup["history"]): boolean {
   return habits.rejoinsSilently === true && facts.every(({ fact }) => fact.leader === undefined);
 }
 
-/** Empty unless another member leads. */
+/** The running members that have no leader when the logs end, although another member leads. */
 function leaderlessAtEnd(lookup: Lookup): readonly LeaderlessView[] {
   const { history, end } = lookup;
   const leader = lookup.leadershipAt(end)?.leader.name;
@@ -73,7 +79,8 @@ function leaderlessAtEnd(lookup: Lookup): readonly LeaderlessView[] {
     if (life === "down" || life === "absent" || lookup.leads(name, end)) return false;
     if (lookup.nextWin(lastAt) < Infinity && onlyWinnerLogs(history)) return false;
     if (history.habits.namesLeader || role === "candidate" || role === "pre-candidate") return true;
-    // This follower would not log that it has found the leader, but a former leader would campaign.
+    // Followers of this system don't log finding a leader. A former leader that doesn't campaign
+    // again has probably found one.
     const staysCalm =
       hasSteppedDown && role === "follower" && lookup.endOf(name) > lastAt + RETRY_MS;
     return !staysCalm && lookup.next(`hears ${leader} ${name}`, lastAt) === Infinity;

@@ -1,4 +1,4 @@
-/** Finds the problems that show in who led: two at once, many in a row, terms that start again. */
+/** Finds problems in the sequence of leaders: split brain, churn, and terms that start again. */
 import { during, mapSome } from "../../../../core/base/index.ts";
 import { type ProblemFinding, churnRuns } from "../../../../core/problems/index.ts";
 import { NOTICED_MS, STARTING_MS, CLOCK_ERROR_MS, NOTICE_MS, QUIET_MS } from "../read/times.ts";
@@ -8,7 +8,7 @@ import { type Lookup, unlessLasting } from "../history/lookup.ts";
 import { evidenceOf } from "./evidence.ts";
 import { between } from "../history/fact-index.ts";
 
-/** Somebody wanted these changes, or the leader's process ended: that is told by itself. */
+/** Causes of elections that don't count as churn: planned changes, and a leader that stopped. */
 const HANDOVERS: ReadonlySet<CauseKind | undefined> = new Set([
   "transfer",
   "shutdown",
@@ -17,7 +17,7 @@ const HANDOVERS: ReadonlySet<CauseKind | undefined> = new Set([
   "removed",
 ]);
 
-/** `causes`: the problems of single members. `outages`: the times without a majority. */
+/** `causes` are the problems of single members, and `outages` the times without a majority. */
 export function findInLeaderships(
   lookup: Lookup,
   causes: readonly ProblemFinding[],
@@ -38,7 +38,10 @@ function winsOf(leaderships: readonly LogLeadership[], lookup: Lookup): readonly
   });
 }
 
-/** A deposed leader that hasn't noticed yet has an older term, and soon steps down. */
+/**
+ * Finds two leaders at once. A short overlap in different terms is normal, because a deposed leader
+ * takes a moment to notice.
+ */
 function splits(lookup: Lookup, forced: readonly ProblemFinding[]): readonly ProblemFinding[] {
   return lookup.leaderships.flatMap((leadership, index): ProblemFinding | [] => {
     const { leader, term, from } = leadership;
@@ -66,7 +69,7 @@ function splits(lookup: Lookup, forced: readonly ProblemFinding[]): readonly Pro
   });
 }
 
-/** Members that start with data, and yet in an earlier term. */
+/** Finds restores from a backup: members start with data, but the term has not gone up. */
 function restores(lookup: Lookup, forced: readonly ProblemFinding[]): readonly ProblemFinding[] {
   return lookup.leaderships.flatMap((leadership, index): ProblemFinding | [] => {
     const before = lookup.leaderships[index - 1];
@@ -93,7 +96,10 @@ function restores(lookup: Lookup, forced: readonly ProblemFinding[]): readonly P
   });
 }
 
-/** Rule 11: a handover, a shutdown, a restart or a removal is history, not instability. */
+/**
+ * Rule 11: whether the leader changed because of a handover, a shutdown, a restart or a removal.
+ * Such a change is not instability.
+ */
 function isHandoverOrStop(
   { leader, from }: LogLeadership,
   next: LogLeadership,
@@ -113,14 +119,14 @@ function churns(
   outages: readonly ProblemFinding[],
 ): readonly ProblemFinding[] {
   const absences = causes.filter(({ effect }) => effect === "no-vote");
-  // Rule 8: an election that belongs to a listed absence, of the leader or a majority, is explained.
+  // Rule 8: an election is not churn if a known loss of the leader or the majority explains it.
   const isExplained = (
     { leader, from, until }: LogLeadership,
     { from: wonAt }: LogLeadership,
   ): boolean => {
     const lostAt = Math.min(until ?? wonAt, wonAt);
     const near = during(absences, lostAt, wonAt + NOTICE_MS).filter((each) => each.from > from);
-    // A leader that is back as soon as it is replaced has only stalled, which is how churn looks.
+    // A leader that returns right after being replaced has only stalled, which does count as churn.
     const staysAway = ({ members, until: back = Infinity }: ProblemFinding): boolean =>
       members.includes(leader.name) && back > wonAt + NOTICE_MS;
     return near.some(staysAway) || (near.length > 0 && during(outages, lostAt, wonAt).length > 0);
@@ -138,7 +144,7 @@ function churns(
   return churnRuns(changes, ({ from }) => from).map((run) => {
     const from = run[0]?.from ?? 0;
     const lastAt = run.at(-1)?.from ?? 0;
-    // A cause coincides with most of the changes.
+    // A cause must overlap most of the leader changes, so look around the middle one.
     const middle = run[Math.floor((run.length - 1) / 2)]?.from ?? from;
     const near = during(causes, middle - NOTICE_MS, middle + NOTICE_MS);
     const cuts = near.filter(({ times }) => times !== undefined);
@@ -157,7 +163,7 @@ function churns(
       amount: run.filter((won) => lookup.leadershipsBefore(won.from)[0]?.leader !== won.leader)
         .length,
       forMs: lastAt - from,
-      // A missing line may tell of a handover.
+      // If lines are missing, some of these changes may have been planned handovers.
       confidence: lacksLines(lookup.history, from, lastAt) ? "probable" : "proven",
       evidence: evidenceOf(winsOf(run, lookup), lookup),
     };

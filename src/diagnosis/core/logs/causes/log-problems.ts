@@ -1,4 +1,4 @@
-/** Gives the findings of logs their words. Answers and recordings carry the same problems. */
+/** Turns the findings from logs into worded problems, for both answers and recordings. */
 import { displayText, extended } from "../../../../core/base/index.ts";
 import {
   type ProblemFinding,
@@ -16,7 +16,7 @@ import { isUndated, withoutYear, writeLogTime } from "../read/log-time.ts";
 import { productBehind } from "../read/products.ts";
 
 const DATE = "2026-12-26 ".length;
-/** An address with a port, other than "any address". */
+/** Matches an address with a port, except wildcard addresses such as `0.0.0.0`. */
 const DIALLABLE = /^(?!0\.|\[::\])(?:[\w.-]+|\[[\da-f:]+\]):\d{2,}$/;
 
 export function diagnosisOf({ allGroups, diagnosis }: LogHistory): LogDiagnosis {
@@ -26,14 +26,14 @@ export function diagnosisOf({ allGroups, diagnosis }: LogHistory): LogDiagnosis 
 export function diagnosisFrom(all: readonly ProblemFinding[], lookup: Lookup): LogDiagnosis {
   const setup = { ...setupOf(lookup), ...whomToAsk(all, lookup) };
   const problems = withQuotaEffects(all, setup.members.length).map((finding) => {
-    // A member that is added again is a learner at first.
+    // For a removed member, use its role at the removal: if it is added again, it is a learner.
     const isOut = finding.kind === "removed" || finding.kind === "not-a-member";
     const at = isOut ? finding.from : Math.min(finding.until ?? Infinity, lookup.end);
     const silent =
       finding.effect === "no-vote" && finding.until === undefined ? finding.members : [];
     const lastSigns = silent.flatMap((name) => lastSignOf(name, lookup));
     const voters = votersAt(lookup.history, finding.from);
-    // A lasting lack is told in the present, where the old number would contradict the status.
+    // An ongoing outage is worded in the present tense, so omit a voter count that has changed.
     const isOutdated =
       finding.kind === "no-majority" &&
       finding.until === undefined &&
@@ -51,7 +51,10 @@ export function diagnosisFrom(all: readonly ProblemFinding[], lookup: Lookup): L
   return { problems: inAnswerOrder(problems), lastSigns };
 }
 
-/** A server that dials its own route too can't tell, unless the name resolves. */
+/**
+ * Whether an unknown peer may be the server itself. Some servers dial their own route too, and
+ * can't notice that if the host name doesn't resolve.
+ */
 function mayBeOwnRoute(name: string, lookup: Lookup): boolean {
   if (!lookup.history.habits.dialsItself || lookup.isMember(name)) return false;
   return lookup.complaintsOf(name).some(({ sign }) => sign.fault === "unknown host");

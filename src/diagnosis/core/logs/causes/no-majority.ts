@@ -13,29 +13,29 @@ import { type Lookup, unlessLasting } from "../history/lookup.ts";
 import { evidenceOf } from "./evidence.ts";
 import { lastEnd, overlapping } from "../history/links.ts";
 
-/** So many attempts without a winner are no ordinary election. */
+/** After this many attempts without a winner, an election counts as an outage. */
 const ATTEMPTS = 3;
-/** A candidate whose last entry is so many terms old has tried for longer than its log shows. */
+/** If a candidate's last entry is this many terms old, it was campaigning before its log begins. */
 const STALE_TERMS = 100;
-/** These make requests time out even with a majority. */
+/** Kinds of problem that make requests time out even with a majority. */
 const STALLING = new Set(["slow-disk", "behind", "not-joined"]);
 
 interface Outage extends Period {
-  /** A count of the voters shows it, not only the members' own words. */
+  /** The outage follows from counting the voters, not only from the members' complaints. */
   readonly isCounted?: boolean | undefined;
 }
 
-/** `causes`: the problems of single members. */
+/** Finds the times without a majority. `causes` are the problems of single members. */
 export function findNoMajority(
   lookup: Lookup,
   causes: readonly ProblemFinding[],
 ): readonly ProblemFinding[] {
-  // Members that have come back unseen would add up.
+  // Filtered logs may not show members coming back, so counting the voters would be unreliable.
   const counted = lookup.history.isInconclusive ? [] : tooFewVoters(lookup, causes);
   const all = [...counted, ...reportedOutages(lookup, causes)];
   return overlapping(all, ({ until }) => until - 1).map((parts) => {
     const until = lastEnd(parts);
-    // What a count has shown for a while doesn't hold for an outage that outlasts it.
+    // An ongoing outage is `isCounted` only if the count still shows too few voters at the end.
     const isCounted = parts.some(
       (one) => one.isCounted && (until < Infinity || one.until === until),
     );
@@ -47,7 +47,7 @@ function lastingAt(causes: readonly ProblemFinding[], at: number): readonly Prob
   return during(causes, at).filter(({ until }) => until !== at);
 }
 
-/** Those that can't vote. Under a leader, a failing link counts only if it is the leader's. */
+/** The members that can't vote at `at`. While there is a leader, only links to it matter. */
 function outAt(causes: readonly ProblemFinding[], at: number, lookup: Lookup): readonly string[] {
   const leader = lookup.leadershipAt(at)?.leader.name;
   return lastingAt(causes, at).flatMap(({ kind, effect, members, others = [] }) => {
@@ -78,17 +78,17 @@ function tooFewVoters(lookup: Lookup, all: readonly ProblemFinding[]): readonly 
     const until = Math.min(elected, back ?? Infinity);
     const late = lookup.lastMoment(until);
     const { count, isWhole } = votersAt(lookup.history, from);
-    // A leader that stays one has members that these logs don't name.
+    // If the leader keeps leading, it must have a majority with members that these logs don't name.
     const mustStepDown =
       lookup.history.habits.stepsDown && open.every(({ kind }) => kind !== "behind");
     const limitMs = mustStepDown ? NOTICE_MS : isWhole ? Infinity : REPEAT_MS;
     const leader = lookup.leadershipAt(late)?.leader.name;
     if (late - from > limitMs && leader && !outAt(open, from, lookup).includes(leader)) continue;
-    // A member that forms a cluster of its own drops the others, but they go on with their leader.
+    // A member that forces a new cluster drops the others, but they carry on under their leader.
     const isDropped = ({ kind, others }: ProblemFinding): boolean =>
       kind === "forced-cluster" && others?.includes(leader ?? "") === true;
     if (during(all, lookup.leadershipAt(late)?.from ?? from, late).some(isDropped)) continue;
-    // A cluster that is shut down or restarted as a whole lacks nothing.
+    // Shutting down or restarting the whole cluster is no outage: some member must keep running.
     const settled = from + EXIT_MS;
     const isShutDown = open.every(({ detail }) => detail === "shutdown");
     const ranOn = count > 1 && runningAt(settled, settled, lookup).length > 0;
@@ -101,7 +101,9 @@ function tooFewVoters(lookup: Lookup, all: readonly ProblemFinding[]): readonly 
   return outages;
 }
 
-/** Rule 5: no line says that the leader of that time went down too, so it is left on its own. */
+/**
+ * Rule 5: whether the member that led at `at` is left on its own, as no line says that it stopped.
+ */
 function leavesLeaderBehind(at: number, lookup: Lookup): boolean {
   const leader = lookup.leadershipAt(at - 1)?.leader.name;
   if (leader === undefined) return false;
@@ -109,7 +111,7 @@ function leavesLeaderBehind(at: number, lookup: Lookup): boolean {
   return life !== "down" && life !== "absent";
 }
 
-/** The members that are not down at that time, and whose logs go on until `since` at least. */
+/** The members that are not down at `at`, and whose logs continue at least until `since`. */
 function runningAt(at: number, since: number, lookup: Lookup): readonly string[] {
   return lookup.history.members.flatMap(({ name }) => {
     const life = lookup.statusAt(name, at)?.life;
@@ -117,7 +119,10 @@ function runningAt(at: number, since: number, lookup: Lookup): readonly string[]
   });
 }
 
-/** Without a known leader, members that have no problem of their own keep saying so. */
+/**
+ * Finds outages from complaints: no leader is known, and members without a problem of their own
+ * keep logging that they have none.
+ */
 function reportedOutages(lookup: Lookup, causes: readonly ProblemFinding[]): readonly Outage[] {
   const { views, habits, leaders } = lookup.history;
   const own = causes.filter(({ kind, effect }) => kind !== "unreachable" && effect === "no-vote");
@@ -130,13 +135,14 @@ function reportedOutages(lookup: Lookup, causes: readonly ProblemFinding[]): rea
       sign.basis !== "supporting" &&
       !(isSlow && sign.detail === "stalls") &&
       lookup.leadershipAt(at) === undefined &&
-      // The elections of a member that has yet to join are not the cluster's.
+      // Ignore elections that a member held alone, before it joined the cluster.
       at > (lastWinsAlone.get(by) ?? -Infinity) &&
-      // A member that is leaving hears from no leader.
+      // Ignore a member that is shutting down, since it no longer hears from the leader.
       lookup.statusAt(by, at)?.why !== "shutdown" &&
       !lastingAt(own, at + NOTICE_MS).some(({ members }) => members.includes(by)),
   );
-  // These tell of a leader without naming it. Only its entries show a member that it lacks some.
+  // Signs that imply a leader without naming it. For example, a member learns that it is behind
+  // only from a leader's entries.
   const news = lookup.history.signs.filter(({ sign }) =>
     sign.kind === "leads"
       ? sign.needsNoLeader && lookup.leaderships.length === 0
@@ -169,9 +175,12 @@ function reportedOutages(lookup: Lookup, causes: readonly ProblemFinding[]): rea
   return outages;
 }
 
-/** The member stopped complaining, or somebody has led since without a line about its election. */
+/**
+ * Whether an outage ended although no win was logged: the member stopped complaining, or somebody
+ * later stepped down and so must have led.
+ */
 function hasEndedUnlogged(by: string, lastAt: number, lookup: Lookup): boolean {
-  // Among warnings, no win shows.
+  // Logs that hold only warnings never show a win, so a shorter silence is enough there.
   const later = lastAt + (lookup.history.isInconclusive ? RETRY_MS : REPEAT_MS);
   return (
     lookup.endOf(by) > later ||
@@ -179,7 +188,7 @@ function hasEndedUnlogged(by: string, lastAt: number, lookup: Lookup): boolean {
   );
 }
 
-/** An election that was soon won, or that the logs show to have only just begun. */
+/** Whether this is a normal election: it was soon won, or had only just begun when the logs end. */
 function isOrdinary(
   outage: Outage,
   run: readonly TimedSign[],
@@ -204,7 +213,10 @@ function isOrdinary(
   return !isStated && !isVain && (wasLed || started > -Infinity);
 }
 
-/** The attempt that first shows members to be gone begins just before. */
+/**
+ * The failed and open election attempts of an outage. The search starts a little early, because the
+ * attempt that reveals the outage begins before it.
+ */
 function attemptsIn({ from, until }: Outage, lookup: Lookup): readonly Attempt[] {
   const first = Math.max(
     from - NOTICE_MS,
@@ -214,26 +226,29 @@ function attemptsIn({ from, until }: Outage, lookup: Lookup): readonly Attempt[]
   return all.filter(({ outcome }) => outcome === "failed" || outcome === "open");
 }
 
-/** How old the last entry of the first candidate is, if that is remarkable. */
+/** By how many terms the first candidate's last entry is old. Undefined below `STALE_TERMS`. */
 function staleTerms({ from, until }: Outage, lookup: Lookup): number | undefined {
   const signs = between(lookup.signs("no-majority"), from, until);
   const amount = signs.find(({ sign }) => sign.amount)?.sign.amount ?? 0;
   return amount >= STALE_TERMS ? amount : undefined;
 }
 
-/** The members out of reach that may be why these writers have no majority. */
+/** The findings about unreachable members that may explain why `writers` have no majority. */
 function blocking(
   lasting: readonly ProblemFinding[],
   writers: readonly string[],
 ): readonly ProblemFinding[] {
   return lasting.filter(({ kind, detail, members }) => {
-    // A member that shows only by its elections or its term does get through.
+    // A member whose vote requests or higher term reach the others is not blocked.
     if (kind !== "unreachable" || detail === "disrupts" || detail === "higher term") return false;
     return detail !== "shutdown" || writers.some((name) => !members.includes(name));
   });
 }
 
-/** All that the lines show. A request that times out doesn't show that its writer has no leader. */
+/**
+ * Names the most that the lines prove about an outage. Requests that time out ("stalls") don't
+ * prove that the member has no leader.
+ */
 function shownBy(signs: readonly TimedSign[], attempts: number, hasSteppedDown: boolean): string {
   if (signs.some(({ sign }) => sign.detail === "refused")) return "refused";
   if (attempts > 0 || hasSteppedDown) return attempts > 0 ? "votes" : "stepped down";
@@ -253,7 +268,7 @@ function findingOf(
   const out = outAt(causes, late, lookup);
   const writers = [...new Set(signs.map(({ by }) => by))];
   const voters = votersAt(history, from);
-  // Those who say nothing may have a leader, or may not hold this one of many groups.
+  // List only members that complain: the others may have a leader, or may not hold this group.
   const mustSay = (!isCounted || history.groups.length > 1) && signs.length > 0;
   const running = runningAt(late, from, lookup).filter(
     (name) => writers.includes(name) || !(mustSay || out.includes(name)),
@@ -266,11 +281,11 @@ function findingOf(
   const view = viewsAt(history, from).find(({ member }) => writers.includes(member.name));
   const asked = isBlocked ? failedAmong(own) : own.length;
   const shown = shownBy(signs, asked, !!view?.hasSteppedDown && !!history.habits.groups);
-  // One peer out of reach explains neither that, among three, nobody wins, nor requests that stall.
+  // Blame unreachable peers only if they break the majority. Stalled requests need at least two.
   const isCutOff =
     isCounted ||
     (blocked > (shown === "stalls" ? 1 : 0) && majorityAmong(voters, { out: blocked }) === "no");
-  // Candidates try again at once. Where they seem not to, lines were left out.
+  // Candidates retry at once, so long pauses between attempts mean that lines are missing.
   const hasGaps = !isBlocked && own.length > 0 && (late - from) / own.length > NOTICE_MS;
   const isOfAll = isCounted || (!hasGaps && leavesTooFew([...writers, ...out], from, lookup));
   const isProven = isCounted && voters.isWhole && !lacksLines(history, from, until);
@@ -306,7 +321,10 @@ function findingOf(
   };
 }
 
-/** Rule 3: the complaints break off, but no line says that their writers had a leader again. */
+/**
+ * Rule 3: whether the outage's end is uncertain, because the complaints stop without any line
+ * saying that the members had a leader again.
+ */
 function endsInGap(
   { until, isCounted }: Outage,
   writers: readonly string[],

@@ -1,4 +1,4 @@
-/** Tells the warnings of other programs from the members' own, in a file that holds both. */
+/** Separates other programs' warnings from the members' own, in a file that holds both. */
 import { entryOf } from "../../../../core/base/index.ts";
 import type { LoggedFact } from "../read/log-fact.ts";
 import { stemOf } from "../read/warnings/fingerprints.ts";
@@ -10,12 +10,15 @@ export interface MemberLines {
   readonly unusedHosts?: readonly string[];
 }
 
-/** The stems of the names under which members write to one file. A missing name is undefined. */
+/**
+ * The stems of the host and program names on members' lines in one file. `undefined` stands for
+ * lines without such a name.
+ */
 type Writers = Record<"hosts" | "programs", Set<string | undefined>>;
 
 /**
- * Returns a function that names a warning's writer if that is none of the members. It can tell only
- * if all their lines in that file name their writer too.
+ * Returns a function that names the program or host behind a warning, unless that is a member. This
+ * works only for files in which all of the members' lines name their writer too.
  */
 export function outsidersIn({
   facts = [],

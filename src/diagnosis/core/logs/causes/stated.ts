@@ -9,7 +9,7 @@ import { countIn, evidenceOf } from "./evidence.ts";
 import { during } from "../../../../core/base/index.ts";
 import type { BlamedSign, Condition } from "../history/log-history.ts";
 
-/** A line that only suggests slowness must come in so many different seconds. */
+/** A line that only suggests slowness must appear in this many different seconds to count. */
 const SUGGESTIONS = 3;
 
 export function findStated(lookup: Lookup): readonly ProblemFinding[] {
@@ -21,14 +21,14 @@ export function findStated(lookup: Lookup): readonly ProblemFinding[] {
     .map((each) => findingOf(each, lookup));
 }
 
-/** Healthy clusters log as much when a member starts, catches up or is removed. */
+/** Whether healthy clusters log this condition too, when a member starts, catches up or leaves. */
 function isRoutine(condition: Condition, lookup: Lookup): boolean {
   const { kind, member = "", from, until, lastAt, basis, lines } = condition;
   const { leaders, coverage } = lookup.history;
   if (kind === "removed") return isOrderlyRemoval(condition, lookup);
   if (lines.some(({ sign }) => sign.isFatal || sign.isLasting)) return false;
   const telling = lines.filter(({ sign }) => sign.basis !== "supporting");
-  // A new leader finds out by a rejected append where a follower's log ends. Both may log that.
+  // A rejected append is how a new leader finds the end of a follower's log. Both sides may log it.
   if (kind === "behind" && basis === "hinted") {
     const isOnce = countIn(telling) <= 2 && telling.every(({ sign }) => sign.basis === "symptom");
     const isNew =
@@ -70,7 +70,7 @@ function isRoutine(condition: Condition, lookup: Lookup): boolean {
   );
 }
 
-/** The others have removed it, and it has exited for good. */
+/** Whether this is an orderly removal: the others removed the member, and it exited for good. */
 function isOrderlyRemoval({ member, from, lastAt, lines }: Condition, lookup: Lookup): boolean {
   const { events, coverage } = lookup.history;
   const removal = events.findLast(
@@ -86,8 +86,8 @@ function isOrderlyRemoval({ member, from, lastAt, lines }: Condition, lookup: Lo
 }
 
 /**
- * A member that catches up applies old alarms. It clears them faster than anybody could, and one
- * that has cleared them before says nothing.
+ * Whether an alarm is an old one that a member replays while it catches up. Either the alarm is
+ * cleared faster than an operator could, or a member that cleared it earlier doesn't log it again.
  */
 function isReplayed({ kind, from, until, lines }: Condition, lookup: Lookup): boolean {
   const { habits, coverage } = lookup.history;
@@ -108,7 +108,7 @@ function findingOf(condition: Condition, lookup: Lookup): ProblemFinding {
   const { kind, member, from, began, until, basis, lines } = condition;
   const stated = lines.filter(({ sign }) => sign.basis === undefined);
   const best = stated.length > 0 ? stated : lines.filter(({ sign }) => sign.basis !== "supporting");
-  // A summary of the error often follows the error.
+  // Prefer the error itself to the summary that often follows it.
   const told =
     best.findLast(({ sign }) => sign.detail && !sign.isSummary) ??
     best.findLast(({ sign }) => sign.detail) ??
@@ -122,14 +122,15 @@ function findingOf(condition: Condition, lookup: Lookup): ProblemFinding {
         at - (all[index - 1]?.at ?? -Infinity) > EXIT_MS ||
         lookup.last(`start ${member}`, at) > (all[index - 1]?.at ?? 0),
     );
-  // In a long loop, one record stands for several crashes.
+  // In a long crash loop, one record stands for several crashes.
   const isLowerBound = lines.some(({ sign, at, lastAt }) => sign.isFatal && lastAt - at > EXIT_MS);
   const { sign: source } = crashes[0] ?? told;
   const isDistrust = kind === "certificate" && lines.every(({ isTurned }) => isTurned);
   const measured: readonly BlamedSign[] = stated.length > 0 ? stated : lines;
   const dropped = kind === "forced-cluster" ? droppedBy(lines[0], lookup) : [];
   const isAlarm = detail === "alarm";
-  // Those whom a lone member rejects may get on with each other. A sole voter needs nobody.
+  // A rejection may not cost a vote: the rejected members may have a majority among themselves, and
+  // a sole voter needs no peers.
   const mayWork =
     KINDS[kind].fault !== undefined &&
     (lookup.leaderships.length === 0
@@ -156,7 +157,7 @@ function findingOf(condition: Condition, lookup: Lookup): ProblemFinding {
     isFatal: crashes.length > 0,
     crashedAt: crashes[0]?.at,
     wasLeader: member !== undefined && lookup.leads(member, lines[0].at - 1),
-    // A hint is too little to count a voter out.
+    // A mere hint is not enough to count a voter as lost.
     effect: isAlarm ? "no-writes" : basis === "hinted" || mayWork ? "risk" : undefined,
     evidence: evidenceOf(
       lines,
@@ -179,7 +180,7 @@ function crashedRuns({ member, from, lastAt, lines }: Condition, { history }: Lo
   return Math.min(restarts.length + 1, countIn(lines.filter(({ sign }) => sign.isFatal)));
 }
 
-/** The members that the forced one had before, and has no more. */
+/** The members that were dropped from the member list when a new cluster was forced. */
 function droppedBy({ by, at }: BlamedSign, lookup: Lookup): readonly string[] {
   const { facts, members } = lookup.history;
   const kept = facts.findLast(
@@ -194,7 +195,7 @@ function droppedBy({ by, at }: BlamedSign, lookup: Lookup): readonly string[] {
   });
 }
 
-/** From the one that is refused to the one that refuses. */
+/** The failing links of a condition. Each goes from the refused member to the refusing one. */
 function linksOf({ kind, lines }: Condition): readonly FailingLink[] {
   const { fault } = KINDS[kind];
   const links = new Map<string, FailingLink>();

@@ -27,17 +27,17 @@ import { diagnosisOf } from "./log-problems.ts";
 
 export interface LogStatus {
   readonly cluster: Cluster;
-  /** With many groups, that of the metadata group. */
+  /** Who leads and what is wrong. With many groups, this describes the metadata group. */
   readonly standing: Situation;
   readonly groups?: GroupsStanding | undefined;
-  /** The present members that certainly have no log. */
+  /** The current members whose logs are certainly missing. */
   readonly missing: readonly string[];
-  /** These two are known only while no member leads. */
+  /** The members that report having no leader. Like `justStarted`, set only if nobody leads. */
   readonly witnesses?: Witnesses | undefined;
   readonly justStarted?: readonly string[];
   /** The logs hold only the members' starts, and end before an election is due. */
   readonly isStarting?: boolean;
-  /** Those that have started again since they crashed. */
+  /** The members that have started again since they crashed. */
   readonly restarted?: readonly string[];
 }
 
@@ -64,7 +64,7 @@ export function statusAt(history: LogHistory, problems: readonly Problem[], at: 
   };
 }
 
-/** Lower is worse: by the state at the end, and then by whether a problem lasts. */
+/** Ranks a cluster by its final state, then by whether a problem lasts. Lower is worse. */
 export function healthRankOf(history: LogHistory): number {
   const { problems } = diagnosisOf(history);
   const { groups, standing } = statusAt(history, problems, historyEnd(history));
@@ -78,13 +78,16 @@ export interface GroupsStanding {
   readonly state: ClusterState;
   readonly since: number | undefined;
   readonly metadata: Standing | undefined;
-  /** Those of the groups without a known leader that have probably lost their majority. */
+  /** The groups that have no known leader and have probably lost their majority. */
   readonly stranded: readonly GroupChange[];
-  /** Why leaders for all groups don't show that the cluster is healthy. */
+  /** Why the cluster can't be called healthy even if every group has a leader. */
   readonly doubt: "ends soon" | "one server" | undefined;
 }
 
-/** `cluster`: the servers, with their roles in the metadata group. `lasting`: causes first. */
+/**
+ * Works out the state of a cluster with many groups. `cluster` has the servers, with their roles in
+ * the metadata group. `lasting` has the ongoing problems, causes first.
+ */
 export function groupsStandingOf(
   groups: AllGroups,
   tally: GroupTally,
@@ -94,7 +97,7 @@ export function groupsStandingOf(
   const { none, unknown } = tally;
   const { hasMetadata, untriedFrom = Infinity } = groups;
   const wins = [...tally.led.values()].flat().map(({ at }) => at);
-  // All groups depend on the metadata group, or else on most of the servers.
+  // Problems of the metadata group or of the servers affect all groups.
   const shared = lasting.filter(({ kind }) => kind !== "no-majority" || none.length === 0);
   const metadata = hasMetadata ? standingOfGroup(cluster, shared) : undefined;
   const writers = [...cluster.nodes.values()].filter((node) => !lacksLog(node));
@@ -111,15 +114,15 @@ export function groupsStandingOf(
   ]);
   const state = STATES.find((each) => states.has(each)) ?? "healthy";
   const [first] = (none.length > 0 ? none : unknown).toSorted((a, b) => a.at - b.at);
-  // It has been healthy since the last group got its leader, or the last problem ended.
+  // A healthy cluster has been so since the last group got its leader, or the last problem ended.
   const ends = [...wins, ...groups.problems.flatMap(({ until }) => until ?? [])];
   const calm = state === "healthy" ? ends.reduce((a, b) => Math.max(a, b)) : undefined;
   return { ...found, state, since: first?.at ?? lasting[0]?.from ?? calm };
 }
 
 /**
- * Rule 6: the servers that are down count against the groups that they hold. A replica may have
- * moved without a line, so this is said only while the servers as a whole lack a majority too.
+ * Rule 6: picks the groups that have too many of their servers down for a majority. A replica may
+ * have moved without a log line, so this applies only while the servers lack a majority too.
  */
 function strandedAmong(
   leaderless: readonly GroupChange[],
@@ -138,22 +141,23 @@ function strandedAmong(
 
 interface Witnesses {
   readonly names: readonly string[];
-  /** Since when none of them has had a leader. */
+  /** The time since which none of these members has had a leader. */
   readonly since: number;
-  /** A log shows that it had one before. */
+  /** A log shows the loss of the leader, so the outage did not begin before `since`. */
   readonly isSeen: boolean;
-  /** Only a warning says so, among lines that would show no win. */
+  /** The logs would not show a later win, so the lack of a leader is known only at `since`. */
   readonly isMoment?: boolean;
-  /** Its lines only fit that, and don't say it. */
+  /** The lines suggest that there is no leader, but don't say so. */
   readonly isProbable?: boolean;
-  /** It is the only voter of its member list. */
+  /** There is one such member, and its member list has no other voter. */
   readonly isSole: boolean;
 }
 
-/** Undefined if no running member's last word is that it has no leader. */
+/** The running members that last logged having no leader. Undefined if there are none. */
 function witnessesIn(logs: LogHistory, cluster: Cluster, lasting: readonly Problem[]) {
   const views = viewsAt(logs, historyEnd(logs));
-  // Some systems log only that their elections fail. A request that stalls may have a slow leader.
+  // Some systems log only failed elections, so count those too. Ignore stalled requests, which a
+  // slow leader also causes.
   const stuck = lasting.find(({ kind }) => kind === "no-majority");
   const from = stuck && views.length + logs.leaders.length === 0 ? stuck.from : Infinity;
   const said = logs.signs.filter(
@@ -182,7 +186,10 @@ function witnessesIn(logs: LogHistory, cluster: Cluster, lasting: readonly Probl
   };
 }
 
-/** Rules 7 and 8: nobody leads until the first election timeout has passed, and that is no fault. */
+/**
+ * Rules 7 and 8: whether the logs end between the members' starts and the first election timeout.
+ * Having no leader is normal then.
+ */
 function endsBeforeFirstTimeout(history: LogHistory, at: number): boolean {
   const { coverage, leaders, elections, facts, warnings } = history;
   if (isUndated(at) || coverage.size === 0 || leaders.length + elections.length > 0) return false;
@@ -199,7 +206,9 @@ function endsBeforeFirstTimeout(history: LogHistory, at: number): boolean {
   );
 }
 
-/** Every member begins as a follower, but its Raft may not have come that far. */
+/**
+ * Whether the member has logged no role since its start, so that its Raft may not be running yet.
+ */
 function hasOnlyStarted(name: string, { facts }: LogHistory): boolean {
   const last = facts.findLast(
     ({ owner, fact }) => owner.name === name && /^(?:role|follows|started)$/.test(fact.type),
@@ -207,7 +216,7 @@ function hasOnlyStarted(name: string, { facts }: LogHistory): boolean {
   return last?.fact.type === "started";
 }
 
-/** A crash lasts until the member is back in the cluster, but its process may already run again. */
+/** Whether the member has started since its last crash, even if it has not rejoined the cluster. */
 function hasRestarted(name: string, { signs, facts, turned }: LogHistory): boolean {
   const crash = signs.findLast(
     ({ by, sign }) => by === name && (sign.kind === "crash" || sign.isFatal),
@@ -215,7 +224,7 @@ function hasRestarted(name: string, { signs, facts, turned }: LogHistory): boole
   const start =
     crash && facts.findLast(({ owner, fact }) => owner.name === name && fact.type === "started");
   if (crash === undefined || start === undefined) return false;
-  // The times of pasted lines may go back.
+  // Times in pasted lines may go backwards, so check the order of the lines too.
   const isAbove = start.file === crash.file && placeIn(turned, start) < placeIn(turned, crash);
   return start.at > crash.lastAt && !isAbove;
 }

@@ -1,4 +1,4 @@
-/** Joins the findings that have one fault behind them. */
+/** Merges findings that are caused by the same fault. */
 import { compareNames, during, groupBy } from "../../../../core/base/index.ts";
 import { type ProblemFinding, changeBy } from "../../../../core/problems/index.ts";
 import { NOTICED_MS, NOTICE_MS, QUIET_MS, REPEAT_MS, RETRY_MS } from "../read/times.ts";
@@ -8,15 +8,16 @@ import type { Lookup } from "../history/lookup.ts";
 import { countIn, evidenceOf } from "./evidence.ts";
 import { between } from "../history/fact-index.ts";
 
-/** So many short cuts are no accident. */
+/** This many short losses of contact are reported as one recurring problem. */
 const REPEATS = 3;
 
-/** A finding, and those that it replaces. */
+/** A merged finding, and the findings that it replaces. */
 type Joined = readonly [whole: ProblemFinding, parts: readonly ProblemFinding[]];
 
 /**
- * Rule 12: links that fail together are one problem, and so is a cut that keeps coming back. What
- * only fits the trouble, and began with it, is no cause beside it. `partitionsIn` finds the sides.
+ * Rule 12: links that fail together are one problem, and so is a loss of contact that keeps coming
+ * back. Weaker symptoms that began at the same time are merged into it. The sides of a partition
+ * are found elsewhere, by `partitionsIn`.
  */
 export function together(
   findings: readonly ProblemFinding[],
@@ -29,13 +30,15 @@ export function together(
   }, findings);
 }
 
-/** A member gets no answer from any of its peers, and no other log says who is at fault. */
+/**
+ * Merges the findings of a member that reaches none of its peers, if no log shows who is at fault.
+ */
 function lostEverybody(findings: readonly ProblemFinding[], lookup: Lookup): readonly Joined[] {
   const unconfirmed = findings.filter(
     ({ kind, detail, members: [peer], others = [], links = [], from }) =>
       others.length === 1 &&
       peer !== undefined &&
-      // Rule 4: a log that has kept its pace, and stops just then, points to the peer.
+      // Rule 4: if the peer logged regularly and stopped just then, the peer is at fault.
       lookup.endOf(peer) + (lookup.history.habits.paceMs ?? 0) < from &&
       lookup.statusAt(peer, from + NOTICE_MS)?.life !== "down" &&
       (kind === "slow-network"
@@ -64,10 +67,10 @@ function lostEverybody(findings: readonly ProblemFinding[], lookup: Lookup): rea
         const blamed = { members: [member], others: [...lost].toSorted(compareNames) };
         return [[{ ...whole, ...blamed, detail: "everybody", effect: "risk" }, parts]];
       }
-      // The peers may never have run, so nothing points to their witness.
+      // The peers may never have run, so don't blame the member that reports them.
       const isAlike = ({ detail, effect, until }: ProblemFinding): boolean =>
         detail === first.detail && effect === first.effect && until === first.until;
-      // The first one's address is the one to try.
+      // The merged finding keeps the first peer's address, which the next step suggests trying.
       return parts.every(isAlike)
         ? [[{ ...whole, members: [...lost], wasLeader: false }, parts]]
         : [];
@@ -75,7 +78,10 @@ function lostEverybody(findings: readonly ProblemFinding[], lookup: Lookup): rea
   );
 }
 
-/** The cluster had a leader until shortly before. Only a leader complains of missing answers. */
+/**
+ * Whether the cluster had a leader shortly before the finding. A `slow-network` finding proves
+ * that, because only a leader complains of missing replies.
+ */
 function hadWorked({ kind, from }: ProblemFinding, lookup: Lookup): boolean {
   const wasLed = (ms: number): boolean => lookup.leadershipAt(from - ms) !== undefined;
   return kind === "slow-network" || [REPEAT_MS, RETRY_MS, NOTICE_MS, 1].some(wasLed);
@@ -89,7 +95,8 @@ function repeatedCuts(findings: readonly ProblemFinding[], lookup: Lookup): read
       : kind === "slow-network" || (kind === "slow-disk" && confidence === "probable");
   const cuts = lookup.history.events.flatMap(({ type, member: { name }, at, until = Infinity }) => {
     if (type !== "lost-contact" || until - at > REPEAT_MS) return [];
-    // The others went on without it, and nothing else was wrong with it or with their leader.
+    // Count the cut only if another member led meanwhile, and neither had a problem that explains
+    // it.
     const leader = [at, until - 1]
       .map((time) => lookup.leadershipAt(time)?.leader.name ?? name)
       .find((each) => each !== name);
@@ -121,7 +128,7 @@ function repeatedCuts(findings: readonly ProblemFinding[], lookup: Lookup): read
     const requests = between(lookup.signs("no-majority"), from, until).filter(isOwn);
     const quoted = evidenceOf(complaints.length > 0 ? complaints : requests, lookup);
     const beside = parts.find(({ kind }) => kind !== "unreachable")?.evidence;
-    // It is over once the next cut is well overdue.
+    // The problem is over once the next cut is well overdue.
     const overdue = until + Math.min(QUIET_MS, (3 * (until - from)) / times.length);
     const whole: ProblemFinding = {
       kind: "unreachable",

@@ -1,4 +1,6 @@
-/** Finds the trouble that no problem explains, and the warnings around it. None is a cause. */
+/**
+ * Finds trouble that no problem explains, and the warnings near it, which need not be its cause.
+ */
 import { groupBy, during } from "../../../../core/base/index.ts";
 import { type LogHistory, type TimeSpan, latestEnd } from "../history/log-history.ts";
 import { silenceTells } from "../place/coverage.ts";
@@ -7,45 +9,48 @@ import { NOTICE_MS, QUIET_MS, REPEAT_MS } from "../read/times.ts";
 import type { Problem } from "../../../../core/stream/protocol/index.ts";
 import { type MemberLines, outsidersIn } from "./outsiders.ts";
 
-/** The place is that of its first line in the time asked for. */
+/** A group of similar warnings. Its place is that of the first one in the requested time span. */
 export interface FrequentWarning extends LinePlace {
-  /** Its shape; or its message, if there is only one line. */
+  /** The pattern that the lines share, or the message itself if there is only one line. */
   readonly text: string;
   readonly isFatal: boolean;
-  /** `at` is that of the line before. */
+  /** The line has no time of its own, so `at` is the time of the line before it. */
   readonly isUndated: boolean;
   readonly count: number;
-  /** The count includes some lines from just outside that time. */
+  /** The count includes some lines from just outside the time span. */
   readonly isRough: boolean;
   readonly files: number;
   readonly at: number | undefined;
-  /** The logs have no such line from before. */
+  /** The logs have no such warning before the time span. */
   readonly isNew: boolean;
-  /** No trouble is visible, and a win, a start of its writer or a long silence followed it. */
+  /**
+   * The warning is outdated: no trouble is visible, and it was followed by an election win, a
+   * restart of its writer or a long silence.
+   */
   readonly isOver: boolean;
-  /** In its file, later lines stand above it. */
+  /** The warning's file lists its newest lines first. */
   readonly isNewestFirst: boolean;
-  /** The program or host that wrote it, if that is none of the members. */
+  /** The program or host that wrote the warning, unless that is a member. */
   readonly outsider: string | undefined;
 }
 
 const SHOWN = 5;
 const ALWAYS = { from: -Infinity, to: Infinity };
 
-/** The time whose warnings may explain trouble from `from` to `to`. */
+/** The time span in which to look for warnings that may explain trouble from `from` to `to`. */
 export function aroundTrouble(from: number, to: number): TimeSpan {
   return { from: Math.floor((from - REPEAT_MS) / 1_000) * 1_000, to: to + NOTICE_MS };
 }
 
-/** Logs without a line about Raft have only their warnings. */
+/** Most fields are optional, because logs without a line about Raft have only their warnings. */
 type WarningSources = Pick<LogHistory, "warnings" | "newestFirst"> &
   Partial<Pick<LogHistory, "members" | "clocks" | "elections" | "leaders" | "events">> &
   Partial<Pick<LogHistory, "coverage" | "allGroups">> &
   MemberLines;
 
 /**
- * Fatal lines first, then the shapes that are new in that time, each by count. Other programs' lines
- * follow the members', and what is over is last.
+ * The most notable warnings in a time span: fatal ones first, then new ones, then by count. Other
+ * programs' warnings follow the members', and outdated ones come last.
  */
 export function frequentWarnings(
   sources: WarningSources,
@@ -72,7 +77,7 @@ export function frequentWarnings(
       const writer = writerOf(tally.file);
       const offset = (writer && clocks?.get(writer)?.offsetMs) ?? 0;
       const closedAt = Math.max(wonAt, (writer && restarts.get(writer)) ?? -Infinity);
-      // Rule 2: beside a leader, a complaint ends once its writer has long stopped repeating it.
+      // Rule 2: while there is a leader, a warning is over once it has not been repeated for long.
       const log =
         isLed && writer && !tally.isFatal ? sources.coverage?.get(writer.name) : undefined;
       const lastAt = (tally.bursts.at(-1)?.to ?? Infinity) - offset;
@@ -82,7 +87,7 @@ export function frequentWarnings(
         lastAt + QUIET_MS,
       );
       return tally.bursts.map((burst) => {
-        // A line without any time may be of every time.
+        // A line without a time could be from any time, so place it inside the span.
         const { from = span.from + offset, to = from } = burst;
         const isRoutine = !tally.isFatal && (burst.to ?? Infinity) - offset <= startedAt;
         const at = burst.from === undefined ? undefined : from - offset;
@@ -98,7 +103,7 @@ export function frequentWarnings(
     const { tally, burst, at } = near.reduce((a, b) =>
       (b.at ?? Infinity) < (a.at ?? Infinity) ? b : a,
     );
-    // Only the first message of a file is kept.
+    // The exact message is stored only for a warning's first occurrence in each file.
     const isKept = burst === tally.bursts[0] && (tally.isFatal || (!all[1] && burst.count === 1));
     return {
       file: tally.file,
@@ -127,16 +132,19 @@ export function frequentWarnings(
   return shapes.slice(0, SHOWN);
 }
 
-/** These say what happened to the cluster, not why. */
+/** Kinds of problem that say what happened to the cluster, but not why. */
 const EFFECTS = new Set(["no-majority", "churn"]);
 
-/** A problem that may have caused the trouble between these times was recognised. */
+/** Whether a recognised problem may have caused the trouble between `begin` and `end`. */
 export function hasCauseNear(problems: readonly Problem[], begin: number, end: number): boolean {
   const span = aroundTrouble(begin, end);
   return during(problems, span.from, span.to).some(({ kind }) => !EFFECTS.has(kind));
 }
 
-/** The last one. `isSeen`: the logs show the leadership that ended. */
+/**
+ * Finds the last loss of a leader that has no known cause. `isSeen` in the result says whether the
+ * logs show the leadership that ended.
+ */
 export function unexplainedLoss(history: LogHistory, problems: readonly Problem[]) {
   const { elections } = history;
   // A member that gives up its own one-member cluster has lost nothing.
@@ -157,7 +165,10 @@ export function unexplainedLoss(history: LogHistory, problems: readonly Problem[
   return undefined;
 }
 
-/** The leader that a member missed just before an election, in lines that begin too late for it. */
+/**
+ * The leader that a member reported losing just before an election, for logs that begin too late to
+ * show that leadership.
+ */
 function missedBefore({ facts, members }: LogHistory, at: number) {
   const first = facts.find((timed) => timed.fact.lost !== undefined || timed.at > at);
   const lost = first && Math.abs(at - first.at) < NOTICE_MS && first.fact.lost;

@@ -61,7 +61,7 @@ function downtimes(lookup: Lookup): readonly Absence[] {
   });
 }
 
-/** A member that was out of reach long before it went down had two problems. */
+/** Splits the absences in two if the member was unreachable long before it went down. */
 function splitAtDowntime(absences: readonly Absence[], lookup: Lookup): (readonly Absence[])[] {
   const { member, from: at = -Infinity, how } = absences.find((each) => each.how) ?? {};
   const noticed = (absences[0]?.from ?? 0) + NOTICE_MS;
@@ -95,7 +95,7 @@ function findingOf(
   const how = (
     until < Infinity ? downs.toSorted((a, b) => a.until - a.from - (b.until - b.from)) : downs
   ).at(-1)?.how;
-  // One that is down from the moment it is added has not stopped: it has yet to start.
+  // A member that is down from the moment it is added has not stopped: it has yet to start.
   const isNew = how === undefined || lookup.statusAt(member, from - 1)?.life === "absent";
   const addedAt = isNew ? additionOf(member, from, lookup) : undefined;
   const isFirstStart =
@@ -103,7 +103,7 @@ function findingOf(
     (how === "sealed" &&
       lookup.last(`heard ${member}`, from) <= lookup.last(`start ${member}`, from));
   const since = addedAt ?? Math.max(from, isFirstStart ? lookup.last("start", until) : from);
-  // If no line shows the time before, only the end of it may be in the logs.
+  // If the logs show no earlier leader or start, they may hold only the end of a longer absence.
   const isTail =
     lookup.leadershipsBefore(until).length === 0 && lookup.last("start", until) === -Infinity;
   const settled = since + (isTail ? NOTICE_MS / 2 : NOTICE_MS);
@@ -120,12 +120,12 @@ function findingOf(
   );
   const unsure = lookup.history.isInconclusive ? changeBetween(from, until) : undefined;
   const last = absences.findLast(({ link }) => link?.until === until)?.link;
-  // Rule 3: the signal is the event.
+  // Rule 3: a shutdown begins when the signal is logged.
   const signal = signs.find(
     ({ sign, at }) => sign.detail === "shutdown" && at < from - CLOCK_ERROR_MS,
   );
   const isOut = how !== undefined || losesVote({ member, from, until, signs }, others, lookup);
-  // That it can't be reached is shown by the lines about it, not by its own lines about others.
+  // Quote what others logged about the member, not what it logged about them.
   const isMissed = told !== undefined && !isSplit;
   const quotable = isMissed ? signs.filter(({ peer = member }) => peer === member) : signs;
   const witnesses = others.filter((name) => !isMissed || own.some(({ by }) => by === name));
@@ -158,14 +158,14 @@ function findingOf(
   return [addedAt === undefined ? finding : notJoined(finding, addedAt, lookup)];
 }
 
-/** A leader may say for how long it has had no answer. */
+/** How long the member has not answered, if a leader logged that. */
 function silenceOf(member: string, from: number, lookup: Lookup): number | undefined {
   const tells = ({ sign, at }: TimedSign): boolean =>
     sign.kind === "unreachable" && sign.amount !== undefined && at >= from;
   return lookup.signsAbout(member).findLast(tells)?.sign.amount;
 }
 
-/** Whether a member that may be running is out of reach for the cluster, not just for `others`. */
+/** Whether a member that may be running is unreachable for the cluster, not just for `others`. */
 function losesVote(
   { member, from, until, signs }: Absence,
   others: readonly string[],
@@ -174,19 +174,20 @@ function losesVote(
   if (signs.length > 0 && signs.every((each) => isHint(each.sign) || isAnswer(each))) return false;
   const late = lookup.lastMoment(until);
   const leader = lookup.leadershipAt(late)?.leader.name;
-  // Running members replace a closed connection at once, and a lone witness may be the one cut off.
+  // A brief failure may mean nothing: running members replace a closed connection at once, and the
+  // only member that reports it may itself be cut off.
   const mayPass =
     (leader === undefined && others.length === 1) ||
     (lookup.history.habits.paceMs === undefined &&
       signs.every(({ sign }) => (sign.fault ?? "closed") === "closed"));
   if (mayPass && late - from < NOTICE_MS / 2) return false;
   if (leader !== undefined) return others.includes(leader);
-  // Logs that were copied earlier end like those of hosts that have died.
+  // A log that ends early may just have been copied earlier, unless connections were refused.
   const since = signs.some(({ sign }) => sign.fault === "refused") ? -Infinity : from;
   return lookup.endOf(member) > since || !mayOutvote(lookup, since);
 }
 
-/** When it was added, if nobody has heard from it between then and `from`. */
+/** When the member was added to the cluster, if nobody heard from it between then and `from`. */
 function additionOf(member: string, from: number, lookup: Lookup): number | undefined {
   const added = lookup.history.events.find(
     ({ type, member: { name }, at }) =>
@@ -203,7 +204,7 @@ function notJoined(finding: ProblemFinding, from: number, lookup: Lookup): Probl
   return { ...finding, kind: "not-joined", detail: "added", from, began: undefined, evidence };
 }
 
-/** Only what a running member reports. */
+/** The failing link of an absence, but only if a running member reports it outright. */
 function linkOf({ link, signs, until }: Absence, lookup: Lookup): readonly FailingLink[] {
   if (link === undefined || signs.every(({ sign }) => isProbable(sign))) return [];
   const late = lookup.lastMoment(until);

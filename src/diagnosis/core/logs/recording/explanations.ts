@@ -16,12 +16,15 @@ import { aroundTrouble, frequentWarnings } from "../causes/unexplained.ts";
 import { lineKey } from "../read/log-fact.ts";
 
 const WARNINGS_ON_A_CARD = 2;
-/** Each search goes through all warnings, so only the latest elections get one. */
+/** Only this many of the latest elections get warnings, since each search reads all warnings. */
 const SEARCHES = 20;
-/** An election is won before so many others are. */
+/** How many of the following leaderships are searched for an election's winner. */
 const WINNERS_TRIED = 10;
 
-/** In the order of time. What is the reason of an election is not explained again. */
+/**
+ * Explains elections and member events, sorted by time. An event that is already cited as an
+ * election's reason is left out.
+ */
 export function explanationsOf(history: LogHistory): readonly Explanation[] {
   const uncited = new Set(history.events.flatMap(({ evidence }) => evidence.map(lineKey)));
   for (const { evidence } of history.elections)
@@ -44,7 +47,7 @@ export function explanationsOf(history: LogHistory): readonly Explanation[] {
   ].toSorted((a, b) => a.at - b.at);
   for (const [id, same] of groupBy(all, (each) => each.id))
     same.slice(1).forEach((each, place) => Object.assign(each, { id: `${id} ${place + 2}` }));
-  // The first win that logs show is no trouble.
+  // Add warnings to unexplained elections, except the first win in the logs, which is normal.
   const open = all.filter((each) => each.confidence === "unknown" && (!each.node || each.before));
   for (const each of open.slice(-SEARCHES)) {
     const warnings = frequentWarnings(history, aroundTrouble(each.at, each.until ?? each.at))
@@ -56,7 +59,7 @@ export function explanationsOf(history: LogHistory): readonly Explanation[] {
   return all;
 }
 
-/** `leaderships`: in the order of time. */
+/** Explains one election. `leaderships` must be sorted by time. */
 function ofElection(
   election: LogElection,
   leaderships: readonly LogLeadership[],
@@ -99,7 +102,7 @@ function ofEvent({ type, member, at, until, evidence }: MemberEvent, history: Lo
   } satisfies Explanation;
 }
 
-/** Each goes with the first change of a node at its time or later. */
+/** Attaches each explanation to the first node change at or after its time. */
 export function explained(
   messages: Iterable<TimedMessage>,
   explanations: readonly Explanation[],

@@ -28,11 +28,11 @@ export function recordingText(history: LogHistory, logs: ReadLogs, told?: Carrie
 interface CarriedAnswer {
   readonly status?: ReportedHealth;
   readonly problems?: readonly Problem[];
-  /** It will be opened without its logs, and names files without their folders. */
+  /** The recording will be opened without its logs, so file names lose their folders. */
   readonly isShared?: boolean;
 }
 
-/** Whole lines, made when they are asked for. */
+/** Yields the recording's text in parts, each of which holds whole lines. */
 export function* recordingParts(
   history: LogHistory,
   logs: ReadLogs,
@@ -51,7 +51,7 @@ export function* recordingParts(
   const origin = { kind, ...(name && { name }), ...(notes.length > 0 && { notes }) };
   function* all(): Generator<TimedMessage> {
     yield* messagesOf(history, origin);
-    // The cluster is repeated where the logs end, with their status.
+    // End with a full state at the end of the logs, which carries the status.
     const at = historyEnd(history);
     const state = snapshotOf(censusAt(history, at));
     yield { at, message: { ...state, origin: { ...state.origin, ...origin, status }, ts: at } };
@@ -89,7 +89,7 @@ function renamed(frame: string, names: ReadonlyMap<string, string>): string {
   );
 }
 
-/** Why each election began stands at its time. Those of an episode share one marker. */
+/** Timeline markers that say why each election began. A run of failures or churn shares one. */
 function markersOf(history: LogHistory, problems: readonly Problem[]) {
   const runs = failedRuns(history);
   const episodes = runs.filter(
@@ -109,7 +109,10 @@ function markersOf(history: LogHistory, problems: readonly Problem[]) {
   ];
 }
 
-/** Each goes with the last change of a node at its beginning or before: it has its own times. */
+/**
+ * Attaches each problem to the last node change at or before its beginning. Sending it early does
+ * no harm, because a problem carries its own times.
+ */
 function withProblems(
   messages: Iterable<TimedMessage>,
   problems: readonly Problem[],
@@ -121,7 +124,7 @@ function withProblems(
     const first = next;
     while (next < byTime.length && justAfter(byTime[next]?.[1].from ?? 0) <= nextAt) next += 1;
     count += 1;
-    // An empty list in the first says that problems were looked for.
+    // The first message always gets a list, even an empty one, to show that problems were checked.
     if (count > 1 && next === first) return change;
     const own = byTime.slice(first, next).toSorted(([a], [b]) => a - b);
     return { ...change, message: { ...change.message, problems: own.map(([, each]) => each) } };

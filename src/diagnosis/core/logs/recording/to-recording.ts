@@ -1,4 +1,4 @@
-/** Turns the history that logs tell into messages, as an exporter would have sent them. */
+/** Turns a history from logs into messages, as an exporter would have sent them. */
 import type { Message, Origin } from "../../../../core/stream/protocol/index.ts";
 import {
   type LogHistory,
@@ -16,8 +16,8 @@ export interface TimedMessage {
 }
 
 /**
- * Names identify members here: a history has no two with the same. `until`: the present, where that
- * is later than the end of the logs.
+ * Yields the history as messages, with the members' unique names as their ids. `until` is the
+ * current time, if that is later than the end of the logs.
  */
 export function* messagesOf(
   history: LogHistory,
@@ -49,7 +49,10 @@ export function* messagesOf(
   }
 }
 
-/** Replaces each message about nodes. `nextAt`: the time of the next one; infinite for the last. */
+/**
+ * Maps every message except events through `replace`. `nextAt` is the time of the next such
+ * message, or Infinity for the last one.
+ */
 export function* mapChanges(
   messages: Iterable<TimedMessage>,
   replace: (change: TimedMessage, nextAt: number) => TimedMessage,
@@ -80,7 +83,7 @@ function ballotsIn(
     ...(fact.granted !== undefined && { voteGranted: fact.granted }),
   };
   const isOwn = fact.type === "requested" || fact.type === "voted";
-  // Whoever has a log of its own speaks for itself, as long as that goes on.
+  // Skip a received message if the sender's own log covers this time, since it is reported there.
   if (!isOwn && (other === undefined || (ends.get(other) ?? 0) >= at)) return [];
   const [source, target] = isOwn ? [owner.name, name] : [name, owner.name];
   const details = fact.type.endsWith("requested") ? "request-vote" : "request-vote-reply";

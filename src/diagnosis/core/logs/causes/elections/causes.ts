@@ -24,14 +24,17 @@ export interface Cause {
   readonly culprit?: LogMember | undefined;
   /** The event before the election: "etcd-a was shut down". */
   readonly what: string;
-  /** `inferred`: the event is uncertain, as `what` says. `hinted`: its link to the election is. */
+  /**
+   * How certain the cause is. `inferred`: the event itself is uncertain, and `what` says so.
+   * `hinted`: the event happened, but may not have caused the election.
+   */
   readonly basis: Basis;
   readonly evidence: readonly LinePlace[];
-  /** What supports `what`; shown after it in brackets. */
+  /** The observation that supports `what`. It is shown after it, in brackets. */
   readonly detail?: string | undefined;
 }
 
-/** An election at `at`, and the leader before it. What happened before `from` is ignored. */
+/** An election at `at`, and the previous leader. Events before `from` are ignored. */
 export interface LossContext {
   readonly leader: LogMember;
   readonly from: number;
@@ -39,11 +42,11 @@ export interface LossContext {
   readonly candidates: readonly LogMember[];
   readonly index: FactIndex;
   readonly history: LogHistory;
-  /** For each start of a member, the silence of its log that it ends. */
+  /** The members' starts. Each period is the silence in the member's log before that start. */
   readonly starts: readonly (Period & { member: LogMember; evidence: readonly LinePlace[] })[];
 }
 
-/** Something happened to `culprit`, if there are lines for it. */
+/** Builds a cause that says what happened to `culprit`. Undefined if there is no evidence. */
 export function causeBy(
   culprit: LogMember,
   cause: CauseKind,
@@ -64,13 +67,19 @@ export function causeBy(
   };
 }
 
-/** So long after the election, unless it leads again before: its lines are then about that. */
+/**
+ * The time `ms` after the election, or the old leader's next win if that comes first. Its lines
+ * after that win are about its new leadership.
+ */
 function soonAfter({ leader, at, index }: LossContext, ms: number): number {
   const isWin = ({ fact }: TimedFact): boolean => fact.role === "leader";
   return index.find(leader, justAfter(at), at + ms, isWin)?.at ?? at + ms;
 }
 
-/** What lines say became of the leader. Minor problems of one that `ledOn` are not the cause. */
+/**
+ * Finds what the logs say happened to the leader. If it stayed leader (`ledOn`), only a cause that
+ * a line states outright is accepted.
+ */
 export function leaderFate(loss: LossContext, ledOn: boolean): Cause | undefined {
   const { leader, from, at, index } = loss;
   const next = index.next(leader, at)?.at ?? at;
@@ -86,7 +95,7 @@ function transferred(loss: LossContext): Cause | undefined {
   const candidates = loss.candidates.filter((one) => one !== leader);
   if (candidates.length === 0) return undefined;
   const from = Math.max(loss.from, at - NOTICE_MS / 2);
-  // A transfer to any other member must have failed.
+  // Only a transfer to one of the candidates can have caused this election.
   const isTaken = (to?: string): boolean => !to || candidates.some((one) => one.names.includes(to));
   const lines = index
     .events(leader, "transfer", from, soonAfter(loss, CLOCK_ERROR_MS))
@@ -102,7 +111,7 @@ function transferred(loss: LossContext): Cause | undefined {
   return { cause, culprit: leader, what, basis, evidence: [...stops, ...lines] };
 }
 
-/** Unless a later addition undid it. */
+/** Finds the member's removal from the cluster, unless it was added again before the election. */
 function removed(
   member: LogMember,
   what: string,
@@ -125,7 +134,9 @@ function left(loss: LossContext): Cause | undefined {
   return gone ?? (isBack ? undefined : said("sealed", "was sealed"));
 }
 
-/** The leader's log is silent until it starts again, or its port refused connections. */
+/**
+ * Detects that the leader stopped: its log is silent until a restart, or its connections closed.
+ */
 function stopped({ leader, from, at, index, starts, history }: LossContext): Cause | undefined {
   const closed = index.events(leader, "closed", from, at + STARTING_MS);
   const start = during(starts, from, at).find(
@@ -133,14 +144,14 @@ function stopped({ leader, from, at, index, starts, history }: LossContext): Cau
   );
   const next = index.next(leader, Math.min(at, start?.until ?? at));
   if (next === undefined) {
-    // Rule 10: its own log shows that it ran on, or that it had already named its successor.
+    // Rule 10: the leader didn't stop if its own log continues, or had already named a successor.
     const ranOn = (history.ends.get(leader) ?? -Infinity) > at + NOTICED_MS;
     const successor = index.last(leader, at)?.fact.leader;
     if (ranOn || (successor !== undefined && !leader.names.includes(successor))) return undefined;
     const detail = "it closed or refused connections";
     return causeBy(leader, "stopped", "inferred", "stopped", closed, detail);
   }
-  // If its log continues without a start, the process was still running.
+  // If the leader's log continues without a start, its process was still running.
   if (start === undefined || next.at < start.until - STARTING_MS) return undefined;
   const last = index.last(leader, next.at);
   const time = timeOfDay(next.at, next.time);
@@ -150,7 +161,7 @@ function stopped({ leader, from, at, index, starts, history }: LossContext): Cau
     const told = { what, detail: `its connections closed, and it started at ${time}`, evidence };
     return closed[0] && { cause: "stopped", culprit: leader, basis: "inferred", ...told };
   }
-  // If only its own log names the new leader, the election may have been long before.
+  // If the election is known only from the restarted leader's log, it may have been much earlier.
   const isLate = next.at <= at && index.own(leader, at, at + 1).some(({ fact }) => fact.leader);
   const then = isLate ? ", when it first names the new leader" : "";
   const detail = `it started again at ${time}${then}`;
@@ -158,14 +169,14 @@ function stopped({ leader, from, at, index, starts, history }: LossContext): Cau
   return causeBy(leader, "stopped", basis, "stopped", [last, ...evidence], detail);
 }
 
-/** Each explains those after it. */
+/** The ways in which a leader can stall. Each can cause the later ones, so the first match wins. */
 const STALLS = [
   { trouble: "stood-still", cause: "paused", what: "was frozen" },
   { trouble: "slow-disk", cause: "slow-disk", what: "was blocked on its disk" },
   { trouble: "late-heartbeat", cause: "late-heartbeats", what: "sent no heartbeats" },
 ] as const;
 
-/** A stall is logged afterwards, with its duration. */
+/** Detects that the leader stalled. A stall is logged only when it is over, with its duration. */
 function stalled({ leader, from, at, index }: LossContext): Cause | undefined {
   const msOf = ({ fact }: TimedFact): number => fact.forMs ?? 0;
   const lines = index
@@ -185,7 +196,10 @@ function stalled({ leader, from, at, index }: LossContext): Cause | undefined {
 
 const STEPPED_DOWN = "lost contact with the majority and stepped down";
 
-/** A leader that is cut off steps down at about the time its followers time out. */
+/**
+ * Detects that the leader stepped down. A leader that is cut off does so at about the time its
+ * followers time out, so its line may come just after the election began.
+ */
 function steppedDown(loss: LossContext): Cause | undefined {
   const { leader, from, at, index } = loss;
   const alone = index.events(leader, "lost-majority", from, soonAfter(loss, 2 * CLOCK_ERROR_MS));
@@ -194,22 +208,22 @@ function steppedDown(loss: LossContext): Cause | undefined {
   return causeBy(leader, "resigned", "stated", "gave up the lead", lines);
 }
 
-/** Nobody won and the leader stayed, so the trouble is the candidate's. */
+/** Explains an election that nobody won while the leader stayed. The fault is the candidate's. */
 export function candidateCutOff(candidate: LogMember, loss: LossContext): Cause | undefined {
   const { leader, at, index, history } = loss;
   const near = [at - NOTICED_MS, at + NOTICED_MS] as const;
   const links = during(history.links, ...near).filter(isSilent);
-  // A missed heartbeat alone makes no failing link.
+  // A single missed heartbeat is not recorded as a failing link, so search the lines too.
   const missed = { by: index.own(candidate, ...near), peer: index.about(candidate, ...near) };
   const ends = (["by", "peer"] as const).map((end): readonly LinePlace[] => {
     const said = missed[end].filter(({ fact }) => fact.loss === "silent");
     const own = links.filter((link) => link[end] === candidate.name);
     return (said[0] ? said : own.flatMap(({ signs }) => between(signs, ...near))).slice(0, 2);
   });
-  // Both ends were running, and neither heard from the other.
+  // The lost contact is certain only if both ends logged it.
   const basis = ends.every(({ length }) => length > 0) ? "stated" : "inferred";
   const what = `had no contact with ${leader.name}, which stayed leader`;
-  // A running leader would have complained of it by then. A silent one may have been frozen.
+  // A running leader would have logged the lost contact by now. A silent one may have been frozen.
   const mayBeFrozen =
     history.habits.complainsEveryMs !== undefined &&
     history.ends.has(leader) &&
@@ -225,15 +239,18 @@ export function candidateCutOff(candidate: LogMember, loss: LossContext): Cause 
   );
 }
 
-/** Unless it `isConfirmed` that the leader was lost, one witness shows only that a link failed. */
+/**
+ * Detects that members lost contact with the leader. One member's report shows only that a link
+ * failed, so the leader is blamed only if a second member agrees or its loss `isConfirmed`.
+ */
 export function unreachable(loss: LossContext, isConfirmed: boolean): Cause | undefined {
   const { leader, from, at, index, history } = loss;
-  // Only a timeout is logged late. A connection that closes afterwards has worked until then.
+  // Timeouts are logged late, but a connection that closed after the election didn't cause it.
   const evidence = index
     .about(leader, from, at + NOTICE_MS)
     .filter(({ fact, owner }) => owner !== leader && fact.type === "trouble")
     .filter((line) => line.at <= at || line.fact.loss !== "closed")
-    // Rule 11: a member that is shut down loses all its connections.
+    // Rule 11: ignore reports from a member that is shutting down, as it loses all connections.
     .filter((line) => !index.events(line.owner, "shutdown", line.at - EXIT_MS, line.at)[0]);
   const [witness, second] = new Set(evidence.map(({ owner }) => owner.name));
   if (witness === undefined) return undefined;
@@ -247,7 +264,10 @@ export function unreachable(loss: LossContext, isConfirmed: boolean): Cause | un
   return { cause: "unreachable", culprit, what, basis, evidence };
 }
 
-/** Other events just before an election may explain it, but prove nothing. */
+/**
+ * Finds an event just before the election that may explain it, but proves nothing: slow applying of
+ * entries, a new member or a clock jump.
+ */
 export function circumstance(loss: LossContext): Cause | undefined {
   const { leader, at, candidates, index } = loss;
   const { events, clockJumps } = loss.history;
@@ -268,7 +288,7 @@ export function circumstance(loss: LossContext): Cause | undefined {
   return { cause: "clock-jump", culprit, what, basis: "hinted", evidence: [jump.place] };
 }
 
-/** The leader was running and received the vote request, so only its heartbeats were lost. */
+/** Detects that only heartbeats were lost: the leader was running, and got the vote request. */
 export function heartbeatsLost({ leader, at, index }: LossContext): Cause | undefined {
   const evidence = index
     .own(leader, at, at + CLOCK_ERROR_MS)
@@ -279,7 +299,9 @@ export function heartbeatsLost({ leader, at, index }: LossContext): Cause | unde
   return { cause: "unreachable", culprit: leader, what, basis: "inferred", detail, evidence };
 }
 
-/** No log says what happened to the leader, and its own log ends while it still leads. */
+/**
+ * The last resort when no line explains the election: the leader's log ends while it still leads.
+ */
 export function fellSilent({ leader, at, index, history }: LossContext): Cause | undefined {
   // A log that we can't fetch, or can't date, may well continue.
   if (history.endUndated.has(leader)) return undefined;
@@ -291,7 +313,10 @@ export function fellSilent({ leader, at, index, history }: LossContext): Cause |
   return causeBy(leader, "unreachable", "inferred", "stopped or was cut off", [last], detail);
 }
 
-/** Rule 2: by its last word it no longer led, and a follower has nothing to log. */
+/**
+ * Rule 2: whether the leader's last line about its role says that it no longer leads. Its silence
+ * then means nothing, because a follower has nothing to log.
+ */
 function hadGivenUp(leader: LogMember, at: number, index: FactIndex): boolean {
   const word = index
     .own(leader, -Infinity, at)

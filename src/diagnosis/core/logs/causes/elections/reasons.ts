@@ -29,7 +29,7 @@ import { hasWonAlone } from "../../history/majority.ts";
 import * as causes from "./causes.ts";
 
 const EVIDENCE_LIMIT = 5;
-/** Only so many of the facts before an election are searched. */
+/** The most facts before an election that are searched. */
 const NEAR_LIMIT = 200;
 
 const unknown = (reason: string): Reason => ({ reason, confidence: "unknown", evidence: [] });
@@ -45,14 +45,14 @@ interface Turn {
   cause?: Cause | undefined;
 }
 
-/** Changes the elections in place. `findings`: the problems of single members. */
+/** Adds a reason to each election, in place. `findings` are the problems of single members. */
 export function addReasons(indexed: IndexedHistory, findings: readonly ProblemFinding[]): void {
   const { history, lookup } = indexed;
   const told = (all: ProblemFinding[]) =>
     all.length > 0 ? diagnosisFrom(all, lookup).problems : [];
   const out = findings.filter(({ kind, effect }) => effect === "no-vote" && kind !== "unreachable");
   const faults = told(out);
-  // Later crashes have not caused the election.
+  // Word a crash loop as a single crash, since the later crashes did not cause the election.
   const fatal = told(out.flatMap((finding) => (finding.isFatal ? { ...finding, count: 1 } : [])));
   const crashes = fatal.map((crash) => ({ ...crash, title: `${crash.members[0]} ${crash.label}` }));
   const starts = history.events.flatMap(({ type, member, at, until = at, evidence }) => {
@@ -72,7 +72,8 @@ export function addReasons(indexed: IndexedHistory, findings: readonly ProblemFi
     const turn: Turn = { election, before: lost[place] };
     const cause = clusterStarted(turn, sources) ?? causeOf(turn, previous, sources);
     turn.cause = cause;
-    // A member with a problem asks in vain; a leader with one is replaced.
+    // Without a direct cause, look for a problem of the replaced leader or, if nobody won, of the
+    // candidates.
     const reason = cause
       ? reasonOf(cause, election, sources)
       : previous
@@ -122,11 +123,11 @@ function causeOf(turn: Turn, previous: Turn | undefined, sources: Sources): Caus
   const { cause, culprit } = failed?.cause ?? {};
   const wasAlone = culprit !== leader && (cause === "lost-contact" || cause === "lost-majority");
   if (failed?.cause && !wasAlone && at - failed.election.at < RETRY_MS) {
-    // Why another member stood in vain is not why the leader has stepped down since.
+    // If the leader has stepped down since the failed election, that is a new cause.
     const hasEndedSince = failed.election.at < until && until <= at;
     const deposed = culprit !== leader && hasEndedSince && sawNewerTerm(before, sources);
     if (deposed) return deposed;
-    // Candidates try again at once. A follower that names no leader may have had one meanwhile.
+    // A candidate retries at once, so a long pause may hide a win by a member whose log we lack.
     const mayHaveWon = !history.habits.namesLeader && history.ends.size < history.members.length;
     if (mayHaveWon && at - failed.election.at > NOTICED_MS) return undefined;
     return failed.cause;
@@ -156,7 +157,7 @@ function causeOf(turn: Turn, previous: Turn | undefined, sources: Sources): Caus
     (wonAt - at < RETRY_MS && lookup.leadershipsBefore(wonAt).at(-1)?.leader !== leader) ||
     candidates.length > 1 ||
     votes.some((vote) => vote.granted && vote.from !== vote.for);
-  // If others hear from it after its log ends, that log was only copied earlier.
+  // If others hear from the leader after its log ends, the log was just copied earlier.
   const isHeardAgain = (): boolean => lookup.next(`heard ${leader.name}`, at) < Infinity;
   return (
     causes.unreachable(loss, isConfirmed) ??
@@ -177,7 +178,9 @@ function rejoined(leader: LogMember, term?: number): string {
   return `rejoined with ${withTerm}, forcing ${leader.name} to step down`;
 }
 
-/** A leader steps down when a member that was cut off rejoins with a higher term. */
+/**
+ * Detects that a member that was cut off rejoined with a higher term, and so deposed the leader.
+ */
 function returned(
   { candidates, term }: PlainElection,
   loss: LossContext,
@@ -186,20 +189,20 @@ function returned(
   const { leader, at, index } = loss;
   const own = index.own(leader, at - NOTICED_MS, at + 1);
   const said = own.filter(({ fact }) => fact.type === "outdated" || fact.type === "was-requested");
-  // Of several that were cut off, the leader's own line says whose term reached it.
+  // Several members may have been cut off. The leader's own line says which one sent the term.
   const sender = said.find(({ fact }) => fact.type === "outdated")?.fact.other;
   const member = sender === undefined ? candidates[0] : members.named(sender);
   const what = rejoined(leader, term);
   if (said.length > 0) return member && causes.causeBy(member, "returned", "stated", what, said);
-  // Without such a line it must be the leader itself that starts the next election.
+  // If the leader logged nothing about it, infer the cause only if it starts the next election.
   if (!member || !index.find(leader, at, at + 1, isCandidacy)) return undefined;
   const tries = index.own(member, at - NOTICED_MS, at).filter(isCandidacy);
   return causes.causeBy(member, "returned", "inferred", what, tries);
 }
 
 /**
- * A member may also rejoin within the election that it began while it was cut off. Its term deposes
- * the leader, and only then does another member stand in that same term, and win it.
+ * Detects that a member rejoined during the election that it began while it was cut off. Its higher
+ * term deposes the leader. Another member then becomes a candidate in that term, and wins.
  */
 function returnedMeanwhile(
   { candidates: [first], winner, term, at }: PlainElection,
@@ -218,7 +221,7 @@ function returnedMeanwhile(
   return causes.causeBy(first, "returned", "stated", rejoined(loss.leader, term), [line]);
 }
 
-/** The leader refused a member its vote, and then heard of that member's higher term. */
+/** Detects that the leader refused a member its vote, and then learned of its higher term. */
 function deposedAfterRefusal(
   { leader, from, at, index }: LossContext,
   { members }: Sources,
@@ -236,13 +239,16 @@ function deposedAfterRefusal(
   return undefined;
 }
 
-/** It has no culprit: the member with the newer term may only have followed another leader. */
+/**
+ * Detects that the leader stepped down on seeing a newer term. Nobody is blamed, because the sender
+ * of that term may only have been following another leader.
+ */
 function sawNewerTerm(before: LogLeadership, { history }: Sources): Cause | undefined {
   const said = newerTermOf(before, history);
   return said && { cause: "newer-term", what: said.clause, basis: "stated", evidence: [said.line] };
 }
 
-/** A member logged that it lost its leader, without naming it. */
+/** Detects that a member logged the loss of its leader, in a line that doesn't name the leader. */
 function disconnected(
   {
     leader,
@@ -262,7 +268,7 @@ function disconnected(
     const what = `${first.owner.name} lost its connection to the leader`;
     return { cause: "unreachable", what, basis: "hinted", evidence: lines };
   }
-  // The leader's node closes its connections soon after.
+  // A leader that shuts down closes its connections soon after, which shows who it was.
   const after = facts.slice(firstFrom(facts, first.at), firstFrom(facts, first.at + NOTICE_MS / 2));
   const closed = after.find(({ fact }) => fact.loss === "closed");
   const culprit = leader ?? (closed?.fact.other ? members.named(closed.fact.other) : undefined);
@@ -272,14 +278,14 @@ function disconnected(
   return { cause: "shutdown", culprit, what: `${who} was shut down`, basis, evidence };
 }
 
-/** The cluster started, or a majority that included the leader restarted. */
+/** Detects that the cluster started, or that a majority including the leader restarted. */
 function clusterStarted({ election, before }: Turn, sources: Sources): Cause | undefined {
   const { at, candidates } = election;
   const { starts, index, history } = sources;
   const recent = during(starts, Math.max(before?.from ?? -Infinity, at - REPEAT_MS), at + 1).filter(
     ({ from, until }) => until < at + 1 && (before === undefined || from > -Infinity),
   );
-  // With times in whole seconds, only the order of its lines shows that a candidate stood first.
+  // With times in whole seconds, only the line order shows that a candidacy came before a restart.
   const stoodFirst = (one: LogMember): boolean => {
     const own = index.own(one, at, at + 1);
     return (
@@ -288,7 +294,7 @@ function clusterStarted({ election, before }: Turn, sources: Sources): Cause | u
     );
   };
   if (recent.length === 0 || candidates.some(stoodFirst)) return undefined;
-  // In a rolling restart each is back before the next one stops.
+  // Count only members that were down together with the leader, to rule out a rolling restart.
   const own = recent.findLast(({ member }) => member === before?.leader);
   const stopsBefore = (a: (typeof recent)[number], b: typeof a): boolean =>
     (index.last(a.member, a.until - 1)?.at ?? a.until) < b.until;
@@ -298,7 +304,7 @@ function clusterStarted({ election, before }: Turn, sources: Sources): Cause | u
   const owners = new Set(down.map(({ member }) => member));
   const isPossible = before ? owners.size > 1 : (history.leaders[0]?.from ?? at) >= at;
   if (!isPossible || 2 * owners.size <= history.ends.size) return undefined;
-  // Rule 1: a start is its writer's, and says nothing of the members without a log.
+  // Rule 1: members without a log can't be assumed to have started too.
   if (!before && 2 * owners.size <= history.members.length) return undefined;
   if (owners.size === 1 && !history.areAllMembersKnown && !hasWonAlone(history)) return undefined;
   const evidence = recent.flatMap((start) => start.evidence.slice(-1));
@@ -316,7 +322,7 @@ function reasonOf(found: Cause, { at }: PlainElection, sources: Sources): Reason
   const hedge = basis === "hinted" ? ", which is probably the cause" : caveat;
   return {
     reason: sharedText(`${what}${detail === undefined ? "" : ` (${detail})`}${hedge}.`),
-    // Without its caveat it would claim too much.
+    // The brief form has no room for a caveat, and would claim too much without it.
     ...(caveat === "" && { brief: sharedText(what) }),
     confidence: basis === "stated" && !doubt ? "proven" : "probable",
     evidence: evidence.slice(0, EVIDENCE_LIMIT),
@@ -325,7 +331,10 @@ function reasonOf(found: Cause, { at }: PlainElection, sources: Sources): Reason
   };
 }
 
-/** No other line may name the leader that the first election's candidate had lost. */
+/**
+ * The reason for the first election in the logs, if no cause was found. It names the leader that
+ * the candidate lost, because no other line may do so.
+ */
 function ofFirst({ election, before }: Turn, { history, index }: Sources): Reason {
   const { at } = election;
   const [candidate] = election.candidates;

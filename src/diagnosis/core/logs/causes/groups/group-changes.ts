@@ -16,7 +16,7 @@ import type { Members } from "../../place/members/members.ts";
 import { type Lookup, mayOutvote } from "../../history/lookup.ts";
 import type { AllGroups, GroupChange, GroupComplaint } from "../../history/all-groups.ts";
 
-/** So many rounds without a winner are no ordinary election. */
+/** After this many election rounds without a winner, a group may count as leaderless. */
 const ROUNDS = 3;
 
 type Change = { -readonly [Key in keyof GroupChange]: GroupChange[Key] };
@@ -26,28 +26,31 @@ interface GroupState {
   last?: Change;
   /** The term of the group's latest leader. */
   term?: number | undefined;
-  /** Each server's tries to get elected since it had a leader. */
+  /** Each server's attempts to get elected since the group last had a leader. */
   tries?: Map<string, Readonly<Record<"since" | "at" | "count", number>>> | undefined;
   loss?: LostLead | undefined;
   complainedAt?: number;
-  /** The leader that was replaced without a word of its own, and may not know it yet. */
+  /** The previous leader, if it has logged nothing since it was replaced and may not know yet. */
   deposed?: string | undefined;
 }
 
-/** A server stopped leading a group at `at`, one of `led`. It elected a leader at `ledAt`. */
+/**
+ * A server's loss of one group's leadership. `at`: when it happened. `led`: how many groups the
+ * server led just before. `ledAt`: when the group elected its next leader.
+ */
 export type LostLead = Record<"at" | "led" | "ledAt", number>;
 
 class Server {
-  /** The groups that it leads, and those that it led when it went out of reach. */
+  /** `led`: the groups that the server leads. `left`: those it led when it became unreachable. */
   readonly led = new Set<GroupState>();
   readonly left = new Map<GroupState, Change | undefined>();
   readonly losses: LostLead[] = [];
-  /** How many problems keep it out at present. */
+  /** The number of ongoing problems that keep the server from voting. */
   out = 0;
   returnedAt = -Infinity;
 }
 
-/** `ends`: its process does. `leaves`, `returns`: it is out of reach, and back. */
+/** `ends`: the server's process ends. `leaves`: it becomes unreachable. `returns`: it is back. */
 type ServerEvent = readonly [at: number, type: "ends" | "leaves" | "returns", server: string];
 
 function serverEventsOf(
@@ -65,8 +68,8 @@ function serverEventsOf(
     for (const { from } of uncovered) events.push([justAfter(from), "ends", name]);
   }
   for (const { kind, effect, members: own, from, until = Infinity } of findings) {
-    // Without a metadata group, or a log that goes on, the leaders that are left don't say that
-    // they have no majority.
+    // A server doesn't log that it lost the majority if there is no metadata group, or if its log
+    // has already ended.
     const wouldNotSay = (name: string): boolean =>
       lookup.leaderships.length === 0 || lookup.endOf(name) < from;
     const isOfAll = kind === "no-majority" && effect === undefined;
@@ -76,7 +79,7 @@ function serverEventsOf(
   return events.filter(([at]) => at <= lookup.end).toSorted(([a], [b]) => a - b);
 }
 
-/** A server holds a group if it has logged a line of that group, or is named as its leader. */
+/** The servers that hold each group: those that log about it, or are named as its leader. */
 export function holdersIn(facts: readonly TimedFact[], { named }: Members): AllGroups["holders"] {
   const holders = new Map<string, Set<string>>();
   for (const { fact, owner, group = "" } of facts) {
@@ -93,10 +96,13 @@ export class GroupLeaders {
   readonly servers = new Map<string, Server>();
   readonly #groups = new Map<string, GroupState>();
   readonly #lookup: Lookup;
-  /** The servers without a log may have leaders that these logs don't show. */
+  /** Whether the servers without a log could elect leaders that these logs don't show. */
   readonly #isPartial: boolean;
 
-  /** `facts`: of the groups, by time. The rest tells of the servers and their metadata group. */
+  /**
+   * `facts` are the groups' facts, sorted by time. `known` and `findings` describe the servers and
+   * their metadata group.
+   */
   constructor(
     facts: readonly TimedFact[],
     known: IndexedHistory,
@@ -163,13 +169,16 @@ export class GroupLeaders {
     if (group.last === undefined) this.#set(group, { at, state: "unknown" });
   }
 
-  /** A group that stops complaining among sound servers was deleted, or has an unseen leader. */
+  /**
+   * Marks the leader as unknown for each group whose complaints stopped while all servers were up.
+   * Such a group was deleted, or has a leader that the logs don't show.
+   */
   #end(): void {
     const servers = [...this.servers.values()];
     if (servers.some(({ out }) => out > 0)) return;
     for (const group of this.#groups.values()) {
       const at = Math.max(group.complainedAt ?? Infinity, ...servers.map((one) => one.returnedAt));
-      // As in rule 2, its last word stands until its own log has been silent for long enough.
+      // As in rule 2, a complaint holds until its server has not repeated it for long enough.
       const by = group.last?.complaint?.by;
       if (by !== undefined && at + QUIET_MS <= this.#lookup.endOf(by))
         this.#set(group, { at: at + 1, state: "unknown" });
@@ -198,15 +207,18 @@ export class GroupLeaders {
     this.#set(group, { at, state: "led", leader, ...(isNew && { place: { file, line } }) });
   }
 
-  /** As in rule 10, a leader's own log outranks what another server says that it has lost. */
+  /**
+   * Whether the group's leader remains, although another server reports having none. As in rule 10,
+   * the leader's own log outranks what others say.
+   */
   #leaderRemains({ last, deposed }: GroupState, { owner, at }: TimedFact): boolean {
     const { leader, at: since = at } = last ?? {};
     if (leader === undefined || leader === owner.name) return false;
-    // It tells of the end of its own leadership.
+    // A deposed leader is only reporting the end of its own leadership.
     if (deposed === owner.name) return true;
     const { out, returnedAt } = this.#server(owner.name);
     if (out > 0 || at - returnedAt <= NOTICED_MS || at - since <= NOTICED_MS / 3) return true;
-    // Its own log goes on, and would say so.
+    // If the leader's own log continues, it would have mentioned losing the lead.
     const restart = this.#lookup.next(`start ${leader}`, at);
     return restart < Infinity
       ? this.#lookup.next(`writes ${leader}`, at + STARTING_MS) < restart
@@ -229,7 +241,7 @@ export class GroupLeaders {
     if (last?.complaint !== undefined) return;
     const complaint: GroupComplaint = { by: owner.name, at, file, line };
     const state = this.#isPartial ? "unknown" : "none";
-    // It has had no leader since it lost the last one.
+    // If the leader became unknown only recently, date the outage from that change.
     const isSince = last?.state === "unknown" && at - last.at <= REPEAT_MS;
     const isAfterGap = this.#lookup.history.uncovered.some(
       ({ to }) => to <= at && to > (last?.at ?? at),

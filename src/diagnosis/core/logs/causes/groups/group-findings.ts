@@ -1,4 +1,4 @@
-/** What happened to many groups is one problem: of the server that failed, or of their majority. */
+/** Reports trouble in many Raft groups as one problem: a failed server, or a lost majority. */
 import {
   type ProblemFinding,
   changeBy,
@@ -21,7 +21,10 @@ import { firstFrom, between } from "../../history/fact-index.ts";
 
 const OF_METADATA = "This is about the metadata group.";
 
-/** `found`: of the servers and the metadata group. `quote`: the line, if its text was kept. */
+/**
+ * Adds the groups' problems to `found`, the findings about the servers and the metadata group.
+ * `quote` returns the log line of a complaint, if its text was kept.
+ */
 export function withGroupFindings(
   found: readonly ProblemFinding[],
   leaders: GroupLeaders,
@@ -76,12 +79,15 @@ export function withGroupFindings(
   return [...rest, ...stalls];
 }
 
-/** A server that is only shut out or cut off still has its replicas. */
+/** Whether the server's process has ended. A server that is only cut off still has its replicas. */
 function isDown({ isFatal, detail }: ProblemFinding): boolean {
   return isFatal === true || detail === "stopped" || detail === "shutdown";
 }
 
-/** A time in which some group complained. While it lasts, `changes` has those that still do. */
+/**
+ * A period in which at least one group reported having no leader. If the period is not over,
+ * `changes` has only the groups that still have none.
+ */
 type Stall = Period & { readonly changes: readonly GroupChange[] };
 
 function stallsIn(changes: readonly GroupChange[]): readonly Stall[] {
@@ -94,7 +100,7 @@ function stallsIn(changes: readonly GroupChange[]): readonly Stall[] {
       all.push(change);
     } else if (open.delete(change.group) && open.size === 0) {
       const from = all[0]?.at ?? change.at;
-      // A leader that is cut off steps down, and the others elect the next one.
+      // Ignore a short stall: that is a cut-off leader stepping down while the others replace it.
       if (change.at - from > NOTICE_MS) stalls.push({ from, until: change.at, changes: all });
       all = [];
     }
@@ -104,13 +110,15 @@ function stallsIn(changes: readonly GroupChange[]): readonly Stall[] {
   return [...stalls, { from: first.at, until: Infinity, changes: [...open.values()] }];
 }
 
-/** Fewer groups that change their leader together say nothing about a server. */
+/**
+ * A server must lose at least this many groups at once before it is suspected of having stopped.
+ */
 const LEAST_LOST_GROUPS = 3;
 
 /**
- * A server that loses most of its groups without a word has probably stopped. Unless it
- * `logsStepDown`, it may have been asked to: then some group must lack a majority too. `found`:
- * what is known already.
+ * Finds servers that lost most of their groups without logging anything, and so have probably
+ * stopped. In a system that doesn't log step-downs, the server may only have been asked to step
+ * down, so some group must also lack a majority. Skips servers that `found` already explains.
  */
 export function silentServers(
   { changes, servers }: GroupLeaders,
@@ -141,7 +149,7 @@ export function silentServers(
   });
 }
 
-/** How many of the groups that a server led had a new leader without it, and how soon. */
+/** A sentence that says how many of a failed server's groups got a new leader, and how soon. */
 function failover(
   { from, until = Infinity }: ProblemFinding,
   losses: readonly LostLead[],
