@@ -1,4 +1,6 @@
-/** What keeps `status` from vouching for a cluster: input that is unread, old or too short. */
+/**
+ * Reasons why `status` can't call a cluster healthy: the input is partly unread, old or too short.
+ */
 import type { Answer } from "../../../src/diagnosis/core/answer/index.ts";
 import { countOf } from "../../../src/core/base/index.ts";
 import { QUIET_LOGS_MS } from "../../../src/core/stream/analysis/index.ts";
@@ -6,7 +8,7 @@ import { REPLICATION_TIMEOUT_MS } from "../../../src/core/stream/observer/index.
 import type { HistoryForms } from "./history-forms.ts";
 import { LogClock } from "../live/log-clock.ts";
 
-/** It takes up to this much of a stream to see that a cluster doesn't replicate. */
+/** The seconds of a stream that it can take to see that a cluster doesn't replicate. */
 const REPLICATION_S = REPLICATION_TIMEOUT_MS / 1_000 + 1;
 export const LISTEN_S = REPLICATION_S + 1;
 const UNREAD = "could not be read (see raftglass history)";
@@ -30,7 +32,7 @@ export function doubtOf(
     : undefined;
 }
 
-/** Takes back a healthy status. */
+/** Replaces a healthy status with "Health not confirmed" and the reason. */
 export function unconfirmed(answer: Answer, doubt: string): Answer {
   const { leaders, at, view } = answer.status;
   const led = answer.groups === undefined ? ` ${leaders[0]} was the leader.` : "";
@@ -41,7 +43,9 @@ export function unconfirmed(answer: Answer, doubt: string): Answer {
   };
 }
 
-/** Empty if the exporter was watched for long enough, or looks for problems itself. */
+/**
+ * A note that the exporter was watched too briefly. Empty if it wasn't, or reports problems itself.
+ */
 export function shortListenNote({ input }: HistoryForms): string {
   const seconds = Math.round((input.listenedMs ?? Infinity) / 100) / 10;
   if (seconds >= REPLICATION_S || input.reportsProblems === true) return "";

@@ -3,9 +3,11 @@ import { displayText, sumOf } from "../../../src/core/base/index.ts";
 
 export interface Part {
   readonly text: string;
-  /** A quote is cut in its middle, a command never: it is printed whole or left out. */
+  /**
+   * Decides how the text is shortened. A quote loses its middle; a command is whole or left out.
+   */
   readonly form: "sentences" | "quote" | "command";
-  /** The lines that it gets in any case, and those that it gets if there is room. */
+  /** How many lines the part gets in any case, and how many if there is room. */
   readonly lines: readonly [least: number, most: number];
 }
 
@@ -28,7 +30,7 @@ export function fittedLines(parts: readonly Part[], columns?: number): readonly 
     spare -= rowsOf(linesOf(fitting, narrow), narrow);
     return fitting;
   });
-  // What goes into a pipe may yet be shown in a narrow terminal.
+  // Piped output has no known width, so it must also fit when a narrow terminal wraps it.
   const wide = compactLines(cut, Math.max(narrow, Math.min(WIDE, columns ?? WIDE)));
   const fits = rowsOf(wide.flat(), columns ?? NARROW) <= MOST_LINES;
   return fits ? wide : compactLines(cut, narrow);
@@ -62,13 +64,13 @@ function cutTo(part: Part, rows: number, columns: number): Part {
   return { ...part, text: "" };
 }
 
-/** The best first. */
+/** Yields ever shorter versions of a text, the best one first. */
 function* shorterTexts({ text, form }: Part, most: number): Generator<string> {
   for (const end of form === "sentences" ? [/\. /g, /(?<=.{60}): /g] : [])
     for (const { index } of [...text.matchAll(end)].toReversed()) yield `${text.slice(0, index)}.`;
   const letters = Array.from(text);
   for (let length = Math.min(most, letters.length); length > 20; length -= 4) {
-    // An error stands at the end of its line.
+    // Keep the end of a quoted line too, because that is where the error is.
     const tail = form === "quote" ? letters.slice(-Math.round(length / 3)) : [];
     const head = letters.slice(0, length - tail.length).join("");
     const ends = [head.replace(/ \S{0,30}$/, ""), tail.join("").replace(/^\S{0,30} /, "")];
@@ -93,7 +95,7 @@ function rowsOf(lines: readonly string[], columns: number): number {
   return lines.reduce((rows, line) => rows + Math.ceil(widthOf(line) / columns), 0);
 }
 
-/** East Asian letters and emoji take two columns. */
+/** A line's width in terminal columns. East Asian letters and emoji take two. */
 function widthOf(line: string): number {
   return line.length + (line.match(/[\u1100-\u115f\u2300-\ud7a3\uf900-\uffe6]/g)?.length ?? 0);
 }

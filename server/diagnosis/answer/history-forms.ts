@@ -12,11 +12,11 @@ export interface HistoryForms {
 /** How much of the source the report has seen. */
 interface InputFacts {
   readonly isPartial: boolean;
-  /** Only logs have this count. */
+  /** How many lines about Raft could not be read. Set only for logs. */
   readonly unreadLines?: number;
-  /** Present for an exporter. */
+  /** How long we listened. Set only for an exporter. */
   readonly listenedMs?: number | undefined;
-  /** The exporter went away or fell silent before the time was over. */
+  /** The exporter disconnected or fell silent before the listening time was over. */
   readonly isLost?: boolean;
   /** The source looks for problems itself. */
   readonly reportsProblems?: boolean;

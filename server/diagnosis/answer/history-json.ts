@@ -86,7 +86,8 @@ export function recordingJson(report: Report, recording: RecordingHistory): obje
         ...time("from", begin),
         ...time("until", end),
         firstSeen: beganUnseen,
-        // Logs date a crash by the last line before it.
+        // In logs, a crash is dated by the last line before it, so the leader may have led for
+        // longer.
         lastSeen: cutOff ?? (isOfLogs ? wentDown : undefined),
       }),
     ),
@@ -107,11 +108,11 @@ function unlessEmpty<T>(list: readonly T[]): readonly T[] | undefined {
   return list.length > 0 ? list : undefined;
 }
 
-// Writes a large JSON object in parts, so that neither it nor its text is whole in memory.
+// How many items of a list are turned into JSON at once.
 
 const ITEMS_AT_ONCE = 100;
 
-/** A list whose items get their form in JSON only when they are written. */
+/** A list whose items are converted to JSON only as they are written, to save memory. */
 export class MappedList<Item> {
   readonly #items: readonly Item[];
   readonly #jsonOf: (item: Item) => object;
@@ -131,7 +132,10 @@ export class MappedList<Item> {
   }
 }
 
-/** The object's own fields may be `MappedList`s. */
+/**
+ * Yields a large object's JSON in parts, so that the whole text is never in memory. Its top-level
+ * fields may be `MappedList`s.
+ */
 export function* jsonParts(object: object): Generator<string> {
   const fields = Object.entries(object).filter(([, value]) => value !== undefined);
   yield "{";

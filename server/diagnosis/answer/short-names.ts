@@ -2,10 +2,10 @@
 
 const LONG = 32;
 const KEPT = 20;
-/** A name, or a longer word that holds one, such as an address or a path. */
+/** Matches a whole word, so that a name inside an address or a path is left alone. */
 const WORD = /[\w@./:-]*\w/g;
 
-/** Returns a function that rewrites a text. Different names stay different. */
+/** Returns a function that shortens the long names in a text. Different names stay different. */
 export function nameShortener(names: readonly string[]): (text: string) => string {
   const long = [...new Set(names)].filter(({ length }) => length > LONG);
   const firstDifference = long[0]

@@ -35,9 +35,10 @@ export async function openBridgeExporter(
   return ok({ ...opened.value, title, complaints });
 }
 
-// Records a bridge: gives a recorder the messages that the bridge's exporter would send.
-
-/** Never ends by itself: a member that fails is sent as silent. Returns a function that ends it. */
+/**
+ * Gives a recorder the messages that the bridge's exporter would send. It runs until the returned
+ * function is called, even if members fail.
+ */
 export function connectToBridge(bridge: Bridge, handlers: ExporterHandlers): () => void {
   const reporter = createFactsReporter(bridge.facts, bridge.origin);
   handlers.onOpen(false);

@@ -28,7 +28,7 @@ export function stateMessageOf(
 /** Gives the messages for everything that changed since the last call. */
 export interface FactsReporter {
   readonly messagesFor: (now: ClusterFacts, isLast?: boolean) => readonly Message[];
-  /** For the state that a new viewer gets. */
+  /** The current problems, for the `state` message that a new viewer gets. */
   readonly problems: () => readonly Problem[];
 }
 
@@ -42,7 +42,9 @@ interface SentNode {
   readonly at: number;
 }
 
-/** `first` counts as sent, because every new viewer gets the state. */
+/**
+ * Reports changes from `first` on. `first` itself is not sent, since viewers get it as a `state`.
+ */
 export function createFactsReporter(
   first: ClusterFacts,
   origin?: Origin,
@@ -78,7 +80,7 @@ export function createFactsReporter(
         .toSorted((a, b) => ledIn(earlier, b) - ledIn(earlier, a));
       const left = before.members.filter(({ id }) => !later.has(id));
       const problems = tracker.changesIn(now, isLast);
-      // Joined members first, members that left last: every event names nodes that are there.
+      // Add new members first and delete old ones last, so that events name only existing nodes.
       const messages: Message[] = [
         ...joined.flatMap((member) => changeOf(member, now.at)),
         ...(problems.length > 0 ? signOfLife(now) : []).map((each) => ({ ...each, problems })),
@@ -87,7 +89,7 @@ export function createFactsReporter(
         ...left.map((member) => change("delete", member, now.at)),
       ];
       for (const { id } of left) sent.delete(id);
-      // Viewers know that they have all members only while one from a state is left.
+      // Viewers trust the member list only while a member from the last `state` remains in it.
       const isReplaced = left.length > 0 && !stated.some(({ id }) => later.has(id));
       const hasNewCaveat = now.warning !== before.warning || now.doubt !== before.doubt;
       if (origin !== undefined && (isReplaced || hasNewCaveat)) {
@@ -105,8 +107,9 @@ export function createFactsReporter(
 }
 
 /**
- * The others may report a newer term for a silent member, and then fall silent too. Comparing with
- * the member's own older term would then derive its election a second time.
+ * Keeps the newest term and vote that were known for a silent member. Others may have reported them
+ * and then fallen silent too. Going back to the member's own older term would derive its election a
+ * second time.
  */
 function withLatestVote(
   member: MemberFacts,
@@ -117,7 +120,7 @@ function withLatestVote(
   return { ...member, ...definedFields({ term, votedFor }) };
 }
 
-/** A change without fields changes nothing. */
+/** An empty node update, which changes nothing but shows viewers that the bridge is alive. */
 function signOfLife({ at, members }: ClusterFacts): readonly NodeChangeMessage[] {
   const [first] = members;
   if (first === undefined) return [];
@@ -128,7 +131,7 @@ function ledIn(earlier: ReadonlyMap<string, MemberFacts>, { id }: MemberFacts): 
   return earlier.get(id)?.role === "leader" ? 1 : 0;
 }
 
-/** More has changed than its log and its counters. */
+/** Whether a change must be sent at once, because it affects more than indexes and counters. */
 function isUrgent(a: NodeReport, b: NodeReport): boolean {
   return (
     a.state !== b.state ||
@@ -155,10 +158,10 @@ export function nodeOf(member: MemberFacts): NodeReport {
   return raft ? { uuid, commonName, addr, state, raft } : { uuid, commonName, addr, state };
 }
 
-/** A `|` would begin the next word. */
+/** The separator between the words of a node's state, which free text must not contain. */
 const SEPARATOR = /\|/g;
 
-/** Roles and flags, then other words, such as the reason for a member's silence. */
+/** Builds a node's `state`: roles and flags, then free text such as why the member is silent. */
 function stateText(member: MemberFacts): string {
   const { learner, silent, remark } = member;
   const reason = silent ?? remark;
@@ -167,7 +170,7 @@ function stateText(member: MemberFacts): string {
   if (member.isUnasked === true) words.push("unasked");
   if (learner) words.push("learner");
   if (reason !== undefined) words.push(plain(reason));
-  // `unknown` would leave the role that was sent before; a word that is no role clears it.
+  // Viewers keep the previous role for `unknown`, whereas free text without a role clears it.
   else if (member.role === undefined) words.unshift("unknown");
   return words.join("|");
 }

@@ -26,7 +26,7 @@ export interface Bridge {
 
 /** The user's choices and the clocks with which a bridge finds its cluster. */
 export interface OpenBridgeOptions<Flags> {
-  /** As the user wrote them. One is enough. */
+  /** The URLs as the user wrote them. One is enough. */
   readonly urls: readonly string[];
   readonly flags: Flags;
   /** Passwords come from here or from files, never from the command line. */
@@ -34,7 +34,10 @@ export interface OpenBridgeOptions<Flags> {
   readonly clock: ProcessClock;
   /** Unix time in milliseconds. */
   readonly wallClock: () => number;
-  /** For a short look: how long to wait for a first response. Counters are read more often. */
+  /**
+   * How long to wait for a first response. Only `status` sets it, and counters are then read more
+   * often.
+   */
   readonly patienceMs?: number | undefined;
   /** One of the URLs is known to be right. */
   readonly hasAnswered?: boolean;
@@ -49,7 +52,10 @@ export interface BridgeKind<Flags extends BridgeFlags = BridgeFlags> {
   readonly urls: string;
   /** An example of a URL, with the options that are required. */
   readonly example: string;
-  /** How `status` knows it: its usual port, an option of its own, the text at an open path. */
+  /**
+   * How `status` recognises this kind: by its usual port, by an option that only it has, or by the
+   * text at a path that needs no login.
+   */
   readonly marks: {
     readonly port: number;
     readonly option?: string;
@@ -58,7 +64,7 @@ export interface BridgeKind<Flags extends BridgeFlags = BridgeFlags> {
   };
   /** Adds the bridge's own options, beside those of the page, the exporter and `--every`. */
   readonly addOptions: (command: Command) => void;
-  /** The end of its help: peculiarities and examples. */
+  /** The end of the command's help, with special notes and examples. */
   readonly help: string;
   /** Finds the cluster, or says in one sentence why it can't and what to do. */
   open(options: OpenBridgeOptions<Flags>): Promise<Result<Bridge, string>>;

@@ -11,15 +11,17 @@ export interface LogProgress {
 
 /** A leader's counters, which only rise, by the uuid of the other member. */
 export interface TrafficCounters {
-  /** When they were read, Unix time in milliseconds. */
+  /** When the counters were read, as Unix time in milliseconds. */
   readonly at: number;
   readonly sentBytes: ReadonlyMap<string, number>;
   readonly receivedBytes?: ReadonlyMap<string, number>;
-  /** Snapshots that arrived. */
+  /** How many snapshots were sent successfully. */
   readonly snapshotsSent?: ReadonlyMap<string, number>;
-  /** The counters cover all traffic between the two, not Raft's alone. */
+  /** The counters cover all traffic between the two members, not only Raft's. */
   readonly includesOtherTraffic?: boolean;
-  /** The progress at that time. It shows whether the bytes held entries or only heartbeats. */
+  /**
+   * The members' progress at that time, which shows whether the bytes held entries or heartbeats.
+   */
   readonly progress?: ReadonlyMap<string, LogProgress>;
 }
 
@@ -31,13 +33,13 @@ export interface Contact {
   readonly writes?: number;
 }
 
-/** What slowed a member down since its process started, as it counts itself. */
+/** A member's own counts of what has slowed it down since its process started. */
 export interface SlownessCounters {
-  /** Heartbeats that it sent too late as leader. */
+  /** Heartbeats that the member sent too late while it was leader. */
   readonly lateHeartbeats?: number;
   readonly slowApplies?: number;
   readonly slowDiskWrites?: number;
-  /** Changes of the leader that it has seen. */
+  /** Leader changes that the member has seen. */
   readonly leaderChanges?: number;
 }
 
@@ -48,17 +50,17 @@ export type MemberCondition = "running" | "down" | "isolated" | "unclear";
 
 /** One member. What is absent is unknown; nothing is guessed. */
 export interface MemberFacts {
-  /** Identifies it in this cluster and is never reused: the `uuid` of the Export API. */
+  /** Identifies the member in this cluster and is never reused: the `uuid` of the Export API. */
   readonly id: string;
   readonly name: string;
-  /** Its address for clients, shown as it is. */
+  /** The member's address for clients, shown unchanged. */
   readonly addr: string;
   /** The member receives the log and has no vote. */
   readonly learner: boolean;
   /**
-   * Why it does not answer us, in a few words without `|`; absent while it does. The other facts
-   * keep their last values, to be compared with the next ones. Alone it does not mean that the
-   * member is down.
+   * Why the member does not answer us, in a few words without `|`. Absent while it answers. A
+   * silent member need not be down. Its other facts keep their last values, for comparison with the
+   * next ones.
    */
   readonly silent?: string;
   /** How our connections to a silent member fail. */
@@ -66,14 +68,14 @@ export interface MemberFacts {
   /** The member was added to the cluster, and has never taken part. */
   readonly hasNotJoined?: true;
   /**
-   * The member answers, and has no working leader. The text quotes the API's fields that say so.
+   * Set if the member answers but has no working leader. It quotes the API's fields that say so.
    */
   readonly leaderless?: string;
-  /** Members without a leader whose messages reach it. */
+  /** The leaderless members whose messages reach this member. */
   readonly hears?: readonly string[];
-  /** The member has no leader, and no contact with these members. */
+  /** The members that this member can't reach, while it has no leader. */
   readonly lost?: readonly string[];
-  /** For the commands that a problem suggests. */
+  /** Addresses to fill into the commands that a problem suggests. */
   readonly settings?: MemberSettings;
   /** What others report about a silent member, or what an answering one reports about itself. */
   readonly condition?: MemberCondition;
@@ -85,27 +87,27 @@ export interface MemberFacts {
   readonly isUnasked?: true;
   readonly role?: MemberRole;
   /**
-   * Anything else worth knowing, in a few words without `|`, such as which member says that this
-   * one leads. Always present without a role, to say why.
+   * Anything else worth knowing, in a few words without `|`, such as who says that this member
+   * leads. If the member has no role, this always says why.
    */
   readonly remark?: string;
   readonly term?: number;
-  /** The uuid that it voted for in its term; empty if it is known to have given no vote. */
+  /** The uuid that the member voted for in its term; empty if it is known not to have voted. */
   readonly votedFor?: string;
   readonly commitIndex?: number;
   readonly lastApplied?: number;
   readonly lastLogIndex?: number;
-  /** Only a leader has it, for every member. */
+  /** For a leader: how far each member's log matches its own. */
   readonly progress?: ReadonlyMap<string, LogProgress>;
-  /** The last index at which its log is known to match the leader's, as the leader says. */
+  /** The last index at which this member's log matches the leader's, according to the leader. */
   readonly matchIndex?: number;
-  /** The entries that it lacks, from a leader that reports no indexes. */
+  /** How many entries the member lacks, for systems whose leader reports no indexes. */
   readonly lag?: number;
-  /** Such a leader's counter that rises with every write. */
+  /** For a leader that reports no indexes: a counter that rises with every write. */
   readonly writes?: number;
   readonly slowness?: SlownessCounters;
   readonly traffic?: TrafficCounters;
-  /** Only a leader has it, by the uuid of the other member. */
+  /** For a leader: when it last heard from each other member, by uuid. */
   readonly contact?: ReadonlyMap<string, Contact>;
 }
 
@@ -115,9 +117,9 @@ export interface Symptom extends Omit<ProblemFinding, "from" | "until" | "count"
   readonly topic?: string;
   /** Identifies a problem whose members may change. */
   readonly key?: string;
-  /** The symptom is a problem only once it has lasted so long. */
+  /** How long the symptom must last before it becomes a problem. */
   readonly holdMs?: number;
-  /** When it began and was last seen, if that is not when polls show it. */
+  /** When the symptom began and was last seen, if that differs from the times of the polls. */
   readonly from?: number;
   readonly lastAt?: number;
   readonly count?: number;
@@ -135,15 +137,18 @@ export interface ClusterFacts {
   readonly warning?: string;
   /** A clause that says why it is too early to call the cluster healthy. */
   readonly unchecked?: string;
-  /** A clause that says what evidence of health the cluster doesn't give. Live viewers get it too. */
+  /**
+   * A clause that says which evidence of health is missing. Unlike `unchecked`, it is also sent to
+   * live viewers.
+   */
   readonly doubt?: string;
-  /** What only this kind of cluster can show. The rest follows from `members`. */
+  /** Symptoms specific to this kind of cluster. The general ones are derived from `members`. */
   readonly symptoms?: readonly Symptom[];
-  /** The names of servers that symptoms mention and that are no members, by id. */
+  /** The names of servers that symptoms mention but that are not members, by id. */
   readonly otherNames?: ReadonlyMap<string, string>;
 }
 
-/** The member leads by its own word, or by that of the others. */
+/** Whether the member says that it leads or, if it is silent, the others say so. */
 export function isLeader({ role, silent, isNamedLeader }: MemberFacts): boolean {
   return silent === undefined ? role === "leader" : isNamedLeader === true;
 }

@@ -1,4 +1,4 @@
-// Derives elections from the members' terms and votes: one vote per term (Raft, section 5.2).
+/** Derives elections from the members' terms and votes: one vote per term (Raft, section 5.2). */
 import type { EventMessage } from "../../../src/core/stream/protocol/index.ts";
 import type { ClusterFacts, MemberFacts } from "./cluster-facts.ts";
 import { type Derivation, derivedEvent, membersById } from "./derived-event.ts";
@@ -33,7 +33,7 @@ function hasNewTermOrVote({ id, term, votedFor }: MemberFacts, { before }: Facts
   return term > was.term || (votedFor !== was.votedFor && votedFor !== undefined);
 }
 
-/** Includes the earlier term, because terms between two polls are not seen. */
+/** The term fields of a vote event. The earlier term is included, since polls may skip terms. */
 function termsOf(
   { id, term }: MemberFacts,
   { before }: FactsChange,
@@ -47,7 +47,7 @@ function voted(member: MemberFacts | undefined, term: number | undefined, id: st
 
 const VOTER_FACTS = "the voter's term and vote";
 
-/** `about`: the member whose facts show the request. */
+/** Builds a vote request. `about` is the member whose facts revealed it. */
 function request(
   ends: Pick<Derivation, "source" | "target" | "from">,
   about: MemberFacts,
@@ -57,7 +57,7 @@ function request(
   return derivedEvent({ ...ends, details: "request-vote", ts: change.ts, fields });
 }
 
-/** A vote for itself makes it a candidate. */
+/** The vote requests of a member that voted for itself, and so was a candidate. */
 function requestsOf(candidate: MemberFacts, change: FactsChange): readonly EventMessage[] {
   const { id, term, votedFor } = candidate;
   if (votedFor !== id) return [];
@@ -74,7 +74,7 @@ function requestTo(voter: MemberFacts, change: FactsChange): readonly EventMessa
   const { id, term, votedFor } = voter;
   if (votedFor === undefined || votedFor === "" || votedFor === id) return [];
   const candidate = change.before.get(votedFor);
-  // A candidate that is seen for the first time has no own events, only those of its voters.
+  // `requestsOf` reports this request only if the candidate was also seen in the previous poll.
   const isReportedNow =
     candidate?.term !== undefined && voted(change.now.get(votedFor), term, votedFor);
   if (isReportedNow || voted(candidate, term, votedFor)) return [];
@@ -89,7 +89,9 @@ function replyOf(voter: MemberFacts, change: FactsChange): readonly EventMessage
   return [derivedEvent({ ...ends, from: VOTER_FACTS, ts: change.ts, fields })];
 }
 
-/** The term rose without a vote: another member started an election, perhaps an unknown one. */
+/**
+ * A vote request from an unknown sender, for a member whose term rose with no sign of a candidate.
+ */
 function unnamedRequest(member: MemberFacts, change: FactsChange): readonly EventMessage[] {
   const { id, term, votedFor } = member;
   if (votedFor !== "" || change.before.get(id)?.term === term) return [];

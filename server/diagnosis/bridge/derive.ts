@@ -4,7 +4,10 @@ import type { ClusterFacts, MemberFacts, TrafficCounters } from "./cluster-facts
 import { deriveVotes } from "./derive-votes.ts";
 import { derivedEvent, increaseOf, membersById } from "./derived-event.ts";
 
-/** In the order in which they must have happened. A vote request's sender may be unknown: empty. */
+/**
+ * The events in the order in which they must have happened. A vote request from an unknown sender
+ * has an empty `source`.
+ */
 export function deriveEvents(before: ClusterFacts, now: ClusterFacts): readonly EventMessage[] {
   const leaders = findSteadyLeaders(before, now);
   const events = [
@@ -25,7 +28,10 @@ export function deriveEvents(before: ClusterFacts, now: ClusterFacts): readonly 
   );
 }
 
-/** Skips new leaders: they are still learning the others' logs, so a change is not a new entry. */
+/**
+ * The members that led in the same term at both polls. A new leader is skipped, because its
+ * progress also rises as it learns what the others already have.
+ */
 function findSteadyLeaders(before: ClusterFacts, now: ClusterFacts) {
   const earlier = membersById(before.members);
   return now.members.flatMap((leader) => {
@@ -35,7 +41,10 @@ function findSteadyLeaders(before: ClusterFacts, now: ClusterFacts) {
   });
 }
 
-/** Only the leader makes a follower's log longer. Whether the reply arrived is unknown. */
+/**
+ * Derives an append for each follower whose log grew, since only the leader can cause that. No
+ * reply is derived, because it may not have arrived.
+ */
 function receivedFrom(
   { id: source, term }: MemberFacts,
   before: ClusterFacts,
@@ -114,7 +123,9 @@ interface CounterReadings {
   readonly read: TrafficCounters;
 }
 
-/** All traffic of one connection: heartbeats and entries can't be distinguished. */
+/**
+ * The event name for all traffic of a connection, where heartbeats and entries can't be told apart.
+ */
 const ROUTE = "route-traffic";
 
 function bytesOf(

@@ -1,4 +1,4 @@
-// The shape of every derived event, and helpers to compare facts.
+/** The shape of every derived event, and helpers to compare facts. */
 import { memoizeWeak } from "../../../src/core/base/index.ts";
 import type { EventMessage } from "../../../src/core/stream/protocol/index.ts";
 import type { MemberFacts } from "./cluster-facts.ts";
@@ -27,13 +27,13 @@ export function derivedEvent(derivation: Derivation): EventMessage {
   };
 }
 
-/** Built once for each poll, though every derivation asks. */
+/** The members by id. It is cached, because every derivation of a poll needs it. */
 export const membersById = memoizeWeak(
   (members: readonly MemberFacts[]): ReadonlyMap<string, MemberFacts> =>
     new Map(members.map((member) => [member.id, member])),
 );
 
-/** How much a counter rose. A lower value means that the process was restarted: 0. */
+/** How much a counter rose. Returns 0 if it fell, which means that the process restarted. */
 export function increaseOf(before: number | undefined, now: number | undefined): number {
   return before === undefined || now === undefined ? 0 : Math.max(0, now - before);
 }

@@ -10,9 +10,11 @@ export interface ClusterSearch<Target, Found> {
   readonly conflictOf: (a: Found, b: Found) => string | undefined;
   /** The first sentence if no URL can be used. */
   readonly notFound: string;
-  /** What to do then, by the kind of failure. The first entry that applies is printed. */
+  /**
+   * The advice if no URL can be used, by kind of failure. The first entry that applies is printed.
+   */
   readonly advice: AdviceByKind;
-  /** The advice if no entry applies. */
+  /** The advice if no entry of `advice` applies. */
   readonly checkAddress: string;
   /** One of the URLs is known to be right. */
   readonly hasAnswered?: boolean | undefined;
@@ -23,7 +25,7 @@ export interface ClusterSearch<Target, Found> {
 type AdviceByKind = Readonly<Partial<Record<RequestFailureKind, string>>>;
 
 export interface FoundCluster<Found> {
-  /** In the order of the URLs. */
+  /** What was found at each usable URL, in the order of the URLs. */
   readonly found: readonly [Found, ...Found[]];
   /** A sentence for each URL that can't be used. */
   readonly complaints: readonly string[];
@@ -106,7 +108,7 @@ function adviceOn(search: SearchWords, failures: readonly FailedUrl[]): string {
   const wrong = withKind("scheme");
   const lost = withKind("lost");
   if (wrong !== undefined) return `Use ${withOtherScheme(wrong)}.`;
-  // etcd closes such a connection without a word.
+  // If the scheme is wrong, etcd just closes the connection.
   const check = lost
     ? `The scheme may be wrong: try ${withOtherScheme(lost)}.`
     : search.checkAddress;

@@ -16,7 +16,9 @@ export interface PollSettings {
   readonly clock: ProcessClock;
 }
 
-/** `describe` gets the number of members, also as text. */
+/**
+ * Makes a bridge that polls `cluster`. `describe` gets the member count, as 3 and as "3 members".
+ */
 export function createPollingBridge(
   cluster: PolledCluster,
   { flags, clock }: PollSettings,
@@ -52,7 +54,7 @@ interface PollOptions {
 /** After this time a round is reported without the slower members. */
 const PATIENCE_MS = 50;
 
-/** Starts at once. Returns a function that ends the polling. */
+/** Starts polling at once. Returns a function that stops it. */
 export function startPolling({ everyMs, clock, poll, onUpdate }: PollOptions): () => void {
   let isOver = false;
   let undoNext = (): void => {};

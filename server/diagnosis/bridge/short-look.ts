@@ -11,19 +11,21 @@ import { knownPosition } from "./problems/lag-watch.ts";
 interface LookOptions {
   readonly clock: ProcessClock;
   readonly stop: AbortSignal;
-  /** Watches for exactly this long. */
+  /** Watch for exactly this long, instead of stopping when the answer is clear. */
   readonly forMs?: number | undefined;
   readonly onText: (text: string) => void;
 }
 
-/** By then a member that doesn't answer counts as silent. */
+/** The shortest time to watch. By then a member that doesn't answer counts as silent. */
 const LEAST_MS = 1_000;
-/** By then etcd's members know whom they have lost. */
+/** The time to watch if a problem is proven. By then etcd's members know whom they have lost. */
 const TROUBLE_MS = 4_500;
-/** A NATS leader loses a member after 5 s, and a follower is behind after as many. */
+/**
+ * The longest time to watch. It takes 5 s to see that NATS has lost a member, or a follower lags.
+ */
 const MOST_MS = 6_500;
 
-/** Sends what the bridge's exporter would, and closes the bridge. */
+/** Watches briefly, sends the messages that the bridge's exporter would, and closes the bridge. */
 export function lookAt(bridge: Bridge, { clock, stop, forMs, onText }: LookOptions): Promise<void> {
   const { origin } = bridge;
   let { facts } = bridge;
@@ -57,9 +59,10 @@ export function lookAt(bridge: Bridge, { clock, stop, forMs, onText }: LookOptio
   });
 }
 
-// Rule 11 for a short look at a cluster: says what is still missing to call it healthy.
-
-/** Gives a clause; undefined once every member was seen to reply to the leader and to keep up. */
+/**
+ * Rule 11: returns a function that says which evidence of health is still missing, as a clause. It
+ * gives undefined once every member has been seen to reply to the leader and to keep up.
+ */
 export function createDoubtWatch(): (facts: ClusterFacts) => string | undefined {
   const firstCounts = new Map<string, number>();
   const caughtUp = new Set<string>();

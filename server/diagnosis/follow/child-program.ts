@@ -3,7 +3,7 @@ import { spawn } from "node:child_process";
 import type { Writable } from "node:stream";
 import { displayText } from "../../../src/core/base/index.ts";
 
-/** The message is the reason, in the program's own words where it has any. */
+/** A program failed. The message is the reason, in the program's own words if it printed any. */
 export class ProgramError extends Error {
   isNotInstalled = false;
 }
@@ -19,7 +19,10 @@ export const PROGRAM_TIMEOUT_MS = 15_000;
 const STDERR_KEPT = 4_096;
 /** How long to wait for stderr after exit: a grandchild process may hold it open. */
 const STDERR_WAIT_MS = 500;
-/** In its own session it has no terminal to prompt on, and is killed with its child processes. */
+/**
+ * Except on Windows, a program runs in its own session. It then has no terminal to prompt on, and
+ * can be killed together with its children.
+ */
 const HAS_SESSIONS = process.platform !== "win32";
 
 export function startProgram(

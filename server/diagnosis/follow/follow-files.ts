@@ -92,12 +92,15 @@ async function followHost(host: string, options: MachineOptions, started: OnStar
 }
 
 export interface FollowTarget {
-  /** With its user, as it was written. Absent for this machine. */
+  /** `[USER@]HOST`, as it was written. Absent for this machine. */
   readonly host?: string;
   readonly path: string;
 }
 
-/** ssh puts user and host into the shell commands of its configuration, so they must be plain. */
+/**
+ * Matches `[USER@]HOST:PATH`. User and host may have only plain characters, because ssh inserts
+ * them into shell commands from its configuration.
+ */
 const REMOTE = /^((?:\w[\w.@+-]*@)?(?:\w[\w.-]*|\[[\da-f:.]+(?:%\w+)?\])):(.*)$/is;
 const DRIVE = process.platform === "win32" ? /^[a-z]:/i : /^[a-z]:\\/i;
 

@@ -4,7 +4,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 
 /** One log: a file with all its rotations, or a container with all its restarts. */
 export interface FollowedLog {
-  /** Whole lines, each ending in `\n`, in the order in which they were written, and each once. */
+  /** Adds whole lines, each ending in `\n`. Every line comes once, in the order of writing. */
   add(lines: string): void;
 }
 
@@ -14,22 +14,24 @@ export interface LogSink {
    * `place` is the host or pod that it is fetched from; absent for a file on this machine.
    */
   open(name: string, place?: string): FollowedLog;
-  /** No lines can come from this host or pod, which says nothing about its member. */
+  /** Reports that a host's or pod's logs can't be fetched. Its member may still be running. */
   lose(place: string, reason: string): void;
-  /** Lines can come again, and those written meanwhile have been added. */
+  /** Reports that the logs can be fetched again, and that the missed lines have been added. */
   regain(place: string): void;
 }
 
 /**
- * Follows until `stop`. Resolves once all that was already written has been added, or its place
- * has been reported lost. Fails, in one sentence, only if nothing can ever be followed.
+ * Follows logs until `stop`. Resolves once the existing lines have been added, or their host or pod
+ * has been reported lost. Fails, with one sentence, only if nothing can ever be followed.
  */
 export type Follower = (sink: LogSink, stop: AbortSignal) => Promise<Result<void, string>>;
 
-/** Kept short: during an outage, we should be reading again as soon as a host is back. */
+/**
+ * The longest pause between retries. It is short, so that we read again soon after a host is back.
+ */
 const RETRY_LIMIT_MS = 5_000;
 
-/** False if it was stopped. */
+/** Waits for the given time. Returns false if `stop` ended the wait. */
 export function pause(milliseconds: number, stop: AbortSignal): Promise<boolean> {
   return sleep(milliseconds, true, { signal: stop }).catch(() => false);
 }

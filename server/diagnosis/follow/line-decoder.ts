@@ -1,9 +1,9 @@
 /** Turns bytes that arrive in pieces into whole lines, each ending in `\n`. */
 import { encodingOf } from "../../../src/core/inputs/index.ts";
 
-/** The rest of a longer line is dropped. */
+/** The most characters that are kept of an unfinished line. */
 const LINE_LIMIT = 1_000_000;
-/** The encoding can't be told from fewer bytes. */
+/** How many bytes are needed to detect the encoding. */
 const MARK_BYTES = 4;
 const NEWLINE = 0x0a;
 
@@ -22,7 +22,7 @@ export class LineDecoder {
       this.#decoder = new TextDecoder(encodingOf(start));
       return this.add(start);
     }
-    // Truncation leaves a hole of zeros if the writer did not open the file for appending.
+    // Drop NULs: truncating a log leaves a run of them if its writer is not in append mode.
     const text = this.#rest + this.#decoder.decode(bytes, { stream: true }).replace(/\0+/g, "");
     const end = text.lastIndexOf("\n") + 1;
     this.#rest = text.slice(end, end + LINE_LIMIT);

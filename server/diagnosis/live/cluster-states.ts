@@ -1,4 +1,4 @@
-// The cluster after any number of a history's messages, without reading all of them again.
+/** Rebuilds the cluster after any number of a history's messages, from periodic copies. */
 import { instant } from "../../../src/core/base/index.ts";
 import type { TimedMessage } from "../../../src/diagnosis/core/logs/index.ts";
 import {
@@ -12,14 +12,14 @@ import type { StateMessage } from "../../../src/core/stream/protocol/index.ts";
 
 /** The interval, in messages, at which a copy of the cluster is kept. */
 const STEP = 256;
-/** The most messages that are resent just to tell a page when its state began. */
+/** The most messages that are resent just so that a page can date the last change of leader. */
 const REPLAY_LIMIT = 2_000;
 
 export class ClusterStates {
   readonly #messages: readonly TimedMessage[];
   readonly #kept: Cluster[] = [EMPTY_CLUSTER];
 
-  /** `messages` may grow, and change where `forgetFrom` says so. */
+  /** `messages` may grow. If earlier ones change, the caller must call `forgetFrom`. */
   constructor(messages: readonly TimedMessage[]) {
     this.#messages = messages;
   }
@@ -37,8 +37,8 @@ export class ClusterStates {
   }
 
   /**
-   * Where to begin, to send the messages from `place` and `time` on again: before the last change
-   * of leadership, which a `state` would not date.
+   * The index from which to resend messages, when those from `place` or `time` on have changed. It
+   * goes back to before the last change of leadership, because a `state` doesn't say when that was.
    */
   replayFrom(place: number, time: number): number {
     const messages = this.#messages;
@@ -60,7 +60,7 @@ export class ClusterStates {
     return end === 0 ? 0 : Math.max(1, first);
   }
 
-  /** Passes on the cluster after `from` messages, and after each further one up to `to`. */
+  /** Calls `take` with the cluster after `from` messages, and after each further one up to `to`. */
   #read(from: number, to: number, take: (cluster: Cluster, count: number) => void): void {
     const kept = this.#kept;
     const start = Math.min(kept.length - 1, Math.floor(from / STEP));

@@ -30,11 +30,11 @@ export class LiveLogs implements LiveLines {
   /** By host or pod: its logs, and why they can't be fetched, if so. */
   readonly #places = new Map<string, { readonly files: string[]; problem?: string | undefined }>();
   #origin: Origin;
-  /** What the last update has read, and when. */
+  /** How much had been read at the last update, and when that was. */
   #read = { lines: 0, facts: 0, at: -Infinity, present: -Infinity };
-  /** The next lines were written before they were asked for. */
+  /** The next lines may be old ones, so their times say nothing about the current time. */
   #isBacklog = true;
-  /** Viewers have frames up to this time of the logs. */
+  /** The log time up to which viewers have been sent frames. */
   #sentUntil = -Infinity;
 
   constructor(unixTime: () => number) {
@@ -43,14 +43,14 @@ export class LiveLogs implements LiveLines {
     this.#origin = { kind: kindOf(this.#reader.result) };
   }
 
-  /** `place`: the host or pod that the log is fetched from. */
+  /** Adds a log. `place` is the host or pod that it is fetched from. */
   open(name: string, place?: string): { readonly add: (part: string) => void } {
     if (place !== undefined) this.#placeNamed(place).files.push(name);
     this.#isBacklog = true;
     return this.#reader.open(name);
   }
 
-  /** Without a `problem`, its logs can be fetched again. */
+  /** Records why a host's or pod's logs can't be fetched. Pass undefined once they can again. */
   setProblem(place: string, problem: string | undefined): void {
     this.#placeNamed(place).problem = problem;
     this.#isBacklog = true;
@@ -64,7 +64,7 @@ export class LiveLogs implements LiveLines {
     return this.#reader.result.systems;
   }
 
-  /** What viewers need to be up to date; undefined if they are. */
+  /** The frames that bring viewers up to date. Undefined if nothing has changed. */
   news(): Past | undefined {
     const now = this.#unixTime();
     const history = this.#history;
@@ -99,13 +99,13 @@ export class LiveLogs implements LiveLines {
     this.#origin = this.#originOf(logs, lostPlacesNotes(lost));
     const isEmpty = before.start === undefined && this.#start === undefined;
     if (isEmpty && this.#origin.warning === before.warning) return undefined;
-    // A page can't move its clock or its beginning, so it has to reopen the history.
+    // If the clock went back or the history's start moved, viewers must reload the whole history.
     return isEarlier || this.#start !== before.start
       ? { ...this.#pastOf([]), revises: "all" }
       : this.#changeAsPast(change);
   }
 
-  /** The cluster as the newest lines leave it, as a `state` with the problems that last. */
+  /** The current cluster and its ongoing problems, encoded as a `state` message. */
   state(): string {
     const { problems: all, end: ts } = this.#history;
     const problems = all.filter(({ until }) => until === undefined);
@@ -113,7 +113,7 @@ export class LiveLogs implements LiveLines {
     return encode({ ...this.#state(), ...told });
   }
 
-  /** All that came so far. */
+  /** The history so far, for a new viewer. */
   past(): Past {
     const { messages, explanations, problems } = this.#history;
     if (messages.length === 0) return { ...this.#pastOf([]), revises: "all" };
@@ -133,7 +133,7 @@ export class LiveLogs implements LiveLines {
     return this.#start === undefined ? this.state() : undefined;
   }
 
-  /** With the status that `history` would print for the same lines. */
+  /** The stream's origin, with the status that `history` would print for the same lines. */
   #originOf(logs: ReadLogs, lost: readonly string[]): Origin {
     const { recent, drawn, end } = this.#history;
     const warnings = [...lost, ...(recent?.mixedFiles ?? []).map(mixedLinesNote)];
@@ -178,7 +178,7 @@ export class LiveLogs implements LiveLines {
     return { ...this.#pastOf(again), continues: true, revises: "since" };
   }
 
-  /** The cluster once more, at the time of the newest line. */
+  /** The `state` message that ends each batch of frames, at the time of the newest line. */
   #closingState({
     explanations,
     problems,
@@ -188,7 +188,7 @@ export class LiveLogs implements LiveLines {
     this.#sentUntil = Math.max(this.#sentUntil, end === undefined ? -Infinity : at);
     const told = {
       ...(explanations.length > 0 && { explanations }),
-      // An empty list says that problems were looked for.
+      // Even an empty list is sent, to show that problems were checked.
       problems,
     };
     return { at, message: { ...this.#state(), ts: at, ...told } };
@@ -205,7 +205,10 @@ export class LiveLogs implements LiveLines {
   }
 }
 
-/** One note for each root cause, which ends an error's text. The terminal prints all of it. */
+/**
+ * Notes on the hosts or pods whose logs can't be fetched, one for each cause. The cause is the last
+ * part of the error's text; the terminal prints the whole text.
+ */
 function lostPlacesNotes(lost: readonly [string, { problem?: string | undefined }][]): string[] {
   const places = new Map<string, string[]>();
   for (const [place, { problem = "" }] of lost.toSorted(([a], [b]) => a.localeCompare(b))) {

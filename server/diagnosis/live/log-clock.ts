@@ -1,13 +1,13 @@
-/** Tells the time by the clock of logs that are still being written. */
+/** Estimates the current time on the clock of logs that are still being written. */
 
 /** The longest that a line may take to arrive. */
 const DELAY_MS = 5_000;
-/** A clock that is this close to a time zone's is in that zone. */
+/** How far a clock may run ahead of a time zone's time and still count as being in that zone. */
 const NEAR_MS = 120_000;
 
-/** Estimates the current time on the logs' clock, which may be in another zone, or far off. */
+/** The logs' clock, which may be in another time zone than ours, or simply wrong. */
 export class LogClock {
-  /** How far it is ahead of ours. */
+  /** How far the logs' clock is ahead of ours. */
   #aheadMs = 0;
   #hasZone = true;
   /**
@@ -20,21 +20,22 @@ export class LogClock {
     return unixTime + this.#aheadMs;
   }
 
-  /** The logs end at `end`. `isNew`: their last line has only just been written. */
+  /** Updates the estimate from the last line's time, `end`. `isNew`: that line was just written. */
   see(
     end: number,
     unixTime: number,
     { isNew, hasZone }: { isNew: boolean; hasZone: boolean },
   ): void {
     const aheadMs = end - unixTime;
-    // A line has told the zone, which moves all times.
+    // A line has revealed the time zone, which shifts all times, so start the estimate again.
     if (hasZone && !this.#hasZone) {
       this.#aheadMs = 0;
       this.#offsetState = "guessed";
     }
     this.#hasZone = hasZone;
     if (this.#offsetState === "unknown" && !hasZone) {
-      // Times without a zone are UTC or those of this machine: whichever makes them the newest.
+      // Assume UTC or this machine's zone, whichever makes the lines newest without being in the
+      // future.
       const localMs = -new Date(unixTime).getTimezoneOffset() * 60_000;
       const possible = [0, localMs].filter((ms) => ms >= aheadMs - NEAR_MS);
       this.#aheadMs = possible.length > 0 ? Math.min(...possible) : aheadMs;

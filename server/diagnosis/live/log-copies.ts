@@ -7,12 +7,14 @@ import { STORED_BYTES } from "../../recording/piped-input.ts";
 export const COPIES_PATH = "/opened/1/";
 
 export class LogCopies {
-  /** By their addresses on the page's server. */
+  /** The path of each copy, keyed by its URL path on the page's server. */
   readonly files = new Map<string, string>();
   #folder: string | undefined;
   #bytes = 0;
 
-  /** Returns what adds lines to the copy. Beyond the limit, or on a full disk, that stops. */
+  /**
+   * Returns a function that appends lines to a log's copy, until the limit is hit or a write fails.
+   */
   open(name: string): (lines: string) => void {
     return (lines) => {
       this.#bytes += lines.length;

@@ -1,4 +1,6 @@
-/** Finds out which system answers at some addresses, and records a short look at its cluster. */
+/**
+ * Finds out which system answers at the given addresses, and records its cluster for a few seconds.
+ */
 import { type Result, fail, listOf, ok } from "../../../src/core/base/index.ts";
 import { BRIDGE_KINDS, openBridge } from "../bridge/bridge-kinds.ts";
 import type { BridgeKind } from "../bridge/bridge.ts";
@@ -25,11 +27,11 @@ export interface ClusterFlags extends CredentialFlags {
 
 interface FoundKind {
   readonly kind: BridgeKind;
-  /** A server has said so itself. */
+  /** The kind comes from a server's own response, rather than from a port or an option. */
   readonly hasAnswered: boolean;
 }
 
-/** For a server's first response, unless `--for` allows more. */
+/** How long to wait for a server's first response, unless `--for` allows more. */
 const PATIENCE_MS = 2_500;
 const SLOWEST_POLL_MS = 1_000;
 const ANY_SERVER = { server: "a member", port: "2379", hasPath: true } as const;
@@ -38,7 +40,9 @@ function patienceOf(flags: ClusterFlags): number {
   return Math.max(PATIENCE_MS, (flags.for ?? 0) * 1_000);
 }
 
-/** By `--bridge`, by the usual port, by an option that only one kind has, or by asking. */
+/**
+ * Finds the kind of cluster: from `--bridge`, a usual port or a telling option, or else by asking.
+ */
 export async function kindAt(
   written: readonly string[],
   flags: ClusterFlags,
@@ -55,7 +59,7 @@ export async function kindAt(
   return tls.ok ? askForKind(urls.value, tls.value, patienceOf(flags)) : tls;
 }
 
-/** No password is sent before the kind is known. */
+/** Asks the servers what they are, at paths that need no password. */
 async function askForKind(
   urls: readonly string[],
   tls: TlsKeys,
@@ -84,7 +88,7 @@ async function askForKind(
     void Promise.all(asked).then(() => resolve(undefined));
   });
   const wait = () => inTime(found, { clock, patienceMs });
-  // If nothing at all has come, this machine may be the slow one.
+  // If no server has responded at all, this machine may be the slow one, so wait once more.
   const kind = (await wait()) ?? (failures.size === 0 ? await wait() : undefined);
   for (const { client } of servers) client.close();
   if (kind !== undefined) return ok({ kind, hasAnswered: true });

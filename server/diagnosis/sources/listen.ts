@@ -10,20 +10,20 @@ import { type Io, untilStopped } from "../../shared/io.ts";
 import type { FilesFailure } from "./opened-files.ts";
 
 export interface ListenFailure extends FilesFailure {
-  /** One for each URL, if no exporter sent anything. */
+  /** One problem for each URL, if no exporter sent anything. */
   readonly problems: readonly ConnectionProblem[];
 }
 
 const PROBLEMS_NAMED = 3;
 
-/** The `seconds` count from the first message. */
+/** Records the exporters for `seconds`, counted from the first message. */
 export async function listenToExporters(
   urls: readonly string[],
   seconds: number,
   io: Io,
   announce = (sentence: string): void => io.err(sentence),
 ): Promise<Result<OpenedBytes, ListenFailure>> {
-  // Reading files does not wait for these, nor for the network's modules.
+  // Imported on demand, so that reading files doesn't have to load the network code.
   const { baseUrlOf } = await import("../../exporter/exporter-client.ts");
   const { ClusterClient } = await import("../../exporter/cluster-client.ts");
   let source = urls.map(baseUrlOf).join(", ");
@@ -77,7 +77,9 @@ function findingsOf(problems: readonly ConnectionProblem[]): readonly string[] {
   return more > 0 ? [...named, `${more} more failed too.`] : named;
 }
 
-/** A server's own reason comes first. */
+/**
+ * Says why no exporter could be read. The problem of a server that may be an exporter comes first.
+ */
 function failureText(problems: readonly ConnectionProblem[], source: string): string {
   const first = problems.find(({ mayBeExporter }) => mayBeExporter) ?? problems[0];
   if (first === undefined) return `No message came from ${source}.`;

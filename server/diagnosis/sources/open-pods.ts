@@ -19,7 +19,7 @@ export async function openPods(
   setMaxListeners(0, io.stop);
   const found = await findContainers(query, io.stop);
   if (!found.ok) return fail({ sentence: found.error });
-  // All are fetched at once, so that nodes that are down cost one timeout together.
+  // Fetch all logs at once, so that several dead nodes cost only one timeout.
   const copies = found.value.map((container) => ({ container, copy: createTemporary() }));
   try {
     const fetched = await Promise.all(
@@ -44,7 +44,7 @@ export async function openPods(
   }
 }
 
-/** Prints the reason and returns false if it fails. */
+/** Copies a container's log into `copy`. On failure, prints the reason and returns false. */
 async function fetchLog(
   query: PodQuery,
   container: PodContainer,

@@ -7,6 +7,6 @@ export type OpenedFiles =
   | (Pick<OpenedBytes, "notes" | "isPartial"> & { readonly logs: ReadLogs });
 
 export interface FilesFailure extends OpenFailure {
-  /** What was read, if no line of it is about Raft. */
+  /** The logs that were read, if the failure is that none of their lines is about Raft. */
   readonly logs?: ReadLogs;
 }

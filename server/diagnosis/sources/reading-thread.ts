@@ -1,4 +1,4 @@
-/** The script of a thread that reads log files beside the first. */
+/** The script of a worker thread that reads log files in parallel with the main thread. */
 import { parentPort } from "node:worker_threads";
 import {
   type ThreadEvent,

@@ -1,4 +1,4 @@
-/** Starts the threads that read log files beside the first. */
+/** Starts the worker threads that read log files in parallel with the main thread. */
 import { availableParallelism } from "node:os";
 import { Worker } from "node:worker_threads";
 import type { Threads } from "../../../src/diagnosis/core/logs/index.ts";
@@ -11,7 +11,7 @@ export interface ThreadRequest {
   readonly room: number;
 }
 
-/** For new objects. V8 would take 48 MB, and be little faster. */
+/** The size of a thread's young-generation heap. V8's default of 48 MB would be barely faster. */
 const YOUNG_MB = 6;
 
 export function readingThreads(script: URL): Threads<ThreadRequest> {

@@ -35,7 +35,10 @@ export async function readCredentials(
   return ok({ tls: tls.value, ...(user.value && { user: user.value }) });
 }
 
-/** The first line of the file is `user:password`, or the password of the user that is named. */
+/**
+ * Reads the user from the environment or the password file. The file's first line is
+ * `user:password`, or just the password if the environment names the user.
+ */
 async function readUser(
   { passwordFile }: CredentialFlags,
   environment: EnvironmentVariables,
@@ -73,7 +76,7 @@ export interface TlsFlags {
   readonly key?: string;
 }
 
-/** The texts of all files, or a sentence that says which one can't be used. */
+/** Reads and checks the TLS files. Fails with a sentence that says which one can't be used. */
 export async function readTls({ cacert, cert, key }: TlsFlags): Promise<Result<TlsKeys, string>> {
   if ((cert === undefined) !== (key === undefined)) {
     return fail("A client certificate needs both --cert and --key.");
@@ -96,7 +99,7 @@ export async function readTls({ cacert, cert, key }: TlsFlags): Promise<Result<T
   return ok(tls);
 }
 
-// Without this check OpenSSL throws at the first connection, or ignores the file.
+// Parsers that check each file early. OpenSSL would fail only on connecting, or ignore the file.
 const PARSE = {
   ca: (text: string) => new X509Certificate(text),
   cert: (text: string) => new X509Certificate(text),
@@ -109,7 +112,7 @@ const NO = {
   key: "no key found. The file must be an unencrypted private key in PEM format.",
 } as const;
 
-/** OpenSSL itself notices a key of another certificate only when both are of the same type. */
+/** Whether the key matches the certificate. OpenSSL checks that only if both have the same type. */
 function isPair({ cert, key }: TlsKeys): boolean {
   if (cert === undefined || key === undefined) return true;
   return PARSE.cert(cert).checkPrivateKey(PARSE.key(key));
@@ -126,9 +129,10 @@ function reasonWhy(attempt: () => unknown): string | undefined {
   }
 }
 
-// Reads a small text file that a user wrote, in whatever encoding the editor saved it.
-
-/** The text without a byte-order mark, or a sentence that says why it can't be read. */
+/**
+ * Reads a small text file, in whatever encoding the user's editor saved it. Fails with a sentence
+ * that says why it can't be read.
+ */
 async function readTextFile(file: string): Promise<Result<string, string>> {
   try {
     return ok(decodeText(await readFile(file)));

@@ -3,17 +3,17 @@ import { type Result, fail, ok } from "../../../../src/core/base/index.ts";
 import { hideSecrets, listedAddresses } from "../../../http/address.ts";
 import type { TlsFlags } from "./credentials.ts";
 
-/** The kind of server for sentences ("an etcd"), and its default port. */
+/** A kind of server: what error messages call it ("an etcd"), and its default port. */
 export interface EndpointKind {
   readonly server: string;
   readonly port: string;
-  /** The endpoint may answer below a path, which is then part of the URL. */
+  /** The URL may include a base path. */
   readonly hasPath?: true;
-  /** The server never asks for a password there. */
+  /** The endpoint never asks for a password. */
   readonly isOpen?: true;
 }
 
-/** The addresses for servers of one kind, without repetitions. */
+/** Parses the addresses that the user wrote into URLs, without duplicates. */
 export function parseEndpoints(
   written: readonly string[],
   { cacert, cert }: TlsFlags,
@@ -45,7 +45,7 @@ export function parseEndpoint(
   if (username !== "" || password !== "") {
     if (isOpen === true)
       return fail(`Remove the user name and password: ${server} does not need them.`);
-    // Anybody who lists the processes of this machine would see it.
+    // Anybody who lists the processes of this machine would see the password.
     return fail("A password does not belong on the command line. Use --password-file.");
   }
   const isPlain = hasPath === true || pathname === "/";

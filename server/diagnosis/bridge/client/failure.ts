@@ -4,7 +4,7 @@ import type { LinkFault } from "../../../../src/core/stream/protocol/index.ts";
 
 export interface RequestFailure {
   readonly text: string;
-  /** Absent where no code needs to know. */
+  /** Absent for failures that no code handles specially. */
   readonly kind?: RequestFailureKind;
   /** The server has answered an earlier request, so its address is right. */
   readonly hasAnswered?: true;
@@ -18,19 +18,19 @@ export type RequestFailureKind =
   | "no-route"
   | "unknown-host"
   | "not-http"
-  /** http for a TLS port, or the reverse. */
+  /** We used http on a TLS port, or https on a plain one. */
   | "scheme"
   | "certificate"
   | "login"
-  // etcd
+  // Only from etcd.
   | "learner"
   | "other-member"
-  // NATS
+  // Only from NATS.
   | "client-port"
   | "no-jetstream"
   | "no-replica"
   | "several-accounts"
-  // RabbitMQ
+  // Only from RabbitMQ.
   | "no-queue"
   | "unusable-queue";
 
@@ -51,7 +51,7 @@ const FAULTS: Readonly<Partial<Record<RequestFailureKind, LinkFault>>> = {
   "unknown-host": "unknown host",
 };
 
-/** Undefined unless the connection itself failed. */
+/** How the connection failed. Undefined for other failures, such as a refused login. */
 export function faultOf(failure: RequestFailure | undefined): LinkFault | undefined {
   return failure?.kind && FAULTS[failure.kind];
 }
@@ -61,7 +61,7 @@ const NO_TLS: RequestFailure = { text: "it does not speak TLS", kind: "scheme" }
 const UNTRUSTED = certificateFailure("its certificate is not trusted");
 const NEEDS_CERTIFICATE = certificateFailure("it requires a client certificate");
 
-/** By Node's error code. */
+/** The failure for each of Node's error codes. */
 const FAILURES: Readonly<Record<string, RequestFailure>> = {
   ABORT_ERR: NO_ANSWER,
   ETIMEDOUT: NO_ANSWER,
@@ -94,7 +94,7 @@ const NATS_GREETING = 'INFO {"server_id"';
 /** Longer texts from a server or a library are cut. */
 export const MAX_TEXT_LENGTH = 80;
 
-/** `hasCertificate`: the client had one to show. */
+/** Describes a request's error. `hasCertificate` says whether we had a client certificate. */
 export function failureOf(error: unknown, hasCertificate = true): RequestFailure {
   if (!(error instanceof Error)) return { text: "unknown error" };
   if (error.name === "TimeoutError" || error.name === "AbortError") return NO_ANSWER;
@@ -117,7 +117,7 @@ export function failureIn(message: string): RequestFailure | undefined {
 /** What a server written in Go replies to plain HTTP on a TLS port. */
 const GO_NEEDS_TLS = "HTTP request to an HTTPS server";
 
-/** For a response with an unexpected status. */
+/** Describes a response with an unexpected HTTP status. */
 export function statusFailure(status: number, body: string): RequestFailure {
   if (body.includes(GO_NEEDS_TLS)) return { text: "it requires https", kind: "scheme" };
   return { text: `it returned HTTP status ${status}` };
@@ -127,7 +127,7 @@ function certificateFailure(text: string): RequestFailure {
   return { text, kind: "certificate" };
 }
 
-/** If several addresses were tried, the last one's error counts. */
+/** Node's code for an error. If several addresses were tried, it is the last one's. */
 function codeOf(error: Error): string | undefined {
   if (error instanceof AggregateError) {
     const last: unknown = error.errors.at(-1);

@@ -5,9 +5,9 @@ import type { Client } from "@grpc/grpc-js";
 import type { TlsKeys } from "./http-client.ts";
 
 export interface GrpcCall {
-  /** `/package.Service/Method` */
+  /** The method to call, as `/package.Service/Method`. */
   readonly path: string;
-  /** In protobuf; may be empty. */
+  /** The request, encoded as protobuf. May be empty. */
   readonly message: Buffer;
   readonly metadata: Readonly<Record<string, string>>;
   /** After this time the call has failed. */
@@ -15,9 +15,9 @@ export interface GrpcCall {
 }
 
 export interface GrpcReply {
-  /** 0 with a message. Without a connection it is 14, and 4 without an answer in time. */
+  /** The gRPC status, such as 0 for success, 4 for a timeout or 14 for a failed connection. */
   readonly status: number;
-  /** The server's own text for another status, or why there is no connection. */
+  /** For a failed call: the server's error text, or why there is no connection. */
   readonly statusText: string;
   readonly message: Buffer;
 }
@@ -30,7 +30,7 @@ export interface GrpcClient {
 const CANCELLED: GrpcReply = { status: 1, statusText: "", message: Buffer.alloc(0) };
 
 const OPTIONS = {
-  // Like our requests over HTTP, and a password must not take another way than they do.
+  // Our HTTP requests use no proxy, and a password must not take a different route.
   "grpc.enable_http_proxy": 0,
   "grpc.service_config_disable_resolution": 1,
   "grpc.enable_retries": 0,
@@ -89,7 +89,9 @@ async function connect(url: string, tls: TlsKeys): Promise<Client> {
   return new Client(`${hostname}:${port || "443"}`, secure, options);
 }
 
-/** A server's name in TLS may not be an IP address (RFC 6066), and the library sends one always. */
+/**
+ * A dummy TLS server name. The library always sends one, and RFC 6066 forbids an IP address there.
+ */
 const NO_NAME = { "grpc.ssl_target_name_override": "address.invalid" };
 
 function same(bytes: Buffer): Buffer {

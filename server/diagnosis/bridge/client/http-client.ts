@@ -103,7 +103,7 @@ export function createHttpClient(url: string, tls: TlsKeys = {}): HttpClient {
     async request(question) {
       if (isClosed) return fail(CONNECTION_LOST);
       const first = await askOnce(question);
-      // The server may have closed the idle connection, which says nothing about it: try again.
+      // The server may only have closed an idle connection, so try once more on a new one.
       return first.failedOnReusedSocket ? (await askOnce(question)).response : first.response;
     },
     bytes: counter.bytes,

@@ -23,15 +23,15 @@ export function validate<Output>(
   return result.success ? result.output : undefined;
 }
 
-/** Terms and indexes are far below 2^53. */
+/** A non-negative safe integer. That is enough for terms and indexes, which are far below 2^53. */
 export const WHOLE_NUMBER = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
-/** Empty if it is missing or not a string. */
+/** A string field. It becomes empty if it is missing or not a string. */
 export const TEXT = v.fallback(v.string(), "");
-/** False unless it is `true`. */
+/** A boolean field. Anything but `true` becomes false. */
 export const FLAG = v.fallback(v.boolean(), false);
 
 export const ANY_OBJECT = v.custom<JsonObject>(isObject);
-/** Unlike `v.array`, this does not walk the items. */
+/** Any array. Unlike `v.array`, this does not walk the items. */
 export const ANY_LIST = v.custom<unknown[]>(Array.isArray);
 
 /** Like `v.object`, but rejects arrays. */
@@ -49,7 +49,7 @@ export function strictList<Item>(item: v.GenericSchema<unknown, Item>, limit: nu
   return v.pipe(ANY_LIST, v.maxLength(limit), v.array(item));
 }
 
-/** The valid ones among the first `limit` items; empty if it is missing or not a list. */
+/** A list that keeps the valid ones among its first `limit` items. Anything else becomes empty. */
 export function validItems<Item>(item: v.GenericSchema<unknown, Item>, limit: number) {
   const pick = (items: unknown[]): readonly Item[] =>
     items
@@ -59,7 +59,7 @@ export function validItems<Item>(item: v.GenericSchema<unknown, Item>, limit: nu
   return v.fallback(v.pipe(ANY_LIST, v.transform(pick)), []);
 }
 
-/** The same for the entries of an object. */
+/** Like `validItems`, for the entries of an object. */
 export function validEntries<Value>(
   key: v.GenericSchema<unknown, string>,
   value: v.GenericSchema<unknown, Value>,

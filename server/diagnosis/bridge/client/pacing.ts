@@ -3,14 +3,14 @@ import { type Result, copyString } from "../../../../src/core/base/index.ts";
 import type { ProcessClock } from "../../../shared/clock.ts";
 import { NO_ANSWER, type RequestFailure } from "./failure.ts";
 
-/** A member whose response takes longer counts as silent until it comes. */
+/** A member counts as silent while its response is taking longer than this. */
 export const SILENT_AFTER_MS = 750;
 
 export function createSingleRequest(clock: ProcessClock) {
   let since: number | undefined;
   let failure: RequestFailure | undefined;
   return {
-    /** Sends the request; undefined while the previous one is still pending. */
+    /** Sends the request, or returns undefined if the previous one is still pending. */
     tryStart(ask: () => Promise<Result<void, RequestFailure>>) {
       if (since !== undefined) return undefined;
       since = clock.now();
@@ -21,7 +21,7 @@ export function createSingleRequest(clock: ProcessClock) {
           : { ...answered.error, text: copyString(answered.error.text) };
       });
     },
-    /** Why the member does not answer; undefined while it does, and at first. */
+    /** Why the member does not answer. Undefined if it answers, or has not been asked yet. */
     failure() {
       const isLate = since !== undefined && clock.now() - since >= SILENT_AFTER_MS;
       return failure ?? (isLate ? NO_ANSWER : undefined);
@@ -29,15 +29,15 @@ export function createSingleRequest(clock: ProcessClock) {
   };
 }
 
-// Stops waiting for a server before its request times out.
+// How long to wait for a server, if that is less than the request's own timeout.
 
 export interface Patience {
   readonly clock: ProcessClock;
-  /** Without it, the request's own timeout applies. */
+  /** If this is absent, the request's own timeout applies. */
   readonly patienceMs?: number | undefined;
 }
 
-/** Undefined if the work takes too long. It goes on until its client is closed. */
+/** Waits for `work`, or returns undefined if it takes too long. The work is not cancelled. */
 export async function inTime<T>(
   work: Promise<T>,
   { clock, patienceMs }: Patience,
@@ -50,15 +50,15 @@ export async function inTime<T>(
   return Promise.race([work, late]).finally(cancel);
 }
 
-// Limits the bytes per second of one member: beyond it, short responses replace long ones.
-
-/** Unused bytes are kept for one second. */
+/** A budget of bytes per second for one member. At most one second's worth can be saved up. */
 export function createByteBudget(perSecond: number) {
   let left = perSecond;
   let at: number | undefined;
   let usedBefore = 0;
   return {
-    /** `usedBytes`: the total at that time, in milliseconds. True while some budget is left. */
+    /**
+     * Whether any budget is left at `now`, in milliseconds. `usedBytes` is the total used so far.
+     */
     isLeft(now: number, usedBytes: number) {
       const earned = ((now - (at ?? now)) / 1_000) * perSecond;
       left = Math.min(perSecond, left + earned) - (usedBytes - usedBefore);

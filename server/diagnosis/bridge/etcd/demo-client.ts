@@ -11,7 +11,7 @@ import { STATUS, alarmsIn } from "./problems/alarms.ts";
 const GATEWAY_ERROR = objectWith({ message: TEXT });
 /** The gateway's statuses for a request that is invalid, not permitted or over a limit. */
 const REFUSALS: ReadonlySet<number> = new Set([400, 401, 403, 404, 429]);
-/** Raft has not taken the write, as during a handover of the lead. */
+/** etcd's error for a write that Raft did not accept, such as during a leadership transfer. */
 const DROPPED = "raft proposal dropped";
 const RANGE_PATH = "/v3/kv/range";
 

@@ -11,7 +11,7 @@ import { ANY_LIST, TEXT, WHOLE_NUMBER, objectWith, validItems, validate } from "
 
 const PAIRS_LIMIT = 1_000;
 const VALUE_LENGTH = 60;
-/** Enough for a value as it is shown, and for the masking of secrets to see where one ends. */
+/** How much of a value is decoded: enough to show it, and to find the end of a secret to mask. */
 const BASE64_LENGTH = 1_024;
 
 const REVISION = v.pipe(v.string(), v.transform(Number), WHOLE_NUMBER);
@@ -30,7 +30,7 @@ function putRequest({ key, value }: Pair): object {
   return { key: base64(key), value: base64(value) };
 }
 
-/** A member answers a `serializable` range from its own store, and asks nobody. */
+/** A request to read keys. If `serializable`, the member answers from its own store alone. */
 export function rangeRequest({ key, isPrefix }: KeyRange, serializable: boolean): object {
   const end = isPrefix && { range_end: base64(`${key}\u{10FFFF}`), limit: PAIRS_LIMIT };
   return { key: base64(key), ...end, serializable };

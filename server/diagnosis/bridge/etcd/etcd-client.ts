@@ -15,8 +15,8 @@ export const ETCD_ENDPOINT: EndpointKind = { server: "an etcd", port: "2379" };
 export interface EtcdClient extends HttpClient {
   readonly maySendPassword: boolean;
   /**
-   * Set when the address turns out to speak only gRPC: etcd can have a port of its own for HTTP
-   * (`--listen-client-http-urls`). Asking here for pages would cost it a connection each time.
+   * Set when the address turns out to speak only gRPC, because etcd serves HTTP on another port
+   * (`--listen-client-http-urls`). Each further HTTP request would waste a connection.
    */
   isGrpcOnly?: boolean;
   /** Returns the response as unvalidated JSON. */
@@ -27,8 +27,6 @@ export interface EtcdClient extends HttpClient {
   ) => Promise<Result<unknown, EtcdRefusal>>;
 }
 
-// Calls etcd's API at one address: over gRPC, or its HTTP gateway if gRPC is blocked.
-
 /** Each method with its service and its path at the gateway. */
 const METHODS = {
   Status: { service: "Maintenance", gateway: "/v3/maintenance/status" },
@@ -38,10 +36,13 @@ const METHODS = {
 
 export type EtcdMethod = keyof typeof METHODS;
 
-/** A short timeout until gRPC has worked once: a proxy may drop it, and the gateway is next. */
+/** The timeout until gRPC has worked once. It is short, since a proxy may drop gRPC silently. */
 const FIRST_REPLY_TIMEOUT_MS = 1_000;
 
-/** `written`: all URLs that the user wrote, for any member. */
+/**
+ * Calls etcd's API at one address: over gRPC, or over its HTTP gateway if gRPC is blocked.
+ * `written` has all URLs that the user gave, for any member.
+ */
 export function createEtcdClient(
   url: string,
   tls: TlsKeys,
@@ -97,8 +98,9 @@ export function createEtcdClient(
 }
 
 /**
- * A member may advertise any address. With https it has to show its certificate first. With http it
- * is as safe as the user's own URLs only if those are http too.
+ * Whether the password may go to `url`, which a member may have advertised. An https server must
+ * show its certificate first. Plain http is allowed only if the user gave this URL, or gave only
+ * http URLs.
  */
 export function maySendPassword(url: string, written: readonly string[]): boolean {
   if (written.includes(url) || url.startsWith("https:")) return true;

@@ -1,4 +1,4 @@
-// Polls an etcd cluster: its members, and whatever shows why some of them fail.
+/** Polls an etcd cluster: its members, and whatever shows why some of them fail. */
 import { type MemberFacts, byMemberName } from "../cluster-facts.ts";
 import type { PolledCluster } from "../polled-cluster.ts";
 import { isMissed, memberFactsOf, peerLinksOf } from "./member-facts.ts";
@@ -41,7 +41,8 @@ export function createEtcdCluster(options: RosterOptions, isShortLook = false): 
     facts() {
       const at = wallClock();
       const reports = roster.reports();
-      // If none of the members is left, the cluster that answers may be its successor.
+      // If no member answers, another cluster at their addresses may be a restored one, not a
+      // fault.
       const refused = reports.some(isAnswering) ? shutOut.symptoms(roster.clusterId, at) : [];
       const runsSince = (id: string): number | undefined =>
         refused.some(({ members }) => members.includes(id)) ? -Infinity : shutOut.runsSince(id);
@@ -49,7 +50,7 @@ export function createEtcdCluster(options: RosterOptions, isShortLook = false): 
       const listed = all.map((report) =>
         Object.assign(memberFactsOf(report, all, clock.now()), peerLinksOf(report, all)),
       );
-      // A member stays lost while those who missed it are slow to answer.
+      // A silent member stays in `lost` until it is known to run, even if the others answer slowly.
       const isLost = (member: MemberFacts): boolean =>
         member.silent === undefined
           ? mayBeCutOff(member)

@@ -48,7 +48,7 @@ export function encodeMessage(type: string, fields: object): Buffer {
   return Buffer.from(message.encode(message.fromObject(fields)).finish());
 }
 
-/** Numbers of 64 bits become text. Undefined for bytes that are no such message. */
+/** Decodes a message, with 64-bit numbers as strings. Undefined if the bytes are invalid. */
 export function decodeMessage(type: string, bytes: Buffer): unknown {
   const message = MESSAGES.lookupType(type);
   try {

@@ -1,33 +1,35 @@
-/** Reads from etcd's `/metrics` its traffic with other members, and what slowed it down. */
+/** Reads a member's peer traffic and its counters of slowness from etcd's `/metrics`. */
 import { definedFields, validate } from "../client/json.ts";
 import type { SlownessCounters } from "../cluster-facts.ts";
 import { HEX_ID } from "./etcd-responses.ts";
 
-/** By the id of the other member. */
+/** A counter for each other member, by its id. */
 type PeerCounters = ReadonlyMap<string, number>;
 
 export interface EtcdMetrics {
   readonly sentBytes: PeerCounters;
   readonly receivedBytes: PeerCounters;
   readonly snapshotsSent: PeerCounters;
-  /** Members to which it has a connection for Raft's messages now. */
+  /** The peers to which the member currently has a Raft connection. */
   readonly contacts: ReadonlySet<string>;
   readonly slowness: SlownessCounters;
-  /** All writes of its log to disk, slow or not. */
+  /** How many times the member has synced its log to disk, slowly or not. */
   readonly diskWrites?: number | undefined;
-  /** Those that took over a second, of which etcd warns in its log. */
+  /** How many of those disk writes took over a second, at which point etcd logs a warning. */
   readonly stalledWrites?: number | undefined;
 }
 
 /** A line such as `etcd_network_peer_sent_bytes_total{To="…"} 1.5e+06`. */
 const LINE = /^etcd_([a-z_]{1,60})(?:\{([^}\n]{1,200})\})? ([0-9.e+]{1,30})$/gm;
-/** The other member's id in hex; 0 if not known yet. Labels are sorted: `Local` precedes it. */
+/** Matches the label with the peer's id in hex, or 0 if that is unknown. It is always the last. */
 const PEER = /(?:To|From|Remote)="([0-9a-f]{1,16})"$/;
 
-/** Writes to disk are slow if they take longer than a heartbeat's usual interval of 100 ms. */
+/**
+ * The bucket of fast disk writes. Anything longer than a heartbeat's usual 100 ms counts as slow.
+ */
 const FAST_WRITES = 'disk_wal_fsync_duration_seconds_bucket{le="0.128"}';
 
-/** The names are equal in 3.4, 3.5 and 3.6. */
+/** Parses `/metrics`. The names used here are the same in etcd 3.4, 3.5 and 3.6. */
 export function readEtcdMetrics(text: string): EtcdMetrics {
   const totals = new Map<string, number>();
   const peers = new Map<string, Map<string, number>>();

@@ -1,4 +1,4 @@
-// Describes in a few words why etcd refused a request, and detects that it wants a login.
+/** Describes in a few words why etcd refused a request, and detects that it wants a login. */
 import * as v from "valibot";
 import { displayText, parseJson } from "../../../../src/core/base/index.ts";
 import {
@@ -16,13 +16,15 @@ import { TEXT, objectWith, validate } from "../client/json.ts";
 export interface EtcdRefusal extends RequestFailure {
   /** The error came from etcd itself, so the transport works. */
   readonly isFromEtcd?: true;
-  /** The server wants a token, or does not know ours. A user without permission is logged in. */
+  /**
+   * The server wants a token, or doesn't know ours. Not set if the user merely lacks permission.
+   */
   readonly wantsLogin?: true;
-  /** The server refused the request itself, such as a password. */
+  /** The server rejected the request's content, such as a wrong password. */
   readonly isInvalid?: true;
 }
 
-/** For a page such as `/debug/vars`. */
+/** Describes an error status from an HTTP page such as `/debug/vars`. */
 export function pageRefusal(status: number, body: string): RequestFailure {
   return status === 401 || status === 403 ? NEEDS_USER : statusFailure(status, body);
 }
@@ -31,11 +33,14 @@ const IS_LEARNER: RequestFailure = {
   text: "it is a learner and can't list the members",
   kind: "learner",
 };
-/** A learner answers nothing but its status (`isRPCSupportedForLearner`, 3.4 to 3.6). */
+/** A learner's error for any call but `Status` (`isRPCSupportedForLearner`, 3.4 to 3.6). */
 const LEARNER = "rpc not supported for learner";
-/** A missing or outdated token: an invalid argument, like other mistakes (`rpctypes/error.go`). */
+/**
+ * The errors for a missing or outdated token. Only their text sets them apart from other invalid
+ * arguments (`rpctypes/error.go`).
+ */
 const WANTS_TOKEN = /user name is empty|revision of auth store is old/;
-/** All of etcd's own texts begin with it. */
+/** The prefix of all error texts that come from etcd itself. */
 const OWN_TEXT = "etcdserver: ";
 
 const INVALID_ARGUMENT = 3;
@@ -58,7 +63,7 @@ export function grpcRefusal({ status, statusText }: Omit<GrpcReply, "message">):
 function grpcFailure(status: number, statusText: string): RequestFailure {
   if (statusText.includes(LEARNER)) return IS_LEARNER;
   if (status === UNAUTHENTICATED || status === PERMISSION_DENIED) return NEEDS_USER;
-  // These two also come from the client itself, for a connection that failed.
+  // The gRPC library itself also returns the next two statuses, when the connection fails.
   if (status === DEADLINE_EXCEEDED) return NO_ANSWER;
   if (status === UNAVAILABLE && !statusText.startsWith(OWN_TEXT)) {
     return failureIn(statusText) ?? CONNECTION_LOST;

@@ -19,7 +19,7 @@ import type { LogProgress, MemberRole } from "../cluster-facts.ts";
 export interface RaftStatus {
   readonly id: string;
   readonly term: number;
-  /** Empty if it gave no vote in its term. */
+  /** Empty if the member has not voted in its term. */
   readonly votedFor: string;
   /** Empty without a known leader. */
   readonly leader: string;
@@ -30,7 +30,7 @@ export interface RaftStatus {
   readonly progress: ReadonlyMap<string, LogProgress>;
 }
 
-/** The response of `Status`: short, with the term of the last applied entry. */
+/** The short status, from the `Status` call. Its term is that of the last applied entry. */
 export interface MaintenanceStatus extends Omit<RaftStatus, "role" | "votedFor" | "progress"> {
   readonly version: string;
 }
@@ -50,9 +50,9 @@ export interface MemberListResponse {
   readonly members: readonly ListedMember[];
 }
 
-/** A longer list is refused. */
+/** A member list that is longer than this is refused. */
 const MEMBERS_LIMIT = 1_000;
-/** More URLs of one member are ignored. */
+/** The most URLs that are read for one member. */
 const URLS_LIMIT = 16;
 
 /** The response can't be read, perhaps because another kind of server sent it. */
@@ -99,7 +99,9 @@ const RAFT_STATUS = objectWith({
   ),
 });
 
-/** Undefined while the member is starting and its Raft does not run yet. */
+/**
+ * Parses `/debug/vars`. Gives undefined while the member is starting and its Raft isn't running.
+ */
 export function readVars(text: string): Result<RaftStatus | undefined, RequestFailure> {
   const vars = validate(VARS, parseJson(text));
   if (vars === undefined) return ok(undefined);

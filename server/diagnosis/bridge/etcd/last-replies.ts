@@ -1,10 +1,12 @@
-// Remembers when a leader last heard each member. Its connections don't say so: etcd 3.5 keeps
-// those of a process that is frozen or cut off.
+/**
+ * Tracks when a leader last heard from each member. Its open connections don't show that, because
+ * etcd 3.5 keeps them even to a process that is frozen or cut off.
+ */
 import type { EtcdMemberStatus } from "./member-status.ts";
 import type { EtcdMetrics } from "./etcd-metrics.ts";
 
 export interface LastReply {
-  /** The newest reply came after this time, by the clock; -Infinity if none was noticed. */
+  /** The newest reply came after this time on the process clock; -Infinity if none was seen. */
   readonly after: number;
   /** The reply had come by this time. */
   readonly by: number;
@@ -14,7 +16,7 @@ export interface LastReply {
   readonly isFaint?: true;
 }
 
-/** By the id of the other member. */
+/** The last reply from each other member, by its id. */
 export type LastReplies = ReadonlyMap<string, LastReply>;
 
 interface Reading extends Pick<EtcdMetrics, "receivedBytes" | "contacts"> {
@@ -23,10 +25,13 @@ interface Reading extends Pick<EtcdMetrics, "receivedBytes" | "contacts"> {
   readonly lastReplies?: LastReplies;
 }
 
-/** A follower replies to five heartbeats or more in the time in which a candidate asks once. */
+/**
+ * A member that sends less than this share of the usual bytes may only be asking for votes. A
+ * follower answers at least five heartbeats in the time in which a candidate asks once.
+ */
 const FAINT_SHARE = 1 / 4;
 
-/** Empty unless it leads: members reply only to their leader. */
+/** Dates each member's last reply by comparing two readings. Empty unless they are the leader's. */
 export function lastRepliesIn(reading: Reading, before: Reading | undefined): LastReplies {
   const { at, status, receivedBytes, contacts } = reading;
   if (status.role !== "leader") return new Map();
@@ -36,7 +41,7 @@ export function lastRepliesIn(reading: Reading, before: Reading | undefined): La
   const sorted = [...contacts].map(grownBy).toSorted((a, b) => a - b);
   const usual = sorted[Math.floor(sorted.length / 2)] ?? 0;
   return new Map(
-    // A connection may be missing for a moment.
+    // Include members without a connection, since one may be missing for just a moment.
     [...new Set([...contacts, ...receivedBytes.keys()])].map((id): [string, LastReply] => {
       const last = before?.lastReplies?.get(id);
       if (!isSameTerm || last === undefined) return [id, { after: -Infinity, by: at }];

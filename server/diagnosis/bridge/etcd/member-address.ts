@@ -1,5 +1,4 @@
-// Keeps a connection to one member, and tries its next address when one fails.
-import { fail } from "../../../../src/core/base/index.ts";
+/** Keeps a connection to one member, and tries its next address when one fails. */
 import { parseEndpoint } from "../client/endpoint.ts";
 import type { RequestFailure } from "../client/failure.ts";
 import type { TlsKeys } from "../client/http-client.ts";
@@ -7,7 +6,7 @@ import { ETCD_ENDPOINT, type EtcdClient, createEtcdClient } from "./etcd-client.
 import type { ListedMember } from "./etcd-responses.ts";
 
 export interface MemberAddressOptions {
-  /** URLs that the user wrote and where the member answered. They precede the advertised ones. */
+  /** The user's URLs at which this member answered. They are tried before the advertised ones. */
   readonly known: readonly string[];
   /** All URLs that the user wrote, for any member. */
   readonly written: readonly string[];
@@ -28,7 +27,7 @@ export function createMemberAddress({ known, written, tls }: MemberAddressOption
     open = undefined;
   };
   return {
-    /** Undefined without an address. */
+    /** The client for the current address. Undefined if the member has no address. */
     client(listed: ListedMember) {
       urls = urlsOf(listed, known);
       const url = urls[attempt % Math.max(1, urls.length)];
@@ -40,15 +39,15 @@ export function createMemberAddress({ known, written, tls }: MemberAddressOption
       return open.client;
     },
     /**
-     * The current address failed for that reason: the next one will be used. Returns the reason of
-     * the first address, which does not change while they are tried in turn.
+     * Records a failure, and moves on to the next address. Returns the first address's failure, so
+     * that the reported reason stays the same while the addresses are tried in turn.
      */
     fail(reason: RequestFailure) {
       attempt += 1;
       if (open !== undefined) reasons.set(open.url, reason);
       return urls.map((url) => reasons.get(url)).find((known) => known !== undefined) ?? reason;
     },
-    /** The member answered at the current address. */
+    /** Forgets the failures, after the member has answered. */
     succeed: () => reasons.clear(),
     /** Why the member has no address; undefined if it has one. */
     missingReason(listed: ListedMember) {

@@ -5,7 +5,10 @@ import { definedFields } from "../client/json.ts";
 import type { MemberFacts, TrafficCounters } from "../cluster-facts.ts";
 import { type MemberReport, isAnswering, memberName } from "./member-report.ts";
 
-/** A leader sends ten heartbeats a second: a member without one for so long is cut off from it. */
+/**
+ * A member that has had no leader for this long may be isolated: leaders send ten heartbeats a
+ * second.
+ */
 const ISOLATED_AFTER_MS = 3_000;
 const MAY_BE_DIVIDED = "no member has a leader: they may be cut off from each other";
 const REPLACED = "it has not responded since the new leader was elected";
@@ -14,10 +17,10 @@ const RUNS = ", but it runs: its peer port answers";
 const WITHOUT_METRICS = { isUnasked: true, remark: "its metrics can't be read" } as const;
 /** Members need this long to find each other again, or to learn of a new leader. */
 const SETTLE_MS = 1_000;
-/** A leader has lost a member that has not replied for so long. */
+/** A leader has lost a member that has not replied for this long. */
 const REPLY_LOST_MS = 3_000;
 
-/** The facts of one member. `now` is the clock's time, like those in the reports. */
+/** Works out one member's facts. `now` is on the process clock, like the times in the reports. */
 export function memberFactsOf(
   report: MemberReport,
   reports: readonly MemberReport[],
@@ -64,7 +67,10 @@ export function memberFactsOf(
   return Object.assign(facts, condition && { condition }, isRemarked ? { remark } : {});
 }
 
-/** A newer leader appeared after its last response. Showing both would suggest two leaders. */
+/**
+ * Whether a newer leader appeared after this leader's last response. Showing both would wrongly
+ * suggest two leaders.
+ */
 function isReplacedLeader(
   { status, askedAt = Infinity }: MemberReport,
   reports: readonly MemberReport[],
@@ -75,7 +81,7 @@ function isReplacedLeader(
   return askedAt < (newest.witness.leaderSince ?? -Infinity);
 }
 
-/** The leader hears from a majority, but not from this follower, whichever leader it reports. */
+/** Whether the leader hears from a majority, but not from this member. */
 function isUnheard(report: MemberReport, reports: readonly MemberReport[]): boolean {
   if (report.status?.role === undefined || report.status.role === "leader") return false;
   const { id, witness: leader } = leadershipOf(reports) ?? {};
@@ -86,7 +92,7 @@ function isUnheard(report: MemberReport, reports: readonly MemberReport[]): bool
     listed.id === id ||
     metrics.at - Math.max(from, metrics.lastReplies.get(listed.id)?.by ?? -Infinity) <
       REPLY_LOST_MS;
-  // Noticing that the leader is gone is no new beginning.
+  // Give the member time to reply after it returns or finds a leader, but not after it loses one.
   const own = report.status.leader === "" ? (report.backAt ?? -Infinity) : report.leaderSince;
   const since = Math.max(own ?? Infinity, leader.leaderSince ?? -Infinity);
   if (isHeard(report, since)) return false;
@@ -115,13 +121,13 @@ interface ReportedLeader {
   readonly term: number;
   /** The leader itself if it answers, or the first member that follows it. */
   readonly witness: MemberReport;
-  /** The names of those that say so. */
+  /** The names of the members that report a leader in this term. */
   readonly names: readonly string[];
 }
 
 /**
- * The leader of the newest term that a voter which answers knows of. A learner starts no elections,
- * so it names its last leader for ever.
+ * The leader of the newest term, according to the voters that answer. Learners are ignored, because
+ * they start no elections and so name their last leader for ever.
  */
 function leadershipOf(reports: readonly MemberReport[]): ReportedLeader | undefined {
   const informed = reports.filter(
@@ -156,7 +162,7 @@ function factsFromOthers(
     // The leader of a term has voted for itself.
     return { isNamedLeader: true, term, votedFor: id, silent: words };
   }
-  // Members without a leader may be cut off along with it. The leader's report takes precedence.
+  // Ignore leaderless members, which may be cut off along with the silent one. Prefer the leader.
   const led = witnessesOf(report, reports).filter(({ status }) => status?.leader !== "");
   const leader = led.find(({ status }) => status?.role === "leader");
   // From 3.5 on, followers keep their connections to a frozen process, so only the leader can tell.
@@ -172,8 +178,8 @@ function factsFromOthers(
 }
 
 /**
- * The voters whose contacts were read after this one's trouble began. Learners don't list the
- * members, so with them alone one that was removed would look like one that is down.
+ * The voters whose contacts were read after this member's trouble began. Learners don't count: they
+ * can't list the members, so a removed member would seem to be down.
  */
 function witnessesOf(
   { troubledSince = Infinity }: MemberReport,
@@ -191,15 +197,15 @@ function hasContactsSince(report: MemberReport, since: number): boolean {
   return metrics.at >= since && !wasAway(report, metrics.at);
 }
 
-/** At that time it was still unreachable, or had not yet reconnected to the others. */
+/** Whether the member was still unreachable at `at`, or had not yet reconnected to the others. */
 function wasAway({ backAt = -Infinity }: MemberReport, at: number): boolean {
   return at < backAt + SETTLE_MS;
 }
 
 /**
- * All that were asked have lost contact with it. They may be cut off themselves, but not if one of
- * them leads a majority, or if no majority is left to be cut off from. Where a leader is known, it
- * is enough that nobody listens at its address, though its machine answers.
+ * Whether a silent member is down. All witnesses must have lost contact with it. They could be cut
+ * off themselves, so one of these must hold too: a leader is known and the member refuses
+ * connections, a witness leads a majority, or the other members are too few for a majority.
  */
 function isDown(report: MemberReport, reports: readonly MemberReport[]): boolean {
   if (!isMissed(report, reports)) return false;
@@ -208,7 +214,7 @@ function isDown(report: MemberReport, reports: readonly MemberReport[]): boolean
   if (isLed && report.silent?.kind === "refused") return true;
   const leader = witnesses.find(({ status }) => status?.role === "leader");
   if (leader !== undefined && isMajority(reachedBy(leader, reports), reports)) return true;
-  // Those that follow it know best, and have yet to be asked.
+  // If it was the leader, wait until its followers' contacts have been read, since they know best.
   const followers = reports.filter(({ status }) => status?.leader === report.listed.id);
   if (followers.some((each) => isAnswering(each) && !witnesses.includes(each))) return false;
   // The others may have removed the stopped members, which makes a majority smaller.
@@ -220,8 +226,8 @@ function isDown(report: MemberReport, reports: readonly MemberReport[]): boolean
 }
 
 /**
- * The member has run for a while, and still nobody has contact with it. Until then it serves no
- * client.
+ * Whether the member has been running for a while, but no other member has contact with it. It
+ * looks silent to us, because etcd serves no clients until it has joined.
  */
 function isShutOut(report: MemberReport, reports: readonly MemberReport[]): boolean {
   const { runsSince } = report;
@@ -229,14 +235,17 @@ function isShutOut(report: MemberReport, reports: readonly MemberReport[]): bool
   return witnessesOf(report, reports).some((each) => hasContactsSince(each, runsSince + SETTLE_MS));
 }
 
-/** The member is silent, and all that were asked have lost contact with it. */
+/** Whether the member is silent, and all witnesses have lost contact with it. */
 export function isMissed(report: MemberReport, reports: readonly MemberReport[]): boolean {
   if (report.silent === undefined) return false;
   const witnesses = witnessesOf(report, reports);
   return witnesses.length > 0 && witnesses.every((witness) => hasContact(witness, report) === "no");
 }
 
-/** A connection alone proves nothing: that of a frozen process stays open. */
+/**
+ * Whether the first member is in contact with the second. An open connection alone proves nothing,
+ * because it stays open to a frozen process.
+ */
 function hasContact(
   { metrics }: MemberReport,
   { listed: { id }, silent, troubledSince = Infinity }: MemberReport,
@@ -247,11 +256,11 @@ function hasContact(
   if (reply !== undefined && metrics.at - reply.by >= REPLY_LOST_MS) return "no";
   if (reply?.isFaint === true) return "unknown";
   if (reply !== undefined && reply.after >= troubledSince) return "yes";
-  // A frozen process would not refuse connections, so this one is not frozen.
+  // A member that refuses our connections is not frozen, so its open peer connection counts.
   return silent?.kind === "refused" ? "yes" : "unknown";
 }
 
-/** The member itself, and those that it may be in contact with. */
+/** The witness itself, and the members that it may be in contact with. */
 function reachedBy(
   witness: MemberReport,
   reports: readonly MemberReport[],
@@ -268,9 +277,9 @@ function isMajority(some: readonly MemberReport[], all: readonly MemberReport[])
 }
 
 /**
- * For a member that has long had no leader. It is isolated if others have one, or if it lacks a
- * majority because of members that are not known to be down. A majority that really reaches each
- * other would have elected one: its connections prove nothing.
+ * Classifies a member that has long had no leader. It is `isolated` if others have a leader, or if
+ * it lacks a majority because of members that are not known to be down. If it seems connected to a
+ * majority, it is `unclear`: working connections would have led to an election win.
  */
 function leaderlessCondition(
   report: MemberReport,
@@ -298,7 +307,8 @@ function shortList(names: readonly string[]): string {
   return listOf(more > 0 ? [...names.slice(0, NAMES_LIMIT), `${more} more`] : names);
 }
 
-// Tells which members reach each other. One without a leader keeps asking all others for votes.
+// Finds which leaderless members this member hears from, and which it has lost. Their silence is
+// meaningful, because a member without a leader keeps asking everybody for votes.
 
 export function peerLinksOf(
   report: MemberReport,
@@ -321,7 +331,7 @@ export function peerLinksOf(
   };
 }
 
-/** A message has arrived since its sender lost the leader. */
+/** Whether the member has received a message from `sender` since the sender lost its leader. */
 function hears({ metrics }: MemberReport, sender: MemberReport): boolean {
   const { listed, troubledSince = Infinity } = sender;
   return (metrics?.heardAfter?.get(listed.id) ?? -Infinity) >= troubledSince;

@@ -1,4 +1,4 @@
-// Decides when the members of an etcd cluster are listed again, and which member is asked.
+/** Decides when the members of an etcd cluster are listed again, and which member is asked. */
 import { byAuthority } from "../cluster-facts.ts";
 import type { ListedMember } from "./etcd-responses.ts";
 import { type MemberReport, isAnswering } from "./member-report.ts";
@@ -12,13 +12,18 @@ export interface MemberListing {
   readonly commitIndex: number;
 }
 
-/** While a name or a promotion is pending, every poll that shows a commit requests the list. */
+/**
+ * The interval while a member has yet to join or to be promoted, so that the change shows at once.
+ */
 const UNSETTLED_EVERY_MS = 50;
 const SETTLED_EVERY_MS = 1_000;
-/** Applies even if nothing was committed. */
+/** The members are listed this often even if nothing was committed. */
 const IDLE_EVERY_MS = 5_000;
 
-/** The membership changes only with a commit; the leader's progress shows a change at once. */
+/**
+ * Whether to list the members again. The membership changes only with a commit, and the leader's
+ * progress shows a change at once.
+ */
 export function isListingDue(
   { members, at, commitIndex }: MemberListing,
   by: EtcdMemberStatus,

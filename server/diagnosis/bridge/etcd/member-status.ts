@@ -11,14 +11,16 @@ import {
 } from "./etcd-responses.ts";
 import type { EtcdSession } from "./session.ts";
 
-/** The short response has the second group only; the rest is known from the long one. */
+/**
+ * A member's Raft state. The optional fields come from the full status; the short one lacks them.
+ */
 export type EtcdMemberStatus = Partial<Pick<RaftStatus, "role" | "votedFor" | "progress">> &
   Pick<RaftStatus, "id" | "term" | "leader" | "commitIndex" | "lastApplied">;
 
 export interface StatusRequest {
   readonly client: EtcdClient;
   readonly session: EtcdSession;
-  /** The last status of the member that should answer there. */
+  /** The previous status of the member that is expected at this address. */
   readonly before?: EtcdMemberStatus | undefined;
 }
 
@@ -47,30 +49,33 @@ export async function requestFullStatus(request: StatusRequest): Promise<StatusR
   return vars.value === undefined ? statusWithoutVars(request) : ok(vars.value);
 }
 
-/** The indexes, or the full state when they show that something else changed. */
+/** Requests only the short status, and then the full one if more than the indexes has changed. */
 export async function requestShortStatus(request: StatusRequest): Promise<StatusResult> {
   const { before } = request;
-  // Without a leader the short one says too little, and a login for it would hang.
+  // Without a leader, the short status says too little, and logging in for it would hang.
   if (before?.leader === "") return requestFullStatus(request);
   const status = await requestMaintenanceStatus(request);
   if (!status.ok || before === undefined || status.value.id !== before.id) {
     return requestFullStatus(request);
   }
   const { leader, term, commitIndex, lastApplied } = status.value;
-  // The term is that of the last applied entry, so it never runs ahead.
+  // The short status has the term of the last applied entry, so a lower term is no change.
   const hasChanged = leader !== before.leader || term > before.term || leader === "";
   if (hasChanged) return requestFullStatus(request);
   return ok({ ...before, commitIndex, lastApplied });
 }
 
-/** The leader is current, the term is that of the last applied entry, and the vote is unknown. */
+/**
+ * Builds a status from the `Status` call alone. Its leader is current, its term is that of the last
+ * applied entry, and its vote is unknown.
+ */
 async function statusWithoutVars(request: StatusRequest): Promise<StatusResult> {
   const status = await requestMaintenanceStatus(request);
   if (!status.ok) return status;
   const { id, leader, commitIndex, lastApplied } = status.value;
   const known = request.before?.id === id ? request.before.term : 0;
   const short = { id, leader, commitIndex, lastApplied, term: Math.max(status.value.term, known) };
-  // Without a leader it may be a candidate or a follower.
+  // Without a leader the role is unknown: the member may be a candidate or a follower.
   if (leader === "") return ok(short);
   return ok({ ...short, role: leader === id ? "leader" : "follower" });
 }

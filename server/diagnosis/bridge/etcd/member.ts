@@ -22,16 +22,16 @@ export interface EtcdMemberOptions extends MemberAddressOptions {
 export type OnMemberAnswer = (member: EtcdMember, client: EtcdClient) => Promise<void>;
 
 export interface EtcdMember {
-  /** Takes the member's entry in the newest member list. */
+  /** Updates the member from its entry in the newest member list. */
   readonly setListed: (listed: ListedMember) => void;
-  /** Requests its status; undefined while a request is pending, and without an address. */
+  /** Requests the status. Returns undefined if a request is pending or there is no address. */
   readonly poll: (onAnswer: OnMemberAnswer) => Promise<void> | undefined;
   readonly readMetrics: (client: EtcdClient) => Promise<void>;
   readonly report: () => MemberReport;
   readonly close: () => void;
 }
 
-/** To and from one member over HTTP, apart from a few small requests. */
+/** The budget for HTTP traffic with one member, apart from a few small requests. */
 const BYTES_PER_SECOND = 50_000;
 
 const OTHER_MEMBER: RequestFailure = {
@@ -51,7 +51,7 @@ export function createEtcdMember(options: EtcdMemberOptions): EtcdMember {
   let askedAt: number | undefined;
   let leaderSince: number | undefined;
   let backAt: number | undefined;
-  /** Where this member has proved its id. Other clients first get a request without a token. */
+  /** The client on which this member has shown its id. Any other is first asked without a token. */
   let proven: EtcdClient | undefined;
   let trouble: "silent" | "leaderless" | undefined;
   let troubledSince: number | undefined;
@@ -79,7 +79,7 @@ export function createEtcdMember(options: EtcdMemberOptions): EtcdMember {
     askedAt = began;
     if (onAnswer === undefined) return ok(undefined);
     await onAnswer(member, client);
-    // The member has counted as silent meanwhile, and must not come back with an old status.
+    // After a slow round the member has counted as silent, so refresh its status before it returns.
     return clock.now() - began < SILENT_AFTER_MS ? ok(undefined) : readStatus(client);
   };
   const member: EtcdMember = {

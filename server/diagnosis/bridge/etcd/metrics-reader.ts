@@ -1,4 +1,6 @@
-// Reads a member's `/metrics` when they are due. Missing ones say nothing about the member.
+/**
+ * Reads a member's `/metrics`, and decides how often. A failed read doesn't make the member silent.
+ */
 import type { ProcessClock } from "../../../shared/clock.ts";
 import type { HttpClient } from "../client/http-client.ts";
 import { readEtcdMetrics } from "./etcd-metrics.ts";
@@ -29,17 +31,20 @@ export function createMetricsReader(clock: ProcessClock, wallClock: () => number
       }
       latest = { ...reading, heardAfter, lastReplies: lastRepliesIn(reading, latest) };
     },
-    /** When they were last requested; undefined if they never were. */
+    /** When the metrics were last requested; undefined if they never were. */
     askedAt: () => askedAt,
     hasFailed: () => hasFailed,
     latest: () => latest,
   };
 }
 
-/** A reading takes 6 to 12 ms of a member's processor. The leader's covers both directions. */
+/**
+ * Metrics are read rarely, because a reading costs the member 6 to 12 ms of CPU time. The leader's
+ * are read most often, since they show the traffic in both directions.
+ */
 const LEADER_EVERY_MS = 6_000;
 const OTHERS_EVERY_MS = 60_000;
-/** While a member is silent or without a leader, the others' contacts say what is wrong. */
+/** The shortest interval, used when a member is silent or leaderless and we need to know why. */
 const TROUBLE_EVERY_MS = 500;
 
 /** Metrics are read often when trouble starts, and less often the longer it lasts. */
@@ -64,7 +69,7 @@ export function areMetricsDue(
   return askedAt < since || age >= every;
 }
 
-/** A follower that lacks what was committed so long ago may have a slow disk. */
+/** A follower lags if it lacks entries that were committed this long ago. Its disk may be slow. */
 const LAGGING_MS = 1_000;
 
 function isLagging(id: string, reports: readonly MemberReport[], now: number): boolean {

@@ -26,7 +26,7 @@ export async function openEtcd(
   if (!secrets.ok) return secrets;
   const { tls, user } = secrets.value;
   const session = createEtcdSession(clock, user);
-  // On a busy machine, loading these would use up the time that a member has to answer.
+  // Load these modules first: on a busy machine, that would use up a member's time to answer.
   await Promise.all([import("./etcd-messages.ts"), import("@grpc/grpc-js")]);
   const search = await findCluster({
     targets: urls.value.map((url) => ({ url })),
@@ -63,12 +63,15 @@ export async function openEtcd(
   );
 }
 
-/** A member that was set up wrongly has another cluster id, and an address in our member list. */
+/**
+ * Whether two member lists belong to one deployment. A misconfigured member has another cluster id,
+ * but shares a peer address with the others' list.
+ */
 function areRelated(a: MemberListResponse, b: MemberListResponse): boolean {
   if (a.clusterId === b.clusterId || a.clusterId === "" || b.clusterId === "") return true;
   const urls = new Set(a.members.flatMap(({ peerUrls }) => peerUrls));
   const isShared = b.members.some(({ peerUrls }) => peerUrls.some((url) => urls.has(url)));
-  // Any two single servers may have the default address.
+  // Two unrelated single servers may both have the default address.
   return isShared && a.members.length + b.members.length > 2;
 }
 
@@ -110,8 +113,8 @@ async function askMember(
 }
 
 /**
- * Without a majority nobody can log in to list the members. The metrics still have the ids of those
- * with which the member has talked; names and addresses follow once there is a leader.
+ * Builds a member list from the peer ids in a member's metrics. This is needed without a majority,
+ * when nobody can log in to list the members. Names and addresses follow once there is a leader.
  */
 async function peersAt(
   client: HttpClient,

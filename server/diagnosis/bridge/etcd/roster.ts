@@ -1,4 +1,4 @@
-/** The members of an etcd cluster as its member list has them, and those that it has left out. */
+/** Tracks the members in an etcd cluster's member list, and those that were dropped from it. */
 import type { Symptom } from "../cluster-facts.ts";
 import type { EtcdClient } from "./etcd-client.ts";
 import { type ListedMember, type MemberListResponse, readMembers } from "./etcd-responses.ts";
@@ -16,7 +16,7 @@ export interface RosterOptions extends Omit<EtcdMemberOptions, "listed" | "known
   readonly known: ReadonlyMap<string, readonly string[]>;
 }
 
-/** So many members that were left out are still asked. */
+/** The most dropped members that are still polled. */
 const LEFT_OUT_LIMIT = 16;
 
 /** A member that is only slow answers within this time. */
@@ -25,13 +25,15 @@ const APART_EVERY_MS = 500;
 
 interface Enrolled {
   readonly member: EtcdMember;
-  /** The member sees URLs that are added later. */
+  /** The user's URLs for this member. `member` shares the array, and so sees later additions. */
   readonly known: string[];
   askedForListAt: number;
-  /** Its member list is not taken over, because others go on without it. */
+  /**
+   * This member's list is not adopted, because it omits running voters that follow another leader.
+   */
   isApart?: boolean;
   wasForced?: boolean;
-  /** The member leads another cluster, with the id that it has in ours. */
+  /** Set if the member leads another cluster, under the same member id as in ours. */
   foreign?: Symptom | undefined;
 }
 
@@ -87,7 +89,10 @@ export class EtcdRoster {
     return [...foreign, ...this.#lineage.symptoms()];
   }
 
-  /** Asks the best informed member when it is time, and every new leader: there may be two. */
+  /**
+   * Handles a member's answer, and refreshes the member list. The best informed member is asked for
+   * the list when that is due. So is every new leader, because there may be two.
+   */
   async answered(report: MemberReport, client: EtcdClient): Promise<void> {
     const { listed, status, leaderSince = -Infinity, backAt = -Infinity } = report;
     const enrolled = this.#enrolled.get(listed.id);
@@ -95,7 +100,7 @@ export class EtcdRoster {
     const voters = this.#list.members.filter(({ learner }) => !learner).length;
     this.#lineage.answered(enrolled, report, voters);
     if (status.role !== "leader") enrolled.foreign = undefined;
-    // Without a leader the membership stays, and a login would hang.
+    // Without a leader the membership can't change, and a login would hang.
     if (status.leader === "") return;
     const now = this.#options.clock.now();
     const isBest = bestInformed(this.reports())?.listed.id === listed.id;
@@ -107,7 +112,7 @@ export class EtcdRoster {
     this.#listing = { ...this.#listing, at: now, commitIndex: status.commitIndex };
     const answer = await this.#options.session.call(client, "MemberList");
     const read = answer.ok ? readMembers(answer.value) : answer;
-    // A failure here is not the member's: it has just answered.
+    // A failed listing doesn't make the member silent, since it has just answered.
     if (!read.ok || this.#isClosed || read.value.members.length === 0) return;
     const its = read.value.clusterId;
     const ours = this.clusterId;
@@ -115,7 +120,7 @@ export class EtcdRoster {
     const hasRestarted = isNew && backAt >= leaderSince;
     if (!isOther && this.#lineage.listed(this.#list, read.value, hasRestarted))
       enrolled.wasForced = true;
-    // While those that it leaves out have a leader of their own, both sides stay in view.
+    // If the list omits voters that have a leader of their own, keep showing both sides.
     enrolled.isApart = this.#runningVoters().some(
       (other) =>
         ![status.leader, ""].includes(other.status?.leader ?? "") &&
@@ -131,11 +136,11 @@ export class EtcdRoster {
     enrolled.wasForced = false;
   }
 
-  /** If none of our members answers, the outsider's cluster takes the place of ours. */
+  /** Handles an outsider's answer. If none of our voters answers, its cluster replaces ours. */
   meet({ url, status, list }: Outsider): void {
     const isWritten = this.#options.written.includes(url);
     const owner = this.#enrolled.get(this.ownerOf(url) ?? "")?.member.report();
-    // An address that a member advertises, such as localhost, may never have been its own.
+    // Distrust an advertised address, such as localhost, at which its member has never answered.
     const isOurs = isWritten || owner === undefined || owner.status !== undefined;
     const isListed = list?.members.some(({ id }) => id === status.id) === true;
     const isGone = !this.#enrolled.has(status.id) && this.#runningVoters().length === 0;
@@ -167,7 +172,10 @@ export class EtcdRoster {
     return urlsOf(listed, this.#enrolled.get(listed.id)?.known ?? []);
   }
 
-  /** `isBreak`: those that are missing in it may go on without the others. */
+  /**
+   * Adopts a new member list. `isBreak` marks a restore or a forced new cluster, after which the
+   * dropped members may carry on by themselves and so are still polled.
+   */
   #takeOver(list: MemberListResponse, isBreak: boolean): void {
     const ids = new Set(list.members.map(({ id }) => id));
     const gone = this.#list.members.filter(({ id }) => !ids.has(id));

@@ -17,8 +17,8 @@ export interface EtcdSession {
 }
 
 /**
- * Without a user there is no login. A client gets the token only after it asked for one: many
- * requests need none, and the first response may reveal another server behind the address.
+ * Logs in only if there is a `user`. The token goes to an address only after that has asked for
+ * one: many requests need none, and the first response may reveal that another server is there.
  */
 export function createEtcdSession(clock: ProcessClock, user?: User): EtcdSession {
   const login = user && createEtcdLogin(clock, user);
@@ -38,16 +38,15 @@ export function createEtcdSession(clock: ProcessClock, user?: User): EtcdSession
         answer = await client.call(method, {}, login.token());
       }
       if (answer.ok) return answer;
-      // Another server may answer there next.
+      // After a connection failure another server may answer at this address, so withhold the
+      // token.
       if (answer.error.isFromEtcd !== true) loginClients.delete(client);
       return answer;
     },
   };
 }
 
-// Logs in to etcd, one login at a time. All members accept the same token.
-
-/** A refused password is tried again no sooner. */
+/** The least time between two logins, so that a refused password is not retried at every poll. */
 const LOGIN_EVERY_MS = 5_000;
 
 /** The token goes into a header, so it must be printable ASCII. */
@@ -62,6 +61,7 @@ const WRONG_PASSWORD: RequestFailure = {
   kind: "login",
 };
 
+/** Logs in to etcd, one login at a time. All members accept the same token. */
 function createEtcdLogin(clock: ProcessClock, user: User) {
   let token: string | undefined;
   let last:

@@ -11,11 +11,11 @@ import { type AnsweredServer, isServerAnswering, memberOfRoute } from "./server-
 
 export interface NatsMember {
   readonly id: string;
-  /** Empty if no server reported it. */
+  /** Empty if no server has reported the name. */
   readonly name: string;
   readonly known: readonly AnsweredServer[];
   readonly reachability: Reachability;
-  /** How the URLs fail that have never answered, if one of them must be this member's. */
+  /** How connections fail to the URLs that never answered, if one of them must be this member's. */
   readonly fault: LinkFault | undefined;
 }
 
@@ -29,7 +29,7 @@ export function natsMemberFacts(member: NatsMember): MemberFacts {
   );
   const lag = leader?.status.others.find((other) => other.id === id)?.lag;
   const common = { id, name, addr: "", learner: false, ...definedFields({ lag }) };
-  // Where two URLs belong to one server, the one that answers.
+  // If two URLs belong to the same server, prefer the one that answers.
   const own = known.filter(({ status }) => status.id === id);
   const first = own.find(isServerAnswering) ?? own[0];
   if (first === undefined)
@@ -91,11 +91,13 @@ function whyIsolated(id: string, { name, contacts }: ServerReport): string | und
   return hasLostIt ? `${name} ${LOST_CONTACT}` : undefined;
 }
 
-/** A leader without a majority keeps leading for 20 s. Until then only its contacts show it. */
+/**
+ * A NATS leader without a majority keeps its role for 20 s, so we detect that from its contacts.
+ */
 const NO_MAJORITY = `it claims to lead, but has not heard from a majority for 5 s`;
 const LOST_CONTACT = `has not heard from it for ${CONTACT_LOST_MS / 1_000} s`;
 
-/** Its own facts are old, so only the others say whether it runs and leads. */
+/** The facts of a silent server. Its own are stale, so the others say whether it runs and leads. */
 function silentFacts(
   { server, status, silent }: AnsweredServer,
   { id, reachability }: NatsMember,
@@ -113,7 +115,10 @@ function silentFacts(
   };
 }
 
-/** Without a condition it shows as unreachable, which already implies `unasked`. */
+/**
+ * Marks a silent member as leader. Without a condition it is shown as unreachable, so it needs no
+ * `isUnasked`.
+ */
 function namedLeader(condition: MemberCondition | undefined): Partial<MemberFacts> {
   return { isNamedLeader: true, ...(condition !== undefined && { isUnasked: true }) };
 }
@@ -137,7 +142,9 @@ function factsFromOthers({ id, reachability, fault }: NatsMember): Partial<Membe
   return { ...condition, silent: NOT_ASKED };
 }
 
-/** A server that listens on all addresses is reached at the host of its monitoring. */
+/**
+ * The server's client address. If it listens on all addresses, the monitoring URL's host is used.
+ */
 function addressOf(url: string, { identity: { host, port } }: NatsServerStatus): string {
   if (port === undefined || port === 0) return url;
   const isEverywhere = host === "" || host === "0.0.0.0" || host === "::";

@@ -20,7 +20,7 @@ const MEMBERS_LIMIT = 1_000;
 
 const OFF = { condition: "isolated", silent: "JetStream is disabled" } as const;
 
-/** `streams`: absent if a single stream is watched. */
+/** `streams` watches the leaders of all streams. It is absent if a single stream is watched. */
 export function createNatsCluster(
   servers: readonly NatsServer[],
   wallClock: () => number,
@@ -97,8 +97,8 @@ function lostBy(report: ServerReport | undefined): Pick<MemberFacts, "lost"> {
 }
 
 /**
- * Until a server that has started hears from the meta leader, it reports a stream as if it had the
- * only replica and led it (seen in 2.15).
+ * Drops a false claim to lead. Until a server that has just started hears from the meta leader, it
+ * reports itself as a stream's only replica and its leader (seen in 2.15).
  */
 function withoutLoneClaim(own: AnsweredServer, all: readonly AnsweredServer[]): AnsweredServer {
   const { id, leader, others } = own.status;
@@ -109,7 +109,7 @@ function withoutLoneClaim(own: AnsweredServer, all: readonly AnsweredServer[]): 
   return { ...own, status: { ...own.status, ...unsure, own: { remark: "it knows no leader" } } };
 }
 
-/** The number of members, with those that nobody names; 0 if a server lists them all. */
+/** The reported size of the group, including unnamed members. 0 if a server lists them all. */
 function sizeOf(known: readonly AnsweredServer[]): number {
   const answering = known.filter(isServerAnswering).filter(({ status }) => status.isMember);
   if (answering.some(({ status }) => status.isWhole)) return 0;
@@ -117,8 +117,8 @@ function sizeOf(known: readonly AnsweredServer[]): number {
 }
 
 /**
- * Servers that were down from the start never said who they are. If enough URLs can't be reached,
- * they are those of the members that we lack.
+ * How connections fail to the `lacking` members, which have never answered and so have no known
+ * URL. If at least that many URLs are unreachable, they are assumed to be theirs.
  */
 function faultOfUnasked(servers: readonly NatsServer[], lacking: number): LinkFault | undefined {
   const never = servers.filter((server) => server.status() === undefined);
@@ -129,7 +129,7 @@ function faultOfUnasked(servers: readonly NatsServer[], lacking: number): LinkFa
 
 const UNNAMED = "unnamed-";
 
-/** Stands for a member that counts for the majority, and of which nothing else is known. */
+/** A placeholder for a member that counts towards the majority, but is otherwise unknown. */
 function unnamedMember(number: number): MemberFacts {
   const common = { id: `${UNNAMED}${number}`, name: `member ${number}`, addr: "", learner: false };
   return { ...common, silent: "no reachable server knows its name" };
@@ -154,15 +154,16 @@ function membersOf(
   return new Set([...before, ...current.filter((id) => id !== "")].slice(0, MEMBERS_LIMIT));
 }
 
-// Tells a member's replies from its requests for votes. A leader counts both as contact, but
-// replies come each second, and requests every 4 to 9 s.
-
-/** A single message keeps a contact fresh for less time. */
+/** How long contact must be unbroken to count as steady. A single message can't cover this time. */
 const STEADY_MS = RECENT_CONTACT_MS + 500;
 
-/** Adjusts a leader's report: after a gap, a contact counts as fresh only once it is regular. */
+/**
+ * Adjusts a leader's report, so that after a gap a contact counts as fresh only once it is steady.
+ * NATS counts both replies and vote requests as contact, but replies come every second, and
+ * requests only every 4 to 9 s.
+ */
 function createSteadyContacts(): (report: ServerReport, now: number) => ServerReport {
-  /** By leader and member. */
+  /** When each contact was last stale, keyed by leader and member. */
   const lapsedAt = new Map<string, number>();
   return (report, now) => {
     if (report.leader !== report.id) return report;

@@ -19,27 +19,27 @@ export interface ServerIdentity {
   readonly serverId: string;
   readonly name: string;
   readonly version: string;
-  /** Its address for clients. */
+  /** The host and port at which clients connect. */
   readonly host: string;
   readonly port: number | undefined;
-  /** Where the other servers connect. */
+  /** The port at which the other servers connect. */
   readonly routePort?: number | undefined;
-  /** The server belongs to several clusters that are connected by gateways, not by routes. */
+  /** The server is part of a supercluster, whose clusters are connected by gateways, not routes. */
   readonly hasGateways: boolean;
 }
 
 /** Another member of the group, as reported by one server. */
 export interface Replica {
   readonly id: string;
-  /** Empty if the reporting server does not know it. */
+  /** Empty if the reporting server does not know the name. */
   readonly name: string;
   readonly isOffline: boolean;
-  /** The entries that it lacks, if it is not current. Only the leader knows. */
+  /** How many entries the replica lacks, if it is not current. Only the leader knows. */
   readonly lag?: number;
   readonly contact?: {
     /** The last contact, Unix time in milliseconds by the reporting server's clock. */
     readonly at: number;
-    /** Its age at that time, in milliseconds. */
+    /** How long before the report that contact was, in milliseconds. */
     readonly ago: number;
   };
 }
@@ -49,9 +49,11 @@ export interface ReplicaGroup {
   readonly clusterName: string;
   /** The name of the leader that the server knows; empty without one. */
   readonly leader: string;
-  /** All members except itself. Only the leader reports those of the meta group. */
+  /** All members except the reporting server. For the meta group, only the leader lists them. */
   readonly replicas: readonly Replica[];
-  /** The ids of servers that are assigned to the group but not in it: they join, or they leave. */
+  /**
+   * The ids of servers that are assigned to the group, but are still joining or already leaving.
+   */
   readonly pending?: readonly string[];
 }
 
@@ -63,7 +65,7 @@ export interface MetaGroup extends ReplicaGroup {
 export interface StreamGroup extends ReplicaGroup {
   /** The account's id: its public key in operator mode, otherwise its name. */
   readonly account: string;
-  /** For people. In operator mode several accounts may have one name. */
+  /** The account's display name. In operator mode several accounts may share one. */
   readonly accountName: string;
   readonly name: string;
   /** The name of its Raft group. Older servers leave it out. */
@@ -85,18 +87,20 @@ export interface Jsz {
   readonly exhausted?: ReachedLimit;
   /** Absent where JetStream is not clustered. */
   readonly meta?: MetaGroup;
-  /** The streams with a replica there, in the requested accounts. */
+  /** The streams that have a replica on this server, in the requested accounts. */
   readonly streams: readonly StreamGroup[];
-  /** How many it has in all accounts; and, from 2.11.11 on, how many of them it leads. */
+  /**
+   * How many streams the server has in all accounts. From 2.11.11 on it also reports `streamsLed`.
+   */
   readonly streamCount: number;
   readonly streamsLed?: number | undefined;
 }
 
-/** A longer list is cut. */
+/** The most items that are read from any list in a response. */
 export const LIST_LIMIT = 10_000;
 /** Longer names are cut. */
 const NAME_LIMIT = 256;
-/** The placeholder for a name that is not known yet: only a server itself reports its name. */
+/** Matches the placeholder that NATS sends for a server whose name it has not learned yet. */
 const NAMELESS = /^Server name unknown at this time(?: \(peerID: ([0-9A-Za-z]{8})\))?/;
 
 /** The response can't be read, perhaps because another kind of server sent it. */
@@ -107,7 +111,7 @@ const REQUIRED_NAME = v.pipe(
   v.nonEmpty(),
   v.transform((name) => copyString(name.slice(0, NAME_LIMIT))),
 );
-/** Empty if it is missing. */
+/** An optional name, which becomes empty if it is missing. */
 export const NAME = v.fallback(REQUIRED_NAME, "");
 
 const VARZ = objectWith({
@@ -175,7 +179,7 @@ export function readJsz(text: string): Result<Jsz, RequestFailure> {
   return ok({ ...common, meta: { ...group, size: meta.cluster_size } });
 }
 
-/** Newer versions refuse the message that would pass the limit, so they stay just below it. */
+/** A limit counts as reached at this share, since newer servers refuse messages just below it. */
 const FULL_SHARE = 0.99;
 
 function reachedLimitIn(jsz: v.InferOutput<typeof JSZ>): ReachedLimit | undefined {
@@ -227,7 +231,7 @@ export interface NatsRoute {
   /** Identifies the connection. */
   readonly key: string;
   readonly remoteServerId: string;
-  /** Empty in versions that leave it out. */
+  /** The other server's name. Empty in versions that don't report it. */
   readonly remoteName: string;
   readonly sentBytes: number;
   readonly receivedBytes: number;
@@ -253,13 +257,14 @@ export function readRoutez(text: string): readonly NatsRoute[] {
   }));
 }
 
-// Derives the id of a NATS server in its Raft groups: eight letters from a hash of its name.
-
-/** The names of routes come again with every poll. */
+/** A cache of peer ids by server name, since every poll brings the same names. */
 const known = new Map<string, string>();
 const KNOWN_LIMIT = 100;
 
-/** As `getHash` in nats-server's events.go, since 2.2. Older servers leave out their own id. */
+/**
+ * A server's id in its Raft groups: eight characters from a hash of its name, as `getHash` in
+ * nats-server's events.go has computed it since 2.2. Older servers don't report their own id.
+ */
 export function peerOf(name: string): string {
   const before = known.get(name);
   if (before !== undefined) return before;

@@ -1,4 +1,4 @@
-/** Finds in the servers' `/jsz` what is wrong beside their Raft group. */
+/** Finds problems outside the watched Raft group in the servers' `/jsz`, such as full storage. */
 import { displayText } from "../../../../src/core/base/index.ts";
 import type { Evidence } from "../../../../src/core/stream/protocol/index.ts";
 import type { Symptom } from "../cluster-facts.ts";
@@ -6,7 +6,7 @@ import { HOLD_MS } from "../problems/symptoms.ts";
 import type { NatsServer } from "./server.ts";
 import { type AnsweredServer, isServerAnswering } from "./server-report.ts";
 
-/** Longer than an election takes. */
+/** How long the meta group may lack a leader before that is reported: longer than an election. */
 const LEADERLESS_MS = 12_000;
 
 /** `leader`: the id of the group's working leader. */
@@ -28,7 +28,10 @@ function quote({ server }: Pick<AnsweredServer, "server">, text: string): Eviden
   return { text, note: `${server.url}/jsz` };
 }
 
-/** A server switches JetStream off when a write finds no space. So does a new configuration. */
+/**
+ * Reports a server with JetStream switched off. A full disk is the probable cause, but a new
+ * configuration can do it too.
+ */
 export function switchedOff(server: NatsServer, members: ReadonlySet<string>): readonly Symptom[] {
   const id = server.disabledId();
   if (id === undefined || !members.has(id)) return [];
@@ -44,7 +47,10 @@ export function switchedOff(server: NatsServer, members: ReadonlySet<string>): r
   ];
 }
 
-/** A stream's leader refuses messages at its limit, and steps down for one that has room. */
+/**
+ * Reports servers at their storage or memory limit. A stream's leader then refuses messages, and
+ * steps down for a server that has room.
+ */
 function overLimit(
   answering: readonly AnsweredServer[],
   leader: string | undefined,
@@ -60,7 +66,8 @@ function overLimit(
         kind: "quota",
         members: [id],
         topic: effect,
-        // The replicas of a stream fill up together, and are asked one after the other.
+        // Wait before reporting a mere risk: the other replicas may be full too, but not yet
+        // polled.
         holdMs: isRefused ? 0 : 2 * HOLD_MS,
         effect,
         confidence: used > limit ? "proven" : "probable",
@@ -70,7 +77,10 @@ function overLimit(
   });
 }
 
-/** Routes between servers with different cluster names are rejected; gateways connect them. */
+/**
+ * Reports servers whose cluster name differs from the others'. NATS rejects routes between them, so
+ * only gateways could connect them.
+ */
 function otherClusters(
   answering: readonly AnsweredServer[],
   leader: string | undefined,
@@ -80,13 +90,13 @@ function otherClusters(
     2 * answering.filter((other) => nameOf(other) === nameOf(own)).length > answering.length;
   const common = answering.filter(isCommon);
   const alike = common.length > 0 ? common : answering;
-  // In a tie nothing says which name is the right one, but they still differ.
+  // Compare with a server that has the majority's name. In a tie, any server shows the mismatch.
   const model = alike.find(({ status }) => status.id === leader) ?? alike[0];
   if (model === undefined || nameOf(model) === "") return [];
   return answering.flatMap((own): readonly Symptom[] => {
     const { id, identity } = own.status;
     if ([nameOf(model), ""].includes(nameOf(own)) || identity.hasGateways) return [];
-    // A leaf node has a name of its own, too, and knows the same meta leader.
+    // A leaf node also has its own cluster name, but it knows the same meta leader.
     const metaLeader = own.server.overview()?.meta?.leader ?? "";
     if (metaLeader !== "" && metaLeader === model.server.overview()?.meta?.leader) return [];
     const evidence = [own, model].map((each) =>
@@ -101,7 +111,7 @@ function otherClusters(
 const NO_META_LEADER =
   "the meta group has no leader, so streams and consumers can't be created or changed";
 
-/** A stream can keep working while the meta group has no leader. */
+/** Reports a meta group without a leader, while the watched stream itself still works. */
 function noMetaLeader(
   answering: readonly AnsweredServer[],
   leader: string | undefined,

@@ -86,7 +86,7 @@ export async function openNats(
   return ok(bridge);
 }
 
-/** The monitoring endpoint, which may lie below a path (`http_base_path`). */
+/** The monitoring endpoint, whose URL may have a base path (`http_base_path`). */
 const NATS_ENDPOINT: EndpointKind = {
   server: "a NATS server",
   port: "8222",

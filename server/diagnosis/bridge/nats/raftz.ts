@@ -1,5 +1,7 @@
-// Reads `/raftz`, which nats-server has since 2.11: a member's complete Raft state at one moment.
-// Written from its source (`RaftzGroup` of monitor.go) and a response of 2.14.6.
+/**
+ * Reads `/raftz`, which nats-server has since 2.11: a member's complete Raft state at one moment.
+ * Written from its source (`RaftzGroup` of monitor.go) and a response of 2.14.6.
+ */
 import * as v from "valibot";
 import { type Result, fail, isObject, ok, parseJson } from "../../../../src/core/base/index.ts";
 import type { RequestFailure } from "../client/failure.ts";
@@ -16,19 +18,19 @@ import type { LogProgress, MemberRole } from "../cluster-facts.ts";
 import { NAME, NOT_NATS, PEER_ID, type Replica } from "./nats-responses.ts";
 
 export interface RaftzGroup {
-  /** Its own id in the group. */
+  /** The reporting server's id in the group. */
   readonly id: string;
   /** Absent for a closed node, and for states that newer versions may add. */
   readonly role?: MemberRole;
   /** The id of the leader; empty without one. */
   readonly leader: string;
   readonly term: number;
-  /** Empty if it gave no vote in its term. */
+  /** Empty if the server has not voted in its term. */
   readonly votedFor: string;
   readonly commitIndex: number;
   readonly lastApplied: number;
   readonly lastLogIndex: number;
-  /** All members except itself. */
+  /** All members except the reporting server. */
   readonly peers: readonly Replica[];
   /** Empty except on the leader. */
   readonly progress: ReadonlyMap<string, LogProgress>;

@@ -5,39 +5,41 @@ import type { MemberCondition } from "../cluster-facts.ts";
 export interface ServerReport {
   readonly id: string;
   readonly name: string;
-  /** The id of the leader that it names, itself included; empty without one. */
+  /** The id of the leader that the server names, which may be its own; empty without one. */
   readonly leader: string;
-  /** How long it has named this leader, or none, in milliseconds. */
+  /** How long the server has named this leader, or none, in milliseconds. */
   readonly leaderForMs: number;
   readonly term: number;
   /**
-   * How long ago it heard from others, in milliseconds. A leader hears from every member, a
-   * follower only from its leader.
+   * How long ago the server heard from each member, in milliseconds. A leader hears from all
+   * members, a follower only from its leader.
    */
   readonly contacts: ReadonlyMap<string, number>;
-  /** Members that it reports as gone, with its reason: "has no connection to it". */
+  /**
+   * The members that the server reports as gone, with a reason such as "has no connection to it".
+   */
   readonly gone: ReadonlyMap<string, string>;
 }
 
 /** A member that does not answer us, or was not asked. */
 export interface SilentMember {
   readonly id: string;
-  /** How long it has not answered, in milliseconds; Infinity if it was never asked. */
+  /** How long the member has not answered, in milliseconds; Infinity if it was never asked. */
   readonly silentForMs: number;
-  /** Its host answers, and nobody listens at its port. */
+  /** The member's host is up, but refuses connections to its port. */
   readonly isRefused: boolean;
 }
 
 export interface KnownCondition {
   readonly condition: MemberCondition;
-  /** The server whose report decided it. */
+  /** The server whose report shows the condition. */
   readonly by: ServerReport;
 }
 
 export interface Reachability {
   /** The server that claims to lead and can reach a majority; absent if none is known. */
   readonly leader?: ServerReport;
-  /** Servers that answer and are cut off from the others, with the one that reports it. */
+  /** Maps each server that answers us but is cut off to the report that shows this. */
   readonly isolated: ReadonlyMap<string, ServerReport>;
   /** A majority answers and has long had no leader: they may be cut off from each other. */
   readonly isDivided: boolean;
@@ -46,14 +48,14 @@ export interface Reachability {
   readonly whoNames: (id: string) => ServerReport | undefined;
 }
 
-/** A leader hears from every live member each second. NATS calls one late after 10 s. */
+/** Contact counts as lost after this long. Members reply every second; NATS itself waits 10 s. */
 export const CONTACT_LOST_MS = 5_000;
-/** Longer than an election takes: the timeouts end after 9 s. */
+/** A server without a leader for this long is stuck, since election timeouts end after 9 s. */
 const LEADERLESS_MS = 10_000;
-/** After an older contact a member may have stopped. */
+/** Only a contact more recent than this shows that a member is still running. */
 export const RECENT_CONTACT_MS = 2_500;
 
-/** `size`: the number of members, also of those that nobody names. */
+/** Compares the servers' reports. `size` is the number of members, including unnamed ones. */
 export function assessReachability(reports: readonly ServerReport[], size: number): Reachability {
   const claimants = reports.filter(isClaimant);
   const [leader] = claimants
@@ -78,7 +80,7 @@ function isClaimant({ id, leader }: ServerReport): boolean {
   return leader === id;
 }
 
-/** A leader without a majority keeps saying that it leads, for up to 20 s. */
+/** Whether a leader has lost contact with a majority. It still claims to lead for up to 20 s. */
 function lacksMajority({ contacts }: ServerReport, size: number): boolean {
   const lost = [...contacts.values()].filter((ago) => ago > CONTACT_LOST_MS).length;
   return 2 * (size - lost) <= size;
@@ -89,7 +91,8 @@ function hasLostContact({ contacts }: ServerReport, id: string): boolean {
 }
 
 /**
- * The server missed the leader's heartbeats. Its requests for votes still count as contact there.
+ * Whether a server misses the leader's heartbeats. The leader's report doesn't show that, since it
+ * counts the server's vote requests as contact.
  */
 function missesHeartbeatsOf(leader: ServerReport, report: ServerReport): boolean {
   return (
@@ -120,7 +123,7 @@ function isolatedWithoutLeader(
     const side = lost.length > near.length ? near : lost;
     for (const { id } of side) isolated.set(id, claimant);
   }
-  // The leader isn't polled. A server that stays leaderless while others follow it is cut off.
+  // We may not be polling the leader. A server is cut off if it has none while another follows one.
   const follower = reports.find((report) => !isClaimant(report) && hasFreshLeader(report));
   if (follower === undefined) return isolated;
   for (const { id, leader, leaderForMs } of reports) {
@@ -129,7 +132,9 @@ function isolatedWithoutLeader(
   return isolated;
 }
 
-/** The server has heard from its leader just now. Older versions omit this for the meta group. */
+/**
+ * Whether the server has just heard from its leader. Older versions omit this for the meta group.
+ */
 function hasFreshLeader({ leader, contacts }: ServerReport): boolean {
   return (contacts.get(leader) ?? Infinity) < RECENT_CONTACT_MS;
 }
@@ -142,13 +147,13 @@ function conditionOf(
 ): KnownCondition | undefined {
   const hears = reports.find(({ contacts, gone }) => {
     const ago = contacts.get(id);
-    // Only a contact since it fell silent shows that it runs.
+    // Only a contact after the member stopped answering us shows that it is running.
     return ago !== undefined && ago < RECENT_CONTACT_MS && ago < silentForMs && !gone.has(id);
   });
   if (hears !== undefined) return { condition: "running", by: hears };
   const losers = reports.filter((report) => report.gone.has(id) || hasLostContact(report, id));
   const by = leader !== undefined && losers.includes(leader) ? leader : losers[0];
-  // A minority may be cut off itself, together with us.
+  // A minority's word is not enough, since it may be cut off itself, together with us.
   const isCertain = by === leader || 2 * losers.length > size || isRefused;
   return by !== undefined && isCertain ? { condition: "down", by } : undefined;
 }
@@ -158,7 +163,8 @@ function whoNames(id: string, reports: readonly ServerReport[]): ServerReport | 
   if (naming.some(({ leader }) => leader !== id)) return undefined;
   const informed = naming.find(hasFreshLeader);
   if (informed !== undefined) return informed;
-  // Without a majority NATS 2.9 names a dead leader for good, except where elections are started.
+  // Without a majority, NATS 2.9 keeps naming a dead leader, except on servers that start
+  // elections. So all servers must agree.
   const isCertain = naming.length === reports.length;
   return isCertain
     ? naming.find(({ contacts, gone }) => !contacts.has(id) && !gone.has(id))

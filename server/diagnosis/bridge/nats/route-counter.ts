@@ -1,20 +1,20 @@
-// Adds up the bytes of a server's routes while connections come and go.
+/** Adds up the bytes of a server's routes while connections come and go. */
 import type { ProcessClock } from "../../../shared/clock.ts";
 import type { HttpClient } from "../client/http-client.ts";
 import { type NatsRoute, readRoutez } from "./nats-responses.ts";
 
 /** Bytes to and from one server since the counting began. They never fall. */
 interface CarriedBytes {
-  /** Empty in versions that leave it out. */
+  /** The other server's name. Empty in versions that don't report it. */
   readonly remoteName: string;
   readonly sentBytes: number;
   readonly receivedBytes: number;
 }
 
 export interface RouteTraffic {
-  /** When they were read, Unix time in milliseconds. */
+  /** When the routes were read, as Unix time in milliseconds. */
   readonly at: number;
-  /** By the `server_id` of the other end. */
+  /** The bytes exchanged with each other server, by its `server_id`. */
   readonly carried: ReadonlyMap<string, CarriedBytes>;
 }
 
@@ -23,18 +23,18 @@ interface RouteCounter {
   readonly poll: (client: HttpClient, base: string, isUrgent?: boolean) => Promise<void>;
   readonly read: () => RouteTraffic | undefined;
   /**
-   * Servers with a connection now: `server_id`, and the name or an empty text. Undefined unless
-   * they are read every second.
+   * The connected servers' names, which may be empty, by `server_id`. Undefined unless the routes
+   * are being read every second.
    */
   readonly connected: () => ReadonlyMap<string, string> | undefined;
 }
 
-/** Newer servers have several connections to each other, which makes this response expensive. */
+/** `/routez` is read rarely: newer servers have several routes to each peer, so it is large. */
 const EVERY_MS = 6_000;
-/** While a server is silent: its connections end as soon as its process does. */
+/** The interval while a server is silent. Its routes close as soon as its process ends. */
 const URGENT_EVERY_MS = 1_000;
 const CONNECTED_VALID_MS = 2_500;
-/** More servers than a cluster has. */
+/** The most servers that are counted. No real cluster has this many. */
 const SERVERS_LIMIT = 1_000;
 
 export function createRouteCounter(clock: ProcessClock, wallClock: () => number): RouteCounter {
@@ -72,7 +72,7 @@ function addTraffic(
     const { key, remoteServerId, remoteName } = route;
     const sum = carried.get(remoteServerId) ?? { sentBytes: 0, receivedBytes: 0 };
     if (!carried.has(remoteServerId) && carried.size >= SERVERS_LIMIT) continue;
-    // All bytes of a connection that is new since the last read came since then.
+    // A connection that is new since the last read counts with all of its bytes.
     const was = before?.get(key) ?? (before === undefined ? route : NOTHING);
     carried.set(remoteServerId, {
       remoteName,

@@ -1,4 +1,4 @@
-/** Reads from one server's answers what it knows about the other members. */
+/** Extracts what one server knows about the other members from its responses. */
 import { displayText } from "../../../../src/core/base/index.ts";
 import { type Replica, peerOf } from "./nats-responses.ts";
 import { CONTACT_LOST_MS, type ServerReport } from "./reachability.ts";
@@ -10,7 +10,7 @@ import type { RequestFailure } from "../client/failure.ts";
 export interface AnsweredServer {
   readonly server: NatsServer;
   readonly status: NatsServerStatus;
-  /** Why it does not answer now. */
+  /** Why the server does not answer now; undefined if it does. */
   readonly silent: RequestFailure | undefined;
 }
 
@@ -42,7 +42,10 @@ export function reportsOf(
 const NO_ROUTE = "has no connection to it";
 const OFFLINE = "says that it is offline";
 
-/** Contact times between two followers are stale, so they are ignored. */
+/**
+ * How long ago the server heard from each member. Times between two followers are stale, and are
+ * left out.
+ */
 function contactsOf(
   server: NatsServer,
   { id, leader, others }: NatsServerStatus,
@@ -60,13 +63,16 @@ const NEW_LEADER_MS = 1_500;
 
 function contactAge(server: NatsServer, { contact }: Replica): number | undefined {
   const ledFor = server.leaderForMs();
-  // The server never heard from that member, and would have by now.
+  // No contact at all counts as lost, once the server has had time to hear from the member.
   if (contact === undefined) return ledFor > CONTACT_LOST_MS ? Infinity : undefined;
   const isFromBefore = server.hasSeenChange() && ledFor < NEW_LEADER_MS;
   return isFromBefore ? undefined : contact.ago + server.statusAge();
 }
 
-/** Members that shut down. Those without a name were not met yet, which NATS calls offline too. */
+/**
+ * The members that have shut down. NATS also calls members that it has never met offline, but those
+ * have no name.
+ */
 function offlineIn({ others }: NatsServerStatus): readonly string[] {
   return others.filter(({ isOffline, name }) => isOffline && name !== "").map(({ id }) => id);
 }
@@ -87,7 +93,7 @@ function withoutRoute(
   return [...members].filter((id) => id !== own && !connected.has(id));
 }
 
-/** True if all that answer are known to have connections to these members only. */
+/** Whether every answering server is known to have routes only to these members. */
 export function haveOnlyRoutesTo(
   members: ReadonlySet<string>,
   known: readonly AnsweredServer[],

@@ -16,7 +16,7 @@ import {
 } from "./nats-responses.ts";
 import { type RaftzGroup, readRaftz } from "./raftz.ts";
 
-/** The group of a stream, or the meta group without one. */
+/** The group to watch: that of `stream`, or the meta group if no stream is given. */
 export interface WatchedGroup {
   readonly stream?: string;
   /** The stream's account, by name or id; without it all accounts are searched. */
@@ -27,20 +27,22 @@ export interface WatchedGroup {
 
 export interface NatsServerStatus {
   readonly identity: ServerIdentity;
-  /** Its id in the group. */
+  /** The server's id in the group. */
   readonly id: string;
   readonly clusterName: string;
   /** The id of the stream's account; empty for the meta group. */
   readonly account: string;
   /** False if the server has no replica of the stream. */
   readonly isMember: boolean;
-  /** The id and the name of the leader that it knows; empty without one. */
+  /**
+   * The id of the leader that the server knows. Like `leaderName`, it is empty without a leader.
+   */
   readonly leader: string;
   readonly leaderName: string;
   readonly others: readonly Replica[];
-  /** The server and `others` are all members. */
+  /** The server and `others` make up the whole group. */
   readonly isWhole: boolean;
-  /** The number of members it reports; absent if it lists them all. */
+  /** The size of the group, if the server doesn't list all members. */
   readonly size?: number;
   /** The server's own Raft state. */
   readonly own: Partial<MemberFacts>;
@@ -55,13 +57,13 @@ export interface StatusReader {
   readonly isKnown: () => boolean;
   /** Checks only whether a known server is still there, which is a short request. */
   readonly checkAlive: () => Promise<NatsStatusResult>;
-  /** Its newest `/jsz`, without the streams. */
+  /** The server's newest `/jsz`, without the streams. */
   readonly overview: () => Jsz | undefined;
-  /** The name that it gave last, with JetStream or without; empty before that. */
+  /** The server's name, known even if JetStream is off. Empty until the server has answered. */
   readonly name: () => string;
 }
 
-/** A server that has answered. It is forgotten when another one may answer there. */
+/** A server that has answered. It is forgotten after a failure, as another may take its address. */
 interface KnownServer {
   readonly status: NatsServerStatus;
   readonly group: string;
@@ -69,7 +71,7 @@ interface KnownServer {
 }
 
 const META = "_meta_";
-/** `/raftz` says nothing about resources and the other groups. */
+/** How often `/jsz` is read beside `/raftz`, which says nothing about resources or other groups. */
 const OVERVIEW_EVERY_MS = 3_000;
 
 export function createStatusReader(
@@ -91,7 +93,7 @@ export function createStatusReader(
     const found = jsz.ok ? groupOf(jsz.value, identity.value, watched()) : jsz;
     if (!found.ok) return found;
     const { status, group } = found.value;
-    // Older versions leave out the group's name, without which it can't be requested.
+    // `/raftz` needs the group's name, which older versions don't report.
     const raft = group === "" ? ok(undefined) : await getRaft(status.account, group);
     if (!raft.ok) return raft;
     const hasRaftz = raft.value !== undefined;
@@ -121,7 +123,7 @@ export function createStatusReader(
     return known?.status.identity.serverId === jsz.value.serverId ? ok(known.status) : identify();
   };
   const forgetOnFailure = (result: NatsStatusResult): NatsStatusResult => {
-    // Another server may answer next.
+    // After a failure, a different server may answer at this address.
     if (!result.ok) known = undefined;
     return result;
   };
@@ -173,8 +175,8 @@ function jszPath({ stream, account, accountId }: WatchedGroup): string {
   if (stream === undefined) return "/jsz?raft=1";
   const acc = accountId ?? account;
   const filter = acc === undefined ? "" : `acc=${encodeURIComponent(acc)}&`;
-  // `acc` takes an id only. If it is none, `accounts` makes the server report all accounts.
-  // Without a limit, that means the first 1,024.
+  // `acc` accepts only an id, so ask for all accounts until the id is known. Without `limit`, the
+  // server would report only the first 1,024.
   const all = accountId === undefined ? `accounts=1&limit=${LIST_LIMIT}&` : "";
   return `/jsz?${filter}${all}streams=1&raft=1`;
 }
@@ -258,7 +260,7 @@ function statusFrom(
   return { ...common, leader, leaderName, others, isWhole, own: ownStateFrom(leader, id) };
 }
 
-/** The role follows from the leader. Without one the server may be a candidate or a follower. */
+/** Infers the server's role from the leader that it names. Without a leader the role is unknown. */
 function ownStateFrom(leader: string, id: string): NatsServerStatus["own"] {
   if (leader === "") return { remark: "it knows no leader" };
   return { role: leader === id ? "leader" : "follower" };

@@ -29,37 +29,42 @@ interface NatsServerOptions {
 export interface NatsServer {
   readonly url: string;
   /**
-   * Requests whatever is due; undefined while a request is pending or no byte budget is left.
-   * `needsRoutes`: reads the connections to other servers every second, which show who is gone.
+   * Requests whatever is due. Returns undefined if a request is pending or no byte budget is left.
+   * With `needsRoutes`, it reads the server's routes every second, to see who is gone.
    */
   readonly poll: (needsRoutes: boolean) => Promise<void> | undefined;
   /** The last known status, also while the server is silent. Undefined before its first answer. */
   readonly status: () => NatsServerStatus | undefined;
   readonly overview: StatusReader["overview"];
-  /** Over a connection of its own, so that a long list doesn't make the server look silent. */
+  /**
+   * Lists all streams on a second connection, so that a long list doesn't make the server look
+   * silent.
+   */
   readonly listStreams: () => Promise<Result<StreamList & { bytes: number }, RequestFailure>>;
-  /** Its id in the groups, if it runs with JetStream switched off. */
+  /** The server's id if it is running with JetStream switched off; otherwise undefined. */
   readonly disabledId: () => string | undefined;
   /** How old the status is, in milliseconds. */
   readonly statusAge: () => number;
-  /** How long it has named the same leader, or none, as far as we have seen, in milliseconds. */
+  /** How long we have seen the server name the same leader, or none, in milliseconds. */
   readonly leaderForMs: () => number;
-  /** The server named another leader before, or none. */
+  /** Whether we have seen the server's leader change. */
   readonly hasSeenChange: () => boolean;
-  /** How long it has not answered, in milliseconds; 0 while no request is open. */
+  /** How long the server has left our requests unanswered, in milliseconds. */
   readonly silentForMs: () => number;
   /** The last contact with each other member, by id. */
   readonly contact: () => ReadonlyMap<string, Contact>;
   readonly routes: () => RouteTraffic | undefined;
   readonly connected: ReturnType<typeof createRouteCounter>["connected"];
-  /** Bytes in both directions. */
+  /** The bytes that polling has sent and received so far. */
   readonly bytes: () => number;
-  /** Why it does not answer; undefined while it does. */
+  /** Why the server does not answer; undefined while it does. */
   readonly failure: () => RequestFailure | undefined;
   readonly close: () => void;
 }
 
-/** To and from one server. Beyond it, short requests only check that the server is still there. */
+/**
+ * The traffic budget for one server. Beyond it, short requests only check that it is still there.
+ */
 export const BYTES_PER_SECOND = 53_000;
 
 export function createNatsServer(options: NatsServerOptions): NatsServer {
@@ -148,9 +153,9 @@ async function listStreams(
 }
 
 /**
- * NATS reports how long ago a contact was, which varies by some milliseconds with every request.
- * Only a contact that is later by this much is a new one. Writes prove that the others answered, so
- * then a smaller difference is enough.
+ * A contact counts as new only if it is this much later than the last one, because the reported
+ * times jitter by some milliseconds. Writes prove that the others replied, so a smaller difference
+ * is enough then.
  */
 const NOTICED_MS = 250;
 const NOTICED_WITH_WRITES_MS = 20;

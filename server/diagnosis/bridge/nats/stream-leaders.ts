@@ -13,18 +13,21 @@ export interface StreamList {
 }
 
 export interface LeaderlessStream {
-  /** As the server's log names it: “ACCOUNT > ORDERS”. */
+  /** The stream's name as the server logs it, such as “ACCOUNT > ORDERS”. */
   readonly name: string;
   /** False if the replicas that we can't ask may have a leader. */
   readonly isCertain: boolean;
-  /** The ids of the servers that report it. */
+  /** The ids of the servers that list the stream. */
   readonly witnesses: readonly string[];
   readonly evidence: Evidence;
 }
 
 type StreamView = Omit<StreamList, "streams"> & { readonly stream: StreamGroup };
 
-/** Every listed stream; undefined for one that works. `down`: the servers known to be down. */
+/**
+ * Maps every listed stream to its lack of a leader, or to undefined if it has one. `down` has the
+ * servers that are known to be down.
+ */
 export function leaderlessIn(
   lists: readonly StreamList[],
   down: ReadonlySet<string>,
@@ -42,7 +45,10 @@ export function leaderlessIn(
   );
 }
 
-/** `asked`: the servers for which nobody else's word is needed. */
+/**
+ * Whether one server's view shows a working leader. A follower is not believed about a leader in
+ * `asked`, which has answered itself or is known to be down.
+ */
 function hasLeader(
   view: StreamView,
   all: readonly StreamView[],
@@ -57,7 +63,7 @@ function hasLeader(
   // A server that has just started reports a stream as if it had the only replica and led it.
   if (others.length === 0)
     return all.every((each) => each === view || stream.pending?.includes(each.id));
-  // A leader without a quorum keeps its title for up to 20 s.
+  // A leader without a quorum keeps its role for up to 20 s, so count its contacts.
   return 2 * (heard.length + 1) > others.length + 1;
 }
 

@@ -19,14 +19,14 @@ export interface StreamWatch {
 
 type ListedServer = Pick<NatsServer, "url" | "status" | "overview" | "failure" | "listStreams">;
 
-/** From one server, in bytes per millisecond, and the shortest pause between two lists. */
+/** The two paces of listing: the bytes per millisecond from one server, and the shortest pause. */
 const CALM = { rate: 20, pauseMs: 2_000 };
 const ALERT = { rate: 500, pauseMs: 1_000 };
-/** Elections follow a change of the servers for so long. */
+/** How long the faster pace lasts after the servers change, since elections may follow. */
 const ALERT_MS = 30_000;
-/** However often the servers change, no more is read in the long run. */
+/** The long-term limit on the bytes read, however often the servers change. */
 const BUDGET = { rate: 40, bytes: 2 * ALERT_MS * ALERT.rate };
-/** With longer pauses an outage may pass unseen, which the viewers are told. */
+/** Viewers are warned if lists are further apart than this, since an outage may then go unseen. */
 const NOTED_PAUSE_MS = 10_000;
 const NOT_LISTED = "the streams could not be listed";
 
@@ -50,7 +50,7 @@ export function createStreamWatch(
     [...leaderless.values()].filter(({ since }) => listedAt - since >= HOLD_MS);
   const takeOver = (lists: readonly StreamList[], down: ReadonlySet<string>, at: number): void => {
     const streams = leaderlessIn(lists, down);
-    // A stream that is missing was deleted only if every server has said so.
+    // A missing stream counts as deleted only if every server has sent its list.
     const isWhole = lists.length === servers.filter((server) => server.status()).length;
     const next = new Map(isWhole ? [] : [...leaderless].filter(([key]) => !streams.has(key)));
     total = streams.size + next.size;
@@ -111,7 +111,7 @@ export function createStreamWatch(
   };
 }
 
-/** What changes when streams may have lost their leaders, and costs no request. */
+/** Values that change when streams may have lost their leaders. They need no extra request. */
 function signatureOf({ status, overview }: ListedServer): unknown {
   return [status()?.identity.serverId, status()?.leader, overview()?.streamsLed];
 }

@@ -1,9 +1,9 @@
-// Tells the changes of leader from handovers and crashes, which polls show only indirectly.
+/** Detects leader churn. It leaves out handovers and crashes, which polls show only indirectly. */
 import { Churn, HANDOVER_MS } from "../../../../src/core/history/findings/index.ts";
 import { type ClusterFacts, type MemberFacts, type Symptom, isLeader } from "../cluster-facts.ts";
 import { answers } from "./symptoms.ts";
 
-/** By then a leader that handed over follows its successor, or has stopped. */
+/** Within this time, a leader that has handed over either follows its successor or stops. */
 const FOLLOWS_MS = 1_000;
 
 interface LeaderChange {
@@ -15,7 +15,7 @@ interface LeaderChange {
 export function createChurnWatch(): (facts: ClusterFacts) => readonly Symptom[] {
   let last: MemberFacts | undefined;
   let lostAt: number | undefined;
-  /** So quick that it may be a handover. */
+  /** A leader change that is not counted yet, because it was quick enough to be a handover. */
   let quick: LeaderChange | undefined;
   let recent: readonly LeaderChange[] = [];
   let hasStopped = false;
@@ -30,7 +30,7 @@ export function createChurnWatch(): (facts: ClusterFacts) => readonly Symptom[] 
     const isSame = leader?.id === last?.id;
     const former = members.find(({ id }) => id === last?.id);
     hasStopped ||= former === undefined || former.fault === "refused";
-    // The others name a leader that has failed until their election timeouts end.
+    // Count a silent leader as lost at once, although the others name it until they time out.
     if (leader === undefined || (isSame && last?.silent === undefined && !answers(leader))) {
       lostAt ??= at;
       return;

@@ -1,20 +1,20 @@
-// Finds followers that run but are far behind, by how long they have lacked committed entries.
+/** Finds followers that run but are far behind, by how long they have lacked committed entries. */
 import { Commits, isFarBehind } from "../../../../src/core/history/findings/index.ts";
 import { GapTrend } from "../../../../src/core/stream/replicated-log/index.ts";
 import { REPLICATION_TIMEOUT_MS } from "../../../../src/core/stream/observer/index.ts";
 import { type ClusterFacts, type MemberFacts, type Symptom, isLeader } from "../cluster-facts.ts";
 import { HOLD_MS, answers } from "./symptoms.ts";
 
-/** Polled figures trail by a few entries even in a sound cluster, so those get more time. */
+/** A lag of few entries gets more time, because polled indexes trail even in a healthy cluster. */
 const FEW = { entries: 100, patienceMs: 15_000 };
-/** RabbitMQ's figures of a member may be this old. */
+/** RabbitMQ's metrics for a member may be this old. */
 const FIGURES_AGE_MS = 10_000;
 
 export function createLagWatch(): (facts: ClusterFacts) => readonly Symptom[] {
   const commits = new Commits<number>();
   /** Since when the leader has reported a lag of each member without a break. */
   let laggingSince: ReadonlyMap<string, number> = new Map();
-  /** The recent gaps of each member that lacks entries. */
+  /** How the lag of each lagging member has developed recently. */
   let trends: ReadonlyMap<string, GapTrend> = new Map();
   return ({ at, members, program }) => {
     const earlierTrends = trends;
@@ -63,7 +63,7 @@ export function knownPosition(
   if (!runs) return undefined;
   if (lag !== undefined) return { has: committed - lag, text: `current: false, lag: ${lag}` };
   const match = answers(leader) ? leader.progress?.get(id)?.match : undefined;
-  // Figures without a term are old ones.
+  // Indexes that come without a term are stale.
   const own = answers(member) && term !== undefined ? (lastLogIndex ?? commitIndex) : undefined;
   if (match === undefined && own === undefined) return undefined;
   const has = Math.max(match ?? 0, own ?? 0);

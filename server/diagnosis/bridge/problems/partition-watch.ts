@@ -1,4 +1,4 @@
-// Makes one problem of the members that are cut off together, and names the sides.
+/** Reports members that are cut off together as one partition, and names its sides. */
 import { sidesOf } from "../../../../src/core/problems/index.ts";
 import type { FailingLink, Sides } from "../../../../src/core/stream/protocol/index.ts";
 import { type ClusterFacts, type MemberFacts, type Symptom, isLeader } from "../cluster-facts.ts";
@@ -6,7 +6,7 @@ import { HOLD_MS, answers, explainedIn, memberEvidence } from "./symptoms.ts";
 
 /** The members of one side notice a cut within this time of each other. */
 const TOGETHER_MS = 15_000;
-/** The work grows with the square of the members. */
+/** Larger clusters are not checked, because the work grows with the square of the members. */
 const MEMBERS_LIMIT = 64;
 
 export function createPartitionWatch(): (facts: ClusterFacts) => readonly Symptom[] {
@@ -22,7 +22,8 @@ export function createPartitionWatch(): (facts: ClusterFacts) => readonly Sympto
     const hasMore = now.some((id) => !before.includes(id));
     const hasAll = found !== undefined && before.every((id) => now.includes(id));
     if (held !== undefined && held.seenAt - held.since >= HOLD_MS) {
-      // A partition outlasts the leader, and its members come back one after the other.
+      // Keep an established partition while any of its members is apart, even if the leader is
+      // lost.
       const isLed = members.some(isLeader);
       const apart = members.filter(
         (member) => before.includes(member.id) && isStillApart(member, before, isLed),
@@ -39,7 +40,10 @@ export function createPartitionWatch(): (facts: ClusterFacts) => readonly Sympto
   };
 }
 
-/** The next step is to try the first member of a side. */
+/**
+ * Sorts silent members last in each side, since the next step suggests trying a side's first
+ * member.
+ */
 function withSilentLast(symptom: Symptom, members: readonly MemberFacts[]): Symptom {
   const rank = (id: string): number =>
     Number(members.some((each) => each.id === id && !answers(each)));
@@ -61,7 +65,7 @@ function partitionOf(members: readonly MemberFacts[]): Symptom | undefined {
   const leader = running.find((each) => isLeader(each) && each.condition !== "isolated");
   const lost = running.flatMap(({ id: from, lost: ids = [] }) => ids.map((to) => ({ from, to })));
   const byLinks = members.some(isLeader) ? undefined : sidesOf(idsOf(running), lost);
-  // Without a leader, those who answer may be all that is left.
+  // If nobody leads and some members are silent, those may be down rather than on another side.
   const found = byLinks ?? (leader || members.every(answers) ? reportedSides(running) : undefined);
   if (found === undefined) return undefined;
   const sides = found.map((side) => idsOf(running).filter((id) => side.includes(id)));
@@ -81,7 +85,10 @@ function partitionOf(members: readonly MemberFacts[]): Symptom | undefined {
   };
 }
 
-/** Those that are isolated, and the rest; unless messages are known to pass between them. */
+/**
+ * Splits the members into the isolated ones and those with a leader. Undefined if messages are
+ * known to pass between the two sides.
+ */
 function reportedSides(running: readonly MemberFacts[]): Sides | undefined {
   const apart = idsOf(running.filter(({ condition }) => condition === "isolated"));
   const rest = running.filter(({ id }) => !apart.includes(id));

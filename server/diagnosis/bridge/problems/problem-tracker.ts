@@ -12,12 +12,14 @@ import { createChurnWatch } from "./churn-watch.ts";
 export interface ProblemTracker {
   /** The problems that are new, have changed or have ended since the last call. */
   readonly changesIn: (facts: ClusterFacts, isLast?: boolean) => readonly Problem[];
-  /** Those that last, and those whose end a viewer may have missed while it reconnected. */
+  /**
+   * The ongoing problems, and recently ended ones, whose end a reconnecting viewer may have missed.
+   */
   readonly current: () => readonly Problem[];
 }
 
 interface Tracked {
-  /** When `symptom` was last seen as it is. */
+  /** When `symptom` was last updated. */
   symptomAt?: number;
   symptom: Symptom;
   readonly from: number;
@@ -28,15 +30,17 @@ interface Tracked {
 
 /** A problem whose numbers or evidence change is sent this often. */
 const RESEND_MS = 5_000;
-/** A problem that returns so soon after its end is the same one. */
+/** A problem that returns within this time of its end is reopened, rather than reported as new. */
 const REOPEN_MS = 5_000;
-/** Members that are slow to answer leave gaps in what the polls show. */
+/** A symptom may vanish for this long without ending its problem, since slow members miss polls. */
 const GAP_MS = 2_000;
-/** At the last poll a probable symptom must still be more than one slow response. */
+/**
+ * How long a probable symptom must have lasted at the final poll, to rule out one slow response.
+ */
 const LAST_HOLD_MS = 500;
 const ENDED_LIMIT = 20;
 const ENDED_KEPT_MS = 60_000;
-/** Members come and go, and hostile servers may invent them. */
+/** The most members that are remembered, since a hostile server could invent any number. */
 const NAMES_LIMIT = 5_000;
 
 /** `startedAt`: when the watching began, Unix time in milliseconds. */
@@ -44,7 +48,7 @@ export function createProblemTracker(startedAt: number, isShortLook = false): Pr
   const tracked = new Map<string, Tracked>();
   const watches = [createLagWatch(), createChurnWatch()];
   const partitionsIn = createPartitionWatch();
-  /** Also those that have left: their problems still have to end. */
+  /** All members seen so far, including those that have left, whose problems still need names. */
   const known = new Map<string, MemberFacts>();
   const answered = new Set<string>();
   const lastAnswers = new Map<string, number>();
@@ -96,7 +100,8 @@ export function createProblemTracker(startedAt: number, isShortLook = false): Pr
       }
       for (const [key, symptom] of present) {
         const each = tracked.get(key) ?? { symptom, from: symptom.from ?? at, seenAt: at };
-        // The symptom replaces the problem for all of its time, so what was known stays known.
+        // A new symptom rewrites the whole problem, so accept it only if it is no milder or less
+        // certain.
         if (rankOf(symptom) <= rankOf(each.symptom) && !isRecovering(each, symptom, at))
           Object.assign(each, { symptom, symptomAt: at });
         each.seenAt = at;
@@ -115,13 +120,17 @@ export function createProblemTracker(startedAt: number, isShortLook = false): Pr
   };
 }
 
-/** `isLast`: no poll follows, so there is no waiting to see whether a symptom passes. */
+/**
+ * Whether to send a problem now. At the final poll (`isLast`), there is no time to wait and see
+ * whether a symptom passes.
+ */
 function isDue(
   { symptom, from, seenAt, until, sent }: Tracked,
   at: number,
   isLast: boolean,
 ): boolean {
-  // Only time tells a second leader from one that was just deposed, or a stuck one from a busy one.
+  // These two kinds always wait: a leader that was just deposed, or a busy one, looks the same at
+  // first.
   const canWait = !isLast || symptom.kind === "split-brain" || symptom.kind === "no-commit";
   const mostMs = canWait ? Infinity : symptom.confidence === "proven" ? 0 : LAST_HOLD_MS;
   if (sent === undefined) return seenAt - from >= Math.min(mostMs, symptom.holdMs ?? 0);
@@ -131,7 +140,9 @@ function isDue(
   );
 }
 
-/** Members that are back get the time for an election, before it is said that none succeeds. */
+/**
+ * Whether members have just come back, and need time for an election before we say that it fails.
+ */
 function isRecovering(
   { symptom, symptomAt = -Infinity }: Tracked,
   next: Symptom,
@@ -141,7 +152,9 @@ function isRecovering(
   return next.kind === "no-majority" && areBack && at - symptomAt < (next.holdMs ?? 0);
 }
 
-/** A problem ends on evidence, and silence is none. */
+/**
+ * Whether a problem may continue although its symptom is gone. Silent members don't prove an end.
+ */
 function mayLast({ symptom, seenAt }: Tracked, facts: ClusterFacts): boolean {
   if (symptom.topic === "all") return false;
   if (noMemberAnswers(facts)) return true;
@@ -191,7 +204,7 @@ function setupOf(facts: ClusterFacts, known: ReadonlyMap<string, MemberFacts>): 
     isLearner: (id) => known.get(id)?.learner === true,
     lacksLog: () => false,
     settingsOf: (id) => known.get(id)?.settings ?? {},
-    // The viewers may be in any time zone.
+    // Use UTC, because the viewers may be in any time zone.
     time: (at) => `${new Date(at).toISOString().slice(11, 19)} UTC`,
   };
 }

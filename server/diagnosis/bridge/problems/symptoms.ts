@@ -6,10 +6,10 @@ import { type ClusterFacts, type MemberFacts, type Symptom, isLeader } from "../
 export const HOLD_MS = 3_000;
 /** A member that was added needs this long to start. */
 const JOIN_MS = 5_000;
-/** Longer than an election takes. NATS's timeouts end after 9 s. */
+/** A time by which any normal election is over. NATS's timeouts take up to 9 s. */
 const electionMs = ({ program }: ClusterFacts): number => (program === "nats" ? 12_000 : 5_000);
 
-/** `answered`: the ids of all that have ever answered us. */
+/** All symptoms in one poll. `answered` has the ids of the members that have ever answered us. */
 export function symptomsOf(
   facts: ClusterFacts,
   answered: ReadonlySet<string>,
@@ -62,7 +62,10 @@ export function memberEvidence(member: MemberFacts): Evidence[] {
   return text === undefined ? [] : [{ text, note: settings?.clientUrl ?? (name || id) }];
 }
 
-/** We may be the ones who are cut off, so `standingOf` draws no conclusion from it. */
+/**
+ * The symptom when no member answers. We may be cut off ourselves, so `standingOf` draws no
+ * conclusion from it.
+ */
 function noAnswer(members: readonly MemberFacts[]): Symptom {
   return {
     kind: "unreachable",
@@ -93,21 +96,22 @@ function troubleOf(
   if (condition === "down")
     return { ...lost, detail: fault ?? "down", links: witnesses.flatMap(linkFrom) };
   if (condition === "isolated") {
-    // Those who answer may be all that is left.
+    // Without a leader, a member that answers may not be cut off: the silent ones may all be down.
     if (leader === undefined && answers(member) && !members.every(answers)) return undefined;
-    // One that has just started seems cut off too, which says nothing about the time before.
+    // A restarted member briefly seems cut off. A separate key keeps that from rewriting its
+    // downtime.
     const own = answers(member) && { key: `cut off ${id}` };
     return { ...lost, ...own, detail: "cut off", links: leader ? linkFrom(leader) : [] };
   }
   if (condition === "running" || isLeader(member)) return undefined;
   if (member.isLostToLeader && leader)
     return { ...lost, detail: "no reports", others: [leader.id], links: linkFrom(leader) };
-  // We may never have had a route to it, or its address.
+  // A member that has never answered may be fine: we may just lack its address or a route to it.
   if (!hasAnswered && (leader !== undefined || fault === undefined)) return undefined;
   return { ...lost, detail: "unanswered", effect: "risk", confidence: "probable" };
 }
 
-/** A leader that was deposed steps down within an election timeout or two. */
+/** Reports two leaders. It allows an election's time for a deposed leader to step down first. */
 function splitBrain(facts: ClusterFacts): readonly Symptom[] {
   const leaders = facts.members.filter((member) => answers(member) && isLeader(member));
   if (leaders.length < 2) return [];
@@ -133,7 +137,7 @@ function noMajority(facts: ClusterFacts): readonly Symptom[] {
   if (!isProven && (leaderless.length === 0 || facts.members.some(isLeader))) return [];
   const left = voters.filter(answers);
   const unled = voters.filter((member) => isLost(member) || leaderless.includes(member));
-  // Whether they can't reach each other or refuse to lead is not known.
+  // Enough voters are running, but we can't tell why they elect nobody.
   const isEnough = !isProven && 2 * left.length > voters.length;
   const detail = `no election succeeds, with ${left.length} of ${voters.length} voters running`;
   return [
@@ -141,7 +145,7 @@ function noMajority(facts: ClusterFacts): readonly Symptom[] {
       kind: "no-majority",
       members: [],
       others: left.map(({ id }) => id),
-      // Those that we can't ask may have a leader.
+      // It is only a risk if the other voters, which we may be unable to ask, could have a leader.
       effect: 2 * unled.length >= voters.length ? undefined : "risk",
       detail: isEnough ? detail : undefined,
       confidence: isProven ? "proven" : "probable",

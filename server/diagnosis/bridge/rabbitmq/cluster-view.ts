@@ -1,5 +1,7 @@
-// Compares what several nodes report. In a partition each node has its own view, and a leader
-// that is cut off goes on leading in its own.
+/**
+ * Compares what several nodes report. In a partition each node has its own view, and a leader that
+ * is cut off still sees itself as the leader.
+ */
 import type { QueueView } from "./queue-client.ts";
 
 export interface ClusterView {
@@ -7,16 +9,18 @@ export interface ClusterView {
   readonly view: QueueView;
   /** The node with that view reaches a majority. If not, it may be cut off itself. */
   readonly hasMajority: boolean;
-  /** Another node names another leader, and has done so for longer than records need to spread. */
+  /**
+   * Two nodes have named different leaders for longer than a new leader's record takes to spread.
+   */
   readonly isDisputed: boolean;
-  /** Members that run and can't reach others that run. */
+  /** The members that are running, but are cut off from other running members. */
   readonly isolated: ReadonlySet<string>;
 }
 
 /** A new leader's record is on every node after this time. */
 const SPREAD_MS = 500;
 
-/** `answeredSince`: true if that member has answered itself since then. */
+/** Merges the nodes' views. `answeredSince` tells whether a member has answered us since a time. */
 export function compareViews(
   views: readonly [QueueView, ...QueueView[]],
   answeredSince: (node: string, since: number) => boolean,
@@ -52,7 +56,7 @@ function runningLost(
   return [...lostSince].flatMap(([node, since]) => (runsSince(node, since) ? [node] : []));
 }
 
-/** Each of these nodes reaches only a minority, while members outside of it run. */
+/** The members on each minority side that has lost contact with members that are still running. */
 function cutOff(
   views: readonly QueueView[],
   runsSince: (node: string, since: number) => boolean,

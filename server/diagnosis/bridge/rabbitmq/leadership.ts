@@ -8,7 +8,7 @@ export function createQueueLeadership(first: string | undefined, clock: ProcessC
   let term = firstLeaderTerm(first, clock.now());
   let isOld = false;
   return {
-    /** Takes the leader that RabbitMQ names, and the members' newest figures. */
+    /** Updates the state from the leader that RabbitMQ names and the members' newest metrics. */
     update(leader: string | undefined, figures: ReadonlyMap<string, ReadFigures>) {
       const terms = [...figures.values()].map(({ term }) => term);
       term = nextLeaderTerm(term, leader, clock.now(), terms);
@@ -19,10 +19,10 @@ export function createQueueLeadership(first: string | undefined, clock: ProcessC
       lastLeader.setLeader(term.leader, own.term);
       isOld = lastLeader.hasOtherLeader(term.leader, own.term);
     },
-    /** The queue was not found. */
+    /** Forgets the last leader. Call it when the queue is not found. */
     reset: lastLeader.forget,
     leaderTerm: () => term,
-    /** RabbitMQ names a leader in whose term another one has led. */
+    /** Whether RabbitMQ's record is outdated: another member has led in the named leader's term. */
     isOld: () => isOld,
   };
 }
@@ -31,13 +31,19 @@ export function createQueueLeadership(first: string | undefined, clock: ProcessC
 
 export interface QueueLeadership {
   readonly leader: string;
-  /** When it was first named as the leader, by the clock. */
+  /** When RabbitMQ first named this leader, on the process clock. */
   readonly since: number;
-  /** The highest term known by then; the leader's own is higher. Infinity if none was known. */
+  /**
+   * The highest term known before this leader, whose own term must be higher. Infinity for the
+   * first leader that we see.
+   */
   readonly above: number;
 }
 
-/** The first leader may have just been elected, so only time shows that its term is current. */
+/**
+ * The leadership at the first poll. The leader may have just been elected, so its reported term is
+ * trusted only after `TICK_MS`.
+ */
 export function firstLeaderTerm(
   leader: string | undefined,
   now: number,
@@ -55,10 +61,10 @@ export function nextLeaderTerm(
   return leader === undefined ? undefined : { leader, since: now, above: Math.max(-1, ...terms) };
 }
 
-/** RabbitMQ's default interval of five seconds, and one second for requests. */
+/** How long new metrics may take: RabbitMQ's default interval of 5 s, plus 1 s for requests. */
 const TICK_MS = 6_000;
 
-/** The figures are from the term in which it leads. */
+/** Whether the leader's figures are recent enough to be from the term in which it leads. */
 export function isOfLeaderTerm(
   { above, since }: QueueLeadership,
   figures: MemberFigures & { readonly askedAt: number },
@@ -77,13 +83,15 @@ export function createLastKnownLeader() {
   const hasOtherLeader = (leader: string, term: number): boolean =>
     last !== undefined && last.term === term && last.leader !== leader;
   return {
-    /** RabbitMQ names this leader, and the member itself reports this term. */
+    /** Records the leader that RabbitMQ names, with the term that this member reports itself. */
     setLeader(leader: string, term: number) {
       if (!hasOtherLeader(leader, term)) last = { leader, term };
     },
-    /** Another member has led in that term. */
+    /** Whether a different member has led in the given term. */
     hasOtherLeader,
-    /** Takes the members' own figures. A log that got shorter belongs to a new queue. */
+    /**
+     * Forgets the leader if a member's commit index has fallen, which means that the queue is new.
+     */
     checkIndexes(figures: ReadonlyMap<string, MemberFigures>) {
       const now = new Map<string, number>();
       for (const [node, { commitIndex }] of figures) {
@@ -93,7 +101,7 @@ export function createLastKnownLeader() {
       }
       commits = now;
     },
-    /** The queue was not found, so the next one may be another with the same name. */
+    /** Forgets the leader when the queue is not found, since a new queue may take its name. */
     forget: () => {
       last = undefined;
     },

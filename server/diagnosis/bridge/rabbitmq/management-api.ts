@@ -30,7 +30,7 @@ export interface ManagementApi {
   readonly url: string;
   /** Versions and addresses. This request costs the server more than `queue`. */
   readonly overview: () => Promise<Result<Overview, RequestFailure>>;
-  /** Whether its statistics are off, so that it lists no addresses. Only asked if it lists none. */
+  /** Whether the node's statistics are off, which would explain why it lists no addresses. */
   readonly hasStatisticsOff: () => Promise<boolean>;
   /** Whether the cluster was partitioned. */
   readonly partitions: () => Promise<Result<boolean, RequestFailure>>;
@@ -47,7 +47,7 @@ export interface QueueFailure extends RequestFailure {
 /** After a refused password or an unknown queue, requests pause this long. */
 const REST_MS = 2_000;
 
-/** Only URLs that the user wrote get the password. */
+/** Every request carries the password, so `url` must be one that the user gave. */
 export function createManagementApi(
   url: string,
   { name, tls, user }: ManagementApiOptions,
@@ -114,7 +114,7 @@ function basic({ name, password }: User): string {
 
 const API_ERROR = objectWith({ reason: TEXT });
 
-/** `hasUser`: the request had a user and a password. */
+/** Describes an error status. `hasUser` says whether the request carried a user and a password. */
 function refusal(status: number, body: string, hasUser: boolean): RequestFailure {
   const reason = displayText(validate(API_ERROR, parseJson(body))?.reason ?? "", MAX_TEXT_LENGTH);
   if (status === 401 && !hasUser) return NEEDS_USER;

@@ -1,6 +1,8 @@
-// Reads the responses of RabbitMQ's management API. Checked against recorded responses of 3.10. A
-// queue's `leader`, `members` and `online` are always current, unlike the statistics, which are
-// collected every five seconds.
+/**
+ * Reads the responses of RabbitMQ's management API. Checked against recorded responses of 3.10. A
+ * queue's `leader`, `members` and `online` are always current, unlike the statistics, which are
+ * collected every five seconds.
+ */
 import * as v from "valibot";
 import { type Result, displayText, fail, ok, parseJson } from "../../../../src/core/base/index.ts";
 import type { RequestFailure } from "../client/failure.ts";
@@ -19,13 +21,13 @@ export interface QueueResponse {
   /** Sorted by name, without repetitions. */
   readonly members: readonly string[];
   /**
-   * The node that leads by the queue's record and is online; absent without one. From 3.13 on the
-   * record names a dead leader until another is elected.
+   * The leader in the queue's record, but only if it is online. From 3.13 on, the record names a
+   * dead leader until another is elected.
    */
   readonly leader?: string;
   /**
-   * Members that run, as far as the answering node can reach them. From 3.13 on, it lists every
-   * member whose node runs.
+   * The running members that the answering node can reach. From 3.13 on, a member is listed
+   * whenever its node is running.
    */
   readonly online: ReadonlySet<string>;
 }
@@ -39,20 +41,20 @@ export interface Overview {
 export type NodeAddresses = ReadonlyMap<string, NodeAddress>;
 
 export interface NodeAddress {
-  /** For clients: `amqp://host:5672`. */
+  /** The address for clients, such as `amqp://host:5672`. */
   readonly clients?: string;
-  /** For the node's own metrics: `http://host:15692`. */
+  /** The address of the node's metrics, such as `http://host:15692`. */
   readonly metrics?: string;
 }
 
 /** The response can't be read, perhaps because another kind of server sent it. */
 export const NOT_RABBITMQ: RequestFailure = { text: "it does not respond like RabbitMQ" };
 
-/** More members than a queue can have; a longer list is refused. */
+/** A longer member list is refused. No real queue has this many members. */
 const MEMBERS_LIMIT = 1_000;
-/** The listeners of a cluster of that size, for all protocols. */
+/** The most listeners that are read: enough for all protocols of `MEMBERS_LIMIT` nodes. */
 const LISTENERS_LIMIT = 20_000;
-/** The longest name in Erlang. */
+/** The longest node name that Erlang allows. */
 const NAME_LIMIT = 255;
 
 const NODE_NAME = v.pipe(v.string(), v.nonEmpty(), v.maxLength(NAME_LIMIT));
@@ -129,7 +131,7 @@ const SCHEMES: ReadonlyMap<string, readonly [use: keyof NodeAddress, scheme: str
   ["https/prometheus", ["metrics", "https"]],
 ]);
 
-/** A node that listens on all addresses is reached at the host in its name. */
+/** A listener's URL. If the node listens on all addresses, the host in its name is used. */
 function addressOf(listener: Listener): NodeAddress {
   const { node, protocol, port, ip_address: listed, socket_opts: options } = listener;
   const [use, scheme] = SCHEMES.get(protocol) ?? [];

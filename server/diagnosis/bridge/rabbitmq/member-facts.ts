@@ -19,14 +19,16 @@ export interface MemberSources {
   /** The cluster was partitioned, so each node may name another leader. */
   readonly isPartitioned: boolean;
   readonly address: NodeAddress | undefined;
-  /** Without statistics no addresses are known, and so no figures. */
+  /**
+   * RabbitMQ's statistics are off, so the nodes' addresses are unknown and no metrics can be read.
+   */
   readonly hasStatisticsOff: boolean;
   readonly now: number;
 }
 
 /** Nearly every request is answered within this time. */
 const ANSWERED_MS = 250;
-/** Older figures say nothing about the current term. */
+/** Figures older than this say nothing about the current term. */
 const FIGURES_VALID_MS = 10_000;
 
 export function rabbitMemberFacts(known: MemberSources): MemberFacts {
@@ -42,7 +44,7 @@ export function rabbitMemberFacts(known: MemberSources): MemberFacts {
 
 type Presence = Pick<MemberFacts, "silent" | "condition" | "remark">;
 
-/** The newest evidence counts, whether the cluster's or the member's own. */
+/** Whether the member is up, by the newest evidence from either the cluster or its own metrics. */
 function presenceOf({ node, cluster, queueFailure, metrics }: MemberSources): Presence {
   const { view, hasMajority, isolated } = cluster;
   const failed = metrics.failure();
@@ -61,15 +63,15 @@ function presenceOf({ node, cluster, queueFailure, metrics }: MemberSources): Pr
     const isDown = hasMajority || failed?.why.kind === "refused";
     return isDown ? { silent, condition: "down" } : { silent };
   }
-  // The member's figures may be switched off while it runs, and the cluster still reaches it. A
-  // status from just after the failure may have been sent before the member went silent.
+  // Failing metrics count only until a newer status lists the member as online, since they may just
+  // be switched off. A status from right after the failure may still predate it.
   const isNewer = failed !== undefined && view.askedAt <= failed.since + ANSWERED_MS;
   return isNewer ? { silent: failed.why.text } : {};
 }
 
 const CUT_OFF = "it is running, but cut off from the others";
 
-/** Without a leader the members may be candidates or followers. */
+/** The member's role according to the cluster, or a remark that says why it is unknown. */
 function roleOf(known: MemberSources): Pick<MemberFacts, "role" | "remark" | "leaderless"> {
   const { node, queueFailure, isOld, isPartitioned, cluster } = known;
   const { view, hasMajority, isDisputed } = cluster;
@@ -103,6 +105,6 @@ function ownFigures(
   // A silent member keeps its last figures.
   const isOld = !isSilent && now - answeredAt > FIGURES_VALID_MS;
   const isOfAnother = leaderTerm?.leader === node && !isOfLeaderTerm(leaderTerm, figures);
-  // Indexes never fall, so old ones still hold.
+  // Drop an outdated term but keep the indexes, which never fall.
   return isOld || isOfAnother ? indexes : { ...indexes, term };
 }

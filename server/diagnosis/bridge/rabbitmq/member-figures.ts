@@ -1,4 +1,7 @@
-// Reads a member's figures from the plugin rabbitmq_prometheus; before 4.2 they are 5 s old.
+/**
+ * Parses a queue member's figures (its term and indexes) from the plugin rabbitmq_prometheus.
+ * Before RabbitMQ 4.2 they are up to 5 s old.
+ */
 import { definedFields } from "../client/json.ts";
 
 /** One queue member's own figures. */
@@ -6,7 +9,7 @@ export interface MemberFigures {
   readonly term: number;
   readonly commitIndex?: number;
   readonly lastApplied?: number;
-  /** The last log entry on its disk. */
+  /** The index of the last entry on the member's disk. */
   readonly lastLogIndex?: number;
 }
 
@@ -17,7 +20,7 @@ export interface RabbitMetrics {
   readonly own?: MemberFigures;
 }
 
-/** Their names from 4.2 on, and before. */
+/** Each figure's metric name: first from RabbitMQ 4.2 on, then in earlier versions. */
 const FIGURES = {
   term: ["raft_term", "raft_term_total"],
   commitIndex: ["raft_commit_index", "raft_log_commit_index"],
@@ -44,19 +47,19 @@ export function readRabbitMetrics(text: string, vhost: string, queue: string): R
   };
 }
 
-/** Their order changed with 4.2. */
+/** The queue's labels in both orders, since the order changed with 4.2. */
 function labelsOf(vhost: string, queue: string): readonly string[] {
   const of = `vhost="${vhost}"`;
   const name = `queue="${queue}"`;
   return [`{${of},${name}} `, `{${name},${of}} `];
 }
 
-/** The format wants names escaped; 3.10 writes them as they are. */
+/** Escapes a label's value as Prometheus requires. RabbitMQ 3.10 writes values unescaped. */
 function escaped(name: string): string {
   return name.replaceAll("\\", "\\\\").replaceAll('"', '\\"').replaceAll("\n", "\\n");
 }
 
-/** Ignores a figure that appears twice: a queue's name with a line break may forge a line. */
+/** Reads a metric, unless it appears twice: a queue name with a line break could forge a line. */
 function onlyOne(text: string, name: string, labels: readonly string[]): number | undefined {
   const starts = new Set(
     labels.flatMap((each) => PREFIXES.map((prefix) => `\n${prefix}${name}${each}`)),

@@ -8,12 +8,12 @@ import type { QueueName } from "./management-api.ts";
 import { type MemberFigures, type RabbitMetrics, readRabbitMetrics } from "./member-figures.ts";
 
 export interface ReadFigures extends MemberFigures {
-  /** When the request was sent and answered, by the clock. */
+  /** When the request was sent and answered, on the process clock. */
   readonly askedAt: number;
   readonly answeredAt: number;
 }
 
-/** When the first and the last of a run of requests were sent, by the clock. */
+/** When the first and the last of a series of requests were sent, on the process clock. */
 export interface RequestRun {
   readonly since: number;
   readonly lastAt: number;
@@ -24,28 +24,28 @@ export interface NodeMetricsClient {
   readonly poll: (url: string | undefined) => Promise<void> | undefined;
   /** The last known figures. */
   readonly figures: () => ReadFigures | undefined;
-  /** The newest requests, if the node answered them without figures for the queue. */
+  /** The latest series of requests that the node answered without figures for the queue, if any. */
   readonly withoutQueue: () => RequestRun | undefined;
-  /** Why it does not answer, and since when; undefined while it does, and if it never did. */
+  /** Why and since when the node doesn't answer. Undefined if it answers, or never has. */
   readonly failure: () => { readonly why: RequestFailure; readonly since: number } | undefined;
-  /** When it last answered, by the clock; undefined while it is silent. */
+  /** When the node last answered, on the process clock; undefined while it is silent. */
   readonly answeredAt: () => number | undefined;
   readonly close: () => void;
 }
 
 export interface NodeMetricsOptions {
-  /** The node that must answer there. */
+  /** The name of the node that is expected at the metrics address. */
   readonly node: string;
   readonly name: QueueName;
   readonly tls: TlsKeys;
   readonly clock: ProcessClock;
 }
 
-/** The figures change every five seconds, but a failure should be seen sooner. */
+/** The polling interval. The figures change only every 5 s, but a failure should be seen sooner. */
 const EVERY_MS = 1_000;
-/** For an address at which this member has not answered. */
+/** The polling interval for an address at which this member has not answered yet. */
 const UNPROVEN_EVERY_MS = 5_000;
-/** The response grows by 600 bytes with each queue of the node. */
+/** The traffic budget for one node, whose response grows by 600 bytes with each queue. */
 const BYTES_PER_SECOND = 40_000;
 
 export function createNodeMetricsClient(options: NodeMetricsOptions): NodeMetricsClient {
@@ -94,7 +94,7 @@ export function createNodeMetricsClient(options: NodeMetricsOptions): NodeMetric
       return ok(undefined);
     }
     withoutQueue = undefined;
-    // Another node answers there, which says nothing about this one.
+    // If a different node answers at this address, that is no failure of this member.
     if (read.ok) isProven = false;
     silentSince ??= askedAt;
     return fail(read.ok ? { text: "another node answers at its address" } : read.error);

@@ -92,7 +92,7 @@ const STATISTICS_OFF =
   "management_agent.disable_metrics_collector = false in rabbitmq.conf on every node (the " +
   "official image sets it to true in /etc/rabbitmq/conf.d), and restart them.";
 
-/** The management API, which may lie below a path (`management.path_prefix`). */
+/** The management API, whose URL may have a base path (`management.path_prefix`). */
 const RABBITMQ_ENDPOINT: EndpointKind = {
   server: "a RabbitMQ management API",
   port: "15672",

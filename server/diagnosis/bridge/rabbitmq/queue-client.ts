@@ -7,28 +7,34 @@ import type { ManagementApi, QueueFailure } from "./management-api.ts";
 import type { QueueResponse } from "./management-responses.ts";
 
 export interface QueueStatus extends QueueResponse {
-  /** When the request was sent and answered, by the clock. */
+  /** When the request was sent and answered, on the process clock. */
   readonly askedAt: number;
   readonly answeredAt: number;
 }
 
 /** One node's view of the queue, which differs from others' in a partition. */
 export interface QueueView extends QueueStatus {
-  /** When it first named this leader, or none, by the clock; -Infinity since its first answer. */
+  /** When the node first named this leader, or none. -Infinity if that has never changed. */
   readonly leaderSince: number;
-  /** Members that it can't reach, with the time of its first answer without them. */
+  /** The members that the node can't reach, each with the time at which it first said so. */
   readonly lostSince: ReadonlyMap<string, number>;
 }
 
-/** A frozen node delays responses by 2 to 4 s; the last status holds, unless every API failed. */
+/**
+ * How long the last status stays valid, unless every API has failed. A frozen node delays responses
+ * by 2 to 4 s.
+ */
 const HOLDS_MS = 10_000;
 
-/** For APIs whose view is only compared. */
+/** The polling interval for the other APIs, whose views are only compared with the main one. */
 const COMPARE_EVERY_MS = 1_000;
 
 const OTHER_CLUSTER: QueueFailure = { text: "it belongs to another cluster", restMs: 5_000 };
 
-/** Members change one by one, so two responses about one queue always share some. */
+/**
+ * Whether two responses are about different queues. Members change one at a time, so two responses
+ * about the same queue always share some.
+ */
 export function isOtherQueue({ members }: QueueResponse, known: QueueResponse): boolean {
   return !members.some((node) => known.members.includes(node));
 }
@@ -44,7 +50,7 @@ function viewAfter(before: QueueView | undefined, now: QueueStatus): QueueView {
   };
 }
 
-/** `first` is the first API's response. */
+/** `first` is the status that the first of `apis` has already returned. */
 export function createQueueClient(
   apis: readonly [ManagementApi, ...ManagementApi[]],
   first: QueueStatus,
@@ -75,7 +81,7 @@ export function createQueueClient(
       return fail(why);
     };
     if (!answer.ok) return fails(answer.error);
-    // This API did not answer before, so it may belong to another cluster.
+    // Any API but the one that gave the current status may belong to another cluster.
     if (source.api !== last && isOtherQueue(answer.value, status)) return fails(OTHER_CLUSTER);
     source.hasFailed = false;
     source.view = viewAfter(source.view, { ...answer.value, askedAt, answeredAt });
@@ -108,7 +114,10 @@ export function createQueueClient(
     },
     /** The newest status. */
     status: () => status,
-    /** The last view of every API that answers, in the order of the URLs; else the newest one. */
+    /**
+     * The last view from each API that answers, in the order of the URLs. If none does, the last
+     * status.
+     */
     views: () => viewsOf(sources, status, clock.now()),
     /** Why the status is unknown; undefined while it is known. */
     failure: () => {

@@ -1,4 +1,4 @@
-/** Finds in the members' own figures the evidence of health that the management API lacks. */
+/** Checks the queue's health from its members' own figures, which the management API lacks. */
 import { displayText, listOf } from "../../../../src/core/base/index.ts";
 import { REPLICATION_TIMEOUT_MS } from "../../../../src/core/stream/observer/index.ts";
 import type { Symptom } from "../cluster-facts.ts";
@@ -8,18 +8,20 @@ import type { QueueView } from "./queue-client.ts";
 type Metrics = Pick<NodeMetricsClient, "figures" | "withoutQueue" | "answeredAt">;
 type MetricsByNode = ReadonlyMap<string, Metrics>;
 
-/** Before 4.2, a member writes its figures down this often. */
+/** Before RabbitMQ 4.2, a member updates its figures this often. */
 const FIGURES_EVERY_MS = 5_000;
 const NAMES_SHOWN = 3;
 
-/** Up to 3.12, `online` comes from asking for the queue's process. Later it only lists nodes. */
+/**
+ * Whether `online` shows only that nodes are running. Up to 3.12 it checks the queue's processes.
+ */
 export function listsOnlyNodes(version: string): boolean {
   return !/^3\.(?:\d|1[0-2])\./.test(version);
 }
 
 /**
- * The view without the members whose nodes keep serving metrics, but none for the queue: a member
- * takes its figures with it when it ends. That says nothing until some node has had figures.
+ * Marks members as offline if their nodes keep serving metrics, but none for the queue. That is how
+ * a stopped member looks. It applies only once some node has served figures for the queue.
  */
 export function withoutStoppedMembers(view: QueueView, metrics: MetricsByNode): QueueView {
   if ([...metrics.values()].every((each) => each.figures() === undefined)) return view;
@@ -42,7 +44,7 @@ export function currentFigures(metrics: Metrics | undefined): ReadFigures | unde
   return metrics.figures();
 }
 
-/** A clause on the members of which it is only known that their nodes run, if there are any. */
+/** A clause that names the online nodes on which the queue isn't known to run, if there are any. */
 export function doubtAboutMembers(
   { online, members }: QueueView,
   metrics: MetricsByNode,
@@ -61,11 +63,13 @@ export function doubtAboutMembers(
 /** Entries that wait in the leader's log while its commit index stays the same. */
 interface Backlog {
   readonly commitIndex: number;
-  /** When the first figures that show it were requested, by the clock. */
+  /** When the backlog was first seen, on the process clock. */
   readonly since: number;
 }
 
-/** Takes the leader and its current figures. Gives a symptom while it commits nothing. */
+/**
+ * Returns a function that gives a symptom while the leader's figures show it committing nothing.
+ */
 export function createCommitWatch(): (
   leader?: string,
   figures?: ReadFigures,
@@ -89,7 +93,8 @@ export function createCommitWatch(): (
     }
     if (waiting <= 0) return [];
     backlog ??= { commitIndex, since: askedAt };
-    // A busy queue always has entries that wait, and its figures stand still between two updates.
+    // Allow for one update interval: a busy queue always has waiting entries, and looks stuck
+    // between two updates of its figures.
     const stuckMs = askedAt - backlog.since - FIGURES_EVERY_MS;
     if (hasCommitted && stuckMs <= 0) return [];
     const text = `lastLogIndex: ${lastLogIndex}, commitIndex: ${commitIndex}`;
@@ -101,7 +106,7 @@ export function createCommitWatch(): (
         amount: waiting,
         confidence: "proven",
         evidence: [{ text, note: leader }],
-        // Only newer figures make it a problem, however long they take to come.
+        // Time alone doesn't make this a problem: newer figures must confirm it.
         holdMs: stuckMs >= REPLICATION_TIMEOUT_MS ? 0 : Infinity,
       },
     ];

@@ -1,4 +1,4 @@
-// All members of one quorum queue, followed as they change.
+/** Polls the members of one quorum queue, and follows changes of its membership. */
 import type { ProcessClock } from "../../../shared/clock.ts";
 import { isLeader } from "../cluster-facts.ts";
 import type { PolledCluster } from "../polled-cluster.ts";
@@ -24,16 +24,16 @@ import {
 
 interface RabbitClusterOptions extends Omit<NodeMetricsOptions, "node"> {
   readonly apis: readonly [ManagementApi, ...ManagementApi[]];
-  /** The first API's response. */
+  /** The queue's status from the first of `apis`. */
   readonly first: QueueStatus;
   readonly overview: Overview;
   readonly hasStatisticsOff: boolean;
   readonly wallClock: () => number;
 }
 
-/** Addresses change when a node joins, or restarts with another configuration. */
+/** How often the addresses are listed. They change when a node joins or is reconfigured. */
 const ADDRESSES_EVERY_MS = 60_000;
-/** A node without an address is starting, or the user may not see the nodes. */
+/** The shorter interval while an online node has no address, probably because it is starting. */
 const UNLISTED_EVERY_MS = 5_000;
 
 export function createRabbitCluster(options: RabbitClusterOptions): PolledCluster {
@@ -66,7 +66,7 @@ export function createRabbitCluster(options: RabbitClusterOptions): PolledCluste
       if (!clients.has(node))
         clients.set(node, createNodeMetricsClient({ node, name, tls, clock }));
     }
-    // A new queue begins at term 1.
+    // If the queue is gone, forget its leader: a new queue of that name begins at term 1.
     if (queueClient.failure()?.kind === "no-queue") leadership.reset();
     leadership.update(leader, figuresOf(clients));
   };
@@ -112,7 +112,10 @@ export function createRabbitCluster(options: RabbitClusterOptions): PolledCluste
   };
 }
 
-/** The cluster lists a frozen node as online for a minute. A firewall would hide all nodes. */
+/**
+ * Notes a node whose metrics time out: it may be frozen, and still be listed as online for a
+ * minute. If all nodes time out, a firewall is more likely, so nothing is noted.
+ */
 function uncheckedIn(clients: ReadonlyMap<string, NodeMetricsClient>): { unchecked?: string } {
   const late = [...clients].filter(([, metrics]) => metrics.failure()?.why.kind === "timeout");
   if (late[0] === undefined || late.length === clients.size) return {};
@@ -137,7 +140,7 @@ function createAddressBook(first: Overview, queueClient: QueueClient, clock: Pro
   };
   return {
     of: (node: string) => addresses.get(node),
-    /** The version of the node that listed them. It changes with an upgrade. */
+    /** The RabbitMQ version of the node that listed the addresses. It changes with an upgrade. */
     version: () => version,
     isEmpty: () => addresses.size === 0,
     /** Lists the addresses again if it is time. Polls do not wait for it. */
@@ -150,7 +153,7 @@ function createAddressBook(first: Overview, queueClient: QueueClient, clock: Pro
   };
 }
 
-/** For a new member that has not been polled yet. */
+/** Stands in for the metrics of a new member that has not been polled yet. */
 const NOT_ASKED_YET = {
   figures: () => undefined,
   failure: () => undefined,
@@ -168,9 +171,10 @@ function figuresOf(
   return figures;
 }
 
-// Checks for a partition, after which nodes may name different leaders until they restart.
-
-/** A partition is reported until somebody repairs it. */
+/**
+ * How often to check for a partition, after which nodes may name different leaders until they
+ * restart. This can be rare, because RabbitMQ reports a partition until it is repaired.
+ */
 const PARTITIONS_EVERY_MS = 5_000;
 
 function createPartitionCheck(queueClient: QueueClient, clock: ProcessClock) {

@@ -3,16 +3,16 @@ import type { PlatformPath } from "node:path";
 
 export interface FileStatus {
   readonly kind: "file" | "folder" | "other";
-  /** Survives a rename. A later file may get the same one. */
+  /** Identifies the file, even after a rename. A later file may reuse the id. */
   readonly id: string;
   readonly size: number;
-  /** Survives a rename, and changes when the file is written. */
+  /** A value that changes when the file is written, but not when it is renamed. */
   readonly stamp: string;
 }
 
 interface FolderEntry {
   readonly name: string;
-  /** False for a link to a folder, which could lead in a circle. */
+  /** False for a link to a folder, since following links could loop. */
   readonly isFolder: boolean;
 }
 
@@ -22,11 +22,11 @@ export interface FileAccess {
   /** The polling interval. */
   readonly pollMs: number;
   list(folder: string): Promise<readonly FolderEntry[]>;
-  /** Follows links. */
+  /** The status of each path, after following links. */
   stat(paths: readonly string[]): Promise<readonly (FileStatus | FileError)[]>;
   /** Returns fewer bytes only at the end of the file. */
   read(path: string, offset: number, length: number): Promise<Buffer>;
-  /** Undefined if the path leads nowhere. */
+  /** Resolves links. Undefined if the path leads nowhere. */
   realPath(path: string): Promise<string | undefined>;
   /** Keeps a file open. The result works as its path even after the file is moved or deleted. */
   pin?(path: string): Promise<string | undefined>;
@@ -37,7 +37,7 @@ export interface FileAccess {
 export class FileError extends Error {
   readonly isMissing: boolean;
 
-  /** `cause`: in the operating system's words. */
+  /** `cause` is the operating system's error text. */
   constructor(cause: string) {
     super(cause.toLowerCase());
     this.isMissing = /^no such file/i.test(cause);

@@ -1,14 +1,14 @@
-// Reads a file's content at any offset, decompressed if the file is gzip.
+/** Reads a file's content at any offset, decompressed if the file is gzip. */
 import { pipeline } from "node:stream";
 import { constants, createGunzip } from "node:zlib";
 import { binaryRefusal, encodingOf, isArchive } from "../../../../src/core/inputs/index.ts";
 import { type FileAccess, FileError } from "./file-access.ts";
 
-/** Returns fewer bytes only at the end. */
+/** Reads `length` bytes at `offset`. Returns fewer only at the end of the file. */
 export type ReadAt = (offset: number, length: number) => Promise<Buffer>;
 
 interface FileContent {
-  /** The first `HEAD_BYTES`. */
+  /** The first `HEAD_BYTES` of the content. */
   readonly head: Buffer;
   readonly read: ReadAt;
 }
@@ -23,7 +23,7 @@ export async function contentOf(files: FileAccess, path: string): Promise<FileCo
   if (!head.subarray(0, GZIP_MARK.length).equals(GZIP_MARK)) return { head, read: raw };
   const read = decompressing(async (offset, length) => {
     const bytes = await raw(offset, length);
-    // Rotation may have given the name to another file.
+    // Check the head again, because rotation may have given the name to another file.
     if ((await raw(0, head.length)).equals(head)) return bytes;
     throw new FileError("No such file any more");
   });
@@ -37,7 +37,9 @@ export function isBinary(head: Buffer): boolean {
   return text.length > 0 && encodingOf(text) === "utf-8" && binaryRefusal(text) !== undefined;
 }
 
-/** Reading forwards costs one pass; each step back begins another. */
+/**
+ * Reads gzip data at any offset. Reading backwards is slow, since it decompresses from the start.
+ */
 function decompressing(raw: ReadAt): ReadAt {
   let pieces: AsyncIterator<Buffer> | undefined;
   let start = 0;
@@ -61,7 +63,7 @@ function decompressing(raw: ReadAt): ReadAt {
 }
 
 async function* gunzipped(raw: ReadAt): AsyncGenerator<Buffer> {
-  // A file that is still being compressed is no error.
+  // Accept truncated data, because the file may still be being compressed.
   const gunzip = createGunzip({ finishFlush: constants.Z_SYNC_FLUSH, chunkSize: BLOCK_BYTES });
   try {
     yield* pipeline(blocksOf(raw), gunzip, () => {});

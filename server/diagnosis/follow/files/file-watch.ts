@@ -4,13 +4,13 @@ import { type LogSink, pause } from "../follower.ts";
 import type { FileAccess } from "./file-access.ts";
 import { LogFinder } from "./log-finder.ts";
 import { type LogSurroundings, RotatingLog } from "./rotating-log.ts";
-import { FolderChanges } from "./folder-changes.ts";
+import type { FolderChanges } from "./folder-changes.ts";
 
 export interface FileWatchOptions {
   readonly files: FileAccess;
   readonly changes?: FolderChanges;
   readonly targets: readonly string[];
-  /** Absent for this machine. */
+  /** The remote host. Absent for this machine. */
   readonly host?: string;
   readonly sink: LogSink;
   readonly stop: AbortSignal;
@@ -18,7 +18,7 @@ export interface FileWatchOptions {
   readonly say: (sentence: string) => void;
 }
 
-/** On one machine. */
+/** The most logs that are followed on one machine. */
 export const LOGS_LIMIT = 500;
 const POLLS_PER_SEARCH = 10;
 /** A large folder is searched less often, so that searching takes about this share of the time. */
@@ -104,7 +104,10 @@ export class FileWatch {
     this.#nextSearch = began + Math.max(gap, POLLS_PER_SEARCH * this.#options.files.pollMs);
   }
 
-  /** Undefined if there are too many logs, or a link leads to the same file. */
+  /**
+   * Starts following a log. Undefined if there are too many, or its file is followed under another
+   * name.
+   */
   async #admit(path: string): Promise<RotatingLog | undefined> {
     const others = this.#active;
     if (others.length >= LOGS_LIMIT) {

@@ -1,11 +1,11 @@
-// Lets polling rest while the operating system reports no change in the logs' folders.
+/** Pauses polling while the operating system reports no change in the logs' folders. */
 import { type FSWatcher, watch } from "node:fs";
 
-/** Network and container mounts may report nothing. */
+/** The longest pause between polls, since network and container mounts may report no changes. */
 const REST_MS = 500;
 
 export class FolderChanges {
-  /** Undefined for what can't be watched. */
+  /** The watcher of each folder; undefined for a folder that can't be watched. */
   readonly #watchers = new Map<string, FSWatcher | undefined>();
   /** The operating system has reported a change since the last rest ended. */
   #isReported = false;
@@ -16,7 +16,10 @@ export class FolderChanges {
   #state: "woken" | "timed out" | "unreliable" = "woken";
   #wake = (): void => {};
 
-  /** `hasChanged`: the poll after the last rest found a change. */
+  /**
+   * Waits for a change in `folders`, for at most `REST_MS`. `hasChanged` says whether the last poll
+   * found a change.
+   */
   async rest(folders: ReadonlySet<string>, hasChanged: boolean): Promise<void> {
     if (hasChanged && this.#state === "timed out" && !this.#isReported) this.#state = "unreliable";
     if (this.#state === "unreliable") return this.close();

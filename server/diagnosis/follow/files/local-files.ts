@@ -5,7 +5,7 @@ import paths from "node:path";
 import { type FileAccess, FileError, type FileStatus } from "./file-access.ts";
 
 const POLL_MS = 50;
-/** Opening a named pipe must not wait for a writer. */
+/** Files are opened without blocking, so that a named pipe doesn't wait for a writer. */
 const READING = constants.O_RDONLY | constants.O_NONBLOCK;
 
 export function localFiles(): FileAccess {
@@ -40,7 +40,7 @@ export function localFiles(): FileAccess {
       const file = await open(path, READING).catch(() => undefined);
       if (file === undefined) return undefined;
       pinCount += 1;
-      // No path has this character.
+      // No real path contains a NUL, so a pin can't be mistaken for one.
       const pin = `\0${pinCount}`;
       pins.set(pin, file);
       return pin;
@@ -59,7 +59,7 @@ function statusOf(stats: BigIntStats): FileStatus {
   return { kind, id, size: Number(stats.size), stamp: `${id} ${stats.size} ${stats.mtimeNs}` };
 }
 
-/** Node says `EACCES: permission denied, open 'PATH'`. */
+/** Extracts the cause from an error of Node's, such as `EACCES: permission denied, open 'PATH'`. */
 function fileErrorOf(error: unknown): FileError {
   const message = error instanceof Error ? error.message : String(error);
   return new FileError(/^\w+: ([^,]+)/.exec(message)?.[1] ?? message);

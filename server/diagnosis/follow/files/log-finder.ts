@@ -9,10 +9,10 @@ import { hasLogEnding, logsAmong } from "./rotation-names.ts";
 /** The paths of each log's files, oldest first, by the path of the log. */
 type FoundLogs = Map<string, readonly string[]>;
 
-/** Files and folders in a followed folder, at any depth. */
+/** The most files and folders in a followed folder, at any depth. */
 export const ENTRIES_LIMIT = 5_000;
 const SKIPPED_LISTED = 3;
-/** A folder of data gets new files all the time. */
+/** The most notes about skipped files, since a data folder gets new files all the time. */
 const SKIP_NOTES = 5;
 
 export class LogFinder {
@@ -27,7 +27,7 @@ export class LogFinder {
   readonly #said = new Set<string>();
   #skipNotes = 0;
 
-  /** `prefix`: what stands before a path in a sentence, such as `host-1:`. */
+  /** `prefix` goes before each path in messages, such as `host-1:`. */
   constructor(files: FileAccess, prefix: string, say: (sentence: string) => void) {
     this.#files = files;
     this.#prefix = prefix;
@@ -115,7 +115,7 @@ export class LogFinder {
     return found;
   }
 
-  /** Remembers which of them are logs. Returns the files that are skipped for the first time. */
+  /** Checks which candidates are logs, and remembers them. Returns the newly skipped files. */
   async #examine(candidates: readonly [string, readonly string[]][]): Promise<readonly string[]> {
     const files = candidates.flatMap(([log, paths]) => paths.map((path) => ({ log, path })));
     const statuses = await this.#files.stat(files.map(({ path }) => path));
@@ -138,7 +138,9 @@ export class LogFinder {
   }
 }
 
-/** A log may begin with a banner, so its name counts too. */
+/**
+ * Whether a file is a log, by its first bytes or, since it may begin with a banner, by its name.
+ */
 function isLog(name: string, head: Buffer): boolean {
   return !isBinary(head) && (hasLogEnding(name) || looksLikeLog(decodeText(head)));
 }

@@ -1,5 +1,8 @@
-// What a log holds between two rotations, and how far that has been read. A segment is recognised
-// by its bytes, because rotation renames, copies and compresses files, and inodes are reused.
+/**
+ * A segment is the part of a log between two rotations, with how far it has been read. It is
+ * recognised by its bytes, because rotation renames, copies and compresses files, and inodes are
+ * reused.
+ */
 import { LineDecoder } from "../line-decoder.ts";
 import { BLOCK_BYTES, HEAD_BYTES, type ReadAt } from "./file-content.ts";
 
@@ -7,7 +10,7 @@ import { BLOCK_BYTES, HEAD_BYTES, type ReadAt } from "./file-content.ts";
 const OVERLAP_BYTES = 1_024;
 
 export class LogSegment {
-  /** The id of the file in which it was found. */
+  /** The id of the file in which the segment was found. */
   readonly fileId: string;
   readonly #add: (lines: string) => void;
   readonly #decoder = new LineDecoder();
@@ -38,7 +41,7 @@ export class LogSegment {
     }
   }
 
-  /** Takes the next bytes. */
+  /** Consumes the segment's next bytes, and passes on the lines that they complete. */
   take(bytes: Buffer): void {
     if (this.#offset < HEAD_BYTES)
       this.#head = Buffer.concat([this.#head, bytes.subarray(0, HEAD_BYTES - this.#offset)]);
@@ -48,7 +51,7 @@ export class LogSegment {
     this.#add(this.#decoder.add(bytes));
   }
 
-  /** The next segment has begun, so a last line without a line end is complete. */
+  /** Passes on a last line that has no line end. Call it when the next segment has begun. */
   end(): void {
     this.#add(this.#decoder.end());
   }

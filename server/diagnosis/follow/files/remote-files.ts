@@ -7,10 +7,12 @@ import { type ShellReply, shellWord } from "./ssh-shell.ts";
 const POLL_MS = 100;
 const DD_BYTES = 4_096;
 const PATHS_PER_LS = 200;
-/** Inode, mode, links, owner, group, size, date, path. */
+/** Matches a line of `ls`: inode, mode, links, owner, group, size, date and path. */
 const LS_LINE = /^ *(\d+) +(\S)\S+ +\d+ +\S+ +\S+ +(\d+|\d+, *\d+) +(\S+ +\S+ +\S+) (.*)$/;
 
-/** The first command in each shell. */
+/**
+ * The script that each remote shell runs first. It fixes the format of `ls`, and defines helpers.
+ */
 export const SHELL_SETUP = `
 cd
 LC_ALL=C; export LC_ALL
@@ -41,7 +43,7 @@ export function remoteFiles(run: (command: string) => Promise<ShellReply>): File
     const output = await ls(paths);
     const listed = new Map(output.split("\n").flatMap(statusIn));
     const statuses: (FileStatus | FileError)[] = [];
-    // A path that can't be read has no line, and `ls` may change unusual characters in a name.
+    // Ask again for each path that is not listed: it can't be read, or `ls` has altered its name.
     for (const path of paths) {
       const known = listed.get(operandOf(path));
       const alone = known !== undefined || paths.length === 1 ? output : await ls([path]);
@@ -79,7 +81,10 @@ export function remoteFiles(run: (command: string) => Promise<ShellReply>): File
   };
 }
 
-/** The shell is in the home folder. No operand begins like an option. */
+/**
+ * A path as a command's operand. The shell runs in the home folder, and a relative path gets `./`
+ * so that it can't be taken for an option.
+ */
 function operandOf(path: string): string {
   return path.startsWith("/") ? path : `./${path.replace(/^~(?:\/|$)/, "")}`;
 }
@@ -95,7 +100,10 @@ function statusIn(line: string): [operand: string, status: FileStatus][] {
   return [[operand, { kind, id, size: Number(size), stamp: `${id} ${size} ${date}` }]];
 }
 
-/** Programs print `ls: PATH: Permission denied`. With no message, the file reappeared meanwhile. */
+/**
+ * Extracts the cause from output such as `ls: PATH: Permission denied`. If there is none, the file
+ * was missing for a moment and has reappeared.
+ */
 function fileErrorIn(output: string): FileError {
   return new FileError(/: ([^:\n]+)\n?$/.exec(output.slice(-500))?.[1] ?? "No such file");
 }

@@ -1,4 +1,4 @@
-/** Reads one log, whose lines lie in a file and its rotated siblings, in order and once. */
+/** Reads one log from its current file and its rotated files: each line once, and in order. */
 import type { FollowedLog } from "../follower.ts";
 import {
   type FileAccess,
@@ -23,26 +23,35 @@ export interface LogSurroundings {
 
 interface LogFile extends FileStatus {
   readonly path: string;
-  /** `current`: it has the log's own name. `pinned`: it was moved away or deleted. */
+  /**
+   * `current`: the file has the log's own name. `pinned`: it was moved or deleted, but is still
+   * open.
+   */
   readonly role: "pinned" | "rotated" | "current";
 }
 
-/** If the files keep moving, the next poll tries again. */
+/**
+ * How often to try reading while rotation moves the files. After that, the next poll tries again.
+ */
 const ATTEMPTS = 10;
-/** A segment whose file is gone may still reappear compressed. */
+/**
+ * How many segments are remembered after their files are gone, since they may reappear compressed.
+ */
 const SPARE_SEGMENTS = 20;
 /**
- * A stamp's time may be in whole minutes, so for this long a file may be rewritten under the same
- * stamp. After that a deleted file is closed, because it takes up disk space while it is open.
+ * How long a file is still rechecked after its last change. A stamp's time may be in whole minutes,
+ * so a rewrite may not change it. After this time a deleted file is closed, to free its disk space.
  */
 const SETTLED_MS = 62_000;
 const RECHECK_MS = 1_000;
 
 export class RotatingLog {
   readonly segments: LogSegment[] = [];
-  /** A file could not be read. That may be fixed without its stamp changing. */
+  /**
+   * The current file could not be read. It must be retried, since a fix may not change its stamp.
+   */
   hasFailed = false;
-  /** Where its links led when it was last read. */
+  /** The log's path with links resolved, as of the last read. */
   realPath: string;
   readonly #path: string;
   readonly #around: LogSurroundings;
@@ -63,12 +72,12 @@ export class RotatingLog {
     this.#around = around;
   }
 
-  /** Empty if all its files are gone. */
+  /** The paths to poll. Empty if all of the log's files are gone. */
   get watched(): readonly string[] {
     return [...this.#watched.keys()];
   }
 
-  /** Reads what is new. `statuses`: those of `watched`. True if they show a change. */
+  /** Reads what is new, given the statuses of the `watched` paths. Returns whether they changed. */
   async poll(statuses: readonly (FileStatus | FileError)[]): Promise<boolean> {
     const stamps = [...this.#watched.values()];
     const changed = statuses.filter((status, index) => stampOf(status) !== stamps[index]);
@@ -87,7 +96,7 @@ export class RotatingLog {
     return changed.length > 0;
   }
 
-  /** Looks at all its files, and reads what has not been read. */
+  /** Lists all of the log's files, and reads whatever has not been read yet. */
   async catchUp(): Promise<void> {
     this.#isBehind = true;
     this.#changedAt = performance.now();
@@ -100,7 +109,7 @@ export class RotatingLog {
     this.#pin = undefined;
   }
 
-  /** False if the file is not the one that was read before. */
+  /** Reads what was appended to the current file. Returns false if that file has been replaced. */
   async #readAppended(status: FileStatus | FileError | undefined): Promise<boolean> {
     const { files, stop } = this.#around;
     const current = this.#current;
@@ -112,7 +121,7 @@ export class RotatingLog {
     return true;
   }
 
-  /** False if the files moved meanwhile. */
+  /** Reads the new lines of all files. Returns false if rotation moved the files meanwhile. */
   async #readAll(): Promise<boolean> {
     const { files, cannotRead } = this.#around;
     this.realPath = (await files.realPath(this.#path)) ?? this.realPath;
@@ -122,7 +131,8 @@ export class RotatingLog {
     this.hasFailed = false;
     for (const file of listed) {
       const isCurrent = file.role === "current";
-      // Until the new file has a line, the writer may still write to the old one.
+      // Keep the old file open until the new one has a line, since the program may still write to
+      // it.
       if (isCurrent && (this.#pin === undefined || file.size > 0)) {
         await this.close();
         this.#pin = await files.pin?.(file.path);
@@ -162,7 +172,8 @@ export class RotatingLog {
       if (file.role === "current") this.#current = { id: file.id, segment };
       return true;
     };
-    // Another log's file may have been moved here, but two members may also log the same lines.
+    // Another log's file may have been moved here. Match its segments only by file id or for an
+    // archive, because two members may also log the same lines.
     const isArchive = listed.every(({ role }) => role !== "current");
     const others = segments().filter(({ fileId }) => isArchive || fileId === file.id);
     let isPartialCopy = false;
@@ -193,13 +204,14 @@ export class RotatingLog {
     return layoutOf(await this.#list()) === layoutOf(before);
   }
 
-  /** Oldest first. */
+  /** Lists the log's files, oldest first. */
   async #list(): Promise<readonly LogFile[]> {
     const { files } = this.#around;
     const { dir, base } = files.paths.parse(this.realPath);
     const entries = await orFileError(files.list(dir || "."));
     const names = entries instanceof FileError ? [] : entries.map(({ name }) => name);
-    // Rotation changes only what follows the first separator, and a folder may hold many logs.
+    // A folder may hold many logs, so filter by the name's first part, which rotation never
+    // changes.
     const [start = ""] = base.split(/[._-]/);
     const alike = names.filter((name) => name.startsWith(start));
     const siblings = logsAmong([...new Set([base, ...alike])]).get(base) ?? [base];

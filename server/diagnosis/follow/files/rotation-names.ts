@@ -1,12 +1,15 @@
-/** Tells by their names which files of a folder are one log, and in which order. */
+/** Groups a folder's files into logs by their names, and orders each log's rotated files. */
 import { groupBy } from "../../../../src/core/base/index.ts";
 
-/** kubelet compresses into a `.tmp` file. */
+/** The endings of compressed files, including `.tmp`, into which kubelet compresses. */
 const COMPRESSED = /\.(?:gz|xz|bz2|zst|tmp)$/;
 const DATE = String.raw`(?:20\d\d-?[01]\d-?[0-3]\d(?:[T_.-]?\d[\d.:_Z-]*)?|1\d{18})`;
-/** `x.log.1`, `x.log-20260131`, `x.log.old`. */
+/** Matches rotated names with a suffix: `x.log.1`, `x.log-20260131`, `x.log.old`. */
 const SUFFIX = new RegExp(String.raw`^(.+?)(?:\.(\d{1,4})|[._-]${DATE}|\.old|\.bak)$`);
-/** `x-2026-01-31T12-00-00.000.log` of etcd, `x-1769860800000000000.log` of Consul. */
+/**
+ * Matches rotated names with a date inside, such as etcd's `x-2026-01-31T12-00-00.000.log` and
+ * Consul's `x-1769860800000000000.log`.
+ */
 const INFIX = new RegExp(String.raw`^(.+?)[._-]${DATE}(\.[a-z]+)$`);
 const LOG_ENDING = /\.(?:log|out|err)$/i;
 const TEXT_ENDING = /\.(?:txt|json|jsonl|ndjson)$/i;
@@ -15,7 +18,7 @@ export function hasLogEnding(name: string): boolean {
   return LOG_ENDING.test(name);
 }
 
-/** The files of each log, oldest first, by the name of the file that is written. */
+/** The files of each log, oldest first, keyed by the name of its current file. */
 export function logsAmong(names: readonly string[]): ReadonlyMap<string, readonly string[]> {
   const all = new Set(names);
   const files = names.map((name) => parse(name, all));
@@ -27,7 +30,10 @@ export function logsAmong(names: readonly string[]): ReadonlyMap<string, readonl
 interface RotatedName {
   readonly name: string;
   readonly log: string;
-  /** Greater for older files. Files with dates are of one age, and sort by their names. */
+  /**
+   * Greater for older files. Files with a date in their name all have the same age, and sort by
+   * name.
+   */
   readonly age: number;
 }
 

@@ -1,4 +1,4 @@
-// A shell on another host, reached through the user's ssh. It runs one command at a time.
+/** A shell on another host, reached through the user's ssh. It runs one command at a time. */
 import { randomUUID } from "node:crypto";
 import {
   type ChildProgram,
@@ -12,34 +12,39 @@ export interface ShellReply {
   readonly isSuccess: boolean;
 }
 
-/** Everything else comes from the user's configuration. */
+/** The ssh options that we override. Everything else comes from the user's configuration. */
 const SSH_OPTIONS = [
   "BatchMode=yes",
   "ConnectTimeout=10",
   "ServerAliveInterval=3",
   "ServerAliveCountMax=2",
-  // ssh uses a shared connection that exists, and leaves none behind.
+  // Use an existing shared connection, but don't create one that would outlive us.
   "ControlMaster=no",
   "ClearAllForwardings=yes",
-  // OpenSSH knows the next one from 7.6 on. The pattern replaces the user's, so it must cover that.
+  // OpenSSH before 7.6 doesn't know `RemoteCommand`. Ignore all unknown options, because this
+  // pattern replaces the user's own.
   "IgnoreUnknown=*",
   "RemoteCommand=none",
 ].flatMap((option) => ["-o", option]);
 const REPLY_LIMIT = 16_777_216;
 
-/** The text as one word of a POSIX shell. */
+/** Quotes a text as one word for a POSIX shell. */
 export function shellWord(text: string): string {
   return `'${text.replaceAll("'", String.raw`'\''`)}'`;
 }
 
 export class SshShell {
   readonly #ssh: ChildProgram;
-  /** Ends each reply, followed by `+` or `-`. It is random, so no file contains it. */
+  /**
+   * A marker that ends each reply, followed by `+` for success or `-`. It is random, so no file
+   * contains it.
+   */
   readonly #mark = randomUUID();
   #previous: Promise<unknown> = Promise.resolve();
 
   constructor(host: string, stop: AbortSignal) {
-    // Any login shell can start `sh`. That reads its commands from stdin, and ends with it.
+    // Run `sh`, whatever the login shell is. It reads commands from stdin, and exits when that
+    // closes.
     const destination = host.replace(/\[(.*)\]$/, "$1");
     this.#ssh = startProgram(
       "ssh",

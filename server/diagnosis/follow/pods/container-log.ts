@@ -3,16 +3,19 @@ import { ProgramError } from "../child-program.ts";
 import type { FollowedLog } from "../follower.ts";
 import { type LogRequest, type PodContainer, type PodQuery, logLines } from "./kubectl.ts";
 
-/** Requests begin at whole seconds, and lines of stdout and stderr may be slightly out of order. */
+/**
+ * How far each request goes back into lines already read. Requests begin at whole seconds, and
+ * lines of stdout and stderr may be slightly out of order.
+ */
 const OVERLAP_MS = 1_000;
-/** After this many failures in a row, the previous log no longer holds up the current one. */
+/** How often to try reading the previous run's log before going on with the current one. */
 const PREVIOUS_ATTEMPTS = 3;
 
 export class ContainerLog {
   readonly #query: PodQuery;
   readonly #output: FollowedLog;
   readonly #say: (sentence: string) => void;
-  /** The lines that the next request will repeat, by the second of their time. */
+  /** The lines that the next request will repeat, grouped by their timestamp's second. */
   readonly #recent = new Map<number, string[]>();
   #since = -Infinity;
   #node: string | undefined;
@@ -44,7 +47,8 @@ export class ContainerLog {
       let fresh = lines.filter(isNew);
       if (!hasBegun) beginning.push(lines);
       if (!hasBegun && fresh.length > 0) {
-        // These lines may come from a new run that the pod's status does not show yet.
+        // The container may have restarted without its status showing it, so read the previous run
+        // first.
         hasBegun = true;
         await this.#readPrevious(container, stop);
         isNew = this.#newLineTest();
@@ -68,7 +72,8 @@ export class ContainerLog {
     } catch (error) {
       if (!(error instanceof ProgramError)) throw error;
       if (attempts > 1) return this.#readPrevious(container, stop, attempts - 1);
-      // If the node has just become unreachable, this throws, and nothing is given up.
+      // Check that the node is reachable. If it isn't, this throws, and the previous log is tried
+      // later.
       for await (const lines of this.#request(container, "current", stop))
         if (lines.length > 0) break;
       this.#say(`Can't read the previous log of ${container.pod}: ${error.message}.`);
@@ -85,7 +90,10 @@ export class ContainerLog {
     return logLines(this.#query, container, { mode, since }, stop);
   }
 
-  /** For the lines of one request. Equal lines are counted: a program may well repeat itself. */
+  /**
+   * Returns a test, for one request, of whether a line is new. It counts equal lines, because a
+   * program may really log the same line twice.
+   */
   #newLineTest(): (line: string) => boolean {
     const since = this.#since;
     const repeats = new Map<string, number>();

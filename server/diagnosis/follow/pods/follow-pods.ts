@@ -7,14 +7,14 @@ import { type Follower, type LogSink, pause, pauseAfterFailures } from "../follo
 import { type PodContainer, type PodQuery, findContainers, listContainers } from "./kubectl.ts";
 
 const LIST_MS = 3_000;
-/** A stream that lasted this long was no failure. */
+/** A stream that has lasted this long resets the count of failures. */
 const STEADY_MS = 5_000;
 
 interface WatchedContainer {
   readonly log: ContainerLog;
-  /** As last listed; undefined if its pod is gone. */
+  /** The container as it was last listed; undefined if its pod is gone. */
   listed: PodContainer | undefined;
-  /** Why no lines can come. */
+  /** Why the container's log can't be fetched, if it can't. */
   problem?: string | undefined;
   /** Ends the stream, or the wait for the next one. */
   interrupt: AbortController;
@@ -41,7 +41,7 @@ class PodWatch {
   readonly #sink: LogSink;
   readonly #stop: AbortSignal;
   readonly #say: (sentence: string) => void;
-  /** By `POD/CONTAINER`. */
+  /** The watched containers, keyed by `POD/CONTAINER`. */
   readonly #containers = new Map<string, WatchedContainer>();
   readonly #lostPods = new Set<string>();
 
@@ -56,7 +56,8 @@ class PodWatch {
   }
 
   /**
-   * Open streams are kept while the API server is failing: they may be the only evidence of why.
+   * Lists the pods periodically. If the API server fails, open streams are kept, because they may
+   * be the only evidence of why.
    */
   async keepListing(): Promise<void> {
     let isFailing = false;
@@ -79,7 +80,8 @@ class PodWatch {
       const hasChanged = listed.state !== watched.listed?.state;
       watched.listed = listed;
       if (!hasChanged) return undefined;
-      // The stream from a node that is cut off stays open and silent; only asking again shows it.
+      // Restart the stream: if its node is cut off, it stays open and silent, and only a new one
+      // fails.
       if (watched.isActive) return watched.interrupt.abort();
       return new Promise<void>((started) => void this.#follow(listed.pod, watched, started));
     });
@@ -93,7 +95,7 @@ class PodWatch {
     return watched;
   }
 
-  /** Asks again and again, until the container has ended or its pod is gone. */
+  /** Streams a container's log, and reconnects until the container has ended or its pod is gone. */
   async #follow(pod: string, watched: WatchedContainer, started: () => void): Promise<void> {
     watched.isActive = true;
     for (let failures = 1; !this.#stop.aborted; failures += 1) {
@@ -126,7 +128,7 @@ class PodWatch {
     started();
   }
 
-  /** A pod is lost while any of its containers is. */
+  /** Records a container's problem. Its pod is reported as lost while any container has one. */
   #report(pod: string, watched: WatchedContainer, problem: string | undefined): void {
     watched.problem = problem;
     const reason = [...this.#containers]

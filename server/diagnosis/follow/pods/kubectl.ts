@@ -21,18 +21,18 @@ export interface PodContainer {
 
 export interface LogRequest {
   readonly mode: "previous" | "current" | "follow";
-  /** In RFC 3339. */
+  /** The time from which to read, in RFC 3339. */
   readonly since?: string | undefined;
 }
 
-/** Each takes a kubectl process. */
+/** The most containers that are followed, since each needs a kubectl process. */
 const CONTAINERS_LIMIT = 50;
 const LIST_LIMIT_BYTES = 50_000_000;
 const NAME = /^[a-z\d][a-z\d.-]{0,252}$/;
 const API_SERVER_DOWN =
   /no answer|refused|Unable to connect|time(?:d )?out|etcdserver|Unavailable|InternalError/i;
 
-/** Fails with a sentence that says what to do. */
+/** Lists the containers of the matching pods. Fails with a sentence that says what to do. */
 export async function listContainers(
   query: PodQuery,
   stop: AbortSignal,
@@ -90,13 +90,14 @@ export async function* logLines(
   if (mode !== "current") words.push(`--${mode}`);
   if (since !== undefined) words.push(`--since-time=${since}`);
   const decoder = new LineDecoder();
-  // Where a log is gone, the node sends an error message in its place, without a time.
+  // Keep only lines with a timestamp: if a log is gone, the node sends an error message without
+  // one.
   const linesIn = (text: string): string[] => text.match(/^\d{4}-\d\d-\d\dT[^\n]*\n/gm) ?? [];
   try {
     const patienceMs = mode === "follow" ? undefined : PROGRAM_TIMEOUT_MS;
     for await (const piece of kubectl(words, query, stop, patienceMs))
       yield linesIn(decoder.add(piece));
-    // A stream may be cut within a line, which the next request brings whole.
+    // Only a finished run's last line is complete. Otherwise the next request brings it whole.
     if (mode === "previous") yield linesIn(decoder.end());
   } catch (error) {
     // The container has not started yet, or has no previous run.

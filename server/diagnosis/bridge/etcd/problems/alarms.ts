@@ -19,7 +19,9 @@ export function createAlarmReader(session: EtcdSession, clock: ProcessClock) {
   let askedAt = -Infinity;
   let symptoms: readonly Symptom[] = [];
   return {
-    /** Asks that member if it is time. An alarm stays until a member reports that it is gone. */
+    /**
+     * Reads the alarms from this member if that is due. A failed request keeps the known alarms.
+     */
     async read(report: MemberReport, client: EtcdClient): Promise<void> {
       if (clock.now() - askedAt < EVERY_MS) return;
       askedAt = clock.now();
@@ -41,7 +43,7 @@ export function createAlarmReader(session: EtcdSession, clock: ProcessClock) {
   };
 }
 
-/** Either alarm makes all members refuse writes. */
+/** Turns NOSPACE and CORRUPT alarms into symptoms. Either makes all members refuse writes. */
 export function alarmsIn(texts: readonly string[], field: string, by: string): readonly Symptom[] {
   return texts.toSorted().flatMap((text): readonly Symptom[] => {
     const [, id, alarm] = ALARM.exec(text) ?? [];

@@ -1,4 +1,6 @@
-/** Notices that the cluster does not continue the one before: it was forced anew, or restored. */
+/**
+ * Detects that the cluster was restored from a snapshot, or recreated with `--force-new-cluster`.
+ */
 import type { Symptom } from "../../cluster-facts.ts";
 import type { MemberListResponse } from "../etcd-responses.ts";
 import { type MemberReport, memberName } from "../member-report.ts";
@@ -9,7 +11,7 @@ const ONE_RESTORE_MS = 60_000;
 
 export function createLineage(wallClock: () => number) {
   const moments = new Map<string, Symptom>();
-  /** By member: its newest status, and when its log was last seen to start again. */
+  /** Each member's newest status. `rewoundAt` has when its term or commit index last went back. */
   const seen = new WeakMap<object, { status: EtcdMemberStatus; backAt: number | undefined }>();
   const rewoundAt = new Map<string, number>();
 
@@ -19,7 +21,10 @@ export function createLineage(wallClock: () => number) {
     if (!isSame) moments.set(symptom.kind, { ...symptom, from, confidence: "probable" });
   };
   return {
-    /** Terms never fall, and a member serves clients again only once it has caught up. */
+    /**
+     * Detects a restore: most voters come back with a lower term or commit index. Normally terms
+     * never fall, and a member serves clients again only once it has caught up.
+     */
     answered(member: object, report: MemberReport, voters: number): void {
       const { status, backAt, listed } = report;
       if (status === undefined) return;
@@ -39,7 +44,10 @@ export function createLineage(wallClock: () => number) {
       ];
       note({ kind: "restored", members: [], detail: "terms", evidence });
     },
-    /** True if `now` has replaced `before` by force. `hasRestarted`: the member that gave it. */
+    /**
+     * Returns true if the member list `now` shows a restore or a forced new cluster. `hasRestarted`
+     * says whether the member that gave the list has just restarted.
+     */
     listed(before: MemberListResponse, now: MemberListResponse, hasRestarted: boolean): boolean {
       if (now.clusterId !== before.clusterId && before.clusterId !== "") {
         const evidence = [

@@ -1,6 +1,6 @@
 /**
- * Keeps asking addresses at which no listed member answers: those that the user gave, and those of
- * members that were left out. Another cluster there may be the other side of a split brain.
+ * Keeps polling addresses at which no listed member answers: those that the user gave, and those of
+ * dropped members. Another cluster there may be the other side of a split brain.
  */
 import { displayText } from "../../../../../src/core/base/index.ts";
 import type { ProcessClock } from "../../../../shared/clock.ts";
@@ -14,13 +14,13 @@ import { createEtcdSession } from "../session.ts";
 import { otherCluster } from "./shut-out.ts";
 
 const EVERY_MS = 1_000;
-/** A member that was removed stops sooner. */
+/** How long an outsider must answer before it counts. A removed member exits sooner than this. */
 const SETTLED_MS = 2_500;
 
 export interface Outsider {
   readonly url: string;
   readonly status: EtcdMemberStatus;
-  /** Absent if it wants a login: the password never goes to a server that we don't know. */
+  /** The outsider's member list. Absent if it needs a login, as unknown servers get no password. */
   readonly list: MemberListResponse | undefined;
 }
 
@@ -61,7 +61,7 @@ export function createOutsiderWatch(tls: TlsKeys, clock: ProcessClock) {
   };
   return {
     poll,
-    /** Those that have answered for a while. */
+    /** The outsiders that have been answering for at least `SETTLED_MS`. */
     settled: (): readonly Outsider[] =>
       [...addresses.values()].flatMap(({ seen }) =>
         seen !== undefined && seen.at - seen.since >= SETTLED_MS ? [seen] : [],
@@ -79,7 +79,7 @@ interface OurSide {
 
 type BothSides = Required<Pick<ClusterFacts, "members" | "symptoms" | "otherNames">>;
 
-/** Adds to the listed members what the outsiders show. */
+/** Extends the listed members with the outsiders, and reports other clusters and split brains. */
 export function withOutsiders(
   listed: readonly MemberFacts[],
   outsiders: readonly Outsider[],
@@ -90,7 +90,7 @@ export function withOutsiders(
   const symptoms: Symptom[] = [];
   const otherNames = new Map<string, string>();
   const rivals = new Map<string, Symptom>();
-  // The leader of a side comes last, and replaces what its followers say.
+  // Handle leaders last, so that their reports replace those of their followers.
   const isLeading = ({ status }: Outsider): number => Number(status.role === "leader");
   for (const outsider of outsiders.toSorted((a, b) => isLeading(a) - isLeading(b))) {
     const { url, status } = outsider;
@@ -120,7 +120,7 @@ export function withOutsiders(
 
 const IN_OTHER_CLUSTER = { condition: "isolated", silent: "it runs in another cluster" } as const;
 
-/** Its cluster's id, if that is known to differ from ours. */
+/** The outsider's cluster id, if it is known to differ from ours. */
 function foreignIdOf({ list }: Outsider, { clusterId }: OurSide): string | undefined {
   return clusterId === "" || list?.clusterId === clusterId ? undefined : list?.clusterId;
 }
@@ -130,7 +130,7 @@ function isApart(
   owner: MemberFacts | undefined,
   ofItsCluster: readonly MemberFacts[],
 ): boolean {
-  // If the others are in contact with the owner, its address only leads us to the wrong server.
+  // If the address's owner is neither down nor isolated, we have just reached the wrong server.
   if (owner !== undefined && owner.condition !== "down" && owner.condition !== "isolated")
     return false;
   return ofItsCluster.every(({ id }) => id !== status.id && id !== status.leader);

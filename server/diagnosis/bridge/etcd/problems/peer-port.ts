@@ -1,5 +1,7 @@
-// Asks a member's peer port whether it runs, for which cluster, and with which certificate. It
-// answers there while it waits to join, and serves no client.
+/**
+ * Probes a member's peer port for its cluster id and its certificate. That port already answers
+ * while the member waits to join, when its client port doesn't.
+ */
 import { type ClientRequest, request as requestHttp } from "node:http";
 import { request as requestHttps } from "node:https";
 import { type PeerCertificate, TLSSocket, checkServerIdentity } from "node:tls";
@@ -9,7 +11,7 @@ import { HEX_ID } from "../etcd-responses.ts";
 
 export interface ShownCertificate {
   readonly issuer: string;
-  /** The id of the issuer's key, since two authorities may have one name; empty without one. */
+  /** The id of the issuer's key, or empty. It tells apart two authorities with the same name. */
   readonly issuerKey: string;
   readonly isSelfSigned: boolean;
   readonly coversHost: boolean;
@@ -26,8 +28,8 @@ export interface PeerAnswer {
 const TIMEOUT_MS = 2_000;
 
 /**
- * Undefined if no etcd answers. The certificate is looked at, not trusted, so nothing secret is
- * sent. Only the head of the response is read.
+ * Gives undefined if no etcd answers. The certificate is inspected but not verified, so nothing
+ * secret is sent. Only the response's headers are read.
  */
 export function askPeerPort(url: string, signal: AbortSignal): Promise<PeerAnswer | undefined> {
   const target = URL.parse("/members", url);
@@ -50,7 +52,7 @@ export function askPeerPort(url: string, signal: AbortSignal): Promise<PeerAnswe
       if (clusterId !== undefined) answer = { ...answer, clusterId };
       asking.destroy();
     });
-    // A port that wants a client certificate has shown its own by then.
+    // Ignore errors: a port that demands a client certificate has already shown its own.
     asking.on("error", () => {});
     asking.on("close", () => {
       clearTimeout(timer);
@@ -81,7 +83,10 @@ function certificateOf(shown: PeerCertificate, host: string): ShownCertificate |
   };
 }
 
-/** The extension 2.5.29.35 in DER, and in it a key id of 20 bytes (RFC 5280, section 4.2.1.1). */
+/**
+ * Matches the authority key identifier (2.5.29.35) in DER, with its 20-byte key id. See RFC 5280,
+ * section 4.2.1.1.
+ */
 const ISSUER_KEY = /0603551d2304(?:..){1,3}30(?:..){1,3}8014(.{40})/;
 
 function issuerKeyIn(raw: Buffer): string {

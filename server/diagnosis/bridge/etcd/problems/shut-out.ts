@@ -1,4 +1,6 @@
-/** Finds out why the others have lost a member that may run: its cluster id or its certificate. */
+/**
+ * Checks whether a member that the others have lost has a wrong cluster id or a bad certificate.
+ */
 import { displayText } from "../../../../../src/core/base/index.ts";
 import type { ProcessClock } from "../../../../shared/clock.ts";
 import type { RequestFailureKind } from "../../client/failure.ts";
@@ -8,13 +10,15 @@ import { type MemberReport, memberName } from "../member-report.ts";
 import { type PeerAnswer, type ShownCertificate, askPeerPort } from "./peer-port.ts";
 
 const EVERY_MS = 2_000;
-/** A member logs a warning for each handshake without a peer's certificate. */
+/** TLS ports are probed rarely, because etcd logs a warning for each of our handshakes. */
 const WITH_TLS_EVERY_MS = 60_000;
 
 interface PeerProbe {
   readonly url: string;
   askedAt: number;
-  /** How its client port failed then. Another failure means that it has stopped or started. */
+  /**
+   * How the client port was failing at the last probe. A change means that etcd stopped or started.
+   */
   failure?: RequestFailureKind | undefined;
   isPending?: boolean;
   answer?: PeerAnswer | undefined;
@@ -44,7 +48,10 @@ export function createShutOutWatch(clock: ProcessClock) {
   const answerOf = (report: MemberReport | undefined): PeerAnswer | undefined =>
     report && probes.get(report.listed.id)?.answer;
   return {
-    /** `missed`: those that the others have lost. `leader` has a certificate that works. */
+    /**
+     * Probes the members that the others have lost, and the leader for a good certificate to
+     * compare.
+     */
     poll(missed: readonly MemberReport[], leader: MemberReport | undefined): void {
       lost = missed.filter(
         ({ troubledSince = -Infinity }) => clock.now() - troubledSince > EVERY_MS,
@@ -61,7 +68,7 @@ export function createShutOutWatch(clock: ProcessClock) {
       for (const report of asked) void ask(report);
     },
     runsSince: (id: string) => probes.get(id)?.runsSince,
-    /** `at`: Unix time in milliseconds. */
+    /** The symptoms that the probes show at `at`, which is Unix time in milliseconds. */
     symptoms: (clusterId: string, at: number): readonly Symptom[] =>
       lost.flatMap((report) => {
         const { clusterId: its = clusterId, certificate } = answerOf(report) ?? {};
@@ -87,13 +94,16 @@ export function otherCluster(id: string, note: string, its: string, ours: string
   return { kind: "other-cluster", members: [id], confidence: "proven", evidence };
 }
 
-/** We don't know whom the members trust, so `shown` is compared with a certificate that works. */
+/**
+ * Finds what is wrong with the certificate `shown`. We don't know which authorities the members
+ * trust, so it is compared with a certificate that `works`.
+ */
 export function flawOf(
   shown: ShownCertificate,
   works: ShownCertificate | undefined,
   at: number,
 ): { readonly detail: string; readonly text: string } | undefined {
-  // With --peer-auto-tls all sign their own, and nobody checks them.
+  // With --peer-auto-tls every certificate is self-signed, and nobody checks them.
   if (shown.isSelfSigned && works?.isSelfSigned !== false) return undefined;
   const { issuer, issuerKey, validFrom, validTo, names } = shown;
   if (at > Date.parse(validTo)) return { detail: "expired", text: `notAfter: ${validTo}` };

@@ -2,12 +2,14 @@
 import type { Symptom } from "../../cluster-facts.ts";
 import { type MemberReport, type MetricsReading, memberName } from "../member-report.ts";
 
-/** A disk that has not been slow for this long is sound again. */
+/** A disk that has not been slow for this long counts as healthy again. */
 const QUIET_MS = 300_000;
-/** Any disk has a slow write now and then. They count where they are this share of all. */
+/**
+ * Slow writes count only if they are at least this share of all writes, since any disk has a few.
+ */
 const SLOW_SHARE = 1 / 4;
 const LEAST_WRITES = 5;
-/** Writes of over a second count whatever their share, and fewer of them are enough. */
+/** This many writes of over a second are enough to report a disk, whatever their share. */
 const LEAST_STALLS = 2;
 
 interface DiskRecord {
@@ -16,7 +18,7 @@ interface DiskRecord {
   readonly stalls?: number;
 }
 
-/** `at`: Unix time in milliseconds. */
+/** Returns a function that finds the slow disks at `at`, which is Unix time in milliseconds. */
 export function createDiskWatch(): (reports: readonly MemberReport[], at: number) => Symptom[] {
   let latest: ReadonlyMap<string, DiskRecord> = new Map();
   return (reports, at) => {
@@ -44,7 +46,7 @@ function recordAfter(before: DiskRecord | undefined, reading: MetricsReading): D
   const more = (reading.slowness.slowDiskWrites ?? 0) - (last.slowness.slowDiskWrites ?? 0);
   const stalls = (reading.stalledWrites ?? 0) - (last.stalledWrites ?? 0);
   const isRare = more < all * SLOW_SHARE && stalls <= 0;
-  // The counters start again with the process.
+  // Ignore rare slow writes, and counters that were reset by a restart.
   if (more <= 0 || more > all || isRare) return { ...before, reading };
   const lastAt = reading.readAt;
   const goesOn = slow !== undefined && lastAt - slow.lastAt <= QUIET_MS;
