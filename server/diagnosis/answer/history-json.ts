@@ -108,8 +108,7 @@ function unlessEmpty<T>(list: readonly T[]): readonly T[] | undefined {
   return list.length > 0 ? list : undefined;
 }
 
-// How many items of a list are turned into JSON at once.
-
+/** How many items of a list are turned into JSON at once. */
 const ITEMS_AT_ONCE = 100;
 
 /** A list whose items are converted to JSON only as they are written, to save memory. */

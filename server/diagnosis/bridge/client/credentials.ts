@@ -99,7 +99,9 @@ export async function readTls({ cacert, cert, key }: TlsFlags): Promise<Result<T
   return ok(tls);
 }
 
-// Parsers that check each file early. OpenSSL would fail only on connecting, or ignore the file.
+/**
+ * Parsers that check each file early. OpenSSL would fail only on connecting, or ignore the file.
+ */
 const PARSE = {
   ca: (text: string) => new X509Certificate(text),
   cert: (text: string) => new X509Certificate(text),

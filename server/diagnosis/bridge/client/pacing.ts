@@ -29,8 +29,7 @@ export function createSingleRequest(clock: ProcessClock) {
   };
 }
 
-// How long to wait for a server, if that is less than the request's own timeout.
-
+/** How long to wait for a server, if that is less than the request's own timeout. */
 export interface Patience {
   readonly clock: ProcessClock;
   /** If this is absent, the request's own timeout applies. */

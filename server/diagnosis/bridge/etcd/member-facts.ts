@@ -307,9 +307,10 @@ function shortList(names: readonly string[]): string {
   return listOf(more > 0 ? [...names.slice(0, NAMES_LIMIT), `${more} more`] : names);
 }
 
-// Finds which leaderless members this member hears from, and which it has lost. Their silence is
-// meaningful, because a member without a leader keeps asking everybody for votes.
-
+/**
+ * Finds which leaderless members this member hears from, and which it has lost. Their silence is
+ * meaningful, because a member without a leader keeps asking everybody for votes.
+ */
 export function peerLinksOf(
   report: MemberReport,
   reports: readonly MemberReport[],

@@ -27,8 +27,7 @@ export function createQueueLeadership(first: string | undefined, clock: ProcessC
   };
 }
 
-// Matches a leader with its term, which RabbitMQ reports up to five seconds after the leader.
-
+/** Matches a leader with its term, which RabbitMQ reports up to five seconds after the leader. */
 export interface QueueLeadership {
   readonly leader: string;
   /** When RabbitMQ first named this leader, on the process clock. */
