@@ -1,4 +1,4 @@
-/** The members, leaders and elections that `history --json` prints. Documented in docs/reference/json.md. */
+/** The members, leaders and elections that `history --json` prints: see docs/reference/json.md. */
 import {
   type RecordingHistory,
   type Report,
