@@ -1,7 +1,7 @@
 /** A cluster of ours as in etcd's test environment: nodes hold back output until processed. */
 
 import { closeNodeDraft, openNodeDraft } from "../../../src/classroom/core/raft/draft.ts";
-import { applyOnce } from "../../../src/classroom/core/raft/log/apply.ts";
+import { applyOnce } from "../../../src/classroom/core/raft/apply.ts";
 import { takeInput } from "../../../src/classroom/core/raft/step.ts";
 import { type Result, fail, ok } from "../../../src/core/base/index.ts";
 import {

@@ -1,6 +1,6 @@
 /** Formats everything that is compared as text. text.go does the same for the other side. */
 
-import type { EntryData } from "../../../src/classroom/core/raft/types.ts";
+import type { EntryData } from "../../../src/classroom/core/raft/log/types.ts";
 import type {
   LogEntry,
   Membership,

@@ -13,7 +13,7 @@ import {
   type NodeId,
   type ReadAnswer,
   type Snapshot,
-} from "./types.ts";
+} from "./log/types.ts";
 
 export type Mutable<T> = { -readonly [Key in keyof T]: T[Key] };
 

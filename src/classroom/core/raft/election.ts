@@ -12,7 +12,7 @@ import {
   becomePreCandidate,
   restartElectionTimer,
 } from "./roles.ts";
-import { NOBODY, type NodeId, type Term } from "./types.ts";
+import { NOBODY, type NodeId, type Term } from "./log/types.ts";
 
 type ElectionKind = "pre-vote" | "election" | "transfer";
 

@@ -28,7 +28,7 @@ export {
   type Snapshot,
   type Term,
   membershipOf,
-} from "./types.ts";
+} from "./log/types.ts";
 export { isJoint, hasLearner, isMember, isVoter, votersOf } from "./membership.ts";
 export { jointVoteResult, jointCommittedIndex, quorumSize } from "./quorum.ts";
 export { restartNode, startNode, step, ticksUntilDue } from "./step.ts";

@@ -10,7 +10,7 @@ import type {
   NodeId,
   ReadAnswer,
   Snapshot,
-} from "./types.ts";
+} from "./log/types.ts";
 
 export type StepInput =
   | { readonly type: "message"; readonly message: RaftMessage }

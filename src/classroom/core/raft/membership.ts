@@ -11,7 +11,7 @@ import {
   type NodeChange,
   type NodeId,
   membershipOf,
-} from "./types.ts";
+} from "./log/types.ts";
 
 interface ChangedMembership {
   readonly membership: Membership;

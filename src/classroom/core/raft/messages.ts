@@ -1,6 +1,6 @@
 /** The messages between nodes: the RPCs of the paper, split into requests and replies. */
 
-import type { LogEntry, EntryData, LogIndex, NodeId, Snapshot, Term } from "./types.ts";
+import type { LogEntry, EntryData, LogIndex, NodeId, Snapshot, Term } from "./log/types.ts";
 
 interface Envelope {
   readonly from: NodeId;

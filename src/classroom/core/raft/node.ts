@@ -2,7 +2,7 @@
 
 import type { Log } from "./log/log.ts";
 import type { RaftOptions } from "./options.ts";
-import type { LogIndex, Membership, NodeId, RaftRole, Term } from "./types.ts";
+import type { LogIndex, Membership, NodeId, RaftRole, Term } from "./log/types.ts";
 
 /** A leader's view of one member's log. */
 export interface MemberProgress {

@@ -1,7 +1,7 @@
 /** A node's configuration, and its defaults. */
 
 import type { FaultId } from "./faults.ts";
-import type { NodeId } from "./types.ts";
+import type { NodeId } from "./log/types.ts";
 
 /**
  * `paper`: the Raft paper and the dissertation. `etcd`: etcd 3.4, where it differs from them.

@@ -3,7 +3,7 @@
 import { firstIndexWhere } from "../../../core/base/index.ts";
 import { type NodeDraft, hasEtcdRpcs } from "./draft.ts";
 import type { MemberProgress } from "./node.ts";
-import type { LogIndex, NodeId } from "./types.ts";
+import type { LogIndex, NodeId } from "./log/types.ts";
 
 /** The initial state, in which only the next index is known. */
 export function newProgress(

@@ -1,7 +1,7 @@
 /** Majority decisions. In a joint membership both halves must agree. */
 import { type NodeDraft, isBroken } from "./draft.ts";
 import { progressOf } from "./progress.ts";
-import type { LogIndex, NodeId } from "./types.ts";
+import type { LogIndex, NodeId } from "./log/types.ts";
 
 export type VoteResult = "won" | "lost" | "pending";
 

@@ -6,7 +6,7 @@ import { holdsLease } from "./lease.ts";
 import { termAt } from "./log/log.ts";
 import type { ReadRequest } from "./node.ts";
 import { broadcastHeartbeat } from "./replication.ts";
-import { type LogIndex, NOBODY } from "./types.ts";
+import { type LogIndex, NOBODY } from "./log/types.ts";
 
 /** Handles a read at the leader, from its own client or forwarded by a follower. */
 export function handleRead(draft: NodeDraft, { from, context }: ReadRequest): void {

@@ -12,8 +12,8 @@ import {
 import { answerVote, campaign, countVote } from "./election.ts";
 import { extendLease } from "./lease.ts";
 import { firstMissing, lastIndex, termAt } from "./log/log.ts";
-import { appendToLog } from "./log/membership-in-log.ts";
-import { installSnapshot } from "./log/apply.ts";
+import { appendToLog } from "./membership-in-log.ts";
+import { installSnapshot } from "./apply.ts";
 import { hasLearner, isMember, isVoter } from "./membership.ts";
 import {
   type AppendArguments,
@@ -43,7 +43,7 @@ import {
 import { confirmReads, handleRead, releaseEarlyReads } from "./reads.ts";
 import { advanceCommit, broadcastAppend, sendAppend } from "./replication.ts";
 import { becomeFollower, becomeLeader } from "./roles.ts";
-import { NOBODY, type NodeId } from "./types.ts";
+import { NOBODY, type NodeId } from "./log/types.ts";
 import { handleWrite } from "./writes.ts";
 
 export function receive(draft: NodeDraft, message: RaftMessage): void {

@@ -3,9 +3,9 @@
 import { replicatedIndex } from "./quorum.ts";
 import { type NodeDraft, hasEtcdRpcs, isBroken } from "./draft.ts";
 import { entriesBetween, firstIndex, lastIndex, termAt } from "./log/log.ts";
-import { appendToLog } from "./log/membership-in-log.ts";
+import { appendToLog } from "./membership-in-log.ts";
 import { acknowledged, becomeSnapshot, isPaused, progressOf, setProgress } from "./progress.ts";
-import type { LogEntry, EntryData, NodeId } from "./types.ts";
+import type { LogEntry, EntryData, NodeId } from "./log/types.ts";
 import type { Heartbeat } from "./messages.ts";
 import type { MemberProgress } from "./node.ts";
 

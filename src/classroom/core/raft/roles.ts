@@ -6,7 +6,7 @@ import { lastIndex } from "./log/log.ts";
 import { membersOf } from "./membership.ts";
 import { becomeReplicate, newProgress } from "./progress.ts";
 import { appendOwn } from "./replication.ts";
-import { NOBODY, type NodeId, type Term } from "./types.ts";
+import { NOBODY, type NodeId, type Term } from "./log/types.ts";
 
 export function becomeFollower(draft: NodeDraft, term: Term, leader: NodeId): void {
   const { node } = draft;

@@ -2,10 +2,10 @@
 import { type NodeDraft, closeNodeDraft, isBroken, openNodeDraft } from "./draft.ts";
 import { mayStand, startElection } from "./election.ts";
 import type { StepInput, StepOutput } from "./inputs.ts";
-import { applyCommitted, compact } from "./log/apply.ts";
+import { applyCommitted, compact } from "./apply.ts";
 import { type Disk, emptyDisk } from "./log/disk.ts";
 import { type Log, lastIndex } from "./log/log.ts";
-import { adoptLatestMembership } from "./log/membership-in-log.ts";
+import { adoptLatestMembership } from "./membership-in-log.ts";
 import type { RaftNode } from "./node.ts";
 import type { RaftOptions } from "./options.ts";
 import { progressOf } from "./progress.ts";
@@ -14,7 +14,7 @@ import { newestRead } from "./reads.ts";
 import { onSnapshotReport, onUnreachable, receive, stepRole } from "./receive.ts";
 import { broadcastHeartbeat } from "./replication.ts";
 import { becomeFollower, restartElectionTimer } from "./roles.ts";
-import { type EntryData, type Membership, NOBODY } from "./types.ts";
+import { type EntryData, type Membership, NOBODY } from "./log/types.ts";
 
 /**
  * Pure: the same node and input give the same output, and the node is not changed. `write` must be

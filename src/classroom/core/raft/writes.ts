@@ -4,7 +4,7 @@ import { lastIndex } from "./log/log.ts";
 import { changeMembers, isJoint } from "./membership.ts";
 import { progressOf } from "./progress.ts";
 import { appendOwn, broadcastAppend } from "./replication.ts";
-import { type EntryData, type MembershipChange, NOBODY } from "./types.ts";
+import { type EntryData, type MembershipChange, NOBODY } from "./log/types.ts";
 
 export function handleWrite(draft: NodeDraft, data: EntryData): void {
   const { node } = draft;

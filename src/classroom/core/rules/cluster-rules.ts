@@ -5,10 +5,10 @@ import { LEADER_KINDS, type TestMark } from "../printed/index.ts";
 import { type NodeReport, isReply, parseNodeState } from "../../../core/stream/protocol/index.ts";
 import type { MessageEvidence, OnViolation } from "../../../core/history/violations/violation.ts";
 import { ApplyRules } from "./safety/apply-rules.ts";
-import { type Call, Calls, type Sent, isLost } from "./calls.ts";
+import { type Call, Calls, type Sent, isLost } from "./evidence/calls.ts";
 import { ContactRules } from "./progress/contact-rules.ts";
 import { ElectionRules } from "./progress/election-rules.ts";
-import { type NodeLives, unproved } from "./lives.ts";
+import { type NodeLives, unproved } from "./evidence/node-instances.ts";
 import { MajorityRules } from "./safety/majority-rules.ts";
 import { MessageRules } from "./safety/message-rules.ts";
 import { ProgressRules } from "./progress/progress-rules.ts";
@@ -17,7 +17,7 @@ import { ReplicationRules } from "./progress/replication-rules.ts";
 import type { OnConflict } from "./safety/relabelled-entries.ts";
 import { SafetyRules } from "./safety/safety-rules.ts";
 import type { EndOfTest } from "./progress/stall.ts";
-import { RunningTest } from "./progress/test-run.ts";
+import { RunningTest } from "./progress/running-test.ts";
 import { TimerRules } from "./progress/timer-rules.ts";
 
 interface Reports {

@@ -18,10 +18,10 @@ import type {
 } from "../../../core/history/violations/violation.ts";
 import { ClusterRules } from "./cluster-rules.ts";
 import { RuleCoverage } from "./coverage.ts";
-import { NodeLives } from "./lives.ts";
+import { NodeLives } from "./evidence/node-instances.ts";
 import { RULES } from "./rule-list.ts";
 import { findStall } from "./progress/stall.ts";
-import type { TestResult } from "./progress/test-run.ts";
+import type { TestResult } from "./progress/running-test.ts";
 import { type OnConflict, RelabelledEntries } from "./safety/relabelled-entries.ts";
 import { whyUnsettled } from "./unsettled.ts";
 

@@ -1,7 +1,7 @@
 export { worldAfter } from "./actions/perform.ts";
-export { type Action, type HostActionType, MAX_NODES, checkAction } from "./actions/action.ts";
+export { type Action, type HostActionType, MAX_NODES, checkAction } from "./inputs/action.ts";
 export { refusalOfChange } from "./actions/refused-change.ts";
-export { advance, nextEventAt, stepOne } from "./world/advance.ts";
+export { advance, nextEventAt, stepOne } from "./run/advance.ts";
 export { type World, hostOf, leaderOf, nameOfHost } from "./world/world.ts";
 export {
   CAPTION_LIMITS,
@@ -11,7 +11,7 @@ export {
   type Question,
   captionLine,
 } from "./run/captions.ts";
-export { type Operation, parseCommand } from "./clients/operation.ts";
+export { type Operation, parseCommand } from "./world/operation.ts";
 export {
   type CandidacyOutcome,
   ENTRY_FATES,
@@ -20,12 +20,12 @@ export {
   fatesOf,
   isOnMajority,
 } from "./given/answers.ts";
-export { GIVEN_LIMITS, highestTermIn, nameInSentence } from "./given/given-logs.ts";
+export { GIVEN_LIMITS, highestTermIn, nameInSentence } from "./inputs/given-logs.ts";
 export { type NamedLogs, readLogTable, writeLogTable } from "./given/log-table.ts";
 export { createWorld } from "./world/create.ts";
 export type { WorldFact, FactListener } from "./world/fact.ts";
 export { type Host, storedTextOf } from "./world/host.ts";
-export { type HostRequest, clientRequestsOf } from "./requests/tracked-request.ts";
+export { type HostRequest, clientRequestsOf } from "./world/tracked-request.ts";
 export { EMPTY_MACHINE, applyEntry, storedValue } from "./world/state-machine.ts";
 export { type Network, type NetworkPacket, isCut } from "./world/network.ts";
 export {
@@ -39,8 +39,8 @@ export {
   autopilotFor,
   checkSetup,
   setupOf,
-} from "./run/setup.ts";
-export { type IdentifyHost, ClusterReporter, type ReporterOptions } from "./reporter.ts";
+} from "./inputs/setup.ts";
+export { type IdentifyHost, ClusterReporter, type ReporterOptions } from "./report/reporter.ts";
 export { type Run, type TimedAction, replay, runUntil, timedAction } from "./run/run.ts";
 export {
   ACTIONS_LIMIT,
@@ -50,7 +50,7 @@ export {
   encodeRun,
   runTextForStudents,
 } from "./run/run-text.ts";
-export { type Microseconds, NEVER, inMilliseconds, milliseconds, seconds } from "./world/time.ts";
+export { type Microseconds, NEVER, inMilliseconds, milliseconds, seconds } from "./inputs/time.ts";
 export { createTrace } from "./run/trace.ts";
 export { type FoundViolation, hunt, simplifyRun, violationIn, randomRun } from "./search/hunt.ts";
 export { SHORT_SCRIPTS } from "./search/short-scripts.ts";

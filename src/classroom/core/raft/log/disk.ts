@@ -8,7 +8,7 @@ import {
   type NodeId,
   type Snapshot,
   type Term,
-} from "../types.ts";
+} from "./types.ts";
 
 /** The persistent state of the paper's Figure 2. The entries follow the snapshot without a gap. */
 export interface Disk {

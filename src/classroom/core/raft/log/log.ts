@@ -1,6 +1,6 @@
 /** A node's log: the newest snapshot and the entries after it (paper, sections 5.3 and 7). */
 
-import type { LogEntry, LogIndex, Snapshot, Term } from "../types.ts";
+import type { LogEntry, LogIndex, Snapshot, Term } from "./types.ts";
 
 export interface Log {
   readonly snapshot: Snapshot;

@@ -5,7 +5,7 @@ import type {
   MessageEvidence,
   OnViolation,
 } from "../../../../core/history/violations/violation.ts";
-import { type Sent, isLost } from "../calls.ts";
+import { type Sent, isLost } from "../evidence/calls.ts";
 
 /**
  * A leader counts as silent after `SILENCE_FACTOR` times its longest earlier pause, provided that

@@ -4,7 +4,7 @@
  * reported.
  */
 import { type Instant, since } from "../../../../core/base/index.ts";
-import { type Sent, hasArrived, isLost } from "../calls.ts";
+import { type Sent, hasArrived, isLost } from "../evidence/calls.ts";
 import type { TermRecords } from "../safety/term-record.ts";
 import type {
   MessageEvidence,

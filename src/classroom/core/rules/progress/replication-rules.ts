@@ -5,7 +5,7 @@ import type {
   MessageEvidence,
   OnViolation,
 } from "../../../../core/history/violations/violation.ts";
-import { type Call, type Sent } from "../calls.ts";
+import { type Call, type Sent } from "../evidence/calls.ts";
 import type { TermRecords } from "../safety/term-record.ts";
 
 /** A summary of the messages between a leader and one follower. */

@@ -4,9 +4,9 @@ import type { ApplyRules } from "../safety/apply-rules.ts";
 import { type FollowerExchange, type LeaderProgress, endOf } from "./replication-rules.ts";
 import { type Stall, lastElections, whyElectionsFail } from "./stalled-elections.ts";
 import type { TermRecords } from "../safety/term-record.ts";
-import type { RunningTest } from "./test-run.ts";
+import type { RunningTest } from "./running-test.ts";
 import { isReply } from "../../../../core/stream/protocol/index.ts";
-import type { Sent } from "../calls.ts";
+import type { Sent } from "../evidence/calls.ts";
 
 export interface EndOfTest {
   readonly test: RunningTest;

@@ -3,7 +3,7 @@
  */
 import { since } from "../../../../core/base/index.ts";
 import type { NodeReport } from "../../../../core/stream/protocol/index.ts";
-import type { Sent } from "../calls.ts";
+import type { Sent } from "../evidence/calls.ts";
 import type {
   MessageEvidence,
   OnViolation,

@@ -1,7 +1,7 @@
 /** Checks that all nodes apply the same commands, in the order of the log. */
 import { displayText } from "../../../../core/base/index.ts";
 import type { TestMark } from "../../printed/index.ts";
-import type { Writer } from "../lives.ts";
+import type { Writer } from "../evidence/node-instances.ts";
 import type {
   MessageEvidence,
   OnViolation,

@@ -8,7 +8,7 @@ import type {
   MessageEvidence,
   OnViolation,
 } from "../../../../core/history/violations/violation.ts";
-import { type Call, type Sent, isLost } from "../calls.ts";
+import { type Call, type Sent, isLost } from "../evidence/calls.ts";
 
 /** What became of a candidate's requests to one node. */
 interface Ballot {

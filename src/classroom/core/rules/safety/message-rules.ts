@@ -2,7 +2,7 @@
 import type { Conventions } from "../../conventions/index.ts";
 import { LEADER_KINDS } from "../../printed/index.ts";
 import type { OnViolation } from "../../../../core/history/violations/violation.ts";
-import type { Call, Sent } from "../calls.ts";
+import type { Call, Sent } from "../evidence/calls.ts";
 
 /** Describes how a message contradicts itself, if it does. The text continues "S1 sent …". */
 export function contradictionIn({ message, fields }: Sent): string | undefined {

@@ -14,7 +14,7 @@ import type {
   MessageEvidence,
   OnViolation,
 } from "../../../../core/history/violations/violation.ts";
-import type { Sent } from "../calls.ts";
+import type { Sent } from "../evidence/calls.ts";
 import { CommitRules } from "./commit-rules.ts";
 import { LogRules } from "./log-rules.ts";
 import type { MajorityRules } from "./majority-rules.ts";

@@ -4,9 +4,9 @@ import type { WorldDraft } from "../world/draft.ts";
 import type { Host } from "../world/host.ts";
 import { isCut } from "../world/network.ts";
 import { RandomGenerator } from "../world/random-generator.ts";
-import type { Microseconds } from "../world/time.ts";
+import type { Microseconds } from "../inputs/time.ts";
 import { type Autopilot, type InjectedFailure, leaderOf, randomPause } from "../world/world.ts";
-import type { Action } from "./action.ts";
+import type { Action } from "../inputs/action.ts";
 import { perform } from "./perform.ts";
 
 export function runAutopilot(draft: WorldDraft, autopilot: Autopilot): void {

@@ -6,11 +6,11 @@ import {
   emptyDisk,
   restartNode,
 } from "../../raft/index.ts";
-import { answerReads } from "../clients/client-answers.ts";
-import { newClients } from "../clients/clients.ts";
-import { makeRequest, retryRequest } from "../requests/make-request.ts";
+import { answerReads } from "../requests/client-answers.ts";
+import { newClients } from "../world/create.ts";
+import { makeRequest, retryRequest } from "../clients/make-request.ts";
 import { noteLostCopies } from "../requests/write-outcomes.ts";
-import { type SimulationSetup, autopilotFor, inTicks } from "../run/setup.ts";
+import { type SimulationSetup, autopilotFor, inTicks } from "../inputs/setup.ts";
 import { firstMembership, newHost, nodeOptions } from "../world/create.ts";
 import {
   type HostDraft,
@@ -24,12 +24,12 @@ import {
 import type { FactListener, StatusCause } from "../world/fact.ts";
 import { isAlive, tickLengthAt, timeoutOf } from "../world/host.ts";
 import type { NetworkPacket, NetworkPath } from "../world/network.ts";
-import { deliverInput, putOnDisk, releaseOutput, wake } from "../world/process.ts";
-import { losePacket, putInFlight } from "../world/send.ts";
+import { deliverInput, putOnDisk, releaseOutput, wake } from "../process/process.ts";
+import { losePacket, putInFlight } from "../process/send.ts";
 import { machineFrom, machineText } from "../world/state-machine.ts";
-import { NEVER } from "../world/time.ts";
+import { NEVER } from "../inputs/time.ts";
 import { type World, hostOf, leaderOf, nameOfHost, newAutopilot } from "../world/world.ts";
-import { type Action, type ActionType, MAX_NODES } from "./action.ts";
+import { type Action, type ActionType, MAX_NODES } from "../inputs/action.ts";
 import { changeTimers } from "./timer-settings.ts";
 
 interface ActionResult {

@@ -1,7 +1,7 @@
 /** Finds out beforehand whether the leader would refuse a change of members. */
 import { type StepOutput, entryAt, step } from "../../raft/index.ts";
 import { type World, hostOf, leaderOf } from "../world/world.ts";
-import type { Action } from "./action.ts";
+import type { Action } from "../inputs/action.ts";
 import { worldAfter } from "./perform.ts";
 
 const CHANGES: ReadonlySet<Action["type"]> = new Set([

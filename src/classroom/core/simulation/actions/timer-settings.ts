@@ -1,5 +1,5 @@
 /** Holds and releases the election timers of a running world, and changes their length. */
-import { type SimulationSetup, checkSetup } from "../run/setup.ts";
+import { type SimulationSetup, checkSetup } from "../inputs/setup.ts";
 import { nodeOptions } from "../world/create.ts";
 import { type WorldDraft, ownHost } from "../world/draft.ts";
 import { timeoutOf } from "../world/host.ts";

@@ -1,31 +1,12 @@
 /** Clients that write and read through any node, and retry when no answer comes. */
-
 import type { StepInput } from "../../raft/index.ts";
-import { giveUp, readLocally } from "./client-answers.ts";
-import { RandomGenerator, randomStateFor } from "../world/random-generator.ts";
-import { type Client, type Operation, commandText, readContext } from "./operation.ts";
+import { deliverInput } from "../process/process.ts";
+import { giveUp, readLocally } from "../requests/client-answers.ts";
 import { type WorldDraft, emitFact, ownHost, replaceClient } from "../world/draft.ts";
-import { deliverInput } from "../world/process.ts";
-import type { SimulationSetup } from "../run/setup.ts";
-import type { Microseconds } from "../world/time.ts";
 import { isAlive } from "../world/host.ts";
+import { type Client, type Operation, commandText, readContext } from "../world/operation.ts";
+import { RandomGenerator } from "../world/random-generator.ts";
 import { hostOf } from "../world/world.ts";
-
-/** The `purpose` of the first client's random state. Each further client takes the next number. */
-const CLIENT_CHANCE = 2_000;
-
-export function newClients(
-  { seed, clients }: SimulationSetup,
-  now: Microseconds,
-  count: number = clients.count,
-): readonly Client[] {
-  return Array.from({ length: count }, (_, index) => {
-    const random = new RandomGenerator(randomStateFor(seed, CLIENT_CHANCE + index));
-    const dueAt = now + 1 + random.below(clients.pause);
-    const id = index + 1;
-    return { id, dueAt, randomState: random.state, sequence: 0, attempts: 0, isOneOff: false };
-  });
-}
 
 /** The client starts a new operation, retries the current one, or gives up. */
 export function runClient(draft: WorldDraft, client: Client): void {

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { expect, it, test } from "vitest";
-import type { Operation } from "./operation.ts";
+import type { Operation } from "../world/operation.ts";
 import { findOrder, linearizabilityViolation } from "./linearizability.ts";
 
 let sequence = 0;

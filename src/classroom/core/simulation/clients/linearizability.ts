@@ -1,7 +1,7 @@
 /** Checks the clients' operations for linearizability, with one register for each key. */
 import type { SimulatedViolation } from "../../invariants/index.ts";
-import type { Operation } from "./operation.ts";
-import { inMilliseconds } from "../world/time.ts";
+import type { Operation } from "../world/operation.ts";
+import { inMilliseconds } from "../inputs/time.ts";
 
 /**
  * Returns a violation for the first key, alphabetically, whose operations are not linearizable. A

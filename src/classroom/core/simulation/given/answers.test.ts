@@ -16,7 +16,7 @@ import {
 } from "../index.ts";
 import { RandomGenerator } from "../world/random-generator.ts";
 import { candidaciesOf, fatesOf } from "./answers.ts";
-import type { GivenLogs } from "./given-logs.ts";
+import type { GivenLogs } from "../inputs/given-logs.ts";
 import { readLogTable, writeLogTable } from "./log-table.ts";
 
 const logsOf = (text: string): GivenLogs => text.split(" ").map((log) => Array.from(log, Number));

@@ -1,6 +1,6 @@
 /** Who can win the next election with given logs, and what can become of each entry. */
 import { type LogIndex, type Term, quorumSize } from "../../raft/index.ts";
-import type { GivenLogs } from "./given-logs.ts";
+import type { GivenLogs } from "../inputs/given-logs.ts";
 
 export interface CandidacyOutcome {
   /** The answer of each server, in the order of the logs. */

@@ -1,6 +1,6 @@
 /** Tables of logs in the notations of quizzes, lecture notes, spreadsheets and Markdown. */
 import { expect, test } from "vitest";
-import { checkSetup, setupOf } from "../run/setup.ts";
+import { checkSetup, setupOf } from "../inputs/setup.ts";
 import { RandomGenerator } from "../world/random-generator.ts";
 import { readLogTable, writeLogTable } from "./log-table.ts";
 

@@ -1,6 +1,6 @@
 /** Reads a table of logs as people type it, or copy it from a quiz, a spreadsheet or Markdown. */
 import { type Result, fail, listOf, ok } from "../../../../core/base/index.ts";
-import { MAX_VOTERS } from "../run/setup.ts";
+import { MAX_VOTERS } from "../inputs/setup.ts";
 import { gridsOf } from "./cells.ts";
 import { withoutFurtherColumns } from "./further-columns.ts";
 import {
@@ -9,7 +9,7 @@ import {
   brokenRuleIn,
   nameInSentence,
   termOf,
-} from "./given-logs.ts";
+} from "../inputs/given-logs.ts";
 import { CRASHED, INDEX_LABEL, NO_ENTRY } from "./labels.ts";
 import { namelessQuestion, quoted, sentences } from "./notes.ts";
 import { type Layout, type PastedRow, countsUp, linesIn } from "./pasted-rows.ts";

@@ -1,6 +1,6 @@
 /** The sentences that tell what became of the lines and columns of a pasted table. */
 import { listOf, plural } from "../../../../core/base/index.ts";
-import { QUOTED_LETTERS } from "./given-logs.ts";
+import { QUOTED_LETTERS } from "../inputs/given-logs.ts";
 import type { PastedText } from "./pasted-rows.ts";
 
 /** The most lines or columns that one note lists. */

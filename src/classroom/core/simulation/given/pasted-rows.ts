@@ -1,6 +1,6 @@
 /** Splits a pasted table into rows, and each row into a name, words and remarks. */
 import { type Result, fail, ok } from "../../../../core/base/index.ts";
-import { MAX_VOTERS } from "../run/setup.ts";
+import { MAX_VOTERS } from "../inputs/setup.ts";
 import { CORNER_LABEL, CRASHED, INDEX_LABEL, NO_ENTRY, STATE } from "./labels.ts";
 
 export interface PastedText {

@@ -9,7 +9,7 @@ import {
   isList,
   saysCrashed,
 } from "./cells.ts";
-import { termOf } from "./given-logs.ts";
+import { termOf } from "../inputs/given-logs.ts";
 import {
   CAPTION,
   CORNER_LABEL,

@@ -2,7 +2,7 @@
  * Tells the titles and notes around a pasted table from its logs. "Figure 7" could be a server with
  * one entry, so a row that is not plainly a log is judged by its likeness to those that are.
  */
-import { GIVEN_LIMITS } from "./given-logs.ts";
+import { GIVEN_LIMITS } from "../inputs/given-logs.ts";
 import {
   CAPTION,
   CORNER_LABEL,

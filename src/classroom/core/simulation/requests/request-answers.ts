@@ -1,13 +1,13 @@
 /** Records the answers to the user's requests. An answer never changes afterwards. */
 import type { ClientRequest, RequestObstacle } from "../../../../core/stream/protocol/index.ts";
 import { type NodeId, jointVoteResult } from "../../raft/index.ts";
-import type { Client } from "../clients/operation.ts";
+import type { Client } from "../world/operation.ts";
 import type { WorldDraft } from "../world/draft.ts";
 import { type Host, isAlive } from "../world/host.ts";
 import { areLinked } from "../world/network.ts";
 import { type StateMachine, storedValue } from "../world/state-machine.ts";
 import { type Commit, type World, hostOf } from "../world/world.ts";
-import { type TrackedRequest, trackedIn, updateRequest } from "./tracked-request.ts";
+import { type TrackedRequest, trackedIn, updateRequest } from "../world/tracked-request.ts";
 import { confirmedBy } from "./write-outcomes.ts";
 
 export function waitingRequestOf(world: World, client: Client): TrackedRequest | undefined {

@@ -1,11 +1,11 @@
 /** Records what a host does with a user's request: it refuses, forwards or appends it. */
 import type { ClientRequest } from "../../../../core/stream/protocol/index.ts";
 import { NOBODY, type NodeId, type StepInput, type StepOutput } from "../../raft/index.ts";
-import { commandText, readContext } from "../clients/operation.ts";
+import { commandText, readContext } from "../world/operation.ts";
 import type { WorldDraft } from "../world/draft.ts";
 import type { Host } from "../world/host.ts";
 import { waitingRequestOf } from "./request-answers.ts";
-import { type TrackedRequest, trackedIn, updateRequest } from "./tracked-request.ts";
+import { type TrackedRequest, trackedIn, updateRequest } from "../world/tracked-request.ts";
 import { forwardedText, noteAppended } from "./write-outcomes.ts";
 
 export function noteStep(draft: WorldDraft, host: Host, input: StepInput, output: StepOutput) {

@@ -1,6 +1,6 @@
 /** Follows the entries of the user's writes until they are applied or can no longer commit. */
 import { type Log, type LogEntry, type RaftMessage, termAt } from "../../raft/index.ts";
-import { commandIn, commandText } from "../clients/operation.ts";
+import { commandIn, commandText } from "../world/operation.ts";
 import type { WorldDraft } from "../world/draft.ts";
 import { isAlive } from "../world/host.ts";
 import type { StateMachine } from "../world/state-machine.ts";
@@ -11,7 +11,7 @@ import {
   firstAttemptOf,
   trackedIn,
   updateRequest,
-} from "./tracked-request.ts";
+} from "../world/tracked-request.ts";
 
 type Fate = WriteEntry["fate"];
 

@@ -1,7 +1,7 @@
 /** A teacher's captions and questions on moments of a run, and their form in the run's text. */
 import { type Result, fail, ok } from "../../../../core/base/index.ts";
-import type { Microseconds } from "../world/time.ts";
-import { integer, list, problemIn, text } from "./value-checks.ts";
+import type { Microseconds } from "../inputs/time.ts";
+import { integer, list, problemIn, text } from "../inputs/value-checks.ts";
 
 /** A teacher's remark on one moment of a run. All its texts are plain, without markup. */
 export interface Caption {

@@ -8,11 +8,11 @@
  */
 import { type Result, fail, isObject, ok } from "../../../../core/base/index.ts";
 import { RAFT_RULES, type RaftVariant } from "../../raft/index.ts";
-import { type Microseconds, seconds } from "../world/time.ts";
+import { type Microseconds, seconds } from "../inputs/time.ts";
 import { NO_COVER, readCaptions, readCover, writeCaption, writeCover } from "./captions.ts";
-import { ACTION_FIELDS, checkAction, isActionType } from "../actions/action.ts";
+import { ACTION_FIELDS, checkAction, isActionType } from "../inputs/action.ts";
 import type { Run, TimedAction } from "./run.ts";
-import { PACES, PACE_NAMES, type SimulationSetup, checkSetup, setupOf } from "./setup.ts";
+import { PACES, PACE_NAMES, type SimulationSetup, checkSetup, setupOf } from "../inputs/setup.ts";
 
 /** The most characters in a run's text. Browsers accept addresses of this length. */
 export const RUN_TEXT_LIMIT = 65_536;

@@ -1,12 +1,12 @@
 /** A run as data: the setup and the actions, which are enough to repeat it exactly. */
 
-import type { Action } from "../actions/action.ts";
+import type { Action } from "../inputs/action.ts";
 import { worldAfter } from "../actions/perform.ts";
-import { type AdvanceOptions, type AdvanceResult, advance, nextEventAt } from "../world/advance.ts";
+import { type AdvanceOptions, type AdvanceResult, advance, nextEventAt } from "./advance.ts";
 import { createWorld } from "../world/create.ts";
 import type { Caption, Cover } from "./captions.ts";
-import type { SimulationSetup } from "./setup.ts";
-import { type Microseconds, NEVER } from "../world/time.ts";
+import type { SimulationSetup } from "../inputs/setup.ts";
+import { type Microseconds, NEVER } from "../inputs/time.ts";
 import type { World } from "../world/world.ts";
 
 export interface Run {

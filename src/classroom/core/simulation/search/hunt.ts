@@ -1,15 +1,15 @@
 /** Searches for a run in which a switched-off rule leads to a violation, and simplifies it. */
 import { INVARIANTS, type Invariant, type SimulatedViolation } from "../../invariants/index.ts";
 import type { Fault, MembershipChange, NodeChange, NodeId, RaftVariant } from "../../raft/index.ts";
-import type { Action, HostActionType } from "../actions/action.ts";
+import type { Action, HostActionType } from "../inputs/action.ts";
 import { worldAfter } from "../actions/perform.ts";
 import { type Run, type TimedAction, replay, runUntil, timedAction } from "../run/run.ts";
-import { type ClusterPace, type SimulationSetup, setupOf } from "../run/setup.ts";
-import { advance } from "../world/advance.ts";
+import { type ClusterPace, type SimulationSetup, setupOf } from "../inputs/setup.ts";
+import { advance } from "../run/advance.ts";
 import { createWorld } from "../world/create.ts";
 import type { Host, HostStatus } from "../world/host.ts";
 import { RandomGenerator, randomStateFor } from "../world/random-generator.ts";
-import { milliseconds } from "../world/time.ts";
+import { milliseconds } from "../inputs/time.ts";
 import { type World, leaderOf } from "../world/world.ts";
 import { PropertyMonitor } from "./monitor.ts";
 import { type FailureScript, type PlayedRun, playScript } from "./play-script.ts";

@@ -1,11 +1,11 @@
 import { expect, it } from "vitest";
 import { lastIndex, lastTerm } from "../../raft/index.ts";
-import type { Action } from "../actions/action.ts";
-import { advance } from "../world/advance.ts";
+import type { Action } from "../inputs/action.ts";
+import { advance } from "../run/advance.ts";
 import { createWorld } from "../world/create.ts";
 import { type Run, replay } from "../run/run.ts";
-import { setupOf } from "../run/setup.ts";
-import { milliseconds, seconds } from "../world/time.ts";
+import { setupOf } from "../inputs/setup.ts";
+import { milliseconds, seconds } from "../inputs/time.ts";
 import { hostOf } from "../world/world.ts";
 import { PropertyMonitor } from "./monitor.ts";
 import { SCRIPT_PACE } from "./play-script.ts";

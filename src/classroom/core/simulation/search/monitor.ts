@@ -13,7 +13,7 @@ import {
   recordStep,
 } from "../../invariants/index.ts";
 import type { Mutable, NodeId, RaftNode, StepOutput } from "../../raft/index.ts";
-import { type Operation, parseCommand } from "../clients/operation.ts";
+import { type Operation, parseCommand } from "../world/operation.ts";
 import { linearizabilityViolation } from "../clients/linearizability.ts";
 import type { Run } from "../run/run.ts";
 import type { FactListener } from "../world/fact.ts";

@@ -1,13 +1,13 @@
 /** What a script of actions is, and how it is played on a simulated cluster. */
 import type { Invariant, SimulatedViolation } from "../../invariants/index.ts";
 import type { Fault, FaultId, RaftVariant } from "../../raft/index.ts";
-import type { Action } from "../actions/action.ts";
+import type { Action } from "../inputs/action.ts";
 import { worldAfter } from "../actions/perform.ts";
 import { type Run, type TimedAction, timedAction } from "../run/run.ts";
-import { type ClusterPace, type SetupOptions, setupOf } from "../run/setup.ts";
-import { advance } from "../world/advance.ts";
+import { type ClusterPace, type SetupOptions, setupOf } from "../inputs/setup.ts";
+import { advance } from "../run/advance.ts";
 import { createWorld } from "../world/create.ts";
-import { milliseconds } from "../world/time.ts";
+import { milliseconds } from "../inputs/time.ts";
 import type { World } from "../world/world.ts";
 import { PropertyMonitor } from "./monitor.ts";
 

@@ -6,7 +6,7 @@ import type {
   NodeId,
   RaftMessage,
 } from "../../raft/index.ts";
-import type { Action } from "../actions/action.ts";
+import type { Action } from "../inputs/action.ts";
 import type { World } from "../world/world.ts";
 import { type FailureScript, SCRIPT_PACE, type ScriptedAction } from "./play-script.ts";
 

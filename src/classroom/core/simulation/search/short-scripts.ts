@@ -1,5 +1,5 @@
 /** Short scripts for violations that random runs also find, but in ways that are hard to follow. */
-import type { HostActionType } from "../actions/action.ts";
+import type { HostActionType } from "../inputs/action.ts";
 import type { FailureScript, ScriptedAction } from "./play-script.ts";
 import { partitionAt, writes } from "./scripts.ts";
 

@@ -1,5 +1,4 @@
 /** Creates a world. All hosts start at the same time, with empty or given logs. */
-
 import { assert } from "../../../../core/base/index.ts";
 import {
   type Membership,
@@ -11,18 +10,21 @@ import {
   optionsFor,
   restartNode,
 } from "../../raft/index.ts";
-import { newClients } from "../clients/clients.ts";
-import { withGivenLog } from "../given/given-logs.ts";
-import { type SimulationSetup, checkSetup, inTicks } from "../run/setup.ts";
+import { withGivenLog } from "../inputs/given-logs.ts";
+import { type SimulationSetup, checkSetup, inTicks } from "../inputs/setup.ts";
+import type { Microseconds } from "../inputs/time.ts";
 import { type Host, tickLengthAt, timeoutOf } from "./host.ts";
 import type { Network } from "./network.ts";
-import { PER_THOUSAND, randomStateFor } from "./random-generator.ts";
+import type { Client } from "./operation.ts";
+import { RandomGenerator, randomStateFor, PER_THOUSAND } from "./random-generator.ts";
 import { EMPTY_MACHINE } from "./state-machine.ts";
-import type { Microseconds } from "./time.ts";
 import { type World, newAutopilot } from "./world.ts";
 
 const NETWORK_CHANCE = 1;
 const AUTOPILOT_CHANCE = 2;
+/** The `purpose` of the first client's random state. Each further client takes the next number. */
+const CLIENT_CHANCE = 2_000;
+
 /** The first id for the clients of the user's requests, far above the ids of simulated clients. */
 const FIRST_VIEWER = 1_000;
 
@@ -118,4 +120,17 @@ function newNetwork({ pace, loss, duplication, reordering }: SimulationSetup): N
     cuts: [],
     slow: [],
   };
+}
+
+export function newClients(
+  { seed, clients }: SimulationSetup,
+  now: Microseconds,
+  count: number = clients.count,
+): readonly Client[] {
+  return Array.from({ length: count }, (_, index) => {
+    const random = new RandomGenerator(randomStateFor(seed, CLIENT_CHANCE + index));
+    const dueAt = now + 1 + random.below(clients.pause);
+    const id = index + 1;
+    return { id, dueAt, randomState: random.state, sequence: 0, attempts: 0, isOneOff: false };
+  });
 }

@@ -5,10 +5,10 @@ import { requireValue } from "../../../../core/base/index.ts";
 import type { WorldFact, FactListener } from "./fact.ts";
 import type { Host } from "./host.ts";
 import type { Network, NetworkPacket } from "./network.ts";
-import type { Client } from "../clients/operation.ts";
+import type { Client } from "./operation.ts";
 import { RandomGenerator } from "./random-generator.ts";
 import { type World, indexOfHost } from "./world.ts";
-import { NEVER } from "./time.ts";
+import { NEVER } from "../inputs/time.ts";
 
 /** A host of the draft, which can be changed. */
 export type HostDraft = Mutable<Host>;

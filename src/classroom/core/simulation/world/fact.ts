@@ -10,11 +10,11 @@ import type {
   RaftNode,
   Snapshot,
 } from "../../raft/index.ts";
-import type { Action } from "../actions/action.ts";
+import type { Action } from "../inputs/action.ts";
 import type { HostStatus } from "./host.ts";
 import type { LossReason, NetworkPacket } from "./network.ts";
-import type { Operation } from "../clients/operation.ts";
-import type { Microseconds } from "./time.ts";
+import type { Operation } from "./operation.ts";
+import type { Microseconds } from "../inputs/time.ts";
 import type { World } from "./world.ts";
 
 /** Why a process starts, stops or freezes. */

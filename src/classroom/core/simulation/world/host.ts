@@ -9,10 +9,10 @@ import {
   type StepOutput,
   ticksUntilDue,
 } from "../../raft/index.ts";
-import type { ClusterPace } from "../run/setup.ts";
+import type { ClusterPace } from "../inputs/setup.ts";
 import { PER_THOUSAND } from "./random-generator.ts";
 import type { StateMachine } from "./state-machine.ts";
-import { type Microseconds, NEVER } from "./time.ts";
+import { type Microseconds, NEVER } from "../inputs/time.ts";
 
 /** A paused process keeps its memory and does nothing. A removed one never returns. */
 export type HostStatus = "running" | "paused" | "stopped" | "removed";

@@ -1,7 +1,7 @@
 /** The network: messages in flight, cuts, and the latency and reliability of its paths. */
 
 import type { RaftMessage, NodeId } from "../../raft/index.ts";
-import type { Microseconds } from "./time.ts";
+import type { Microseconds } from "../inputs/time.ts";
 
 /** A message in flight. */
 export interface NetworkPacket {

@@ -1,7 +1,7 @@
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import type { LogEntry } from "../../raft/index.ts";
-import { commandText, parseCommand } from "../clients/operation.ts";
+import { commandText, parseCommand } from "./operation.ts";
 import {
   EMPTY_MACHINE,
   applyEntry,

@@ -4,7 +4,7 @@
  */
 
 import type { LogEntry, LogIndex, Snapshot } from "../../raft/index.ts";
-import { type Command, commandIn } from "../clients/operation.ts";
+import { type Command, commandIn } from "./operation.ts";
 
 export interface StateMachine {
   /** The last entry that was applied. */

@@ -1,14 +1,14 @@
 /** The complete state of a simulated cluster, as plain data. Any world can be a checkpoint. */
 import type { NodeId } from "../../raft/index.ts";
-import type { Action } from "../actions/action.ts";
-import type { Client } from "../clients/operation.ts";
-import type { TrackedRequest } from "../requests/tracked-request.ts";
-import type { AutopilotSetup, SimulationSetup } from "../run/setup.ts";
+import type { Action } from "../inputs/action.ts";
+import type { Client } from "./operation.ts";
+import type { TrackedRequest } from "./tracked-request.ts";
+import type { AutopilotSetup, SimulationSetup } from "../inputs/setup.ts";
 import type { Host } from "./host.ts";
 import type { Network } from "./network.ts";
 import { RandomGenerator, type RandomState } from "./random-generator.ts";
 import type { StateMachine } from "./state-machine.ts";
-import type { Microseconds } from "./time.ts";
+import type { Microseconds } from "../inputs/time.ts";
 
 /** Immutable: `advance` and `worldAfter` return a new world, which shares whatever did not change. */
 export interface World {

@@ -14,16 +14,16 @@ import {
   step,
   ticksUntilDue,
 } from "../../raft/index.ts";
-import { answerReads, answerWrite } from "../clients/client-answers.ts";
+import { answerReads, answerWrite } from "../requests/client-answers.ts";
 import { noteStep } from "../requests/request-steps.ts";
 import { noteApplied, noteSaved } from "../requests/write-outcomes.ts";
-import { type HostDraft, type WorldDraft, emitFact, halt, ownHost } from "./draft.ts";
-import { noteCommit } from "./commits.ts";
-import { type Host, INBOX_CAPACITY, timeoutOf } from "./host.ts";
+import { type HostDraft, type WorldDraft, emitFact, halt, ownHost } from "../world/draft.ts";
+import { noteCommit } from "../world/commits.ts";
+import { type Host, INBOX_CAPACITY, timeoutOf } from "../world/host.ts";
 import { send } from "./send.ts";
-import { applyEntry, machineFrom, machineText } from "./state-machine.ts";
-import { NEVER } from "./time.ts";
-import { hostOf } from "./world.ts";
+import { applyEntry, machineFrom, machineText } from "../world/state-machine.ts";
+import { NEVER } from "../inputs/time.ts";
+import { hostOf } from "../world/world.ts";
 
 /** Gives the process an input; returns false when its inbox is full. */
 export function deliverInput(draft: WorldDraft, host: HostDraft, input: StepInput): boolean {

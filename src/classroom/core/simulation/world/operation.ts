@@ -1,6 +1,6 @@
 /** The operations of clients and their results: the history that linearizability is checked on. */
 import type { LogEntry, NodeId } from "../../raft/index.ts";
-import type { Microseconds } from "../world/time.ts";
+import type { Microseconds } from "../inputs/time.ts";
 
 export interface Operation {
   readonly client: number;

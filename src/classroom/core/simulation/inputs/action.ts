@@ -11,8 +11,8 @@ import {
   oneOf,
   problemIn,
   text,
-} from "../run/value-checks.ts";
-import { seconds } from "../world/time.ts";
+} from "./value-checks.ts";
+import { seconds } from "./time.ts";
 
 /** The most nodes that a world can have, counting voters and learners. */
 export const MAX_NODES = 101;

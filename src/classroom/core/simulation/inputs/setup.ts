@@ -1,9 +1,9 @@
 /** The initial settings of a world. With the actions, they determine everything that happens. */
 import { type Result, fail, ok } from "../../../../core/base/index.ts";
 import { RAFT_RULES } from "../../raft/index.ts";
-import { FAULT_IDS, MAX_NODES, PERMILLE, SPAN } from "../actions/action.ts";
-import { GIVEN_LIMITS, brokenRuleIn } from "../given/given-logs.ts";
-import { type Microseconds, inMilliseconds, milliseconds, seconds } from "../world/time.ts";
+import { FAULT_IDS, MAX_NODES, PERMILLE, SPAN } from "./action.ts";
+import { GIVEN_LIMITS, brokenRuleIn } from "./given-logs.ts";
+import { type Microseconds, inMilliseconds, milliseconds, seconds } from "./time.ts";
 import {
   type Checked,
   flag,

@@ -1,9 +1,9 @@
 /** The record of the user's requests. It is only for display: no host reads it. */
 import { type ClientRequest, REQUESTS_LIMIT } from "../../../../core/stream/protocol/index.ts";
 import type { LogIndex, NodeId } from "../../raft/index.ts";
-import type { Operation } from "../clients/operation.ts";
-import { type WorldDraft, emitFact } from "../world/draft.ts";
-import type { Commit, World } from "../world/world.ts";
+import type { Operation } from "./operation.ts";
+import { type WorldDraft, emitFact } from "./draft.ts";
+import type { Commit, World } from "./world.ts";
 
 /** A request with the host that was asked. */
 export interface HostRequest {

@@ -5,14 +5,20 @@
 
 import { runAutopilot } from "../actions/autopilot.ts";
 import { runClient } from "../clients/clients.ts";
-import { type WorldDraft, closeWorldDraft, emitFact, openWorldDraft, ownHost } from "./draft.ts";
-import type { FactListener } from "./fact.ts";
-import { type NetworkPacket, isCut } from "./network.ts";
-import { deliverInput, wake } from "./process.ts";
-import { losePacket, reportSnapshot } from "./send.ts";
-import { type Microseconds, NEVER } from "./time.ts";
-import { type World, hostOf } from "./world.ts";
-import { isAlive } from "./host.ts";
+import {
+  type WorldDraft,
+  closeWorldDraft,
+  emitFact,
+  openWorldDraft,
+  ownHost,
+} from "../world/draft.ts";
+import type { FactListener } from "../world/fact.ts";
+import { type NetworkPacket, isCut } from "../world/network.ts";
+import { deliverInput, wake } from "../process/process.ts";
+import { losePacket, reportSnapshot } from "../process/send.ts";
+import { type Microseconds, NEVER } from "../inputs/time.ts";
+import { type World, hostOf } from "../world/world.ts";
+import { isAlive } from "../world/host.ts";
 
 export interface AdvanceResult {
   readonly world: World;

@@ -4,7 +4,7 @@ import {
   type Message,
   decode,
   encode,
-} from "../../../core/stream/protocol/index.ts";
+} from "../../../../core/stream/protocol/index.ts";
 import {
   type Action,
   type ReporterOptions,
@@ -16,7 +16,7 @@ import {
   milliseconds,
   seconds,
   setupOf,
-} from "./index.ts";
+} from "../index.ts";
 
 interface Reported {
   readonly world: World;

@@ -2,10 +2,10 @@
 
 import { firstIndexWhere } from "../../../../core/base/index.ts";
 import type { RaftMessage } from "../../raft/index.ts";
-import { type WorldDraft, emitFact, ownHost } from "./draft.ts";
-import { type LossReason, NETWORK_CAPACITY, type NetworkPacket, isCut } from "./network.ts";
-import { isAlive } from "./host.ts";
-import { hostOf } from "./world.ts";
+import { type WorldDraft, emitFact, ownHost } from "../world/draft.ts";
+import { type LossReason, NETWORK_CAPACITY, type NetworkPacket, isCut } from "../world/network.ts";
+import { isAlive } from "../world/host.ts";
+import { hostOf } from "../world/world.ts";
 
 /** The largest factor by which a reordered message's latency is multiplied. */
 const STRAGGLING = 4;

@@ -1,9 +1,9 @@
 /** Makes the user's requests. Each gets a client of its own, which asks one host once. */
 import type { ClientRequest } from "../../../../core/stream/protocol/index.ts";
 import type { NodeId } from "../../raft/index.ts";
-import { giveUp } from "../clients/client-answers.ts";
-import { ask } from "../clients/clients.ts";
-import type { Client, Operation } from "../clients/operation.ts";
+import { giveUp } from "../requests/client-answers.ts";
+import { ask } from "./clients.ts";
+import type { Client, Operation } from "../world/operation.ts";
 import { type WorldDraft, emitFact } from "../world/draft.ts";
 import { isAlive } from "../world/host.ts";
 import { storedValue } from "../world/state-machine.ts";
@@ -14,7 +14,7 @@ import {
   firstAttemptOf,
   nextRequestId,
   trackedIn,
-} from "./tracked-request.ts";
+} from "../world/tracked-request.ts";
 
 type Asked = Pick<ClientRequest, "kind" | "key" | "value" | "retryOf" | "background">;
 

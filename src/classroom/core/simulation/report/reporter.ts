@@ -10,8 +10,8 @@ import {
   type RaftFacts,
   type StateMessage,
   roleText,
-} from "../../../core/stream/protocol/index.ts";
-import { CELL_MEMBERS_LIMIT } from "../../../core/stream/observer/index.ts";
+} from "../../../../core/stream/protocol/index.ts";
+import { CELL_MEMBERS_LIMIT } from "../../../../core/stream/observer/index.ts";
 import {
   type LogEntry,
   type Membership,
@@ -23,14 +23,14 @@ import {
   jointVoteResult,
   lastIndex,
   lastTerm,
-} from "../raft/index.ts";
-import { parseCommand } from "./clients/operation.ts";
-import { clientRequestsOf } from "./requests/tracked-request.ts";
-import type { WorldFact, FactListener, StatusCause } from "./world/fact.ts";
-import { type Host, isAlive, storedTextOf, timeoutOf } from "./world/host.ts";
-import { type LossReason, type NetworkPacket, areLinked } from "./world/network.ts";
-import { type Microseconds, NEVER, inMilliseconds, milliseconds } from "./world/time.ts";
-import { type World, hostOf, indexOfHost } from "./world/world.ts";
+} from "../../raft/index.ts";
+import { parseCommand } from "../world/operation.ts";
+import { clientRequestsOf } from "../world/tracked-request.ts";
+import type { WorldFact, FactListener, StatusCause } from "../world/fact.ts";
+import { type Host, isAlive, storedTextOf, timeoutOf } from "../world/host.ts";
+import { type LossReason, type NetworkPacket, areLinked } from "../world/network.ts";
+import { type Microseconds, NEVER, inMilliseconds, milliseconds } from "../inputs/time.ts";
+import { type World, hostOf, indexOfHost } from "../world/world.ts";
 
 export interface ReporterOptions {
   /** Only version 0.1 of the Export API, without optional fields. */

@@ -1,9 +1,9 @@
 /** Gives clients the answers to their writes and reads. */
 
 import type { LogEntry, NodeId } from "../../raft/index.ts";
-import { noteGivenUp, noteRead, noteSaved } from "../requests/request-answers.ts";
+import { noteGivenUp, noteRead, noteSaved } from "./request-answers.ts";
 import { RandomGenerator } from "../world/random-generator.ts";
-import { type Client, type Operation, commandIn, readContext } from "./operation.ts";
+import { type Client, type Operation, commandIn, readContext } from "../world/operation.ts";
 import { type HostDraft, type WorldDraft, emitFact, replaceClient } from "../world/draft.ts";
 import { storedValue } from "../world/state-machine.ts";
 

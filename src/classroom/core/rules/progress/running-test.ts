@@ -2,7 +2,7 @@
 import { type Instant, since, entryOf } from "../../../../core/base/index.ts";
 import { type TestMark, isKnownKind } from "../../printed/index.ts";
 import { requestKindOf } from "../../../../core/stream/protocol/index.ts";
-import { type Sent, isLost } from "../calls.ts";
+import { type Sent, isLost } from "../evidence/calls.ts";
 
 export interface TestResult {
   /** The test's name. Empty if the recording doesn't give one. */

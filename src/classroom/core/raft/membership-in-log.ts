@@ -1,16 +1,16 @@
 /** Which membership is in force, as the log grows and shrinks. */
 
-import { type NodeDraft, isBroken, isEtcd } from "../draft.ts";
+import { type NodeDraft, isBroken, isEtcd } from "./draft.ts";
 import {
   type MembershipResult,
   changeMembers,
   enterJoint,
   leaveJoint,
   membersOf,
-} from "../membership.ts";
-import { newProgress, progressOf } from "../progress.ts";
-import type { LogEntry, Membership, MembershipChange, NodeId } from "../types.ts";
-import { append, entriesBetween, lastIndex } from "./log.ts";
+} from "./membership.ts";
+import { newProgress, progressOf } from "./progress.ts";
+import type { LogEntry, Membership, MembershipChange, NodeId } from "./log/types.ts";
+import { append, entriesBetween, lastIndex } from "./log/log.ts";
 
 /** Appends entries to the log, replacing any from the first one's index on. */
 export function appendToLog(draft: NodeDraft, entries: readonly LogEntry[]): void {

@@ -7,12 +7,12 @@ import {
   isBroken,
   isEtcd,
   replyToAppend,
-} from "../draft.ts";
-import { changeMembers, hasLearner, isMember, isVoter } from "../membership.ts";
-import type { InstallSnapshot } from "../messages.ts";
-import type { RaftNode } from "../node.ts";
-import { advanceCommit, appendOwn, broadcastAppend, sendAppend } from "../replication.ts";
-import { becomeFollower } from "../roles.ts";
+} from "./draft.ts";
+import { changeMembers, hasLearner, isMember, isVoter } from "./membership.ts";
+import type { InstallSnapshot } from "./messages.ts";
+import type { RaftNode } from "./node.ts";
+import { advanceCommit, appendOwn, broadcastAppend, sendAppend } from "./replication.ts";
+import { becomeFollower } from "./roles.ts";
 import {
   type LogIndex,
   type Membership,
@@ -20,8 +20,8 @@ import {
   NOBODY,
   type NodeId,
   type Snapshot,
-} from "../types.ts";
-import { compacted, entriesBetween, firstIndex, lastIndex, termAt } from "./log.ts";
+} from "./log/types.ts";
+import { compacted, entriesBetween, firstIndex, lastIndex, termAt } from "./log/log.ts";
 import { adoptLatestMembership, adoptMembership, membershipAfter } from "./membership-in-log.ts";
 
 /** Applies all committed entries. A new membership may commit more of them. */
