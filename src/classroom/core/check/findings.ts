@@ -151,7 +151,7 @@ export interface CheckedTest extends Readonly<TestResult> {
 }
 
 /** The kinds that may break safety. Even as notes, they explain a failure better than a stall. */
-const GRAVE: ReadonlySet<string> = new Set([
+const SAFETY_KINDS: ReadonlySet<string> = new Set([
   "unelected-leader",
   "too-few-votes",
   "stale-vote",
@@ -162,7 +162,7 @@ const GRAVE: ReadonlySet<string> = new Set([
   "forgotten-term",
   "applied-out-of-order",
 ]);
-const LATE: readonly string[] = ["stuck-commit", "failed-elections", "stalled"];
+const STALL_KINDS: readonly string[] = ["stuck-commit", "failed-elections", "stalled"];
 
 /**
  * Gives each finding its test, and each failed test its likely cause. `findings` must be sorted by
@@ -194,12 +194,12 @@ function causeIn(
 ): CheckResult | undefined {
   // If a node stopped answering, the stall is the cause: no broken rule explains that.
   if (isBlocked === true) return findings.find(({ kind }) => kind === "stalled");
-  const first = findings.find(({ level, kind }) => level === "wrong" || GRAVE.has(kind));
+  const first = findings.find(({ level, kind }) => level === "wrong" || SAFETY_KINDS.has(kind));
   // Prefer any other error to "applied-out-of-order", since the test evidently went on after it.
   const isOrder = ({ kind }: CheckResult): boolean => kind === "applied-out-of-order";
   const other = findings.find((each) => each.level === "wrong" && !isOrder(each));
   const grave = first !== undefined && isOrder(first) ? (other ?? first) : first;
-  const [late] = LATE.flatMap((each) => findings.filter(({ kind }) => kind === each));
+  const [late] = STALL_KINDS.flatMap((each) => findings.filter(({ kind }) => kind === each));
   // Prefer a note on the stall to "endless-elections", because it also says why they fail.
   return grave?.kind === "endless-elections" ? (late ?? grave) : (grave ?? late);
 }

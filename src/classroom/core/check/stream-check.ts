@@ -143,13 +143,13 @@ export class StreamCheck {
     this.#endCluster(at);
     const leaders = this.#elected > 0 ? this.#elected : this.#senders.size;
     const { maySkipRoles, isProgram, isPrinted, hasMemberReports } = originTraits(this.#origin);
-    const { coverage, lives, isInOrder } = this.#rules;
+    const { coverage, instances, isInOrder } = this.#rules;
     this.#roles.finish({
       isInOrder,
       showsEachRole: isInOrder && !maySkipRoles,
       hasMemberReports,
       doubleVoters: this.#doubleVoters,
-      marksStoppedInstances: lives?.marksStoppedInstances === true,
+      marksStoppedInstances: instances?.marksStoppedInstances === true,
     });
     this.#rules.reset(true);
     const isExporter = originTraits(this.#origin).showsRealCalls;
@@ -202,13 +202,13 @@ export class StreamCheck {
     }
     const term = message.type === "nodechange" ? (message.node.raft?.term ?? 0) : 0;
     if (term === 1) this.#hasBeginning = true;
-    if (term > 0 && this.#rules.lives !== undefined) this.#isJudgedByTerms = true;
+    if (term > 0 && this.#rules.instances !== undefined) this.#isJudgedByTerms = true;
     if (message.type === "event" && this.#hasBeginning && LEADER_KINDS.has(message.details))
       this.#senders.add(message.source);
     if (message.type === "event") this.#roles.onEvent(message);
     const { tracks } = this.#history.fold;
     this.#history.add(message, at, (change) => {
-      const isOneInstance = this.#rules.lives?.reportsInOrder(change.after?.uuid ?? "") ?? true;
+      const isOneInstance = this.#rules.instances?.reportsInOrder(change.after?.uuid ?? "") ?? true;
       if (!isOurs) this.#roles.check(change, tracks, isOneInstance);
     });
   }

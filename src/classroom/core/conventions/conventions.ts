@@ -199,12 +199,11 @@ const KEPT_LIMIT = 100;
 /** Infers where `prevLogIndex` counts from. The other index fields are measured against it. */
 class AppendCounting {
   shift: Shift = 0;
-  #isFinal = false;
   /**
    * How sure `shift` is. It is `ambiguous` once an entry's index has fitted counting from both 0
    * and 1, and `final` once a request has decided it.
    */
-  #isInDoubt = false;
+  #certainty: "tentative" | "ambiguous" | "final" = "tentative";
   /** The `prevLogIndex` with which the log's first entry was sent. */
   #start: number | undefined;
   /** How many entries the requests from the log's start carried, by term and follower. */
@@ -221,7 +220,7 @@ class AppendCounting {
     // Give up at an unreadable index, unless it is in a heartbeat and the log's start is known.
     if (isUnreadable && (this.#start === undefined || fields.entryTerms?.length !== 0))
       this.#decide(undefined);
-    if (this.#isFinal || index === undefined || term === undefined) return;
+    if (this.#certainty === "final" || index === undefined || term === undefined) return;
     const terms = fields.entryTerms ?? [];
     const link = `${fields.term} ${follower}`;
     if (index >= 0 && term > 0) this.#onEntry(index, fields.entryTerms?.length !== 0, link);
@@ -231,7 +230,8 @@ class AppendCounting {
   }
 
   #onStart(start: number, length: number, link: string): void {
-    if (this.#start === undefined && (start === 0 || !this.#isInDoubt)) this.shift = 0 - start;
+    if (this.#start === undefined && (start === 0 || this.#certainty === "tentative"))
+      this.shift = 0 - start;
     this.#start ??= start;
     const lengths = this.#lengths.get(link) ?? new Set();
     if (this.#lengths.size + lengths.size < KEPT_LIMIT)
@@ -251,14 +251,14 @@ class AppendCounting {
       if (isEntryZero || (lengths.has(index + 1) && !lengths.has(index))) this.#decide(1);
       else {
         this.shift = undefined;
-        this.#isInDoubt = true;
+        this.#certainty = "ambiguous";
       }
     }
   }
 
   #decide(shift: Shift): void {
     this.shift = shift;
-    this.#isFinal = true;
+    this.#certainty = "final";
   }
 }
 

@@ -92,7 +92,7 @@ export class Judge {
       if (this.#isDecided()) break;
       if (this.#world.steps >= last) return undefined;
       if (!isActionNext) {
-        if (this.#judgement === undefined) this.#look(this.#world);
+        if (this.#judgement === undefined) this.#checkGoal(this.#world);
         break;
       }
       this.#perform(next.action);
@@ -147,27 +147,27 @@ export class Judge {
   #advance(until: Microseconds, lastStep: number): void {
     while (this.#world.steps < lastStep && !this.#isDecided()) {
       const quietUntil = Math.min(nextEventAt(this.#world), until);
-      if (quietUntil > this.#world.now) this.#look({ ...this.#world, now: quietUntil });
+      if (quietUntil > this.#world.now) this.#checkGoal({ ...this.#world, now: quietUntil });
       if (this.#isDecided()) return;
       const { world, steps } = advance(this.#world, until, { onFact: this.#onEvent, maxSteps: 1 });
       this.#world = world;
       if (steps === 0 || this.#isDecided()) return;
-      this.#look(world);
+      this.#checkGoal(world);
     }
   }
 
   #perform(action: Action): void {
-    const isViewers = this.#done.length >= this.#start.actions.length;
-    if (isViewers && !allows(this.#exercise, action.type)) return this.#refuse(action.type);
+    const isByStudent = this.#done.length >= this.#start.actions.length;
+    if (isByStudent && !allows(this.#exercise, action.type)) return this.#refuse(action.type);
     this.#world = worldAfter(this.#world, action, this.#onFact).world;
-    this.#look(this.#world);
+    this.#checkGoal(this.#world);
   }
 
   #refuse(type: Action["type"]): void {
     this.#judgement = { type: "refused", reason: refusalOf(type) };
   }
 
-  #look(world: World): void {
+  #checkGoal(world: World): void {
     const committed = this.#committed;
     for (const { disk, raft } of world.hosts) {
       if (raft.commitIndex <= committed.length) continue;

@@ -248,7 +248,7 @@ class TestSteps {
   #groups: NodeGroups = [];
   #burst: Burst | undefined;
   /** The index of the step that says whether the test passed or failed. */
-  #verdict: number | undefined;
+  #resultIndex: number | undefined;
 
   constructor(run: TestRun) {
     this.#run = run;
@@ -259,7 +259,7 @@ class TestSteps {
     if (mark.type === "applied" || mark.type === "received" || mark.type === "instance") return;
     if (mark.type === "start" || mark.type === "stop" || mark.type === "network") {
       // Ignore the cleanup after the test has passed or failed.
-      if (this.#verdict !== undefined) return;
+      if (this.#resultIndex !== undefined) return;
       if (at - (this.#burst?.at ?? at) > BURST_MS) this.endBurst();
       this.#burst ??= { at, groups: this.#groups, crashed: new Set(), restarted: new Set() };
       this.#burst.at = at;
@@ -277,13 +277,13 @@ class TestSteps {
     this.endBurst();
     if (mark.type === "test") run.name = mark.name;
     if (mark.type === "test" || "node" in mark) return;
-    const verdict = run.steps[this.#verdict ?? -1];
-    if (mark.type === "failed" && verdict?.type === "failed") {
+    const result = run.steps[this.#resultIndex ?? -1];
+    if (mark.type === "failed" && result?.type === "failed") {
       // Merge repeated failures into one step. The first may have come without a text.
-      run.steps[this.#verdict ?? 0] = { ...verdict, text: verdict.text || mark.text };
+      run.steps[this.#resultIndex ?? 0] = { ...result, text: result.text || mark.text };
       return;
     }
-    if (mark.type === "failed" || mark.type === "passed") this.#verdict = run.steps.length;
+    if (mark.type === "failed" || mark.type === "passed") this.#resultIndex = run.steps.length;
     run.steps.push({ ...mark, at });
   }
 

@@ -47,14 +47,14 @@ export function kindName(text: string): string {
 /** The message's kind in the Export API, or `name` itself if the message is not recognised. */
 export function messageKindOf(name: string, fields: RaftFields): string {
   const request = requestKindOf(name);
-  const isAnswer = isReply(name) || (!KNOWN.has(name) && hasVerdict(name, fields));
+  const isAnswer = isReply(name) || (!KNOWN.has(name) && looksLikeReply(name, fields));
   const found = KNOWN.has(request) ? request : requestKindBy(request, fields, isAnswer);
   if (found === undefined) return name;
   const isPreVote = found === "request-vote" && (fields.isPreVote || PRE_VOTE.test(request));
   return `${isPreVote ? "pre-vote" : found}${isAnswer ? "-reply" : ""}`;
 }
 
-function hasVerdict(name: string, fields: RaftFields): boolean {
+function looksLikeReply(name: string, fields: RaftFields): boolean {
   if (fields.isGranted === undefined || fields.has("prevLogIndex")) return false;
   // `false` beside a `lastLogTerm` is ambiguous: it may be a refusal, or a request's unused field.
   // The name decides then.

@@ -14,7 +14,7 @@ import { LEADER_KINDS } from "./message-kind.ts";
 import { type PrintedLine, frameOf, nodeChange } from "./printed-line.ts";
 import { type TestMark, markEvent } from "./test-marks.ts";
 
-interface Life {
+interface PrintedNode {
   isStopped: boolean;
   instance: number;
   /** The node's state reports carry an instance number. */
@@ -36,7 +36,7 @@ export function isInferred({ state }: NodeReport): boolean {
 }
 
 export class PrintedCluster {
-  readonly #lives = new Map<string, Life>();
+  readonly #nodes = new Map<string, PrintedNode>();
   /** The recognised kinds of recent requests, so that their replies can be given the same kind. */
   readonly #requests = new Map<string, string>();
 
@@ -53,48 +53,52 @@ export class PrintedCluster {
     if (mark?.type === "test") return [frameOf(line, [markEvent({ test: mark.name, members })])];
     const writer = writerOf(message, mark);
     if (writer === undefined) return [frameOf(line)];
-    const life = this.#lifeOf(writer);
+    const known = this.#stateOf(writer);
     if (mark?.type === "start" || mark?.type === "stop") {
-      life.isStopped = mark.type === "stop";
+      known.isStopped = mark.type === "stop";
       // A stop adds a half, so that the stopped instance's number is too low and the next one
       // passes.
-      life.instance = Math.max(
-        life.isStopped ? Math.floor(life.instance) + 0.5 : life.instance,
+      known.instance = Math.max(
+        known.isStopped ? Math.floor(known.instance) + 0.5 : known.instance,
         instance ?? -Infinity,
       );
-      life.role = life.isStopped ? "inactive" : "follower";
+      known.role = known.isStopped ? "inactive" : "follower";
       // Reset the term after a restart, because a faulty program may have forgotten it.
-      if (!life.isStopped && life.instance > 0) {
-        life.term = 0;
-        life.hasStood = false;
+      if (!known.isStopped && known.instance > 0) {
+        known.term = 0;
+        known.hasStood = false;
       }
-      const state = life.isStopped ? life.role : life.role + INFERRED;
+      const state = known.isStopped ? known.role : known.role + INFERRED;
       return [frameOf(line, [nodeChange(writer, { state })])];
     }
-    if (life.isStopped || (instance ?? life.instance) < life.instance) return this.#leaveOut();
-    life.instance = instance ?? life.instance;
-    if (message.type === "nodechange") return this.#onReport(line, message.node, life);
+    if (known.isStopped || (instance ?? known.instance) < known.instance) return this.#leaveOut();
+    known.instance = instance ?? known.instance;
+    if (message.type === "nodechange") return this.#onReport(line, message.node, known);
     if (message.type !== "event" || line.sent === undefined) return [frameOf(line)];
     const event = { ...message, details: this.#kindOf(message, line.sent) };
-    return [frameOf({ message: event }, inferredFrom(event, line.sent.fields, life))];
+    return [frameOf({ message: event }, inferredFrom(event, line.sent.fields, known))];
   }
 
-  #onReport(line: PrintedLine, { uuid, state, raft }: NodeReport, life: Life): readonly string[] {
-    life.reportsRole ||= state !== undefined && state !== "inactive";
+  #onReport(
+    line: PrintedLine,
+    { uuid, state, raft }: NodeReport,
+    known: PrintedNode,
+  ): readonly string[] {
+    known.reportsRole ||= state !== undefined && state !== "inactive";
     if (state === "inactive") {
       // A stopped instance may go on reporting. Drop its report if the node has a newer term by
       // now.
-      if ((raft?.term ?? life.term) < life.term) return this.#leaveOut();
-      life.role = state;
+      if ((raft?.term ?? known.term) < known.term) return this.#leaveOut();
+      known.role = state;
       const ts = line.message?.ts;
       return [
         frameOf({ message: { ...nodeChange(uuid, { state }), ...(ts !== undefined && { ts }) } }),
       ];
     }
-    life.term = raft?.term ?? life.term;
+    known.term = raft?.term ?? known.term;
     const { instance } = line;
-    if (instance === undefined || life.hasInstances) return [frameOf(line)];
-    life.hasInstances = true;
+    if (instance === undefined || known.hasInstances) return [frameOf(line)];
+    known.hasInstances = true;
     return [frameOf(line, [markEvent({ node: uuid, instance })])];
   }
 
@@ -127,8 +131,8 @@ export class PrintedCluster {
     return [];
   }
 
-  #lifeOf(node: string): Life {
-    const life = this.#lives.get(node) ?? {
+  #stateOf(node: string): PrintedNode {
+    const known = this.#nodes.get(node) ?? {
       isStopped: false,
       instance: Number.NEGATIVE_INFINITY,
       hasInstances: false,
@@ -137,8 +141,8 @@ export class PrintedCluster {
       role: "follower",
       term: 0,
     };
-    this.#lives.set(node, life);
-    return life;
+    this.#nodes.set(node, known);
+    return known;
   }
 }
 
@@ -155,21 +159,22 @@ function writerOf(message: Message, mark: TestMark | undefined): string | undefi
 function inferredFrom(
   { source, details }: EventMessage,
   fields: RaftFields,
-  life: Life,
+  known: PrintedNode,
 ): readonly Message[] {
   const { term = 0 } = fields;
-  if (life.reportsRole || life.role === "inactive" || term === 0 || term < life.term) return [];
-  const isNewTerm = term > life.term;
+  if (known.reportsRole || known.role === "inactive" || term === 0 || term < known.term) return [];
+  const isNewTerm = term > known.term;
   let role: string | undefined;
   if (LEADER_KINDS.has(details)) role = "leader";
-  else if (details === "request-vote") role = isNewTerm || !life.hasStood ? "candidate" : undefined;
+  else if (details === "request-vote")
+    role = isNewTerm || !known.hasStood ? "candidate" : undefined;
   else if (details === "request-vote-reply") role = isNewTerm ? "follower" : undefined;
   // A refusal doesn't show a follower: candidates and leaders also refuse an outdated leader.
   else if (LEADER_KINDS.has(requestKindOf(details)))
     role = isNewTerm || fields.isSuccess === true ? "follower" : undefined;
-  if (role === undefined || (role === life.role && !isNewTerm)) return [];
-  life.hasStood = role !== "follower" || (life.hasStood && !isNewTerm);
-  life.role = role;
-  life.term = term;
+  if (role === undefined || (role === known.role && !isNewTerm)) return [];
+  known.hasStood = role !== "follower" || (known.hasStood && !isNewTerm);
+  known.role = role;
+  known.term = term;
   return [nodeChange(source, { state: role + INFERRED, raft: { term } })];
 }

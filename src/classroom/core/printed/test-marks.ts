@@ -43,7 +43,7 @@ const TEXT_LIMIT = 500;
 /**
  * The extra fields that a mark may have. A line with any other is taken for unrelated log output.
  */
-const BESIDE = new Set(["ts", "time", "passed", "members", "instance"]);
+const EXTRA_FIELDS = new Set(["ts", "time", "passed", "members", "instance"]);
 
 /** Reads a node's name, which may be a string or a number. */
 export function readNodeName(value: unknown): string | undefined {
@@ -68,7 +68,7 @@ export function testMarkOf(message: Message): TestMark | undefined {
 export function markIn(json: JsonObject): TestMark | undefined {
   const node = readNodeName(own(json, "node") ?? own(json, "from"));
   if (node !== undefined) return nodeMarkIn(json, node);
-  const keys = Object.keys(json).filter((key) => !BESIDE.has(key));
+  const keys = Object.keys(json).filter((key) => !EXTRA_FIELDS.has(key));
   const [key = "passed"] = keys;
   const value = own(json, key);
   if (keys.length > 1 || value === undefined) return undefined;

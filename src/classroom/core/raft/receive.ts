@@ -145,7 +145,7 @@ function stepFollower(draft: NodeDraft, message: RoleMessage): void {
     node.electionElapsed = 0;
     node.leader = message.from;
     followLeader(draft, message);
-  } else if (isForLeader(message)) passOn(draft, message);
+  } else if (isForLeader(message)) forwardToLeader(draft, message);
   else if (message.type === "read-index-reply") {
     draft.reads.push({ context: message.context, index: message.index });
   } else if (message.type === "timeout-now" && isVoter(node.membership, node.id)) {
@@ -165,7 +165,7 @@ function followLeader(draft: NodeDraft, message: LeaderMessage): void {
  * Forwards a request to the leader in this node's own name. As in etcd 3.4, a node that forwards a
  * leadership transfer proposes itself.
  */
-function passOn(draft: NodeDraft, message: LeaderRequest): void {
+function forwardToLeader(draft: NodeDraft, message: LeaderRequest): void {
   const { id: from, leader: to, term, options } = draft.node;
   if (to === NOBODY) draft.refusal = "The node knows of no leader.";
   else if (message.type === "write-request" && options.disableProposalForwarding) {
@@ -219,7 +219,7 @@ function stepCandidate(draft: NodeDraft, message: RoleMessage): void {
   const { role, term } = draft.node;
   // A candidate counts only votes, and a pre-candidate only pre-votes. Other replies are outdated.
   const awaited = role === "pre-candidate" ? "pre-vote-reply" : "request-vote-reply";
-  if (message.type === awaited) count(draft, message);
+  if (message.type === awaited) onVoteReply(draft, message);
   else if (isFromLeader(message)) {
     // Another node has won this term.
     becomeFollower(draft, term, message.from);
@@ -229,7 +229,7 @@ function stepCandidate(draft: NodeDraft, message: RoleMessage): void {
   }
 }
 
-function count(draft: NodeDraft, message: VoteReply): void {
+function onVoteReply(draft: NodeDraft, message: VoteReply): void {
   const { node } = draft;
   const granted = message.granted || isBroken(draft, "counts-refused-votes");
   const result = countVote(draft, message.from, granted);

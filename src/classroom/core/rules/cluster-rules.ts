@@ -8,7 +8,7 @@ import { ApplyRules } from "./safety/apply-rules.ts";
 import { type Call, Calls, type Sent, isLost } from "./evidence/calls.ts";
 import { ContactRules } from "./progress/contact-rules.ts";
 import { ElectionRules } from "./progress/election-rules.ts";
-import { type NodeLives, unproved } from "./evidence/node-instances.ts";
+import { type NodeInstances, unproved } from "./evidence/node-instances.ts";
 import { MajorityRules } from "./safety/majority-rules.ts";
 import { MessageRules } from "./safety/message-rules.ts";
 import { ProgressRules } from "./progress/progress-rules.ts";
@@ -37,7 +37,7 @@ export class ClusterRules {
   readonly nodes = new Set<string>();
   readonly test: RunningTest;
   /** Tracks stopped instances. Present only if the stream is a program's printed lines. */
-  readonly #lives: NodeLives | undefined;
+  readonly #instances: NodeInstances | undefined;
   /**
    * The safety rules run twice. `#proved` gets no line that a stopped instance may have written,
    * and `#seen` gets every line.
@@ -62,14 +62,14 @@ export class ClusterRules {
   /** `isInOrder`: all nodes report into one stream as things happen, and leave nothing out. */
   constructor(
     { sure, unsure, doubtful, onConflict }: Reports,
-    lives: NodeLives | undefined,
+    instances: NodeInstances | undefined,
     from: Instant,
     conventions: Conventions,
     isInOrder: boolean,
   ) {
     this.#calls = new Calls(conventions);
     this.test = new RunningTest(from, this.nodes);
-    this.#lives = lives;
+    this.#instances = instances;
     this.#majorities = new MajorityRules(sure, this.nodes);
     this.#proved = new SafetyRules(sure, conventions, isInOrder, onConflict, this.#majorities);
     const inDoubt: OnViolation = (kind, nodes, proof, sentence) => {
@@ -78,7 +78,7 @@ export class ClusterRules {
       doubtful(kind, nodes, proof, (name) => unproved(sentence(name)));
     };
     this.#seen =
-      lives === undefined
+      instances === undefined
         ? this.#proved
         : new SafetyRules(inDoubt, conventions, isInOrder, onConflict);
     const { terms } = this.#seen;
@@ -112,16 +112,16 @@ export class ClusterRules {
    * just some of the calls, or a cluster in joint consensus.
    */
   onMembers(count: number): void {
-    if (this.#lives !== undefined) this.#majorities.onMembers(count);
+    if (this.#instances !== undefined) this.#majorities.onMembers(count);
   }
 
   onMark(mark: TestMark, proof: MessageEvidence): void {
     this.test.onMark(mark, proof.at);
     if (mark.type === "start") this.#applies.onRestart(mark.node);
-    else if (mark.type === "applied" && this.#lives !== undefined)
+    else if (mark.type === "applied" && this.#instances !== undefined)
       this.#applies.onApplied(
         { ...mark, proof },
-        this.#lives.writerOf(mark.node, mark.index, proof),
+        this.#instances.writerOf(mark.node, mark.index, proof),
       );
     else if (mark.type === "received") {
       const call = this.#calls.onReceipt(mark.node, mark.call, mark.isReceived);
@@ -134,7 +134,7 @@ export class ClusterRules {
     const { uuid, state, raft: { term = 0 } = {} } = node;
     const { role, isInactive, isUnknown } = parseNodeState(state ?? "unknown");
     if (isInactive) {
-      this.#lives?.onDown(uuid, proof.at);
+      this.#instances?.onDown(uuid, proof.at);
       this.#applies.onRestart(uuid);
     }
     const isLeader = role === "leader" && !isInactive && !isUnknown;
@@ -144,7 +144,7 @@ export class ClusterRules {
     }
     this.#majorities.onReport(node);
     if (term < 1) return;
-    for (const rules of this.#rulesFor(this.#lives?.isOfEarlierCluster(node) === true)) {
+    for (const rules of this.#rulesFor(this.#instances?.isOfEarlierCluster(node) === true)) {
       if (isLeader) rules.onLeader(term, uuid, proof);
       if (isDirect) rules.onReport(node, isLeader, proof);
     }
@@ -177,7 +177,7 @@ export class ClusterRules {
     if (!this.test.isOver) this.test.onRequest(sent);
     if (term === undefined || (!isLeaders && message.details !== "request-vote")) return;
     const isLate = this.#messages.isLate(sent);
-    const isDoubtful = this.#lives?.isDoubtfulRequest(sent) === true;
+    const isDoubtful = this.#instances?.isDoubtfulRequest(sent) === true;
     this.#calls.onRequest(sent);
     this.#majorities.onRequest(sent, term);
     this.#messages.onAnyRequest(sent);

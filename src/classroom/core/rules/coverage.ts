@@ -31,7 +31,7 @@ const NEEDS = {
   commits: "Add `leaderCommit` to append-entries, or report each node's `commitIndex`.",
   replies: "No reply to append-entries is reported with `term` and `success`.",
   applied: 'None is reported. Print each as {"node":"S1","applied":3,"command":101}.',
-  lives: 'Print {"stop":"S1"} and {"start":"S1"}, and add `instance` to each message.',
+  instances: 'Print {"stop":"S1"} and {"start":"S1"}, and add `instance` to each message.',
 } as const;
 
 type Need = keyof typeof NEEDS;
@@ -81,7 +81,7 @@ const GROUPS: readonly (readonly [string, readonly Need[], readonly RuleKind[]])
     ["leaders", "replies"],
     ["old-term-reply", "old-term-accepted", "ignored-term"],
   ],
-  ["restarts", ["requests", "lives"], ["forgotten-term"]],
+  ["restarts", ["requests", "instances"], ["forgotten-term"]],
   [
     "progress of elections",
     ["requests", "votes"],
@@ -143,7 +143,7 @@ export class RuleCoverage {
       this.unknownKinds.add(requestKindOf(details));
     if (!fields.has("term")) return;
     show("nodeLogs", isReply(details) && fields.call !== undefined);
-    show("lives", payload?.["instance"] !== undefined);
+    show("instances", payload?.["instance"] !== undefined);
     if (details === "request-vote") {
       show("requests");
       show("candidateLogs", fields.has("lastLogIndex") && fields.has("lastLogTerm"));

@@ -18,7 +18,7 @@ import type {
 } from "../../../core/history/violations/violation.ts";
 import { ClusterRules } from "./cluster-rules.ts";
 import { RuleCoverage } from "./coverage.ts";
-import { NodeLives } from "./evidence/node-instances.ts";
+import { NodeInstances } from "./evidence/node-instances.ts";
 import { RULES } from "./rule-list.ts";
 import { findStall } from "./progress/stall.ts";
 import type { TestResult } from "./progress/running-test.ts";
@@ -47,7 +47,7 @@ export class RaftRules {
    */
   isInOrder = false;
   /** Tracks stopped instances. Present only if the stream is a program's printed lines. */
-  lives: NodeLives | undefined;
+  instances: NodeInstances | undefined;
   readonly #onViolation: (violation: Violation) => void;
   readonly #onWithdraw: () => void;
   readonly #onEnd: OnEnd | undefined;
@@ -109,7 +109,7 @@ export class RaftRules {
     this.isInOrder = false;
     this.#isSimulated = false;
     this.#relabelled = undefined;
-    this.lives = undefined;
+    this.instances = undefined;
     this.#now = START;
     this.#cluster = this.#newCluster();
   }
@@ -126,7 +126,7 @@ export class RaftRules {
     const { nodes, test } = this.#cluster;
     if (isLast) this.#relabelled?.onEnd(this.#note);
     if (nodes.size > 0) this.#onEnd?.(test.result, this.#lastNotes(isLast));
-    this.lives?.onCluster(nodes, this.#now);
+    this.instances?.onCluster(nodes, this.#now);
     this.#cluster = this.#newCluster();
   }
 
@@ -140,8 +140,8 @@ export class RaftRules {
       else this.#relabelled = undefined;
     }
     if (isPrinted) {
-      if (this.lives === undefined) {
-        this.lives = new NodeLives();
+      if (this.instances === undefined) {
+        this.instances = new NodeInstances();
         this.#cluster = this.#newCluster();
       }
       // Take only the nodes' ids: this state just sums up lines that the program printed earlier.
@@ -172,7 +172,7 @@ export class RaftRules {
     const at = this.#now;
     const mark = this.conventions.markOf(message);
     if (mark !== undefined) {
-      this.lives?.onMark(mark, at);
+      this.instances?.onMark(mark, at);
       this.coverage.onMark(mark);
       this.#cluster.onMark(mark, { at, message });
     } else if (this.isDirect && message.source !== "" && message.target !== "") {
@@ -209,7 +209,7 @@ export class RaftRules {
       else this.#relabelled.onConflict({ one, other, accuse }, this.#note);
     };
     const reports = { sure, unsure, doubtful, onConflict };
-    return new ClusterRules(reports, this.lives, this.#now, this.conventions, this.isInOrder);
+    return new ClusterRules(reports, this.instances, this.#now, this.conventions, this.isInOrder);
   }
 
   #lastNotes(isLast: boolean): readonly Violation[] {
@@ -217,7 +217,8 @@ export class RaftRules {
     const notes = [...this.#doubtful.values()].filter(({ kind }) => !proved.has(kind));
     const { end } = this.#cluster;
     const { passed, failure, until } = end.test.result;
-    const found = this.lives === undefined || passed === true ? undefined : findStall(end, isLast);
+    const found =
+      this.instances === undefined || passed === true ? undefined : findStall(end, isLast);
     // Omit the stall if a broken rule may explain the failed test. A crash or a hang still gets
     // one.
     const isWrong = passed === false && [...this.#reported.values()].includes("wrong");
@@ -251,8 +252,8 @@ function levelOf(kind: RuleKind, given: "noted" | undefined): Violation["level"]
 }
 
 /** The kinds that are reported once for the whole cluster, because all nodes run the same code. */
-const HABITS: ReadonlySet<string> = new Set(["old-term-reply", "old-term-accepted"]);
+const ONCE_PER_CLUSTER: ReadonlySet<string> = new Set(["old-term-reply", "old-term-accepted"]);
 
 function keyOf([kind, nodes]: readonly [string, readonly string[], ...unknown[]]): string {
-  return HABITS.has(kind) ? kind : `${kind} ${nodes.toSorted().join(" ")}`;
+  return ONCE_PER_CLUSTER.has(kind) ? kind : `${kind} ${nodes.toSorted().join(" ")}`;
 }

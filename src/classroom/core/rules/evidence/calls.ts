@@ -31,7 +31,7 @@ const WAITING_MS = 10_000;
 /** The time within which nearly all replies come. */
 const REPLY_MS = 1_000;
 const WAITING_LIMIT = 256;
-const ON_THEIR_WAY_LIMIT = 10_000;
+const IN_TRANSIT_LIMIT = 10_000;
 
 export function isLost({ outcome }: EventMessage): boolean {
   return outcome === "dropped" || outcome === "refused";
@@ -47,7 +47,7 @@ export class Calls {
   readonly #conventions: Conventions;
 
   /** The calls whose replies were sent but not received yet, by call number and caller. */
-  readonly #onTheirWay = new Map<string, Call>();
+  readonly #inTransit = new Map<string, Call>();
   /** The recording says whether a reply reaches its caller. */
   #hasReceipts = false;
 
@@ -91,8 +91,8 @@ export class Calls {
     const found = { request, reply, isCertain, provesArrival };
     if (this.#hasReceipts && call !== undefined) {
       reply.isUnreceived = true;
-      this.#onTheirWay.set(`${call} ${target}`, found);
-      if (this.#onTheirWay.size > ON_THEIR_WAY_LIMIT) this.#onTheirWay.clear();
+      this.#inTransit.set(`${call} ${target}`, found);
+      if (this.#inTransit.size > IN_TRANSIT_LIMIT) this.#inTransit.clear();
     }
     return found;
   }
@@ -101,8 +101,8 @@ export class Calls {
   onReceipt(caller: string, number: number, isReceived: boolean): Call | undefined {
     this.#hasReceipts = true;
     const key = `${number} ${caller}`;
-    const call = this.#onTheirWay.get(key);
-    this.#onTheirWay.delete(key);
+    const call = this.#inTransit.get(key);
+    this.#inTransit.delete(key);
     if (call === undefined || !isReceived) return undefined;
     call.reply.isUnreceived = false;
     return call;

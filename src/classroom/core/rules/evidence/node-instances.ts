@@ -12,7 +12,7 @@ import type { Sent } from "./calls.ts";
 /** What is known about the instance that printed an "applied" line. */
 export interface Writer {
   /** The recording shows when nodes stop or restart. */
-  readonly hasLives: boolean;
+  readonly showsRestarts: boolean;
   readonly mayBeStopped: boolean;
   readonly mayBeOfEarlierTest: boolean;
 }
@@ -33,9 +33,9 @@ const STATES_LIMIT = 100_000;
 /** How long a stopped instance may go on applying entries. */
 const APPLYING_MS = 5_000;
 
-export class NodeLives {
+export class NodeInstances {
   /** The recording has `start` or `stop` lines. */
-  #isStated = false;
+  #hasStopMarks = false;
   #reportsDown = false;
   /** The nodes that were ever stopped, and so may have left an instance running. */
   readonly #stopped = new Set<string>();
@@ -46,7 +46,7 @@ export class NodeLives {
   /** The lowest term in which each node has reported each end of its log, over all clusters. */
   readonly #states = new Map<string, number>();
   /** Like `#states`, but only for earlier clusters. */
-  #remains = new Map<string, number>();
+  #earlierStates = new Map<string, number>();
   /** The last index that each node's running instance has applied. */
   readonly #applied = new Map<string, number>();
   readonly #ends = new Map<string, readonly End[]>();
@@ -64,31 +64,31 @@ export class NodeLives {
       this.#onStop(node, at, true);
       this.#isBeforeElection = true;
     }
-    this.#remains = new Map(this.#states);
+    this.#earlierStates = new Map(this.#states);
     this.#withInstances.clear();
   }
 
   onMark(mark: TestMark, at: Instant): void {
-    if (mark.type === "start" || mark.type === "stop") this.#isStated = true;
+    if (mark.type === "start" || mark.type === "stop") this.#hasStopMarks = true;
     if (mark.type === "stop") this.#onStop(mark.node, at, false);
     else if (mark.type === "instance") this.#withInstances.add(mark.node);
   }
 
   onDown(node: string, at: Instant): void {
-    this.#reportsDown ||= !this.#isStated;
+    this.#reportsDown ||= !this.#hasStopMarks;
     this.#onStop(node, at, false);
   }
 
   /** Says who may have applied this index. A stopped instance can still apply what it committed. */
   writerOf(node: string, index: number, { at, message }: MessageEvidence): Writer {
-    const hasLives = this.#isStated || this.#reportsDown;
+    const showsRestarts = this.#hasStopMarks || this.#reportsDown;
     const hasInstance = "type" in message && message.payload?.["instance"] !== undefined;
     const ends = (this.#ends.get(node) ?? []).filter((end) => at - end.at < APPLYING_MS);
     this.#ends.set(node, ends);
     const open = hasInstance ? [] : ends.filter((end) => index > end.applied);
     if (open.length === 0) this.#applied.set(node, index);
     const mayBeOfEarlierTest = open.some(({ isOfCluster }) => isOfCluster);
-    return { hasLives, mayBeStopped: open.length > 0, mayBeOfEarlierTest };
+    return { showsRestarts, mayBeStopped: open.length > 0, mayBeOfEarlierTest };
   }
 
   /**
@@ -98,7 +98,7 @@ export class NodeLives {
   isDoubtfulRequest({ message }: Sent): boolean {
     if (message.payload?.["instance"] !== undefined || message.outcome === "delivered")
       return false;
-    return !this.#isStated || this.#stopped.has(message.source);
+    return !this.#hasStopMarks || this.#stopped.has(message.source);
   }
 
   /**
@@ -110,17 +110,21 @@ export class NodeLives {
     if (this.#withInstances.has(uuid)) return false;
     if (term === 1 && state !== "leader") this.#isBeforeElection = false;
     const key = `${lastLogIndex} ${lastLogTerm} ${uuid}`;
-    for (const states of this.#isBeforeElection ? [this.#states, this.#remains] : [this.#states]) {
+    for (const states of this.#isBeforeElection
+      ? [this.#states, this.#earlierStates]
+      : [this.#states]) {
       if (states.size < STATES_LIMIT) states.set(key, Math.min(term, states.get(key) ?? term));
     }
-    return this.#remains.size >= STATES_LIMIT || term >= (this.#remains.get(key) ?? Infinity);
+    return (
+      this.#earlierStates.size >= STATES_LIMIT || term >= (this.#earlierStates.get(key) ?? Infinity)
+    );
   }
 
   /**
    * Whether the node's reports come from one instance at a time, with no stopped one in between.
    */
   reportsInOrder(node: string): boolean {
-    return this.#withInstances.has(node) || (this.#isStated && !this.#stopped.has(node));
+    return this.#withInstances.has(node) || (this.#hasStopMarks && !this.#stopped.has(node));
   }
 
   #onStop(node: string, at: Instant, isOfCluster: boolean): void {

@@ -11,8 +11,8 @@ import { type Sent, isLost } from "../evidence/calls.ts";
  * A leader counts as silent after `SILENCE_FACTOR` times its longest earlier pause, provided that
  * it has sent at least `MIN_MESSAGES` messages.
  */
-const PAUSES = 4;
-const MESSAGES = 10;
+const SILENCE_FACTOR = 4;
+const MIN_MESSAGES = 10;
 /** How long a leader may go on after a reply with a newer term, which needs time to arrive. */
 const IGNORED_MS = 1_000;
 /** How many replies with a newer term a leader must ignore, if lost messages are not reported. */
@@ -51,7 +51,7 @@ export class ContactRules {
     this.#onTerm(uuid, raft?.term);
     if (!isLeader) this.#contacts.delete(uuid);
     for (const contact of this.#contacts.get(uuid)?.values() ?? []) {
-      if (contact.term === raft?.term && isLate(contact, proof.at)) contact.lastReport ??= proof;
+      if (contact.term === raft?.term && isOverdue(contact, proof.at)) contact.lastReport ??= proof;
     }
   }
 
@@ -103,12 +103,12 @@ export class ContactRules {
   /** Checks whether `node` starts an election because `leader` stopped sending it heartbeats. */
   #checkSilence(node: string, leader: string, proof: MessageEvidence): void {
     const contact = this.#contacts.get(leader)?.get(node);
-    if (contact?.lastReport === undefined || contact.count < MESSAGES) return;
+    if (contact?.lastReport === undefined || contact.count < MIN_MESSAGES) return;
     const { last, lastReport, longestPause, term } = contact;
     const isSurelyAlive = since(lastReport.at, proof.at) > longestPause;
-    if (!isLate(contact, proof.at) || !isSurelyAlive) return;
+    if (!isOverdue(contact, proof.at) || !isSurelyAlive) return;
     const all = [...(this.#contacts.get(leader)?.values() ?? [])];
-    if (!this.#hasLostMessages && !all.every((each) => isLate(each, proof.at))) return;
+    if (!this.#hasLostMessages && !all.every((each) => isOverdue(each, proof.at))) return;
     this.#report("silent-leader", [leader, node], [last, lastReport, proof], (name) => {
       const silence = `nothing for ${Math.round(since(last.at, proof.at))} ms`;
       const before = `before, never for more than ${Math.round(longestPause)} ms`;
@@ -119,6 +119,6 @@ export class ContactRules {
   }
 }
 
-function isLate({ last, longestPause }: Contact, at: Instant): boolean {
-  return since(last.at, at) > longestPause * PAUSES;
+function isOverdue({ last, longestPause }: Contact, at: Instant): boolean {
+  return since(last.at, at) > longestPause * SILENCE_FACTOR;
 }

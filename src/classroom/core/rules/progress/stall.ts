@@ -49,7 +49,7 @@ export function findStall(
     return { kind: "failed-elections", stall: whyElectionsFail(failed, majority, nodeCount) };
   if (!hasFailed)
     return isLast && result.name !== ""
-      ? { kind: "stalled", stall: lastWords(test, end.applies, newest) }
+      ? { kind: "stalled", stall: unfinishedTest(test, end.applies, newest) }
       : undefined;
   const later = own.filter(({ first }) => first.at >= changedAt);
   const stall =
@@ -309,7 +309,7 @@ function beforeFailure(test: RunningTest, state: Stall["sentence"]): Stall {
   };
 }
 
-function lastWords(
+function unfinishedTest(
   test: RunningTest,
   applies: ApplyRules,
   newest: LeaderProgress | undefined,

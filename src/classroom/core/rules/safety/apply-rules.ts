@@ -39,7 +39,7 @@ export class ApplyRules {
     this.#last.delete(node);
   }
 
-  onApplied(applied: Applied, { hasLives, mayBeStopped, mayBeOfEarlierTest }: Writer): void {
+  onApplied(applied: Applied, { showsRestarts, mayBeStopped, mayBeOfEarlierTest }: Writer): void {
     const { node, index, isSnapshot } = applied;
     const last = this.#last.get(node);
     if (mayBeStopped) this.#last.delete(node);
@@ -47,7 +47,7 @@ export class ApplyRules {
       this.#last.set(node, applied);
       const isBack = last !== undefined && index < last.index + (isSnapshot ? 0 : 1);
       const isGap = last !== undefined && !isSnapshot && !this.#areNoOps(last.index + 1, index);
-      if (last !== undefined && (isGap || (isBack && hasLives)))
+      if (last !== undefined && (isGap || (isBack && showsRestarts)))
         this.#reportOrder(last, applied, isBack);
     }
     if (!isSnapshot && !mayBeOfEarlierTest) this.#checkCommand(applied);

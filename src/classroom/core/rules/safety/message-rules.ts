@@ -58,7 +58,7 @@ export class MessageRules {
     const { term = Infinity } = sent.fields;
     const newest = this.#newest.get(source);
     const isAgain = details === "request-vote" && term <= (newest?.fields.term ?? 0);
-    if (isAgain && newest !== undefined && isOtherLife(newest, sent)) {
+    if (isAgain && newest !== undefined && isOtherInstance(newest, sent)) {
       this.#report("forgotten-term", [source], [newest, sent], (name) => {
         const was = `${name(source)} was in term ${newest.fields.term} before its restart`;
         return `${was}, but after it stood for term ${term}.`;
@@ -92,7 +92,7 @@ export class MessageRules {
     const knewNewer = newest !== undefined && newest.at < request.at;
     const own = (term ?? 0) > asked ? reply : knewNewer ? newest : undefined;
     if (own === undefined || (own.fields.term ?? 0) <= asked) return;
-    const kind = isOtherLife(own, reply) ? "forgotten-term" : "old-term-accepted";
+    const kind = isOtherInstance(own, reply) ? "forgotten-term" : "old-term-accepted";
     const proof = own === reply ? [request, reply] : [own, request, reply];
     const what = LEADER_KINDS.has(request.message.details) ? "leader" : "candidate";
     this.#report(kind, [node], proof, (name) => {
@@ -125,7 +125,7 @@ export class MessageRules {
 }
 
 /** Whether the sender was restarted between the two messages. */
-export function isOtherLife(before: Sent, after: Sent): boolean {
+export function isOtherInstance(before: Sent, after: Sent): boolean {
   const [was, is] = [before, after].map(({ message }) => message.payload?.["instance"]);
   return was !== undefined && is !== undefined && was !== is;
 }

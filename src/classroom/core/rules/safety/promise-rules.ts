@@ -7,7 +7,7 @@ import { LEADER_KINDS } from "../../printed/index.ts";
 import { type LogPosition, isBehind } from "../../../../core/stream/protocol/index.ts";
 import type { OnViolation } from "../../../../core/history/violations/violation.ts";
 import { type Call, type Sent, isLost } from "../evidence/calls.ts";
-import { isOtherLife } from "./message-rules.ts";
+import { isOtherInstance } from "./message-rules.ts";
 import type { TermRecords } from "./term-record.ts";
 import { logPositionText } from "./vote-rules.ts";
 
@@ -59,7 +59,7 @@ export class PromiseRules {
         return;
       }
       this.#held.delete(source);
-      const when = isOtherLife(held.shown, sent) ? "after its restart" : "later";
+      const when = isOtherInstance(held.shown, sent) ? "after its restart" : "later";
       const lost = `${when} it asked for votes with a log that ended with ${logPositionText(lastLog)}`;
       this.#reportLost(held, [sent], lost, levelOf(held, sent));
     }
@@ -77,7 +77,7 @@ export class PromiseRules {
       const held = lastLog && isGranted === true ? this.#heldAhead(node, term, lastLog) : undefined;
       if (held === undefined || lastLog === undefined) return;
       const sentence = (name: (uuid: string) => string): string => {
-        const when = isOtherLife(held.shown, reply) ? " before its restart" : "";
+        const when = isOtherInstance(held.shown, reply) ? " before its restart" : "";
         const own = `its own had ${logPositionText(held)}${when}`;
         const voted = `${name(node)} voted for ${name(caller)} in term ${term}`;
         return `${voted}, whose log ended with ${logPositionText(lastLog)}: ${own}.`;
@@ -94,7 +94,7 @@ export class PromiseRules {
       if (!isSame || held.inTerm !== term || held.shown.at >= request.at) return;
       if (entries.length < 2 && !this.#acceptsHeartbeats) return;
       if (held.index < (this.#snapshots.get(node) ?? 0)) return;
-      const when = isOtherLife(held.shown, reply) ? "after its restart" : "later";
+      const when = isOtherInstance(held.shown, reply) ? "after its restart" : "later";
       this.#reportLost(held, [request, reply], `${when} it refused what follows it`, "noted");
     }
   }
@@ -162,6 +162,6 @@ export class PromiseRules {
  * send an entry and crash before saving it.
  */
 function levelOf({ isCertain, shown }: Held, later: Sent): "noted" | undefined {
-  const mayBeUnwritten = LEADER_KINDS.has(shown.message.details) && isOtherLife(shown, later);
+  const mayBeUnwritten = LEADER_KINDS.has(shown.message.details) && isOtherInstance(shown, later);
   return isCertain && !mayBeUnwritten ? undefined : "noted";
 }

@@ -19,7 +19,7 @@ import {
   emitFact,
   halt,
   openWorldDraft,
-  ownHost,
+  editableHost,
 } from "../world/draft.ts";
 import type { FactListener, StatusCause } from "../world/fact.ts";
 import { isAlive, tickLengthAt, timeoutOf } from "../world/host.ts";
@@ -50,8 +50,8 @@ export function perform(draft: WorldDraft, action: Action): ActionRefusal {
   const { requests } = draft;
   const unknown = namedNodes(action).find((node) => hostOf(draft, node) === undefined);
   // The cast is safe: each handler is stored under the type of action that it takes.
-  const done = ACTS[action.type] as (draft: WorldDraft, action: Action) => ActionRefusal;
-  const refusal = unknown === undefined ? done(draft, action) : `There is no node ${unknown}.`;
+  const handle = HANDLERS[action.type] as (draft: WorldDraft, action: Action) => ActionRefusal;
+  const refusal = unknown === undefined ? handle(draft, action) : `There is no node ${unknown}.`;
   emitFact(draft, { type: "acted", action, ...(refusal === undefined ? {} : { refusal }) });
   // A client's request counts as performed even if its host is down, because it was recorded.
   return draft.requests === requests ? refusal : undefined;
@@ -62,15 +62,15 @@ type ActionRefusal = string | undefined;
 
 type ActionHandler<T> = (draft: WorldDraft, action: Action & { readonly type: T }) => ActionRefusal;
 
-const ACTS: { readonly [T in ActionType]: ActionHandler<T> } = {
-  crash: (draft, { node }) => crash(draft, ownHost(draft, node)),
-  restart: (draft, { node }) => restart(draft, ownHost(draft, node)),
-  pause: (draft, { node }) => pause(draft, ownHost(draft, node)),
-  resume: (draft, { node }) => resume(draft, ownHost(draft, node)),
-  "time-out-now": (draft, { node }) => timeOutNow(draft, ownHost(draft, node)),
-  "wipe-disk": (draft, { node }) => wipeDisk(draft, ownHost(draft, node)),
-  compact: (draft, { node }) => compactLog(draft, ownHost(draft, node)),
-  "clock-speed": (draft, { node, speed }) => setClockSpeed(draft, ownHost(draft, node), speed),
+const HANDLERS: { readonly [T in ActionType]: ActionHandler<T> } = {
+  crash: (draft, { node }) => crash(draft, editableHost(draft, node)),
+  restart: (draft, { node }) => restart(draft, editableHost(draft, node)),
+  pause: (draft, { node }) => pause(draft, editableHost(draft, node)),
+  resume: (draft, { node }) => resume(draft, editableHost(draft, node)),
+  "time-out-now": (draft, { node }) => timeOutNow(draft, editableHost(draft, node)),
+  "wipe-disk": (draft, { node }) => wipeDisk(draft, editableHost(draft, node)),
+  compact: (draft, { node }) => compactLog(draft, editableHost(draft, node)),
+  "clock-speed": (draft, { node, speed }) => setClockSpeed(draft, editableHost(draft, node), speed),
   "spread-timers": (draft) => setTimers(draft, true),
   "align-timers": (draft) => setTimers(draft, false),
   "hold-timers": (draft, { on }) => changeTimers(draft, { holdsTimers: on }),
@@ -79,14 +79,14 @@ const ACTS: { readonly [T in ActionType]: ActionHandler<T> } = {
 
   "resume-all"(draft) {
     for (const { id, status } of draft.hosts) {
-      if (status === "paused") resume(draft, ownHost(draft, id));
-      else if (status === "stopped") restart(draft, ownHost(draft, id));
+      if (status === "paused") resume(draft, editableHost(draft, id));
+      else if (status === "stopped") restart(draft, editableHost(draft, id));
     }
     return undefined;
   },
 
   "big-outage"(draft) {
-    for (const { id } of draft.hosts) crash(draft, ownHost(draft, id));
+    for (const { id } of draft.hosts) crash(draft, editableHost(draft, id));
     return undefined;
   },
 
@@ -171,7 +171,10 @@ const ACTS: { readonly [T in ActionType]: ActionHandler<T> } = {
     const leader = leaderOf(draft);
     if (leader === undefined) return "There is no leader that could give the leadership away.";
     if (leader.id === transferee) return `${leader.name} leads already.`;
-    deliverInput(draft, ownHost(draft, leader.id), { type: "transfer-leadership", transferee });
+    deliverInput(draft, editableHost(draft, leader.id), {
+      type: "transfer-leadership",
+      transferee,
+    });
     return undefined;
   },
 
@@ -274,7 +277,7 @@ function wipeDisk(draft: WorldDraft, host: HostDraft): ActionRefusal {
 function timeOutNow(draft: WorldDraft, host: HostDraft): ActionRefusal {
   if (host.status !== "running") return `${host.name} does not run.`;
   if (host.raft.role === "leader") return `${host.name} leads, and has no election timer.`;
-  return hand(draft, host, { type: "campaign" });
+  return deliverOrRefuse(draft, host, { type: "campaign" });
 }
 
 function compactLog(draft: WorldDraft, host: HostDraft): ActionRefusal {
@@ -282,7 +285,11 @@ function compactLog(draft: WorldDraft, host: HostDraft): ActionRefusal {
   if (status !== "running") return `${name} does not run.`;
   const { applied } = machine;
   if (applied <= raft.log.snapshot.index) return `${name} has nothing applied to compact.`;
-  return hand(draft, host, { type: "compact", index: applied, data: machineText(machine) });
+  return deliverOrRefuse(draft, host, {
+    type: "compact",
+    index: applied,
+    data: machineText(machine),
+  });
 }
 
 /** Changes the length of the host's future ticks. Ticks that have passed still count. */
@@ -307,12 +314,12 @@ function setTimers(draft: WorldDraft, isSpread: boolean): ActionRefusal {
   if (waiting.length === 0) return "No election timer runs.";
   for (const [position, { id }] of waiting.entries()) {
     const ticksLeft = ticks + (isSpread ? Math.floor((ticks * position) / waiting.length) : 0);
-    deliverInput(draft, ownHost(draft, id), { type: "set-election-timer", ticksLeft });
+    deliverInput(draft, editableHost(draft, id), { type: "set-election-timer", ticksLeft });
   }
   return undefined;
 }
 
-function hand(draft: WorldDraft, host: HostDraft, input: StepInput): ActionRefusal {
+function deliverOrRefuse(draft: WorldDraft, host: HostDraft, input: StepInput): ActionRefusal {
   return deliverInput(draft, host, input) ? undefined : `${host.name} has too much to do already.`;
 }
 
@@ -373,7 +380,7 @@ function changeMembers(draft: WorldDraft, change: MembershipChange): ActionRefus
     draft.hosts.sort((a, b) => a.id - b.id);
     emitFact(draft, { type: "status", host: node, status: "running", cause: "join" });
   }
-  deliverInput(draft, ownHost(draft, leader.id), { type: "change-members", change });
+  deliverInput(draft, editableHost(draft, leader.id), { type: "change-members", change });
   return undefined;
 }
 
@@ -384,7 +391,7 @@ function setRules(
 ): ActionRefusal {
   draft.setup = { ...draft.setup, ...rules };
   for (const { id, raft, starts } of draft.hosts) {
-    ownHost(draft, id).raft = { ...raft, options: nodeOptions(draft.setup, id, starts) };
+    editableHost(draft, id).raft = { ...raft, options: nodeOptions(draft.setup, id, starts) };
   }
   return undefined;
 }

@@ -1,7 +1,7 @@
 /** Holds and releases the election timers of a running world, and changes their length. */
 import { type SimulationSetup, checkSetup } from "../inputs/setup.ts";
 import { nodeOptions } from "../world/create.ts";
-import { type WorldDraft, ownHost } from "../world/draft.ts";
+import { type WorldDraft, editableHost } from "../world/draft.ts";
 import { timeoutOf } from "../world/host.ts";
 
 /**
@@ -16,7 +16,7 @@ export function changeTimers(
   if (!setup.ok) return setup.error;
   draft.setup = setup.value;
   for (const { id, raft, starts } of draft.hosts) {
-    const host = ownHost(draft, id);
+    const host = editableHost(draft, id);
     const options = nodeOptions(draft.setup, id, starts);
     const scaled = (raft.electionTimeout * options.electionTicks) / raft.options.electionTicks;
     const electionTimeout = Math.max(1, Math.floor(scaled));

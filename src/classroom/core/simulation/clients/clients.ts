@@ -2,7 +2,7 @@
 import type { StepInput } from "../../raft/index.ts";
 import { deliverInput } from "../process/process.ts";
 import { giveUp, readLocally } from "../requests/client-answers.ts";
-import { type WorldDraft, emitFact, ownHost, replaceClient } from "../world/draft.ts";
+import { type WorldDraft, emitFact, editableHost, replaceClient } from "../world/draft.ts";
 import { isAlive } from "../world/host.ts";
 import { type Client, type Operation, commandText, readContext } from "../world/operation.ts";
 import { RandomGenerator } from "../world/random-generator.ts";
@@ -44,7 +44,7 @@ export function ask(draft: WorldDraft, client: Client, operation: Operation): vo
   const asking = { ...client, pending: operation, attempts: client.attempts + 1, dueAt };
   replaceClient(draft, client, asking);
   if (!isAlive(hostOf(draft, operation.node))) return;
-  const host = ownHost(draft, operation.node);
+  const host = editableHost(draft, operation.node);
   if (client.readsLocally === true) return readLocally(draft, host, asking);
   const input: StepInput =
     operation.kind === "write"

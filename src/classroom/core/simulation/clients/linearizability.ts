@@ -12,11 +12,11 @@ export function linearizabilityViolation(
 ): SimulatedViolation | undefined {
   const keys = [...new Set(operations.map(({ key }) => key))].toSorted();
   for (const key of keys) {
-    const verdict = findOrder(operations.filter((operation) => operation.key === key));
-    if (verdict.type !== "refuted") continue;
-    const [read] = verdict.stuck.toSorted((a, b) => (a.returned ?? 0) - (b.returned ?? 0));
+    const result = findOrder(operations.filter((operation) => operation.key === key));
+    if (result.type !== "refuted") continue;
+    const [read] = result.stuck.toSorted((a, b) => (a.returned ?? 0) - (b.returned ?? 0));
     if (read === undefined) continue;
-    const place = verdict.value === "" ? "it had no value" : `its value was "${verdict.value}"`;
+    const place = result.value === "" ? "it had no value" : `its value was "${result.value}"`;
     const [from, to] = [read.called, read.returned ?? 0].map(inMilliseconds);
     const when = from === to ? `at ${to} ms` : `from ${from} ms to ${to} ms`;
     const got = read.result === undefined ? "nothing" : `"${read.result}"`;

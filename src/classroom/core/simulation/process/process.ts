@@ -16,8 +16,8 @@ import {
 } from "../../raft/index.ts";
 import { answerReads, answerWrite } from "../requests/client-answers.ts";
 import { noteStep } from "../requests/request-steps.ts";
-import { noteApplied, noteSaved } from "../requests/write-outcomes.ts";
-import { type HostDraft, type WorldDraft, emitFact, halt, ownHost } from "../world/draft.ts";
+import { noteApplied, noteDiskWrite } from "../requests/write-outcomes.ts";
+import { type HostDraft, type WorldDraft, emitFact, halt, editableHost } from "../world/draft.ts";
 import { noteCommit } from "../world/commits.ts";
 import { type Host, INBOX_CAPACITY, timeoutOf } from "../world/host.ts";
 import { send } from "./send.ts";
@@ -29,12 +29,12 @@ import { hostOf } from "../world/world.ts";
 export function deliverInput(draft: WorldDraft, host: HostDraft, input: StepInput): boolean {
   const isFree = host.status === "running" && host.pendingWrite === undefined;
   if (isFree && host.inbox.length === 0) {
-    work(draft, host, input);
+    processInputs(draft, host, input);
     return true;
   }
   if (host.inbox.length >= INBOX_CAPACITY) return false;
   host.inbox = [...host.inbox, input];
-  if (isFree) work(draft, host);
+  if (isFree) processInputs(draft, host);
   return true;
 }
 
@@ -46,17 +46,17 @@ export function wake(draft: WorldDraft, host: HostDraft): void {
     putOnDisk(draft, host, pendingWrite.write);
     releaseOutput(draft, host, pendingWrite);
   }
-  work(draft, host);
+  processInputs(draft, host);
 }
 
 /** Processes inputs until the process must wait for its disk, its clock or other nodes. */
-function work(draft: WorldDraft, host: HostDraft, first?: StepInput): void {
+function processInputs(draft: WorldDraft, host: HostDraft, first?: StepInput): void {
   let waiting = first;
   while (host.status === "running" && host.pendingWrite === undefined) {
     const input = nextInput(draft, host, waiting);
     if (input === undefined) break;
     if (input === waiting) waiting = undefined;
-    take(draft, host, input);
+    runStep(draft, host, input);
   }
   // A tick came first and started a write, so the input has to wait.
   if (waiting !== undefined) host.inbox = [waiting, ...host.inbox];
@@ -97,7 +97,7 @@ function compactionDue({ setup }: WorldDraft, { machine, raft }: Host): StepInpu
 }
 
 /** Runs one step of the algorithm. */
-function take(draft: WorldDraft, host: HostDraft, input: StepInput): void {
+function runStep(draft: WorldDraft, host: HostDraft, input: StepInput): void {
   const before = host.raft;
   let output: StepOutput;
   try {
@@ -144,7 +144,7 @@ function mustWait({ disk }: Host, write: DiskWrite): boolean {
 export function putOnDisk(draft: WorldDraft, host: HostDraft, write: DiskWrite): void {
   host.disk = applyWrite(host.disk, write);
   emitFact(draft, { type: "wrote", host: host.id, disk: host.disk });
-  noteSaved(draft);
+  noteDiskWrite(draft);
 }
 
 function fail(draft: WorldDraft, host: HostDraft, sentence: string): void {
@@ -198,7 +198,7 @@ function noteMembership(draft: WorldDraft, host: HostDraft): void {
 function shutDown(draft: WorldDraft, removed: readonly NodeId[]): void {
   for (const id of removed) {
     const { status = "removed" } = hostOf(draft, id) ?? {};
-    if (status !== "removed") endRemoved(draft, ownHost(draft, id));
+    if (status !== "removed") endRemoved(draft, editableHost(draft, id));
   }
 }
 

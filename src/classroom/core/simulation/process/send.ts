@@ -2,13 +2,13 @@
 
 import { firstIndexWhere } from "../../../../core/base/index.ts";
 import type { RaftMessage } from "../../raft/index.ts";
-import { type WorldDraft, emitFact, ownHost } from "../world/draft.ts";
+import { type WorldDraft, emitFact, editableHost } from "../world/draft.ts";
 import { type LossReason, NETWORK_CAPACITY, type NetworkPacket, isCut } from "../world/network.ts";
 import { isAlive } from "../world/host.ts";
 import { hostOf } from "../world/world.ts";
 
 /** The largest factor by which a reordered message's latency is multiplied. */
-const STRAGGLING = 4;
+const MAX_DELAY_FACTOR = 4;
 
 export function send(draft: WorldDraft, message: RaftMessage): void {
   const { network, random } = draft;
@@ -49,7 +49,7 @@ export function reportSnapshot(
   succeeded: boolean,
 ): void {
   if (message.type !== "install-snapshot" || !isAlive(hostOf(draft, message.from))) return;
-  const host = ownHost(draft, message.from);
+  const host = editableHost(draft, message.from);
   host.inbox = [...host.inbox, { type: "report-snapshot", node: message.to, succeeded }];
   // The process handles the report once its current step is done.
   if (host.status === "running" && host.pendingWrite === undefined) host.dueAt = draft.now;
@@ -68,7 +68,7 @@ function newPacket(draft: WorldDraft, message: RaftMessage): NetworkPacket {
   );
   const arrivesAt = inOrder
     ? Math.max(now + delay, ahead?.arrivesAt ?? 0)
-    : now + delay * random.between(1, STRAGGLING);
+    : now + delay * random.between(1, MAX_DELAY_FACTOR);
   const id = network.nextId;
   network.nextId += 1;
   return { id, message, sentAt: now, arrivesAt, inOrder };

@@ -1,7 +1,7 @@
 /** Gives clients the answers to their writes and reads. */
 
 import type { LogEntry, NodeId } from "../../raft/index.ts";
-import { noteGivenUp, noteRead, noteSaved } from "./request-answers.ts";
+import { noteGivenUp, noteRead, noteConfirmed } from "./request-answers.ts";
 import { RandomGenerator } from "../world/random-generator.ts";
 import { type Client, type Operation, commandIn, readContext } from "../world/operation.ts";
 import { type HostDraft, type WorldDraft, emitFact, replaceClient } from "../world/draft.ts";
@@ -16,7 +16,7 @@ export function answerWrite(draft: WorldDraft, node: NodeId, entry: LogEntry): v
   if (client === undefined || pending === undefined || pending.kind !== "write") return;
   if (pending.sequence !== command.sequence || pending.node !== node) return;
   finish(draft, client, "returned", { ...pending, returned: draft.now });
-  noteSaved(draft, client, entry);
+  noteConfirmed(draft, client, entry);
 }
 
 /** Answers reads whose index the state machine has reached. */

@@ -17,9 +17,9 @@ export function waitingRequestOf(world: World, client: Client): TrackedRequest |
   );
 }
 
-export function noteSaved(draft: WorldDraft, client: Client, entry: Commit): void {
+export function noteConfirmed(draft: WorldDraft, client: Client, entry: Commit): void {
   const write = waitingRequestOf(draft, client);
-  if (write !== undefined) tell(draft, confirmedBy(draft, write, entry), { answer: "ok" });
+  if (write !== undefined) noteAnswer(draft, confirmedBy(draft, write, entry), { answer: "ok" });
 }
 
 /** Records a read's answer, which is stale if it misses a value committed before the read began. */
@@ -29,7 +29,7 @@ export function noteRead(draft: WorldDraft, client: Client, machine: StateMachin
   const { due, request } = read;
   const value = storedValue(machine, request.key);
   const isStale = due !== undefined && machine.applied <= due.index && value !== due.value;
-  tell(draft, read, {
+  noteAnswer(draft, read, {
     answer: "ok",
     outcome: isStale ? "stale" : "current",
     ...(value !== undefined && { value }),
@@ -41,10 +41,14 @@ export function noteGivenUp(draft: WorldDraft, client: Client): void {
   const tracked = waitingRequestOf(draft, client);
   if (tracked === undefined) return;
   const obstacle = obstacleAt(draft, tracked.node);
-  tell(draft, tracked, { answer: "none", ...(obstacle && { obstacle }) });
+  noteAnswer(draft, tracked, { answer: "none", ...(obstacle && { obstacle }) });
 }
 
-function tell(draft: WorldDraft, tracked: TrackedRequest, told: Partial<ClientRequest>): void {
+function noteAnswer(
+  draft: WorldDraft,
+  tracked: TrackedRequest,
+  told: Partial<ClientRequest>,
+): void {
   updateRequest(draft, { ...tracked, request: { ...tracked.request, ...told } });
 }
 

@@ -92,7 +92,7 @@ export function noteLostCopies(draft: WorldDraft): void {
 /**
  * Updates the writes' outcomes after a disk write, which may have replaced an entry's last copy.
  */
-export function noteSaved(draft: WorldDraft): void {
+export function noteDiskWrite(draft: WorldDraft): void {
   if (draft.requests !== undefined) changeFates(draft, ({ fate }) => fate);
 }
 

@@ -10,7 +10,7 @@ import {
   closeWorldDraft,
   emitFact,
   openWorldDraft,
-  ownHost,
+  editableHost,
 } from "../world/draft.ts";
 import type { FactListener } from "../world/fact.ts";
 import { type NetworkPacket, isCut } from "../world/network.ts";
@@ -41,7 +41,7 @@ export function advance(
   const { onFact, maxSteps = NEVER } = options;
   const draft = openWorldDraft(world, onFact);
   let steps = 0;
-  while (steps < maxSteps && happenNext(draft, until)) steps++;
+  while (steps < maxSteps && runNextEvent(draft, until)) steps++;
   if (steps < maxSteps) draft.now = Math.max(draft.now, until);
   return { world: closeWorldDraft(draft), steps };
 }
@@ -61,14 +61,14 @@ export function nextEventAt(world: World): Microseconds {
 }
 
 /** Runs the next event if it is due by then; returns false when there is none. */
-function happenNext(draft: WorldDraft, until: Microseconds): boolean {
+function runNextEvent(draft: WorldDraft, until: Microseconds): boolean {
   const at = nextEventAt(draft);
   if (at > until || at === NEVER) return false;
   draft.now = Math.max(draft.now, at);
   draft.steps++;
   const host = draft.hosts.find(({ dueAt }) => dueAt <= at);
   const client = host === undefined ? draft.clients.find(({ dueAt }) => dueAt <= at) : undefined;
-  if (host !== undefined) wake(draft, ownHost(draft, host.id));
+  if (host !== undefined) wake(draft, editableHost(draft, host.id));
   else if (client !== undefined) runClient(draft, client);
   else if (draft.autopilot !== undefined && draft.autopilot.dueAt <= at) {
     runAutopilot(draft, draft.autopilot);
@@ -84,7 +84,7 @@ function arrive(draft: WorldDraft, packet: NetworkPacket | undefined): void {
   if (isCut(draft.network, message.from, message.to)) return losePacket(draft, packet, "cut");
   if (!isAlive(host)) return losePacket(draft, packet, "stopped");
   emitFact(draft, { type: "arrived", packet });
-  if (!deliverInput(draft, ownHost(draft, host.id), { type: "message", message }))
+  if (!deliverInput(draft, editableHost(draft, host.id), { type: "message", message }))
     return losePacket(draft, packet, "overflow");
   reportSnapshot(draft, packet, true);
 }

@@ -54,7 +54,10 @@ export class PropertyMonitor {
   /** The first violation of the run, including those that only show at its end. */
   violationAtEnd(run: Run, world: World): SimulatedViolation | undefined {
     const pending = world.clients.flatMap((client) => client.pending ?? []);
-    this.violation ??= worded(linearizabilityViolation([...this.operations, ...pending]), world);
+    this.violation ??= withDisplayNames(
+      linearizabilityViolation([...this.operations, ...pending]),
+      world,
+    );
     if (!this.#isLed) this.violation ??= leaderless(run, world);
     return this.violation;
   }
@@ -102,12 +105,15 @@ export class PropertyMonitor {
     const violation = checkStep(step, this.#history, this.#invariants);
     recordStep(this.#history, step);
     if (violation)
-      this.violation ??= worded({ at: this.#now, ...withExcuse(violation, this.#nodes) }, world);
+      this.violation ??= withDisplayNames(
+        { at: this.#now, ...withExcuse(violation, this.#nodes) },
+        world,
+      );
   }
 }
 
 /** Rewrites a violation's sentences with the hosts' names, and with commands as "x=1". */
-function worded(
+function withDisplayNames(
   violation: SimulatedViolation | undefined,
   world: World,
 ): SimulatedViolation | undefined {
@@ -151,13 +157,17 @@ function withExcuse(
 }
 
 /** An undisturbed cluster elects a leader within this many election timeouts. */
-const PATIENCE = 50;
+const MAX_LEADERLESS_TIMEOUTS = 50;
 
 function leaderless(
   { setup, actions, until }: Run,
   { hosts }: World,
 ): SimulatedViolation | undefined {
-  if (actions.length > 0 || setup.loss > 0 || until < PATIENCE * setup.pace.election) {
+  if (
+    actions.length > 0 ||
+    setup.loss > 0 ||
+    until < MAX_LEADERLESS_TIMEOUTS * setup.pace.election
+  ) {
     return undefined;
   }
   const terms = Math.max(...hosts.map(({ raft }) => raft.term));

@@ -20,13 +20,13 @@ import { RandomGenerator, randomStateFor, PER_THOUSAND } from "./random-generato
 import { EMPTY_MACHINE } from "./state-machine.ts";
 import { type World, newAutopilot } from "./world.ts";
 
-const NETWORK_CHANCE = 1;
-const AUTOPILOT_CHANCE = 2;
+const NETWORK_PURPOSE = 1;
+const AUTOPILOT_PURPOSE = 2;
 /** The `purpose` of the first client's random state. Each further client takes the next number. */
-const CLIENT_CHANCE = 2_000;
+const FIRST_CLIENT_PURPOSE = 2_000;
 
 /** The first id for the clients of the user's requests, far above the ids of simulated clients. */
-const FIRST_VIEWER = 1_000;
+const FIRST_USER_CLIENT = 1_000;
 
 /** The setup must have passed `checkSetup`. */
 export function createWorld(setup: SimulationSetup): World {
@@ -37,14 +37,14 @@ export function createWorld(setup: SimulationSetup): World {
     setup,
     now: 0,
     steps: 0,
-    randomState: randomStateFor(setup.seed, NETWORK_CHANCE),
+    randomState: randomStateFor(setup.seed, NETWORK_PURPOSE),
     hosts: ids.map((id) => newHost(setup, id, 0)),
     network: newNetwork(setup),
     clients: newClients(setup, 0),
-    nextClient: FIRST_VIEWER,
+    nextClient: FIRST_USER_CLIENT,
   };
   if (setup.autopilot === undefined) return world;
-  const randomState = randomStateFor(setup.seed, AUTOPILOT_CHANCE);
+  const randomState = randomStateFor(setup.seed, AUTOPILOT_PURPOSE);
   return { ...world, autopilot: newAutopilot(setup.autopilot, randomState) };
 }
 
@@ -128,7 +128,7 @@ export function newClients(
   count: number = clients.count,
 ): readonly Client[] {
   return Array.from({ length: count }, (_, index) => {
-    const random = new RandomGenerator(randomStateFor(seed, CLIENT_CHANCE + index));
+    const random = new RandomGenerator(randomStateFor(seed, FIRST_CLIENT_PURPOSE + index));
     const dueAt = now + 1 + random.below(clients.pause);
     const id = index + 1;
     return { id, dueAt, randomState: random.state, sequence: 0, attempts: 0, isOneOff: false };

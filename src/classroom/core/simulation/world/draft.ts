@@ -49,7 +49,7 @@ export function emitFact(draft: WorldDraft, fact: WithoutTime<WorldFact>): void 
 }
 
 /** The host, copied before its first change so that the old world stays intact. */
-export function ownHost(draft: WorldDraft, id: NodeId): HostDraft {
+export function editableHost(draft: WorldDraft, id: NodeId): HostDraft {
   const index = indexOfHost(draft.hosts, id);
   const host = requireValue(draft.hosts[index], "a host of this world");
   if (draft.owned[id] === true) return host;
