@@ -1,11 +1,7 @@
 /** The report of a check: its findings, and the tests that they belong to. */
 import type { Instant } from "../../../core/base/index.ts";
+import type { MessageEvidence, RuleKind } from "../../../core/history/violations/violation.ts";
 import type { CheckedRule, TestResult } from "../rules/index.ts";
-import {
-  type MessageEvidence,
-  type RuleKind,
-  evidenceText,
-} from "../../../core/history/violations/violation.ts";
 
 type CheckResultKind =
   | RuleKind
@@ -80,36 +76,7 @@ export function createCheckResults(): CheckResults {
   };
 }
 
-/** Writes a finding for the terminal: what is wrong, and below it the messages that prove it. */
-export function findingLines(
-  finding: CheckResult,
-  names: ReadonlyMap<string, string>,
-): readonly string[] {
-  const { level, at, sentence, section, kind } = finding;
-  const source = section === undefined || kind === "stalled" ? "" : ` (Raft paper, ${section})`;
-  return [
-    `${level} ${timeText(at)}  ${sentence}${source}`,
-    ...proofLines(finding, names).map(
-      ({ atMs, message }) => `      ${timeText(atMs)}    ${message}`,
-    ),
-  ];
-}
-
-/** Each message of a finding's proof as text. Without `names`, nodes are called by their uuids. */
-export function proofLines(
-  { proof = [] }: Pick<CheckResult, "proof">,
-  names?: ReadonlyMap<string, string>,
-): readonly { atMs: number; message: string }[] {
-  const nameOf = (uuid: string): string => names?.get(uuid) ?? uuid;
-  return proof.map((evidence) => ({ atMs: evidence.at, message: evidenceText(evidence, nameOf) }));
-}
-
-function timeText(ms: number): string {
-  return `${(ms / 1_000).toFixed(3)} s`.padStart(12);
-}
-
-// The result of checking a stream.
-
+/** The result of checking a stream. */
 export interface CheckReport {
   readonly frames: number;
   readonly messages: number;
@@ -143,8 +110,7 @@ export interface CheckReport {
   readonly notes?: readonly string[];
 }
 
-// A test's result, with the finding to look at first if it failed.
-
+/** A test's result, with the finding to look at first if it failed. */
 export interface CheckedTest extends Readonly<TestResult> {
   /** The finding that most likely explains why the test failed. */
   readonly cause?: CheckResult;

@@ -1,2 +1,3 @@
-export { type CheckResult, findingLines, proofLines } from "./findings.ts";
+export type { CheckResult } from "./findings.ts";
+export { findingLines, proofLines } from "./finding-lines.ts";
 export { type CheckReport, type CheckedTest, StreamCheck } from "./stream-check.ts";

@@ -17,7 +17,8 @@ import {
 } from "../lessons/index.ts";
 import { checkSetup, decodeRun, encodeRun, seconds } from "../simulation/index.ts";
 import { EXERCISES } from "./catalogue.ts";
-import { type Exercise, OFFERED_IN_VERSION_2 } from "./exercise.ts";
+import type { Exercise } from "./exercise.ts";
+import { OFFERED_IN_VERSION_2 } from "./allowed-actions.ts";
 import { Judge, startOf } from "./judge.ts";
 
 /** With the actions of earlier links, which a goal must cope with too. */

@@ -19,14 +19,8 @@ import {
   nextEventAt,
   runUntil,
 } from "../simulation/index.ts";
-import {
-  type GoalCondition,
-  type Exercise,
-  type Goal,
-  OFFERED_IN_VERSION_2,
-  allows,
-  refusalOf,
-} from "./exercise.ts";
+import type { GoalCondition, Exercise, Goal } from "./exercise.ts";
+import { OFFERED_IN_VERSION_2, allows, refusalOf } from "./allowed-actions.ts";
 
 export type Judgement =
   | { readonly type: "done"; readonly at: Microseconds }

@@ -58,8 +58,7 @@ export function entryText({ index, term, data }: LogEntry): string {
   return `entry ${index} of term ${term} (${what})`;
 }
 
-// What a check has found: where a property was violated, and a sentence that explains it.
-
+/** What a check has found: where a property was violated, and a sentence that explains it. */
 export interface InvariantViolation {
   /** Explains to a student what was violated, and how. */
   readonly sentence: string;

@@ -1,17 +1,18 @@
 /** Builds a `TestRun` from the messages of one test: each node's state over time, and its news. */
-import { type Instant, entryOf } from "../../../core/base/index.ts";
+import type { Instant } from "../../../core/base/index.ts";
 import { type ClusterNode, nameOf, statusOf } from "../../../core/stream/cluster/index.ts";
-import type { Conventions } from "../conventions/index.ts";
-import { LEADER_KINDS, type TestMark } from "../printed/index.ts";
 import {
   type EventMessage,
-  type LogPosition,
   type NodeReport,
   type RaftFields,
   requestKindOf,
 } from "../../../core/stream/protocol/index.ts";
+import type { Conventions } from "../conventions/index.ts";
+import { LEADER_KINDS, type TestMark } from "../printed/index.ts";
 import { type LogOwner, UNKNOWN_LOG, afterRestart, withEnd, withEntries } from "./known-log.ts";
-import type { KnownNodeState, NodeGroups, NodeNews, TestRun } from "./test-run.ts";
+import { OpenRequests } from "./open-requests.ts";
+import type { KnownNodeState, NodeNews, TestRun } from "./test-run.ts";
+import { TestSteps } from "./test-steps.ts";
 
 /** The most nodes that the picture has room for. */
 const NODES_LIMIT = 50;
@@ -180,138 +181,4 @@ export class RunBuilder {
 
 function isIndex(value: number | undefined): value is number {
   return Number.isSafeInteger(value) && (value ?? 0) >= 0;
-}
-
-// Matches replies with their requests, to find the entries that a reply acknowledges.
-
-interface SentEntries {
-  readonly at: Instant;
-  readonly call: number | undefined;
-  readonly term: number | undefined;
-  readonly entries: readonly LogPosition[];
-}
-
-/** How long a request waits for its reply. A lab's test network delays replies by less. */
-const REPLY_MS = 3_000;
-const OPEN_LIMIT = 500;
-
-class OpenRequests {
-  /** The requests on each link. Replies without a `call` number are only counted, in `answered`. */
-  readonly #links = new Map<string, { sent: SentEntries[]; answered: number }>();
-
-  add({ source, target }: EventMessage, request: SentEntries): void {
-    const key = JSON.stringify([source, target]);
-    const link = entryOf(this.#links, key, () => ({ sent: [], answered: 0 }));
-    link.sent.push(request);
-    while (link.sent.length > OPEN_LIMIT || (link.sent[0] ?? request).at < request.at - REPLY_MS) {
-      link.sent.shift();
-      link.answered = Math.max(0, link.answered - 1);
-    }
-  }
-
-  /**
-   * The request that a reply answers. If several may, only the entries common to all are returned.
-   */
-  answer({ source, target }: EventMessage, { call }: RaftFields): SentEntries | undefined {
-    const link = this.#links.get(JSON.stringify([target, source]));
-    if (link === undefined) return undefined;
-    const { sent } = link;
-    if (call !== undefined) {
-      const at = sent.findLastIndex((request) => request.call === call);
-      return at === -1 ? undefined : sent.splice(at, 1)[0];
-    }
-    link.answered += 1;
-    if (link.answered >= sent.length) Object.assign(link, { sent: [], answered: 0 });
-    const [oldest] = sent;
-    const isInAll = ({ index, term }: LogPosition): boolean =>
-      sent.every(({ entries }) => entries[index - (entries[0]?.index ?? 0)]?.term === term);
-    return oldest && { ...oldest, entries: oldest.entries.filter(isInAll) };
-  }
-}
-
-// Turns the lines that a test prints about itself into the steps of its run.
-
-/** Crashes and cuts that follow each other within this time are one step. */
-const BURST_MS = 15;
-
-interface Burst {
-  at: Instant;
-  /** The network's groups before the burst. */
-  readonly groups: NodeGroups;
-  readonly crashed: Set<string>;
-  readonly restarted: Set<string>;
-}
-
-class TestSteps {
-  readonly #run: TestRun;
-  readonly #stopped = new Set<string>();
-  #groups: NodeGroups = [];
-  #burst: Burst | undefined;
-  /** The index of the step that says whether the test passed or failed. */
-  #resultIndex: number | undefined;
-
-  constructor(run: TestRun) {
-    this.#run = run;
-  }
-
-  add(mark: TestMark, at: Instant): void {
-    const run = this.#run;
-    if (mark.type === "applied" || mark.type === "received" || mark.type === "instance") return;
-    if (mark.type === "start" || mark.type === "stop" || mark.type === "network") {
-      // Ignore the cleanup after the test has passed or failed.
-      if (this.#resultIndex !== undefined) return;
-      if (at - (this.#burst?.at ?? at) > BURST_MS) this.endBurst();
-      this.#burst ??= { at, groups: this.#groups, crashed: new Set(), restarted: new Set() };
-      this.#burst.at = at;
-      if (mark.type === "network") {
-        this.#groups = mark.groups.length > 1 ? mark.groups : [];
-        run.networks.push({ at, groups: this.#groups });
-      } else if (mark.type === "start") {
-        if (this.#stopped.delete(mark.node)) this.#burst.restarted.add(mark.node);
-      } else if (!this.#stopped.has(mark.node)) {
-        this.#stopped.add(mark.node);
-        this.#burst.crashed.add(mark.node);
-      }
-      return;
-    }
-    this.endBurst();
-    if (mark.type === "test") run.name = mark.name;
-    if (mark.type === "test" || "node" in mark) return;
-    const result = run.steps[this.#resultIndex ?? -1];
-    if (mark.type === "failed" && result?.type === "failed") {
-      // Merge repeated failures into one step. The first may have come without a text.
-      run.steps[this.#resultIndex ?? 0] = { ...result, text: result.text || mark.text };
-      return;
-    }
-    if (mark.type === "failed" || mark.type === "passed") this.#resultIndex = run.steps.length;
-    run.steps.push({ ...mark, at });
-  }
-
-  endBurst(): void {
-    if (this.#burst === undefined) return;
-    const { at, groups: before, crashed, restarted } = this.#burst;
-    this.#burst = undefined;
-    // Compare only running nodes: a test disconnects a node to crash it, which is no partition.
-    const running = (groups: NodeGroups, also: ReadonlySet<string>): NodeGroups =>
-      groups
-        .map((group) => group.filter((node) => !this.#stopped.has(node) && !also.has(node)))
-        .filter((group) => group.length > 0)
-        .toSorted((a, b) => b.length - a.length);
-    const groups = running(this.#groups, new Set());
-    const isSame = keyOf(groups) === keyOf(running(before, restarted));
-    // Restarts before the first message are only the test setting up its cluster.
-    const isSetUp = this.#run.messages.length === 0;
-    const faults = {
-      crashed: [...crashed].filter((node) => this.#stopped.has(node)),
-      restarted: isSetUp ? [] : [...restarted],
-      groups: isSame ? undefined : groups,
-    };
-    if (faults.crashed.length + faults.restarted.length > 0 || !isSame)
-      this.#run.steps.push({ type: "faults", at, ...faults });
-  }
-}
-
-function keyOf(groups: NodeGroups): string {
-  const keys = groups.map((group) => JSON.stringify(group.toSorted()));
-  return keys.length < 2 ? "" : keys.toSorted().join();
 }

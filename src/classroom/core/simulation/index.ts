@@ -40,7 +40,8 @@ export {
   checkSetup,
   setupOf,
 } from "./inputs/setup.ts";
-export { type IdentifyHost, ClusterReporter, type ReporterOptions } from "./report/reporter.ts";
+export type { IdentifyHost } from "./report/node-report.ts";
+export { ClusterReporter, type ReporterOptions } from "./report/reporter.ts";
 export { type Run, type TimedAction, replay, runUntil, timedAction } from "./run/run.ts";
 export {
   ACTIONS_LIMIT,
@@ -52,7 +53,8 @@ export {
 } from "./run/run-text.ts";
 export { type Microseconds, NEVER, inMilliseconds, milliseconds, seconds } from "./inputs/time.ts";
 export { createTrace } from "./run/trace.ts";
-export { type FoundViolation, hunt, simplifyRun, violationIn, randomRun } from "./search/hunt.ts";
+export { type FoundViolation, hunt, simplifyRun, violationIn } from "./search/hunt.ts";
+export { randomRun } from "./search/random-run.ts";
 export { SHORT_SCRIPTS } from "./search/short-scripts.ts";
 export { PropertyMonitor } from "./search/monitor.ts";
 export { wasCommitted } from "./world/commits.ts";

@@ -1,7 +1,7 @@
 /** The actions that users, lessons, tests and the autopilot can perform on a simulated world. */
-
 import { type Result, fail, isObject, ok } from "../../../../core/base/index.ts";
 import { FAULTS } from "../../raft/index.ts";
+import { seconds } from "./time.ts";
 import {
   type Checked,
   flag,
@@ -12,7 +12,6 @@ import {
   problemIn,
   text,
 } from "./value-checks.ts";
-import { seconds } from "./time.ts";
 
 /** The most nodes that a world can have, counting voters and learners. */
 export const MAX_NODES = 101;
@@ -140,3 +139,6 @@ export function checkAction(value: unknown): Result<Action, string> {
     ? ok(value as unknown as Action)
     : fail(`The action "${value["type"]}" is wrong: ${problem}.`);
 }
+
+/** Undefined on success; otherwise the reason, as a sentence. */
+export type ActionRefusal = string | undefined;

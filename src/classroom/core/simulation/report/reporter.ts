@@ -1,36 +1,22 @@
 /** Produces the messages of an exporter that sees everything in the cluster. */
-import {
-  type DeliveryOutcome,
-  ENTRIES_LIMIT,
-  type EntryName,
-  type EventMessage,
-  type Message,
-  type NodeChangeAction,
-  type NodeReport,
-  type RaftFacts,
-  type StateMessage,
-  roleText,
-} from "../../../../core/stream/protocol/index.ts";
 import { CELL_MEMBERS_LIMIT } from "../../../../core/stream/observer/index.ts";
-import {
-  type LogEntry,
-  type Membership,
-  type NodeId,
-  type RaftMessage,
-  type RaftNode,
-  isMember,
-  isVoter,
-  jointVoteResult,
-  lastIndex,
-  lastTerm,
-} from "../../raft/index.ts";
-import { parseCommand } from "../world/operation.ts";
-import { clientRequestsOf } from "../world/tracked-request.ts";
+import type {
+  DeliveryOutcome,
+  EventMessage,
+  Message,
+  NodeChangeAction,
+  NodeReport,
+  StateMessage,
+} from "../../../../core/stream/protocol/index.ts";
+import type { NodeId } from "../../raft/index.ts";
+import { type Microseconds, NEVER, inMilliseconds, milliseconds } from "../inputs/time.ts";
 import type { WorldFact, FactListener, StatusCause } from "../world/fact.ts";
 import { type Host, isAlive, storedTextOf, timeoutOf } from "../world/host.ts";
-import { type LossReason, type NetworkPacket, areLinked } from "../world/network.ts";
-import { type Microseconds, NEVER, inMilliseconds, milliseconds } from "../inputs/time.ts";
+import type { LossReason, NetworkPacket } from "../world/network.ts";
+import { clientRequestsOf } from "../world/tracked-request.ts";
 import { type World, hostOf, indexOfHost } from "../world/world.ts";
+import { type IdentifyHost, defaultIdentity, stateText, withLog, factsOf } from "./node-report.ts";
+import { payloadOf } from "./payload.ts";
 
 export interface ReporterOptions {
   /** Only version 0.1 of the Export API, without optional fields. */
@@ -292,145 +278,4 @@ function reportedNode({ state, raft }: NodeReport, world: World, at: Microsecond
 function actionOf(cause: StatusCause): NodeChangeAction {
   if (cause === "join") return "add";
   return cause === "removal" ? "delete" : "update";
-}
-
-/** The fields of a Raft message, as an exporter publishes them for inspection. */
-function payloadOf(message: RaftMessage): Readonly<Record<string, unknown>> {
-  const { type: _type, from: _from, to: _to, ...fields } = message;
-  if ("entries" in fields) return { ...fields, entries: fields.entries.map(entryPayload) };
-  if ("snapshot" in fields) {
-    // Leave out the state machine's data: it can be long, and the node's details already show it.
-    const { data: _data, ...snapshot } = fields.snapshot;
-    return { ...fields, snapshot };
-  }
-  return fields;
-}
-
-function entryPayload({ index, term, data }: LogEntry): Readonly<Record<string, unknown>> {
-  const named = { index, term, ...nameOfEntry(data) };
-  if (data.type === "change-members") return { ...named, change: data.change };
-  return { ...named, value: data.type === "normal" ? data.value : "" };
-}
-
-function nameOfEntry(data: LogEntry["data"]): EntryName {
-  if (data.type === "no-op") return { kind: "no-op" };
-  if (data.type === "change-members") return { kind: "members" };
-  const command = parseCommand(data.value);
-  return { kind: "write", label: command ? `${command.key} = ${command.value}` : data.value };
-}
-
-// Describes a host in the way an exporter would.
-
-/** The uuid and address of a host in the Export API. */
-export type IdentifyHost = (host: Host) => { readonly uuid: string; readonly addr: string };
-
-/** Addresses from the range reserved for documentation, RFC 5737. */
-const defaultIdentity: IdentifyHost = ({ id }) => ({
-  uuid: `node-${id}`,
-  addr: `192.0.2.${id}:9000`,
-});
-
-/**
- * The role and its flags. The exporting node is "current" while it runs.
- * When it is down the stream still continues, because the exporter is not part of the simulated
- * world.
- */
-function stateText(host: Host, world: World, isExporter: boolean): string {
-  const { raft, status, id } = host;
-  const current = isExporter && status === "running" ? ["current"] : [];
-  const membership = newestMembership(world) ?? raft.membership;
-  const vote = voteWords(membership, id);
-  if (!isAlive(host)) return ["inactive", ...vote].join("|");
-  return [
-    ...current,
-    roleText(raft.role),
-    ...vote,
-    ...(isCutOff(host, membership, world) ? ["isolated"] : []),
-    ...(status === "paused" ? ["inactive", "paused"] : []),
-  ].join("|");
-}
-
-/** A node without a vote is called a learner, also before it joins and after it was removed. */
-function voteWords(membership: Membership, id: NodeId): readonly string[] {
-  if (isVoter(membership, id)) return [];
-  return isMember(membership, id) ? ["learner"] : ["learner", "no member"];
-}
-
-/** The members according to the most up-to-date log among the hosts that are alive. */
-function newestMembership({ hosts }: World): Membership | undefined {
-  let newest: RaftNode | undefined;
-  for (const { raft } of hosts.filter(isAlive)) {
-    if (newest === undefined || compareLogs(raft, newest) > 0) newest = raft;
-  }
-  return newest?.membership;
-}
-
-function compareLogs(one: RaftNode, other: RaftNode): number {
-  return (
-    lastTerm(one.log) - lastTerm(other.log) ||
-    lastIndex(one.log) - lastIndex(other.log) ||
-    one.applied - other.applied
-  );
-}
-
-/** Whether the node can reach neither a majority nor a voter that could lead one. */
-function isCutOff({ id, raft }: Host, newest: Membership, world: World): boolean {
-  if (!lacksPaths(id, raft.membership, world)) return false;
-  if (raft.role === "leader") return true;
-  // Try the newest membership too: a node that lags may not know all the voters on its side.
-  if (!lacksPaths(id, newest, world)) return false;
-  // Unless one of the node's own links is cut, no voter on its side reaches more than it does.
-  if (!world.network.cuts.some(({ from, to }) => from === id || to === id)) return true;
-  return !newest.voters.some(
-    (voter) =>
-      hostOf(world, voter)?.status === "running" &&
-      areLinked(world.network, id, voter) &&
-      !lacksPaths(voter, newest, world),
-  );
-}
-
-/** Whether the network, and not just crashes, keeps the node from reaching a majority. */
-function lacksPaths(id: NodeId, { voters, outgoing }: Membership, world: World): boolean {
-  const { groups, isolated, cuts } = world.network;
-  if (groups.length + isolated.length + cuts.length === 0) return false;
-  const runs = (voter: NodeId): boolean => hostOf(world, voter)?.status === "running";
-  // Stopped voters count as unreachable only if single links are cut and a majority is running.
-  // Otherwise only the network decides, so that a crash alone never makes a node "isolated".
-  const isEnough = cuts.length > 0 && jointVoteResult(voters, outgoing, runs) === "won";
-  const reaches = (voter: NodeId): boolean =>
-    voter === id || (areLinked(world.network, id, voter) && (!isEnough || runs(voter)));
-  return jointVoteResult(voters, outgoing, reaches) !== "won";
-}
-
-/**
- * Adds the end of the log to a report, for a viewer that missed the messages with those entries.
- */
-function withLog(node: NodeReport, { log }: RaftNode, hasNames: boolean): NodeReport {
-  const entries = log.entries.slice(-ENTRIES_LIMIT);
-  if (node.raft === undefined || entries.length === 0) return node;
-  const logTerms = entries
-    .flatMap(({ index, term }, n, all) => (term === all[n - 1]?.term ? [] : `${index}:${term}`))
-    .join(" ");
-  const raft = { ...node.raft, logTerms };
-  if (!hasNames) return { ...node, raft };
-  const lastEntries = entries.map(({ index, term, data }) => ({
-    index,
-    term,
-    ...nameOfEntry(data),
-  }));
-  return { ...node, raft: { ...raft, lastEntries } };
-}
-
-function factsOf({ raft, tickLength }: Host, { hosts }: World, identify: IdentifyHost): RaftFacts {
-  const voted = hosts.find(({ id }) => id === raft.vote);
-  return {
-    term: raft.term,
-    commitIndex: raft.commitIndex,
-    lastApplied: raft.applied,
-    lastLogIndex: lastIndex(raft.log),
-    lastLogTerm: lastTerm(raft.log),
-    ...(raft.log.snapshot.index > 0 && { snapshotIndex: raft.log.snapshot.index }),
-    electionTimeoutMs: inMilliseconds(raft.electionTimeout * tickLength),
-    votedFor: voted === undefined ? "" : identify(voted).uuid,
-  };
 }

@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import type { RaftVariant } from "../../raft/index.ts";
 import { createTrace, decodeRun, encodeRun, replay } from "../index.ts";
-import { randomRun } from "../search/hunt.ts";
+import { randomRun } from "../search/random-run.ts";
 
 function hashesBy(rules: RaftVariant): string {
   const hashes = [1, 2, 3, 4].map((seed) => {

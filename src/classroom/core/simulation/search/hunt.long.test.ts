@@ -3,7 +3,8 @@ import { shortOrLong } from "../../../../../tests/support/core/long.ts";
 import { INVARIANTS } from "../../invariants/index.ts";
 import { FAULTS } from "../../raft/index.ts";
 import { decodeRun, encodeRun } from "../run/run-text.ts";
-import { SCRIPTS, hunt, randomRun, simplifyRun, violationIn } from "./hunt.ts";
+import { SCRIPTS, hunt, simplifyRun, violationIn } from "./hunt.ts";
+import { randomRun } from "./random-run.ts";
 import { playScript } from "./play-script.ts";
 
 const BUDGET = { seeds: 60, steps: 2_500 };

@@ -61,8 +61,7 @@ export function leaderOf(world: World): Host | undefined {
   return found;
 }
 
-// The autopilot's state: its random state, the next failure, and the repairs that are due.
-
+/** The autopilot's state: its random state, the next failure, and the repairs that are due. */
 export interface Autopilot {
   readonly setup: AutopilotSetup;
   readonly randomState: RandomState;
