@@ -1,5 +1,6 @@
 export { termInRuns } from "./known-log.ts";
-export { type LogColumn, logColumns } from "./log-columns.ts";
+export type { LogColumn } from "../../../core/stream/replicated-log/index.ts";
+export { logColumns } from "./log-columns.ts";
 export { type NamedEntry, proofEntries } from "./proof-entries.ts";
 export { type CheckedRuns, RunReader } from "./run-reader.ts";
 export {

@@ -1,21 +1,21 @@
 /** Fits long logs into few columns: adjacent entries that look alike in every log share one. */
+import {
+  type LogColumn,
+  endsAround,
+  joinColumns,
+} from "../../../core/stream/replicated-log/index.ts";
 import type { KnownNodeState } from "./test-run.ts";
-
-export interface LogColumn {
-  readonly first: number;
-  readonly last: number;
-}
 
 /** Logs up to this length have a column for each entry. */
 const SHORT_LOG = 6;
 
-/** `marked`: indexes that keep a column of their own. There are at least `fewest` columns. */
+/** Divides the logs into at least `fewest` columns. Each `marked` index gets one of its own. */
 export function logColumns(
   nodes: readonly Pick<KnownNodeState, "log" | "commitIndex" | "applied">[],
   marked: readonly number[],
   fewest: number,
 ): readonly LogColumn[] {
-  const ends = new Set(marked.flatMap((index) => [index - 1, index]));
+  const ends = new Set(endsAround(marked));
   for (const { log, commitIndex = 0, applied = 0 } of nodes) {
     for (const { first, last } of log.runs)
       if (first <= log.length) ends.add(first - 1).add(Math.min(last, log.length));
@@ -28,6 +28,5 @@ export function logColumns(
   if (newest <= SHORT_LOG) for (let index = 1; index <= newest; index += 1) ends.add(index);
   for (let index = newest; index > newest - fewest && ends.size <= fewest; index -= 1)
     ends.add(index);
-  const sorted = [...ends].filter((index) => index > 0).toSorted((a, b) => a - b);
-  return sorted.map((last, at) => ({ first: (sorted[at - 1] ?? 0) + 1, last }));
+  return joinColumns(ends);
 }
