@@ -219,3 +219,23 @@ test("a member that closes its connections has dropped nobody, even if no line l
   expect(textOf({ "m1.log": [unknown] })).toContain("member list");
   expect(textOf({ "m1.log": [closes, unknown] })).not.toContain("member list");
 });
+
+test("lost heartbeats explain an election only if the candidate's log shows how it began", () => {
+  const leader = [
+    zap(2, `${ONE} became leader at term 2`),
+    zap(60, `${ONE} [term: 2] received a MsgVote message with higher term from ${TWO} [term: 3]`),
+    zap(60, `${ONE} became follower at term 3`),
+  ];
+  const reasonOf = (...candidacy: string[]) =>
+    historyOfLines({
+      "m1.log": leader,
+      "m2.log": [
+        zap(2, `raft.node: ${TWO} elected leader ${ONE} at term 2`),
+        ...candidacy,
+        zap(60, `${TWO} received MsgVoteResp from ${ONE} at term 3`),
+        zap(60, `${TWO} became leader at term 3`),
+      ],
+    }).elections.at(-1)!.reason;
+  expect(reasonOf(zap(60, `${TWO} became candidate at term 3`))).toContain("Heartbeats");
+  expect(reasonOf()).not.toContain("Heartbeats");
+});

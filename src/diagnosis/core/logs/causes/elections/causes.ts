@@ -289,7 +289,14 @@ export function circumstance(loss: LossContext): Cause | undefined {
 }
 
 /** Detects that only heartbeats were lost: the leader was running, and got the vote request. */
-export function heartbeatsLost({ leader, at, index }: LossContext): Cause | undefined {
+export function heartbeatsLost({ leader, at, index, candidates }: LossContext): Cause | undefined {
+  // If a candidate's log lacks its candidacy, it may also lack a transfer, which looks the same.
+  const lacksCandidacy = (candidate: LogMember): boolean =>
+    candidate.files.length > 0 &&
+    index
+      .own(candidate, at - CLOCK_ERROR_MS, at + CLOCK_ERROR_MS)
+      .every(({ fact }) => fact.role !== "candidate" && fact.role !== "pre-candidate");
+  if (candidates.every(lacksCandidacy)) return undefined;
   const evidence = index
     .own(leader, at, at + CLOCK_ERROR_MS)
     .filter(({ fact }) => ["was-requested", "outdated", "voted"].includes(fact.type));
