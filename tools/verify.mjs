@@ -2,6 +2,9 @@
 import { spawnSync } from "node:child_process";
 
 const BUILD = "npm run build -- --logLevel warn";
+const RUN_TS = "node tools/run-ts.mjs";
+/** For checks that create many short-lived objects: a larger young generation collects less often. */
+const RUN_TS_LARGE_HEAP = "node --min-semi-space-size=32 tools/run-ts.mjs";
 
 /**
  * The user's arguments go to the command `run`, which follows those in `before`.
@@ -47,62 +50,61 @@ const CHECKS = {
     what: "random scripts on etcd's Raft and on ours",
     before: [
       "bash tests/verification/etcd-oracle/build.sh",
-      `${BUILD} --config tests/verification/etcd-oracle/vite.config.ts`,
     ],
-    run: "node dist/oracle/runner/run.js",
+    run: `${RUN_TS} tests/verification/etcd-oracle/run.ts`,
     share: "--scripts 5000",
     whole: "",
     isVirtual: true,
   },
   "raft-script": {
     what: "one script in etcd's format, on our Raft",
-    run: "node tests/verification/etcd-oracle/raft-script.mjs",
+    run: `${RUN_TS} tests/verification/etcd-oracle/raft-script.ts`,
   },
   raft: {
     what: "Raft in random worlds",
-    run: "node tests/verification/random-worlds/start.mjs",
+    run: `${RUN_TS} tests/verification/random-worlds/run.ts`,
     share: "--seeds 30 --from 10001",
     whole: "--seeds 10000",
     isVirtual: true,
   },
   states: {
     what: "Raft in every state of small worlds",
-    run: "node tests/verification/random-worlds/start.mjs --states",
+    run: `${RUN_TS} tests/verification/random-worlds/run.ts --states`,
     share: "write",
     whole: "",
     isVirtual: true,
   },
   truth: {
     what: "what the page says of random clusters",
-    run: "node tests/verification/truth/start.mjs",
+    run: `${RUN_TS} tests/verification/truth/run.ts`,
     share: "--worlds 100 --from 10001",
     whole: "--worlds 10000",
     isVirtual: true,
   },
   laws: {
     what: "the answers to recordings of exporters, before and after harmless changes",
-    run: "node --min-semi-space-size=32 tests/verification/laws/start.mjs",
+    run: `${RUN_TS_LARGE_HEAP} tests/verification/laws/run.ts`,
     share: "--share",
     whole: "--seeds 10",
     isVirtual: true,
   },
   views: {
     what: "the verdicts on daemons that each export their own view, at one host and at all",
-    run: "node --min-semi-space-size=32 tests/verification/faults/start.mjs --views",
+    run: `${RUN_TS_LARGE_HEAP} tests/verification/faults/run.ts --views`,
     share: "--stored --seed 1 --runs 4 --share",
     whole: "--stored --seed 1 --runs 200",
     isVirtual: true,
   },
   lectures: {
     what: "every claim of cards, band, history and slow motion, in random lectures",
-    run: "node --min-semi-space-size=32 tests/verification/faults/start.mjs --lectures",
+    run: `${RUN_TS_LARGE_HEAP} tests/verification/faults/run.ts --lectures`,
     share: "--seed 1 --runs 3",
     whole: "--seed 1 --runs 200",
     isVirtual: true,
   },
   "own-raft": {
     what: "planted bugs that raftglass check must find",
-    run: "node tests/verification/own-raft/start.mjs",
+    run: `${RUN_TS} tests/verification/own-raft/run.ts`,
     share: "--some",
     whole: "",
     isVirtual: true,
@@ -121,7 +123,7 @@ const CHECKS = {
   },
   faults: {
     what: "the verdicts on real hashicorp/raft or etcd processes under random faults",
-    run: "node tests/verification/faults/start.mjs",
+    run: `${RUN_TS} tests/verification/faults/run.ts`,
     whole: "",
   },
   history: {

@@ -22,8 +22,8 @@ export interface OracleOptions {
   readonly broken: RaftOptions["broken"];
 }
 
-/** dist/oracle, seen from the bundle in dist/oracle/runner. */
-const FOLDER = new URL("../", import.meta.url);
+/** Where build.sh puts the Go program. */
+const FOLDER = new URL("../../../dist/oracle/", import.meta.url);
 const PROGRAM = new URL("etcd-raft", FOLDER).pathname;
 
 /** True when there is no difference, and everything worth comparing has happened. */

@@ -4,10 +4,9 @@ import { spawnSync } from "node:child_process";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { fileURLToPath } from "node:url";
 import { afterAll, describe, expect, it } from "vitest";
 
-const COMMAND = fileURLToPath(new URL("raft-script.mjs", import.meta.url));
+const COMMAND = ["tools/run-ts.mjs", "tests/verification/etcd-oracle/raft-script.ts"];
 /** Each start bundles the command, which takes a second, or several on a busy machine. */
 const LIMIT_MS = 30_000;
 const folder = mkdtempSync(join(tmpdir(), "raft-script-"));
@@ -21,7 +20,7 @@ interface Ended {
 }
 
 function runWith(...args: readonly string[]): Ended {
-  return spawnSync(process.execPath, [COMMAND, ...args], { encoding: "utf8", timeout: LIMIT_MS });
+  return spawnSync(process.execPath, [...COMMAND, ...args], { encoding: "utf8", timeout: LIMIT_MS });
 }
 
 /** Runs a script of these commands, each followed by `----` and an empty line. */

@@ -55,10 +55,11 @@ function complain(sentence: string): void {
   console.error(sentence);
 }
 
-const [file, ...more] = process.argv.slice(2);
-if (file === undefined || more.length > 0 || file.startsWith("-")) {
-  complain(USAGE);
-  process.exitCode = file === "--help" ? 0 : 1;
-} else {
-  process.exitCode = run(file) ? 0 : 1;
+/** Returns the exit code. */
+export function main([file, ...more]: readonly string[]): number {
+  if (file === undefined || more.length > 0 || file.startsWith("-")) {
+    complain(USAGE);
+    return file === "--help" ? 0 : 1;
+  }
+  return run(file) ? 0 : 1;
 }

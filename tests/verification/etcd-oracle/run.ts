@@ -14,9 +14,10 @@ const USAGE =
   "  --play FILE    compares the one script in the file, as a difference prints it\n" +
   "  --broken RULE  switches a rule off on our side, to see that the comparison notices";
 
-function options(): OracleOptions | string {
+function options(args: string[]): OracleOptions | string {
   try {
     const { values } = parseArgs({
+      args,
       options: {
         scripts: { type: "string", default: "100000" },
         seed: { type: "string", default: "1" },
@@ -39,10 +40,12 @@ function options(): OracleOptions | string {
   }
 }
 
-const chosen = options();
-if (typeof chosen === "string") {
-  console.error(`${chosen}\n\n${USAGE}`);
-  process.exitCode = 2;
-} else {
-  process.exitCode = (await runCommand(chosen)) ? 0 : 1;
+/** Returns the exit code. */
+export async function main(args: string[]): Promise<number> {
+  const chosen = options(args);
+  if (typeof chosen === "string") {
+    console.error(`${chosen}\n\n${USAGE}`);
+    return 2;
+  }
+  return (await runCommand(chosen)) ? 0 : 1;
 }

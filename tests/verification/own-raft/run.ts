@@ -31,12 +31,12 @@ interface BrokenRule {
   readonly section?: string;
 }
 
-/** `words`: a seed; `--some` takes a share of the runs. `root`: the folder of the project. */
-export async function main(words: readonly string[], root: string): Promise<number> {
+/** Returns the exit code. `words` may hold a seed, and `--some` for only a share of the runs. */
+export async function main(words: readonly string[]): Promise<number> {
   const folder = mkdtempSync(join(tmpdir(), "own-raft-"));
   const seed = words.find((word) => /^\d+$/.test(word)) ?? "1";
   const which = words.includes("--some") ? "some" : "all";
-  const source = join(root, "tests/verification/own-raft");
+  const source = new URL(".", import.meta.url);
   try {
     execFileSync("go", ["run", ".", folder, seed, which], { cwd: source, stdio: "inherit" });
     const counts = { bugs: 0, found: 0, labBugs: 0, variants: 0, reported: 0 };

@@ -1,6 +1,7 @@
 /** The command `npm run verify -- raft`, for both its main thread and its workers. */
 
 import { isMainThread, parentPort } from "node:worker_threads";
+import type { Launcher } from "../../support/launcher.ts";
 import { readOptions } from "./options.ts";
 import { checkSeed } from "./seed.ts";
 import { checkSeeds } from "./seeds.ts";
@@ -10,8 +11,8 @@ import { searchSmall } from "./states.ts";
 const FALLEN = 4;
 const WRONG_USE = 2;
 
-/** Returns the exit code. `bundle` is the address of this script, for the workers. */
-export async function main(args: readonly string[], bundle: string): Promise<number> {
+/** Returns the exit code. */
+export async function main(args: readonly string[], { ownUrl }: Launcher): Promise<number> {
   const options = readOptions(args);
   if (!options.ok) {
     console.error(options.error);
@@ -19,7 +20,7 @@ export async function main(args: readonly string[], bundle: string): Promise<num
   }
   const { seed, states, names } = options.value;
   if (states) return searchSmall(names) ? 0 : FALLEN;
-  if (seed === undefined) return (await checkSeeds(options.value, bundle)) ? 0 : FALLEN;
+  if (seed === undefined) return (await checkSeeds(options.value, ownUrl)) ? 0 : FALLEN;
   const { report, steps } = checkSeed(seed, options.value.steps, true);
   console.log(report ?? `Seed ${seed}: nothing fell in ${steps} steps.`);
   return report === undefined ? 0 : FALLEN;

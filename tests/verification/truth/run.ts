@@ -1,6 +1,7 @@
 /** The command `npm run verify -- truth`, for both its main thread and its workers. */
 import { parseArgs } from "node:util";
 import { Worker, isMainThread, parentPort, workerData } from "node:worker_threads";
+import type { Launcher } from "../../support/launcher.ts";
 import { observersNamed } from "./observers.ts";
 import { QUESTIONS, type Tally } from "./scorecard.ts";
 import { type Score, watchWorld } from "./watch-world.ts";
@@ -16,8 +17,8 @@ const ENOUGH_WORLDS = 100;
 /** Nearly all objects die with their world: with this room few are ever copied. */
 const WORKER_MEMORY = { maxYoungGenerationSizeMb: 192 };
 
-/** Returns the exit code. `bundle` is the address of this script, for the workers. */
-export async function main(args: readonly string[], bundle: string): Promise<number> {
+/** Returns the exit code. */
+export async function main(args: readonly string[], { ownUrl }: Launcher): Promise<number> {
   const text = { type: "string" } as const;
   const { values } = parseArgs({
     args: [...args],
@@ -43,7 +44,7 @@ export async function main(args: readonly string[], bundle: string): Promise<num
     return falseClaims.length === 0 ? 0 : FALSE_CLAIM;
   }
   const sum = new Summary();
-  await watchWorlds({ worlds, from, workers, observer }, bundle, (world) => sum.add(world));
+  await watchWorlds({ worlds, from, workers, observer }, ownUrl, (world) => sum.add(world));
   sum.print();
   const mute = observers.filter(
     ({ name, knowsLeader }) => worlds >= ENOUGH_WORLDS && sum.leaderShare(name) < knowsLeader,
