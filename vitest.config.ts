@@ -1,57 +1,67 @@
-import { defineConfig } from "vitest/config";
-import { sourceTree } from "./tools/source-tree.ts";
-import { boundImports } from "./tools/bound-imports.ts";
+/** The unit and property tests. tests/README.md explains the three projects. */
+import { type TestProjectInlineConfiguration, defineConfig } from "vitest/config";
 import { shortOrLong } from "./tests/support/core/long.ts";
+import { boundImports } from "./tools/bound-imports.ts";
 
-// One seed for all workers.
+// A random seed is drawn here, so that all workers get the same one.
 if (process.env["RAFTGLASS_SEED"] === "random")
   process.env["RAFTGLASS_SEED"] = String(1 + Math.floor(Math.random() * 2 ** 31));
 
 const ALL = "{src,server,tests,tools}/**/*.test.{ts,tsx}";
-const LONG = "{src,server,tests,tools}/**/*.long.test.ts";
-const COMPUTING = /^(src\/(\w+\/)?core|tests\/(findings|logs|scoreboard|verification))\//;
+const LONG = "{src,server,tests,tools}/**/*.{long,timed}.test.ts";
+/** The long tests in these folders only compute, so a busy machine can't fail them. */
+const LONG_VIRTUAL = [
+  "src/core/**/*.long.test.ts",
+  "src/*/core/**/*.long.test.ts",
+  "tests/{findings,logs,scoreboard,verification}/**/*.long.test.ts",
+];
+/** These tests need a build, and have configurations of their own. */
+const NEED_BUILD = ["tests/clusters/**", "tests/docs/**"];
 
-function testFiles(mode: string): string[] {
-  if (mode === "quick") return [ALL, `!${LONG}`];
-  if (!mode.startsWith("long")) return [ALL];
-  return [...sourceTree()].flatMap(([path, text]) => {
-    // Loading every file to look for the tag would take a minute.
-    const isLong = path.includes(".long.") || /\btags: \[?"long"/.test(text);
-    const onlyComputes = COMPUTING.test(path) && !/\btimeout:|\.poll\(|\bwaitFor\(/.test(text);
-    const part = onlyComputes ? "long-virtual" : "long-real";
-    return isLong && path.includes(".test.") && (mode === "long" || mode === part) ? path : [];
-  });
+interface Project {
+  readonly include: string[];
+  readonly exclude?: string[];
+  /** When a test counts as hung. It allows for a machine several times slower than ours. */
+  readonly timeoutMs?: number;
+  readonly skipsLongTag?: boolean;
 }
 
-/** At low priority, a test may wait minutes for a processor. */
-const hangLimit = (mode: string): number => (mode === "long-virtual" ? 400_000 : 90_000);
+function project(name: string, settings: Project): TestProjectInlineConfiguration {
+  const { include, exclude = [], timeoutMs = 90_000, skipsLongTag = false } = settings;
+  return {
+    plugins: [boundImports],
+    test: {
+      name,
+      include,
+      exclude: [...exclude, ...NEED_BUILD],
+      tags: [{ name: "long", description: "Large inputs, or many runs", skip: skipsLongTag }],
+      setupFiles: ["tests/support/core/unit-setup.ts"],
+      // Loading the code anew for each file would double the time. Tests clean up after themselves.
+      isolate: false,
+      // Most objects are short-lived, so a larger young generation saves garbage collection.
+      execArgv: ["--min-semi-space-size=32", "--max-semi-space-size=64"],
+      testTimeout: shortOrLong(timeoutMs, 1_800_000),
+      hookTimeout: timeoutMs,
+      expect: { poll: { timeout: 60_000, interval: 10 } },
+      restoreMocks: true,
+    },
+  };
+}
 
-/**
- * Unit and property tests: everything beside the code. Browser tests and benchmarks run elsewhere.
- * `--mode quick` leaves out the long tests, and `--mode long` runs only them. CI runs them in two
- * parts: `long-virtual` only computes, so it can run at low priority, and `long-real` is the rest.
- */
-export default defineConfig(({ mode }) => ({
-  plugins: [boundImports],
-  test: {
-    include: testFiles(mode),
-    exclude: ["tests/clusters/**", "tests/docs/**"],
-    tags: [{ name: "long", description: "Large inputs, or many runs", skip: mode === "quick" }],
-    environment: "node",
-    setupFiles: ["tests/support/core/unit-setup.ts"],
-    // Many tests wait for sockets and timers more than they compute: one more than two cores.
-    maxWorkers: 3,
-    // Loading the code anew for each file took half of the time. Tests clean up after themselves.
-    isolate: false,
-    // Most objects die young: with this room few of them are ever copied.
-    execArgv: ["--min-semi-space-size=32", "--max-semi-space-size=64"],
-    // A test waits for what it needs and is done at once; the limits are for what never comes, on a
-    // machine several times slower than ours.
-    testTimeout: shortOrLong(hangLimit(mode), 1_800_000),
-    hookTimeout: hangLimit(mode),
-    expect: { poll: { timeout: 60_000, interval: 10 } },
-    // A test that needs another to have run first should not pass by luck.
-    sequence: { shuffle: { files: false, tests: false } },
-    restoreMocks: true,
-  },
-}));
+export default defineConfig(({ mode }) => {
+  const isQuick = mode === "quick";
+  const skipsLongTag = isQuick && process.env["RAFTGLASS_RUN_TAGGED"] !== "1";
+  const quick = project("quick", { include: [ALL], exclude: [LONG], skipsLongTag });
+  const long = [
+    // CI runs these at low priority, where a test may wait minutes for a processor.
+    project("long-virtual", { include: LONG_VIRTUAL, timeoutMs: 400_000 }),
+    project("long-real", { include: [LONG], exclude: LONG_VIRTUAL }),
+  ];
+  return {
+    test: {
+      projects: isQuick ? [quick] : [quick, ...long],
+      // Many tests mostly wait for sockets and timers, so two cores can carry three workers.
+      maxWorkers: 3,
+    },
+  };
+});
