@@ -21,6 +21,13 @@ const CHECKS = {
     what: "installing from git, globally, and on an old Node",
     run: "node tools/install-check.mjs",
   },
+  unused: {
+    what: "files, exports and packages that nothing uses",
+    run: "node node_modules/knip/bin/knip.js",
+    share: "",
+    whole: "",
+    isVirtual: true,
+  },
   unit: {
     what: "all unit tests, with long runs of their properties",
     run: "npm run unit --",
@@ -48,9 +55,7 @@ const CHECKS = {
   },
   oracle: {
     what: "random scripts on etcd's Raft and on ours",
-    before: [
-      "bash tests/verification/etcd-oracle/build.sh",
-    ],
+    before: ["bash tests/verification/etcd-oracle/build.sh"],
     run: `${RUN_TS} tests/verification/etcd-oracle/run.ts`,
     share: "--scripts 5000",
     whole: "",
