@@ -5,7 +5,7 @@ import { expect, it } from "vitest";
 import { sourceTree } from "./source-tree.ts";
 
 const urlOf = (path: string): URL => new URL(`../${path}`, import.meta.url);
-const PAGES = ["", "docs/", "samples/", "src/", "bench/", "tests/"].flatMap((folder) =>
+const PAGES = ["", "docs/", "samples/", "src/", "server/", "bench/", "tests/"].flatMap((folder) =>
   readdirSync(urlOf(folder), { recursive: folder !== "", encoding: "utf8" })
     .filter((name) => name.endsWith(".md"))
     .map((name) => folder + name.replaceAll("\\", "/")),
