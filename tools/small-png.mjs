@@ -1,4 +1,7 @@
-/** Turns screenshots into one PNG of 255 colours, which is animated if there are several. */
+/**
+ * Turns screenshots into one PNG of 255 colours, which is animated if there are several. The usual
+ * library for animated PNG with a palette, upng-js, has had no release since 2017.
+ */
 import { crc32, deflateSync } from "node:zlib";
 
 /** A colour with more pixels than this is kept exactly. */

@@ -20,7 +20,10 @@ interface Ended {
 }
 
 function runWith(...args: readonly string[]): Ended {
-  return spawnSync(process.execPath, [...COMMAND, ...args], { encoding: "utf8", timeout: LIMIT_MS });
+  return spawnSync(process.execPath, [...COMMAND, ...args], {
+    encoding: "utf8",
+    timeout: LIMIT_MS,
+  });
 }
 
 /** Runs a script of these commands, each followed by `----` and an empty line. */
