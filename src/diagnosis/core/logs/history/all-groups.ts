@@ -1,4 +1,4 @@
-/** Who leads each of a cluster's many Raft groups over time, and how that is counted. */
+/** Who leads each of a cluster's many Raft groups over time, and tallies of that at any instant. */
 import { groupBy } from "../../../../core/base/index.ts";
 import type { GroupNoun } from "../../../../core/problems/index.ts";
 import type { LinePlace } from "../read/log-reader.ts";
@@ -6,53 +6,57 @@ import { CLOCK_ERROR_MS, NOTICE_MS } from "../read/times.ts";
 import type { LastSign, Problem } from "../../../../core/stream/protocol/index.ts";
 import { firstFrom, justAfter } from "./fact-index.ts";
 
-/** A server's word that a group has no majority. */
+/** A line in which a server reports that a group has no majority. */
 export interface GroupComplaint extends LinePlace {
   readonly by: string;
   readonly at: number;
 }
 
-/** A group's state from `at` on. Servers go by their names. */
+/** A group's state from `at` on. Servers are identified by name. */
 export interface GroupChange {
   readonly at: number;
   readonly group: string;
   /** `none`: it is known that nobody leads. */
   readonly state: "led" | "none" | "unknown";
   readonly leader?: string;
-  /** Who led it last before this change, and until when. */
+  /** The group's previous leader, and when its leadership ended. */
   readonly former?: { readonly name: string; readonly until: number };
-  /** The line that names the leader. Absent if it is the old one, back in reach. */
+  /**
+   * The line that names the leader. Absent if the previous leader merely became reachable again.
+   */
   readonly place?: LinePlace;
   readonly complaint?: GroupComplaint;
 }
 
 export interface AllGroups {
-  /** What they are called: streams, queues, regions. The metadata group is not one of them. */
+  /** What the groups are called, such as streams or queues. The metadata group isn't counted. */
   readonly noun: GroupNoun;
   readonly count: number;
-  /** The history that this belongs to is that of the metadata group, and not only of servers. */
+  /** True if the enclosing history describes the metadata group, rather than just the servers. */
   readonly hasMetadata: boolean;
-  /** Sorted by time. A group counts from its first line on. */
+  /** The changes of all groups, oldest first. A group is known from its first log line on. */
   readonly changes: readonly GroupChange[];
-  /** From this time on, a group has a leader that may already have been deposed without a word. */
+  /**
+   * The time from which some group's leader may have been deposed without any server logging it.
+   */
   readonly untriedFrom: number | undefined;
   /** For each group, the servers known to hold it. Empty if the servers never lack a majority. */
   readonly holders: ReadonlyMap<string, ReadonlySet<string>>;
-  /** The problems of the servers, the metadata group and these groups, in an answer's order. */
+  /** The problems of the servers and of all groups, in the order in which an answer lists them. */
   readonly problems: readonly Problem[];
   readonly lastSigns: readonly LastSign[];
 }
 
-/** Each group's last change by some time. */
+/** The groups at one instant, sorted by state. Each is represented by its latest change. */
 export interface GroupTally {
   readonly total: number;
-  /** By the name of the leader. */
+  /** The groups that have a leader, keyed by the leader's name. */
   readonly led: ReadonlyMap<string, readonly GroupChange[]>;
   readonly none: readonly GroupChange[];
   readonly unknown: readonly GroupChange[];
 }
 
-/** Splits what is sorted by time wherever nothing happens for longer than an election takes. */
+/** Splits a list that is sorted by time into waves, at every pause longer than `NOTICE_MS`. */
 export function wavesIn<Each extends { readonly at: number }>(
   all: readonly Each[],
 ): readonly (readonly Each[])[] {
@@ -64,12 +68,12 @@ export function wavesIn<Each extends { readonly at: number }>(
   return waves;
 }
 
-/** How many changes there have been by that time. */
+/** The number of changes up to and including the time `at`. */
 export function changesUpTo({ changes }: AllGroups, at: number): number {
   return firstFrom(changes, justAfter(at));
 }
 
-/** The groups after so many changes. */
+/** Tallies the groups' states after the first `count` changes. */
 export function tallyAfter({ changes }: AllGroups, count: number): GroupTally {
   const latest = new Map<string, GroupChange>();
   for (const change of changes.slice(0, count)) latest.set(change.group, change);
@@ -82,10 +86,12 @@ export function tallyAt(groups: AllGroups, at: number): GroupTally {
   return tallyAfter(groups, changesUpTo(groups, at));
 }
 
-/** Just before the latest problem that had begun by `at`; undefined if no group was known then. */
+/**
+ * A time just before the latest problem that began by `at`. Undefined if no group was known then.
+ */
 export function beforeProblem({ problems, changes }: AllGroups, at: number): number | undefined {
   const begun = problems.filter(({ from }) => from <= at);
-  // A majority is lost some time after the failure that costs it.
+  // Skip a lost majority that follows from an earlier failure, and use that failure instead.
   const isEffect = ({ kind, from }: Problem): boolean =>
     kind === "no-majority" &&
     begun.some(

@@ -9,14 +9,15 @@ import { candidateIn } from "./elections.ts";
 import { firstLeadershipFrom, timeAfter } from "./fact-index.ts";
 import type { Attempt, LogHistory, MemberEvent, LogLeadership, TimedFact } from "./log-history.ts";
 
-/** Every count of failed elections is this one. */
+/** Counts the failed attempts. All counts of failed elections use this, so that they agree. */
 export function failedAmong(attempts: readonly Attempt[]): number {
   return attempts.filter(({ outcome }) => outcome === "failed").length;
 }
 
 /**
- * Rule 7: an attempt is one candidacy with its pre-vote. It has failed if a line says so, its
- * candidate tries again, or another wins. Otherwise it is open. They are sorted by time.
+ * Lists all attempts to get elected, oldest first. An attempt is one candidacy with its pre-vote
+ * (rule 7). It has failed if a line says so, the candidate tries again, or another member wins.
+ * Otherwise it is open.
  */
 export function attemptsOf(
   { facts, signs, leaders }: Pick<LogHistory, "facts" | "signs" | "leaders">,
@@ -41,7 +42,7 @@ export function attemptsOf(
       if (term > lastTerm) begin(asker, "hearsay", timed);
     } else if (fact.type === "role" || fact.leader !== undefined) {
       const { attempt: last, line } = latest.of(owner);
-      // A server may write each line to two files, such as its log and its standard output.
+      // Skip a duplicate: a server may write each line to both its log and its standard output.
       if (line?.at === at && line.file !== timed.file) return;
       latest.of(owner).line = timed;
       if (fact.role === "pre-candidate") begin(owner, "pre-vote", timed);
@@ -64,19 +65,21 @@ export function attemptsOf(
     const { by: candidate, at, lastAt, count } = place;
     const last = lasts.find((each) => each.candidate === candidate);
     if (last !== undefined && lastAt > last.at) settle(last, leaders, lastAt);
-    // Among warnings, only its timeout shows an attempt.
+    // In a log that has only warnings, election timeouts are the only trace of attempts.
     for (let left = last === undefined ? count : 0; left > 0; left -= 1)
       all.push({ at, candidate, term: undefined, stage: "hearsay", outcome: "failed", place });
   }
   return all.toSorted((a, b) => a.at - b.at);
 }
 
-/** `overAt`: it is known to be over by then. */
+/**
+ * Decides an open attempt's outcome, if possible. `overAt` is a time by which it certainly ended.
+ */
 function settle(attempt: Attempt, leaders: readonly LogLeadership[], overAt?: number): void {
   const { at, term, candidate, stage, outcome } = attempt;
   if (outcome !== "open") return;
   const index = firstLeadershipFrom(leaders, at);
-  // By another member's clock, the win may come first.
+  // Also check the previous win: on another member's clock, it may seem to precede the attempt.
   const win = leaders[term !== undefined && leaders[index - 1]?.term === term ? index - 1 : index];
   const isOfWin =
     win !== undefined &&
@@ -95,17 +98,19 @@ interface Contest {
   readonly tries?: { readonly failed: number } | undefined;
 }
 
-/** Attempts that nobody won, with no win or restart between them, and their elections. */
+/** A series of failed attempts with no win or restart between them, and their elections. */
 export interface FailedRun<Election extends Contest = Contest> {
   readonly at: number;
   lastAt: number;
   readonly elections: Election[];
   readonly attempts: Attempt[];
-  /** Where terms don't grow with each attempt, the election that it ends in holds all of them. */
+  /**
+   * The win that ends the run, if its election includes all the attempts, as it does without terms.
+   */
   win?: { readonly election: Election; readonly attempt: Attempt };
 }
 
-/** All lists are sorted by time. */
+/** Groups consecutive failed attempts and elections into runs. All lists must be sorted by time. */
 export function failedRuns<Election extends Contest>(history: {
   readonly elections: readonly Election[];
   readonly attempts: readonly Attempt[];
@@ -118,7 +123,7 @@ export function failedRuns<Election extends Contest>(history: {
   const starts = events
     .flatMap(({ type, at, until = at }) => (type === "restarted" ? { at: until } : []))
     .toSorted((a, b) => a.at - b.at);
-  // A recording keeps only the first and the last of many.
+  // Don't split at pauses in a recording, which keeps only the first and last of many elections.
   const gapMs = attempts.length === 0 ? Infinity : RETRY_MS;
   const runs: FailedRun<Election>[] = [];
   let open: FailedRun<Election> | undefined;
@@ -148,8 +153,8 @@ export function failedRuns<Election extends Contest>(history: {
 }
 
 /**
- * A run has the attempts of all its elections. That includes one that was lost to a leader whose
- * term no line gives, since its election then shows no winner.
+ * Adds the `lost` attempts that belong to a run's elections. They occur when the winner's term
+ * wasn't logged, so that the election appears to have no winner.
  */
 function addLostAttempts(runs: readonly FailedRun[], attempts: readonly Attempt[]): void {
   if (runs.length === 0) return;
@@ -164,8 +169,9 @@ function addLostAttempts(runs: readonly FailedRun[], attempts: readonly Attempt[
 }
 
 /**
- * Splits a run where candidates join it long after it began, so that nobody's attempts are told
- * under another's time. Only the first part has elections, because their reason is about its time.
+ * Splits a run where new candidates join it late, so that each candidate's attempts are reported
+ * with the right starting time. The elections stay in the first part, since their reason refers to
+ * its time.
  */
 export function byFirstAttempt<Election extends Contest & { candidates: readonly string[] }>(
   run: FailedRun<Election>,
@@ -189,7 +195,9 @@ export function byFirstAttempt<Election extends Contest & { candidates: readonly
   return parts;
 }
 
-/** A recording has no attempts. If it was made of logs, its elections have their numbers. */
+/**
+ * Counts failed attempts. A recording has no list of attempts, so its elections are used instead.
+ */
 export function failedCount(of: {
   readonly attempts: readonly Attempt[];
   readonly elections: readonly Contest[];
@@ -198,13 +206,16 @@ export function failedCount(of: {
   return of.elections.reduce((sum, it) => sum + (it.tries?.failed ?? (it.winner ? 0 : 1)), 0);
 }
 
-/** It is more than one election in which each candidate tried once. */
+/** Whether a run has several elections, or a candidate that tried more than once. */
 export function isEpisode({ elections, attempts }: FailedRun): boolean {
   const candidates = new Set(attempts.map(({ candidate }) => candidate));
   return elections.length > 1 || attempts.length > candidates.size;
 }
 
-/** A problem's times are those of wins; an election begins a little earlier. */
+/**
+ * Whether an election at `at` belongs to a problem of frequent leader changes. The problem's times
+ * are those of wins, so an election may begin slightly earlier.
+ */
 export function isInChurn(at: number, { from, until = Infinity }: Problem): boolean {
   return at >= from - CLOCK_ERROR_MS && at <= until;
 }

@@ -1,4 +1,4 @@
-/** Counts the members of a history by their statuses, in the same terms as those of any source. */
+/** Converts the members' statuses in a log history into a `Cluster`, as any other source gives. */
 import { type Instant, START, entryOf, instant, memoizeWeak } from "../../../../core/base/index.ts";
 import {
   type Cluster,
@@ -18,7 +18,7 @@ import {
   firstChangeAfter,
 } from "./log-history.ts";
 
-/** Members go by their names, and instants are Unix times. */
+/** The cluster at `time`. Its nodes are keyed by member name, and its instants are Unix times. */
 export function censusAt(history: LogHistory, time: number): Cluster {
   const { statuses, areAllMembersKnown: isListed } = history;
   const empty = { ...EMPTY_CLUSTER, origin: { kind: "Raft logs", ...doubtsOf(history) } };
@@ -51,7 +51,7 @@ export function censusAt(history: LogHistory, time: number): Cluster {
   return { ...empty, nodes, counts, ...since };
 }
 
-/** What the logs leave open. */
+/** The history's caveat and assumptions, as fields of a stream's origin. */
 export function doubtsOf({
   caveat,
   isInconclusive,
@@ -66,7 +66,7 @@ export function doubtsOf({
   };
 }
 
-/** Shown in a node's details. */
+/** The remark in a node's details for each reason why it is down or its state is unknown. */
 const REMARKS: Readonly<Record<NonNullable<MemberStatus["why"]>, string>> = {
   shutdown: "it was shut down",
   sealed: "it is sealed",

@@ -1,4 +1,7 @@
-/** Tracks which members have lost a leader. Such a member may just be cut off itself. */
+/**
+ * Tracks which members have lost contact with a leader. That only casts *doubt* on the leader,
+ * because the member itself may be the one that is cut off.
+ */
 import { hostOf } from "../place/members/addresses.ts";
 import type { LogMember } from "../place/members/members.ts";
 import type { Habits } from "../read/log-fact.ts";
@@ -9,7 +12,7 @@ interface Doubt {
   lastAt: number;
   /** The member only lost a connection to a peer, which may or may not be the leader. */
   readonly isVague: boolean;
-  /** The hosts of those peers. */
+  /** For a vague doubt, the hosts of the peers that the member lost. */
   hosts?: Set<string>;
   /** The leader was still alive afterwards, so it was this member that was cut off. */
   isRefuted: boolean;
@@ -23,7 +26,7 @@ export class Doubts extends Map<LogMember, Doubt> {
     this.#habits = habits;
   }
 
-  /** The member has lost the leader or become a candidate. */
+  /** Records that `member` lost the leader or became a candidate. */
   add(member: LogMember, at: number, isVague = false): void {
     const known = this.get(member);
     const isNew =
@@ -34,7 +37,7 @@ export class Doubts extends Map<LogMember, Doubt> {
     else known.lastAt = at;
   }
 
-  /** The member has lost its connection to this address, which may be the leader's. */
+  /** Records that `member` lost its connection to `address`, which may be the leader's. */
   suspect(member: LogMember, at: number, address: string): void {
     this.add(member, at, true);
     const doubt = this.get(member);
@@ -52,13 +55,16 @@ export class Doubts extends Map<LogMember, Doubt> {
     if (isVague && hosts?.size === 1 && hosts.has(hostOf(address))) this.delete(member);
   }
 
-  /** A candidate that gives up at once was out of date. If it is not, it soon stands again. */
+  /**
+   * Withdraws the doubt of a candidate that gave up at once, and so was merely out of date. If the
+   * leader is really gone, the member will soon campaign again.
+   */
   stepBack(member: LogMember, at: number): void {
     if (this.#habits.candidacyMs === undefined) return;
     if (at - (this.get(member)?.at ?? at) <= CLOCK_ERROR_MS) this.delete(member);
   }
 
-  /** The leader was alive at that time. */
+  /** Refutes all doubts from before `at`, when the leader was seen alive. */
   refute(at: number): void {
     for (const doubt of this.values()) doubt.isRefuted ||= doubt.at < at;
   }

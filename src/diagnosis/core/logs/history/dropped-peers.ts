@@ -6,15 +6,15 @@ import type { Period, TimedFact, TimedSign } from "./log-history.ts";
 import type { Lookup } from "./lookup.ts";
 
 /**
- * Rule 11: calls to such a peer may go on failing, but no longer matter. This needs no line that
- * ties its address to the id that was removed. Returns a function that says when the peer of a
- * complaint was or will be dropped; infinite if it stays.
+ * Returns a function that gives the time at which a complaint's peer was dropped from the member
+ * list, or Infinity. Calls to such a peer may keep failing, but no longer matter (rule 11). This
+ * works even if no line links the peer's address to the removed id.
  */
 export function dropTimesIn(lookup: Lookup): (complaint: TimedSign) => number {
   const { facts, habits } = lookup.history;
   if (!habits.leadersOnly?.includes("removed")) return () => Infinity;
   const all = besideElections(facts);
-  // A list that a member finds on its disk may be out of date.
+  // Use only the lists that a leader logs. One that a member loads from disk may be out of date.
   const lists = groupBy(
     all.filter((each) => isList(each) && lookup.leads(each.owner.name, each.at)),
     ({ owner }) => owner.name,
@@ -32,7 +32,9 @@ function isList({ fact }: TimedFact): boolean {
   return fact.type === "members" && fact.learners !== undefined;
 }
 
-/** When the lists of the leader `by` lacked a peer that its Raft had failed to call. */
+/**
+ * The periods in which the member lists of the leader `by` lacked a peer that it failed to reach.
+ */
 function timesWithout(
   peer: string,
   by: string,
@@ -47,7 +49,7 @@ function timesWithout(
       fact.trouble === "lost-connection" && owner.name === by && isPeer(fact.other),
   );
   return lists.flatMap(({ fact, at }, index) => {
-    // A peer that first fails long after a list was added in lines that are missing.
+    // If the peer first fails long after this list, it was probably added later, in missing lines.
     if (failure === undefined || failure.at > at + RETRY_MS) return [];
     if (fact.names?.some(isPeer) || fact.also?.some(isPeer)) return [];
     const replacedAt = lists[index + 1]?.at ?? Infinity;

@@ -25,7 +25,7 @@ export function findElections(
     resets.length === 0 ? term : `${firstFrom(resets, justAfter(at))} ${term}`;
   const leaderships = groupBy(leaders, ({ term, from }) => keyOf(term, from));
   const explained = new Set<LogLeadership | undefined>();
-  // A few members have only so many ways to stand and to vote.
+  // Share equal lists to save memory: a small cluster has few combinations of votes or candidates.
   const shared = sharing<LogVote>((a, b) => isSameVote(a, b) && a.granted === b.granted);
   const sharedMembers = sharing<LogMember>((a, b) => a === b);
   const inTerms: PlainElection[] = [];
@@ -36,7 +36,8 @@ export function findElections(
   ): void => {
     const counted = only(attempt, (timed) => !isLateVote(timed, won));
     const candidates = sharedMembers(candidatesIn(counted, named));
-    // Lines may begin after the win, while the losers' requests still arrive.
+    // Skip an election that was already won when the logs began, though losers' requests still
+    // arrive.
     const isOver = (counted[0]?.at ?? 0) > (won?.from ?? Infinity) + AT_ONCE_MS;
     if (candidates.length === 0 || (isOver && !candidates.some((one) => one === won?.leader)))
       return;
@@ -48,7 +49,7 @@ export function findElections(
     );
   };
   const terms = byTerm(sources, keyOf);
-  /** For a term without a winner: when the next one began, or somebody won. */
+  /** A term without a winner ends when the next term begins, or when somebody wins. */
   const endOfTerm = (term: number, own: readonly TimedFact[]): number => {
     const at = own[0]?.at ?? 0;
     const next = terms.get(keyOf(term + 1, at))?.own[0]?.at ?? Infinity;
@@ -63,7 +64,7 @@ export function findElections(
     const parts = winners.length === 1 ? [[winners[0], own] as const] : groupBy(own, wonAfter);
     for (const [leadership, part] of parts) {
       const rounds = roundsIn(part, leadership, leaders, named);
-      // Whoever stands in a term that the cluster has left behind starts no election.
+      // A candidacy in a term that the cluster has already left doesn't count as an election.
       const overAt = rounds.length > 1 ? (leadership?.from ?? endOfTerm(term, part)) : Infinity;
       const inTime = only(rounds, (round) => round === rounds[0] || (round[0]?.at ?? 0) <= overAt);
       for (const round of inTime)
@@ -71,7 +72,7 @@ export function findElections(
     }
   });
   const answers = besideElections(facts).filter(({ fact }) => fact.type === "pre-voted");
-  /** Those whose pre-votes show only in the answers of others. */
+  /** Finds the members without a log whose pre-votes show in other members' answers. */
   const askers = (from: number, to: number): readonly LogMember[] =>
     between(answers, from - NOTICE_MS, to + NOTICE_MS).flatMap(({ fact, at }) => {
       const asker = named(fact.other ?? "");
@@ -82,7 +83,7 @@ export function findElections(
   const withoutTerms = campaignsIn(facts, leaders).flatMap(({ at, lastAt, next, ...campaign }) => {
     const candidates = [...campaign.candidates];
     const inTerm = sorted[firstFrom(sorted, at)];
-    // They were the pre-votes of that election.
+    // If an election with a term follows closely, this campaign was only its pre-vote.
     if (inTerm !== undefined && inTerm.at - at <= NOTICE_MS) return [];
     if (next === undefined || explained.has(next) || next.from - lastAt > RETRY_MS)
       return campaign.isBrief
@@ -96,7 +97,7 @@ export function findElections(
   return [...sorted, ...withoutTerms, ...others].toSorted((a, b) => a.at - b.at);
 }
 
-/** Returns a function that gives one list for all with the same items. */
+/** Returns a function that replaces a list with an equal one that it has seen before, if any. */
 function sharing<Item>(
   isSame: (a: Item, b: Item) => boolean,
 ): (list: readonly Item[]) => readonly Item[] {
@@ -115,7 +116,7 @@ interface Campaign {
   readonly at: number;
   lastAt: number;
   readonly candidates: Set<LogMember>;
-  /** The first leadership that begins after it. */
+  /** The first leadership that begins after the campaign's start. */
   readonly next: LogLeadership | undefined;
   /** There were only pre-votes, and the candidate soon had a leader again. */
   isBrief: boolean;
@@ -175,14 +176,17 @@ function byTerm(
   return terms;
 }
 
-/** A vote counts only if it came before the win. */
+/** Whether a granted vote came after the win, and so didn't contribute to it. */
 function isLateVote({ fact, at, time }: TimedFact, won: LogLeadership | undefined): boolean {
   if (won === undefined || (fact.type !== "voted" && fact.type !== "received-vote")) return false;
   const errorMs = fact.type === "voted" ? Math.max(AT_ONCE_MS, time.precisionMs) : 0;
   return fact.granted && at > won.from + errorMs;
 }
 
-/** Followers may log the term of a vote request but not the term of the resulting leader. */
+/**
+ * The leadership that these ballots produced, if it was logged without a term. Followers may log
+ * the term of a vote request, but not that of the resulting leader.
+ */
 function leadershipWithoutTerm(
   facts: readonly TimedFact[],
   leaders: readonly LogLeadership[],
@@ -196,8 +200,8 @@ function leadershipWithoutTerm(
 }
 
 /**
- * Rules 3 and 7: a term is one election only while its lines follow each other. A member that was
- * away may stand in it days later, or after somebody has won, and that is another event.
+ * Splits one term's facts into separate elections (rules 3 and 7). A member that was away may
+ * campaign in the same term days later, or after somebody has won, and that is a separate event.
  */
 function roundsIn(
   facts: readonly TimedFact[],
@@ -231,7 +235,7 @@ function roundsIn(
   return rounds;
 }
 
-/** Whose candidacy a role or a ballot is about. */
+/** The candidate that a change of role, a vote request or a vote is about. */
 export function candidateIn({ fact, owner }: TimedFact, named: Named): LogMember {
   return fact.type === "voted" || fact.type === "was-requested" ? named(fact.other) : owner;
 }
@@ -247,7 +251,7 @@ function votesIn(
   named: Named,
 ): readonly LogVote[] {
   const votes: LogVote[] = [];
-  // If the winner logs the votes that it gets, it knows best which came in time.
+  // If the winner logs the votes that it receives, trust its list of which ones arrived in time.
   const isCounted = facts.some(
     ({ fact, owner }) =>
       fact.type === "received-vote" && owner === won?.leader && named(fact.other) !== owner,

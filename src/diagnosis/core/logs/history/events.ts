@@ -27,10 +27,10 @@ export function eventsOf(sources: LeadershipSources): readonly MemberEvent[] {
   return [...renewed, ...changes].toSorted((a, b) => a.at - b.at);
 }
 
-/** Without the rest of a record, whose fields may be getters. */
+/** Copies just the file and line of a record into a plain object. */
 export const placeOf = ({ file, line }: LinePlace): LinePlace => ({ file, line });
 
-/** A start is logged on several lines; the first one counts. */
+/** The members' starts and restarts. If several lines announce one start, the first counts. */
 function startsIn({ facts, index, lives }: LeadershipSources): readonly MemberEvent[] {
   const latest = new Map<LogMember, number>();
   const starts = besideElections(facts).filter(({ fact }) => fact.type === "started");
@@ -79,14 +79,14 @@ interface Cut extends Period {
   readonly lines: readonly LinePlace[];
 }
 
-/** When members had no contact with a majority, because they were cut off or frozen. */
+/** Finds the periods in which a member was cut off from the majority, or frozen. */
 export function cutsIn(history: LogHistory, sources: LeadershipSources): readonly MemberEvent[] {
   const { lives } = sources;
   // A member that starts again was down, not cut off.
   const ran = ({ member, from, until }: Cut): boolean =>
     lives.nextStart(member, from - STARTING_MS) >= until + 1 && !lives.downtimeAt(member, from);
   const said = withoutLeader(history, sources).filter(ran);
-  // Its own word dates a cut best. Links tell of the same one late.
+  // Where cuts overlap, prefer the member's own report: failed links reveal a cut only later.
   const cuts = [
     said.filter(({ from, until }) => until > from),
     withoutPeers(history).filter(ran),
@@ -104,10 +104,13 @@ export function cutsIn(history: LogHistory, sources: LeadershipSources): readonl
   });
 }
 
-/** So many of its links were silent at once that the rest made no majority. */
+/**
+ * The periods in which so many of a member's links were silent that it couldn't reach a majority.
+ */
 function withoutPeers(history: LogHistory): readonly Cut[] {
   const { members, links, ends, areAllMembersKnown } = history;
-  // One log may know a peer by two names, and two peers are no majority of five.
+  // A single log without a member list isn't enough. It may know one peer by two names, and the
+  // cluster may be larger than it shows.
   if ((ends.size < 2 && !areAllMembersKnown) || history.isInconclusive) return [];
   const steps = lostPeers(links.filter(isSilent));
   return members.flatMap((member) => {
@@ -119,19 +122,19 @@ function withoutPeers(history: LogHistory): readonly Cut[] {
         if (isCut) cuts.push({ member, from: at, until: Infinity, lines: link.signs });
       } else if (!isCut && at < Infinity) open.until = link.ended?.earliest ?? at;
     }
-    // Members that stall together log their timeouts when they wake, and reconnect at once.
+    // Drop brief cuts: members that stall together log timeouts on waking, and reconnect at once.
     return cuts.filter(({ from, until }) => until - from > CLOCK_ERROR_MS / 2);
   });
 }
 
-/** A member lost a leader that stayed leader, or a leader could not reach a majority. */
+/** The periods in which a member lost a leader that kept leading, or a leader lost its majority. */
 function withoutLeader(history: LogHistory, { index }: LeadershipSources): Cut[] {
   const { views, leaders, habits } = history;
   const wasLeftOut = (owner: LogMember, at: number, backAt: number): boolean => {
     if (backAt - at < STARTING_MS) return false;
     const { leader = owner, until = Infinity } =
       leaders[firstLeadershipFrom(leaders, at) - 1] ?? {};
-    // Otherwise it was only the first to notice that the leader had failed.
+    // The leader must have kept leading. Otherwise this member was just the first to see it fail.
     const ledOn =
       until > backAt ||
       ((index.next(leader, at + STARTING_MS)?.at ?? Infinity) <= until &&
@@ -139,8 +142,8 @@ function withoutLeader(history: LogHistory, { index }: LeadershipSources): Cut[]
           .events(leader, "stall", at, backAt)
           .every(({ fact }) => fact.trouble === "late-heartbeat"));
     if (leader === owner || !ledOn) return false;
-    // If its requests reached a majority, only the link to the leader has failed. Late ones don't
-    // count, since they also arrive after a full cut has ended.
+    // If the member's vote requests reached a majority, only its link to the leader failed. Late
+    // requests don't count, since they also arrive once a complete cut has ended.
     const midway = Math.min((at + backAt) / 2, backAt - STARTING_MS);
     const reached = reachedBy(owner, history, at + STARTING_MS, midway);
     return majorityAmong(sizeAt(history, at), { working: reached.size + 1 }) !== "yes";
@@ -162,7 +165,9 @@ function withoutLeader(history: LogHistory, { index }: LeadershipSources): Cut[]
   });
 }
 
-/** A single peer never counts as a majority. */
+/**
+ * The number of voters. A list of two or fewer counts as incomplete, so one lost peer isn't a cut.
+ */
 function sizeAt(history: LogHistory, at: number): Pick<Voters, "count" | "isWhole"> {
   const { count } = votersAt(history, at);
   return { count, isWhole: count > 2 };

@@ -1,4 +1,4 @@
-/** Finds facts by member and time, however many there are. */
+/** An index for finding facts quickly by member and time, and searches in lists sorted by time. */
 import { entryOf, firstIndexWhere, groupBy } from "../../../../core/base/index.ts";
 import type { LogMember } from "../place/members/members.ts";
 import { PerMember } from "../place/members/per-member.ts";
@@ -7,15 +7,18 @@ import { besideElections } from "../read/records/fact-kinds.ts";
 import { CLOCK_ERROR_MS } from "../read/times.ts";
 import type { TimedFact } from "./log-history.ts";
 
-/** More facts than this add nothing to the explanation of one election. */
+/** The most facts that one query returns. More would add nothing to an election's explanation. */
 const LIMIT = 200;
 
-/** No log has timestamps finer than a microsecond. */
+/** The next distinguishable time after `at`. No log has timestamps finer than a microsecond. */
 export function justAfter(at: number): number {
   return at + 0.001;
 }
 
-/** A member's own lines, except for `closed` and `membership`, which any member logs of it. */
+/**
+ * A category by which a member's facts are indexed. `closed` and `membership` have what any log
+ * says about the member; the other topics have what the member itself logged.
+ */
 type Topic = KeptFact["type"] | Trouble | "stall" | "closed" | "membership";
 
 export interface Moment {
@@ -37,7 +40,7 @@ export class FactIndex {
   readonly #about = new PerMember((): TimedFact[] => []);
   readonly #allEvents: readonly TimedFact[];
 
-  /** `facts`: in the order of time. */
+  /** `facts` must be sorted by time. */
   constructor(facts: readonly TimedFact[], named: (name: string) => LogMember) {
     const byOwner = groupBy(facts, ({ owner }) => owner);
     this.#own = new PerMember((member) => byOwner.get(member) ?? NONE);
@@ -61,7 +64,9 @@ export class FactIndex {
     return latestIn(this.#own.of(member), from, to);
   }
 
-  /** The first such fact that it logged between two times, unless `LIMIT` others come before. */
+  /**
+   * The member's first fact between two times that `isWanted`. Looks at no more than `LIMIT` facts.
+   */
   find(
     member: LogMember,
     from: number,
@@ -78,7 +83,10 @@ export class FactIndex {
     return undefined;
   }
 
-  /** Like `own`, for one topic: a flood of other lines hides none. Not for those of elections. */
+  /**
+   * Like `own`, but for one topic, so that a flood of other lines can't crowd it out. Roles,
+   * followed leaders and votes aren't indexed by topic.
+   */
   events(member: LogMember, topic: Topic, from: number, to: number): readonly TimedFact[] {
     return latestIn(this.all(member, topic), from, to);
   }
@@ -87,7 +95,7 @@ export class FactIndex {
     return topic ? (this.#events.of(member).get(topic) ?? NONE) : this.#own.of(member);
   }
 
-  /** In any log. */
+  /** Whether any log has a fact between these times that isn't part of an election. */
   hasEvents(from: number, to: number): boolean {
     return (this.#allEvents[firstFrom(this.#allEvents, from)]?.at ?? Infinity) <= to;
   }
@@ -120,8 +128,8 @@ function latestIn(facts: readonly TimedFact[], from: number, to: number): readon
 }
 
 /**
- * Questions follow the course of time, so a search begins where the last one ended. Lists are told
- * apart by their lengths; a wrong guess only costs time.
+ * The result of the last search in each list, where the next search starts, since queries mostly
+ * move forward in time. Lists are identified by their length; a collision only costs time.
  */
 const lastFound = new Int32Array(1_021);
 const NEAR = 16;
@@ -142,7 +150,7 @@ export function firstFrom(sorted: readonly Moment[], time: number): number {
   return from;
 }
 
-/** The same for leaderships, by their beginnings. */
+/** The index of the first leadership that begins at or after `time`. */
 export function firstLeadershipFrom(all: readonly { from: number }[], time: number): number {
   return firstIndexWhere(0, all.length, (index) => (all[index]?.from ?? time) >= time);
 }
@@ -161,12 +169,12 @@ export function lastBy<Item extends Moment>(sorted: readonly Item[], at: number)
   return sorted.length === 0 ? undefined : sorted[firstFrom(sorted, justAfter(at)) - 1];
 }
 
-/** The first time after that one; infinite if there is none. */
+/** The time of the first item after `at`, or Infinity if there is none. */
 export function timeAfter(sorted: readonly Moment[], at: number): number {
   return sorted[firstFrom(sorted, justAfter(at))]?.at ?? Infinity;
 }
 
-/** The items that may be of that instant, given the error of clocks. */
+/** The items within the clocks' margin of error of `at`. */
 export function around<Item extends Moment>(sorted: readonly Item[], at: number): readonly Item[] {
   return between(sorted, at - CLOCK_ERROR_MS, at + CLOCK_ERROR_MS);
 }

@@ -9,7 +9,7 @@ export function gapsOf(sources: LeadershipSources): readonly MemberGap[] {
   const { members, facts, begins, ends } = sources;
   const start = facts[0]?.at ?? 0;
   const last = historyEnd(sources);
-  // Logs that were collected together do not end together.
+  // Allow some slack: even logs that were collected together don't end at the same instant.
   const isEarlier = (at: number, other: number): boolean =>
     at < other - Math.max(CLOCK_ERROR_MS, (last - start) / 100);
   const beginOf = (member: LogMember): number => begins.get(member) ?? Infinity;
@@ -44,9 +44,9 @@ export function gapsOf(sources: LeadershipSources): readonly MemberGap[] {
 }
 
 /**
- * Finds the times that no log covers. In the last lines of each log, those of a dead member are
- * old and those of a survivor are new, and the trouble began in between.
- * They are in the order of time, and each ends where a log begins.
+ * Finds the periods that no log covers, oldest first. Each ends where a log begins. This happens
+ * when only the tail of each log was collected: a dead member's lines are old, a survivor's are
+ * new, and the trouble began in between.
  */
 export function uncoveredIn(begins: LogHistory["begins"], lives: Lives): readonly TimeSpan[] {
   const logs = [...begins].filter(([, at]) => at < Infinity).toSorted(([, a], [, b]) => a - b);

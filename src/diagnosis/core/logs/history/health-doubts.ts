@@ -1,4 +1,4 @@
-/** Finds why a leader and no known problem may still not show that a cluster is healthy. */
+/** Finds reasons not to call a cluster healthy, although it has a leader and no known problem. */
 import { capital, displayText } from "../../../../core/base/index.ts";
 import { writerOf } from "../read/fact-log.ts";
 import { doubtOfSearch } from "../read/filtered-lines.ts";
@@ -10,8 +10,8 @@ import { type LogHistory, type TimedFact, historyEnd } from "./log-history.ts";
 export const ENDS_TOO_SOON = "it is too soon to tell if that lasts";
 
 /**
- * Rule 11: "Healthy" needs evidence. A win that has not lasted yet is none, nor are lines that were
- * picked or not understood. Returns what is lacking, without a full stop.
+ * Returns why the logs don't prove health, as a sentence without a full stop (rule 11). For
+ * example, the last win may be too recent, or the lines may have been filtered.
  */
 export function doubtOfHealth(history: LogHistory, logs: ReadLogs): string | undefined {
   const { facts, signs, leaders, ends, statuses, areAllMembersKnown } = history;

@@ -8,8 +8,8 @@ import { type TimedSign, plainSign } from "../read/records/sign-record.ts";
 import { around } from "./fact-index.ts";
 
 /**
- * Rule 8: a hint counts only where nothing stronger explains the trouble, and a symptom only where
- * nothing else tells of any.
+ * Drops the weak signs that aren't needed (rule 8). A hint is kept only if nothing stronger
+ * explains the trouble, and a symptom only if nothing else shows any trouble.
  */
 export function tellingSigns(
   signs: readonly TimedSign[],
@@ -21,26 +21,28 @@ export function tellingSigns(
   const wouldTell = showsLeader && wouldStateTrouble(coverage);
   const troubles = all.map(({ sign }) => sign).filter(isTrouble);
   const hasMore = troubles.some(({ basis }) => basis !== "symptom");
-  // That a member has stopped, or has no leader, is what needs explaining.
+  // A shutdown or a lost majority isn't a cause: it is what needs explaining.
   const causes = troubles.filter(
     (sign) => !isHint(sign) && sign.kind !== "no-majority" && sign.detail !== "shutdown",
   );
   const stated = new Set(causes.map(({ kind }) => kind));
-  // A rejected certificate may be why a peer is out of reach.
+  // An unreachable peer doesn't rule out a hint about a certificate, which may be the reason.
   const isOutOfReach = stated.delete("unreachable");
   const isNeeded = ({ basis, kind }: Sign): boolean =>
     basis === "symptom" ? !hasMore : stated.size === 0 && (!isOutOfReach || kind === "certificate");
   return mapSome(all, (timed): TimedSign | undefined => {
     const { sign } = timed;
     if (!isHint(sign) || (!wouldTell && isNeeded(sign))) return timed;
-    // The other end of a rejection, or a measurement, still adds to a stronger line.
+    // Keep a hint as support for a stronger sign if it has a duration or a rejection's other side.
     const adds = KINDS[sign.kind as ProblemKind].fault !== undefined || sign.forMs !== undefined;
     if (!adds || !stated.has(sign.kind)) return undefined;
     return { ...plainSign(timed), sign: { ...sign, basis: "supporting" } };
   });
 }
 
-/** Logs that show a start, or some minutes, would have more than a hint of any trouble. */
+/**
+ * Whether a log is complete enough to state any real trouble: it has a start, or several minutes.
+ */
 export function wouldStateTrouble(coverage: ReadonlyMap<string, Coverage>): boolean {
   const all = [...coverage.values()].flatMap(({ timeRanges }) => timeRanges);
   return all.some(({ from, to, beginsWithStart }) => beginsWithStart || to - from > QUIET_MS);
@@ -50,7 +52,7 @@ function isTrouble({ kind, basis, isOver }: Sign): boolean {
   return kind in KINDS && basis !== "supporting" && !isOver;
 }
 
-/** A member that closes its connections, as at a shutdown, doesn't know its peers for a moment. */
+/** Drops the "unknown peer" errors that a member briefly logs while it closes its connections. */
 function withoutClosingNoise(signs: readonly TimedSign[]): readonly TimedSign[] {
   const closings = signs.filter(({ sign }) => sign.detail === "closes");
   const isClosing = (by: string, at: number): boolean =>

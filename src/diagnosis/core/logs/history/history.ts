@@ -26,7 +26,7 @@ import { Roster } from "./roster.ts";
 import { statusesOf } from "./statuses.ts";
 import { tidyFacts } from "./tidy-facts.ts";
 
-/** A history whose elections have no reasons yet, and what it takes to cite lines for them. */
+/** A history whose elections have no reasons yet, with the indexes needed to find those reasons. */
 export interface IndexedHistory extends Pick<LogEvidence, "members" | "isTimeGuessed"> {
   readonly history: LogHistory;
   readonly lookup: Lookup;
@@ -35,7 +35,7 @@ export interface IndexedHistory extends Pick<LogEvidence, "members" | "isTimeGue
 
 const NO_REASON = { reason: "", confidence: "unknown", evidence: [] } as const;
 
-/** Records lose their getters on the way to another thread. */
+/** Copies a history's records into plain objects, since getters can't be sent to another thread. */
 export function plainHistory(history: LogHistory): LogHistory {
   const { facts, signs, elections } = history;
   return {
@@ -48,7 +48,7 @@ export function plainHistory(history: LogHistory): LogHistory {
   };
 }
 
-/** `unfetchedFiles`: the files that can't be read at present. */
+/** Builds the history of one Raft group. `unfetchedFiles` can't be read at the moment. */
 export function historyIn(
   evidence: LogEvidence,
   logs: ReadLogs,
@@ -124,7 +124,7 @@ export function historyIn(
     now,
     index,
   );
-  // How long a fault lasted depends on who led and who ran.
+  // Conditions and links come last, because their durations depend on who led and who was running.
   Object.assign(history, { conditions: conditionsIn(lookup), links: linksIn(lookup) });
   const events = [...history.events, ...cutsIn(history, sources)].toSorted((a, b) => a.at - b.at);
   return { history: Object.assign(history, { events }), lookup, index, members, isTimeGuessed };

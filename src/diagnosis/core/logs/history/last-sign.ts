@@ -4,13 +4,13 @@ import type { LastSign } from "../../../../core/stream/protocol/index.ts";
 import type { Lookup } from "./lookup.ts";
 import { NOTICE_MS } from "../read/times.ts";
 
-/** Its own last line, or the last time that another member was in touch with it. */
+/** The member's own last line, or the last time that another member heard from it. */
 export function lastSignOf(member: string, lookup: Lookup): readonly LastSign[] {
   const complaints = groupBy(lookup.complaintsOf(member), ({ by }) => by);
   const signs = lookup.witnessesOf(member).flatMap((seenBy) => {
     const heard = lookup.last(`hears ${seenBy} ${member}`, lookup.end);
     if (heard === -Infinity) return [];
-    // A connection that breaks has worked until then.
+    // If the connection was closed later, the member was alive until then.
     const lost = complaints.get(seenBy)?.find(({ at }) => at > heard);
     return { member, seenBy, at: lost?.sign.fault === "closed" ? lost.at : heard };
   });
@@ -21,7 +21,7 @@ export function lastSignOf(member: string, lookup: Lookup): readonly LastSign[] 
   return own === -Infinity ? [] : [{ member, at: own }];
 }
 
-/** A request for a vote shows that it runs, though it may hear no answer. */
+/** The member's last vote request that another log shows. It proves that the member was running. */
 function lastRequestOf(member: string, { history }: Lookup): readonly LastSign[] {
   const { names = [] } = history.members.find(({ name }) => name === member) ?? {};
   const answer = history.facts.findLast(

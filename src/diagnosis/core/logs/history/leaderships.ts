@@ -14,10 +14,10 @@ import type { LogLeadership, TimedFact } from "./log-history.ts";
 import { formerLeaderIn } from "./lost-leaders.ts";
 import { OpenLeadership, type LeadershipSources } from "./open-leadership.ts";
 
-/** A member may hear late of any of this many recent leaders. */
+/** The number of recent leaderships that are kept, to recognise late news of a former leader. */
 const REMEMBERED = 50;
 
-/** In the order of their beginnings. */
+/** All leaderships in the logs, sorted by their start. */
 export function leadershipsOf(sources: LeadershipSources): readonly LogLeadership[] {
   const reader = new LeadershipReader(sources);
   sources.facts.forEach((fact) => reader.add(fact));
@@ -25,9 +25,9 @@ export function leadershipsOf(sources: LeadershipSources): readonly LogLeadershi
 }
 
 /**
- * Rule 5: the last member to do a leader's work leads, if its log lacks its win and shows no later
- * role. Work has no term, so it can't place an earlier leadership among the others.
- * Its work counts `after` that time.
+ * Finds a member that acts as the leader although its log has no win (rule 5). It is the last
+ * member to log something that only leaders do, and only such lines later than `after` count. These
+ * lines have no term, so they can't establish any earlier leadership.
  */
 function workerIn({ facts, habits, index }: LeadershipSources): Worker | undefined {
   const { leadersOnly } = habits;
@@ -38,7 +38,7 @@ function workerIn({ facts, habits, index }: LeadershipSources): Worker | undefin
   if (last === undefined) return undefined;
   const own = index.all(last.owner);
   if (own.some(({ fact }) => fact.role === "leader")) return undefined;
-  // A leader's last calls may return after it has stepped down.
+  // Leave a margin after its last role: a leader's calls may return after it has stepped down.
   return { member: last.owner, after: (own.findLast(showsRole)?.at ?? -Infinity) + NOTICED_MS };
 }
 
@@ -49,28 +49,31 @@ interface Worker {
 
 /** What is known of a member from its own lines. */
 class MemberState {
-  /** Members of different sides don't replace each other's leaders. All begin without one. */
+  /**
+   * The member's side, if the cluster was split up. A win replaces only the leader of the same
+   * side.
+   */
   side: object | undefined;
-  /** It began as a one-member cluster and has not joined the others yet. */
+  /** True if the member began as a cluster of one, and has not joined the others yet. */
   isAlone = false;
-  /** When its own log last ended a leadership of its own. Infinite while that log says it leads. */
+  /** When the member last stopped leading, according to its own log. Infinity while it leads. */
   ledUntil = -Infinity;
-  /** Since its start it has had a leader, so it hears of the next one at once. */
+  /** True if the member has had a leader since its start, and so hears of a new one promptly. */
   hasFollowed = false;
-  /** It has rejected a server of another cluster, or was rejected by one. */
+  /** True if the member has rejected a server from another cluster, or was rejected by one. */
   hasMetStranger = false;
 }
 
 class LeadershipReader {
   readonly #leaderships: LogLeadership[] = [];
-  /** The last of them, with all that was known while they lasted. */
+  /** The most recent leaderships, with the state that was tracked while they lasted. */
   readonly #recent: OpenLeadership[] = [];
   #open: readonly OpenLeadership[] = [];
   readonly #states = new PerMember(() => new MemberState());
-  /** Those that have named no other member so far, and that no other has named. */
+  /** The members that have neither mentioned another member so far, nor been mentioned by one. */
   readonly #isolated: Set<LogMember>;
   #checkedAt = -Infinity;
-  /** It leads from its next work on. */
+  /** The member without a logged win whose next act as leader begins a leadership. */
   #worker: Worker | undefined;
   readonly #sources: LeadershipSources;
 
@@ -84,7 +87,7 @@ class LeadershipReader {
     const { fact, owner, at } = timed;
     this.#sources.roster.add(timed);
     this.#note(timed);
-    // A ballot changes nothing that is checked.
+    // Votes can't end a leadership, so for them check only if time has passed.
     if (!isBallot(fact) || at !== this.#checkedAt) this.#check(at);
     if (fact.role === "leader") this.#win(owner, at, timed.term);
     else if (fact.type === "follows" && fact.leader !== undefined)
@@ -138,7 +141,7 @@ class LeadershipReader {
     this.#begin({ leader: owner, from: at, isHearsay: true }).isOwnWord = true;
   }
 
-  /** A member's own claim to lead is never dropped. */
+  /** Handles a member's own report that it has won. Such a report is always believed. */
   #win(leader: LogMember, at: number, said: number | undefined): void {
     const state = this.#sources.roster.terms.of(leader);
     // hashicorp/raft names the term only when somebody starts an election.
@@ -154,11 +157,12 @@ class LeadershipReader {
       own.doubts.refute(at);
       return;
     }
-    // A win may be logged twice, the second time in the instant in which its writer dies.
+    // Ignore a duplicate line about a win, logged at the very instant at which the leader died.
     const last = this.#leaderships.at(-1);
     if (last?.leader === leader && last.until === at && last.term === (said ?? Number.NaN)) return;
     own?.replace(at, term);
-    // In a new term, followers may still name the leader of the one before.
+    // Undo a leadership that only followers claimed: in a new term, they may still name the old
+    // leader.
     const mistaken = this.#recent.at(-1);
     const isMistaken = mistaken?.isOwnWord === false && mistaken.leadership.leader !== leader;
     const isOfTerm = isMistaken && term !== undefined && mistaken.leadership.term === term;
@@ -187,7 +191,10 @@ class LeadershipReader {
     state.isAlone = false;
   }
 
-  /** Undefined if the member is only hearing late of a former leader. */
+  /**
+   * Begins a leadership that a follower reports. Returns undefined for late news of a former
+   * leader.
+   */
   #newsOf({ owner, at, term }: TimedFact, leader: LogMember): OpenLeadership | undefined {
     const last = this.#recent.at(-1);
     if (term === undefined) {
@@ -209,7 +216,10 @@ class LeadershipReader {
     return resumed;
   }
 
-  /** Without a term, a follower that was away can't be told from one that hears of an election. */
+  /**
+   * Whether the leader's own log overrides a follower's report that has no term. Such a report
+   * could mean a new election, or just a follower that has come back.
+   */
   #speaksForItself(leader: LogMember, at: number, isBack: boolean): boolean {
     const { index, lives } = this.#sources;
     const soon = index.own(leader, at, at + STARTING_MS);
@@ -237,7 +247,8 @@ class LeadershipReader {
         continue;
       }
       if (isSameSide) state.side = {};
-      // If all other logs have long ended, there is nobody that it could be about to join.
+      // A winner that knows nobody may be about to join the others, unless their logs ended long
+      // ago.
       state.isAlone ||= this.#isolated.has(leader) && this.#hasCompany(leader, from);
       if (!state.isAlone && other.leadership.isAlone !== true) other.meetRival(from, leader);
       if (!other.isOpen) state.side = this.#states.of(rival).side;
@@ -253,9 +264,9 @@ class LeadershipReader {
   }
 
   /**
-   * Whether it wins in a cluster of its own, which its log later says it gave up. A RabbitMQ node
-   * elects itself at its first start, and again at each reset while it joins. If it knew other
-   * members long before it joined, it may have led them.
+   * Whether a member's win is in a cluster of its own, which it later gives up to join the others.
+   * A RabbitMQ node elects itself at its first start, and again at each reset while it joins. If it
+   * knew other members long before joining, it may really have led them.
    */
   #isYetToJoin(member: LogMember, at: number): boolean {
     const { index, members } = this.#sources;
@@ -267,7 +278,7 @@ class LeadershipReader {
     return joinsAt - Math.max(at, metAt) <= RETRY_MS;
   }
 
-  /** Its lines about Raft have only just begun, and not with its start. */
+  /** Whether the member's Raft lines begin shortly before `at`, while it was already running. */
   #beginsAmid(member: LogMember, at: number): boolean {
     const [first] = this.#sources.index.all(member);
     return first !== undefined && !startsUp(first.fact) && at - first.at <= NOTICED_MS;
@@ -287,7 +298,8 @@ class LeadershipReader {
       if (at > from) open.restart(at);
       return;
     }
-    // With coarse timestamps, a follower may name the leader before its own election lines.
+    // Ignore the leader's first lines: with coarse timestamps, its campaign may sort after the
+    // news.
     if (!open.isOwnWord && at - from <= STARTING_MS) return;
     // A member can only lose another leader after it has stepped down itself.
     const lost = fact.lost === undefined ? leader : this.#sources.members.named(fact.lost);
@@ -296,7 +308,7 @@ class LeadershipReader {
       fact.type === "role" ||
       fact.type === "follows" ||
       (startsUp(fact) && at > from) ||
-      // A leader votes for nobody in its own term.
+      // Granting a vote in a later term means that the leader has stepped down.
       (fact.type === "voted" && fact.granted && (own ?? 0) > (term ?? Infinity));
     // A frozen leader logs this late; its leadership ended when the others timed out.
     if (isOver) open.giveUp(at, fact.role === "candidate" || fact.role === "pre-candidate");
@@ -327,7 +339,8 @@ class LeadershipReader {
     const { doubts, leadership } = open;
     const { named, all } = this.#sources.members;
     if (this.#states.of(owner).side !== this.#states.of(leadership.leader).side) return;
-    // A member that was removed, or forced to be a cluster of one, hears no more of the leader.
+    // Ignore a member that was removed or forced into a cluster of one. It says nothing about this
+    // leader.
     const { roster } = this.#sources;
     const isRemoved = !roster.present.has(owner) && roster.present.has(leadership.leader);
     if (isRemoved || (fact.type === "role" && roster.isSoleVoter(owner))) return;
@@ -337,10 +350,10 @@ class LeadershipReader {
       if (fact.lost === undefined || named(fact.lost) === leadership.leader) doubts.add(owner, at);
     } else if (fact.type === "role") {
       if (fact.role === "follower") return doubts.stepBack(owner, at);
-      // One of another cluster has never had this leader, so its elections say nothing of it.
+      // A member of another cluster never followed this leader, so its campaigns cast no doubt.
       const { hasMetStranger, hasFollowed } = this.#states.of(owner);
       if (hasMetStranger && !hasFollowed) return;
-      // A pre-vote leaves the term as it is.
+      // A pre-candidate logs its current term, but asks for the next one.
       const asked = (term ?? Infinity) + (fact.role === "pre-candidate" ? 1 : 0);
       // With times in whole seconds, a candidacy may seem to follow the win that ended it.
       const isSame = term === undefined && at - leadership.from <= CLOCK_ERROR_MS;

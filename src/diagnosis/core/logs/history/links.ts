@@ -1,4 +1,4 @@
-/** Works out which links failed, and from when to when. Members go by their names. */
+/** Works out which links between members failed, and when. Members are identified by name. */
 import { entryOf, groupBy } from "../../../../core/base/index.ts";
 import { changeBetween, changeBy } from "../../../../core/problems/index.ts";
 import { silenceTells } from "../place/coverage.ts";
@@ -18,10 +18,14 @@ import { around, firstFrom, between } from "./fact-index.ts";
 import type { Link, MemberEvent, Period, TimedSign } from "./log-history.ts";
 import type { Happening, Lookup } from "./lookup.ts";
 
-/** A higher term shows that the peer answers again, and is a problem of its own. */
+/**
+ * Whether the sign is a reply with a higher term. That is a problem, but shows that the link works.
+ */
 export const isAnswer = (timed?: TimedSign): boolean => timed?.sign.detail === "higher term";
 
-/** Nothing came back, as in a cut. The host of a process that has gone refuses or closes. */
+/**
+ * Whether calls got no answer, as in a partition. A dead process's host refuses or closes instead.
+ */
 export function isSilent({ fault }: Pick<Link, "fault">): boolean {
   return fault === "timed out" || fault === "no route";
 }
@@ -30,7 +34,7 @@ export function lastEnd(periods: readonly Period[]): number {
   return periods.reduce((last, { until }) => Math.max(last, until), -Infinity);
 }
 
-/** Those that overlap are one episode. Each episode is in the order of time. */
+/** Groups overlapping periods together. Each group is sorted by start time. */
 export function overlapping<Each extends { from: number; until?: number | undefined }>(
   periods: readonly Each[],
   endOf = (each: Each): number => each.until ?? Infinity,
@@ -45,14 +49,16 @@ export function overlapping<Each extends { from: number; until?: number | undefi
   return episodes;
 }
 
-/** From then on, a member's links to so many others fail. `link` has made the difference. */
+/** From `at` on, a member has failing links to `count` peers. `link` caused this change. */
 interface Step {
   readonly at: number;
   count: number;
   readonly link: Link;
 }
 
-/** For each member. A link counts for both of its ends, whichever has complained. */
+/**
+ * How many peers each member has lost, over time. A link counts for both ends, whoever reported it.
+ */
 export function lostPeers(links: readonly Link[]): ReadonlyMap<string, readonly Step[]> {
   const steps = new Map<string, Step[]>();
   const pairs = groupBy(links, ({ by, peer }) => (by < peer ? `${by}\n${peer}` : `${peer}\n${by}`));
@@ -74,7 +80,7 @@ export function lostPeers(links: readonly Link[]): ReadonlyMap<string, readonly 
   return steps;
 }
 
-/** In the order of time. */
+/** All failed links, sorted by start time. */
 export function linksIn(lookup: Lookup): readonly Link[] {
   const removals = lookup.signs("removed").filter(({ peer }) => peer === undefined);
   const removedAt = new Map(removals.map(({ by, at }) => [by, at]));
@@ -82,7 +88,7 @@ export function linksIn(lookup: Lookup): readonly Link[] {
   const isOwnClosing = ({ by, peer, at }: TimedSign): boolean =>
     around(closings, at).some((closing) => closing.by === by && closing.peer === peer);
   const droppedAt = dropTimesIn(lookup);
-  // A member that shuts down, or was removed, loses all its connections.
+  // Ignore expected errors, such as those of a member that is shutting down or was removed.
   const complaints = lookup
     .signs("unreachable")
     .filter(({ peer, by, at }) => peer !== undefined && lookup.statusAt(by, at)?.life !== "down")
@@ -90,7 +96,8 @@ export function linksIn(lookup: Lookup): readonly Link[] {
     .filter(({ sign, by, at }) => !isProbable(sign) || lookup.statusAt(by, at)?.life !== "absent")
     .filter((complaint) => !isOwnClosing(complaint) && !isLateRetry(complaint, lookup))
     .filter((complaint) => complaint.at < droppedAt(complaint))
-    // A writer that loses its leader too says nothing of who is cut off.
+    // If the writer has lost its leader too, a peer's campaign doesn't show that the peer is cut
+    // off.
     .filter(
       ({ sign, by, at }) =>
         sign.detail !== "disrupts" ||
@@ -127,8 +134,8 @@ function linkOf(signs: readonly TimedSign[], until: number, lookup: Lookup): Lin
   const first = signs[0] as TimedSign;
   const { by, peer = "" } = first;
   const from = silentSince(first, lookup);
-  // A timeout, a refused call and a retry all come some time after the failure.
-  // Where only a leader keeps calling, a candidate finds its old connection closed.
+  // Only a closed connection dates a failure exactly: timeouts, refusals and retries come later.
+  // Where only leaders keep calling, a candidate also notices a closed connection late.
   const isEvent =
     (lookup.history.habits.complainsEveryMs === undefined || !lookup.isAlone(by, from)) &&
     first.sign.fault === "closed" &&
@@ -145,8 +152,8 @@ function linkOf(signs: readonly TimedSign[], until: number, lookup: Lookup): Lin
 }
 
 /**
- * Calls that were waiting for their turn still fail after their peer was removed. The peer may
- * also exit a moment before the others log its removal.
+ * Whether a call failed only because its peer had just been removed. Queued calls still fail after
+ * the removal, and the peer may exit a moment before the others log it.
  */
 function isLateRetry({ peer = "", at }: TimedSign, lookup: Lookup): boolean {
   const isRemoval = ({ type, member, at: removedAt }: MemberEvent): boolean =>
@@ -158,8 +165,8 @@ function isLateRetry({ peer = "", at }: TimedSign, lookup: Lookup): boolean {
 }
 
 /**
- * A timeout is logged late. The leader may have said before that replies are overdue, or the
- * follower that it has lost its leader.
+ * When a failed link went silent. A timeout is logged late, so this looks for earlier evidence: a
+ * leader's warning about overdue replies, or a follower losing its leader.
  */
 function silentSince({ sign, at, by, peer }: TimedSign, lookup: Lookup): number {
   if (sign.fault !== "timed out") return at;
@@ -181,7 +188,10 @@ function silentSince({ sign, at, by, peer }: TimedSign, lookup: Lookup): number 
   return alone <= led + CLOCK_ERROR_MS ? Math.min(overdue, alone) : overdue;
 }
 
-/** Rule 1: a leader would have logged the peer's return, but its next line is the same complaint. */
+/**
+ * Whether a leader's log falls silent after a complaint, and then resumes with the same complaint.
+ * The link has then stayed down, since the leader would have logged the peer's return (rule 1).
+ */
 function leadsAcrossGap({ by, lastAt }: TimedSign, peer: string, lookup: Lookup): boolean {
   const next = lookup.next(`writes ${by}`, lastAt);
   if (next - lastAt <= RETRY_MS || !lookup.leads(by, lastAt) || !lookup.leads(by, next))
@@ -193,7 +203,7 @@ function leadsAcrossGap({ by, lastAt }: TimedSign, peer: string, lookup: Lookup)
 function linkMended(complaint: TimedSign, peer: string, lookup: Lookup): number {
   const { by, lastAt, sign } = complaint;
   const next = (event: Happening): number => lookup.next(event, lastAt);
-  // The requests of a member that disrupts are the trouble, not its end.
+  // Don't take a disruptive member's vote requests for a recovery: they are the problem.
   const isAsking = sign.detail === "disrupts" && lookup.endOf(peer) === -Infinity;
   const quiet = lookup.endOf(by) > lastAt + RETRY_MS ? lastAt + NOTICE_MS : Infinity;
   if (isAsking) return Math.min(next(`joins ${by}`), quiet);
@@ -202,21 +212,21 @@ function linkMended(complaint: TimedSign, peer: string, lookup: Lookup): number 
     next(`hears ${peer} ${by}`),
   ];
   if (lookup.isMember(peer)) ends.push(next(`absent ${peer}`), next(`absent ${by}`));
-  // Nothing ties a host's name to the address that it resolves to.
+  // A host name can't be matched to its IP address, so any new connection counts for it.
   else
     ends.push(next(/[a-z]/i.test(hostOf(peer)) ? `connects ${by}` : `hears ${by} ${hostOf(peer)}`));
-  // Once the witness is gone, the word of the others counts.
+  // After the complainer restarts or its log ends, it is enough that anyone hears from the peer.
   const gone = Math.min(next(`start ${by}`), lookup.endOf(by));
   ends.push(lookup.next(`heard ${peer}`, Math.max(gone, lastAt)), next(`joins ${peer}`));
-  // A port that was closed says nothing of a process that logs later.
+  // A refused connection is also over if the peer logs anything after that.
   if (sign.fault === "refused") ends.push(lookup.next(`writes ${peer}`, Math.max(gone, lastAt)));
-  // The witness is back with a leader, and would complain again of a peer that still runs.
+  // If the complainer rejoins while the peer keeps running, a lasting fault would be logged again.
   const back = next(`joins ${by}`);
   if (lookup.next(`writes ${peer}`, back) < lookup.next(`start ${peer}`, lastAt)) ends.push(back);
-  // Rule 2: its prober would repeat the complaint, if the fault had not been its own.
+  // A prober that stays quiet after its member rejoins shows that the fault is over (rule 2).
   if (sign.lags && lookup.isAlone(by, lastAt) && lookup.endOf(by) > back + RETRY_MS)
     ends.push(back + NOTICE_MS);
-  // No warning says that a peer is back, but it has logged since, and nobody misses it any more.
+  // Filtered logs never show a reconnection. Assume one if the peer logs after the complaints stop.
   const wasGone = sign.fault === "refused" || sign.fault === "closed";
   if (lookup.history.isInconclusive && wasGone && lookup.endOf(peer) > lastAt + NOTICE_MS)
     ends.push(lastAt + NOTICE_MS);
@@ -228,7 +238,7 @@ function linkMended(complaint: TimedSign, peer: string, lookup: Lookup): number 
       Math.max(lookup.last(`alone ${by}`, lastAt), lookup.last(`joins ${by}`, lastAt));
     ends.push((isActive ? next(`follower ${by}`) : lastAt) + NOTICE_MS);
     if (!lookup.leads(by, lastAt)) ends.push(next(`heard ${peer}`), next(`start ${by}`));
-    // The leader may take long to say that it replicates again, but the port is open.
+    // Once the peer logs a role its port is open, even if the leader is slow to log replication.
     if (sign.fault === "refused") ends.push(next(`follower ${peer}`));
     // Without a leader or a start, a pause between complaints may be lines that were left out.
     const { coverage, signs } = lookup.history;

@@ -12,7 +12,7 @@ import { type HowDown, type LogHistory, type TimedFact, historyEnd } from "./log
 
 export interface Downtime {
   readonly at: number;
-  /** Infinite while it lasts. */
+  /** When the member came back, or Infinity if it is still down. */
   until: number;
   how: HowDown;
 }
@@ -22,7 +22,9 @@ export interface LifeSources extends Pick<LogHistory, "facts" | "ends" | "endUnd
   readonly index: FactIndex;
   /** Members whose logs can't be fetched, so the end of their logs means nothing. */
   readonly unfetched: ReadonlySet<LogMember>;
-  /** Only warnings were kept, so a line well after a shutdown is all that shows of a restart. */
+  /**
+   * True if the logs have only warnings. A restart then shows only as a line well after a shutdown.
+   */
   readonly lacksStarts: boolean;
 }
 
@@ -64,19 +66,24 @@ export class Lives {
     return this.#sources.index.last(member, this.nextStart(member, at))?.at ?? -Infinity;
   }
 
-  /** Whether its log is silent by that time, and later lines show that its process had exited. */
+  /**
+   * Whether the member's log has gone silent by `at`, and later lines show that its process exited.
+   */
   hasBrokenOff(member: LogMember, at: number): boolean {
     const last = this.lastLine(member, at);
     if (last === -Infinity || last > at) return false;
     return this.nextStart(member, at) < Infinity || this.nextDowntime(member, last) !== undefined;
   }
 
-  /** Its process wrote a line well after that time: two that die together still log each other. */
+  /**
+   * Whether the member's process logged well after `at`. The margin is needed because two members
+   * that die together may still log each other's loss.
+   */
   livesOn(member: LogMember, at: number): boolean {
     return this.lastLine(member, at) > at + CLOCK_ERROR_MS / 2;
   }
 
-  /** Its logs can't be fetched, and end before that time. */
+  /** Whether the member's logs can't be fetched, and the part that we have ends by `at`. */
   isUnfetched(member: LogMember, at: number): boolean {
     const { unfetched, ends } = this.#sources;
     return unfetched.size > 0 && unfetched.has(member) && at >= (ends.get(member) ?? 0);
@@ -104,7 +111,7 @@ export class Lives {
     const down = this.#lasting(owner);
     if (startsUp(fact) && down !== undefined) down.until = at;
     if (fact.type === "role" || fact.type === "follows") return this.#runs(owner, at);
-    // Rule 10: its work shows that the lines about its unsealing are missing.
+    // A sealed server that acts as the leader must have been unsealed in missing lines (rule 10).
     const works = down?.how === "sealed" && this.#sources.habits.leadersOnly?.includes(fact.type);
     if (works && at > down.at + SETTLE_MS) down.until = at;
     const name = fact.other;
@@ -116,33 +123,37 @@ export class Lives {
       if (other !== undefined && fact.type === "added") this.#removed.delete(other);
     } else if (fact.trouble === "shutdown" || fact.trouble === "sealed") {
       if (down === undefined) this.#begin(owner, at, fact.trouble);
-      // Its ports may close a moment before it says why.
+      // Correct the reason: a member's ports may close just before it logs its shutdown.
       else if (down.how === "stopped" && at - down.at <= CLOCK_ERROR_MS / 2)
         down.how = fact.trouble;
     } else if (fact.trouble === "crashed") {
-      // Without a time, it is only known to be down where all logs end.
+      // A crash without a timestamp can be dated only if all logs end there.
       const isPlaced = fact.mayBeLater !== true || this.end <= at + CLOCK_ERROR_MS / 2;
       if (down === undefined && isPlaced && !this.livesOn(owner, at + STARTING_MS))
         this.#begin(owner, at, "stopped");
     } else if (fact.trouble === "lost-connection" && other !== undefined) {
       const ending = this.#lasting(other);
       if (ending !== undefined && fact.loss === "closed") this.#exits.add(ending);
-      // A member that leaves loses all its connections.
+      // Don't blame the peer if the writer is leaving, since it then loses all its connections.
       const leaves = down !== undefined || this.#removed.has(owner);
       if (!leaves && other !== owner && this.#hasStopped(other, timed))
         this.#begin(other, at, "stopped");
     }
   }
 
-  /** Needs both signs: a firewall can close a connection, and a healthy member can be silent. */
+  /**
+   * Whether a peer's lost connection shows that `member` has stopped. Its own log must also be
+   * silent. Neither is enough alone: firewalls close connections, and healthy members can be quiet.
+   */
   #hasStopped(member: LogMember, { fact, at }: TimedFact): boolean {
     const last = this.lastLine(member, at);
     if (last === -Infinity || this.#lasting(member) !== undefined) return false;
     if (this.livesOn(member, at) || this.isUnfetched(member, at)) return false;
-    // Rule 1: lines that can't be dated are no silence.
+    // A log that continues with unreadable timestamps isn't silent (rule 1).
     if (this.#sources.endUndated.has(member) && this.nextStart(member, at) === Infinity)
       return false;
-    // Lines that went on long after its port had closed may be another program's, and date no stop.
+    // If the log went on long after the port closed, those lines may be another program's, so their
+    // end doesn't date the stop.
     const { index } = this.#sources;
     const known = index.last(member, at)?.at ?? last;
     if (index.events(member, "closed", known, last - NOTICE_MS).length > 0) return false;
@@ -181,7 +192,7 @@ export class Lives {
   }
 }
 
-/** The member that its writer is in touch with. Only one that runs causes these lines. */
+/** The member that a fact's writer has just heard from, and which must therefore be running. */
 export function heardIn({ type, leader, other }: KeptFact): string | undefined {
   if (type === "follows") return leader;
   const isOfRaft = type === "received-vote" || type === "was-requested" || type === "outdated";

@@ -12,39 +12,39 @@ import type { AllGroups } from "./all-groups.ts";
 
 export type { TimedFact, TimedSign };
 
-/** `proven`: the lines say it. `probable`: they fit it, and nothing else that is known does. */
+/** How certain a reason is. `proven`: the logs state it. `probable`: it is the only known fit. */
 type Confidence = "proven" | "probable" | "unknown";
 
-/** What made a leader go, or an election begin. */
+/** Why a leader was lost or an election began. "The member" below is the reason's `culprit`. */
 export type CauseKind =
   /** The cluster started, or all of it started again. */
   | "cluster-started"
-  /** Its process ended without notice: a crash, a kill, a power cut. */
+  /** The member's process ended without notice: a crash, a kill or a power cut. */
   | "stopped"
-  /** It was told to stop. */
+  /** The member was told to stop. */
   | "shutdown"
-  /** It was frozen and then resumed: a paused machine, a process starved of CPU. */
+  /** The member was frozen and then resumed, as on a paused or CPU-starved machine. */
   | "paused"
-  /** It had no contact with a leader that stayed leader. */
+  /** The member lost contact with a leader that kept leading. */
   | "lost-contact"
-  /** The others lost contact with it, and no line says why. */
+  /** The others lost contact with the member, and no line says why. */
   | "unreachable"
-  /** It lost contact with the majority and stepped down. */
+  /** The leader lost contact with the majority and stepped down. */
   | "lost-majority"
   | "slow-disk"
   | "late-heartbeats"
-  /** It took long to apply entries. */
+  /** The member took too long to apply entries. */
   | "slow-apply"
-  /** Its clock jumped. */
+  /** The member's clock jumped. */
   | "clock-jump"
   | "transfer"
-  /** It gave up the lead by itself, to nobody in particular. */
+  /** The leader stepped down voluntarily, without naming a successor. */
   | "resigned"
   | "added"
   | "removed"
-  /** It met a member with a newer term and stepped down. No line says how that term came about. */
+  /** The leader saw a newer term and stepped down. No line says how that term came about. */
   | "newer-term"
-  /** It rejoined with a higher term, which forces a leader to step down. */
+  /** The member rejoined with a higher term, which forces a leader to step down. */
   | "returned";
 
 export interface Reason {
@@ -52,11 +52,11 @@ export interface Reason {
   /** The cause alone, for the timeline: “m1 stopped”. */
   readonly brief?: string;
   readonly confidence: Confidence;
-  /** These may be facts, whose fields are getters. */
+  /** The lines that support the reason. They may be records with getters, so don't spread them. */
   readonly evidence: readonly LinePlace[];
-  /** What the sentence says, for programs. Absent if it is not known. */
+  /** The cause in machine-readable form. Absent if it is unknown. */
   readonly cause?: CauseKind;
-  /** The name of the member that it happened to. */
+  /** The name of the member that the cause happened to. */
   readonly culprit?: string;
 }
 
@@ -65,7 +65,7 @@ export interface MemberEvent {
   readonly type: "started" | "restarted" | "lost-contact" | "added" | "removed";
   readonly member: LogMember;
   readonly at: number;
-  /** When it was back; for a restart, when its log resumes. */
+  /** When the member was back. For a restart, this is when its log resumes. */
   readonly until?: number;
   /** For a restart: when the member had been told to stop. */
   readonly shutDownAt?: number;
@@ -80,7 +80,7 @@ export interface TimeSpan {
 /** A period that a member's own log does not cover exactly. */
 export interface MemberGap {
   readonly member: LogMember;
-  /** `seconds`: its times have no fractions, so that each change may be later by nearly 1 s. */
+  /** The kind of gap. `seconds`: timestamps are whole seconds, so events may be up to 1 s later. */
   readonly why: "no log" | "begins late" | "ends early" | "seconds";
   readonly parts: readonly TimeSpan[];
   /** The members whose logs cover that period. */
@@ -91,41 +91,50 @@ export interface LogLeadership {
   readonly leader: LogMember;
   readonly term?: number;
   readonly from: number;
-  /** It is known to have led until then: the earliest time of `end`. Absent while it leads. */
+  /**
+   * The time up to which the member is known to have led (`end.earliest`). Absent while it leads.
+   */
   readonly until?: number;
-  /** Its latest time is infinite if it may still lead. `isInGap`: no log covers that time. */
+  /**
+   * The range in which the leadership ended. `latest` is Infinity if it may still last, and
+   * `isInGap` means that no log covers the end.
+   */
   readonly end?: When & { readonly isInGap?: true };
-  /** It shows only in a log that had just begun, or after a start: it may be much older. */
+  /** True if the election itself wasn't seen, so the leadership may be much older than `from`. */
   readonly isHearsay?: boolean;
-  /** It led its own one-member cluster before it joined the others. */
+  /** True if the member led only its own cluster of one, before it joined the others. */
   readonly isAlone?: true;
-  /** Its followers had lost it, and returned to it without an election. */
+  /** True if the followers had lost this leader, and returned to it without an election. */
   readonly isResumed?: true;
 }
 
-/** Nobody confirms it after `until`, but too few members lost it to be sure that it ended. */
+/**
+ * Whether a leadership may have continued after `until`: nothing confirms it, or proves its end.
+ */
 export function mayHaveLedOn({ end }: LogLeadership): boolean {
   return end?.latest === Infinity;
 }
 
-/** When it had certainly ended, if that is later than `until`. */
+/** The time by which a leadership had certainly ended, if that is later than `until`. */
 export function latestEnd({ end }: LogLeadership): number | undefined {
   return end && end.earliest < end.latest && end.latest < Infinity ? end.latest : undefined;
 }
 
-/** `stopped`: its connections were closed or its pings ended, and its own log went silent. */
+/** Why a member is down. `stopped`: its log went silent, and its connections or pings ended. */
 export type HowDown = "shutdown" | "sealed" | "stopped";
 
 /** What the logs say of a member at some time. */
 export interface MemberStatus {
-  /** Absent if it is not known. */
+  /** The member's role, if known. */
   readonly role?: LogRole | undefined;
-  /** `up`: there is a recent sign of life. `absent`: it is not a member of the cluster. */
+  /**
+   * Whether the member runs. `up` needs a recent sign of life; `absent` means not in the cluster.
+   */
   readonly life: "up" | "down" | "unknown" | "absent";
-  /** Why it is down, or why that is not known. */
+  /** Why the member is down, or why its state is unknown. */
   readonly why?: HowDown | "silent" | "no log" | "unfetched" | "lost" | "abandoned" | undefined;
   readonly isLearner?: true | undefined;
-  /** It runs, and it is known that nobody leads. */
+  /** True if the member is up, and the cluster is known to have no leader. */
   readonly isLeaderless?: true | undefined;
 }
 
@@ -134,7 +143,9 @@ export interface StatusKind {
   readonly status: MemberStatus;
 }
 
-/** Sorted by time. An election has seven or more changes, so they are kept in columns. */
+/**
+ * All changes of status, oldest first. They are stored in columns because each election adds many.
+ */
 export interface StatusChanges {
   readonly times: readonly number[];
   readonly kinds: readonly StatusKind[];
@@ -158,40 +169,43 @@ export interface LogElection extends Reason {
 
 export interface Period {
   readonly from: number;
-  /** Infinite while it lasts. */
+  /** The end of the period, or Infinity if it still lasts. */
   readonly until: number;
 }
 
-/** A time in which `by` could not reach `peer`. */
+/** A period in which the member `by` could not reach `peer`. */
 export interface Link extends Period {
   readonly by: string;
   readonly peer: string;
   readonly began: When;
-  /** Where no line shows the end. */
+  /** The range in which the failure ended, if no line gives the exact time. */
   readonly ended: When | undefined;
-  /** The last error that says more than that a connection was closed. */
+  /** The link's last error. "closed" says little, so any other error is preferred. */
   readonly fault: LinkFault | undefined;
   readonly signs: readonly TimedSign[];
 }
 
-/** A sign, with whom it happened to and who else is involved. */
+/** A sign with the `member` that has the problem, and the `other` member involved. */
 export interface BlamedSign extends TimedSign {
   readonly member: string | undefined;
   readonly other: string | undefined;
-  /** The member is the one that rejects the other. */
+  /** True if the blame was reversed, so that `member` is the one that rejects `other`. */
   readonly isTurned?: boolean;
 }
 
 export interface Condition extends Period {
   readonly kind: ProblemKind;
-  /** Absent if it is the whole cluster's, or no line says whose. */
+  /** The affected member. Undefined if the whole cluster is affected, or no line says who is. */
   readonly member: string | undefined;
   readonly began: When;
-  /** The time of its last line. */
+  /** The time of the last line that reports the condition. */
   readonly lastAt: number;
-  /** If followed logs say no more until then, it has ended with its last line. */
+  /**
+   * If followed logs don't repeat the condition by this time, it counts as having ended at
+   * `lastAt`.
+   */
   readonly fadesAt: number;
-  /** The basis of its strongest line. */
+  /** The strength of the best evidence for the condition. */
   readonly basis: Basis;
   readonly lines: readonly [BlamedSign, ...BlamedSign[]];
 }
@@ -201,24 +215,26 @@ export interface Voters {
   readonly at: number;
   readonly names: readonly string[];
   readonly count: number;
-  /** Otherwise there may be more, and whatever follows from their number is only inferred. */
+  /**
+   * True if the list is known to be complete. If not, conclusions from `count` are only inferred.
+   */
   readonly isWhole: boolean;
 }
 
 export interface LeaderlessView {
   readonly member: LogMember;
   readonly from: number;
-  /** Its log shows that it had a leader until `from`. Otherwise this may have begun earlier. */
+  /** True if the log shows a leader up to `from`. If not, the member may have lost it earlier. */
   isSeen: boolean;
-  /** When it last said so. */
+  /** When the member last reported having no leader. */
   lastAt: number;
-  /** Infinite while it lasts. */
+  /** The end of the period, or Infinity if the member still has no leader. */
   until: number;
-  /** No line shows its end: `until` is only its last line before a gap. */
+  /** True if no line shows the end, so that `until` is only the last report before a gap. */
   endsInGap: boolean;
-  /** The leader whose heartbeats it stopped getting. */
+  /** The leader whose heartbeats the member stopped receiving. */
   lostLeader: LogMember | undefined;
-  /** It led, and gave up because too few answered. */
+  /** True if the member was the leader, and stepped down because too few members answered. */
   readonly hasSteppedDown: boolean;
 }
 
@@ -226,33 +242,38 @@ export interface Attempt {
   readonly at: number;
   readonly candidate: string;
   term: number | undefined;
-  /** How far its candidate's own lines show that it got. `hearsay`: only ballots show it. */
+  /**
+   * How far the attempt got in the candidate's log. `hearsay`: only votes or timeouts reveal it.
+   */
   stage: "pre-vote" | "vote" | "hearsay";
-  /** `lost`: it failed, but its election did not, because a rival won it. */
+  /** The result. `lost` means that a rival won the same election, and `failed` that nobody did. */
   outcome: "won" | "lost" | "failed" | "open";
-  /** Its fields may be getters. */
+  /** The line that begins the attempt. It may be a record with getters, so don't spread it. */
   readonly place: LinePlace;
 }
 
 export interface NamedLeader extends LinePlace {
-  /** `announced`: by gossip, without a term. `works`: only a leader writes such a line. */
+  /**
+   * How the line reveals the leader. `announced`: by gossip. `works`: only a leader logs such a
+   * line.
+   */
   readonly how: "announced" | "followed" | "works" | "stepped down";
-  /** As the line has it, so it may be hostile. */
+  /** The leader's name as it appears in the line. Treat it as untrusted text. */
   readonly name: string;
   readonly by: string;
   readonly at: number;
-  /** From then on, the line says nothing of who leads. */
+  /** The time after which the line no longer shows who leads. */
   readonly until: number;
 }
 
 export interface LogDiagnosis {
-  /** In the order of an answer. Members go by their names. */
+  /** The problems in the order in which an answer lists them. Members are identified by name. */
   readonly problems: readonly Problem[];
   /** The last sign of life of every member that has given one. */
   readonly lastSigns: readonly LastSign[];
 }
 
-/** What the earlier stages have found, and a history hands on. */
+/** The fields that a history passes on unchanged from the stages `place` and `read`. */
 type AsPlaced = "habits" | "clocks" | "clockJumps" | "stepsBack" | "settings" | "group" | "groups";
 type AsRead = "objectFiles" | "newestFirst" | "turned" | "missing" | "warnings" | "isYearAssumed";
 
@@ -260,32 +281,32 @@ export interface LogHistory extends Pick<LogEvidence, AsPlaced>, Pick<ReadLogs, 
   /** Empty until `analyse` has run the later stages. */
   readonly diagnosis: LogDiagnosis;
   readonly members: readonly LogMember[];
-  /** In the order of time. */
+  /** The facts about Raft, oldest first. */
   readonly facts: readonly TimedFact[];
-  /** In the order of time. */
+  /** The signs of problems, oldest first. */
   readonly signs: readonly TimedSign[];
   readonly leaders: readonly LogLeadership[];
   readonly elections: readonly LogElection[];
-  /** The last ones may lie after the end of the logs, and take effect then. */
+  /** The members' changes of status. The last ones may be scheduled for after the logs end. */
   readonly statuses: StatusChanges;
   readonly attempts: readonly Attempt[];
-  /** Sorted by time; read them with `votersAt`. */
+  /** Each change of the voters, oldest first. Use `votersAt` to look one up. */
   readonly voters: readonly Voters[];
-  /** When members had no leader, by their own word, sorted by time; see `viewsAt`. */
+  /** The periods in which members reported having no leader, oldest first. See `viewsAt`. */
   readonly views: readonly LeaderlessView[];
-  /** Some line names all members. Otherwise there may be others. */
+  /** True if the logs list all members. Otherwise the cluster may have more than `members`. */
   readonly areAllMembersKnown: boolean;
   /** Files that mix lines of several members without saying who wrote them. */
   readonly mixedFiles: readonly string[];
-  /** By the names of the members that have a log. */
+  /** The periods that each member's own log covers, keyed by the member's name. */
   readonly coverage: ReadonlyMap<string, Coverage>;
   /** When each member's own logs begin, at the latest. */
   readonly begins: ReadonlyMap<LogMember, number>;
-  /** Times in which some logs are silent, and the others have not begun. */
+  /** The periods that no log covers, because some logs are silent and the others haven't begun. */
   readonly uncovered: readonly TimeSpan[];
   /** When each member's own logs end. After that, only other members' logs mention it. */
   readonly ends: ReadonlyMap<LogMember, number>;
-  /** The members whose logs go on after that, with times that can't be read. */
+  /** The members whose logs continue past `ends` with unreadable timestamps. */
   readonly endUndated: ReadonlySet<LogMember>;
   /** Who was restarted, cut off, added or removed. */
   readonly events: readonly MemberEvent[];
@@ -293,27 +314,30 @@ export interface LogHistory extends Pick<LogEvidence, AsPlaced>, Pick<ReadLogs, 
   /** Which links failed, in the order of time. */
   readonly links: readonly Link[];
   readonly gaps: readonly MemberGap[];
-  /** The Raft groups that this is not about, those with most elections first. */
+  /** The Raft groups that this history doesn't cover, those with the most elections first. */
   readonly otherGroups: readonly string[];
-  /** Present if this is about all groups of a cluster. `otherGroups` are of other clusters then. */
+  /**
+   * Present if the history covers all groups of a cluster. `otherGroups` then lists other
+   * clusters'.
+   */
   readonly allGroups?: AllGroups;
-  /** The lines can't show the state, and the `caveat` says why. */
+  /** True if the logs can't show the cluster's state. `caveat` says why. */
   readonly isInconclusive: boolean;
   /** Why the last leader is in doubt: lines are unread or may be swapped, or the logs end soon. */
   readonly caveat?: string | undefined;
-  /** They are no member's, in any group. */
+  /** The files that don't belong to any member of any group. */
   readonly unusedFiles: readonly string[];
-  /** The same for hosts within the other files, if their names are like those of members. */
+  /** Hosts in the used files that are named like members, but logged nothing of use. */
   readonly unusedHosts: readonly string[];
   readonly namedLeaders: readonly NamedLeader[];
 }
 
-/** The last log's end: its last line about Raft may be much older. */
+/** The time at which the last log ends. Its last Raft line may be much older. */
 export function historyEnd({ facts, ends }: Pick<LogHistory, "facts" | "ends">): number {
   return Math.max(facts.at(-1)?.at ?? 0, ...[...ends.values()].filter(Number.isFinite));
 }
 
-/** The changes whose member and status are wanted, without their terms. */
+/** The changes of status for which `isWanted` is true, with their times but without terms. */
 export function changesWhere(
   { times, kinds }: StatusChanges,
   isWanted: (kind: StatusKind) => boolean,

@@ -31,10 +31,17 @@ import {
 import { majorityAmong } from "./majority.ts";
 
 /**
- * `start M`: its process starts. `joins M`: it leads or names its leader. `alone M`: it has no
- * leader. `follower M`: it takes that role. `heard M`: another member is in touch with it;
- * `hears W M`: W is. `connects W`: W has a new connection. `writes M`: it logs a fact;
- * `complains M`: a sign. `start`: any member starts. `absent M`: it is dropped from the list.
+ * An event that can be looked up. M and W stand for members' names.
+ * - `start M`: M's process starts. `start` alone means any member.
+ * - `joins M`: M leads, or names its leader.
+ * - `alone M`: M has no leader.
+ * - `follower M`: M becomes a follower.
+ * - `heard M`: any other member hears from M.
+ * - `hears W M`: W hears from M.
+ * - `connects M`: M has a new connection.
+ * - `writes M`: M logs a fact.
+ * - `complains M`: M logs a sign of a problem.
+ * - `absent M`: M is dropped from the member list.
  */
 export type Happening =
   | "start"
@@ -42,14 +49,16 @@ export type Happening =
   | `${"writes" | "complains" | "absent"} ${string}`
   | `hears ${string} ${string}`;
 
-/** Members go by their names. Times that never come are infinite. */
+/**
+ * Answers queries on a history, by member name. An event that never happens has an infinite time.
+ */
 export class Lookup {
   readonly history: LogHistory;
   readonly begin: number;
   readonly end: number;
-  /** Up to this time nothing more was logged: the end, unless the logs are followed. */
+  /** The present time for followed logs, and otherwise the same as `end`. */
   readonly now: number;
-  /** Without those of a member that led only itself before it joined. */
+  /** All leaderships, except those of a member that led only itself before it joined. */
   readonly leaderships: readonly LogLeadership[];
   /** The indexes of each member's changes in the history's statuses. */
   readonly #statuses: ReadonlyMap<string, readonly number[]>;
@@ -77,25 +86,25 @@ export class Lookup {
     return this.#signs.get(kind) ?? [];
   }
 
-  /** The signs of any kind that others logged about it, hints too. */
+  /** All signs that other members logged about this one, including mere hints. */
   signsAbout(name: string): readonly TimedSign[] {
     this.#about ??= groupBy(this.history.signs, ({ peer }) => peer);
     return this.#about.get(name) ?? [];
   }
 
-  /** The signs that it could not be reached. */
+  /** The signs that say that this member was unreachable. */
   complaintsOf(name: string): readonly TimedSign[] {
     this.#complaints ??= groupBy(this.signs("unreachable"), ({ peer }) => peer);
     return this.#complaints.get(name) ?? [];
   }
 
-  /** The members that have ever heard from it, by name. */
+  /** The names of the members that have ever heard from this one. */
   witnessesOf(name: string): readonly string[] {
     const facts = this.#momentsOf(`heard ${name}`) as readonly TimedFact[];
     return [...new Set(facts.map(({ owner }) => owner.name))].toSorted();
   }
 
-  /** The last moment of something that lasts until then. */
+  /** The last instant within the logs of a period that ends at `until`. */
   lastMoment(until: number): number {
     return Math.min(until - 1, this.end);
   }
@@ -104,13 +113,13 @@ export class Lookup {
     return this.#statuses.has(name);
   }
 
-  /** Its log begins just before that time, and not with its start. */
+  /** Whether the member's log begins shortly before `at`, while the member was already running. */
   beginsAmid(name: string, at: number): boolean {
     const range = timeRangeAt(this.history.coverage.get(name), at);
     return range?.beginsWithStart === false && at - range.from < NOTICE_MS;
   }
 
-  /** When its own log ends; minus infinity without one. */
+  /** When the member's own log ends, or -Infinity if it has none. */
   endOf(name: string): number {
     return this.history.coverage.get(name)?.timeRanges.at(-1)?.to ?? -Infinity;
   }
@@ -123,7 +132,7 @@ export class Lookup {
     return index === undefined ? undefined : kinds[index]?.status;
   }
 
-  /** Each lasts until its status next changes. */
+  /** The periods in which the member was down. Each ends at its next change of status. */
   downtimesOf(name: string): readonly Downtime[] {
     const { times, kinds } = this.history.statuses;
     const own = this.#statuses.get(name) ?? [];
@@ -135,12 +144,14 @@ export class Lookup {
     });
   }
 
-  /** Two in a split brain, the newer last. */
+  /** The leaderships in force at `at`. A split brain has two, with the newer one last. */
   leadershipsAt(at: number): readonly LogLeadership[] {
     return this.leadershipsBefore(at).filter(({ until = Infinity }) => at < until);
   }
 
-  /** The last two that had begun: after a split, the older may be the one that lasts. */
+  /**
+   * The last two leaderships that began by `at`. After a split, the older one may be the survivor.
+   */
   leadershipsBefore(at: number): readonly LogLeadership[] {
     const next = firstLeadershipFrom(this.leaderships, justAfter(at));
     return this.leaderships.slice(Math.max(0, next - 2), next);
@@ -159,24 +170,26 @@ export class Lookup {
     return this.leadershipsAt(at).some(({ leader }) => leader.name === name);
   }
 
-  /** It leads or follows a leader, as its own log says. */
+  /** Whether the member leads at `at`, or its own log says that it follows a leader. */
   isWithLeader(name: string, at: number): boolean {
     if (this.leads(name, at)) return true;
     const since = Math.max(this.last(`start ${name}`, at), this.last(`alone ${name}`, at));
     return this.leadershipAt(at) !== undefined && this.last(`joins ${name}`, at) > since;
   }
 
-  /** Its last word is that it has no leader. */
+  /** Whether the member's latest report by `at` is that it has no leader. */
   isAlone(name: string, at: number): boolean {
     return this.last(`alone ${name}`, at) > this.last(`joins ${name}`, at);
   }
 
-  /** The first such event after that time. */
+  /** The time of the first `event` after `after`, or Infinity if there is none. */
   next(event: Happening, after: number): number {
     return timeAfter(this.#momentsOf(event), after);
   }
 
-  /** Like `next`, for an event in the sign's own log. Of lines with one time, the order counts. */
+  /**
+   * Like `next`, for an event in the sign's own log. Line order decides between equal timestamps.
+   */
   nextAfterLine(event: Happening, sign: TimedSign, after = sign.lastAt): number {
     const all = this.#momentsOf(event) as readonly TimedFact[];
     const { turned } = this.history;
@@ -216,7 +229,7 @@ export class Lookup {
     const { facts, members } = this.history;
     const names = new Map(members.flatMap(({ name, names }) => names.map((each) => [each, name])));
     const byEvent = new Map<string, TimedFact[]>();
-    /** For each writer and each name that it has used, the lists that such a line belongs to. */
+    /** For each writer and peer name, cache the lists of events to which such a fact is added. */
     const known = new PerMember(() => new Map<string, readonly TimedFact[][]>());
     facts.forEach((timed) => {
       const said = heardIn(timed.fact);
@@ -234,10 +247,10 @@ export class Lookup {
   }
 }
 
-/** The members of which nothing is known at that time, or at all, could have their own leader. */
+/** Whether the members whose state is unknown at `at` are enough to elect a leader of their own. */
 export function mayOutvote(lookup: Lookup, at = -Infinity): boolean {
   const { history } = lookup;
-  // A writer that may be one of them would count twice.
+  // Leave out the unidentified writers, which may duplicate a member that seems to have no log.
   const unplaced = new Set([...possibleWriters(history).values()].flat());
   const members = history.members.filter(({ name }) => !unplaced.has(name));
   const known = members.filter(
@@ -248,12 +261,12 @@ export function mayOutvote(lookup: Lookup, at = -Infinity): boolean {
   return majorityAmong(voters, { out: known.length }) !== "no";
 }
 
-/** For a finding, whose `until` is absent while it lasts. */
+/** Converts an infinite end time to undefined, which is how a finding says that it still lasts. */
 export function unlessLasting(until: number): number | undefined {
   return until === Infinity ? undefined : until;
 }
 
-/** The kind of event that it is for its writer. */
+/** The kind of `Happening` that a fact is for its writer, if any. */
 function eventOf(fact: KeptFact): string | undefined {
   if (fact.type === "role")
     return fact.role === "leader" ? "joins" : fact.role === "follower" ? fact.role : "alone";

@@ -14,7 +14,7 @@ interface LeaderSources extends Pick<LogHistory, "facts" | "leaders" | "habits" 
 
 const LEADERS_ONLY = new Set(["late-heartbeat", "resigned"]);
 
-/** One for each election; undefined if there was no leader, or one may have gone unlogged. */
+/** The previous leader for each election. Undefined if there was none, or one may be unlogged. */
 export function leadersBefore(
   elections: readonly PlainElection[],
   sources: LeaderSources,
@@ -57,7 +57,7 @@ export function leadersBefore(
     const name = candidate && index.find(candidate, since, at + AT_ONCE_MS, isLoss)?.fact.lost;
     const lost = name === undefined ? undefined : members.named(name);
     const isOver = until < at && (failed === undefined ? isSkipped && isLate : isSkipped || isLate);
-    // A member that was cut off may name an outdated leader.
+    // Believe the candidate only if no known leader still leads: it may have been cut off for long.
     if (lost !== undefined && (isOver || (lost !== before?.leader && until < at)))
       before = { leader: lost, from: failed?.at ?? until, until: at };
     else if (isOver || (before && haveNoVoterInCommon(Math.min(until, at - RETRY_MS), at)))
@@ -66,13 +66,13 @@ export function leadersBefore(
   });
 }
 
-/** A leader gives up for lack of a majority. In NATS a follower logs the same line. */
+/** Whether a leader steps down for lack of a majority. In NATS, followers log the same line. */
 export function isStepDown({ fact }: TimedFact, { groups }: Habits): boolean {
   if (fact.type !== "trouble" || fact.trouble !== "lost-majority") return false;
   return groups === undefined || groups.logsStepDown === true;
 }
 
-/** Rule 3: the line in which a leader meets a newer term is the event that ends its leadership. */
+/** Finds the line in which a leader saw the newer term that ended its leadership (rule 3). */
 export function newerTermOf(
   { leader, from, until }: LogLeadership,
   { facts, members }: Pick<LogHistory, "facts" | "members">,
@@ -90,7 +90,7 @@ function isLoss({ fact }: TimedFact): boolean {
   return fact.leader === undefined && fact.lost !== undefined;
 }
 
-/** Whom a line shows to have led until it was written. */
+/** The member that a line shows to have been the leader up to that moment, if any. */
 export function formerLeaderIn(
   timed: TimedFact,
   { members, habits }: Pick<LeaderSources, "members" | "habits">,
@@ -106,7 +106,9 @@ export function formerLeaderIn(
   return leads ? owner : lost === undefined ? undefined : members.named(lost);
 }
 
-/** Logs usually begin after their first leader was elected. A member names it on losing it. */
+/**
+ * The leadership that was already in force when the logs began. It shows when a member loses it.
+ */
 function earlierLeadership(sources: LeaderSources): readonly LogLeadership[] {
   const [first] = sources.leaders;
   for (const timed of sources.facts) {
@@ -114,7 +116,7 @@ function earlierLeadership(sources: LeaderSources): readonly LogLeadership[] {
     if (first !== undefined && at > first.from + STARTING_MS) break;
     const leader = formerLeaderIn(timed, sources);
     if (leader === undefined || (leader === first?.leader && at >= first.from)) continue;
-    // A leader whose election is not seen need not be the very next one.
+    // If the first known leader's election wasn't seen, there may have been others in between.
     const until = first === undefined || first.isHearsay === true ? at : first.from;
     return [{ leader, from: -Infinity, until }];
   }

@@ -3,8 +3,8 @@ import { lastBy } from "./fact-index.ts";
 import type { LogHistory, Voters } from "./log-history.ts";
 
 /**
- * Rule 6: whether a majority works, if `working` voters are known to and `out` are known not to.
- * An incomplete list is taken for part of the smallest usual cluster: odd, and at least three.
+ * Whether a majority is working, given that `working` voters are known to be up and `out` to be out
+ * (rule 6). An incomplete list is rounded up to a usual cluster size: odd, and at least three.
  */
 export function majorityAmong(
   { count, isWhole }: Pick<Voters, "count" | "isWhole">,
@@ -19,7 +19,9 @@ export function votersAt({ voters }: Pick<LogHistory, "voters">, at: number): Vo
   return lastBy(voters, at) ?? voters[0] ?? { at, names: [], count: 0, isWhole: false };
 }
 
-/** Whether the last win needed no other vote: its line says so, or only the winner's own came. */
+/**
+ * Whether the last winner was the only voter: its line says so, or it won on its own vote alone.
+ */
 export function hasWonAlone({ facts }: Pick<LogHistory, "facts">): boolean {
   const place = facts.findLastIndex(({ fact }) => fact.role === "leader");
   const win = facts[place];

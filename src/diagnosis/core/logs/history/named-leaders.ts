@@ -1,4 +1,4 @@
-/** The leaders that lines name in passing, where no election shows. */
+/** Finds leaders that log lines mention in passing, when the logs don't show their election. */
 import { groupBy } from "../../../../core/base/index.ts";
 import { CLOCK_ERROR_MS, RETRY_MS } from "../read/times.ts";
 import { placeOf } from "./events.ts";
@@ -13,7 +13,7 @@ import {
 
 type Lines = Pick<LogHistory, "facts" | "signs" | "leaders" | "members">;
 
-/** In the order of time. `written`: the facts before they were tidied. */
+/** The mentions of leaders, oldest first. `written` has the facts from before `tidyFacts`. */
 export function namedLeadersIn(
   { facts, signs, leaders, members }: Lines,
   written: readonly TimedFact[],
@@ -23,7 +23,7 @@ export function namedLeadersIn(
     isUnled ? facts.filter(({ fact }) => fact.type === "role") : [],
     ({ owner }) => owner.name,
   );
-  // Its writer may be that leader, and step down.
+  // A mention holds until the writer's next change of role, since the writer may be that leader.
   const nextRole = ({ by, lastAt, line }: TimedSign): number => {
     const own: readonly TimedFact[] = roles.get(by) ?? [];
     const first = firstFrom(own, lastAt);
@@ -45,7 +45,7 @@ export function namedLeadersIn(
     const isOwn = members.some(({ name, names }) => name === by && names.includes(leader));
     add("followed", isOwn ? by : leader, follower, isOwn ? nextRole(follower) : Infinity);
   }
-  // A leader's last calls may fail well after it has stepped down.
+  // Use a leader's error only if its writer logs no role: calls may fail long after it steps down.
   const worker = isUnled ? signs.findLast(({ sign }) => sign.isOfLeader) : undefined;
   if (worker && !roles.has(worker.by))
     add("works", worker.by, worker, worker.lastAt + RETRY_MS / 2);
@@ -59,7 +59,10 @@ export function namedLeadersIn(
   return found.toSorted((a, b) => a.at - b.at);
 }
 
-/** Gossip is late and clocks differ, and it may have another name for a member than Raft. */
+/**
+ * Whether a gossip announcement matches a known leadership. The test is loose, because gossip is
+ * late, clocks differ, and gossip may know the member by another name.
+ */
 function isOfLeadership(name: string, at: number, leaders: LogHistory["leaders"]): boolean {
   const lagMs = 2 * CLOCK_ERROR_MS;
   const next = firstLeadershipFrom(leaders, at + lagMs + 1);

@@ -26,21 +26,21 @@ export interface LeadershipSources
 }
 
 export class OpenLeadership {
-  /** Changes until all facts are read. */
+  /** The resulting leadership, which is updated until all facts have been read. */
   readonly leadership: { -readonly [Key in keyof LogLeadership]: LogLeadership[Key] };
   readonly doubts: Doubts;
-  /** The leader's own log confirms it. */
+  /** True if the leader's own log confirms the leadership. */
   isOwnWord = false;
-  /** It ended without the leader logging so, and its followers may return to it. */
+  /** True if the leadership ended without the leader logging so. Its followers may still return. */
   isAbandoned = false;
   readonly #sources: LeadershipSources;
-  /** The members that would log its loss. */
+  /** The *witnesses*: members that would log it if they lost this leader. */
   readonly #witnesses = new Set<LogMember>();
   /** The time of the last line from former witnesses. */
   #witnessedAt: number;
-  /** When a line last named it as the leader. */
+  /** When a line last named this member as the leader. */
   confirmedAt: number;
-  /** When a line last showed that earlier ones are missing, which may have told of its end. */
+  /** The last time that a line revealed a gap in the logs, which may hide the leadership's end. */
   missedAt = -Infinity;
 
   constructor(leadership: LogLeadership, sources: LeadershipSources) {
@@ -50,7 +50,8 @@ export class OpenLeadership {
     this.confirmedAt = leadership.from;
     this.#witnessedAt = leadership.from;
     const { habits, roster } = sources;
-    // If followers don't name their leader, their silence only shows that they have one.
+    // If followers never name their leader, every voter is a witness: silence means that it has
+    // one.
     if (habits.namesLeader || leadership.leader.files.length === 0) return;
     for (const member of roster.present)
       if (!roster.learners.has(member)) this.#witnesses.add(member);
@@ -61,8 +62,7 @@ export class OpenLeadership {
   }
 
   /**
-   * Rule 5: a leadership needs a living witness. It ends if its leader was down by then, or too few
-   * members can still be following it.
+   * Ends the leadership if, by `at`, the leader is down or too few members can follow it (rule 5).
    */
   check(at: number): void {
     const { lives } = this.#sources;
@@ -85,7 +85,7 @@ export class OpenLeadership {
   #endIfAbandoned(at: number): void {
     const { lives, roster } = this.#sources;
     const { leader } = this.leadership;
-    // Members that no line names may still follow it.
+    // If the member list is incomplete, unknown members may still follow a leader that is alive.
     if (!roster.isWhole && lives.livesOn(leader, at)) return;
     const isOut = (member: LogMember): boolean =>
       this.doubts.opposes(member, at) || lives.downtimeAt(member, at) !== undefined;
@@ -95,9 +95,11 @@ export class OpenLeadership {
   }
 
   /**
-   * The leader's own line shows that it leads no more. If it `stands` for election, or finds a
-   * successor that it has not voted for, that line is not the event: it may have stepped down
-   * before its log begins, or have been frozen. Rules 1 and 3 then give only the latest time.
+   * Ends the leadership because the leader's own line at `at` shows that it no longer leads.
+   *
+   * If it is campaigning, or follows a successor that it didn't vote for, the real end may be
+   * earlier: it may have stepped down before its log begins, or have been frozen. `at` is then only
+   * the latest possible end (rules 1 and 3).
    */
   giveUp(at: number, stands: boolean): void {
     const { index, lives, begins, members } = this.#sources;
@@ -115,7 +117,7 @@ export class OpenLeadership {
     else this.replace(at);
   }
 
-  /** The leader's process restarted without logging a shutdown. */
+  /** Ends the leadership because the leader's process restarted without logging a shutdown. */
   restart(at: number): void {
     const last = Math.max(
       this.leadership.from,
@@ -126,7 +128,7 @@ export class OpenLeadership {
     else this.end(last, at);
   }
 
-  /** It has stepped down, or a member has won a later election, in that term. */
+  /** Ends the leadership because the leader stepped down, or somebody won the later `term`. */
   replace(at: number, term = 0): void {
     const { leader } = this.leadership;
     const { lives } = this.#sources;
@@ -140,7 +142,9 @@ export class OpenLeadership {
     this.end(this.#closedBy(doubtedAt));
   }
 
-  /** A second leader appeared that can't have replaced this one, which now needs a witness. */
+  /**
+   * Handles a second leader that can't have replaced this one. This one lasts only if witnessed.
+   */
   meetRival(at: number, rival: LogMember): void {
     this.#dismiss(rival, at);
     const last = this.#lastWitnessed(at);
@@ -149,7 +153,7 @@ export class OpenLeadership {
       this.end(Math.min(last, this.doubts.first()), at);
   }
 
-  /** A member that restarts has missed whatever happened while it was down. */
+  /** Handles a witness's restart. It can't vouch for the time during which it was down. */
   loseWitness(member: LogMember, at: number): void {
     const { index, lives, habits } = this.#sources;
     if (!this.#witnesses.has(member)) return;
@@ -172,12 +176,12 @@ export class OpenLeadership {
   follow(member: LogMember, at: number): void {
     this.confirmedAt = at;
     this.doubts.delete(member);
-    // It has just heard from the leader.
+    // The member has just heard from the leader, which refutes earlier doubts.
     this.doubts.refute(at);
     this.#witnesses.add(member);
   }
 
-  /** Call after the last fact. */
+  /** Decides whether the leadership still lasts when the logs end. Call it after the last fact. */
   finish(): void {
     const { lives } = this.#sources;
     this.check(lives.end);
@@ -210,16 +214,21 @@ export class OpenLeadership {
     if (!isBack && !complains) this.end(justAfter(known), Infinity);
   }
 
-  /** A line at that time shows that the leadership is over, but the lines of its end are missing. */
+  /**
+   * Ends the leadership at an unknown time before `at`, when the lines about its end are missing.
+   */
   endUnseen(at: number): void {
     this.end(justAfter(this.confirmedAt), at, true);
   }
 
-  /** Ends the known part of the leadership if no witness outlives a doubt raised before `before`. */
+  /**
+   * Ends the known part of the leadership if a doubt from before `before` is unrefuted, or if no
+   * witness has logged for too long. Returns whether it did.
+   */
   #lapse(at: number, before: number): boolean {
     const { habits } = this.#sources;
     const last = this.#lastWitnessed(at);
-    // A follower that logs its leaders would have logged this one's loss by then.
+    // A witness that kept logging would have reported losing the leader, so refute older doubts.
     if (habits.namesLeader) this.doubts.refute(Math.min(last, at) - NOTICED_MS);
     const doubtedAt = this.doubts.first(-Infinity, true);
     const believedMs = this.doubts.size === 0 ? UNWITNESSED_MS : NOTICED_MS;
@@ -229,13 +238,16 @@ export class OpenLeadership {
     return true;
   }
 
-  /** A leader whose followers are down from `since` to `at` steps down. Only its log says so. */
+  /**
+   * Ends the leadership if a majority was down from `since` to `at`, and returns whether it did.
+   * The leader would have stepped down, but only its own log would show that.
+   */
   #endWithoutMajority(since: number, at: number): boolean {
     const { lives, roster } = this.#sources;
     const { leader, from } = this.leadership;
     const isOut = (member: LogMember): boolean =>
       (lives.downtimeAt(member, since)?.until ?? -Infinity) >= at;
-    // A voter that is only assumed to exist is no witness.
+    // Treat three or more known members as the whole cluster: a merely assumed voter is no witness.
     const isWhole = roster.isWhole || roster.present.size > 2;
     if (!roster.leavesNoMajority(isOut, leader, isWhole)) return false;
     const lostAt = Math.max(
@@ -252,7 +264,9 @@ export class OpenLeadership {
     if (last < at) this.#witnessedAt = Math.max(this.#witnessedAt, last);
   }
 
-  /** The last line of the leader, or of a member that would have logged its loss. */
+  /**
+   * The time of the last line from the leader, or from a member that would have logged its loss.
+   */
   #lastWitnessed(at: number): number {
     const { lives } = this.#sources;
     const witnesses = [...this.#witnesses].filter(
@@ -263,8 +277,8 @@ export class OpenLeadership {
   }
 
   /**
-   * Lines that we don't recognise may be another program's. They don't count once its port is
-   * closed, or if it has not noticed the loss of a member that has long been campaigning.
+   * The time of the leader's last line. Unrecognised lines may be another program's. So they don't
+   * count if the leader's port was closed, or if it failed to notice a member's long campaign.
    */
   #lastOfLeader(at: number): number {
     const { index, lives } = this.#sources;
@@ -278,7 +292,10 @@ export class OpenLeadership {
     return isUnaware || news?.fact.loss === "closed" ? known : last;
   }
 
-  /** A process's connections close when it exits, before any election timer expires. */
+  /**
+   * When the leader's connections closed, or else `before`. That dates an exit better than a
+   * timeout.
+   */
   #closedBy(before: number): number {
     const { index, lives } = this.#sources;
     const { leader, from } = this.leadership;
@@ -290,7 +307,9 @@ export class OpenLeadership {
     return closed?.at ?? before;
   }
 
-  /** `latest` is infinite if it may have led on, though nobody confirms it. */
+  /**
+   * Ends the leadership between `at` and `latest`. `latest` is Infinity if it may have continued.
+   */
   end(at: number, latest = at, lacksLines = false): void {
     const uncovered = this.#uncoveredBefore(at) ?? this.#missedBefore(at);
     const earliest = Math.max(this.leadership.from, uncovered ?? at);
@@ -299,7 +318,7 @@ export class OpenLeadership {
     this.leadership.end = lacksLines || uncovered !== undefined ? { ...end, isInGap: true } : end;
   }
 
-  /** Rule 3: where lines are missing, it is only known to have led until its own last one. */
+  /** If lines are missing before `at`, the last time at which the leadership is known (rule 3). */
   #missedBefore(at: number): number | undefined {
     if (this.missedAt <= this.confirmedAt) return undefined;
     const wrote = this.#sources.index.last(this.leadership.leader, justAfter(at))?.at ?? -Infinity;
@@ -307,7 +326,9 @@ export class OpenLeadership {
     return Math.min(at, this.missedAt) - since > NOTICED_MS ? justAfter(since) : undefined;
   }
 
-  /** From when on no log would have shown its end. */
+  /**
+   * The start of a period before `at` that no log covers, in which the leadership may have ended.
+   */
   #uncoveredBefore(at: number): number | undefined {
     const span = this.#sources.uncovered.find(({ to }) => to > this.confirmedAt && to <= at);
     return span && justAfter(span.from);

@@ -1,4 +1,4 @@
-/** What the lines show beside the history, so that an answer needn't read them. */
+/** Summarises a history's facts and signs, so that the answer doesn't need to read them itself. */
 import { groupBy } from "../../../../core/base/index.ts";
 import type { LogHistory } from "./log-history.ts";
 
@@ -13,19 +13,21 @@ export function outlineOf({ facts, signs, members, habits }: LogHistory) {
   return {
     system: facts[0]?.system,
     begin: facts[0]?.at,
-    /** Its last words have no time of their own. */
+    /** The member whose crash ends the logs without a timestamp, and so may have happened later. */
     diedLater: last?.fact.mayBeLater ? last.owner : undefined,
     lastLeaderless: signs.findLast(({ sign }) => sign.kind === "no-majority")?.lastAt,
     hasClients: facts.some(({ fact }) => fact.type === "client"),
-    /** Every member has a log, and so has everyone that a line complains of. */
+    /** True if every member has a log, and so does every peer that a line complains about. */
     isWhole:
       writers.length === members.length &&
       signs.every(({ peer }) => peer === undefined || writers.some(({ name }) => name === peer)),
-    /** Without titles or prefixes, nothing shows where one member's lines end. */
+    /** The files in which several members' lines follow each other without titles or prefixes. */
     joinedFiles: [...groupBy(firsts, (it) => it.source).values()].flatMap(
       (own) => own[1]?.file ?? [],
     ),
-    /** etcd makes an id of the peer address, so servers that take turns on a port share theirs. */
+    /**
+     * The names that share one id. etcd derives ids from addresses, which servers may use in turn.
+     */
     sharedNames: [...groupBy(named, ({ owner }) => owner).values()]
       .map((own) => [...new Set(own.map(({ fact }) => fact.name ?? ""))])
       .filter(({ length }) => length > 1),

@@ -1,10 +1,14 @@
-/** Finds who has received a member's requests for votes, which shows that it reaches them. */
+/**
+ * Finds the members that received a candidate's vote requests, which shows that it can reach them.
+ */
 import type { LogMember } from "../place/members/members.ts";
 import type { KeptFact } from "../read/log-fact.ts";
 import { between } from "./fact-index.ts";
 import type { LogHistory } from "./log-history.ts";
 
-/** The other members that logged a request of this one between two times. `until` is exclusive. */
+/**
+ * The other members that logged a request from `candidate` between `from` and `until`, exclusive.
+ */
 export function reachedBy(
   candidate: LogMember,
   { facts }: Pick<LogHistory, "facts">,
@@ -18,7 +22,7 @@ export function reachedBy(
   return reached;
 }
 
-/** A refusal shows as well as a vote that the request has arrived. */
+/** Whether a fact shows that a vote request arrived. A refusal counts as much as a vote. */
 function isReceipt({ type }: KeptFact): boolean {
   return type === "was-requested" || type === "voted" || type === "pre-voted";
 }

@@ -9,7 +9,7 @@ import type { LogHistory, TimedFact, TimedSign } from "./log-history.ts";
 import { majorityAmong } from "./majority.ts";
 
 export class Roster {
-  /** Some line names all members, each once. Otherwise there may be more, or fewer. */
+  /** True if all members are known, and none is counted twice under different names. */
   readonly isWhole: boolean;
   readonly present: Set<LogMember>;
   readonly learners = new Set<LogMember>();
@@ -18,15 +18,19 @@ export class Roster {
   /** The full member lists that were not replaced immediately. */
   readonly #lists: ReadonlyMap<TimedFact, ReadonlySet<LogMember>>;
   readonly #configurations = new Map<LogMember, ReadonlySet<LogMember>>();
-  /** For each member that a leader has removed, that leader, for as long as it keeps its role. */
+  /**
+   * Maps each removed member to the member that logged its removal, until that one's role changes.
+   */
   readonly #removers = new Map<LogMember, LogMember>();
-  /** Only a leader logs a removal, so the lists of other members may be older. */
+  /**
+   * True if only the leader logs a removal in this system, so other members' lists may be stale.
+   */
   readonly #leaderRemoves: boolean;
-  /** Each member's last term, and when that last went back: its data was restored or wiped. */
+  /** Each member's latest term, and when its term last went back because of a restore or a wipe. */
   readonly terms = new PerMember((): { term?: number; resetAt: number } => ({
     resetAt: -Infinity,
   }));
-  /** After each of these, the same number means a different term. */
+  /** The facts at which a member's term went back. Term numbers are reused after each of them. */
   readonly resets: TimedFact[] = [];
 
   constructor(facts: readonly TimedFact[], evidence: LogEvidence, ends: LogHistory["ends"]) {
@@ -36,7 +40,7 @@ export class Roster {
     this.#ends = ends;
     this.#leaderRemoves = habits.leadersOnly?.includes("removed") === true;
     this.#lists = settledLists(besideElections(facts), named);
-    // Rule 6: a sole voter's list doesn't count the voters whose logs go on without it.
+    // A list with a single voter isn't complete if other members keep logging after it (rule 6).
     const isOutlived = ({ owner, at }: TimedFact): boolean =>
       [...ends].some(([member, end]) => member !== owner && end > at);
     const namesAll =
@@ -51,7 +55,8 @@ export class Roster {
       isSingle || (namesAll && !mayCountTwice(facts, members)) || wereAllAsked(all, signs);
     const [first, ...later] = this.#lists.values();
     const [firstLine] = this.#lists.keys();
-    // The first list doesn't show what a member was before its removal.
+    // A member that was removed before the first list was present at first, though that list lacks
+    // it.
     const dropped = new Set<LogMember>();
     for (const { fact, at } of besideElections(facts))
       if (fact.type === "removed" && at <= (firstLine?.at ?? 0)) dropped.add(named(fact.other));
@@ -63,7 +68,7 @@ export class Roster {
     // A voter is hardly ever demoted, so the first list's learners had no vote before it either.
     for (const name of firstLine?.fact.learners ?? [])
       if (!dropped.has(named(name))) this.learners.add(named(name));
-    // A node that no list names may have another list, and ask these members for votes.
+    // Drop the nodes that appear only in votes. They may be outsiders with a different member list.
     if (first === undefined || habits.listsMembers !== "always") return;
     const known = new Set(
       facts.flatMap(({ fact }) => (isBallot(fact) ? [] : othersIn(fact).map(named))),
@@ -72,7 +77,7 @@ export class Roster {
       if (member.files.length === 0 && !known.has(member)) this.present.delete(member);
   }
 
-  /** Takes facts in the order of time. */
+  /** Updates the roster with the next fact. Facts must come in order of time. */
   add(timed: TimedFact): void {
     const { fact, term, owner } = timed;
     if (fact.type === "role") {
@@ -85,7 +90,7 @@ export class Roster {
         last.resetAt = timed.at;
       }
       if (term !== undefined) last.term = term;
-      // Not every system logs that a learner has got its vote.
+      // A candidate or leader must be a voter. Not every system logs a learner's promotion.
       if (fact.role !== "follower") this.learners.delete(owner);
       if (fact.role === "leader") this.present.add(owner);
     } else if (!isBallot(fact) && fact.type !== "follows") this.#addChange(timed);
@@ -94,10 +99,10 @@ export class Roster {
   #addChange(timed: TimedFact): void {
     const { fact, owner } = timed;
     const list = this.#lists.get(timed);
-    // That holds at once, even if another list follows.
+    // An observer counts as a learner at once, even if this list is immediately replaced.
     if (fact.type === "members" && fact.isObserver)
       for (const name of fact.learners ?? []) this.learners.add(this.#named(name));
-    // Its next list replaces the whole cluster, also if its log has shown none before.
+    // After a forced start, the writer's next list replaces all present members.
     if (fact.type === "forced") this.#configurations.set(owner, new Set(this.present));
     else if (list !== undefined && fact.type === "members") {
       for (const member of this.#configurations.get(owner) ?? [])
@@ -119,7 +124,7 @@ export class Roster {
       this.present.delete(this.#named(fact.other));
       this.#removers.set(this.#named(fact.other), owner);
     } else if (fact.type === "removed" && this.#lists.size > 0) {
-      // The list without it may be the first that this log has.
+      // Remove the member here too, because the list without it may be the first in this log.
       const member = this.#named(fact.other);
       if (this.#configurations.get(owner)?.has(member) === false) {
         this.present.delete(member);
@@ -130,7 +135,10 @@ export class Roster {
     else if (fact.type === "added") this.present.add(this.#named(fact.other));
   }
 
-  /** Rule 6: the list that a member finds on its disk doesn't undo what its leader has done since. */
+  /**
+   * Whether a removal still holds although this list has the member. A stale list that another
+   * member loads from disk doesn't undo the leader's change (rule 6).
+   */
   #staysRemoved(member: LogMember, { owner, at }: TimedFact): boolean {
     const by = this.#removers.get(member);
     if (by === owner) this.#removers.delete(member);
@@ -141,15 +149,15 @@ export class Roster {
     return this.learners.size > 0 && this.learners.has(member);
   }
 
-  /** It needs no vote but its own. */
+  /** Whether the member's latest list contains only itself. */
   isSoleVoter(member: LogMember): boolean {
     const list = this.#configurations.get(member);
     return list?.size === 1 && list.has(member);
   }
 
   /**
-   * Whether the voters for which `isOut` holds leave too few for a majority, as `by` sees it.
-   * `isWhole`: whether to take the known voters for all.
+   * Whether too few voters remain for a majority without those for which `isOut` is true. It uses
+   * the member list of `by`, if known. `isWhole` says whether to treat the list as complete.
    */
   leavesNoMajority(
     isOut: (member: LogMember) => boolean,
@@ -159,12 +167,14 @@ export class Roster {
     const all = [...((by && this.#configurations.get(by)) ?? this.present)];
     const lacks = (some: readonly LogMember[]): boolean =>
       majorityAmong({ count: some.length, isWhole }, { out: some.filter(isOut).length }) === "no";
-    // The log that shows a learner's promotion may be missing.
+    // Check both with and without learners, because a promotion may be missing from the logs.
     return lacks(all) && lacks(only(all, (member) => !this.isLearner(member)));
   }
 }
 
-/** Lines may end while a list is still being built up. */
+/**
+ * Whether a member list is final. The logs may end while members are still being added one by one.
+ */
 function isFinal(list: TimedFact, facts: readonly TimedFact[]): boolean {
   if ((facts.at(-1)?.at ?? 0) - list.at >= CLOCK_ERROR_MS) return true;
   const later = facts.slice(facts.lastIndexOf(list));
@@ -173,7 +183,10 @@ function isFinal(list: TimedFact, facts: readonly TimedFact[]): boolean {
   );
 }
 
-/** A candidate asks every voter, but pasted lines may begin or end among its requests. */
+/**
+ * Whether the logs have a candidate's complete round of vote requests, which names every voter. A
+ * pasted excerpt may begin or end in the middle of a round.
+ */
 function hasWholeRound(facts: readonly TimedFact[]): boolean {
   const begin = facts.findIndex(({ fact }) => fact.role || fact.type === "received-vote");
   const asked = facts.findIndex(({ fact }, index) => index > begin && fact.type === "requested");
@@ -183,7 +196,7 @@ function hasWholeRound(facts: readonly TimedFact[]): boolean {
   return begin >= 0 && asked >= 0 && last > asked;
 }
 
-/** The same for pre-votes. Picked lines may cut one round short, but hardly three. */
+/** Like `hasWholeRound`, for pre-votes. An excerpt may cut one round short, but hardly three. */
 function wereAllAsked(all: readonly LogMember[], signs: readonly TimedSign[]): boolean {
   const requests = signs.filter(({ sign }) => sign.kind === "no-majority" && sign.isMember);
   const asked = groupBy(requests, ({ peer }) => peer);
@@ -192,7 +205,9 @@ function wereAllAsked(all: readonly LogMember[], signs: readonly TimedSign[]): b
   return all.length > 2 && all.every(wasAsked);
 }
 
-/** A log that begins late may never give its writer's id, which the other logs use for it. */
+/**
+ * Whether a member may be counted twice: as the writer of a log that lacks its id, and by that id.
+ */
 function mayCountTwice(facts: readonly TimedFact[], { all, named }: Members): boolean {
   if (all.every(({ files }) => files.length > 0)) return false;
   const unnamed = new Set(all.filter(({ files }) => files.length > 0));
@@ -204,7 +219,9 @@ function mayCountTwice(facts: readonly TimedFact[], { all, named }: Members): bo
   return unnamed.size > 0;
 }
 
-/** A member that starts logs all its old lists at once. */
+/**
+ * The full member lists that weren't replaced at once. A starting member replays all its old lists.
+ */
 function settledLists(
   facts: readonly TimedFact[],
   named: Members["named"],

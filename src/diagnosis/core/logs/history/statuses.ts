@@ -24,7 +24,7 @@ type State = { -readonly [Key in keyof MemberStatus]: MemberStatus[Key] } & {
   readonly term: number | undefined;
 };
 
-/** All have the same fields, which makes them quick to read. */
+/** Creates a state with every field set, because objects of one shape are faster to access. */
 function stateOf(life: State["life"], why?: State["why"], role?: LogRole, term?: number): State {
   return { life, why, role, term, isLearner: undefined, isLeaderless: undefined };
 }
@@ -38,23 +38,23 @@ function isAlike(a: MemberStatus, b: MemberStatus): boolean {
 class Witnessed {
   readonly views = new OwnViews();
   state = stateOf("absent");
-  /** The last state that was recorded, and the few statuses that it has had. */
+  /** The last recorded state. `kinds` has each distinct status so far, for reuse. */
   told: State | undefined;
   readonly kinds: StatusKind[] = [];
-  /** The role it last logged, or the one implied by another member's election. */
+  /** The role that the member last logged, or the one implied by another member's election. */
   role?: MemberStatus["role"];
   term?: number | undefined;
   hasWritten = false;
-  /** It leads or led its own one-member cluster, and has not joined yet. */
+  /** True if the member leads or led its own cluster of one, and has not joined the others yet. */
   isAlone = false;
   heardAt = -Infinity;
-  /** When another member last saw it campaign, or come back with a higher term. */
+  /** When another member last saw this one campaign, or come back with a higher term. */
   stoodAt = -Infinity;
-  /** Another member has lost its connection to it. */
+  /** Which member lost its connection to this one, and when. */
   lost?: { readonly by: LogMember; readonly at: number } | undefined;
 
   become(role: LogRole, term?: number): void {
-    // hashicorp/raft names a leader's term only while it is a candidate.
+    // A winner keeps its term, because hashicorp/raft logs the term only for the candidacy.
     if (term !== undefined || role !== "leader") this.term = term;
     this.role = role;
   }
@@ -90,7 +90,10 @@ export function statusesOf(
   };
 }
 
-/** When a status may change without a line. Signs of life expire only while some log continues. */
+/**
+ * The times at which a status may change without a log line, as when a sign of life expires. Signs
+ * of life expire only while some log continues.
+ */
 function instantsOf(leaders: readonly LogLeadership[], sources: LeadershipSources): Float64Array {
   const { facts, members, lives, habits } = sources;
   const instants: number[] = [];
@@ -167,7 +170,7 @@ class StatusReader {
     if (fact.type === "started") own.lost = undefined;
   }
 
-  /** Adds the changes of that instant. */
+  /** Computes every member's status at `at`, and records the ones that have changed. */
   tell(at: number): void {
     this.#advance(at);
     const { members, roster } = this.#sources;
@@ -185,7 +188,9 @@ class StatusReader {
     for (const member of members.all) this.#record(member, at, isLeaderless, true);
   }
 
-  /** Most states are as before, and add nothing. */
+  /**
+   * Records a member's state if it has changed. `ifLeader` selects leaders or all other members.
+   */
   #record(member: LogMember, at: number, isLeaderless: boolean, ifLeader: boolean): void {
     const known = this.known.of(member);
     const { state, told, kinds } = known;
@@ -208,14 +213,17 @@ class StatusReader {
     const { members, roster } = this.#sources;
     const seats = groupBy(members.all, (member) => seatOf(this.known.of(member).state));
     const names = seats.get("voter")?.map(({ name }) => name) ?? [];
-    // A follower logs the member list only when it starts, so one without a log may have joined.
+    // The list may be stale: followers log it only at startup, so a member without a log may have
+    // joined.
     const mayBeOld = seats.get("none")?.some(({ files }) => files.length === 0);
     this.voters.push({ at, names, count: names.length, isWhole: roster.isWhole && !mayBeOld });
   }
 
-  /** A member that is logging at that time counts as lost only if its leader says so. */
+  /**
+   * Notes that a peer has lost `member`. If `member` is still logging, only its leader is believed.
+   */
   #lose(member: LogMember, { owner: by, at }: TimedFact, isGuess: boolean): void {
-    // A member that was removed loses all its connections.
+    // Ignore reports from a removed member, which loses all its connections.
     const known = this.#sources.roster.present.has(by) ? this.known.of(member) : undefined;
     const next = this.#sources.index.next(member, isGuess ? at - STARTING_MS : at);
     const isSilent = next === undefined || next.at > at + STARTING_MS;
@@ -234,7 +242,7 @@ class StatusReader {
       this.#open.push(next);
       this.known.of(next.leader).isAlone = false;
       if (this.#sources.habits.namesLeader) continue;
-      // The candidates that have lost may never say so.
+      // Make the losing candidates followers, because this system may never log that.
       for (const known of this.known.all.values()) {
         if (known.views.open === undefined) continue;
         known.become("follower");
@@ -265,7 +273,7 @@ class StatusReader {
         leadership.term,
       );
     const down = lives.downtimeAt(member, at);
-    // It may have restarted while we can't read its log.
+    // A member whose log can't be fetched isn't known to be down: it may have restarted.
     if (down !== undefined && !isUnfetched) return stateOf("down", down.how);
     const { lost } = known;
     const isLost = lost !== undefined && (at < lost.at + REPEAT_MS || last < lost.at + REPEAT_MS);
@@ -277,12 +285,12 @@ class StatusReader {
     const role = writes ? known.role : undefined;
     if (role === "leader") return stateOf("unknown", "abandoned");
     const isCandidate = role === "candidate" || role === "pre-candidate";
-    // Its own log would say so if it led.
+    // A lost member keeps its role, because its own log would show if it had become the leader.
     if (isLost && !isCandidate) return stateOf("unknown", "lost", role);
     const term = role === undefined ? undefined : known.term;
     const led = this.#open[0];
     if (led === undefined) return stateOf("up", undefined, role, term);
-    // It has lost a leader that stays leader, so it is not taking part.
+    // The member has lost a leader that keeps leading, so it isn't taking part in the cluster.
     const leadsOn = (led.until ?? Infinity) > at + STARTING_MS;
     if (
       (isCandidate || habits.namesLeader) &&
@@ -290,7 +298,7 @@ class StatusReader {
       (known.views.open?.lastAt ?? 0) > led.from + STARTING_MS
     )
       return stateOf("unknown", "lost", role, term);
-    // Its last sign may be that it stood against this leader.
+    // Don't assume that a member without a log follows this leader if it was last seen campaigning.
     const { stoodAt, heardAt } = known;
     const isRival = stoodAt > led.from - (stoodAt >= heardAt ? SETTLE_MS : 0);
     const mayFollow = !isRival || member.files.length > 0;

@@ -19,7 +19,7 @@ import type { TimedFact } from "./log-history.ts";
 
 const ADDRESS = /^(.+):\d+$/;
 
-/** `facts`: in the order of time, which stays. */
+/** Applies all corrections. `facts` must be sorted by time, and the result is too. */
 export function tidyFacts(
   facts: readonly TimedFact[],
   members: Members,
@@ -30,7 +30,10 @@ export function tidyFacts(
   return withTruePeers(withoutFalseLeaders(withProcessStarts(told, habits), members), members);
 }
 
-/** A program's word on its role counts only where Raft's own lines, which are timely, lack. */
+/**
+ * Turns an application's reports about leadership into roles, but only if Raft's own lines are
+ * missing. Those are preferred because they are logged without delay.
+ */
 function withNoticedRoles(facts: readonly TimedFact[]): readonly TimedFact[] {
   if (!besideElections(facts).some(({ fact }) => fact.type === "noticed")) return facts;
   const withRoles = new Set<LogMember>();
@@ -43,7 +46,7 @@ function withNoticedRoles(facts: readonly TimedFact[]): readonly TimedFact[] {
   return mapSome(facts, (timed): TimedFact | undefined => {
     const { fact, owner, term } = timed;
     if (fact.type !== "noticed") return timed;
-    // Pasted lines may end between the two.
+    // A vote count stands for the win if an excerpt ends before the role is logged.
     const isLast = fact.isTally && lastRole?.fact.role === "candidate" && lastRole.at <= timed.at;
     if (!isLast && (fact.isTally ?? (fact.leads ? withRoles : followers).has(owner)))
       return undefined;
@@ -52,7 +55,9 @@ function withNoticedRoles(facts: readonly TimedFact[]): readonly TimedFact[] {
   });
 }
 
-/** Pasted lines may end after the line that deposes a leader, and before it logs its role. */
+/**
+ * Adds a leader's step-down if the logs end after it was deposed, but before it logs its new role.
+ */
 function withLastStepDown(facts: readonly TimedFact[]): readonly TimedFact[] {
   const last = besideElections(facts).findLast(
     ({ fact }) => fact.type === "transferred" || fact.isReply || fact.trouble === "lost-majority",
@@ -67,7 +72,7 @@ function withLastStepDown(facts: readonly TimedFact[]): readonly TimedFact[] {
   return facts.toSpliced(place + 1, 0, follows);
 }
 
-/** A leader that a member remembers counts once the member has heard from it. */
+/** Makes a member follow the leader that it remembers, once it has heard from that leader again. */
 function withConfirmedLeaders(facts: readonly TimedFact[]): readonly TimedFact[] {
   if (!besideElections(facts).some(({ fact }) => fact.type === "expects")) return facts;
   const expected = new Map<LogMember, { readonly leader: string; readonly term: number }>();
@@ -81,9 +86,9 @@ function withConfirmedLeaders(facts: readonly TimedFact[]): readonly TimedFact[]
 }
 
 /**
- * Rule 10: a member's own log outranks what others say of it. If it shows the member entering a
- * term and leaving it without a win, then whoever names it as the leader has only lost its own.
- * So has one who names the sender of a reply with a higher term.
+ * Corrects followers that name a false leader, so that they have only lost their old one. A leader
+ * is false if its own log shows it entering and leaving the term without a win (rule 10), or if it
+ * merely sent a reply with a higher term.
  */
 function withoutFalseLeaders(
   facts: readonly TimedFact[],
@@ -122,7 +127,9 @@ function withoutFalseLeaders(
 
 class OwnTerm {
   term = Number.NaN;
-  /** The lines of others that call it the leader. Absent if it has won this term, or may have. */
+  /**
+   * Other members' claims that this one leads `term`. Undefined if it won the term, or may have.
+   */
   claims: TimedFact[] | undefined;
   reply: TimedFact | undefined;
 }
@@ -131,7 +138,7 @@ class OwnTerm {
 function withProcessStarts(facts: readonly TimedFact[], habits: Habits): readonly TimedFact[] {
   const starts = besideElections(facts).filter(({ fact }) => startsUp(fact));
   if (starts.length === 0) return facts;
-  // It has room for one more fact at each start, and is overwritten up to `length`.
+  // The result, with room for one more fact per start. Its first `length` items are filled in.
   const all = facts.concat(starts);
   let length = 0;
   /** The members whose process is running while its Raft is not. */
@@ -143,7 +150,8 @@ function withProcessStarts(facts: readonly TimedFact[], habits: Habits): readonl
   const unnamed = new Set<LogMember>();
   facts.forEach((timed, place) => {
     const { fact, owner, at } = timed;
-    // A leader that is shut down names its followers, which is no part of its next start.
+    // Drop a stopping leader's mentions of its followers, or they would count as part of its next
+    // start.
     const namesPeer =
       fact.type === "members" ? !fact.learners : fact.type === "mentions" && fact.other;
     if (namesPeer && stopping.has(owner)) return;
@@ -152,14 +160,16 @@ function withProcessStarts(facts: readonly TimedFact[], habits: Habits): readonl
     const isOfNewProcess = fact.type === "raft-started" && !waiting.has(owner);
     const isLate = fact.type === "started" && fact.isLate === true;
     if (fact.type === "started") {
-      // Several of its first lines may say so. The one with its name may wait for DNS or peers.
+      // Skip further announcements of the same start. The one with the name may wait for DNS or
+      // peers.
       const sinceMs = at - (startedAt.get(owner) ?? -Infinity);
       const next = facts[place + 1];
       const isNaming =
         unnamed.has(owner) && next?.fact.type === "named" && next.line === timed.line;
       const withinMs = isNaming ? QUIET_MS : isLate ? NOTICE_MS : STARTING_MS;
       if (waiting.has(owner) && sinceMs <= withinMs) return;
-      // A start may wait for its peers for minutes, and then fail. That is no second start.
+      // A start may wait for peers for minutes and then fail. Don't count the failure as a new
+      // start.
       const isSameProcess = at - (crashedAt.get(owner) ?? at) <= EXIT_MS;
       if (fact.hasFailed && isSameProcess && sinceMs <= LOOP_MS) return;
       startedAt.set(owner, at);
@@ -188,7 +198,10 @@ function withProcessStarts(facts: readonly TimedFact[], habits: Habits): readonl
   return all;
 }
 
-/** A new node elects itself for its metadata, and may then search for peers before it goes on. */
+/**
+ * How long a RabbitMQ node may log before it announces its start. A new node takes longer: it
+ * elects itself for its metadata, and may then search for peers.
+ */
 function bootMsOf(start: TimedFact, facts: readonly TimedFact[]): number {
   const isOfFounding = ({ group, term = 0, fact }: TimedFact): boolean =>
     term <= 1 && fact.type !== "started" && (group === undefined || group.includes("metadata"));

@@ -1,4 +1,4 @@
-/** Tracks when each member had no leader, by its own word. Whom it follows is in its status. */
+/** Tracks the periods in which each member, according to its own log, had no leader. */
 import { during } from "../../../../core/base/index.ts";
 import { othersIn } from "../place/members/members.ts";
 import type { LogRole } from "../read/log-fact.ts";
@@ -8,21 +8,23 @@ import type { LifeSources } from "./lives.ts";
 import type { LeaderlessView, LogHistory, TimedFact } from "./log-history.ts";
 import { isStepDown } from "./lost-leaders.ts";
 
-/** The members whose last word by that time is that they have no leader. */
+/** The leaderless periods that include `at`: one for each member that then reports no leader. */
 export function viewsAt({ views }: Pick<LogHistory, "views">, at: number): LogHistory["views"] {
   return during(views, at).filter(({ until }) => at < until);
 }
 
-/** One member's views. */
+/** Collects the periods in which one member had no leader. */
 export class OwnViews {
-  /** The last one may be `open`. */
+  /** All periods so far. If the last one hasn't ended, it is also `open`. */
   readonly all: LeaderlessView[] = [];
   open: LeaderlessView | undefined;
   #hadLeader = false;
   #role: LogRole | undefined;
   #term = Infinity;
 
-  /** Rule 2: a member's last word stands, until a line or a telling silence says otherwise. */
+  /**
+   * Takes the member's next fact. Its last report holds until a line or a silence ends it (rule 2).
+   */
   add(timed: TimedFact, sources: LifeSources): void {
     const { fact, at } = timed;
     const isWord = fact.type === "role" || fact.type === "follows";
@@ -35,7 +37,7 @@ export class OwnViews {
     this.#term = timed.term ?? this.#term;
   }
 
-  /** It has a leader again, or may have. The moment that an ordinary election takes is not kept. */
+  /** Ends the open period. One that is as brief as an ordinary election is discarded. */
   end(at: number): void {
     if (this.open === undefined) return;
     this.open.until = at;
@@ -48,7 +50,8 @@ export class OwnViews {
     const { fact, owner, at, term = 0 } = timed;
     const hasSteppedDown = isStepDown(timed, sources.habits);
     const skips = fact.type === "role" && term > this.#term + 1;
-    // It may have had a leader in between if it skips terms, misses heartbeats as a follower, or led.
+    // The member may have had a leader meanwhile if it skips terms, or loses a leader after
+    // campaigning.
     const wasLed = skips || (fact.type === "follows" && this.#role === "candidate");
     const { lastAt = at } = this.open ?? {};
     const losesAnother = fact.lost !== undefined && this.open?.hasSteppedDown === true;
@@ -76,7 +79,10 @@ export class OwnViews {
     if (lost !== owner && !fact.isShutDown) view.lostLeader = lost;
   }
 
-  /** A rival's higher term also makes it a follower. Then it soon times out without a leader. */
+  /**
+   * Whether a member that became a follower may have found a leader. A rival's higher term also
+   * makes it a follower, but then it soon times out without naming a leader.
+   */
   #mayHaveFound({ owner, at }: TimedFact, { habits, index }: LifeSources): boolean {
     if (this.open === undefined || habits.namesLeader || this.#role === "leader") return false;
     const isView = ({ fact }: TimedFact): boolean => fact.type === "follows";

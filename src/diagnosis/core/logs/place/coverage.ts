@@ -1,11 +1,11 @@
-/** What time each member's log covers, and so what its silence is worth. */
+/** Works out which periods each member's log covers, and so whether its silence means anything. */
 import { firstIndexWhere, groupBy } from "../../../../core/base/index.ts";
 import type { ReadLogs } from "../read/log-reader.ts";
 import { NOTICE_MS } from "../read/times.ts";
 import type { Clocks } from "./clocks/clocks.ts";
 import type { LogMember, TimedFact } from "./members/members.ts";
 
-/** The lines of one process. */
+/** The period that one process's lines cover. */
 export interface CoveredRange {
   readonly from: number;
   readonly to: number;
@@ -14,22 +14,24 @@ export interface CoveredRange {
 
 /** What one member's log covers. */
 export interface Coverage {
-  /** In the order of time. */
+  /** One range for each process, oldest first. */
   readonly timeRanges: readonly CoveredRange[];
-  /** Only warnings were kept, the order of its lines is a guess, or newer ones can't be fetched. */
+  /**
+   * Why the log is unreliable: it has only warnings, its order is a guess, or it can't be fetched.
+   */
   readonly lacks?: "filtered" | "order" | "unfetched" | undefined;
 }
 
 /**
- * Rule 1: whether it means something that a member did not log a line between two times. It does
- * only if one unfiltered stretch of its own log covers them.
+ * Whether the absence of a line between two times is evidence (rule 1). It is only if one
+ * unfiltered range of the member's own log covers both times.
  */
 export function silenceTells(coverage: Coverage | undefined, from: number, to: number): boolean {
   if (coverage?.lacks === "filtered" || coverage?.lacks === "order") return false;
   return from <= to && to <= (timeRangeAt(coverage, from)?.to ?? -Infinity);
 }
 
-/** The last one that had begun by then. */
+/** The last covered range that begins at or before `at`. */
 export function timeRangeAt(coverage: Coverage | undefined, at: number): CoveredRange | undefined {
   const all = coverage?.timeRanges ?? [];
   return all[firstIndexWhere(0, all.length, (index) => (all[index]?.from ?? 0) > at) - 1];
@@ -37,7 +39,10 @@ export function timeRangeAt(coverage: Coverage | undefined, at: number): Covered
 
 type Written = Pick<TimedFact, "fact" | "owner" | "at">;
 
-/** By members' names. `tidied` has one fact for each start; `ends`, each one's last line. */
+/**
+ * Each member's coverage, keyed by name. `tidied` must have exactly one fact for each start, and
+ * `ends` has the time of each member's last line.
+ */
 export function coverageOf(
   { facts, clocks }: { readonly facts: readonly Written[]; readonly clocks: Clocks },
   tidied: readonly Written[],
@@ -50,7 +55,7 @@ export function coverageOf(
     (file) => file,
   );
   const beginOf = (member: LogMember): number =>
-    // The first line of a file that members share says nothing of each.
+    // Use a file's first line only if no other member shares the file.
     member.files.every((file) => uses.get(file)?.length === 1)
       ? Math.min(...member.files.map((file) => begins.get(file) ?? Infinity)) -
         (clocks.get(member)?.offsetMs ?? 0)

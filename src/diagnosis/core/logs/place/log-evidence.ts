@@ -22,9 +22,9 @@ export interface LogEvidence extends PlacedSigns {
   readonly key: string | undefined;
   /** The facts of all groups of these members, sorted by time. */
   readonly facts: readonly TimedFact[];
-  /** The same as they were read, if some of `facts` stand in for them. */
+  /** The facts as they were read. Present only if some of `facts` are substitutes for them. */
   readonly written?: readonly TimedFact[];
-  /** The order of events is not certain. */
+  /** True if a clock's offset had to be guessed, so that the order of events is uncertain. */
   readonly isTimeGuessed: boolean;
   readonly habits: Habits;
   readonly clocks: Clocks;
@@ -55,7 +55,9 @@ export function logEvidenceOf(
   return evidenceOf(chosen, { read, logs, groups }, clocksByHand);
 }
 
-/** For each cluster, a function that returns its evidence. Most elections come first. */
+/**
+ * For each cluster, a function that computes its evidence. Those with most elections come first.
+ */
 export function clustersIn(
   read: ReadLogs,
   clocksByHand?: ReadonlyMap<string, number>,
@@ -72,7 +74,7 @@ export function clustersIn(
 
 interface GroupedLogs {
   readonly read: ReadLogs;
-  /** Without repeated lines. */
+  /** The same logs as `read`, without duplicated lines. */
   readonly logs: ReadLogs;
   readonly groups: readonly RaftGroup[];
 }
@@ -98,7 +100,7 @@ function evidenceOf(
   const clusters = new Set([members.all, ...groups.map(({ cluster }) => cluster)]);
   const usedFiles = new Set([...clusters].flat().flatMap(({ files }) => files));
   return {
-    // One list of them is enough.
+    // Replace the unsorted facts, so that only one list stays in memory.
     members: { ...members, facts },
     key: chosen?.key,
     facts,
@@ -136,7 +138,9 @@ function jumpsIn(clocks: RunClocks, facts: readonly TimedFact[]): LogEvidence["c
   });
 }
 
-/** A start, a name, a signal or a connection concerns every group of the process. */
+/**
+ * Whether a fact applies to the group `key`. Starts, names, shutdowns and connections apply to all.
+ */
 export function isOfGroup({ fact, group }: LoggedFact, { key }: Pick<LogEvidence, "key">): boolean {
   if (group === undefined || group === key) return true;
   const isShutdown = fact.trouble === "shutdown";

@@ -12,20 +12,20 @@ import { besideElections, distinctFacts } from "../read/records/fact-kinds.ts";
 import { systemNamed } from "../read/systems/index.ts";
 
 export interface RaftGroup {
-  /** Absent if there is only one group and the lines don't name it. */
+  /** The group's display name. Undefined if there is only one group and the lines don't name it. */
   readonly name: string | undefined;
   /** The name as it appears in the facts. */
   readonly key: string | undefined;
   readonly elections: number;
-  /** It is a stream, queue or region, and one answer covers all those of its cluster. */
+  /** True for a stream, queue or region. One answer covers all such groups of a cluster. */
   readonly isOneOfMany: boolean;
-  /** Who is in any group of its cluster. */
+  /** The members of all groups in this group's cluster. */
   readonly cluster: Members["all"];
-  /** With the facts of all their groups. */
+  /** The group's members, with their facts from all groups. */
   readonly members: Members;
 }
 
-/** The groups with the most elections come first. */
+/** All Raft groups in the logs, those with the most elections first. */
 export function raftGroupsOf(logs: ReadLogs): readonly RaftGroup[] {
   const { facts, begins, ends } = logs;
   const files = [...begins.keys()];
@@ -37,7 +37,7 @@ export function raftGroupsOf(logs: ReadLogs): readonly RaftGroup[] {
     const isShared = products.size > 1 && systemNamed(system)?.sharesHosts;
     return (isShared ? (productOf(program) ?? logs.products.get(source)) : undefined) ?? system;
   });
-  // Any program may say its name.
+  // Drop a system whose only facts are names, since any program may log such a line.
   for (const [system, own] of systems)
     if (systems.size > 1 && own.every(({ fact }) => fact.type === "named")) systems.delete(system);
   const clusters = [...systems].flatMap(([system, own]) =>
@@ -53,7 +53,7 @@ export function raftGroupsOf(logs: ReadLogs): readonly RaftGroup[] {
         key,
         cluster: members.all,
         isOneOfMany: systemNamed(system)?.groups !== undefined,
-        // Only named groups are listed or compared.
+        // Skip the count for an unnamed group, which is never listed or compared.
         elections: (key ?? cluster) === undefined ? 0 : electionsIn(own),
         get members() {
           return systemNamed(system)?.knowsMembersBy === "peer ids"
@@ -65,7 +65,10 @@ export function raftGroupsOf(logs: ReadLogs): readonly RaftGroup[] {
     .toSorted((a, b) => b.elections - a.elections);
 }
 
-/** A TiKV store has another id in each region. Without its log, one region's id stands for it. */
+/**
+ * Narrows the members to the stores with logs and this region's peers. A TiKV store has a different
+ * id in each region, so a store without a log would otherwise be counted many times.
+ */
 function withPeersOf(region: readonly MemberFact[], members: Members): Members {
   const peers = new Set(region.flatMap(({ fact }) => othersIn(fact).map(members.named)));
   const all = members.all.filter((member) => member.files.length > 0 || peers.has(member));
@@ -79,7 +82,9 @@ function ofMembers(facts: readonly LoggedFact[]): readonly LoggedFact[] {
   return segmentsOf(facts).every(isChosen) ? facts : facts.filter(isChosen);
 }
 
-/** Kafka's brokers only watch. They stay, as learners, while most voters' logs are missing. */
+/**
+ * Drops Kafka's brokers, which only observe. They stay as learners unless most voters have logs.
+ */
 function withoutObservers(facts: readonly LoggedFact[]): readonly LoggedFact[] {
   if (!besideElections(facts).some(({ fact }) => fact.isObserver)) return facts;
   const lists = facts.flatMap(({ fact }) => (fact.type === "members" && fact.learners ? fact : []));
@@ -95,13 +100,15 @@ function withoutObservers(facts: readonly LoggedFact[]): readonly LoggedFact[] {
 }
 
 /**
- * When a RabbitMQ follower is asked for its vote, it may name its old leader again: with the new
- * term, or with the old one, and then it finds at once that this leader is still gone.
+ * Drops the lines in which a RabbitMQ follower names its old leader again when asked for a vote. It
+ * logs either the new term, or the old term followed at once by losing that leader.
  */
 function withoutStaleLeaders(facts: readonly LoggedFact[]): readonly LoggedFact[] {
   if (!segmentsOf(facts).some(({ system }) => systemNamed(system)?.namesStaleLeader)) return facts;
   const latest = new Map<string, readonly [leader: string, logged: LoggedFact]>();
-  /** Each writer's last line, if that names the leader of its term once more. */
+  /**
+   * Each writer's last line, if it repeats the leader that the writer already named in this term.
+   */
   const repeats = new Map<string, LoggedFact>();
   const stale = new Set<LoggedFact>();
   for (const logged of facts) {
@@ -127,7 +134,7 @@ function withoutStaleLeaders(facts: readonly LoggedFact[]): readonly LoggedFact[
 /** Members that mention each other but never the rest form a separate cluster. */
 function clustersOf(members: Members): readonly Members[] {
   const { all, facts, named } = members;
-  // Each cluster has the logs of two members at least, or that of its only voter.
+  // A separate cluster needs the logs of at least two members, or that of its only voter.
   const soleVoters = new Set(
     facts.filter(({ fact }) => fact.role && fact.isSole).map(({ owner }) => owner),
   );
@@ -153,7 +160,7 @@ function writersAmong(members: Members["all"]): number {
   return members.filter(({ files }) => files.length > 0).length;
 }
 
-/** Terms with a candidate or a leader; where lines have no terms, leaders. */
+/** Counts the terms that had a candidate or a leader. If lines have no terms, counts the wins. */
 function electionsIn(facts: readonly MemberFact[]): number {
   const terms = new Set<number>();
   let leaders = 0;

@@ -25,7 +25,7 @@ export interface PlacedSigns {
   readonly settings: ReadonlyMap<string, MemberSettings>;
 }
 
-/** `since`: older signs are not needed. */
+/** Attributes and dates the signs in the logs. Signs from before `since` may be left out. */
 export function signsOf(
   { signs: logged, turned }: Pick<ReadLogs, "signs" | "turned">,
   members: Members,
@@ -34,7 +34,7 @@ export function signsOf(
 ): PlacedSigns {
   const named = members.mixed.size === 0 ? [] : facts.filter(({ fact }) => fact.type === "named");
   const namedLines = new Set(named.map(lineKey));
-  // Where members take turns, the lines around a sign don't say who wrote it.
+  // If members' lines are interleaved, the lines around a sign don't show who wrote it.
   const isUnowned = (each: LoggedSign): boolean =>
     members.mixed.has(each.source) && !each.sign.writer && !namedLines.has(lineKey(each));
   const factNear = neighboursAmong(facts, (place) => placeIn(turned, place));
@@ -60,14 +60,14 @@ export function signsOf(
   for (const { sign, by } of written) {
     const name = sign.peer === undefined ? by : known.get(sign.peer);
     if (name === undefined) continue;
-    // An error names the address that it has tried.
+    // Learn a peer's address from an error that says which address was dialled.
     const tried = sign.peer !== undefined &&
       sign.address !== undefined && { peerAddress: sign.address };
     if (sign.settings || (tried && settings.get(name)?.peerAddress === undefined))
       settings.set(name, { ...tried, ...settings.get(name), ...sign.settings });
   }
   const memberNamed = memberFinder(known, settings);
-  // A server also calls itself. If it won with its own vote alone, no name is shown to be a peer's.
+  // Servers also call themselves. If this one is the only voter, take any unknown name as its own.
   const isSole =
     members.all.length === 1 && facts.findLast(({ fact }) => fact.isTally)?.fact.isSole;
   const memberAt = (said: string): string | undefined =>
@@ -79,9 +79,9 @@ export function signsOf(
     const isOfLink =
       kind === "unreachable" || kind === "not-a-member" || (kind === "slow-network" && said !== "");
     const isStranger = said !== undefined && memberAt(said) === undefined;
-    // That the writer closes its connections matters even if the peer is not known.
+    // Keep a sign that the writer is closing its connections, even if the peer is unknown.
     if (isStranger && each.sign.detail === "closes") return each;
-    // What was not dialled may be a client.
+    // Drop an unknown peer that the writer didn't dial, since it may be a client.
     if (isStranger && kind === "unreachable" && address === undefined) return undefined;
     if (isOfLink && said !== undefined && (peer ?? each.by) === each.by) return undefined;
     const isHint = isStranger && needsMember;
@@ -95,7 +95,7 @@ export function signsOf(
   return { signs: signs.toSorted((a, b) => a.at - b.at), settings, unowned };
 }
 
-/** The signs of the group `key`. A failure whose fact is not `kept` says nothing about a member. */
+/** The signs of the group `key`, without the connection failures whose facts aren't in `kept`. */
 export function signsOfGroup(
   kept: readonly TimedFact[],
   { signs, facts, key }: PlacedSigns & { facts: readonly TimedFact[]; key: string | undefined },
@@ -113,7 +113,9 @@ export function signsOfGroup(
   );
 }
 
-/** Returns a function that gives the last fact of a sign's writer up to its line, or the first. */
+/**
+ * Returns a function that finds the writer's last fact up to a sign's line, or else its first fact.
+ */
 function neighboursAmong(
   facts: readonly TimedFact[],
   placeOf: (place: LinePlace) => number,
@@ -126,7 +128,7 @@ function neighboursAmong(
   return (sign) => {
     const own = writers.get(writerOf(sign)) ?? [];
     const line = placeOf(sign);
-    // Mostly it follows the sign before.
+    // Signs mostly come in line order, so resume the search where the last one ended.
     if (after > own.length || placeOf(own[after - 1] ?? sign) > line) after = 0;
     after = firstIndexWhere(after, own.length, (index) => placeOf(own[index] ?? sign) > line);
     return own[Math.max(0, after - 1)];
@@ -148,7 +150,7 @@ function memberFinder(
     entryOf(found, said, () => byAddress(said) ?? byDomain(hostOf(said)) ?? "") || undefined;
 }
 
-/** What to call a peer that is no known member. The port of an incoming connection says nothing. */
+/** The name for a peer that isn't a known member. An incoming connection's port is dropped. */
 function strangerAt(said: string, { kind, address }: Sign): string | undefined {
   const isIncoming =
     address === undefined &&

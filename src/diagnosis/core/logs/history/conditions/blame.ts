@@ -1,17 +1,17 @@
-/** Members that reject each other both log it. This decides which of them it has happened to. */
+/** When two members reject each other, both log it. This decides which of them has the problem. */
 import { entryOf, extended, groupBy } from "../../../../../core/base/index.ts";
 import { NOTICE_MS } from "../../read/times.ts";
 import type { BlamedSign } from "../log-history.ts";
 import type { Lookup } from "../lookup.ts";
 
-/** `lines`: of one kind. */
+/** Assigns the blame for each line. All `lines` must be about the same kind of problem. */
 export function withBlame(lines: readonly BlamedSign[], lookup: Lookup): readonly BlamedSign[] {
   if (isOddOneOut(lines, lookup))
     return lines.map((line) => extended(line, { member: line.by, other: undefined }));
   const opponents = new Map<string, Set<string>>();
   for (const { member, other } of lines) {
     if (member === undefined || other === undefined) continue;
-    // Only a member's own log shows all that it is at odds with.
+    // Compare only members with logs, since only a member's own log shows all its conflicts.
     if (lookup.endOf(member) === -Infinity || lookup.endOf(other) === -Infinity) continue;
     entryOf(opponents, member, () => new Set()).add(other);
     entryOf(opponents, other, () => new Set()).add(member);
@@ -19,7 +19,7 @@ export function withBlame(lines: readonly BlamedSign[], lookup: Lookup): readonl
   const blamed = lines.map((line) => {
     const { member, other, at } = line;
     if (member === undefined || other === undefined) return line;
-    // It is the one that is at odds with more members, or else the one without a leader.
+    // Blame the member that conflicts with more peers, or else the one without a leader.
     const more = (opponents.get(other)?.size ?? NaN) - (opponents.get(member)?.size ?? NaN);
     const late = Math.min(at + NOTICE_MS, lookup.end);
     const isTurned = more
@@ -31,8 +31,8 @@ export function withBlame(lines: readonly BlamedSign[], lookup: Lookup): readonl
 }
 
 /**
- * A writer that is of another cluster rejects everybody, and both sides have other ids for each
- * other than their own.
+ * Drops the lines that would blame innocent members for a cluster id mismatch. The writer from the
+ * other cluster rejects everybody, and the two sides know each other by different ids.
  */
 function withoutStrangers(lines: readonly BlamedSign[], lookup: Lookup): readonly BlamedSign[] {
   if (lines[0]?.sign.kind !== "other-cluster") return lines;
@@ -44,12 +44,13 @@ function withoutStrangers(lines: readonly BlamedSign[], lookup: Lookup): readonl
   return areAliases ? rest.filter(hasLog) : rest;
 }
 
-/** A server with the wrong password is refused by all others, and each of them by it alone. */
+/** Blames the server with the wrong password: all others refuse it, while it alone refuses them. */
 export function withLockout(lines: readonly BlamedSign[], lookup: Lookup): readonly BlamedSign[] {
   const refusals = lines.filter(({ sign }) => sign.isOwn);
   const rest = lines.filter(({ sign }) => !sign.isOwn);
   const writers = [...groupBy(refusals, ({ by }) => by).values()];
-  // If only its own calls are refused, the others may still connect to it.
+  // If only one server's calls are refused, it may still work through the others' connections to
+  // it.
   if (writers.length < 2)
     return lines.filter(
       ({ sign, by, lastAt }) =>
@@ -61,20 +62,22 @@ export function withLockout(lines: readonly BlamedSign[], lookup: Lookup): reado
   return [...rest, ...(odd.length > 0 ? odd : turned)].toSorted((a, b) => a.at - b.at);
 }
 
-/** Beside a rejected member, a rejected address of nobody known is probably its own. */
+/**
+ * If a known member is rejected, drops the unknown addresses and ids, which are probably its own.
+ */
 function withoutAliases(lines: readonly BlamedSign[], lookup: Lookup): readonly BlamedSign[] {
   const known = lines.filter(({ member }) => member !== undefined && lookup.isMember(member));
   const isByAddress = lines[0]?.sign.kind === "certificate" || lookup.history.habits.dialsItself;
-  // A member of another cluster calls itself by another id than the one that it is dialled by.
+  // A member of another cluster uses a different id for itself than its peers use for it.
   const isByOwnId = lines[0]?.sign.kind === "other-cluster" && countOf(lines, "by") === 1;
   return known.length > 0 && (isByAddress || isByOwnId) ? known : lines;
 }
 
-/** The only writer has no leader, and meets several servers of another cluster. */
+/** Whether the only writer is the outsider: it has no leader, and several servers mismatch it. */
 function isOddOneOut(lines: readonly BlamedSign[], lookup: Lookup): boolean {
   const isOfKind = lines[0]?.sign.kind === "other-cluster";
   if (!isOfKind || lookup.leaderships.length > 0 || countOf(lines, "by") > 1) return false;
-  // One server may be among those that it dials, and under another name among those that dial it.
+  // Count outgoing and incoming peers separately: one server may be in both, under two names.
   const sides = groupBy(lines, ({ sign }) => sign.isMember);
   return [...sides.values()].some((side) => countOf(side, "member") > 1);
 }

@@ -1,4 +1,4 @@
-/** Picks the lines that tell of a condition, and finds whom each is about. */
+/** Selects the lines that report one kind of problem, and finds the member that each is about. */
 import { extended } from "../../../../../core/base/index.ts";
 import { KINDS, type ProblemKind } from "../../../../../core/problems/index.ts";
 import { type TimedSign, plainSign } from "../../read/records/sign-record.ts";
@@ -30,7 +30,7 @@ function partiesOf(
 ): Pick<BlamedSign, "member" | "other"> {
   const { sign, by, peer } = timed;
   if (KINDS[kind].blames === "cluster") return { member: undefined, other: undefined };
-  // Every member logs an alarm, also the one that it is about.
+  // All members log an alarm, including the affected one, so there is no other party.
   if (kind === "quota")
     return {
       member: lookup.history.habits.sharesAlarms ? undefined : (peer ?? by),
@@ -42,14 +42,16 @@ function partiesOf(
     : { member: peer, other: by };
 }
 
-/** Its log has the other end of that handshake too, from its own host. */
+/** Whether a failed TLS handshake was the writer calling itself: its log has both ends of it. */
 function callsItself({ sign, by, peer = "", at }: TimedSign, lookup: Lookup): boolean {
   if (sign.kind !== "certificate" || sign.basis || lookup.isMember(peer)) return false;
   const near = around(lookup.signs(sign.kind), at);
   return near.some((each) => each.by === by && each.sign.isOwn && each.sign.peer && !each.peer);
 }
 
-/** A crash without a time of its own happened when the others lost the member, if they say so. */
+/**
+ * Dates a crash that has no timestamp by when the other members lost its writer, if they log that.
+ */
 function dated(timed: TimedSign, lookup: Lookup): TimedSign {
   const { sign, by, at } = timed;
   if (!sign.isUndated || lookup.statusAt(by, at)?.life === "down") return timed;
@@ -60,7 +62,7 @@ function dated(timed: TimedSign, lookup: Lookup): TimedSign {
     : { ...plainSign(timed), at: down.at, lastAt: down.at, sign: { ...sign, isUndated: false } };
 }
 
-/** The rest of its writer's log shows that the line is harmless. */
+/** Whether the rest of the writer's log shows that this line is harmless. */
 function isRefuted(kind: ProblemKind, timed: TimedSign, lookup: Lookup): boolean {
   const { sign, by, at, lastAt } = timed;
   if (sign.isFatal || sign.needsDowntime) {
@@ -75,9 +77,9 @@ function isRefuted(kind: ProblemKind, timed: TimedSign, lookup: Lookup): boolean
   }
   if (sign.unlessAt !== undefined) return !isUnlisted(timed, lookup);
   if (sign.detail === "sole voter") return lookup.next(`alone ${by}`, at) === Infinity;
-  // Without a leader every request is late.
+  // Slow requests don't suggest a slow disk while the member has no leader.
   if (kind === "slow-disk") return isProbable(sign) && lookup.isAlone(by, at);
-  // A recovery that fails has changed nothing.
+  // Ignore a forced recovery that failed at once, since it changed nothing.
   if (KINDS[kind].ends === "moment")
     return lookup
       .signs(kind)
@@ -89,10 +91,10 @@ function isRefuted(kind: ProblemKind, timed: TimedSign, lookup: Lookup): boolean
   );
 }
 
-/** A host's name, or "any address", may stand for one of the list. */
+/** A specific IPv4 address. Host names and wildcard addresses can't be compared with a list. */
 const NUMERIC = /^[1-9][\d.]+:\d+$/;
 
-/** A writer knows the others only once it has read its log, and until its Raft stops. */
+/** Whether the writer is starting or stopping, and so doesn't recognise its peers for a moment. */
 function knowsNobody({ by, peer, at, lastAt }: TimedSign, lookup: Lookup): boolean {
   if (lastAt - lookup.last(`start ${by}`, at) < NOTICE_MS / 2) return true;
   return around(lookup.history.signs, at).some(
@@ -100,7 +102,7 @@ function knowsNobody({ by, peer, at, lastAt }: TimedSign, lookup: Lookup): boole
   );
 }
 
-/** It has started at an address that its own list lacks. */
+/** Whether the writer started at an address that isn't in its own member list. */
 function isUnlisted({ sign, by, at }: TimedSign, lookup: Lookup): boolean {
   const listed = sign.unlessAt?.split(" ") ?? [];
   const later = lookup.history.facts.filter((each) => each.owner.name === by && each.at >= at);
@@ -108,7 +110,7 @@ function isUnlisted({ sign, by, at }: TimedSign, lookup: Lookup): boolean {
   if (named?.fact.type !== "named" || named.at > at + NOTICE_MS) return false;
   const { name } = named.fact;
   const isComparable = [name, ...listed].every((each) => NUMERIC.test(each));
-  // A leader may have sent it a newer list, and behind address translation it works as it is.
+  // The address is fine if the member takes part: it may have got a newer list, or be behind NAT.
   const takesPart = later.some(
     ({ fact }) =>
       (fact.type === "members" && fact.also?.includes(name)) ||

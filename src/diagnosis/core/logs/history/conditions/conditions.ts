@@ -1,4 +1,6 @@
-/** What lines say was so with a member, and from when to when: a full disk, a wrong address. */
+/**
+ * Finds the *conditions* that logs report, such as a full disk, with their member, start and end.
+ */
 import { groupBy } from "../../../../../core/base/index.ts";
 import {
   KINDS,
@@ -15,7 +17,9 @@ import { firstFrom } from "../fact-index.ts";
 import type { BlamedSign, Condition } from "../log-history.ts";
 import type { Lookup } from "../lookup.ts";
 
-/** If it comes back within this time, it was not over. */
+/**
+ * A problem that recurs within this time counts as one condition. Keyed by how the problem ends.
+ */
 const RELAPSE = { rejoined: RETRY_MS, moment: NOTICE_MS, said: QUIET_MS, quiet: QUIET_MS };
 const NEAR_SIGNS = 20;
 
@@ -44,7 +48,7 @@ function spansOf(
     const shown = isOver ? line.at : overAt(kind, line, lasts, lookup);
     const until =
       shown < nextAt ? shown : Math.min(shown, cleanStartAfter(line, all[index + 1], lookup));
-    // Where no leader shows, a pause between two complaints is no sign that the member had joined.
+    // If the logs show no leader, a pause between complaints doesn't mean that the member rejoined.
     const isPause =
       until === line.lastAt && KINDS[kind].ends === "rejoined" && lookup.leaderships.length === 0;
     if (!isOver && nextAt < Infinity && (isPause || nextAt <= until + relapseMs)) continue;
@@ -64,18 +68,18 @@ function spanOf(
 ): readonly Condition[] {
   const signs = lines.map(({ sign }) => sign).filter(({ basis }) => basis !== "supporting");
   if (signs.length === 0) return [];
-  // Whatever the cause, a process that has exited has exited.
+  // A fatal line counts as stated even if it only hints at the cause, because the exit is certain.
   const isStated = signs.some((sign) => sign.basis === undefined || (isHint(sign) && sign.isFatal));
   const { member, by, at, sign } = lines[0];
   const last = lines.at(-1) ?? lines[0];
-  // A slow write is logged when it ends.
+  // A slow write is logged when it ends, so subtract its duration.
   const earliest = (kind === "slow-disk" ? lines : []).reduce(
     (first, line) => Math.min(first, line.at - (line.sign.forMs ?? 0)),
     at,
   );
   const from = Math.max(earliest, lookup.begin);
   const log = lookup.history.coverage.get(by);
-  // The start that the log shows may not be the first that has failed.
+  // Check if this is the first occurrence. For a failed join, earlier starts may have failed too.
   const isFirst =
     !(kind === "not-joined" && (sign.needsNoLeader || sign.detail === "alone")) &&
     (timeRangeAt(log, at)?.beginsWithStart === true ||
@@ -91,20 +95,20 @@ function spanOf(
   return [{ kind, member, from, began, until, lastAt: last.lastAt, fadesAt, basis, lines }];
 }
 
-/** The silence that ends it, if its writer repeats it for as long as it lasts. */
+/** How long a problem must go unreported to count as over. Infinity if silence doesn't end it. */
 function fadingMs(kind: ProblemKind, { sign }: BlamedSign): number {
   // After any restart or election, a follower may lack entries until the leader has sent them.
   if (kind === "behind" && sign.basis === "symptom") return NOTICE_MS;
   return sign.fades || KINDS[kind].ends === "quiet" ? QUIET_MS : Infinity;
 }
 
-/** When it is over, if this is its last line. `lasts`: only a restart can end it. */
+/** When a condition ends if `line` is its last report. With `lasts`, only a restart can end it. */
 function overAt(kind: ProblemKind, line: BlamedSign, lasts: boolean, lookup: Lookup): number {
   const { member = "", other, lastAt, at, sign } = line;
   const { ends, endsWithProcess, fault } = KINDS[kind];
   if (ends === "moment") return at;
   const quiet = (forMs: number): number => (fallsSilent(line, forMs, lookup) ? lastAt : Infinity);
-  // A removed member that has left the others alone for a while is gone.
+  // A removed member counts as gone once it has stopped contacting the others for a while.
   const left = lookup.end >= lastAt + QUIET_MS ? lastAt : Infinity;
   const gone = Math.min(
     kind === "removed" ? left : lookup.next(`absent ${member}`, lastAt),
@@ -116,7 +120,7 @@ function overAt(kind: ProblemKind, line: BlamedSign, lasts: boolean, lookup: Loo
   if (fading < Infinity || ends === "said") return Math.min(gone, quiet(fading));
   const back = Math.min(gone, rejoinedAt(kind, line, lasts, lookup));
   if (lasts) return back;
-  // A running cluster keeps calling a member that it rejects.
+  // A running cluster keeps calling a member that it rejects, so a shorter silence is enough.
   const isCalled =
     fault !== undefined &&
     sign.peer !== undefined &&
@@ -126,12 +130,12 @@ function overAt(kind: ProblemKind, line: BlamedSign, lasts: boolean, lookup: Loo
     back,
     kind === "not-a-member" ? listedAt(line, lookup) : Infinity,
     kind === "not-joined" ? reachedAt(line, lookup) : Infinity,
-    // A server says only once that it knows nobody.
+    // A server logs "no known peers" only once, so silence doesn't end that problem.
     sign.detail === "alone" ? Infinity : quiet(isCalled ? REPEAT_MS : QUIET_MS),
   );
 }
 
-/** Rule 2: a fault of one run ends with the next start, if the new run goes on without it. */
+/** The time of a restart that ended the problem, as the new process runs without it (rule 2). */
 function cleanStartAfter(line: BlamedSign, next: BlamedSign | undefined, lookup: Lookup): number {
   const { member, by, sign } = line;
   if (member !== by || !(sign.isFatal || sign.isLasting || sign.detail === "alone"))
@@ -142,13 +146,16 @@ function cleanStartAfter(line: BlamedSign, next: BlamedSign | undefined, lookup:
   return !isLoop && lookup.endOf(by) > start + RETRY_MS ? start : Infinity;
 }
 
-/** Its writer would have said it again. Once that one is gone, the other logs count. */
+/**
+ * Whether the writer's log goes on for `forMs` after this line. If the writer is gone, any log
+ * does.
+ */
 function fallsSilent({ by, member, lastAt }: BlamedSign, forMs: number, lookup: Lookup): boolean {
   const { coverage } = lookup.history;
   const { life } = lookup.statusAt(by, lookup.end) ?? {};
   const isGone = member !== by && life !== "up";
   return (isGone ? [...coverage.keys()] : [by]).some((name) => {
-    // A filter that has kept this line would have kept its repeats, and so would a new process.
+    // Filters and restarts don't matter here, since a repeat of this line would still be logged.
     const begin = coverage.get(name)?.timeRanges[0]?.from ?? 0;
     return Math.max(lastAt, begin) + forMs <= lookup.endOf(name);
   });
@@ -162,15 +169,16 @@ function rejoinedAt(kind: ProblemKind, line: BlamedSign, lasts: boolean, lookup:
     member === by
       ? lookup.nextAfterLine(`start ${member}`, line, at)
       : lookup.next(`start ${member}`, at);
-  // A sole voter wins without any connection.
+  // A sole voter wins without any connection, so its win doesn't show that its certificate works.
   const needsRestart = lasts || (kind === "certificate" && members.length === 1);
-  // With whole seconds, it may have joined at the very time of its start.
+  // With timestamps in whole seconds, the member may join at the same time as it starts.
   const since = needsRestart && lookup.endOf(member) > -Infinity ? start - 1 : lastAt;
-  // A connection may be made, and then refused: where a member names its leader, that counts.
+  // A connection may be accepted and then refused, so prefer a line in which the member names a
+  // leader.
   const isToldByItself =
     habits.namesLeader === true &&
     lookup.endOf(member) > lastAt &&
-    // A peer that has just started doesn't know it yet, and accepts it a moment later.
+    // The exception is a peer that has just started, which accepts the member a moment later.
     !(kind === "not-a-member" && sign.isOwn) &&
     lookup.end < lastAt + REPEAT_MS;
   const heardAfter = (time: number): number =>
@@ -182,7 +190,7 @@ function rejoinedAt(kind: ProblemKind, line: BlamedSign, lasts: boolean, lookup:
   );
 }
 
-/** When the writer that didn't know the member has it in its list. */
+/** When the writer that rejected an unknown member next logs a list that includes it. */
 function listedAt({ member, by, lastAt, file, line }: BlamedSign, { history }: Lookup): number {
   const names = history.members.find(({ name }) => name === member)?.names ?? [];
   const list = besideElections(history.facts).find(
@@ -196,7 +204,7 @@ function listedAt({ member, by, lastAt, file, line }: BlamedSign, { history }: L
   return list?.at ?? Infinity;
 }
 
-/** When a leader has reached a member that doesn't say so. */
+/** When a leader first reached the member, in systems whose followers don't log that. */
 function reachedAt({ member, at, lastAt, sign: said }: BlamedSign, lookup: Lookup): number {
   const { signs, habits } = lookup.history;
   const first = firstFrom(signs, lastAt);

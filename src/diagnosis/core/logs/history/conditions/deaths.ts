@@ -1,4 +1,4 @@
-/** Tells the lines of a running process from those that only report one more death. */
+/** Distinguishes the lines of a running process from those that only report another crash. */
 import { groupBy, memoizeWeak } from "../../../../../core/base/index.ts";
 import { EXIT_MS } from "../../read/times.ts";
 import { timeAfter } from "../fact-index.ts";
@@ -7,7 +7,7 @@ import type { Lookup } from "../lookup.ts";
 
 interface OwnLines {
   readonly deaths: readonly TimedFact[];
-  /** Those that are not written in the moment of a death. */
+  /** The member's facts that weren't logged around the time of a crash. */
   readonly running: readonly TimedFact[];
 }
 

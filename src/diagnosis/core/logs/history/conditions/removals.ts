@@ -5,7 +5,10 @@ import { type TimedSign, plainSign } from "../../read/records/sign-record.ts";
 import type { Lookup } from "../lookup.ts";
 import { reachedBy } from "../requests.ts";
 
-/** Such a server only says that it has no leader, or asks for votes, while the others have one. */
+/**
+ * Finds the signs of a removed server that reports no leader, or campaigns, while the others have
+ * one.
+ */
 export function unawareOfRemoval(lookup: Lookup): readonly TimedSign[] {
   const removals = lookup.history.events.filter(({ type }) => type === "removed");
   if (removals.length === 0) return [];
@@ -16,8 +19,8 @@ export function unawareOfRemoval(lookup: Lookup): readonly TimedSign[] {
     if (sign.basis === "supporting" || lookup.leadershipAt(at) === undefined) return [];
     const started = lookup.last(`start ${by}`, at);
     const isInRun = (each: { readonly at: number }): boolean => started < each.at && each.at <= at;
-    // After a restart, a server without a leader may be a new one that has yet to join. One that
-    // asks for votes takes itself for a voter, whenever it was started.
+    // A leaderless server that restarted after its removal may be a new one waiting to join. But
+    // one that campaigns believes that it is a voter, whenever it started.
     const isOut =
       sign.detail === "votes"
         ? at > (shunnedFrom.get(by) ?? Infinity)
@@ -30,21 +33,21 @@ export function unawareOfRemoval(lookup: Lookup): readonly TimedSign[] {
 }
 
 /**
- * When the others removed it for good, if they have had its requests since; infinite otherwise.
- * Its own member list may be older than its removal, and so doesn't count.
+ * When the others removed the member for good, provided that they have received its vote requests
+ * since; otherwise Infinity. Its own member list may be stale, and is ignored.
  */
 function shunned(member: LogMember, lookup: Lookup): number {
   const isIt = (name: string): boolean => member.names.includes(name);
   const last = besideElections(lookup.history.facts).findLast(({ fact, owner }) => {
     if (owner === member) return false;
-    // A call that fails after the removal names it too, but is no member list.
+    // Count only full member lists. A failed call after the removal also names the member.
     if (fact.type === "members") return fact.learners !== undefined && fact.names.some(isIt);
     if (fact.type === "reconnected" && lookup.history.habits.leadersOnly?.includes(fact.type))
       return isIt(fact.other);
     return (fact.type === "added" || fact.type === "removed") && isIt(fact.other);
   });
   if (last?.fact.type !== "removed") return Infinity;
-  // The log that shows its return may be missing.
+  // If the member has a leader later on, it was added back in a log that we don't have.
   if (lookup.next(`joins ${member.name}`, last.at) < Infinity) return Infinity;
   return reachedBy(member, lookup.history, last.at, Infinity).size > 0 ? last.at : Infinity;
 }

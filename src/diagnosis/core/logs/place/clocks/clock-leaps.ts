@@ -11,9 +11,9 @@ import { entryOf } from "../../../../../core/base/index.ts";
 
 const LEAPS_LIMIT = 20;
 
-/** What one message says of two clocks. */
+/** The bound that one message puts on the offset between two clocks. */
 interface Sign extends Bounds {
-  /** The indexes of its two facts: on `Pair.a`, and on `Pair.b`. */
+  /** The indexes of the message's two facts: the one on clock `a`, and the one on clock `b`. */
   readonly place: readonly [number, number];
 }
 
@@ -23,7 +23,7 @@ interface Pair {
   readonly signs: Sign[];
 }
 
-/** The last sign that agrees with the earlier ones, and the first that does not. */
+/** Two clocks whose bounds conflict: `agreed` is the last consistent one, and `other` the next. */
 interface Contradiction extends Pair {
   readonly agreed: Sign;
   readonly other: Sign;
@@ -84,7 +84,7 @@ function contradictionIn(pair: Pair): Contradiction | undefined {
   return undefined;
 }
 
-/** Assumes that the clock jumped during the longest pause between two votes. */
+/** Splits a run at its longest pause between two given facts, where the clock presumably jumped. */
 function splitRun(
   facts: readonly MemberFact[],
   runs: readonly ClockRun[],

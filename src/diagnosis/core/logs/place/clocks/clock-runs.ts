@@ -14,20 +14,20 @@ import { entryOf } from "../../../../../core/base/index.ts";
 /** A part of a member's logs in which its clock did not jump. */
 export interface ClockRun {
   readonly member: LogMember;
-  /** Absent for the first. */
+  /** The jump that began this run. Absent for a member's first run. */
   readonly jump?: ClockJump;
 }
 
 interface ClockJump {
   readonly before: ClockRun;
-  /** How far it jumped back, in milliseconds, assuming that no time passed meanwhile. */
+  /** How far the clock jumped back, assuming that no real time passed between the two lines. */
   readonly byMs: number;
   /** The first line after the jump, and the first fact from there on. */
   readonly place: LinePlace;
   readonly first: MemberFact;
 }
 
-/** Lines in the order of one clock. */
+/** A stretch of one log in which time doesn't go back. */
 interface Part {
   readonly run: ClockRun;
   readonly first: number;
@@ -37,19 +37,19 @@ interface Part {
   term: number;
 }
 
-/** What follows a fact in its log, with the fact itself. */
+/** A summary of a log from one fact to its end. */
 interface Rest {
   readonly last: number;
-  /** Its log, anywhere, shows a start. */
+  /** True if the log has a start anywhere, even before this fact. */
   readonly hasStart: boolean;
-  /** The highest term, and the lowest. */
+  /** The highest term from this fact on. `leastTerm` is the lowest. */
   readonly term: number;
   readonly leastTerm: number;
 }
 
 /**
- * The run of each fact, in the same order. `facts`: file by file, in the order of their lines.
- * `onOlder` gets each step back that is not taken for a jump.
+ * Returns the clock run of each fact. `facts` must be file by file and in line order. `onOlder` is
+ * called for each step back in time that isn't treated as a clock jump.
  */
 export function clockRunsOf(
   facts: readonly MemberFact[],
@@ -66,7 +66,8 @@ export function clockRunsOf(
     const { owner, time } = timed;
     const clock = clockOf(timed);
     const { jumps, part: before } = clock;
-    // Where one member's log follows another's, the first lines can't be attributed.
+    // In a source with several members, a line without a name may be misattributed, so it isn't a
+    // jump.
     if (before && timed.member === undefined) {
       shared ??= sharedSources(facts);
       if (shared.has(timed.source)) return before.run;
@@ -104,7 +105,7 @@ function jumpBefore(
       isAfterJump(line, jump) &&
       source === `${file}\n${jump.host ?? ""}`,
   );
-  // A banner has the time of the line after it, and has made this jump already.
+  // Don't count a jump twice: a banner borrows the next line's time, and so has already made it.
   if (before.first === before.last && Math.abs(time.at - before.last) <= JUMP_MS) return undefined;
   const byMs = found?.byMs ?? before.last - time.at;
   if (found === undefined && byMs <= JUMP_MS + time.precisionMs) return undefined;
@@ -112,8 +113,9 @@ function jumpBefore(
 }
 
 /**
- * Whether older lines were put behind newer ones. Terms never go back. People paste excerpts in any
- * order, so in a log without a start only terms that go on rising show a jump.
+ * Whether a step back in time means older lines after newer ones, rather than a clock jump. Terms
+ * decide, as they never go back. A log without a start may be excerpts pasted in any order, so
+ * there a jump needs terms that keep rising.
  */
 function isOlder(rest: Rest | undefined, { first, term }: Part): boolean {
   if (rest === undefined) return false;
@@ -128,12 +130,15 @@ function sharedSources(facts: readonly MemberFact[]): ReadonlySet<string> {
   return new Set(shared.map(([{ source }]) => source));
 }
 
-/** One clock wrote these lines. */
+/** A key that is equal for all facts stamped by one clock. */
 function clockKeyOf({ source, owner: { name } }: MemberFact): string {
   return `${source}\n${name}`;
 }
 
-/** Returns a function that gives the same for all facts of one clock. Most follow their like. */
+/**
+ * Returns a function that keeps one value per clock. It is fastest for consecutive facts of a
+ * clock.
+ */
 export function perClock<Value>(make: (first: MemberFact) => Value): (fact: MemberFact) => Value {
   const all = new Map<string, Value>();
   let last: (Pick<MemberFact, "source" | "owner"> & { readonly value: Value }) | undefined;
@@ -145,7 +150,7 @@ export function perClock<Value>(make: (first: MemberFact) => Value): (fact: Memb
   };
 }
 
-/** Each Raft group has its own terms, so they can't be compared. */
+/** A fact's term, or 0 in logs with many Raft groups, whose terms can't be compared. */
 function termOf({ term = 0, group }: MemberFact): number {
   return group === undefined ? term : 0;
 }
@@ -170,7 +175,7 @@ function restsOf(facts: readonly MemberFact[]): readonly Rest[] {
     .toReversed();
 }
 
-/** A log that goes back more often than this mixes many clocks. */
+/** How many steps back in time are checked for duplicates. A log with more mixes many clocks. */
 const STEPS_LIMIT = 20;
 
 export function withoutRepeatedLines(logs: ReadLogs): ReadLogs {

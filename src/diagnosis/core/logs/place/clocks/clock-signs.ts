@@ -7,36 +7,38 @@ import { PerMember } from "../members/per-member.ts";
 
 export interface ClockSign {
   /**
-   * `together`: both logged one event, mostly at once. `drift`: a line says how far they are apart.
-   * `after`: the second logged something that happened later. `deposed`: the first won, and the
-   * second gave up, at once or some rounds earlier or later.
+   * The kind of evidence:
+   * - `together`: both members logged the same event, usually at the same moment.
+   * - `deposed`: the first won and the second gave up, at once or some rounds apart.
+   * - `drift`: a line states the difference between the clocks.
+   * - `after`: the second logged something that must have happened later.
    */
   readonly type: "together" | "deposed" | "drift" | "after";
   readonly first: ClockRun;
   readonly second: ClockRun;
   /** The second timestamp minus the first; several if a line may refer to several events. */
   readonly differences: readonly number[];
-  /** The second timestamp. */
+  /** The timestamp on the second clock. */
   readonly at: number;
   /** How exact the two times are, in milliseconds. */
   readonly precisionMs: number;
-  /** A time has no zone, so it may be local. */
+  /** True if either timestamp has no zone, and so may be local time. */
   readonly mayBeLocal: boolean;
 }
 
 interface RunFact {
   readonly logged: MemberFact;
   readonly run: ClockRun;
-  /** As it was written. */
+  /** The fact's time as written, before any alignment. */
   readonly at: number;
 }
 
 /** A line without a term is compared with this many events before it, and as many after. */
 const NEAREST = 8;
-/** Beyond so many signs of one type between two clocks, only those that say more are kept. */
+/** After this many signs of one type between two clocks, only tighter ones are kept. */
 const ENOUGH = 500;
 
-/** `runs`: the run of each fact, in the same order. */
+/** Collects the evidence of offsets between clocks. `runs` has the clock run of each fact. */
 export function clockSignsOf(members: Members, runs: readonly ClockRun[]): readonly ClockSign[] {
   const { facts, named } = members;
   const byTime = mapSome(runs, (run, index) => {
@@ -56,7 +58,7 @@ function mayTell(fact: KeptFact): boolean {
   return fact.type === "role" || startsUp(fact) || noticedIn(fact) !== undefined;
 }
 
-/** The candidate or leader that its writer has heard of. */
+/** The candidate or leader that the fact's writer has just heard from. */
 function noticedIn(fact: KeptFact): string | undefined {
   if (fact.type === "follows") return fact.leader;
   const { type, other } = fact;
@@ -79,7 +81,7 @@ class Signs {
     const tallies = entryOf(others, second.run, (): Tallies => ({}));
     tallies[type] ??= { count: 0, least: Infinity };
     const tally = tallies[type];
-    // The closest bound says most, and the event that both logged most nearly at once.
+    // The smallest difference is the most informative: the tightest bound, or the closest match.
     const least = differences.reduce(
       (best, each) => Math.min(best, type === "after" ? each : Math.abs(each)),
       tally.least,
@@ -101,7 +103,9 @@ class Signs {
   }
 }
 
-/** A member becomes a candidate or the leader, and the others notice it. */
+/**
+ * Adds a sign wherever one member becomes a candidate or the leader, and another logs noticing it.
+ */
 function addSameEvents(signs: Signs, facts: readonly RunFact[], named: Members["named"]): void {
   const keyOf = (group: string | undefined, name: string, role: string | undefined): string =>
     `${role === "leader" ? "+" : "?"}${name}\n${group ?? ""}`;
@@ -120,14 +124,15 @@ function addSameEvents(signs: Signs, facts: readonly RunFact[], named: Members["
     if (term !== undefined)
       own = entryOf(byTerm, key, () => groupBy(own, ({ logged }) => logged.term)).get(term) ?? [];
     const next = firstIndexWhere(0, own.length, (at) => (own[at]?.at ?? 0) > each.at);
-    // Its own round may be missing from the candidate's log, and among many some fit by chance.
+    // Skip a request outside the candidate's logged rounds: with many rounds, some would fit by
+    // chance.
     if (isAsked && term === undefined && own.length > NEAREST && next % own.length === 0) return;
     signs.add("together", own.slice(Math.max(0, next - NEAREST), next + NEAREST), each);
     if (term !== undefined) signs.add("after", own.slice(0, 1), each);
   });
 }
 
-/** Only the member whose clock is ahead logs it. */
+/** Adds the clock drift that members report. Only the member whose clock is ahead logs it. */
 function addDrifts(signs: Signs, { facts, named }: Members, runs: readonly ClockRun[]): void {
   const latest = new PerMember((member) => runs.findLastIndex((run) => run.member === member));
   const runFactAt = (index: number): RunFact | undefined => {
@@ -149,13 +154,13 @@ interface Candidacy {
   readonly term: number;
   readonly asked: RunFact;
   won?: RunFact;
-  /** It became a follower again. */
+  /** The fact in which the candidate became a follower again. */
   ended?: RunFact;
 }
 
 /**
- * A leader requests votes after the leader of an earlier term has won. When it wins, the old leader
- * and its rivals become followers.
+ * Adds signs from the order of elections. A winner requests its votes after the previous leader
+ * won. When it wins, the old leader and its rivals become followers.
  */
 function addSuccessions(signs: Signs, facts: readonly RunFact[]): void {
   const all = candidaciesIn(facts).toSorted((a, b) => a.term - b.term);
@@ -172,7 +177,9 @@ function addSuccessions(signs: Signs, facts: readonly RunFact[]): void {
   });
 }
 
-/** Empty if terms go back, which means that the cluster was set up again. */
+/**
+ * All candidacies that have a term. Empty if terms go back, as the cluster was then set up anew.
+ */
 function candidaciesIn(facts: readonly RunFact[]): readonly Candidacy[] {
   const all: Candidacy[] = [];
   const open = new Map<ClockRun, Candidacy>();

@@ -14,7 +14,7 @@ import { JUMP_MS } from "../../read/times.ts";
 export type Clocks = ReadonlyMap<LogMember, MemberClock>;
 export type RunClocks = ReadonlyMap<ClockRun, MemberClock>;
 
-/** `b`'s clock minus `a`'s lies between these. */
+/** The range in which the offset between two clocks must lie. */
 export interface Bounds {
   from: number;
   to: number;
@@ -30,7 +30,10 @@ export function clockOffsetAt(
   return Math.abs(then - first) > JUMP_MS ? then : first;
 }
 
-/** `runs`: the run of each fact, in the same order. */
+/**
+ * Estimates each clock run's offset. `runs` has the run of each fact, and `byHand` the user's
+ * offsets.
+ */
 export function alignClocks(
   members: Members,
   exchanges: Exchanges,
@@ -38,7 +41,7 @@ export function alignClocks(
   byHand?: ReadonlyMap<string, number>,
 ): RunClocks {
   const bounds = boundsOf(exchanges, runs);
-  // Sorted by member name, then by time.
+  // The distinct runs, sorted by member name and then by time.
   const all = [...new Set(runs.filter((run, index) => run !== runs[index - 1]))].toSorted(
     (a, b) => members.all.indexOf(a.member) - members.all.indexOf(b.member),
   );

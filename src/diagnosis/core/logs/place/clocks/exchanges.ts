@@ -5,19 +5,24 @@ import type { LogMember, MemberFact, Members } from "../members/members.ts";
 import { isBallot } from "../../read/records/fact-kinds.ts";
 import { PerMember } from "../members/per-member.ts";
 
-/** Messages, which can't be received before they are sent. The lists have an item for each. */
+/** The messages that both ends logged, in columns: each array has one item per message. */
 export interface Exchanges {
-  /** The indexes of both facts in the list of all facts. */
+  /** The index of the sender's fact among all facts. `received` has that of the receiver's. */
   readonly sent: Int32Array;
   readonly received: Int32Array;
   /** The receiver's clock was ahead of the sender's by at most this much. */
   readonly mostMs: Float64Array;
 }
 
-/** By round, the index of the first request and vote from one member to another. */
+/**
+ * For each round, the fact index of the first request and the first vote from one member to
+ * another.
+ */
 type Sent = Readonly<Record<"requested" | "voted", (number | undefined)[]>>;
 
-/** Returns a function that numbers the terms of all groups. Most follow their like. */
+/**
+ * Returns a function that gives each pair of term and group a round number. It caches the last one.
+ */
 function rounds(): (term: number, group: string | undefined) => number {
   const all = new Map<number | string, number>();
   let lastKey: number | string = "";
@@ -79,7 +84,7 @@ export function eachExchange<Run>(
   });
 }
 
-/** A time in whole seconds may be later by nearly one. */
+/** How much later than its timestamp a fact may be. Only timestamps in whole seconds count. */
 function vaguenessOf({ time }: MemberFact): number {
   return time.precisionMs >= 1_000 ? time.precisionMs : 0;
 }

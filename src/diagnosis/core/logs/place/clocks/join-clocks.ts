@@ -5,7 +5,7 @@ import { CLOCK_ERROR_MS, HOUR_MS, NOTICE_MS, SAME_EVENT_MS } from "../../read/ti
 import type { ClockRun } from "./clock-runs.ts";
 import type { ClockSign } from "./clock-signs.ts";
 
-/** Offsets and errors are relative to the first clock of the set. */
+/** Clocks that are aligned with each other. Offsets and errors are relative to the first one. */
 export type ClockSet = Map<ClockRun, MemberClock>;
 
 interface Join {
@@ -14,7 +14,7 @@ interface Join {
   readonly shift: MemberClock;
 }
 
-/** A sign, with the places of the two sets that its clocks are in. */
+/** A sign that links two sets of clocks, with the indexes of those sets. */
 interface Bridge {
   readonly sign: ClockSign;
   a: number;
@@ -35,7 +35,7 @@ export function joinClocks(sets: readonly ClockSet[], signs: readonly ClockSign[
     if (second === undefined) return first;
     const join = bestJoin(sets, bridges);
     if (join === undefined) {
-      // A clock that may be right counts as right.
+      // Without evidence of an offset between the remaining sets, assume that there is none.
       for (const set of open.slice(1))
         for (const [run, { offsetMs }] of set) first.set(run, { offsetMs });
       return first;
@@ -59,7 +59,9 @@ function sumOf(a: MemberClock, b: MemberClock): MemberClock {
   return { offsetMs, errorMs: a.errorMs + b.errorMs };
 }
 
-/** Clocks that agree come first, and a guess last. */
+/**
+ * Picks two sets to join. It prefers sets that agree, then a measured offset, and lastly a guess.
+ */
 function bestJoin(sets: readonly ClockSet[], bridges: readonly Bridge[]): Join | undefined {
   let moved: Join | undefined;
   let guess: Join | undefined;
@@ -78,7 +80,10 @@ function bestJoin(sets: readonly ClockSet[], bridges: readonly Bridge[]): Join |
   return moved ?? guess;
 }
 
-/** Mostly the first pair of sets agrees, and the others need not be grouped. */
+/**
+ * Groups signs by pair of sets. It is lazy, because the first pair usually agrees and ends the
+ * search.
+ */
 function* byPair(bridges: readonly Bridge[], sets: number): Iterable<readonly Bridge[]> {
   const pairOf = ({ a, b }: Bridge): number => Math.min(a, b) * sets + Math.max(a, b);
   const first = bridges[0] && pairOf(bridges[0]);
@@ -102,7 +107,7 @@ function offsetSignOf(sign: ClockSign, known: ClockSet, other: ClockSet): Offset
 }
 
 export interface MemberClock {
-  /** How far it was ahead of the first member's clock, in milliseconds. */
+  /** How far this clock was ahead of the first member's clock, in milliseconds. */
   readonly offsetMs: number;
   /** The maximum error of the offset; undefined if the logs don't show it. */
   readonly errorMs?: number;
@@ -115,10 +120,15 @@ interface OffsetSign extends Pick<ClockSign, "at" | "precisionMs" | "mayBeLocal"
 }
 
 const SIGNS_COMPARED = 50;
-/** Election timeouts are random, so half of this many elections rarely agree by chance. */
+/**
+ * With this many elections, half of them rarely agree on an offset by chance, as timeouts are
+ * random.
+ */
 const MANY_ELECTIONS = 16;
 
-/** From shared events, time zones, logged drift and order. Undefined if these tell nothing. */
+/**
+ * Estimates an offset from shared events, time zones, logged drift and event order, if possible.
+ */
 function estimateClock(signs: readonly OffsetSign[]): MemberClock | undefined {
   const errorMs =
     SAME_EVENT_MS + (signs.some(({ precisionMs }) => precisionMs >= 1_000) ? 1_000 : 0);
@@ -129,13 +139,13 @@ function estimateClock(signs: readonly OffsetSign[]): MemberClock | undefined {
   const isPossible = (ms: number): boolean => ms >= low - errorMs && ms <= high + errorMs;
   const mayBeChance = isPossible(0) && offsetsOf("deposed").length < MANY_ELECTIONS;
   const together = signs.filter(({ type, offsets: [ms = 0] }) => {
-    // An election takes seconds, which says nothing against a clock that may be right.
+    // Ignore a difference of some seconds if the clock may be right: an election takes that long.
     const isDelay = mayBeChance && Math.abs(ms) > errorMs && Math.abs(ms) <= NOTICE_MS;
     return type === "together" || (type === "deposed" && !isDelay);
   });
   if (!isPossible(0) && Math.abs(high - low) <= 2 * errorMs)
     return { offsetMs: (low + high) / 2, errorMs };
-  // If the clock can't be right, fewer signs must agree.
+  // If an offset of zero is impossible, a smaller share of agreeing signs is enough.
   const agreed = agreedOffsets(together, errorMs, isPossible(0) ? 1 / 2 : 1 / 5).find(isPossible);
   if (agreed !== undefined) return { offsetMs: agreed, errorMs };
   const drifts = offsetsOf("drift").filter(isPossible);
@@ -150,7 +160,10 @@ function estimateClock(signs: readonly OffsetSign[]): MemberClock | undefined {
   return { offsetMs: isZone && isPossible(hours) ? hours : least };
 }
 
-/** Most likely first. One event confirms a correct clock or a time zone; other offsets need two. */
+/**
+ * The offsets on which the signs agree, most likely first. One event is enough to confirm a correct
+ * clock or a time zone; any other offset needs two.
+ */
 function agreedOffsets(
   signs: readonly OffsetSign[],
   errorMs: number,
@@ -164,7 +177,7 @@ function agreedOffsets(
       const isZone = mayBeLocal && Math.abs(nearestZone(ms) - ms) <= errorMs;
       const times = fitting(some, ms).map(({ at }) => at);
       const count = times.length;
-      // A member that was frozen logs everything it missed at once, all equally late.
+      // Require events far apart: a member that was frozen logs all that it missed equally late.
       const isRepeated = Math.max(...times) - Math.min(...times) > NOTICE_MS;
       const isAgreed = (isZone || isRepeated) && count >= share * some.length;
       return isAgreed ? [{ ms: isZone ? nearestZone(ms) : ms, count }] : [];

@@ -1,10 +1,10 @@
-/** Puts the facts of all members on one clock, and in its order. */
+/** Converts the facts of all members to one clock, and sorts them by time. */
 import type { MemberFact, Members, TimedFact } from "../members/members.ts";
 import { PerMember } from "../members/per-member.ts";
 import { perClock } from "./clock-runs.ts";
 import { JUMP_MS } from "../../read/times.ts";
 
-/** So many sorted runs are merged, which is several times as fast as the engine's sort. */
+/** Up to this many sorted runs are merged directly, which is several times faster than sorting. */
 const RUNS_LIMIT = 12;
 
 /**
@@ -39,7 +39,9 @@ export function timed(
   return inOrder(all, stages, starts);
 }
 
-/** `starts`: where each run of sorted facts begins. */
+/**
+ * Sorts facts by time and stage. `starts` has the index at which each already sorted run begins.
+ */
 function inOrder(
   facts: readonly TimedFact[],
   stages: readonly number[],
@@ -68,7 +70,7 @@ function inOrder(
   });
 }
 
-/** Within a term: a candidate asks, the others vote, it wins, and they learn of that. */
+/** A sort key for facts with equal times: by term, then request, vote, win, and news of the win. */
 function stageOf({ fact, term: own = 0 }: TimedFact): number {
   const term = 4 * own;
   if (fact.type === "follows") return term + (fact.leader === undefined ? 0 : 3);

@@ -1,6 +1,6 @@
 /**
- * The steps back in a log's time that were not corrected. The clock may have been set back there,
- * or older lines may follow newer ones: the answer says so, as it can't tell.
+ * Reports the steps back in a log's time that weren't corrected. We can't tell whether the clock
+ * was set back there or older lines follow newer ones, so the answer gets a note.
  */
 import { displayText } from "../../../../../core/base/index.ts";
 import type { LinePlace, LoggedFact, ReadLogs } from "../../read/log-reader.ts";
@@ -8,12 +8,14 @@ import { groupSegments } from "../../read/records/segments.ts";
 import { fileName } from "../../read/unread-lines.ts";
 import { isAfterJump } from "../../read/clock-watch.ts";
 
-/** The place is that of the first line after it. */
+/** A step back in time, located at the first line after the step. */
 export interface StepBack extends LinePlace {
   readonly byMs: number;
 }
 
-/** Those that are not between two facts of a source. `clockRunsOf` judges the others. */
+/**
+ * The steps back that don't lie between two facts of a source. `clockRunsOf` handles the others.
+ */
 export function outerStepsOf(
   facts: readonly LoggedFact[],
   { stepsBack }: Pick<ReadLogs, "stepsBack">,
@@ -27,14 +29,17 @@ export function outerStepsOf(
       if (own === undefined) return [];
       const first = own[0];
       const last = own.at(-1) ?? first;
-      // A few facts around a step back look newest first, and have been turned.
+      // This is false for facts that were reversed, as a few around a step back can look newest
+      // first.
       const isBetween = !isAfterJump(first.line, jump) && isAfterJump(last.line, jump);
       return isBetween ? [] : { file, line: Math.abs(jump.line), byMs: jump.byMs };
     }),
   );
 }
 
-/** None, or one for all. Without `namesFile` it is fit for a recording. */
+/**
+ * One note that covers all steps back, if there are any. Pass `namesFile = false` for a recording.
+ */
 export function stepsBackNotes(steps: readonly StepBack[], namesFile = true): readonly string[] {
   const [first] = steps;
   if (first === undefined) return [];

@@ -12,12 +12,16 @@ export function isLoopback(host: string): boolean {
   return /^(?:127\.|localhost$|\[::1\]$)/.test(host);
 }
 
-/** A server that listens there takes connections to any address of its host. */
+/**
+ * Whether this is a listen address such as `0.0.0.0:8300`, which stands for any address of a host.
+ */
 export function isWildcard(address: string): boolean {
   return /^(?:0\.0\.0\.0|\[[0:]+\]|::|\*)?:\d+$/.test(address);
 }
 
-/** An address that no line ties to a member belongs to the only member on its host. */
+/**
+ * Returns a lookup of members by address. An unknown address goes to the only member on its host.
+ */
 export function addressBook<Member>(
   byName: ReadonlyMap<string, Member>,
 ): (address: string) => Member | undefined {

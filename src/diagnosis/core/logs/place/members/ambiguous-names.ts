@@ -1,4 +1,4 @@
-/** Takes out the names that several members may have, so that they don't become one member. */
+/** Removes names that several members may share, so that those members aren't merged into one. */
 import { entryOf, groupBy, mapSome } from "../../../../../core/base/index.ts";
 import { type KeptFact, type LoggedFact, areOfOneLine } from "../../read/log-fact.ts";
 import { besideElections } from "../../read/records/fact-kinds.ts";
@@ -6,7 +6,9 @@ import { factRecord } from "../../read/records/fact-record.ts";
 import { isAddress, isWildcard } from "./addresses.ts";
 import { roleConflictsIn } from "./role-conflicts.ts";
 
-/** Rule 1. `settled`: earlier lines have shown these names to be one member's each. */
+/**
+ * Strips ambiguous names from facts (rule 1). Names in `settled` are already known to be unique.
+ */
 export function withoutAmbiguousNames(
   facts: readonly LoggedFact[],
   ends: ReadonlyMap<string, number> | undefined,
@@ -28,11 +30,11 @@ export function withoutAmbiguousNames(
 }
 
 interface NameUse {
-  /** The sources that give it as their own, and what sort of name it is there. */
+  /** The sources that claim this name as their own, each with the kind of name that it is there. */
   readonly sources: Map<string, string>;
   /** The ids that lines give with this address. */
   readonly ids: Set<string>;
-  /** It is in the configuration, so the others dial it. */
+  /** True if the address is in the cluster's configuration, so that other members dial it. */
   isListed: boolean;
 }
 
@@ -57,7 +59,9 @@ function usesIn(facts: readonly LoggedFact[]): Uses {
   return uses;
 }
 
-/** Every host has the wildcard address. It names a member only where ports tell members apart. */
+/**
+ * The wildcard addresses that identify nobody. One identifies a member only if its port is unique.
+ */
 function vagueWildcards(uses: Uses): readonly string[] {
   const wildcards = [...uses].filter(([name]) => isWildcard(name));
   if (wildcards.length === 0) return [];
@@ -69,7 +73,9 @@ function vagueWildcards(uses: Uses): readonly string[] {
   });
 }
 
-/** Logs that had different roles at one time give them as their own, as with `127.0.0.1:8300`. */
+/**
+ * The names, such as `127.0.0.1:8300`, claimed by logs that had different roles at the same time.
+ */
 function disputedNames(
   uses: Uses,
   facts: readonly LoggedFact[],
@@ -81,13 +87,15 @@ function disputedNames(
   const alike = groupBy(claims, (claim) => claim.join());
   const conflict = roleConflictsIn(facts, ends);
   return shared.flatMap(([name, { sources }]) => {
-    // A source with two names of one sort may hold the roles of two members.
+    // Skip a source with two names of the same kind, since it may mix two members' roles.
     const single = [...sources].filter((claim) => alike.get(claim.join())?.length === 1);
     return conflict(single.map(([source]) => source)) ? name : [];
   });
 }
 
-/** What a fact says without those addresses. `sameLine`: the fact before it, if of its line. */
+/**
+ * Removes `addresses` from a fact. `sameLine` is the previous fact, if it came from the same line.
+ */
 function without(
   addresses: ReadonlySet<string | undefined>,
   fact: KeptFact,

@@ -12,7 +12,7 @@ import {
 } from "../../read/times.ts";
 import { systemNamed } from "../../read/systems/index.ts";
 
-/** A process is compared with this many earlier ones. */
+/** How many earlier processes each process is checked against for an overlap. */
 const MEMBERS_LIMIT = 20;
 
 export function mixedLinesNote(file: string): string {
@@ -58,7 +58,7 @@ function namesWriters(facts: readonly LoggedFact[]): boolean {
 
 interface Process {
   readonly pid: number;
-  /** It was seen to start. */
+  /** True if the log shows the start of this process. */
   readonly isNew: boolean;
   readonly from: number;
   until: number;
@@ -66,7 +66,7 @@ interface Process {
   lastLine: number;
 }
 
-/** Two processes take part at the same time, and neither has started in the other's place. */
+/** Whether two processes were active at the same time, without one being a restart of the other. */
 function hasTwoProcesses(facts: readonly LoggedFact[]): boolean {
   const latest = new Map<number, Process>();
   const all: Process[] = [];
@@ -74,7 +74,7 @@ function hasTwoProcesses(facts: readonly LoggedFact[]): boolean {
   for (const { fact, pid, line, time } of facts) {
     if (pid === undefined) continue;
     if (fact.type === "started") starting.add(pid);
-    // A process that fails to start beside the running one logs no more than this.
+    // Ignore these facts, because a duplicate process that fails to start logs them too.
     if (fact.type === "started" || fact.type === "named" || fact.trouble === "shutdown") continue;
     const { at } = time;
     const known = latest.get(pid);
@@ -102,7 +102,7 @@ function hasTwoProcesses(facts: readonly LoggedFact[]): boolean {
   );
 }
 
-/** NATS names a new leader only if it is another server. */
+/** Whether a NATS log names its own writer as the new leader, which only other servers do. */
 function followsItself(facts: readonly LoggedFact[]): boolean {
   const named = facts.flatMap(({ fact, system }) =>
     systemNamed(system)?.knowsMembersBy === "names" && fact.type === "named" ? fact : [],
@@ -114,7 +114,9 @@ function followsItself(facts: readonly LoggedFact[]): boolean {
   );
 }
 
-/** One election is logged twice, anywhere in the file. An identical timestamp means a copy. */
+/**
+ * Whether one election is logged from two members' views. Equal lines with equal times are copies.
+ */
 function hasTwoViews(facts: readonly LoggedFact[]): boolean {
   const latest = new Map<string, number>();
   const views = mapSome(facts, (logged) => {
@@ -160,15 +162,15 @@ function viewOf({ fact, term, system }: LoggedFact): View | undefined {
 }
 
 /**
- * A line that a member logs only every few seconds or once a minute keeps appearing twice. A single
- * duplicate may be a restarted peer, a repeated line or a clock jump.
+ * Whether periodic lines, such as pings, keep appearing in pairs. One pair isn't enough: it may be
+ * a restarted peer, a repeated line or a clock jump.
  */
 function hasEchoes(facts: readonly LoggedFact[]): boolean {
   const latest = new Map<string, { readonly at: number; readonly isFirst: boolean }>();
   let before = -Infinity;
   let echo = -Infinity;
   return facts.some(({ fact, term, group, time: { at, precisionMs } }) => {
-    // Where one log follows another, or repeats a part of itself, times go back.
+    // Start afresh where time goes back, because another log or a repeated part begins there.
     if (at < before - JUMP_MS) latest.clear();
     before = at;
     const isCandidacy = fact.role === "candidate" && precisionMs >= 1_000;
@@ -176,7 +178,7 @@ function hasEchoes(facts: readonly LoggedFact[]): boolean {
     const key = `${group} ${term} ${JSON.stringify(fact)}`;
     const last = latest.get(key);
     const apart = Math.abs(at - (last?.at ?? -Infinity));
-    // A peer that crashes as soon as it starts pings all the time.
+    // Count only a pair that follows a pause, because a peer in a crash loop pings constantly.
     latest.set(key, { at, isFirst: apart > (isCandidacy ? CLOCK_ERROR_MS : NOTICE_MS) });
     if (apart > CLOCK_ERROR_MS || last?.isFirst !== true) return false;
     const since = at - echo;
@@ -186,8 +188,8 @@ function hasEchoes(facts: readonly LoggedFact[]): boolean {
 }
 
 /**
- * The writers identify themselves as members that are known to be different. That is harmless if
- * whole logs were concatenated: then time goes back where each log begins, with a start.
+ * Whether the lines identify their writer as two different members. That is harmless if whole logs
+ * were concatenated, which shows as time going back at each start.
  */
 function hasTwoNames(facts: readonly LoggedFact[]): boolean {
   const runs = runsOf(facts, Infinity);
@@ -197,7 +199,10 @@ function hasTwoNames(facts: readonly LoggedFact[]): boolean {
   );
 }
 
-/** One member may have a new name after each start. */
+/**
+ * Whether the writer's names belong to two members, rather than to one that restarted under a new
+ * name.
+ */
 function namesTwoMembers(facts: readonly LoggedFact[]): boolean {
   const namedAt = new Map<string, number>();
   const pingedAt = new Map<string, number>();
@@ -215,7 +220,7 @@ function namesTwoMembers(facts: readonly LoggedFact[]): boolean {
     const isRenamed = before !== fact.name && isNear(at, namedAt.get(before), NOTICE_MS);
     own = fact.name;
     namedAt.set(own, at);
-    // The name of a NATS server is in its configuration.
+    // A NATS server's name is configured, so a quick change of name means a second server.
     return systemNamed(system)?.knowsMembersBy === "names"
       ? isRenamed
       : isNear(at, pingedAt.get(own));

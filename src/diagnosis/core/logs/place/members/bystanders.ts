@@ -8,10 +8,12 @@ export function withoutBystanders(facts: readonly LoggedFact[]): readonly Logged
   return withoutFailedStarts(withoutClients(facts));
 }
 
-/** A client's output may follow a server's in one paste. It is kept if there is nothing else. */
+/**
+ * Drops the lines of clients, which may follow a server's in a paste, unless nothing else is left.
+ */
 function withoutClients(facts: readonly LoggedFact[]): readonly LoggedFact[] {
   if (!besideElections(facts).some(({ fact }) => fact.type === "client")) return facts;
-  // Without Raft, a broker's starts and crashes are all there is to tell.
+  // Keep Kafka logs without Raft, since the brokers' starts and crashes are all that we can report.
   if (facts.every(({ system, fact }) => system === "Kafka" && fact.type !== "role")) return facts;
   const dropped = new Set<LoggedFact>();
   for (const own of groupBy(facts, ({ source }) => source).values()) {
@@ -19,7 +21,7 @@ function withoutClients(facts: readonly LoggedFact[]): readonly LoggedFact[] {
       if (isOfOvnClient(own)) for (const each of own) dropped.add(each);
       continue;
     }
-    /** What its latest process has logged that a client logs too. */
+    /** The current process's facts so far, which are dropped if it turns out to be a client. */
     let process: LoggedFact[] = [];
     let isClient = false;
     for (const logged of own) {
@@ -38,21 +40,23 @@ function withoutClients(facts: readonly LoggedFact[]): readonly LoggedFact[] {
   return dropped.size < facts.length ? facts.filter((each) => !dropped.has(each)) : facts;
 }
 
-/** Its lines may stand among a server's, so only a whole log without Raft is a client's. */
+/** Whether a log is an OVN client's. It must have no Raft lines, as a server may share the file. */
 function isOfOvnClient(facts: readonly LoggedFact[]): boolean {
   const types = new Set(facts.map(({ fact }) => fact.type));
   const ofAny = new Set(["client", "trouble", "reconnected", "mentions"]);
   return types.has("client") && [...types].every((type) => ofAny.has(type));
 }
 
-/** Somebody has started a member that was already running: that process never took part. */
+/** Drops the lines of a duplicate process that exited because the running member held its port. */
 function withoutFailedStarts(facts: readonly LoggedFact[]): readonly LoggedFact[] {
   const failures = besideElections(facts).filter(({ fact }) => fact.type === "port-taken");
   if (failures.length === 0) return facts;
   const bySource = groupBy(failures, ({ source }) => source);
-  /** The sources in which such a process has started, and has not failed yet. */
+  /** The sources in which a duplicate process has started, but has not logged its failure yet. */
   const failing = new Set<string>();
-  /** With whole seconds, the next start may have the time of a failure. */
+  /**
+   * The failures already passed. With whole seconds, the next start may have the same timestamp.
+   */
   const past = new Set<LoggedFact>();
   const kept = facts.filter((logged) => {
     const { fact, source, time } = logged;
@@ -61,7 +65,7 @@ function withoutFailedStarts(facts: readonly LoggedFact[]): readonly LoggedFact[
       failure.time.at >= time.at &&
       failure.time.at - time.at <= CLOCK_ERROR_MS;
     if (fact.type === "port-taken") failing.delete(source);
-    // The shutdown before its start is that of the member itself.
+    // Drop only the duplicate's shutdown. One from before its start belongs to the real member.
     if (fact.type === "trouble") return fact.trouble !== "shutdown" || !failing.has(source);
     if (!["started", "named", "port-taken"].includes(fact.type)) return true;
     const fails = bySource.get(source)?.some(endsIt) === true;

@@ -1,4 +1,4 @@
-/** Says if logs tell of a larger cluster than a history is worked out for. */
+/** Checks whether logs describe a cluster that is too large to analyse. */
 import { entryOf } from "../../../../../core/base/index.ts";
 import type { ReadLogs } from "../../read/log-reader.ts";
 import { hostOf } from "./addresses.ts";
@@ -8,7 +8,7 @@ import { systemNamed } from "../../read/systems/index.ts";
 
 const CLUSTER_LIMITS = { members: 2_000, links: 100_000 };
 
-/** A sentence that names the limit, or undefined if the logs are within all. */
+/** A sentence that names the exceeded limit, or undefined if the logs are within all limits. */
 export function exceededLimit(logs: ReadLogs): string | undefined {
   const { members, links } = CLUSTER_LIMITS;
   const sentence = (most: number, what: string): string =>
@@ -22,7 +22,7 @@ export function exceededLimit(logs: ReadLogs): string | undefined {
   return undefined;
 }
 
-/** Without TiKV's peers, of which each region has its own. */
+/** Counts the distinct member names, except TiKV's peer ids, which differ in each region. */
 function namesIn({ facts }: ReadLogs): number {
   const names = new Set<string>();
   for (const { fact, source, member, system } of facts) {
@@ -38,6 +38,6 @@ function linksIn({ signs }: ReadLogs): number {
   for (const { sign, source } of signs)
     if (sign.kind === "unreachable" && sign.peer !== undefined)
       entryOf(witnesses, hostOf(sign.peer), () => new Set()).add(source);
-  // Few members may have many rotated logs.
+  // Cap the sources per peer at the number of peers, because a member may have many rotated logs.
   return [...witnesses.values()].reduce((sum, { size }) => sum + Math.min(size, witnesses.size), 0);
 }

@@ -1,4 +1,4 @@
-/** Finds when each member last wrote a line, also one that is not about Raft. */
+/** Finds when each member last wrote a line, including lines that aren't about Raft. */
 import { groupBy } from "../../../../../core/base/index.ts";
 import { isAfterJump } from "../../read/clock-watch.ts";
 import { type Clocks, clockOffsetAt } from "../clocks/clocks.ts";
@@ -6,7 +6,9 @@ import { writerOf } from "../../read/fact-log.ts";
 import type { ReadLogs } from "../../read/log-reader.ts";
 import type { LogMember, TimedFact } from "./members.ts";
 
-/** Such a line counts for a member only if no other member writes to that part of the source. */
+/**
+ * When each member's log ends. Non-Raft lines count only where no other member shares the source.
+ */
 export function endsOf(
   facts: readonly TimedFact[],
   clocks: Clocks,
@@ -33,7 +35,7 @@ export function endsOf(
   return found;
 }
 
-/** If the time goes back after a writer's last fact, it has still written until then. */
+/** The latest time in a writer's log, even if time steps back after its last fact. */
 function latestAfter(last: TimedFact, end: number, { stepsBack }: ReadLogs): number {
   const later = (stepsBack.get(last.file) ?? []).filter(
     (jump) => last.source === `${last.file}\n${jump.host ?? ""}` && !isAfterJump(last.line, jump),
@@ -42,7 +44,7 @@ function latestAfter(last: TimedFact, end: number, { stepsBack }: ReadLogs): num
   return last.program === undefined ? Math.max(end, ...later.map(({ from }) => from)) : end;
 }
 
-/** After `cat`, each log ends where time goes back. Returns the last fact of each, and its end. */
+/** Splits concatenated logs where time goes back, and returns each one's last fact and end time. */
 function joinedEnds(
   facts: readonly TimedFact[],
   end: number,

@@ -25,9 +25,9 @@ import { withoutBystanders } from "./bystanders.ts";
 
 export interface LogMember {
   readonly name: string;
-  /** Every name that log lines use for it. */
+  /** Every name that log lines use for the member. */
   readonly names: readonly string[];
-  /** Its own logs; empty if it is only mentioned by others. */
+  /** The member's own log files. Empty if it is only mentioned by others. */
   readonly files: readonly string[];
 }
 
@@ -42,20 +42,20 @@ export interface TimedFact extends MemberFact {
 }
 
 export interface Members {
-  /** In the order of their names. */
+  /** All members, sorted by name. */
   readonly all: readonly LogMember[];
   readonly facts: readonly MemberFact[];
   /** The member that has this name. */
   readonly named: (name: string) => LogMember;
   /** Facts from files that mix several members' lines without saying who wrote them. */
   readonly unowned: readonly LoggedFact[];
-  /** The sources in which members take turns. */
+  /** The sources in which several members' lines are interleaved. */
   readonly mixed: ReadonlySet<string>;
 }
 
 const ID = /^(?:peer:|[0-9a-f]{8}-[0-9a-f]{4}-|[0-9a-f]{4,16}$)/i;
 
-/** What is known beside the facts. */
+/** What else helps to identify members, besides the facts. */
 interface MemberClues {
   /** All files that were read. */
   readonly files?: readonly string[];
@@ -63,7 +63,7 @@ interface MemberClues {
   readonly ends?: ReadonlyMap<string, number>;
   /** Members that earlier lines of the same logs have shown. Those with logs keep their names. */
   readonly known?: readonly LogMember[];
-  /** The sources whose lines can't be attributed, for when the facts are too few to tell. */
+  /** The sources whose lines can't be attributed. Pass this if the facts are too few to show it. */
   readonly anonymous?: ReadonlySet<string>;
 }
 
@@ -119,7 +119,7 @@ export function findMembers(all: readonly LoggedFact[], clues: MemberClues = {})
   }
   giveLabels(byRoot, besideElections(facts));
   const named = finderIn(byRoot);
-  // The records are this call's own, so each gets its member in place of a name.
+  // Replace each owner's name with its member. No other history uses these records, so change them.
   facts.forEach((fact) => {
     (fact as { owner: unknown }).owner = named(fact.owner);
   });
@@ -135,7 +135,9 @@ export function findMembers(all: readonly LoggedFact[], clues: MemberClues = {})
   };
 }
 
-/** It is the same list if it has the same records: what is known of it need not be found again. */
+/**
+ * Gives each fact its owner. Returns the same array if possible, which keeps caches for it valid.
+ */
 function withOwners(
   facts: readonly LoggedFact[],
   ownerAt: (index: number) => string | undefined,
@@ -165,7 +167,9 @@ function joinUnnamed(
   else joinByElimination(distinct, groups);
 }
 
-/** A closure within `findMembers` would keep all of its lists in memory. */
+/**
+ * Returns a lookup by name. As a closure in `findMembers`, it would keep all its lists in memory.
+ */
 function finderIn(byName: ReadonlyMap<string, LogMember>): Members["named"] {
   const strangers = new Map<string, LogMember>();
   const strangerOf = (name: string): LogMember =>
@@ -173,7 +177,9 @@ function finderIn(byName: ReadonlyMap<string, LogMember>): Members["named"] {
   return (name) => byName.get(name) ?? strangerOf(name);
 }
 
-/** Names the members that have no log, and so go by an id or an address. */
+/**
+ * Gives display names to the members that have no log, and are known only by an id or an address.
+ */
 function giveLabels(byName: Map<string, LogMember>, facts: readonly LoggedFact[]): void {
   const labels = new Map<string, Set<string>>();
   const addresses = new Map<string, string>();
@@ -183,7 +189,7 @@ function giveLabels(byName: Map<string, LogMember>, facts: readonly LoggedFact[]
     for (const [name, address] of fact.labels ?? [])
       entryOf(labels, address, () => new Set()).add(name);
   }
-  // A label counts only if no line gives its address another.
+  // Use a label only if it is the only one for the member's addresses.
   const labelOf = ({ names }: LogMember): string | undefined => {
     const own = names.flatMap((name) => [...(labels.get(addresses.get(name) ?? name) ?? [])]);
     return new Set(own).size === 1 ? own[0] : undefined;
@@ -191,7 +197,7 @@ function giveLabels(byName: Map<string, LogMember>, facts: readonly LoggedFact[]
   const all = [...new Set(byName.values())];
   const taken = new Set(all.map(({ name }) => name));
   for (const [name, [member, rival]] of groupBy(all, labelOf)) {
-    // A member that was replaced may have had the same label, and names must stay apart.
+    // Names must be unique, and a replaced member may have had the same label.
     if (name === undefined || rival !== undefined || taken.has(name)) continue;
     if (member.files.length > 0 || isChosen(member.name)) continue;
     const labelled = { ...member, name };
@@ -199,7 +205,7 @@ function giveLabels(byName: Map<string, LogMember>, facts: readonly LoggedFact[]
   }
 }
 
-/** A restore gives every member a new id, so in each log one writer takes over from another. */
+/** Joins each member's ids from before and after a restore, which gives every member a new id. */
 function joinRestored(facts: readonly WrittenFact[], groups: SameNames): void {
   if (!besideElections(facts).some(({ fact }) => fact.type === "started")) return;
   const successions = [...groupBy(facts, ({ source }) => source).values()].flatMap((own) => {
@@ -217,7 +223,7 @@ function joinRestored(facts: readonly WrittenFact[], groups: SameNames): void {
   if (successions.length > 1) for (const [old, name] of successions) groups.join(old, name);
 }
 
-/** A member with another cluster's token gives every member another id, at the same address. */
+/** Joins ids that share an address: a member with another cluster's token derives different ids. */
 function joinStrangers(facts: readonly WrittenFact[], groups: SameNames): void {
   if (!besideElections(facts).some(({ fact }) => fact.type === "met-stranger")) return;
   const ids = new Map<string, string>();
@@ -228,7 +234,7 @@ function joinStrangers(facts: readonly WrittenFact[], groups: SameNames): void {
   }
 }
 
-/** For a log that never names its writer. */
+/** The fallback name for a member whose log never names it. */
 function nameOfFile(file: string | undefined, isOnlyWriter: boolean): string {
   if (file === undefined) return "?";
   return file === "-" || isOnlyWriter ? THIS_MEMBER : file;
@@ -244,13 +250,13 @@ function bestName(
   fromSource: readonly string[],
   inLines: readonly string[],
 ): string | undefined {
-  // A store of TiKV has another id in each region, and none of them stands for it.
+  // Don't name a TiKV store after a peer id, since it has a different one in each region.
   const isStore = given.filter((name) => name.startsWith("peer:")).length > 1;
   const other = [...given, ...inLines].find((name) => !isStore || !name.startsWith("peer:"));
   return given.find(isChosen) ?? inLines.find(isChosen) ?? fromSource[0] ?? other;
 }
 
-/** Names from files and hosts, by owner. One that holds a single member can give it its name. */
+/** Derives names from file paths and hosts, keyed by owner. Only single-member sources are used. */
 function outsideNames(
   facts: readonly WrittenFact[],
   groups: SameNames,
@@ -277,7 +283,7 @@ export function othersIn(fact: KeptFact): readonly string[] {
   if (fact.type === "follows") return [fact.leader, fact.lost].filter((name) => name !== undefined);
   if (fact.type === "members") return fact.names;
   if (fact.type === "transfer") return fact.to === undefined ? [] : [fact.to];
-  // Connections may have addresses that nobody else has.
+  // Skip connections, whose addresses may not match any member's known names.
   if (fact.type === "trouble" || fact.type === "reconnected" || fact.type === "pinged") return [];
   return fact.other !== undefined ? [fact.other] : [];
 }

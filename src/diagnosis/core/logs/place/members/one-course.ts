@@ -8,7 +8,10 @@ import { hostOf } from "./addresses.ts";
 
 type Run = readonly LoggedFact[];
 
-/** Without restarting, it campaigns while leading, its term goes back, or it logs after exiting. */
+/**
+ * Whether the writer does something impossible without a restart: it campaigns while leading, its
+ * term goes back, or it logs after exiting.
+ */
 export function breaksItsCourse(facts: readonly LoggedFact[]): boolean {
   return coursesOf(facts).some((runs) => {
     let leads = false;
@@ -41,13 +44,13 @@ export function breaksItsCourse(facts: readonly LoggedFact[]): boolean {
   });
 }
 
-/** Where time goes back, one peer disappears for good and a new one takes its place. */
+/** Whether one peer is replaced by another where time goes back, as between two members' logs. */
 export function changesPeers(facts: readonly LoggedFact[]): boolean {
   return coursesOf(facts).some((runs) =>
     runs.slice(1).some((later, index) => {
       const earlier = runs[index] ?? [];
       if ([earlier, later].some((run) => endOf(run) - beginOf(run) < REPEAT_MS)) return false;
-      // A member that starts again may have another port.
+      // Compare hosts if they differ, because a member that restarts may get another port.
       const hosts = new Set([...earlier, ...later].flatMap(addressIn).map(hostOf));
       const peersIn = (run: Run): readonly string[] =>
         run.flatMap(addressIn).map((address) => (hosts.size > 1 ? hostOf(address) : address));
@@ -65,7 +68,9 @@ export function changesPeers(facts: readonly LoggedFact[]): boolean {
   );
 }
 
-/** A clock does not jump back twice over the same period, with a peer's pings coinciding. */
+/**
+ * Whether three runs cover the same period with coinciding pings. Clock jumps can't explain that.
+ */
 export function hasThreeLogs(facts: readonly LoggedFact[]): boolean {
   const pingsIn = (run: Run): ReadonlySet<string> =>
     new Set(run.flatMap(({ fact, time }) => (fact.type === "pinged" ? fact.other + time.at : [])));
@@ -90,7 +95,9 @@ export function runsOf(facts: readonly LoggedFact[], gapMs: number): readonly Ru
   return runs;
 }
 
-/** The parts in which no line seems to be missing or repeated, each cut where times go back. */
+/**
+ * Splits a log into parts without missing or repeated lines, and each part where time goes back.
+ */
 function coursesOf(facts: readonly LoggedFact[]): readonly (readonly Run[])[] {
   // Without pings, the log may have been filtered.
   if (!facts.some(({ fact }) => fact.type === "pinged")) return [];

@@ -5,8 +5,9 @@ import { besideElections } from "../../read/records/fact-kinds.ts";
 import { JUMP_MS, ONE_EVENT_MS } from "../../read/times.ts";
 
 /**
- * For each fact a name of its writer, or its source. A line without a name belongs to the member
- * that wrote the lines around it; undefined if members take turns there, as in the `mixed` sources.
+ * Finds a name for each fact's writer, or else uses its source. A line without a name is attributed
+ * to the writer of the lines around it. That can fail in the `mixed` sources, where members' lines
+ * are interleaved; the owner is then undefined.
  */
 export function ownersOf(
   facts: readonly LoggedFact[],
@@ -49,11 +50,11 @@ export function ownersOf(
     const nextAt = facts[after]?.time.at ?? Infinity;
     const isFar = merged.has(source) && Math.abs(nextAt - time.at) > JUMP_MS;
     const isStart = (startsUp(fact) || fact.type === "named") && !isFar;
-    // The others notice a stop at once, so the next line may be anybody's.
+    // Don't guess who stopped: the others notice a stop at once, so the next line may be anybody's.
     if (mixed.has(source) && (fact.type === "named" || isStop(fact))) owners[index] = undefined;
     else if (mixed.has(source) && isAboutWriter(logged))
       owners[index] = nextAt - time.at <= ONE_EVENT_MS ? nextName : undefined;
-    // A program says its name before Raft begins.
+    // Startup lines come before Raft's, so they belong to the writer of the next named line.
     else if (isStart || owners[index] === undefined)
       owners[index] = nextName ?? owners[index] ?? source;
   }
@@ -63,7 +64,7 @@ export function ownersOf(
   };
 }
 
-/** The name that each source gives its writer; undefined if one gives several. */
+/** The writer's name for each source. Undefined if any source names several writers. */
 function soleWritersOf(facts: readonly LoggedFact[]): ReadonlyMap<string, string> | undefined {
   const names = new Map<string, string>();
   const areSole = facts.every(({ source, member }) => {
@@ -74,7 +75,7 @@ function soleWritersOf(facts: readonly LoggedFact[]): ReadonlyMap<string, string
   return areSole ? names : undefined;
 }
 
-/** Attributing such a fact to the wrong member would blame that member. */
+/** Whether a fact describes its writer, so that misattributing it would blame the wrong member. */
 function isAboutWriter({ fact }: LoggedFact): boolean {
   if (fact.type === "trouble") return fact.other === undefined;
   if (fact.type === "follows") return fact.leader === undefined;
@@ -85,7 +86,7 @@ function soleNameIn(logged: LoggedFact | undefined): string | undefined {
   return logged?.fact.type === "named" && logged.fact.isSole ? logged.fact.name : undefined;
 }
 
-/** One member gets another name or address only when it starts. */
+/** The sources with several members, recognised by a name that changes without a restart. */
 function sourcesOfSeveral(facts: readonly LoggedFact[]): ReadonlySet<string> {
   const latest = new Map<string, LoggedFact>();
   const starting = new Set<string>();
@@ -110,7 +111,7 @@ function mixedSources(
   const last = new Map<string, string>();
   const seen = new Set<string>();
   const mixed = new Set<string>();
-  // A member gets a former id again when it is started with its former data.
+  // Track starts, because a member that restarts with its old data gets its old id back.
   const starting = new Set<string>();
   facts.forEach(({ source, fact }, index) => {
     const name = said[index];
@@ -125,7 +126,10 @@ function mixedSources(
   return mixed;
 }
 
-/** Those of several members in which time never goes back: logs that follow each other overlap. */
+/**
+ * The `merged` sources that are sorted by time, and so interleaved. Concatenated logs would
+ * overlap.
+ */
 function sortedSources(
   facts: readonly LoggedFact[],
   said: readonly (string | undefined)[],
@@ -134,7 +138,7 @@ function sortedSources(
   return [...merged].filter((source) => {
     const times = facts.flatMap((each) => (each.source === source ? each.time.at : []));
     const names = new Set(said.filter((name, index) => name && facts[index]?.source === source));
-    // Two excerpts may well be pasted in the order of their times.
+    // Require three members, because two excerpts may be pasted in time order by chance.
     return (
       names.size > 2 && times.every((at, index) => at >= (times[index - 1] ?? at) - ONE_EVENT_MS)
     );

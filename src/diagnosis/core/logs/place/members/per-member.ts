@@ -1,7 +1,7 @@
-/** Something for each member, made when it is first asked for. */
+/** A map from members to values, which creates each value on first use. */
 import type { LogMember } from "./members.ts";
 
-/** To compare with so many members takes less time than a map's lookup. */
+/** Up to this many members are searched linearly, which is faster than a map lookup. */
 const FEW = 9;
 
 export class PerMember<Value> {

@@ -1,4 +1,6 @@
-/** Finds the members that seem to lack a log, but may have written one that never says whose. */
+/**
+ * Finds the members that seem to have no log, but may have written one that never names its writer.
+ */
 import { memoizeWeak } from "../../../../../core/base/index.ts";
 import type { TimedSign } from "../../read/records/sign-record.ts";
 import { hostOf, isAddress } from "./addresses.ts";
@@ -16,7 +18,7 @@ interface Lines {
   readonly signs: readonly TimedSign[];
 }
 
-/** For each such member, the writers that it may be. All go by their names. */
+/** Maps each member without a log to the unidentified writers that it may be, all by name. */
 export const possibleWriters = memoizeWeak(find);
 
 function find(lines: Lines): PossibleWriters {
@@ -29,10 +31,10 @@ function find(lines: Lines): PossibleWriters {
     ...members.filter(({ files }) => files.length === 0),
     ...[...strangers].flatMap((name) => (name === undefined ? [] : { name, names: [] })),
   ];
-  // Nobody complains of itself, or connects to itself.
+  // Collect whom each writer can't be: nobody complains about itself, or connects to itself.
   const peers = new Map(unplaced.map(({ name }) => [name, new Set<string | undefined>()]));
   for (const { fact, owner } of facts) peers.get(owner.name)?.add(peerIn(fact));
-  // Nor is it the leader that it follows, unless it has logged a win.
+  // A writer also isn't the leader that it follows, unless it has logged a win.
   const winners = new Set(
     facts.flatMap(({ fact, owner }) => (fact.role === "leader" ? owner : [])),
   );
@@ -51,15 +53,16 @@ function find(lines: Lines): PossibleWriters {
   );
 }
 
-/** Clouds name a host after its address: `ip-10-0-0-1`. */
+/** Whether a cloud host name such as `ip-10-0-0-1` shows that `address` is another machine's. */
 function isElsewhere(host: string, address: string): boolean {
   const own = /^ip-(\d+(?:-\d+){3})\b/.exec(host)?.[1]?.replaceAll("-", ".");
-  // A container on that host has an address in another network.
+  // Compare only within the host's network, because its containers have addresses in other
+  // networks.
   const network = own?.replace(/\d+\.\d+$/, "");
   return network !== undefined && address.startsWith(network) && hostOf(address) !== own;
 }
 
-/** They never say who they are, though they list all members, or others use ids or addresses. */
+/** The writers whose logs never give the id or address by which member lists or peers know them. */
 function unplacedWriters({ facts, members, signs }: Lines): readonly LogMember[] {
   const writers = members.filter(({ files }) => files.length > 0);
   const { knowsMembersBy, leadersOnly } = systemNamed(facts[0]?.system) ?? {};
@@ -86,7 +89,9 @@ function unplacedWriters({ facts, members, signs }: Lines): readonly LogMember[]
   return [...open].filter((member) => !placed.has(member));
 }
 
-/** The names among which its writer may be. `isOfAll`: a member logs its own addition too. */
+/**
+ * The names in a fact that may include its writer. With `isOfAll`, members log their own addition.
+ */
 function listedIn(fact: TimedFact["fact"], isOfAll: boolean): readonly string[] {
   if (fact.type === "added") return isOfAll ? [fact.other] : [];
   return fact.type === "members" && fact.learners !== undefined ? fact.names : [];

@@ -1,11 +1,11 @@
-/** Finds the hosts that are named like the members beside them, but logged only routine lines. */
+/** Finds the hosts that are named like members, but logged only routine lines. */
 import type { ReadLogs } from "../../read/log-reader.ts";
 import { areAlike } from "../../read/wrappers/writer-labels.ts";
 
-/** So many hosts with events are compared with each of the others. */
+/** The maximum number of members' host names with which each quiet host is compared. */
 const COMPARED = 20;
 
-/** `files`: those that are used. */
+/** The member-like hosts without facts or signs. Only the given `files` are considered. */
 export function quietHostsIn(logs: ReadLogs, files: ReadonlySet<string>): readonly string[] {
   const hosts = new Set(
     [...logs.ends.keys()].flatMap((writer) => {
@@ -25,7 +25,7 @@ export function quietHostsIn(logs: ReadLogs, files: ReadonlySet<string>): readon
   );
 }
 
-/** Kubernetes and clouds end a name with letters and digits of chance. */
+/** Strips the random suffix that Kubernetes and clouds add to a name. */
 function stemOf(name: string): string {
   return name.replace(/-(?=[a-z]*\d)[a-z\d]{5,}$/, "-");
 }

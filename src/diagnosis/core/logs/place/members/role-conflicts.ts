@@ -11,7 +11,9 @@ interface Log {
   readonly to: number;
 }
 
-/** Returns a function that says whether any two of some sources conflict. `ends`: by `writerOf`. */
+/**
+ * Returns a test of whether any two of the given sources conflict. `ends` is keyed by `writerOf`.
+ */
 export function roleConflictsIn(
   all: readonly LoggedFact[],
   ends: ReadonlyMap<string, number> | undefined,
@@ -37,7 +39,7 @@ const rolesOf = memoizeWeak(({ facts }: Log) =>
   ),
 );
 
-/** One takes a role while the other keeps a different one. A copy would have the same line. */
+/** Whether one log takes a role while the other keeps a different one, which a copy wouldn't do. */
 function contradicts(one: Log, other: Log): boolean {
   if (one.from >= other.to || other.from >= one.to) return false;
   return [...rolesOf(one)].some(([group, own]) => {
@@ -48,7 +50,7 @@ function contradicts(one: Log, other: Log): boolean {
       if (countUpTo(at) === 0 || other.to <= at + CLOCK_ERROR_MS) return false;
       const first = Math.max(0, countUpTo(at - CLOCK_ERROR_MS) - 1);
       const near = theirs.slice(first, countUpTo(at + CLOCK_ERROR_MS));
-      // Lines that carry the same id stay one member's, whatever becomes of its name.
+      // Lines with the same member id never conflict: they are one member's, whatever its name.
       return near.every((it) => it.fact.role !== fact.role && (!member || it.member !== member));
     });
   });

@@ -18,7 +18,7 @@ export class SameNames {
     }
   }
 
-  /** The same object for all names of a member, until the next `join`. */
+  /** All names of the same member. The set keeps its identity until the next `join`. */
   of(name: string): ReadonlySet<string> {
     return this.#groups.get(name) ?? new Set([name]);
   }

@@ -4,16 +4,16 @@ import { groupBy } from "../../../../../core/base/index.ts";
 /** The lines of one member in one file. */
 export interface LogSource {
   readonly file: string;
-  /** Empty if its lines name none. */
+  /** The host that the lines name, or an empty string. */
   readonly host: string;
-  /** The same for all sources whose lines say that they are one member's. */
+  /** An object shared by all sources whose lines identify the same member. */
   readonly identity: object | undefined;
   readonly from: number;
   readonly to: number;
 }
 
 const ENDING = /(?:-json)?\.(?:log|txt|json|ndjson|gz)(?:[.-]\d[\d.:T_Z-]*)?$/i;
-/** Rotation adds a date or a word. */
+/** The suffix that log rotation adds to a file name: a date, or `previous`. */
 const ROTATED = /[-_.](?:previous|\d{8}|\d{4}-\d\d-\d\d)(?:\d*|[T_-][\d.:Z-]{6,})$/;
 /** File names that any member's log may have. */
 const GENERIC = new RegExp(
@@ -21,7 +21,9 @@ const GENERIC = new RegExp(
     String.raw`stdout|stderr|paste|output|-|~|pfsd|meta)(?:\.\d+)?$`,
   "i",
 );
-/** These name a member only where they tell it from others: `vault`, `vault2`, `vault3`. */
+/**
+ * Program names. One names a member only if it sets it apart, as in `vault`, `vault2`, `vault3`.
+ */
 const PROGRAMS: ReadonlySet<string> = new Set([
   ..."etcd k3s rke2 dockerd consul nomad vault nats nats-server controller".split(" "),
   ..."nb sb ovsdb-server-nb ovsdb-server-sb".split(" "),
@@ -29,15 +31,15 @@ const PROGRAMS: ReadonlySet<string> = new Set([
 /** A folder of `/var/log/pods`: the namespace, the pod and its id. */
 const POD = /^[\w-]+_([\w.-]+)_(?:[0-9a-f]{32}|[0-9a-f]{1,8}(?:-[0-9a-f]+)+|[0-9a-f]{1,8})$/;
 
-/** `node2`, `server-b`. */
+/** A name that ends in a number or a single letter, as members' names do: `node2`, `server-b`. */
 const OF_MEMBER = /\d$|[-_][a-z]$/;
 
-/** ssh's `USER@HOST:` before a path. A single letter is a drive of Windows. */
+/** ssh's `USER@HOST:` before a path. A single letter doesn't match, since it is a Windows drive. */
 const REMOTE = /^(?:[^@/:]+@)?(\[[^\]]+\]|[^/\\:]{2,}(?<!T\d\d)):(?!\d+$)(.*)/;
 
 /**
- * A source is left out if nothing in its path distinguishes it from other members' sources.
- * `files`: all files read, including those with no Raft lines so far.
+ * Names each source after its host or path. A source gets no name if nothing there distinguishes it
+ * from other members. `files` lists all files read, including those without Raft lines.
  */
 export function namesOfSources(
   sources: readonly LogSource[],
@@ -50,7 +52,8 @@ export function namesOfSources(
       const isOnly = sources.length === 1 && files.length <= 1;
       const host = partsOf(source.host);
       const path = partsOf(source.file, isOnly);
-      // What stands before a program in a line's label is the registry of its image.
+      // Ignore a lone source's label that ends in a program's name: it is an image with its
+      // registry.
       const all =
         sources.length > 1
           ? [...host, ...path]
@@ -67,7 +70,7 @@ export function namesOfSources(
     unnamed = [...groupBy(unnamed, (source) => choices.get(source)?.[depth])].flatMap(
       ([name, same]) => {
         if (name === undefined) return [];
-        // `host-1/etcd.log` and `host-2/etcd.log`.
+        // Prefer the folder to a program's name, as in `host-1/etcd.log` and `host-2/etcd.log`.
         const folders = new Set(same.map((source) => choices.get(source)?.[depth + 1]));
         const isProgram = PROGRAMS.has(name) && folders.size > 1;
         if (taken.has(name) || isProgram || areOfSeveral(same)) return same;
@@ -79,7 +82,7 @@ export function namesOfSources(
   return names;
 }
 
-/** Parts that all paths share identify nobody, unless all paths belong to one member. */
+/** The parts that all paths share. They identify nobody, unless all paths belong to one member. */
 function sharedParts(sources: readonly LogSource[], files: readonly string[]): ReadonlySet<string> {
   const [first, second] = sources;
   const isOneMember =
@@ -92,15 +95,17 @@ function sharedParts(sources: readonly LogSource[], files: readonly string[]): R
   );
   if (isOneMember || others.length === 0) return new Set();
   const shared = some.filter((part) => others.every((parts) => parts.includes(part)));
-  // Members may run on one machine, and what looks like a host may be the program's name.
+  // A host that all sources share identifies nobody: it may run all members, or be the program's
+  // name.
   const isOneHost =
     new Set(hosts).size === 1 && hosts.length === sources.length && hosts.length > 1;
   return new Set([...shared, ...(isOneHost ? hosts : [])]);
 }
 
 /**
- * The file, its folders, and then the machine. A host's own name is its only part. `isOnly`: no
- * other path shows which folders are members', so one must look like it, unlike `Downloads`.
+ * The candidate names in a path, best first: the file, its folders, then the machine. With `isOnly`
+ * there is no other path to compare with, so a folder counts only if it looks like a member's name,
+ * unlike `Downloads`.
  */
 function partsOf(path: string, isOnly = false): readonly string[] {
   const [, machine = "", rest = path] = REMOTE.exec(path) ?? [];
@@ -111,7 +116,10 @@ function partsOf(path: string, isOnly = false): readonly string[] {
   return [...parts, machine].filter((part) => !GENERIC.test(part));
 }
 
-/** The innermost first. Only the nearest that has a name of its own may be a member's. */
+/**
+ * Picks a pod's folder, or the nearest non-generic one if it looks like a member's name. `folders`
+ * must be innermost first.
+ */
 function memberFolderAmong(folders: readonly string[]): readonly string[] {
   const pod = folders.slice(0, 2).find((folder) => POD.test(folder));
   if (pod !== undefined) return [pod];
@@ -131,7 +139,7 @@ function areOfSeveral(sources: readonly LogSource[]): boolean {
   if (identities.size > 1) return true;
   const isOneHost = sources.every(({ host }) => !GENERIC.test(host) && host === sources[0]?.host);
   if (isOneHost) return false;
-  // The rotated logs of a member follow each other.
+  // Logs that overlap in time are from different members, since rotated logs follow each other.
   const byTime = sources.toSorted((a, b) => a.from - b.from);
   return byTime.some(({ from, to }, index) => {
     const before = byTime[index - 1];

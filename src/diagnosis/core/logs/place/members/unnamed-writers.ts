@@ -1,4 +1,6 @@
-/** Joins names that no line ties together, where their form or other logs show one member. */
+/**
+ * Joins names of one member that no line links directly, by their form or by what other logs show.
+ */
 import { groupBy, entryOf } from "../../../../../core/base/index.ts";
 import type { KeptFact, LoggedFact } from "../../read/log-fact.ts";
 import { isAddress } from "./addresses.ts";
@@ -7,14 +9,14 @@ import { CLOCK_ERROR_MS, REPEAT_MS, SAME_EVENT_MS } from "../../read/times.ts";
 
 export type WrittenFact = LoggedFact & { readonly owner: string };
 
-/** Random ids, of which no two share a beginning or an end. */
+/** A complete random id. A few characters from its start or end are enough to identify it. */
 const WHOLE_ID = /^(?:[0-9a-f]{14,16}|[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12})$/;
 const PART_OF_ID = /^(?=.*[a-f])[0-9a-f-]{4,35}$/;
 const FIRST_LABEL = /^([a-z][\w-]*)[.:]/i;
-/** More names than this are not those of a paste. */
+/** With more names than this, the input isn't a paste, and isn't searched for partial ids. */
 const NAMES_LIMIT = 200;
 
-/** Pasted lines may begin or end in the middle of an id. Returns those parts. */
+/** Joins ids that were cut off in a paste to their complete ids, and returns the partial ones. */
 export function joinCutIds(names: SameNames): ReadonlySet<string> {
   const all = names.all().flat();
   const cut = new Set<string>();
@@ -31,7 +33,10 @@ export function joinCutIds(names: SameNames): ReadonlySet<string> {
   return cut;
 }
 
-/** `vault-0` is the only member at `vault-0.vault-internal:8201`. */
+/**
+ * Joins a name such as `vault-0` to the address `vault-0.vault-internal:8201`, if that is
+ * unambiguous.
+ */
 export function joinByDomain(facts: readonly WrittenFact[], names: SameNames): void {
   const all = names.all().flat();
   const known = new Set(all);
@@ -42,14 +47,16 @@ export function joinByDomain(facts: readonly WrittenFact[], names: SameNames): v
     if (!known.has(label)) continue;
     const own = names.of(label);
     const other = names.of(addresses[0]);
-    // NATS Streaming's addresses begin and end with the name of the cluster.
+    // Exclude NATS Streaming's addresses, which begin and end with the cluster's name.
     const isOne = addresses.every((each) => other.has(each) && !each.endsWith(`.${label}`));
     if (own === other || !isOne || hasAddress(own) || areApart(own, other, facts)) continue;
     names.join(addresses[0], label);
   }
 }
 
-/** hashicorp/raft logs a candidate's own vote by its id. Where no other comes, it is that one. */
+/**
+ * Joins a hashicorp/raft candidate to the id of the only vote that it got, which must be its own.
+ */
 export function joinByOwnVote(facts: readonly WrittenFact[], names: SameNames): void {
   const votes = new Map<string, Set<string>>();
   const sole = new Map<string, string>();
@@ -60,7 +67,7 @@ export function joinByOwnVote(facts: readonly WrittenFact[], names: SameNames): 
   for (const { fact, owner } of facts) {
     if (fact.type === "received-vote") votes.get(owner)?.add(fact.other);
     if (fact.type !== "role") continue;
-    // Of a winner's votes, lines may have been left out.
+    // Skip a winner: its other votes may just be missing from the excerpt.
     if (fact.role !== "leader") close(owner);
     if (fact.role === "candidate") votes.set(owner, new Set());
     else votes.delete(owner);
@@ -83,7 +90,9 @@ function hasAddress(names: ReadonlySet<string>): boolean {
   return [...names].some(isAddress);
 }
 
-/** Both have written lines, or one has named the other as its peer. */
+/**
+ * Whether two sets of names must be different members: both have logs, or one is the other's peer.
+ */
 function areApart(
   a: ReadonlySet<string>,
   b: ReadonlySet<string>,
@@ -95,7 +104,10 @@ function areApart(
   return (writes(a) && writes(b)) || knows(a, b) || knows(b, a);
 }
 
-/** `rabbit@mq-0.example.org` wrote the log of the host `mq-0`. `hosts`: by the owners of facts. */
+/**
+ * Joins a node such as `rabbit@mq-0.example.org` to the log of host `mq-0`. `hosts` is keyed by
+ * owner.
+ */
 export function joinByHost(hosts: ReadonlyMap<string, string>, names: SameNames): void {
   const nodes = groupBy(names.all().flat(), (name) => /^[\w-]+@([\w-]+)[\w.-]*$/.exec(name)?.[1]);
   for (const [owner, host] of hosts) {
@@ -104,7 +116,7 @@ export function joinByHost(hosts: ReadonlyMap<string, string>, names: SameNames)
   }
 }
 
-/** A term has one leader: the writer that won it is the member that the others follow in it. */
+/** Joins the writer that won a term to the name that the others follow in that term. */
 export function joinByTerm(facts: readonly WrittenFact[], names: SameNames): void {
   const followed = new Map<string, WrittenFact>();
   const writers = new Set(facts.map(({ owner }) => owner));
@@ -114,7 +126,7 @@ export function joinByTerm(facts: readonly WrittenFact[], names: SameNames): voi
   const joinedAt = new Map<string, number>();
   for (const written of facts) {
     const { fact, owner, time } = written;
-    // At first, followers may still name the leader of the term before.
+    // Keep the last report in each term, because followers may first name the previous leader.
     if (fact.type === "follows" && fact.leader !== undefined) followed.set(keyOf(written), written);
     if (fact.type === "joined") joinedAt.set(owner, time.at);
   }
@@ -124,18 +136,21 @@ export function joinByTerm(facts: readonly WrittenFact[], names: SameNames): voi
   for (const written of facts) {
     const { fact, owner, source } = written;
     if (fact.type !== "role" || fact.role !== "leader" || owner !== source) continue;
-    // Until it joins, its terms are those of another cluster.
+    // Skip wins from before the writer joined, since those terms belong to another cluster.
     if (written.time.at <= (joinedAt.get(owner) ?? -Infinity)) continue;
     const said = followed.get(keyOf(written));
     const leader = said?.fact.leader ?? "";
     if (said === undefined || isAmong(leader, writers) || isAmong(owner, leaders)) continue;
-    // It has won that term alone, and then joined another cluster. A winner names itself at once.
+    // A winner names itself at once. If it names a leader later, it has joined another cluster.
     const apartMs = said.time.at - written.time.at - written.time.precisionMs;
     if (said.owner !== owner || apartMs < SAME_EVENT_MS) names.join(owner, leader);
   }
 }
 
-/** A log of hashicorp/raft in JSON names every member but its own. */
+/**
+ * Joins a writer to the only member that it never names as a peer. This is needed for
+ * hashicorp/raft's JSON logs, which name every member except their writer.
+ */
 export function joinByElimination(facts: readonly WrittenFact[], names: SameNames): void {
   const listed = new Set<ReadonlySet<string>>();
   const peers = new Map<ReadonlySet<string>, Set<ReadonlySet<string>>>();
@@ -147,10 +162,10 @@ export function joinByElimination(facts: readonly WrittenFact[], names: SameName
     if (peer !== undefined) own.add(names.of(peer));
     if (fact.type !== "members") continue;
     for (const name of fact.names) listed.add(names.of(name));
-    // The only voter is the one that leads.
+    // A list with a single member counts as complete if the winner logged it.
     hasWholeList ||= fact.names.length > 1 || (fact.learners?.length === 0 && owner === winner);
   }
-  // These writers have already identified themselves.
+  // Leave out the writers that have already identified themselves.
   for (const writer of peers.keys()) if (listed.delete(writer)) peers.delete(writer);
   if (peers.size > listed.size) return;
   if (!hasWholeList && (peers.size < 2 || listed.size < 3)) return;
@@ -167,8 +182,9 @@ export function joinByElimination(facts: readonly WrittenFact[], names: SameName
 }
 
 /**
- * A log of etcd that begins late may only name its peers. If a line of that time names all members,
- * the writer is the one that it does not name, and that did not write another log meanwhile.
+ * Identifies the writer of an etcd log that begins late and names only peers. Given a full member
+ * list from that time, the writer is the one member that is neither among its peers nor writing
+ * another log.
  */
 export function joinLateLogs(
   facts: readonly WrittenFact[],
@@ -223,7 +239,7 @@ function namesAll(own: readonly WrittenFact[], end: number): boolean {
   });
 }
 
-/** A member that is certainly not the writer. */
+/** The member that a fact names as a peer, and which therefore can't be its writer. */
 export function peerIn(fact: KeptFact): string | undefined {
   if (fact.type === "follows") return fact.lost;
   if (fact.type === "mentions") return fact.other;
