@@ -18,7 +18,7 @@ interface Doubt {
   isRefuted: boolean;
 }
 
-export class Doubts extends Map<LogMember, Doubt> {
+export class LeaderDoubts extends Map<LogMember, Doubt> {
   readonly #habits: Habits;
 
   constructor(habits: Habits) {

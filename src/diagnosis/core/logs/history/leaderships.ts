@@ -29,7 +29,7 @@ export function leadershipsOf(sources: LeadershipSources): readonly LogLeadershi
  * member to log something that only leaders do, and only such lines later than `after` count. These
  * lines have no term, so they can't establish any earlier leadership.
  */
-function workerIn({ facts, habits, index }: LeadershipSources): Worker | undefined {
+function actingLeaderIn({ facts, habits, index }: LeadershipSources): ActingLeader | undefined {
   const { leadersOnly } = habits;
   if (leadersOnly === undefined) return undefined;
   const last = besideElections(facts).findLast(({ fact }) => leadersOnly.includes(fact.type));
@@ -42,7 +42,7 @@ function workerIn({ facts, habits, index }: LeadershipSources): Worker | undefin
   return { member: last.owner, after: (own.findLast(showsRole)?.at ?? -Infinity) + NOTICED_MS };
 }
 
-interface Worker {
+interface ActingLeader {
   readonly member: LogMember;
   readonly after: number;
 }
@@ -74,12 +74,12 @@ class LeadershipReader {
   readonly #isolated: Set<LogMember>;
   #checkedAt = -Infinity;
   /** The member without a logged win whose next act as leader begins a leadership. */
-  #worker: Worker | undefined;
+  #actingLeader: ActingLeader | undefined;
   readonly #sources: LeadershipSources;
 
   constructor(sources: LeadershipSources) {
     this.#isolated = new Set(sources.members.all);
-    this.#worker = workerIn(sources);
+    this.#actingLeader = actingLeaderIn(sources);
     this.#sources = sources;
   }
 
@@ -131,14 +131,18 @@ class LeadershipReader {
   }
 
   #showsLeader({ fact, owner, at }: TimedFact): boolean {
-    if (owner !== this.#worker?.member || at <= this.#worker.after || this.#open.length > 0)
+    if (
+      owner !== this.#actingLeader?.member ||
+      at <= this.#actingLeader.after ||
+      this.#open.length > 0
+    )
       return false;
     return this.#sources.habits.leadersOnly?.includes(fact.type) === true;
   }
 
   #beginAtWork({ owner, at }: TimedFact): void {
-    this.#worker = undefined;
-    this.#begin({ leader: owner, from: at, isHearsay: true }).isOwnWord = true;
+    this.#actingLeader = undefined;
+    this.#begin({ leader: owner, from: at, isHearsay: true }).isSelfReported = true;
   }
 
   /** Handles a member's own report that it has won. Such a report is always believed. */
@@ -150,8 +154,11 @@ class LeadershipReader {
     const own = this.#open.find(({ leadership }) => leadership.leader === leader);
     const isSame =
       own !== undefined && own.leadership.term === term && state.resetAt < own.leadership.from;
-    if (own !== undefined && (isSame || (!own.isOwnWord && own.leadership.term === undefined))) {
-      own.isOwnWord = true;
+    if (
+      own !== undefined &&
+      (isSame || (!own.isSelfReported && own.leadership.term === undefined))
+    ) {
+      own.isSelfReported = true;
       own.leadership.isHearsay = false;
       if (term !== undefined) own.leadership.term = term;
       own.doubts.refute(at);
@@ -164,14 +171,14 @@ class LeadershipReader {
     // Undo a leadership that only followers claimed: in a new term, they may still name the old
     // leader.
     const mistaken = this.#recent.at(-1);
-    const isMistaken = mistaken?.isOwnWord === false && mistaken.leadership.leader !== leader;
+    const isMistaken = mistaken?.isSelfReported === false && mistaken.leadership.leader !== leader;
     const isOfTerm = isMistaken && term !== undefined && mistaken.leadership.term === term;
     if (isOfTerm && at - mistaken.leadership.from <= NOTICED_MS) {
       this.#leaderships.pop();
       this.#recent.pop()?.end(at);
     }
     const leadership = term === undefined ? { leader, from: at } : { leader, term, from: at };
-    this.#begin(leadership).isOwnWord = true;
+    this.#begin(leadership).isSelfReported = true;
   }
 
   #follow(timed: TimedFact, leader: LogMember): void {
@@ -180,7 +187,7 @@ class LeadershipReader {
     const isIt = ({ leadership }: OpenLeadership): boolean =>
       leadership.leader === leader && (term === undefined || term === (leadership.term ?? term));
     const open = this.#open.find(isIt) ?? this.#newsOf(timed, leader);
-    if (open?.leadership.from === at && !open.isOwnWord && owner !== leader)
+    if (open?.leadership.from === at && !open.isSelfReported && owner !== leader)
       open.leadership.isHearsay ??= !state.hasFollowed;
     state.hasFollowed = true;
     if (open === undefined || owner === leader) return;
@@ -212,7 +219,7 @@ class LeadershipReader {
     const isSame = before.leadership.leader === leader && before.leadership.term === term;
     if (!isSame || !before.isAbandoned) return undefined;
     const resumed = this.#begin({ leader, term, from: at, isResumed: true });
-    resumed.isOwnWord = before.isOwnWord;
+    resumed.isSelfReported = before.isSelfReported;
     return resumed;
   }
 
@@ -300,7 +307,7 @@ class LeadershipReader {
     }
     // Ignore the leader's first lines: with coarse timestamps, its campaign may sort after the
     // news.
-    if (!open.isOwnWord && at - from <= STARTING_MS) return;
+    if (!open.isSelfReported && at - from <= STARTING_MS) return;
     // A member can only lose another leader after it has stepped down itself.
     const lost = fact.lost === undefined ? leader : this.#sources.members.named(fact.lost);
     if (lost !== leader && at - open.confirmedAt > SETTLE_MS) return open.endUnseen(at);

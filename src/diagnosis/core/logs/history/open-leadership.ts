@@ -10,7 +10,7 @@ import {
   STARTING_MS,
   UNWITNESSED_MS,
 } from "../read/times.ts";
-import { Doubts } from "./doubts.ts";
+import { LeaderDoubts } from "./doubts.ts";
 import { justAfter } from "./fact-index.ts";
 import { type LifeSources, type Lives, heardIn } from "./lives.ts";
 import type { LogHistory, LogLeadership, TimedFact } from "./log-history.ts";
@@ -28,9 +28,9 @@ export interface LeadershipSources
 export class OpenLeadership {
   /** The resulting leadership, which is updated until all facts have been read. */
   readonly leadership: { -readonly [Key in keyof LogLeadership]: LogLeadership[Key] };
-  readonly doubts: Doubts;
+  readonly doubts: LeaderDoubts;
   /** True if the leader's own log confirms the leadership. */
-  isOwnWord = false;
+  isSelfReported = false;
   /** True if the leadership ended without the leader logging so. Its followers may still return. */
   isAbandoned = false;
   readonly #sources: LeadershipSources;
@@ -45,7 +45,7 @@ export class OpenLeadership {
 
   constructor(leadership: LogLeadership, sources: LeadershipSources) {
     this.leadership = leadership;
-    this.doubts = new Doubts(sources.habits);
+    this.doubts = new LeaderDoubts(sources.habits);
     this.#sources = sources;
     this.confirmedAt = leadership.from;
     this.#witnessedAt = leadership.from;
@@ -101,7 +101,7 @@ export class OpenLeadership {
    * earlier: it may have stepped down before its log begins, or have been frozen. `at` is then only
    * the latest possible end (rules 1 and 3).
    */
-  giveUp(at: number, stands: boolean): void {
+  giveUp(at: number, isCampaigning: boolean): void {
     const { index, lives, begins, members } = this.#sources;
     const { leader } = this.leadership;
     const isInGap = (begins.get(leader) ?? at) > this.confirmedAt;
@@ -110,10 +110,10 @@ export class OpenLeadership {
     if (at - since <= SETTLE_MS || this.doubts.first() < at) return this.replace(at);
     const wouldTell = (other: LogMember): boolean =>
       other !== leader && (begins.get(other) ?? at) <= since && lives.lastLine(other, since) >= at;
-    if (!(isInGap && stands) && members.all.some(wouldTell)) return this.replace(at);
+    if (!(isInGap && isCampaigning) && members.all.some(wouldTell)) return this.replace(at);
     const isNews = ({ fact }: TimedFact): boolean => isBallot(fact) || fact.type === "follows";
     const news = index.find(leader, at, at + CLOCK_ERROR_MS, isNews)?.fact;
-    if (stands || news?.leader !== undefined) this.end(justAfter(since), at, isInGap);
+    if (isCampaigning || news?.leader !== undefined) this.end(justAfter(since), at, isInGap);
     else this.replace(at);
   }
 

@@ -35,11 +35,11 @@ function isAlike(a: MemberStatus, b: MemberStatus): boolean {
 }
 
 /** What the lines so far say of a member. */
-class Witnessed {
+class MemberTracker {
   readonly views = new OwnViews();
   state = stateOf("absent");
   /** The last recorded state. `kinds` has each distinct status so far, for reuse. */
-  told: State | undefined;
+  recorded: State | undefined;
   readonly kinds: StatusKind[] = [];
   /** The role that the member last logged, or the one implied by another member's election. */
   role?: MemberStatus["role"];
@@ -49,7 +49,7 @@ class Witnessed {
   isAlone = false;
   heardAt = -Infinity;
   /** When another member last saw this one campaign, or come back with a higher term. */
-  stoodAt = -Infinity;
+  campaignedAt = -Infinity;
   /** Which member lost its connection to this one, and when. */
   lost?: { readonly by: LogMember; readonly at: number } | undefined;
 
@@ -73,11 +73,11 @@ export function statusesOf(
     let { at } = timed;
     const until = facts[index + 1]?.at ?? Infinity;
     if (until === at) return;
-    if (at > 0) reader.tell(at);
+    if (at > 0) reader.recordChanges(at);
     for (; next < instants.length && (instants[next] as number) < until; next += 1) {
       if ((instants[next] as number) > at) {
         at = instants[next] as number;
-        reader.tell(at);
+        reader.recordChanges(at);
       }
     }
   });
@@ -125,7 +125,7 @@ class StatusReader {
   readonly voters: Voters[] = [];
   readonly #leaders: readonly LogLeadership[];
   readonly #sources: LeadershipSources;
-  readonly known = new PerMember(() => new Witnessed());
+  readonly known = new PerMember(() => new MemberTracker());
   #open: LogLeadership[] = [];
   #nextLeadership = 0;
   /** The leadership that ended last. */
@@ -166,12 +166,12 @@ class StatusReader {
       heard.lost = undefined;
     }
     const isRival = fact.type === "outdated" || fact.type === "pre-voted" || fact.type === "voted";
-    if (isRival) this.known.of(named(fact.other)).stoodAt = at;
+    if (isRival) this.known.of(named(fact.other)).campaignedAt = at;
     if (fact.type === "started") own.lost = undefined;
   }
 
   /** Computes every member's status at `at`, and records the ones that have changed. */
-  tell(at: number): void {
+  recordChanges(at: number): void {
     this.#advance(at);
     const { members, roster } = this.#sources;
     let haveSeatsChanged = false;
@@ -179,7 +179,8 @@ class StatusReader {
       const known = this.known.of(member);
       known.state = this.#stateOf(member, known, at);
       known.state.isLearner = roster.isLearner(member) || undefined;
-      haveSeatsChanged ||= known.told === undefined || seatOf(known.told) !== seatOf(known.state);
+      haveSeatsChanged ||=
+        known.recorded === undefined || seatOf(known.recorded) !== seatOf(known.state);
     }
     if (haveSeatsChanged) this.#countVoters(at);
     const isLeaderless = this.#open.length === 0 && this.#isLeaderless(at);
@@ -193,11 +194,11 @@ class StatusReader {
    */
   #record(member: LogMember, at: number, isLeaderless: boolean, ifLeader: boolean): void {
     const known = this.known.of(member);
-    const { state, told, kinds } = known;
+    const { state, recorded, kinds } = known;
     if ((state.role === "leader") !== ifLeader) return;
     if (isLeaderless && state.life === "up") state.isLeaderless = true;
-    if (told !== undefined && told.term === state.term && isAlike(told, state)) return;
-    known.told = state;
+    if (recorded !== undefined && recorded.term === state.term && isAlike(recorded, state)) return;
+    known.recorded = state;
     let kind = kinds.find(({ status }) => isAlike(status, state));
     if (kind === undefined) {
       const { term: _, ...status } = state;
@@ -255,7 +256,7 @@ class StatusReader {
     this.#open = this.#open.filter((leadership) => !isOver(leadership));
   }
 
-  #stateOf(member: LogMember, known: Witnessed, at: number): State {
+  #stateOf(member: LogMember, known: MemberTracker, at: number): State {
     const leadership = this.#open.find(({ leader }) => leader === member);
     const isMember = this.#sources.roster.present.has(member) && !known.isAlone;
     if (!isMember && leadership === undefined) return stateOf("absent");
@@ -299,8 +300,8 @@ class StatusReader {
     )
       return stateOf("unknown", "lost", role, term);
     // Don't assume that a member without a log follows this leader if it was last seen campaigning.
-    const { stoodAt, heardAt } = known;
-    const isRival = stoodAt > led.from - (stoodAt >= heardAt ? SETTLE_MS : 0);
+    const { campaignedAt, heardAt } = known;
+    const isRival = campaignedAt > led.from - (campaignedAt >= heardAt ? SETTLE_MS : 0);
     const mayFollow = !isRival || member.files.length > 0;
     return stateOf("up", undefined, role ?? (mayFollow ? "follower" : undefined), term);
   }

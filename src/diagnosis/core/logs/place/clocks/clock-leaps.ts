@@ -12,7 +12,7 @@ import { entryOf } from "../../../../../core/base/index.ts";
 const LEAPS_LIMIT = 20;
 
 /** The bound that one message puts on the offset between two clocks. */
-interface Sign extends Bounds {
+interface MessageBound extends Bounds {
   /** The indexes of the message's two facts: the one on clock `a`, and the one on clock `b`. */
   readonly place: readonly [number, number];
 }
@@ -20,13 +20,13 @@ interface Sign extends Bounds {
 interface Pair {
   readonly a: ClockRun;
   readonly b: ClockRun;
-  readonly signs: Sign[];
+  readonly messages: MessageBound[];
 }
 
 /** Two clocks whose bounds conflict: `agreed` is the last consistent one, and `other` the next. */
 interface Contradiction extends Pair {
-  readonly agreed: Sign;
-  readonly other: Sign;
+  readonly agreed: MessageBound;
+  readonly other: MessageBound;
 }
 
 /** Splits `runs` at each jump. If it is unclear which of two clocks jumped, neither is split. */
@@ -62,7 +62,7 @@ function pairsOf(exchanges: Exchanges, runs: readonly ClockRun[]): readonly Pair
     const isForth = (numbers.get(sender) ?? 0) < (numbers.get(receiver) ?? 0);
     const [a, b] = isForth ? [sender, receiver] : [receiver, sender];
     const key = `${numbers.get(a)} ${numbers.get(b)}`;
-    entryOf(pairs, key, () => ({ a, b, signs: [] })).signs.push(
+    entryOf(pairs, key, () => ({ a, b, messages: [] })).messages.push(
       isForth
         ? { place: [sent, received], from: -Infinity, to: mostMs }
         : { place: [received, sent], from: -mostMs, to: Infinity },
@@ -74,12 +74,13 @@ function pairsOf(exchanges: Exchanges, runs: readonly ClockRun[]): readonly Pair
 function contradictionIn(pair: Pair): Contradiction | undefined {
   let from = -Infinity;
   let to = Infinity;
-  let agreed: Sign | undefined;
-  for (const sign of pair.signs.toSorted((one, next) => one.place[0] - next.place[0])) {
-    from = Math.max(from, sign.from);
-    to = Math.min(to, sign.to);
-    if (agreed !== undefined && from - to > CLOCK_ERROR_MS) return { ...pair, agreed, other: sign };
-    agreed = sign;
+  let agreed: MessageBound | undefined;
+  for (const message of pair.messages.toSorted((one, next) => one.place[0] - next.place[0])) {
+    from = Math.max(from, message.from);
+    to = Math.min(to, message.to);
+    if (agreed !== undefined && from - to > CLOCK_ERROR_MS)
+      return { ...pair, agreed, other: message };
+    agreed = message;
   }
   return undefined;
 }

@@ -15,7 +15,7 @@ interface Join {
 }
 
 /** A sign that links two sets of clocks, with the indexes of those sets. */
-interface Bridge {
+interface Crossing {
   readonly sign: ClockSign;
   a: number;
   b: number;
@@ -24,7 +24,7 @@ interface Bridge {
 /** All clocks, relative to the first clock of the first set. Mutates the sets. */
 export function joinClocks(sets: readonly ClockSet[], signs: readonly ClockSign[]): ClockSet {
   const places = new Map(sets.flatMap((set, place) => [...set.keys()].map((run) => [run, place])));
-  let bridges = signs.flatMap((sign): Bridge | [] => {
+  let crossings = signs.flatMap((sign): Crossing | [] => {
     const a = places.get(sign.first);
     const b = places.get(sign.second);
     return a === undefined || b === undefined || a === b ? [] : { sign, a, b };
@@ -33,7 +33,7 @@ export function joinClocks(sets: readonly ClockSet[], signs: readonly ClockSign[
   for (;;) {
     const [first = new Map<ClockRun, MemberClock>(), second] = open;
     if (second === undefined) return first;
-    const join = bestJoin(sets, bridges);
+    const join = bestJoin(sets, crossings);
     if (join === undefined) {
       // Without evidence of an offset between the remaining sets, assume that there is none.
       for (const set of open.slice(1))
@@ -45,11 +45,11 @@ export function joinClocks(sets: readonly ClockSet[], signs: readonly ClockSign[
     open = open.filter((set) => set !== other);
     const kept = sets.indexOf(known);
     const gone = sets.indexOf(other);
-    for (const bridge of bridges) {
-      if (bridge.a === gone) bridge.a = kept;
-      if (bridge.b === gone) bridge.b = kept;
+    for (const crossing of crossings) {
+      if (crossing.a === gone) crossing.a = kept;
+      if (crossing.b === gone) crossing.b = kept;
     }
-    bridges = bridges.filter(({ a, b }) => a !== b);
+    crossings = crossings.filter(({ a, b }) => a !== b);
   }
 }
 
@@ -62,10 +62,10 @@ function sumOf(a: MemberClock, b: MemberClock): MemberClock {
 /**
  * Picks two sets to join. It prefers sets that agree, then a measured offset, and lastly a guess.
  */
-function bestJoin(sets: readonly ClockSet[], bridges: readonly Bridge[]): Join | undefined {
+function bestJoin(sets: readonly ClockSet[], crossings: readonly Crossing[]): Join | undefined {
   let moved: Join | undefined;
   let guess: Join | undefined;
-  for (const between of byPair(bridges, sets.length)) {
+  for (const between of byPair(crossings, sets.length)) {
     const { a = -1, b = -1 } = between[0] ?? {};
     const known = sets[Math.min(a, b)];
     const other = sets[Math.max(a, b)];
@@ -84,11 +84,11 @@ function bestJoin(sets: readonly ClockSet[], bridges: readonly Bridge[]): Join |
  * Groups signs by pair of sets. It is lazy, because the first pair usually agrees and ends the
  * search.
  */
-function* byPair(bridges: readonly Bridge[], sets: number): Iterable<readonly Bridge[]> {
-  const pairOf = ({ a, b }: Bridge): number => Math.min(a, b) * sets + Math.max(a, b);
-  const first = bridges[0] && pairOf(bridges[0]);
-  yield bridges.filter((bridge) => pairOf(bridge) === first);
-  yield* [...groupBy(bridges, pairOf).values()].slice(1);
+function* byPair(crossings: readonly Crossing[], sets: number): Iterable<readonly Crossing[]> {
+  const pairOf = ({ a, b }: Crossing): number => Math.min(a, b) * sets + Math.max(a, b);
+  const first = crossings[0] && pairOf(crossings[0]);
+  yield crossings.filter((crossing) => pairOf(crossing) === first);
+  yield* [...groupBy(crossings, pairOf).values()].slice(1);
 }
 
 function offsetSignOf(sign: ClockSign, known: ClockSet, other: ClockSet): OffsetSign {

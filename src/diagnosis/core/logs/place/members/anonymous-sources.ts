@@ -28,7 +28,7 @@ export function mixedLinesNote(file: string): string {
  * or a clock that jumped back.
  */
 export function anonymousSources(facts: readonly LoggedFact[]): ReadonlySet<string> {
-  const signs = [
+  const checks = [
     hasTwoProcesses,
     hasTwoNames,
     followsItself,
@@ -41,7 +41,7 @@ export function anonymousSources(facts: readonly LoggedFact[]): ReadonlySet<stri
   const sources = [...groupSegments(facts, ({ source }) => source)];
   return new Set(
     sources.flatMap(([source, own]) =>
-      !namesWriters(own) && signs.some((sign) => sign(own)) ? source : [],
+      !namesWriters(own) && checks.some((check) => check(own)) ? source : [],
     ),
   );
 }
