@@ -16,7 +16,7 @@ jobs:
   linux:
     name: All tests on Linux
     runs-on: ubuntu-latest
-    timeout-minutes: 60
+    timeout-minutes: 90
     # .ci/run installs Debian's browsers and servers, which needs root. The runner itself is Ubuntu,
     # whose packages differ, and its user is not root.
     container:

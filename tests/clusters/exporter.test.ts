@@ -68,19 +68,15 @@ async function agrees(
 /** On a busy machine the leader may change at any time. */
 const askLeader = (command: string) => async () => (await cluster.leader()).ask(command);
 
-it("is a module that passes go vet and go test without a network", async () => {
-  const options = { cwd: SOURCE, env: { ...process.env, GOPROXY: "off" } };
+it("is a module that passes go vet and go test", async () => {
+  const env = { ...process.env, GOPROXY: "off", GOFLAGS: "-modfile=debian.mod" };
+  const options = { cwd: SOURCE, env };
   await runGo(["vet", "./..."], options);
   expect(await runGo(["test", "./..."], options)).toMatch(/^ok/);
 });
 
 it("passes gofmt, go vet and the race detector with the adapter for hashicorp/raft", async () => {
-  const folders = [
-    `${SOURCE}/exportapi`,
-    `${SOURCE}/_adapters`,
-    "dist/exporter",
-    "tests/support/exporter",
-  ];
+  const folders = [SOURCE, "dist/exporter", "tests/support/exporter"];
   expect(execFileSync("gofmt", ["-l", ...folders], { encoding: "utf8" })).toBe("");
   cluster.copy(`${SOURCE}/exportapi`, "exportapi");
   cluster.copy(`${SOURCE}/_adapters/hashicorp`, "exportapi");
