@@ -8,6 +8,7 @@ import { exerciseText } from "../../src/classroom/app/exercises/exercises.text.t
 import { lessonListText, lessonText } from "../../src/classroom/app/lessons/lessons.text.ts";
 import { startText } from "../../src/app/start/start.text.ts";
 import { brokenRulesText } from "../../src/classroom/app/broken-rules.text.ts";
+import { pictureText } from "../../src/classroom/app/picture/picture.text.ts";
 
 const { onward } = lessonText;
 
@@ -174,7 +175,7 @@ test("P shows a lesson for a projector, with one button, and Esc leaves that", a
   await page.keyboard.press("p");
   await expect(page).toHaveURL(/\?projector/);
   await expect(lesson(page).getByRole("button")).toHaveCount(1);
-  for (const text of [lessonText.index, lessonText.signs.open]) {
+  for (const text of [pictureText.index, pictureText.entries.open]) {
     await expect(lesson(page).getByText(text, { exact: true }).first()).toBeVisible();
   }
   await page.reload();

@@ -1,6 +1,6 @@
 /** Texts of an exercise. The tasks themselves are in `classroom/core/exercises`. */
 import type { Judgement, Level } from "../../core/exercises/index.ts";
-import { playgroundText } from "../playground/playground.text.ts";
+import { secondsText } from "../seconds.text.ts";
 
 export const exerciseText = {
   label: "Exercise",
@@ -12,7 +12,7 @@ export const exerciseText = {
   leave: "Leave the exercise",
   verdict(judgement: Judgement | undefined): string {
     if (judgement === undefined) return "Judging this run…";
-    if (judgement.type === "done") return `Done at ${playgroundText.time(judgement.at / 1_000)}`;
+    if (judgement.type === "done") return `Done at ${secondsText(judgement.at / 1_000)}`;
     return judgement.type === "open" ? "Not yet" : "Does not count.";
   },
   paused: "Paused. Act, then press Play.",

@@ -11,6 +11,7 @@ import { RichText } from "./page/RichText.tsx";
 import type { ProjectorView } from "./page/use-projector.ts";
 import { ClientBox } from "./picture/Clients.tsx";
 import { ServerShape } from "../../../app/ui/log-grid/index.ts";
+import { pictureText } from "../picture/picture.text.ts";
 
 const text = lessonText.introduction;
 const PICTURES = [FailurePicture, CopiesPicture, LeaderPicture, TermPicture];
@@ -168,7 +169,7 @@ function Term({ term, x, width }: { term: number; x: number; width: number }) {
     <g className={`term-chip t${term}`} textAnchor="middle">
       <rect x={x} y={24} width={width} height={24} rx={4} />
       <text x={x + width / 2} y={41} fontSize={13}>
-        {lessonText.term(term)}
+        {pictureText.term(term)}
       </text>
     </g>
   );

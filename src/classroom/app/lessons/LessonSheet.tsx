@@ -12,19 +12,25 @@ import { replay } from "../../core/simulation/index.ts";
 import { Button, IconButton, Logo, Select } from "../../../app/ui/controls/index.ts";
 import { pageText } from "../../../app/ui/page.text.ts";
 import { useActions } from "../../../app/ui/page/index.ts";
-import { lessonSheetText, lessonText } from "./lessons.text.ts";
+import { lessonSheetText } from "./lessons.text.ts";
 import type { SimulationState } from "../simulation-view.ts";
 import { simulationState } from "../simulation/index.ts";
 import { lessonNumber, planOf, sheetPlaceOf } from "./lesson-plans.ts";
 import { stepToGoOn } from "./lesson-progress.ts";
 import { RichText } from "./page/RichText.tsx";
 import { requestsAt } from "./picture/Clients.tsx";
-import { ENTRY_LEGEND, PictureLegend, type LegendItem } from "./picture/PictureLegend.tsx";
+import {
+  ENTRY_LEGEND,
+  type LegendItem,
+  PictureLegend,
+  columnCount,
+  focusedOn,
+  statusOfServer,
+} from "../picture/index.ts";
 import { LogGrid } from "./picture/LogGrid.tsx";
-import { RingPicture } from "./picture/RingPicture.tsx";
+import { LessonRing } from "./picture/LessonRing.tsx";
 import { ServerIcon } from "../../../app/ui/log-grid/index.ts";
-import { columnCount, focusedOn } from "./picture/log-cells.ts";
-import { statusOfServer } from "./picture/server-status.ts";
+import { pictureText } from "../picture/picture.text.ts";
 import "./sheet.css";
 
 export function LessonSheet({ lesson: id }: { lesson: string }) {
@@ -103,7 +109,7 @@ function SheetBar({ lesson: id }: { lesson: string }) {
 function sheetLegend(parts: readonly SheetPart[]): readonly LegendItem[] {
   const shown = new Set<string>(parts.flatMap(({ state }) => state.nodes.map(statusOfServer)));
   const items = NODE_STATUSES.filter((status) => shown.has(status)).map((status): LegendItem => [
-    lessonText.roles[status] ?? status,
+    pictureText.roles[status] ?? status,
     <ServerIcon key={status} status={status} />,
   ]);
   if (parts.some(({ view }) => view === "logs")) items.push(...ENTRY_LEGEND);
@@ -204,7 +210,7 @@ function SheetQuestion(props: {
           about={prediction.about ?? []}
         />
       ) : (
-        <RingPicture
+        <LessonRing
           state={state}
           requests={requestsAt(planned, state.at)}
           hasTimers={false}

@@ -33,21 +33,9 @@ export const lessonText = {
   rightAnswer: "✓ correct",
   wrongAnswer: "✗ your answer",
 
-  term: (term: number) => `term ${term}`,
   termWord: "term",
-  roles: {
-    leader: "leader",
-    candidate: "candidate",
-    "pre-candidate": "asks first",
-    follower: "follower",
-    learner: "learner",
-    inactive: "crashed",
-  } as Readonly<Record<string, string>>,
-  frozen: "frozen",
   votes: (granted: number, voters: number | undefined) =>
     `${countOf(granted, "vote")}${voters === undefined ? "" : ` of ${voters}`}`,
-  votesShort: (granted: number, voters: number | undefined) =>
-    voters === undefined ? `${granted}` : `${granted}/${voters}`,
   members: {
     all: "",
     old: " old",
@@ -56,14 +44,10 @@ export const lessonText = {
     entry: (leader: string) => `${leader}’s last entry`,
     votes: (candidate: string) => `Votes for ${candidate}`,
   },
-  client: "client",
   clientAt: (server: string) => `client at ${server}:`,
   noAnswer: "no answer yet",
-  networkCut: "network cut",
-  index: "index",
   vote: "vote",
   holds: (key: string) => `its ${key}`,
-  snapshot: (until: number) => `snapshot: 1 to ${until}`,
   onItsWay: "on its way",
   figureParts: "The figure of the Raft paper so far",
   now: "now",
@@ -81,9 +65,6 @@ export const lessonText = {
   signs: {
     hollow: "hollow: a reply",
     timer: "election timer",
-    number: "number: term of the entry",
-    committed: "committed",
-    open: "not committed",
     marks: {
       votes: "filled circle: vote given; crossed out: refused",
       progress: "▲ nextIndex, ● matchIndex: known to match",

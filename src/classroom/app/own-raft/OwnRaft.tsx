@@ -14,12 +14,16 @@ import { OwnRaftBar } from "./OwnRaftBar.tsx";
 import { RunScene } from "./RunScene.tsx";
 import { EarlierNews, RunSentence } from "./RunSentence.tsx";
 import { RunStrip } from "./RunStrip.tsx";
-import { type CheckedRules, RunVerdict } from "./RunVerdict.tsx";
+import { type CheckedRules, RunFindings } from "./RunFindings.tsx";
 import { runsOf } from "./own-raft-runs.ts";
 import { ownRaftText as text } from "./own-raft.text.ts";
 import { useRunControls } from "./use-run-controls.ts";
+import { setPictureColors } from "../picture/index.ts";
+import "../lessons/lessons.css";
 import "../playground/playground.css";
 import "./own-raft.css";
+
+setPictureColors();
 
 export function OwnRaft() {
   const actions = useActions();
@@ -103,7 +107,7 @@ function Run(props: { run: TestRun; at: Instant; isPlaying: boolean; rules: Chec
         {isEarlier ? (
           <EarlierNews run={run} at={at} />
         ) : (
-          <RunVerdict {...{ run, at, chosen }} rules={props.rules} onFinding={toFinding} />
+          <RunFindings {...{ run, at, chosen }} rules={props.rules} onFinding={toFinding} />
         )}
       </section>
       <div className="playground-dock">

@@ -7,17 +7,18 @@ import {
   logColumns,
   termInRuns,
 } from "../../core/own-raft/index.ts";
-import * as picture from "../lessons/index.ts";
+import { type DrawnCluster, type DrawnServer, ServerLogs, keepInView } from "../picture/index.ts";
 import { type CellLook, LogCell } from "../../../app/ui/log-grid/index.ts";
 import { termClass } from "../../../app/ui/term-class.ts";
 import { ownRaftText as text } from "./own-raft.text.ts";
+import { pictureText } from "../picture/picture.text.ts";
 
-interface TestServer extends picture.DrawnServer {
+interface TestServer extends DrawnServer {
   readonly uuid: string;
   readonly facts: KnownNodeState;
 }
 
-export type TestCluster = picture.DrawnCluster<TestServer>;
+export type TestCluster = DrawnCluster<TestServer>;
 
 const FEWEST_COLUMNS = 4;
 const MOST_COLUMNS = 120;
@@ -42,7 +43,7 @@ export function RunLogs(props: { cluster: TestCluster; marked: readonly NamedEnt
   const from = Math.max(0, Math.min(all.length, focus + MOST_COLUMNS / 4) - MOST_COLUMNS);
   const columns = all.slice(from, from + MOST_COLUMNS);
   const inView = all[focus]?.last;
-  useLayoutEffect(() => picture.keepInView(scroller.current, inView));
+  useLayoutEffect(() => keepInView(scroller.current, inView));
   const sizes = {
     "--rows": Math.min(7, nodes.length),
     "--entries": Math.min(7, columns.length),
@@ -52,7 +53,7 @@ export function RunLogs(props: { cluster: TestCluster; marked: readonly NamedEnt
     <div className="log-grid play-logs" style={sizes as CSSProperties}>
       {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- it scrolls */}
       <section ref={scroller} tabIndex={0} aria-label={text.logs}>
-        <picture.ServerLogs
+        <ServerLogs
           state={cluster}
           headings={columns.map(({ first, last }) => (
             <span key={last} data-index={last}>
@@ -82,7 +83,9 @@ function headOf({ name, term }: TestServer) {
       <bdi translate="no" className="server-name">
         {name}
       </bdi>
-      {term !== undefined && <span className={`term ${termClass(term)}`}>{text.term(term)}</span>}
+      {term !== undefined && (
+        <span className={`term ${termClass(term)}`}>{pictureText.term(term)}</span>
+      )}
     </>
   );
 }

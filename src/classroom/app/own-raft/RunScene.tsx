@@ -1,5 +1,4 @@
 /** The ring and the logs of a test at one instant, with their key. */
-import { useRef } from "react";
 import { type Instant, distance } from "../../../core/base/index.ts";
 import type { MessageEvidence } from "../../../core/history/violations/violation.ts";
 import {
@@ -11,7 +10,19 @@ import {
 } from "../../core/own-raft/index.ts";
 import { kindStyle } from "../../../core/picture/theme/index.ts";
 import { requestKindOf } from "../../../core/stream/protocol/index.ts";
-import * as picture from "../lessons/index.ts";
+import {
+  type LegendItem,
+  LostMessage,
+  MessageSign,
+  PictureLegend,
+  Ring,
+  type RingLayout,
+  ServerLabel,
+  arrowPath,
+  kindColor,
+  pointBetween,
+  useRingLayout,
+} from "../picture/index.ts";
 import { playgroundText } from "../playground/playground.text.ts";
 import { RunLogs, type TestCluster } from "./RunLogs.tsx";
 import { paperNameOf, ownRaftText as text } from "./own-raft.text.ts";
@@ -32,11 +43,11 @@ export function RunScene(props: { run: TestRun; at: Instant; proof: readonly Mes
   const messages = messagesAt(run, at, proof);
   const marked = proofEntries(run, proof);
   const kinds = new Set(messages.map(({ kind }) => requestKindOf(kind)));
-  const ring = [...kinds].slice(0, 3).map((kind): picture.LegendItem => {
-    return [paperNameOf(kind), <picture.MessageSign key={kind} kind={kind} />];
+  const ring = [...kinds].slice(0, 3).map((kind): LegendItem => {
+    return [paperNameOf(kind), <MessageSign key={kind} kind={kind} />];
   });
   if (proof.length > 0) ring.unshift([text.key.proof, <i key="proof" className="key-proof" />]);
-  const logs: picture.LegendItem[] = [
+  const logs: LegendItem[] = [
     [playgroundText.number],
     [
       text.key.unknown,
@@ -54,8 +65,8 @@ export function RunScene(props: { run: TestRun; at: Instant; proof: readonly Mes
       <RunRing cluster={cluster} messages={messages} />
       <RunLogs cluster={cluster} marked={marked} />
       <div className="play-key">
-        <picture.PictureLegend className="of-ring" items={ring} />
-        <picture.PictureLegend className="of-logs" items={logs} />
+        <PictureLegend className="of-ring" items={ring} />
+        <PictureLegend className="of-logs" items={logs} />
       </div>
     </div>
   );
@@ -108,34 +119,30 @@ function messagesAt(
 
 function RunRing(props: { cluster: TestCluster; messages: readonly RingMessage[] }) {
   const { cluster } = props;
-  const { nodes } = cluster;
-  const host = useRef<HTMLDivElement>(null);
-  const layout = picture.ringLayout(nodes, picture.useSize(host));
+  const [ref, layout] = useRingLayout(cluster.nodes);
   return (
-    <div ref={host} className={`ring-picture ${layout.labels}`}>
-      {layout.width > 0 && nodes.length > 0 && (
-        <>
-          <picture.RingDrawing state={cluster} layout={layout}>
-            <RingMessages {...props} layout={layout} />
-          </picture.RingDrawing>
-          {nodes.map((node, index) => (
-            <picture.ServerLabel
-              key={node.id}
-              {...{ layout, node, index }}
-              note={node.facts.isStopped && <span className="by-test"> {text.byTest}</span>}
-            />
-          ))}
-          {cluster.groups.length > 0 && <b className="cut-name">{text.cut}</b>}
-        </>
+    <Ring
+      ref={ref}
+      state={cluster}
+      layout={layout}
+      arrows={<RingMessages {...props} layout={layout} />}
+      labelOf={(node, index) => (
+        <ServerLabel
+          key={node.id}
+          {...{ layout, node, index }}
+          note={node.facts.isStopped && <span className="by-test"> {text.byTest}</span>}
+        />
       )}
-    </div>
+    >
+      {cluster.groups.length > 0 && <b className="cut-name">{text.cut}</b>}
+    </Ring>
   );
 }
 
 function RingMessages(props: {
   cluster: TestCluster;
   messages: readonly RingMessage[];
-  layout: picture.RingLayout;
+  layout: RingLayout;
 }) {
   const { servers, center, radius } = props.layout;
   const placeOf = (uuid: string) =>
@@ -145,23 +152,19 @@ function RingMessages(props: {
     const from = placeOf(source);
     const to = placeOf(target);
     const edge = (radius * 1.4) / Math.max(1, distance(from, to));
-    const start = picture.pointBetween(from, to, edge);
-    const end = picture.pointBetween(to, from, edge);
+    const start = pointBetween(from, to, edge);
+    const end = pointBetween(to, from, edge);
     // Nearer to its sender, so that a request and its reply both have room.
-    const { x, y } = picture.pointBetween(start, end, 0.25);
+    const { x, y } = pointBetween(start, end, 0.25);
     const key = `path ${source} ${target}`;
     const path = isLost ? (
-      <picture.LostMessage
-        key={key}
-        line={[start, picture.pointBetween(start, end, 0.6)]}
-        layout={props.layout}
-      />
+      <LostMessage key={key} line={[start, pointBetween(start, end, 0.6)]} layout={props.layout} />
     ) : (
       // What is past is faint, like an arrow of the live graph that is no longer used.
       <path
         key={key}
-        d={picture.arrowPath([start, end], kindStyle(kind).hollow)}
-        fill={picture.kindColor(kind)}
+        d={arrowPath([start, end], kindStyle(kind).hollow)}
+        fill={kindColor(kind)}
         opacity={isPast ? 0.4 : undefined}
       />
     );
@@ -169,7 +172,7 @@ function RingMessages(props: {
       <g key={`sign ${source} ${target}`}>
         {isProof && <circle className="proof-ring" cx={x} cy={y} r={size * 0.62} />}
         <svg x={x - size / 2} y={y - size / 2} width={size} height={size}>
-          <picture.MessageSign kind={kind} />
+          <MessageSign kind={kind} />
         </svg>
       </g>
     );

@@ -3,24 +3,17 @@ import { type MouseEvent, useLayoutEffect, useMemo, useRef, useState } from "rea
 import { type Instant, instant } from "../../../core/base/index.ts";
 import { type TestRun, type TestStep, joinedSteps } from "../../core/own-raft/index.ts";
 import { useActions } from "../../../app/ui/page/index.ts";
-import { em, useSize } from "../lessons/index.ts";
 import { playgroundText } from "../playground/playground.text.ts";
 import { namesIn, ownRaftText as text, stepLabel } from "./own-raft.text.ts";
-import { type StripScale, type StripStop, stripScale } from "./strip-layout.ts";
-
-/** The width of a letter, and the room around a label, in sixteenths of the font size. */
-const LETTER = 9.2;
-const PADDING = 26;
-
-interface StripItem extends StripStop {
-  readonly at: Instant;
-  /** The longest that fits is shown. */
-  readonly labels: readonly string[];
-  readonly className: string;
-  readonly until?: Instant;
-}
-
-const widthOf = (label = ""): number => label.length * LETTER + PADDING;
+import {
+  LeaderStrip,
+  MARK_LANE,
+  type StripItem,
+  clickedItemTime,
+  labelWidth,
+  stretchedScale,
+  useSize,
+} from "../picture/index.ts";
 
 export function RunStrip({ run, at }: { run: TestRun; at: Instant }) {
   const actions = useActions();
@@ -28,7 +21,7 @@ export function RunStrip({ run, at }: { run: TestRun; at: Instant }) {
   const { width: visibleWidth } = useSize(strip);
   const items = useMemo(() => itemsOf(run), [run]);
   const scale = useMemo(
-    () => stripScale(items, [run.from, run.until], visibleWidth - 4),
+    () => stretchedScale(items, [run.from, run.until], visibleWidth - 4),
     [items, run, visibleWidth],
   );
   /** Only the items near this many widths of the strip are in the page. */
@@ -43,10 +36,9 @@ export function RunStrip({ run, at }: { run: TestRun; at: Instant }) {
       element.scrollLeft = (head - visibleWidth * 0.4) * unit;
   }, [head, visibleWidth]);
   const onClick = ({ currentTarget, target, clientX }: MouseEvent<HTMLElement>): void => {
-    const own = target instanceof HTMLElement ? target.dataset["at"] : undefined;
     const pixels = clientX - currentTarget.getBoundingClientRect().left + currentTarget.scrollLeft;
     const x = (pixels * visibleWidth) / currentTarget.clientWidth;
-    actions.seek(instant(own === undefined ? scale.timeOf(x) : Number(own)));
+    actions.seek(instant(clickedItemTime(target) ?? scale.timeOf(x)));
   };
   return (
     <>
@@ -55,10 +47,11 @@ export function RunStrip({ run, at }: { run: TestRun; at: Instant }) {
           <span key={lane}>{lane}</span>
         ))}
       </span>
-      {/* oxlint-disable-next-line jsx-a11y/click-events-have-key-events -- see its keys */}
-      <div
+      <LeaderStrip
         ref={strip}
-        className="play-strip run-strip"
+        {...{ items, scale, at }}
+        rendered={[(page - 1) * visibleWidth, (page + 3) * visibleWidth]}
+        className="run-strip"
         role="slider"
         tabIndex={0}
         aria-label={text.strip}
@@ -71,54 +64,24 @@ export function RunStrip({ run, at }: { run: TestRun; at: Instant }) {
           setPage(Math.floor(scrollLeft / clientWidth))
         }
       >
-        <StripItems
-          {...{ items, scale }}
-          from={(page - 1) * visibleWidth}
-          to={(page + 3) * visibleWidth}
-        />
-        <span className="head" style={{ left: em(head) }} />
-        <span className="run-end" style={{ left: em(scale.width) }} />
-      </div>
+        <span className="run-end" style={{ left: scale.toCss(scale.width) }} />
+      </LeaderStrip>
     </>
   );
-}
-
-function StripItems(props: {
-  items: readonly StripItem[];
-  scale: StripScale;
-  from: number;
-  to: number;
-}) {
-  const { items, scale, from, to } = props;
-  return items.map(({ at: begin, until, labels, className, lane, width: least }, index) => {
-    const left = scale.lefts[index] ?? 0;
-    const width = Math.max(least - 4, until === undefined ? 0 : scale.xOf(until) - left);
-    if (left + width < from || left > to) return null;
-    // With three leaders at once, the next one covers a part of this one.
-    const next = items.findIndex((other, later) => later > index && other.lane === lane);
-    const free = Math.min(width, (scale.lefts[next] ?? Infinity) - left);
-    const label = labels.find((each) => widthOf(each) - 4 <= free + 0.01);
-    return (
-      <span
-        key={`${lane} ${left}`}
-        className={className}
-        style={{ left: em(left), [lane === 0 ? "maxWidth" : "width"]: em(width) }}
-        title={`${text.time(begin, 3)}: ${labels[0]}`}
-        // A click on a leader goes to the time under the pointer.
-        data-at={lane === 0 ? begin : undefined}
-      >
-        <span data-at={begin}>{label}</span>
-      </span>
-    );
-  });
 }
 
 function itemsOf(run: TestRun): readonly StripItem[] {
   const nameOf = namesIn(run);
   const steps = joinedSteps(run.steps).map((step): StripItem => {
     const label = stepLabel(step, nameOf);
-    const width = widthOf(label) * (step.type === "failed" ? 1.12 : 1);
-    return { at: step.at, lane: 0, labels: [label], width, className: `step ${toneOf(step)}` };
+    const width = labelWidth(label) * (step.type === "failed" ? 1.12 : 1);
+    return {
+      at: step.at,
+      lane: MARK_LANE,
+      labels: [label],
+      width,
+      className: `step ${toneOf(step)}`,
+    };
   });
   // An old leader that is cut off still leads: the next one takes the lane that is free first.
   const ends: [number, number] = [0, 0];
@@ -128,9 +91,11 @@ function itemsOf(run: TestRun): readonly StripItem[] {
     const name = nameOf(node);
     const labels = term === undefined ? [name] : [playgroundText.led(name, term), name];
     const className = `led row-${row}`;
-    return { at, until, lane: 1 + row, labels, width: widthOf(name), className };
+    return { at, until, lane: 1 + row, labels, width: labelWidth(name), className };
   });
-  return [...steps, ...leads].toSorted((a, b) => a.at - b.at);
+  return [...steps, ...leads]
+    .toSorted((a, b) => a.at - b.at)
+    .map((item) => ({ ...item, title: `${text.time(item.at, 3)}: ${item.labels[0]}` }));
 }
 
 function toneOf({ type }: TestStep): string {

@@ -27,7 +27,6 @@ export const ownRaftText = {
   time,
   cut: "cut by the test",
   byTest: "by the test",
-  term: (term: number) => `term ${term}`,
   logs: "Logs",
   entries: (first: number, last: number) => (first === last ? `${last}` : `${first}–\u200B${last}`),
   range: (first: number, last: number, term: number | string = "unknown") =>

@@ -10,7 +10,7 @@ import { useTimeControls } from "../../../app/timeline/transport/time-controls.t
 import { TransportIcon } from "../../../app/timeline/transport/TransportIcon.tsx";
 import { TimeStrip } from "./TimeStrip.tsx";
 import { sendRead } from "./clients/client-moves.ts";
-import { HoldTimers } from "./given/TimerSettings.tsx";
+import { HoldTimers } from "./given/HoldTimers.tsx";
 import { type MoveName, makeMove, movesOf } from "./moves.ts";
 import { toggleSide, usePlayground } from "./playground-state.ts";
 import { playgroundText as text } from "./playground.text.ts";

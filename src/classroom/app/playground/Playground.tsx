@@ -30,7 +30,10 @@ import { playgroundText, playgroundText as text } from "./playground.text.ts";
 import { ProgressButton, PlaygroundScene } from "./scene/PlaygroundScene.tsx";
 import { Earlier, Sentence } from "./sentence/Sentence.tsx";
 import { usePlaygroundKeys } from "./use-playground-keys.ts";
+import { setPictureColors } from "../picture/index.ts";
 import "./playground.css";
+
+setPictureColors();
 
 // As in sizes.css: the ring is above the logs.
 const UPRIGHT = "(max-width: 999px) and (max-aspect-ratio: 1/1)";

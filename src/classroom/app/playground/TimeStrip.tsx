@@ -3,15 +3,12 @@ import { useRef, useState } from "react";
 import { instant } from "../../../core/base/index.ts";
 import { usePage, useAppStore } from "../../../app/ui/page/index.ts";
 import type { AppState } from "../../../app/store/index.ts";
-import { useSize } from "../lessons/index.ts";
+import { LeaderStrip, MARK_LANE, type StripItem, evenScale, useSize } from "../picture/index.ts";
 import { simulationOf } from "../simulation-view.ts";
 import { instantOf } from "../simulation/index.ts";
 import { type Stretch, stretchesOf } from "./leads.ts";
 import { setUpUntil } from "./open-playground.ts";
 import { playgroundText as text } from "./playground.text.ts";
-
-/** The width of a letter, in sixteenths of the font size. */
-const LETTER = 10;
 
 export function TimeStrip({ hasFuture }: { hasFuture: boolean }) {
   const { store, actions } = usePage();
@@ -22,27 +19,11 @@ export function TimeStrip({ hasFuture }: { hasFuture: boolean }) {
   const simulation = simulationOf(state);
   const at = simulation?.state.at ?? instant(0);
   const end = Math.max(1, at, hasFuture ? (simulation?.end ?? 0) : 0);
-  const share = (time: number): string => `${(100 * time) / end}%`;
-  const past = state.time !== undefined ? " is-past" : "";
-  const { stretches, marks } = partsOf(state, end, (LETTER * end) / Math.max(1, width));
+  const isPast = state.time !== undefined;
+  const items = itemsOf(state, end);
   return (
     <>
-      <div ref={strip} className="play-strip">
-        {stretches.map(({ from, to, leaders, label }) => (
-          <span
-            key={from}
-            className={`stretch ${leaders.length === 1 ? "led" : "trouble"}`}
-            style={{ left: share(from), width: share(to - from) }}
-          >
-            {label}
-          </span>
-        ))}
-        {marks.map(({ from, label }) => (
-          <span key={from} className="did" style={{ left: share(from) }}>
-            {label}
-          </span>
-        ))}
-        <span className={`head${past}`} style={{ left: share(at) }} />
+      <LeaderStrip ref={strip} {...{ items, at, isPast }} scale={evenScale(items, end, width)}>
         <input
           type="range"
           aria-label={text.strip}
@@ -56,8 +37,8 @@ export function TimeStrip({ hasFuture }: { hasFuture: boolean }) {
             else actions.seek(instant(to));
           }}
         />
-      </div>
-      <span className={`play-clock${past}`}>
+      </LeaderStrip>
+      <span className={isPast ? "play-clock is-past" : "play-clock"}>
         {text.time(at, (simulation?.playing ? 0 : 1) + ((simulation?.speed ?? 1) < 0.1 ? 2 : 0))}
       </span>
     </>
@@ -76,26 +57,32 @@ function createThrottledSelector(): (state: AppState) => AppState {
   };
 }
 
-/** `letter`: the time that one letter covers. Labels appear only where they have room. */
-function partsOf(state: AppState, end: number, letter: number) {
+/** The bars of the leaders and the marks of the actions, up to the time `end`. */
+function itemsOf(state: AppState, end: number): readonly StripItem[] {
   const simulation = simulationOf(state);
   const all = (simulation?.allExplanations ?? []).filter(({ at }) => at <= end);
   const played = Math.max(simulation?.state.at ?? 0, state.session?.liveTime() ?? 0);
   const nameOf = (uuid: string): string =>
     simulation?.state.nodes.find((node) => node.uuid === uuid)?.name ?? "";
-  const stretches = stretchesOf(all, Math.min(end, played)).map(({ from, to, leaders }) => {
-    const labels = labelsOf({ from, to, leaders }, nameOf);
-    return { from, to, leaders, label: labels.find((each) => fits(each, to - from, letter)) ?? "" };
-  });
+  const bars = stretchesOf(all, Math.min(end, played)).map((stretch) => ({
+    at: stretch.from,
+    until: stretch.to,
+    lane: MARK_LANE + 1,
+    labels: labelsOf(stretch, nameOf),
+    className: `stretch ${stretch.leaders.length === 1 ? "led" : "trouble"}`,
+  }));
   const start = instantOf(setUpUntil(simulation?.runText, state.exercise));
   const done = all.filter(
     ({ at, mark }, n) => mark && at >= start && !(all[n + 1]?.mark && all[n + 1]?.at === at),
   );
-  const marks = done.map(({ at: from, mark = "" }, index) => {
-    const available = (done[index + 1]?.at ?? end) - from;
-    return { from, label: fits(mark, available, letter) ? mark : "" };
-  });
-  return { stretches, marks };
+  const marks = done.map(({ at, mark = "" }) => ({
+    at,
+    until: end,
+    lane: MARK_LANE,
+    labels: [mark],
+    className: "did",
+  }));
+  return [...bars, ...marks];
 }
 
 /** In the words of the live band, the longest first. */
@@ -109,8 +96,4 @@ function labelsOf(
   if (second === undefined) return [text.led(nameOf(first.uuid), first.term), nameOf(first.uuid)];
   const several = text.leaders(leaders.length);
   return [`${several}: ${leaders.map(({ uuid }) => nameOf(uuid)).join(", ")}`, several, length];
-}
-
-function fits(label: string, available: number, letter: number): boolean {
-  return (label.length + 1.5) * letter <= available;
 }

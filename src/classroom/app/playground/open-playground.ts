@@ -19,7 +19,7 @@ import {
 import { forgetOperatorView, readAddress } from "../../../app/browser/index.ts";
 import type { PlaygroundStart } from "../../../app/store/index.ts";
 import { type SimulationHost, showSimulation, simulatedTimeOf } from "../simulation/index.ts";
-import { isSameRun } from "./more/is-same-run.ts";
+import { isSameRun } from "./is-same-run.ts";
 import { continueStep, startPlayground } from "./playground-state.ts";
 
 /** By then every server knows that the first three entries are committed. */

@@ -1,8 +1,6 @@
 /** The words of the playground's controls. */
 import type { Instant } from "../../../core/base/index.ts";
-
-const time = (at: number, decimals = 1): string =>
-  `${(Math.floor(at / 10 ** (3 - decimals)) / 10 ** decimals).toFixed(decimals)} s`;
+import { secondsText } from "../seconds.text.ts";
 
 export const playgroundText = {
   title: "Playground",
@@ -36,14 +34,15 @@ export const playgroundText = {
   slower: "Slower",
   faster: "Faster",
   speed: (speed: number) => `${speed === 0.5 ? "½" : speed}×`,
-  time,
+  time: secondsText,
   strip: "Time: who led when, and what was done",
   led: (name: string, term: number) => `${name} · term ${term}`,
   noLeader: "no leader",
   leaders: (count: number) => `${count === 2 ? "two" : count} leaders`,
-  past: (at: Instant) => [`This was at ${time(at)}.`, "Acting here starts a new run."] as const,
+  past: (at: Instant) =>
+    [`This was at ${secondsText(at)}.`, "Acting here starts a new run."] as const,
   refused: "Nothing happened",
-  dropped: (until: Instant) => `Sentences before ${time(until)} were not kept.`,
+  dropped: (until: Instant) => `Sentences before ${secondsText(until)} were not kept.`,
 
   verbs: {
     crash: "Crash",

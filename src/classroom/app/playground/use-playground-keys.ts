@@ -7,13 +7,14 @@ import { needsOperatorView, passKeyOn } from "../../../app/keys/pass-key-on.ts";
 import { usePage } from "../../../app/ui/page/index.ts";
 import { useTimeControls } from "../../../app/timeline/transport/time-controls.ts";
 import { runTimeKey } from "../../../app/timeline/transport/time-keys.ts";
-import { type ProjectorView, shownState } from "../lessons/index.ts";
+import type { ProjectorView } from "../lessons/index.ts";
 import { type SimulationState, simulationOf } from "../simulation-view.ts";
 import { captionControls } from "./captions/caption-controls.ts";
 import { makeMove } from "./moves.ts";
 import { closeSide, playground, toggleProgress, toggleSide } from "./playground-state.ts";
 import { inspectMessage } from "./scene/inspect-message.ts";
 import { targetOf } from "./targets.ts";
+import { shownState } from "../picture/index.ts";
 
 const TYPING = "textarea, select, input:not([type=range], [type=radio], [type=checkbox])";
 /** These have a use of their own for Space and Enter, and for the arrows. */

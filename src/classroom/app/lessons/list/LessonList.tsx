@@ -19,9 +19,10 @@ import {
 } from "../lesson-progress.ts";
 import { LectureMaker } from "./LectureMaker.tsx";
 import { LessonSign } from "./LessonSign.tsx";
-import { setLessonColors } from "../styles.ts";
+import { setPictureColors } from "../../picture/index.ts";
+import "../lessons.css";
 
-setLessonColors();
+setPictureColors();
 
 export function LessonList() {
   const actions = useActions();

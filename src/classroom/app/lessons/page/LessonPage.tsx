@@ -15,10 +15,11 @@ import { StepPicture } from "./StepPicture.tsx";
 import { StepWords } from "./StepWords.tsx";
 import { type ProjectorView, useProjector } from "./use-projector.ts";
 import { useStep } from "./use-step.ts";
-import { setLessonColors } from "../styles.ts";
+import { setPictureColors } from "../../picture/index.ts";
+import "../lessons.css";
 import { LessonSheet } from "../LessonSheet.tsx";
 
-setLessonColors();
+setPictureColors();
 
 export function LessonPage() {
   const place = useAppStore((state) => state.lesson);

@@ -4,12 +4,12 @@ import type { StepInLesson } from "../lesson-plans.ts";
 import { ClientLine, requestsAt } from "../picture/Clients.tsx";
 import { FigureParts } from "../picture/FigureParts.tsx";
 import { LogGrid } from "../picture/LogGrid.tsx";
-import { columnCount, focusedOn } from "../picture/log-cells.ts";
+import { PictureLegend, columnCount, focusedOn } from "../../picture/index.ts";
 import { MemberLists } from "../picture/MemberLists.tsx";
-import { PictureLegend, stepLegend } from "../picture/PictureLegend.tsx";
-import { RingPicture } from "../picture/RingPicture.tsx";
+import { LessonRing } from "../picture/LessonRing.tsx";
 import { PlayButton, TryButton } from "./StepButtons.tsx";
 import type { OpenStep } from "./use-step.ts";
+import { stepLegend } from "../picture/step-legend.tsx";
 
 /** A phone has no room for the key: a button opens it over the words. */
 export const KEY_POPOVER = "lesson-key";
@@ -36,7 +36,7 @@ export function StepPicture(props: {
   return (
     <>
       {hasPicture && (
-        <RingPicture
+        <LessonRing
           state={focusedOn(about, simulation)}
           requests={requests}
           hasTimers={hasTimers}

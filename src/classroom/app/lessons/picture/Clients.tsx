@@ -4,7 +4,8 @@ import type { ClientRequest, PlannedStep } from "../../../core/lessons/index.ts"
 import { inMilliseconds } from "../../../core/simulation/index.ts";
 import { lessonText } from "../lessons.text.ts";
 import type { SimulationState } from "../../simulation-view.ts";
-import type { RingLayout } from "./ring-layout.ts";
+import type { RingLayout } from "../../picture/index.ts";
+import { pictureText } from "../../picture/picture.text.ts";
 
 /** The clients' open requests at an instant, and the answers that they got in this step. */
 export function requestsAt(planned: PlannedStep, at: Instant): readonly ClientRequest[] {
@@ -42,7 +43,7 @@ export function ClientFigure(props: { request: ClientRequest; index: number; lay
       <ClientBox
         at={{ x: Math.min(far + (side * width) / 2, layout.width - width / 2 - 2), y: at.y }}
         width={width}
-        name={isAnswered ? request.text : lessonText.client}
+        name={isAnswered ? request.text : pictureText.client}
         words={words}
       />
     </>

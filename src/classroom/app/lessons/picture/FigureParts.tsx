@@ -7,7 +7,7 @@ import { useActions } from "../../../../app/ui/page/index.ts";
 import { Button } from "../../../../app/ui/controls/index.ts";
 import { partOf } from "../lesson-plans.ts";
 import { termClass } from "../../../../app/ui/term-class.ts";
-import { statusOfServer } from "./server-status.ts";
+import { statusOfServer } from "../../picture/index.ts";
 
 export function FigureParts(props: { plan: LessonPlan; index: number; state: SimulationState }) {
   const { plan, index, state } = props;

@@ -4,10 +4,17 @@ import type { LessonEntry, PlannedStep } from "../../../core/lessons/index.ts";
 import { SHOWN_KEY, type SimulatedNode, type SimulationState } from "../../simulation-view.ts";
 import { lessonText } from "../lessons.text.ts";
 import { termClass } from "../../../../app/ui/term-class.ts";
-import { LogRows, ProgressMarks } from "./LogRows.tsx";
-import { shownValueOf } from "./StoredValue.tsx";
-import { type AskedFrame, askedFrames, logRows } from "./log-cells.ts";
-import { serverRoleText, shownState, statusOfServer } from "./server-status.ts";
+import {
+  type AskedFrame,
+  LogRows,
+  ProgressMarks,
+  askedFrames,
+  logRows,
+  serverRoleText,
+  shownState,
+  shownValueOf,
+  statusOfServer,
+} from "../../picture/index.ts";
 
 export function LogGrid(props: {
   state: SimulationState;

@@ -2,7 +2,7 @@
 import type { NodeId } from "../../../core/raft/index.ts";
 import type { SimulatedNode, SimulationState } from "../../simulation-view.ts";
 import { lessonText } from "../lessons.text.ts";
-import { statusOfServer } from "./server-status.ts";
+import { statusOfServer } from "../../picture/index.ts";
 
 const { members: text } = lessonText;
 

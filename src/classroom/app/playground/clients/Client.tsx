@@ -6,10 +6,10 @@ import type { ClientRequest } from "../../../../core/stream/protocol/index.ts";
 import type { AppState } from "../../../../app/store/index.ts";
 import { useAppStore } from "../../../../app/ui/page/index.ts";
 import { inMilliseconds } from "../../../core/simulation/index.ts";
-import { type CutLine, type RingLayout, arrowPath, cutOf, em } from "../../lessons/index.ts";
-import { lessonText } from "../../lessons/lessons.text.ts";
+import { type RingLayout, type Segment, arrowPath, cutOf, em } from "../../picture/index.ts";
 import { type SimulationState, simulationOf } from "../../simulation-view.ts";
 import { type Area, CLIENT_SIZE, clientArrow, clientPlace } from "./client-place.ts";
+import { pictureText } from "../../picture/picture.text.ts";
 
 const KEPT_CLEAR = ".ring-server, .ring-label > *, .lost-cross, .cut-name > *, .let-go";
 
@@ -45,7 +45,7 @@ function ClientAt(props: {
   request: ClientRequest;
   server: Point;
   layout: RingLayout;
-  cut: readonly CutLine[];
+  cut: readonly Segment[];
 }) {
   const { request, server, layout } = props;
   const { box, at } = useFreePlace(layout, server, props.cut);
@@ -72,7 +72,7 @@ function ClientAt(props: {
         style={{ ...place, width: em(width), height: em(height) }}
       >
         <span className="ellipsis muted">
-          {isWaiting ? lessonText.client : `${lessonText.client}: ${verb}`}
+          {isWaiting ? pictureText.client : `${pictureText.client}: ${verb}`}
         </span>{" "}
         <b className="ellipsis" data-tone={told.tone}>
           {isWaiting ? askedText(request) : told.text}
@@ -83,7 +83,7 @@ function ClientAt(props: {
 }
 
 /** The styles place the labels, so they are measured. The search runs only when one has moved. */
-function useFreePlace(layout: RingLayout, server: Point, cut: readonly CutLine[]) {
+function useFreePlace(layout: RingLayout, server: Point, cut: readonly Segment[]) {
   const box = useRef<HTMLParagraphElement>(null);
   const [found, setFound] = useState<{ key: string; at: Point }>();
   useLayoutEffect(() => {

@@ -6,7 +6,7 @@ import { requestTableText } from "../../../../app/ui/actions/actions.text.ts";
 import { usePage } from "../../../../app/ui/page/index.ts";
 import type { HostRequest } from "../../../core/simulation/index.ts";
 import { uuidOf } from "../../simulation/index.ts";
-import { simulatedName } from "../more/use-simulation.ts";
+import { simulatedName } from "../use-simulation.ts";
 import { useStateBy } from "../playground-state.ts";
 import { sendRetry } from "./client-moves.ts";
 

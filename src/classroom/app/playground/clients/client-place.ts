@@ -1,6 +1,6 @@
 /** Finds a place for the client's box: near the server that it asked, and clear of all else. */
 import { type Point, distance } from "../../../../core/base/index.ts";
-import { type CutLine, type RingLayout, firstCrossing, pointBetween } from "../../lessons/index.ts";
+import { type RingLayout, type Segment, firstCrossing, pointBetween } from "../../picture/index.ts";
 
 /** A rectangle by its middle, in the units of the ring's layout. */
 export interface Area extends Point {
@@ -12,7 +12,7 @@ interface Obstacles {
   /** The servers, labels, crosses and buttons. */
   readonly taken: readonly Area[];
   /** The client belongs on its server's side of these lines. */
-  readonly cut: readonly CutLine[];
+  readonly cut: readonly Segment[];
 }
 
 export const CLIENT_SIZE = { width: 114, height: 43 };
@@ -32,7 +32,7 @@ const COSTS = {
 };
 
 /** From the edge of the box to the edge of the server. */
-export function clientArrow(box: Point, server: Point, { timerRadius }: RingLayout): CutLine {
+export function clientArrow(box: Point, server: Point, { timerRadius }: RingLayout): Segment {
   const toSide = (CLIENT_SIZE.width / 2 + GAP) / Math.abs(server.x - box.x);
   const toTop = (CLIENT_SIZE.height / 2 + GAP) / Math.abs(server.y - box.y);
   const toServer = 1 - (timerRadius + GAP) / Math.max(1, distance(box, server));
@@ -69,7 +69,7 @@ export function clientPlace(
   return best;
 }
 
-function arrowCost(arrow: CutLine, taken: readonly Area[]): number {
+function arrowCost(arrow: Segment, taken: readonly Area[]): number {
   const length = distance(...arrow);
   if (length < SHORTEST_ARROW) return COSTS.noArrow;
   const crossed = taken.filter((area) => crosses(arrow, area));
@@ -83,7 +83,7 @@ function liesOnWires(box: Area, { servers }: RingLayout): boolean {
 }
 
 /** No axis separates them: neither of the area's own two, nor the one across the line. */
-function crosses([from, to]: CutLine, area: Area): boolean {
+function crosses([from, to]: Segment, area: Area): boolean {
   const middle = pointBetween(from, to, 0.5);
   const dx = to.x - from.x;
   const dy = to.y - from.y;

@@ -9,12 +9,17 @@ import {
 import { Button, VoteMark } from "../../../../app/ui/controls/index.ts";
 import { LogCell } from "../../../../app/ui/log-grid/index.ts";
 import { useActions, useAppStore } from "../../../../app/ui/page/index.ts";
-import * as picture from "../../lessons/index.ts";
-import { lessonText } from "../../lessons/lessons.text.ts";
+import {
+  type LegendItem,
+  PictureLegend,
+  type RingLayout,
+  kindColor,
+  pathOf,
+} from "../../picture/index.ts";
 import type { SimulationState } from "../../simulation-view.ts";
 import { toggleAnswers, toggleSide, usePlayground, useStateBy } from "../playground-state.ts";
 import { playgroundText } from "../playground.text.ts";
-import { Ring } from "../scene/Ring.tsx";
+import { PlaygroundRing } from "../scene/PlaygroundRing.tsx";
 import { targetOf } from "../targets.ts";
 import {
   answerWords,
@@ -25,6 +30,7 @@ import {
   refusalWords,
 } from "./given-answers.ts";
 import { givenText as text } from "./given.text.ts";
+import { pictureText } from "../../picture/picture.text.ts";
 
 function useGiven(): { state: SimulationState | undefined; isAnswered: boolean } {
   const isAnswered = usePlayground(({ showsAnswers }) => showsAnswers === true);
@@ -68,17 +74,17 @@ export function GivenScene() {
   const warning = isAnswered ? (first ?? unsafe ?? refusal) : undefined;
   const shown = new Set(fatesOf(table.logs).flat());
   const unsafeEntries = isAnswered ? fateWords(table) : [];
-  const fates = ENTRY_FATES.filter((fate) => shown.has(fate)).map((fate): picture.LegendItem => [
+  const fates = ENTRY_FATES.filter((fate) => shown.has(fate)).map((fate): LegendItem => [
     text.fates[fate],
     <i key={fate} className={`given-fate ${fate}`} />,
   ]);
-  const marks = (["granted", "refused"] as const).map((vote): picture.LegendItem => [
+  const marks = (["granted", "refused"] as const).map((vote): LegendItem => [
     text.votes[vote],
     <VoteMark key={vote} vote={vote} />,
   ]);
   return (
     <div className="playground-scene given-scene">
-      <Ring
+      <PlaygroundRing
         {...{ state, target }}
         canAct
         renderMore={(layout) => <Replies {...{ layout, chosen, votes }} />}
@@ -103,11 +109,11 @@ export function GivenScene() {
       </section>
       {isAnswered && (
         <div className="play-key">
-          <picture.PictureLegend
+          <PictureLegend
             className="of-ring"
             items={[[text.ifTimedOut(target?.name ?? "")], ...marks]}
           />
-          <picture.PictureLegend className="of-logs" items={[[playgroundText.number], ...fates]} />
+          <PictureLegend className="of-logs" items={[[playgroundText.number], ...fates]} />
         </div>
       )}
     </div>
@@ -115,11 +121,7 @@ export function GivenScene() {
 }
 
 /** The replies that the chosen server would get, on the ring. */
-function Replies(props: {
-  layout: picture.RingLayout;
-  chosen: number;
-  votes: CandidacyOutcome["votes"];
-}) {
+function Replies(props: { layout: RingLayout; chosen: number; votes: CandidacyOutcome["votes"] }) {
   const { servers, timerRadius } = props.layout;
   const to = servers[props.chosen];
   return props.votes.map((vote, voter) => {
@@ -133,10 +135,7 @@ function Replies(props: {
     const { x, y } = at(0.5);
     return (
       <g key={`${from.x} ${from.y}`} className="given-reply">
-        <path
-          d={picture.pathOf([[at(rim), at(1 - rim)]])}
-          stroke={picture.kindColor("request-vote")}
-        />
+        <path d={pathOf([[at(rim), at(1 - rim)]])} stroke={kindColor("request-vote")} />
         <foreignObject x={x - 11} y={y - 11} width={22} height={22}>
           <VoteMark vote={vote} />
         </foreignObject>
@@ -168,7 +167,7 @@ function GivenTable(props: {
           </th>
         </tr>
         <tr>
-          <th>{lessonText.index}</th>
+          <th>{pictureText.index}</th>
           {indexes.map((index) => (
             <th key={index}>{index}</th>
           ))}

@@ -6,8 +6,8 @@ import { brokenRulesText as text, propertyName } from "../../broken-rules.text.t
 import type { HuntProgress, HuntResult, SimulationControls } from "../../simulation-view.ts";
 import { reveal } from "./Choices.tsx";
 import { Counterexample, openCounterexample } from "./Counterexample.tsx";
-import { isSameRun } from "./is-same-run.ts";
-import type { OpenSimulation } from "./use-simulation.ts";
+import { isSameRun } from "../is-same-run.ts";
+import type { OpenSimulation } from "../use-simulation.ts";
 
 export function BreakRule({ simulation, controls }: OpenSimulation) {
   const broken = simulation.state.brokenRules;

@@ -11,7 +11,7 @@ import { messageFields, messageTitle, rpcOf, uuidOf } from "../../simulation/ind
 import { closeSide, playground, usePlayground } from "../playground-state.ts";
 import { inspectMessage } from "../scene/inspect-message.ts";
 import { FactList } from "./ServerState.tsx";
-import { type OpenSimulation, simulatedName, useSimulation } from "./use-simulation.ts";
+import { type OpenSimulation, simulatedName, useSimulation } from "../use-simulation.ts";
 
 /** Alone in the side column, or at the top of More. */
 export function ChosenMessage() {

@@ -11,12 +11,12 @@ import { Select } from "../../../../app/ui/controls/index.ts";
 import { useAppStore } from "../../../../app/ui/page/index.ts";
 import { useIsOffered } from "../../exercises/index.ts";
 import { clusterText as text, runText } from "../../simulation.text.ts";
-import { TimeoutForm } from "../given/TimerSettings.tsx";
+import { TimeoutForm } from "./TimeoutForm.tsx";
 import { givenText } from "../given/given.text.ts";
 import { BreakRule } from "./BreakRule.tsx";
 import { CheckedForm, Choices, type MoreChoice } from "./Choices.tsx";
 import { AllVotes } from "./ServerState.tsx";
-import type { OpenSimulation } from "./use-simulation.ts";
+import type { OpenSimulation } from "../use-simulation.ts";
 
 const GIVEN_LOGS: MoreChoice = { label: givenText.open, hint: givenText.title, side: "given" };
 

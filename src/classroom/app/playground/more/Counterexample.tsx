@@ -9,7 +9,7 @@ import type { HuntResult, SimulationControls } from "../../simulation-view.ts";
 import { instantOf } from "../../simulation/index.ts";
 import { reveal } from "./Choices.tsx";
 import { nextStep, speedFor } from "./counterexample-steps.ts";
-import type { OpenSimulation } from "./use-simulation.ts";
+import type { OpenSimulation } from "../use-simulation.ts";
 
 /** Opens the run at its start, paused. Returns a sentence if that fails. */
 export function openCounterexample(

@@ -9,7 +9,7 @@ import { ClusterGroup } from "./ClusterGroup.tsx";
 import { NetworkGroup } from "./NetworkGroup.tsx";
 import { RunGroup } from "./RunGroup.tsx";
 import { ServerGroup } from "./ServerGroup.tsx";
-import { useSimulation } from "./use-simulation.ts";
+import { useSimulation } from "../use-simulation.ts";
 
 const GROUPS = ["server", "cluster", "network", "run"] as const;
 

@@ -7,8 +7,8 @@ import { useIsOffered } from "../../exercises/index.ts";
 import { messageText, networkText as text } from "../../simulation.text.ts";
 import { rpcName } from "../../simulation/index.ts";
 import { areApart, isWayCut, toggleOf } from "../scene/links.ts";
-import { splitGroups } from "./split-groups.ts";
-import { type OpenSimulation, existingNodes, simulatedName } from "./use-simulation.ts";
+import { splitGroups } from "../split-groups.ts";
+import { type OpenSimulation, existingNodes, simulatedName } from "../use-simulation.ts";
 
 /** Lost messages of a thousand. */
 const LOSSES = [0, 10, 20, 50, 100, 150, 200, 300, 400, 500] as const;

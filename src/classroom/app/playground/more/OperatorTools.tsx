@@ -19,7 +19,7 @@ import { movesOf } from "../moves.ts";
 import { type SideColumn, openSide } from "../playground-state.ts";
 import { ModifiedMark } from "./ModifiedMark.tsx";
 import { serverChoices } from "./ServerGroup.tsx";
-import { useSimulation } from "./use-simulation.ts";
+import { useSimulation } from "../use-simulation.ts";
 
 export function OperatorTools() {
   const { store, actions } = usePage();

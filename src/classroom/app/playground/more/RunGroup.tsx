@@ -7,7 +7,7 @@ import { useActions, useAppStore } from "../../../../app/ui/page/index.ts";
 import type { JobEvent } from "../../../../app/store/index.ts";
 import type { RunHash, SimulationControls } from "../../simulation-view.ts";
 import { runText as text } from "../../simulation.text.ts";
-import type { OpenSimulation } from "./use-simulation.ts";
+import type { OpenSimulation } from "../use-simulation.ts";
 
 export function RunGroup({ simulation, controls }: OpenSimulation) {
   const { runText, savedRuns, state } = simulation;

@@ -5,7 +5,7 @@ import { Select } from "../../../../app/ui/controls/index.ts";
 import { useActions } from "../../../../app/ui/page/index.ts";
 import type { SimulatedNode } from "../../simulation-view.ts";
 import { serverText as text } from "../../simulation.text.ts";
-import type { OpenSimulation } from "./use-simulation.ts";
+import type { OpenSimulation } from "../use-simulation.ts";
 import { CheckedForm, Choices, type MoreChoice } from "./Choices.tsx";
 import { ServerState } from "./ServerState.tsx";
 

@@ -5,7 +5,7 @@ import { useAppStore } from "../../../../app/ui/page/index.ts";
 import { type SimulatedNode, type SimulationState, simulationOf } from "../../simulation-view.ts";
 import { moreText, stateText as text } from "../../simulation.text.ts";
 import { targetOf } from "../targets.ts";
-import { existingNodes, simulatedName } from "./use-simulation.ts";
+import { existingNodes, simulatedName } from "../use-simulation.ts";
 
 const KEY_LIMIT = 50;
 const LINE_LENGTH = 160;

@@ -1,12 +1,12 @@
 /** A link that is cut, in both directions or in one, and the link under the pointer. */
 import { distance } from "../../../../core/base/index.ts";
-import { Cross, type CutLine, arrowPath, pointBetween, pathOf } from "../../lessons/index.ts";
+import { Cross, type Segment, arrowPath, pathOf, pointBetween } from "../../picture/index.ts";
 import type { DrawnWay } from "./links.ts";
 
 /** A direction that is cut keeps this far to its right, clear of the oncoming messages. */
 const LANE = 13;
 
-function laneOf([start, end]: CutLine): CutLine {
+function laneOf([start, end]: Segment): Segment {
   const share = LANE / distance(start, end);
   const x = (start.y - end.y) * share;
   const y = (end.x - start.x) * share;

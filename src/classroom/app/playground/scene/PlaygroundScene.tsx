@@ -2,12 +2,28 @@
 import { type CSSProperties, useLayoutEffect, useRef, useState } from "react";
 import { Button } from "../../../../app/ui/controls/index.ts";
 import { useActions, useAppStore } from "../../../../app/ui/page/index.ts";
-import * as picture from "../../lessons/index.ts";
+import {
+  CONFLICT,
+  CROSS,
+  ENTRY_LEGEND,
+  type LegendItem,
+  LogRows,
+  MessageSign,
+  PictureLegend,
+  ProgressMarks,
+  TIMER,
+  VOTE_LEGEND,
+  keepInView,
+  logRows,
+  marksBefore,
+  shownState,
+  shownValueOf,
+} from "../../picture/index.ts";
 import type { SimulatedNode, SimulationState } from "../../simulation-view.ts";
 import { stateText } from "../../simulation.text.ts";
 import { MoveKey } from "../Dock.tsx";
 import { Requests } from "../clients/Requests.tsx";
-import { Ring, withoutHeartbeats } from "./Ring.tsx";
+import { PlaygroundRing, withoutHeartbeats } from "./PlaygroundRing.tsx";
 import { seatedBySide } from "./seats.ts";
 import { hasCut } from "../moves.ts";
 import { toggleProgress, usePlayground, useStateBy } from "../playground-state.ts";
@@ -28,7 +44,7 @@ function keyOf(state: SimulationState): unknown {
     const { name, status, role, term, ballot, commitIndex, snapshotIndex, members, log } = node;
     return [name, status, role, term, ballot, commitIndex, snapshotIndex, members, log.at(-1)];
   });
-  const values = nodes.map(picture.shownValueOf);
+  const values = nodes.map(shownValueOf);
   return [
     servers,
     values,
@@ -50,12 +66,12 @@ export function PlaygroundScene(props: { isQuestionOpen: boolean; isProjected: b
   ]);
   const selected = useAppStore((appState) => appState.selected);
   if (whole === undefined) return null;
-  const state = seatedBySide(picture.shownState(whole));
+  const state = seatedBySide(shownState(whole));
   const target = isQuestionOpen ? undefined : targetOf(state, selected);
   const leader = target && isRunningLeader(target) ? target : newestLeader(state);
   return (
     <div className="playground-scene">
-      <Ring state={state} target={target} canAct={!isQuestionOpen} />
+      <PlaygroundRing state={state} target={target} canAct={!isQuestionOpen} />
       <div className="play-records">
         <Logs
           leader={isMarked ? leader : undefined}
@@ -97,7 +113,7 @@ function Logs(props: LogsProps & Record<"target" | "leader", SimulatedNode | und
   const actions = useActions();
   const isExercise = useAppStore((appState) => appState.exercise !== undefined);
   const scroller = useRef<HTMLDivElement>(null);
-  const rows = picture.logRows(state, undefined, []);
+  const rows = logRows(state, undefined, []);
   const newest = Math.max(
     ...state.nodes.map((node) => node.log.at(-1)?.index ?? node.snapshotIndex),
     ...(leader?.followers.map(({ nextIndex }) => nextIndex) ?? []),
@@ -108,7 +124,7 @@ function Logs(props: LogsProps & Record<"target" | "leader", SimulatedNode | und
     { length: Math.min(last, kept) },
     (_, back) => last - back,
   ).toReversed();
-  useLayoutEffect(() => picture.keepInView(scroller.current, newest), [newest]);
+  useLayoutEffect(() => keepInView(scroller.current, newest), [newest]);
   const [hidden, setHidden] = useState(0);
   const first = indexes[0] ?? 1;
   const headOf = (node: SimulatedNode) => (
@@ -117,15 +133,11 @@ function Logs(props: LogsProps & Record<"target" | "leader", SimulatedNode | und
         {node.name}
       </bdi>
       {leader && (
-        <span className="marks-before">
-          {picture.marksBefore(first + hidden, node, leader).join("\n")}
-        </span>
+        <span className="marks-before">{marksBefore(first + hidden, node, leader).join("\n")}</span>
       )}
     </>
   );
-  const marksOf = (node: SimulatedNode) => (
-    <picture.ProgressMarks {...{ node, leader }} first={first} />
-  );
+  const marksOf = (node: SimulatedNode) => <ProgressMarks {...{ node, leader }} first={first} />;
   const letters = Math.max(...rows.map(({ node }) => node.name.length));
   const outsideExercise = state.setup.holdsTimers === undefined ? 0 : MOST_IN_HELD_RUN;
   const entries = Math.min(newest, isExercise ? MOST_IN_VIEW : outsideExercise);
@@ -142,7 +154,7 @@ function Logs(props: LogsProps & Record<"target" | "leader", SimulatedNode | und
         data-narrowed={entries > 5}
         data-spare={last - Math.max(newest, 5)}
       >
-        <picture.LogRows
+        <LogRows
           {...{ state, rows, indexes, hasConflicts, headOf, marksOf }}
           hasCommitIndexes={hasConflicts}
           noteOf={(node) =>
@@ -174,18 +186,14 @@ function Key({ state, hasConflicts }: LogsProps) {
   const absent = isVoting ? leader === undefined && "append-entries" : "request-vote";
   const ring = Object.entries(text.kinds)
     .filter(([kind]) => kind !== absent)
-    .map(([kind, name]): picture.LegendItem => [
-      name,
-      <picture.MessageSign key={kind} kind={kind} />,
-    ]);
-  if (isVoting) ring.splice(1, 0, ...picture.VOTE_LEGEND);
+    .map(([kind, name]): LegendItem => [name, <MessageSign key={kind} kind={kind} />]);
+  if (isVoting) ring.splice(1, 0, ...VOTE_LEGEND);
   const hasCrashed = nodes.some(({ status }) => status === "stopped");
   const isApart = state.groups.length + state.isolated.length > 0;
-  if (isApart || (hasCrashed && (isVoting || leader !== undefined)))
-    ring.push([text.lost, picture.CROSS]);
-  if (state.cuts?.[0] !== undefined) ring.push([text.cutLink, picture.CROSS]);
-  ring.push([text.timer, picture.TIMER]);
-  const logs: picture.LegendItem[] = [[text.number], ...picture.ENTRY_LEGEND.slice(1)];
+  if (isApart || (hasCrashed && (isVoting || leader !== undefined))) ring.push([text.lost, CROSS]);
+  if (state.cuts?.[0] !== undefined) ring.push([text.cutLink, CROSS]);
+  ring.push([text.timer, TIMER]);
+  const logs: LegendItem[] = [[text.number], ...ENTRY_LEGEND.slice(1)];
   // Given entries may have been committed before the run began.
   if (state.setup.logs !== undefined) logs.push([text.notKnownCommitted, logs.pop()?.[1]]);
   if (nodes.some(({ snapshotIndex }) => snapshotIndex > 0)) {
@@ -193,11 +201,11 @@ function Key({ state, hasConflicts }: LogsProps) {
   }
   if (hasConflicts && nodes.some(conflicts)) {
     const other = leader && !conflicts(leader) ? leader.name : undefined;
-    logs.push([text.conflicts(other), picture.CONFLICT]);
+    logs.push([text.conflicts(other), CONFLICT]);
   }
   if (hasConflicts) logs.push([text.commitIndex, <i key="commit" className="key-commit" />]);
   const { keyHints } = text;
-  const keys: picture.LegendItem[] = [
+  const keys: LegendItem[] = [
     [
       keyHints.keys,
       <kbd translate="no" key="keys">
@@ -211,9 +219,9 @@ function Key({ state, hasConflicts }: LogsProps) {
   }
   return (
     <div className="play-key">
-      <picture.PictureLegend className="of-ring" items={ring} />
-      <picture.PictureLegend className="of-logs" items={logs} />
-      <picture.PictureLegend className="of-keys" items={keys} />
+      <PictureLegend className="of-ring" items={ring} />
+      <PictureLegend className="of-logs" items={logs} />
+      <PictureLegend className="of-keys" items={keys} />
     </div>
   );
 }

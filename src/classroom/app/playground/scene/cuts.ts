@@ -1,16 +1,16 @@
 /** The geometry of cuts in the ring: what a drawn line separates, and where messages are lost. */
 import { type Point, distance } from "../../../../core/base/index.ts";
 import {
-  type CutLine,
   type RingLayout,
-  pointBetween,
+  type Segment,
   cutOf,
   firstCrossing,
+  pointBetween,
   sideOf,
   wayToCrashed,
-} from "../../lessons/index.ts";
+} from "../../picture/index.ts";
 import { type SimulatedNode, type SimulationState, reaches } from "../../simulation-view.ts";
-import { splitGroups } from "../more/split-groups.ts";
+import { splitGroups } from "../split-groups.ts";
 import { isRunningLeader } from "../targets.ts";
 import { areApart } from "./links.ts";
 
@@ -18,7 +18,7 @@ import { areApart } from "./links.ts";
 export function groupsAfter(
   state: SimulationState,
   { servers, center }: RingLayout,
-  line: CutLine,
+  line: Segment,
 ) {
   const left = state.nodes.filter((_, index) => sideOf(line, servers[index] ?? center) < 0);
   if (left.length === 0 || left.length === state.nodes.length) return undefined;
@@ -39,9 +39,9 @@ function sendsTo(node: SimulatedNode, other: SimulatedNode): boolean {
 export function lostMessages(
   state: SimulationState,
   layout: RingLayout,
-): readonly { readonly key: string; readonly line: CutLine }[] {
+): readonly { readonly key: string; readonly line: Segment }[] {
   const cut = cutOf(state, layout);
-  const wayToCut = ([start, end]: CutLine): CutLine => {
+  const wayToCut = ([start, end]: Segment): Segment => {
     const length = distance(start, end);
     // Not every way between two groups crosses a line.
     const share = firstCrossing([start, end], cut) ?? 0.6;

@@ -2,13 +2,13 @@
 import { type Point, distance } from "../../../../core/base/index.ts";
 import type { Action } from "../../../core/simulation/index.ts";
 import {
-  type CutLine,
   MOST_WIRED,
   type RingLayout,
-  pointBetween,
+  type Segment,
   firstCrossing,
+  pointBetween,
   sideOf,
-} from "../../lessons/index.ts";
+} from "../../picture/index.ts";
 import { type SimulatedNode, type SimulationState, reaches } from "../../simulation-view.ts";
 import { isRunningLeader } from "../targets.ts";
 
@@ -21,7 +21,7 @@ interface Way {
 
 export interface DrawnWay extends Way {
   /** From the edge of one server to that of the other. */
-  readonly line: CutLine;
+  readonly line: Segment;
 }
 
 /** A pointer this far from a link still hits it. */
@@ -124,12 +124,12 @@ export function wayAt(
 export function linksAcross(
   state: SimulationState,
   layout: RingLayout,
-  stroke: CutLine,
+  stroke: Segment,
 ): readonly DrawnWay[] | undefined {
-  const isCrossed = (line: CutLine): boolean => firstCrossing(line, [stroke]) !== undefined;
+  const isCrossed = (line: Segment): boolean => firstCrossing(line, [stroke]) !== undefined;
   const left = layout.servers.filter((at) => sideOf(stroke, at) < 0);
   const right = layout.servers.filter((at) => !left.includes(at));
-  const parted = left.flatMap((one) => right.map((other): CutLine => [one, other]));
+  const parted = left.flatMap((one) => right.map((other): Segment => [one, other]));
   if (2 * parted.filter(isCrossed).length > parted.length) return undefined;
   return linksOf(state, layout).filter((link) => isCrossed(link.line) && !isWayCut(state, link));
 }

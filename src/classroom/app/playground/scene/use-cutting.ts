@@ -4,7 +4,7 @@ import { type Point, distance } from "../../../../core/base/index.ts";
 import type { Action } from "../../../core/simulation/index.ts";
 import { useAppStore } from "../../../../app/ui/page/index.ts";
 import { useIsOffered } from "../../exercises/index.ts";
-import type { CutLine, RingLayout } from "../../lessons/index.ts";
+import type { RingLayout, Segment } from "../../picture/index.ts";
 import { type SimulationState, controlsOf } from "../../simulation-view.ts";
 import { groupsAfter } from "./cuts.ts";
 import { type DrawnWay, linksAcross, toggleOf, wayAt } from "./links.ts";
@@ -16,7 +16,7 @@ export function useCutting(state: SimulationState, layout: RingLayout) {
   const controls = useAppStore((appState) => controlsOf(appState.session));
   const isOffered = useIsOffered();
   const from = useRef<Point | undefined>(undefined);
-  const [line, setLine] = useState<CutLine | undefined>(undefined);
+  const [line, setLine] = useState<Segment | undefined>(undefined);
   // Where the pointer came onto a link: moving along it renders nothing.
   const [aim, setAim] = useState<Point | undefined>(undefined);
   const allowedAt = (point: Point, hasEnds = true): DrawnWay | undefined => {

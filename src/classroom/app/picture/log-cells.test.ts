@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
-import { START, requireValue } from "../../../../core/base/index.ts";
-import { replay, setupOf } from "../../../core/simulation/index.ts";
-import type { SimulatedNode, SimulationState } from "../../simulation-view.ts";
-import { simulationState } from "../../simulation/index.ts";
-import { findStep } from "../lesson-plans.ts";
+import { START, requireValue } from "../../../core/base/index.ts";
+import { replay, setupOf } from "../../core/simulation/index.ts";
+import type { SimulatedNode, SimulationState } from "../simulation-view.ts";
+import { simulationState } from "../simulation/index.ts";
+import { findStep } from "../lessons/lesson-plans.ts";
 import { askedFrames, columnCount, focusedOn, logRows, marksBefore } from "./log-cells.ts";
 import { serverRoleText, voterCount, withNewLearners } from "./server-status.ts";
 

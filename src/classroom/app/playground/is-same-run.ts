@@ -1,5 +1,5 @@
 /** Tells whether the open run is still the found one, or an action has changed it. */
-import { type Run, decodeRun, encodeRun } from "../../../core/simulation/index.ts";
+import { type Run, decodeRun, encodeRun } from "../../core/simulation/index.ts";
 
 /** Actions after the end of the found run do not count. */
 export function isSameRun(found: Run, runText: string | undefined): boolean {

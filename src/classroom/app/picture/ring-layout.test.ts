@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { type CutLine, firstCrossing, clearOfTopLabel, ringLayout } from "./ring-layout.ts";
+import { type Segment, firstCrossing, clearOfTopLabel, ringLayout } from "./ring-layout.ts";
 
 test.each([
   [5, 840, 590],
@@ -36,11 +36,11 @@ test("a cut ends below the label at the top, and is whole on the other side", ()
   expect(clearOfTopLabel(up(130), layout)).toEqual(up(130));
 });
 
-const WAY: CutLine = [
+const WAY: Segment = [
   { x: 0, y: 0 },
   { x: 100, y: 0 },
 ];
-const upright = (x: number, from: number, to: number): CutLine => [
+const upright = (x: number, from: number, to: number): Segment => [
   { x, y: from },
   { x, y: to },
 ];

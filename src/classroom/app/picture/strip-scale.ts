@@ -1,14 +1,13 @@
-/**
- * Places a test's steps and leaders along the timeline. Time runs evenly where it can, and is
- * stretched where a label needs room: so each step can be read, however many there are.
- */
+/** Maps time to positions along a `LeaderStrip`. Lengths are in layout units (see `useSize`). */
 import { clamp, firstIndexWhere } from "../../../core/base/index.ts";
+import { em } from "./ring-layout.ts";
 
 export interface StripStop {
   readonly at: number;
-  /** Stops of one lane do not overlap. */
+  /** The row of the strip, counted from 0. */
   readonly lane: number;
-  readonly width: number;
+  /** The room that `stretchedScale` leaves before the next stop in the same lane. */
+  readonly width?: number;
 }
 
 export interface StripScale {
@@ -16,15 +15,36 @@ export interface StripScale {
   /** Left edge of each stop, in input order. */
   readonly lefts: readonly number[];
   readonly xOf: (at: number) => number;
-  readonly timeOf: (x: number) => number;
+  readonly toCss: (length: number) => string;
 }
 
-/** `stops`: sorted by time. The result is wider than `visibleWidth` only if the labels need that. */
-export function stripScale(
+/** Spreads the time from 0 to `until` evenly over the strip, which therefore never scrolls. */
+export function evenScale(
+  stops: readonly StripStop[],
+  until: number,
+  visibleWidth: number,
+): StripScale {
+  const width = Math.max(1, visibleWidth);
+  const xOf = (at: number): number => (at * width) / until;
+  return {
+    width,
+    lefts: stops.map(({ at }) => xOf(at)),
+    xOf,
+    // Percentages follow a resize at once, before the strip has been measured again.
+    toCss: (length) => `${(100 * length) / width}%`,
+  };
+}
+
+/**
+ * Lets time run evenly where it can, and stretches it where a label needs room, so that every label
+ * can be read. The result exceeds `visibleWidth` only if the labels need that. `stops` must be
+ * sorted by time.
+ */
+export function stretchedScale(
   stops: readonly StripStop[],
   [from, until]: readonly [number, number],
   visibleWidth: number,
-): StripScale {
+): StripScale & { readonly timeOf: (x: number) => number } {
   const times = [from, ...stops.map(({ at }) => at), until];
   const place = (perMs: number): number[] => {
     const free: number[] = [];
@@ -33,7 +53,7 @@ export function stripScale(
       const stop = stops[index];
       const even = (xs[index] ?? 0) + (at - (times[index] ?? at)) * perMs;
       const x = Math.max(even, ...(stop ? [free[stop.lane] ?? 0] : free.filter(Boolean)));
-      if (stop) free[stop.lane] = x + stop.width;
+      if (stop) free[stop.lane] = x + (stop.width ?? 0);
       xs.push(x);
     }
     return xs;
@@ -53,6 +73,7 @@ export function stripScale(
     lefts: xs.slice(1, -1),
     xOf: (at) => interpolate(times, xs, at),
     timeOf: (x) => interpolate(xs, times, x),
+    toCss: em,
   };
 }
 

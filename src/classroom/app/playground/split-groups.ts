@@ -1,6 +1,6 @@
 /** Cuts a network that may be cut already: each cut adds to those before, until they are healed. */
-import { groupBy } from "../../../../core/base/index.ts";
-import type { SimulationState } from "../../simulation-view.ts";
+import { groupBy } from "../../../core/base/index.ts";
+import type { SimulationState } from "../simulation-view.ts";
 import { existingNodes } from "./use-simulation.ts";
 
 /** The groups after a cut between `side` and all other nodes. */

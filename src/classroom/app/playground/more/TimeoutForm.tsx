@@ -1,28 +1,9 @@
-/** The controls that hold the election timers and change their timeout. */
+/** The form under More that changes the election timeout. */
 import { fail } from "../../../../core/base/index.ts";
 import { checkSetup, inMilliseconds, milliseconds } from "../../../core/simulation/index.ts";
-import { useAppStore } from "../../../../app/ui/page/index.ts";
-import { controlsOf, simulationOf } from "../../simulation-view.ts";
-import { CheckedForm } from "../more/Choices.tsx";
-import type { OpenSimulation } from "../more/use-simulation.ts";
-import { givenText as text } from "./given.text.ts";
-
-/** Appears in the dock once the run has held its timers. More always has this switch. */
-export function HoldTimers() {
-  const isHeld = useAppStore((state) => simulationOf(state)?.state.setup.holdsTimers);
-  const controls = useAppStore((state) => controlsOf(state.session));
-  if (isHeld === undefined) return null;
-  return (
-    <label className="hold-timers line wide-only" title={text.holdHint}>
-      <input
-        type="checkbox"
-        checked={isHeld}
-        onChange={({ target }) => controls?.act({ type: "hold-timers", on: target.checked })}
-      />
-      {text.hold}
-    </label>
-  );
-}
+import { CheckedForm } from "./Choices.tsx";
+import type { OpenSimulation } from "../use-simulation.ts";
+import { givenText as text } from "../given/given.text.ts";
 
 export function TimeoutForm({ simulation, controls }: OpenSimulation) {
   const { setup } = simulation.state;

@@ -1,8 +1,7 @@
 /** The logs of the servers: a row for each, and a column for each index. */
 import type { ReactNode } from "react";
-import { CellName, LogCell, LogTable } from "../../../../app/ui/log-grid/index.ts";
-import type { SimulatedNode, SimulationState } from "../../simulation-view.ts";
-import { lessonText } from "../lessons.text.ts";
+import { CellName, LogCell, LogTable } from "../../../app/ui/log-grid/index.ts";
+import type { SimulatedNode, SimulationState } from "../simulation-view.ts";
 import { type LogRow, progressMarks } from "./log-cells.ts";
 import {
   type DrawnCluster,
@@ -11,6 +10,7 @@ import {
   serverSummary,
   statusOfServer,
 } from "./server-status.ts";
+import { pictureText } from "./picture.text.ts";
 
 export const CONFLICT = <i className="numeral conflict">≠</i>;
 
@@ -67,10 +67,10 @@ export function ServerLogs<Server extends DrawnServer>(props: {
     label: `${serverSummary(node, ",")}: ${props.textOf(node, at)}`,
     head: props.headOf(node),
     cells: props.cellsOf(node, at),
-    cut: at > 0 && groups[at] !== groups[at - 1] ? lessonText.networkCut : undefined,
+    cut: at > 0 && groups[at] !== groups[at - 1] ? pictureText.networkCut : undefined,
     onHead: () => props.onHead?.(node),
   }));
-  return <LogTable corner={lessonText.index} headings={props.headings} rows={rows} />;
+  return <LogTable corner={pictureText.index} headings={props.headings} rows={rows} />;
 }
 
 /** What the leader knows of a follower's log, and what it sends next. */
@@ -139,7 +139,7 @@ function Entries(props: {
           look={{ state: "snapshot", isCommitIndex }}
           style={{ gridColumn: `span ${column + 1}` }}
         >
-          <span>{lessonText.snapshot(index)}</span>
+          <span>{pictureText.snapshot(index)}</span>
         </LogCell>
       )
     );

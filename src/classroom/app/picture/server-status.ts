@@ -1,7 +1,7 @@
 /** A server's status in the pictures of a lesson. */
-import type { NodeStatus } from "../../../../core/stream/cluster/index.ts";
-import type { NetworkState, SimulatedNode, SimulationState } from "../../simulation-view.ts";
-import { lessonText } from "../lessons.text.ts";
+import type { NodeStatus } from "../../../core/stream/cluster/index.ts";
+import type { NetworkState, SimulatedNode, SimulationState } from "../simulation-view.ts";
+import { pictureText } from "./picture.text.ts";
 
 /** What ring and logs need of a server, simulated or recorded. */
 export interface DrawnServer extends Pick<
@@ -22,14 +22,14 @@ export function statusOfServer({ status, role }: DrawnServer): NodeStatus {
 }
 
 export function serverRoleText(node: DrawnServer): string {
-  if (node.status === "paused") return lessonText.frozen;
+  if (node.status === "paused") return pictureText.frozen;
   const role = node.status === "running" && node.isLearner ? "learner" : statusOfServer(node);
-  return lessonText.roles[role] ?? role;
+  return pictureText.roles[role] ?? role;
 }
 
 /** "S1: leader, term 2". */
 export function serverSummary(node: DrawnServer, separator: string): string {
-  const term = node.term === undefined ? "" : `, ${lessonText.term(node.term)}`;
+  const term = node.term === undefined ? "" : `, ${pictureText.term(node.term)}`;
   return `${node.name}${separator} ${serverRoleText(node)}${term}`;
 }
 

@@ -1,24 +1,24 @@
 /** The lines between servers, drawn like those of the live graph: links, arrows and crosses. */
-import { type Point, distance } from "../../../../core/base/index.ts";
-import { arrowPolygons } from "../../../../core/picture/scene/index.ts";
+import { type Point, distance } from "../../../core/base/index.ts";
+import { arrowPolygons } from "../../../core/picture/scene/index.ts";
 import {
   RESTING_LINK,
   crossPath,
   crossReachOf,
   crossStroke,
   headScaleOf,
-} from "../../../../core/picture/theme/index.ts";
-import { type CutLine, type RingLayout, pointBetween } from "./ring-layout.ts";
+} from "../../../core/picture/theme/index.ts";
+import { type Segment, type RingLayout, pointBetween } from "./ring-layout.ts";
 
 /** From a server's timer to the end of an arrow, and to the middle of a cross. */
 const ARROW_GAP = 6;
 const CROSS_GAP = 18;
 
-export function pathOf(lines: readonly CutLine[]): string {
+export function pathOf(lines: readonly Segment[]): string {
   return lines.map(([start, end]) => `M${start.x} ${start.y}L${end.x} ${end.y}`).join("");
 }
 
-export function RestingLinks({ lines }: { lines: readonly CutLine[] }) {
+export function RestingLinks({ lines }: { lines: readonly Segment[] }) {
   const { strokeAlpha, width } = RESTING_LINK;
   return (
     <path
@@ -31,7 +31,7 @@ export function RestingLinks({ lines }: { lines: readonly CutLine[] }) {
 }
 
 /** The outline of a straight arrow. A reply is dashed, with an open head. */
-export function arrowPath([from, to]: CutLine, isReply = false, scale = 0.9): string {
+export function arrowPath([from, to]: Segment, isReply = false, scale = 0.9): string {
   const curve = { ...from, spanX: to.x - from.x, spanY: to.y - from.y, bow: 0, isLoop: false };
   return arrowPolygons({ curve, isReply, width: 2, state: "used" }, scale)
     .map((corners) => `M${corners.map(({ x, y }) => `${x} ${y}`).join("L")}Z`)
@@ -44,14 +44,14 @@ function pointAfter(from: Point, to: Point, length: number): Point {
 }
 
 /** The outline of an arrow between the servers at the ends of the line. */
-export function arrowBetween([from, to]: CutLine, layout: RingLayout, isReply = false): string {
+export function arrowBetween([from, to]: Segment, layout: RingLayout, isReply = false): string {
   const edge = layout.timerRadius + ARROW_GAP;
   const line = [pointAfter(from, to, edge), pointAfter(to, from, edge)] as const;
   return arrowPath(line, isReply, headScaleOf(layout.timerRadius));
 }
 
 /** The way of a message to a crashed server: from the sender's edge to just before the receiver. */
-export function wayToCrashed([from, to]: CutLine, { timerRadius }: RingLayout): CutLine {
+export function wayToCrashed([from, to]: Segment, { timerRadius }: RingLayout): Segment {
   return [
     pointAfter(from, to, timerRadius + ARROW_GAP),
     pointAfter(to, from, timerRadius + CROSS_GAP),
@@ -72,7 +72,7 @@ export function Cross({ at, reach }: { at: Point; reach: number }) {
 }
 
 /** A message that is not delivered: a grey line, and a cross at its end. */
-export function LostMessage({ line: [start, end], layout }: { line: CutLine; layout: RingLayout }) {
+export function LostMessage({ line: [start, end], layout }: { line: Segment; layout: RingLayout }) {
   const reach = crossReachOf(layout.timerRadius);
   const share = Math.max(0, 1 - (2 * reach) / Math.max(1, distance(start, end)));
   return (

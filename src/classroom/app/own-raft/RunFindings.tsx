@@ -12,7 +12,7 @@ import { type NameOfNode, paperNameOf, namesIn, ownRaftText as text } from "./ow
 
 export type CheckedRules = CheckReport["rules"];
 
-export function RunVerdict(props: {
+export function RunFindings(props: {
   run: TestRun;
   at: Instant;
   chosen: number;

@@ -1,6 +1,6 @@
 /** The value that a server's state machine holds, on its disc. */
-import { displayText } from "../../../../core/base/index.ts";
-import { SHOWN_KEY, type SimulatedNode } from "../../simulation-view.ts";
+import { displayText } from "../../../core/base/index.ts";
+import { SHOWN_KEY, type SimulatedNode } from "../simulation-view.ts";
 
 /** The width of a letter, in the units of the ring's layout. */
 const LETTER = 10;

@@ -1,11 +1,11 @@
 /** The logs of a lesson as cells: which entries are committed, asked about, new or on their way. */
-import type { LessonEntry, PlannedStep } from "../../../core/lessons/index.ts";
+import type { LessonEntry, PlannedStep } from "../../core/lessons/index.ts";
 import type {
   SimulatedEntry,
   SimulatedMessage,
   SimulatedNode,
   SimulationState,
-} from "../../simulation-view.ts";
+} from "../simulation-view.ts";
 
 interface LogCell extends SimulatedEntry {
   /** "x = red", "no-op". */

@@ -1,9 +1,8 @@
-/** The lessons' style sheet, and the colours of the picture's theme that it uses. */
+/** Sets the CSS variables through which the classroom uses the colours of the live graph. */
 import { PALETTES, statusCssColor, timerColors } from "../../../core/picture/theme/index.ts";
-import { kindColor } from "./picture/MovingParts.tsx";
-import "./lessons.css";
+import { kindColor } from "./MovingParts.tsx";
 
-export function setLessonColors(): void {
+export function setPictureColors(): void {
   const light = timerColors(PALETTES.light);
   const dark = timerColors(PALETTES.dark);
   const { style } = document.documentElement;

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import type { SimulatedNode } from "../../simulation-view.ts";
+import type { SimulatedNode } from "../simulation-view.ts";
 import { splitGroups } from "./split-groups.ts";
 
 const nodes = [1, 2, 3, 4, 5].map((id) => ({ id, status: "running" }) as SimulatedNode);

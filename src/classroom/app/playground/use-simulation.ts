@@ -6,8 +6,8 @@ import {
   type SimulationView,
   controlsOf,
   simulationOf,
-} from "../../simulation-view.ts";
-import { useAppStore } from "../../../../app/ui/page/index.ts";
+} from "../simulation-view.ts";
+import { useAppStore } from "../../../app/ui/page/index.ts";
 
 export interface OpenSimulation {
   readonly simulation: SimulationView;

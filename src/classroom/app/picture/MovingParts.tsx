@@ -4,14 +4,14 @@
  * animation would keep the browser busy even while nothing is in flight.
  */
 import { type MouseEvent, useLayoutEffect, useRef } from "react";
-import { type Instant, type Point, clamp, distance } from "../../../../core/base/index.ts";
-import { kindStyle, packetPath, timerRing } from "../../../../core/picture/theme/index.ts";
-import { VoteMark } from "../../../../app/ui/controls/index.ts";
-import { usePage, useAppStore } from "../../../../app/ui/page/index.ts";
-import { simulationOf, reaches } from "../../simulation-view.ts";
+import { type Instant, type Point, clamp, distance } from "../../../core/base/index.ts";
+import { kindStyle, packetPath, timerRing } from "../../../core/picture/theme/index.ts";
+import { VoteMark } from "../../../app/ui/controls/index.ts";
+import { usePage, useAppStore } from "../../../app/ui/page/index.ts";
+import { simulationOf, reaches } from "../simulation-view.ts";
 import { LostMessage, arrowBetween, arrowPath, wayToCrashed } from "./Lines.tsx";
-import type { RingProps } from "./Ring.tsx";
-import { type CutLine, pointBetween, em } from "./ring-layout.ts";
+import type { RingProps } from "./RingDrawing.tsx";
+import { type Segment, pointBetween, em } from "./ring-layout.ts";
 
 interface MovingPartsProps extends RingProps {
   /** Absent where the picture plays. */
@@ -34,9 +34,9 @@ function flightsOf({ state, layout }: MovingPartsProps) {
     const end = layout.servers[to];
     if (!start || !end || !reaches(state, state.nodes[from], state.nodes[to])) return [];
     const share = (layout.radius * 1.4) / Math.max(1, distance(start, end));
-    const servers: CutLine = [start, end];
+    const servers: Segment = [start, end];
     const isLost = state.nodes[to]?.status === "stopped";
-    const way: CutLine = isLost
+    const way: Segment = isLost
       ? wayToCrashed(servers, layout)
       : [pointBetween(start, end, share), pointBetween(end, start, share)];
     return [{ message, servers, isLost, start: way[0], end: way[1] }];

@@ -1,9 +1,20 @@
 /** The playground's ring: servers to choose, messages to inspect, and links to cut. */
-import { type MouseEvent, type ReactNode, useRef } from "react";
+import type { MouseEvent, ReactNode } from "react";
 import { Button } from "../../../../app/ui/controls/index.ts";
 import { useActions, usePage, useAppStore } from "../../../../app/ui/page/index.ts";
-import { lessonText } from "../../lessons/lessons.text.ts";
-import * as picture from "../../lessons/index.ts";
+import {
+  LostMessage,
+  MessagePaths,
+  MovingParts,
+  Ring,
+  type RingLayout,
+  type RingProps,
+  ServerLabel,
+  pathOf,
+  shownState,
+  shownValueOf,
+  useRingLayout,
+} from "../../picture/index.ts";
 import {
   type SimulatedNode,
   type SimulationState,
@@ -24,6 +35,7 @@ import { hasCut, movesOf } from "../moves.ts";
 import { playgroundText as text } from "../playground.text.ts";
 import { reachesMajority } from "../sentence/situation.ts";
 import { isRunningLeader } from "../targets.ts";
+import { pictureText } from "../../picture/picture.text.ts";
 
 /** More cannot be followed by eye. */
 const MOST_MESSAGES = 60;
@@ -34,61 +46,68 @@ interface PlayProps {
   readonly canAct: boolean;
 }
 
-export function Ring({
+export function PlaygroundRing({
   state,
   target,
   canAct,
   renderMore,
-}: PlayProps & { renderMore?: (layout: picture.RingLayout) => ReactNode }) {
+}: PlayProps & { renderMore?: (layout: RingLayout) => ReactNode }) {
   const controls = useAppStore((appState) => controlsOf(appState.session));
-  const host = useRef<HTMLDivElement>(null);
-  const layout = picture.ringLayout(state.nodes, picture.useSize(host));
+  const [ref, layout] = useRingLayout(state.nodes);
   const { line, aimed, handlers } = useCutting(state, layout);
   const cuts = cutWays(state, layout);
   const title = aimed && networkText.toggle(aimed, isWayCut(state, aimed));
   return (
-    <div
-      ref={host}
-      className={`ring-picture ${layout.labels}`}
-      {...(canAct && { ...handlers, title })}
-    >
-      {cuts.length > 0 && <p className="hidden">{cuts.map(networkText.isCut).join(" ")}</p>}
-      {layout.width > 0 && (
+    <Ring
+      ref={ref}
+      {...{ state, layout }}
+      hasHeartbeats
+      attributes={canAct ? { ...handlers, title } : undefined}
+      arrows={
         <>
-          <picture.RingDrawing state={state} layout={layout} hasHeartbeats>
-            {cuts.map((way) => (
-              <CutLink key={`${way.from.id} ${way.to.id}`} way={way} />
-            ))}
-            {renderMore?.(layout)}
-            {canAct && aimed && <AimedLink way={aimed} />}
-            {line && <path className="network-cut" d={picture.pathOf([line])} />}
-            {lostMessages(state, layout).map((lost) => (
-              <picture.LostMessage key={lost.key} line={lost.line} layout={layout} />
-            ))}
-            <picture.MessagePaths
-              state={{ ...state, inFlight: withoutHeartbeats(state) }}
-              layout={layout}
-            />
-          </picture.RingDrawing>
+          {cuts.map((way) => (
+            <CutLink key={`${way.from.id} ${way.to.id}`} way={way} />
+          ))}
+          {renderMore?.(layout)}
+          {canAct && aimed && <AimedLink way={aimed} />}
+          {line && <path className="network-cut" d={pathOf([line])} />}
+          <MessageArrows state={state} layout={layout} />
+        </>
+      }
+      overlay={
+        <>
+          {cuts.length > 0 && <p className="hidden">{cuts.map(networkText.isCut).join(" ")}</p>}
           <Live layout={layout} canAct={canAct} />
           <Client state={state} layout={layout} />
-          {state.nodes.map((node, index) => (
-            <Server key={node.id} {...{ state, target, canAct, layout, node, index }} />
-          ))}
-          {target && <LetGo server={target} />}
-          {hasCut(state) && (
-            <div className="cut-name">
-              <b>{lessonText.networkCut}</b>
-              {canAct && (
-                <Button className="button" onClick={() => controls?.act({ type: "heal" })}>
-                  {text.verbs.heal} <MoveKey name="heal" />
-                </Button>
-              )}
-            </div>
-          )}
         </>
+      }
+      labelOf={(node, index) => (
+        <Server key={node.id} {...{ state, target, canAct, layout, node, index }} />
       )}
-    </div>
+    >
+      {target && <LetGo server={target} />}
+      {hasCut(state) && (
+        <div className="cut-name">
+          <b>{pictureText.networkCut}</b>
+          {canAct && (
+            <Button className="button" onClick={() => controls?.act({ type: "heal" })}>
+              {text.verbs.heal} <MoveKey name="heal" />
+            </Button>
+          )}
+        </div>
+      )}
+    </Ring>
+  );
+}
+
+function MessageArrows({ state, layout }: RingProps) {
+  return (
+    <>
+      {lostMessages(state, layout).map(({ key, line }) => (
+        <LostMessage key={key} line={line} layout={layout} />
+      ))}
+      <MessagePaths state={{ ...state, inFlight: withoutHeartbeats(state) }} layout={layout} />
+    </>
   );
 }
 
@@ -98,13 +117,13 @@ export function withoutHeartbeats({ inFlight }: SimulationState): SimulationStat
 }
 
 /** Renders with each state, while the rest of the ring does not. */
-function Live({ layout, canAct }: { layout: picture.RingLayout; canAct: boolean }) {
+function Live({ layout, canAct }: { layout: RingLayout; canAct: boolean }) {
   const page = usePage();
   const chosen = useAppStore((appState) => simulationOf(appState)?.chosenMessage);
   const whole = useAppStore((appState) => simulationOf(appState)?.state);
   if (whole === undefined) return null;
   const state = {
-    ...seatedBySide(picture.shownState(whole)),
+    ...seatedBySide(shownState(whole)),
     inFlight: whole.inFlight.slice(0, MOST_MESSAGES),
   };
   const onMessage = (id: number, event: MouseEvent): void => {
@@ -114,7 +133,7 @@ function Live({ layout, canAct }: { layout: picture.RingLayout; canAct: boolean 
     inspectMessage(page.store.getState(), id);
   };
   return (
-    <picture.MovingParts
+    <MovingParts
       {...{ state, layout, chosen }}
       hasVotes={canAct}
       hasTimers={layout.labels !== "none"}
@@ -123,9 +142,7 @@ function Live({ layout, canAct }: { layout: picture.RingLayout; canAct: boolean 
   );
 }
 
-function Server(
-  props: PlayProps & { layout: picture.RingLayout; node: SimulatedNode; index: number },
-) {
+function Server(props: PlayProps & { layout: RingLayout; node: SimulatedNode; index: number }) {
   const { state, layout, node, index, canAct } = props;
   const actions = useActions();
   const isTarget = node.id === props.target?.id;
@@ -143,14 +160,14 @@ function Server(
     />
   );
   return (
-    <picture.ServerLabel
+    <ServerLabel
       {...{ layout, node, index, cover }}
-      value={picture.shownValueOf(node)}
+      value={shownValueOf(node)}
       className={isTarget ? "chosen" : ""}
       note={isRunningLeader(node) && !reachesMajority(state, node) && <em>{text.noMajority}</em>}
     >
       {node.status === "stopped" && canAct && <Restart node={node} />}
-    </picture.ServerLabel>
+    </ServerLabel>
   );
 }
 

@@ -1,5 +1,5 @@
 /** Where the servers of a ring and their labels are, in sixteenths of the font size. */
-import { type Point, type Size, clamp } from "../../../../core/base/index.ts";
+import { type Point, type Size, clamp } from "../../../core/base/index.ts";
 
 export interface RingLayout extends Size {
   /** `brief` has smaller names; `name` has nothing else. */
@@ -11,7 +11,7 @@ export interface RingLayout extends Size {
   readonly sides: readonly ("top" | "left" | "right" | "above" | "below" | "outside")[];
 }
 
-export type CutLine = readonly [from: Point, to: Point];
+export type Segment = readonly [from: Point, to: Point];
 
 const LABEL = 98;
 const MARGIN = 12;
@@ -68,7 +68,7 @@ export function ringLayout(
 }
 
 /** A line without the end that would pass behind the label of the server at the top. */
-export function clearOfTopLabel(line: CutLine, { servers, sides }: RingLayout) {
+export function clearOfTopLabel(line: Segment, { servers, sides }: RingLayout) {
   const [top, next] = servers;
   if (sides[0] !== "top" || !top || !next) return line;
   // The line still has to pass between that server and the next.
@@ -79,14 +79,14 @@ export function clearOfTopLabel(line: CutLine, { servers, sides }: RingLayout) {
 }
 
 /** Its sign tells the side of the line; it grows with the distance. */
-export function sideOf([from, to]: CutLine, { x, y }: Point): number {
+export function sideOf([from, to]: Segment, { x, y }: Point): number {
   return (to.x - from.x) * (y - from.y) - (to.y - from.y) * (x - from.x);
 }
 
 /** The share of the way at which it meets the first of the lines. */
-export function firstCrossing(way: CutLine, lines: readonly CutLine[]): number | undefined {
+export function firstCrossing(way: Segment, lines: readonly Segment[]): number | undefined {
   const [start, end] = way;
-  const parts = (line: CutLine, [a, b]: CutLine): boolean => sideOf(line, a) * sideOf(line, b) <= 0;
+  const parts = (line: Segment, [a, b]: Segment): boolean => sideOf(line, a) * sideOf(line, b) <= 0;
   const shares = lines
     .filter((line) => parts(line, way) && parts(way, line))
     .map((line) => sideOf(line, start) / (sideOf(line, start) - sideOf(line, end)));

@@ -1,0 +1,69 @@
+/** The ring of a lesson, with its messages and clients. */
+import type { Instant } from "../../../../core/base/index.ts";
+import type { ClientRequest } from "../../../core/lessons/index.ts";
+import { lessonText } from "../lessons.text.ts";
+import type { SimulationState } from "../../simulation-view.ts";
+import { ClientFigure } from "./Clients.tsx";
+import {
+  MessagePaths,
+  MovingParts,
+  Ring,
+  type RingProps,
+  ServerLabel,
+  cutOf,
+  shownState,
+  shownValueOf,
+  useRingLayout,
+  voterCount,
+} from "../../picture/index.ts";
+import { pictureText } from "../../picture/picture.text.ts";
+
+export function LessonRing(props: {
+  state: SimulationState;
+  requests: readonly ClientRequest[];
+  hasTimers: boolean;
+  hasValues?: boolean;
+  /** On paper: the instant of the picture. */
+  at?: Instant;
+}) {
+  const state = shownState(props.state);
+  const [ref, layout] = useRingLayout(state.nodes);
+  const moving = { state, layout, fixedAt: props.at };
+  const isFull = layout.labels === "full";
+  const requests = state.nodes.map(({ id }) => props.requests.findLast(({ node }) => node === id));
+  return (
+    <Ring
+      ref={ref}
+      {...{ state, layout }}
+      isPlain={!isFull}
+      arrows={
+        <>
+          <MessagePaths {...moving} />
+          {requests.map(
+            (request, index) =>
+              request && <ClientFigure key={request.node} {...{ request, index, layout }} />,
+          )}
+        </>
+      }
+      overlay={<MovingParts {...moving} hasTimers={props.hasTimers} />}
+      labelOf={(node, index) => (
+        <ServerLabel
+          key={node.id}
+          {...{ layout, node, index }}
+          value={props.hasValues === true ? shownValueOf(node) : undefined}
+          className={requests[index] ? "with-client" : ""}
+        >
+          {isFull && node.ballot !== undefined && (
+            <p>{lessonText.votes(node.ballot.granted.length, voterCount(node))}</p>
+          )}
+        </ServerLabel>
+      )}
+    >
+      <CutName state={state} layout={layout} />
+    </Ring>
+  );
+}
+
+function CutName({ state, layout }: RingProps) {
+  return cutOf(state, layout).length > 0 && <b className="cut-name">{pictureText.networkCut}</b>;
+}

@@ -1,0 +1,96 @@
+/** The SVG layer of the ring: wires, network cuts and the shapes of the servers. */
+import type { ReactNode } from "react";
+import { networkCut } from "../../../core/picture/scene/index.ts";
+import { type SimulationState, reaches } from "../simulation-view.ts";
+import { ServerShape } from "../../../app/ui/log-grid/index.ts";
+import { RestingLinks, arrowBetween, pathOf } from "./Lines.tsx";
+import { type Segment, type RingLayout, clearOfTopLabel, em } from "./ring-layout.ts";
+import {
+  type DrawnCluster,
+  type DrawnServer,
+  groupsOf,
+  serverSummary,
+  statusOfServer,
+} from "./server-status.ts";
+
+/** With more servers, only those that lead have wires. */
+export const MOST_WIRED = 7;
+
+export interface RingProps<State = SimulationState> {
+  readonly state: State;
+  readonly layout: RingLayout;
+}
+
+export interface RingDrawingProps<Server = DrawnServer> extends RingProps<DrawnCluster<Server>> {
+  /** While there are leaders, draws only their wires. */
+  readonly isPlain?: boolean;
+  /** Draws each wire of a leader as an arrow, so that a heartbeat needs no arrow of its own. */
+  readonly hasHeartbeats?: boolean;
+  /** SVG elements to draw over the wires and servers, such as the arrows of messages. */
+  readonly arrows: ReactNode;
+}
+
+export function RingDrawing(props: RingDrawingProps) {
+  const { state, layout, isPlain = false } = props;
+  const hasAll = state.nodes.length <= MOST_WIRED && !(isPlain && state.nodes.some(leads));
+  const cut = cutOf(state, layout).map((line) => clearOfTopLabel(line, layout));
+  return (
+    <svg
+      viewBox={`0 0 ${layout.width} ${layout.height}`}
+      // Not 100%: after a resize it would scale one frame before its labels and timers move.
+      style={{ position: "absolute", width: em(layout.width), height: em(layout.height) }}
+      role="img"
+      aria-label={state.nodes.map((node) => serverSummary(node, ":")).join(". ")}
+    >
+      <RestingLinks lines={wiresOf(props, hasAll)} />
+      {props.hasHeartbeats === true && <path fill="var(--heartbeat)" d={heartbeatArrows(props)} />}
+      <path className="network-cut" d={pathOf(cut)} />
+      {state.nodes.map((node, index) => {
+        const { x, y } = layout.servers[index] ?? layout.center;
+        return (
+          <g key={node.id}>
+            <circle cx={x} cy={y} r={layout.timerRadius + 5} fill="var(--background)" />
+            <ServerShape x={x} y={y} status={statusOfServer(node)} radius={layout.radius} />
+          </g>
+        );
+      })}
+      {props.arrows}
+    </svg>
+  );
+}
+
+const leads = (node: DrawnServer): boolean => statusOfServer(node) === "leader";
+
+function heartbeatArrows(props: RingProps<DrawnCluster>): string {
+  return wiresOf(props, false)
+    .map((wire) => arrowBetween(wire, props.layout))
+    .join("");
+}
+
+/** Between running servers that reach each other: all, or those of leaders, which begin there. */
+function wiresOf({ state, layout }: RingProps<DrawnCluster>, hasAll: boolean): readonly Segment[] {
+  const { nodes } = state;
+  return nodes.flatMap((node, from) =>
+    nodes.flatMap((other, to): Segment[] => {
+      const start = layout.servers[from];
+      const end = layout.servers[to];
+      if (to <= from || !start || !end || !(hasAll || leads(node) || leads(other))) return [];
+      const isUp = node.status === "running" && other.status === "running";
+      if (!isUp || !reaches(state, node, other) || !reaches(state, other, node)) return [];
+      return [leads(other) ? [end, start] : [start, end]];
+    }),
+  );
+}
+
+export function cutOf(state: DrawnCluster, layout: RingLayout): readonly Segment[] {
+  const linesOf = (groups: readonly number[]): readonly Segment[] | undefined => {
+    const servers = layout.servers.map((at, index) => ({ ...at, group: groups[index] ?? 0 }));
+    return networkCut(servers, layout.timerRadius * 1.5)?.lines;
+  };
+  const groups = groupsOf(state);
+  // Where groups are interleaved, each one that sits together gets a line of its own.
+  return (
+    linesOf(groups) ??
+    [...new Set(groups)].flatMap((one) => linesOf(groups.map((g) => Number(g === one))) ?? [])
+  );
+}

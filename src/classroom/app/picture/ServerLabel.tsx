@@ -1,0 +1,53 @@
+/** A server's label in the ring: its value or votes on its shape; name, role and term beside it. */
+import type { ReactNode } from "react";
+import { termClass } from "../../../app/ui/term-class.ts";
+import { StoredValue } from "./StoredValue.tsx";
+import { type RingLayout, em } from "./ring-layout.ts";
+import { type DrawnServer, serverRoleText, statusOfServer, voterCount } from "./server-status.ts";
+import { pictureText } from "./picture.text.ts";
+
+export function ServerLabel(props: {
+  layout: RingLayout;
+  node: DrawnServer;
+  index: number;
+  className?: string;
+  value?: string | undefined;
+  /** Lies on the shape. */
+  cover?: ReactNode;
+  /** Follows the role. */
+  note?: ReactNode;
+  children?: ReactNode;
+}) {
+  const { node, index, value, className = "" } = props;
+  const { center, radius, timerRadius, servers, sides } = props.layout;
+  const { x, y } = servers[index] ?? center;
+  const angle = `${Math.atan2(y - center.y, x - center.x)}rad`;
+  const left = em(x - timerRadius);
+  const top = em(y - timerRadius);
+  const style = { left, top, width: em(2 * timerRadius), "--angle": angle };
+  const votes = node.ballot?.granted.length;
+  return (
+    <div className={`ring-server ${sides[index] ?? ""} ${className}`} style={style}>
+      {props.cover}
+      {votes !== undefined && (
+        <b className="votes">{pictureText.votesShort(votes, voterCount(node))}</b>
+      )}
+      {votes === undefined && value !== undefined && (
+        <StoredValue value={value} radius={radius} isLeader={statusOfServer(node) === "leader"} />
+      )}
+      <div className="ring-label">
+        {props.children}
+        <bdi translate="no" className="server-name">
+          {node.name}
+        </bdi>
+        <span className={`role role-${node.isLearner ? "learner" : statusOfServer(node)}`}>
+          {serverRoleText(node)}
+          {props.note}
+        </span>
+        {node.term !== undefined && (
+          <span className={`term ${termClass(node.term)}`}>{pictureText.term(node.term)}</span>
+        )}
+      </div>
+    </div>
+  );
+}

@@ -1,0 +1,21 @@
+/** The dock's checkbox that holds the election timers. */
+import { useAppStore } from "../../../../app/ui/page/index.ts";
+import { controlsOf, simulationOf } from "../../simulation-view.ts";
+import { givenText as text } from "./given.text.ts";
+
+/** Appears in the dock once the run has held its timers. More always has this switch. */
+export function HoldTimers() {
+  const isHeld = useAppStore((state) => simulationOf(state)?.state.setup.holdsTimers);
+  const controls = useAppStore((state) => controlsOf(state.session));
+  if (isHeld === undefined) return null;
+  return (
+    <label className="hold-timers line wide-only" title={text.holdHint}>
+      <input
+        type="checkbox"
+        checked={isHeld}
+        onChange={({ target }) => controls?.act({ type: "hold-timers", on: target.checked })}
+      />
+      {text.hold}
+    </label>
+  );
+}
