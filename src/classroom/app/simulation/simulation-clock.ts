@@ -5,26 +5,56 @@
 import { type Instant, START, instant } from "../../../core/base/index.ts";
 import { PlayheadClock } from "../../../core/history/playhead/index.ts";
 
-export class SimulationClock extends PlayheadClock {
-  readonly #real: () => number;
+export class SimulationClock {
+  readonly #playhead = new PlayheadClock(START);
+  readonly #realTime: () => number;
   #limit = START;
 
-  /** `real`: milliseconds of a clock that never goes back. */
-  constructor(real: () => number) {
-    super(START);
-    this.#real = real;
+  /** `realTime` returns the milliseconds of a clock that never goes back. */
+  constructor(realTime: () => number) {
+    this.#realTime = realTime;
   }
 
-  /** The simulated time. Read it before changing the speed or pausing. */
+  /** The current simulated time. */
   now(): Instant {
-    this.advance(this.#real(), { from: this.at, to: this.#limit });
-    return this.at;
+    this.#update();
+    return this.#playhead.at;
   }
 
-  /** The clock may run up to this time. */
+  get speed(): number {
+    return this.#playhead.speed;
+  }
+
+  set speed(speed: number) {
+    this.#update();
+    this.#playhead.speed = speed;
+  }
+
+  play(): void {
+    this.#playhead.play(this.#realTime());
+  }
+
+  pause(): void {
+    this.#update();
+    this.#playhead.pause();
+  }
+
+  seek(at: Instant): void {
+    this.#update();
+    this.#playhead.seek(at);
+  }
+
+  /** Lets the clock run up to `at`, and no further. */
   limit(at: number): void {
-    // Reading the clock first makes it forget the time that it spent waiting.
-    this.now();
+    this.#update();
     this.#limit = instant(at);
+  }
+
+  /**
+   * Adds the real time that has passed since the last update. Call it before changing a setting, or
+   * the new setting would apply to that time too.
+   */
+  #update(): void {
+    this.#playhead.advance(this.#realTime(), { from: this.#playhead.at, to: this.#limit });
   }
 }

@@ -17,19 +17,15 @@ import {
   inMilliseconds,
 } from "../../core/simulation/index.ts";
 import type { Close, Sink, BrowserEnvironment } from "../../../app/sources/index.ts";
-import type { PastView, SavedRun } from "../../../app/store/index.ts";
+import type { PastView } from "../../../app/store/index.ts";
 import type { ViewerAction, SimulationView } from "../simulation-view.ts";
 import { SimulationClock } from "./simulation-clock.ts";
-import type {
-  EngineResponse,
-  EngineRequest,
-  OpenJob,
-  OpenPort,
-  EnginePort,
-} from "./engine-protocol.ts";
+import type { EngineResponse, EngineRequest, OpenJob, OpenPort } from "./engine-protocol.ts";
 import { PastState } from "./past-state.ts";
 import { instantOf, simulatedTimeOf } from "./simulation-time.ts";
 import { ScheduledDelivery } from "./scheduled-delivery.ts";
+import { ReplacedRuns } from "./replaced-runs.ts";
+import { RequestQueue } from "./request-queue.ts";
 
 export interface SimulationDeps {
   readonly environment: Pick<BrowserEnvironment, "now" | "timer">;
@@ -54,27 +50,35 @@ const AHEAD_MS = 100;
 const STATE_INTERVAL_MS = 100;
 const MAX_SPEED = 100;
 
+/**
+ * - `paused`: the clock stands still. The player is also paused while the past is in view.
+ * - `starting`: the clock will start once the engine has opened or forked the run.
+ * - `playing`: the clock runs, until a pause, the next caption or the end of `playFor`.
+ * - `closed`: the engine is gone. The player never leaves this state.
+ */
+type PlayerState = "paused" | "starting" | "playing" | "closed";
+
 export class SimulationPlayer {
   readonly replaced = new ReplacedRuns();
   readonly #deps: SimulationDeps;
   readonly #requests: RequestQueue;
   readonly #delivery: ScheduledDelivery;
   readonly #clock: SimulationClock;
+  #state: PlayerState;
   #stopTimer: Close | undefined;
-  #isClosed = false;
-  /** Number of the last request that did more than advance. */
-  #lastJump = 0;
-  /** How far the engine was asked to advance. */
-  #requestedUntil: Microseconds = 0;
+  /** The request number of the latest command. Responses to earlier advances are out of date. */
+  #lastCommand = 0;
+  /** The engine has reported all events up to this time. */
+  #simulatedUntil: Microseconds = 0;
   #stateRequestedAt = -Infinity;
-  /** Starts playing when the pending request is done. */
-  #playsWhenReady = false;
+  /** The time at which `playFor` ends. */
   #stopAt: Instant | undefined;
+  /** The time at which playing began. Only a later caption pauses the player. */
   #playsFrom: Microseconds = 0;
+  /** The speed to restore when the run that called for `setSpeedOfRun` is replaced. */
   #speedBeforeRun: number | undefined;
   #refusal: string | undefined;
   #chosenMessage: number | undefined;
-  /** The simulation is paused meanwhile. */
   readonly #past = new PastState((at) =>
     this.#requests.send({ type: "get-state", at }, ({ status }) => {
       this.#past.onResponse(status);
@@ -86,12 +90,12 @@ export class SimulationPlayer {
 
   constructor({ run, at, isPlaying }: RunStart, deps: SimulationDeps, sink: Sink) {
     this.#deps = deps;
+    this.#state = isPlaying ? "starting" : "paused";
     this.#delivery = new ScheduledDelivery(sink);
     this.#clock = new SimulationClock(() => deps.environment.now());
     this.#requests = new RequestQueue(deps.openPort, (sentence) => this.#onFailure(sentence));
     sink.onStatus({ type: "open", at: this.now });
-    this.#playsWhenReady = isPlaying;
-    this.#jump({ type: "begin-run", run, at });
+    this.#sendCommand({ type: "begin-run", run, at });
   }
 
   get now(): Instant {
@@ -99,38 +103,39 @@ export class SimulationPlayer {
   }
 
   get isPlaying(): boolean {
-    return this.#clock.isPlaying;
+    return this.#state === "playing";
   }
 
   act(action: ViewerAction): void {
-    this.#jump({ type: "act", at: this.isPlaying ? this.#time : undefined, action });
+    this.#sendCommand({ type: "act", at: this.isPlaying ? this.#time : undefined, action });
   }
 
   play(): void {
     if (this.#isClosed || this.isPlaying) return;
     this.#playsFrom = this.#time;
-    this.#reach(this.#requestedUntil);
-    this.#clock.play(this.#deps.environment.now());
+    this.#allowClockUntil(this.#simulatedUntil);
+    this.#enter("playing");
+    this.#clock.play();
     this.#stateRequestedAt = -Infinity;
     this.#tick();
     this.#publish();
   }
 
   pause(): void {
-    this.#playsWhenReady = false;
-    if (!this.isPlaying) return;
+    const wasPlaying = this.isPlaying;
+    this.#enter("paused");
+    if (!wasPlaying) return;
     this.#stopClock();
-    this.#jump({ type: "stop-at", at: this.#time });
+    this.#sendCommand({ type: "stop-at", at: this.#time });
     this.#publish();
   }
 
   pauseAndSend(request: EngineRequest): void {
     this.pause();
-    this.#jump(request);
+    this.#sendCommand(request);
   }
 
   setSpeed(speed: number): void {
-    this.#clock.now();
     if (Number.isFinite(speed)) this.#clock.speed = clamp(speed, 0, MAX_SPEED);
     this.#publish();
   }
@@ -146,29 +151,17 @@ export class SimulationPlayer {
   }
 
   viewPast(past: PastView | undefined, goesOn = true): void {
-    if (past !== undefined) {
-      if (this.#past.view === undefined) {
-        this.#resumeAs =
-          this.isPlaying || this.#playsWhenReady ? { stopAt: this.#stopAt } : undefined;
-        this.pause();
-      }
-      if (!this.#isClosed) this.#past.show(past);
-    } else {
-      const resumeAs = goesOn ? this.#resumeAs : undefined;
-      this.#past.end();
-      this.#resumeAs = undefined;
-      if (resumeAs?.stopAt !== undefined) this.playFor(since(this.now, resumeAs.stopAt));
-      else if (resumeAs !== undefined) this.play();
-    }
+    if (past === undefined) this.#leavePast(goesOn);
+    else this.#showPast(past);
     this.#publish();
   }
 
   fork(playsOn: boolean, done: () => void): void {
     const at = this.#past.view?.at ?? this.now;
     this.viewPast(undefined, false);
-    this.#playsWhenReady = playsOn;
+    if (!this.isPlaying) this.#enter(playsOn ? "starting" : "paused");
     const until = this.#time;
-    this.#jump(
+    this.#sendCommand(
       { type: "fork", at: Math.min(simulatedTimeOf(at), until), saveRunUntil: until },
       at,
       done,
@@ -178,7 +171,7 @@ export class SimulationPlayer {
   playFor(duration: Duration): void {
     this.#stopAt = later(this.now, duration);
     // Stops exactly there, even if the engine has already simulated more.
-    this.#reach(0);
+    this.#allowClockUntil(0);
     this.play();
   }
 
@@ -191,19 +184,32 @@ export class SimulationPlayer {
   begin({ run, at, isPlaying }: RunStart, savesReplaced = false): void {
     this.viewPast(undefined, false);
     this.#stopClock();
-    this.#playsWhenReady = isPlaying;
+    this.#enter(isPlaying ? "starting" : "paused");
     this.#chosenMessage = undefined;
     if (savesReplaced) {
       this.#clock.speed = this.#speedBeforeRun ?? this.#clock.speed;
       this.#speedBeforeRun = undefined;
     }
-    this.#jump({ type: "begin-run", run, at, ...(savesReplaced && { saveRunUntil: this.#time }) });
+    this.#sendCommand({
+      type: "begin-run",
+      run,
+      at,
+      ...(savesReplaced && { saveRunUntil: this.#time }),
+    });
   }
 
   close(): void {
-    this.#isClosed = true;
+    this.#enter("closed");
     this.#stopClock();
     this.#requests.close();
+  }
+
+  get #isClosed(): boolean {
+    return this.#state === "closed";
+  }
+
+  get #isPlayingOrStarting(): boolean {
+    return this.#state === "playing" || this.#state === "starting";
   }
 
   get #time(): Microseconds {
@@ -214,8 +220,27 @@ export class SimulationPlayer {
     return Math.min(this.#stopAt ?? Infinity, this.#delivery.captionAfter(this.#playsFrom));
   }
 
+  #enter(state: PlayerState): void {
+    if (!this.#isClosed) this.#state = state;
+  }
+
+  #showPast(past: PastView): void {
+    if (this.#past.view === undefined) {
+      this.#resumeAs = this.#isPlayingOrStarting ? { stopAt: this.#stopAt } : undefined;
+      this.pause();
+    }
+    if (!this.#isClosed) this.#past.show(past);
+  }
+
+  #leavePast(mayResume: boolean): void {
+    const resumeAs = mayResume ? this.#resumeAs : undefined;
+    this.#past.end();
+    this.#resumeAs = undefined;
+    if (resumeAs?.stopAt !== undefined) this.playFor(since(this.now, resumeAs.stopAt));
+    else if (resumeAs !== undefined) this.play();
+  }
+
   #stopClock(): void {
-    this.#clock.now();
     this.#clock.pause();
     this.#stopAt = undefined;
     this.#stopTimer?.();
@@ -223,7 +248,7 @@ export class SimulationPlayer {
   }
 
   #tick(): void {
-    this.#deliver();
+    this.#deliverDue();
     if (this.#isClosed || !this.isPlaying) return;
     if (this.now >= this.#nextStop || this.#time >= MAX_RUN_TIME) return this.pause();
     this.#requestAhead();
@@ -235,28 +260,28 @@ export class SimulationPlayer {
     const real = this.#deps.environment.now();
     const wantsState = real - this.#stateRequestedAt >= STATE_INTERVAL_MS;
     const until = simulatedTimeOf(instant(this.now + AHEAD_MS * this.#clock.speed));
-    if (!wantsState && until < this.#requestedUntil) return;
+    if (!wantsState && until < this.#simulatedUntil) return;
     if (wantsState) this.#stateRequestedAt = real;
     this.#requests.send({ type: "advance", until, wantsState }, (response) => {
-      if (response.number < this.#lastJump) return;
-      this.#take(response);
-      this.#reach(response.quietUntil);
-      this.#deliver();
+      if (response.number < this.#lastCommand) return;
+      this.#schedule(response);
+      this.#allowClockUntil(response.quietUntil);
+      this.#deliverDue();
       // The engine could not do all of it in one request.
       if (!response.isComplete && this.isPlaying) this.#requestAhead();
     });
   }
 
   /** Sends a request that invalidates what the engine has simulated ahead. */
-  #jump(request: EngineRequest, forkedAt?: Instant, done?: () => void): void {
+  #sendCommand(request: EngineRequest, forkedAt?: Instant, done?: () => void): void {
     if (request.type !== "stop-at") this.#refusal = undefined;
     if (this.#isClosed) return;
-    this.#deliver();
+    this.#deliverDue();
     this.#delivery.drop();
     this.#clock.limit(this.now);
-    this.#lastJump = this.#requests.send(request, (response) => {
+    this.#lastCommand = this.#requests.send(request, (response) => {
       if (response.run !== undefined) this.replaced.save(response.run, forkedAt);
-      this.#arrive(response, "at" in request ? request.at : undefined);
+      this.#onCommandResponse(response, "at" in request ? request.at : undefined);
       done?.();
     });
   }
@@ -268,43 +293,43 @@ export class SimulationPlayer {
   }
 
   /** The engine has reached the requested time, or needs another request to get to `at`. */
-  #arrive(response: EngineResponse, at: Microseconds = 0): void {
-    this.#take(response);
+  #onCommandResponse(response: EngineResponse, at: Microseconds = 0): void {
+    this.#schedule(response);
     this.#refusal = response.refusal ?? this.#refusal;
-    const isLast = response.number === this.#lastJump;
+    const isLast = response.number === this.#lastCommand;
     if (!this.isPlaying) this.#clock.seek(instantOf(response.at));
-    this.#requestedUntil = 0;
-    if (isLast) this.#reach(response.quietUntil);
-    this.#deliver();
+    this.#simulatedUntil = 0;
+    if (isLast) this.#allowClockUntil(response.quietUntil);
+    this.#deliverDue();
     if (this.#isClosed) return;
     if (!response.isComplete && isLast) {
-      this.#lastJump = this.#requests.send({ type: "seek", at }, (next) => this.#arrive(next, at));
+      this.#lastCommand = this.#requests.send({ type: "seek", at }, (next) =>
+        this.#onCommandResponse(next, at),
+      );
       return;
     }
     this.#publish();
-    if (isLast && this.#playsWhenReady) {
-      this.#playsWhenReady = false;
-      this.play();
-    }
+    if (isLast && this.#state === "starting") this.play();
   }
 
-  #reach(time: Microseconds): void {
+  /** Notes how far the engine has simulated, and lets the clock run that far or to the next stop. */
+  #allowClockUntil(time: Microseconds): void {
     this.#clock.limit(Math.min(inMilliseconds(time), this.#nextStop));
-    this.#requestedUntil = time;
+    this.#simulatedUntil = time;
   }
 
-  #take(response: EngineResponse): void {
+  /** Queues a response for delivery. If the engine has gone back in time, the page does so first. */
+  #schedule(response: EngineResponse): void {
     const { discardAfter: to } = response;
     if (to !== undefined) {
       const at = instant(to < 0 ? -1 : inMilliseconds(to));
-      this.#clock.now();
       this.#clock.seek(instant(Math.max(0, at)));
       this.#delivery.cut(at);
     }
     this.#delivery.add(response);
   }
 
-  #deliver(): void {
+  #deliverDue(): void {
     if (this.#delivery.deliver(this.#time, () => this.#isClosed)) this.#publish();
   }
 
@@ -314,7 +339,7 @@ export class SimulationPlayer {
     const { at: _, end, completeFrom, ...status } = this.#past.statusOr(present);
     this.#deps.onView({
       ...status,
-      playing: this.#past.view?.playing ?? (this.isPlaying || this.#playsWhenReady),
+      playing: this.#past.view?.playing ?? this.#isPlayingOrStarting,
       speed: this.#clock.speed,
       end: instantOf(end),
       explanations: this.#past.explanationsOf(explanations.entries),
@@ -325,66 +350,5 @@ export class SimulationPlayer {
       completeFrom: instantOf(completeFrom),
       savedRuns: this.replaced.list,
     });
-  }
-}
-
-/** Sends numbered requests to the engine, and passes each response to whoever asked. */
-class RequestQueue {
-  readonly #port: EnginePort;
-  /** By request number. */
-  readonly #waiting = new Map<number, (response: EngineResponse) => void>();
-  #last = 0;
-
-  constructor(openPort: OpenPort, onFailure: (sentence: string) => void) {
-    const onResponse = (response: EngineResponse): void => {
-      const listener = this.#waiting.get(response.number);
-      this.#waiting.delete(response.number);
-      listener?.(response);
-    };
-    this.#port = openPort({ onResponse, onFailure });
-  }
-
-  get isBusy(): boolean {
-    return this.#waiting.size > 0;
-  }
-
-  /** Returns the request's number, which is higher than all before. */
-  send(request: EngineRequest, onResponse: (response: EngineResponse) => void): number {
-    this.#last += 1;
-    this.#waiting.set(this.#last, onResponse);
-    this.#port.send({ number: this.#last, request });
-    return this.#last;
-  }
-
-  close(): void {
-    this.#waiting.clear();
-    this.#port.close();
-  }
-}
-
-const SAVED_RUN_LIMIT = 10;
-
-/** The last few runs that were replaced by others, and can be opened again. */
-class ReplacedRuns {
-  /** Newest first. */
-  list: readonly (SavedRun & { readonly run: Run })[] = [];
-  #ids = 0;
-
-  /** Removes the run from the list and returns it. */
-  take(id: number): Run | undefined {
-    const taken = this.list.find((saved) => saved.id === id);
-    this.list = this.list.filter((saved) => saved !== taken);
-    return taken?.run;
-  }
-
-  /** `forkedAt`: the run was replaced from there on; undefined when all of it was. */
-  save(run: Run, forkedAt: Instant | undefined): void {
-    // Nothing has happened in it.
-    if (run.until === 0) return;
-    const from = forkedAt === undefined ? -1 : simulatedTimeOf(forkedAt);
-    const actionCount = run.actions.filter(({ at }) => at > from).length;
-    this.#ids += 1;
-    const saved = { id: this.#ids, run, forkedAt, until: instantOf(run.until), actionCount };
-    this.list = [saved, ...this.list].slice(0, SAVED_RUN_LIMIT);
   }
 }

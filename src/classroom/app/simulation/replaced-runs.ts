@@ -1,0 +1,31 @@
+/** The last few runs that were replaced by others, and can be opened again. */
+import type { Instant } from "../../../core/base/index.ts";
+import type { Run } from "../../core/simulation/index.ts";
+import type { SavedRun } from "../../../app/store/index.ts";
+import { instantOf, simulatedTimeOf } from "./simulation-time.ts";
+
+const SAVED_RUN_LIMIT = 10;
+
+export class ReplacedRuns {
+  /** Newest first. */
+  list: readonly (SavedRun & { readonly run: Run })[] = [];
+  #ids = 0;
+
+  /** Removes the run from the list and returns it. */
+  take(id: number): Run | undefined {
+    const taken = this.list.find((saved) => saved.id === id);
+    this.list = this.list.filter((saved) => saved !== taken);
+    return taken?.run;
+  }
+
+  /** `forkedAt`: the run was replaced from there on; undefined when all of it was. */
+  save(run: Run, forkedAt: Instant | undefined): void {
+    // Nothing has happened in it.
+    if (run.until === 0) return;
+    const from = forkedAt === undefined ? -1 : simulatedTimeOf(forkedAt);
+    const actionCount = run.actions.filter(({ at }) => at > from).length;
+    this.#ids += 1;
+    const saved = { id: this.#ids, run, forkedAt, until: instantOf(run.until), actionCount };
+    this.list = [saved, ...this.list].slice(0, SAVED_RUN_LIMIT);
+  }
+}
