@@ -1,12 +1,10 @@
 /** Plays one test, and listens to the keys of its picture. */
-import { useEffect, useEffectEvent } from "react";
 import type { Instant } from "../../../core/base/index.ts";
 import type { TestRun } from "../../core/own-raft/index.ts";
 import { hasModifier } from "../../../app/keys/key-press.ts";
-import { actionOf } from "../../../app/keys/key-table.ts";
 import { OWN_RAFT_KEYS } from "../../../app/keys/keys.ts";
 import { needsOperatorView, passKeyOn } from "../../../app/keys/pass-key-on.ts";
-import { usePage } from "../../../app/ui/page/index.ts";
+import { useKeys, usePage } from "../../../app/ui/page/index.ts";
 import { useTimeControls } from "../../../app/timeline/transport/time-controls.ts";
 import { runTimeKey } from "../../../app/timeline/transport/time-keys.ts";
 
@@ -22,7 +20,7 @@ export function useRunControls(run: TestRun, toFinding: (by: number) => void): (
   };
   const stops = (): readonly Instant[] =>
     [...run.steps, ...run.leads, ...run.findings].map(({ at }) => at).toSorted((a, b) => a - b);
-  const own = {
+  const commands = {
     previousStep: () => seek(stops().findLast((at) => at < now()) ?? run.from),
     nextStep: () => seek(stops().find((at) => at > now()) ?? run.until),
     first: () => seek(run.from),
@@ -30,27 +28,23 @@ export function useRunControls(run: TestRun, toFinding: (by: number) => void): (
     nextFinding: () => toFinding(1),
     previousFinding: () => toFinding(-1),
   };
-  const onKeyDown = useEffectEvent((event: KeyboardEvent): void => {
-    const { target, key } = event;
-    if (hasModifier(event) || event.defaultPrevented) return;
-    if (!(target instanceof Element) || document.querySelector("dialog[open],[role=menu]")) return;
-    if (target.matches("select") || (key === " " && target.matches("button"))) return;
-    // These scroll with the keys that have names.
-    if (key.length > 1 && target.matches(".play-logs *, .playground-side")) return;
-    const name = actionOf(OWN_RAFT_KEYS, event);
+  useKeys(OWN_RAFT_KEYS, isInScope, (name, event, target) => {
     const area = target.matches(".run-strip") ? "controls" : "picture";
-    if (name !== undefined) own[name]();
+    if (name !== undefined) commands[name]();
     else if (!runTimeKey(event, area, { ...controls, toggle })) {
-      if (!needsOperatorView(event)) return;
+      if (!needsOperatorView(event)) return false;
       actions.setOperatorView(true);
       passKeyOn(event, "picture");
     }
-    event.preventDefault();
+    return true;
   });
-  useEffect(() => {
-    const listener = (event: KeyboardEvent): void => onKeyDown(event);
-    window.addEventListener("keydown", listener);
-    return () => window.removeEventListener("keydown", listener);
-  }, []);
   return toggle;
+}
+
+function isInScope(event: KeyboardEvent, target: Element): boolean {
+  const { key } = event;
+  if (hasModifier(event) || target.matches("select")) return false;
+  if (key === " " && target.matches("button")) return false;
+  // The logs and the side column need the arrows, Home and other named keys to scroll.
+  return !(key.length > 1 && target.matches(".play-logs *, .playground-side"));
 }

@@ -1,10 +1,9 @@
 /** The playground's keys. They come last, so that menus, captions and lectures can take a key. */
-import { useEffect, useEffectEvent } from "react";
 import { hasModifier } from "../../../app/keys/key-press.ts";
 import { actionOf } from "../../../app/keys/key-table.ts";
 import { PLAYGROUND_KEYS, TIMELINE_KEYS } from "../../../app/keys/keys.ts";
 import { needsOperatorView, passKeyOn } from "../../../app/keys/pass-key-on.ts";
-import { usePage } from "../../../app/ui/page/index.ts";
+import { TEXT_FIELDS, useKeys, usePage } from "../../../app/ui/page/index.ts";
 import { useTimeControls } from "../../../app/timeline/transport/time-controls.ts";
 import { runTimeKey } from "../../../app/timeline/transport/time-keys.ts";
 import type { ProjectorView } from "../lessons/index.ts";
@@ -16,7 +15,6 @@ import { inspectMessage } from "./scene/inspect-message.ts";
 import { targetOf } from "./targets.ts";
 import { shownState } from "../picture/index.ts";
 
-const TYPING = "textarea, select, input:not([type=range], [type=radio], [type=checkbox])";
 /** These have a use of their own for Space and Enter, and for the arrows. */
 const PRESSED = "a, button, summary, input:not([type=range])";
 const SCROLLED = ".playground-side *, .play-logs *, input";
@@ -25,10 +23,15 @@ export function usePlaygroundKeys(projector: ProjectorView, canAct: boolean) {
   const page = usePage();
   const { store, actions } = page;
   const controls = { ...useTimeControls(), mark: captionControls(page).edit };
-  const run = (event: KeyboardEvent, target: Element): boolean => {
+  const isInScope = ({ key, altKey }: KeyboardEvent, target: Element): boolean => {
+    // Alt and ← is the browser's Back, unless a server is chosen.
+    if (altKey && key === "ArrowLeft" && store.getState().selected === undefined) return false;
+    if (key !== "Escape" && target.matches(TEXT_FIELDS)) return false;
+    return !([" ", "Enter"].includes(key) && target.matches(PRESSED));
+  };
+  useKeys(PLAYGROUND_KEYS, isInScope, (name, event, target) => {
     const { selected } = store.getState();
     const state = simulationOf(store.getState())?.state;
-    const name = actionOf(PLAYGROUND_KEYS, event);
     const isOnStrip = target.matches(".play-strip *");
     if (!hasModifier(event) && runTimeKey(event, isOnStrip ? "controls" : "picture", controls))
       return true;
@@ -53,22 +56,7 @@ export function usePlaygroundKeys(projector: ProjectorView, canAct: boolean) {
     else if (target.matches(SCROLLED)) return false;
     else actions.select(serverFor(event.key, state, selected));
     return true;
-  };
-  const onKeyDown = useEffectEvent((event: KeyboardEvent): void => {
-    const { target, key } = event;
-    // Alt and ← is the browser's Back, unless a server is chosen.
-    const isBack = event.altKey && key === "ArrowLeft" && store.getState().selected === undefined;
-    if (isBack || event.defaultPrevented) return;
-    if (!(target instanceof Element) || document.querySelector("dialog[open],[role=menu]")) return;
-    if (key !== "Escape" && target.matches(TYPING)) return;
-    if ([" ", "Enter"].includes(key) && target.matches(PRESSED)) return;
-    if (run(event, target)) event.preventDefault();
   });
-  useEffect(() => {
-    const listener = (event: KeyboardEvent): void => onKeyDown(event);
-    window.addEventListener("keydown", listener);
-    return () => window.removeEventListener("keydown", listener);
-  }, []);
 }
 
 /** Right and down go clockwise. */
