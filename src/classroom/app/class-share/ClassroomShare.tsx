@@ -8,11 +8,7 @@ import { Button, Icon } from "../../../app/ui/controls/index.ts";
 import { CopyButton } from "../../../app/ui/CopyButton.tsx";
 import { usePage, useAppStore } from "../../../app/ui/page/index.ts";
 import type { PlaybackControls, AppState } from "../../../app/store/index.ts";
-import {
-  classroomShareText,
-  classroomShareText as text,
-  shareText,
-} from "../../../app/share/export.text.ts";
+import { classroomShareText as text, shareText } from "../../../app/share/export.text.ts";
 import { CLASSROOM_FILE, createClassroomPage, escapeHtml } from "../../../app/share/page-file.ts";
 import { Progress } from "../../../app/share/Progress.tsx";
 import { type JobControl, useJobs } from "../../../app/share/use-job.ts";
@@ -22,14 +18,14 @@ import "../../../app/share/share.css";
 import "./classroom-share.css";
 
 /** Returns the link when it is needed: a run that plays has another one at each moment. */
-type LinkNow = () => string | undefined;
+type GetLink = () => string | undefined;
 
 /** Whatever is shared opens its captions in the student's view. */
 export function studentsLink(link: string): string {
   return withEachRun(link, runTextForStudents);
 }
 
-function useLinkNow(given?: LinkNow): LinkNow {
+function useStudentsLink(given?: GetLink): GetLink {
   const { store } = usePage();
   return () => {
     const link = given === undefined ? classroomLink(store.getState()) : given();
@@ -38,9 +34,9 @@ function useLinkNow(given?: LinkNow): LinkNow {
 }
 
 /** Copies an `<iframe>` of `link`, or of what is in view, and then says if nobody can see it. */
-export function EmbedButton(props: { link?: LinkNow; offersFile?: boolean }) {
+export function EmbedButton(props: { link?: GetLink; offersFile?: boolean }) {
   const { offersFile = true } = props;
-  const link = useLinkNow(props.link);
+  const link = useStudentsLink(props.link);
   const [warning, setWarning] = useState<string | undefined>(undefined);
   const frame = (): string => {
     const now = link();
@@ -81,8 +77,8 @@ function Warning(props: { text: string; role?: "alert" }) {
 }
 
 /** Saves the whole classroom as one file that opens at `link`, or at what is in view. */
-export function SaveClassroom(props: { link?: LinkNow; isPrimary?: boolean }) {
-  const link = useLinkNow(props.link);
+export function SaveClassroom(props: { link?: GetLink; isPrimary?: boolean }) {
+  const link = useStudentsLink(props.link);
   const save = async ({ signal }: JobControl): Promise<string | undefined> => {
     const now = link();
     if (now === undefined) throw new Error(text.link.tooLong);
@@ -135,7 +131,7 @@ export function ClassroomShare() {
   const { store, actions } = usePage();
   const controls = useAppStore(({ session }) => session?.controls);
   const hasLink = useAppStore((state) => classroomLink(state) !== undefined);
-  const link = useLinkNow();
+  const link = useStudentsLink();
   const ownLink = (): string => classroomLink(store.getState()) ?? "";
   const isAuthor = link() !== ownLink();
   const isLocal = localPrefixOf(window.location.href) !== undefined;
@@ -147,29 +143,29 @@ export function ClassroomShare() {
     >
       {hasLink ? (
         <>
-          <Way hint={isAuthor ? text.link.forStudents : text.link.text}>
+          <ShareOption hint={isAuthor ? text.link.forStudents : text.link.text}>
             <CopyButton label={shareText.link.copy} text={() => link() ?? ""} />
             <LocalLinkWarning />
-          </Way>
+          </ShareOption>
           {isAuthor && (
-            <Way hint={text.edit.text}>
+            <ShareOption hint={text.edit.text}>
               <CopyButton label={text.edit.button} text={ownLink} />
-            </Way>
+            </ShareOption>
           )}
-          <Way hint={text.file.text}>
+          <ShareOption hint={text.file.text}>
             <SaveClassroom isPrimary={isLocal} />
-          </Way>
-          <Way hint={text.embed.text}>
+          </ShareOption>
+          <ShareOption hint={text.embed.text}>
             <EmbedButton offersFile={false} />
-          </Way>
+          </ShareOption>
         </>
       ) : (
         <Warning text={text.link.tooLong} />
       )}
       {controls !== undefined && (
-        <Way hint={text.recording.text}>
+        <ShareOption hint={text.recording.text}>
           <SaveRecording controls={controls} />
-        </Way>
+        </ShareOption>
       )}
       {mayHoldBackFiles() && <p className="share-hint muted">{shareText.mayAsk}</p>}
     </Dialog>
@@ -177,7 +173,7 @@ export function ClassroomShare() {
 }
 
 /** A button, what it gives, and below both what it has to say. */
-function Way({ hint, children }: { hint: string; children: ReactNode }) {
+function ShareOption({ hint, children }: { hint: string; children: ReactNode }) {
   return (
     <div className="share-way">
       {children}
@@ -197,6 +193,6 @@ function classroomLink({ lesson, simulation, exercise }: AppState): string | und
 
 function frameOf(link: string): string {
   const source = escapeHtml(addressOfFrame(link));
-  const { title } = classroomShareText.embed;
+  const { title } = text.embed;
   return `<iframe src="${source}" title="${title}" width="640" height="360"></iframe>`;
 }

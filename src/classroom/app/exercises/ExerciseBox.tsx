@@ -102,7 +102,7 @@ function OpenExercise(props: { exercise: Exercise; isBrief: boolean; isBand: boo
   );
 }
 
-interface Standing {
+interface ExerciseProgress {
   /** Undefined until the first judgement. */
   readonly judgement: Judgement | undefined;
   readonly conditions: readonly GoalCondition[];
@@ -112,9 +112,12 @@ interface Standing {
 const EVENTS_AT_ONCE = 300;
 
 /** Judges the open run of an exercise while it goes on. */
-function useJudgement(exercise: Exercise, runText: string | undefined): Standing {
+function useJudgement(exercise: Exercise, runText: string | undefined): ExerciseProgress {
   const [judge] = useState(() => new Judge(exercise));
-  const [standing, setStanding] = useState<Standing>({ judgement: undefined, conditions: [] });
+  const [progress, setProgress] = useState<ExerciseProgress>({
+    judgement: undefined,
+    conditions: [],
+  });
   const wasOpen = useRef(false);
   const run = useMemo(() => (runText === undefined ? undefined : decodeRun(runText)), [runText]);
   useEffect(() => {
@@ -125,7 +128,7 @@ function useJudgement(exercise: Exercise, runText: string | undefined): Standing
       const conditions = next?.type === "refused" ? [] : judge.conditions;
       const latest = { judgement: next, conditions };
       if (next === undefined) timer = window.setTimeout(goOn);
-      else setStanding((old) => (JSON.stringify(old) === JSON.stringify(latest) ? old : latest));
+      else setProgress((old) => (JSON.stringify(old) === JSON.stringify(latest) ? old : latest));
       // Not for a solved run that somebody else has handed in.
       if (next?.type === "open") wasOpen.current = true;
       if (next?.type === "done" && wasOpen.current) markSolved(exercise.id);
@@ -133,7 +136,7 @@ function useJudgement(exercise: Exercise, runText: string | undefined): Standing
     goOn();
     return () => window.clearTimeout(timer);
   }, [exercise, judge, run]);
-  if (run?.ok === true) return standing;
+  if (run?.ok === true) return progress;
   const reason = run?.error ?? exerciseText.tooLong;
   return { judgement: { type: "refused", reason }, conditions: [] };
 }

@@ -138,7 +138,7 @@ function usePageFooter(text: string): void {
 }
 
 /** The picture or text of these steps shows how an earlier question came out. */
-const TELLING = new Set([
+const SPOILER_STEPS = new Set([
   "election/votes",
   "split-vote/nobody",
   "replication/three-down",
@@ -184,7 +184,7 @@ function sheetParts({ lesson, steps }: LessonPlan): readonly SheetPart[] {
       ({ kind }) =>
         kind === "request-vote" || (kind === "append-entries" && prediction.about !== undefined),
     );
-    const hasNewPage = TELLING.has(`${lesson.id}/${step.id}`);
+    const hasNewPage = SPOILER_STEPS.has(`${lesson.id}/${step.id}`);
     return [{ planned, prediction, paragraphs, state: { ...state, inFlight }, view, hasNewPage }];
   });
 }

@@ -22,7 +22,7 @@ export function sheetPlaceOf(id: string): LessonPlace {
 }
 
 /** Whether there is no simulation to open. */
-export function isStill({ id, step }: LessonPlace): boolean {
+export function needsNoSimulation({ id, step }: LessonPlace): boolean {
   return id === INTRODUCTION.id || (step === SHEET && planOf(id) !== undefined);
 }
 
@@ -78,7 +78,7 @@ export function placeInLecture(
 }
 
 /** A step leads through the lecture if it is part of that, otherwise through the lessons. */
-export function wayFrom({ place }: StepInLesson, lecture: Places = readAddress().lecture) {
+export function navigationOf({ place }: StepInLesson, lecture: Places = readAddress().lecture) {
   const isLed = placeInLecture(place, lecture).number > 0;
   const { next, before } = placeInLecture(place, isLed ? lecture : STEPS);
   /** Those of the lecture, or else of this lesson. */
@@ -119,7 +119,7 @@ export function instantInStep(
 }
 
 /** "(c)" of "(c) S1 is back". */
-export function partOf({ step }: PlannedStep): string | undefined {
+export function figurePartOf({ step }: PlannedStep): string | undefined {
   return /^\(\w\)/.exec(step.title)?.[0];
 }
 

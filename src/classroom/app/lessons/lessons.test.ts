@@ -2,7 +2,13 @@ import { describe, expect, test } from "vitest";
 import { requireValue } from "../../../core/base/index.ts";
 import { LESSONS } from "../../core/lessons/index.ts";
 import type { LessonPlace } from "../../../app/store/index.ts";
-import { findStep, instantInStep, sheetPlaceOf, stepStateOf, wayFrom } from "./lesson-plans.ts";
+import {
+  findStep,
+  instantInStep,
+  sheetPlaceOf,
+  stepStateOf,
+  navigationOf,
+} from "./lesson-plans.ts";
 import {
   countFinished,
   countRight,
@@ -32,11 +38,14 @@ describe("the places of steps", () => {
   test("lead from the first step of the first lesson to the last one of the last, and back", () => {
     let { place } = stepOf("election", "");
     const seen = [place];
-    for (let next = wayFrom(stepOf(place.id, place.step), []).next; next !== undefined;) {
-      expect(wayFrom(stepOf(next.id, next.step), []).before).toEqual({ ...place, part: "end" });
+    for (let next = navigationOf(stepOf(place.id, place.step), []).next; next !== undefined;) {
+      expect(navigationOf(stepOf(next.id, next.step), []).before).toEqual({
+        ...place,
+        part: "end",
+      });
       place = next;
       seen.push(place);
-      next = wayFrom(stepOf(place.id, place.step), []).next;
+      next = navigationOf(stepOf(place.id, place.step), []).next;
     }
     expect(seen).toHaveLength(LESSONS.flatMap(({ steps }) => steps).length);
   });
@@ -49,11 +58,11 @@ test("a lecture has its steps in the order of its address, from several lessons"
   ];
   const first = stepOf("partition", "cut");
   const second = stepOf("election", "votes");
-  expect(wayFrom(first, lecture).next).toEqual(lecture[1]);
-  expect(wayFrom(second, lecture).next).toBeUndefined();
-  expect(wayFrom(second, lecture).before).toEqual({ ...lecture[0], part: "end" });
-  expect(wayFrom(first, lecture).before).toEqual(lecture[0]);
-  expect(wayFrom(stepOf("election", "crash"), lecture).next?.step).toBe("successor");
+  expect(navigationOf(first, lecture).next).toEqual(lecture[1]);
+  expect(navigationOf(second, lecture).next).toBeUndefined();
+  expect(navigationOf(second, lecture).before).toEqual({ ...lecture[0], part: "end" });
+  expect(navigationOf(first, lecture).before).toEqual(lecture[0]);
+  expect(navigationOf(stepOf("election", "crash"), lecture).next?.step).toBe("successor");
 });
 
 describe("a step with a question", () => {

@@ -14,7 +14,7 @@ import { type PageContextValue, usePage, useAppStore } from "../../../app/ui/pag
 import type { LessonPlace, Session, AppState } from "../../../app/store/index.ts";
 import { lessonText } from "./lessons.text.ts";
 import { type SimulationState, controlsOf, simulationOf } from "../simulation-view.ts";
-import { findStep, instantOfPlace, isStill, missingStepText } from "./lesson-plans.ts";
+import { findStep, instantOfPlace, needsNoSimulation, missingStepText } from "./lesson-plans.ts";
 
 interface OpenStepState {
   /** The simulation that was opened for lessons. */
@@ -67,7 +67,7 @@ async function openStep(requested: LessonPlace, page: PageContextValue): Promise
   const { store } = page;
   if (requested.id === LECTURE_RUN) return openLectureRun(requested, page);
   const found = findStep(requested);
-  if (found === undefined) return complain(missingStepText(requested), page);
+  if (found === undefined) return failWith(missingStepText(requested), page);
   const { session } = openStepState.getState();
   const isOpen = session !== undefined && session.name === store.getState().session?.name;
   openStepState.setState({ requested, previousState: "unknown" });
@@ -88,9 +88,9 @@ async function openStep(requested: LessonPlace, page: PageContextValue): Promise
 async function openLectureRun(requested: LessonPlace, page: PageContextValue): Promise<boolean> {
   const { store } = page;
   const text = readAddress().lectureRuns[Number(requested.step) - 1];
-  if (text === undefined) return complain(lessonText.lecture.noRun(requested.step), page);
+  if (text === undefined) return failWith(lessonText.lecture.noRun(requested.step), page);
   const run = decodeRun(text);
-  if (!run.ok) return complain(run.error, page);
+  if (!run.ok) return failWith(run.error, page);
   openStepState.setState({ ...CLOSED, requested });
   const { setup, until, captions } = run.value;
   if (!(await openCluster(setup, requested, page))) return false;
@@ -124,7 +124,7 @@ async function openCluster(
 /** The viewer may have gone on meanwhile. */
 const isWanted = (place: LessonPlace): boolean => openStepState.getState().requested === place;
 
-function complain(errorMessage: string, { store }: PageContextValue): false {
+function failWith(errorMessage: string, { store }: PageContextValue): false {
   store.getState().showError(errorMessage);
   return false;
 }
@@ -151,7 +151,7 @@ export function LessonDriver() {
     if (place === undefined) return;
     // The simulation of an earlier lesson may have been closed since.
     if (wasReplaced(page.store.getState().session)) forgetSession();
-    if (isStill(place)) return page.store.getState().markStepOpened(place);
+    if (needsNoSimulation(place)) return page.store.getState().markStepOpened(place);
     void openStep(place, page).then((isOpen) => {
       if (page.store.getState().lesson !== place) return;
       if (isOpen) page.store.getState().markStepOpened(place);

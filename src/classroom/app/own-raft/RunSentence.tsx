@@ -11,7 +11,7 @@ import {
 import { Button } from "../../../app/ui/controls/index.ts";
 import { useActions } from "../../../app/ui/page/index.ts";
 import { playgroundText } from "../playground/playground.text.ts";
-import { namesIn, ownRaftText as text, newsSentence, sentSaid } from "./own-raft.text.ts";
+import { namesIn, ownRaftText as text, newsSentence, messageSentence } from "./own-raft.text.ts";
 
 const EARLIER_LIMIT = 100;
 
@@ -34,7 +34,7 @@ export function RunSentence(props: {
   // The viewer has gone to this very message, and nothing came of it.
   const isAtMessage = !isPlaying && message?.at === at && latest?.at !== at;
   const [what, more] = isAtMessage
-    ? sentSaid(message, namesIn(run))
+    ? messageSentence(message, namesIn(run))
     : newsSentence(latest, namesIn(run));
   return (
     <div className="playground-said line">

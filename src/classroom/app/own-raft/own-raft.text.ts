@@ -78,7 +78,7 @@ export function paperNameOf(kind: string): string {
 }
 
 export type NameOfNode = (uuid: string) => string;
-type Said = readonly [what: string, more: string];
+type SentenceParts = readonly [what: string, more: string];
 
 export function namesIn({ nodes }: TestRun): NameOfNode {
   return (uuid) => nodes.get(uuid)?.name ?? displayText(uuid, 20);
@@ -116,9 +116,12 @@ function faultWords(
 }
 
 /** The sentence about a step of the test, or about what a node did. */
-export function newsSentence(news: TestStep | NodeNews | undefined, nameOf: NameOfNode): Said {
+export function newsSentence(
+  news: TestStep | NodeNews | undefined,
+  nameOf: NameOfNode,
+): SentenceParts {
   if (news === undefined || news.type === "start") return ["The cluster starts.", ""];
-  if ("node" in news) return nodeSaid(news, nameOf(news.node), nameOf);
+  if ("node" in news) return nodeSentence(news, nameOf(news.node), nameOf);
   if (news.type === "faults") {
     const verbs = ["crashed", "restarted", "healed the network", "cut off", "split"] as const;
     return [`The test ${listOf(faultWords(news, nameOf, verbs))}.`, ""];
@@ -130,14 +133,17 @@ export function newsSentence(news: TestStep | NodeNews | undefined, nameOf: Name
   return [news.passed ? "A check passed:" : "A check did not pass:", said];
 }
 
-export function sentSaid({ source, target, kind, isLost }: SentMessage, nameOf: NameOfNode): Said {
+export function messageSentence(
+  { source, target, kind, isLost }: SentMessage,
+  nameOf: NameOfNode,
+): SentenceParts {
   const what = isReply(kind)
     ? `answered ${nameOf(target)}’s ${paperNameOf(requestKindOf(kind))}`
     : `sent ${paperNameOf(kind)} to ${nameOf(target)}`;
   return [`${nameOf(source)} ${what}${isLost ? ":" : "."}`, isLost ? "the message was lost." : ""];
 }
 
-function nodeSaid(news: NodeNews, name: string, nameOf: NameOfNode): Said {
+function nodeSentence(news: NodeNews, name: string, nameOf: NameOfNode): SentenceParts {
   const inTerm = "term" in news && news.term !== undefined ? ` in term ${news.term}` : "";
   if (news.type === "role") {
     if (news.status === "leader") return [`${name} leads${inTerm}.`, ""];

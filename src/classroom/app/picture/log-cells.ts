@@ -7,7 +7,7 @@ import type {
   SimulationState,
 } from "../simulation-view.ts";
 
-interface LogCell extends SimulatedEntry {
+interface EntryCell extends SimulatedEntry {
   /** "x = red", "no-op". */
   readonly text: string;
   readonly state: "committed" | "open" | "asked";
@@ -17,7 +17,7 @@ interface LogCell extends SimulatedEntry {
 
 export interface LogRow {
   readonly node: SimulatedNode;
-  readonly cells: readonly LogCell[];
+  readonly cells: readonly EntryCell[];
   /** Indexes of entries on their way to this server; of a snapshot, the first one. */
   readonly coming: readonly number[];
 }
@@ -29,7 +29,7 @@ export function logRows(
 ): readonly LogRow[] {
   return state.nodes.map((node) => {
     const earlier = before?.hosts.find(({ id }) => id === node.id)?.raft.log.entries ?? [];
-    const cells = node.log.map((entry): LogCell => {
+    const cells = node.log.map((entry): EntryCell => {
       const { index, term, text } = entry;
       const old = earlier.find((each) => each.index === index)?.term;
       const isAsked = about.some((each) => each.index === index && each.term === term);

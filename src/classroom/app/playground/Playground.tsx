@@ -26,7 +26,7 @@ import { ModifiedMark } from "./more/ModifiedMark.tsx";
 import { More } from "./more/More.tsx";
 import { ServerState } from "./more/ServerState.tsx";
 import { usePlayground } from "./playground-state.ts";
-import { playgroundText, playgroundText as text } from "./playground.text.ts";
+import { playgroundText as text } from "./playground.text.ts";
 import { ProgressButton, PlaygroundScene } from "./scene/PlaygroundScene.tsx";
 import { Earlier, Sentence } from "./sentence/Sentence.tsx";
 import { usePlaygroundKeys } from "./use-playground-keys.ts";
@@ -64,7 +64,7 @@ export function Playground() {
     <div className={`playground ${shape.filter(Boolean).join(" ")}`} onMouseDownCapture={keepFocus}>
       {!isEmbedded && <PlaygroundBar onProject={projector.toggle} />}
       <main>
-        {isEmbedded && <h1 className="hidden">{playgroundText.title}</h1>}
+        {isEmbedded && <h1 className="hidden">{text.title}</h1>}
         <div className="playground-said line">
           {hasCaption ? <CaptionWords /> : isGiven ? <GivenWords /> : <Sentence />}
           <LostCaptions />

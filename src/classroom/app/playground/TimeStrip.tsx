@@ -6,8 +6,8 @@ import type { AppState } from "../../../app/store/index.ts";
 import { LeaderStrip, MARK_LANE, type StripItem, evenScale, useSize } from "../picture/index.ts";
 import { simulationOf } from "../simulation-view.ts";
 import { instantOf } from "../simulation/index.ts";
-import { type Stretch, stretchesOf } from "./leads.ts";
-import { setUpUntil } from "./open-playground.ts";
+import { type Stretch, stretchesOf } from "./leader-stretches.ts";
+import { endOfSetup } from "./open-playground.ts";
 import { playgroundText as text } from "./playground.text.ts";
 
 export function TimeStrip({ hasFuture }: { hasFuture: boolean }) {
@@ -71,7 +71,7 @@ function itemsOf(state: AppState, end: number): readonly StripItem[] {
     labels: labelsOf(stretch, nameOf),
     className: `stretch ${stretch.leaders.length === 1 ? "led" : "trouble"}`,
   }));
-  const start = instantOf(setUpUntil(simulation?.runText, state.exercise));
+  const start = instantOf(endOfSetup(simulation?.runText, state.exercise));
   const done = all.filter(
     ({ at, mark }, n) => mark && at >= start && !(all[n + 1]?.mark && all[n + 1]?.at === at),
   );

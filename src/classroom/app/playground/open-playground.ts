@@ -51,7 +51,7 @@ function withTimersHeld(text: string): string {
 }
 
 /** Until then the open run acted by itself, to set up an exercise or the first leader. */
-export function setUpUntil(
+export function endOfSetup(
   runText: string | undefined,
   exercise: string | undefined,
 ): Microseconds {

@@ -15,7 +15,7 @@ import {
   placeInLecture,
   sheetPlaceOf,
   titleOf,
-  wayFrom,
+  navigationOf,
 } from "../lesson-plans.ts";
 import { useLessonProgress } from "../lesson-progress.ts";
 
@@ -95,7 +95,7 @@ function focusTitle(title: HTMLHeadingElement | null): void {
 
 /** The steps as a row of marks, with an invisible `select` on top. */
 function StepChoice({ found }: { found: StepInLesson }) {
-  const { steps, number } = wayFrom(found);
+  const { steps, number } = navigationOf(found);
   const actions = useActions();
   const finished = useLessonProgress((state) => state.finished);
   const isFinished = ({ id, step }: LessonPlace): boolean => finished.includes(`${id}/${step}`);

@@ -8,7 +8,7 @@ import type { LessonPlace } from "../../../../app/store/index.ts";
 import { brokenRulesText } from "../../broken-rules.text.ts";
 import { lessonText } from "../lessons.text.ts";
 import { Introduction } from "../Introduction.tsx";
-import { INTRODUCTION, type StepInLesson, findStep, isStill } from "../lesson-plans.ts";
+import { INTRODUCTION, type StepInLesson, findStep, needsNoSimulation } from "../lesson-plans.ts";
 import { savePrediction } from "../lesson-progress.ts";
 import { LessonBar } from "./ClassroomBar.tsx";
 import { StepPicture } from "./StepPicture.tsx";
@@ -26,7 +26,7 @@ export function LessonPage() {
   const projector = useProjector();
   if (place === undefined) return null;
   const isIntroduction = place.id === INTRODUCTION.id;
-  if (isStill(place) && !isIntroduction) return <LessonSheet lesson={place.id} />;
+  if (needsNoSimulation(place) && !isIntroduction) return <LessonSheet lesson={place.id} />;
   const found = findStep(place);
   return (
     <main>

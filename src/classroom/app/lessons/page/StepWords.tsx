@@ -4,7 +4,7 @@ import type { Question } from "../../../core/simulation/index.ts";
 import { readAddress } from "../../../../app/browser/index.ts";
 import { Button } from "../../../../app/ui/controls/index.ts";
 import { lessonText } from "../lessons.text.ts";
-import { type StepInLesson, partOf, wayFrom } from "../lesson-plans.ts";
+import { type StepInLesson, figurePartOf, navigationOf } from "../lesson-plans.ts";
 import { savePrediction, useLessonProgress } from "../lesson-progress.ts";
 import { PlayButton, TryButton } from "./StepButtons.tsx";
 import { RichText } from "./RichText.tsx";
@@ -14,7 +14,7 @@ import type { OpenStep } from "./use-step.ts";
 export function StepWords({ found, open }: { found: StepInLesson; open: OpenStep }) {
   const { plan, planned } = found;
   const { isEmbedded } = readAddress();
-  const way = wayFrom(found);
+  const way = navigationOf(found);
   const { step } = planned;
   const { state, paragraphs } = open;
   const key = `${plan.lesson.id}/${step.id}`;
@@ -32,7 +32,7 @@ export function StepWords({ found, open }: { found: StepInLesson; open: OpenStep
           <div className="lesson-text" role="status" tabIndex={isEmbedded ? 0 : undefined}>
             <div>
               {paragraphs.map((text) => (
-                <p key={text} data-part={partOf(planned)}>
+                <p key={text} data-part={figurePartOf(planned)}>
                   <RichText text={text} />
                 </p>
               ))}
@@ -42,7 +42,7 @@ export function StepWords({ found, open }: { found: StepInLesson; open: OpenStep
         {isAsked && step.prediction !== undefined && (
           <StepQuestion
             prediction={step.prediction}
-            part={partOf(planned)}
+            part={figurePartOf(planned)}
             chosen={chosen}
             isAnswered={isAnswered}
             onChoose={(choice) => savePrediction(key, choice)}
@@ -84,7 +84,7 @@ function onwardText(found: StepInLesson, { state }: OpenStep, chosen: number | u
   if (state === "reading") return onward.next;
   if (state === "asking") return chosen === undefined ? onward.asking : onward.chosen;
   const { lecture } = readAddress();
-  const next = wayFrom(found).next;
+  const next = navigationOf(found).next;
   if (next === undefined) return onward.finish;
   return lecture.length > 0 || next.id === found.plan.lesson.id ? onward.next : onward.nextLesson;
 }

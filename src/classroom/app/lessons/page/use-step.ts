@@ -18,7 +18,7 @@ import {
   lastStop,
   paragraphsAt,
   stepStateOf,
-  wayFrom,
+  navigationOf,
 } from "../lesson-plans.ts";
 import { markFinished } from "../lesson-progress.ts";
 import { useIsStepOpen } from "../open-step.ts";
@@ -97,12 +97,12 @@ export function useStep(place: StopPlace, found: StepInLesson, screen: StepScree
       if (state === "asking") answer();
       else if (state === "reading") playToStop(stop + 1);
       else if (state === "playing") openStop(stop);
-      else actions.setLesson(wayFrom(found).next);
+      else actions.setLesson(navigationOf(found).next);
     },
     goBack() {
       if (hasQuestion && isAnswered) open("question");
       else if (stop > earliest) openStop(stop - 1);
-      else actions.setLesson(wayFrom(found).before);
+      else actions.setLesson(navigationOf(found).before);
     },
     replay: () => open(undefined),
     keepPlace() {

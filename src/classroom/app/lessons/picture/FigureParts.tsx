@@ -5,7 +5,7 @@ import { simulationState } from "../../simulation/index.ts";
 import { lessonText } from "../lessons.text.ts";
 import { useActions } from "../../../../app/ui/page/index.ts";
 import { Button } from "../../../../app/ui/controls/index.ts";
-import { partOf } from "../lesson-plans.ts";
+import { figurePartOf } from "../lesson-plans.ts";
 import { termClass } from "../../../../app/ui/term-class.ts";
 import { statusOfServer } from "../../picture/index.ts";
 
@@ -13,7 +13,7 @@ export function FigureParts(props: { plan: LessonPlan; index: number; state: Sim
   const { plan, index, state } = props;
   const actions = useActions();
   const parts = plan.steps.flatMap((planned, position) => {
-    const name = partOf(planned);
+    const name = figurePartOf(planned);
     return name === undefined ? [] : [{ planned, position, name }];
   });
   if (parts.length === 0) return null;

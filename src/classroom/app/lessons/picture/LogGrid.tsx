@@ -85,12 +85,12 @@ function headOf(node: SimulatedNode) {
 }
 
 /** The columns of these indexes. */
-function at(index: number, last: number): CSSProperties {
+function columnSpan(index: number, last: number): CSSProperties {
   return { gridColumn: `${index + 1} / ${last + 2}` };
 }
 
 function frameOf({ top, bottom, left, right }: AskedFrame) {
-  const style = { ...at(left, right), "--asked": bottom - top + 1 };
+  const style = { ...columnSpan(left, right), "--asked": bottom - top + 1 };
   return <span key={left} className="asked-frame" style={style} />;
 }
 

@@ -18,11 +18,11 @@ import {
   saveChoice,
   startEditing,
 } from "./caption-state.ts";
-import { type Move, moveBack, moveOn } from "./caption-stops.ts";
+import { type CaptionMove, moveBack, moveOn } from "./caption-stops.ts";
 
 export function captionControls({ store, actions }: PageContextValue) {
   const controls = () => controlsOf(store.getState().session);
-  const perform = ({ type, to }: NonNullable<Move>): void => {
+  const perform = ({ type, to }: NonNullable<CaptionMove>): void => {
     const { session } = store.getState();
     if (type === "answer") showAnswer(store);
     else reopenQuestion();
@@ -32,7 +32,7 @@ export function captionControls({ store, actions }: PageContextValue) {
       controls()?.playFor(duration(since(session.liveTime(), instantOf(to))));
     }
   };
-  const go = (moveOf: (state: AppState) => Move, item: "next" | "before"): void => {
+  const go = (moveOf: (state: AppState) => CaptionMove, item: "next" | "before"): void => {
     const now = store.getState();
     const isOpening = now.lesson !== undefined && now.openedStep !== now.lesson;
     // A press must not skip captions that are about to appear.
@@ -69,7 +69,7 @@ export function captionControls({ store, actions }: PageContextValue) {
 }
 
 /** Starts from the state in view, so that no caption is passed before it has appeared. */
-function onwardMove(state: AppState): Move {
+function onwardMove(state: AppState): CaptionMove {
   const simulation = simulationOf(state);
   if (simulation === undefined) return undefined;
   const at = simulatedTimeOf(simulation.state.at);
@@ -80,7 +80,7 @@ function onwardMove(state: AppState): Move {
  * Starts from the clock. The state follows it only a few times a second, so it may still be that of
  * the caption which the run has just left, and going back from there would skip that caption.
  */
-function backwardMove(state: AppState): Move {
+function backwardMove(state: AppState): CaptionMove {
   const simulation = simulationOf(state);
   if (simulation === undefined || state.session === undefined) return undefined;
   const at = simulatedTimeOf(state.session.playheadTime());

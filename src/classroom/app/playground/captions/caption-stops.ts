@@ -43,7 +43,7 @@ export function captionToEdit(
 }
 
 /** Undefined where the run has nothing more to show in that direction. */
-export type Move =
+export type CaptionMove =
   | { readonly type: "answer" | "play" | "seek"; readonly to: Microseconds }
   | undefined;
 
@@ -52,7 +52,7 @@ export function moveOn(
   at: Microseconds,
   stop: CaptionStop | undefined,
   isPlaying: boolean,
-): Move {
+): CaptionMove {
   const next = captions.find((each) => each.at > at)?.at;
   // The answer waits just before the next caption, so that there is time to read its reason.
   if (stop?.state === "asking")
@@ -64,7 +64,11 @@ export function moveOn(
     : { type: "play", to: until };
 }
 
-export function moveBack({ captions }: RunScript, at: Microseconds, stop?: CaptionStop): Move {
+export function moveBack(
+  { captions }: RunScript,
+  at: Microseconds,
+  stop?: CaptionStop,
+): CaptionMove {
   const to = stop?.state === "answered" ? stop.caption : captions.findLast((each) => each.at < at);
   return to && { type: "seek", to: to.at };
 }

@@ -42,12 +42,12 @@ export function candidaciesIn(state: SimulationState): readonly CandidacyOutcome
 }
 
 /** The table with its names as they stand in a sentence. */
-function spoken({ names, logs }: NamedLogs): NamedLogs {
+function withSentenceNames({ names, logs }: NamedLogs): NamedLogs {
   return { names: names.map(nameInSentence), logs };
 }
 
 export function answerWords(table: NamedLogs, candidacies: readonly CandidacyOutcome[]): Words {
-  const { names, logs } = spoken(table);
+  const { names, logs } = withSentenceNames(table);
   const winners = names.filter((_, server) => candidacies[server]?.canWin);
   const last = winners.pop() ?? "No server";
   const who = winners.length === 0 ? last : `${winners.join(", ")} or ${last}`;
@@ -63,7 +63,7 @@ export function answerWords(table: NamedLogs, candidacies: readonly CandidacyOut
 
 /** The entries that are not safe, by their fate. */
 export function fateWords(table: NamedLogs): readonly Words[] {
-  const { names, logs } = spoken(table);
+  const { names, logs } = withSentenceNames(table);
   const fates = fatesOf(logs);
   const down = names.filter((_, server) => table.crashed?.includes(server));
   const words = UNSAFE_FATES.flatMap(([fate, lead]): Words[] => {
@@ -93,7 +93,7 @@ export function refusalWords(
   candidacies: readonly CandidacyOutcome[],
   server: number,
 ): Words | undefined {
-  const { names, logs } = spoken(table);
+  const { names, logs } = withSentenceNames(table);
   const { canWin = true, votes = [] } = candidacies[server] ?? {};
   if (canWin || !votes.includes("refused")) return undefined;
   const refusing = (isSameTerm: boolean): readonly string[] =>
@@ -117,7 +117,7 @@ export function refusalWords(
 
 /** The lesson of Figure 8, where these logs hold it. */
 export function majorityWarning(table: NamedLogs): Words | undefined {
-  const { names, logs } = spoken(table);
+  const { names, logs } = withSentenceNames(table);
   for (const [server, { canWin, votes }] of candidaciesOf(logs).entries()) {
     if (!canWin) continue;
     for (const log of logs) {

@@ -33,7 +33,7 @@ import { seatedBySide } from "./seats.ts";
 import { useCutting } from "./use-cutting.ts";
 import { hasCut, movesOf } from "../moves.ts";
 import { playgroundText as text } from "../playground.text.ts";
-import { reachesMajority } from "../sentence/situation.ts";
+import { reachesMajority } from "../sentence/cluster-summary.ts";
 import { isRunningLeader } from "../targets.ts";
 import { pictureText } from "../../picture/picture.text.ts";
 
@@ -77,7 +77,7 @@ export function PlaygroundRing({
       overlay={
         <>
           {cuts.length > 0 && <p className="hidden">{cuts.map(networkText.isCut).join(" ")}</p>}
-          <Live layout={layout} canAct={canAct} />
+          <TimersAndMessages layout={layout} canAct={canAct} />
           <Client state={state} layout={layout} />
         </>
       }
@@ -85,7 +85,7 @@ export function PlaygroundRing({
         <Server key={node.id} {...{ state, target, canAct, layout, node, index }} />
       )}
     >
-      {target && <LetGo server={target} />}
+      {target && <DeselectButton server={target} />}
       {hasCut(state) && (
         <div className="cut-name">
           <b>{pictureText.networkCut}</b>
@@ -117,7 +117,7 @@ export function withoutHeartbeats({ inFlight }: SimulationState): SimulationStat
 }
 
 /** Renders with each state, while the rest of the ring does not. */
-function Live({ layout, canAct }: { layout: RingLayout; canAct: boolean }) {
+function TimersAndMessages({ layout, canAct }: { layout: RingLayout; canAct: boolean }) {
   const page = usePage();
   const chosen = useAppStore((appState) => simulationOf(appState)?.chosenMessage);
   const whole = useAppStore((appState) => simulationOf(appState)?.state);
@@ -172,7 +172,7 @@ function Server(props: PlayProps & { layout: RingLayout; node: SimulatedNode; in
 }
 
 /** Names the chosen server. A press aims the actions at the leader again. */
-function LetGo({ server: { uuid, name } }: { server: SimulatedNode }) {
+function DeselectButton({ server: { uuid, name } }: { server: SimulatedNode }) {
   const actions = useActions();
   if (!useAppStore(({ selected }) => selected === uuid)) return null;
   return (

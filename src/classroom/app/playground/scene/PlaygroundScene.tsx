@@ -82,7 +82,7 @@ export function PlaygroundScene(props: { isQuestionOpen: boolean; isProjected: b
         {/* The table would give the answer away. */}
         <div className="play-requests">{!isQuestionOpen && <Requests isShort={isProjected} />}</div>
       </div>
-      <Key state={state} hasConflicts={!isQuestionOpen} />
+      <SceneLegend state={state} hasConflicts={!isQuestionOpen} />
     </div>
   );
 }
@@ -178,7 +178,7 @@ function hiddenColumns(scroller: HTMLElement): number {
   );
 }
 
-function Key({ state, hasConflicts }: LogsProps) {
+function SceneLegend({ state, hasConflicts }: LogsProps) {
   const { nodes } = state;
   const conflicts = ({ log }: SimulatedNode): boolean => log.some((entry) => entry.conflicting);
   const leader = newestLeader(state);

@@ -7,7 +7,7 @@ import { type TimedExplanation, simulationOf } from "../../simulation-view.ts";
 import { playground, useStateBy } from "../playground-state.ts";
 import { SideButton } from "../Dock.tsx";
 import { playgroundText as text } from "../playground.text.ts";
-import { type Shown, type Words, invitationOf, nextShown, wordsOf } from "./sentences.ts";
+import { type ShownSentence, type Words, invitationOf, nextShown, wordsOf } from "./sentences.ts";
 
 export function Sentence() {
   const { store } = usePage();
@@ -25,7 +25,7 @@ export function Sentence() {
 
 /** Calls back whenever the words change. Returns a function that ends that. */
 function followWords(store: AppStore, onWords: (words: Words) => void): () => void {
-  let shown: Shown | undefined;
+  let shown: ShownSentence | undefined;
   let refused: string | undefined;
   let last = "";
   const update = (impossible?: TimedExplanation): void => {

@@ -11,8 +11,8 @@ import {
 import { EXERCISES, briskCluster, startOf } from "../../../core/exercises/index.ts";
 import type { TimedExplanation } from "../../simulation-view.ts";
 import { simulationState } from "../../simulation/index.ts";
-import { firstRun, setUpUntil } from "../open-playground.ts";
-import { type Shown, invitationOf, nextShown, wordsOf } from "./sentences.ts";
+import { firstRun, endOfSetup } from "../open-playground.ts";
+import { type ShownSentence, invitationOf, nextShown, wordsOf } from "./sentences.ts";
 import { narrate } from "../../simulation/engine/narrate.ts";
 
 function played(run: Run) {
@@ -127,7 +127,7 @@ test("a sentence stays three seconds unless the viewer acts, and the weightiest 
     [6_500, "added"],
   ] as const;
   const all = news.map(([at, kind]) => ({ at: instant(at), kind, uuid: "", text: kind }));
-  let shown: Shown | undefined;
+  let shown: ShownSentence | undefined;
   const texts = [0, 100, 3_000, 3_100, 6_100, 6_500, 13_500].map((now) => {
     const explanations: readonly TimedExplanation[] = all.filter(({ at }) => at <= now);
     const view = { explanations, state: { ...state, at: instant(now) }, playing: true, speed: 1 };
@@ -148,7 +148,7 @@ test("a sentence stays three seconds unless the viewer acts, and the weightiest 
 test("a lost write is told within three seconds, and never before the ring shows it", () => {
   const { state, explanations } = after(16_000, CUT, WRITE, [9_000, { type: "heal" }]);
   const lostAt = explanations.find(({ text }) => text === "S1 lost entry 4")?.at ?? Infinity;
-  let shown: Shown | undefined;
+  let shown: ShownSentence | undefined;
   let toldAt = Infinity;
   for (let now = 11_000; now < 19_000; now += 100) {
     // All explanations are there already; the state lags behind them.
@@ -183,7 +183,7 @@ test("who voted, who stored, a lost election, a snapshot and new members are tol
 });
 
 test("the actions that set up the playground or an exercise are not the viewer's", () => {
-  const endOf = (run: Run, exercise?: string): number => setUpUntil(encodeRun(run), exercise);
+  const endOf = (run: Run, exercise?: string): number => endOfSetup(encodeRun(run), exercise);
   expect(endOf(firstRun(4))).toBe(milliseconds(3_000));
   expect(endOf({ ...firstRun(1), actions: [{ at: 5, action: crash(1)[1] }] })).toBe(0);
   for (const exercise of EXERCISES) {

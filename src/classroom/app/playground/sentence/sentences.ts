@@ -1,6 +1,6 @@
 /** Chooses the one sentence, and words it so that it is true of the state in view. */
 import type { SimulationState, SimulationView, TimedExplanation } from "../../simulation-view.ts";
-import { reachesMajority, reachOf, situationOf } from "./situation.ts";
+import { reachesMajority, whyNoMajority, summarizeCluster } from "./cluster-summary.ts";
 import { hasCut } from "../moves.ts";
 import { isRunningLeader } from "../targets.ts";
 
@@ -32,7 +32,7 @@ const RANKS: Readonly<Record<TimedExplanation["kind"], number>> = {
   "election-lost": 0,
 };
 
-export interface Shown {
+export interface ShownSentence {
   /** Undefined while the situation is shown. */
   readonly news: TimedExplanation | undefined;
   /** The sentence tells why an action was impossible, and gives way to anything. */
@@ -44,10 +44,10 @@ export interface Shown {
 }
 
 export function nextShown(
-  shown: Shown | undefined,
+  shown: ShownSentence | undefined,
   view: Pick<SimulationView, "explanations" | "state" | "playing" | "speed">,
   now: number,
-): Shown {
+): ShownSentence {
   const { state, playing, speed } = view;
   // Explanations arrive more often than the state that the ring shows.
   const all = view.explanations.filter(({ at }) => at <= state.at);
@@ -84,16 +84,16 @@ export function wordsOf(news: TimedExplanation | undefined, state: SimulationSta
   // Hopeless elections follow each other so closely that the situation never has its turn.
   const isAsking = news?.kind === "election-started" && node?.ballot !== undefined;
   if (isAsking && state.setup.broken.length === 0 && !reachesMajority(state, node)) {
-    return [`${node.name} asks for votes but cannot win:`, `${reachOf(state, node)}.`];
+    return [`${node.name} asks for votes but cannot win:`, `${whyNoMajority(state, node)}.`];
   }
   if (news?.why !== undefined) return [`${news.text}:`, `${news.why}.`];
-  const { kind, what, why, brief } = situationOf(state);
+  const { kind, what, why, brief } = summarizeCluster(state);
   if (news === undefined) return [`${what}:`, `${why}.`];
   if (news.kind === "added") {
     const isOpen =
       node !== undefined && isRunningLeader(node) && node.commitIndex < (news.index ?? 0);
     return isOpen && !reachesMajority(state, node)
-      ? [`${news.text} but cannot commit it:`, `${reachOf(state, node)}.`]
+      ? [`${news.text} but cannot commit it:`, `${whyNoMajority(state, node)}.`]
       : [`${news.text}:`, "a leader commits its own term’s entry once a majority has stored it."];
   }
   const areWaiting = news.kind === "stopped" && kind === "waiting";
@@ -104,7 +104,7 @@ export function wordsOf(news: TimedExplanation | undefined, state: SimulationSta
 
 /** The first words of a fresh playground; undefined once anything is amiss. */
 export function invitationOf(state: SimulationState): Words | undefined {
-  const { kind, what } = situationOf(state);
+  const { kind, what } = summarizeCluster(state);
   const isFresh = state.nodes.every(({ term, status }) => term === 1 && status === "running");
   const canTakeOver = kind === "calm" && isFresh && !hasCut(state) && state.nodes.length > 2;
   return canTakeOver && state.setup.holdsTimers !== true

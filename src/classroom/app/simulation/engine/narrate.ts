@@ -25,12 +25,12 @@ import { requestWords } from "./request-words.ts";
 import { settingWords } from "./setting-words.ts";
 import { uuidOf } from "./simulation-state.ts";
 
-type Told = Omit<TimedExplanation, "at" | "uuid">;
+type Narration = Omit<TimedExplanation, "at" | "uuid">;
 type Step = Extract<WorldFact, { type: "stepped" }>;
 
 export function narrate(fact: WorldFact, world: World): readonly TimedExplanation[] {
   const name: NameOf = (id) => nameOfHost(world, id);
-  let all: readonly (Told | undefined)[] = [];
+  let all: readonly (Narration | undefined)[] = [];
   if (fact.type === "stepped") {
     all = [roleChange(fact, name), logChange(fact, name, world), answer(fact, name)];
     all = [...all, ...snapshotsSent(fact, name), memberChange(fact, name), keptTail(fact, name)];
@@ -54,16 +54,20 @@ export function narrate(fact: WorldFact, world: World): readonly TimedExplanatio
   return all.flatMap((told) => (told ? [{ ...told, at: instantOf(fact.at), uuid }] : []));
 }
 
-function action(text: string, mark: string, why?: string): Told {
+function action(text: string, mark: string, why?: string): Narration {
   return { kind: "action", text, mark, why };
 }
 
-function plainAction(text: string, mark: string): Told {
+function plainAction(text: string, mark: string): Narration {
   return { ...action(text, mark), standsAlone: true };
 }
 
 /** A read by one of the clients that run by themselves. */
-function answeredRead(operation: Operation, name: NameOf, { clients }: World): Told | undefined {
+function answeredRead(
+  operation: Operation,
+  name: NameOf,
+  { clients }: World,
+): Narration | undefined {
   const { kind, node, key, result = "nothing" } = operation;
   const isByHand = clients.some(({ id, isOneOff }) => isOneOff && id === operation.client);
   if (kind !== "read" || isByHand) return undefined;
@@ -71,7 +75,10 @@ function answeredRead(operation: Operation, name: NameOf, { clients }: World): T
 }
 
 /** A restarted server that has no snapshot applies its log from the first entry. */
-function rebuilt(fact: Extract<WorldFact, { type: "applied" }>, world: World): Told | undefined {
+function rebuilt(
+  fact: Extract<WorldFact, { type: "applied" }>,
+  world: World,
+): Narration | undefined {
   const host = hostOf(world, fact.host);
   if (host === undefined || host.starts === 1 || fact.entries[0]?.index !== 1) return undefined;
   if (host.machine.values.length === 0) return undefined;
@@ -79,7 +86,7 @@ function rebuilt(fact: Extract<WorldFact, { type: "applied" }>, world: World): T
   return { kind: "rebuilt", text: `${host.name} rebuilt its values`, why };
 }
 
-function linkChange(done: Action, name: NameOf, { network }: World): Told | undefined {
+function linkChange(done: Action, name: NameOf, { network }: World): Narration | undefined {
   if (done.type !== "cut" && done.type !== "cut-link" && done.type !== "heal-link")
     return undefined;
   const from = name(done.from);
@@ -97,7 +104,7 @@ function linkChange(done: Action, name: NameOf, { network }: World): Told | unde
   return plainAction(`${text}, but not the one from ${to} to ${from}`, mark);
 }
 
-function delayed(done: Action, name: NameOf, { network }: World): Told | undefined {
+function delayed(done: Action, name: NameOf, { network }: World): Narration | undefined {
   if (done.type !== "delay-message") return undefined;
   const packet = network.inFlight.find(({ id }) => id === done.id);
   if (packet === undefined) return undefined;
@@ -105,8 +112,8 @@ function delayed(done: Action, name: NameOf, { network }: World): Told | undefin
   return plainAction(`${title} was delayed by ${done.by / 1_000} ms`, "delay");
 }
 
-function statusChange({ cause }: Extract<WorldFact, { type: "status" }>, name: string): Told {
-  const stopped = (text: string, mark: string): Told => ({ kind: "stopped", text, mark });
+function statusChange({ cause }: Extract<WorldFact, { type: "status" }>, name: string): Narration {
+  const stopped = (text: string, mark: string): Narration => ({ kind: "stopped", text, mark });
   if (cause === "restart") {
     const why = "it began as a follower, and had to rebuild its values from its disk";
     return action(`${name} restarted`, `restart ${name}`, why);
@@ -119,7 +126,7 @@ function statusChange({ cause }: Extract<WorldFact, { type: "status" }>, name: s
 }
 
 /** Other actions show in what they cause. */
-function acted(done: Action, name: NameOf): Told | undefined {
+function acted(done: Action, name: NameOf): Narration | undefined {
   const who = "node" in done ? name(done.node) : "";
   const setting = settingWords(done, who);
   if (setting !== undefined) return plainAction(setting, "");
@@ -152,7 +159,7 @@ function acted(done: Action, name: NameOf): Told | undefined {
   );
 }
 
-function roleChange(step: Step, name: NameOf): Told | undefined {
+function roleChange(step: Step, name: NameOf): Narration | undefined {
   const { before, input, output } = step;
   const { node } = output;
   if (before.role === node.role && before.term === node.term) return undefined;
@@ -194,7 +201,7 @@ function roleChange(step: Step, name: NameOf): Told | undefined {
   return { kind: "election-started", text, why };
 }
 
-function logChange(step: Step, name: NameOf, { clients }: World): Told | undefined {
+function logChange(step: Step, name: NameOf, { clients }: World): Narration | undefined {
   const { before, input, output } = step;
   const { node } = output;
   const who = name(node.id);
@@ -226,7 +233,10 @@ function logChange(step: Step, name: NameOf, { clients }: World): Told | undefin
 }
 
 /** An AppendEntries that was overtaken ends before the log does, and must not shorten it. */
-function keptTail({ input, output: { node, messages } }: Step, name: NameOf): Told | undefined {
+function keptTail(
+  { input, output: { node, messages } }: Step,
+  name: NameOf,
+): Narration | undefined {
   if (input.type !== "message" || input.message.type !== "append-entries") return undefined;
   const end = input.message.entries.at(-1)?.index ?? Infinity;
   const isAccepted = messages.some((reply) => "success" in reply && reply.success);
@@ -238,7 +248,10 @@ function keptTail({ input, output: { node, messages } }: Step, name: NameOf): To
   };
 }
 
-function written({ before, output: { node, messages } }: Step, name: NameOf): Told | undefined {
+function written(
+  { before, output: { node, messages } }: Step,
+  name: NameOf,
+): Narration | undefined {
   const who = name(node.id);
   const index = lastIndex(node.log);
   if (node.log !== before.log) {
@@ -250,7 +263,7 @@ function written({ before, output: { node, messages } }: Step, name: NameOf): To
 }
 
 /** Why a server refused a vote or entries. */
-function answer({ input, output: { node, messages } }: Step, name: NameOf): Told | undefined {
+function answer({ input, output: { node, messages } }: Step, name: NameOf): Narration | undefined {
   const reply = messages[0];
   if (input.type !== "message" || reply === undefined) return undefined;
   const { message: asked } = input;
@@ -277,14 +290,14 @@ function answer({ input, output: { node, messages } }: Step, name: NameOf): Told
   return { kind: "refused", text: `${who} refused to vote for ${whom}`, why };
 }
 
-function snapshotsSent({ output: { node, messages } }: Step, name: NameOf): readonly Told[] {
+function snapshotsSent({ output: { node, messages } }: Step, name: NameOf): readonly Narration[] {
   const why = "it had compacted the entries that were missing there";
   return messages
     .filter(({ type }) => type === "install-snapshot")
     .map(({ to }) => ({ kind: "sent", text: `${name(node.id)} sent ${name(to)} a snapshot`, why }));
 }
 
-function memberChange({ before, output: { node } }: Step, name: NameOf): Told | undefined {
+function memberChange({ before, output: { node } }: Step, name: NameOf): Narration | undefined {
   if (node.role !== "leader" || before.membership === node.membership) return undefined;
   const { voters, outgoing } = node.membership;
   const whom = outgoing[0] ? "the old and of the new voters" : countOf(voters.length, "voter");

@@ -4,7 +4,7 @@ import { quorumSize } from "../../../core/raft/index.ts";
 import { type SimulatedNode, type SimulationState, reaches } from "../../simulation-view.ts";
 import { isRunningLeader } from "../targets.ts";
 
-interface Situation {
+interface ClusterSummary {
   readonly kind: "calm" | "waiting" | "trouble";
   readonly what: string;
   readonly why: string;
@@ -43,7 +43,7 @@ export function reachesMajority(state: SimulationState, node: SimulatedNode): bo
 }
 
 /** Why a server has no majority. */
-export function reachOf(state: SimulationState, node: SimulatedNode): string {
+export function whyNoMajority(state: SimulationState, node: SimulatedNode): string {
   const { voters = [], outgoing = [] } = node.members ?? {};
   if (outgoing.length > 0) return "it needs majorities of the old and the new members";
   const running = state.nodes.filter((other) => runs(other) && voters.includes(other.id)).length;
@@ -58,11 +58,11 @@ export function reachOf(state: SimulationState, node: SimulatedNode): string {
   return `it ${contactVerb(state, node)} ${whom}, and a majority takes ${inWords(needed)}`;
 }
 
-function trouble(what: string, why: string, brief = what): Situation {
+function trouble(what: string, why: string, brief = what): ClusterSummary {
   return { kind: "trouble", what, why, brief };
 }
 
-export function situationOf(state: SimulationState): Situation {
+export function summarizeCluster(state: SimulationState): ClusterSummary {
   const [leader, older] = state.nodes.filter(isRunningLeader).toSorted((a, b) => b.term - a.term);
   if (leader === undefined) return withoutLeader(state);
   const { name, term } = leader;
@@ -74,7 +74,7 @@ export function situationOf(state: SimulationState): Situation {
   const leads = `${name} leads term ${term}`;
   if (!reachesMajority(state, leader)) {
     const brief = `${leads}, but ${contactVerb(state, leader)} no majority`;
-    return trouble(`${leads}, but cannot commit`, reachOf(state, leader), brief);
+    return trouble(`${leads}, but cannot commit`, whyNoMajority(state, leader), brief);
   }
   const newest = Math.max(...reachedBy(state, leader).map((node) => node.term));
   if (newest > term) {
@@ -103,7 +103,7 @@ export function situationOf(state: SimulationState): Situation {
   return { kind: "calm", what: leads, why, brief: `${leads} and reaches a majority` };
 }
 
-function withoutLeader(state: SimulationState): Situation {
+function withoutLeader(state: SimulationState): ClusterSummary {
   const running = state.nodes.filter((node) => runs(node) && node.isVoter);
   const [first] = running;
   if (first === undefined) return trouble("No server leads", "no voter runs", "no voter runs");
@@ -114,7 +114,7 @@ function withoutLeader(state: SimulationState): Situation {
   if (hopeful.length === 0) {
     const node = candidate ?? first;
     const brief = `no server ${contactVerb(state, ...running)} a majority`;
-    return trouble(`${node.name} cannot win`, reachOf(state, node), brief);
+    return trouble(`${node.name} cannot win`, whyNoMajority(state, node), brief);
   }
   if (candidate?.ballot === undefined) {
     const why =

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { instant } from "../../../core/base/index.ts";
 import type { TimedExplanation } from "../simulation-view.ts";
-import { stretchesOf } from "./leads.ts";
+import { stretchesOf } from "./leader-stretches.ts";
 
 const won = (at: number, uuid: string, term: number): TimedExplanation => ({
   at: instant(at),
