@@ -126,7 +126,7 @@ function RunRing(props: { cluster: TestCluster; messages: readonly RingMessage[]
       state={cluster}
       layout={layout}
       arrows={<RingMessages {...props} layout={layout} />}
-      labelOf={(node, index) => (
+      renderLabel={(node, index) => (
         <ServerLabel
           key={node.id}
           {...{ layout, node, index }}

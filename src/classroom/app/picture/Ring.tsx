@@ -22,7 +22,7 @@ interface RingSlots<Server> extends RingDrawingProps<Server> {
   /** HTML between the drawing and the labels, such as messages in flight. */
   readonly overlay?: ReactNode;
   /** Renders a server's `ServerLabel`, with a React key. */
-  readonly labelOf: (node: Server, index: number) => ReactNode;
+  readonly renderLabel: (node: Server, index: number) => ReactNode;
   /** Notes and buttons for the corners, such as "network cut". */
   readonly children?: ReactNode;
 }
@@ -31,7 +31,7 @@ export function Ring<Server extends DrawnServer>({
   ref,
   attributes,
   overlay,
-  labelOf,
+  renderLabel,
   children,
   ...drawing
 }: RingSlots<Server>) {
@@ -42,7 +42,7 @@ export function Ring<Server extends DrawnServer>({
         <>
           <RingDrawing {...drawing} />
           {overlay}
-          {state.nodes.map(labelOf)}
+          {state.nodes.map(renderLabel)}
           {children}
         </>
       )}

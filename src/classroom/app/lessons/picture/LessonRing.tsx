@@ -46,7 +46,7 @@ export function LessonRing(props: {
         </>
       }
       overlay={<MovingParts {...moving} hasTimers={props.hasTimers} />}
-      labelOf={(node, index) => (
+      renderLabel={(node, index) => (
         <ServerLabel
           key={node.id}
           {...{ layout, node, index }}

@@ -81,7 +81,7 @@ export function PlaygroundRing({
           <Client state={state} layout={layout} />
         </>
       }
-      labelOf={(node, index) => (
+      renderLabel={(node, index) => (
         <Server key={node.id} {...{ state, target, canAct, layout, node, index }} />
       )}
     >
